@@ -62,11 +62,12 @@ TEST_F(JailTest, OnlyNamedFilesAreThere) {
   const std::string theirs = folder.path() / "theirs";
   write(mine, "my text");
   write(theirs, "their text");
-  const Ran ran = run(jailed({"cat", mine, theirs, "/etc/passwd", "/root"}, {.readable = {mine}}));
+  const std::string of_tree = std::filesystem::read_symlink("/proc/self/exe");
+  const Ran ran = run(jailed({"cat", mine, theirs, "/etc/passwd", of_tree}, {.readable = {mine}}));
   EXPECT_TRUE(has(ran, "my text")) << ran.text;
   EXPECT_FALSE(has(ran, "their text")) << ran.text;
   EXPECT_FALSE(has(ran, "root:x:")) << ran.text;
-  EXPECT_TRUE(has(ran, "/root: No such file")) << ran.text;
+  EXPECT_TRUE(has(ran, "jail_test: No such file")) << ran.text;
   EXPECT_NE(run_shell("echo changed > " + mine, {.readable = {mine}}).status, 0);
 }
 
