@@ -50,6 +50,7 @@ void add_hidden_options(CLI::App& app, Request& request) {
   app.add_option("--report-descriptor", request.run_one.report_descriptor)->group(hidden);
   app.add_option("--traces", request.traces)->group(hidden);
   app.add_flag("--keep-passing", request.keep_passing)->group(hidden);
+  app.add_flag("--verdict-only", request.run_one.verdict_only)->group(hidden);
   app.add_flag("--together", request.together)->group(hidden);
   app.add_option("--worker", request.run_one.worker)->group(hidden)->allow_extra_args(false);
   app.add_option("--replay", request.run_one.replay)->group(hidden);

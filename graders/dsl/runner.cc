@@ -168,6 +168,7 @@ class Runner {
                     .seeds = seeds_of_a_process_,
                     .traces = request_.traces,
                     .keep_passing = request_.keep_passing,
+                    .verdict_only = request_.run_one.verdict_only,
                     .worker = request_.run_one.worker};
     order.replay = replay_command(request_.stage, request_.solution, order);
     return order;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <span>
 #include <string>
@@ -15,13 +16,18 @@ namespace octet::selftest {
 struct Request {
   const lab::Project& project;
   std::vector<lab::StageFolder> stages;
-  std::vector<std::string> verbs;  // that ./lab has
-  int seeds = 0;                   // how many; 0 leaves it to the suite
+  std::vector<std::string> parts = {};  // that the command line selects; empty: all
+  std::vector<std::string> verbs;       // that ./lab has
+  int seeds = 0;                        // how many; 0 leaves it to the suite
   std::uint64_t first_seed = 1;
   std::string only;         // variants or pages whose names contain this
   std::string json;         // file for the results of the mutants
   bool every_test = false;  // grade variants with all tests of the stage
   bool quick = false;       // leave out what only who asks for a suite waits for
+
+  bool has_part(const std::string& id) const {
+    return parts.empty() || std::ranges::count(parts, id) > 0;
+  }
 };
 
 /// Tells how far it is on stderr and what it found, beyond its checks, on stdout.

@@ -64,7 +64,20 @@ class Changer {
   }
 
   void change_block(Tokens code) {
-    while (!code.empty()) code = code.subspan(change_statement(code));
+    while (!code.empty()) {
+      const std::size_t length = change_statement(code);
+      if (text_of(code).starts_with("ctx.persist(")) postpone(code, length);
+      code = code.subspan(length);
+    }
+  }
+
+  /// Moves the first statement of some code to its end, behind the messages that depend on it.
+  void postpone(Tokens code, std::size_t length) {
+    const Tokens rest = code.subspan(length);
+    if (rest.empty()) return;
+    const std::string_view first = text_of(code.first(length - 1));
+    change(code, fmt::format("{} {};", text_of(rest), first),
+           fmt::format("where `{}` comes last", on_one_line(first)));
   }
 
   /// Changes the first statement of some code, and returns its length.

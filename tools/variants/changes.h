@@ -14,7 +14,7 @@ struct Change {
 
 /// Changes each function of a source in every way that this knows: without a statement, or without
 /// an operand of && or ||; where a condition is always true, or always false; with one turn of a
-/// loop. Some of the results do not compile.
+/// loop; with persist() at the end of its block. Some of the results do not compile.
 std::vector<Change> changes_of(std::string_view source);
 
 }  // namespace octet::variants

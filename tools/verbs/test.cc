@@ -1,7 +1,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
 #include <chrono>
 #include <cstdint>
 
@@ -14,7 +13,7 @@ namespace octet::lab {
 namespace {
 
 struct Options {
-  std::vector<std::string> words;  // names of suites, and numbers of stages
+  std::vector<std::string> words;  // names of suites, stages and parts
   std::uint64_t first_seed = 1;
   int seeds = 0;
   std::string only;
@@ -23,9 +22,16 @@ struct Options {
   bool list = false;
 };
 
-bool is_number(const std::string& word) {
-  return !word.empty() &&
-         std::ranges::all_of(word, [](unsigned char c) { return std::isdigit(c); });
+/// Adds a stage ("5") or a part ("5e") to the request.
+void select(const std::string& word, selftest::Request& request) {
+  const std::string number = word.substr(0, word.find_first_not_of("0123456789"));
+  const StageFolder stage = request.project.stage(number);
+  if (word != number && std::ranges::count(stage.parts, word, &Part::id) == 0) {
+    throw UsageError(fmt::format("stage {} has no part {}", number, word));
+  }
+  for (const Part& part : stage.parts) {
+    if (part.id.starts_with(word)) request.parts.push_back(part.id);
+  }
 }
 
 const selftest::Suite& find_suite(const std::string& name) {
@@ -69,17 +75,15 @@ int test(const Project& project, const Options& options) {
   for (const Verb& verb : verbs()) request.verbs.emplace_back(verb.name);
   bool is_all = false;
   std::vector<selftest::Suite> chosen;
-  std::vector<StageFolder> stages;
   for (const std::string& word : options.words) {
-    if (is_number(word)) {
-      stages.push_back(project.stage(word));
+    if (word.find_first_of("0123456789") == 0) {
+      select(word, request);
     } else if (word == "all") {
       is_all = true;
     } else {
       chosen.push_back(find_suite(word));
     }
   }
-  if (!stages.empty()) request.stages = stages;
   if (is_all && !chosen.empty()) {
     throw UsageError("\"all\" stands for suites; name no others beside it");
   }
@@ -91,8 +95,10 @@ int test(const Project& project, const Options& options) {
     });
   }
 
-  std::erase_if(request.stages, [](const StageFolder& stage) {
-    return !std::filesystem::is_directory(stage.folder / name_of(Whose::reference));
+  std::erase_if(request.stages, [&](const StageFolder& stage) {
+    const auto is_selected = [&](const Part& part) { return request.has_part(part.id); };
+    return std::ranges::none_of(stage.parts, is_selected) ||
+           !std::filesystem::is_directory(stage.folder / name_of(Whose::reference));
   });
 
   const Turn turn(project, "test", "testing");  // suites write into the build folder
@@ -116,12 +122,13 @@ int test(const Project& project, const Options& options) {
 
 Action test_verb(CLI::App& app, const Project& project) {
   const auto options = std::make_shared<Options>();
-  app.add_option("SUITE", options->words, "Run these suites, or all; numbers select stages");
+  app.add_option("SUITE", options->words,
+                 "Run these suites, or all; 5 selects a stage, and 5e a part");
   app.add_flag("--list", options->list, "List the suites");
   app.add_option("--seed", options->first_seed, "The first seed");
   app.add_option("--seeds", options->seeds, "Run each graded test with this number of seeds");
   app.add_option("--only", options->only,
-                 "Grade only variants or parts, or try only pages, whose names contain this");
+                 "Grade only variants, or try only pages, whose names contain this");
   app.add_flag("--every-test", options->every_test,
                "Grade mutants and alternatives with all tests, and a class with all attacks");
   app.add_option("--json", options->json, "Write the results of mutants to this file as JSON");

@@ -205,6 +205,7 @@ std::uint64_t run_test_process(const TestOrder& order, const Limits& limits, Out
     arguments.insert(arguments.end(), {"--traces", order.traces, "--replay", order.replay});
   }
   if (order.keep_passing) arguments.emplace_back("--keep-passing");
+  if (order.verdict_only) arguments.emplace_back("--verdict-only");
   for (const std::string& word : order.worker) arguments.push_back("--worker=" + word);
   const Ending ending = run_in_sandbox(arguments, descriptor, *report, limits);
   outcome = judge(*report, ending, limits, order.worker);
@@ -265,7 +266,7 @@ Outcome judge(const Report& report, const Ending& ending, const Limits& limits,
 Outcome run_test(TestOrder order, const Limits& limits) {
   Outcome outcome;
   const std::uint64_t fatal = run_test_process(order, limits, outcome);
-  if (fatal == 0) return outcome;
+  if (fatal == 0 || order.verdict_only) return outcome;
   order.fatal_handler = fatal;
   Outcome told;
   const bool is_told = run_test_process(order, limits, told) == 0 && !told.passed;

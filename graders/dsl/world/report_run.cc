@@ -96,6 +96,7 @@ void keep_passing(const Experiment& experiment, const sim::Plan& plan) {
 }
 
 void report_failure(const Experiment& experiment, const sim::Plan& plan, const sim::World& failed) {
+  if (current_order().verdict_only) fail(failed.failure());
   note_in_case(failed.failure());
   const Minimized smallest = minimize(experiment, plan, most_runs(failed));
   const trace::Trace trace = traced(experiment, smallest, events_in_trace, current_order().stop_at);

@@ -24,7 +24,7 @@ std::vector<TestScore> scores(const lab::Grade& grade) {
   for (const auto& test : grade.at("tests")) {
     tests.push_back({test.at("name"), test.at("part"), test.at("score"), test.at("max_score"),
                      test.at("output"), test.value("challenge", false),
-                     test.value("fingerprint", "")});
+                     test.value("fingerprint", ""), test.at("seconds")});
   }
   return tests;
 }
@@ -75,6 +75,7 @@ void run_round(const fs::path& program, const GraderOptions& options, const Roun
                           "--json",
                           results};
   if (options.draft) command.push_back("--draft");
+  if (options.verdict_only) command.push_back("--verdict-only");
   command.insert(command.end(), options.arguments.begin(), options.arguments.end());
   for (const std::string& test : round.tests) command.insert(command.end(), {"--test", test});
   const lab::Captured ran = lab::capture(command);

@@ -17,6 +17,7 @@ struct GraderOptions {
                                         // each with all other seeds in one process
   int jobs = 1;                         // tests at a time
   bool draft = false;                   // the points of the stage may not add up yet
+  bool verdict_only = false;            // nobody will read why a test fails
   std::vector<std::string> tests = {};  // all when there are none
   int variant = 0;                      // of a program that holds several; 0 is the reference
   lab::Command arguments = {};          // more of them

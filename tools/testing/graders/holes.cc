@@ -1,6 +1,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <sys/times.h>
+#include <unistd.h>
 
+#include <algorithm>
 #include <fstream>
 #include <map>
 #include <regex>
@@ -13,6 +16,7 @@
 #include "tools/project/subprocess.h"
 #include "tools/project/turn.h"
 #include "tools/testing/graders/explained.h"
+#include "tools/testing/graders/grader.h"
 #include "tools/testing/graders/trial.h"
 #include "tools/testing/suite.h"
 #include "tools/testing/tree_files.h"
@@ -76,23 +80,43 @@ fs::path build(const Request& request, const lab::StageFolder& stage, Changes& c
   return folder / target;
 }
 
-/// The reference as number 0, and each change.
-std::vector<Trial> trials_of(const lab::Part& part, const Changes& changes) {
-  std::vector<std::string> tests;
-  for (const std::string& suite : part.suites) tests.push_back(suite + ".*");
-  std::vector<Trial> trials(1 + changes.size(), {.tests = tests});
-  trials[0].variant.name = "0";
-  trials[0].graded.kind = Graded::Kind::reference;
-  std::size_t next = 1;
+Graded grade_reference(const fs::path& program, const lab::Part& part) {
+  Graded reference;
+  reference.kind = Graded::Kind::reference;
+  run_grader(program, {.jobs = 2, .draft = true, .arguments = {"--part", part.id}}, reference);
+  return reference;
+}
+
+/// Most changes fail many tests, so the quick tests come first.
+std::vector<Trial> trials_of(const Changes& changes, std::vector<TestScore> scores) {
+  std::ranges::sort(scores, {}, &TestScore::seconds);
+  Trial trial{.one_failure_is_enough = true};
+  for (const TestScore& score : scores) trial.tests.push_back(score.name);
+  std::vector<Trial> trials;
   for (const auto& [number, change] : changes) {
-    trials[next].variant.name = std::to_string(number);
-    trials[next++].graded.name = change.what;
+    trial.variant.name = std::to_string(number);
+    trial.graded.name = change.what;
+    trials.push_back(trial);
   }
   return trials;
 }
 
+/// The processor time of all programs that we have started and waited for.
+double seconds_of_children() {
+  tms used{};
+  times(&used);
+  return static_cast<double>(used.tms_cutime + used.tms_cstime) /
+         static_cast<double>(sysconf(_SC_CLK_TCK));
+}
+
+/// Relative to the tree.
+fs::path list_of(const lab::StageFolder& stage, const lab::Part& part) {
+  return stage.folder.filename() / "mutants" / (part.folder + ".explained.md");
+}
+
 Checks check_part(const Request& request, const lab::StageFolder& stage, const lab::Part& part) {
-  const fs::path list = stage.folder.filename() / "mutants" / (part.folder + ".explained.md");
+  const double begin = seconds_of_children();
+  const fs::path list = list_of(stage, part);
   const Explained explained(content_of(request.project.root() / list));
   Changes changes = changes_of_part(stage, part);
   std::vector<std::string> names;
@@ -102,28 +126,50 @@ Checks check_part(const Request& request, const lab::StageFolder& stage, const l
 
   fmt::print(stderr, "part {}: compiling up to {} changes\n", part.id, changes.size());
   const fs::path program = build(request, stage, changes);
-  std::vector<Trial> trials = trials_of(part, changes);
+  const Graded reference = grade_reference(program, part);
+  checks.push_back(judge(reference));
+  if (!checks.back().holds()) return checks;
+  std::vector<Trial> trials = trials_of(changes, reference.runs.front().tests);
   grade(request, program, trials);
-  checks.push_back(judge(trials[0].graded));
-  trials.erase(trials.begin());
-  for (const auto& [variant, graded, tests] : trials) {
+  int survivors = 0;
+  for (const Trial& trial : trials) {
+    const Graded& graded = trial.graded;
     const bool survives = graded.broken.empty() && graded.always_fail().empty();
+    if (survives) ++survivors;
     checks.push_back({graded.name, survives && !explained.has(graded.name)
                                        ? "survives: write a test, or explain it in " + list.string()
                                        : graded.broken});
   }
+  fmt::print("  part {}: {} of {} changes survive, {:.0f} s of processor time\n", part.id,
+             survivors, trials.size(), seconds_of_children() - begin);
+  std::fflush(stdout);
   return checks;
+}
+
+/// Whether a file of the part is changed, and not committed yet.
+bool is_touched(const lab::StageFolder& stage, const lab::Part& part) {
+  const fs::path root = stage.folder.parent_path();
+  const lab::Captured changed = lab::capture(
+      {"git", "-C", root, "status", "--porcelain", "--", stage.folder / "reference" / part.folder,
+       list_of(stage, part), "graders" / stage.folder.filename() / part.folder});
+  return changed.status == 0 && !changed.output.empty();
 }
 
 }  // namespace
 
 Checks check_holes(const Request& request) {
-  Checks checks;
+  std::vector<std::pair<lab::StageFolder, lab::Part>> parts;
   for (const lab::StageFolder& stage : request.stages) {
     for (const lab::Part& part : stage.parts) {
-      if (part.page().find(request.only) == std::string::npos) continue;
-      std::ranges::move(check_part(request, stage, part), std::back_inserter(checks));
+      if (request.has_part(part.id)) parts.emplace_back(stage, part);
     }
+  }
+  auto touched = parts;
+  std::erase_if(touched, [](const auto& each) { return !is_touched(each.first, each.second); });
+  if (request.parts.empty() && !touched.empty()) parts = touched;
+  Checks checks;
+  for (const auto& [stage, part] : parts) {
+    std::ranges::move(check_part(request, stage, part), std::back_inserter(checks));
   }
   return checks;
 }

@@ -42,6 +42,7 @@ std::vector<Trial> find_trials(const Request& request, const lab::StageFolder& s
     graded.name = variant.name;
     const auto part = std::ranges::find(stage.parts, variant.part, &lab::Part::folder);
     if (part != stage.parts.end()) graded.part = part->id;
+    if (!request.has_part(graded.part)) continue;
     graded.must_fail = variant.must_fail;
     trials.push_back({std::move(variant), std::move(graded)});
   }
@@ -148,7 +149,11 @@ Checks check_mutants(const Request& request) {
     const std::vector<Graded> all = grade_stage(request, stage, Kinds::all);
     for (const Graded& graded : all) checks.push_back(judge(graded));
     if (!request.quick) fmt::print("{}\n", table(all));
-    if (request.only.empty()) std::ranges::move(judge_tests(all), std::back_inserter(checks));
+    const bool has_all =
+        request.only.empty() && std::ranges::all_of(stage.parts, [&](const auto& part) {
+          return request.has_part(part.id);
+        });
+    if (has_all) std::ranges::move(judge_tests(all), std::back_inserter(checks));
     json.push_back(to_json(stage, all));
   }
   if (!request.json.empty()) write_json(request.json, json);

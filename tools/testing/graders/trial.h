@@ -15,6 +15,7 @@ struct Trial {
   variants::Variant variant = {};
   Graded graded = {};
   std::vector<std::string> tests = {};  // to grade it with; "Suite.*" for a whole suite
+  bool one_failure_is_enough = false;   // the tests run in their order, until one fails
 };
 
 /// Grades all trials with a program that holds their variants.

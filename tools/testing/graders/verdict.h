@@ -20,6 +20,7 @@ struct TestScore {
   std::string output = {};       // why it lost points
   bool challenge = false;        // its part is a bonus
   std::string fingerprint = {};  // of what its seed has decided
+  double seconds = 0;
 
   bool full() const { return score >= max_score; }
 };

@@ -41,6 +41,13 @@ TEST(Changes, DropOperands) {
                    "f without `&& e`", "f without `x = g(a || b, !(c && d && e))`"}));
 }
 
+TEST(Changes, PersistLast) {
+  const auto changes = changes_of("void f() {\n  ctx.persist(a);\n  b();\n  ctx.persist(c);\n}\n");
+  ASSERT_EQ(changes.size(), 4U);
+  EXPECT_EQ(changes[1].what, "f where `ctx.persist(a)` comes last");
+  EXPECT_TRUE(changes[1].diff.ends_with("+  b();\n+  ctx.persist(c); ctx.persist(a);\n"));
+}
+
 TEST(Changes, ReachLambdasAndClasses) {
   const auto changes =
       changes_of("struct A { void on(const B& b, C& c) { each(b, [&](int x) { g(x); }); } };");
