@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <regex>
 #include <utility>
 
@@ -25,6 +26,7 @@ std::string adapted(std::string command) {
       {std::regex(R"(\./lab cluster )"), "./lab cluster --data $$(mktemp -d -p ..) "},
       {std::regex(R"(\./lab bench )"), "./lab bench --quick "},
       {std::regex(" --starter"), ""},
+      {std::regex(R"(\./lab compare [^4]$)"), "$& --diff"},  // each would compile a starter again
       {std::regex(R"(\./lab test\b)"), "./lab test --list"},
       {std::regex(R"(--(again|seeds) \d+)"), "--$1 2"},
       {std::regex(R"(--soak \d+)"), "--soak 0.01"}};
@@ -48,6 +50,11 @@ bool needs_commit(const std::string& command) {
 
 bool has_changes(const fs::path& root) {
   return !lab::capture({"git", "-C", root, "status", "--porcelain"}).output.empty();
+}
+
+/// The launcher says this to a user who may not install packages.
+bool lacks_rights(const std::string& output) {
+  return output.find("install them, then run this again") != std::string::npos;
 }
 
 /// Some commands fail because they find what the page wants to show.
@@ -76,12 +83,13 @@ class Visitor {
     if (made.status != 0) throw lab::Failure("samples.sh failed: " + made.output);
   }
 
-  /// Returns what is wrong with a command.
-  std::string try_out(const std::string& command) {
+  /// Returns what is wrong with a command, or nothing if this user cannot install its packages.
+  std::optional<std::string> try_out(const std::string& command) {
     Terminals::Outcome outcome = terminals_.type(command);
     // Readers stop an earlier server when a new one needs its port.
     while (is_port_taken(outcome) && terminals_.stop_last()) outcome = terminals_.type(command);
     if (outcome.status == 0 || is_news(outcome.output)) return "";
+    if (lacks_rights(outcome.output)) return std::nullopt;
     return fmt::format("it ends with status {}:\n{}", outcome.status, end_of(outcome.output));
   }
 
@@ -116,7 +124,12 @@ Checks check_commands(const Request& request) {
       const std::string name =
           fmt::format("{}:{} {}", fs::relative(page, root).string(), line, text);
       fmt::print(stderr, "{}\n", name);
-      checks.push_back({name, visitor.try_out(adapted(text))});
+      const std::optional<std::string> problem = visitor.try_out(adapted(text));
+      if (!problem) {
+        fmt::print("  left out: the rest of this page, because packages are missing\n");
+        break;
+      }
+      checks.push_back({name, *problem});
     }
   }
   return checks;
