@@ -1,4 +1,5 @@
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <optional>
@@ -52,9 +53,9 @@ bool has_changes(const fs::path& root) {
   return !lab::capture({"git", "-C", root, "status", "--porcelain"}).output.empty();
 }
 
-/// The launcher says this to a user who may not install packages.
+/// For root, ./lab has installed all packages that it knows of. So a missing one is our mistake.
 bool lacks_rights(const std::string& output) {
-  return output.find("install them, then run this again") != std::string::npos;
+  return geteuid() != 0 && output.find("sudo apt-get install") != std::string::npos;
 }
 
 /// Some commands fail because they find what the page wants to show.
