@@ -23,6 +23,7 @@ namespace fs = std::filesystem;
 /// We run our solution where students run theirs, and shorten what takes long.
 std::string adapted(std::string command) {
   static const std::pair<std::regex, const char*> rules[] = {
+      {std::regex(R"(\./lab grade 1(?= --(reference|gradescope|seeds)|$))"), "$& --part 1e"},
       {std::regex(R"(\./lab (grade|run|cluster|up|replay) )"), "./lab $1 --reference "},
       {std::regex(R"(\./lab cluster )"), "./lab cluster --data $$(mktemp -d -p ..) "},
       {std::regex(R"(\./lab bench )"), "./lab bench --quick "},
