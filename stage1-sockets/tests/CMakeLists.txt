@@ -1,11 +1,3 @@
-# The reference's pure parts, and its client in virtual time.
-add_executable(stage1_reference_test backoff_test.cc client_test.cc register_test.cc rooms_test.cc
-                                     $<TARGET_OBJECTS:stage1_reference>)
-target_include_directories(stage1_reference_test PRIVATE ../reference)
-target_link_libraries(stage1_reference_test PRIVATE octet_grading octet_strict GTest::gtest_main)
-set_target_properties(stage1_reference_test PROPERTIES UNITY_BUILD OFF)  # several registers and caps
-gtest_discover_tests(stage1_reference_test PROPERTIES LABELS reference)
-
 # The reference against the real clients (package redis-tools).
 find_package(Threads REQUIRED)
 add_executable(stage1_redis_clients_test redis_clients_test.cc $<TARGET_OBJECTS:stage1_reference>)

@@ -109,21 +109,23 @@ GRADED_TEST(Chat, MistakesChangeNothing, 2, "a wrong line gets ERROR and changes
                                                  "NAME bob ",      "NAME " + longest + "n",
                                                  "NAME b\xc3\xb6", "name bob",
                                                  "quit",           "QUIT now"};
-  const std::vector<std::string> as_bob = {"NAME bob",     "NAME eve",
-                                           "JOIN",         "JOIN ",
-                                           "JOIN d.n",     "JOIN den den",
-                                           "JOIN ",        "JOIN own",
-                                           "SAY",          "SAY den x",
-                                           "SAY own",      "SAY own ",
-                                           "SAY nobody x", "LEAVE",
-                                           "LEAVE den",    "LEAVE nobody",
-                                           "WHO",          "WHO den own",
-                                           "TALK den x",   "",
-                                           " SAY own x",   "JOIN " + longest + "n",
-                                           "QUITE",        "join other",
-                                           "say own x",    "Leave own",
-                                           "who own",      "quit",
-                                           "QUIT now",     "LEAVE own now"};
+  const std::vector<std::string> as_bob = {"NAME bob",      "NAME eve",
+                                           "JOIN",          "JOIN ",
+                                           "JOIN d.n",      "JOIN den den",
+                                           "JOIN ",         "JOIN own",
+                                           "SAY",           "SAY den x",
+                                           "SAY own",       "SAY own ",
+                                           "SAY nobody x",  "LEAVE",
+                                           "LEAVE den",     "LEAVE nobody",
+                                           "WHO",           "WHO den own",
+                                           "TALK den x",    "",
+                                           " SAY own x",    "JOIN " + longest + "n",
+                                           "QUITE",         "join other",
+                                           "say own x",     "Leave own",
+                                           "who own",       "quit",
+                                           "QUIT now",      "LEAVE own now",
+                                           "QUIT ",         "JOIN  other",
+                                           "JOIN t\xc3\xa9"};
   Guest ann(server, "ann");
   ann.join("den");
   Guest bob = Guest::without_name(server, "bob");

@@ -80,6 +80,13 @@ GRADED_TEST(Client, EveryEndingLosesWhatWasSent, 1,
     rig.expect_that_it_still_works("after all");
     if (testing::Test::HasFailure()) return;
   }
+  tell("a reply and the end of its connection arrive together");
+  ClientRig rig;
+  const std::size_t answered = rig.request("the last", hours(1));
+  rig.peer.reply(rig.await_request(), "goodbye");
+  rig.peer.close(rig.peer.newest());
+  rig.settle();
+  EXPECT_EQ(rig.outcome(answered), grading::ok("goodbye")) << "the reply came before the end";
 }
 
 /// The server ends the connection while the client has sent only a part of a request.

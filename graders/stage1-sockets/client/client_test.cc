@@ -287,6 +287,10 @@ GRADED_TEST(
   rig.advance(seconds(1));
   rig.peer.take_requests();
   rig.expect_that_it_still_works("after five timeouts");
+  const std::size_t flooded = rig.request("a short question", hours(1));
+  rig.peer.reply(rig.await_request(), std::string(1000 - 7, 'z'));
+  rig.settle();
+  EXPECT_EQ(rig.outcome(flooded), lost) << "a reply above max_payload ends its connection (1d.7)";
 }
 
 GRADED_TEST(Client, HandlersMayDoAnything, 1,
@@ -303,6 +307,13 @@ GRADED_TEST(Client, HandlersMayDoAnything, 1,
     rig.settle();
     EXPECT_EQ(rig.outcome(first), ok("one"));
     EXPECT_EQ(rig.outcome(chained), ok("two"));
+
+    tell("the handler of a lost request makes another one");
+    rig.request("lost", hours(1), [&] { chained = rig.request("once more", hours(1)); });
+    rig.peer.close(rig.await_request().connection);
+    rig.peer.reply(rig.await_request(), "three");
+    rig.settle();
+    EXPECT_EQ(rig.outcome(chained), ok("three"));
   }
   for (const bool destroy : {false, true}) {
     for (const Status why : {Status::ok, Status::timed_out, Status::lost}) {
