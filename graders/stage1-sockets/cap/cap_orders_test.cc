@@ -1,3 +1,5 @@
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <optional>
 #include <string>
@@ -5,17 +7,12 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage1-sockets/cap/linearizable_register.h"
 #include "graders/stage1-sockets/cap/register_pair.h"
 
 namespace octet::sockets::trial {
 namespace {
 
-using grading::RegisterOperation;
-using grading::RegisterPair;
-using grading::Side;
 using grading::tell;
-using Kind = RegisterOperation::Kind;
 
 /// Makes the choices of each run, so that the runs together try every combination. It works like an
 /// odometer that gets a new digit whenever a run needs another choice.
@@ -49,201 +46,120 @@ class EveryChoice {
 // The runs of one scenario. If a design has more orders of messages, only the first ones are tried.
 constexpr int most_runs = 10'000;
 
-struct Planned {
-  Side at;
-  Kind kind;
-};
+enum class Kind { read, write };
 
 struct Scenario {
   std::string name;
-  std::vector<Planned> together;    // concurrent requests
-  bool after_half_a_write = false;  // at the right; its last messages were lost
+  std::vector<std::pair<Side, Kind>> together;  // concurrent requests
+  bool after_half_a_write = false;              // at the right; its last messages were lost
 };
 
-/// One run, with the clients' requests and answers.
-class Run {
- public:
-  explicit Run(RegisterPair::Options options) : pair_(options) {}
+/// Begins a request. Each write has a value of its own.
+Request start(RegisterPair& pair, Side at, Kind kind) {
+  if (kind == Kind::read) return pair.begin(at);
+  return pair.begin(at, fmt::format("w{}", pair.history().size() + 1));
+}
 
-  RegisterPair& pair() { return pair_; }
-  const std::vector<RegisterOperation>& history() const { return history_; }
+/// Runs one request without any other.
+void run_alone(RegisterPair& pair, Side at, Kind kind) {
+  const Request request = start(pair, at, kind);
+  while (!pair.answer(request) && pair.in_flight() > 0) pair.deliver(0);
+  if (!pair.answer(request)) pair.report_silence(request);
+}
 
-  void begin(Planned planned) {
-    const std::string value = "w" + std::to_string(history_.size() + 1);
-    history_.push_back({.kind = planned.kind, .began = ++step_});
-    const bool is_read = planned.kind == Kind::read;
-    if (!is_read) history_.back().value = value;
-    const RequestId request =
-        is_read ? pair_.begin_read(planned.at) : pair_.begin_write(planned.at, value);
-    requests_.emplace_back(planned.at, request);
-    note_answers();
+/// Runs a write until its version is known, and loses what follows. It may take effect later.
+void run_half_a_write(RegisterPair& pair, Side at) {
+  const Request write = start(pair, at, Kind::write);
+  for (int i = 0; i < 2 && pair.in_flight() > 0; ++i) pair.deliver(0);
+  pair.drop_all();
+  if (!pair.answer(write)) pair.report_silence(write);
+}
+
+std::vector<Request> unanswered(const RegisterPair& pair) {
+  std::vector<Request> open;
+  for (const Operation& operation : pair.history()) {
+    if (!operation.answer) open.push_back(operation.request);
   }
-
-  /// Runs one request without any other.
-  void whole(Planned planned) {
-    begin(planned);
-    while (!history_.back().answered && !pair_.in_flight().empty()) deliver(0);
-    if (!history_.back().answered) silence(history_.size() - 1);
-  }
-
-  /// Runs a write until its version is known, and loses what follows. It may take effect later.
-  void half_a_write(Side at) {
-    begin({at, Kind::write});
-    for (int i = 0; i < 2 && !pair_.in_flight().empty(); ++i) deliver(0);
-    pair_.drop_all();
-    if (!history_.back().answered) silence(history_.size() - 1);
-  }
-
-  void deliver(std::size_t index) {
-    pair_.deliver(index);
-    ++step_;
-    note_answers();
-  }
-
-  void silence(std::size_t operation) {
-    pair_.report_silence(requests_[operation].first, requests_[operation].second);
-    ++step_;
-    note_answers();
-  }
-
-  std::vector<std::size_t> unanswered() const {
-    std::vector<std::size_t> open;
-    for (std::size_t i = 0; i < history_.size(); ++i) {
-      if (!history_[i].answered) open.push_back(i);
-    }
-    return open;
-  }
-
- private:
-  void note_answers() {
-    for (const std::size_t i : unanswered()) {
-      const auto answer = pair_.answer(requests_[i].first, requests_[i].second);
-      if (!answer) continue;
-      history_[i].answered = ++step_;
-      history_[i].available = answer->available;
-      if (history_[i].kind == Kind::read) history_[i].value = answer->value;
-    }
-  }
-
-  RegisterPair pair_;
-  std::vector<RegisterOperation> history_;
-  std::vector<std::pair<Side, RequestId>> requests_;
-  int step_ = 0;
-};
+  return open;
+}
 
 /// Any message may be the next one to arrive. One request may give up too early.
-void interleave(Run& run, EveryChoice& choice) {
+void interleave(RegisterPair& pair, EveryChoice& choice) {
   bool all_patient = true;
-  for (auto open = run.unanswered(); !open.empty(); open = run.unanswered()) {
-    const std::size_t messages = run.pair().in_flight().size();
+  for (auto open = unanswered(pair); !open.empty(); open = unanswered(pair)) {
+    const std::size_t messages = pair.in_flight();
     const bool may_give_up = all_patient || messages == 0;
     const std::size_t chosen = choice.choose(messages + (may_give_up ? open.size() : 0));
     if (chosen < messages) {
-      run.deliver(chosen);
+      pair.deliver(chosen);
     } else {
-      run.silence(open[chosen - messages]);
+      pair.report_silence(open[chosen - messages]);
       all_patient = false;
     }
   }
 }
 
-void run_scenario(const Scenario& scenario, Run& run, EveryChoice& choice) {
-  run.whole({Side::left, Kind::write});
-  if (scenario.after_half_a_write) run.half_a_write(Side::right);
-  for (const Planned planned : scenario.together) run.begin(planned);
-  interleave(run, choice);
+RegisterPair run(const Scenario& scenario, RegisterPair::Options options, EveryChoice& choice) {
+  RegisterPair pair(options);
+  run_alone(pair, left, Kind::write);
+  if (scenario.after_half_a_write) run_half_a_write(pair, right);
+  for (const auto& [at, kind] : scenario.together) start(pair, at, kind);
+  interleave(pair, choice);
   // Messages that are still in flight are lost, or they arrive before or between the last reads.
-  const std::size_t leftovers = run.pair().in_flight().empty() ? 0 : choice.choose(3);
-  if (leftovers == 0) run.pair().drop_all();
-  if (leftovers == 1) run.pair().deliver_all();
-  const Side first = choice.choose(2) == 0 ? Side::left : Side::right;
-  for (const Side at : {first, other(first), first}) run.whole({at, Kind::read});
+  const std::size_t leftovers = pair.in_flight() == 0 ? 0 : choice.choose(3);
+  if (leftovers == 0) pair.drop_all();
+  if (leftovers == 1) pair.deliver_all();
+  const Side first = choice.choose(2) == 0 ? left : right;
+  for (const Side at : {first, other(first), first}) run_alone(pair, at, Kind::read);
+  return pair;
 }
 
-std::string text(const std::vector<RegisterOperation>& history) {
+/// Repeats a run that is not linearizable, tells it in the story, and fails the test.
+[[noreturn]] void tell_wrong_run(const Scenario& scenario, RegisterPair::Options options,
+                                 EveryChoice& choice) {
+  options.told = true;
+  choice.rewind();
+  const RegisterPair pair = run(scenario, options, choice);
   std::string lines;
-  for (const RegisterOperation& operation : history) {
-    lines += "\n  steps " + std::to_string(operation.began) + " to " +
-             std::to_string(operation.answered.value_or(0)) + ": " +
-             (operation.kind == Kind::read ? "read" : "write") + " \"" + operation.value + '"' +
-             (operation.available ? "" : " (not available)");
+  for (const Operation& each : pair.history()) {
+    lines += fmt::format("\n  steps {} to {}: {} \"{}\"{}", each.began, each.ended,
+                         each.written ? "write" : "read", each.written.value_or(each.answer->value),
+                         each.has_succeeded() ? "" : " (not available)");
   }
-  return lines;
+  grading::fail(scenario.name + ": expected answers as from one register, but no order of these " +
+                "operations explains them" + lines);
 }
 
-/// A scenario with one distribution of votes, and what came of its runs.
-struct Exploration {
-  Scenario scenario;
-  RegisterPair::Options options;
+void expect_every_run_to_be_linearizable(const Scenario& scenario, RegisterPair::Options options) {
+  tell(fmt::format("votes {} to {}", options.left_votes, options.right_votes));
   int runs = 0;
-  int available = 0;                      // runs in which no request was refused
-  std::optional<EveryChoice> wrong = {};  // the choices of a run that is not linearizable
-};
-
-std::vector<Exploration> explorations() {
-  const std::vector<Scenario> scenarios = {
-      {"a write on each side", {{Side::left, Kind::write}, {Side::right, Kind::write}}},
-      {"two writes on one side", {{Side::right, Kind::write}, {Side::right, Kind::write}}},
-      {"a write left, a read right", {{Side::left, Kind::write}, {Side::right, Kind::read}}},
-      {"half a write, and then a write and a read right",
-       {{Side::right, Kind::write}, {Side::right, Kind::read}},
-       true},
-  };
-  std::vector<Exploration> all;
-  for (const Scenario& scenario : scenarios) {
-    for (const auto& [left_votes, right_votes] : {std::pair(1u, 1u), {2u, 1u}, {1u, 2u}}) {
-      all.push_back(
-          {scenario, {.left_votes = left_votes, .right_votes = right_votes, .told = false}});
-    }
-  }
-  return all;
-}
-
-/// Returns whether no request was refused. Half a write may be.
-bool all_available(const Scenario& scenario, const std::vector<RegisterOperation>& history) {
-  const auto refused = std::ranges::count(history, false, &RegisterOperation::available);
-  return refused <= (scenario.after_half_a_write ? 1 : 0);
-}
-
-/// Tries all runs until one is wrong.
-void explore(Exploration& exploration) {
-  exploration.runs = exploration.available = 0;
+  bool all_were_answered = false;  // in some run; half a write may be refused
   EveryChoice choice;
   do {
-    Run run(exploration.options);
-    run_scenario(exploration.scenario, run, choice);
-    ++exploration.runs;
-    exploration.available += all_available(exploration.scenario, run.history());
-    if (linearizable(run.history())) continue;
-    exploration.wrong = choice;
-    return;
-  } while (exploration.runs < most_runs && choice.advance());
-}
-
-/// Repeats the wrong run, tells it in the story, and fails the test.
-[[noreturn]] void tell_wrong_run(const Exploration& exploration) {
-  RegisterPair::Options options = exploration.options;
-  options.told = true;
-  Run run(options);
-  EveryChoice choice = *exploration.wrong;
-  choice.rewind();
-  run_scenario(exploration.scenario, run, choice);
-  grading::fail(exploration.scenario.name +
-                ": expected answers as from one register, but no order of these " +
-                "operations explains them" + text(run.history()));
+    const RegisterPair pair = run(scenario, options, choice);
+    if (!pair.is_linearizable()) tell_wrong_run(scenario, options, choice);
+    const auto refused = std::ranges::count(pair.history(), false, &Operation::has_succeeded);
+    all_were_answered |= refused <= (scenario.after_half_a_write ? 1 : 0);
+  } while (++runs < most_runs && choice.advance());
+  tell(fmt::format("{}: {} runs, all linearizable", scenario.name, runs));
+  EXPECT_TRUE(all_were_answered) << scenario.name << ": at least one run must answer all requests";
 }
 
 GRADED_TEST(Cap, EveryOrderOfMessagesIsLinearizable, 1,
             "with consistency, clients see one register in every order of messages (1e.1)") {
-  std::vector<Exploration> all = explorations();
-  for (Exploration& each : all) {
-    tell("votes " + std::to_string(each.options.left_votes) + " to " +
-         std::to_string(each.options.right_votes));
-    explore(each);
-    if (each.wrong) tell_wrong_run(each);
-    tell(each.scenario.name + ": " + std::to_string(each.runs) + " runs, all linearizable");
-    EXPECT_GT(each.available, 0) << each.scenario.name
-                                 << ": at least one run must answer all requests";
+  const std::vector<Scenario> scenarios = {
+      {"a write on each side", {{left, Kind::write}, {right, Kind::write}}},
+      {"two writes on one side", {{right, Kind::write}, {right, Kind::write}}},
+      {"a write left, a read right", {{left, Kind::write}, {right, Kind::read}}},
+      {"half a write, and then a write and a read right",
+       {{right, Kind::write}, {right, Kind::read}},
+       true},
+  };
+  for (const Scenario& scenario : scenarios) {
+    for (const auto& [of_left, of_right] : {std::pair(1u, 1u), {2u, 1u}, {1u, 2u}}) {
+      expect_every_run_to_be_linearizable(
+          scenario, {.left_votes = of_left, .right_votes = of_right, .told = false});
+    }
   }
 }
 

@@ -1,22 +1,17 @@
 // Part 1e: a register with two replicas, and what it costs to keep it consistent or available when
 // the link between them is cut. Read this file first: it tells single stories. cap_orders_test.cc
-// then tries every order of messages, with the checker in linearizable_register.h.
+// then tries every order of messages, and register_pair.h has the replicas and their network.
 
 #include <string>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
-#include "graders/stage1-sockets/cap/linearizable_register.h"
 #include "graders/stage1-sockets/cap/register_pair.h"
 
 namespace octet::sockets::trial {
 namespace {
 
-using grading::other;
-using grading::Random;
-using grading::RegisterPair;
-using grading::Side;
 using grading::tell;
 
 const Answer not_available = {.available = false};
@@ -29,8 +24,8 @@ Answer reads(std::string value) {
 /// Votes with which `side` is a majority by itself.
 RegisterPair::Options consistent_with_majority(Side side) {
   return {.choice = Choice::consistency,
-          .left_votes = side == Side::left ? 2u : 1u,
-          .right_votes = side == Side::right ? 2u : 1u};
+          .left_votes = side == left ? 2u : 1u,
+          .right_votes = side == right ? 2u : 1u};
 }
 
 /// Runs the same requests in the same order for any options, and returns the answers.
@@ -41,7 +36,7 @@ std::vector<Answer> answers_to_script(RegisterPair::Options options, std::uint64
   std::vector<Answer> answers;
   std::string last;
   for (int i = 0; i < 60; ++i) {
-    const Side at = random.below(2) == 0 ? Side::left : Side::right;
+    const Side at = random.below(2) == 0 ? left : right;
     if (random.below(2) == 0) {
       last = "value " + std::to_string(i);
       answers.push_back(pair.write(at, last));
@@ -58,12 +53,12 @@ std::vector<Answer> answers_to_script(RegisterPair::Options options, std::uint64
 /// Two writes at one replica. The peer may get the newer version first, and then the older one.
 void expect_both_writes_to_be_answered(Random& random) {
   RegisterPair pair(RegisterPair::Options{});
-  const RequestId first = pair.begin_write(Side::left, "first");
-  const RequestId second = pair.begin_write(Side::left, "second");
+  const Request first = pair.begin(left, "first");
+  const Request second = pair.begin(left, "second");
   pair.deliver_shuffled(random);
-  for (const RequestId write : {first, second}) {
-    EXPECT_EQ(pair.answer(Side::left, write), done)
-        << "every message was delivered, so request " << write << " must be answered (1e.4)";
+  for (const Request write : {first, second}) {
+    EXPECT_EQ(pair.answer(write), done)
+        << "every message was delivered, so request " << write.number << " must be answered (1e.4)";
   }
 }
 
@@ -73,14 +68,14 @@ GRADED_TEST(Cap, OnlyAPartitionMakesTheChoicesDiffer, 1,
   tell("60 reads and writes at both replicas, one after the other, nothing lost");
   const auto expected = answers_to_script(available, grading::seed());
   EXPECT_EQ(answers_to_script({}, grading::seed()), expected);
-  EXPECT_EQ(answers_to_script(consistent_with_majority(Side::left), grading::seed()), expected);
-  EXPECT_EQ(answers_to_script(consistent_with_majority(Side::right), grading::seed()), expected);
+  EXPECT_EQ(answers_to_script(consistent_with_majority(left), grading::seed()), expected);
+  EXPECT_EQ(answers_to_script(consistent_with_majority(right), grading::seed()), expected);
   Random random(grading::seed(), "two writes");
   for (int run = 0; run < 100 && !testing::Test::HasFailure(); ++run) {
     expect_both_writes_to_be_answered(random);
   }
 
-  for (const Side side : {Side::left, Side::right}) {
+  for (const Side side : {left, right}) {
     for (const RegisterPair::Options& options : {available, RegisterPair::Options{}}) {
       RegisterPair pair(options);
       EXPECT_EQ(pair.write(side, "before"), done);
@@ -93,67 +88,34 @@ GRADED_TEST(Cap, OnlyAPartitionMakesTheChoicesDiffer, 1,
   }
 }
 
-/// The clients of two replicas. They make one request after the other, and note the answers.
-class Clients {
- public:
-  using Operation = grading::RegisterOperation;
-
-  explicit Clients(RegisterPair& pair) : pair_(pair) {}
-
-  Answer write(Side at, const std::string& value) {
-    return note({.kind = Operation::Kind::write, .value = value}, pair_.write(at, value));
-  }
-  Answer read(Side at) {
-    const Answer answer = pair_.read(at);
-    return note({.kind = Operation::Kind::read, .value = answer.value}, answer);
-  }
-
-  /// A refused write may take effect at any later time, once.
-  bool saw_one_register() const { return grading::linearizable(history_); }
-
- private:
-  Answer note(Operation operation, const Answer& answer) {
-    operation.began = ++step_;
-    operation.answered = ++step_;
-    operation.available = answer.available;
-    history_.push_back(operation);
-    return answer;
-  }
-
-  RegisterPair& pair_;
-  std::vector<Operation> history_;
-  int step_ = 0;
-};
-
 GRADED_TEST(
     Cap, TheMinorityRefusesTheMajorityGoesOn, 1,
     "with consistency, a partitioned replica without a majority refuses reads and writes (1e.1)") {
-  for (const Side majority : {Side::left, Side::right}) {
+  for (const Side majority : {left, right}) {
     const Side minority = other(majority);
     RegisterPair pair(consistent_with_majority(majority));
-    Clients clients(pair);
-    EXPECT_EQ(clients.write(minority, "before"), done);
+    EXPECT_EQ(pair.write(minority, "before"), done);
     pair.cut();
     for (const std::string value : {"first", "second"}) {
-      EXPECT_EQ(clients.write(majority, value), done) << "a majority of the votes must answer";
-      EXPECT_EQ(clients.read(majority), reads(value));
-      EXPECT_EQ(clients.read(minority), not_available) << "a minority cannot know the newest value";
-      EXPECT_EQ(clients.write(minority, "refused " + value), not_available);
+      EXPECT_EQ(pair.write(majority, value), done) << "a majority of the votes must answer";
+      EXPECT_EQ(pair.read(majority), reads(value));
+      EXPECT_EQ(pair.read(minority), not_available) << "a minority cannot know the newest value";
+      EXPECT_EQ(pair.write(minority, "refused " + value), not_available);
     }
     pair.heal();
     for (const Side side : {minority, majority, minority}) {
-      EXPECT_TRUE(clients.read(side).available) << "the partition is over";
+      EXPECT_TRUE(pair.read(side).available) << "the partition is over";
     }
-    EXPECT_EQ(clients.write(minority, "after"), done);
-    for (const Side side : {majority, minority}) clients.read(side);
-    EXPECT_TRUE(clients.saw_one_register())
+    EXPECT_EQ(pair.write(minority, "after"), done);
+    for (const Side side : {majority, minority}) pair.read(side);
+    EXPECT_TRUE(pair.is_linearizable())
         << "each read must return the last write that was acknowledged, or a refused one that took "
            "effect later";
   }
   RegisterPair equals(RegisterPair::Options{});
-  EXPECT_EQ(equals.write(Side::left, "before"), done);
+  EXPECT_EQ(equals.write(left, "before"), done);
   equals.cut();
-  for (const Side side : {Side::left, Side::right}) {
+  for (const Side side : {left, right}) {
     EXPECT_EQ(equals.read(side), not_available) << "half of the votes is not a majority";
     EXPECT_EQ(equals.write(side, "refused"), not_available);
   }
@@ -162,10 +124,9 @@ GRADED_TEST(
 /// The partition begins when the client has its answer, and messages in flight are lost.
 void expect_an_acknowledged_write_on_both_sides(Side side) {
   RegisterPair pair({.choice = Choice::availability});
-  const RequestId write = pair.begin_write(side, "acknowledged");
-  while (!pair.answer(side, write)) {
-    ASSERT_FALSE(pair.in_flight().empty())
-        << "every message was delivered, so the write must be answered";
+  const Request write = pair.begin(side, "acknowledged");
+  while (!pair.answer(write)) {
+    ASSERT_GT(pair.in_flight(), 0U) << "every message was delivered, so the write must be answered";
     pair.deliver(0);
   }
   pair.drop_all();
@@ -176,7 +137,7 @@ void expect_an_acknowledged_write_on_both_sides(Side side) {
 
 /// Writes on both sides of the partition. Returns the newest of these writes.
 Versioned write_on_both_sides(RegisterPair& pair, Random& random, int round) {
-  for (const Side side : {Side::left, Side::right}) {
+  for (const Side side : {left, right}) {
     // In the first round the counters are equal, so the writers decide.
     const std::uint64_t writes = round == 1 ? 1 : 1 + random.below(3);
     for (std::uint64_t i = 0; i < writes; ++i) {
@@ -188,16 +149,16 @@ Versioned write_on_both_sides(RegisterPair& pair, Random& random, int round) {
           << "each write must have a newer version than the one before it";
     }
   }
-  const Versioned left = pair.held(Side::left);
-  const Versioned right = pair.held(Side::right);
-  EXPECT_NE(left.version, right.version) << "two writes must not have the same version";
-  return left.version < right.version ? right : left;
+  const Versioned one = pair.held(left);
+  const Versioned another = pair.held(right);
+  EXPECT_NE(one.version, another.version) << "two writes must not have the same version";
+  return one.version < another.version ? another : one;
 }
 
 GRADED_TEST(Cap, BothSidesGoOnAndAgreeAfterwards, 1,
             "with availability, both sides answer, and after exchange() both hold the newest "
             "version (1e.2)") {
-  for (const Side side : {Side::left, Side::right}) {
+  for (const Side side : {left, right}) {
     expect_an_acknowledged_write_on_both_sides(side);
   }
   Random random(grading::seed(), "partitions");
@@ -211,7 +172,7 @@ GRADED_TEST(Cap, BothSidesGoOnAndAgreeAfterwards, 1,
       pair.heal();
       pair.exchange();
       pair.deliver_shuffled(random);
-      for (const Side side : {Side::left, Side::right}) {
+      for (const Side side : {left, right}) {
         ASSERT_EQ(pair.held(side), newest)
             << "after the partition and exchange() the " << name(side)
             << " must hold the newest write, \"" << newest.value << "\"; it holds \""
@@ -219,19 +180,18 @@ GRADED_TEST(Cap, BothSidesGoOnAndAgreeAfterwards, 1,
         EXPECT_EQ(pair.read(side), reads(newest.value));
       }
     }
-    EXPECT_EQ(pair.write(Side::left, "whole"), done);
-    EXPECT_EQ(pair.read(Side::right), reads("whole"));
+    EXPECT_EQ(pair.write(left, "whole"), done);
+    EXPECT_EQ(pair.read(right), reads("whole"));
   }
 }
 
 /// Messages of a write arrive in any order and several times, some of them after a newer write.
 void expect_the_newer_write_to_stay(Random& random) {
-  RegisterPair pair(consistent_with_majority(Side::left));
-  const RequestId older = pair.begin_write(Side::right, "older");
-  while (!pair.answer(Side::right, older)) {
-    ASSERT_FALSE(pair.in_flight().empty())
-        << "every message was delivered, so the write must be answered";
-    const std::size_t next = random.below(pair.in_flight().size());
+  RegisterPair pair(consistent_with_majority(left));
+  const Request older = pair.begin(right, "older");
+  while (!pair.answer(older)) {
+    ASSERT_GT(pair.in_flight(), 0U) << "every message was delivered, so the write must be answered";
+    const std::size_t next = random.below(pair.in_flight());
     if (random.below(2) == 0) {
       pair.deliver_again(next);
     } else {
@@ -239,48 +199,47 @@ void expect_the_newer_write_to_stay(Random& random) {
     }
   }
   pair.cut();
-  EXPECT_EQ(pair.write(Side::left, "newer"), done);
+  EXPECT_EQ(pair.write(left, "newer"), done);
   pair.heal();
   pair.deliver_all();
-  EXPECT_EQ(pair.read(Side::left), reads("newer"))
+  EXPECT_EQ(pair.read(left), reads("newer"))
       << "late messages of the older write must not undo the newer one";
 }
 
 GRADED_TEST(Cap, LateMessagesAnswerNothing, 1,
             "late messages answer no other request and undo no newer write (1e.1, 1e.5)") {
-  const Side majority = Side::right;
-  const Side minority = Side::left;
+  const Side majority = right;
+  const Side minority = left;
   RegisterPair pair(consistent_with_majority(majority));
   EXPECT_EQ(pair.write(minority, "old"), done);
-  const RequestId slow = pair.begin_read(minority);
-  ASSERT_FALSE(pair.in_flight().empty()) << "a minority must ask its peer before it answers";
+  const Request slow = pair.begin(minority);
+  ASSERT_GT(pair.in_flight(), 0U) << "a minority must ask its peer before it answers";
   pair.deliver(0);
-  ASSERT_FALSE(pair.in_flight().empty()) << "a replica must answer Ask at once";
-  tell("the peer's answer to request " + std::to_string(slow) + " is delayed");
-  pair.report_silence(minority, slow);
-  EXPECT_EQ(*pair.answer(minority, slow), not_available);
+  ASSERT_GT(pair.in_flight(), 0U) << "a replica must answer Ask at once";
+  tell("the peer's answer to request " + std::to_string(slow.number) + " is delayed");
+  pair.report_silence(slow);
+  EXPECT_EQ(*pair.answer(slow), not_available);
 
   pair.cut();
   EXPECT_EQ(pair.write(majority, "new"), done);
   pair.heal();
-  const RequestId next = pair.begin_read(minority);
+  const Request next = pair.begin(minority);
   pair.deliver_again(0);
-  EXPECT_FALSE(pair.answer(minority, next))
-      << "only the late answer to request " << slow << " has arrived";
+  EXPECT_FALSE(pair.answer(next)) << "only the late answer to request " << slow.number
+                                  << " has arrived";
   pair.deliver_all();
-  ASSERT_TRUE(pair.answer(minority, next))
-      << "every message was delivered, so the request must be answered";
-  EXPECT_EQ(*pair.answer(minority, next), reads("new"));
+  ASSERT_TRUE(pair.answer(next)) << "every message was delivered, so the request must be answered";
+  EXPECT_EQ(*pair.answer(next), reads("new"));
 
   tell("late silence is reported, and later messages are reordered and duplicated");
-  pair.report_silence(minority, next);
-  pair.report_silence(minority, slow);
+  pair.report_silence(next);
+  pair.report_silence(slow);
   Random random(grading::seed(), "doubled");
   for (int i = 0; i < 10; ++i) {
-    const RequestId write = pair.begin_write(minority, "write " + std::to_string(i));
-    const RequestId read = pair.begin_read(majority);
+    const Request write = pair.begin(minority, "write " + std::to_string(i));
+    const Request read = pair.begin(majority);
     pair.deliver_shuffled(random);
-    ASSERT_TRUE(pair.answer(minority, write) && pair.answer(majority, read))
+    ASSERT_TRUE(pair.answer(write) && pair.answer(read))
         << "every message was delivered, so both requests must be answered";
     EXPECT_EQ(pair.read(majority), reads("write " + std::to_string(i)));
   }

@@ -1,126 +1,111 @@
 #include "graders/stage1-sockets/cap/register_pair.h"
 
+#include <fmt/format.h>
+
+#include <algorithm>
 #include <utility>
 
 #include "graders/dsl/graded_test.h"
 
-namespace octet::grading {
+namespace octet::sockets::trial {
 namespace {
 
-using namespace sockets;
+using grading::fail;
+using grading::tell;
 
 // More than any correct solution needs for one request, duplicates included.
 constexpr int most_deliveries = 1000;
 
-std::string request_name(Side at, RequestId request) {
-  return "request " + std::to_string(request) + " at the " + name(at);
+void expect_an_end(int delivered) {
+  if (delivered < most_deliveries) return;
+  fail("expected the replicas to finish the request; they still send messages after 1000");
 }
 
-std::string text(const Versioned& held) {
-  return '"' + held.value + "\" of version " + std::to_string(held.version.counter) + " by " +
-         std::to_string(held.version.writer);
+std::string text(Request request) {
+  return fmt::format("request {} at the {}", request.number, name(request.at));
 }
 
-std::string text(const Ask& ask) {
-  return "Ask " + std::to_string(ask.request);
-}
-std::string text(const Tell& tell) {
-  return "Tell " + std::to_string(tell.request) + ": " + text(tell.held);
-}
-std::string text(const Offer& offer) {
-  return "Offer " + std::to_string(offer.request) + ": " + text(offer.held);
-}
-std::string text(const Accepted& accepted) {
-  return "Accepted " + std::to_string(accepted.request);
-}
 std::string text(const PeerMessage& message) {
-  return std::visit([](const auto& known) { return text(known); }, message);
+  constexpr std::array kinds = {"Ask", "Tell", "Offer", "Accepted"};
+  const auto content = [](const auto& known) {
+    std::string shown = std::to_string(known.request);
+    if constexpr (requires { known.held; }) {
+      const Version version = known.held.version;
+      shown += fmt::format(": \"{}\" of version {} by {}", known.held.value, version.counter,
+                           version.writer);
+    }
+    return shown;
+  };
+  return fmt::format("{} {}", kinds[message.index()], std::visit(content, message));
+}
+
+/// True if some order of these operations explains their answers, when the register holds `value`.
+bool has_an_order(const std::vector<const Operation*>& open, const std::string& value) {
+  if (std::ranges::none_of(open, &Operation::has_succeeded)) return true;
+  for (const Operation* next : open) {
+    const auto is_earlier = [&](const Operation* each) {
+      return each->has_succeeded() && each->ended < next->began;
+    };
+    const bool fits = next->written || (next->has_succeeded() && next->answer->value == value);
+    if (!fits || std::ranges::any_of(open, is_earlier)) continue;
+    std::vector<const Operation*> rest = open;
+    std::erase(rest, next);
+    if (has_an_order(rest, next->written.value_or(value))) return true;
+  }
+  return false;
 }
 
 }  // namespace
 
-const char* name(Side side) {
-  return side == Side::left ? "left" : "right";
-}
-
 RegisterPair::RegisterPair(Options options) : told_(options.told) {
-  replicas_[0] = make_register({.id = options.left_id,
-                                .choice = options.choice,
-                                .votes = options.left_votes,
-                                .peer_votes = options.right_votes});
-  replicas_[1] = make_register({.id = options.right_id,
-                                .choice = options.choice,
-                                .votes = options.right_votes,
-                                .peer_votes = options.left_votes});
-  if (told_)
-    tell(std::string(options.choice == Choice::consistency ? "consistency" : "availability") +
-         ": the left has id " + std::to_string(options.left_id) + " and " +
-         std::to_string(options.left_votes) + " of the votes, the right id " +
-         std::to_string(options.right_id) + " and " + std::to_string(options.right_votes));
+  replicas_[left] = make_register({.id = options.left_id,
+                                   .choice = options.choice,
+                                   .votes = options.left_votes,
+                                   .peer_votes = options.right_votes});
+  replicas_[right] = make_register({.id = options.right_id,
+                                    .choice = options.choice,
+                                    .votes = options.right_votes,
+                                    .peer_votes = options.left_votes});
+  if (!told_) return;
+  tell(fmt::format("{}: the left has id {} and {} of the votes, the right id {} and {}",
+                   options.choice == Choice::consistency ? "consistency" : "availability",
+                   options.left_id, options.left_votes, options.right_id, options.right_votes));
 }
 
-Answer RegisterPair::read(Side at) {
-  return finish(at, begin_read(at), "read");
-}
-
-Answer RegisterPair::write(Side at, std::string value) {
-  return finish(at, begin_write(at, std::move(value)), "write");
-}
-
-Answer RegisterPair::finish(Side at, RequestId request, const std::string& what) {
-  if (!cut_) deliver_all();
-  if (!answer(at, request)) {
-    if (!cut_) {
-      fail("expected an answer to the " + what + " at the " + name(at) +
-           ", since every message was delivered; none has come");
-    }
-    report_silence(at, request);
-  }
-  return *answer(at, request);
-}
-
-RequestId RegisterPair::begin_read(Side at) {
-  const RequestId request = ++last_request_[static_cast<std::size_t>(at)];
-  if (told_) tell(request_name(at, request) + ": read");
+Request RegisterPair::begin(Side at, std::optional<std::string> value) {
+  const Request request{at, ++last_request_[at]};
+  history_.push_back({.request = request, .written = value, .began = ++step_});
+  if (told_) tell(text(request) + (value ? ": write \"" + *value + '"' : ": read"));
   RegisterEffects effects;
-  replica(at).read(request, effects);
+  if (value) {
+    replicas_[at]->write(request.number, *value, effects);
+  } else {
+    replicas_[at]->read(request.number, effects);
+  }
   carry_out(at, effects);
   return request;
 }
 
-RequestId RegisterPair::begin_write(Side at, std::string value) {
-  const RequestId request = ++last_request_[static_cast<std::size_t>(at)];
-  if (told_) tell(request_name(at, request) + ": write \"" + value + '"');
-  RegisterEffects effects;
-  replica(at).write(request, std::move(value), effects);
-  carry_out(at, effects);
-  return request;
+std::optional<Answer> RegisterPair::answer(Request request) const {
+  return std::ranges::find(history_, request, &Operation::request)->answer;
 }
 
-std::optional<Answer> RegisterPair::answer(Side at, RequestId request) const {
-  const auto& answers = answers_[static_cast<std::size_t>(at)];
-  const auto found = answers.find(request);
-  return found == answers.end() ? std::nullopt : std::optional(found->second);
-}
-
-void RegisterPair::report_silence(Side at, RequestId request) {
-  if (told_) tell(request_name(at, request) + ": the peer is silent");
+void RegisterPair::report_silence(Request request) {
+  if (told_) tell(text(request) + ": the peer is silent");
   RegisterEffects effects;
-  replica(at).peer_is_silent(request, effects);
-  carry_out(at, effects);
-  if (!answer(at, request)) {
-    fail("expected the " + std::string(name(at)) + " to answer request " + std::to_string(request) +
-         " in peer_is_silent(); it has not");
-  }
+  replicas_[request.at]->peer_is_silent(request.number, effects);
+  carry_out(request.at, effects);
+  if (answer(request)) return;
+  fail("expected an answer to " + text(request) + " in peer_is_silent(); none has come");
 }
 
 void RegisterPair::deliver(std::size_t index) {
-  const InFlight arrived = in_flight_[index];
+  const auto [to, message] = in_flight_[index];
   in_flight_.erase(in_flight_.begin() + static_cast<std::ptrdiff_t>(index));
-  if (told_) tell("the " + std::string(name(arrived.to)) + " receives " + text(arrived.message));
+  if (told_) tell(fmt::format("the {} receives {}", name(to), text(message)));
   RegisterEffects effects;
-  replica(arrived.to).receive(arrived.message, effects);
-  carry_out(arrived.to, effects);
+  replicas_[to]->receive(message, effects);
+  carry_out(to, effects);
 }
 
 void RegisterPair::deliver_again(std::size_t index) {
@@ -129,18 +114,16 @@ void RegisterPair::deliver_again(std::size_t index) {
 }
 
 void RegisterPair::deliver_all() {
-  for (int delivered = 0; !in_flight_.empty(); ++delivered) {
-    if (delivered == most_deliveries)
-      fail("expected the replicas to finish the request; they still send messages after 1000");
+  for (int delivered = 0; in_flight() > 0; ++delivered) {
+    expect_an_end(delivered);
     deliver(0);
   }
 }
 
 void RegisterPair::deliver_shuffled(Random& random) {
-  for (int delivered = 0; !in_flight_.empty(); ++delivered) {
-    if (delivered == most_deliveries)
-      fail("expected the replicas to finish the request; they still send messages after 1000");
-    const std::size_t index = random.below(in_flight_.size());
+  for (int delivered = 0; in_flight() > 0; ++delivered) {
+    expect_an_end(delivered);
+    const std::size_t index = random.below(in_flight());
     if (random.below(4) == 0) {
       deliver_again(index);
     } else {
@@ -160,10 +143,10 @@ void RegisterPair::heal() {
 }
 
 void RegisterPair::exchange() {
-  for (const Side side : {Side::left, Side::right}) {
-    if (told_) tell("the " + std::string(name(side)) + " calls exchange()");
+  for (const Side side : {left, right}) {
+    if (told_) tell(fmt::format("the {} calls exchange()", name(side)));
     RegisterEffects effects;
-    replica(side).exchange(effects);
+    replicas_[side]->exchange(effects);
     carry_out(side, effects);
   }
 }
@@ -172,34 +155,46 @@ Versioned RegisterPair::held(Side at) {
   // The test acts as the peer. No client's request has this number.
   constexpr RequestId question = 1'000'000;
   RegisterEffects effects;
-  replica(at).receive(Ask{question}, effects);
+  replicas_[at]->receive(Ask{question}, effects);
   for (const PeerMessage& message : effects.to_peer) {
     const auto* told = std::get_if<Tell>(&message);
     if (told && told->request == question) return told->held;
   }
-  fail("expected the " + std::string(name(at)) + " to answer Ask with Tell at once; it does not");
+  fail(fmt::format("expected the {} to answer Ask with Tell at once; it does not", name(at)));
+}
+
+bool RegisterPair::is_linearizable() const {
+  std::vector<const Operation*> all;
+  for (const Operation& operation : history_) all.push_back(&operation);
+  return has_an_order(all, "");
+}
+
+Answer RegisterPair::finish(Request request) {
+  if (!cut_) deliver_all();
+  if (cut_ && !answer(request)) report_silence(request);
+  if (answer(request)) return *answer(request);
+  fail("expected an answer to " + text(request) +
+       ", since every message was delivered; none has come");
 }
 
 void RegisterPair::carry_out(Side from, const RegisterEffects& effects) {
   for (const PeerMessage& message : effects.to_peer) {
-    if (cut_) {
-      if (told_) tell("lost: " + text(message) + " of the " + name(from));
-    } else {
-      in_flight_.push_back({other(from), message});
-    }
+    if (!cut_) in_flight_.push_back({other(from), message});
+    if (cut_ && told_) tell("lost: " + text(message) + " of the " + name(from));
   }
-  for (const auto& [request, answer] : effects.to_clients) record(from, request, answer);
+  for (const auto& [number, given] : effects.to_clients) record({from, number}, given);
 }
 
-void RegisterPair::record(Side from, RequestId request, const Answer& answer) {
-  if (told_) tell(request_name(from, request) + " is answered: " + testing::PrintToString(answer));
-  if (request == 0 || request > last_request_[static_cast<std::size_t>(from)]) {
-    fail("expected answers to clients' requests only; the " + std::string(name(from)) +
-         " answers request " + std::to_string(request) + ", which no client made there");
+void RegisterPair::record(Request request, const Answer& answer) {
+  if (told_) tell(text(request) + " is answered: " + testing::PrintToString(answer));
+  const auto operation = std::ranges::find(history_, request, &Operation::request);
+  if (operation == history_.end()) {
+    fail("expected answers to clients' requests only; no client has made " + text(request));
   }
-  if (!answers_[static_cast<std::size_t>(from)].emplace(request, answer).second) {
-    fail("expected one answer; " + request_name(from, request) + " is answered a second time");
-  }
+  if (operation->answer)
+    fail("expected one answer; " + text(request) + " is answered a second time");
+  operation->answer = answer;
+  operation->ended = ++step_;
 }
 
-}  // namespace octet::grading
+}  // namespace octet::sockets::trial

@@ -2,7 +2,6 @@
 
 #include <array>
 #include <cstddef>
-#include <map>
 #include <memory>
 #include <optional>
 #include <ostream>
@@ -21,22 +20,42 @@ inline std::ostream& operator<<(std::ostream& out, const Answer& answer) {
 
 }  // namespace octet::sockets
 
-namespace octet::grading {
+namespace octet::sockets::trial {
 
-enum class Side { left, right };
+enum Side { left, right };
 
 constexpr Side other(Side side) {
-  return side == Side::left ? Side::right : Side::left;
+  return side == left ? right : left;
 }
 
-const char* name(Side side);
+constexpr const char* name(Side side) {
+  return side == left ? "left" : "right";
+}
+
+/// A client's request. Both replicas number their requests from 1.
+struct Request {
+  Side at;
+  RequestId number;
+  bool operator==(const Request&) const = default;
+};
+
+/// A request as its client saw it. Steps number the requests and answers of a run.
+struct Operation {
+  Request request;
+  std::optional<std::string> written;  // nothing for a read
+  int began = 0;
+  int ended = 0;
+  std::optional<Answer> answer = {};
+
+  bool has_succeeded() const { return answer && answer->available; }
+};
 
 /// Two replicas of a register and the network between them. Every message stays in flight until the
 /// test delivers it. The test fails if a replica answers a request twice, or an unknown request.
 class RegisterPair {
  public:
   struct Options {
-    sockets::Choice choice = sockets::Choice::consistency;
+    Choice choice = Choice::consistency;
     std::uint32_t left_votes = 1;
     std::uint32_t right_votes = 1;
     std::uint32_t left_id = 3;
@@ -44,25 +63,19 @@ class RegisterPair {
     bool told = true;  // in the story; false for thousands of runs
   };
 
-  struct InFlight {
-    Side to;
-    sockets::PeerMessage message;
-  };
-
   explicit RegisterPair(Options options);
 
   // These run a whole request: they start it, deliver all messages, and report the peer's silence
   // if the network is cut. The test fails if the request is then not answered.
-  sockets::Answer read(Side at);
-  sockets::Answer write(Side at, std::string value);
+  Answer read(Side at) { return finish(begin(at)); }
+  Answer write(Side at, std::string value) { return finish(begin(at, std::move(value))); }
 
-  // These are the single steps. Both replicas number their requests from 1.
-  sockets::RequestId begin_read(Side at);
-  sockets::RequestId begin_write(Side at, std::string value);
-  std::optional<sockets::Answer> answer(Side at, sockets::RequestId request) const;
-  void report_silence(Side at, sockets::RequestId request);
+  // These are the single steps. A request without a value is a read.
+  Request begin(Side at, std::optional<std::string> value = {});
+  std::optional<Answer> answer(Request request) const;
+  void report_silence(Request request);
 
-  const std::vector<InFlight>& in_flight() const { return in_flight_; }
+  std::size_t in_flight() const { return in_flight_.size(); }
   void deliver(std::size_t index);
   void deliver_again(std::size_t index);  // a copy stays in flight
   void deliver_all();
@@ -77,20 +90,32 @@ class RegisterPair {
   void exchange();
 
   /// Asks a replica what it holds, as its peer would.
-  sockets::Versioned held(Side at);
+  Versioned held(Side at);
+
+  const std::vector<Operation>& history() const { return history_; }
+
+  /// True if each operation can be given one instant between its request and its answer, so that
+  /// each read returns the last write before it (Herlihy and Wing 1990). A refused write may take
+  /// effect at any later time, once. It tries every order, so use it for short histories only.
+  bool is_linearizable() const;
 
  private:
-  sockets::AnyRegister& replica(Side side) { return *replicas_[static_cast<std::size_t>(side)]; }
-  sockets::Answer finish(Side at, sockets::RequestId request, const std::string& what);
-  void carry_out(Side from, const sockets::RegisterEffects& effects);
-  void record(Side from, sockets::RequestId request, const sockets::Answer& answer);
+  struct InFlight {
+    Side to;
+    PeerMessage message;
+  };
+
+  Answer finish(Request request);
+  void carry_out(Side from, const RegisterEffects& effects);
+  void record(Request request, const Answer& answer);
 
   bool told_;
   bool cut_ = false;
-  std::array<std::unique_ptr<sockets::AnyRegister>, 2> replicas_;
-  std::array<sockets::RequestId, 2> last_request_ = {};
-  std::array<std::map<sockets::RequestId, sockets::Answer>, 2> answers_;
+  int step_ = 0;
+  std::array<std::unique_ptr<AnyRegister>, 2> replicas_;  // by side
+  std::array<RequestId, 2> last_request_ = {};
+  std::vector<Operation> history_;
   std::vector<InFlight> in_flight_;
 };
 
-}  // namespace octet::grading
+}  // namespace octet::sockets::trial
