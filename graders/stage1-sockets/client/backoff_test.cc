@@ -1,3 +1,5 @@
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <set>
 #include <string>
@@ -40,32 +42,16 @@ void expect_sound(DelayRange range, BackoffConfig config, std::uint64_t attempt)
                 text(range) + " with base " + in_ms(config.base) + " and cap " + in_ms(config.cap));
 }
 
-void expect_delays_in_range(BackoffConfig config, std::uint64_t seed, int attempts) {
-  const auto backoff = make_backoff(config, seed);
-  for (std::uint64_t attempt = 1; attempt <= static_cast<std::uint64_t>(attempts); ++attempt) {
-    const DelayRange range = backoff->range(attempt);
+/// Lets attempts fail, and compares each delay with the range of its attempt, from the first on.
+void expect_delays_in_range(AnyBackoff& backoff, BackoffConfig config, std::uint64_t attempts) {
+  for (std::uint64_t attempt = 1; attempt <= attempts; ++attempt) {
+    const DelayRange range = backoff.range(attempt);
     expect_sound(range, config, attempt);
-    const Clock::duration delay = backoff->next_delay();
+    const Clock::duration delay = backoff.next_delay();
     if (range.min <= delay && delay <= range.max) continue;
-    grading::fail("expected a delay in range(" + std::to_string(attempt) + ") = " + text(range) +
-                  " after failed attempt " + std::to_string(attempt) + "; next_delay() returned " +
-                  in_ms(delay) + " with seed " + std::to_string(seed));
-  }
-}
-
-/// Calls next_delay() 15 times, reset(), and next_delay() 3 times.
-void expect_reset_starts_again(std::uint64_t seed) {
-  const auto backoff = make_backoff({}, seed);
-  for (int failed = 0; failed < 15; ++failed) backoff->next_delay();
-  backoff->reset();
-  for (std::uint64_t attempt = 1; attempt <= 3; ++attempt) {
-    const DelayRange range = backoff->range(attempt);
-    const Clock::duration delay = backoff->next_delay();
-    if (range.min <= delay && delay <= range.max) continue;
-    grading::fail("expected a delay in range(" + std::to_string(attempt) + ") = " + text(range) +
-                  " for failure " + std::to_string(attempt) +
-                  " after reset(); next_delay() returned " + in_ms(delay) + " with seed " +
-                  std::to_string(seed));
+    grading::fail(fmt::format(
+        "expected a delay in range({0}) = {1} after failed attempt {0}; next_delay() returned {2}",
+        attempt, text(range), in_ms(delay)));
   }
 }
 
@@ -89,11 +75,16 @@ GRADED_TEST(Backoff, DelaysGrowTowardsTheCap, 1,
   }
   Random random(grading::seed(), "backoff seeds");
   tell("40 clients with different seeds fail 200 times each");
-  for (int i = 0; i < 40; ++i) expect_delays_in_range({}, random.next(), 200);
-  tell("20 clients with different seeds fail 15 times, succeed, and fail 3 times");
-  for (int i = 0; i < 20; ++i) expect_reset_starts_again(random.next());
+  for (int i = 0; i < 40; ++i) expect_delays_in_range(*make_backoff({}, random.next()), {}, 200);
+  tell("20 clients with different seeds fail 15 times, call reset(), and fail 3 times");
+  for (int i = 0; i < 20; ++i) {
+    const auto backoff = make_backoff({}, random.next());
+    expect_delays_in_range(*backoff, {}, 15);
+    backoff->reset();
+    expect_delays_in_range(*backoff, {}, 3);
+  }
   tell("one client fails 70000 times");
-  expect_delays_in_range({}, random.next(), 70'000);
+  expect_delays_in_range(*make_backoff({}, random.next()), {}, 70'000);
 }
 
 GRADED_TEST(Backoff, HugeAttemptsDoNotOverflow, 1,
@@ -120,7 +111,7 @@ GRADED_TEST(Backoff, HugeAttemptsDoNotOverflow, 1,
     }
     expect_sound(backoff->range(UINT64_MAX), config, UINT64_MAX);
     EXPECT_GE(backoff->range(UINT64_MAX).max, config.cap / 2);
-    expect_delays_in_range(config, grading::seed(), 200);
+    expect_delays_in_range(*make_backoff(config, grading::seed()), config, 200);
   }
 }
 

@@ -10,11 +10,9 @@
 namespace octet::sockets::trial {
 namespace {
 
-using grading::ClientRig;
-using grading::lost;
-using grading::ScriptedPeer;
 using grading::tell;
 using std::chrono::hours;
+using End = ClientRig::End;
 
 /// The bodies of all requests that the server has received and the test has not taken yet.
 std::set<std::string> received_bodies(ClientRig& rig) {
@@ -86,17 +84,15 @@ GRADED_TEST(Client, EveryEndingLosesWhatWasSent, 1,
   rig.peer.reply(rig.await_request(), "goodbye");
   rig.peer.close(rig.peer.newest());
   rig.settle();
-  EXPECT_EQ(rig.outcome(answered), grading::ok("goodbye")) << "the reply came before the end";
+  EXPECT_EQ(rig.outcome(answered), ok("goodbye")) << "the reply came before the end";
 }
 
 /// The server ends the connection while the client has sent only a part of a request.
 void expect_half_a_request_to_be_lost(const Ending& ending) {
   tell("the client sends a request larger than all buffers; the server does not read and then " +
        ending.name);
-  const std::uint32_t size = grading::more_than_buffers_hold();
-  ClientRig rig({.max_payload = size + 8});
-  rig.peer.stop_reading();
-  const std::size_t large = rig.request(std::string(size, 'x'), hours(1));
+  ClientRig rig({.max_payload = any_payload});
+  const std::size_t large = rig.request_more_than_fits(hours(1));
   rig.settle();
   ASSERT_EQ(rig.peer.accepted(), 1u);
   ending.happen(rig.peer, 0);
@@ -137,6 +133,58 @@ GRADED_TEST(Client, NoRequestIsSentTwice, 1,
   EXPECT_GT(lost_ones, 3)
       << "the server received these requests and never replied, so they must end as lost";
   rig.expect_that_it_still_works("after all");
+}
+
+void expect_closed(ClientRig& rig, std::size_t open_request, End how) {
+  rig.end(how);
+  if (how == End::close) {
+    const std::size_t after = rig.request("after close()", hours(1));
+    rig.settle();
+    EXPECT_EQ(rig.outcome(after), lost) << "a request after close() must end as lost";
+    rig.end(how);
+  }
+  rig.settle();
+  EXPECT_EQ(rig.outcome(open_request), lost);
+  rig.expect_no_work_left();
+  const std::size_t accepted = rig.peer.accepted();
+  rig.advance(std::chrono::seconds(60));
+  EXPECT_EQ(rig.peer.accepted(), accepted) << "a closed client must not connect";
+}
+
+GRADED_TEST(Client, CloseEndsEverything, 1,
+            "close() ends every request as lost and leaves no work on the event loop (1d.5)") {
+  for (const End how : {End::close, End::destroy}) {
+    {
+      ClientRig rig;
+      const std::size_t open = rig.request("outstanding", hours(1));
+      rig.await_request();
+      expect_closed(rig, open, how);
+    }
+    {
+      ClientRig rig;
+      rig.peer.stop_listening();
+      const std::size_t open = rig.request("before a retry", hours(1));
+      rig.settle();
+      rig.advance(std::chrono::nanoseconds(1));
+      rig.peer.listen_again();
+      expect_closed(rig, open, how);
+    }
+    {
+      ClientRig rig({}, 0);
+      rig.peer.ignore_attempts();
+      const std::size_t open = rig.request("while connecting", hours(1));
+      rig.settle();
+      expect_closed(rig, open, how);
+    }
+    {
+      ClientRig rig;
+      expect_closed(rig, rig.request("closed before it began", hours(1)), how);
+    }
+    ClientRig idle;
+    idle.expect_that_it_still_works("before it is idle");
+    idle.end(how);
+    idle.expect_no_work_left();
+  }
 }
 
 }  // namespace

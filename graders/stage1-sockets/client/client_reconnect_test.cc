@@ -10,10 +10,7 @@
 namespace octet::sockets::trial {
 namespace {
 
-using grading::ClientRig;
-using grading::ok;
 using grading::tell;
-using grading::timed_out;
 using std::chrono::hours;
 using std::chrono::milliseconds;
 using std::chrono::nanoseconds;
@@ -21,19 +18,13 @@ using std::chrono::seconds;
 
 /// The connection ends while one request is half sent. Another one waits behind it.
 void expect_an_unsent_request_to_wait() {
-  const std::uint32_t more_than_fits = grading::more_than_buffers_hold();
   tell("the server does not read, and resets the connection in the middle of a request");
-  ClientRig rig({.max_payload = more_than_fits + 100});
-  rig.peer.stop_reading();
-  rig.request(std::string(more_than_fits, 'x'), hours(1));
+  ClientRig rig({.max_payload = any_payload});
+  rig.request_more_than_fits(hours(1));
   rig.settle();
-  const std::size_t behind = rig.request("behind it", hours(1));
-  rig.settle();
-  rig.peer.reset(rig.peer.newest());
-  rig.peer.read_again();
-  rig.answer_until_ended({behind});
-  EXPECT_EQ(rig.outcome(behind), ok("answer to behind it"))
-      << "this request was not sent, so it must wait for the next connection";
+  rig.expect_the_next_to_arrive(
+      "this request was not sent, so it must wait for the next connection",
+      [&] { rig.peer.reset(rig.peer.newest()); });
 }
 
 GRADED_TEST(Client, WaitsForTheServerToComeBack, 1,
@@ -95,17 +86,15 @@ void expect_delay_in_range(ClientRig& rig, DelayRange range, std::uint64_t attem
 /// Each connection ends while the client reads and writes. That is one failure, although two
 /// operations report it.
 void expect_a_broken_write_to_count_once(ClientConfig config) {
-  const std::uint32_t more_than_fits = grading::more_than_buffers_hold();
   tell("the server does not read, and each connection ends in the middle of a request");
-  config.max_payload = more_than_fits + 100;
+  config.max_payload = any_payload;
   const auto declared = make_backoff(config.backoff, config.seed);
   ClientRig rig(config);
-  rig.peer.stop_reading();
-  rig.request(std::string(more_than_fits, 'x'), hours(1000));
+  rig.request_more_than_fits(hours(1000));
   rig.settle();
   ASSERT_EQ(rig.peer.accepted(), 1u);
   for (std::uint64_t attempt = 1; attempt <= 4; ++attempt) {
-    expect_delay_in_range(rig, declared->range(attempt), attempt, more_than_fits);
+    expect_delay_in_range(rig, declared->range(attempt), attempt, more_than_buffers_hold());
   }
 }
 
@@ -143,7 +132,7 @@ void expect_a_crowd_to_spread() {
   ClientConfig config = {.backoff = {.base = seconds(16), .cap = hours(1)}};
   const DelayRange range = make_backoff(config.backoff, config.seed)->range(1);
   grading::EventLoop loop;
-  grading::ScriptedPeer peer;
+  ScriptedPeer peer;
   peer.stop_reading();  // the requests do not matter here
   const auto advance = [&](Clock::duration by) {
     loop.advance(by);
@@ -258,7 +247,7 @@ GRADED_TEST(Client, OneAttemptAtATime, 1,
     EXPECT_LE(rig.peer.attempts_under_way(), 1u)
         << "after " << i << " s without an answer to the attempt";
   }
-  rig.close();
+  rig.end(ClientRig::End::close);
   rig.expect_no_work_left();
   EXPECT_EQ(rig.peer.attempts_under_way(), 0u) << "a closed client must end its attempt";
 }

@@ -5,10 +5,11 @@
 
 #include "graders/dsl/graded_test.h"
 
-namespace octet::grading {
+namespace octet::sockets::trial {
 namespace {
 
-using sockets::Reply;
+using grading::fail;
+using grading::tell;
 
 // How many handlers run before the server reads again.
 constexpr int one_turn = 1000;
@@ -19,12 +20,8 @@ constexpr std::size_t longest_quote = 100;  // of a request in its reply
 
 }  // namespace
 
-Reply ok(std::string body) {
-  return {Reply::Status::ok, std::move(body)};
-}
-
-ClientRig::ClientRig(sockets::ClientConfig config, int backlog) : peer(backlog), config_(config) {
-  client_ = sockets::make_client(loop.io(), peer.endpoint(), config);
+ClientRig::ClientRig(ClientConfig config, int backlog) : peer(backlog), config_(config) {
+  client_ = make_client(loop.io(), peer.endpoint(), config);
 }
 
 template <class Call>
@@ -60,14 +57,25 @@ void ClientRig::record(std::size_t request, Reply reply) {
   outcomes_[request] = std::move(reply);
 }
 
-void ClientRig::close() {
-  tell("the test closes the client");
-  inside([&] { client_->close(); });
+std::size_t ClientRig::request_more_than_fits(Clock::duration timeout) {
+  peer.stop_reading();
+  return request(std::string(more_than_buffers_hold(), 'x'), timeout);
 }
 
-void ClientRig::destroy() {
-  tell("the test destroys the client");
-  inside([&] { client_.reset(); });
+void ClientRig::expect_the_next_to_arrive(const std::string& why,
+                                          const std::function<void()>& meanwhile) {
+  const std::size_t next = request("the next", std::chrono::hours(1));
+  settle();
+  if (meanwhile) meanwhile();
+  peer.read_again();
+  answer_until_ended({next});
+  EXPECT_EQ(outcome(next), ok("answer to the next")) << why;
+}
+
+void ClientRig::end(End how) {
+  tell(how == End::close ? "the test closes the client" : "the test destroys the client");
+  if (how == End::close) inside([&] { client_->close(); });
+  if (how == End::destroy) inside([&] { client_.reset(); });
 }
 
 void ClientRig::settle() {
@@ -127,4 +135,4 @@ void ClientRig::expect_no_work_left() {
                                    "socket or a retry is still waiting";
 }
 
-}  // namespace octet::grading
+}  // namespace octet::sockets::trial

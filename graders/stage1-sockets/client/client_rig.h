@@ -24,12 +24,16 @@ inline std::ostream& operator<<(std::ostream& out, const Reply& reply) {
 
 }  // namespace octet::sockets
 
-namespace octet::grading {
+namespace octet::sockets::trial {
 
 /// The outcomes of a request.
-inline const sockets::Reply lost = {sockets::Reply::Status::lost};
-inline const sockets::Reply timed_out = {sockets::Reply::Status::timed_out};
-sockets::Reply ok(std::string body);
+inline const Reply lost = {Reply::Status::lost};
+inline const Reply timed_out = {Reply::Status::timed_out};
+inline Reply ok(std::string body) {
+  return {Reply::Status::ok, std::move(body)};
+}
+
+inline constexpr std::uint32_t any_payload = 64 << 20;
 
 /// A solution's client, its server, and the clock. The test controls all of them.
 ///
@@ -37,9 +41,9 @@ sockets::Reply ok(std::string body);
 /// test.
 class ClientRig {
  public:
-  explicit ClientRig(sockets::ClientConfig config = {}, int backlog = 16);
+  explicit ClientRig(ClientConfig config = {}, int backlog = 16);
 
-  EventLoop loop;
+  grading::EventLoop loop;
   ScriptedPeer peer;
 
   /// Makes a request and returns its index among all requests of this rig. The handler records the
@@ -47,13 +51,20 @@ class ClientRig {
   std::size_t request(std::string body, Clock::duration timeout, std::function<void()> then = {});
 
   /// How the request ended, or nothing if it has not ended.
-  const std::optional<sockets::Reply>& outcome(std::size_t request) const {
-    return outcomes_[request];
-  }
+  const std::optional<Reply>& outcome(std::size_t request) const { return outcomes_[request]; }
   bool has_ended(std::size_t request) const { return outcomes_[request].has_value(); }
 
-  void close();
-  void destroy();
+  /// Stops the server's reading, and makes a request of which the client can send only a part.
+  /// `max_payload` must be `any_payload`.
+  std::size_t request_more_than_fits(Clock::duration timeout);
+
+  /// Makes a request that has to wait, and lets the server read again. Fails the test with `why`
+  /// unless the request gets its reply. `meanwhile` happens while it waits.
+  void expect_the_next_to_arrive(const std::string& why,
+                                 const std::function<void()>& meanwhile = {});
+
+  enum class End { close, destroy };
+  void end(End how);
 
   Clock::duration longest_pause() const { return config_.backoff.cap; }
 
@@ -79,12 +90,12 @@ class ClientRig {
   /// Calls the client. No handler may run during the call.
   template <class Call>
   void inside(Call call);
-  void record(std::size_t request, sockets::Reply reply);
+  void record(std::size_t request, Reply reply);
 
-  sockets::ClientConfig config_;
-  std::vector<std::optional<sockets::Reply>> outcomes_;
+  ClientConfig config_;
+  std::vector<std::optional<Reply>> outcomes_;
   bool inside_client_ = false;
-  std::unique_ptr<sockets::AnyClient> client_;
+  std::unique_ptr<AnyClient> client_;
 };
 
-}  // namespace octet::grading
+}  // namespace octet::sockets::trial

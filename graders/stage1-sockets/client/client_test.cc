@@ -1,7 +1,7 @@
 // Part 1d: a client that must report correctly how each request ended. Begin with backoff_test.cc,
-// which needs no network, and continue here with deadlines. Then connections break
-// (client_endings_test.cc), come back (client_reconnect_test.cc) and are closed
-// (client_close_test.cc). The server is a script (scripted_peer.h).
+// which needs no network, and continue here with deadlines. Then connections break or are closed
+// (client_endings_test.cc) and come back (client_reconnect_test.cc). The server is a script
+// (scripted_peer.h).
 
 #include <algorithm>
 #include <memory>
@@ -14,15 +14,11 @@
 namespace octet::sockets::trial {
 namespace {
 
-using grading::ClientRig;
-using grading::lost;
-using grading::ok;
-using grading::ScriptedPeer;
 using grading::tell;
-using grading::timed_out;
 using std::chrono::hours;
 using std::chrono::nanoseconds;
 using std::chrono::seconds;
+using End = ClientRig::End;
 using Status = Reply::Status;
 
 std::string body(std::size_t request) {
@@ -49,11 +45,9 @@ std::size_t answer_in_reverse(ClientRig& rig) {
 /// A short string keeps its bytes inside itself. So when a queue of strings grows, it may move the
 /// bytes of a write in flight.
 void expect_short_requests_to_stay_whole() {
-  const std::uint32_t more_than_fits = grading::more_than_buffers_hold();
   tell("the server does not read yet, and short requests wait behind a long one");
-  ClientRig rig({.max_payload = more_than_fits + 100});
-  rig.peer.stop_reading();
-  std::vector<std::size_t> places = {rig.request(std::string(more_than_fits, 'x'), hours(1))};
+  ClientRig rig({.max_payload = any_payload});
+  std::vector<std::size_t> places = {rig.request_more_than_fits(hours(1))};
   for (std::size_t i = 1; i <= 50; ++i) {
     places.push_back(rig.request(std::to_string(i), hours(1)));
     if (i % 10 == 1) rig.settle();
@@ -67,21 +61,15 @@ void expect_short_requests_to_stay_whole() {
 
 /// The client may read this reply before it has sent the rest of the request, or after that.
 void expect_an_early_reply_to_leave_frames_whole() {
-  const std::uint32_t more_than_fits = grading::more_than_buffers_hold();
   tell("the server replies to a request of which it has read only the beginning");
-  ClientRig rig({.max_payload = more_than_fits + 64});
-  rig.peer.stop_reading();
-  rig.request(std::string(more_than_fits, 'x'), hours(1));
+  ClientRig rig({.max_payload = any_payload});
+  rig.request_more_than_fits(hours(1));
   rig.settle();
   ASSERT_EQ(rig.peer.accepted(), 1u);
   rig.peer.reply(0, rig.peer.next_number(0), "I know enough");
   rig.settle();
-  const std::size_t next = rig.request("the next", hours(1));
-  rig.settle();
-  rig.peer.read_again();
-  rig.answer_until_ended({next});
-  EXPECT_EQ(rig.outcome(next), ok("answer to the next"))
-      << "the server must find the next frame behind the request that has its reply";
+  rig.expect_the_next_to_arrive(
+      "the server must find the next frame behind the request that has its reply");
 }
 
 GRADED_TEST(
@@ -130,20 +118,14 @@ void expect_exact_deadlines(ClientRig& rig) {
 
 /// A deadline must not leave half a frame in the stream.
 void expect_a_deadline_to_leave_frames_whole() {
-  const std::uint32_t more_than_fits = grading::more_than_buffers_hold();
   tell("the server does not read, and a request times out after a part of it was sent");
-  ClientRig rig({.max_payload = more_than_fits + 64});
-  rig.peer.stop_reading();
-  const std::size_t large = rig.request(std::string(more_than_fits, 'x'), seconds(1));
+  ClientRig rig({.max_payload = any_payload});
+  const std::size_t large = rig.request_more_than_fits(seconds(1));
   rig.settle();
   rig.advance(seconds(1));
   EXPECT_EQ(rig.outcome(large), timed_out);
-  const std::size_t next = rig.request("the next", hours(1));
-  rig.settle();
-  rig.peer.read_again();
-  rig.answer_until_ended({next});
-  EXPECT_EQ(rig.outcome(next), ok("answer to the next"))
-      << "the server must find the next frame behind the request that timed out";
+  rig.expect_the_next_to_arrive(
+      "the server must find the next frame behind the request that timed out");
 }
 
 GRADED_TEST(Client, DeadlinesCoverTheWholeWait, 1,
@@ -315,18 +297,12 @@ GRADED_TEST(Client, HandlersMayDoAnything, 1,
     rig.settle();
     EXPECT_EQ(rig.outcome(chained), ok("three"));
   }
-  for (const bool destroy : {false, true}) {
+  for (const End how : {End::close, End::destroy}) {
     for (const Status why : {Status::ok, Status::timed_out, Status::lost}) {
       ClientRig rig;
       const std::size_t waiting = rig.request("waiting", hours(1));
       rig.await_request();
-      const std::size_t last = rig.request("last", seconds(1), [&] {
-        if (destroy) {
-          rig.destroy();
-        } else {
-          rig.close();
-        }
-      });
+      const std::size_t last = rig.request("last", seconds(1), [&] { rig.end(how); });
       rig.settle();
       const auto received = rig.peer.take_requests();
       if (why == Status::timed_out) rig.advance(seconds(1));
@@ -336,8 +312,7 @@ GRADED_TEST(Client, HandlersMayDoAnything, 1,
       if (received.empty()) rig.advance(seconds(1));
       rig.settle();
       ASSERT_TRUE(rig.has_ended(last));
-      EXPECT_EQ(rig.outcome(waiting), lost)
-          << "the client was " << (destroy ? "destroyed" : "closed");
+      EXPECT_EQ(rig.outcome(waiting), lost) << "the handler has ended the client";
       rig.expect_no_work_left();
     }
   }

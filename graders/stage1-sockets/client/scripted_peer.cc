@@ -2,11 +2,10 @@
 
 #include <arpa/inet.h>
 #include <endian.h>
-#include <fcntl.h>
+#include <fmt/format.h>
 #include <netinet/in.h>
 #include <poll.h>
 #include <sys/socket.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -20,8 +19,11 @@
 #include "graders/dsl/net/tcp_table.h"
 #include "graders/stage1-sockets/echo/frames.h"
 
-namespace octet::grading {
+namespace octet::sockets::trial {
 namespace {
+
+using grading::fail;
+using grading::tell;
 
 constexpr int state_syn_sent = 2;  // of TcpEnd
 constexpr std::size_t header_bytes = 4;
@@ -32,39 +34,27 @@ constexpr int receive_buffer = 128 << 10;
   throw std::system_error(errno, std::generic_category(), what);
 }
 
-sockaddr_in loopback(std::uint16_t port) {
-  sockaddr_in address = {};
-  address.sin_family = AF_INET;
-  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  address.sin_port = htons(port);
-  return address;
-}
-
-int new_socket() {
-  const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-  if (socket < 0) system_failed("socket");
+Descriptor new_socket() {
+  Descriptor socket(::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+  if (!socket.is_open()) system_failed("socket");
   return socket;
 }
 
 /// Takes any port if it is 0.
-int bound_socket(std::uint16_t port) {
-  const int socket = new_socket();
+Descriptor bound_socket(std::uint16_t port) {
+  Descriptor socket = new_socket();
   const int on = 1;
-  setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
-  const sockaddr_in address = loopback(port);
-  if (bind(socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
-    system_failed("bind");
-  }
+  setsockopt(socket.number(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+  const Endpoint at(asio::ip::address_v4::loopback(), port);
+  if (bind(socket.number(), at.data(), sizeof(sockaddr_in)) != 0) system_failed("bind");
   return socket;
 }
 
 std::uint16_t local_port(int socket) {
-  sockaddr_in address = {};
-  socklen_t size = sizeof address;
-  if (getsockname(socket, reinterpret_cast<sockaddr*>(&address), &size) != 0) {
-    system_failed("getsockname");
-  }
-  return ntohs(address.sin_port);
+  Endpoint at;
+  socklen_t size = sizeof(sockaddr_in);
+  if (getsockname(socket, at.data(), &size) != 0) system_failed("getsockname");
+  return at.port();
 }
 
 /// The number in the beginning of a request.
@@ -96,32 +86,20 @@ std::uint32_t more_than_buffers_hold() {
   return payload - std::uint32_t{number_bytes};
 }
 
-ScriptedPeer::ScriptedPeer(int backlog) : reserved_(bound_socket(0)), port_(local_port(reserved_)) {
+ScriptedPeer::ScriptedPeer(int backlog)
+    : reserved_(bound_socket(0)), port_(local_port(reserved_.number())) {
   listen(backlog);
-}
-
-ScriptedPeer::~ScriptedPeer() {
-  for (const Connection& connection : connections_) {
-    if (connection.socket >= 0) ::close(connection.socket);
-  }
-  for (const int filler : fillers_) ::close(filler);
-  if (listener_ >= 0) ::close(listener_);
-  ::close(reserved_);
-}
-
-sockets::Endpoint ScriptedPeer::endpoint() const {
-  return {asio::ip::address_v4::loopback(), port_};
 }
 
 void ScriptedPeer::listen(int backlog) {
   listener_ = bound_socket(port_);
-  setsockopt(listener_, SOL_SOCKET, SO_RCVBUF, &receive_buffer, sizeof receive_buffer);
-  if (::listen(listener_, backlog) != 0) system_failed("listen");
+  setsockopt(listener_.number(), SOL_SOCKET, SO_RCVBUF, &receive_buffer, sizeof receive_buffer);
+  if (::listen(listener_.number(), backlog) != 0) system_failed("listen");
 }
 
 void ScriptedPeer::stop_listening() {
   tell("the server refuses connections");
-  ::close(std::exchange(listener_, -1));
+  listener_.close();
 }
 
 void ScriptedPeer::listen_again() {
@@ -132,27 +110,23 @@ void ScriptedPeer::listen_again() {
 void ScriptedPeer::ignore_attempts() {
   tell("the server's queue is full: attempts to connect get no answer");
   ignores_ = true;
-  const sockaddr_in address = loopback(port_);
   while (attempts_under_way() == 0) {
-    fillers_.push_back(new_socket());
-    const auto* const to = reinterpret_cast<const sockaddr*>(&address);
-    if (connect(fillers_.back(), to, sizeof address) != 0 && errno != EINPROGRESS) {
+    const int filler = fillers_.emplace_back(new_socket()).number();
+    if (connect(filler, endpoint().data(), sizeof(sockaddr_in)) != 0 && errno != EINPROGRESS) {
       system_failed("connect");
     }
-    pollfd established = {.fd = fillers_.back(), .events = POLLOUT, .revents = 0};
+    pollfd established = {.fd = filler, .events = POLLOUT, .revents = 0};
     constexpr int long_for_loopback_ms = 50;
     poll(&established, 1, long_for_loopback_ms);
   }
-  ::close(fillers_.back());
   fillers_.pop_back();
 }
 
 std::size_t ScriptedPeer::attempts_under_way() const {
-  const std::vector<TcpEnd> table = tcp_table();
-  return static_cast<std::size_t>(
-      std::count_if(table.begin(), table.end(), [this](const TcpEnd& end) {
-        return end.remote_port == port_ && end.state == state_syn_sent;
-      }));
+  const auto waits = [this](const grading::TcpEnd& end) {
+    return end.remote_port == port_ && end.state == state_syn_sent;
+  };
+  return static_cast<std::size_t>(std::ranges::count_if(grading::tcp_table(), waits));
 }
 
 void ScriptedPeer::stop_reading() {
@@ -167,11 +141,11 @@ void ScriptedPeer::read_again() {
 
 void ScriptedPeer::expect(std::string body) {
   const auto payload = static_cast<std::uint32_t>(number_bytes + body.size());
-  expected_.push_back({sockets::trial::header(payload), std::move(body)});
+  expected_.push_back({header(payload), std::move(body)});
 }
 
 bool ScriptedPeer::look() {
-  bool something = !ignores_ && listener_ >= 0 && accept_all();
+  bool something = !ignores_ && listener_.is_open() && accept_all();
   for (std::size_t i = 0; i < connections_.size(); ++i) {
     if (!is_open(i)) continue;
     something |= write_all(connections_[i]);
@@ -183,9 +157,9 @@ bool ScriptedPeer::look() {
 bool ScriptedPeer::accept_all() {
   bool something = false;
   for (;;) {
-    const int socket = accept4(listener_, nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC);
+    const int socket = accept4(listener_.number(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC);
     if (socket < 0) return something;
-    connections_.push_back({.socket = socket});
+    connections_.push_back({.socket = Descriptor(socket)});
     tell("the server accepts connection " + std::to_string(newest()));
     something = true;
   }
@@ -195,7 +169,7 @@ bool ScriptedPeer::read_all(std::size_t index) {
   bool something = false;
   static char buffer[64 << 10];
   for (;;) {
-    const ssize_t count = recv(connections_[index].socket, buffer, sizeof buffer, 0);
+    const ssize_t count = recv(socket_of(index), buffer, sizeof buffer, 0);
     if (count < 0 && errno == EAGAIN) break;
     something = true;
     if (count > 0) {
@@ -204,7 +178,7 @@ bool ScriptedPeer::read_all(std::size_t index) {
     }
     tell("the client ends connection " + std::to_string(index));
     recognise(index);
-    end(index);
+    connections_[index].socket.close();
     return true;
   }
   recognise(index);
@@ -240,19 +214,19 @@ ScriptedPeer::Expected* ScriptedPeer::complete_in(std::string_view bytes) {
   const auto request = std::ranges::find_if(expected_, may_be);
   if (request == expected_.end()) {
     fail("expected a frame with a number and the body of a request; the client sends " +
-         show(bytes));
+         grading::show(bytes));
   }
   if (bytes.size() < body_at + request->body.size()) return nullptr;
   if (body.starts_with(request->body)) return &*request;
   fail("the body of a request must arrive unchanged: " +
-       difference(body.substr(0, request->body.size()), request->body));
+       grading::difference(body.substr(0, request->body.size()), request->body));
 }
 
 bool ScriptedPeer::write_all(Connection& connection) {
   bool something = false;
   while (!connection.unsent.empty()) {
-    const ssize_t count =
-        ::send(connection.socket, connection.unsent.data(), connection.unsent.size(), MSG_NOSIGNAL);
+    const ssize_t count = ::send(connection.socket.number(), connection.unsent.data(),
+                                 connection.unsent.size(), MSG_NOSIGNAL);
     if (count <= 0) return something;
     connection.unsent.erase(0, static_cast<std::size_t>(count));
     something = true;
@@ -260,32 +234,17 @@ bool ScriptedPeer::write_all(Connection& connection) {
   return something;
 }
 
-void ScriptedPeer::end(std::size_t connection) {
-  ::close(std::exchange(connections_[connection].socket, -1));
-}
-
 void ScriptedPeer::expect_one_connection() const {
   if (!reads_) return;  // it may have ended one that is open here
-  const auto open = std::count_if(connections_.begin(), connections_.end(),
-                                  [](const Connection& one) { return one.socket >= 0; });
-  if (open > 1) {
-    fail("expected at most one connection; the client has " + std::to_string(open));
-  }
-}
-
-std::vector<ScriptedPeer::Request> ScriptedPeer::take_requests() {
-  return std::exchange(requests_, {});
+  const auto open = std::ranges::count_if(connections_, &Descriptor::is_open, &Connection::socket);
+  if (open > 1) fail(fmt::format("expected at most one connection; the client has {}", open));
 }
 
 std::uint64_t ScriptedPeer::next_number(std::size_t connection) const {
   char bytes[header_bytes + number_bytes];
-  const ssize_t count = recv(connections_[connection].socket, bytes, sizeof bytes, MSG_PEEK);
+  const ssize_t count = recv(socket_of(connection), bytes, sizeof bytes, MSG_PEEK);
   if (count != ssize_t{sizeof bytes}) fail("expected the client to send a request");
   return number_in({bytes, sizeof bytes});
-}
-
-void ScriptedPeer::reply(const Request& to, std::string_view body) {
-  reply(to.connection, to.number, body);
 }
 
 void ScriptedPeer::reply(std::size_t connection, std::uint64_t number, std::string_view body) {
@@ -293,7 +252,7 @@ void ScriptedPeer::reply(std::size_t connection, std::uint64_t number, std::stri
        std::to_string(connection) + ": " + shown(std::string(body)));
   const std::uint64_t first = htobe64(number);
   const std::string_view bytes(reinterpret_cast<const char*>(&first), number_bytes);
-  send(connection, sockets::trial::frame(std::string(bytes) + std::string(body)));
+  send(connection, frame(std::string(bytes) + std::string(body)));
 }
 
 void ScriptedPeer::send(std::size_t connection, std::string bytes) {
@@ -305,21 +264,21 @@ void ScriptedPeer::send(std::size_t connection, std::string bytes) {
 void ScriptedPeer::close(std::size_t connection) {
   if (!is_open(connection)) return;
   tell("the server closes connection " + std::to_string(connection));
-  end(connection);
+  connections_[connection].socket.close();
 }
 
 void ScriptedPeer::shut_down_sending(std::size_t connection) {
   if (!is_open(connection)) return;
   tell("the server sends no more on connection " + std::to_string(connection));
-  shutdown(connections_[connection].socket, SHUT_WR);
+  shutdown(socket_of(connection), SHUT_WR);
 }
 
 void ScriptedPeer::reset(std::size_t connection) {
   if (!is_open(connection)) return;
   tell("the server resets connection " + std::to_string(connection));
   const linger abort = {.l_onoff = 1, .l_linger = 0};
-  setsockopt(connections_[connection].socket, SOL_SOCKET, SO_LINGER, &abort, sizeof abort);
-  end(connection);
+  setsockopt(socket_of(connection), SOL_SOCKET, SO_LINGER, &abort, sizeof abort);
+  connections_[connection].socket.close();
 }
 
-}  // namespace octet::grading
+}  // namespace octet::sockets::trial

@@ -2,14 +2,15 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
+#include "runtime/descriptor.h"
 #include "stage1-sockets/api/solution.h"
 
-namespace octet::grading {
+namespace octet::sockets::trial {
 
 /// A server that does only what the test says, step by step. It uses non-blocking sockets and no
 /// event loop. It reads everything that comes, and it replies to nothing by itself.
@@ -27,11 +28,8 @@ class ScriptedPeer {
 
   /// Starts listening. `backlog` is that of listen(2).
   explicit ScriptedPeer(int backlog = 16);
-  ~ScriptedPeer();
-  ScriptedPeer(const ScriptedPeer&) = delete;
-  ScriptedPeer& operator=(const ScriptedPeer&) = delete;
 
-  sockets::Endpoint endpoint() const;
+  Endpoint endpoint() const { return {asio::ip::address_v4::loopback(), port_}; }
 
   /// Refuses connections until listen_again().
   void stop_listening();
@@ -61,15 +59,15 @@ class ScriptedPeer {
   /// The number of connections accepted so far, and the newest of them.
   std::size_t accepted() const { return connections_.size(); }
   std::size_t newest() const { return connections_.size() - 1; }
-  bool is_open(std::size_t connection) const { return connections_[connection].socket >= 0; }
+  bool is_open(std::size_t connection) const { return connections_[connection].socket.is_open(); }
 
   /// Returns all requests received since the last call, in order.
-  std::vector<Request> take_requests();
+  std::vector<Request> take_requests() { return std::exchange(requests_, {}); }
 
   /// The number of the request that the server would read next.
   std::uint64_t next_number(std::size_t connection) const;
 
-  void reply(const Request& to, std::string_view body);
+  void reply(const Request& to, std::string_view body) { reply(to.connection, to.number, body); }
   void reply(std::size_t connection, std::uint64_t number, std::string_view body);
   /// Sends any bytes.
   void send(std::size_t connection, std::string bytes);
@@ -80,7 +78,7 @@ class ScriptedPeer {
 
  private:
   struct Connection {
-    int socket = -1;
+    Descriptor socket;
     std::string received = {};  // the beginning of a frame
     std::string unsent = {};
   };
@@ -97,14 +95,14 @@ class ScriptedPeer {
   bool write_all(Connection& connection);
   void recognise(std::size_t connection);
   Expected* complete_in(std::string_view bytes);
-  void end(std::size_t connection);
+  int socket_of(std::size_t connection) const { return connections_[connection].socket.number(); }
 
-  int listener_ = -1;
-  int reserved_ = -1;  // never listens, but keeps the port while nobody does
+  Descriptor listener_;
+  Descriptor reserved_;  // never listens, but keeps the port while nobody does
   std::uint16_t port_ = 0;
   bool ignores_ = false;
   bool reads_ = true;
-  std::vector<int> fillers_;
+  std::vector<Descriptor> fillers_;
   std::vector<Connection> connections_;
   std::vector<Request> requests_;
   std::vector<Expected> expected_;
@@ -114,4 +112,4 @@ class ScriptedPeer {
 /// server has read everything, what is left does not fit either.
 std::uint32_t more_than_buffers_hold();
 
-}  // namespace octet::grading
+}  // namespace octet::sockets::trial
