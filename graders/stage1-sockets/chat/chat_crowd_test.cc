@@ -4,7 +4,6 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/server_process.h"
 #include "graders/dsl/random.h"
 #include "graders/stage1-sockets/chat/chat_guest.h"
 #include "graders/stage1-sockets/servers.h"
@@ -12,26 +11,7 @@
 namespace octet::sockets::trial {
 namespace {
 
-using grading::Guest;
-using grading::lines_of;
 using grading::Random;
-using grading::ServerProcess;
-using grading::tell;
-
-using Guests = std::vector<std::unique_ptr<Guest>>;
-
-/// Guests with these names, all in the room "den". Each has received the JOINED of the later ones.
-Guests in_the_den(ServerProcess& server, const std::vector<std::string>& names,
-                  const std::vector<int>& receive_buffers) {
-  Guests guests;
-  for (std::size_t i = 0; i < names.size(); ++i) {
-    guests.push_back(std::make_unique<Guest>(
-        server, names[i], grading::Wire::Options{.receive_buffer = receive_buffers[i]}));
-    guests.back()->join("den");
-    for (std::size_t k = 0; k < i; ++k) guests[k]->expect("JOINED den " + names[i]);
-  }
-  return guests;
-}
 
 std::string message(const Guest& speaker, const std::string& text) {
   return "MSG den " + speaker.name() + " " + text + "\n";
@@ -68,17 +48,16 @@ void expect_every_line(const Guest& listener, std::string_view heard, const Gues
     while (who < speakers.size() && !line.starts_with("MSG den " + speakers[who]->name() + " "))
       ++who;
     if (who == speakers.size()) {
-      grading::fail(listener.name() + " received a line that nobody sent: \"" + line.substr(0, 60) +
-                    '"');
+      fail(listener.name() + " received a line that nobody sent: \"" + line.substr(0, 60) + '"');
     }
     const auto& lines = said[who];
     if (next[who] < lines.size() && line + "\n" == lines[next[who]]) {
       ++next[who];
       continue;
     }
-    grading::fail(listener.name() + " expected line " + std::to_string(next[who]) + " of " +
-                  speakers[who]->name() + " and received \"" + line.substr(0, 60) + "\" (" +
-                  std::to_string(line.size()) + " bytes): reordered, duplicated, or damaged");
+    fail(listener.name() + " expected line " + std::to_string(next[who]) + " of " +
+         speakers[who]->name() + " and received \"" + line.substr(0, 60) + "\" (" +
+         std::to_string(line.size()) + " bytes): reordered, duplicated, or damaged");
   }
 }
 
@@ -90,8 +69,7 @@ void expect_short_lines_to_stay_whole() {
   Guest ann(server, "a");
   ann.join("d");
   Guest bob(server, "b", {.receive_buffer = 4096});
-  bob.join("d");
-  ann.expect("JOINED d b");
+  bob.join("d", {&ann});
   std::string heard;
   int line = 0;
   const auto say_1000 = [&] {
@@ -108,15 +86,17 @@ void expect_short_lines_to_stay_whole() {
   constexpr std::size_t some = 50'000;  // bytes that the system does not take
   while (heard.size() < bob.wire().written_by_server() + some && line < 300'000) say_1000();
   if (bob.wire().receive(heard.size()) == heard) return;
-  grading::fail("b expected all " + std::to_string(line) +
-                " short lines whole and in order; some are lost or damaged");
+  fail("b expected all " + std::to_string(line) +
+       " short lines whole and in order; some are lost or damaged");
 }
 
 GRADED_TEST(Chat, LinesStayWholeAndInOrder, 2,
             "each member gets every speaker's lines whole, once and in order (1c.1, 1c.4)") {
   Random random(grading::seed(), "crowd");
   ServerProcess server(chat_server({.max_line = 1 << 20, .max_queued_bytes = 64 << 20}));
-  Guests guests = in_the_den(server, {"ann", "bob", "cat"}, {0, 0, 4096});
+  Guests guests;
+  for (const char* name : {"ann", "bob"}) add_to_the_den(guests, server, name);
+  add_to_the_den(guests, server, "cat", {.receive_buffer = 4096});
   std::vector<std::string> bytes(guests.size());
   std::vector<std::vector<std::string>> said(guests.size());
   std::size_t total = 0;

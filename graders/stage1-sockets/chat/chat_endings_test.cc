@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/server_process.h"
 #include "graders/dsl/random.h"
 #include "graders/stage1-sockets/chat/chat_guest.h"
 #include "graders/stage1-sockets/servers.h"
@@ -13,10 +12,7 @@
 namespace octet::sockets::trial {
 namespace {
 
-using grading::Guest;
 using grading::Random;
-using grading::ServerProcess;
-using grading::tell;
 
 /// One way for a member to end.
 struct Ending {
@@ -62,16 +58,15 @@ GRADED_TEST(Chat, EveryEndingIsOneLeave, 2,
   for (const Ending& ending : endings()) {
     tell("bob ends by " + ending.name);
     Guest bob(server, "bob");
-    bob.join("den");
-    bob.join("two");
+    bob.join("den", {&ann});
+    bob.join("two", {&ann});
     bob.join("alone");
-    ann.expect({"JOINED den bob", "JOINED two bob"});
     ending.happen(bob);
     std::vector<std::string> heard = {ann.hear(), ann.hear()};
     std::sort(heard.begin(), heard.end());
     if (heard != std::vector<std::string>{"LEFT den bob", "LEFT two bob"}) {
-      grading::fail("ann expected LEFT den bob and LEFT two bob, and received \"" + heard[0] +
-                    "\" and \"" + heard[1] + "\"; bob had ended by " + ending.name);
+      fail("ann expected LEFT den bob and LEFT two bob, and received \"" + heard[0] + "\" and \"" +
+           heard[1] + "\"; bob had ended by " + ending.name);
     }
     ann.expect_only("den", "ann");
     ann.expect_only("two", "ann");
@@ -99,8 +94,8 @@ void expect_one_to_get_the_name(ServerProcess& server) {
   std::vector<std::string> heard = {first.hear(), second.hear()};
   std::sort(heard.begin(), heard.end());
   if (heard[0].starts_with("ERROR ") && heard[1] == "WELCOME dan") return;
-  grading::fail("expected one WELCOME and one ERROR for the same name; the clients received \"" +
-                heard[0] + "\" and \"" + heard[1] + '"');
+  fail("expected one WELCOME and one ERROR for the same name; the clients received \"" + heard[0] +
+       "\" and \"" + heard[1] + '"');
 }
 
 GRADED_TEST(Chat, ANameHasOneOwner, 2,
@@ -112,18 +107,16 @@ GRADED_TEST(Chat, ANameHasOneOwner, 2,
   for (const Ending& ending : endings()) {
     const bool is_abrupt = ending.name == "close" || ending.name == "reset";
     tell("bob ends by " + ending.name + (is_abrupt ? " while the server writes a lot to him" : ""));
-    auto bob = std::make_unique<Guest>(
-        server, "bob", grading::Wire::Options{.receive_buffer = is_abrupt ? 4096 : 0});
-    bob->join("den");
-    ann.expect("JOINED den bob");
+    auto bob = std::make_unique<Guest>(server, "bob",
+                                       Wire::Options{.receive_buffer = is_abrupt ? 4096 : 0});
+    bob->join("den", {&ann});
     if (is_abrupt) write_a_lot(ann);
     ending.happen(*bob);
     ann.expect("LEFT den bob");
 
     tell("ann has received his LEFT, so his name is free");
     Guest next(server, "bob");
-    next.join("den");
-    ann.expect("JOINED den bob");
+    next.join("den", {&ann});
     tell("the old bob closes his side of the connection only now");
     bob.reset();
     server.settle();
@@ -152,13 +145,13 @@ void expect_all(Guest& guest, std::vector<std::string> said, std::vector<std::st
   std::sort(left.begin(), left.end());
   std::sort(leaves.begin(), leaves.end());
   if (messages != said) {
-    grading::fail(guest.name() + " expected the " + std::to_string(said.size()) +
-                  " lines of m0-ann in order, and received " + std::to_string(messages.size()) +
-                  " lines, or another order");
+    fail(guest.name() + " expected the " + std::to_string(said.size()) +
+         " lines of m0-ann in order, and received " + std::to_string(messages.size()) +
+         " lines, or another order");
   }
   if (left != leaves) {
-    grading::fail(guest.name() + " expected one LEFT for each of " + std::to_string(leaves.size()) +
-                  " members that ended, and received " + std::to_string(left.size()));
+    fail(guest.name() + " expected one LEFT for each of " + std::to_string(leaves.size()) +
+         " members that ended, and received " + std::to_string(left.size()));
   }
 }
 
@@ -169,15 +162,10 @@ GRADED_TEST(Chat, MembersMayEndInsideABroadcast, 2,
   Guest ann(server, "m0-ann");
   ann.join("den");
   for (int round = 0; round < 4; ++round) {
-    std::vector<std::unique_ptr<Guest>> members;
+    Guests members;
     for (int i = 1; i < 10; ++i) {
-      members.push_back(std::make_unique<Guest>(server, "m" + std::to_string(i),
-                                                grading::Wire::Options{.receive_buffer = 4096}));
-      members.back()->join("den");
+      add_to_the_den(members, server, "m" + std::to_string(i), {.receive_buffer = 4096});
       ann.expect("JOINED den m" + std::to_string(i));
-      for (auto& earlier : members) {
-        if (earlier != members.back()) earlier->expect("JOINED den m" + std::to_string(i));
-      }
     }
     std::vector<std::string> said;
     std::string sent;
@@ -238,7 +226,7 @@ GRADED_TEST(Chat, NothingStaysBehind, 1,
   ServerProcess server(chat_server({.max_line = 250'000, .max_queued_bytes = 4 << 20}));
   const std::string text(200'000, 'x');
   const auto visit = [&](int visitors) {
-    std::vector<std::unique_ptr<Guest>> guests;
+    Guests guests;
     for (int i = 0; i < visitors; ++i) {
       guests.push_back(std::make_unique<Guest>(server, "guest" + std::to_string(i)));
       const std::string room = "room" + std::to_string(i / 5);
@@ -268,8 +256,7 @@ GRADED_TEST(Chat, NothingStaysBehind, 1,
   Guest ann(server, "ann");
   ann.join("den");
   Guest bob(server, "bob", {.receive_buffer = 4096});
-  bob.join("den");
-  ann.expect("JOINED den bob");
+  bob.join("den", {&ann});
   ann.say("SAY den " + text);
   ann.expect("MSG den ann " + text);
   Guest silent = Guest::without_name(server, "silent");
@@ -277,7 +264,7 @@ GRADED_TEST(Chat, NothingStaysBehind, 1,
 
   ServerProcess full(chat_server(), {.name = "a server that waits for a descriptor"});
   full.limit_descriptors(0);
-  grading::Wire outside(full, {.name = "client that was not accepted"});
+  Wire outside(full, {.name = "client that was not accepted"});
   full.settle();
   full.stop();
 }

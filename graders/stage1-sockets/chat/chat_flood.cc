@@ -5,7 +5,7 @@
 
 #include "graders/dsl/graded_test.h"
 
-namespace octet::grading {
+namespace octet::sockets::trial {
 namespace {
 
 constexpr std::size_t longest_text = 4000;
@@ -83,4 +83,4 @@ std::vector<int> Flood::numbers_of(const Guest& guest, std::string_view heard) c
   return numbers;
 }
 
-}  // namespace octet::grading
+}  // namespace octet::sockets::trial

@@ -9,7 +9,7 @@
 #include "graders/dsl/net/server_process.h"
 #include "graders/stage1-sockets/chat/chat_guest.h"
 
-namespace octet::grading {
+namespace octet::sockets::trial {
 
 /// Numbered lines that one guest sends to the room "den", and what the members receive. Create it
 /// when all members have joined.
@@ -50,4 +50,4 @@ class Flood {
   std::vector<std::string> leaves_;
 };
 
-}  // namespace octet::grading
+}  // namespace octet::sockets::trial

@@ -5,7 +5,9 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/net/bytes.h"
 
-namespace octet::grading {
+namespace octet::sockets::trial {
+
+using grading::show;
 
 Guest::Guest(ServerProcess& server, std::string name, Wire::Options options, Nameless)
     : name_(name),
@@ -47,9 +49,10 @@ void Guest::expect_error(std::string_view about) {
   fail(name_ + " expected \"ERROR <reason>\" for " + show(about) + " and received " + show(heard));
 }
 
-void Guest::join(const std::string& room) {
+void Guest::join(const std::string& room, const std::vector<Guest*>& members) {
   say("JOIN " + room);
   expect("JOINED " + room + " " + name_);
+  for (Guest* member : members) member->expect("JOINED " + room + " " + name_);
 }
 
 std::vector<std::string> Guest::hear_until_now(const std::string& room,
@@ -72,6 +75,14 @@ void Guest::expect_only(const std::string& room, const std::string& members) {
   if (!heard.empty()) fail(name_ + " expected no line and received " + show(heard.front()));
 }
 
+Guest& add_to_the_den(Guests& guests, ServerProcess& server, const std::string& name,
+                      Wire::Options options) {
+  auto guest = std::make_unique<Guest>(server, name, std::move(options));
+  guest->join("den");
+  for (const auto& earlier : guests) earlier->expect("JOINED den " + name);
+  return *guests.emplace_back(std::move(guest));
+}
+
 std::vector<std::string> lines_of(std::string_view text) {
   std::vector<std::string> lines;
   while (!text.empty()) {
@@ -83,4 +94,4 @@ std::vector<std::string> lines_of(std::string_view text) {
   return lines;
 }
 
-}  // namespace octet::grading
+}  // namespace octet::sockets::trial

@@ -2,13 +2,20 @@
 
 #include <cstddef>
 #include <initializer_list>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "graders/dsl/graded_test.h"
 #include "graders/dsl/net/wire.h"
 
-namespace octet::grading {
+namespace octet::sockets::trial {
+
+using grading::fail;
+using grading::ServerProcess;
+using grading::tell;
+using grading::Wire;
 
 /// A client of a chat server. It sends and receives lines.
 class Guest {
@@ -34,8 +41,8 @@ class Guest {
   /// Fails the test unless the next line is an ERROR with a reason.
   void expect_error(std::string_view about);
 
-  /// Joins a room and waits for its JOINED.
-  void join(const std::string& room);
+  /// Joins a room. This guest and these members must receive the JOINED.
+  void join(const std::string& room, const std::vector<Guest*>& members = {});
 
   /// Sends WHO and returns all lines that come before the reply. These are all lines that the
   /// server has sent to this client until now.
@@ -52,6 +59,12 @@ class Guest {
   Wire wire_;
 };
 
+using Guests = std::vector<std::unique_ptr<Guest>>;
+
+/// Adds a guest who joins the room "den", in which the other `guests` are.
+Guest& add_to_the_den(Guests& guests, ServerProcess& server, const std::string& name,
+                      Wire::Options options = {});
+
 std::vector<std::string> lines_of(std::string_view text);
 
-}  // namespace octet::grading
+}  // namespace octet::sockets::trial

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/server_process.h"
 #include "graders/dsl/random.h"
 #include "graders/stage1-sockets/chat/chat_guest.h"
 #include "graders/stage1-sockets/servers.h"
@@ -13,9 +12,7 @@
 namespace octet::sockets::trial {
 namespace {
 
-using grading::Guest;
 using grading::Random;
-using grading::ServerProcess;
 
 const std::vector<std::string> all_names = {"ann", "bob", "cat", "dan", "eve"};
 const std::vector<std::string> all_rooms = {"attic", "cellar", "garden"};
@@ -97,8 +94,7 @@ class Party {
     while (!missing.empty()) {
       const std::string heard = guest.hear();
       if (missing.erase(heard) > 0) continue;
-      grading::fail(guest.name() + " expected \"" + *missing.begin() + "\" and received \"" +
-                    heard + '"');
+      fail(guest.name() + " expected \"" + *missing.begin() + "\" and received \"" + heard + '"');
     }
   }
 

@@ -6,18 +6,12 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/server_process.h"
 #include "graders/stage1-sockets/chat/chat_flood.h"
 #include "graders/stage1-sockets/chat/chat_guest.h"
 #include "graders/stage1-sockets/servers.h"
 
 namespace octet::sockets::trial {
 namespace {
-
-using grading::Flood;
-using grading::Guest;
-using grading::ServerProcess;
-using grading::tell;
 
 /// More than may wait for one member by default: twice the limit and a few lines, because a
 /// solution need not count the write in flight.
@@ -46,8 +40,8 @@ std::string catch_up(ServerProcess& server, Guest& slow, const std::string& memb
 
 void expect_all_of(const Flood& flood, Guest& guest) {
   if (guest.wire().receive(flood.text().size()) == flood.text()) return;
-  grading::fail(guest.name() + " expected all " + std::to_string(flood.lines()) +
-                " lines whole and in order; some are lost or damaged");
+  fail(guest.name() + " expected all " + std::to_string(flood.lines()) +
+       " lines whole and in order; some are lost or damaged");
 }
 
 /// Checks the lines that a slow member got before the server reset its connection. The last line
@@ -87,17 +81,13 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
   ann.join("den");
   // The slow members are between the others in the list of members, by name and by arrival.
   Guest bob(server, "bob", {.receive_buffer = 4096});
-  bob.join("den");
+  bob.join("den", {&ann});
   Guest cat(server, "cat", {.receive_buffer = 4096});
-  cat.join("den");
+  cat.join("den", {&ann, &bob});
   Guest dan(server, "dan");
-  dan.join("den");
-  ann.expect({"JOINED den bob", "JOINED den cat", "JOINED den dan"});
-  bob.expect({"JOINED den cat", "JOINED den dan"});
+  dan.join("den", {&ann, &bob, &cat});
   ann.join("two");
-  bob.join("two");
-  ann.expect("JOINED two bob");
-  cat.expect("JOINED den dan");
+  bob.join("two", {&ann});
 
   Flood flood(ann);
   flood.leave_behind(server, bob, too_much, {&ann, &dan});
@@ -121,8 +111,7 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
     expect_prefix(flood, bob);
     expect_prefix(flood, cat);
     Guest next(server, "bob");
-    next.join("den");
-    ann.expect("JOINED den bob");
+    next.join("den", {&ann});
   } else {
     ann.expect_only("den", "ann bob cat dan");
     for (Guest* slow : {&bob, &cat}) {
@@ -140,8 +129,7 @@ GRADED_TEST(Chat, SlowWithinTheLimitLosesNothing, 1,
   Guest ann(server, "ann");
   ann.join("den");
   Guest bob(server, "bob", {.receive_buffer = 4096});
-  bob.join("den");
-  ann.expect("JOINED den bob");
+  bob.join("den", {&ann});
   Flood flood(ann);
   flood.leave_behind(server, bob, limit * 6 / 10, {&ann});
   EXPECT_EQ(flood.leaves(), std::vector<std::string>())
@@ -179,8 +167,7 @@ GRADED_TEST(
   ann.join("den");
   for (const LateEnding& ending : endings) {
     Guest bob(server, "bob", {.receive_buffer = 4096});
-    bob.join("den");
-    ann.expect("JOINED den bob");
+    bob.join("den", {&ann});
     Flood flood(ann);
     flood.leave_behind(server, bob, limit * 6 / 10, {&ann});
     bob.say("SAY den I do not read");
@@ -198,14 +185,10 @@ GRADED_TEST(
 GRADED_TEST(Chat, RepliesAreBoundedToo, 1,
             "a client that never reads its replies costs bounded memory (1c.3, 1a.6)") {
   ServerProcess server(chat_server());
-  std::vector<std::unique_ptr<Guest>> crowd;
+  Guests crowd;
   std::string members;
   for (char letter = 'a'; letter <= 't'; ++letter) {
-    crowd.push_back(std::make_unique<Guest>(server, std::string(32, letter)));
-    crowd.back()->join("den");
-    for (auto& earlier : crowd) {
-      if (earlier != crowd.back()) earlier->expect("JOINED den " + crowd.back()->name());
-    }
+    add_to_the_den(crowd, server, std::string(32, letter));
     members += (members.empty() ? "" : " ") + crowd.back()->name();
   }
   std::string questions;

@@ -8,16 +8,11 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/server_process.h"
 #include "graders/stage1-sockets/chat/chat_guest.h"
 #include "graders/stage1-sockets/servers.h"
 
 namespace octet::sockets::trial {
 namespace {
-
-using grading::Guest;
-using grading::ServerProcess;
-using grading::tell;
 
 GRADED_TEST(Chat, TalkReachesEveryMember, 2,
             "JOIN, SAY and LEAVE reach every member, the sender included (1c.2)") {
@@ -26,10 +21,8 @@ GRADED_TEST(Chat, TalkReachesEveryMember, 2,
   Guest ann(server, "ann");
   Guest bob(server, "Bob-2_");
   cat.join("den");
-  ann.join("den");
-  cat.expect("JOINED den ann");
-  bob.join("den");
-  for (Guest* member : {&cat, &ann}) member->expect("JOINED den Bob-2_");
+  ann.join("den", {&cat});
+  bob.join("den", {&cat, &ann});
   ann.say("SAY den  hello,  world ");
   for (Guest* member : {&cat, &ann, &bob}) member->expect("MSG den ann  hello,  world ");
   tell("ann sends a text with a zero byte and other bytes that are not letters");
@@ -42,8 +35,7 @@ GRADED_TEST(Chat, TalkReachesEveryMember, 2,
 
   tell("ann and cat join a second room without bob");
   ann.join("7");
-  cat.join("7");
-  ann.expect("JOINED 7 cat");
+  cat.join("7", {&ann});
   ann.say("SAY 7 here");
   bob.say("SAY den there");
   ann.expect({"MSG 7 ann here", "MSG den Bob-2_ there"});
@@ -99,33 +91,25 @@ GRADED_TEST(Chat, LinesDoNotDependOnReads, 2,
 GRADED_TEST(Chat, MistakesChangeNothing, 2, "a wrong line gets ERROR and changes nothing (1c.7)") {
   ServerProcess server(chat_server());
   const std::string longest(32, 'n');
-  const std::vector<std::string> without_name = {"JOIN den",       "SAY den x",
-                                                 "LEAVE den",      "WHO den",
-                                                 "HELLO",          "",
-                                                 "NAME",           "NAME ",
-                                                 "NAME  bob",      "NAME bob bob",
-                                                 "NAME b.b",       "NAME ann",
-                                                 " NAME bob",      "NAMEbob",
-                                                 "NAME bob ",      "NAME " + longest + "n",
-                                                 "NAME b\xc3\xb6", "name bob",
-                                                 "quit",           "QUIT now"};
-  const std::vector<std::string> as_bob = {"NAME bob",      "NAME eve",
-                                           "JOIN",          "JOIN ",
-                                           "JOIN d.n",      "JOIN den den",
-                                           "JOIN ",         "JOIN own",
-                                           "SAY",           "SAY den x",
-                                           "SAY own",       "SAY own ",
-                                           "SAY nobody x",  "LEAVE",
-                                           "LEAVE den",     "LEAVE nobody",
-                                           "WHO",           "WHO den own",
-                                           "TALK den x",    "",
-                                           " SAY own x",    "JOIN " + longest + "n",
-                                           "QUITE",         "join other",
-                                           "say own x",     "Leave own",
-                                           "who own",       "quit",
-                                           "QUIT now",      "LEAVE own now",
-                                           "QUIT ",         "JOIN  other",
-                                           "JOIN t\xc3\xa9"};
+  const std::vector<std::string> without_name = {
+      // Commands that need a name.
+      "JOIN den", "SAY den x", "LEAVE den", "WHO den",
+      // No commands.
+      "HELLO", "", " NAME bob", "NAMEbob", "name bob", "quit", "QUIT now",
+      // Names that are invalid or taken.
+      "NAME", "NAME ", "NAME  bob", "NAME bob bob", "NAME b.b", "NAME bob ",
+      "NAME " + longest + "n", "NAME b\xc3\xb6", "NAME ann"};
+  const std::vector<std::string> as_bob = {
+      // Commands that bob may not use.
+      "NAME bob", "NAME eve", "JOIN own", "SAY den x", "SAY nobody x", "LEAVE den", "LEAVE nobody",
+      // No commands.
+      "TALK den x", "", " SAY own x", "QUITE", "join other", "say own x", "Leave own", "who own",
+      "quit",
+      // Too few or too many words.
+      "JOIN", "JOIN ", "JOIN den den", "JOIN  other", "SAY", "SAY own", "SAY own ", "LEAVE",
+      "LEAVE own now", "WHO", "WHO den own", "QUIT now", "QUIT ",
+      // Invalid rooms.
+      "JOIN d.n", "JOIN t\xc3\xa9", "JOIN " + longest + "n"};
   Guest ann(server, "ann");
   ann.join("den");
   Guest bob = Guest::without_name(server, "bob");
@@ -174,8 +158,7 @@ GRADED_TEST(Chat, AnEndlessLineEndsItsSender, 2,
   for (const std::string& line :
        {std::string(4097, 'x'), too_long, too_long + "\n", too_long + "\r\n"}) {
     Guest bob(server, "bob");
-    bob.join("den");
-    ann.expect("JOINED den bob");
+    bob.join("den", {&ann});
     bob.wire().send(line);
     bob.expect_error("a line of 4097 bytes, with or without its ending");
     bob.wire().expect_close();
@@ -187,8 +170,7 @@ GRADED_TEST(Chat, AnEndlessLineEndsItsSender, 2,
   EXPECT_LT(server.memory(), modest_memory) << "the server must not keep a line that is too long";
   ann.expect_only("den", "ann");
   Guest again(server, "bob");
-  again.join("den");
-  ann.expect("JOINED den bob");
+  again.join("den", {&ann});
 }
 
 /// Ann talks while bob joins, and while he leaves. Fails the test unless he hears every line that
@@ -229,8 +211,7 @@ GRADED_TEST(Chat, NothingBeforeJoinOrAfterLeave, 1,
     const std::string number = std::to_string(round);
     ann.say("SAY den before " + number);
     ann.expect("MSG den ann before " + number);
-    bob.join("den");
-    ann.expect("JOINED den bob");
+    bob.join("den", {&ann});
     ann.say("SAY den between " + number);
     for (Guest* member : {&ann, &bob}) member->expect("MSG den ann between " + number);
     bob.wire().send("SAY den last " + number + "\nLEAVE den\nSAY den too late\n");

@@ -40,14 +40,12 @@ void expect_each_command_to_notice_expiry() {
   first_after_expiry("TTL k", integer(-2));
   first_after_expiry("PTTL k", integer(-2));
   first_after_expiry("SET k v XX", null()).expect("EXISTS k", integer(0));
-  for (const auto& [command, reply, value] :
-       std::vector<std::tuple<const char*, RespValue, const char*>>{{"INCR k", integer(1), "1"},
-                                                                    {"DECR k", integer(-1), "-1"},
-                                                                    {"INCRBY k 5", integer(5), "5"},
-                                                                    {"APPEND k x", integer(1), "x"},
-                                                                    {"SET k v NX", ok(), "v"},
-                                                                    {"SET k v", ok(), "v"},
-                                                                    {"MSET k v", ok(), "v"}}) {
+  const std::vector<std::tuple<const char*, RespValue, const char*>> creating = {
+      {"INCR k", integer(1), "1"},     {"DECR k", integer(-1), "-1"},
+      {"INCRBY k 5", integer(5), "5"}, {"APPEND k x", integer(1), "x"},
+      {"SET k v NX", ok(), "v"},       {"SET k v", ok(), "v"},
+      {"MSET k v", ok(), "v"}};
+  for (const auto& [command, reply, value] : creating) {
     Keys keys = first_after_expiry(command, reply);
     keys.expect("TTL k", integer(-1));
     keys.expect("DBSIZE", integer(1));

@@ -1,5 +1,9 @@
+#include <algorithm>
+#include <sstream>
+
 #include "graders/dsl/graded_test.h"
 #include "graders/stage1-sockets/kv/keys.h"
+#include "graders/stage1-sockets/kv/recorded_commands.h"
 
 /// What each command replies and changes (1b.4, 1b.6, 1b.7).
 namespace octet::grading {
@@ -124,72 +128,25 @@ GRADED_TEST(Commands, WrongCommandsChangeNothing, 1,
             "a wrong command returns an error and changes nothing (1b.4)") {
   Keys keys;
   keys.expect("SET k 7 EX 100", ok());
-  for (const char* command : {"NONSENSE",
-                              "GETT k",
-                              "GE k",
-                              "ECHO",
-                              "ECHO a b",
-                              "PING a b",
-                              "GET",
-                              "GET k k",
-                              "SET",
-                              "SET k",
-                              "SET k 1 EX",
-                              "SET k 1 PX",
-                              "SET k 1 NX EX",
-                              "SET k 1 FOO",
-                              "SET k 1 10",
-                              "SET k 1 NX XX",
-                              "SET k 1 XX NX",
-                              "SET new 1 NX XX",
-                              "SET k 1 EX 1 PX 1",
-                              "SET k 1 PX 5 EX 5",
-                              "SET k 1 EX abc",
-                              "SET k 1 EX 1.5",
-                              "SET k 1 EX 0",
-                              "SET k 1 EX -1",
-                              "SET k 1 PX 0",
-                              "SET k 1 PX -10",
-                              "SET new 1 EX 0",
-                              "SET new 1 NX EX 0",
-                              "SET new 1 XX PX 0",
-                              "SET k 1 NX EX 0",
-                              "SET k 1 PX -1 NX",
-                              "SET k 1 NX EX abc",
-                              "SET k 1 XX EX 0",
-                              "SET k 1 EX NX",
-                              "DEL",
-                              "EXISTS",
-                              "INCR",
-                              "INCR k 1",
-                              "DECR",
-                              "DECR k 1",
-                              "INCRBY",
-                              "INCRBY k",
-                              "INCRBY k 1 2",
-                              "APPEND",
-                              "APPEND k",
-                              "APPEND k a b",
-                              "EXPIRE",
-                              "EXPIRE k",
-                              "EXPIRE k abc",
-                              "EXPIRE k 1.5",
-                              "EXPIRE k 1 FOO",
-                              "PEXPIRE",
-                              "PEXPIRE k",
-                              "PEXPIRE k 1s",
-                              "TTL",
-                              "TTL k k",
-                              "PTTL",
-                              "PTTL k k",
-                              "MGET",
-                              "MSET",
-                              "MSET k",
-                              "MSET k 1 new",
-                              "MSET new 1 k",
-                              "MSET new 1 k 2 x",
-                              "DBSIZE k",
-                              "FLUSHALL FOO"}) {
+  const std::vector<const char*> wrong = {
+      // Unknown names.
+      "NONSENSE", "GETT k", "GE k",
+      // Invalid times.
+      "SET k 1 EX abc", "SET k 1 EX 1.5", "SET k 1 EX 0", "SET k 1 EX -1", "SET k 1 PX 0",
+      "SET k 1 PX -10", "SET new 1 EX 0", "SET new 1 NX EX 0", "SET new 1 XX PX 0",
+      "SET k 1 NX EX 0", "SET k 1 PX -1 NX", "SET k 1 NX EX abc", "SET k 1 XX EX 0",
+      "SET k 1 EX NX", "EXPIRE k abc", "EXPIRE k 1.5", "PEXPIRE k 1s",
+      // Invalid options.
+      "SET k 1 EX", "SET k 1 PX", "SET k 1 NX EX", "SET k 1 FOO", "SET k 1 10", "SET k 1 NX XX",
+      "SET k 1 XX NX", "SET new 1 NX XX", "SET k 1 EX 1 PX 1", "SET k 1 PX 5 EX 5",
+      "EXPIRE k 1 FOO", "FLUSHALL FOO",
+      // Too few or too many arguments.
+      "ECHO", "ECHO a b", "PING a b", "GET", "GET k k", "SET", "SET k", "DEL", "EXISTS", "INCR",
+      "INCR k 1", "DECR", "DECR k 1", "INCRBY", "INCRBY k", "INCRBY k 1 2", "APPEND", "APPEND k",
+      "APPEND k a b", "EXPIRE", "EXPIRE k", "PEXPIRE", "PEXPIRE k", "TTL", "TTL k k", "PTTL",
+      "PTTL k k", "MGET", "MSET", "MSET k", "MSET k 1 new", "MSET new 1 k", "MSET new 1 k 2 x",
+      "DBSIZE k"};
+  for (const char* command : wrong) {
     keys.expect_error(command);
     keys.expect("GET k", bulk("7"));
     keys.expect("TTL k", integer(100));
@@ -229,6 +186,27 @@ GRADED_TEST(Commands, SetConditions, 1,
   keys.expect("SET EX NX EX 5", ok());
   keys.expect("TTL EX", integer(5));
   keys.expect("GET NX", bulk("XX"));
+}
+
+/// Compares random commands with the answers of Redis.
+GRADED_TEST(
+    Commands, RandomCommandsAgreeWithTheirMeaning, 1,
+    "in random runs every reply follows from the commands before it and the time (1b.6, 1b.7)") {
+  Keys keys;
+  std::istringstream lines(recorded_commands);
+  for (std::string line; std::getline(lines, line);) {
+    const std::size_t end = line.find(" -> ");
+    if (end == std::string::npos) {
+      if (!line.empty()) keys.pass(std::chrono::milliseconds(std::stoi(line)));
+      continue;
+    }
+    Words command(line.substr(0, end).c_str());
+    std::ranges::replace(command, "\"\"", "");
+    const std::string expected = line.substr(end + 4);
+    const RespValue reply = keys.run(command);
+    if (expected == "error" ? is_error(reply) : expected == shown(reply)) continue;
+    fail("expected " + expected + "; " + shown(command) + " replies " + shown(reply));
+  }
 }
 
 }  // namespace

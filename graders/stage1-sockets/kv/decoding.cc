@@ -1,7 +1,5 @@
 #include "graders/stage1-sockets/kv/decoding.h"
 
-#include <fmt/format.h>
-
 #include "graders/dsl/graded_test.h"
 
 namespace octet::grading {
@@ -12,19 +10,13 @@ std::vector<RespValue> Decoding::feed(std::string_view bytes) {
   std::string read_buffer(bytes);
   fed_ += bytes.size();
   decoder_->feed(read_buffer);
-  std::vector<RespValue> values = drain();
-  read_buffer.assign(read_buffer.size(), '?');
-  return values;
-}
-
-std::vector<RespValue> Decoding::drain() {
   std::vector<RespValue> values;
   while (auto value = decoder_->next()) {
     values.push_back(std::move(*value));
-    if (values.size() > fed_)
-      fail(
-          "next() must return nothing at the end; it has returned more values than bytes were fed");
+    if (values.size() <= fed_) continue;
+    fail("next() must return nothing at the end; it has returned more values than bytes were fed");
   }
+  read_buffer.assign(read_buffer.size(), '?');
   return values;
 }
 

@@ -28,8 +28,6 @@ class Decoding {
   bool in_error() const { return decoder_->error().has_value(); }
 
  private:
-  std::vector<RespValue> drain();
-
   std::unique_ptr<sockets::AnyRespDecoder> decoder_;
   std::size_t fed_ = 0;
 };

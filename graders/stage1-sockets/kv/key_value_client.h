@@ -1,8 +1,10 @@
 #pragma once
 
+#include <string>
 #include <string_view>
 #include <utility>
 
+#include "graders/dsl/graded_test.h"
 #include "graders/dsl/net/server_process.h"
 #include "graders/dsl/net/wire.h"
 #include "graders/stage1-sockets/kv/resp_text.h"
@@ -23,10 +25,17 @@ class KeyValueClient {
   void receive(std::string_view reply) { wire_.expect(reply); }
 
   /// Fails the test unless one line that starts with "-ERR " comes next.
-  void receive_error();
+  void receive_error() {
+    const std::string line = wire_.receive_until("\r\n");
+    if (line.starts_with("-ERR ")) return;
+    fail("expected an error reply, a line that starts with \"-ERR \"\n     got " + escaped(line));
+  }
 
   /// Sends the command and fails the test unless this reply comes next.
-  void expect(const Words& command, std::string_view reply);
+  void expect(const Words& command, std::string_view reply) {
+    send(command);
+    receive(reply);
+  }
 
  private:
   Wire wire_;

@@ -76,17 +76,8 @@ GRADED_TEST(
     "each command in a pipeline gets one reply, a wrong command one error line (1b.3, 1b.4)") {
   ServerProcess server(sockets::trial::kv_server());
   KeyValueClient client(server);
-  client.wire().send(pipeline({"PING",
-                               "NONSENSE a b",
-                               "ECHO one",
-                               "GET",
-                               "SET k 1 FOO",
-                               "INCR k",
-                               "MSET a",
-                               {""},
-                               "ECHO two",
-                               "GETT k",
-                               "GET k"}));
+  client.wire().send(pipeline({"PING", "NONSENSE a b", "ECHO one", "GET", "SET k 1 FOO", "INCR k",
+                               "MSET a", Words{""}, "ECHO two", "GETT k", "GET k"}));
   client.receive("+PONG\r\n");
   client.receive_error();
   client.receive("$3\r\none\r\n");

@@ -1,7 +1,10 @@
 #pragma once
 
+#include <chrono>
 #include <memory>
+#include <string>
 
+#include "graders/dsl/graded_test.h"
 #include "graders/stage1-sockets/kv/resp_text.h"
 #include "runtime/clock.h"
 #include "stage1-sockets/api/solution.h"
@@ -11,23 +14,36 @@ namespace octet::grading {
 /// A solution's keyspace with its commands, without sockets, at a time that the test sets.
 class Keys {
  public:
-  Keys();
-
   /// Runs a command and tells it in the story with its reply.
-  RespValue run(const Words& command);
+  RespValue run(const Words& command) {
+    RespValue reply = store_->execute(command, now_);
+    tell(shown(command) + " -> " + shown(reply));
+    return reply;
+  }
 
   /// Fails the test unless this is exactly the reply.
-  void expect(const Words& command, const RespValue& reply);
+  void expect(const Words& command, const RespValue& expected) {
+    const RespValue reply = run(command);
+    if (reply == expected) return;
+    fail("expected " + shown(expected) + "; " + shown(command) + " replies " + shown(reply));
+  }
 
   /// Fails the test unless the reply is an error that starts with ERR.
-  void expect_error(const Words& command);
+  void expect_error(const Words& command) {
+    const RespValue reply = run(command);
+    if (is_error(reply)) return;
+    fail("expected an error that starts with ERR; " + shown(command) + " replies " + shown(reply));
+  }
 
   /// Moves the time forward. Nothing runs meanwhile, so a keyspace cannot rely on a timer.
-  void pass(Clock::duration time);
+  void pass(std::chrono::milliseconds time) {
+    now_ += time;
+    tell(std::to_string(time.count()) + " ms pass");
+  }
 
  private:
-  std::unique_ptr<sockets::AnyStore> store_;
-  Clock::time_point now_;
+  std::unique_ptr<sockets::AnyStore> store_ = sockets::make_store();
+  Clock::time_point now_{std::chrono::hours(1)};
 };
 
 }  // namespace octet::grading

@@ -69,35 +69,19 @@ void expect_cheap(std::string_view bytes, std::size_t at_most) {
 GRADED_TEST(
     Resp, MalformedBytesAreRefused, 1,
     "the decoder returns the values before malformed bytes and then reports an error (1b.8)") {
-  for (const std::string bytes : {":\r\n",
-                                  ":abc\r\n",
-                                  ":1 \r\n",
-                                  ": 1\r\n",
-                                  ":1.0\r\n",
-                                  ":--1\r\n",
-                                  ":0x1\r\n",
-                                  ":1\rX\r\n",
-                                  ":1\n:1\r\n",
-                                  "$abc\r\n",
-                                  "$\r\n",
-                                  "$-2\r\n",
-                                  "$3\r\nabcXY",
-                                  "$3\r\nabcde\r\n",
-                                  "$0\r\nX\r\n",
-                                  "$1.5\r\n",
-                                  "$-1x\r\n",
-                                  "*abc\r\n",
-                                  "*\r\n",
-                                  "*-2\r\n",
-                                  "*1x\r\n",
-                                  "*1\r\n@x\r\n",
-                                  "*2\r\n:1\r\n@x\r\n",
-                                  "*1\r\n*1\r\n$x\r\n",
-                                  ":9223372036854775808\r\n",
-                                  ":-9223372036854775809\r\n"}) {
+  const std::vector<std::string> malformed = {
+      // Integers.
+      ":\r\n", ":abc\r\n", ":1 \r\n", ": 1\r\n", ":1.0\r\n", ":--1\r\n", ":0x1\r\n", ":1\rX\r\n",
+      ":1\n:1\r\n", ":9223372036854775808\r\n", ":-9223372036854775809\r\n",
+      // Bulk strings.
+      "$abc\r\n", "$\r\n", "$-2\r\n", "$3\r\nabcXY", "$3\r\nabcde\r\n", "$0\r\nX\r\n", "$1.5\r\n",
+      "$-1x\r\n",
+      // Arrays.
+      "*abc\r\n", "*\r\n", "*-2\r\n", "*1x\r\n", "*1\r\n@x\r\n", "*2\r\n:1\r\n@x\r\n",
+      "*1\r\n*1\r\n$x\r\n"};
+  for (const std::string& bytes : malformed) {
     Decoding().expect_refused(bytes);
-    Decoding().expect_refused("+OK\r\n$2\r\nhi\r\n" + std::string(bytes) + ":1\r\n",
-                              {ok(), bulk("hi")});
+    Decoding().expect_refused("+OK\r\n$2\r\nhi\r\n" + bytes + ":1\r\n", {ok(), bulk("hi")});
   }
 }
 

@@ -2,8 +2,9 @@
 
 #include <fmt/format.h>
 
-#include <cctype>
 #include <sstream>
+
+#include "graders/dsl/net/bytes.h"
 
 namespace octet::grading {
 namespace {
@@ -12,20 +13,6 @@ constexpr std::size_t shown_at_most = 120;  // bytes, then the middle is left ou
 constexpr std::size_t items_shown = 12;
 
 using Kind = RespValue::Kind;
-
-std::string escaped_byte(char byte) {
-  if (byte == '\r') return "\\r";
-  if (byte == '\n') return "\\n";
-  if (byte == '"' || byte == '\\') return std::string("\\") + byte;
-  const auto code = static_cast<unsigned char>(byte);
-  return std::isprint(code) && code < 128 ? std::string(1, byte) : fmt::format("\\x{:02x}", code);
-}
-
-std::string escaped_all(std::string_view bytes) {
-  std::string text;
-  for (const char byte : bytes) text += escaped_byte(byte);
-  return text;
-}
 
 std::string joined(const std::vector<RespValue>& values) {
   std::string text;
@@ -70,10 +57,10 @@ std::string bulk_form(std::string_view text) {
 }
 
 std::string escaped(std::string_view bytes) {
-  if (bytes.size() <= shown_at_most) return '"' + escaped_all(bytes) + '"';
+  if (bytes.size() <= shown_at_most) return show(bytes, shown_at_most);
   const std::size_t half = shown_at_most / 2;
-  return fmt::format("\"{}...{}\" ({} bytes)", escaped_all(bytes.substr(0, half)),
-                     escaped_all(bytes.substr(bytes.size() - half)), bytes.size());
+  return fmt::format("{}...{} ({} bytes)", show(bytes.substr(0, half), half),
+                     show(bytes.substr(bytes.size() - half), half), bytes.size());
 }
 
 std::string shown(const RespValue& value) {
