@@ -3,144 +3,127 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
-namespace octet::grading {
+#include "graders/dsl/graded_test.h"
+#include "graders/dsl/random.h"
+
+namespace octet::clocks::trial {
 namespace {
 
 using Kind = Event::Kind;
 
-constexpr std::int64_t start_us = 1'700'000'000'000'000;
-
-struct InFlight {
-  int message;
-  NodeId to;
+struct Participant {
+  NodeId id;
+  std::int64_t skew_us;
 };
 
-/// Builds an execution event by event.
-class Growing {
- public:
-  Growing(Random& random, Shape shape) : random_(random) {
-    std::uint32_t id = 0;
-    for (std::size_t i = 0; i < shape.processes; ++i) {
-      id += 1 + static_cast<std::uint32_t>(random_.below(1000));
-      processes_.push_back(id);
-      skews_.push_back(static_cast<std::int64_t>(random_.below(max_skew_us)));
+/// The ids are not contiguous.
+std::vector<Participant> random_participants(Random& random) {
+  constexpr std::array<std::size_t, 6> counts = {2, 3, 1, 4, 5, 7};
+  std::vector<Participant> all(counts[random.below(counts.size())]);
+  std::uint32_t id = 0;
+  for (Participant& each : all) {
+    id += 1 + static_cast<std::uint32_t>(random.below(1000));
+    each = {id, static_cast<std::int64_t>(random.below(max_skew_us))};
+  }
+  return all;
+}
+
+/// An event is a receive in three of five cases, if a message is in flight.
+Execution random_execution(Random& random, std::size_t events) {
+  const std::vector<Participant> all = random_participants(random);
+  std::int64_t now_us = 1'700'000'000'000'000;
+  int messages = 0;
+  std::vector<std::pair<int, std::size_t>> in_flight;  // a message and its receiver
+  Execution execution;
+  const auto add = [&](std::size_t at, Kind kind, int message) {
+    execution.push_back({all[at].id, kind, message, now_us + all[at].skew_us});
+  };
+  while (execution.size() < events) {
+    now_us += static_cast<std::int64_t>(random.below(4) == 0 ? random.below(300) : 0);
+    if (!in_flight.empty() && random.below(5) < 3) {
+      const auto chosen =
+          in_flight.begin() + static_cast<std::ptrdiff_t>(random.below(in_flight.size()));
+      add(chosen->second, Kind::receive, chosen->first);
+      if (random.below(8) > 0) in_flight.erase(chosen);  // otherwise it will arrive again
+      continue;
     }
+    const std::size_t at = random.below(all.size());
+    const bool sends = all.size() > 1 && random.below(4) > 0;
+    add(at, sends ? Kind::send : Kind::local, sends ? ++messages : 0);
+    if (!sends || random.below(8) == 0) continue;  // one of eight messages is lost
+    in_flight.emplace_back(messages, (at + 1 + random.below(all.size() - 1)) % all.size());
   }
+  return execution;
+}
 
-  /// Adds one event: a receive in three of five cases, if a message is in flight.
-  void step() {
-    now_us_ += static_cast<std::int64_t>(random_.below(4) == 0 ? random_.below(300) : 0);
-    if (!in_flight_.empty() && random_.below(5) < 3) return receive();
-    const std::size_t process = random_.below(processes_.size());
-    const bool sends = processes_.size() > 1 && random_.below(4) > 0;
-    if (!sends) return add(process, Kind::local, 0);
-    add(process, Kind::send, ++messages_);
-    if (random_.below(8) == 0) return;  // lost
-    const std::size_t distance = 1 + random_.below(processes_.size() - 1);
-    in_flight_.push_back({messages_, processes_[(process + distance) % processes_.size()]});
+/// Without one event, and without the receives of its message.
+Execution without(Execution execution, std::size_t left_out) {
+  const Event event = execution[left_out];
+  execution.erase(execution.begin() + static_cast<std::ptrdiff_t>(left_out));
+  if (event.kind == Kind::send) {
+    std::erase_if(execution, [&](const Event& each) { return each.message == event.message; });
   }
+  return execution;
+}
 
-  Execution take() { return std::move(execution_); }
-
- private:
-  void receive() {
-    const auto chosen =
-        in_flight_.begin() + static_cast<std::ptrdiff_t>(random_.below(in_flight_.size()));
-    const auto to = std::ranges::find(processes_, chosen->to) - processes_.begin();
-    add(static_cast<std::size_t>(to), Kind::receive, chosen->message);
-    if (random_.below(8) > 0) in_flight_.erase(chosen);  // otherwise it will arrive again
+[[noreturn]] void tell_the_smallest(Execution execution, const Judge& judge) {
+  for (std::size_t i = 0; i < execution.size();) {
+    Execution smaller = without(execution, i);
+    const bool has_a_flaw = !judge(smaller).flaw.empty();
+    if (has_a_flaw) execution = std::move(smaller);
+    i = has_a_flaw ? 0 : i + 1;
   }
-
-  void add(std::size_t process, Kind kind, int message) {
-    execution_.push_back({processes_[process], kind, message, now_us_ + skews_[process]});
-  }
-
-  Random& random_;
-  std::vector<NodeId> processes_;
-  std::vector<std::int64_t> skews_;
-  std::int64_t now_us_ = start_us;
-  std::vector<InFlight> in_flight_;
-  int messages_ = 0;
-  Execution execution_;
-};
-
-/// For each event its direct successors: the next event of its process, and the receives of its
-/// message.
-std::vector<std::vector<std::size_t>> successors(const Execution& execution) {
-  std::vector<std::vector<std::size_t>> next(execution.size());
-  std::map<NodeId, std::size_t> last;
-  std::map<int, std::size_t> sends;
+  const Stamped stamped = judge(execution);
   for (std::size_t i = 0; i < execution.size(); ++i) {
-    const Event& event = execution[i];
-    if (const auto before = last.find(event.process); before != last.end()) {
-      next[before->second].push_back(i);
-    }
-    last[event.process] = i;
-    if (event.kind == Kind::send) sends[event.message] = i;
-    if (event.kind == Kind::receive) next[sends.at(event.message)].push_back(i);
+    grading::tell(fmt::format("{}: {}", text(execution[i]), stamped.stamps[i]));
   }
-  return next;
+  grading::fail(stamped.flaw);
 }
 
 }  // namespace
 
-Execution random_execution(Random& random, Shape shape) {
-  Growing growing(random, shape);
-  for (std::size_t i = 0; i < shape.events; ++i) growing.step();
-  return growing.take();
-}
-
 std::string text(const Event& event) {
-  switch (event.kind) {
-    case Kind::local:
-      return fmt::format("process {} takes a step", event.process.value);
-    case Kind::send:
-      return fmt::format("process {} sends m{}", event.process.value, event.message);
-    case Kind::receive:
-      return fmt::format("process {} receives m{}", event.process.value, event.message);
-  }
-  return {};
+  if (event.kind == Kind::local) return fmt::format("process {} takes a step", event.process.value);
+  return fmt::format("process {} {} m{}", event.process.value,
+                     event.kind == Kind::send ? "sends" : "receives", event.message);
 }
 
-HappenedBefore::HappenedBefore(const Execution& execution)
-    : reached_(execution.size(), std::vector<bool>(execution.size())) {
-  const auto next = successors(execution);
-  for (std::size_t from = 0; from < execution.size(); ++from) {
-    std::vector<std::size_t> open = next[from];
-    while (!open.empty()) {
-      const std::size_t event = open.back();
-      open.pop_back();
-      if (reached_[from][event]) continue;
-      reached_[from][event] = true;
-      open.insert(open.end(), next[event].begin(), next[event].end());
+std::vector<std::set<std::size_t>> pasts_of(const Execution& execution) {
+  std::vector<std::set<std::size_t>> pasts(execution.size());
+  for (std::size_t i = 0; i < execution.size(); ++i) {
+    for (std::size_t earlier = i; earlier-- > 0;) {
+      const Event& cause = execution[earlier];
+      const bool is_its_send = cause.kind == Kind::send && cause.message == execution[i].message;
+      if (cause.process != execution[i].process && !is_its_send) continue;
+      const bool is_new = pasts[i].insert(earlier).second;
+      if (is_new) pasts[i].insert(pasts[earlier].begin(), pasts[earlier].end());
     }
   }
+  return pasts;
 }
 
-bool HappenedBefore::concurrent(std::size_t one, std::size_t other) const {
-  return one != other && !reached_[one][other] && !reached_[other][one];
-}
-
-std::size_t HappenedBefore::concurrent_pairs() const {
-  std::size_t pairs = 0;
-  for (std::size_t i = 0; i < reached_.size(); ++i) {
-    for (std::size_t j = 0; j < i; ++j) pairs += concurrent(i, j) ? 1 : 0;
-  }
-  return pairs;
-}
-
-std::size_t HappenedBefore::longest_chain() const {
-  std::vector<std::size_t> chain_to(reached_.size(), 1);
-  std::size_t longest = 0;
-  for (std::size_t i = 0; i < reached_.size(); ++i) {
-    for (std::size_t j = 0; j < i; ++j) {
-      if (reached_[j][i]) chain_to[i] = std::max(chain_to[i], chain_to[j] + 1);
+void expect_sound_in_random_executions(const Judge& judge) {
+  constexpr std::size_t most_events = 42;
+  constexpr int executions_per_size = 4;
+  Random random(grading::seed(), "executions");
+  std::size_t concurrent_pairs = 0;
+  std::size_t largest_past = 0;
+  for (std::size_t events = 2; events <= most_events; ++events) {
+    for (int i = 0; i < executions_per_size; ++i) {
+      const Execution execution = random_execution(random, events);
+      if (!judge(execution).flaw.empty()) tell_the_smallest(execution, judge);
+      std::size_t earlier = 0;
+      for (const auto& past : pasts_of(execution)) {
+        concurrent_pairs += earlier++ - past.size();
+        largest_past = std::max(largest_past, past.size());
+      }
     }
-    longest = std::max(longest, chain_to[i]);
   }
-  return longest;
+  EXPECT_GT(concurrent_pairs, 1000U) << "concurrent pairs: too few for a meaningful test";
+  EXPECT_GT(largest_past, 15U) << "events before one event: too few for a meaningful test";
 }
 
-}  // namespace octet::grading
+}  // namespace octet::clocks::trial

@@ -2,17 +2,17 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
-#include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
-#include "graders/dsl/random.h"
 #include "runtime/node.h"
 
 /// Executions of several processes, and their happened-before relation. No logical clock is used
 /// here.
-namespace octet::grading {
+namespace octet::clocks::trial {
 
 struct Event {
   enum class Kind { local, send, receive };
@@ -26,33 +26,25 @@ struct Event {
 /// delayed and duplicated.
 using Execution = std::vector<Event>;
 
-/// The size of an execution.
-struct Shape {
-  std::size_t processes = 3;
-  std::size_t events = 20;
-};
-
-/// Processes whose ids are not contiguous; their physical clocks differ by up to `max_skew_us`.
+/// The physical clocks of an execution differ by less than this.
 inline constexpr std::int64_t max_skew_us = 500;
-Execution random_execution(Random& random, Shape shape);
 
 /// "process 7 receives m3"
 std::string text(const Event& event);
 
-/// Lamport's happened-before relation, computed from the order of local events and the messages.
-class HappenedBefore {
- public:
-  explicit HappenedBefore(const Execution& execution);
+/// Returns, for each event, the events that happened before it.
+std::vector<std::set<std::size_t>> pasts_of(const Execution& execution);
 
-  bool operator()(std::size_t first, std::size_t second) const { return reached_[first][second]; }
-  bool concurrent(std::size_t one, std::size_t other) const;
-
-  std::size_t concurrent_pairs() const;
-  std::size_t longest_chain() const;  // events of which each happened before the next
-
- private:
-  std::vector<std::vector<bool>> reached_;
+/// The stamps that a solution's clocks gave to an execution.
+struct Stamped {
+  std::vector<std::string> stamps;  // one for each event, as the story shows it
+  std::string flaw;                 // what is wrong with them, or ""
 };
+using Judge = std::function<Stamped(const Execution&)>;
+
+/// Judges random executions of many shapes, short ones first. If one has a flaw, it removes events
+/// while the rest still has one. Then the test fails and tells the smallest execution.
+void expect_sound_in_random_executions(const Judge& judge);
 
 /// Returns the stamps that a solution's clocks give to the events. make(process) creates the clock
 /// of a process. stamp(clock, event, message) returns the stamp of an event; `message` is null
@@ -72,4 +64,4 @@ std::vector<Stamp> stamps_of(const Execution& execution, Make make, StampEvent s
   return stamps;
 }
 
-}  // namespace octet::grading
+}  // namespace octet::clocks::trial

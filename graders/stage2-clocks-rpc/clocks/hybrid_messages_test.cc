@@ -4,17 +4,13 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage2-clocks-rpc/clocks/every_execution.h"
+#include "graders/stage2-clocks-rpc/clocks/execution.h"
 #include "graders/stage2-clocks-rpc/clocks/hybrid_process.h"
 
 /// Hybrid clocks and the messages between them.
 namespace octet::clocks::trial {
 namespace {
 
-using grading::Event;
-using grading::Execution;
-using grading::HappenedBefore;
-using grading::Stamped;
 using grading::tell;
 
 constexpr std::int64_t two_to_the_32 = std::int64_t{1} << 32;
@@ -71,27 +67,25 @@ GRADED_TEST(Hybrid, OnlyTheFarFutureIsRefused, 1,
 }
 
 std::string flaw_of(const Execution& execution, const std::vector<HybridStamp>& stamps) {
-  const HappenedBefore happened_before(execution);
+  const auto pasts = pasts_of(execution);
   for (std::size_t i = 0; i < stamps.size(); ++i) {
     for (std::size_t j = 0; j < stamps.size(); ++j) {
-      if (!happened_before(i, j) || stamps[i] < stamps[j]) continue;
+      if (!pasts[j].contains(i) || stamps[i] < stamps[j]) continue;
       return fmt::format(
           "\"{}\" happened before \"{}\", so its stamp must be smaller, but {} is not below {}",
-          grading::text(execution[i]), grading::text(execution[j]), text(stamps[i]),
-          text(stamps[j]));
+          text(execution[i]), text(execution[j]), text(stamps[i]), text(stamps[j]));
     }
     const std::int64_t ahead = stamps[i].time_us - execution[i].clock_us;
     if (ahead < 0) {
       return fmt::format(
           "the time of \"{}\" must not be below the physical time, but it is {} us below",
-          grading::text(execution[i]), -ahead);
+          text(execution[i]), -ahead);
     }
-    if (ahead > grading::max_skew_us) {
+    if (ahead > max_skew_us) {
       return fmt::format(
           "the time of \"{}\" must be less than {} us ahead of its physical time, as all clocks "
-          "are that "
-          "close, but it is {} us ahead",
-          grading::text(execution[i]), grading::max_skew_us, ahead);
+          "are that close, but it is {} us ahead",
+          text(execution[i]), max_skew_us, ahead);
     }
   }
   return {};
@@ -99,8 +93,8 @@ std::string flaw_of(const Execution& execution, const std::vector<HybridStamp>& 
 
 Stamped judge_hybrid(const Execution& execution) {
   bool refused = false;
-  const HybridConfig config{.max_ahead_us = grading::max_skew_us};
-  const auto stamps = grading::stamps_of<HybridStamp>(
+  const HybridConfig config{.max_ahead_us = max_skew_us};
+  const auto stamps = stamps_of<HybridStamp>(
       execution, [&](NodeId) { return make_hybrid_clock(config); },
       [&](AnyHybridClock& clock, const Event& event, const HybridStamp* message) {
         if (message == nullptr) return clock.tick(event.clock_us);
@@ -113,16 +107,15 @@ Stamped judge_hybrid(const Execution& execution) {
     stamped.stamps.push_back(
         fmt::format("{}, its clock shows {}", text(stamps[i]), text({execution[i].clock_us, 0})));
   }
-  std::string flaw = refused ? "a message within the limit must be accepted, but it was refused"
-                             : flaw_of(execution, stamps);
-  if (!flaw.empty()) stamped.broken = std::move(flaw);
+  stamped.flaw = refused ? "a message within the limit must be accepted, but it was refused"
+                         : flaw_of(execution, stamps);
   return stamped;
 }
 
 GRADED_TEST(Hybrid, HappenedBeforeIsInTheStamps, 1,
             "if a happened before b, then a has the smaller stamp, and stamps stay close to the "
             "clocks (2a.5, 2a.6)") {
-  grading::expect_sound_in_random_executions(judge_hybrid);
+  expect_sound_in_random_executions(judge_hybrid);
 }
 
 }  // namespace

@@ -21,8 +21,7 @@ void expect_physical(const HybridStamp& stamp, std::int64_t now_us) {
   if (stamp == HybridStamp{.time_us = now_us, .counter = 0}) return;
   fail(
       "the stamp must be the physical time with counter 0, since that is ahead of every known "
-      "stamp, "
-      "but it is " +
+      "stamp, but it is " +
       text(stamp));
 }
 

@@ -12,19 +12,13 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/stage2-clocks-rpc/clocks/every_execution.h"
+#include "graders/stage2-clocks-rpc/clocks/execution.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::clocks::trial {
 namespace {
 
-using grading::Event;
-using grading::Execution;
 using grading::fail;
-using grading::HappenedBefore;
-using grading::Random;
-using grading::Stamped;
 using grading::tell;
 
 std::string text(const LamportStamp& stamp) {
@@ -107,18 +101,18 @@ GRADED_TEST(
 }
 
 Stamped judge_lamport(const Execution& execution) {
-  const auto stamps = grading::stamps_of<LamportStamp>(
+  const auto stamps = stamps_of<LamportStamp>(
       execution, make_lamport_clock,
       [](AnyLamportClock& clock, const Event&, const LamportStamp* message) {
         return message == nullptr ? clock.tick() : clock.receive(*message);
       });
   Stamped stamped;
   for (const LamportStamp& stamp : stamps) stamped.stamps.push_back(text(stamp));
-  const HappenedBefore happened_before(execution);
+  const auto pasts = pasts_of(execution);
   for (std::size_t i = 0; i < stamps.size(); ++i) {
     for (std::size_t j = 0; j < stamps.size(); ++j) {
-      if (!happened_before(i, j) || stamps[i].time < stamps[j].time) continue;
-      stamped.broken = fmt::format(
+      if (!pasts[j].contains(i) || stamps[i].time < stamps[j].time) continue;
+      stamped.flaw = fmt::format(
           "\"{}\" happened before \"{}\", so its time must be smaller, but {} is not below {}",
           text(execution[i]), text(execution[j]), stamps[i].time, stamps[j].time);
     }
@@ -129,7 +123,7 @@ Stamped judge_lamport(const Execution& execution) {
 GRADED_TEST(Lamport, HappenedBeforeIsInTheTimes, 2,
             "if a happened before b, then a has the smaller time, despite lost, late and "
             "duplicated messages (2a.1)") {
-  grading::expect_sound_in_random_executions(judge_lamport);
+  expect_sound_in_random_executions(judge_lamport);
 }
 
 std::vector<LamportStamp> many_stamps() {

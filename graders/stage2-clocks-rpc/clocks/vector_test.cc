@@ -10,18 +10,13 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
-#include "graders/stage2-clocks-rpc/clocks/every_execution.h"
+#include "graders/stage2-clocks-rpc/clocks/execution.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::clocks::trial {
 namespace {
 
-using grading::Event;
-using grading::Execution;
 using grading::fail;
-using grading::HappenedBefore;
-using grading::Random;
-using grading::Stamped;
 using grading::tell;
 
 using Entries = std::map<NodeId, std::uint64_t>;
@@ -207,29 +202,25 @@ GRADED_TEST(
   expect_order(after_other, last, Order::before);
 }
 
-Order order_of(const HappenedBefore& happened_before, std::size_t one, std::size_t other) {
-  if (one == other) return Order::equal;
-  if (happened_before(one, other)) return Order::before;
-  return happened_before(other, one) ? Order::after : Order::concurrent;
-}
-
 Stamped judge_vector(const Execution& execution) {
-  const auto stamps = grading::stamps_of<VectorStamp>(
-      execution, make_vector_clock,
-      [](AnyVectorClock& clock, const Event&, const VectorStamp* message) {
-        return message == nullptr ? clock.tick() : clock.receive(*message);
-      });
+  const auto stamps =
+      stamps_of<VectorStamp>(execution, make_vector_clock,
+                             [](AnyVectorClock& clock, const Event&, const VectorStamp* message) {
+                               return message == nullptr ? clock.tick() : clock.receive(*message);
+                             });
   Stamped stamped;
   for (const VectorStamp& stamp : stamps) stamped.stamps.push_back(text(stamp));
-  const HappenedBefore happened_before(execution);
+  const auto pasts = pasts_of(execution);
   for (std::size_t i = 0; i < stamps.size(); ++i) {
     for (std::size_t j = 0; j < stamps.size(); ++j) {
-      const Order expected = order_of(happened_before, i, j);
+      Order expected = i == j ? Order::equal : Order::concurrent;
+      if (pasts[j].contains(i)) expected = Order::before;
+      if (pasts[i].contains(j)) expected = Order::after;
       const Order got = compare_vectors(stamps[i], stamps[j]);
       if (got == expected) continue;
-      stamped.broken = fmt::format("\"{}\" is {} \"{}\", but compare() returns that {} is {} {}",
-                                   text(execution[i]), text(expected), text(execution[j]),
-                                   text(stamps[i]), text(got), text(stamps[j]));
+      stamped.flaw = fmt::format("\"{}\" is {} \"{}\", but compare() returns that {} is {} {}",
+                                 text(execution[i]), text(expected), text(execution[j]),
+                                 text(stamps[i]), text(got), text(stamps[j]));
     }
   }
   return stamped;
@@ -238,7 +229,7 @@ Stamped judge_vector(const Execution& execution) {
 GRADED_TEST(Vector, StampsTellWhatHappenedBefore, 2,
             "V(a) < V(b) exactly when a happened before b, despite lost, late and duplicated "
             "messages (2a.3)") {
-  grading::expect_sound_in_random_executions(judge_vector);
+  expect_sound_in_random_executions(judge_vector);
 }
 
 }  // namespace

@@ -11,34 +11,17 @@ namespace {
 
 using fields::Kind;
 
-void put(Field& field, std::uint64_t number) {
-  field.numbers = {number};
-}
-void put(Field& field, const std::vector<std::uint64_t>& numbers) {
-  field.numbers = numbers;
-}
-void put(Field& field, std::string_view block) {
-  field.blocks.emplace_back(block);
-}
-void put(Field& field, const std::vector<std::string_view>& blocks) {
-  field.blocks.assign(blocks.begin(), blocks.end());
-}
-
-template <class Content>
-void add(Fields& found, const Field& wanted, const std::optional<Content>& content) {
-  if (content) put(found.emplace_back(Field{wanted.tag, wanted.kind}), *content);
-}
-
-void read(Reader& reader, const Field& wanted, Fields& found) {
-  switch (wanted.kind) {
-    case Kind::number:
-      return add(found, wanted, reader.number(wanted.tag));
-    case Kind::bytes:
-      return add(found, wanted, reader.bytes(wanted.tag));
-    case Kind::numbers:
-      return add(found, wanted, reader.numbers(wanted.tag));
-    case Kind::blocks:
-      return add(found, wanted, reader.blocks(wanted.tag));
+/// Adds the field to `found`, unless the reader returns nothing for it.
+void read(Reader& reader, fields::Tag tag, Kind kind, Fields& found) {
+  if (kind == Kind::number) {
+    if (const auto number = reader.number(tag)) found.push_back({tag, kind, {*number}});
+  } else if (kind == Kind::bytes) {
+    if (const auto bytes = reader.bytes(tag))
+      found.push_back({tag, kind, {}, {std::string(*bytes)}});
+  } else if (kind == Kind::numbers) {
+    if (const auto numbers = reader.numbers(tag)) found.push_back({tag, kind, *numbers});
+  } else if (const auto blocks = reader.blocks(tag)) {
+    found.push_back({tag, kind, {}, std::vector<std::string>(blocks->begin(), blocks->end())});
   }
 }
 
@@ -58,20 +41,10 @@ std::vector<Reader> Reader::messages(fields::Tag tag) {
 std::string written(const Fields& fields) {
   Writer writer;
   for (const Field& field : fields) {
-    switch (field.kind) {
-      case Kind::number:
-        writer.number(field.tag, field.numbers[0]);
-        break;
-      case Kind::bytes:
-        writer.bytes(field.tag, field.blocks[0]);
-        break;
-      case Kind::numbers:
-        writer.numbers(field.tag, field.numbers);
-        break;
-      case Kind::blocks:
-        writer.blocks(field.tag, field.blocks);
-        break;
-    }
+    if (field.kind == Kind::number) writer.number(field.tag, field.numbers[0]);
+    if (field.kind == Kind::bytes) writer.bytes(field.tag, field.blocks[0]);
+    if (field.kind == Kind::numbers) writer.numbers(field.tag, field.numbers);
+    if (field.kind == Kind::blocks) writer.blocks(field.tag, field.blocks);
   }
   return writer.finish();
 }
@@ -80,7 +53,7 @@ Found found(std::string_view bytes, const Fields& wanted) {
   const std::vector<char> exactly(bytes.begin(), bytes.end());
   Reader reader(std::string_view(exactly.data(), exactly.size()));
   Found result;
-  for (const Field& field : wanted) read(reader, field, result.fields);
+  for (const Field& field : wanted) read(reader, field.tag, field.kind, result.fields);
   result.well_formed = reader.finish();
   return result;
 }

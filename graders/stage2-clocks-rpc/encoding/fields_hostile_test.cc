@@ -10,8 +10,9 @@
 #include "graders/dsl/random.h"
 #include "graders/dsl/sandbox/allocation_watch.h"
 #include "graders/stage2-clocks-rpc/encoding/field_codec.h"
-#include "graders/stage2-clocks-rpc/encoding/orders.h"
 #include "runtime/count_of.h"
+#include "runtime/erase/json.h"
+#include "stage2-clocks-rpc/api/orders.h"
 
 /// Bytes from an attacker, or from a broken disk.
 namespace octet::grading {
@@ -98,7 +99,7 @@ void expect_noticed(const std::string& whole, std::size_t kept) {
   fields::v2::Order order;
   if (decode(reader, order)) {
     fail(fmt::format("the order {} must be malformed with only {} left, but it is read as {}",
-                     hex(whole), count_of(kept, "byte"), text(order)));
+                     hex(whole), count_of(kept, "byte"), erase::to_json(order)));
   }
 }
 

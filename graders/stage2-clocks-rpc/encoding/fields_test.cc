@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <stdexcept>
@@ -12,7 +13,8 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
 #include "graders/stage2-clocks-rpc/encoding/field_codec.h"
-#include "graders/stage2-clocks-rpc/encoding/orders.h"
+#include "runtime/erase/json.h"
+#include "stage2-clocks-rpc/api/orders.h"
 
 /// The reader returns what the writer wrote, within one version and between versions.
 namespace octet::grading {
@@ -155,23 +157,56 @@ GRADED_TEST(Fields, TheWriterKeepsTheOrder, 1,
   }
 }
 
-template <class To, class From>
-To sent(const From& from) {
+/// Has many edge values; items and optional fields may be missing.
+fields::v2::Order random_order(Random& random) {
+  const auto pick = [&](const auto& among) { return among[random.below(among.size())]; };
+  const std::array<std::uint64_t, 6> numbers = {0, 1, 127, 128, random.next(), UINT64_MAX};
+  const std::array<std::int64_t, 7> amounts = {0, -1, 1, -64, 64, INT64_MIN, INT64_MAX};
+  const std::array<std::string, 5> texts = {"", "tea", "\0\0\0"s, "\xff\x80",
+                                            std::string(130, 'x')};
+  fields::v2::Order order;
+  order.id = pick(numbers);
+  if (random.below(2) == 0) order.note = pick(texts);
+  order.customer = pick(texts);
+  for (std::uint64_t i = random.below(3); i > 0; --i) order.coupons.push_back(pick(numbers));
+  order.balance_cents = pick(amounts);
+  for (std::uint64_t i = random.below(3); i > 0; --i) {
+    order.items.push_back({pick(texts), pick(numbers), pick(amounts)});
+  }
+  if (random.below(2) == 0) order.due_day = pick(numbers);
+  for (std::uint64_t i = random.below(3); i > 0; --i) order.labels.push_back(pick(texts));
+  return order;
+}
+
+/// What one version reads of an order that the other version wrote.
+fields::v1::Order as_v1(const fields::v2::Order& order) {
+  fields::v1::Order older{order.id, order.customer, order.balance_cents, {}};
+  for (const auto& item : order.items) older.items.push_back({item.name, item.count});
+  return older;
+}
+
+fields::v2::Order as_v2(const fields::v1::Order& order) {
+  fields::v2::Order newer;
+  newer.id = order.id;
+  newer.customer = order.customer;
+  newer.balance_cents = order.balance_cents;
+  for (const auto& item : order.items) newer.items.push_back({item.name, item.count, 0});
+  return newer;
+}
+
+template <class From, class To>
+void expect_read_as(const From& from, const To& expected, const char* versions) {
   const std::string bytes = encode<Writer>(from);
-  To to;
   Reader reader(bytes);
-  if (!decode(reader, to)) {
+  To got;
+  if (!decode(reader, got)) {
     fail(fmt::format(
         "the reader must accept an order that was written as {}, but finds it malformed",
         hex(bytes)));
   }
-  return to;
-}
-
-template <class Order>
-void expect_same(const Order& got, const Order& expected, const char* from, const char* to) {
   if (got == expected) return;
-  fail(fmt::format("from {} to {}\nexpected {}\n     got {}", from, to, text(expected), text(got)));
+  fail(fmt::format("{}\nexpected {}\n     got {}", versions, erase::to_json(expected),
+                   erase::to_json(got)));
 }
 
 /// Puts a field that the reader does not know at each place among fields that it knows.
@@ -212,10 +247,10 @@ GRADED_TEST(
   for (int i = 0; i < 300; ++i) {
     const fields::v2::Order order = random_order(random);
     const fields::v1::Order older = as_v1(order);
-    expect_same(sent<fields::v2::Order>(order), order, "version 2", "version 2");
-    expect_same(sent<fields::v1::Order>(order), older, "version 2", "version 1");
-    expect_same(sent<fields::v1::Order>(older), older, "version 1", "version 1");
-    expect_same(sent<fields::v2::Order>(older), as_v2(older), "version 1", "version 2");
+    expect_read_as(order, order, "from version 2 to version 2");
+    expect_read_as(order, older, "from version 2 to version 1");
+    expect_read_as(older, older, "from version 1 to version 1");
+    expect_read_as(older, as_v2(older), "from version 1 to version 2");
     ASSERT_EQ(encode<Writer>(order), encode<Writer>(order)) << "equal orders must have equal bytes";
   }
 }
