@@ -1,5 +1,5 @@
-// Part 2e: broadcasts that arrive after everything that their sender had seen. These tests delay
-// single messages and look at who must wait. causal_random_test.cc then holds long conversations.
+// Part 2e: broadcasts that arrive after everything that their sender had seen. The first tests
+// delay single messages and look at who must wait. The last ones hold long conversations.
 // Conversation (ordering/conversation.h) checks every delivery.
 
 #include <fmt/format.h>
@@ -11,9 +11,10 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/random.h"
 #include "graders/dsl/world/simulate.h"
-#include "graders/stage2-clocks-rpc/causal/causal_kind.h"
 #include "graders/stage2-clocks-rpc/ordering/conversation.h"
+#include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::causal::trial {
 namespace {
@@ -27,6 +28,9 @@ using sim::World;
 
 /// Three times as long as any message takes that the test does not delay.
 constexpr Duration soon = 30ms;
+
+const auto kind =
+    Conversation::kind_of<Input, Output>(make_causal_broadcast, /*all_in_one_order=*/false);
 
 GRADED_TEST(Causal, ItsOwnAtOnceAndAnyText, 1,
             "a member delivers its own broadcast at once, and the others deliver the same text "
@@ -61,7 +65,7 @@ GRADED_TEST(Causal, ItsOwnAtOnceAndAnyText, 1,
 /// of member i arrives as number `places[i]`.
 void play_chain(World& world, const std::vector<int>& places) {
   const auto members = members_of_size(4);
-  Conversation talk(world, members, kind());
+  Conversation talk(world, members, kind);
   const auto delay_of = [&](std::size_t i) { return 1s + places[i] * 100ms; };
   const std::vector<std::string> texts = {"one", "two", "three"};
   std::vector<Duration> arrivals;
@@ -73,7 +77,7 @@ void play_chain(World& world, const std::vector<int>& places) {
     arrivals.push_back(delay_of(i) + soon);
     world.run_for(soon);
   }
-  EXPECT_TRUE(talk.delivered(members[3]).empty()) << "no text has arrived there yet";
+  EXPECT_EQ(talk.delivered(members[3]), 0U) << "delivered texts; no text has arrived there yet";
   Duration due{};
   for (std::size_t i = 0; i < texts.size(); ++i) {
     due = std::max(due, arrivals[i]);  // when this text and its dependencies have arrived
@@ -103,7 +107,7 @@ GRADED_TEST(
 
 /// One member sends four texts at once, which arrive in this order.
 void play_row(World& world, const std::vector<int>& places) {
-  Conversation talk(world, members_of_size(2), kind());
+  Conversation talk(world, members_of_size(2), kind);
   for (std::size_t i = 0; i < places.size(); ++i) {
     world.heal().delay([](const Envelope&) { return true; }, places[i] * 20ms);
     talk.say(talk.members().front(), fmt::format("text {}", i + 1));
@@ -114,7 +118,7 @@ void play_row(World& world, const std::vector<int>& places) {
 
 /// Many texts at once: they arrive in a random order, and most must wait.
 void play_long_row(World& world) {
-  Conversation talk(world, members_of_size(2), kind());
+  Conversation talk(world, members_of_size(2), kind);
   for (int i = 1; i <= 300; ++i) talk.say(talk.members().front(), fmt::format("text {}", i));
   world.run_for(soon);
   EXPECT_EQ(talk.missing(), "");
@@ -134,7 +138,7 @@ GRADED_TEST(Causal, ToReceiveIsNotToBroadcast, 1,
             "deliveries do not count as broadcasts that others must wait for (2e.3)") {
   for (const std::size_t size : {2U, 3U, 5U}) {
     simulate({}, [&](World& world) {
-      Conversation talk(world, members_of_size(size), kind());
+      Conversation talk(world, members_of_size(size), kind);
       for (int round = 1; round <= 3; ++round) {
         for (const NodeId id : talk.members()) {
           talk.say(id, fmt::format("{}/{}", id.value, round));
@@ -151,7 +155,7 @@ GRADED_TEST(Causal, OthersDoNotWait, 1,
   const auto members = members_of_size(4);
   for (std::size_t i = 0; i < members.size(); ++i) {
     simulate({}, [&](World& world) {
-      Conversation talk(world, members, kind());
+      Conversation talk(world, members, kind);
       const NodeId late = members[i];
       const NodeId answers = members[(i + 1) % 4];
       const NodeId at = members[(i + 2) % 4];
@@ -177,7 +181,7 @@ GRADED_TEST(
   const auto members = members_of_size(4);
   for (std::size_t i = 0; i < members.size(); ++i) {
     simulate({}, [&](World& world) {
-      Conversation talk(world, members, kind());
+      Conversation talk(world, members, kind);
       const NodeId late = members[i];
       const NodeId answers = members[(i + 1) % 4];
       const NodeId holds_back = members[(i + 2) % 4];
@@ -195,6 +199,80 @@ GRADED_TEST(
       world.run_for(1s);
       EXPECT_EQ(talk.missing(), "");
     });
+  }
+}
+
+/// Returns the total size of all members' states after a conversation.
+std::size_t memory_after(World& world, bool all_twice) {
+  Conversation talk(world, members_of_size(3), kind);
+  if (all_twice) world.duplicate([](const Envelope&) { return true; }, 200ms);
+  for (int i = 0; i < 30; ++i) {
+    const NodeId who = talk.members()[static_cast<std::size_t>(i % 3)];
+    talk.say(who, fmt::format("text {}", i) + std::string(1'000, '.'));
+    world.run_for(i % 2 == 0 ? 2ms : 90ms);
+  }
+  world.run_for(2s);
+  EXPECT_EQ(talk.missing(), "");
+  std::size_t bytes = 0;
+  for (const NodeId id : world.ids()) bytes += world.node(id).state().size();
+  return bytes;
+}
+
+GRADED_TEST(Causal, CopiesLeaveNothing, 1,
+            "each broadcast is delivered once, and duplicates take no memory (2e.2)") {
+  const sim::WorldOptions options = {.network = {.max_latency = 100ms}, .max_events = 100'000};
+  simulate({.options = options, .runs = 3}, [](World& world) {
+    sim::World without(world.seed(), {.network = {.max_latency = 100ms}});
+    const std::size_t once = memory_after(without, false);
+    const std::size_t twice = memory_after(world, true);
+    EXPECT_LE(twice, once + 3'000)
+        << "bytes in the states of all members; without duplicates there are " << once;
+  });
+}
+
+/// Random members send texts, and some of these are answered at once.
+void converse(World& world, std::size_t size, Duration deadline) {
+  Conversation talk(world, members_of_size(size), kind);
+  Random random(world.seed(), "conversation");
+  const auto say = [&](NodeId who, const std::string& text) {
+    talk.say(who, text);
+    world.at(world.now() + deadline, [&talk, text] {
+      for (const NodeId id : talk.members()) {
+        EXPECT_TRUE(talk.has_delivered(id, text))
+            << "process " << id.value << " must have delivered \"" << text
+            << "\" by now, since it and all earlier texts have arrived";
+      }
+    });
+  };
+  talk.on_delivery([&](NodeId at, const Conversation::Delivery& delivery) {
+    if (at == delivery.from || delivery.text.size() > 30 || random.below(2 * size) > 0) return;
+    say(at, fmt::format("{} re: {}", at.value, delivery.text));
+  });
+  for (int i = 1; i <= 25; ++i) {
+    const NodeId who = talk.members()[random.below(size)];
+    world.at(std::chrono::milliseconds(random.below(1'500)),
+             [&say, who, i] { say(who, fmt::format("text {}", i)); });
+  }
+  world.run_for(60s);
+  EXPECT_EQ(talk.missing(), "");
+  EXPECT_GE(talk.longest_chain(), 5)
+      << "texts in the longest chain of answers: too few for a meaningful test";
+}
+
+GRADED_TEST(Causal, RandomConversations, 2,
+            "each broadcast is delivered once and in causal order, despite duplicates, delays and "
+            "pauses (2e.1 to 2e.3)") {
+  for (const std::size_t size : {2U, 3U, 5U}) {
+    const sim::NetworkOptions network = {.max_latency = 300ms, .duplication = 200'000};
+    simulate({.options = {.network = network, .max_events = 100'000}, .runs = 8},
+             [&](World& world) { converse(world, size, 650ms); });
+  }
+  for (const std::size_t size : {3U, 7U}) {
+    const sim::NetworkOptions network = {
+        .max_latency = 100ms, .duplication = 200'000, .long_delay = 50'000, .longest_delay = 2s};
+    const sim::Storm storm{.nodes = members_of_size(size), .end = 3s, .longest = 1s, .pauses = 3};
+    simulate({.options = {.network = network, .max_events = 100'000}, .storm = storm, .runs = 8},
+             [&](World& world) { converse(world, size, 30s); });
   }
 }
 

@@ -104,8 +104,8 @@ Stamped judge_hybrid(const Execution& execution) {
       });
   Stamped stamped;
   for (std::size_t i = 0; i < stamps.size(); ++i) {
-    stamped.stamps.push_back(
-        fmt::format("{}, its clock shows {}", text(stamps[i]), text({execution[i].clock_us, 0})));
+    stamped.stamps.push_back(fmt::format("{}, its clock shows {}", text(stamps[i]),
+                                         text(HybridStamp{execution[i].clock_us})));
   }
   stamped.flaw = refused ? "a message within the limit must be accepted, but it was refused"
                          : flaw_of(execution, stamps);

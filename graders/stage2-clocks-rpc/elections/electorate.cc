@@ -99,10 +99,6 @@ void Electorate::elect(NodeId id) {
   world_.input(id, Input(Elect{}));
 }
 
-void Electorate::crash(NodeId id) {
-  world_.crash(id);
-}
-
 void Electorate::restart(NodeId id) {
   leaders_.erase(id);
   world_.restart(id);
@@ -117,14 +113,6 @@ std::vector<NodeId> Electorate::up() const {
   std::vector<NodeId> up = ranks_;
   std::erase_if(up, [&](NodeId id) { return !world_.is_up(id); });
   return up;
-}
-
-NodeId Electorate::highest_up() const {
-  return up().back();
-}
-
-void Electorate::run_for_an_election() {
-  world_.run_for(bound());
 }
 
 void Electorate::expect_agreement(const std::string& what) {

@@ -28,16 +28,15 @@ class Electorate {
   std::size_t size() const { return ranks_.size(); }
 
   void elect(NodeId id);
-  void crash(NodeId id);
   void restart(NodeId id);
 
   /// The leader that this process has reported since its last restart.
   std::optional<NodeId> leader(NodeId id) const;
-  NodeId highest_up() const;
+  NodeId highest_up() const { return up().back(); }
   std::vector<NodeId> up() const;
 
   /// Runs for the time limit of an election.
-  void run_for_an_election();
+  void run_for_an_election() { world_.run_for(bound()); }
 
   /// From now on no process crashes, so none may report another leader, not even for a moment.
   void expect_nobody_but(NodeId leader) { only_ = leader; }

@@ -10,6 +10,7 @@ namespace octet::grading {
 Conversation::Conversation(sim::World& world, const std::vector<NodeId>& members, const Kind& kind)
     : world_(world), members_(members), kind_(kind) {
   for (const NodeId id : members_) {
+    delivered_.try_emplace(id);
     world_.add(id, [this] { return kind_.make(members_); });
     world_.listen_to_bytes(id,
                            [this, id](const Bytes& bytes) { deliver(id, kind_.output(bytes)); });
@@ -39,9 +40,8 @@ void Conversation::deliver(NodeId at, const Delivery& delivery) {
   if (!problem_.empty()) return;
   const std::size_t text = index_.at(delivery.text);
   known_[at].push_back(text);
-  delivered_[at].push_back(text);
-  has_[at].insert(text);
-  if (delivered_[at].size() > order_.size()) order_.push_back(text);
+  delivered_[at].insert(text);
+  if (delivered(at) > order_.size()) order_.push_back(text);
   if (listener_) listener_(at, delivery);
 }
 
@@ -56,7 +56,7 @@ std::string Conversation::what_is_wrong(NodeId at, const Delivery& delivery) con
     return fmt::format("process {} delivers \"{}\" as from process {}, but process {} sent it",
                        at.value, text.text, delivery.from.value, text.from.value);
   }
-  if (has(at, found->second)) {
+  if (delivered_.at(at).contains(found->second)) {
     return fmt::format(
         "each text must be delivered once, but process {} delivers \"{}\" a second time", at.value,
         text.text);
@@ -68,36 +68,22 @@ std::string Conversation::out_of_order(NodeId at, std::size_t index) const {
   const Text& text = texts_[index];
   for (std::size_t i = 0; i < text.known; ++i) {
     const Text& before = texts_[known_.at(text.from)[i]];
-    if (has(at, known_.at(text.from)[i])) continue;
+    if (delivered_.at(at).contains(known_.at(text.from)[i])) continue;
     return fmt::format(
         "process {} must deliver \"{}\" before \"{}\", which depends on it, but delivers \"{}\" "
         "first",
         at.value, before.text, text.text, text.text);
   }
-  const auto own = delivered_.find(at);
-  const std::size_t place = own == delivered_.end() ? 0 : own->second.size();
+  const std::size_t place = delivered(at);
   if (!kind_.all_in_one_order || place >= order_.size() || order_[place] == index) return "";
   return fmt::format(
       "process {} must deliver \"{}\" as its text {}, like another process, but delivers \"{}\"",
       at.value, texts_[order_[place]].text, place + 1, text.text);
 }
 
-std::vector<std::string> Conversation::delivered(NodeId at) const {
-  std::vector<std::string> texts;
-  const auto found = delivered_.find(at);
-  if (found == delivered_.end()) return texts;
-  for (const std::size_t each : found->second) texts.push_back(texts_[each].text);
-  return texts;
-}
-
 bool Conversation::has_delivered(NodeId at, const std::string& text) const {
   const auto found = index_.find(text);
-  return found != index_.end() && has(at, found->second);
-}
-
-bool Conversation::has(NodeId at, std::size_t text) const {
-  const auto found = has_.find(at);
-  return found != has_.end() && found->second.contains(text);
+  return found != index_.end() && delivered_.at(at).contains(found->second);
 }
 
 std::string Conversation::missing() const {

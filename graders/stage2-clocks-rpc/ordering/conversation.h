@@ -6,6 +6,7 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include "runtime/sim/world.h"
@@ -31,6 +32,21 @@ class Conversation {
     bool all_in_one_order = false;
   };
 
+  /// Returns the protocol of the members that `make` creates. Each list has one alternative.
+  template <class Input, class Output, class Make>
+  static Kind kind_of(Make make, bool all_in_one_order) {
+    const auto input = [](const std::string& text) {
+      return encode(Input(std::variant_alternative_t<0, Input>{text}));
+    };
+    const auto output = [](const Bytes& bytes) {
+      Output delivered;
+      decode(bytes, delivered);
+      return Delivery{std::get<0>(delivered).from, std::get<0>(delivered).text};
+    };
+    return {[make](const std::vector<NodeId>& members) { return make({members}); }, input, output,
+            all_in_one_order};
+  }
+
   /// Adds the members to the world.
   Conversation(sim::World& world, const std::vector<NodeId>& members, const Kind& kind);
   Conversation(const Conversation&) = delete;
@@ -43,9 +59,7 @@ class Conversation {
 
   const std::vector<NodeId>& members() const { return members_; }
   std::size_t said() const { return texts_.size(); }
-
-  /// Returns the texts that a member has delivered, in order.
-  std::vector<std::string> delivered(NodeId at) const;
+  std::size_t delivered(NodeId at) const { return delivered_.at(at).size(); }
   bool has_delivered(NodeId at, const std::string& text) const;
 
   /// Names a text that some member has not delivered, or returns "".
@@ -65,18 +79,16 @@ class Conversation {
   void deliver(NodeId at, const Delivery& delivery);
   std::string what_is_wrong(NodeId at, const Delivery& delivery) const;
   std::string out_of_order(NodeId at, std::size_t text) const;
-  bool has(NodeId at, std::size_t text) const;
 
   sim::World& world_;
   std::vector<NodeId> members_;
   Kind kind_;
   std::function<void(NodeId, const Delivery&)> listener_;
   std::vector<Text> texts_;
-  std::map<std::string, std::size_t> index_;              // of each text
-  std::map<NodeId, std::vector<std::size_t>> known_;      // sent or delivered, in order
-  std::map<NodeId, std::vector<std::size_t>> delivered_;  // in order
-  std::map<NodeId, std::set<std::size_t>> has_;           // the same, as a set
-  std::vector<std::size_t> order_;                        // of the member that has delivered most
+  std::map<std::string, std::size_t> index_;           // of each text
+  std::map<NodeId, std::vector<std::size_t>> known_;   // sent or delivered, in order
+  std::map<NodeId, std::set<std::size_t>> delivered_;  // has an entry for each member
+  std::vector<std::size_t> order_;                     // of the member that has delivered most
   std::string problem_;
 };
 

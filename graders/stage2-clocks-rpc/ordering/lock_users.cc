@@ -7,14 +7,7 @@
 
 #include "stage2-clocks-rpc/api/solution.h"
 
-namespace octet::grading {
-
-using mutual_exclusion::Entered;
-using mutual_exclusion::Input;
-using mutual_exclusion::make_mutual_exclusion;
-using mutual_exclusion::Output;
-using mutual_exclusion::Release;
-using mutual_exclusion::Request;
+namespace octet::mutual_exclusion::trial {
 
 LockUsers::LockUsers(sim::World& world, const std::vector<NodeId>& members)
     : world_(world), members_(members) {
@@ -70,4 +63,4 @@ void LockUsers::leave(NodeId who) {
   world_.at(world_.now() + habit_->pause, [this, who] { request(who); });
 }
 
-}  // namespace octet::grading
+}  // namespace octet::mutual_exclusion::trial

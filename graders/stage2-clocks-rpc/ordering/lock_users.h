@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstddef>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -9,7 +8,7 @@
 
 #include "runtime/sim/world.h"
 
-namespace octet::grading {
+namespace octet::mutual_exclusion::trial {
 
 /// Processes with applications that use their lock. After every event this class checks that at
 /// most one application is inside, and that it had made a request.
@@ -33,7 +32,6 @@ class LockUsers {
   const std::vector<NodeId>& members() const { return members_; }
   std::optional<NodeId> inside() const { return inside_; }
   const std::vector<NodeId>& entries() const { return entries_; }  // who entered, in order
-  const std::set<NodeId>& waiting() const { return waiting_; }
 
  private:
   struct Habit {
@@ -54,4 +52,4 @@ class LockUsers {
   std::string problem_;
 };
 
-}  // namespace octet::grading
+}  // namespace octet::mutual_exclusion::trial

@@ -1,19 +1,114 @@
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdint>
+#include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/search.h"
-#include "graders/stage2-clocks-rpc/ordering/searched_lock.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::mutual_exclusion::trial {
 namespace {
 
-using grading::SearchedLock;
 using search::Snapshot;
+using AnyEffects = std::vector<AnyEffect>;
+
+/// A process with its application, for the search. The application requests and releases at any
+/// time, until it has entered `times` times. Its next step is a timer of this node. So the search
+/// tries that step in every order with all other events.
+class SearchedLock final : public AnyNode {
+ public:
+  struct View {
+    std::uint32_t entered = 0;
+    bool waits = false;
+    bool is_inside = false;
+    bool entered_unasked = false;
+    bool uses_timers = false;  // it sets timers, so it may continue by itself
+    bool operator==(const View&) const = default;
+  };
+
+  SearchedLock(std::unique_ptr<AnyNode> process, std::uint32_t times, View view)
+      : process_(std::move(process)), times_(times), view_(view) {}
+
+  std::unique_ptr<AnyNode> clone() const override {
+    return std::make_unique<SearchedLock>(process_->clone(), times_, view_);
+  }
+
+  bool start(std::span<const Bytes> records, Environment& world, AnyEffects& effects) override {
+    const bool known = after(process_->start(records, world, effects), effects);
+    if (known) effects.push_back(at_any_time(requests));
+    return known;
+  }
+  bool deliver(std::string_view message, NodeId from, Environment& world,
+               AnyEffects& effects) override {
+    return after(process_->deliver(message, from, world, effects), effects);
+  }
+  bool fire(std::string_view timer, Environment& world, AnyEffects& effects) override {
+    if (timer == requests) return request(world, effects);
+    if (timer == releases) return release(world, effects);
+    return after(process_->fire(timer, world, effects), effects);
+  }
+  bool input(std::string_view bytes, Environment& world, AnyEffects& effects) override {
+    return after(process_->input(bytes, world, effects), effects);
+  }
+
+  Bytes state() const override { return process_->state() + encode(view_); }
+  bool equals(const AnyNode& other) const override {
+    const auto* same = dynamic_cast<const SearchedLock*>(&other);
+    return same != nullptr && view_ == same->view_ && process_->equals(*same->process_);
+  }
+  std::any view() const override { return view_; }
+  std::string view_json() const override { return process_->view_json(); }
+  std::string_view class_name() const override { return process_->class_name(); }
+  Shown show(List list, std::string_view bytes) const override {
+    if (bytes == requests) return {"ApplicationRequests", "{}"};
+    if (bytes == releases) return {"ApplicationReleases", "{}"};
+    return process_->show(list, bytes);
+  }
+
+ private:
+  // No timer of a node begins like this: it would be the 256th kind in its list.
+  static constexpr std::string_view requests = "\xff requests";
+  static constexpr std::string_view releases = "\xff releases";
+
+  static AnyEffect at_any_time(std::string_view what) {
+    return {.kind = AnyEffect::Kind::set_timer, .bytes = Bytes(what)};
+  }
+
+  /// Hands the outputs of a handler to the application, and returns the handler's result.
+  bool after(bool known, AnyEffects& effects) {
+    view_.uses_timers |=
+        std::ranges::count(effects, AnyEffect::Kind::set_timer, &AnyEffect::kind) > 0;
+    const auto entries = std::ranges::count(effects, AnyEffect::Kind::emit, &AnyEffect::kind);
+    if (entries == 0) return known;
+    view_.entered_unasked |= !view_.waits || entries > 1;
+    view_.waits = false;
+    view_.is_inside = true;
+    ++view_.entered;
+    effects.push_back(at_any_time(releases));
+    return known;
+  }
+
+  bool request(Environment& world, AnyEffects& effects) {
+    view_.waits = true;
+    return input(encode(Input(Request{})), world, effects);
+  }
+
+  bool release(Environment& world, AnyEffects& effects) {
+    view_.is_inside = false;
+    const bool known = input(encode(Input(Release{})), world, effects);
+    if (view_.entered < times_) effects.push_back(at_any_time(requests));
+    return known;
+  }
+
+  std::unique_ptr<AnyNode> process_;
+  std::uint32_t times_;
+  View view_;
+};
 
 std::vector<SearchedLock::View> views(const Snapshot& at) {
   std::vector<SearchedLock::View> all;
@@ -49,7 +144,7 @@ search::Model model(const std::vector<NodeId>& members, std::uint32_t times) {
   search::Model model{.nodes = members};
   model.make = [members, times](NodeId id) {
     return std::make_unique<SearchedLock>(make_mutual_exclusion({members}),
-                                          id == members.front() ? times : 1);
+                                          id == members.front() ? times : 1, SearchedLock::View{});
   };
   model.invariant("at most one process is inside (2d.5)", who_is_not_alone);
   model.invariant("every request is granted (2d.7)", who_is_stuck);

@@ -1,9 +1,12 @@
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
+#include <functional>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/random.h"
 #include "graders/dsl/world/simulate.h"
 #include "graders/stage2-clocks-rpc/ordering/conversation.h"
 #include "graders/stage2-clocks-rpc/ordering/lock_users.h"
@@ -12,13 +15,13 @@ namespace octet::mutual_exclusion::trial {
 namespace {
 
 using namespace std::chrono_literals;
-using grading::LockUsers;
 using grading::members_of_size;
 using grading::simulate;
+using sim::Envelope;
 using sim::World;
 
 /// Much more than any algorithm needs for an entry, since messages take at most 10 ms.
-constexpr Duration a_while = 2s;
+constexpr Duration enough = 2s;
 
 GRADED_TEST(
     MutualExclusion, OneAndTwoProcesses, 1,
@@ -34,7 +37,7 @@ GRADED_TEST(
         EXPECT_EQ(users.inside(), who) << "process " << who.value << " of " << size
                                        << " must enter within 50 ms, as no other wants to (2d.7)";
         users.release(who);
-        world.run_for(i % 2 == 0 ? 1ms : a_while);
+        world.run_for(i % 2 == 0 ? 1ms : enough);
       }
       EXPECT_EQ(users.entries().size(), 6);
     });
@@ -48,7 +51,7 @@ GRADED_TEST(MutualExclusion, SimultaneousRequests, 1,
       LockUsers users(world, members_of_size(size));
       users.come_and_go(100ms, 2, 50ms);
       for (const NodeId id : users.members()) users.request(id);
-      world.run_for(static_cast<int>(2 * size) * a_while);
+      world.run_for(static_cast<int>(2 * size) * enough);
       EXPECT_EQ(users.entries().size(), 2 * size) << "entries; each process must enter twice";
     });
   }
@@ -61,13 +64,13 @@ void request_in_order(World& world, std::vector<NodeId> order) {
   std::ranges::rotate(order, order.begin() + shift);
   for (const NodeId id : order) {
     users.request(id);
-    world.run_for(a_while);
+    world.run_for(enough);
   }
   for (const NodeId id : order) {
     EXPECT_EQ(users.inside(), id) << "process " << id.value
                                   << " must be inside, since its request is the oldest";
     if (users.inside()) users.release(*users.inside());
-    world.run_for(a_while);
+    world.run_for(enough);
   }
 }
 
@@ -78,6 +81,167 @@ GRADED_TEST(MutualExclusion, GrantsFollowTheOrderOfRequests, 1,
   simulate({.runs = 3}, [&](World& world) { request_in_order(world, order); });
   std::ranges::reverse(order);
   simulate({.runs = 3}, [&](World& world) { request_in_order(world, order); });
+}
+
+/// Plays a scenario with three processes in all six assignments of roles.
+void in_every_order(const std::function<void(World&, NodeId, NodeId, NodeId)>& play) {
+  auto roles = members_of_size(3);
+  std::ranges::sort(roles);
+  do {
+    simulate({}, [&](World& world) { play(world, roles[0], roles[1], roles[2]); });
+  } while (std::ranges::next_permutation(roles).found);
+}
+
+/// A request to one process is delayed, and all later messages overtake it.
+void overtake(World& world, NodeId early, NodeId late, NodeId) {
+  LockUsers users(world, members_of_size(3));
+  users.come_and_go(3s);
+  bool is_slow = true;
+  world.delay([&](const Envelope& m) { return is_slow && m.from == early && m.to == late; }, 10min);
+  users.request(early);
+  is_slow = false;
+  world.run_for(50ms);
+  users.request(late);
+  world.run_for(11min);
+  EXPECT_EQ(users.entries().size(), 2) << "entries; both processes must enter";
+}
+
+GRADED_TEST(
+    MutualExclusion, AnAnswerOvertakesARequest, 1,
+    "at most one process is inside, even if an answer overtakes an earlier request (2d.5)") {
+  in_every_order(overtake);
+}
+
+/// The first process's release reaches the third one very late, after later messages of the first
+/// one. Meanwhile the second process enters and leaves.
+void release_late(World& world, NodeId first, NodeId second, NodeId third) {
+  LockUsers users(world, members_of_size(3));
+  users.enter(first);
+  users.come_and_go(1s);
+  bool is_release = true;
+  const auto takes = [&](const Envelope& m) { return m.from == first && m.to == third; };
+  world.delay(takes, 5s);
+  world.delay([&](const Envelope& m) { return is_release && takes(m); }, 10s);
+  users.release(first);
+  is_release = false;
+  users.enter(second);
+  users.request(third);
+  world.run_for(60s);
+  EXPECT_EQ(users.entries().size(), 3) << "entries; each process must enter once";
+}
+
+GRADED_TEST(MutualExclusion, AReleaseComesLate, 1,
+            "a delayed release frees only the entry that it belongs to (2d.7)") {
+  in_every_order(release_late);
+}
+
+void expect_a_hand_over(World& world, LockUsers& users, NodeId inside, NodeId waits) {
+  EXPECT_EQ(users.inside(), inside);
+  users.release(inside);
+  world.run_for(enough);
+  EXPECT_EQ(users.inside(), waits)
+      << "process " << waits.value << " must enter, since no process is inside";
+}
+
+/// Process `waits` waits for process `inside`. Meanwhile duplicates arrive from process `gone`,
+/// which entered and left earlier and sends nothing new.
+void copies_come_while_it_waits(World& world, NodeId gone, NodeId inside, NodeId waits) {
+  LockUsers users(world, members_of_size(3));
+  bool is_doubled = true;
+  world.duplicate([&](const Envelope& m) { return is_doubled && m.from == gone; }, 5s);
+  users.enter(gone);
+  users.release(gone);
+  is_doubled = false;
+  world.run_for(500ms);
+  users.enter(inside);
+  users.request(waits);
+  world.run_for(10s);
+  expect_a_hand_over(world, users, inside, waits);
+}
+
+/// A process is inside for the second time when duplicates from its first entry arrive.
+void copies_come_while_it_is_inside(World& world, NodeId inside, NodeId waits, NodeId) {
+  LockUsers users(world, members_of_size(3));
+  world.duplicate([&](const Envelope& m) { return m.from == inside; }, 300ms);
+  users.enter(inside);
+  users.release(inside);
+  world.run_for(50ms);
+  users.enter(inside);
+  users.request(waits);
+  world.run_for(enough);
+  expect_a_hand_over(world, users, inside, waits);
+}
+
+GRADED_TEST(MutualExclusion, CopiesOfOldMessages, 1,
+            "duplicates of old messages let no process in and keep none out (2d.5, 2d.7)") {
+  for (const Duration later : {Duration(0ms), Duration(60ms), Duration(400ms), Duration(3s)}) {
+    simulate({.runs = 5}, [&](World& world) {
+      LockUsers users(world, members_of_size(3));
+      users.come_and_go(50ms, 10, 30ms);
+      world.duplicate([](const Envelope&) { return true; }, later);
+      for (const NodeId id : users.members()) users.request(id);
+      world.run_for(30 * enough);
+      EXPECT_EQ(users.entries().size(), 30) << "entries; each process must enter ten times";
+    });
+  }
+  in_every_order(copies_come_while_it_waits);
+  in_every_order(copies_come_while_it_is_inside);
+}
+
+GRADED_TEST(MutualExclusion, MessagesForAnEntry, 1,
+            "an entry among n processes costs at most 9(n - 1) messages, and idle processes send "
+            "none (2d.8)") {
+  simulate({.options = {.max_events = 100'000}, .runs = 2}, [](World& world) {
+    constexpr std::uint64_t size = 12;
+    LockUsers users(world, members_of_size(size));
+    users.come_and_go(400ms, 2, 5ms);
+    world.run_for(60s);
+    EXPECT_EQ(world.delivered(), 0) << "messages before the first request (2d.8)";
+    for (const NodeId id : users.members()) {
+      users.request(id);
+      if (id.value % 2 == 0) world.run_for(5s);
+    }
+    world.run_for(60s);
+    EXPECT_EQ(users.entries().size(), 2 * size) << "entries; each process must enter twice";
+    const std::uint64_t most = 3 * 3 * (size - 1);
+    EXPECT_LE(world.delivered(), most * users.entries().size())
+        << "messages for " << users.entries().size() << " entries of " << size
+        << " processes (2d.8)";
+    const std::uint64_t before = world.delivered();
+    world.run_for(60s);
+    EXPECT_EQ(world.delivered(), before)
+        << "messages; none may follow long after the last release (2d.8)";
+  });
+}
+
+/// Applications enter and leave, with random pauses.
+void come_and_go(World& world, std::size_t size) {
+  constexpr std::size_t times = 6;
+  LockUsers users(world, members_of_size(size));
+  Random random(world.seed(), "lock users");
+  users.come_and_go(std::chrono::milliseconds(random.below(100)), times,
+                    std::chrono::milliseconds(random.below(1'000)));
+  for (const NodeId id : users.members()) {
+    world.at(std::chrono::milliseconds(random.below(1'000)), [&users, id] { users.request(id); });
+  }
+  world.run_for(600s);
+  EXPECT_EQ(users.entries().size(), times * size)
+      << "entries; each process must enter " << times << " times";
+}
+
+GRADED_TEST(MutualExclusion, RandomCrowds, 1,
+            "one process at a time is inside and all requests are granted, despite duplicates, "
+            "delays and pauses (2d.5, 2d.7)") {
+  const sim::WorldOptions options = {.network = {.max_latency = 300ms,
+                                                 .duplication = 200'000,
+                                                 .long_delay = 50'000,
+                                                 .longest_delay = 5s},
+                                     .max_events = 100'000};
+  for (const std::size_t size : {2U, 3U, 5U}) {
+    const sim::Storm storm{.nodes = members_of_size(size), .pauses = 3};
+    simulate({.options = options, .storm = storm, .runs = 15},
+             [&](World& world) { come_and_go(world, size); });
+  }
 }
 
 }  // namespace

@@ -1,14 +1,16 @@
 #include <fmt/format.h>
 
 #include <cstdint>
+#include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/search.h"
 #include "graders/dsl/world/simulate.h"
-#include "graders/stage2-clocks-rpc/rpc/distinct_draws.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
+#include "runtime/random.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 /// All faults at once: at random, and in every order.
@@ -47,6 +49,98 @@ GRADED_TEST(Rpc, EveryStorm, 1,
     EXPECT_GT(run.returned(), 20U) << "calls returned: too few for a meaningful test";
   });
 }
+
+constexpr std::uint64_t few = 1000;
+constexpr std::uint64_t many = 1'000'000'000;  // more than a pause has nanoseconds
+
+/// No record of a node begins like this: it would be the 256th kind in its list. It has an owner of
+/// its own, so it stays when the node compacts its log.
+const Bytes one_life = "\xff";
+
+/// The environment of a node during one life.
+class Distinct final : public Environment {
+ public:
+  Distinct(Environment& environment, std::uint64_t life, std::uint64_t& drawn)
+      : environment_(environment), life_(life), drawn_(drawn) {}
+  NodeId id() const override { return environment_.id(); }
+  Time now() const override { return environment_.now(); }
+  WallTime wall_clock() const override { return environment_.wall_clock(); }
+  std::uint64_t choose(std::uint64_t options) override {
+    if (options <= few) return environment_.choose(options);
+    if (options < many) return mix(life_) % options;
+    return mix(mix(life_) ^ ++drawn_) % options;
+  }
+
+ private:
+  Environment& environment_;
+  std::uint64_t life_;
+  std::uint64_t& drawn_;
+};
+
+/// Wraps a node for the search, so that no two of its lives draw the same large number.
+///
+/// A client may draw a number of 64 bits with ctx.choose() as its identity. In practice two such
+/// numbers are never equal. But the search tries every value, so it would find two equal ones at
+/// once. Draws from few options stay as they are. The wrapper writes a record at each start, to
+/// count the lives of the node.
+///
+/// A node may also draw a random pause for each retry. If all pauses were different numbers, each
+/// retry would lead to a new state. So draws from fewer than a billion options are equal within one
+/// life.
+class DistinctDraws final : public AnyNode {
+ public:
+  explicit DistinctDraws(std::unique_ptr<AnyNode> node) : node_(std::move(node)) {}
+  DistinctDraws(const DistinctDraws& other)
+      : AnyNode(), node_(other.node_->clone()), life_(other.life_), drawn_(other.drawn_) {}
+
+  std::unique_ptr<AnyNode> clone() const override { return std::make_unique<DistinctDraws>(*this); }
+
+  bool start(std::span<const Bytes> records, Environment& environment,
+             std::vector<AnyEffect>& effects) override {
+    std::vector<Bytes> own;
+    for (const Bytes& record : records) {
+      if (record != one_life) own.push_back(record);
+    }
+    life_ = records.size() - own.size() + 1;
+    effects.push_back({.kind = AnyEffect::Kind::persist, .bytes = one_life, .owner = "lives"});
+    Distinct distinct(environment, life_, drawn_);
+    return node_->start(own, distinct, effects);
+  }
+  bool deliver(std::string_view message, NodeId from, Environment& environment,
+               std::vector<AnyEffect>& effects) override {
+    Distinct distinct(environment, life_, drawn_);
+    return node_->deliver(message, from, distinct, effects);
+  }
+  bool fire(std::string_view timer, Environment& environment,
+            std::vector<AnyEffect>& effects) override {
+    Distinct distinct(environment, life_, drawn_);
+    return node_->fire(timer, distinct, effects);
+  }
+  bool input(std::string_view input, Environment& environment,
+             std::vector<AnyEffect>& effects) override {
+    Distinct distinct(environment, life_, drawn_);
+    return node_->input(input, distinct, effects);
+  }
+
+  Bytes state() const override { return node_->state() + encode(life_) + encode(drawn_); }
+  bool equals(const AnyNode& other) const override {
+    const auto* same = dynamic_cast<const DistinctDraws*>(&other);
+    return same != nullptr && life_ == same->life_ && drawn_ == same->drawn_ &&
+           node_->equals(*same->node_);
+  }
+  std::any view() const override { return node_->view(); }
+  std::string view_json() const override { return node_->view_json(); }
+  Shown show(List list, std::string_view bytes) const override {
+    if (list == List::record && bytes == one_life) return {"OneMoreLife", "{}"};
+    return node_->show(list, bytes);
+  }
+  std::string_view class_name() const override { return node_->class_name(); }
+
+ private:
+  std::unique_ptr<AnyNode> node_;
+  std::uint64_t life_ = 0;
+  std::uint64_t drawn_ = 0;
+};
 
 /// The body of the call with this tag.
 std::string body_of(std::uint64_t tag) {
@@ -98,8 +192,8 @@ search::Model two_calls(std::uint32_t crashes) {
       .nodes = {caller, server},
       .make =
           [](NodeId id) {
-            return grading::with_distinct_draws(id == server ? make_server({})
-                                                             : make_client({.server = server}));
+            return std::make_unique<DistinctDraws>(id == server ? make_server({})
+                                                                : make_client({.server = server}));
           },
       .inputs = {{caller, encode(ClientInput(Call{1, body_of(1)}))},
                  {caller, encode(ClientInput(Call{2, body_of(2)}))}},

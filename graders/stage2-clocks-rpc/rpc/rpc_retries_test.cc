@@ -71,37 +71,36 @@ void play_busy_client(World& world) {
   }
   EXPECT_EQ(run.executions_of("the lost one"), 1U)
       << "executions of the call whose first request was lost 2 s ago; the retry is due within 1 "
-         "s, "
-         "even if the client makes other calls (2c.1)";
+         "s, even if the client makes other calls (2c.1)";
   run.run_to_the_end(10s);
   run.expect_all_returned();
 }
 
 /// Counts the requests, and loses them.
+void play_ten_calls(World& world) {
+  constexpr std::size_t calls = 10;
+  RpcRun run(world, {});
+  std::size_t requests = 0;
+  world.drop([&](const sim::Envelope& message) {
+    requests += message.from == NodeId(7) ? 1 : 0;
+    return message.to == server;
+  });
+  for (std::size_t i = 0; i < calls; ++i) run.call(7, fmt::format("call {}", i));
+  for (int second = 1; second < 10; ++second) {
+    const std::size_t before = requests;
+    world.run_for(1100ms);
+    if (second == 9) break;  // the calls end
+    EXPECT_GT(requests, before)
+        << "requests: none was sent for 1.1 s while calls were in flight (2c.1)";
+    EXPECT_LE(requests - before, 3 * calls * 12)
+        << "requests in 1.1 s for " << calls << " calls, with a retry_interval of 100 ms (2c.1)";
+  }
+  run.run_to_the_end(10s);
+}
+
 GRADED_TEST(Rpc, RetriesAreBounded, 1,
             "without a reply, the next request follows after 1 to 10 times retry_interval (2c.1)") {
-  simulate({},
-           [](sim::World& world) {
-             constexpr std::size_t calls = 10;
-             RpcRun run(world, {});
-             std::size_t requests = 0;
-             world.drop([&](const sim::Envelope& message) {
-               requests += message.from == NodeId(7) ? 1 : 0;
-               return message.to == server;
-             });
-             for (std::size_t i = 0; i < calls; ++i) run.call(7, fmt::format("call {}", i));
-             for (int second = 1; second < 10; ++second) {
-               const std::size_t before = requests;
-               world.run_for(1100ms);
-               if (second == 9) break;  // the calls end
-               EXPECT_GT(requests, before)
-                   << "requests: none was sent for 1.1 s while calls were in flight (2c.1)";
-               EXPECT_LE(requests - before, 3 * calls * 12)
-                   << "requests in 1.1 s for " << calls
-                   << " calls, with a retry_interval of 100 ms (2c.1)";
-             }
-             run.run_to_the_end(10s);
-           });
+  simulate({}, play_ten_calls);
   for (const Duration retry_interval : {Duration(100ms), Duration(3s)}) {
     simulate({}, [&](World& world) { play_one_call(world, retry_interval); });
   }

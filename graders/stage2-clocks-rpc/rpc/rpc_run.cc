@@ -40,10 +40,10 @@ std::int64_t in_ms(Duration time) {
 
 RpcRun::RpcRun(sim::World& world, RpcSetting setting)
     : world_(world), setting_(std::move(setting)), calls_(world) {
-  world_.add(setting_.server, [] { return make_server({}); });
+  world_.add(server, [] { return make_server({}); });
   world_.listen<ServerOutput>(
-      setting_.server, [this](const ServerOutput& output) { execute(std::get<Execute>(output)); });
-  const ClientConfig config{.server = setting_.server,
+      server, [this](const ServerOutput& output) { execute(std::get<Execute>(output)); });
+  const ClientConfig config{.server = server,
                             .retry_interval = setting_.retry_interval,
                             .call_timeout = setting_.call_timeout};
   for (const NodeId client : setting_.clients) {
@@ -111,7 +111,7 @@ void RpcRun::execute(const Execute& execute) {
 
 void RpcRun::answer(const Execute& execute, std::string result) {
   bodies_[execute.body].results.push_back(result);
-  world_.input(setting_.server, ServerInput(Executed{execute.ticket, std::move(result)}));
+  world_.input(server, ServerInput(Executed{execute.ticket, std::move(result)}));
 }
 
 void RpcRun::hear(NodeId client, const ClientOutput& output) {

@@ -14,13 +14,12 @@
 
 namespace octet::rpc::trial {
 
-/// The default ids.
+/// The ids of the server, and of the client that most tests use.
 inline constexpr NodeId server = 40;
 inline constexpr NodeId caller = 7;
 
 /// The nodes of a test, and how the handler behaves.
 struct RpcSetting {
-  NodeId server = trial::server;
   std::vector<NodeId> clients = {caller};
   Duration retry_interval = std::chrono::milliseconds(100);
   Duration call_timeout = std::chrono::seconds(10);

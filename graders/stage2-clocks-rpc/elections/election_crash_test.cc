@@ -1,13 +1,12 @@
-#include "graders/stage2-clocks-rpc/elections/election_trials.h"
-
 #include <fmt/format.h>
-#include <gtest/gtest.h>
 
-#include <algorithm>
+#include <vector>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage2-clocks-rpc/cases.h"
+#include "graders/stage2-clocks-rpc/elections/electorate.h"
 #include "runtime/erase/json.h"
+#include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::election::trial {
 namespace {
@@ -15,66 +14,7 @@ namespace {
 using namespace std::chrono_literals;
 using grading::simulate;
 using grading::simulate_each;
-using grading::tell;
-using grading::Trial;
 using sim::World;
-
-struct Initiators {
-  std::size_t size;
-  std::size_t down;  // how many of the highest processes are down
-  std::vector<std::size_t> ranks;
-  bool again;  // each gets a second Elect during the election
-};
-
-std::vector<Initiators> all_initiators() {
-  std::vector<Initiators> all;
-  for (const std::size_t size : {1U, 2U, 3U, 5U, 7U}) {
-    for (const std::size_t down : {0U, 1U, 2U}) {
-      if (down >= size) continue;
-      std::vector<std::size_t> everybody;
-      for (std::size_t rank = 0; rank < size - down; ++rank) {
-        all.push_back({size, down, {rank}, false});
-        everybody.push_back(rank);
-      }
-      all.push_back({size, down, everybody, false});
-      all.push_back({size, down, everybody, true});
-    }
-  }
-  return all;
-}
-
-void hold(World& world, Electorate& voters, const Initiators& by) {
-  for (std::size_t i = 0; i < by.down; ++i) voters.crash(voters.highest_up());
-  voters.expect_nobody_but(voters.highest_up());
-  for (const std::size_t rank : by.ranks) voters.elect(voters.id(rank));
-  if (by.again) world.run_for(5 * voters.max_delay() / 2);
-  for (const std::size_t rank : by.ranks) {
-    if (by.again) voters.elect(voters.id(rank));
-  }
-  voters.run_for_an_election();
-}
-
-}  // namespace
-
-void try_every_initiator(Make make) {
-  for (const sim::NetworkOptions& network : latencies()) {
-    simulate_each({.network = network}, all_initiators(), [&](World& world, const Initiators& by) {
-      Electorate voters(world, make, by.size);
-      hold(world, voters, by);
-      voters.expect_agreement("the Elect");
-    });
-  }
-  // All timers have to follow max_delay.
-  const sim::NetworkOptions slow{.min_latency = 990ms, .max_latency = 990ms};
-  simulate_each({.network = slow}, all_initiators(), [&](World& world, const Initiators& by) {
-    grading::tell("max_delay is 1 s");
-    Electorate voters(world, make, by.size, 1s);
-    hold(world, voters, by);
-    voters.expect_agreement("the Elect, with a max_delay of 1 s");
-  });
-}
-
-namespace {
 
 /// The highest of four processes is down; then a second process crashes.
 struct CrashAt {
@@ -122,7 +62,7 @@ void play_crash(World& world, Make make, const CrashAt& at) {
   const NodeId old_leader = voters.highest_up();
   const NodeId victim = voters.id(at.victim);
   const NodeId initiator = voters.id(at.initiator);
-  voters.crash(old_leader);
+  world.crash(old_leader);
   if (at.events == 0) world.crash_after_effects(victim, at.effects);
   voters.elect(initiator);
   const std::uint64_t begin = world.events();
@@ -130,33 +70,41 @@ void play_crash(World& world, Make make, const CrashAt& at) {
   if (at.events > 0) world.crash_after_effects(victim, at.effects);
   if (at.comes_back) {
     world.run_until([&] { return !world.is_up(victim); }, voters.bound());
-    voters.crash(victim);  // it had no further handler to crash in
+    world.crash(victim);  // it had no further handler to crash in
     world.run_for(15ms);
     voters.restart(victim);
   }
   voters.run_for_an_election();
   if (at.comes_back) return voters.expect_agreement("the restart");
   expect_an_answer(world, voters, initiator, old_leader);
-  voters.crash(victim);
+  world.crash(victim);
   notice(world, voters);
   voters.run_for_an_election();
   voters.expect_agreement("the Elect that followed the last crash");
   voters.expect_silence();
 }
 
-}  // namespace
-
+/// A process crashes before or after any of its effects: the initiator, the winner, or one between
+/// them. It stays down or restarts.
 void try_a_crash_at_any_step(Make make) {
   simulate_each({.network = latencies()[0]}, all_crashes(),
                 [&](World& world, const CrashAt& at) { play_crash(world, make, at); });
 }
 
-namespace {
+GRADED_TEST(Bully, ACrashAtAnyStep, 1,
+            "an election ends in time, even if a process crashes at any step of it (2f.5)") {
+  try_a_crash_at_any_step(make_bully);
+}
+
+GRADED_TEST(Ring, ACrashAtAnyStep, 1,
+            "an election ends in time, even if a process crashes at any step of it (2f.5)") {
+  try_a_crash_at_any_step(make_ring);
+}
 
 void play_comeback(World& world, Make make, Duration after) {
   Electorate voters(world, make, 5);
   const NodeId highest = voters.highest_up();
-  voters.crash(highest);
+  world.crash(highest);
   voters.elect(voters.id(1));
   world.run_for(after);
   voters.restart(highest);
@@ -206,7 +154,7 @@ void play_overtaking(World& world, Make make, const Overtaking& at) {
         return message.from == from && message.to == to;
       },
       8'800us);
-  voters.crash(highest);
+  world.crash(highest);
   voters.elect(voters.id(1));
   world.run_for(at.after);
   voters.restart(highest);
@@ -233,8 +181,8 @@ void play_storm(World& world, Make make) {
   voters.expect_agreement("the last Elect");
 }
 
-}  // namespace
-
+/// The highest process restarts during or after an election; or it was only paused; or many
+/// processes crash and restart.
 void try_comebacks(Make make) {
   const sim::WorldOptions options{.network = latencies()[0], .max_events = 100'000};
   simulate_each(options, moments(),
@@ -256,29 +204,15 @@ void try_comebacks(Make make) {
            [&](World& world) { play_storm(world, make); });
 }
 
-void try_the_way_around(Make make) {
-  simulate_each({.network = latencies()[0]}, all_initiators(),
-                [&](World& world, const Initiators& by) {
-                  Electorate voters(world, make, by.size);
-                  for (std::size_t i = 0; i < by.down; ++i) voters.crash(voters.highest_up());
-                  voters.expect_messages_along_the_ring();
-                  for (const std::size_t rank : by.ranks) voters.elect(voters.id(rank));
-                  voters.run_for_an_election();
-                });
+GRADED_TEST(Bully, TheRecoveredTakesOver, 1,
+            "when the highest process restarts, it leads again without an Elect (2f.4)") {
+  try_comebacks(make_bully);
 }
 
-void try_counting(Make make, std::uint64_t (*most_messages)(std::uint64_t)) {
-  simulate_each({.network = latencies()[0]}, all_initiators(),
-                [&](World& world, const Initiators& by) {
-                  Electorate voters(world, make, by.size);
-                  const std::uint64_t before = voters.messages();
-                  hold(world, voters, by);
-                  EXPECT_LE(voters.messages() - before, most_messages(by.size) * (by.again ? 2 : 1))
-                      << "messages for one election (or two, after a second Elect) of " << by.size
-                      << " processes (2f.6)";
-                  voters.expect_agreement("the Elect");
-                  voters.expect_silence();
-                });
+GRADED_TEST(Ring, TheRecoveredTakesOver, 1,
+            "when the highest process restarts, it leads again without an Elect (2f.4)") {
+  try_comebacks(make_ring);
 }
 
+}  // namespace
 }  // namespace octet::election::trial
