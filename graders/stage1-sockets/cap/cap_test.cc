@@ -121,18 +121,27 @@ GRADED_TEST(
   }
 }
 
-/// The partition begins when the client has its answer, and messages in flight are lost.
-void expect_an_acknowledged_write_on_both_sides(Side side) {
+/// The partition begins after at most `messages` messages of a write, or when the client has its
+/// answer. Messages in flight are lost.
+void expect_a_write_to_outlast_a_partition(Side side, int messages) {
   RegisterPair pair({.choice = Choice::availability});
-  const Request write = pair.begin(side, "acknowledged");
-  while (!pair.answer(write)) {
+  EXPECT_EQ(pair.write(other(side), "old"), done);
+  const Request write = pair.begin(side, "new");
+  for (int i = 0; i < messages && !pair.answer(write); ++i) {
     ASSERT_GT(pair.in_flight(), 0U) << "every message was delivered, so the write must be answered";
     pair.deliver(0);
   }
+  const bool was_acknowledged = pair.answer(write).has_value();
   pair.drop_all();
   pair.cut();
-  EXPECT_EQ(pair.read(other(side)), reads("acknowledged"))
-      << "the write was acknowledged before the partition, so both copies must include it";
+  if (was_acknowledged) {
+    EXPECT_EQ(pair.read(other(side)), reads("new"))
+        << "the write was acknowledged before the partition, so both copies must include it";
+  } else {
+    pair.report_silence(write);
+  }
+  EXPECT_EQ(pair.answer(write), done) << "with availability a replica accepts every write";
+  EXPECT_EQ(pair.read(side), reads("new")) << "a replica must return its own last write";
 }
 
 /// Writes on both sides of the partition. Returns the newest of these writes.
@@ -159,7 +168,8 @@ GRADED_TEST(Cap, BothSidesGoOnAndAgreeAfterwards, 1,
             "with availability, both sides answer, and after exchange() both hold the newest "
             "version (1e.2)") {
   for (const Side side : {left, right}) {
-    expect_an_acknowledged_write_on_both_sides(side);
+    for (const int messages : {0, 1, 2, 3, 4, 100})
+      expect_a_write_to_outlast_a_partition(side, messages);
   }
   Random random(grading::seed(), "partitions");
   for (const bool left_is_higher : {false, true}) {

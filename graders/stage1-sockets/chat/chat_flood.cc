@@ -40,7 +40,7 @@ void Flood::expect_round(Guest& reader, std::string_view expected) {
     for (std::size_t at = heard.find("LEFT "); at != heard.npos; at = heard.find("LEFT ")) {
       while (heard.find('\n', at) == heard.npos) heard += reader.wire().receive(1);
       const std::size_t end = heard.find('\n', at);
-      leaves_.push_back(heard.substr(at, end - at));
+      note_leave(reader, heard.substr(at, end - at), text_.size() - expected.size() + at);
       heard.erase(at, end + 1 - at);
     }
   }
@@ -48,6 +48,13 @@ void Flood::expect_round(Guest& reader, std::string_view expected) {
   fail("expected " + reader.name() + ", who reads all the time, to receive the lines of " +
        speaker_->name() + " whole and in order; line " + std::to_string(lines_ - lines_per_round) +
        " or a later one is lost or damaged");
+}
+
+void Flood::note_leave(const Guest& reader, const std::string& line, std::size_t place) {
+  leaves_.push_back(line);
+  if (places_.try_emplace(line, place).first->second == place) return;
+  fail("all members must see \"" + line + "\" at the same place among the lines of " +
+       speaker_->name() + "; " + reader.name() + " sees it at another place (1c.2)");
 }
 
 std::size_t Flood::held_back_from(const Guest& slow) const {

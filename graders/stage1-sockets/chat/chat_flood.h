@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <initializer_list>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,7 +34,8 @@ class Flood {
   void leave_behind(ServerProcess& server, Guest& slow, std::size_t bytes,
                     std::initializer_list<Guest*> readers);
 
-  /// All LEFT lines that the readers received between the other lines.
+  /// All LEFT lines that the readers received between the other lines. The test fails if two
+  /// readers receive one at different places.
   const std::vector<std::string>& leaves() const { return leaves_; }
 
   /// Returns the numbers of the lines in `heard`. Fails the test unless the lines are whole, in
@@ -43,11 +45,13 @@ class Flood {
  private:
   std::size_t held_back_from(const Guest& slow) const;
   void expect_round(Guest& reader, std::string_view expected);
+  void note_leave(const Guest& reader, const std::string& line, std::size_t place);
 
   Guest* speaker_;
   int lines_ = 0;
   std::string text_;
   std::vector<std::string> leaves_;
+  std::map<std::string, std::size_t> places_;  // of each LEFT: the bytes of text_ before it
 };
 
 }  // namespace octet::sockets::trial

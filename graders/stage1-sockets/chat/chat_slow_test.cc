@@ -122,6 +122,20 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
   }
 }
 
+void expect_a_line_to_fill_the_queue() {
+  const std::string text(1000, 'x');
+  const std::string line = "MSG den ann " + text;
+  ServerProcess server(chat_server({.max_queued_bytes = line.size() + 1}),
+                       {.name = "a server whose queues hold exactly one long line"});
+  Guest ann(server, "ann");
+  ann.join("den");
+  Guest bob(server, "bob");
+  bob.join("den", {&ann});
+  server.settle();  // both queues are empty
+  ann.say("SAY den " + text);
+  for (Guest* member : {&ann, &bob}) member->expect(line);
+}
+
 GRADED_TEST(Chat, SlowWithinTheLimitLosesNothing, 1,
             "a slow reader loses nothing while at most max_queued_bytes wait for it (1c.3)") {
   constexpr std::size_t limit = 1 << 20;
@@ -137,6 +151,7 @@ GRADED_TEST(Chat, SlowWithinTheLimitLosesNothing, 1,
   expect_all_of(flood, bob);
   bob.expect_only("den", "ann bob");
   ann.expect_only("den", "ann bob");
+  expect_a_line_to_fill_the_queue();
 }
 
 GRADED_TEST(

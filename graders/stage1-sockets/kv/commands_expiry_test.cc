@@ -54,6 +54,17 @@ void expect_each_command_to_notice_expiry() {
   }
 }
 
+/// No command looks at these keys before DBSIZE counts them.
+void expect_many_keys_to_expire_at_once() {
+  Keys keys;
+  for (int i = 0; i < 1500; ++i)
+    keys.expect({"SET", std::to_string(i), "v", "EX", std::to_string(1 + i % 3)}, ok());
+  for (const int left : {1000, 500, 0}) {
+    keys.pass(1s);
+    keys.expect("DBSIZE", integer(left));
+  }
+}
+
 GRADED_TEST(Commands, KeysExpireAtTheInstant, 1,
             "a key exists until its expiry time, and from then on for no command (1b.9)") {
   for (const char* command : {"SET k v EX 2", "SET k v PX 2000", "EXPIRE k 2", "PEXPIRE k 2000"}) {
@@ -72,6 +83,7 @@ GRADED_TEST(Commands, KeysExpireAtTheInstant, 1,
     }
   }
   expect_each_command_to_notice_expiry();
+  expect_many_keys_to_expire_at_once();
 }
 
 /// A key that was deleted and set again has no expiry time from before.
