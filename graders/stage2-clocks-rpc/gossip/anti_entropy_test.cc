@@ -46,6 +46,11 @@ GRADED_TEST(AntiEntropy, KeysAreIndependent, 1,
     world.run_for(10s);
     alone.expect_value("key", "value");
   });
+  simulate({}, [](World& world) {
+    Replicas all(world, 3);
+    for (std::size_t i = 0; i < 300; ++i) all.put(all.id(i % 3), std::to_string(i), "one of many");
+    all.expect_convergence("the Puts of 300 keys");
+  });
 }
 
 GRADED_TEST(

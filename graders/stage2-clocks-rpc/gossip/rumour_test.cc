@@ -81,15 +81,16 @@ GRADED_TEST(Rumour, TheFanoutIsKept, 1,
 
 GRADED_TEST(Rumour, TrafficStops, 1,
             "messages stop after every process has heard, even if late duplicates arrive (2g.2)") {
-  simulate_each<Case>(
-      {.max_events = 100'000}, {{2, 1}, {5, 2}, {20, 3}}, [](World& world, const Case& of) {
-        // Set before the Crowd adds its own rule, which only counts messages.
-        world.duplicate([](const sim::Envelope&) { return true; }, 30 * Crowd::round);
-        Crowd crowd(world, {.size = of.size, .fanout = of.fanout});
-        crowd.tell(crowd.id(0), "tea at four");
-        crowd.expect_heard_by_all("tea at four");
-        expect_all_is_well(world, crowd);
-      });
+  simulate_each<Case>({.max_events = 100'000}, {{2, 1}, {5, 2}, {20, 3}, {5, 100}},
+                      [](World& world, const Case& of) {
+                        // Set before the Crowd adds its own rule, which only counts messages.
+                        world.duplicate([](const sim::Envelope&) { return true; },
+                                        30 * Crowd::round);
+                        Crowd crowd(world, {.size = of.size, .fanout = of.fanout});
+                        crowd.tell(crowd.id(0), "tea at four");
+                        crowd.expect_heard_by_all("tea at four");
+                        expect_all_is_well(world, crowd);
+                      });
 }
 
 /// A rumour begins while its process still passes on another, and its first two messages are lost.
@@ -103,6 +104,13 @@ void play_second_rumour(World& world, std::int64_t rounds_later) {
   });
   crowd.tell(crowd.id(0), "second");
   crowd.expect_heard_by_all("second");
+}
+
+void play_300_rumours(World& world) {
+  Crowd crowd(world, {.size = 3, .fanout = 2});
+  for (int i = 0; i < 300; ++i) crowd.tell(crowd.id(0), std::to_string(i));
+  for (int i = 0; i < 300; ++i) crowd.expect_heard_by_all(std::to_string(i));
+  expect_all_is_well(world, crowd);
 }
 
 GRADED_TEST(
@@ -142,6 +150,7 @@ GRADED_TEST(
   std::vector<std::int64_t> later(60);
   std::iota(later.begin(), later.end(), 1);
   simulate_each({}, later, play_second_rumour);
+  simulate({}, play_300_rumours);
   simulate(Trial{.options = options}, [](World& world) {
     Crowd crowd(world, {.size = 3, .fanout = 2});
     const std::string large(50'000, 'x');

@@ -310,6 +310,26 @@ void work(Consumers& users, int times) {
   }
 }
 
+void expect_small(const World& world) {
+  EXPECT_LT(world.durable_records(Consumers::id).size(), 250U)
+      << "records on disk, with 1 message in the queue, after 300 others (2h.6)";
+  EXPECT_LT(world.node(Consumers::id).state().size(), 2'000U)
+      << "bytes of state, with 1 message in the queue, after 300 others (2h.6)";
+}
+
+/// Ten messages at a time are delivered and never acknowledged.
+void let_many_die(World& world) {
+  Consumers users(world, 1);
+  for (int round = 0; round < 30; ++round) {
+    for (int i = 0; i < 10; ++i) users.enqueue("poison");
+    for (int i = 0; i < 10; ++i) users.expect_delivery("poison", "it is visible");
+    world.run_for(surely_visible);
+  }
+  EXPECT_EQ(users.dead().size(), 300U) << "dead messages; max_deliveries is 1 (2h.5)";
+  users.enqueue("last");
+  expect_small(world);
+}
+
 GRADED_TEST(Queue, StaysSmall, 1,
             "memory and disk hold the messages in the queue, not its history (2h.6)") {
   simulate({}, [](World& world) {
@@ -318,15 +338,13 @@ GRADED_TEST(Queue, StaysSmall, 1,
     users.expect_delivery("first", "it is visible");
     work(users, 300);
     EXPECT_EQ(users.answers(), 301U);
-    EXPECT_LT(world.durable_records(Consumers::id).size(), 250U)
-        << "records on disk, with 1 message in the queue, after 301 of them (2h.6)";
-    EXPECT_LT(world.node(Consumers::id).state().size(), 2'000U)
-        << "bytes of state, with 1 message in the queue, after 301 of them (2h.6)";
+    expect_small(world);
     tell("a crash after each acknowledgement, so also soon after the log was rewritten");
-    for (int i = 0; i < 100; ++i) {
+    for (int i = 0; i < 300; ++i) {
       work(users, 1);
       users.restart();
     }
+    expect_small(world);
     users.enqueue("last");
     world.run_for(surely_visible);
     users.acknowledge(users.expect_delivery("first", "it was not acknowledged").receipt);
@@ -345,6 +363,7 @@ GRADED_TEST(Queue, StaysSmall, 1,
     users.expect_dead({"bad"},
                       "it had two deliveries, and a rewritten log must still count them (2h.5)");
   });
+  simulate({}, let_many_die);
 }
 
 }  // namespace

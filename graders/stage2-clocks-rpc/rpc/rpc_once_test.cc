@@ -4,6 +4,7 @@
 #include <functional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/simulate.h"
@@ -83,6 +84,17 @@ Duration now_and_then_long(std::uint64_t execution, std::string_view) {
   return execution % 5 == 0 ? 150ms : 5ms * static_cast<int>(execution % 4);
 }
 
+/// Each client makes one call. Its duplicate arrives after the calls of all the others.
+void call_from_many_clients(sim::World& world) {
+  std::vector<NodeId> crowd;
+  for (std::uint32_t id = 100; id < 400; ++id) crowd.emplace_back(id);
+  RpcRun run(world, {.clients = crowd});
+  world.duplicate(to(server), 5s);
+  for (const NodeId client : crowd) run.call(client, fmt::format("call of {}", client.value));
+  world.run_for(10s);
+  run.expect_all_returned();
+}
+
 GRADED_TEST(Rpc, ALateCopyDoesNothing, 1,
             "a duplicate that arrives hundreds of calls later is not executed (2c.2, 2c.5)") {
   simulate({.runs = 2}, [](sim::World& world) {
@@ -98,6 +110,7 @@ GRADED_TEST(Rpc, ALateCopyDoesNothing, 1,
     run.expect_all_returned();
     world.run_for(70s);
   });
+  simulate({}, call_from_many_clients);
 }
 
 GRADED_TEST(Rpc, AnOvertakenRequestDoesNothing, 1,
