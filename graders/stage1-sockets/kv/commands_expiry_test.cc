@@ -96,6 +96,7 @@ void expect_no_expiry_outlives_its_key() {
     keys.expect("APPEND k w", integer(1));
     keys.expect("TTL k", integer(-1));
     keys.pass(10s);
+    keys.expect("DBSIZE", integer(1));
     keys.expect("GET k", bulk("w"));
   }
   Keys keys;
@@ -158,6 +159,7 @@ GRADED_TEST(Commands, ExpireReplacesAnExpiry, 1,
   keys.expect("TTL k", integer(2));
   keys.expect("PEXPIRE k 50000", integer(1));
   keys.pass(49999ms);
+  keys.expect("DBSIZE", integer(1));
   keys.expect("GET k", bulk("v"));
   keys.expect("EXPIRE k 1000000000", integer(1));
   keys.expect("TTL k", integer(1000000000));

@@ -220,6 +220,25 @@ GRADED_TEST(Queue, AReceiptIsOfOneDelivery, 1,
   });
 }
 
+/// Three messages are hidden and five wait, while so many pass that the log is rewritten.
+void keep_a_backlog(World& world) {
+  Consumers users(world, 9, 1min);
+  for (const char* body : {"a", "b", "c", "0", "1", "2", "3", "4"}) users.enqueue(body);
+  users.expect_delivery("a", "it was accepted first");
+  const auto second = users.expect_delivery("b", "it was accepted next");
+  users.expect_delivery("c", "it was accepted next");
+  for (int i = 0; i < 200; ++i) {
+    users.enqueue(std::to_string(i + 5));
+    users.acknowledge(
+        users.expect_delivery(std::to_string(i), "it is the oldest visible one (2h.4)").receipt);
+    if (i % 3 == 2) users.restart();
+  }
+  users.acknowledge(second.receipt);
+  world.run_for(3min);
+  for (const char* body : {"a", "c", "200"})
+    users.expect_delivery(body, "only b was acknowledged (2h.3, 2h.4)");
+}
+
 GRADED_TEST(Queue, TheOrderIsOfAcceptance, 1,
             "of the visible messages, the one accepted first is delivered, even if it was hidden "
             "before (2h.4)") {
@@ -256,6 +275,7 @@ GRADED_TEST(Queue, TheOrderIsOfAcceptance, 1,
                             "messages come in the order of acceptance, whatever their tags (2h.4)");
     }
   });
+  simulate({}, keep_a_backlog);
 }
 
 GRADED_TEST(
@@ -333,7 +353,7 @@ void let_many_die(World& world) {
 GRADED_TEST(Queue, StaysSmall, 1,
             "memory and disk hold the messages in the queue, not its history (2h.6)") {
   simulate({}, [](World& world) {
-    Consumers users(world, 3);
+    Consumers users(world, 3, 1min);  // so "first" stays hidden
     users.enqueue("first");
     users.expect_delivery("first", "it is visible");
     work(users, 300);
@@ -346,7 +366,7 @@ GRADED_TEST(Queue, StaysSmall, 1,
     }
     expect_small(world);
     users.enqueue("last");
-    world.run_for(surely_visible);
+    world.run_for(3min);
     users.acknowledge(users.expect_delivery("first", "it was not acknowledged").receipt);
     users.acknowledge(users.expect_delivery("last", "it is visible").receipt);
     users.expect_nothing("both were acknowledged");
