@@ -40,19 +40,28 @@ void expect_each_command_to_notice_expiry() {
   first_after_expiry("TTL k", integer(-2));
   first_after_expiry("PTTL k", integer(-2));
   first_after_expiry("SET k v XX", null()).expect("EXISTS k", integer(0));
-  for (const auto& [command, reply, value] :
-       std::vector<std::tuple<const char*, RespValue, const char*>>{{"INCR k", integer(1), "1"},
-                                                                    {"DECR k", integer(-1), "-1"},
-                                                                    {"INCRBY k 5", integer(5), "5"},
-                                                                    {"APPEND k x", integer(1), "x"},
-                                                                    {"SET k v NX", ok(), "v"},
-                                                                    {"SET k v", ok(), "v"},
-                                                                    {"MSET k v", ok(), "v"}}) {
+  const std::vector<std::tuple<const char*, RespValue, const char*>> creating = {
+      {"INCR k", integer(1), "1"},     {"DECR k", integer(-1), "-1"},
+      {"INCRBY k 5", integer(5), "5"}, {"APPEND k x", integer(1), "x"},
+      {"SET k v NX", ok(), "v"},       {"SET k v", ok(), "v"},
+      {"MSET k v", ok(), "v"}};
+  for (const auto& [command, reply, value] : creating) {
     Keys keys = first_after_expiry(command, reply);
     keys.expect("TTL k", integer(-1));
     keys.expect("DBSIZE", integer(1));
     keys.pass(1h);
     keys.expect("GET k", bulk(value));
+  }
+}
+
+/// No command looks at these keys before DBSIZE counts them.
+void expect_many_keys_to_expire_at_once() {
+  Keys keys;
+  for (int i = 0; i < 1500; ++i)
+    keys.expect({"SET", std::to_string(i), "v", "EX", std::to_string(1 + i % 3)}, ok());
+  for (const int left : {1000, 500, 0}) {
+    keys.pass(1s);
+    keys.expect("DBSIZE", integer(left));
   }
 }
 
@@ -74,6 +83,7 @@ GRADED_TEST(Commands, KeysExpireAtTheInstant, 1,
     }
   }
   expect_each_command_to_notice_expiry();
+  expect_many_keys_to_expire_at_once();
 }
 
 /// A key that was deleted and set again has no expiry time from before.
@@ -86,6 +96,7 @@ void expect_no_expiry_outlives_its_key() {
     keys.expect("APPEND k w", integer(1));
     keys.expect("TTL k", integer(-1));
     keys.pass(10s);
+    keys.expect("DBSIZE", integer(1));
     keys.expect("GET k", bulk("w"));
   }
   Keys keys;
@@ -148,6 +159,7 @@ GRADED_TEST(Commands, ExpireReplacesAnExpiry, 1,
   keys.expect("TTL k", integer(2));
   keys.expect("PEXPIRE k 50000", integer(1));
   keys.pass(49999ms);
+  keys.expect("DBSIZE", integer(1));
   keys.expect("GET k", bulk("v"));
   keys.expect("EXPIRE k 1000000000", integer(1));
   keys.expect("TTL k", integer(1000000000));

@@ -220,6 +220,25 @@ GRADED_TEST(Queue, AReceiptIsOfOneDelivery, 1,
   });
 }
 
+/// Three messages are hidden and five wait, while so many pass that the log is rewritten.
+void keep_a_backlog(World& world) {
+  Consumers users(world, 9, 1min);
+  for (const char* body : {"a", "b", "c", "0", "1", "2", "3", "4"}) users.enqueue(body);
+  users.expect_delivery("a", "it was accepted first");
+  const auto second = users.expect_delivery("b", "it was accepted next");
+  users.expect_delivery("c", "it was accepted next");
+  for (int i = 0; i < 200; ++i) {
+    users.enqueue(std::to_string(i + 5));
+    users.acknowledge(
+        users.expect_delivery(std::to_string(i), "it is the oldest visible one (2h.4)").receipt);
+    if (i % 3 == 2) users.restart();
+  }
+  users.acknowledge(second.receipt);
+  world.run_for(3min);
+  for (const char* body : {"a", "c", "200"})
+    users.expect_delivery(body, "only b was acknowledged (2h.3, 2h.4)");
+}
+
 GRADED_TEST(Queue, TheOrderIsOfAcceptance, 1,
             "of the visible messages, the one accepted first is delivered, even if it was hidden "
             "before (2h.4)") {
@@ -256,6 +275,7 @@ GRADED_TEST(Queue, TheOrderIsOfAcceptance, 1,
                             "messages come in the order of acceptance, whatever their tags (2h.4)");
     }
   });
+  simulate({}, keep_a_backlog);
 }
 
 GRADED_TEST(
@@ -310,25 +330,43 @@ void work(Consumers& users, int times) {
   }
 }
 
+void expect_small(const World& world) {
+  EXPECT_LT(world.durable_records(Consumers::id).size(), 250U)
+      << "records on disk, with 1 message in the queue, after 300 others (2h.6)";
+  EXPECT_LT(world.node(Consumers::id).state().size(), 2'000U)
+      << "bytes of state, with 1 message in the queue, after 300 others (2h.6)";
+}
+
+/// Ten messages at a time are delivered and never acknowledged.
+void let_many_die(World& world) {
+  Consumers users(world, 1);
+  for (int round = 0; round < 30; ++round) {
+    for (int i = 0; i < 10; ++i) users.enqueue("poison");
+    for (int i = 0; i < 10; ++i) users.expect_delivery("poison", "it is visible");
+    world.run_for(surely_visible);
+  }
+  EXPECT_EQ(users.dead().size(), 300U) << "dead messages; max_deliveries is 1 (2h.5)";
+  users.enqueue("last");
+  expect_small(world);
+}
+
 GRADED_TEST(Queue, StaysSmall, 1,
             "memory and disk hold the messages in the queue, not its history (2h.6)") {
   simulate({}, [](World& world) {
-    Consumers users(world, 3);
+    Consumers users(world, 3, 1min);  // so "first" stays hidden
     users.enqueue("first");
     users.expect_delivery("first", "it is visible");
     work(users, 300);
     EXPECT_EQ(users.answers(), 301U);
-    EXPECT_LT(world.durable_records(Consumers::id).size(), 250U)
-        << "records on disk, with 1 message in the queue, after 301 of them (2h.6)";
-    EXPECT_LT(world.node(Consumers::id).state().size(), 2'000U)
-        << "bytes of state, with 1 message in the queue, after 301 of them (2h.6)";
+    expect_small(world);
     tell("a crash after each acknowledgement, so also soon after the log was rewritten");
-    for (int i = 0; i < 100; ++i) {
+    for (int i = 0; i < 300; ++i) {
       work(users, 1);
       users.restart();
     }
+    expect_small(world);
     users.enqueue("last");
-    world.run_for(surely_visible);
+    world.run_for(3min);
     users.acknowledge(users.expect_delivery("first", "it was not acknowledged").receipt);
     users.acknowledge(users.expect_delivery("last", "it is visible").receipt);
     users.expect_nothing("both were acknowledged");
@@ -345,6 +383,7 @@ GRADED_TEST(Queue, StaysSmall, 1,
     users.expect_dead({"bad"},
                       "it had two deliveries, and a rewritten log must still count them (2h.5)");
   });
+  simulate({}, let_many_die);
 }
 
 }  // namespace
