@@ -53,6 +53,12 @@ GRADED_TEST(Rumour, EverybodyHears, 1,
                                    {5, 2},  {7, 3},  {7, 2},  {20, 2},  {20, 3},
                                    {60, 2}, {20, 1}, {60, 1}, {200, 1}, {200, 2}};
   simulate_each(lossy, cases, play_one_rumour);
+  // A large fanout does not help a small group. One run in 25 loses these two messages.
+  simulate({}, [](World& world) {
+    int sent = 0;
+    world.drop([&sent](const sim::Envelope&) { return ++sent <= 2; });
+    play_one_rumour(world, {.size = 2, .fanout = 100});
+  });
 }
 
 GRADED_TEST(Rumour, TheFanoutIsKept, 1,

@@ -44,7 +44,9 @@ void Rumour::hear(const std::string& rumour, Context& ctx) {
 /// R = log2(n) + 25 this is below n^(-0.15) e^(-20) < 3e-9.
 std::uint64_t Rumour::rounds() const {
   const std::uint64_t contacts = std::bit_width(config_.members.size()) + 25U;
-  return (contacts + config_.fanout - 1) / config_.fanout;
+  const std::uint64_t others = std::max<std::size_t>(config_.members.size() - 1, 1);
+  const std::uint64_t peers = std::min<std::uint64_t>(config_.fanout, others);
+  return (contacts + peers - 1) / peers;
 }
 
 void Rumour::on(const RoundDue&, Context& ctx) {
