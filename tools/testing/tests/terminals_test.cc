@@ -34,5 +34,12 @@ TEST(Terminals, LetAServerGoOnUntilCtrlC) {
   EXPECT_EQ(terminals.type("cat log").output, "stopped\n");
 }
 
+TEST(Terminals, StopABenchWhenItBeginsToMeasure) {
+  Terminals terminals("");
+  EXPECT_EQ(terminals.type("echo 'measuring; Ctrl-C stops'; while sleep 0.1; do :; done").status,
+            0);
+  EXPECT_FALSE(terminals.stop_last());
+}
+
 }  // namespace
 }  // namespace octet::selftest

@@ -37,6 +37,7 @@ Terminals::Outcome Terminals::type(const std::string& command) {
     last.reader = std::thread([&process = last.process] {
       while (process.read_line()) continue;
     });
+    if (line->starts_with("measuring;")) stop_last();  // a bench would take minutes
     return outcome;
   }
   const Ending ending = last.process.wait();

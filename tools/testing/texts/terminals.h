@@ -20,8 +20,8 @@ class Terminals {
     std::string output;  // stdout and stderr
   };
 
-  /// Returns when the command has ended, or says that it waits for people. Later commands see what
-  /// `cd` and `export` have changed.
+  /// Returns when the command has ended, or says that it waits for people. A bench is stopped when
+  /// it begins to measure. Later commands see what `cd` and `export` have changed.
   Outcome type(const std::string& command);
 
   /// Presses Ctrl-C in the terminal of the last command that waits for people. False if no command
