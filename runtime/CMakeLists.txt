@@ -24,7 +24,6 @@ add_library(octet_worlds STATIC
   erase/strange_record.cc
   minimize/minimize.cc
   search/catalogue.cc
-  search/explorer.cc
   search/handler.cc
   search/search.cc
   search/snapshot.cc
@@ -56,6 +55,7 @@ target_link_libraries(octet_worlds
   PUBLIC octet_runtime cereal::cereal
   PRIVATE octet_strict fmt::fmt nlohmann_json::nlohmann_json)
 target_compile_options(octet_worlds PRIVATE ${optimised})
+set_target_properties(octet_worlds PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 
 # Nodes as processes.
 add_library(octet_tcp STATIC

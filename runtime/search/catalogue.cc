@@ -41,40 +41,10 @@ void copy_must_be_the_same(const AnyNode& node, const Bytes& state) {
 
 }  // namespace
 
-std::string key_of(const Message& message) {
-  std::string key;
-  append_word(key, message.sender);
-  append_word(key, message.receiver);
-  append_word(key, message.bytes);
-  return key;
-}
-
-std::string key_of(const Event& event) {
-  std::string key;
-  append_word(
-      key, static_cast<Id>(event.kind) | Id{event.is_duplicated} << 8 | Id{event.is_answer} << 9);
-  append_word(key, event.node.value);
-  append_word(key, event.from.value);
-  append_word(key, event.late_by);
-  append_word(key, event.crash_after ? static_cast<Id>(*event.crash_after) : none);
-  append_word(key, static_cast<Id>(event.bytes.size()));
-  key += event.bytes;
-  for (const std::uint64_t choice : event.choices) append_word(key, static_cast<Id>(choice));
-  return key;
-}
-
-std::string key_of(const Record& record) {
-  std::string key;
-  append_word(key, record.owner);
-  append_word(key, record.bytes);
-  return key;
-}
-
 Id NodeStates::id_of(Id place, std::unique_ptr<AnyNode> node) {
   const Bytes state = state_of(*node);
-  Bytes key;
-  append_word(key, place);  // nodes may be configured differently, and state() need not say how
-  const Id id = states_.id_of(key + state);
+  // Nodes may be configured differently, and state() need not say how.
+  const Id id = states_.id_of(encode(place) + state);
   if (id < known_.size()) {
     must_be_equal(*known_[id].node, *node);
     return id;

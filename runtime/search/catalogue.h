@@ -26,10 +26,6 @@ struct Record {
   Id bytes = 0;
 };
 
-std::string key_of(const Message& message);
-std::string key_of(const Event& event);
-std::string key_of(const Record& record);
-
 /// Nodes by id: one for each state() that a node has been in. Handlers run on copies of them. The
 /// functions throw Violation when a member of the node's class throws.
 class NodeStates {

@@ -1,13 +1,13 @@
 #pragma once
 
 #include <cstdint>
-#include <cstring>
 #include <deque>
-#include <span>
 #include <string>
 #include <string_view>
 #include <unordered_map>
 #include <utility>
+
+#include "runtime/erase/bytes.h"
 
 namespace octet::search {
 
@@ -33,14 +33,13 @@ class Interner {
   std::unordered_map<std::string_view, Id> ids_;
 };
 
-/// The same for values of a class with a key_of(): bytes that are equal if and only if the values
-/// are.
+/// The same for values that can be encoded.
 template <class Value>
 class Numbered {
  public:
   template <class Same = Value>
   Id id_of(Same&& value) {
-    const Id id = keys_.id_of(key_of(value));
+    const Id id = keys_.id_of(encode(value));
     if (id == values_.size()) values_.push_back(std::forward<Same>(value));
     return id;
   }
@@ -50,18 +49,6 @@ class Numbered {
   Interner keys_;
   std::deque<Value> values_;
 };
-
-/// Keys are made of words, and of lists with their length in front.
-inline void append_word(std::string& key, Id word) {
-  char bytes[sizeof(word)];
-  std::memcpy(bytes, &word, sizeof(word));
-  key.append(bytes, sizeof(bytes));
-}
-
-inline void append_words(std::string& key, std::span<const Id> words) {
-  append_word(key, static_cast<Id>(words.size()));
-  for (const Id word : words) append_word(key, word);
-}
 
 /// The finaliser of splitmix64 (Steele et al. 2014): spreads a number over all 64 bits.
 constexpr std::uint64_t mixed(std::uint64_t value) {

@@ -43,20 +43,6 @@ void Host::take_answer(Id input) {
   answers.erase(std::lower_bound(answers.begin(), answers.end(), input));
 }
 
-std::string key_of(const Host& host) {
-  std::string key;
-  append_word(key, host.place);
-  append_word(key, static_cast<Id>(host.status));
-  append_word(key, host.node);
-  append_word(key, host.inputs_given);
-  append_word(key, host.clock);
-  append_words(key, host.timers);
-  append_words(key, host.records);
-  append_words(key, host.outputs);
-  append_words(key, host.answers);
-  return key;
-}
-
 State::State(std::vector<Id> hosts, Budgets budgets) : hosts_(std::move(hosts)), budgets_(budgets) {
   for (const Id host : hosts_) fingerprint_ += {Fingerprint::Of::host, host};
   fingerprint_ += {Fingerprint::Of::budgets, word(budgets_)};

@@ -36,8 +36,6 @@ struct Host {
   std::vector<Id> answers;  // inputs that its application will give, sorted
 };
 
-std::string key_of(const Host& host);
-
 /// How many faults may still happen.
 struct Budgets {
   std::uint8_t crashes = 0;

@@ -78,23 +78,11 @@ std::string first_lines(const Event& event, const AnyNode* node) {
 }
 
 std::string_view in_words(Result::End end) {
-  switch (end) {
-    case Result::End::violation:
-      return "ended by a violation";
-    case Result::End::goals:
-      return "ended by the last of the goals";
-    case Result::End::exhausted:
-      return "exhausted";
-    case Result::End::max_states:
-      return "ended by max_states";
-    case Result::End::max_depth:
-      return "ended by max_depth";
-    case Result::End::max_choices:
-      return "exhausted but for max_choices";
-    case Result::End::opening:
-      return "not begun";
-  }
-  return "";
+  constexpr std::string_view in_order[] = {
+      "ended by a violation", "ended by the last of the goals", "exhausted", "ended by max_states",
+      "ended by max_depth",   "exhausted but for max_choices",  "not begun"};
+  static_assert(std::size(in_order) == static_cast<std::size_t>(Result::End::opening) + 1);
+  return in_order[static_cast<std::size_t>(end)];
 }
 
 trace::Event named(trace::Event entry, Shown content) {
