@@ -2,6 +2,8 @@
 
 #include <unistd.h>
 
+#include <cerrno>
+#include <string_view>
 #include <utility>
 
 namespace octet {
@@ -22,6 +24,16 @@ class Descriptor {
   bool is_open() const { return number_ >= 0; }
   void close() {
     if (is_open()) ::close(release());
+  }
+
+  /// Writes all bytes. If this returns false, errno says why.
+  bool write_all(std::string_view bytes) const {
+    while (!bytes.empty()) {
+      const ssize_t written = ::write(number_, bytes.data(), bytes.size());
+      if (written < 0 && errno != EINTR) return false;
+      if (written > 0) bytes.remove_prefix(static_cast<std::size_t>(written));
+    }
+    return true;
   }
 
   /// Gives up the descriptor. The caller must close it.

@@ -74,33 +74,12 @@ std::string printable_line(std::string_view bytes) {
 }
 
 std::string xml_escaped(std::string_view text) {
+  constexpr std::string_view special = "&<>\"'\n\t";
+  constexpr const char* entities[] = {"&amp;", "&lt;", "&gt;", "&quot;", "&#39;", "&#10;", "&#9;"};
   std::string escaped;
   for (const char byte : text) {
-    switch (byte) {
-      case '&':
-        escaped += "&amp;";
-        break;
-      case '<':
-        escaped += "&lt;";
-        break;
-      case '>':
-        escaped += "&gt;";
-        break;
-      case '"':
-        escaped += "&quot;";
-        break;
-      case '\'':
-        escaped += "&#39;";
-        break;
-      case '\n':
-        escaped += "&#10;";
-        break;
-      case '\t':
-        escaped += "&#9;";
-        break;
-      default:
-        escaped += byte;
-    }
+    const std::size_t place = special.find(byte);
+    escaped += place == std::string_view::npos ? std::string(1, byte) : entities[place];
   }
   return escaped;
 }

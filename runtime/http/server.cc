@@ -21,6 +21,7 @@
 
 #include "runtime/clock.h"
 #include "runtime/http/reader.h"
+#include "runtime/tcp/accept.h"
 
 namespace octet::http {
 namespace {
@@ -111,21 +112,10 @@ asio::awaitable<Response> handle(const Server::Handler& handler, const Request& 
 
 Server::Server(asio::io_context& io, const asio::ip::tcp::endpoint& at, Handler handler)
     : acceptor_(io, at), handler_(std::move(handler)) {
-  asio::co_spawn(io, accept(), asio::detached);
-}
-
-asio::awaitable<void> Server::accept() {
-  for (;;) {
-    asio::error_code error;
-    auto socket = co_await acceptor_.async_accept(asio::redirect_error(asio::use_awaitable, error));
-    if (error == asio::error::operation_aborted) co_return;
-    if (!error) {
-      asio::co_spawn(acceptor_.get_executor(), serve(std::move(socket)), asio::detached);
-      continue;
-    }
-    asio::steady_timer pause(acceptor_.get_executor(), std::chrono::milliseconds(20));
-    co_await pause.async_wait(asio::use_awaitable);  // no descriptor is left
-  }
+  const auto begin = [this, &io](tcp::socket socket) {
+    asio::co_spawn(io, serve(std::move(socket)), asio::detached);
+  };
+  asio::co_spawn(io, octet::tcp::accept_each(acceptor_, begin), asio::detached);
 }
 
 asio::awaitable<void> Server::serve(tcp::socket socket) {

@@ -22,7 +22,6 @@ class Server {
   std::uint16_t port() const { return acceptor_.local_endpoint().port(); }
 
  private:
-  asio::awaitable<void> accept();
   asio::awaitable<void> serve(asio::ip::tcp::socket socket);
 
   asio::ip::tcp::acceptor acceptor_;

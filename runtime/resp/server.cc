@@ -16,6 +16,7 @@
 
 #include "runtime/resp/answers.h"
 #include "runtime/resp/usual.h"
+#include "runtime/tcp/accept.h"
 #include "runtime/tcp/spawn.h"
 
 namespace octet::resp {
@@ -93,22 +94,11 @@ asio::awaitable<bool> answer_all(Talk& talk, RequestReader& requests,
 Server::Server(asio::io_context& io, const asio::ip::tcp::endpoint& listen,
                std::function<Session()> connect)
     : io_(io), acceptor_(io, listen), connect_(std::move(connect)) {
-  asio::co_spawn(
-      io_, [this] { return accept(); }, tcp::rethrow);
-}
-
-asio::awaitable<void> Server::accept() {
-  while (true) {
-    asio::error_code error;
-    auto socket = co_await acceptor_.async_accept(asio::redirect_error(asio::use_awaitable, error));
-    if (!error) {
-      ++connections_;
-      asio::co_spawn(io_, serve(std::move(socket)), tcp::rethrow);
-      continue;
-    }
-    asio::steady_timer pause(io_, std::chrono::milliseconds(100));  // no descriptor is left
-    co_await pause.async_wait(asio::use_awaitable);
-  }
+  const auto begin = [this](asio::ip::tcp::socket socket) {
+    ++connections_;
+    asio::co_spawn(io_, serve(std::move(socket)), tcp::rethrow);
+  };
+  asio::co_spawn(io_, tcp::accept_each(acceptor_, begin), tcp::rethrow);
 }
 
 /// Serves a connection until it ends. Nothing is read while a request has no reply, so a client

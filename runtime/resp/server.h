@@ -29,7 +29,6 @@ class Server {
          std::function<Session()> connect);
 
  private:
-  asio::awaitable<void> accept();
   asio::awaitable<void> serve(asio::ip::tcp::socket socket);
 
   asio::io_context& io_;

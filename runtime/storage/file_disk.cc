@@ -28,11 +28,7 @@ Descriptor open_or_throw(const fs::path& path, int flags) {
 }
 
 void append(const Descriptor& file, std::string_view bytes, const fs::path& path) {
-  while (!bytes.empty()) {
-    const ssize_t written = write(file.number(), bytes.data(), bytes.size());
-    if (written < 0 && errno != EINTR) throw system_error("write to " + path.string());
-    if (written > 0) bytes.remove_prefix(static_cast<std::size_t>(written));
-  }
+  if (!file.write_all(bytes)) throw system_error("write to " + path.string());
 }
 
 /// After a failed flush the content of the disk is unknown, so there is no second attempt.

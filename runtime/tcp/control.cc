@@ -11,6 +11,7 @@
 #include <charconv>
 #include <utility>
 
+#include "runtime/tcp/accept.h"
 #include "runtime/tcp/runner.h"
 #include "runtime/tcp/spawn.h"
 
@@ -67,25 +68,13 @@ Control::Control(asio::io_context& io, const asio::ip::tcp::endpoint& listen, Ru
                  ParseInput parse_input)
     : io_(io), acceptor_(io, listen), runner_(runner), parse_input_(std::move(parse_input)) {
   runner_.on_output = [this](const Bytes& output) { tell_all(output); };
-  asio::co_spawn(
-      io_, [this] { return accept(); }, rethrow);
-}
-
-asio::awaitable<void> Control::accept() {
-  while (true) {
-    asio::error_code error;
-    auto socket = co_await acceptor_.async_accept(asio::redirect_error(asio::use_awaitable, error));
-    if (!error) {
-      const auto session = std::make_shared<Session>(std::move(socket));
-      sessions_.insert(session);
-      for (const std::string& line : std::exchange(unheard_, {})) session->say(line);
-      asio::co_spawn(
-          io_, [this, session] { return serve(session); }, rethrow);
-      continue;
-    }
-    asio::steady_timer pause(io_, std::chrono::milliseconds(100));  // no descriptor is left
-    co_await pause.async_wait(asio::use_awaitable);
-  }
+  const auto begin = [this](asio::ip::tcp::socket socket) {
+    const auto session = std::make_shared<Session>(std::move(socket));
+    sessions_.insert(session);
+    for (const std::string& line : std::exchange(unheard_, {})) session->say(line);
+    asio::co_spawn(io_, serve(session), rethrow);
+  };
+  asio::co_spawn(io_, accept_each(acceptor_, begin), rethrow);
 }
 
 asio::awaitable<void> Control::serve(std::shared_ptr<Session> session) {

@@ -40,7 +40,6 @@ class Control {
  private:
   struct Session;
 
-  asio::awaitable<void> accept();
   asio::awaitable<void> serve(std::shared_ptr<Session> session);
   std::string answer(std::string_view line);
   void tell_all(const Bytes& output);

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "runtime/erase/strange_record.h"
+#include "runtime/tcp/accept.h"
 #include "runtime/tcp/frames.h"
 #include "runtime/tcp/spawn.h"
 
@@ -51,8 +52,10 @@ Runner::~Runner() {
 
 void Runner::start() {
   for (const auto& [peer, link] : links_) link->start();
-  asio::co_spawn(
-      io_, [this] { return accept(); }, rethrow);
+  const auto begin = [this](asio::ip::tcp::socket socket) {
+    asio::co_spawn(io_, receive(std::move(socket)), rethrow);
+  };
+  asio::co_spawn(io_, accept_each(acceptor_, begin), rethrow);
   const std::vector<Bytes> records = disk_->read();
   if (!handle([&] { return node_->start(records, *this, effects_); })) {
     throw DiskError("cannot start: " + strange_record(*node_, records));
@@ -79,19 +82,6 @@ Time Runner::now() const {
 
 WallTime Runner::wall_clock() const {
   return std::chrono::system_clock::now();
-}
-
-asio::awaitable<void> Runner::accept() {
-  while (true) {
-    asio::error_code error;
-    auto socket = co_await acceptor_.async_accept(asio::redirect_error(asio::use_awaitable, error));
-    if (!error) {
-      asio::co_spawn(io_, receive(std::move(socket)), rethrow);
-      continue;
-    }
-    asio::steady_timer pause(io_, std::chrono::milliseconds(100));  // no descriptor is left
-    co_await pause.async_wait(asio::use_awaitable);
-  }
 }
 
 /// Receives messages until the connection ends. Refuses a peer that is no node of this cluster or

@@ -75,7 +75,6 @@ class Runner final : public Environment {
   std::uint64_t choose(std::uint64_t options) override { return random_() % options; }
 
  private:
-  asio::awaitable<void> accept();
   asio::awaitable<void> receive(asio::ip::tcp::socket socket);
   asio::awaitable<std::optional<Bytes>> next(FrameReader& frames, std::string_view otherwise);
   std::string what_is_wrong(const Hello& hello) const;

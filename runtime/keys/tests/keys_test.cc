@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "runtime/keys/digest.h"
+
 namespace octet {
 namespace {
 
@@ -49,6 +51,14 @@ INSTANTIATE_TEST_SUITE_P(All, Signatures, testing::Values(Signing::ed25519, Sign
                          [](const auto& test) {
                            return test.param == Signing::ed25519 ? "Ed25519" : "Simulated";
                          });
+
+TEST(Digests, AreShortAndDifferForDifferentValues) {
+  const std::vector<std::string> many(1000, "text");
+  const std::vector<std::string> fewer(999, "text");
+  EXPECT_EQ(digest_of(many), digest_of(many));
+  EXPECT_NE(digest_of(many), digest_of(fewer));
+  EXPECT_EQ(digest_of(many).bytes.size(), 32U);
+}
 
 }  // namespace
 }  // namespace octet

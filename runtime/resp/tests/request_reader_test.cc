@@ -10,21 +10,6 @@ namespace {
 
 const std::string get_x = "*2\r\n$3\r\nGET\r\n$1\r\nx\r\n";
 
-TEST(RequestReader, RequestsComeHoweverTheyAreCut) {
-  const std::string ping = "*1\r\n$4\r\nPING\r\n";
-  for (std::size_t cut = 0; cut <= get_x.size() + ping.size(); ++cut) {
-    RequestReader reader;
-    std::vector<Request> requests;
-    const std::string all = get_x + ping;
-    for (const std::string& piece : {all.substr(0, cut), all.substr(cut)}) {
-      reader.feed(piece);
-      while (auto request = reader.next()) requests.push_back(*request);
-    }
-    EXPECT_EQ(requests, (std::vector<Request>{{"GET", "x"}, {"PING"}})) << "cut at " << cut;
-    EXPECT_FALSE(reader.is_broken());
-  }
-}
-
 TEST(RequestReader, WordsAreAnyBytes) {
   const std::string word("\0\r\n$1\r\n\xff", 8);
   RequestReader reader;
@@ -52,7 +37,7 @@ TEST(RequestReader, WhatIsNoRequestBreaksIt) {
 }
 
 /// redis-cli --pipe ends with an empty line and an ECHO.
-TEST(RequestReader, TypedLinesAreRequests) {
+TEST(RequestReader, ArraysAndTypedLinesComeHoweverTheyAreCut) {
   const std::string all = "get x\r\n" + get_x + "\r\n\nSET k \"a b\"\n" + get_x;
   const std::vector<Request> expected = {{"get", "x"}, {"GET", "x"},        {},
                                          {},           {"SET", "k", "a b"}, {"GET", "x"}};
