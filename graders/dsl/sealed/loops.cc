@@ -12,42 +12,30 @@
 #include "graders/dsl/sealed/callbacks.h"
 #include "graders/dsl/sealed/protocol.h"
 #include "graders/dsl/sealed/remote_object.h"
-#include "graders/dsl/sealed/reply.h"
 #include "graders/dsl/sealed/worker_process.h"
 
 namespace octet::sealed {
 namespace {
 
-/// Calls a function of the worker's event loop.
-template <class Result = bool, class... Arguments>
-Result call_loop(OfLoop function, const Arguments&... arguments) {
-  Bytes request = begin_request(static_cast<FunctionNumber>(function));
-  erase::Writer writer(request);
-  writer(arguments...);
-  Result result{};
-  decode(ask(request), result);
-  return result;
-}
-
 /// The loop of this process's worker.
 class LoopThere final : public grading::Loop {
  public:
   LoopThere() {
-    call_loop(OfLoop::open);
+    call_worker(OfLoop::open);
     process_ = WorkerProcess::mine().process();
     forgot_at_once_ = std::exchange(WorkerProcess::mine().forgets_at_once, true);
   }
   ~LoopThere() override {
     WorkerProcess::mine().forgets_at_once = forgot_at_once_;
     keep_callbacks(callbacks_before_);
-    call_loop(OfLoop::close);
+    call_worker(OfLoop::close);
   }
 
   asio::io_context& io() override { return io_; }
-  int run(int most) override { return call_loop<int>(OfLoop::run, most); }
-  bool has_work() override { return call_loop(OfLoop::has_work); }
-  void move_clock(Clock::duration by) override { call_loop(OfLoop::move_clock, by); }
-  bool has_looked() override { return call_loop(OfLoop::has_looked); }
+  int run(int most) override { return call_worker<int>(OfLoop::run, most); }
+  bool has_work() override { return call_worker(OfLoop::has_work); }
+  void move_clock(Clock::duration by) override { call_worker(OfLoop::move_clock, by); }
+  bool has_looked() override { return call_worker(OfLoop::has_looked); }
   pid_t process() override { return process_; }
 
  private:
@@ -65,7 +53,7 @@ class ServerWorker final : public WorkerProcess, public grading::SealedServer {
       : WorkerProcess(grading::current_order().worker, {control, state}), server_(server) {
     wait_until_begun();
     const Instead this_one(*this);
-    call_loop(OfLoop::serve, memory_limit);
+    call_worker(OfLoop::serve, memory_limit);
     is_listening_ = true;
   }
 
@@ -86,7 +74,7 @@ class ServerWorker final : public WorkerProcess, public grading::SealedServer {
     const Instead this_one(*this);
     is_listening_ = true;
     problem_ = "did not stop";
-    call_loop(OfLoop::forget);  // first come the calls of the test that were late
+    call_worker(OfLoop::forget);  // first come the calls of the test that were late
     beside_.stop();
     let_go();
   }
@@ -127,39 +115,22 @@ class ServerWorker final : public WorkerProcess, public grading::SealedServer {
   grading::HostedServer beside_;  // with stubs of the objects in the worker
 };
 
-struct Caught {};
-
-/// What the function wants to ask the worker.
-Bytes request_of(const std::function<void()>& function) {
-  Bytes caught;
-  WorkerProcess::mine().stands_in = [&](std::string_view request) -> std::string_view {
-    caught = request;
-    throw Caught();
-  };
-  try {
-    function();
-  } catch (const Caught&) {
-    WorkerProcess::mine().stands_in = nullptr;
-  }
-  return caught;
-}
-
-/// Runs the function again, with the worker's reply.
-void go_on(const std::function<void()>& function, const Bytes& reply) {
-  WorkerProcess::mine().stands_in = [&](std::string_view) -> std::string_view { return reply; };
-  function();
-  WorkerProcess::mine().stands_in = nullptr;
-}
-
+/// Holds back the request of the second function until the first one has made its own. The worker
+/// gets both in one frame.
 void interleave_there(int allocation, const std::function<void()>& first,
                       const std::function<void()>& second) {
-  call_loop(OfLoop::forget);
-  const Bytes one = request_of(first);
-  const Bytes other = request_of(second);
-  const auto replies =
-      call_loop<std::pair<Bytes, Bytes>>(OfLoop::interleave, allocation, one, other);
-  go_on(first, replies.first);
-  go_on(second, replies.second);
+  call_worker(OfLoop::forget);
+  std::pair<Bytes, Bytes> replies;
+  WorkerProcess::mine().stands_in = [&](std::string_view of_second) -> std::string_view {
+    WorkerProcess::mine().stands_in = [&](std::string_view of_first) -> std::string_view {
+      replies = call_worker<std::pair<Bytes, Bytes>>(OfLoop::interleave, allocation,
+                                                     Bytes(of_first), Bytes(of_second));
+      return replies.first;
+    };
+    first();
+    return replies.second;
+  };
+  second();
 }
 
 constexpr grading::Sealing with_loops{

@@ -8,13 +8,6 @@
 #include "runtime/erase/bytes.h"
 
 namespace octet::sealed {
-namespace {
-
-Bytes begin_request(OfNode function, const RemoteObject& node) {
-  return sealed::begin_request(static_cast<FunctionNumber>(function), node.id());
-}
-
-}  // namespace
 
 bool RemoteNode::handle(Event event, Environment& environment, std::vector<AnyEffect>& effects) {
   event.id = environment.id();
@@ -23,7 +16,7 @@ bool RemoteNode::handle(Event event, Environment& environment, std::vector<AnyEf
   event.is_for_copy = node_.use_count() > 1;
   event.looks = std::exchange(looks_, {});
   seen_ = {};
-  Bytes request = begin_request(OfNode::handle, *node_);
+  Bytes request = begin_request(static_cast<FunctionNumber>(OfNode::handle), node_->id());
   erase::Writer writer(request);
   writer(event);
   Handled handled;
@@ -71,11 +64,7 @@ std::unique_ptr<AnyNode> RemoteNode::clone() const {
 }
 
 void RemoteNode::make(const Looks& looks) const {
-  Bytes request = begin_request(OfNode::copy, *original_);
-  erase::Writer writer(request);
-  writer(looks);
-  Copied copied;
-  decode(ask(request), copied);
+  Copied copied = call_worker<Copied>(OfNode::copy, original_->id(), looks);
   node_ = std::make_shared<RemoteObject>(copied.copy);
   is_equal_ = copied.is_equal;
   take(std::move(copied.sights));
@@ -88,12 +77,7 @@ bool RemoteNode::equals(const AnyNode& other) const {
     if (!node->is_made()) node->make({});
   }
   if (same->node_ == original_ && is_equal_) return *is_equal_;
-  Bytes request = begin_request(OfNode::equals, *node_);
-  erase::Writer writer(request);
-  writer(same->node_->id());
-  bool are_equal = false;
-  decode(ask(request), are_equal);
-  return are_equal;
+  return call_worker<bool>(OfNode::equals, node_->id(), same->node_->id());
 }
 
 void RemoteNode::take(Sights sights) const {
@@ -113,12 +97,7 @@ void RemoteNode::look(bool Looks::*what) const {
   Looks only;
   only.*what = true;
   if (is_made()) {
-    Bytes request = begin_request(OfNode::look, *node_);
-    erase::Writer writer(request);
-    writer(only);
-    Sights sights;
-    decode(ask(request), sights);
-    take(std::move(sights));
+    take(call_worker<Sights>(OfNode::look, node_->id(), only));
   } else {
     make(only);
   }
@@ -145,19 +124,12 @@ std::any RemoteNode::view() const {
 }
 
 Shown RemoteNode::show(List list, std::string_view bytes) const {
-  Bytes request = begin_request(OfNode::show, *node_);
-  erase::Writer writer(request);
-  writer(list, Bytes(bytes));
-  Shown shown;
-  decode(ask(request), shown);
-  return shown;
+  return call_worker<Shown>(OfNode::show, node_->id(), list, Bytes(bytes));
 }
 
 std::string_view RemoteNode::class_name() const {
   static std::set<std::string> names;
-  std::string name;
-  decode(ask(begin_request(OfNode::class_name, *node_)), name);
-  return *names.insert(std::move(name)).first;
+  return *names.insert(call_worker<std::string>(OfNode::class_name, node_->id())).first;
 }
 
 }  // namespace octet::sealed

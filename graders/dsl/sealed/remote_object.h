@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "graders/dsl/sealed/protocol.h"
+#include "graders/dsl/sealed/reply.h"
 #include "graders/dsl/sealed/worker_process.h"
 
 namespace octet::sealed {
@@ -34,5 +35,16 @@ class RemoteObject {
 /// function.
 Bytes begin_request(FunctionNumber number);
 Bytes begin_request(FunctionNumber number, ObjectId object);
+
+/// Calls a function that every worker has (OfNode or OfLoop), and returns its result.
+template <class Result = bool, class Function, class... Arguments>
+Result call_worker(Function function, const Arguments&... arguments) {
+  Bytes request = begin_request(static_cast<FunctionNumber>(function));
+  erase::Writer writer(request);
+  writer(arguments...);
+  Result result{};
+  decode(ask(request), result);
+  return result;
+}
 
 }  // namespace octet::sealed

@@ -29,20 +29,20 @@ class DistantJudge {
  public:
   explicit DistantJudge(Channel& channel) : channel_(channel) {}
 
-  void say(std::string_view words) { channel_.send(words); }
+  void send(std::string_view frame) { channel_.send(frame); }
 
-  std::string hear() {
+  std::string receive() {
     constexpr std::chrono::hours until_the_judge_ends{1};
-    std::string words;
-    while (!channel_.receive(words, until_the_judge_ends)) {
+    std::string frame;
+    while (!channel_.receive(frame, until_the_judge_ends)) {
     }
-    return words;
+    return frame;
   }
 
   /// Asks in the middle of a request.
   std::string ask(End why, std::string_view question) {
-    say(static_cast<char>(why) + std::string(question));
-    return hear();
+    send(static_cast<char>(why) + std::string(question));
+    return receive();
   }
 
  private:
@@ -70,15 +70,15 @@ class DistantWorld final : public Environment {
   const Event& event_;
 };
 
-Sights sights_of(HostedNode& hosted, const Looks& looks) {
+Sights sights_of(WorkerNode& entry, const Looks& looks) {
   Sights sights;
-  if (looks.state) sights.state = hosted.node->state();
-  if (looks.view_json) sights.view_json = hosted.node->view_json();
+  if (looks.state) sights.state = entry.node->state();
+  if (looks.view_json) sights.view_json = entry.node->view_json();
   // Last, because nothing may throw after the judge is taken to have this view.
   if (looks.view) {
-    Bytes view = hosted.encode_view(hosted.node->view());
-    sights.is_last_view = hosted.last_view == view;
-    if (!sights.is_last_view) sights.view = hosted.last_view = std::move(view);
+    Bytes view = entry.encode_view(entry.node->view());
+    sights.is_last_view = entry.last_view == view;
+    if (!sights.is_last_view) sights.view = entry.last_view = std::move(view);
   }
   return sights;
 }
@@ -97,13 +97,6 @@ bool tell(AnyNode& node, const Event& event, Environment& world, std::vector<Any
   return false;
 }
 
-template <class T>
-T read(erase::Reader& arguments) {
-  T value;
-  arguments(value);
-  return value;
-}
-
 /// Nothing if something throws. Then the judge gets the exception when it asks for this alone.
 template <class Call>
 auto unless_it_throws(const Call& call) -> std::optional<decltype(call())> {
@@ -117,16 +110,16 @@ auto unless_it_throws(const Call& call) -> std::optional<decltype(call())> {
 /// Serves the requests of the judge, one after the other.
 class Worker final : public Judge {
  public:
-  explicit Worker(Channel& channel) : judge_(channel) { judge_.say("hello"); }
+  explicit Worker(Channel& channel) : judge_(channel) { judge_.send("hello"); }
 
   void serve() override {
     for (;;) {
-      const std::string request = judge_.hear();
+      const std::string request = judge_.receive();
       judge_waits_ = !request.empty();
-      if (!judge_waits_) return judge_.say(grading::lost_descriptors());
+      if (!judge_waits_) return judge_.send(grading::lost_descriptors());
       for (const Bytes& call : std::exchange(late_calls_, {})) call_back(call);
       answer(request);
-      judge_.say(reply_);
+      judge_.send(reply_);
     }
   }
 
@@ -137,15 +130,15 @@ class Worker final : public Judge {
     std::string request = judge_.ask(End::calls_back, call);
     while (!request.empty()) {
       answer(request);
-      judge_.say(reply_);
-      request = judge_.hear();
+      judge_.send(reply_);
+      request = judge_.receive();
     }
     reply_ = std::move(outer_reply);
   }
 
   void detach() override {
     is_detached_ = true;
-    judge_.say(reply_);
+    judge_.send(reply_);
   }
 
  private:
@@ -180,8 +173,8 @@ class Worker final : public Judge {
     const std::size_t known = objects().count();
     erase::Reader arguments(request);
     erase::Writer result(reply_);
-    const auto number = read<FunctionNumber>(arguments);
-    for (const ObjectId id : read<std::vector<ObjectId>>(arguments)) objects().forget(id);
+    const auto number = take<FunctionNumber>(arguments);
+    for (const ObjectId id : take<std::vector<ObjectId>>(arguments)) objects().forget(id);
     if (number < static_cast<FunctionNumber>(OfNode::count)) {
       run_of_node(static_cast<OfNode>(number), arguments, result);
     } else if (number < first_of_stage) {
@@ -194,24 +187,24 @@ class Worker final : public Judge {
   }
 
   void run_of_node(OfNode function, erase::Reader& arguments, erase::Writer& result) {
-    auto& hosted = objects().at<HostedNode>(read<ObjectId>(arguments));
-    const AnyNode& node = *hosted.node;
+    auto& entry = objects().at<WorkerNode>(take<ObjectId>(arguments));
+    const AnyNode& node = *entry.node;
     switch (function) {
       case OfNode::handle:
-        result(handle(hosted, read<Event>(arguments)));
+        result(handle(entry, take<Event>(arguments)));
         return;
       case OfNode::look:
-        result(sights_of(hosted, read<Looks>(arguments)));
+        result(sights_of(entry, take<Looks>(arguments)));
         return;
       case OfNode::copy:
-        result(copy(hosted, read<Looks>(arguments)));
+        result(copy(entry, take<Looks>(arguments)));
         return;
       case OfNode::equals:
-        result(node.equals(*objects().at<HostedNode>(read<ObjectId>(arguments)).node));
+        result(node.equals(*objects().at<WorkerNode>(take<ObjectId>(arguments)).node));
         return;
       case OfNode::show: {
-        const auto list = read<List>(arguments);
-        result(node.show(list, read<Bytes>(arguments)));
+        const auto list = take<List>(arguments);
+        result(node.show(list, take<Bytes>(arguments)));
         return;
       }
       case OfNode::class_name:
@@ -222,23 +215,23 @@ class Worker final : public Judge {
     }
   }
 
-  static std::unique_ptr<HostedNode> copy_of(const HostedNode& hosted) {
-    return std::make_unique<HostedNode>(HostedNode{hosted.node->clone(), hosted.encode_view});
+  static std::unique_ptr<WorkerNode> copy_of(const WorkerNode& entry) {
+    return std::make_unique<WorkerNode>(WorkerNode{entry.node->clone(), entry.encode_view});
   }
 
-  static Copied copy(const HostedNode& hosted, const Looks& looks) {
-    auto made = copy_of(hosted);
+  static Copied copy(const WorkerNode& entry, const Looks& looks) {
+    auto made = copy_of(entry);
     Copied copied;
-    copied.is_equal = unless_it_throws([&] { return made->node->equals(*hosted.node); });
+    copied.is_equal = unless_it_throws([&] { return made->node->equals(*entry.node); });
     copied.sights = unless_it_throws([&] { return sights_of(*made, looks); }).value_or(Sights());
     copied.copy = objects().add(std::move(made));
     return copied;
   }
 
-  Handled handle(HostedNode& hosted, const Event& event) {
+  Handled handle(WorkerNode& entry, const Event& event) {
     DistantWorld world(judge_, event);
-    auto copy = event.is_for_copy ? copy_of(hosted) : nullptr;
-    HostedNode& changed = copy ? *copy : hosted;
+    auto copy = event.is_for_copy ? copy_of(entry) : nullptr;
+    WorkerNode& changed = copy ? *copy : entry;
     Handled handled;
     handled.is_understood = tell(*changed.node, event, world, handled.effects);
     handled.sights =

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "graders/dsl/sealed/borrowed.h"
-#include "graders/dsl/sealed/endpoint.h"
 #include "graders/dsl/sealed/protocol.h"
+#include "graders/dsl/sealed/sendable.h"
 #include "runtime/erase/bytes.h"
 
 namespace asio {
@@ -53,11 +53,19 @@ using HostedFunction = void (*)(erase::Reader& arguments, erase::Writer& result)
 std::span<const HostedFunction> functions();
 
 /// A node, and how to encode its view.
-struct HostedNode {
+struct WorkerNode {
   std::unique_ptr<AnyNode> node;
   Bytes (*encode_view)(const std::any& view);
   std::optional<Bytes> last_view = {};  // that the judge got
 };
+
+/// Decodes the next argument of a request.
+template <class T>
+T take(erase::Reader& arguments) {
+  T argument{};
+  arguments(argument);
+  return argument;
+}
 
 /// The objects that the judge knows.
 class Objects {
@@ -86,15 +94,10 @@ Objects& objects();
 namespace detail {
 
 template <class T>
-constexpr bool is_unique = false;
-template <class T>
-constexpr bool is_unique<std::unique_ptr<T>> = true;
-
-template <class T>
 void write_result(erase::Writer& writer, T& result) {
-  if constexpr (is_unique<T>) {
+  if constexpr (erase::is_a<T, std::unique_ptr>) {
     writer(objects().add(std::move(result)));
-  } else if constexpr (requires { requires is_unique<typename T::value_type>; }) {
+  } else if constexpr (are_objects<T>) {
     std::vector<ObjectId> ids;
     for (auto& each : result) ids.push_back(objects().add(std::move(each)));
     writer(ids);
@@ -109,9 +112,7 @@ struct Argument {
   explicit Argument(erase::Reader& reader) { reader(value); }
   Parameter get() { return static_cast<Parameter>(value); }
   void write_back(erase::Writer& writer) {
-    constexpr bool is_changed = std::is_lvalue_reference_v<Parameter> &&
-                                !std::is_const_v<std::remove_reference_t<Parameter>>;
-    if constexpr (is_changed) writer(value);
+    if constexpr (is_changed<Parameter>) writer(value);
   }
   T value{};
 };
@@ -152,9 +153,7 @@ void call_free(Result (*function)(Parameters...), erase::Reader& reader, erase::
 
 template <class Interface, class Function, class... Parameters>
 void call_member(Function function, erase::Reader& reader, erase::Writer& writer) {
-  ObjectId id = 0;
-  reader(id);
-  auto& object = objects().at<Interface>(id);
+  auto& object = objects().at<Interface>(take<ObjectId>(reader));
   call<Parameters...>(reader, writer, [&](auto&&... arguments) -> decltype(auto) {
     return (object.*function)(std::forward<decltype(arguments)>(arguments)...);
   });
@@ -184,8 +183,8 @@ template <class View, class... Parameters>
 void call_maker(std::unique_ptr<AnyNode> (*make)(Parameters...), erase::Reader& reader,
                 erase::Writer& writer) {
   call<Parameters...>(reader, writer, [make](auto&&... arguments) {
-    return std::make_unique<HostedNode>(
-        HostedNode{make(std::forward<decltype(arguments)>(arguments)...), &encode_view<View>});
+    return std::make_unique<WorkerNode>(
+        WorkerNode{make(std::forward<decltype(arguments)>(arguments)...), &encode_view<View>});
   });
 }
 

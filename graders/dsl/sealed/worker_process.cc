@@ -161,7 +161,7 @@ void WorkerProcess::share_a_processor() {
 }
 
 std::string_view WorkerProcess::call(std::string_view request) {
-  if (stands_in) return stands_in(request);
+  if (stands_in) return std::exchange(stands_in, nullptr)(request);
   exchange_or_end(request);
   return answer_;
 }

@@ -61,7 +61,7 @@ class WorkerProcess {
   std::vector<std::uint32_t> forgotten;
   bool forgets_at_once = false;
 
-  /// Gets the requests instead of the worker, if it is set.
+  /// Gets the next request instead of the worker, if it is set.
   std::function<std::string_view(std::string_view request)> stands_in;
 
  protected:

@@ -36,13 +36,6 @@ asio::io_context* loop_of_server = nullptr;
   grading::host(start, state, control_descriptor, memory_limit);
 }
 
-template <class Argument>
-Argument take(erase::Reader& arguments) {
-  Argument argument{};
-  arguments(argument);
-  return argument;
-}
-
 /// Carries out a request for a function of the stage, in any thread. It allocates nothing itself.
 void perform(std::string_view request, Bytes& reply) {
   Lender lender;
