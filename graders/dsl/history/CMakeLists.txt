@@ -3,7 +3,6 @@ add_library(octet_history STATIC
   check_history.cc
   history.cc
   linearizability.cc
-  explain/erasure.cc
   explain/removals.cc
   explain/report.cc
   explain/shrink.cc

@@ -50,6 +50,10 @@ struct Operation {
   bool may_succeed() const { return succeeded || !is_known(); }
   bool only_reads() const { return kind == Kind::get || kind == Kind::read; }
   bool only_writes() const { return kind == Kind::put || kind == Kind::write; }
+  /// Whether it has an argument and no result.
+  bool only_stores() const {
+    return only_writes() || kind == Kind::append || kind == Kind::enqueue;
+  }
 };
 
 /// The operations on one object. It refers to texts that must outlive it.
@@ -69,7 +73,7 @@ constexpr std::size_t last_to_return(const Operations& operations) {
 constexpr bool are_equal(const Operation& one, const Operation& other) {
   using Kind = Operation::Kind;
   if (one.kind != other.kind || one.argument != other.argument) return false;
-  if (one.only_writes() || one.kind == Kind::append || one.kind == Kind::enqueue) return true;
+  if (one.only_stores()) return true;
   if (one.kind >= Kind::acquire && one.client != other.client) return false;
   if (one.expected != other.expected || one.is_known() != other.is_known()) return false;
   return !one.is_known() || (one.succeeded == other.succeeded && one.result == other.result);

@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstddef>
+#include <deque>
+#include <string>
 #include <vector>
 
 #include "graders/dsl/history/operation.h"
@@ -22,5 +24,13 @@ std::vector<Group> writers(const Operations& operations);
 
 /// Whether no remaining operation has seen an effect of the removed ones.
 bool are_unseen(const Operations& removed, const Operations& remaining);
+
+/// The appends that can be removed together with their text in every value. The list is empty
+/// unless each value shows which appends made it.
+std::vector<Group> erasable(const Operations& operations);
+
+/// Returns the operations without some of these appends. Stores new texts in `texts`.
+Operations erased(const Operations& operations, const Group& appends,
+                  std::deque<std::string>& texts);
 
 }  // namespace octet::grading

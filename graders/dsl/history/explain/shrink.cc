@@ -5,7 +5,6 @@
 #include <numeric>
 #include <optional>
 
-#include "graders/dsl/history/explain/erasure.h"
 #include "graders/dsl/history/explain/removals.h"
 #include "runtime/minimize/ddmin.h"
 

@@ -171,8 +171,7 @@ class TextReader {
       if (!pair) fail("cas needs a value such as [1 2]: the expected one and the new one");
       made.expected = text_of(pair->first);
       made.argument = text_of(pair->second);
-    } else if (kind == Kind::put || kind == Kind::append || kind == Kind::write ||
-               kind == Kind::enqueue) {
+    } else if (made.only_stores()) {
       if (entry.value.kind == Form::Kind::nil) fail(fmt::format("{} needs a value", name_of(kind)));
       made.argument = text_of(entry.value);
     }

@@ -28,64 +28,6 @@ Kind kind_of(std::string_view name) {
                   name));
 }
 
-class Understanding {
- public:
-  Understanding(std::string_view name, std::deque<std::string>& texts)
-      : name_(name), texts_(texts) {
-    named_.operation.kind = kind_of(name);
-  }
-
-  void take_arguments(const json& arguments) {
-    if (!arguments.is_object()) throw Unreadable("\"arguments\" is no object");
-    if (arguments.contains("key")) named_.key = text_of(arguments["key"]);
-    const Kind kind = named_.operation.kind;
-    if (kind == Kind::cas) named_.operation.expected = argument(arguments, "expected");
-    const bool has_value = kind == Kind::put || kind == Kind::append || kind == Kind::cas ||
-                           kind == Kind::write || kind == Kind::enqueue;
-    if (has_value) named_.operation.argument = argument(arguments, "value");
-  }
-
-  void take_result(const json& result) {
-    Operation& operation = named_.operation;
-    const Kind kind = operation.kind;
-    if (kind == Kind::get || kind == Kind::read || kind == Kind::dequeue) {
-      const json& value = field(result, "value");
-      operation.succeeded = kind != Kind::dequeue || !value.is_null();
-      operation.result = keep(value);
-    } else if (kind == Kind::cas) {
-      operation.succeeded = is_true(field(result, "swapped"), "swapped");
-    } else if (kind == Kind::acquire && result.contains("acquired")) {
-      operation.succeeded = is_true(result["acquired"], "acquired");
-    }
-  }
-
-  Named result() { return std::move(named_); }
-
- private:
-  std::string_view keep(const json& value) { return texts_.emplace_back(text_of(value)); }
-
-  std::string_view argument(const json& arguments, const char* name) {
-    if (!arguments.contains(name)) {
-      throw Unreadable(fmt::format("{} needs \"{}\" in its arguments", name_, name));
-    }
-    return keep(arguments[name]);
-  }
-
-  const json& field(const json& result, const char* name) const {
-    if (result.contains(name)) return result[name];
-    throw Unreadable(fmt::format("{} is ok and needs \"{}\" in its result", name_, name));
-  }
-
-  bool is_true(const json& value, const char* name) const {
-    if (value.is_boolean()) return value.get<bool>();
-    throw Unreadable(fmt::format("\"{}\" of {} is true or false", name, name_));
-  }
-
-  std::string_view name_;
-  std::deque<std::string>& texts_;
-  Named named_;
-};
-
 }  // namespace
 
 std::string text_of(const json& value) {
@@ -102,10 +44,36 @@ std::string text_of(const json& value) {
 
 Named understand(std::string_view name, const json& arguments, const json* result,
                  std::deque<std::string>& texts) {
-  Understanding understanding(name, texts);
-  understanding.take_arguments(arguments);
-  if (result != nullptr) understanding.take_result(*result);
-  return understanding.result();
+  const auto argument = [&](const char* field) -> std::string_view {
+    if (arguments.contains(field)) return texts.emplace_back(text_of(arguments[field]));
+    throw Unreadable(fmt::format("{} needs \"{}\" in its arguments", name, field));
+  };
+  const auto returned = [&](const char* field) -> const json& {
+    if (result->contains(field)) return (*result)[field];
+    throw Unreadable(fmt::format("{} is ok and needs \"{}\" in its result", name, field));
+  };
+  const auto is_true = [&](const char* field) {
+    if (returned(field).is_boolean()) return returned(field).get<bool>();
+    throw Unreadable(fmt::format("\"{}\" of {} is true or false", field, name));
+  };
+
+  const Kind kind = kind_of(name);
+  if (!arguments.is_object()) throw Unreadable("\"arguments\" is no object");
+  const std::string key = arguments.contains("key") ? text_of(arguments["key"]) : "";
+  Operation operation{.kind = kind};
+  if (kind == Kind::cas) operation.expected = argument("expected");
+  if (kind == Kind::cas || operation.only_stores()) operation.argument = argument("value");
+  if (result == nullptr) return {key, operation};
+
+  if (operation.only_reads() || kind == Kind::dequeue) {
+    operation.succeeded = kind != Kind::dequeue || !returned("value").is_null();
+    operation.result = texts.emplace_back(text_of(returned("value")));
+  } else if (kind == Kind::cas) {
+    operation.succeeded = is_true("swapped");
+  } else if (kind == Kind::acquire && result->contains("acquired")) {
+    operation.succeeded = is_true("acquired");
+  }
+  return {key, operation};
 }
 
 }  // namespace octet::grading

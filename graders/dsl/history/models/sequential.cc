@@ -10,13 +10,13 @@ namespace {
 using Kind = Operation::Kind;
 
 std::string why_not_read(const Operation& operation, const std::string& value) {
-  if (!operation.is_known() || operation.result == value) return "";
+  if (operation.result == value) return "";
   const auto [got, is] = short_where_they_differ(operation.result, value);
   return fmt::format("{} returned {} but the value is {}", name_of(operation.kind), got, is);
 }
 
 std::string why_not_cas(const Operation& operation, const std::string& value) {
-  if (!operation.is_known() || (operation.expected == value) == operation.succeeded) return "";
+  if ((operation.expected == value) == operation.succeeded) return "";
   if (!operation.succeeded) {
     return fmt::format("cas did not swap but the value is {} as it expected", short_text(value));
   }
@@ -25,7 +25,6 @@ std::string why_not_cas(const Operation& operation, const std::string& value) {
 }
 
 std::string why_not_dequeue(const Operation& operation, const Contents& contents) {
-  if (!operation.is_known()) return "";
   if (!operation.succeeded) {
     if (contents.empty()) return "";
     return fmt::format("dequeue found nothing but {} is in the queue",
@@ -40,7 +39,7 @@ std::string why_not_dequeue(const Operation& operation, const Contents& contents
 }
 
 std::string why_not_acquire(const Operation& operation, const Contents& contents) {
-  if (!operation.is_known() || operation.succeeded == contents.empty()) return "";
+  if (operation.succeeded == contents.empty()) return "";
   if (contents.empty()) return "acquire did not get the lock but it is free";
   return fmt::format("acquire got the lock but client {} has it", contents.front());
 }
@@ -50,7 +49,7 @@ bool has_lock(const Operation& operation, const Contents& contents) {
 }
 
 std::string why_not_release(const Operation& operation, const Contents& contents) {
-  if (!operation.is_known() || has_lock(operation, contents)) return "";
+  if (has_lock(operation, contents)) return "";
   if (contents.empty()) return "release has ended but the lock is free";
   return fmt::format("release has ended but client {} has the lock", contents.front());
 }
@@ -62,25 +61,12 @@ Contents contents_at_first(Model model) {
 }
 
 std::string why_not(const Operation& operation, const Contents& contents) {
-  switch (operation.kind) {
-    case Kind::get:
-    case Kind::read:
-      return why_not_read(operation, contents.front());
-    case Kind::cas:
-      return why_not_cas(operation, contents.front());
-    case Kind::dequeue:
-      return why_not_dequeue(operation, contents);
-    case Kind::acquire:
-      return why_not_acquire(operation, contents);
-    case Kind::release:
-      return why_not_release(operation, contents);
-    case Kind::put:
-    case Kind::append:
-    case Kind::write:
-    case Kind::enqueue:
-      return "";
-  }
-  return "";
+  if (!operation.is_known() || operation.only_stores()) return "";
+  if (operation.only_reads()) return why_not_read(operation, contents.front());
+  if (operation.kind == Kind::cas) return why_not_cas(operation, contents.front());
+  if (operation.kind == Kind::dequeue) return why_not_dequeue(operation, contents);
+  if (operation.kind == Kind::acquire) return why_not_acquire(operation, contents);
+  return why_not_release(operation, contents);
 }
 
 void take_effect(const Operation& operation, Contents& contents) {
@@ -121,45 +107,21 @@ std::string_view name_of(Kind kind) {
 
 std::string call_text(const Operation& operation) {
   const std::string name(name_of(operation.kind));
-  switch (operation.kind) {
-    case Kind::put:
-    case Kind::append:
-    case Kind::write:
-    case Kind::enqueue:
-      return fmt::format("{} {}", name, short_text(operation.argument));
-    case Kind::cas:
-      return fmt::format("cas {} to {}", short_text(operation.expected),
-                         short_text(operation.argument));
-    case Kind::get:
-    case Kind::read:
-    case Kind::dequeue:
-    case Kind::acquire:
-    case Kind::release:
-      return name;
-  }
-  return name;
+  if (operation.only_stores()) return fmt::format("{} {}", name, short_text(operation.argument));
+  if (operation.kind != Kind::cas) return name;
+  return fmt::format("cas {} to {}", short_text(operation.expected),
+                     short_text(operation.argument));
 }
 
 std::string outcome_text(const Operation& operation) {
+  const Kind kind = operation.kind;
   if (!operation.is_known()) return "has no known end";
-  switch (operation.kind) {
-    case Kind::get:
-    case Kind::read:
-      return "returned " + short_text(operation.result);
-    case Kind::dequeue:
-      return operation.succeeded ? "returned " + short_text(operation.result) : "found nothing";
-    case Kind::cas:
-      return operation.succeeded ? "swapped" : "did not swap";
-    case Kind::acquire:
-      return operation.succeeded ? "got the lock" : "did not get the lock";
-    case Kind::put:
-    case Kind::append:
-    case Kind::write:
-    case Kind::enqueue:
-    case Kind::release:
-      return "is done";
-  }
-  return "";
+  if (kind == Kind::dequeue && !operation.succeeded) return "found nothing";
+  if (kind == Kind::dequeue || operation.only_reads())
+    return "returned " + short_text(operation.result);
+  if (kind == Kind::cas) return operation.succeeded ? "swapped" : "did not swap";
+  if (kind == Kind::acquire) return operation.succeeded ? "got the lock" : "did not get the lock";
+  return "is done";
 }
 
 std::string contents_text(Model model, const Contents& contents) {

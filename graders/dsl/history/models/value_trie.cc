@@ -95,13 +95,4 @@ ValueTrie::Place ValueTrie::at(Place place, std::size_t now) const {
   return nodes_[node_of(place)].last_returned < now ? unseen : place;
 }
 
-std::string ValueTrie::value(Place place) const {
-  std::string value(nodes_[node_of(place)].edge.substr(0, along(place)));
-  for (std::uint32_t node = node_of(place); node != 0;) {
-    node = nodes_[node].parent;
-    value.insert(0, nodes_[node].edge);
-  }
-  return value;
-}
-
 }  // namespace octet::grading

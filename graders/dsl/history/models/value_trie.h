@@ -31,8 +31,6 @@ class ValueTrie {
   /// The same place, or `unseen` if all operations that see it have returned before `now`.
   Place at(Place place, std::size_t now) const;
 
-  std::string value(Place place) const;
-
   /// Splits every shown value after each `end` character, and calls `take` with each of these
   /// pieces.
   template <class Take>

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "graders/dsl/history/explain/erasure.h"
+#include "graders/dsl/history/explain/removals.h"
 #include "graders/dsl/history/tests/brute_force.h"
 #include "graders/dsl/history/tests/made_history.h"
 
