@@ -4,7 +4,6 @@ target_sources(octet_grading PRIVATE
   hosted.cc
   idle.cc
   interleave.cc
-  kick.cc
   loop.cc
   own_network.cc
   patience.cc

@@ -10,20 +10,9 @@ namespace octet::grading {
 namespace {
 
 std::string escaped(char c) {
-  switch (c) {
-    case '\r':
-      return "\\r";
-    case '\n':
-      return "\\n";
-    case '\t':
-      return "\\t";
-    case '"':
-      return "\\\"";
-    case '\\':
-      return "\\\\";
-    default:
-      break;
-  }
+  constexpr std::string_view special = "\r\n\t\"\\";
+  constexpr std::string_view letters = "rnt\"\\";
+  if (const auto place = special.find(c); place != special.npos) return {'\\', letters[place]};
   if (c >= ' ' && c <= '~') return std::string(1, c);
   return fmt::format("\\x{:02x}", static_cast<unsigned char>(c));
 }

@@ -21,7 +21,7 @@
 #include <new>
 #include <string_view>
 
-#include "graders/dsl/net/kick.h"
+#include "graders/dsl/net/loop.h"
 #include "graders/dsl/net/proc.h"
 #include "graders/dsl/sandbox/allocation_watch.h"
 #include "graders/dsl/sandbox/sanitizers.h"

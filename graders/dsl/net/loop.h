@@ -3,6 +3,7 @@
 #include <sys/types.h>
 
 #include <asio/io_context.hpp>
+#include <functional>
 #include <memory>
 
 #include "runtime/clock.h"
@@ -35,5 +36,13 @@ class Loop {
 
 /// Makes a loop in this process.
 std::unique_ptr<Loop> make_loop();
+
+/// Makes every event loop of this process check its timers after Clock has moved. Otherwise Asio
+/// would sleep until it believes that a timer is due. Calls `looked` on the loop `io` after the
+/// handlers of its due timers. Other loops may still run theirs.
+///
+/// The threads of the other loops have to be asleep when the clock moves. A thread that is about to
+/// sleep could miss this call.
+void kick(asio::io_context& io, std::function<void()> looked);
 
 }  // namespace octet::grading

@@ -36,7 +36,13 @@ std::optional<Patience::Over> Patience::wait(int socket, short events) {
   return std::nullopt;
 }
 
+void Patience::wait_or_give_up(int socket, short events, const std::string& what) {
+  if (over_) server_->give_up(*over_, what);
+  over_ = wait(socket, events);
+}
+
 void Patience::progress() {
+  over_.reset();
   cpu_ = cpu_time_of(server_->pid());
   looks_ = 0;
 }

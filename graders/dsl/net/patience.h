@@ -13,7 +13,7 @@ class ServerProcess;
 /// Waits for a server until waiting is pointless.
 ///
 ///     Patience patience(server);
-///     while (!it_happened()) patience.wait(socket, POLLIN) or else fail(...)
+///     while (!it_happened()) patience.wait_or_give_up(socket, POLLIN, "it did not happen");
 class Patience {
  public:
   enum class Over {
@@ -32,6 +32,10 @@ class Patience {
   /// more.
   std::optional<Over> wait(int socket, short events);
 
+  /// Waits in the same way. If the last call has found a reason to give up, fails the test instead,
+  /// and says `what` has happened. So the caller has looked once more.
+  void wait_or_give_up(int socket, short events, const std::string& what);
+
   /// True if the server was asleep at nearly every look of about the last second.
   bool server_is_ticking() const { return watch_.is_ticking(); }
 
@@ -42,7 +46,8 @@ class Patience {
   ServerProcess* server_;
   IdleWatch watch_;
   std::chrono::nanoseconds cpu_;
-  int looks_ = 0;  // since the last progress
+  int looks_ = 0;             // since the last progress
+  std::optional<Over> over_;  // what the last wait_or_give_up() has found
 };
 
 }  // namespace octet::grading

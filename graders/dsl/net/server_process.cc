@@ -71,12 +71,7 @@ ServerProcess::ServerProcess(StartServer start, Options options)
     : name_(std::move(options.name)), memory_limit_(options.memory_limit) {
   this->start(start);
   Patience patience(*this);
-  while (!answered(ready)) {
-    if (const auto over = patience.wait(control_, POLLIN)) {
-      if (answered(ready)) break;
-      give_up(*over, fmt::format("{} did not start", name_));
-    }
-  }
+  while (!answered(ready)) patience.wait_or_give_up(control_, POLLIN, name_ + " did not start");
   port_ = state_->port;
   expect_own_port();
   tell(fmt::format("{} starts", name_));
@@ -148,10 +143,7 @@ void ServerProcess::look_at_clock() {
   command(grading::look_at_clock);
   Patience patience(*this);
   while (!answered(grading::look_at_clock)) {
-    if (const auto over = patience.wait(control_, POLLIN)) {
-      if (answered(grading::look_at_clock)) break;
-      give_up(*over, fmt::format("{} did not react when the clock moved", name_));
-    }
+    patience.wait_or_give_up(control_, POLLIN, name_ + " did not react when the clock moved");
   }
 }
 

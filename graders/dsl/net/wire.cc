@@ -43,39 +43,26 @@ std::uint16_t local_port(int socket) {
 
 Wire::Wire(ServerProcess& server, Options options)
     : server_(&server), name_(std::move(options.name)) {
-  socket_ = ::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-  if (socket_ < 0) throw std::system_error(errno, std::generic_category(), "socket");
-  set_option(socket_, IPPROTO_TCP, TCP_NODELAY, 1);
+  socket_ = Descriptor(::socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+  if (!socket_.is_open()) throw std::system_error(errno, std::generic_category(), "socket");
+  set_option(socket_.number(), IPPROTO_TCP, TCP_NODELAY, 1);
   if (options.receive_buffer > 0) {
-    set_option(socket_, SOL_SOCKET, SO_RCVBUF, options.receive_buffer);
+    set_option(socket_.number(), SOL_SOCKET, SO_RCVBUF, options.receive_buffer);
     // The segments of Ethernet. For the large ones of a loopback connection, the system would give
     // the server a buffer of megabytes.
-    set_option(socket_, IPPROTO_TCP, TCP_MAXSEG, 1460);
+    set_option(socket_.number(), IPPROTO_TCP, TCP_MAXSEG, 1460);
   }
   connect();
-  port_ = local_port(socket_);
+  port_ = local_port(socket_.number());
   tell(fmt::format("{} connects to {}", name_, server.name()));
 }
-
-Wire::~Wire() {
-  if (socket_ >= 0) ::close(socket_);
-}
-
-Wire::Wire(Wire&& other) noexcept
-    : server_(other.server_),
-      name_(std::move(other.name_)),
-      socket_(std::exchange(other.socket_, -1)),
-      port_(other.port_),
-      sent_(other.sent_),
-      taken_(other.taken_),
-      buffer_(std::move(other.buffer_)) {}
 
 void Wire::connect() {
   const sockaddr_in address = loopback(server_->port());
   Patience patience(*server_);
-  std::optional<Patience::Over> over;
   // A second connect() tells how the pending attempt has ended.
-  while (::connect(socket_, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0) {
+  while (::connect(socket_.number(), reinterpret_cast<const sockaddr*>(&address), sizeof address) !=
+         0) {
     if (errno == EISCONN) return;
     const std::string what = fmt::format("{} cannot connect to {}", name_, server_->name());
     if (errno != EINPROGRESS && errno != EALREADY) {
@@ -83,27 +70,26 @@ void Wire::connect() {
       if (server_->ended()) server_->give_up(Patience::Over::ended, refused);
       fail(refused);
     }
-    if (over) server_->give_up(*over, what);
-    over = patience.wait(socket_, POLLOUT);
+    patience.wait_or_give_up(socket_.number(), POLLOUT, what);
   }
 }
 
 void Wire::shut_down_sending() {
   tell(fmt::format("{} shuts down its sending side", name_));
-  ::shutdown(socket_, SHUT_WR);
+  ::shutdown(socket_.number(), SHUT_WR);
   ++sent_;
 }
 
 void Wire::reset() {
   tell(fmt::format("{} resets the connection", name_));
   const linger at_once{.l_onoff = 1, .l_linger = 0};
-  setsockopt(socket_, SOL_SOCKET, SO_LINGER, &at_once, sizeof at_once);
-  ::close(std::exchange(socket_, -1));
+  setsockopt(socket_.number(), SOL_SOCKET, SO_LINGER, &at_once, sizeof at_once);
+  socket_.close();
 }
 
 void Wire::close() {
   tell(fmt::format("{} closes the connection", name_));
-  ::close(std::exchange(socket_, -1));
+  socket_.close();
 }
 
 void Wire::surprised_by_end(Input how, const std::string& what) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "graders/dsl/net/server_process.h"
+#include "runtime/descriptor.h"
 
 namespace octet::grading {
 
@@ -25,9 +26,6 @@ class Wire {
 
   explicit Wire(ServerProcess& server) : Wire(server, Options{}) {}
   Wire(ServerProcess& server, Options options);
-  ~Wire();
-  Wire(Wire&& other) noexcept;
-  Wire& operator=(Wire&&) = delete;
 
   const std::string& name() const { return name_; }
 
@@ -103,7 +101,7 @@ class Wire {
 
   ServerProcess* server_;
   std::string name_;
-  int socket_ = -1;
+  Descriptor socket_;
   std::uint16_t port_ = 0;
   std::uint64_t sent_ = 0;   // number of bytes; the end of sending counts as one
   std::uint64_t taken_ = 0;  // number of bytes received

@@ -22,7 +22,7 @@ constexpr std::size_t unlimited = 64 << 10;  // bytes of one recv
 
 Wire::Input Wire::take(std::size_t most) {
   std::array<char, unlimited> chunk;
-  const ssize_t size = ::recv(socket_, chunk.data(), std::min(most, chunk.size()), 0);
+  const ssize_t size = ::recv(socket_.number(), chunk.data(), std::min(most, chunk.size()), 0);
   if (size > 0) {
     buffer_.append(chunk.data(), static_cast<std::size_t>(size));
     taken_ += static_cast<std::uint64_t>(size);
@@ -37,18 +37,15 @@ Wire::Input Wire::take(std::size_t most) {
 void Wire::take_until(const std::string& what, std::size_t most,
                       const std::function<bool()>& enough) {
   Patience patience(*server_);
-  std::optional<Patience::Over> over;
   while (!enough()) {
     const Input input = take(most - buffer_.size());
     if (input == Input::bytes) {
       patience.progress();
-      over.reset();
       continue;
     }
     const std::string waited = fmt::format("{} waited for {}; {}", name_, what, what_came());
     if (input != Input::nothing) surprised_by_end(input, waited);
-    if (over) server_->give_up(*over, waited);
-    over = patience.wait(socket_, POLLIN);
+    patience.wait_or_give_up(socket_.number(), POLLIN, waited);
   }
 }
 
@@ -107,7 +104,6 @@ void Wire::expect_silence() {
 
 void Wire::expect_close_after(std::string_view rest) {
   Patience patience(*server_);
-  std::optional<Patience::Over> over;
   const auto wanted = [&] {
     return rest.empty() ? fmt::format("{} waited for the connection to close", name_)
                         : fmt::format("{} waited for {} and then for the connection to close",
@@ -117,7 +113,6 @@ void Wire::expect_close_after(std::string_view rest) {
     const Input input = take(unlimited);
     if (input == Input::bytes) {
       patience.progress();
-      over.reset();
       const std::string_view came = buffer_;
       if (came.size() <= rest.size() && came == rest.substr(0, came.size())) continue;
       fail(fmt::format("{}; {}", wanted(), difference(came, rest)));
@@ -127,10 +122,8 @@ void Wire::expect_close_after(std::string_view rest) {
     if (input != Input::nothing) {
       surprised_by_end(input, fmt::format("{}; {}", wanted(), what_came()));
     }
-    if (over) {
-      server_->give_up(*over, fmt::format("{}; {}, and it stays open", wanted(), what_came()));
-    }
-    over = patience.wait(socket_, POLLIN);
+    patience.wait_or_give_up(socket_.number(), POLLIN,
+                             fmt::format("{}; {}, and it stays open", wanted(), what_came()));
   }
   if (!rest.empty()) hand_out(rest.size());
   if (const auto end = server_->ended()) server_->give_up(Patience::Over::ended, wanted());
@@ -139,21 +132,17 @@ void Wire::expect_close_after(std::string_view rest) {
 
 std::string Wire::receive_all() {
   Patience patience(*server_);
-  std::optional<Patience::Over> over;
   for (;;) {
     const Input input = take(unlimited);
     if (input == Input::end || input == Input::reset) break;
     if (input == Input::bytes) {
       patience.progress();
-      over.reset();
       continue;
     }
-    if (over) {
-      server_->give_up(*over, fmt::format("{} waited for the connection to close; {}, and it "
-                                          "stays open",
-                                          name_, what_came()));
-    }
-    over = patience.wait(socket_, POLLIN);
+    patience.wait_or_give_up(socket_.number(), POLLIN,
+                             fmt::format("{} waited for the connection to close; {}, and it "
+                                         "stays open",
+                                         name_, what_came()));
   }
   return hand_out(buffer_.size());
 }

@@ -17,7 +17,7 @@
 namespace octet::grading {
 
 std::size_t Wire::push(std::string_view bytes) {
-  const ssize_t size = ::send(socket_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
+  const ssize_t size = ::send(socket_.number(), bytes.data(), bytes.size(), MSG_NOSIGNAL);
   if (size >= 0) {
     sent_ += static_cast<std::uint64_t>(size);
     return static_cast<std::size_t>(size);
@@ -31,22 +31,18 @@ std::size_t Wire::push(std::string_view bytes) {
 
 void Wire::send_quietly(std::string_view bytes) {
   Patience patience(*server_);
-  std::optional<Patience::Over> over;
   std::size_t sent = 0;
   while (sent < bytes.size()) {
     const std::size_t size = push(bytes.substr(sent));
     sent += size;
     if (size > 0) {
       patience.progress();
-      over.reset();
       continue;
     }
-    if (over) {
-      server_->give_up(*over, fmt::format("{} wanted to send {} and could send only {}: the server "
-                                          "reads no more",
-                                          name_, count_of(bytes.size(), "byte"), sent));
-    }
-    over = patience.wait(socket_, POLLOUT);
+    patience.wait_or_give_up(socket_.number(), POLLOUT,
+                             fmt::format("{} wanted to send {} and could send only {}: the server "
+                                         "reads no more",
+                                         name_, count_of(bytes.size(), "byte"), sent));
   }
 }
 
@@ -59,14 +55,15 @@ std::size_t Wire::send_until_full(std::string_view bytes) {
   Patience patience(*server_);
   std::size_t sent = 0;
   while (sent < bytes.size()) {
-    const ssize_t size = ::send(socket_, bytes.data() + sent, bytes.size() - sent, MSG_NOSIGNAL);
+    const ssize_t size =
+        ::send(socket_.number(), bytes.data() + sent, bytes.size() - sent, MSG_NOSIGNAL);
     if (size >= 0) {
       sent += static_cast<std::size_t>(size);
       patience.progress();
       continue;
     }
     if (errno != EAGAIN && errno != EINTR) break;  // the server ended the connection
-    const auto over = patience.wait(socket_, POLLOUT);
+    const auto over = patience.wait(socket_.number(), POLLOUT);
     if (over == Patience::Over::idle) break;
     if (over) server_->give_up(*over, fmt::format("{} had sent {}", name_, sent));
   }
@@ -95,7 +92,6 @@ void Wire::send_in_pieces(std::string_view bytes, std::size_t size) {
 std::string Wire::send_and_receive(std::string_view bytes, std::size_t count) {
   tell(fmt::format("{} sends {} and receives meanwhile", name_, show(bytes)));
   Patience patience(*server_);
-  std::optional<Patience::Over> over;
   std::size_t sent = 0;
   while (sent < bytes.size() || buffer_.size() < count) {
     const std::size_t pushed = sent < bytes.size() ? push(bytes.substr(sent)) : 0;
@@ -103,14 +99,13 @@ std::string Wire::send_and_receive(std::string_view bytes, std::size_t count) {
     const Input input = buffer_.size() < count ? take(count - buffer_.size()) : Input::nothing;
     if (pushed > 0 || input == Input::bytes) {
       patience.progress();
-      over.reset();
       continue;
     }
     const std::string what = fmt::format("{} sent {} of {} bytes and received {} of {}", name_,
                                          sent, bytes.size(), buffer_.size(), count);
     if (input == Input::end || input == Input::reset) surprised_by_end(input, what);
-    if (over) server_->give_up(*over, what);
-    over = patience.wait(socket_, sent < bytes.size() ? POLLIN | POLLOUT : POLLIN);
+    patience.wait_or_give_up(socket_.number(), sent < bytes.size() ? POLLIN | POLLOUT : POLLIN,
+                             what);
   }
   return hand_out(count);
 }
@@ -118,7 +113,6 @@ std::string Wire::send_and_receive(std::string_view bytes, std::size_t count) {
 void Wire::wait_until_read() {
   constexpr int quick_looks = 50;
   Patience patience(*server_);
-  std::optional<Patience::Over> over;
   for (int look = 0;; ++look) {
     const auto end = find_tcp_end(server_->port(), port_);
     if (!end || (end->received >= sent_ && end->unread == 0)) return;
@@ -126,11 +120,9 @@ void Wire::wait_until_read() {
       sched_yield();
       continue;
     }
-    if (over) {
-      server_->give_up(*over, fmt::format("{} waited for the server to read: {} left unread", name_,
-                                          count_of(end->unread, "byte")));
-    }
-    over = patience.wait(-1, 0);
+    patience.wait_or_give_up(-1, 0,
+                             fmt::format("{} waited for the server to read: {} left unread", name_,
+                                         count_of(end->unread, "byte")));
   }
 }
 

@@ -2,7 +2,6 @@ add_executable(net_test
   event_loop_test.cc
   own_network_test.cc
   server_process_test.cc
-  small_servers.cc
   tcp_table_test.cc
   wire_test.cc)
 target_link_libraries(net_test PRIVATE octet_grading octet_strict GTest::gtest_main)

@@ -1,9 +1,12 @@
 #include "graders/dsl/net/server_process.h"
 
 #include <gtest/gtest.h>
+#include <unistd.h>
 
 #include <array>
 #include <asio/post.hpp>
+#include <csignal>
+#include <cstdlib>
 #include <memory>
 #include <stdexcept>
 #include <vector>
@@ -19,9 +22,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-std::string failure_when_spoken_to(const StartServer& start) {
+std::string failure_when_spoken_to(void (*deed)()) {
   return failure_of([&] {
-    ServerProcess server(start);
+    ServerProcess server(with_habit([deed](Socket&, const std::string&) { deed(); }));
     Wire wire(server);
     wire.send("hello");
     wire.expect("hello");
@@ -39,14 +42,19 @@ TEST(ServerProcess, StopsWhenNothingIsLeft) {
 }
 
 TEST(ServerProcess, WorkLeftAfterStopIsAFailure) {
-  ServerProcess server(cannot_be_stopped());
+  ServerProcess server([](asio::io_context& io) {
+    HostedServer unstoppable = echoes()(io);
+    unstoppable.stop = [] {};
+    return unstoppable;
+  });
   expect_contains(failure_of([&] { server.stop(); }), "still has work to do");
 }
 
 TEST(ServerProcess, TellsHowItEnded) {
-  expect_contains(failure_when_spoken_to(crashes_when_spoken_to()), "killed by SIGSEGV");
-  expect_contains(failure_when_spoken_to(exits_when_spoken_to()), "it called exit(0)");
-  expect_contains(failure_when_spoken_to(throws_when_spoken_to()), "out of tea");
+  expect_contains(failure_when_spoken_to([] { std::raise(SIGSEGV); }), "killed by SIGSEGV");
+  expect_contains(failure_when_spoken_to([] { std::exit(0); }), "it called exit(0)");
+  expect_contains(failure_when_spoken_to([] { throw std::runtime_error("out of tea"); }),
+                  "out of tea");
 }
 
 TEST(ServerProcess, TellsWhyItDidNotStart) {
@@ -60,7 +68,13 @@ TEST(ServerProcess, TellsWhyItDidNotStart) {
 }
 
 TEST(ServerProcess, TimersFireWhenTheClockMovesAndNotBefore) {
-  for (const StartServer& start : {echoes_after_a_second(), echoes_from_another_loop()}) {
+  const auto echo_from_another_loop = [](Socket& socket, const std::string& bytes) {
+    asio::io_context own;
+    Timer timer(own, 1s);
+    timer.async_wait([&](asio::error_code) { echo(socket, bytes); });
+    own.run();
+  };
+  for (const StartServer& start : {echoes_after<Timer>(1s), in_threads(echo_from_another_loop)}) {
     ServerProcess server(start);
     Wire wire(server);
     wire.send("hello");
@@ -72,7 +86,10 @@ TEST(ServerProcess, TimersFireWhenTheClockMovesAndNotBefore) {
 }
 
 TEST(ServerProcess, ThereMayBeAThreadForEachClient) {
-  ServerProcess server(echoes_from_idle_threads());
+  ServerProcess server(in_threads([](Socket& socket, const std::string& bytes) {
+    echo(socket, *std::make_unique<std::string>(bytes));  // threads allocate memory, too
+    for (;;) pause();
+  }));
   std::vector<Wire> crowd;
   for (int i = 0; i < 120; ++i) {
     crowd.emplace_back(server);
@@ -84,7 +101,7 @@ TEST(ServerProcess, ThereMayBeAThreadForEachClient) {
 TEST(ServerProcess, RestIsToldFromABusyLoop) {
   ServerProcess calm(echoes());
   calm.expect_at_rest();
-  ServerProcess restless(spins_and_echoes());
+  ServerProcess restless(spins_and_echoes);
   expect_contains(failure_of([&] { restless.expect_at_rest(); }), "keeps the processor busy");
 }
 

@@ -1,24 +1,107 @@
 #pragma once
 
+#include <array>
+#include <asio/buffer.hpp>
+#include <asio/ip/tcp.hpp>
+#include <asio/post.hpp>
+#include <asio/write.hpp>
+#include <list>
+#include <string>
+#include <thread>
+
 #include "graders/dsl/net/server_process.h"
 
-/// Small servers, each with one special behaviour, for tests of the DSL.
+/// Small servers for tests of the DSL. Each has a habit: what it does with the bytes of a read.
 namespace octet::grading {
 
-StartServer echoes();                     // sends every byte back
-StartServer echoes_from_a_worker();       // the same, in a thread that first sleeps for 5 ms
-StartServer echoes_after_a_real_timer();  // the same, after 400 ms of the machine's clock
-StartServer echoes_after_a_second();      // the same, after one second of Clock
-StartServer echoes_from_another_loop();   // the same, and the timer is on an event loop of its own
-StartServer echoes_from_idle_threads();   // the same at once; each thread then sleeps forever
-StartServer spins_and_echoes();           // the same, in a loop that never waits
-StartServer counts_reads();               // answers each read with a letter: 'a' for 1 byte, ...
-StartServer never_answers();              // reads everything
-StartServer never_reads();                // only accepts connections
-StartServer crashes_when_spoken_to();
-StartServer exits_when_spoken_to();
-StartServer throws_when_spoken_to();
-StartServer closes_when_spoken_to();
-StartServer cannot_be_stopped();  // stop() does nothing
+using Socket = asio::ip::tcp::socket;
+using Habit = std::function<void(Socket&, const std::string& bytes)>;
+
+class SmallServer {
+ public:
+  SmallServer(asio::io_context& io, Habit habit)
+      : acceptor_(io, {asio::ip::address_v4::loopback(), 0}), habit_(std::move(habit)) {
+    accept();
+  }
+
+  std::uint16_t port() const { return acceptor_.local_endpoint().port(); }
+
+  void stop() {
+    acceptor_.close();
+    for (Session& session : sessions_) session.socket.close();
+  }
+
+ private:
+  struct Session {
+    Socket socket;
+    std::array<char, 4096> buffer = {};
+  };
+
+  void accept() {
+    acceptor_.async_accept([this](asio::error_code error, Socket socket) {
+      if (error) return;
+      sessions_.push_back({std::move(socket)});
+      if (habit_) read(sessions_.back());
+      accept();
+    });
+  }
+
+  void read(Session& session) {
+    const auto on_bytes = [this, &session](asio::error_code error, std::size_t size) {
+      if (error) return;
+      habit_(session.socket, std::string(session.buffer.data(), size));
+      read(session);
+    };
+    session.socket.async_read_some(asio::buffer(session.buffer), on_bytes);
+  }
+
+  asio::ip::tcp::acceptor acceptor_;
+  Habit habit_;
+  std::list<Session> sessions_;
+};
+
+/// A server without a habit never reads.
+inline StartServer with_habit(Habit habit) {
+  return [habit](asio::io_context& io) {
+    const auto server = std::make_shared<SmallServer>(io, habit);
+    return HostedServer{
+        .server = server, .port = server->port(), .stop = [raw = server.get()] { raw->stop(); }};
+  };
+}
+
+inline void echo(Socket& socket, const std::string& bytes) {
+  asio::error_code ignored;
+  asio::write(socket, asio::buffer(bytes), ignored);
+}
+
+inline StartServer echoes() {
+  return with_habit(echo);
+}
+
+/// Does the same as echoes(), when a timer of this kind has expired.
+template <class AnyTimer>
+StartServer echoes_after(std::chrono::milliseconds delay) {
+  return with_habit([delay](Socket& socket, const std::string& bytes) {
+    const auto timer = std::make_shared<AnyTimer>(socket.get_executor(), delay);
+    timer->async_wait([timer, &socket, bytes](asio::error_code) { echo(socket, bytes); });
+  });
+}
+
+/// Follows the habit in a new thread for each read.
+inline StartServer in_threads(Habit habit) {
+  return with_habit([habit](Socket& socket, const std::string& bytes) {
+    std::thread(habit, std::ref(socket), bytes).detach();
+  });
+}
+
+inline void spin(asio::io_context& io) {
+  asio::post(io, [&io] { spin(io); });
+}
+
+/// Echoes, in a loop that never waits.
+inline HostedServer spins_and_echoes(asio::io_context& io) {
+  spin(io);
+  return echoes()(io);
+}
 
 }  // namespace octet::grading

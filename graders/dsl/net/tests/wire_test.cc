@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <array>
+#include <asio/steady_timer.hpp>
 
 #include "graders/dsl/net/tests/failure.h"
 #include "graders/dsl/net/tests/small_servers.h"
@@ -36,6 +37,11 @@ class BusyMachine {
   std::array<pid_t, 4> hogs_ = {};
 };
 
+void echo_after_a_nap(Socket& socket, const std::string& bytes) {
+  std::this_thread::sleep_for(std::chrono::milliseconds(5));
+  asio::post(socket.get_executor(), [&socket, bytes] { echo(socket, bytes); });
+}
+
 void expect_conversation(const StartServer& start) {
   ServerProcess server(start);
   Wire wire(server);
@@ -45,23 +51,16 @@ void expect_conversation(const StartServer& start) {
   }
 }
 
-TEST(Wire, SlowServersAreNotIdle) {
-  expect_conversation(echoes());
-  expect_conversation(echoes_from_a_worker());
-  expect_conversation(echoes_after_a_real_timer());
-  expect_conversation(spins_and_echoes());
-}
-
 TEST(Wire, SlowServersAreNotIdleOnABusyMachine) {
   const BusyMachine busy;
   expect_conversation(echoes());
-  expect_conversation(echoes_from_a_worker());
-  expect_conversation(echoes_after_a_real_timer());
-  expect_conversation(spins_and_echoes());
+  expect_conversation(in_threads(echo_after_a_nap));
+  expect_conversation(echoes_after<asio::steady_timer>(std::chrono::milliseconds(400)));
+  expect_conversation(spins_and_echoes);
 }
 
 TEST(Wire, MissingAnswerIsNoticed) {
-  ServerProcess server(never_answers());
+  ServerProcess server(with_habit([](Socket&, const std::string&) {}));
   Wire wire(server);
   wire.send("hello");
   const std::string failure = failure_of([&] { wire.expect("hello"); });
@@ -85,7 +84,7 @@ TEST(Wire, AnotherAnswerIsShownWhereItDiffers) {
 }
 
 TEST(Wire, SilenceIsToldFromSpeech) {
-  ServerProcess server(echoes_from_a_worker());
+  ServerProcess server(in_threads(echo_after_a_nap));
   Wire wire(server);
   wire.expect_silence();
   wire.send("hello");
@@ -93,7 +92,7 @@ TEST(Wire, SilenceIsToldFromSpeech) {
 }
 
 TEST(Wire, ClosingIsToldFromStayingOpen) {
-  ServerProcess closes(closes_when_spoken_to());
+  ServerProcess closes(with_habit([](Socket& socket, const std::string&) { socket.close(); }));
   Wire wire(closes);
   wire.send("hello");
   wire.expect_close();
@@ -108,7 +107,7 @@ TEST(Wire, ClosingIsToldFromStayingOpen) {
 }
 
 TEST(Wire, WhoDoesNotReadIsNotWaitedFor) {
-  ServerProcess server(never_reads());
+  ServerProcess server(with_habit({}));
   Wire wire(server);
   const std::string bytes(64 << 20, 'x');
   EXPECT_LT(wire.send_until_full(bytes), bytes.size());
@@ -117,7 +116,10 @@ TEST(Wire, WhoDoesNotReadIsNotWaitedFor) {
 }
 
 TEST(Wire, EveryPieceIsAReadOfItsOwn) {
-  ServerProcess server(counts_reads());
+  // Answers each read with a letter: 'a' for 1 byte, 'b' for 2, and so on.
+  ServerProcess server(with_habit([](Socket& socket, const std::string& bytes) {
+    echo(socket, std::string(1, static_cast<char>('a' + bytes.size() - 1)));
+  }));
   Wire wire(server);
   wire.send_in_pieces("123456789", 2);
   wire.expect("bbbba");
