@@ -5,15 +5,12 @@ add_library(octet_grading STATIC
   registry.cc
   runner.cc
   shared_folder.cc
-  soak.cc
   text.cc
   results/outcome.cc
   results/report.cc
   results/results.cc
   results/results_file.cc
-  results/results_gradescope.cc
-  results/results_json.cc
-  results/results_junit.cc
+  results/results_formats.cc
   results/scorecard.cc
   sandbox/allocation_watch.cc
   sandbox/crash_trace.cc
@@ -39,6 +36,7 @@ foreach(library octet_own_new octet_grading)
 endforeach()
 # Stack traces show paths relative to the tree.
 target_compile_definitions(octet_grading PRIVATE OCTET_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
+set_target_properties(octet_grading PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 
 add_subdirectory(history)
 add_subdirectory(net)

@@ -1,7 +1,9 @@
 #include <fmt/format.h>
+#include <fnmatch.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <chrono>
 #include <cstdlib>
 #include <cstring>
 #include <exception>
@@ -15,7 +17,6 @@
 #include "graders/dsl/results/results_file.h"
 #include "graders/dsl/results/scorecard.h"
 #include "graders/dsl/runner.h"
-#include "graders/dsl/soak.h"
 #include "graders/dsl/stage.h"
 
 namespace octet::grading {
@@ -50,14 +51,14 @@ struct ResultsFiles {
   }
 };
 
+bool matches(const PlacedTest& placed, const std::string& pattern) {
+  return fnmatch(pattern.c_str(), placed.name().c_str(), 0) == 0;
+}
+
 bool wanted(const PlacedTest& placed, const Request& request) {
-  const bool part = request.parts.empty() ||
-                    std::count(request.parts.begin(), request.parts.end(), placed.part->id) > 0;
-  const bool test = request.tests.empty() || std::any_of(request.tests.begin(), request.tests.end(),
-                                                         [&](const auto& pattern) {
-                                                           return matches(placed.name(), pattern);
-                                                         });
-  return part && test;
+  const auto is_named = [&](const std::string& pattern) { return matches(placed, pattern); };
+  return (request.parts.empty() || std::ranges::count(request.parts, placed.part->id) > 0) &&
+         (request.tests.empty() || std::ranges::any_of(request.tests, is_named));
 }
 
 /// Returns the selected tests. Throws std::invalid_argument if a part or a pattern matches no test,
@@ -65,15 +66,13 @@ bool wanted(const PlacedTest& placed, const Request& request) {
 std::vector<PlacedTest> select(const Stage& stage, const std::vector<PlacedTest>& tests,
                                const Request& request) {
   for (const std::string& id : request.parts) {
-    const bool known = std::any_of(stage.parts.begin(), stage.parts.end(),
-                                   [&](const Part& part) { return part.id == id; });
-    if (!known) throw std::invalid_argument(fmt::format("there is no part {}", id));
+    if (std::ranges::count(stage.parts, id, &Part::id) > 0) continue;
+    throw std::invalid_argument(fmt::format("there is no part {}", id));
   }
   for (const std::string& pattern : request.tests) {
-    const bool known = std::any_of(tests.begin(), tests.end(), [&](const PlacedTest& placed) {
-      return matches(placed.name(), pattern);
-    });
-    if (!known) throw std::invalid_argument(fmt::format("there is no test {}", pattern));
+    const auto is_named = [&](const PlacedTest& placed) { return matches(placed, pattern); };
+    if (std::ranges::any_of(tests, is_named)) continue;
+    throw std::invalid_argument(fmt::format("there is no test {}", pattern));
   }
   std::vector<PlacedTest> selected;
   for (const PlacedTest& placed : tests) {
@@ -81,6 +80,53 @@ std::vector<PlacedTest> select(const Stage& stage, const std::vector<PlacedTest>
   }
   if (selected.empty()) throw std::invalid_argument("no test matches all of these options");
   return selected;
+}
+
+using Minutes = std::chrono::duration<double, std::ratio<60>>;
+using Steady = std::chrono::steady_clock;
+
+std::vector<PlacedTest> passing(const std::vector<TestResult>& results) {
+  std::vector<PlacedTest> tests;
+  for (const TestResult& result : results) {
+    if (result.passed()) tests.push_back(result.placed);
+  }
+  return tests;
+}
+
+/// Merges the results of a round, which ran only some of the tests, into the results of all. Both
+/// are in the stage's order. Ignores tests that the round did not finish.
+void add(std::vector<TestResult> round, std::vector<TestResult>& all) {
+  auto before = all.begin();
+  for (TestResult& result : round) {
+    if (result.seeds_left > 0) continue;
+    while (before->placed.name() != result.placed.name()) ++before;
+    result.seeds_run += before->seeds_run;
+    if (result.passed()) result.seed = before->seed;
+    *before = std::move(result);
+  }
+}
+
+/// Runs the tests in rounds, each with the next seeds, until `request.soak_minutes` are over and
+/// the round has ended. A test that has failed is not run again. Ends early if all tests have
+/// failed.
+std::optional<std::vector<TestResult>> soak_tests(const std::vector<PlacedTest>& tests,
+                                                  const Request& request,
+                                                  const Listener& listener) {
+  const auto begin = Steady::now();
+  Request round = request;
+  auto all = run_tests(tests, round, listener);
+  while (all && Steady::now() < begin + Minutes(request.soak_minutes)) {
+    const std::vector<PlacedTest> open = passing(*all);
+    if (open.empty()) break;
+    round.seed += request.seeds;
+    auto results = run_tests(open, round, [](const auto&) {});
+    if (!results) return std::nullopt;
+    add(std::move(*results), *all);
+    listener(*all);
+  }
+  fmt::print(stderr, "soaked for {:.1f} minutes, with seeds {} to {}\n",
+             Minutes(Steady::now() - begin).count(), request.seed, round.seed + request.seeds - 1);
+  return all;
 }
 
 int run(const Stage& stage, const std::vector<PlacedTest>& tests, const Request& request) {

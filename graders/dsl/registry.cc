@@ -82,13 +82,4 @@ std::string flaw_of(const Stage& stage, const std::vector<GradedTest>& tests) {
   return fmt::format("the core parts add up to {} points instead of {}", core, full_core);
 }
 
-bool matches(std::string_view name, std::string_view pattern) {
-  if (pattern.empty()) return name.empty();
-  if (pattern.front() == '*') {
-    return matches(name, pattern.substr(1)) || (!name.empty() && matches(name.substr(1), pattern));
-  }
-  return !name.empty() && name.front() == pattern.front() &&
-         matches(name.substr(1), pattern.substr(1));
-}
-
 }  // namespace octet::grading

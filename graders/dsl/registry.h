@@ -25,7 +25,4 @@ std::vector<PlacedTest> place_tests(const Stage& stage, const std::vector<Graded
 /// up to its points, or a stage whose core is not worth 100 points. Empty if all is right.
 std::string flaw_of(const Stage& stage, const std::vector<GradedTest>& tests);
 
-/// Whether a name matches a pattern, in which * stands for any characters.
-bool matches(std::string_view name, std::string_view pattern);
-
 }  // namespace octet::grading

@@ -54,21 +54,12 @@ class StopSignals {
   Descriptor descriptor_;
 };
 
-void write_all(int descriptor, std::string_view bytes) {
-  while (!bytes.empty()) {
-    const ssize_t count = write(descriptor, bytes.data(), bytes.size());
-    if (count <= 0) return;
-    bytes.remove_prefix(static_cast<std::size_t>(count));
-  }
-}
-
-[[noreturn]] void supervise(int outcome, pid_t runner, const TestOrder& order,
+[[noreturn]] void supervise(const Descriptor& outcome, pid_t runner, const TestOrder& order,
                             const Limits& limits) {
   setpgid(0, 0);  // only the runner gets the terminal's signals
   prctl(PR_SET_PDEATHSIG, SIGTERM);
   if (getppid() != runner) _exit(1);
-  write_all(outcome, encode(run_test(order, limits)));
-  _exit(0);
+  _exit(outcome.write_all(encode(run_test(order, limits))) ? 0 : 1);
 }
 
 using Steady = std::chrono::steady_clock;
@@ -155,8 +146,7 @@ class Runner {
     const pid_t supervisor = fork();
     if (supervisor < 0) throw std::system_error(errno, std::generic_category(), "fork");
     if (supervisor == 0) {
-      supervise(write.number(), runner, order_of(results_[test].placed.name(), seed),
-                request_.limits);
+      supervise(write, runner, order_of(results_[test].placed.name(), seed), request_.limits);
     }
     progress_.show(results_[test].placed);
     running_.push_back({supervisor, std::move(read), {}, test, seed});

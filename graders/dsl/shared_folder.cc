@@ -38,12 +38,8 @@ SharedFolder::~SharedFolder() {
 
 void write_file(const fs::path& file, std::string_view bytes) {
   const Descriptor opened = open_without_links("/", file, O_WRONLY | O_CREAT | O_TRUNC);
-  ssize_t size = opened.is_open() ? 0 : -1;
-  while (size >= 0 && !bytes.empty()) {
-    size = write(opened.number(), bytes.data(), bytes.size());
-    if (size > 0) bytes.remove_prefix(static_cast<std::size_t>(size));
-  }
-  if (size < 0) throw std::system_error(errno, std::generic_category(), "write " + file.string());
+  if (opened.is_open() && opened.write_all(bytes)) return;
+  throw std::system_error(errno, std::generic_category(), "write " + file.string());
 }
 
 std::optional<std::string> read_file(const fs::path& file) {

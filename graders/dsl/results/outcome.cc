@@ -273,43 +273,18 @@ Outcome run_test(TestOrder order, const Limits& limits) {
   return outcome;
 }
 
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, messages, trace, story, story_left_out, printed,
+                                   trace_file, events, fingerprint, endless, seconds, cpu_seconds,
+                                   work)
+
 std::string encode(const Outcome& outcome) {
-  return nlohmann::json{{"passed", outcome.passed},
-                        {"messages", outcome.messages},
-                        {"trace", outcome.trace},
-                        {"story", outcome.story},
-                        {"story_left_out", outcome.story_left_out},
-                        {"printed", outcome.printed},
-                        {"trace_file", outcome.trace_file},
-                        {"events", outcome.events},
-                        {"fingerprint", outcome.fingerprint},
-                        {"endless", outcome.endless},
-                        {"seconds", outcome.seconds},
-                        {"cpu_seconds", outcome.cpu_seconds},
-                        {"work", outcome.work}}
-      .dump();
+  return nlohmann::json(outcome).dump();
 }
 
 Outcome decode(const std::string& text) {
   const nlohmann::json json = nlohmann::json::parse(text, nullptr, false);
-  if (json.is_discarded()) {
-    Outcome lost;
-    lost.messages = {"the grader's own process for this test died; run the test again"};
-    return lost;
-  }
-  return {.passed = json.at("passed"),
-          .messages = json.at("messages"),
-          .trace = json.at("trace"),
-          .story = json.at("story"),
-          .story_left_out = json.at("story_left_out"),
-          .printed = json.at("printed"),
-          .trace_file = json.at("trace_file"),
-          .events = json.at("events"),
-          .fingerprint = json.at("fingerprint"),
-          .endless = json.at("endless"),
-          .seconds = json.at("seconds"),
-          .cpu_seconds = json.at("cpu_seconds"),
-          .work = json.at("work")};
+  if (!json.is_discarded()) return json.get<Outcome>();
+  return {.messages = {"the grader's own process for this test died; run the test again"}};
 }
 
 }  // namespace octet::grading

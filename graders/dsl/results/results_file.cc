@@ -45,12 +45,7 @@ Descriptor ResultsFile::open_file() const {
 void ResultsFile::write(std::string_view text, bool is_final) {
   if (partial_.empty() && !is_final) return;
   const Descriptor file = open_file();
-  while (!text.empty()) {
-    const ssize_t count = ::write(file.number(), text.data(), text.size());
-    if (count < 0 && errno == EINTR) continue;
-    if (count < 0) cannot_write(path_, errno);
-    text.remove_prefix(static_cast<std::size_t>(count));
-  }
+  if (!file.write_all(text)) cannot_write(path_, errno);
   if (partial_.empty()) return;
   if (rename(partial_.c_str(), path_.c_str()) != 0) cannot_write(path_, errno);
 }

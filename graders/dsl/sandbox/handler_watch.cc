@@ -1,5 +1,6 @@
 #include "graders/dsl/sandbox/handler_watch.h"
 
+#include "graders/dsl/net/proc.h"
 #include "graders/dsl/sandbox/process_tree.h"
 
 namespace octet::grading {
@@ -7,8 +8,7 @@ void HandlerWatch::look(bool is_quiet) {
   const volatile sim::Progress& progress = report_.progress;
   const pid_t worker = report_.worker;
   const std::chrono::nanoseconds now =
-      processor_time(process_) +
-      (worker != 0 ? processor_time(worker) : std::chrono::nanoseconds());
+      cpu_time_of(process_) + (worker != 0 ? cpu_time_of(worker) : std::chrono::nanoseconds());
   const std::chrono::nanoseconds used = now - before_;
   before_ = now;
   const std::uint64_t handler = progress.in_handler ? progress.handlers : 0;

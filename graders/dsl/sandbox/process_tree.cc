@@ -3,7 +3,6 @@
 #include <dirent.h>
 #include <signal.h>
 #include <sys/wait.h>
-#include <time.h>
 #include <unistd.h>
 
 #include <cstdint>
@@ -90,13 +89,6 @@ pid_t first_child(pid_t parent) {
     if (status_of(std::to_string(child)).state != 'Z') return child;
   }
   return 0;
-}
-
-std::chrono::nanoseconds processor_time(pid_t process) {
-  clockid_t clock{};
-  timespec time{};
-  if (clock_getcpuclockid(process, &clock) != 0 || clock_gettime(clock, &time) != 0) return {};
-  return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
 }
 
 std::chrono::nanoseconds waited_for_processor(pid_t process) {

@@ -13,9 +13,6 @@ std::vector<pid_t> living_children(pid_t parent);
 /// A child of a process that has not ended, or 0. It is fast enough to be called for every test.
 pid_t first_child(pid_t parent);
 
-/// The processor time that a process has used; 0 if it has ended.
-std::chrono::nanoseconds processor_time(pid_t process);
-
 /// How long a process and its living descendants could run but had no processor, in sum.
 std::chrono::nanoseconds waited_for_processor(pid_t process);
 
