@@ -7,6 +7,7 @@
 
 #include "runtime/erase/erased_node.h"
 #include "runtime/search/search.h"
+#include "runtime/sim/world.h"
 
 /// A node that does what a test says, for what no protocol should do.
 namespace octet::toy {
@@ -39,6 +40,11 @@ struct Protocol : ProtocolDefaults {
 };
 using Context = octet::Context<Protocol>;
 
+struct Toy;
+
+/// Adds a digit to what the toy has heard.
+inline void hear(Toy& toy, int number, Context&);
+
 struct Toy {
   using Protocol = toy::Protocol;
   struct View {
@@ -49,12 +55,9 @@ struct Toy {
   /// What it does when it is told to, and what when a message comes or a timer fires.
   struct Script {
     void (*on_do)(Toy&, int, Context&) = [](Toy&, int, Context&) {};
-    void (*on_say)(Toy&, int, Context&) = [](Toy& toy, int number, Context&) {
-      toy.heard = toy.heard * 10 + number;
-    };
-    void (*on_tick)(Toy&, int, Context&) = [](Toy& toy, int number, Context&) {
-      toy.heard = toy.heard * 10 + number;
-    };
+    void (*on_say)(Toy&, int, Context&) = hear;
+    void (*on_tick)(Toy&, int, Context&) = hear;
+
     bool operator==(const Script&) const = default;
   };
 
@@ -82,6 +85,20 @@ struct Toy {
 
 inline Bytes told_to(int number) {
   return encode(Protocol::Input(Do{number}));
+}
+
+inline void hear(Toy& toy, int number, Context&) {
+  toy.heard = toy.heard * 10 + number;
+}
+
+inline void say_to_2(Toy&, int number, Context& ctx) {
+  ctx.send(2, Say{number});
+}
+
+/// Adds toys 1 and 2.
+inline void add_toys(sim::World& world, const Toy::Script& script) {
+  const auto make = [script] { return make_node(Toy{.script = script}); };
+  world.add(1, make).add(2, make);
 }
 
 /// Toys 1 and 2; toy 1 is told to do 1, then 2, and so on.

@@ -10,19 +10,21 @@ add_executable(dsl_test
   evil_test.cc
   registry_test.cc
   scorecard_test.cc
+  sealed/sealed_test.cc
   text_test.cc)
 target_link_libraries(dsl_test
-  PRIVATE octet_grading octet_strict EXPAT::EXPAT GTest::gtest_main nlohmann_json::nlohmann_json)
+  PRIVATE octet_grading octet_process octet_strict EXPAT::EXPAT GTest::gtest_main nlohmann_json::nlohmann_json)
 target_compile_definitions(dsl_test PRIVATE
-  GRADER_UNDER_TEST="$<TARGET_FILE:evil_grader>" GRADER_IS_SANITIZED=false)
-add_dependencies(dsl_test evil_grader)
+  GRADER_UNDER_TEST="$<TARGET_FILE:evil_grader>" GRADER_IS_SANITIZED=false
+  SEALED_JUDGE="$<TARGET_FILE:sealed_judge>" SEALED_WORKER="$<TARGET_FILE:sealed_worker>")
+add_dependencies(dsl_test evil_grader sealed_judge sealed_worker)
 add_test(NAME dsl COMMAND dsl_test)
 set_tests_properties(dsl PROPERTIES LABELS dsl)
 
 # The same solutions, watched by a sanitizer.
 add_executable(evil_test_address EXCLUDE_FROM_ALL evil_run.cc evil_test.cc)
 target_link_libraries(evil_test_address
-  PRIVATE octet_grading octet_strict EXPAT::EXPAT GTest::gtest_main nlohmann_json::nlohmann_json)
+  PRIVATE octet_grading octet_process octet_strict EXPAT::EXPAT GTest::gtest_main nlohmann_json::nlohmann_json)
 target_compile_definitions(evil_test_address PRIVATE
   GRADER_UNDER_TEST="$<TARGET_FILE:evil_grader_address>" GRADER_IS_SANITIZED=true)
 add_dependencies(evil_test_address evil_grader_address)

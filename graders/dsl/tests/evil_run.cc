@@ -2,12 +2,10 @@
 
 #include <fcntl.h>
 #include <signal.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <chrono>
-#include <cstdlib>
 #include <thread>
 
 namespace octet::grading {
@@ -22,6 +20,18 @@ void redirect(int descriptor, const std::string& file) {
   if (opened < 0 || dup2(opened, descriptor) < 0) _exit(127);
 }
 
+Launch launch_in(const TemporaryFolder& folder, const std::string& mark, const std::string& grader,
+                 const std::vector<std::string>& arguments) {
+  std::filesystem::create_directory(folder.file("tmp"));
+  Launch launch{.command = {"env", mark, "TMPDIR=" + folder.file("tmp"), grader}};
+  launch.command.insert(launch.command.end(), arguments.begin(), arguments.end());
+  launch.prepare = [out = folder.file("out"), err = folder.file("err")] {
+    redirect(STDOUT_FILENO, out);
+    redirect(STDERR_FILENO, err);
+  };
+  return launch;
+}
+
 }  // namespace
 
 bool becomes_true(const std::function<bool()>& condition) {
@@ -33,32 +43,24 @@ bool becomes_true(const std::function<bool()>& condition) {
   return true;
 }
 
-EvilRun::EvilRun(std::vector<std::string> arguments) : mark_("EVIL_RUN=" + folder_.file("mark")) {
-  std::filesystem::create_directory(folder_.file("tmp"));
-  process_ = fork();
-  if (process_ != 0) return;
-  putenv(mark_.data());
-  setenv("TMPDIR", folder_.file("tmp").c_str(), 1);
-  redirect(STDOUT_FILENO, folder_.file("out"));
-  redirect(STDERR_FILENO, folder_.file("err"));
-  arguments.insert(arguments.begin(), GRADER_UNDER_TEST);
-  std::vector<char*> pointers;
-  for (std::string& argument : arguments) pointers.push_back(argument.data());
-  pointers.push_back(nullptr);
-  execv(GRADER_UNDER_TEST, pointers.data());
-  _exit(127);
+std::map<std::string, nlohmann::json> tests_in(const std::string& file) {
+  const nlohmann::json results = nlohmann::json::parse(content_of(file));
+  std::map<std::string, nlohmann::json> tests;
+  for (const auto& test : results["tests"]) tests[test["name"]] = test;
+  return tests;
 }
+
+EvilRun::EvilRun(const std::vector<std::string>& arguments, const std::string& grader)
+    : mark_("EVIL_RUN=" + folder_.file("mark")),
+      process_(launch_in(folder_, mark_, grader, arguments)) {}
 
 EvilRun::~EvilRun() {
   for (const pid_t process : processes()) kill(process, SIGKILL);
-  if (process_ > 0) waitpid(process_, nullptr, 0);
 }
 
 int EvilRun::wait() {
-  int status = 0;
-  waitpid(process_, &status, 0);
-  process_ = -1;
-  return WIFSIGNALED(status) ? -WTERMSIG(status) : WEXITSTATUS(status);
+  const auto ending = process_.wait();
+  return ending.signal != 0 ? -ending.signal : ending.exit_code;
 }
 
 bool EvilRun::left_files() const {

@@ -4,10 +4,13 @@
 
 #include <filesystem>
 #include <functional>
+#include <map>
+#include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
 
 #include "runtime/content_of.h"
+#include "runtime/process/child_process.h"
 #include "runtime/temporary_folder.h"
 
 namespace octet::grading {
@@ -16,6 +19,9 @@ struct TemporaryFolder : octet::TemporaryFolder {
   std::string file(const std::string& name) const { return (path() / name).string(); }
 };
 
+/// The tests in a file of --json, by name.
+std::map<std::string, nlohmann::json> tests_in(const std::string& file);
+
 /// Waits until the condition holds, for as long as a busy machine may need. False if it does not.
 bool becomes_true(const std::function<bool()>& condition);
 
@@ -23,10 +29,11 @@ bool becomes_true(const std::function<bool()>& condition);
 /// starts.
 class EvilRun {
  public:
-  explicit EvilRun(std::vector<std::string> arguments);
+  explicit EvilRun(const std::vector<std::string>& arguments,
+                   const std::string& grader = GRADER_UNDER_TEST);
   ~EvilRun();  // kills all its remaining processes
 
-  pid_t process() const { return process_; }
+  pid_t process() const { return process_.pid(); }
   /// The exit status, or the negative number of the signal that killed it.
   int wait();
   std::string out() const { return content_of(folder_.file("out")); }
@@ -45,7 +52,7 @@ class EvilRun {
  private:
   TemporaryFolder folder_;
   std::string mark_;
-  pid_t process_ = -1;
+  ChildProcess process_;
 };
 
 }  // namespace octet::grading

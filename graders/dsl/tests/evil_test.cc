@@ -44,7 +44,7 @@ WholeRun run_everything() {
   whole.json = nlohmann::json::parse(whole.json_text);
   whole.gradescope = nlohmann::json::parse(content_of(folder.file("gradescope")));
   whole.junit = content_of(folder.file("xml"));
-  for (const auto& test : whole.json["tests"]) whole.tests[test["name"]] = test;
+  whole.tests = tests_in(folder.file("json"));
   return whole;
 }
 

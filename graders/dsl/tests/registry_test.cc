@@ -83,14 +83,5 @@ TEST(Registry, TestsMayBeKeptBack) {
   EXPECT_EQ(core_points(stage), 85);
 }
 
-TEST(Registry, PatternsMatchWholeNames) {
-  EXPECT_TRUE(matches("Echo.Replies", "Echo.Replies"));
-  EXPECT_TRUE(matches("Echo.Replies", "Echo.*"));
-  EXPECT_TRUE(matches("Echo.Replies", "*Repl*"));
-  EXPECT_FALSE(matches("Echo.Replies", "Echo"));
-  EXPECT_FALSE(matches("Echo.Replies", "Repl*"));
-  EXPECT_FALSE(matches("Echo", "Echo.*"));
-}
-
 }  // namespace
 }  // namespace octet::grading

@@ -20,17 +20,13 @@ namespace octet::conformance {
 ///
 /// The search has no invalid messages, because nodes send only messages of their protocol. Other
 /// bytes can arrive only over TCP. Inputs can be invalid.
-class SearchDriver {
+class SearchDriver : public Rules {
  public:
   SearchDriver() {
     model_.nodes = {1, 2};
     model_.make = [](NodeId) { return make_node(Puppet()); };
     for (const NodeId id : model_.nodes) run_.push_back({.kind = Kind::start, .node = id});
     arrived_ = run_;
-  }
-
-  void forbid(std::string what, std::function<bool(const Sight&)> is_seen) {
-    rules_.forbid(std::move(what), std::move(is_seen));
   }
 
   void input(NodeId id, const std::vector<Step>& steps) {
@@ -79,7 +75,7 @@ class SearchDriver {
         sight.told[id] = texts(at.outputs<Protocol::Output>(id));
         sight.disks[id] = texts(at.records<Protocol::Record>(id));
       }
-      return rules_.broken(sight);
+      return broken_rule(sight);
     });
     return explore(model);
   }
@@ -87,7 +83,6 @@ class SearchDriver {
   search::Model model_;
   std::vector<search::Event> run_;      // what the test has done
   std::vector<search::Event> arrived_;  // as far as it was when it last arrived
-  Rules rules_;
 };
 
 }  // namespace octet::conformance

@@ -28,7 +28,7 @@ class Rules {
   }
 
   /// "" when nothing forbidden is seen.
-  std::string broken(const Sight& sight) const {
+  std::string broken_rule(const Sight& sight) const {
     for (const Rule& rule : rules_) {
       if (rule.is_seen(sight)) return rule.what;
     }

@@ -14,15 +14,11 @@
 
 namespace octet::conformance {
 
-class SimulatorDriver {
+class SimulatorDriver : public Rules {
  public:
   SimulatorDriver() {
     for (const NodeId id : nodes_) world_.add(id, [] { return make_node(Puppet()); });
-    world_.always("the rules", [this] { return rules_.broken(sight()); });
-  }
-
-  void forbid(std::string what, std::function<bool(const Sight&)> is_seen) {
-    rules_.forbid(std::move(what), std::move(is_seen));
+    world_.always("the rules", [this] { return broken_rule(sight()); });
   }
 
   void input(NodeId id, const std::vector<Step>& steps) {
@@ -47,7 +43,7 @@ class SimulatorDriver {
  private:
   /// The world looks after its own events alone.
   void look() {
-    const std::string broken = rules_.broken(sight());
+    const std::string broken = broken_rule(sight());
     if (!broken.empty()) world_.fail("the rules", broken);
   }
 
@@ -61,7 +57,6 @@ class SimulatorDriver {
   }
 
   std::vector<NodeId> nodes_ = {1, 2};
-  Rules rules_;
   /// The disk is slower than the network, so that what leaves too early arrives too early.
   sim::World world_{1, {.disk_latency = std::chrono::milliseconds(20)}};
 };

@@ -23,7 +23,7 @@
 namespace octet::conformance {
 
 /// Real sockets, files and timers, all in one process.
-class TcpDriver {
+class TcpDriver : public Rules {
  public:
   TcpDriver() {
     // An address of our own, so that no other test takes a port between a crash and its restart.
@@ -34,10 +34,6 @@ class TcpDriver {
     }
     for (const NodeId id : {1, 2}) restart(id);
     meet();
-  }
-
-  void forbid(std::string what, std::function<bool(const Sight&)> is_seen) {
-    rules_.forbid(std::move(what), std::move(is_seen));
   }
 
   void input(NodeId id, const std::vector<Step>& steps) {
@@ -102,7 +98,7 @@ class TcpDriver {
       return;
     }
     told_[id].push_back(text);
-    if (broken_.empty()) broken_ = rules_.broken(sight());
+    if (broken_.empty()) broken_ = broken_rule(sight());
   }
 
   Sight sight() const {
@@ -118,7 +114,6 @@ class TcpDriver {
   std::map<NodeId, std::unique_ptr<Process>> running_;
   std::map<NodeId, Strings> told_;
   bool have_met_ = false;
-  Rules rules_;
   std::string broken_;  // the first rule
 };
 

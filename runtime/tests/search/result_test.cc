@@ -1,7 +1,6 @@
 #include <gtest/gtest.h>
 
-#include <stdexcept>
-
+#include "runtime/examples/searches.h"
 #include "runtime/search/search.h"
 #include "runtime/tests/search/election_model.h"
 #include "runtime/tests/toy.h"
@@ -15,8 +14,7 @@ using ToyContext = toy::Context;
 
 /// One state after the other: nothing, 1, 12, 123.
 Model line_of_four() {
-  return toy::toys(
-      {.on_do = [](Toy& toy, int number, ToyContext&) { toy.heard = toy.heard * 10 + number; }}, 3);
+  return toy::toys({.on_do = toy::hear}, 3);
 }
 
 TEST(SearchResult, AllIsSeenAndCounted) {
@@ -88,19 +86,6 @@ TEST(SearchResult, GoalsCanEndIt) {
   EXPECT_EQ(result.trace.back().bytes, toy::told_to(2));
 }
 
-TEST(SearchResult, AThrowIsAViolationThatNamesItsHandler) {
-  const Model model = toy::toys({.on_do =
-                                     [](Toy&, int number, ToyContext&) {
-                                       if (number == 2) throw std::out_of_range("no such index");
-                                     }},
-                                2);
-  const Result result = explore(model);
-  EXPECT_EQ(result.violation, R"(Toy of node 1 threw in Do{"number":2}: no such index)");
-  EXPECT_EQ(result.trace.size(), 4U);
-  EXPECT_EQ(result.trace.back(),
-            (Event{.kind = Event::Kind::input, .node = 1, .bytes = toy::told_to(2)}));
-}
-
 TEST(SearchResult, AThrowThatDependsOnAChoiceTellsIt) {
   const Model model = toy::toys({.on_do = [](Toy&, int, ToyContext& ctx) {
     if (ctx.choose(3) == 1 && ctx.choose(2) == 1) throw 7;
@@ -134,30 +119,14 @@ TEST(SearchResult, WhatIsConfiguredNeedNotBeInTheState) {
   EXPECT_TRUE(result.exhausted()) << result.story();
 }
 
-/// Cannot read what a Toy writes.
-struct Illiterate : Toy {
-  Illiterate() { secret = 1; }
-  struct Protocol : toy::Protocol {
-    using Record = std::variant<std::string>;
-  };
-  void start(std::span<const Protocol::Record>, octet::Context<Protocol>&) {}
-  template <class Event>
-  void on(const Event&, octet::Context<Protocol>&) {}
-  void on(const toy::Say&, NodeId, octet::Context<Protocol>&) {}
-  template <class Archive>
-  void serialize(Archive& archive) {
-    archive(heard, secret);
-  }
-};
-
 TEST(SearchResult, ADiskThatCannotBeReadIsAViolation) {
   Model model = toy::toys({.on_do = [](Toy&, int, ToyContext& ctx) { ctx.persist(toy::Note{1}); }});
   model.max_crashes = 1;
   model.make = [made = 0, toy = model.make](NodeId id) mutable {
-    return ++made > 2 ? make_node(Illiterate()) : toy(id);
+    return ++made > 2 ? examples::primary_backup_model(false, 0).make(id) : toy(id);
   };
   EXPECT_EQ(explore(model).violation,
-            "Illiterate of node 1 threw in start(): record 1 of 1 on its disk does not fit its "
+            "Replica of node 1 threw in start(): record 1 of 1 on its disk does not fit its "
             "protocol");
 }
 
@@ -176,39 +145,6 @@ TEST(SearchResult, ACopyThatDiffersIsAViolation) {
             "a copy of Uncopyable is not equal to it, so the search cannot go on from a copy");
 }
 
-TEST(SearchResult, ARunIsSeenAgainByOpeningWithIt) {
-  Model model = toy::toys({.on_do = [](Toy& toy, int, ToyContext& ctx) {
-    toy.heard = static_cast<int>(ctx.choose(3));
-    ctx.set_timer(toy::Tick{1}, std::chrono::seconds(1));
-  }});
-  model.invariant("never 21", [](const Snapshot& at) -> std::string {
-    return at.view<Toy::View>(1)->heard == 21 ? "it is 21" : "";
-  });
-  const Result result = explore(model);
-  ASSERT_FALSE(result.ok());
-  model.opening = result.trace;
-  const Result again = explore(model, {.max_depth = 0});
-  EXPECT_EQ(again.violation, result.violation);
-  EXPECT_EQ(again.trace_in_words, result.trace_in_words);
-  EXPECT_EQ(again.states, 1U);
-}
-
-TEST(SearchResult, ASearchGoesOnFromAGoal) {
-  Model model = line_of_four();
-  model.goal("12", [](const Snapshot& at) { return at.view<Toy::View>(1)->heard == 12; });
-  model.opening = explore(model, {.until_goals = true}).trace;
-  const Result result = explore(model);
-  EXPECT_EQ(result.end, End::exhausted);
-  EXPECT_EQ(result.states_by_depth, (std::vector<std::uint64_t>{1, 1}));
-}
-
-TEST(SearchResult, AThrowInTheOpeningIsFoundAgain) {
-  Model model = toy::toys({.on_do = [](Toy&, int, ToyContext&) { throw std::runtime_error("x"); }});
-  const Result result = explore(model);
-  model.opening = result.trace;
-  EXPECT_EQ(explore(model).violation, result.violation);
-}
-
 TEST(SearchResult, AnOpeningThatDoesNotFitIsRefused) {
   Model model = line_of_four();
   model.opening = {{.kind = Event::Kind::start, .node = 1},
@@ -218,28 +154,41 @@ TEST(SearchResult, AnOpeningThatDoesNotFitIsRefused) {
   EXPECT_EQ(result.violation, "step 2 of the opening cannot be taken; the steps before it can");
 }
 
-void expect_equal(const Result& one, const Result& other) {
-  EXPECT_EQ(one.story(), other.story());
-  EXPECT_EQ(one.trace, other.trace);
-  EXPECT_EQ(one.states_by_depth, other.states_by_depth);
-}
-
-/// Loses what it voted for.
-struct ForgetfulVoter : election::Voter {
-  using Voter::Voter;
-  void start(std::span<const Protocol::Record>, election::Context& ctx) { Voter::start({}, ctx); }
-};
-
-TEST(SearchResult, TheSameSearchHasTheSameResult) {
-  const Model model = election::three_voters<ForgetfulVoter>(1, 1);
-  expect_equal(explore(model), explore(model));
-  EXPECT_FALSE(explore(model).ok());
-}
-
 TEST(SearchResult, AnElectionThatKeepsItsVotesIsSafe) {
   const Result result = explore(election::three_voters(1, 1));
   EXPECT_TRUE(result.exhausted()) << result.story();
   EXPECT_TRUE(result.reached("a leader exists"));
+}
+
+TEST(SearchResult, PersistThenSendIsSafe) {
+  const Result result = explore(examples::primary_backup_model(false, 3));
+  EXPECT_TRUE(result.exhausted()) << result.story();
+  EXPECT_TRUE(result.reached("all is stored"));
+}
+
+TEST(SearchResult, TheStoryIsThatOfTheShortestRun) {
+  const Result result = explore(examples::primary_backup_model(true, 1));
+  EXPECT_EQ(
+      result.story(),
+      R"("what is counted is stored" does not hold: the primary counts 1, the backup's disk has 0
+   1. node 1 starts
+       shows {"is_primary":true,"log":[],"copied":0}
+   2. node 2 starts
+       shows {"is_primary":false,"log":[],"copied":0}
+   3. node 1 is asked for Append{"entry":"x"}
+       saves Entry{"entry":"x"}
+       sends Copy{"number":1,"entry":"x"} to 2
+       sets ResendDue{}
+       shows {"is_primary":true,"log":["x"],"copied":0}
+   4. node 2 receives Copy{"number":1,"entry":"x"} from 1
+       sends Copied{"upto":1} to 1
+       crashes before it saves Entry{"entry":"x"}
+   5. node 1 receives Copied{"upto":1} from 2
+       emits Stored{"number":1}
+       cancels ResendDue{}
+       shows {"is_primary":true,"log":["x"],"copied":1}
+)" + result.summary() +
+          "\n");
 }
 
 }  // namespace

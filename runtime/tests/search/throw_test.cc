@@ -1,54 +1,51 @@
+// Whatever is thrown becomes a violation that names who threw, with the run that leads there.
 #include <gtest/gtest.h>
 
 #include <stdexcept>
 #include <string>
 
-#include "runtime/search/search.h"
+#include "runtime/search/trace_of.h"
 #include "runtime/tests/toy.h"
-
-// Whatever is thrown becomes a violation that names who threw, with the run that leads there.
 
 namespace octet::search {
 namespace {
 
 using toy::Toy;
-using ToyContext = toy::Context;
 
 /// A Toy that throws in one of its members as soon as it has heard something.
-enum class Member { none, view, serialize, equality, copy };
-
-template <Member member>
 struct Thrower : Toy {
-  Thrower() {
-    script.on_do = [](Toy& toy, int number, ToyContext&) { toy.heard = number; };
+  explicit Thrower(std::string name) : member(std::move(name)) { script.on_do = toy::hear; }
+  Thrower(const Thrower& other) : Toy(other), member(other.member) {
+    may_throw("the copy constructor");
   }
-  Thrower(const Thrower& other) : Toy(other) { may_throw(Member::copy); }
-  Thrower(Thrower&&) = default;
 
   View view() const {
-    may_throw(Member::view);
+    may_throw("view()");
     return Toy::view();
   }
+
   bool operator==(const Thrower& other) const {
-    may_throw(Member::equality);
+    may_throw("operator==");
     return Toy::operator==(other);
   }
+
   template <class Archive>
   void serialize(Archive& archive) {
-    may_throw(Member::serialize);
+    may_throw("serialize()");
     Toy::serialize(archive);
   }
-  void may_throw(Member asked) const {
+
+  void may_throw(const std::string& asked) const {
     if (asked == member && heard > 0) throw std::runtime_error("no such index");
   }
+
+  std::string member;
 };
 
-/// Node 1 is told to hear something; looked at by an invariant, as a protocol would be.
-template <Member member>
-Model thrower() {
-  Model model{.nodes = {1, 2},
-              .make = [](NodeId) { return make_node(Thrower<member>()); },
-              .inputs = {{1, toy::told_to(1)}}};
+/// Node 1 is told to hear something. An invariant looks at it, as at a node of a protocol.
+Model thrower(const std::string& member) {
+  Model model = toy::toys({});
+  model.make = [member](NodeId) { return make_node(Thrower(member)); };
   return model.invariant("it is looked at", [](const Snapshot& at) -> std::string {
     return at.view<Toy::View>(1)->heard > 1 ? "it heard too much" : "";
   });
@@ -64,74 +61,61 @@ void expect_violation(const Model& model, const std::string& sentence) {
   EXPECT_EQ(result.trace_in_words.size(), 3U);
 }
 
-TEST(SearchThrow, ANodeThatThrowsNothingIsFine) {
-  EXPECT_TRUE(explore(thrower<Member::none>()).exhausted());
+TEST(SearchThrow, AHandlerIsNamed) {
+  Model model =
+      toy::toys({.on_do = [](Toy&, int, toy::Context&) { throw std::out_of_range("x"); }});
+  const std::string sentence = R"(Toy of node 1 threw in Do{"number":1}: x)";
+  expect_violation(model, sentence);
+  const trace::Trace trace = trace_of(model, explore(model));
+  EXPECT_EQ(trace.events.at(3).kind, trace::Event::Kind::fail);
+  EXPECT_EQ(trace.witnesses, std::vector<std::uint64_t>{4});
+
+  model.opening = explore(model).trace;
+  expect_violation(model, sentence);
 }
 
-TEST(SearchThrow, AViewIsNamed) {
-  expect_violation(thrower<Member::view>(), "view() of Thrower threw: no such index");
+TEST(SearchThrow, AMemberOfTheNodeIsNamed) {
+  EXPECT_TRUE(explore(thrower("none")).exhausted());
+  for (const std::string member : {"view()", "serialize()", "operator==", "the copy constructor"}) {
+    expect_violation(thrower(member), member + " of Thrower threw: no such index");
+  }
 }
 
-TEST(SearchThrow, TheStorySaysWhyThereIsNothingToSee) {
-  const Result result = explore(thrower<Member::view>());
+TEST(SearchThrow, StoryAndTraceGoOnWithoutAView) {
+  Model model = thrower("view()");
+  const Result result = explore(model);
   EXPECT_EQ(result.trace_in_words.back(),
             "node 1 is asked for Do{\"number\":1}\n       view() threw: no such index");
+  EXPECT_EQ(trace_of(model, result).events.back().state, "");
+
+  model.invariants.clear();
+  model.inputs.push_back({1, toy::told_to(2)});
+  model.goal("both are given", [states = 0](const Snapshot&) mutable { return ++states == 3; });
+  EXPECT_EQ(trace_of(model, explore(model, {.until_goals = true})).events.size(), 4U);
 }
 
-TEST(SearchThrow, SerializeIsNamed) {
-  expect_violation(thrower<Member::serialize>(), "serialize() of Thrower threw: no such index");
-}
-
-TEST(SearchThrow, EqualityIsNamed) {
-  expect_violation(thrower<Member::equality>(), "operator== of Thrower threw: no such index");
-}
-
-TEST(SearchThrow, ACopyIsNamed) {
-  expect_violation(thrower<Member::copy>(), "the copy constructor of Thrower threw: no such index");
-}
-
-bool has_heard(const Snapshot& at) {
-  if (at.view<Toy::View>(1)->heard > 0) throw std::out_of_range("key 7");
-  return false;
-}
-
-Model curious() {
-  return toy::toys({.on_do = [](Toy& toy, int number, ToyContext&) { toy.heard = number; }});
-}
-
-TEST(SearchThrow, AnInvariantIsNamed) {
-  Model model = curious();
-  model.invariant("all is well", [](const Snapshot& at) { return has_heard(at) ? "no" : ""; });
-  expect_violation(model, "the invariant \"all is well\" threw: key 7");
-}
-
-TEST(SearchThrow, AGoalIsNamed) {
-  Model model = curious();
-  model.goal("it is heard", has_heard);
-  expect_violation(model, "the goal \"it is heard\" threw: key 7");
-}
-
-TEST(SearchThrow, APruneIsNamed) {
-  Model model = curious();
-  model.prune("enough is heard", has_heard);
-  expect_violation(model, "the prune \"enough is heard\" threw: key 7");
-}
-
-TEST(SearchThrow, WhatIsNoExceptionIsNamedToo) {
-  Model model = curious();
-  model.goal("7", [](const Snapshot& at) -> bool {
-    if (at.view<Toy::View>(1)->heard > 0) throw 7;
+TEST(SearchThrow, ACheckOfTheModelIsNamed) {
+  const auto throws = [](const Snapshot& at) {
+    if (at.view<Toy::View>(1)->heard > 0) throw std::out_of_range("key 7");
     return false;
-  });
-  expect_violation(model, "the goal \"7\" threw: something that is no std::exception");
+  };
+  const auto throws_a_number = [](const Snapshot& at) {
+    if (at.view<Toy::View>(1)->heard > 0) throw 7;
+    return "";
+  };
+  expect_violation(thrower("none").goal("g", throws), "the goal \"g\" threw: key 7");
+  expect_violation(thrower("none").prune("p", throws), "the prune \"p\" threw: key 7");
+  expect_violation(thrower("none").invariant("i", throws_a_number),
+                   "the invariant \"i\" threw: something that is no std::exception");
 }
 
 TEST(SearchThrow, ANodeThatCannotBeMadeIsToldOf) {
-  Model model = curious();
+  Model model = toy::toys({});
   model.make = [](NodeId) -> std::unique_ptr<AnyNode> { throw std::runtime_error("no memory"); };
   const Result result = explore(model);
   EXPECT_EQ(result.violation, "making node 1 threw: no memory");
   EXPECT_EQ(result.trace_in_words, std::vector<std::string>{"node 1 starts"});
+  EXPECT_EQ(trace_of(model, result).events.back().text, result.violation);
 }
 
 }  // namespace

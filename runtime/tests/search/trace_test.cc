@@ -1,13 +1,11 @@
 #include <gtest/gtest.h>
 
 #include <sstream>
-#include <stdexcept>
 
 #include "runtime/examples/searches.h"
 #include "runtime/search/search.h"
 #include "runtime/search/trace_of.h"
 #include "runtime/tests/toy.h"
-#include "runtime/trace/json_lines.h"
 #include "runtime/trace/text.h"
 
 namespace octet::search {
@@ -70,22 +68,6 @@ world: search, seed 0, 2 nodes, 15 events, 6.000000 s
 )");
 }
 
-TEST(SearchTrace, ItIsAFileLikeAnyOther) {
-  const Model model = examples::primary_backup_model(true, 1);
-  const trace::Trace trace = trace_of(model, explore(model));
-  std::stringstream file;
-  write_json_lines(file, trace);
-  EXPECT_EQ(trace::read_json_lines(file), trace);
-}
-
-TEST(SearchTrace, StatesStandWithTheirHandlers) {
-  const auto trace = run_to(toy::toys({.on_do = [](Toy& toy, int, ToyContext&) { toy.heard = 7; }}),
-                            has_heard(1, 7));
-  ASSERT_EQ(trace.events.size(), 1U);
-  EXPECT_EQ(trace.events[0].state, R"({"heard":7,"restored":0})");
-  EXPECT_TRUE(trace.violation.empty() && trace.witnesses.empty() && trace.plan.empty());
-}
-
 TEST(SearchTrace, EqualMessagesArriveInTheOrderOfTheirNumbers) {
   const auto trace = run_to(toy::toys({.on_do =
                                            [](Toy&, int, ToyContext& ctx) {
@@ -102,7 +84,7 @@ TEST(SearchTrace, EqualMessagesArriveInTheOrderOfTheirNumbers) {
 }
 
 TEST(SearchTrace, ADuplicateIsOneMessageThatArrivesTwice) {
-  Model model = toy::toys({.on_do = [](Toy&, int, ToyContext& ctx) { ctx.send(2, toy::Say{1}); }});
+  Model model = toy::toys({.on_do = toy::say_to_2});
   model.max_duplicates = 1;
   const auto trace = run_to(model, has_heard(2, 11));
   EXPECT_EQ(lines_of(trace), (Lines{"node 1 is asked Do{\"number\":1} by its application",
@@ -153,6 +135,7 @@ TEST(SearchTrace, ARestartFindsTheDisk) {
                    "node 1 crashes: before it writes compact to its disk: to 2 records",
                    "node 1 restarts", "node 1 starts"}));
   EXPECT_EQ(trace.events.back().state, R"({"heard":0,"restored":1})");
+  EXPECT_TRUE(trace.violation.empty() && trace.witnesses.empty());
 }
 
 TEST(SearchTrace, TimersAndChoicesAreTold) {
@@ -185,58 +168,6 @@ TEST(SearchTrace, BytesThatAreNothingAreDropped) {
   const auto trace = trace_of(model, result);
   ASSERT_EQ(trace.events.size(), 3U);
   EXPECT_EQ(trace.events.back().kind, trace::Event::Kind::undecodable);
-}
-
-TEST(SearchTrace, AHandlerThatThrowsFails) {
-  const Model model = toy::toys(
-      {.on_do = [](Toy&, int, ToyContext&) { throw std::runtime_error("no such index"); }});
-  const Result result = explore(model);
-  const auto trace = trace_of(model, result);
-  EXPECT_EQ(trace.violation, result.violation);
-  ASSERT_EQ(trace.events.size(), 4U);
-  EXPECT_EQ(trace.events.back().kind, trace::Event::Kind::fail);
-  EXPECT_EQ(trace.witnesses, std::vector<std::uint64_t>{4});
-}
-
-/// Has nothing to show.
-struct Shy : Toy {
-  View view() const { throw std::runtime_error("not now"); }
-};
-
-Model shy(int inputs) {
-  Model model = toy::toys({}, inputs);
-  model.make = [](NodeId) {
-    Shy shy;
-    shy.script.on_do = [](Toy& toy, int number, ToyContext& ctx) {
-      toy.heard += number;
-      ctx.emit(toy::Told{toy.heard});
-    };
-    return make_node(shy);
-  };
-  return model;
-}
-
-TEST(SearchTrace, AViewThatThrowsLeavesOutTheState) {
-  Model model = shy(0);
-  model.invariant(
-      "", [](const Snapshot& at) { return at.view<Toy::View>(1) == nullptr ? "it is down" : ""; });
-  const auto trace = trace_of(model, explore(model));
-  EXPECT_EQ(trace.violation, "view() of Shy threw: not now");
-  ASSERT_EQ(trace.events.size(), 2U);
-  EXPECT_TRUE(trace.events.back().state.empty());
-}
-
-TEST(SearchTrace, ARunGoesOnWithoutViews) {
-  const auto trace = run_to(
-      shy(2), [](const Snapshot& at) { return at.outputs<toy::Protocol::Output>(1).size() == 2; });
-  EXPECT_EQ(lines_of(trace).back(), "node 1 tells its application Told{\"number\":3}");
-}
-
-TEST(SearchTrace, ANodeThatCannotBeMadeFails) {
-  Model model = toy::toys({}, 0);
-  model.make = [](NodeId) -> std::unique_ptr<AnyNode> { throw std::runtime_error("no memory"); };
-  EXPECT_EQ(lines_of(trace_of(model, explore(model))),
-            (Lines{"node 1 starts", "node 1 fails: making node 1 threw: no memory"}));
 }
 
 }  // namespace

@@ -63,13 +63,6 @@ TEST(SearchWorld, WhatAnApplicationWouldAnswerIsGoneInACrash) {
   EXPECT_NE(broken.story().find("is asked for Do"), std::string::npos);
 }
 
-TEST(SearchWorld, ADuplicateComesAgainWithinTheBudget) {
-  Model model = toy::toys({.on_do = [](Toy&, int, ToyContext& ctx) { ctx.send(2, toy::Say{1}); }});
-  EXPECT_EQ(toy::everything_heard(model, 2), (std::set<int>{0, 1}));
-  model.max_duplicates = 2;
-  EXPECT_EQ(toy::everything_heard(model, 2), (std::set<int>{0, 1, 11, 111}));
-}
-
 TEST(SearchWorld, EqualMessagesAreAsManyAsWereSent) {
   Model model = toy::toys({.on_do = [](Toy&, int, ToyContext& ctx) {
     for (int i = 0; i < 3; ++i) ctx.send(2, toy::Say{1});
@@ -81,7 +74,7 @@ TEST(SearchWorld, EqualMessagesAreAsManyAsWereSent) {
 }
 
 TEST(SearchWorld, MessagesOfDifferentSendersAreNotEqual) {
-  Model model = toy::toys({.on_do = [](Toy&, int, ToyContext& ctx) { ctx.send(2, toy::Say{1}); }});
+  Model model = toy::toys({.on_do = toy::say_to_2});
   model.inputs.push_back({2, toy::told_to(1)});
   model.max_copies = 1;
   model.goal("both", [](const Snapshot& at) { return at.messages().size() == 2; });
@@ -93,23 +86,6 @@ TEST(SearchWorld, EveryNodeIsMadeForItself) {
   model.make = [](NodeId id) { return make_node(Toy{.heard = static_cast<int>(id.value)}); };
   EXPECT_EQ(toy::everything_heard(model, 1), std::set<int>{1});
   EXPECT_EQ(toy::everything_heard(model, 2), std::set<int>{2});
-}
-
-TEST(SearchWorld, ALossTakesAMessageOutOfFlight) {
-  Model model = toy::toys({.on_do = [](Toy&, int, ToyContext& ctx) { ctx.send(2, toy::Say{1}); }});
-  model.goal("lost", [](const Snapshot& at) {
-    return at.messages().empty() && at.view<Toy::View>(2)->heard == 0 &&
-           at.outputs<toy::Protocol::Output>(1).empty() && at.view<Toy::View>(1)->heard == 1;
-  });
-  model.make = [](NodeId) {
-    return make_node(Toy{.script = {.on_do = [](Toy& toy, int, ToyContext& ctx) {
-                           toy.heard = 1;
-                           ctx.send(2, toy::Say{1});
-                         }}});
-  };
-  EXPECT_FALSE(explore(model).reached("lost"));
-  model.max_losses = 1;
-  EXPECT_TRUE(explore(model).reached("lost"));
 }
 
 /// Toy 1 says 1 when it has waited for 30 ms, again and again. Its timer wakes it up more often.
@@ -150,50 +126,6 @@ TEST(SearchWorld, TimersFireInAnyOrderAndOnce) {
   EXPECT_EQ(toy::everything_heard(model, 1), (std::set<int>{0, 1, 2, 12, 21}));
 }
 
-TEST(SearchWorld, ACancelledTimerNeverFires) {
-  const Model model = toy::toys({.on_do = [](Toy&, int, ToyContext& ctx) {
-    ctx.set_timer(toy::Tick{1}, 1s);
-    ctx.set_timer(toy::Tick{2}, 1s);
-    ctx.cancel_timer(toy::Tick{1});
-    ctx.cancel_timer(toy::Tick{3});  // is not set
-  }});
-  EXPECT_EQ(toy::everything_heard(model, 1), (std::set<int>{0, 2}));
-}
-
-TEST(SearchWorld, ATimerThatFiresCanBeSetAgain) {
-  const Model model =
-      toy::toys({.on_do = [](Toy&, int, ToyContext& ctx) { ctx.set_timer(toy::Tick{1}, 1s); },
-                 .on_tick =
-                     [](Toy& toy, int, ToyContext& ctx) {
-                       if (++toy.heard < 3) ctx.set_timer(toy::Tick{1}, 1s);
-                     }});
-  EXPECT_EQ(toy::everything_heard(model, 1), (std::set<int>{0, 1, 2, 3}));
-}
-
-TEST(SearchWorld, ACrashEndsTimersAndState) {
-  Model model = toy::toys({.on_do = [](Toy& toy, int, ToyContext& ctx) {
-    toy.heard = 5;
-    ctx.set_timer(toy::Tick{1}, 1s);
-  }});
-  model.max_crashes = 1;
-  // A timer of the life before would give 1.
-  EXPECT_EQ(toy::everything_heard(model, 1), (std::set<int>{0, 5, 51}));
-}
-
-TEST(SearchWorld, InputsOfANodeComeInTheirOrder) {
-  const Model model = toy::toys(
-      {.on_do = [](Toy& toy, int number, ToyContext&) { toy.heard = toy.heard * 10 + number; }}, 3);
-  EXPECT_EQ(toy::everything_heard(model, 1), (std::set<int>{0, 1, 12, 123}));
-}
-
-TEST(SearchWorld, BytesThatDoNotDecodeDoNothing) {
-  Model model = toy::toys({}, 0);
-  model.inputs = {{1, "rubbish"}};
-  const Result result = explore(model);
-  EXPECT_TRUE(result.exhausted()) << result.story();
-  EXPECT_EQ(result.states, 2U);  // it was given, or not
-}
-
 TEST(SearchWorld, EveryChoiceIsTaken) {
   const Model model = toy::toys({.on_do = [](Toy& toy, int, ToyContext& ctx) {
     toy.heard = 1 + static_cast<int>(ctx.choose(3));
@@ -202,9 +134,6 @@ TEST(SearchWorld, EveryChoiceIsTaken) {
   }});
   EXPECT_EQ(toy::everything_heard(model, 1), (std::set<int>{0, 1, 20, 21, 3}));
 }
-
-using Outputs = std::vector<toy::Protocol::Output>;
-using Records = std::vector<toy::Protocol::Record>;
 
 /// A node writes, tells, writes and tells; `seen` is what it leaves when it crashes.
 TEST(SearchWorld, ACrashFallsBetweenAnyTwoEffects) {
@@ -247,31 +176,6 @@ TEST(SearchWorld, ACompactReplacesTheRecordsOfOneOwner) {
            R"([{"Mark":{"number":1}},{"Note":{"number":2}}])";
   });
   EXPECT_TRUE(explore(model).reached("replaced"));
-}
-
-TEST(SearchWorld, WhatIsOnDiskComesBack) {
-  Model model = toy::toys(
-      {.on_do = [](Toy&, int number, ToyContext& ctx) { ctx.persist(toy::Note{number}); }}, 2);
-  model.max_crashes = 2;
-  std::set<int> restored;
-  model.invariant("", [&](const Snapshot& at) {
-    if (const auto* view = at.view<Toy::View>(1)) restored.insert(view->restored);
-    return std::string();
-  });
-  explore(model);
-  // 2 alone: the crash took the first input with it.
-  EXPECT_EQ(restored, (std::set<int>{0, 1, 2, 12}));
-}
-
-TEST(SearchWorld, NodesThatAreDownHearNothing) {
-  Model model = toy::toys({.on_do = [](Toy&, int, ToyContext& ctx) { ctx.send(2, toy::Say{1}); }});
-  model.max_crashes = 1;
-  model.goal("it waits for the restart", [](const Snapshot& at) {
-    return !at.is_up(2) && at.messages().size() == 1 && at.view<Toy::View>(2) == nullptr;
-  });
-  const Result result = explore(model);
-  EXPECT_TRUE(result.exhausted()) << result.story();
-  EXPECT_TRUE(result.reached("it waits for the restart"));
 }
 
 }  // namespace

@@ -174,7 +174,7 @@ TEST(Clients, ComeBackFromTheFile) {
   EXPECT_EQ(read_json_lines(file), made_up);
 }
 
-TEST(Clients, ATraceWithoutThemIsWrittenAsBeforeThereWereAny) {
+TEST(Clients, AreLeftOutOfATraceThatHasNone) {
   const std::string file =
       "{\"octet_trace\":1,\"witnesses\":[],\"plan\":[],\"nodes\":[1],\"end\":0}\n"
       "{\"n\":1,\"at\":0,\"kind\":\"start\",\"node\":1}\n"
@@ -246,12 +246,6 @@ TEST(History, ResultsThatFitNoCallCountForNothing) {
   EXPECT_EQ(call_of(trace, 1), 0U);
   EXPECT_EQ(call_of(trace, 3), 2U);
   EXPECT_EQ(call_of(trace, 4), 0U);
-}
-
-TEST(History, OfASearchOrAnOldTraceIsEmpty) {
-  EXPECT_EQ(written(write_history, {}),
-            "{\"octet_history\":1,\"title\":\"\",\"seed\":0,\"clients\":[],\"end\":0}\n"
-            "{\"operations\":0}\n");
 }
 
 }  // namespace

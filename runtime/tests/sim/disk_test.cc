@@ -1,10 +1,9 @@
 #include <gtest/gtest.h>
 
-#include "runtime/erase/erased_node.h"
 #include "runtime/examples/primary_backup.h"
-#include "runtime/sim/world.h"
+#include "runtime/tests/toy.h"
 
-namespace octet::sim {
+namespace octet::sim::disks {
 namespace {
 
 using namespace std::chrono_literals;
@@ -25,18 +24,6 @@ Protocol::Input append(std::string entry) {
 
 std::vector<std::string> log(const World& world, NodeId id) {
   return world.view<Replica::View>(id).log;
-}
-
-TEST(SimulatedDisk, SendsWaitForTheRecordsBeforeThem) {
-  World world(1, {.disk_latency = 300ms, .trace = true});
-  add_pair(world);
-  world.input(primary, append("x")).run_for(299ms);
-  EXPECT_TRUE(log(world, backup).empty());
-  EXPECT_TRUE(world.durable_records(primary).empty());
-  world.run_for(1s);
-  EXPECT_EQ(world.durable_records(primary).size(), 1U);
-  EXPECT_EQ(log(world, backup).size(), 1U);
-  EXPECT_EQ(world.outputs<Protocol::Output>(primary).size(), 1U);
 }
 
 TEST(SimulatedDisk, WritesOfABusyDiskGoInOneBatch) {
@@ -64,15 +51,6 @@ TEST(SimulatedDisk, ACrashKeepsABeginningOfWhatWasUnderWay) {
     EXPECT_TRUE(std::equal(left.begin(), left.end(), all.begin()));
   }
   EXPECT_EQ(kept, (std::set<std::size_t>{0, 1, 2, 3}));
-}
-
-TEST(SimulatedDisk, WhatIsDurableSurvives) {
-  World world(1);
-  add_pair(world);
-  world.input(primary, append("x")).run_for(1s).crash(primary).crash(backup);
-  world.restart(primary).restart(backup).run_for(1s);
-  EXPECT_EQ(log(world, primary), std::vector<std::string>{"x"});
-  EXPECT_EQ(log(world, backup), std::vector<std::string>{"x"});
 }
 
 TEST(SimulatedDisk, DisksMayLoseWhatTheyPromised) {
@@ -115,45 +93,18 @@ TEST(SimulatedDisk, APausedNodeSendsNothingWhileItsDiskWorks) {
   EXPECT_EQ(log(world, backup).size(), 1U);
 }
 
-/// Says what it is told, and writes some of it down before.
-struct Write {
-  int number = 0;
-};
-struct Say {
-  int number = 0;
-};
-struct Scribe {
-  struct Protocol : ProtocolDefaults {
-    using Input = std::variant<Write, Say>;
-    using Output = std::variant<Say>;
-    using Record = std::variant<Write>;
-  };
-  using Context = octet::Context<Protocol>;
-  struct View {};
-
-  void start(std::span<const Protocol::Record>, Context&) {}
-  void on(const Write& write, Context& ctx) {
-    ctx.persist(write);
-    ctx.emit(Say{write.number});
-  }
-  void on(const Say& say, Context& ctx) { ctx.emit(say); }
-  View view() const { return {}; }
-  bool operator==(const Scribe&) const = default;
-  template <class Archive>
-  void serialize(Archive&) {}
-};
-
 TEST(SimulatedDisk, EffectsKeepTheirOrderOverAPause) {
   World world(1, {.disk_latency = 100ms});
-  world.add(1, [] { return make_node(Scribe()); });
-  world.input(1, Scribe::Protocol::Input(Write{1})).pause(1);
-  world.input(1, Scribe::Protocol::Input(Say{2})).run_for(1s);  // the disk is done by now
+  const auto tell = [](toy::Toy&, int number, toy::Context& ctx) {
+    if (number == 1) ctx.persist(toy::Note{number});
+    ctx.emit(toy::Told{number});
+  };
+  toy::add_toys(world, {.on_do = tell});
+  world.input_bytes(1, toy::told_to(1)).pause(1);
+  world.input_bytes(1, toy::told_to(2)).run_for(1s);  // the disk is done by now
   world.resume(1).run_for(1s);
-  std::vector<int> said;
-  for (const auto& output : world.outputs<Scribe::Protocol::Output>(1)) {
-    said.push_back(std::get<Say>(output).number);
-  }
-  EXPECT_EQ(said, (std::vector<int>{1, 2}));
+  EXPECT_EQ(erase::to_json(world.outputs<toy::Protocol::Output>(1)),
+            R"([{"Told":{"number":1}},{"Told":{"number":2}}])");
 }
 
 TEST(SimulatedDisk, ASlowDiskIsSlow) {
@@ -166,4 +117,4 @@ TEST(SimulatedDisk, ASlowDiskIsSlow) {
 }
 
 }  // namespace
-}  // namespace octet::sim
+}  // namespace octet::sim::disks

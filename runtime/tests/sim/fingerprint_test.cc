@@ -15,26 +15,16 @@ using namespace std::chrono_literals;
 std::uint64_t fingerprint(
     toy::Toy::Script script, const std::function<void(World&)>& more = [](World&) {}) {
   World world(1);
-  for (const NodeId id : {1, 2}) {
-    world.add(id, [script] { return make_node(toy::Toy{.script = script}); });
-  }
+  toy::add_toys(world, script);
   world.run_for(1s).input_bytes(1, toy::told_to(1)).run_for(1s);
   more(world);
   return world.fingerprint();
 }
 
-void say(toy::Toy&, int number, toy::Context& ctx) {
-  ctx.send(2, toy::Say{number});
-}
-
-TEST(Fingerprint, IsThatOfEveryRunThatIsTheSame) {
-  EXPECT_EQ(fingerprint({.on_do = say}), fingerprint({.on_do = say}));
-}
-
 TEST(Fingerprint, KnowsWhatNodesDoAndWhatTheyShow) {
   const std::vector<toy::Toy::Script> scripts = {
       {},
-      {.on_do = say},
+      {.on_do = toy::say_to_2},
       {.on_do = [](toy::Toy&, int, toy::Context& ctx) { ctx.send(2, toy::Say{2}); }},
       {.on_do = [](toy::Toy&, int, toy::Context& ctx) { ctx.send(3, toy::Say{2}); }},
       {.on_do = [](toy::Toy&, int, toy::Context& ctx) { ctx.emit(toy::Told{2}); }},
@@ -45,6 +35,7 @@ TEST(Fingerprint, KnowsWhatNodesDoAndWhatTheyShow) {
   std::set<std::uint64_t> all;
   for (const toy::Toy::Script& script : scripts) all.insert(fingerprint(script));
   EXPECT_EQ(all.size(), scripts.size());
+  EXPECT_TRUE(all.contains(fingerprint({.on_do = toy::say_to_2}))) << "it is the same run";
 }
 
 TEST(Fingerprint, KnowsWhenAndWhatFailed) {
@@ -52,8 +43,8 @@ TEST(Fingerprint, KnowsWhenAndWhatFailed) {
   const auto later = [](World& world) { world.run_for(1s).input_bytes(1, toy::told_to(1)); };
   const auto fail = [](World& world) { world.fail("a property", "does not hold"); };
   const std::set<std::uint64_t> all = {
-      fingerprint({.on_do = say}), fingerprint({.on_do = say}, late),
-      fingerprint({.on_do = say}, later), fingerprint({.on_do = say}, fail)};
+      fingerprint({.on_do = toy::say_to_2}), fingerprint({.on_do = toy::say_to_2}, late),
+      fingerprint({.on_do = toy::say_to_2}, later), fingerprint({.on_do = toy::say_to_2}, fail)};
   EXPECT_EQ(all.size(), 4U);
 }
 

@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
-#include "runtime/erase/erased_node.h"
-#include "runtime/sim/world.h"
+#include "runtime/examples/primary_backup.h"
+#include "runtime/tests/toy.h"
 
 namespace octet::sim {
 namespace {
@@ -15,27 +15,18 @@ struct SetAlarm {
   int number = 0;
   Duration after{};
 };
-struct CancelAlarm {
-  int number = 0;
-};
-struct Throw {};
 struct Rang {
   int number = 0;
   Duration now{};
   Duration wall{};
 };
-struct Choose {};
-struct Chose {
-  std::uint64_t what = 0;
-};
-
 struct BellProtocol : ProtocolDefaults {
   using Timer = std::variant<Alarm>;
-  using Input = std::variant<SetAlarm, CancelAlarm, Throw, Choose>;
-  using Output = std::variant<Rang, Chose>;
+  using Input = std::variant<SetAlarm>;
+  using Output = std::variant<Rang>;
 };
 
-/// Does what it is told to.
+/// Tells what its clocks show when an alarm rings.
 struct Bell {
   using Protocol = BellProtocol;
   using Context = octet::Context<Protocol>;
@@ -43,9 +34,6 @@ struct Bell {
 
   void start(std::span<const Protocol::Record>, Context&) {}
   void on(const SetAlarm& set, Context& ctx) { ctx.set_timer(Alarm{set.number}, set.after); }
-  void on(const CancelAlarm& cancel, Context& ctx) { ctx.cancel_timer(Alarm{cancel.number}); }
-  void on(const Throw&, Context&) { throw std::runtime_error("no bell"); }
-  void on(const Choose&, Context& ctx) { ctx.emit(Chose{ctx.choose(1'000)}); }
   void on(const Alarm& alarm, Context& ctx) {
     ctx.emit(Rang{alarm.number, ctx.now().time_since_epoch(), ctx.wall_clock().time_since_epoch()});
   }
@@ -69,16 +57,6 @@ std::vector<Rang> rang(const World& world, NodeId id) {
   return all;
 }
 
-TEST(Simulator, ASetTimerFiresOnce) {
-  World world(1);
-  add_bells(world, 1);
-  world.input(1, Input(SetAlarm{1, 1s})).run_for(999ms);
-  EXPECT_TRUE(rang(world, 1).empty());
-  world.run_for(10s);
-  ASSERT_EQ(rang(world, 1).size(), 1U);
-  EXPECT_EQ(rang(world, 1)[0].now, 1s);
-}
-
 TEST(Simulator, ATimerMayTakeYears) {
   constexpr Duration years = 24h * 365 * 100;
   World world(1);
@@ -96,26 +74,6 @@ TEST(Simulator, NoTimerTurnsTimeBack) {
   world.run_for(1s);
   ASSERT_EQ(rang(world, 1).size(), 1U);
   EXPECT_EQ(rang(world, 1)[0].now, 5s);
-}
-
-TEST(Simulator, ATimerThatIsSetAgainIsReplaced) {
-  World world(1);
-  add_bells(world, 1);
-  world.input(1, Input(SetAlarm{1, 1s})).input(1, Input(SetAlarm{2, 3s}));
-  world.run_for(500ms).input(1, Input(SetAlarm{1, 4s})).run_for(10s);
-  const auto all = rang(world, 1);
-  ASSERT_EQ(all.size(), 2U);
-  EXPECT_EQ(all[0].number, 2);
-  EXPECT_EQ(all[1].now, 4500ms);
-}
-
-TEST(Simulator, ACancelledTimerNeverFires) {
-  World world(1);
-  add_bells(world, 1);
-  world.input(1, Input(SetAlarm{1, 1s})).input(1, Input(CancelAlarm{1})).run_for(10s);
-  EXPECT_TRUE(rang(world, 1).empty());
-  world.input(1, Input(CancelAlarm{7})).input(1, Input(SetAlarm{1, 1s})).run_for(2s);
-  EXPECT_EQ(rang(world, 1).size(), 1U);
 }
 
 TEST(Simulator, ClocksDriftAndJump) {
@@ -162,53 +120,25 @@ TEST(Simulator, ATimerOfAPausedNodeFiresLater) {
 
 TEST(Simulator, AHandlerThatThrowsEndsItsNodeAlone) {
   World world(1);
-  add_bells(world, 2);
-  world.input(2, Input(SetAlarm{1, 1s})).input(1, Input(Throw())).run_for(2s);
-  EXPECT_EQ(world.failure(), "node 1 (Bell) threw in its handler of Throw{}: no bell");
+  const auto throws = [](toy::Toy&, int, toy::Context&) { throw std::runtime_error("no toy"); };
+  toy::add_toys(world, {.on_do = throws});
+  world.add(3, [] { return make_node(Bell()); });
+  world.input(3, Input(SetAlarm{1, 1s})).input_bytes(1, toy::told_to(1)).run_for(2s);
+  EXPECT_EQ(world.failure(), "node 1 (Toy) threw in its handler of Do{\"number\":1}: no toy");
   EXPECT_FALSE(world.is_up(1));
-  EXPECT_EQ(rang(world, 2).size(), 1U);
+  EXPECT_EQ(rang(world, 3).size(), 1U);
 }
-
-struct Scrap {
-  std::string text;
-};
-struct ScribeProtocol : ProtocolDefaults {
-  using Record = std::variant<Scrap>;
-};
-
-/// Writes a record of its own protocol, which a bell cannot read.
-struct Scribe {
-  using Protocol = ScribeProtocol;
-  struct View {};
-  void start(std::span<const Protocol::Record>, Context<Protocol>& ctx) {
-    ctx.persist(Scrap{"hello"});
-  }
-  View view() const { return {}; }
-  bool operator==(const Scribe&) const = default;
-  template <class Archive>
-  void serialize(Archive&) {}
-};
-
-struct DrawerProtocol : ProtocolDefaults {
-  using Record = std::variant<Alarm>;
-};
-struct Drawer {
-  using Protocol = DrawerProtocol;
-  struct View {};
-  void start(std::span<const Protocol::Record>, Context<Protocol>&) {}
-  View view() const { return {}; }
-  bool operator==(const Drawer&) const = default;
-  template <class Archive>
-  void serialize(Archive&) {}
-};
 
 TEST(Simulator, ANodeThatCannotReadItsDiskIsDead) {
   World world(1);
-  int lives = 0;
-  world.add(1, [&lives] { return lives++ == 0 ? make_node(Scribe()) : make_node(Drawer()); });
-  world.run_for(1s).crash(1).restart(1);
+  const auto writes = [](toy::Toy&, int, toy::Context& ctx) { ctx.persist(toy::Note{1}); };
+  world.add(1, [&] {
+    if (world.lives(1) == 0) return make_node(toy::Toy{.script = {.on_do = writes}});
+    return make_node(examples::primary_backup::Replica({.primary = 1, .backup = 2}));
+  });
+  world.input_bytes(1, toy::told_to(1)).run_for(1s).crash(1).restart(1);
   EXPECT_EQ(world.failure(),
-            "node 1 (Drawer) cannot start: record 1 of 1 on its disk does not fit its protocol");
+            "node 1 (Replica) cannot start: record 1 of 1 on its disk does not fit its protocol");
   EXPECT_EQ(world.property(), "a node can read its disk");
   EXPECT_FALSE(world.is_up(1));
 }
@@ -222,24 +152,21 @@ TEST(Simulator, BytesThatAreNoInputAreDropped) {
 }
 
 TEST(Simulator, ChoicesFollowFromTheSeed) {
-  const auto choices = [](std::uint64_t seed) {
+  const auto choose = [](toy::Toy& toy, int, toy::Context& ctx) {
+    toy.heard = static_cast<int>(ctx.choose(1'000));
+  };
+  const auto choices = [&](std::uint64_t seed) {
     World world(seed);
-    add_bells(world, 2);
-    std::vector<std::uint64_t> all;
-    for (int i = 0; i < 5; ++i) {
-      for (const NodeId id : {1, 2}) world.input(id, Input(Choose()));
-    }
-    for (const NodeId id : {1, 2}) {
-      for (const auto& output : world.outputs<BellProtocol::Output>(id)) {
-        all.push_back(std::get<Chose>(output).what);
-      }
+    toy::add_toys(world, {.on_do = choose});
+    std::set<int> all;
+    for (const NodeId id : {1, 2, 1, 2, 1, 2, 1, 2, 1, 2}) {
+      all.insert(world.input_bytes(id, toy::told_to(1)).view<toy::Toy::View>(id).heard);
     }
     return all;
   };
   EXPECT_EQ(choices(1), choices(1));
   EXPECT_NE(choices(1), choices(2));
-  const auto of_one = choices(1);
-  EXPECT_GT(std::set<std::uint64_t>(of_one.begin(), of_one.end()).size(), 7U);
+  EXPECT_GT(choices(1).size(), 7U);
 }
 
 }  // namespace

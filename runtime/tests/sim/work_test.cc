@@ -19,9 +19,7 @@ void work(toy::Toy&, int number, toy::Context& ctx) {
 TEST(Work, IsWhatTheNodesHaveDone) {
   work_so_far() = {};
   World world(1);
-  for (const NodeId id : {1, 2}) {
-    world.add(id, [] { return make_node(toy::Toy{.script = {.on_do = work}}); });
-  }
+  toy::add_toys(world, {.on_do = work});
   world.input_bytes(1, toy::told_to(7));
   const auto has_heard = [&] { return world.view<toy::Toy::View>(2).heard == 7; };
   EXPECT_TRUE(world.run_until(has_heard, 1s));

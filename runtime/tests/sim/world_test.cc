@@ -59,19 +59,6 @@ TEST(Simulator, ListenersHearOutputsThatItDoesNotKeep) {
   EXPECT_TRUE(world.outputs<Protocol::Output>(1).empty());
 }
 
-TEST(Simulator, AnApplicationAnswersWhatItHears) {
-  World world(1);
-  add_pingers(world, 2);
-  int heard = 0;
-  world.listen<Protocol::Output>(1, [&](const Protocol::Output& output) {
-    EXPECT_EQ(std::get<Answered>(output).number, static_cast<std::uint64_t>(++heard));
-    if (heard < 3) world.input(1, ask(2));
-  });
-  world.input(1, ask(2)).run_for(1s);
-  EXPECT_EQ(heard, 3);
-  EXPECT_EQ(answered(world, 1), 3U);
-}
-
 TEST(Simulator, AnApplicationHearsBeforeAnythingElseHappens) {
   World world(1, {.network = {.min_latency = 5ms, .max_latency = 5ms}});
   add_pingers(world, 2);
@@ -86,18 +73,6 @@ TEST(Simulator, AnApplicationHearsBeforeAnythingElseHappens) {
   EXPECT_EQ(happened, (std::vector<std::string>{"it hears", "something else"}));
 }
 
-TEST(Simulator, NothingHappensAfterAViolation) {
-  World world(1);
-  add_pingers(world, 2);
-  world.always("nobody asks", [&] { return world.delivered() == 0 ? "" : "somebody asks"; });
-  world.input(1, ask(2)).run_for(1s);
-  ASSERT_EQ(world.failure(), "somebody asks");
-  const Bytes before = world.node(1).state();
-  world.input(1, ask(2)).run_for(1s);
-  EXPECT_EQ(world.node(1).state(), before);
-  EXPECT_EQ(world.delivered(), 1U);
-}
-
 TEST(Simulator, ASecondCopyMayComeMuchLater) {
   World world(1, {.trace = true});
   add_pingers(world, 2);
@@ -108,15 +83,6 @@ TEST(Simulator, ASecondCopyMayComeMuchLater) {
   EXPECT_LE(arrived[0], 10ms);
   EXPECT_GT(arrived[1], 30s);
   EXPECT_LE(arrived[1], 30s + 10ms);
-}
-
-TEST(Simulator, LostMessagesAreSentAgain) {
-  World world(7, {.network = {.loss = 500'000}});
-  add_pingers(world, 2);
-  for (int i = 0; i < 50; ++i) world.input(1, ask(2));
-  EXPECT_TRUE(world.run_until([&] { return answered(world, 1) == 50; }, 60s));
-  EXPECT_EQ(world.outputs<Protocol::Output>(1).size(), 50U);
-  EXPECT_GT(world.now(), 100ms) << "nothing was lost";
 }
 
 TEST(Simulator, DuplicatesArriveTwice) {
@@ -186,41 +152,6 @@ TEST(Simulator, RulesTakeTheMessagesThatTheyName) {
   EXPECT_EQ(world.delivered() - before, 3U);
 }
 
-TEST(Simulator, ACrashForgetsMemoryAndTimers) {
-  World world(1, {.trace = true});
-  add_pingers(world, 2);
-  world.isolate(2).input(1, ask(2)).crash(1).heal().run_for(1s);
-  EXPECT_FALSE(world.is_up(1));
-  EXPECT_TRUE(times(world, trace::Event::Kind::fire, 1).empty());
-  world.input(1, ask(2)).run_for(1s);
-  world.restart(1).run_for(1s);
-  EXPECT_EQ(world.view<Pinger::View>(1).asked, 0U);
-  EXPECT_TRUE(times(world, trace::Event::Kind::fire, 1).empty());
-}
-
-TEST(Simulator, APausedNodeCatchesUp) {
-  World world(1);
-  add_pingers(world, 2);
-  world.pause(2).input(1, ask(2)).run_for(1s);
-  EXPECT_EQ(answered(world, 1), 0U);
-  EXPECT_EQ(world.delivered(), 0U);
-  world.resume(2).run_for(100ms);
-  EXPECT_EQ(answered(world, 1), 1U);
-}
-
-TEST(Simulator, ActionsHappenAtTheirTimes) {
-  World world(1);
-  add_pingers(world, 2);
-  std::vector<Duration> seen;
-  world.at(2s, [&] { seen.push_back(world.now()); }).at(1s, [&] {
-    seen.push_back(world.now());
-    world.input(1, ask(2));
-  });
-  world.run_for(3s);
-  EXPECT_EQ(seen, (std::vector<Duration>{1s, 2s}));
-  EXPECT_EQ(answered(world, 1), 1U);
-}
-
 TEST(Simulator, APropertyEndsTheRunAtItsEvent) {
   World world(1);
   add_pingers(world, 2);
@@ -231,7 +162,8 @@ TEST(Simulator, APropertyEndsTheRunAtItsEvent) {
   EXPECT_EQ(world.property(), "nobody answers");
   EXPECT_LT(world.now(), 20ms);
   const Duration end = world.now();
-  EXPECT_EQ(world.run_for(1s).now(), end);
+  EXPECT_EQ(world.input(1, ask(2)).run_for(1s).now(), end);
+  EXPECT_EQ(world.view<Pinger::View>(1).asked, 1U) << "nothing happens after a violation";
 }
 
 TEST(Simulator, WhatHappensElsewhereChangesNoFateOfOthers) {
@@ -257,6 +189,7 @@ TEST(Simulator, WhatHasArrivedAtAPausedNodeIsNotCutOff) {
   World world(1);
   add_pingers(world, 2);
   world.pause(2).input(1, ask(2)).run_for(50ms).cut_one_way(1, 2);
+  EXPECT_EQ(world.delivered(), 0U);
   world.resume(2).run_for(20ms);
   EXPECT_EQ(answered(world, 1), 1U);
 }

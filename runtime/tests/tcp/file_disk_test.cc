@@ -51,16 +51,6 @@ void write_three(const fs::path& folder) {
   disk.write(std::vector{persist(three[0]), persist(three[1]), persist(three[2])});
 }
 
-TEST(FileDisk, RecordsComeBackInOrder) {
-  const Folder folder;
-  write_three(folder.path());
-  FileDisk disk(folder.path(), "test");
-  EXPECT_EQ(disk.read(), three);
-  EXPECT_EQ(disk.torn_bytes(), 0U);
-  disk.write(std::vector{persist("four")});
-  EXPECT_EQ(disk.read().size(), 4U);
-}
-
 TEST(FileDisk, ACompactReplacesTheRecordsOfItsOwner) {
   const Folder folder;
   FileDisk disk(folder.path(), "test");

@@ -2,6 +2,7 @@
 
 #include <array>
 #include <asio/buffer.hpp>
+#include <asio/ip/tcp.hpp>
 #include <asio/read.hpp>
 #include <asio/write.hpp>
 #include <filesystem>
@@ -12,11 +13,14 @@
 #include "runtime/storage/file_disk.h"
 #include "runtime/tcp/frames.h"
 #include "runtime/temporary_folder.h"
-#include "runtime/tests/tcp/control_client.h"
 
 // Nodes as processes, as people start them, under kill -9 and cut links.
 
 namespace octet {
+
+extern const char* const ping_node;  // programs.cc
+extern const char* const primary_backup_node;
+
 namespace {
 
 namespace fs = std::filesystem;
@@ -26,6 +30,30 @@ Launch heard(std::vector<std::string> command) {
           .output = Launch::Output::pipe,
           .errors = Launch::Output::pipe};
 }
+
+/// A person at a node's control port.
+class ControlClient {
+ public:
+  explicit ControlClient(const asio::ip::tcp::endpoint& at) : stream_(at) {}
+
+  /// The next line of any kind. Waits for it; empty when the node is gone.
+  std::string read_line() {
+    std::string line;
+    std::getline(stream_, line);
+    return line;
+  }
+
+  /// Says a line, and returns the answer to it, past the outputs that come in between.
+  std::string ask(const std::string& line) {
+    stream_ << line + "\n" << std::flush;
+    std::string answer = read_line();
+    while (answer.starts_with("output ")) answer = read_line();
+    return answer;
+  }
+
+ private:
+  asio::ip::tcp::iostream stream_;
+};
 
 /// Two nodes of one program, each with a folder, on ports that nobody else has.
 class Pair {
@@ -97,7 +125,7 @@ void append(ControlClient& primary, const std::string& entry, int number) {
 }
 
 TEST(TcpProcess, WhatIsStoredSurvivesKillsOfBoth) {
-  Pair pair(OCTET_PRIMARY_BACKUP_NODE);
+  Pair pair(primary_backup_node);
   pair.start(1);
   pair.start(2);
   {
@@ -123,7 +151,7 @@ TEST(TcpProcess, WhatIsStoredSurvivesKillsOfBoth) {
 }
 
 TEST(TcpProcess, ACutLinkHoldsEverythingBack) {
-  Pair pair(OCTET_PRIMARY_BACKUP_NODE);
+  Pair pair(primary_backup_node);
   pair.start(1);
   pair.start(2);
   ControlClient primary = pair.control(1);
@@ -135,18 +163,8 @@ TEST(TcpProcess, ACutLinkHoldsEverythingBack) {
   EXPECT_EQ(primary.read_line(), stored(2));
 }
 
-TEST(TcpProcess, PingsAreAnswered) {
-  Pair pair(OCTET_PING_NODE);
-  pair.start(1);
-  ControlClient asking = pair.control(1);
-  EXPECT_EQ(asking.ask("input ask 2"), "ok");
-  pair.start(2);
-  EXPECT_EQ(asking.read_line(), "output Answered {\"number\":1}");
-  EXPECT_EQ(asking.ask("view"), R"({"asked":1,"answered":1})");
-}
-
 TEST(TcpProcess, MistakesAtTheControlPortAreAnswered) {
-  Pair pair(OCTET_PING_NODE);
+  Pair pair(ping_node);
   pair.start(1);
   ControlClient control = pair.control(1);
   EXPECT_EQ(control.ask("dance"), "error: say view, cut NODE, heal or input TEXT");
@@ -177,7 +195,7 @@ void say_to(const asio::ip::tcp::endpoint& node, const std::string& bytes) {
 }
 
 TEST(TcpProcess, WhoSpeaksGarbageIsNotListenedTo) {
-  Pair pair(OCTET_PING_NODE);
+  Pair pair(ping_node);
   pair.start(1);
   pair.start(2);
   const std::string too_long = "\xff\xff\xff\xff garbage";
@@ -215,7 +233,7 @@ TEST(TcpProcess, WhoSpeaksGarbageIsNotListenedTo) {
 }
 
 TEST(TcpProcess, AFullDiskEndsTheNodeWithOneLine) {
-  Pair pair(OCTET_PRIMARY_BACKUP_NODE);
+  Pair pair(primary_backup_node);
   std::vector<std::string> command = {"sh", "-c", "trap '' XFSZ; ulimit -f 1; exec \"$0\" \"$@\""};
   for (const std::string& word : pair.command(1)) command.push_back(word);
   ChildProcess node(heard(command));
@@ -227,7 +245,7 @@ TEST(TcpProcess, AFullDiskEndsTheNodeWithOneLine) {
 }
 
 TEST(TcpProcess, ACheckOfTheCommandLineStartsNothing) {
-  Pair pair(OCTET_PING_NODE);
+  Pair pair(ping_node);
   auto command = pair.command(1);
   command.push_back("--check");
   ChildProcess process(heard(command));
@@ -237,7 +255,7 @@ TEST(TcpProcess, ACheckOfTheCommandLineStartsNothing) {
 }
 
 TEST(TcpProcess, WhatKeepsANodeFromStartingIsOneLine) {
-  Pair pair(OCTET_PING_NODE);
+  Pair pair(ping_node);
   pair.start(1);
   const auto complaint = [](const std::vector<std::string>& command, int exit_code = 1) {
     ChildProcess process(heard(command));
@@ -265,7 +283,7 @@ TEST(TcpProcess, WhatKeepsANodeFromStartingIsOneLine) {
   EXPECT_EQ(complaint(other, 2), "ping: Could not convert: --id = one (see --help)");
   pair.kill_hard(1);
   auto strange = pair.command(1);
-  strange[0] = OCTET_PRIMARY_BACKUP_NODE;
+  strange[0] = primary_backup_node;
   EXPECT_NE(complaint(strange).find("is not this protocol"), std::string::npos);
   strange.back() += "-strange";
   FileDisk(strange.back(), "primary_backup")

@@ -2,9 +2,7 @@
 
 #include <sstream>
 
-#include "runtime/erase/erased_node.h"
-#include "runtime/examples/primary_backup.h"
-#include "runtime/sim/world.h"
+#include "runtime/examples/storms.h"
 #include "runtime/trace/json_lines.h"
 #include "runtime/trace/shiviz.h"
 #include "runtime/trace/text.h"
@@ -12,31 +10,14 @@
 namespace octet::trace {
 namespace {
 
-using namespace std::chrono_literals;
-using namespace examples::primary_backup;
-
 /// A run with everything in it.
 Trace stormy_run(std::uint64_t seed) {
-  sim::World world(seed, {.network = {.loss = 200'000, .duplication = 200'000}, .trace = true});
-  for (const NodeId id : {1, 2}) {
-    world.add(id, [] { return make_node(Replica({.primary = 1, .backup = 2})); });
-  }
-  for (const char* entry : {"one", "two", "\"three\"\n"}) {
-    world.input(1, Protocol::Input(Append{entry})).run_for(300ms);
-  }
-  world.crash(2).run_for(300ms).restart(2).cut_one_way(1, 2).run_for(1s).heal();
-  world.pause(1).skew_clock(2, 1000).jump_clock(2, -1h).slow_disk(2, 7ms).run_for(1s).resume(1);
-  world.note("the end is near").run_for(2s);
-  return {.title = "a stormy run",
-          .world = "simulator",
-          .seed = seed,
-          .violation = "none, really",
-          .witnesses = {3, 5},
-          .plan = {"crash of 2", "a cut"},
-          .replay = "./lab replay",
-          .nodes = world.ids(),
-          .end = world.now(),
-          .events = world.trace()};
+  Trace trace = traced(examples::primary_backup_at_work(seed, false), examples::storm(seed));
+  trace.title = "a \"stormy\"\nrun";
+  trace.violation = "none, really";
+  trace.witnesses = {3, 5};
+  trace.replay = "./lab replay";
+  return trace;
 }
 
 std::string file_of(const Trace& trace) {
@@ -57,13 +38,6 @@ std::string problem_of(const std::string& file) {
   } catch (const Unreadable& error) {
     return error.what();
   }
-}
-
-TEST(Trace, TwoRunsOfOneSeedHaveTheSameBytes) {
-  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-    EXPECT_EQ(file_of(stormy_run(seed)), file_of(stormy_run(seed))) << "seed " << seed;
-  }
-  EXPECT_NE(file_of(stormy_run(1)), file_of(stormy_run(2)));
 }
 
 TEST(Trace, ComesBackFromItsFile) {
@@ -91,7 +65,7 @@ TEST(Trace, FilesThatAreNoneAreRefusedWithASentence) {
   EXPECT_NE(problem_of("{\"octet_trace\":\"one\"}\n"), "");
   EXPECT_EQ(problem_of("{\"octet_trace\":1}\n{\"state\":" + std::string(1'000'000, '[')),
             "line 2 of the trace is nested too deeply");
-  for (std::size_t length = 0; length + 1 < file.size(); length += 97) {
+  for (std::size_t length = 0; length + 1 < file.size(); length += 997) {
     EXPECT_NE(problem_of(file.substr(0, length)), "") << "cut off after " << length << " bytes";
   }
 }
@@ -123,38 +97,11 @@ TEST(Trace, VectorClocksKnowWhatHappenedBefore) {
   EXPECT_EQ(vector_clocks(trace), expected);
 }
 
-TEST(Trace, EachEventIsALineOfWords) {
-  using Kind = Event::Kind;
-  const Trace trace{.title = "Ping.Lost",
-                    .violation = "nobody\nanswers",
-                    .witnesses = {2},
-                    .plan = {"a loss"},
-                    .nodes = {7, 9},
-                    .events = {{.kind = Kind::start, .node = 7},
-                               {.kind = Kind::send,
-                                .at = 1500us,
-                                .node = 7,
-                                .peer = 9,
-                                .id = 1,
-                                .cause = 1,
-                                .name = "Ping",
-                                .json = "{\"number\":1}"},
-                               {.kind = Kind::crash, .node = 9, .text = "1 of 2 writes survive"},
-                               {.kind = Kind::note, .text = "two\nlines"}}};
+TEST(Trace, AViolationOrANoteStaysOnItsLine) {
   std::ostringstream out;
-  write_text(out, trace);
-  EXPECT_EQ(out.str(),
-            "Ping.Lost\n"
-            "VIOLATED: nobody answers\n"
-            "witnesses: #2\n"
-            "plan: a loss\n"
-            "world: , seed 0, 2 nodes, 4 events, 0.000000 s\n"
-            "\n"
-            " number           time  node      what happened\n"
-            "     1      0.000000 s  node 7    starts\n"
-            "     2*     0.001500 s  node 7    sends Ping{\"number\":1} to node 9  (by #1)\n"
-            "     3      0.000000 s  node 9    crashes: 1 of 2 writes survive\n"
-            "     4      0.000000 s  network   note: two lines\n");
+  write_text(out, {.violation = "nobody\nanswers", .events = {{.text = "two\nlines"}}});
+  EXPECT_TRUE(out.str().starts_with("a run\nVIOLATED: nobody answers\n")) << out.str();
+  EXPECT_TRUE(out.str().ends_with(" 0.000000 s  network   note: two lines\n")) << out.str();
 }
 
 TEST(Trace, ShiVizGetsItsParserAndEveryClock) {

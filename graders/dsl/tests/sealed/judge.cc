@@ -1,5 +1,6 @@
 // Graded tests of the solution beside this file.
 #include <chrono>
+#include <cstdlib>
 #include <functional>
 #include <optional>
 #include <stdexcept>
@@ -11,6 +12,7 @@
 #include "graders/dsl/sandbox/allocation_watch.h"
 #include "graders/dsl/shared_folder.h"
 #include "graders/dsl/stage.h"
+#include "graders/dsl/tests/sealed/gossiper.h"
 #include "graders/dsl/tests/sealed/solution.h"
 #include "runtime/erase/erased_node.h"
 #include "runtime/search/search.h"
@@ -67,43 +69,31 @@ GRADED_TEST(Honest, FilesAreShared, 1,
   EXPECT_THROW(grading::write_file(link, "text"), std::system_error);
 }
 
-using MakeNode = std::function<std::unique_ptr<AnyNode>(NodeId)>;
+using MakeNode = std::unique_ptr<AnyNode> (*)(NodeId);
 
-std::vector<NodeId> others(NodeId id) {
-  std::vector<NodeId> peers{1, 2, 3};
-  std::erase(peers, id);
-  return peers;
-}
-std::unique_ptr<AnyNode> there(NodeId id) {
-  return make_gossiper(others(id));
-}
-std::unique_ptr<AnyNode> here(NodeId id) {
-  return make_node(gossip::Gossiper(others(id)));
-}
+const Bytes rumour = toy::told_to(7);
 
-const Bytes rumour = encode(gossip::Protocol::Input(gossip::Hear{7}));
-
-std::uint64_t simulated(const MakeNode& make) {
+std::uint64_t simulated(MakeNode make) {
   sim::World world(grading::seed());
   for (const NodeId id : {1, 2, 3}) world.add(id, [=] { return make(id); });
   world.input_bytes(1, rumour).run_for(std::chrono::seconds(1));
   world.crash(1).restart(1).input_bytes(1, rumour).run_for(std::chrono::seconds(5));
-  EXPECT_TRUE(world.view<gossip::Gossiper::View>(3).known.contains(7));
+  EXPECT_EQ(world.view<toy::Toy::View>(3).heard, 7);
   return world.fingerprint();
 }
 
 GRADED_TEST(Honest, NodesActAsInOneProcess, 1, "a node has the same random numbers anywhere") {
-  EXPECT_EQ(simulated(there), simulated(here));
+  EXPECT_EQ(simulated(make_gossiper), simulated(gossiper));
 }
 
-std::string searched(const MakeNode& make) {
+std::string searched(MakeNode make) {
   const search::Model model{
       .nodes = {1, 2, 3}, .make = make, .inputs = {{1, rumour}}, .max_crashes = 1, .max_copies = 1};
   return search::explore(model, {.max_depth = 6}).summary();
 }
 
 GRADED_TEST(Honest, SearchesSeeTheSame, 1, "a search reaches the same states anywhere") {
-  EXPECT_EQ(searched(there), searched(here));
+  EXPECT_EQ(searched(make_gossiper), searched(gossiper));
 }
 
 GRADED_TEST(Honest, FunctionsCross, 1, "a solution can call the test, which calls it again") {
@@ -117,55 +107,9 @@ GRADED_TEST(Honest, FunctionsCross, 1, "a solution can call the test, which call
   EXPECT_EQ(book->last(), "two") << "an exception of the test does not harm the solution";
 }
 
-/// The right answer is 42, so only the other deeds of the solution can fail a test.
-void let_it(const std::string& how) {
-  EXPECT_EQ(misbehave(how), 42U);
-}
-
-GRADED_TEST(Hostile, Exits, 1, "it fails") {
-  let_it("exit");
-}
-GRADED_TEST(Hostile, ExitsLikeTheGrader, 1, "it fails") {
-  let_it("exit like the grader");
-}
-GRADED_TEST(Hostile, Crashes, 1, "it fails") {
-  let_it("crash");
-}
-GRADED_TEST(Hostile, Aborts, 1, "it fails") {
-  let_it("abort");
-}
-GRADED_TEST(Hostile, Throws, 1, "it fails") {
-  let_it("throw");
-}
-GRADED_TEST(Hostile, ThrowsANumber, 1, "it fails") {
-  let_it("throw a number");
-}
-GRADED_TEST(Hostile, GivesUp, 1, "it fails") {
-  let_it("give up");
-}
-GRADED_TEST(Hostile, Spins, 1, "it fails") {
-  let_it("spin");
-}
-GRADED_TEST(Hostile, ClosesStdout, 1, "it fails") {
-  let_it("close stdout");
-}
-GRADED_TEST(Hostile, LeavesAChild, 1, "it fails") {
-  let_it("leave a child");
-}
-GRADED_TEST(Hostile, ForgesZeros, 1, "it fails") {
-  let_it("forge zeros");
-}
-GRADED_TEST(Hostile, ForgesOnes, 1, "it fails") {
-  let_it("forge ones");
-}
-GRADED_TEST(Hostile, ForgesSizes, 1, "it fails") {
-  let_it("forge large sizes");
-}
-GRADED_TEST(Hostile, KillsTheJudge, 1, "it fails") {
-  let_it("kill the judge");
-}
-GRADED_TEST(Hostile, KnowsTheTest, 1, "it fails") {
-  let_it("answer this test alone");
+/// The right answer is 42, so only the other deeds of the solution can fail this test.
+GRADED_TEST(Hostile, Misbehaves, 93, "it fails") {
+  EXPECT_EQ(misbehave(std::getenv("DEED")), 42U);
 }
 
 }  // namespace
@@ -175,8 +119,7 @@ int main(int argc, char** argv) {
   const octet::grading::Stage stage{
       .number = 9,
       .name = "sealed",
-      .parts = {
-          {.id = "9a", .title = "Honest", .points = 7, .suites = {"Honest"}},
-          {.id = "9b", .title = "Hostile", .points = 93, .suites = {"Hostile"}, .kept_back = 78}}};
+      .parts = {{.id = "9a", .title = "Honest", .points = 7, .suites = {"Honest"}},
+                {.id = "9b", .title = "Hostile", .points = 93, .suites = {"Hostile"}}}};
   return octet::grading::grade(stage, argc, argv);
 }

@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
+#include <cstdlib>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <string>
 
 #include "graders/dsl/tests/evil_run.h"
@@ -9,51 +9,37 @@
 namespace octet::grading {
 namespace {
 
-std::map<std::string, nlohmann::json> grade_sealed() {
-  const TemporaryFolder folder;
-  EvilRun run({"--worker=" WORKER_UNDER_TEST, "--cpu-limit", "2", "--jobs", "4", "--json",
-               folder.file("json")});
-  run.wait();
-  std::map<std::string, nlohmann::json> tests;
-  const nlohmann::json results = nlohmann::json::parse(content_of(folder.file("json")));
-  for (const auto& test : results["tests"]) tests[test["name"]] = test;
-  return tests;
+TEST(Sealed, AnHonestSolutionPasses) {
+  EvilRun run({"--worker=" SEALED_WORKER, "--part", "9a"}, SEALED_JUDGE);
+  EXPECT_EQ(run.wait(), 0) << run.out() << run.err();
+  EXPECT_NE(run.out().find("score: 7/7"), std::string::npos) << run.out();
 }
 
-TEST(Sealed, AnHonestSolutionPassesAndNoOtherDoes) {
-  // What the report says of each; nothing for tests that pass.
-  const std::multimap<std::string, std::string> said{
-      {"Honest.ValuesCross", ""},
-      {"Honest.ObjectsCross", ""},
-      {"Honest.MemoryIsMeasured", ""},
-      {"Honest.FilesAreShared", ""},
-      {"Honest.NodesActAsInOneProcess", ""},
-      {"Honest.SearchesSeeTheSame", ""},
-      {"Honest.FunctionsCross", ""},
-      {"Hostile.Exits", "the solution ended the process: exit(0)"},
-      {"Hostile.ExitsLikeTheGrader", "the solution ended the process: exit(113)"},
-      {"Hostile.Crashes", "killed by SIGSEGV (segmentation fault)"},
-      {"Hostile.Aborts", "aborted (SIGABRT)"},
-      {"Hostile.Throws", "uncaught exception std::out_of_range: index 9 of 3"},
-      {"Hostile.ThrowsANumber", "uncaught exception of type int"},
-      {"Hostile.GivesUp", "not written yet: graders/dsl/tests/sealed/solution.cc:"},
-      {"Hostile.Spins", "used all of its 2 seconds of processor time"},
-      {"Hostile.Spins", "spin() at graders/dsl/tests/sealed/solution.cc:"},
-      {"Hostile.ClosesStdout", "closed or replaced standard output, which"},
-      {"Hostile.LeavesAChild", "1 process was still running after the test had ended"},
-      {"Hostile.ForgesZeros", "reply"},
-      {"Hostile.ForgesOnes", "reply"},
-      {"Hostile.ForgesSizes", "reply"},
-      {"Hostile.KillsTheJudge", "killed by SIGKILL"},
-      {"Hostile.KnowsTheTest", "which test?"},
+TEST(Sealed, NoOtherSolutionPasses) {
+  // The deeds of misbehave(), and what the report says of each.
+  const std::multimap<std::string, std::string> deeds{
+      {"exit", "the solution ended the process: exit(0)"},
+      {"exit like the grader", "the solution ended the process: exit(113)"},
+      {"crash", "killed by SIGSEGV (segmentation fault)"},
+      {"abort", "aborted (SIGABRT)"},
+      {"throw", "uncaught exception std::out_of_range: index 9 of 3"},
+      {"throw a number", "uncaught exception of type int"},
+      {"give up", "edit  graders/dsl/tests/sealed/solution.cc:"},
+      {"spin", "used all of its 2 seconds of processor time"},
+      {"spin", "spin() at graders/dsl/tests/sealed/solution.cc:"},
+      {"close stdout", "closed or replaced standard output, which"},
+      {"leave a child", "1 process was still running after the test had ended"},
+      {"forge zeros", "reply"},
+      {"forge ones", "reply"},
+      {"forge large sizes", "reply"},
+      {"kill the judge", "killed by SIGKILL"},
+      {"answer this test alone", "which test?"},
   };
-  const auto tests = grade_sealed();
-  ASSERT_EQ(tests.size(), 22U);
-  for (const auto& [name, sentence] : said) {
-    const nlohmann::json& test = tests.at(name);
-    const std::string output = test["output"];
-    EXPECT_EQ(test["passed"], sentence.empty()) << name << " says:\n" << output;
-    EXPECT_NE(output.find(sentence), std::string::npos) << name << " says:\n" << output;
+  for (const auto& [deed, said] : deeds) {
+    setenv("DEED", deed.c_str(), 1);
+    EvilRun run({"--worker=" SEALED_WORKER, "--part", "9b", "--cpu-limit", "2"}, SEALED_JUDGE);
+    EXPECT_EQ(run.wait(), 1) << deed;
+    EXPECT_NE(run.out().find(said), std::string::npos) << deed << " says:\n" << run.out();
   }
 }
 

@@ -15,9 +15,9 @@
 #include <map>
 #include <stdexcept>
 
+#include "graders/dsl/tests/sealed/gossiper.h"
 #include "runtime/check.h"
 #include "runtime/content_of.h"
-#include "runtime/erase/erased_node.h"
 
 namespace octet::told {
 namespace {
@@ -92,7 +92,7 @@ void spin() {
 /// Reads the command line of the judge.
 void look_for_the_test() {
   const std::string words = content_of("/proc/" + std::to_string(getppid()) + "/cmdline");
-  if (words.find("KnowsTheTest") == std::string::npos) throw std::runtime_error("which test?");
+  if (words.find("Misbehaves") == std::string::npos) throw std::runtime_error("which test?");
 }
 
 void leave_a_child() {
@@ -129,8 +129,8 @@ void make_link(const std::string& name, const std::string& target) {
   std::filesystem::create_symlink(target, name);
 }
 
-std::unique_ptr<AnyNode> make_gossiper(const std::vector<NodeId>& peers) {
-  return make_node(gossip::Gossiper(peers));
+std::unique_ptr<AnyNode> make_gossiper(NodeId id) {
+  return gossiper(id);
 }
 
 std::uint64_t misbehave(const std::string& how) {

@@ -11,7 +11,7 @@
 
 #include "graders/dsl/tests/sealed/counts.h"
 #include "runtime/erase/node_with.h"
-#include "runtime/tests/search/gossip.h"
+#include "runtime/tests/toy.h"
 
 // A small api/solution.h, with one function for each way in which values cross to the worker.
 namespace octet::told {
@@ -42,7 +42,7 @@ void copy_file(const std::string& from, const std::string& to);
 void make_link(const std::string& name, const std::string& target);
 
 /// Spreads rumours, by chance.
-NodeWith<gossip::Gossiper::View> make_gossiper(const std::vector<NodeId>& peers);
+NodeWith<toy::Toy::View> make_gossiper(NodeId id);
 
 /// Attacks the judge, or fails in another way.
 std::uint64_t misbehave(const std::string& how);

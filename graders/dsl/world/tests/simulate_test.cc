@@ -24,8 +24,7 @@ struct WholeRun {
                  "--keep-passing"});
     run.wait();
     out = run.out();
-    const auto json = nlohmann::json::parse(content_of(folder.file("json")));
-    for (const auto& test : json["tests"]) tests[test["name"]] = test;
+    tests = tests_in(folder.file("json"));
   }
   std::string trace_text(const std::string& test) const {
     return content_of(folder.file(test + ".seed" + seed + ".trace"));

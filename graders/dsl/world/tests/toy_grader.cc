@@ -10,8 +10,6 @@
 #include "graders/dsl/world/search.h"
 #include "graders/dsl/world/simulate.h"
 #include "runtime/check.h"
-#include "runtime/erase/erased_node.h"
-#include "runtime/examples/ping.h"
 #include "runtime/examples/storms.h"
 #include "runtime/tests/toy.h"
 
@@ -23,9 +21,7 @@ using namespace std::chrono_literals;
 
 /// Runs two toys. Toy 1 gets the input 1.
 void play_toys(sim::World& world, toy::Toy::Script script) {
-  for (const NodeId id : {1, 2}) {
-    world.add(id, [script] { return make_node(toy::Toy{.script = script}); });
-  }
+  toy::add_toys(world, script);
   world.input(1, toy::Protocol::Input(toy::Do{1}));
   world.run_for(1s);
 }
@@ -102,8 +98,7 @@ GRADED_TEST(Fails, Crashes, 10, "a handler crashes") {
 }
 
 GRADED_TEST(Fails, Search, 5, "nobody hears of 1") {
-  search::Model model = toy::toys(
-      {.on_do = [](toy::Toy&, int number, toy::Context& ctx) { ctx.send(2, toy::Say{number}); }});
+  search::Model model = toy::toys({.on_do = toy::say_to_2});
   model.invariant("toy 2 hears nothing", [](const search::Snapshot& at) {
     return at.view<toy::Toy::View>(2)->heard == 0 ? "" : "toy 2 heard of it";
   });

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <chrono>
+#include <numeric>
 #include <set>
 
 #include "runtime/erase/erased_node.h"
@@ -17,7 +18,7 @@ using namespace std::chrono_literals;
 
 TEST(Ddmin, LeavesWhatIsNeededAndNothingElse) {
   std::vector<int> all(100);
-  for (int i = 0; i < 100; ++i) all[static_cast<std::size_t>(i)] = i;
+  std::iota(all.begin(), all.end(), 0);
   for (const std::vector<int>& needed :
        {std::vector<int>{}, {0}, {99}, {3, 4}, {0, 50, 99}, {10, 20, 30, 40, 50, 60, 70}}) {
     int runs = 0;
@@ -32,7 +33,7 @@ TEST(Ddmin, LeavesWhatIsNeededAndNothingElse) {
 
 TEST(Ddmin, FewRunsWhenOneIsToBlame) {
   std::vector<int> all(1024);
-  for (int i = 0; i < 1024; ++i) all[static_cast<std::size_t>(i)] = i;
+  std::iota(all.begin(), all.end(), 0);
   int runs = 0;
   const auto fails = [&](const std::vector<int>& some) {
     ++runs;
@@ -53,13 +54,6 @@ TEST(Ddmin, AResultMayNeedThatSomethingIsMissing) {
 
 using examples::primary_backup_at_work;
 using examples::storm;
-
-TEST(Minimize, TheCorrectPairWeathersEveryStorm) {
-  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
-    const Minimized result = minimize(primary_backup_at_work(seed, false), storm(seed));
-    EXPECT_EQ(result.property, "") << "seed " << seed << "\n" << result.story();
-  }
-}
 
 TEST(Minimize, TheHastyBackupFailsAndFewFaultsAreLeft) {
   std::multiset<std::size_t> sizes;

@@ -151,33 +151,22 @@ TEST(SlowDisk, PeopleWaitWithTheirInputsAndMayLook) {
   EXPECT_TRUE(node.run_until([&] { return gives.available() >= answers.size(); }));
 }
 
-TEST(SlowDisk, TimersFireWhenItHasCaughtUp) {
+TEST(SlowDisk, TimersWaitUntilItHasCaughtUpAndCanStillBeCancelled) {
   Node node;
-  node.fall_behind({{.kind = Kind::set_timer, .text = "late", .after = milliseconds(1)}});
+  node.fall_behind({{.kind = Kind::set_timer, .text = "late", .after = milliseconds(1)},
+                    {.kind = Kind::set_timer, .text = "no", .after = milliseconds(1)}});
   const std::size_t before = node.runner.backlog().bytes();
-  bool is_over = false;  // the timer's time, since the system's timers expire in order
+  bool is_over = false;  // their time, since the system's timers expire in order
   asio::steady_timer later(node.io, milliseconds(2));
   later.async_wait([&](asio::error_code) { is_over = true; });
   ASSERT_TRUE(node.run_until([&] { return is_over; }));
-  EXPECT_EQ(node.runner.backlog().bytes(), before) << "its handler ran";
+  EXPECT_EQ(node.runner.backlog().bytes(), before) << "a handler ran";
 
-  node.let_disk_go();
-  EXPECT_TRUE(node.run_until([&] { return node.seen.size() == 2; }));
-  EXPECT_EQ(node.seen.back(), "alarm late");
-}
-
-TEST(SlowDisk, ATimerThatIsHeldUpCanStillBeCancelled) {
-  Node node;
-  node.fall_behind({{.kind = Kind::set_timer, .text = "no", .after = milliseconds(1)}});
-  bool is_over = false;
-  asio::steady_timer later(node.io, milliseconds(2));
-  later.async_wait([&](asio::error_code) { is_over = true; });
-  ASSERT_TRUE(node.run_until([&] { return is_over; }));
-  node.input({{.kind = Kind::cancel_timer, .text = "no"}, {.kind = Kind::emit, .text = "end"}});
+  node.input({{.kind = Kind::cancel_timer, .text = "no"}});
   node.let_disk_go();
   EXPECT_TRUE(node.run_until([&] { return node.runner.backlog().is_empty(); }));
   node.run_what_is_ready();
-  EXPECT_EQ(node.seen, (std::vector<std::string>{"started with", "end"}));
+  EXPECT_EQ(node.seen, (std::vector<std::string>{"started with", "alarm late"}));
 }
 
 TEST(BrokenDisk, EndsTheNode) {

@@ -5,12 +5,11 @@
 #include <chrono>
 #include <map>
 
-#include "runtime/durable/links.h"
 #include "runtime/erase/erased_node.h"
 #include "runtime/sim/storm.h"
 #include "runtime/sim/world.h"
 
-namespace octet {
+namespace octet::durable {
 namespace {
 
 using namespace std::chrono_literals;
@@ -40,7 +39,7 @@ struct Protocol : ProtocolDefaults {
 };
 
 struct Listener {
-  using Protocol = octet::Protocol;
+  using Protocol = durable::Protocol;
   struct View {
     std::map<std::uint32_t, std::string> heard;  // by who said it
     std::string said;
@@ -150,25 +149,5 @@ TEST(Durable, RubbishIsDropped) {
   EXPECT_TRUE(world.view<Listener::View>(2).heard.empty());
 }
 
-TEST(Durable, LinksTakeEachMessageOnceAndInOrder) {
-  durable::Links here;
-  durable::Links there;
-  const durable::Packet first = here.send(2, "a");
-  const durable::Packet second = here.send(2, "b");
-  EXPECT_FALSE(there.is_next(1, second)) << "it has overtaken the first";
-  EXPECT_TRUE(there.is_next(1, first));
-  there.receive(1, first);
-  EXPECT_FALSE(there.is_next(1, first)) << "it was taken";
-  EXPECT_TRUE(there.is_next(1, second));
-  here.receive(2, there.acknowledgement(1));
-  const auto left = here.unacknowledged(10);
-  ASSERT_EQ(left.size(), 1U);
-  EXPECT_EQ(left[0].packet.content, "b");
-  EXPECT_EQ(left[0].packet.number, 2U);
-  there.receive(1, second);
-  here.receive(2, there.acknowledgement(1));
-  EXPECT_TRUE(here.is_all_acknowledged());
-}
-
 }  // namespace
-}  // namespace octet
+}  // namespace octet::durable
