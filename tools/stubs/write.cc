@@ -69,7 +69,7 @@ class Writer {
       for (const Function& function : interface_.functions_of(scope)) {
         const std::string entry = fmt::format("entry{}", count_++);
         code_ += place(function, header_);
-        code_ += fmt::format("constexpr sealed::HostedFunction {} = &sealed::{};\n", entry,
+        code_ += fmt::format("constexpr sealed::WorkerFunction {} = &sealed::{};\n", entry,
                              entry_of(scope, function));
         table_ += fmt::format("      {}::{},\n", scope.space, entry);
       }
@@ -78,8 +78,8 @@ class Writer {
     return fmt::format(
         "#include \"graders/dsl/sealed/worker.h\"\n#include \"{}\"\n\n{}\nnamespace octet::sealed "
         "{{\n"
-        "std::span<const HostedFunction> functions() {{\n"
-        "  static constexpr HostedFunction all[] = {{\n{}  }};\n  return all;\n}}\n}}\n",
+        "std::span<const WorkerFunction> functions() {{\n"
+        "  static constexpr WorkerFunction all[] = {{\n{}  }};\n  return all;\n}}\n}}\n",
         header_.include, code_, table_);
   }
 

@@ -47,10 +47,10 @@ asio::io_context& loop();
 void run_of_loop(OfLoop function, erase::Reader& arguments, erase::Writer& result);
 
 /// Decodes the arguments, calls one function of the solution, and encodes its result.
-using HostedFunction = void (*)(erase::Reader& arguments, erase::Writer& result);
+using WorkerFunction = void (*)(erase::Reader& arguments, erase::Writer& result);
 
 /// The table of this stage, without the functions of every node.
-std::span<const HostedFunction> functions();
+std::span<const WorkerFunction> functions();
 
 /// A node, and how to encode its view.
 struct WorkerNode {
