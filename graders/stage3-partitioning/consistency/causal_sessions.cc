@@ -10,10 +10,9 @@
 
 namespace octet::store::trial {
 
-CausalSessions::CausalSessions(sim::World& world, StoreCluster& store)
-    : world_(world), store_(store) {
-  world.always("a causal read shows all that its session depends on (3g.2)",
-               [this] { return problem(); });
+CausalSessions::CausalSessions(StoreCluster& store) : store_(store) {
+  store.check_each_end("a causal read shows all that its session depends on (3g.2)",
+                       [this](std::size_t request) { return end(request); });
 }
 
 CausalSessions::Id CausalSessions::open() {
@@ -66,32 +65,24 @@ std::size_t CausalSessions::write(Id session, Write write) {
 
 bool CausalSessions::is_free(Id session) const {
   const auto& request = sessions_[session].request;
-  return !request || world_.now() > store_.asked(*request).at + 2 * store_.settled();
-}
-
-std::string CausalSessions::problem() {
-  if (ended_ == store_.ended()) return "";
-  ended_ = store_.ended();
-  for (Id id = 0; id < sessions_.size(); ++id) {
-    const auto& request = sessions_[id].request;
-    if (!request || !store_.asked(*request).end) continue;
-    if (std::string problem = end(id); !problem.empty()) return problem;
-  }
-  return "";
+  return !request || store_.world().now() > store_.asked(*request).at + 2 * store_.settled();
 }
 
 /// A write that is Unknown or Failed is not in the session's past, since no session came back with
 /// it.
-std::string CausalSessions::end(Id id) {
-  Session& session = sessions_[id];
-  const Asked& asked = store_.asked(*std::exchange(session.request, {}));
+std::string CausalSessions::end(std::size_t request) {
+  const auto found = std::ranges::find(sessions_, std::optional(request), &Session::request);
+  if (found == sessions_.end()) return "";
+  Session& session = *found;
+  session.request.reset();
+  const Asked& asked = store_.asked(request);
   const auto write = std::exchange(session.write, {});
   if (const auto* stored = std::get_if<Stored>(&*asked.end)) {
     session.text = stored->session;
     session.past.insert(*write);
   }
   if (const auto* got = std::get_if<Got>(&*asked.end)) {
-    return show(id, std::get<Get>(asked.what).key, *got);
+    return show(static_cast<Id>(found - sessions_.begin()), std::get<Get>(asked.what).key, *got);
   }
   return "";
 }

@@ -16,7 +16,7 @@ namespace octet::store::trial {
 /// to fail; otherwise the run ends there (3g.2). No two writes of a run have the same value.
 class CausalSessions {
  public:
-  CausalSessions(sim::World& world, StoreCluster& store);
+  explicit CausalSessions(StoreCluster& store);
   CausalSessions(const CausalSessions&) = delete;
   CausalSessions& operator=(const CausalSessions&) = delete;
 
@@ -63,8 +63,7 @@ class CausalSessions {
   };
 
   std::size_t write(Id session, Write write);
-  std::string problem();
-  std::string end(Id id);
+  std::string end(std::size_t request);
   std::string show(Id id, const std::string& key, const Got& got);
   std::string what_is_missing(const Session& session, const std::string& key,
                               const Writes& shown) const;
@@ -73,9 +72,7 @@ class CausalSessions {
   Writes replacements_of(std::size_t write) const;
   std::string text_of(std::size_t write) const;
 
-  sim::World& world_;
   StoreCluster& store_;
-  std::size_t ended_ = 0;  // requests that had ended at the last look
   std::vector<Write> writes_;
   std::map<std::pair<std::string, std::string>, std::size_t> by_value_;  // and key
   std::vector<Session> sessions_;

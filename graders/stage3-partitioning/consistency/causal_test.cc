@@ -1,25 +1,18 @@
 #include <fmt/format.h>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/consistency/two_sides.h"
 
 /// What a session has seen stays visible to it (3g.2).
 namespace octet::store::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 using Id = CausalSessions::Id;
 
-/// Both sides have "old" values. Returns the session that wrote them.
-Id write_old(TwoSides& sides) {
+/// Both sides have "old" values.
+void write_old(TwoSides& sides) {
   const Id writer = sides.sessions.open();
-  for (const char* key : {"x", "y", "z"})
-    sides.write(writer, sides.here, key, std::string("old ") + key);
+  for (const std::string key : {"x", "y", "z"}) sides.write(writer, sides.here, key, "old " + key);
   sides.world.run_for(sides.store.repaired());
-  return writer;
 }
 
 /// A session that has seen the old x writes a new one, on the near side alone.
@@ -28,6 +21,13 @@ Id write_x(TwoSides& sides) {
   sides.read(writer, sides.here, "x");
   sides.write(writer, sides.here, "x", "new x");
   return writer;
+}
+
+/// A new session reads y at this node, and then tries to read x on the far side.
+void read_y_and_then_x(TwoSides& sides, NodeId node) {
+  const Id reader = sides.sessions.open();
+  sides.read(reader, node, "y");
+  sides.try_to_read(reader, sides.there, "x");
 }
 
 void own_writes(TwoSides& sides) {
@@ -47,9 +47,7 @@ void reads(TwoSides& sides) {
 
 void what_was_read_depends(TwoSides& sides) {
   sides.write(write_x(sides), sides.here, "y", "y, after x");
-  const Id reader = sides.sessions.open();
-  sides.read(reader, sides.here, "y");
-  sides.try_to_read(reader, sides.there, "x");
+  read_y_and_then_x(sides, sides.here);
 }
 
 void many_other_keys(TwoSides& sides) {
@@ -88,9 +86,7 @@ void a_deletion(TwoSides& sides) {
   sides.remove(writer, sides.here, "x");
   sides.write(writer, sides.there, "y", "y, after x is gone");
   sides.try_to_read(writer, sides.there, "x");
-  const Id reader = sides.sessions.open();
-  sides.read(reader, sides.there, "y");
-  sides.try_to_read(reader, sides.there, "x");
+  read_y_and_then_x(sides, sides.there);
   EXPECT_EQ(sides.read(watcher, sides.here, "x").values, Values());
   sides.try_to_read(watcher, sides.there, "x");
 }
@@ -141,9 +137,7 @@ void nodes_that_crash(TwoSides& sides) {
   sides.write(write_x(sides), sides.there, "y", "y, after x");
   sides.world.run_for(100ms);
   for (const NodeId node : sides.far) sides.world.crash(node).restart(node);
-  const Id reader = sides.sessions.open();
-  sides.read(reader, sides.there, "y");
-  sides.try_to_read(reader, sides.there, "x");
+  read_y_and_then_x(sides, sides.there);
 }
 
 /// The dependencies of a version move with it when copies are compared.
@@ -153,9 +147,7 @@ void copies_that_are_repaired(TwoSides& sides) {
   sides.write(write_x(sides), sides.there, "y", "y, after x");
   sides.world.restart(away).run_for(sides.store.repaired());
   sides.world.crash(sides.far.at(0));
-  const Id reader = sides.sessions.open();
-  sides.read(reader, sides.there, "y");
-  sides.try_to_read(reader, sides.there, "x");
+  read_y_and_then_x(sides, sides.there);
   sides.world.restart(sides.far.at(0));
 }
 
@@ -165,11 +157,9 @@ void copies_that_reads_repair(TwoSides& sides) {
   sides.world.crash(away);
   sides.write(write_x(sides), sides.there, "y", "y, after x");
   sides.world.restart(away);
-  sides.store.got(sides.store.get(sides.there, "y"));
+  sides.store.read(sides.there, "y");
   sides.world.run_for(sides.store.settled()).crash(sides.far.at(0));
-  const Id reader = sides.sessions.open();
-  sides.read(reader, sides.there, "y");
-  sides.try_to_read(reader, sides.there, "x");
+  read_y_and_then_x(sides, sides.there);
   sides.world.restart(sides.far.at(0));
 }
 
@@ -183,8 +173,8 @@ std::string key_beside(const StoreCluster& store, const std::string& key) {
 /// The dependencies of a version are kept in hints. The owners of y that the writer can reach are
 /// down.
 void stand_ins(World& world) {
-  StoreCluster store(world, {.nodes = 5, .partitions = 3, .config = with_quorums(1, 1, true)});
-  CausalSessions sessions(world, store);
+  StoreCluster store(world, {.nodes = 5, .partitions = 3, .reads = 1, .writes = 1, .sloppy = true});
+  CausalSessions sessions(store);
   const std::vector<NodeId> owners = store.owners("x");
   const NodeId here = store.others("x").front();
   const NodeId there = store.others("x").back();

@@ -1,15 +1,9 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/consistency/two_sides.h"
 
 /// When a causal read succeeds (3g.4).
 namespace octet::store::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
 using Id = CausalSessions::Id;
 
 /// All copies have the old values, and the near one also has a new x. The session depends on that.
@@ -29,7 +23,7 @@ void a_slow_copy_has_it(World& world) {
   const Id session = write_new(sides);
   world.heal();
   const NodeId slow = sides.near.front();
-  world.delay([=](const Envelope& message) { return message.from == slow; }, 50ms);
+  world.delay(sent_by(slow), 50ms);
   EXPECT_EQ(sides.read(session, sides.there, "x").values, Values{"new"});
 }
 
@@ -48,7 +42,7 @@ void no_copy_has_it(World& world) {
   const std::size_t read = sides.sessions.get(session, sides.there, "x");
   const Id other = sides.sessions.open();
   EXPECT_EQ(sides.read(other, sides.there, "x").values, Values{"old"});
-  EXPECT_EQ(sides.store.got(sides.store.get(sides.there, "x")).values, Values{"old"});
+  EXPECT_EQ(sides.store.read(sides.there, "x").values, Values{"old"});
   sides.store.wait(read);
   EXPECT_EQ(sides.read(session, sides.there, "y").values, Values{"y"});
   sides.write(session, sides.there, "x", "newest");
@@ -59,10 +53,8 @@ void no_copy_has_it(World& world) {
 
 /// The copy that is asked has the old value. It gets the new one before the request times out.
 void a_copy_learns_of_it(World& world) {
-  Config config = with_quorums(1, 1);
-  config.request_timeout = 30s;
-  StoreCluster store(world, {.nodes = 5, .config = config});
-  CausalSessions sessions(world, store);
+  StoreCluster store(world, {.nodes = 5, .reads = 1, .writes = 1, .request_timeout = 30s});
+  CausalSessions sessions(store);
   const std::vector<NodeId> owners = store.owners("x");
   const NodeId here = store.others("x").front();
   const NodeId there = store.others("x").back();
@@ -80,10 +72,8 @@ void a_copy_learns_of_it(World& world) {
 
 /// The session has seen two values. A read needs two copies, and each of them has one value.
 void copies_have_it_together(World& world) {
-  Config config = with_quorums(2, 1);
-  config.repair_interval = 1h;
-  StoreCluster store(world, {.nodes = 5, .config = config});
-  CausalSessions sessions(world, store);
+  StoreCluster store(world, {.nodes = 5, .writes = 1, .repair_interval = 1h});
+  CausalSessions sessions(store);
   const std::vector<NodeId> owners = store.owners("x");
   const std::vector<NodeId> others = store.others("x");
   const Id session = sessions.open();

@@ -1,13 +1,12 @@
 #pragma once
 
 #include <cstddef>
-#include <cstdint>
 #include <deque>
+#include <map>
 #include <set>
 #include <string>
-#include <vector>
 
-#include "graders/dsl/history/history.h"
+#include "graders/dsl/history/operation.h"
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
 
 namespace octet::store::trial {
@@ -17,32 +16,26 @@ namespace octet::store::trial {
 /// not checked.
 class StrongHistory {
  public:
-  StrongHistory(sim::World& world, const StoreCluster& store);
+  explicit StrongHistory(StoreCluster& store);
   StrongHistory(const StrongHistory&) = delete;
   StrongHistory& operator=(const StrongHistory&) = delete;
 
  private:
   struct Called {
-    std::size_t request;
     std::string key;
     grading::Operation operation;
-    bool counts = true;
   };
 
-  std::string problem();
   void see_calls();
-  std::string end(Called& called);
-  grading::History of_key(const std::string& key) const;
-  std::string problem_of(const std::string& key) const;
+  std::string end(std::size_t request);
+  grading::Operations of_key(const std::string& key) const;
   std::string_view keep(std::string text) { return texts_.emplace_back(std::move(text)); }
 
   const StoreCluster& store_;
-  std::size_t ended_ = 0;  // requests that had ended at the last look
-  std::size_t seen_ = 0;   // requests that had begun at the last look
+  std::size_t seen_ = 0;  // requests that had begun at the last look
   std::set<std::string> weakly_written_;
-  std::vector<Called> calls_;
-  std::vector<std::size_t> under_way_;  // the calls that are in flight
-  std::deque<std::string> texts_;       // the texts that operations refer to
+  std::map<std::size_t, Called> calls_;  // by request; without those that have Failed
+  std::deque<std::string> texts_;        // the texts that operations refer to
   std::size_t last_place_ = 0;
 };
 

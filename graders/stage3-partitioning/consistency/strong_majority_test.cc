@@ -1,18 +1,10 @@
 #include <fmt/format.h>
 
-#include <utility>
-
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/consistency/strong_history.h"
 
 /// Levels that a request cannot reach (3g.4).
 namespace octet::store::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// Writes until it succeeds, since a solution may have to wait for a lease to expire.
 void write_with_a_majority(StoreCluster& store, NodeId node) {
@@ -21,7 +13,7 @@ void write_with_a_majority(StoreCluster& store, NodeId node) {
         store.put(node, "x", fmt::format("newer, {}", attempt), {}, Level::strong);
     if (std::holds_alternative<Stored>(store.wait(write))) return;
   }
-  grading::fail(
+  fail(
       "a strong write must succeed when a majority of copies is reachable; 20 attempts have failed "
       "(3g.4)");
 }
@@ -44,9 +36,9 @@ void expect_no_success(StoreCluster& store, NodeId node) {
 void expect_weaker_levels(StoreCluster& store, NodeId node) {
   for (const Level level : {Level::eventual, Level::causal}) {
     const std::string key = level == Level::eventual ? "eventual" : "causal";
-    const std::string context = store.got(store.get(node, key, level)).context;
-    store.stored(store.put(node, key, key, context, level));
-    const Values values = store.got(store.get(node, key, level)).values;
+    const std::string context = store.read(node, key, level).context;
+    store.write(node, key, key, context, level);
+    const Values values = store.read(node, key, level).values;
     EXPECT_TRUE(values.empty() || values == Values{key});
   }
 }
@@ -57,13 +49,14 @@ void a_few_are_cut_off(World& world, std::size_t nodes, std::uint32_t copies) {
   StoreCluster store(world, {.nodes = nodes,
                              .partitions = static_cast<std::uint32_t>(nodes),
                              .copies = copies,
-                             .config = with_quorums(1, 1, true)});
-  const StrongHistory history(world, store);
+                             .reads = 1,
+                             .writes = 1,
+                             .sloppy = true});
+  const StrongHistory history(store);
   const NodeId outside = store.others("x").front();
   const NodeId other_side = store.others("x").back();
-  store.stored(store.put(outside, "x", "old", {}, Level::strong));
-  std::vector<NodeId> few = store.owners("x");
-  few.resize((copies - 1) / 2);
+  store.write(outside, "x", "old", {}, Level::strong);
+  std::vector<NodeId> few = first_of(store.owners("x"), (copies - 1) / 2);
   const NodeId owner = few.front();
   few.push_back(outside);
   world.cut_off(few);
@@ -72,45 +65,43 @@ void a_few_are_cut_off(World& world, std::size_t nodes, std::uint32_t copies) {
     expect_no_success(store, node);
     expect_weaker_levels(store, node);
   }
-  for (const std::string& value : store.got(store.get(owner, "x")).values) {
+  for (const std::string& value : store.read(owner, "x").values) {
     EXPECT_TRUE(value == "old" || value == "by a few")
         << "no write on this side has the value " << value;
   }
   world.heal().run_for(store.settled());
   write_with_a_majority(store, owner);
-  store.got(store.get(outside, "x", Level::strong));
+  store.read(outside, "x", Level::strong);
 }
 
 /// Two copies of four are on each side, and neither side knows what the other does.
 void two_halves(World& world) {
   StoreCluster store(
-      world, {.nodes = 7, .partitions = 7, .copies = 4, .config = with_quorums(1, 1, true)});
-  const StrongHistory history(world, store);
+      world, {.nodes = 7, .partitions = 7, .copies = 4, .reads = 1, .writes = 1, .sloppy = true});
+  const StrongHistory history(store);
   const std::vector<NodeId> sides = {store.owners("x").front(), store.owners("x").back()};
-  store.stored(store.put(sides.front(), "x", "old", {}, Level::strong));
+  store.write(sides.front(), "x", "old", {}, Level::strong);
   world.cut_off({store.owners("x").at(0), store.owners("x").at(1), store.others("x").front()});
   for (const NodeId node : sides) {
     store.wait(store.put(node, "x", fmt::format("by node {}", node.value), {}, Level::strong));
   }
   for (const NodeId node : sides) store.wait(store.get(node, "x", Level::strong));
   world.heal();
-  for (const NodeId node : sides) store.got(store.get(node, "x", Level::strong));
+  for (const NodeId node : sides) store.read(node, "x", Level::strong);
 }
 
 /// Weaker levels need all three copies here, and only two can be reached.
 void a_majority_is_enough(World& world) {
-  Config config = with_quorums(3, 3);
-  config.request_timeout = 10s;
-  StoreCluster store(world, {.nodes = 5, .config = config});
-  const StrongHistory history(world, store);
+  StoreCluster store(world, {.nodes = 5, .reads = 3, .writes = 3, .request_timeout = 10s});
+  const StrongHistory history(store);
   const NodeId node = store.others("x").front();
   world.isolate(store.owners("x").back());
   write_with_a_majority(store, node);
-  store.got(store.get(node, "x", Level::strong));
+  store.read(node, "x", Level::strong);
   // Now every solution knows which copies it can reach.
   const std::size_t read = store.get(node, "x", Level::strong);
   store.got(read);
-  EXPECT_LT(store.asked(read).ended_at - store.asked(read).at, config.request_timeout / 2)
+  EXPECT_LT(store.asked(read).ended_at - store.asked(read).at, store.config().request_timeout / 2)
       << "two copies are enough and answer at once, so a strong read must not wait for the third "
          "(3e.6)";
 }
@@ -118,9 +109,9 @@ void a_majority_is_enough(World& world) {
 GRADED_TEST(Strong, AMajorityOrNothing, 1,
             "a strong request needs a majority of the owners, whatever R and W are; without one it "
             "never succeeds (3g.4)") {
-  for (const auto& [nodes, copies] : {std::pair{5U, 3U}, std::pair{7U, 5U}, std::pair{7U, 4U}}) {
-    simulate({}, [=](World& world) { a_few_are_cut_off(world, nodes, copies); });
-  }
+  simulate({}, a_few_are_cut_off, 5U, 3U);
+  simulate({}, a_few_are_cut_off, 7U, 5U);
+  simulate({}, a_few_are_cut_off, 7U, 4U);
   simulate({}, two_halves);
   simulate({}, a_majority_is_enough);
 }

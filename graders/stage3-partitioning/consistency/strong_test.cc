@@ -3,43 +3,28 @@
 // too few copies. Then read about the causal level in causal_test.cc and causal_wait_test.cc.
 // levels_random_test.cc mixes all levels.
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage3-partitioning/consistency/links.h"
 #include "graders/stage3-partitioning/consistency/strong_history.h"
 
 /// Strong requests one after the other, some of which are cut short (3g.1).
 namespace octet::store::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
-
-/// R and W are 1 with sloppy quorums, which strong requests must not use. Copies are not compared.
-Config weak() {
-  Config config = with_quorums(1, 1, true);
-  config.repair_interval = 1h;
-  return config;
-}
-
-/// Three copies, and two nodes without one.
+/// Three copies, and two nodes without one. R and W are 1 with sloppy quorums, which strong
+/// requests must not use. Copies are not compared.
 struct Copies {
   explicit Copies(World& in) : world(in) {}
 
   World& world;
-  StoreCluster store{world, {.nodes = 5, .config = weak()}};
-  StrongHistory history{world, store};
+  StoreCluster store{world,
+                     {.nodes = 5, .reads = 1, .writes = 1, .sloppy = true, .repair_interval = 1h}};
+  StrongHistory history{store};
   NodeId a = store.owners("x").at(0);
   NodeId b = store.owners("x").at(1);
   NodeId c = store.owners("x").at(2);
   NodeId writer = store.others("x").at(0);
   NodeId reader = store.others("x").at(1);
 
-  void write(const std::string& value) {
-    store.stored(store.put(writer, "x", value, {}, Level::strong));
-  }
+  void write(const std::string& value) { store.write(writer, "x", value, {}, Level::strong); }
   std::size_t read(NodeId node) { return store.get(node, "x", Level::strong); }
 };
 
@@ -70,22 +55,17 @@ void read_here_and_there(Copies& copies, NodeId one, NodeId other, std::size_t m
   go_on(copies);
 }
 
-void a_write_is_cut_short(bool deletes, bool writer_reads, std::size_t of_the_write,
+void a_write_is_cut_short(World& world, bool deletes, bool writer_reads, std::size_t of_the_write,
                           std::size_t of_the_read) {
-  simulate({}, [=](World& world) {
-    Copies copies(world);
-    copies.write("old");
-    cut(world, {copies.a}, {copies.b, copies.c});
-    let_pass(world, copies.writer, {copies.b, copies.c}, of_the_write);
-    StoreCluster& store = copies.store;
-    store.wait(deletes ? store.del(copies.writer, "x", {}, Level::strong)
-                       : store.put(copies.writer, "x", "new", {}, Level::strong));
-    if (writer_reads) {
-      read_here_and_there(copies, copies.writer, copies.reader, of_the_read);
-    } else {
-      read_here_and_there(copies, copies.reader, copies.writer, of_the_read);
-    }
-  });
+  Copies copies(world);
+  auto& [_, store, history, a, b, c, writer, reader] = copies;
+  copies.write("old");
+  cut(world, {a}, {b, c});
+  let_pass(world, writer, {b, c}, of_the_write);
+  store.wait(deletes ? store.del(writer, "x", {}, Level::strong)
+                     : store.put(writer, "x", "new", {}, Level::strong));
+  if (writer_reads) return read_here_and_there(copies, writer, reader, of_the_read);
+  read_here_and_there(copies, reader, writer, of_the_read);
 }
 
 /// The writing node crashes in the middle. Then reads use different majorities.
@@ -122,8 +102,7 @@ void a_copy_is_behind(World& world) {
 /// Writes a value that reaches only this copy.
 void write_to_one(Copies& copies, NodeId copy, const std::string& value) {
   auto& [world, store, history, a, b, c, writer, reader] = copies;
-  std::vector<NodeId> others = {a, b, c};
-  std::erase(others, copy);
+  const std::vector<NodeId> others = without({a, b, c}, {copy});
   cut(world, {copy}, others);
   let_pass(world, writer, others, 1);
   store.wait(store.put(writer, "x", value, {}, Level::strong));
@@ -138,7 +117,7 @@ void an_answer_is_late(World& world, Duration by) {
   write_to_one(copies, b, "new");
   write_to_one(copies, a, "newer");
   cut(world, {a}, {b, c});
-  world.delay([&](const Envelope& message) { return message.from == a; }, by);
+  world.delay(sent_by(a), by);
   store.wait(copies.read(reader));
   world.heal().isolate(reader);
   cut(world, {a}, store.nodes());
@@ -175,7 +154,7 @@ void write_in_two_lives(World& world) {
   for (const NodeId late : {b, a}) {
     for (const NodeId away : {a, c, a}) {
       world.heal().isolate(away);
-      world.delay([late](const Envelope& message) { return message.from == late; }, 30ms);
+      world.delay(sent_by(late), 30ms);
       store.got(copies.read(reader));
     }
   }
@@ -203,25 +182,19 @@ GRADED_TEST(Strong, WhatIsShownStays, 1,
     for (const std::size_t of_the_write : {0U, 1U, 2U, 3U}) {
       for (const std::size_t of_the_read : {0U, 1U, 2U, 100U}) {
         for (const bool writer_reads : {false, true}) {
-          a_write_is_cut_short(deletes, writer_reads, of_the_write, of_the_read);
+          simulate({}, a_write_is_cut_short, deletes, writer_reads, of_the_write, of_the_read);
         }
       }
     }
   }
-  for (Duration after = 0ms; after <= 40ms; after += 2ms) {
-    simulate({}, [=](World& world) { a_writer_crashes(world, after); });
-  }
+  for (Duration after = 0ms; after <= 40ms; after += 2ms) simulate({}, a_writer_crashes, after);
   simulate({}, a_copy_is_behind);
   for (const std::size_t messages : {0U, 1U, 2U, 3U}) {
-    for (const bool writes : {false, true}) {
-      simulate({}, [=](World& world) { messages_are_lost(world, writes, messages); });
-    }
+    for (const bool writes : {false, true}) simulate({}, messages_are_lost, writes, messages);
   }
   simulate({}, values_are_equal);
   simulate({}, write_in_two_lives);
-  for (Duration by = 0ms; by <= 40ms; by += 2ms) {
-    simulate({}, [=](World& world) { an_answer_is_late(world, by); });
-  }
+  for (Duration by = 0ms; by <= 40ms; by += 2ms) simulate({}, an_answer_is_late, by);
 }
 
 }  // namespace

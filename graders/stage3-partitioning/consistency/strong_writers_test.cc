@@ -1,17 +1,12 @@
 #include <fmt/format.h>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage3-partitioning/consistency/links.h"
+#include <array>
+
 #include "graders/stage3-partitioning/consistency/strong_history.h"
 
 /// Concurrent strong writes (3g.1).
 namespace octet::store::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 using Requests = std::vector<std::size_t>;
 
@@ -21,19 +16,6 @@ std::vector<std::string> many_keys() {
   std::vector<std::string> keys;
   for (int i = 0; i < 15; ++i) keys.push_back(fmt::format("{}", i));
   return keys;
-}
-
-/// Three nodes with copies, and four without.
-struct Nodes {
-  NodeId a, b, c;
-  NodeId first, second, third, reader;
-};
-
-Nodes nodes_of(const StoreCluster& store) {
-  const std::vector<NodeId> owners = store.owners("0");
-  const std::vector<NodeId> others = store.others("0");
-  return {owners.at(0), owners.at(1), owners.at(2), others.at(0),
-          others.at(1), others.at(2), others.at(3)};
 }
 
 /// Values whose order differs from key to key.
@@ -62,20 +44,18 @@ void wait_for_all(StoreCluster& store, const Requests& requests) {
   for (const std::size_t request : requests) store.wait(request);
 }
 
-void mend(World& world, NodeId one, NodeId other) {
-  world.heal_one_way(one, other).heal_one_way(other, one);
-}
-
 /// The first write reaches only `a`, and the second only `c`. The third has read `a` and continues
 /// after the first two have been read. So it is later than the first, and concurrent with the
 /// second.
 void three_writers(World& world) {
-  Config config = with_quorums(1, 1);
-  config.request_timeout = 4s;
-  config.repair_interval = 1h;
-  StoreCluster store(world, {.nodes = 7, .config = config});
-  const StrongHistory history(world, store);
-  const auto [a, b, c, first, second, third, reader] = nodes_of(store);
+  StoreCluster store(
+      world, {.nodes = 7, .reads = 1, .writes = 1, .request_timeout = 4s, .repair_interval = 1h});
+  const StrongHistory history(store);
+  const std::vector<NodeId> owners = store.owners("0");
+  const std::vector<NodeId> others = store.others("0");
+  const auto [a, b, c] = std::array{owners[0], owners[1], owners[2]};
+  const auto [first, second, third, reader] =
+      std::array{others[0], others[1], others[2], others[3]};
   const std::size_t many = many_keys().size();
   for (const char* before : {"1", "2", "3"}) {
     Requests requests;
@@ -99,7 +79,7 @@ void three_writers(World& world) {
   world.run_for(50ms);
   cut(world, {reader}, {a});
   wait_for_all(store, read_all(store, reader));
-  mend(world, reader, a);
+  world.heal_one_way(reader, a).heal_one_way(a, reader);
   cut(world, {reader}, {c});
   wait_for_all(store, read_all(store, reader));
   world.heal();
@@ -110,8 +90,8 @@ void three_writers(World& world) {
 /// Nodes write in turn, two write at the same time, and one writes twice at the same time. What
 /// their clocks show does not matter.
 void writers_in_turn(World& world) {
-  StoreCluster store(world, {.nodes = 4, .config = with_quorums(1, 1)});
-  const StrongHistory history(world, store);
+  StoreCluster store(world, {.nodes = 4, .reads = 1, .writes = 1});
+  const StrongHistory history(store);
   world.jump_clock(store.nodes().front(), 1h).jump_clock(store.nodes().back(), -1h);
   int values = 0;
   const auto put = [&](NodeId node) {
@@ -120,15 +100,14 @@ void writers_in_turn(World& world) {
   for (const NodeId node : store.nodes()) {
     for (const NodeId other : store.nodes()) {
       for (int i = 0; i < 3; ++i) store.stored(put(node));
-      store.got(store.get(node, "x", Level::strong));
+      store.read(node, "x", Level::strong);
       store.stored(put(other));
-      EXPECT_EQ(store.got(store.get(node, "x", Level::strong)).values,
-                Values{fmt::format("{}", values)});
+      EXPECT_EQ(store.read(node, "x", Level::strong).values, Values{fmt::format("{}", values)});
       wait_for_all(store, {put(node), put(other), store.get(node, "x", Level::strong)});
-      store.got(store.get(node, "x", Level::strong));
+      store.read(node, "x", Level::strong);
       for (int i = 0; i < 3; ++i) store.stored(put(node));
-      store.stored(store.del(other, "x", {}, Level::strong));
-      EXPECT_EQ(store.got(store.get(node, "x", Level::strong)).values, Values());
+      store.remove(other, "x", {}, Level::strong);
+      EXPECT_EQ(store.read(node, "x", Level::strong).values, Values());
     }
   }
 }
@@ -141,17 +120,17 @@ void levels_in_turn(World& world) {
   const NodeId last = store.nodes().back();
   for (const NodeId node : store.nodes()) {
     const std::string key = fmt::format("key of {}", node.value);
-    store.stored(store.put(first, key, "a"));
-    store.stored(store.put(last, key, "b"));
+    store.write(first, key, "a");
+    store.write(last, key, "b");
     for (const char* value : {"c", "", "d"}) {
-      store.stored(store.put(node, key, value, {}, Level::strong));
-      EXPECT_EQ(store.got(store.get(last, key)).values, Values{value})
+      store.write(node, key, value, {}, Level::strong);
+      EXPECT_EQ(store.read(last, key).values, Values{value})
           << "a strong write replaces everything (3g.1)";
-      EXPECT_EQ(store.got(store.get(last, key, Level::strong)).values, Values{value});
+      EXPECT_EQ(store.read(last, key, Level::strong).values, Values{value});
     }
-    const Got got = store.got(store.get(node, key, Level::strong));
-    store.stored(store.put(first, key, "e", got.context));
-    EXPECT_EQ(store.got(store.get(last, key)).values, Values{"e"})
+    const Got got = store.read(node, key, Level::strong);
+    store.write(first, key, "e", got.context);
+    EXPECT_EQ(store.read(last, key).values, Values{"e"})
         << "a write with the context of a strong read replaces what that has seen (3e.4)";
   }
 }

@@ -14,8 +14,8 @@ struct TwoSides {
   explicit TwoSides(sim::World& in) : world(in) {}
 
   sim::World& world;
-  StoreCluster store{world, {.nodes = 5, .config = with_quorums(1, 1)}};
-  CausalSessions sessions{world, store};
+  StoreCluster store{world, {.nodes = 5, .reads = 1, .writes = 1}};
+  CausalSessions sessions{store};
   std::vector<NodeId> near = {store.owners("").at(0), store.others("").at(0)};
   std::vector<NodeId> far = {store.owners("").at(1), store.owners("").at(2),
                              store.others("").at(1)};

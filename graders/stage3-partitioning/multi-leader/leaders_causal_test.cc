@@ -1,18 +1,11 @@
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
 
 /// In causal mode no leader shows an effect without its cause (3d.4). leaders_watch.h checks that
 /// after every event. These tests bring messages into an order that provokes the mistake.
 namespace octet::multi_leader::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
 
 /// A Set or an Add, with a name that no other write has.
 void write(Group& group, NodeId at, const std::string& name, bool is_set) {
@@ -98,22 +91,22 @@ GRADED_TEST(
     MultiLeader, NoEffectWithoutItsCause, 1,
     "with Config::causal, no leader shows a write before the writes that caused it (3d.4)") {
   for (const Topology& topology : {line(2), mesh(3), ring(4), mesh(4), line(4)}) {
-    simulate({.options = limited}, [&](World& world) {
+    simulate(once, [&](World& world) {
       Group group(world, topology, {.causal = true});
       for (int round = 0; round < 8; ++round) {
         follow_each_other(world, group, round, round % 3 == 0);
       }
     });
   }
-  simulate({.options = limited}, [](World& world) {
+  simulate(once, [](World& world) {
     Group group(world, mesh(3), {.causal = true, .sync_interval = 1min});
     for (int round = 0; round < 4; ++round) follow_each_other(world, group, round, false, 2h);
   });
-  simulate({.options = limited}, [](World& world) {
+  simulate(once, [](World& world) {
     Group group(world, mesh(4), {.causal = true});
     for (int round = 0; round < 6; ++round) have_two_causes(world, group, round);
   });
-  simulate({.options = limited}, [](World& world) {
+  simulate(once, [](World& world) {
     Group group(world, mesh(3), {.causal = true});
     for (int round = 0; round < 20; ++round) crash_with_both(world, group, round);
   });

@@ -1,26 +1,13 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
 
 /// Which of several writes to a key wins (3d.3).
 namespace octet::multi_leader::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
-
-/// From now on all messages of this leader are delayed.
-void hear_late(Group& group, NodeId id) {
-  group.delay([id](const Envelope& message) { return message.from == id; }, 600ms);
-}
-
 /// Isolated leaders all write the same keys. For some keys they write different numbers of times,
 /// so that logical times are earlier, later and equal.
 void write_concurrently(World& world, Group& group) {
-  world.drop([](const Envelope&) { return true; });
+  world.drop(every_message);
   for (const std::string key : {"x", "y", "z"}) {
     for (const NodeId id : group.leaders()) group.set(id, key);
   }
@@ -37,7 +24,7 @@ View agreed_upon(World& world, const Topology& topology, std::size_t late) {
   Group group(world, topology);
   world.run_for(300ms);
   write_concurrently(world, group);
-  hear_late(group, group[late]);
+  group.delay(sent_by(group[late]), 600ms);
   return group.expect_agreement(5s);
 }
 
@@ -45,7 +32,7 @@ GRADED_TEST(MultiLeader, TheOrderOfArrival, 1,
             "of concurrent writes to a key the same one wins at every leader, in whatever order "
             "they arrive (3d.1, 3d.3)") {
   for (const Topology& topology : {line(2), line(4), ring(4), star(5), mesh(4)}) {
-    simulate({.options = limited}, [&](World& world) {
+    simulate(once, [&](World& world) {
       std::vector<View> agreed;
       for (std::size_t late = 1; late < topology.leaders.size(); ++late) {
         World other(world.seed(), limited);
@@ -59,7 +46,7 @@ GRADED_TEST(MultiLeader, TheOrderOfArrival, 1,
     });
   }
   // The second leader has seen the write of the first one, and the third has seen neither.
-  simulate({.options = limited}, [](World& world) {
+  simulate(once, [](World& world) {
     Group group(world, mesh(3));
     for (std::size_t turn = 0; turn < 6; ++turn) {  // all orders of the three ids
       const NodeId first = group[turn % 3];
@@ -115,7 +102,7 @@ GRADED_TEST(
     MultiLeader, WhoKnewTheOther, 1,
     "a write wins against every write that its leader had seen, whatever the clocks show (3d.3)") {
   for (const Topology& topology : {line(2), line(3), mesh(4)}) {
-    simulate({.options = limited}, [&](World& world) {
+    simulate(once, [&](World& world) {
       Group group(world, topology);
       set_clocks(world, group);
       int round = 0;
@@ -134,7 +121,7 @@ GRADED_TEST(
       write_last(world, group, group[0], ++round);
     });
   }
-  simulate({.options = limited}, write_with_gaps);
+  simulate(once, write_with_gaps);
 }
 
 }  // namespace

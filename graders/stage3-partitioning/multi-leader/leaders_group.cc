@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
 #include "graders/dsl/text.h"
 #include "graders/dsl/world/steps.h"
 #include "runtime/erase/json.h"
@@ -12,7 +11,7 @@
 namespace octet::multi_leader::trial {
 namespace {
 
-const std::vector<NodeId>& add_leaders(sim::World& world, const Topology& topology,
+const std::vector<NodeId>& add_leaders(World& world, const Topology& topology,
                                        const Config& config) {
   for (const NodeId id : topology.leaders) {
     Config own = config;
@@ -62,7 +61,7 @@ std::string text_of(const View& view) {
   return grading::shortened(text, 300);
 }
 
-Group::Group(sim::World& world, Topology topology, Config config)
+Group::Group(World& world, Topology topology, Config config)
     : world_(world),
       topology_(std::move(topology)),
       config_(std::move(config)),
@@ -103,20 +102,16 @@ void Group::write(Writes::Number number) {
   world_.input(at, watch_.writes().input(number));
   watch_.look_now();
   if (!is_there(at) || watch_.shown(at)[number]) return;
-  grading::fail(fmt::format(
+  fail(fmt::format(
       "a write must take effect at once at its leader, but after {} leader {} shows {} (3d.1)",
       watch_.writes().text_of(number), at.value, text_of(view(at))));
 }
 
 void Group::wait_until_alike(NodeId one, NodeId other) {
   if (world_.run_until([&] { return view(one) == view(other); }, bound())) return;
-  grading::fail(fmt::format("leader {} and leader {} must show the same within {}, but {} (3d.1)",
-                            one.value, other.value, erase::duration_text(bound()),
-                            difference(one, view(one), other, view(other))));
-}
-
-View Group::expect_agreement() {
-  return expect_agreement(bound());
+  fail(fmt::format("leader {} and leader {} must show the same within {}, but {} (3d.1)", one.value,
+                   other.value, erase::duration_text(bound()),
+                   difference(one, view(one), other, view(other))));
 }
 
 View Group::expect_agreement(Duration within) {
@@ -124,7 +119,7 @@ View Group::expect_agreement(Duration within) {
       world_, [&] { return agree(); }, within, step);
   if (is_reached) world_.run_for(3 * config_.sync_interval);
   if (agree()) return view(leaders().front());
-  grading::fail(fmt::format(
+  fail(fmt::format(
       "all leaders must agree {} in a {}, but {}",
       is_reached ? "and stay so" : fmt::format("within {}", erase::duration_text(within)),
       topology_.name, disagreement()));
@@ -163,21 +158,17 @@ std::string Group::disagreement() const {
 
 void Group::heal() {
   world_.heal();
-  traffic_ = {};
   only_links_there_are();
 }
 
 void Group::only_links_there_are() {
-  world_.drop([this](const sim::Envelope& message) {
-    if (!topology_.are_linked(message.from, message.to)) return true;
-    ++traffic_.messages;
-    traffic_.bytes += message.bytes.size();
-    return false;
-  });
+  world_.drop(
+      [this](const Envelope& message) { return !topology_.are_linked(message.from, message.to); });
+  traffic_ = measure(world_);
 }
 
 sim::Filter Group::on_links(sim::Filter filter) const {
-  return [this, filter = std::move(filter)](const sim::Envelope& message) {
+  return [this, filter = std::move(filter)](const Envelope& message) {
     return topology_.are_linked(message.from, message.to) && filter(message);
   };
 }

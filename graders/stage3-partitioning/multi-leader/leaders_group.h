@@ -8,13 +8,12 @@
 
 #include "graders/stage3-partitioning/multi-leader/leaders_topology.h"
 #include "graders/stage3-partitioning/multi-leader/leaders_watch.h"
-#include "runtime/sim/world.h"
+#include "graders/stage3-partitioning/scenarios.h"
 #include "stage3-partitioning/api/solution.h"
 
 namespace octet::multi_leader::trial {
 
-/// Ten times the events of a normal run. It ends a run whose leaders never stop sending.
-inline const sim::WorldOptions limited = {.max_events = 100'000};
+using namespace partitioning::trial;
 
 /// Leaders in a world, their clients, and the links between them. Their views are checked after
 /// every event (leaders_watch.h). If a test waits for something that never comes, the world fails.
@@ -43,7 +42,7 @@ class Group {
 
   /// Runs until all leaders show the same and no write is missing, and checks that this lasts.
   /// Fails after the time limit of 3d.1, or after `within`. Returns what the leaders show.
-  View expect_agreement();
+  View expect_agreement() { return expect_agreement(bound()); }
   View expect_agreement(Duration within);
 
   /// Like the functions of the world, but only for messages on existing links.
@@ -56,11 +55,7 @@ class Group {
   void heal();
 
   /// What was sent over the links since the last heal().
-  struct Traffic {
-    std::uint64_t messages = 0;
-    std::uint64_t bytes = 0;
-  };
-  const Traffic& traffic() const { return traffic_; }
+  const Traffic& traffic() const { return *traffic_; }
   std::size_t links() const { return topology_.links.size(); }
   const Config& config() const { return config_; }
 
@@ -78,7 +73,7 @@ class Group {
   Topology topology_;
   Config config_;
   Watch watch_;
-  Traffic traffic_;
+  std::shared_ptr<const Traffic> traffic_;
 };
 
 /// {"values":{"x":"1"},"counters":{"hits":2}}.

@@ -1,16 +1,9 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
 
 /// Each update is applied once, however often it arrives, and whichever leader crashes (3d.2,
 /// 3d.5).
 namespace octet::multi_leader::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
 
 /// All leaders write, and many of their writes look alike.
 void write_alike(World& world, Group& group, int rounds) {
@@ -34,7 +27,7 @@ void expect_likes(Group& group, std::int64_t likes) {
 /// Checks how much the leaders send while nothing is new (3d.6).
 void expect_rest(World& world, const Group& group) {
   constexpr int intervals = 20;
-  const Group::Traffic before = group.traffic();
+  const Traffic before = group.traffic();
   world.run_for(intervals * group.config().sync_interval);
   const std::uint64_t messages = group.traffic().messages - before.messages;
   const std::uint64_t bytes = group.traffic().bytes - before.bytes;
@@ -50,7 +43,7 @@ GRADED_TEST(MultiLeader, ManyWays, 1,
             "an update counts once, however often it arrives, and leaders with nothing new send "
             "little (3d.2, 3d.6)") {
   for (const Topology& topology : {ring(3), ring(4), mesh(3), mesh(5)}) {
-    simulate({.options = limited}, [&](World& world) {
+    simulate(once, [&](World& world) {
       const std::size_t size = topology.leaders.size();
       Group group(world, topology, {.causal = size == 4, .sync_interval = size == 5 ? 2s : 100ms});
       group.duplicate([](const Envelope& each) { return each.bytes.size() % 2 == 0; }, 700ms);
@@ -64,7 +57,7 @@ GRADED_TEST(MultiLeader, ManyWays, 1,
       expect_rest(world, group);
     });
   }
-  simulate({.options = limited}, [](World& world) {
+  simulate(once, [](World& world) {
     Group group(world, ring(3));
     for (int i = 0; i < 300; ++i) group.set(group[i % 3], "key " + std::to_string(i));
     group.expect_agreement();
@@ -109,9 +102,8 @@ void restart_alone(World& world, Group& group, std::int64_t likes = 0) {
   const std::int64_t in_a_round = 2 * static_cast<std::int64_t>(group.size());
   write_alike(world, group, rounds);
   const View before = group.expect_agreement();
-  world.drop([](const Envelope&) { return true; });
-  for (const NodeId id : group.leaders()) world.crash(id);
-  for (const NodeId id : group.leaders()) world.restart(id);
+  world.drop(every_message);
+  lose_power(world, group.leaders());
   for (const NodeId id : group.leaders()) {
     EXPECT_EQ(group.view(id), before)
         << "leader " << id.value << " must show the same after a restart (3d.5)";
@@ -142,7 +134,7 @@ GRADED_TEST(MultiLeader, CrashesAnywhere, 1,
             "(3d.2, 3d.5)") {
   for (const bool causal : {false, true}) {
     for (const Topology& topology : {line(1), ring(3), line(4)}) {
-      simulate({.options = limited}, [=](World& world) {
+      simulate(once, [=](World& world) {
         Group group(world, topology, {.causal = causal});
         restart_alone(world, group);
       });
@@ -152,7 +144,7 @@ GRADED_TEST(MultiLeader, CrashesAnywhere, 1,
   for (const auto crash : {crash_while_writing, crash_while_hearing}) {
     for (const Topology& topology : {line(2), line(3), ring(4)}) {
       for (std::size_t effects = 0; effects < 6; ++effects) {
-        simulate({.options = limited}, [&](World& world) {
+        simulate(once, [&](World& world) {
           Group group(world, topology, {.causal = topology.leaders.size() == 3});
           for (const std::size_t place : {0U, 1U, 0U}) {
             crash(world, group, group[place], effects);

@@ -1,20 +1,13 @@
 #include <memory>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
 
 /// Several leaders during random faults.
 namespace octet::multi_leader::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
-
-/// Messages are lost, duplicated, and delayed by seconds.
-const sim::WorldOptions rough = {
+/// As `rough`, with more messages lost.
+const sim::WorldOptions stormy = {
     .network = {.loss = 50'000, .duplication = 100'000, .long_delay = 20'000, .longest_delay = 3s},
     .max_events = 500'000};
 
@@ -46,7 +39,7 @@ GRADED_TEST(MultiLeader, WhateverIsBroken, 1,
                              .drifts = 2,
                              .jumps = 2,
                              .slow_disks = 2};
-      simulate({.options = rough, .storm = storm, .runs = 2}, [&](World& world) {
+      simulate({.options = stormy, .storm = storm, .runs = 2}, [&](World& world) {
         Group group(world, random_graph(size, world.seed()), {.causal = causal});
         keep_writing(world, group, 60ms, 7s);
         world.run_for(8s);

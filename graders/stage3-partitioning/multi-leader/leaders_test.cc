@@ -3,17 +3,11 @@
 // (leaders_once_test.cc) and effects must not overtake their causes (leaders_causal_test.cc).
 // leaders_watch.h checks all leaders after every event.
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
 
 /// All leaders converge, however they are connected (3d.1, 3d.2).
 namespace octet::multi_leader::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// Topologies of 1 to 7 leaders.
 std::vector<Topology> topologies(std::uint64_t seed) {
@@ -51,7 +45,7 @@ GRADED_TEST(MultiLeader, AnyTopology, 1,
             "a write takes effect at once at its leader, and once at every other leader, in any "
             "connected topology (3d.1, 3d.2)") {
   for (std::size_t which = 0; which < topologies(0).size(); ++which) {
-    simulate({.options = limited}, [=](World& world) {
+    simulate(once, [=](World& world) {
       Group group(world, topologies(world.seed())[which], {.causal = which % 2 == 1});
       world.run_for(300ms);
       write_everywhere(world, group);
@@ -97,7 +91,7 @@ void lose_the_first(World& world) {
   Group group(world, line(2));
   for (int i = 0; i < 6; ++i) {
     world.run_for(500ms + i * 13ms);
-    world.drop([](const sim::Envelope&) { return true; });
+    world.drop(every_message);
     group.add(group[0], "hits");
     world.run_for(1ms);  // it was sent, and is lost
     group.heal();
@@ -111,7 +105,7 @@ void lose_the_first(World& world) {
 void lose_one_among_many(World& world) {
   Group group(world, line(2));
   world.run_for(330ms);
-  world.drop([](const sim::Envelope&) { return true; });
+  world.drop(every_message);
   group.set(group[0], "early");
   world.run_for(1ms);
   group.heal();
@@ -151,7 +145,7 @@ GRADED_TEST(
     "isolated leaders still take writes, and later every leader learns what it has missed (3d.1)") {
   for (const Topology& topology : {line(3), line(4), ring(5), mesh(4)}) {
     for (const Config& config : {Config{}, Config{.causal = true, .sync_interval = 30ms}}) {
-      simulate({.options = limited}, [=](World& world) {
+      simulate(once, [=](World& world) {
         Group group(world, topology, config);
         miss_each_other(world, group);
         const View shown = group.view(group.leaders().back());
@@ -164,9 +158,9 @@ GRADED_TEST(
   sim::WorldOptions lossy = limited;
   lossy.network.loss = 300'000;
   simulate({.options = lossy, .runs = 4}, write_with_losses);
-  simulate({.options = limited}, lose_the_first);
-  simulate({.options = limited}, lose_one_among_many);
-  simulate({.options = limited}, miss_a_dialogue);
+  simulate(once, lose_the_first);
+  simulate(once, lose_one_among_many);
+  simulate(once, miss_a_dialogue);
   grading::simulate_untraced(limited, miss_much);
 }
 

@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "graders/dsl/text.h"
 #include "runtime/check.h"
 #include "runtime/erase/json.h"

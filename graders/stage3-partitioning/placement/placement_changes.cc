@@ -11,14 +11,6 @@
 namespace octet::grading::placing {
 namespace {
 
-using Owners = std::map<std::string, NodeId>;
-
-Owners owners_of(const AnyPlacement& placement, const std::vector<std::string>& keys) {
-  Owners owners;
-  for (const std::string& key : keys) owners[key] = owner_of(placement, key);
-  return owners;
-}
-
 /// Each key that moved must have gone to `gainer`, or have belonged to `loser`.
 void expect_moves(const Owners& before, const Owners& after, std::optional<NodeId> gainer,
                   std::optional<NodeId> loser, const std::string& what) {

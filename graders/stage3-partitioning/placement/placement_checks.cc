@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <optional>
 #include <set>
 
 #include "graders/dsl/graded_test.h"
@@ -117,8 +116,7 @@ void expect_lists_of_different_nodes(const Kind& kind) {
     for (const std::size_t size : {4, 1, 2, 3, 5, 7}) {
       const std::vector<Member> members = some_members(random, size);
       const auto placement = placed(kind, hash, members);
-      for (const std::string& key : keys) {
-        const std::vector<NodeId> all = placement->preference_list(key, size);
+      for (const auto& [key, all] : lists_of(*placement, keys)) {
         for (const std::size_t nodes : {size, size - 1, std::size_t{0}, std::size_t{1},
                                         std::size_t{2}, size + 1, 10 * size, SIZE_MAX}) {
           expect_list(*placement, key, nodes, size, all);
@@ -130,12 +128,6 @@ void expect_lists_of_different_nodes(const Kind& kind) {
                           "is {}, without {} (3a.5)",
                           size, shown(key), text(all), text(member.id)));
         }
-        const NodeId owner = owner_of(*placement, key);
-        if (all[0] == owner) continue;
-        fail(
-            fmt::format("a list must begin with the owner, but the key {} belongs to {} and its "
-                        "list is {} (3a.5)",
-                        shown(key), text(owner), text(all)));
       }
     }
   });
@@ -143,14 +135,6 @@ void expect_lists_of_different_nodes(const Kind& kind) {
 
 bool contains(const std::vector<NodeId>& ids, NodeId id) {
   return std::ranges::find(ids, id) != ids.end();
-}
-
-NodeId owner_of(const AnyPlacement& placement, const std::string& key) {
-  const std::optional<NodeId> owner = placement.owner(key);
-  if (!owner)
-    fail(fmt::format("every key must have an owner, but the key {} has no owner (3a.2)",
-                     shown(key)));
-  return *owner;
 }
 
 Lists lists_of(const AnyPlacement& placement, const std::vector<std::string>& keys) {
@@ -189,8 +173,7 @@ std::unique_ptr<AnyPlacement> placed(const Kind& kind, const std::string& hash,
 }
 
 void with_every_hash(const std::function<void(const std::string&, Random&)>& check) {
-  for (std::size_t i = 0; i < all_hashes().size(); ++i) {
-    const std::string& hash = all_hashes()[i];
+  for (const std::string& hash : all_hashes()) {
     Random random(seed(), "members and keys for " + hash);
     try {
       check(hash, random);

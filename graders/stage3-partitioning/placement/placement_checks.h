@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "graders/dsl/graded_test.h"
 #include "graders/stage3-partitioning/placement/placement_cases.h"
 
 /// Rules for all placements, checked with every hash. Each function ends the test if a rule is
@@ -34,7 +35,19 @@ void expect_collisions_to_hurt_nobody(const Kind& kind);
 // Helpers.
 
 /// The owner of a key, which must have one.
-NodeId owner_of(const AnyPlacement& placement, const std::string& key);
+template <class Placement>
+NodeId owner_of(const Placement& placement, const std::string& key) {
+  if (const std::optional<NodeId> owner = placement.owner(key)) return *owner;
+  fail("every key must have an owner, but the key " + shown(key) + " has no owner (3a.2)");
+}
+
+using Owners = std::map<std::string, NodeId>;
+template <class Placement>
+Owners owners_of(const Placement& placement, const std::vector<std::string>& keys) {
+  Owners owners;
+  for (const std::string& key : keys) owners[key] = owner_of(placement, key);
+  return owners;
+}
 
 /// The preference lists of some keys. No list may be empty, and each must begin with the owner.
 using Lists = std::map<std::string, std::vector<NodeId>>;

@@ -12,8 +12,6 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage3-partitioning/placement/placement_cases.h"
-#include "graders/stage3-partitioning/placement/placement_checks.h"
 #include "graders/stage3-partitioning/placement/placement_shares.h"
 
 namespace octet::grading::placing {
@@ -68,17 +66,17 @@ GRADED_TEST(Modulo, SharesAreEvenAndNearlyAllMoves, 1,
   Random random(seed(), "modulo");
   const std::vector<NodeId> members = some_ids(random, 11);
   const std::vector<std::string> keys = users(random, 20'000);
-  const auto placement = placement::make_modulo(usual_hash);
-  for (std::size_t i = 0; i < 10; ++i) placement->add({members[i]});
-  const auto owner_of = [&](const std::string& key) { return placement->owner(key); };
+  const std::vector<Member> ten = equals({members.begin(), members.begin() + 10});
+  const auto placement = placed(modulo(), usual_hash, ten);
+  const Owners before = owners_of(*placement, keys);
   // A node's count is binomial with mean 2,000. By Chernoff's bound it is 20 % off with probability
   // below 2 exp(-2000 * 0.2^2 / 3) = 6e-12, any of ten below 1e-10.
-  expect_shares(owner_of, keys, equal_shares({members.begin(), members.begin() + 10}), 0.8, 1.2);
+  expect_shares(before, ten, 0.2);
   // With the greatest id it comes last. A key stays when its hash % 110 is below 10: 1 of 11. Of
   // 20,000 keys 1,818 are expected to, and 30 % more or less come with probability below
   // 2 exp(-1818 * 0.3^2 / 3) = 5e-24.
-  const double moved = moved_by([&] { placement->add({UINT32_MAX}); }, owner_of, keys);
-  expect_moved(moved, 1 - 1.3 / 11, 1 - 0.7 / 11,
+  placement->add({UINT32_MAX});
+  expect_moved(before, owners_of(*placement, keys), 1 - 1.3 / 11, 1 - 0.7 / 11,
                "an eleventh member with the greatest id is added");
 }
 

@@ -55,11 +55,25 @@ void expect_all_keys(const std::vector<Range>& ranges, const std::string& when) 
                   when, places(ranges)));
 }
 
-}  // namespace
-
-std::string text(const Range& range) {
+std::string with_epoch(const Range& range) {
   return fmt::format("{}, epoch {}", place(range), range.epoch);
 }
+
+void expect_later_epochs(const std::vector<Range>& before, const std::vector<Range>& after,
+                         const std::string& what) {
+  for (const Range& now : after) {
+    for (const Range& then : before) {
+      if (!overlap(now, then)) continue;
+      const bool has_changed = !is_same_place(now, then);
+      if (has_changed ? now.epoch > then.epoch : now.epoch == then.epoch) continue;
+      fail(fmt::format(
+          "{}: {}\nbecomes {},\nwhich must have {} (3a.7)", what, with_epoch(then), with_epoch(now),
+          has_changed ? "a later epoch" : "the same epoch, because it has not changed"));
+    }
+  }
+}
+
+}  // namespace
 
 /// A call, and what it must do.
 struct WatchedRanges::Change {
@@ -72,7 +86,8 @@ struct WatchedRanges::Change {
   std::function<bool(const std::vector<Range>& old, const std::vector<Range>& now)> holds;
 };
 
-WatchedRanges::WatchedRanges(NodeId first_owner) : map_(placement::make_range_map(first_owner)) {
+WatchedRanges::WatchedRanges(NodeId first_owner, Epochs epochs)
+    : map_(placement::make_range_map(first_owner)), epochs_(epochs) {
   const std::vector<Range> first = ranges();
   const Range all_keys = {.begin = {}, .end = {}, .owner = first_owner};
   if (first.size() == 1 && is_same_place(first[0], all_keys)) return;
@@ -133,6 +148,7 @@ void WatchedRanges::make(const Change& change) {
   }
   const std::vector<Range> after = ranges();
   expect_all_keys(after, "after " + change.call);
+  if (epochs_ == Epochs::checked) expect_later_epochs(before, after, change.call);
   const std::vector<Range> old = without(after, before);
   const std::vector<Range> now = without(before, after);
   if (change.is_possible ? change.holds(old, now) : old.empty() && now.empty()) return;
@@ -152,21 +168,7 @@ void WatchedRanges::look_up(const std::vector<std::string>& keys) const {
     const Range got = map_->range_of(key);
     if (is_in(key, got) && std::ranges::count(all, got) > 0) continue;
     fail(fmt::format("range_of({}) must be the range that has this key, but it is {} of{} (3a.7)",
-                     shown(key), text(got), places(all)));
-  }
-}
-
-void expect_later_epochs(const std::vector<Range>& before, const std::vector<Range>& after,
-                         const std::string& what) {
-  for (const Range& now : after) {
-    for (const Range& then : before) {
-      if (!overlap(now, then)) continue;
-      const bool has_changed = !is_same_place(now, then);
-      if (has_changed ? now.epoch > then.epoch : now.epoch == then.epoch) continue;
-      fail(fmt::format(
-          "{}: {}\nbecomes {},\nwhich must have {} (3a.7)", what, text(then), text(now),
-          has_changed ? "a later epoch" : "the same epoch, because it has not changed"));
-    }
+                     shown(key), with_epoch(got), places(all)));
   }
 }
 

@@ -11,15 +11,15 @@ namespace octet::grading::placing {
 
 using placement::Range;
 
-/// For example: ["a", "b") of node 3, epoch 4.
-std::string text(const Range& range);
-
 /// A RangeMap whose ranges are compared before and after every call. They must cover all keys, and
 /// only the ranges that the call names may change. A wrong call ends the test.
-/// expect_later_epochs() checks the epochs.
 class WatchedRanges {
  public:
-  explicit WatchedRanges(NodeId first_owner);
+  /// With `checked`, a changed range must have a later epoch than all ranges that were in its
+  /// place, and all other ranges must keep their epochs.
+  enum class Epochs { ignored, checked };
+
+  explicit WatchedRanges(NodeId first_owner, Epochs epochs = Epochs::ignored);
 
   void split(std::string_view at, NodeId upper_owner);
   void merge(std::string_view at);
@@ -37,11 +37,7 @@ class WatchedRanges {
   bool has_begin(std::string_view key) const;
 
   std::unique_ptr<placement::AnyRangeMap> map_;
+  Epochs epochs_;
 };
-
-/// Checks the epochs after one change. A changed range must have a later epoch than all ranges that
-/// were in its place. All other ranges must keep their epochs.
-void expect_later_epochs(const std::vector<Range>& before, const std::vector<Range>& after,
-                         const std::string& what);
 
 }  // namespace octet::grading::placing

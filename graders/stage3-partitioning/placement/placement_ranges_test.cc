@@ -1,13 +1,9 @@
-#include <fmt/format.h>
 
 #include <cstdint>
-#include <functional>
-#include <memory>
 #include <string>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage3-partitioning/placement/placement_cases.h"
 #include "graders/stage3-partitioning/placement/placement_ranges.h"
 
 namespace octet::grading::placing {
@@ -116,56 +112,23 @@ GRADED_TEST(Ranges, BytesDecide, 1,
   }
 }
 
-/// Makes changes one by one, and checks the epochs after each.
-class Epochs {
- public:
-  void split(const std::string& at, NodeId upper_owner) {
-    change("a split at " + shown(at), [&] { map_->split(at, upper_owner); });
-  }
-  void merge(const std::string& at) {
-    change("a merge at " + shown(at), [&] { map_->merge(at); });
-  }
-  void move(const std::string& begin, NodeId to) {
-    change("a move of " + shown(begin), [&] { map_->move(begin, to); });
-  }
-  void expect(std::size_t ranges) const {
-    if (map_->ranges().size() == ranges) return;
-    fail(fmt::format("there must be {} ranges, but there are {} (3a.11)", ranges,
-                     map_->ranges().size()));
-  }
-
- private:
-  void change(const std::string& what, const std::function<void()>& call) {
-    const std::vector<Range> before = map_->ranges();
-    call();
-    tell(what);
-    expect_later_epochs(before, map_->ranges(), what);
-  }
-
-  std::unique_ptr<placement::AnyRangeMap> map_ = placement::make_range_map(1);
-};
-
 GRADED_TEST(Ranges, EpochsRise, 1,
             "a changed range gets a later epoch than the ranges it was made of, and others keep "
             "theirs (3a.7)") {
-  Epochs map;
+  WatchedRanges map(1, WatchedRanges::Epochs::checked);
   map.split("m", 2);
   map.split("d", 3);  // now the upper one of the two at "m" is older
-  map.expect(3);
   map.merge("m");
   map.split("m", 2);
   map.split("t", 2);  // and now the lower one is
-  map.expect(4);
   map.merge("m");
   map.merge("d");
-  map.expect(2);
   tell("a range that is often moved is merged with one that is not");
   for (std::uint32_t owner = 10; owner < 20; ++owner) map.move("t", owner);
   map.merge("t");
   map.split("t", 30);
   for (std::uint32_t owner = 10; owner < 20; ++owner) map.move("", owner);
   map.merge("t");
-  map.expect(1);
   tell("the same ranges appear again and again");
   for (int i = 0; i < 100; ++i) {
     map.split("k", 1);
@@ -173,18 +136,16 @@ GRADED_TEST(Ranges, EpochsRise, 1,
     map.merge("k");
     map.merge("x");
   }
-  map.expect(1);
   tell("refused calls change nothing");
   map.split("", 5);
   map.merge("q");
   map.move("q", 5);
-  map.expect(1);
 }
 
 void change_at_random(Random& random) {
   std::vector<std::string> keys = odd_keys(random);
   for (const char* word : {"a", "aa", "ab", "b", "ba", "x"}) keys.emplace_back(word);
-  WatchedRanges map(1);
+  WatchedRanges map(1, WatchedRanges::Epochs::checked);
   for (std::uint32_t i = 0; i < 60; ++i) {
     const std::string& key = keys[random.below(keys.size())];
     const std::vector<Range> before = map.ranges();
@@ -199,7 +160,6 @@ void change_at_random(Random& random) {
       default:
         map.move(before[random.below(before.size())].begin, owner);
     }
-    expect_later_epochs(before, map.ranges(), "the last change");
     map.look_up({key, keys[random.below(keys.size())]});
   }
   map.look_up(keys);

@@ -1,70 +1,74 @@
 #include "graders/stage3-partitioning/placement/placement_shares.h"
 
 #include <fmt/format.h>
-
-#include "graders/dsl/graded_test.h"
+#include <fmt/ranges.h>
 
 namespace octet::grading::placing {
-namespace {
 
-using OwnerOfEach = std::vector<std::optional<NodeId>>;
-
-OwnerOfEach ask_for_each(const OwnerOf& owner_of, const std::vector<std::string>& keys) {
-  OwnerOfEach owners(keys.size());
-  for (std::size_t i = 0; i < keys.size(); ++i) owners[i] = owner_of(keys[i]);
-  return owners;
-}
-
-}  // namespace
-
-Shares equal_shares(const std::vector<NodeId>& ids) {
-  Shares shares;
-  for (const NodeId id : ids) shares[id] = 1 / static_cast<double>(ids.size());
-  return shares;
-}
-
-Shares weighted_shares(const std::vector<Member>& members) {
-  double all = 0;
-  for (const Member& member : members) all += member.weight;
-  Shares shares;
-  for (const Member& member : members) shares[member.id] = member.weight / all;
-  return shares;
-}
-
-void expect_shares(const OwnerOf& owner_of, const std::vector<std::string>& keys,
-                   const Shares& shares, double low, double high) {
-  std::map<NodeId, std::size_t> counts;
-  const OwnerOfEach owners = ask_for_each(owner_of, keys);
-  for (std::size_t i = 0; i < keys.size(); ++i) {
-    if (!owners[i])
-      fail(fmt::format("every key must have an owner, but the key {} has no owner (3a.2)",
-                       shown(keys[i])));
-    ++counts[*owners[i]];
-  }
-  for (const auto& [id, share] : shares) {
-    const double fair = share * static_cast<double>(keys.size());
-    const auto count = static_cast<double>(counts[id]);
-    if (count >= low * fair && count <= high * fair) continue;
+void expect_shares(const Owners& owners, const std::vector<Member>& members, double tolerance) {
+  std::map<NodeId, double> counts;
+  for (const auto& [key, owner] : owners) ++counts[owner];
+  double all_weights = 0;
+  for (const Member& member : members) all_weights += member.weight;
+  for (const auto& [id, weight] : members) {
+    const double fair = static_cast<double>(owners.size()) * weight / all_weights;
+    const double low = (1 - tolerance) * fair;
+    const double high = (1 + tolerance) * fair;
+    if (counts[id] >= low && counts[id] <= high) continue;
     fail(fmt::format(
-        "{} must have about {:.0f} of {} keys, {:.0f} to {:.0f}, but it has {} (3a.3, 3a.6)",
-        text(id), fair, keys.size(), low * fair, high * fair, counts[id]));
+        "{} must have about {:.0f} of {} keys, {:.0f} to {:.0f}, but it has {:.0f} (3a.3, 3a.6)",
+        text(id), fair, owners.size(), low, high, counts[id]));
   }
 }
 
-double moved_by(const std::function<void()>& change, const OwnerOf& owner_of,
-                const std::vector<std::string>& keys) {
-  const OwnerOfEach before = ask_for_each(owner_of, keys);
-  change();
-  const OwnerOfEach after = ask_for_each(owner_of, keys);
-  double moved = 0;
-  for (std::size_t i = 0; i < keys.size(); ++i) moved += after[i] != before[i] ? 1 : 0;
-  return moved / static_cast<double>(keys.size());
+std::vector<Member> equals(const std::vector<NodeId>& ids) {
+  std::vector<Member> members;
+  for (const NodeId id : ids) members.push_back({id});
+  return members;
 }
 
-void expect_moved(double moved, double low, double high, const std::string& what) {
+void expect_even_shares(const Kind& kind, Random& random, double tolerance) {
+  const std::vector<Member> members = equals(some_ids(random, 10));
+  const auto placement = placed(kind, usual_hash, members);
+  expect_shares(owners_of(*placement, users(random, 20'000)), members, tolerance);
+}
+
+void expect_shares_to_follow(const Kind& kind, const std::vector<NodeId>& ids,
+                             const std::vector<std::vector<std::uint32_t>>& weights, Random& random,
+                             double tolerance) {
+  const std::vector<std::string> keys = users(random, 20'000);
+  const auto placement = kind.make(usual_hash);
+  for (const std::vector<std::uint32_t>& row : weights) {
+    tell(fmt::format("the weights are {}", fmt::join(row, ", ")));
+    std::vector<Member> members;
+    for (std::size_t i = 0; i < ids.size(); ++i) members.push_back({ids[i], row[i]});
+    for (const Member& member : members) placement->add(member);
+    expect_shares(owners_of(*placement, keys), members, tolerance);
+  }
+}
+
+void expect_moved(const Owners& before, const Owners& after, double low, double high,
+                  const std::string& what) {
+  double moved = 0;
+  for (const auto& [key, owner] : before) moved += after.at(key) != owner ? 1 : 0;
+  moved /= static_cast<double>(before.size());
   if (moved >= low && moved <= high) return;
   fail(fmt::format("{:.1f} % to {:.1f} % of the keys must move when {}, but {:.1f} % do (3a.4)",
                    100 * low, 100 * high, what, 100 * moved));
+}
+
+void expect_one_share_to_move(const Kind& kind, std::size_t key_count, double low, double high) {
+  Random random(seed(), "moved");
+  const std::vector<NodeId> ids = some_ids(random, 11);
+  const std::vector<std::string> keys = users(random, key_count);
+  const auto placement = placed(kind, usual_hash, equals({ids.begin(), ids.end() - 1}));
+  const Owners of_ten = owners_of(*placement, keys);
+  placement->add({ids.back()});
+  const Owners of_eleven = owners_of(*placement, keys);
+  expect_moved(of_ten, of_eleven, low / 11, high / 11, "a node is added to ten");
+  placement->remove(ids.front());
+  expect_moved(of_eleven, owners_of(*placement, keys), low / 11, high / 11,
+               "one node of eleven is removed");
 }
 
 }  // namespace octet::grading::placing

@@ -1,13 +1,10 @@
 #pragma once
 
 #include <cstddef>
-#include <functional>
-#include <map>
-#include <optional>
 #include <string>
 #include <vector>
 
-#include "graders/stage3-partitioning/placement/placement_cases.h"
+#include "graders/stage3-partitioning/placement/placement_checks.h"
 
 /// Checks how many keys each node has, with the usual hash. The limits are so wide that a correct
 /// solution breaks them in less than one of a million runs. The probabilities beside the limits are
@@ -21,25 +18,27 @@
 /// B(N, p, T / N). The same holds for more than a part p.
 namespace octet::grading::placing {
 
-using OwnerOf = std::function<std::optional<NodeId>(const std::string& key)>;
+/// The share of each member must be in proportion to its weight, and at most `tolerance` off: 0.2
+/// allows 0.8 to 1.2 times that share.
+void expect_shares(const Owners& owners, const std::vector<Member>& members, double tolerance);
 
-/// The part of all keys that each node should have, from 0 to 1.
-using Shares = std::map<NodeId, double>;
+/// These nodes as members with weight 1.
+std::vector<Member> equals(const std::vector<NodeId>& ids);
 
-/// The same share for each node.
-Shares equal_shares(const std::vector<NodeId>& ids);
+/// Ten random nodes share 20,000 random keys.
+void expect_even_shares(const Kind& kind, Random& random, double tolerance);
 
-/// Shares in proportion to the weights.
-Shares weighted_shares(const std::vector<Member>& members);
+/// The four nodes get the weights of each row in turn, and share 20,000 random keys.
+void expect_shares_to_follow(const Kind& kind, const std::vector<NodeId>& ids,
+                             const std::vector<std::vector<std::uint32_t>>& weights, Random& random,
+                             double tolerance);
 
-/// Every node must have between `low` and `high` times its share of the keys.
-void expect_shares(const OwnerOf& owner_of, const std::vector<std::string>& keys,
-                   const Shares& shares, double low, double high);
+/// The part of the keys that have another owner must be `low` to `high`.
+void expect_moved(const Owners& before, const Owners& after, double low, double high,
+                  const std::string& what);
 
-/// The part of the keys that have another owner after `change`.
-double moved_by(const std::function<void()>& change, const OwnerOf& owner_of,
-                const std::vector<std::string>& keys);
-
-void expect_moved(double moved, double low, double high, const std::string& what);
+/// A node is added to ten, and then another one is removed. Each time, `low` to `high` times one
+/// share of the keys must move.
+void expect_one_share_to_move(const Kind& kind, std::size_t key_count, double low, double high);
 
 }  // namespace octet::grading::placing

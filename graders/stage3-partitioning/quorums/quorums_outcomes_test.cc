@@ -2,24 +2,15 @@
 
 #include <memory>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
 
 /// Requests that get no answer, or a wrong one.
 namespace octet::store::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
-
 /// One copy is isolated, and the other two are enough.
 void do_not_wait_for_all(World& world) {
-  Config config = with_quorums(2, 2);
-  config.request_timeout = 10s;
-  StoreCluster store(world, {.nodes = 5, .members = 3, .config = config});
+  StoreCluster store(world, {.nodes = 5, .members = 3, .request_timeout = 10s});
   world.isolate(store.owners("k").back());
   for (const NodeId node : {store.owners("k").front(), store.others("k").front()}) {
     for (const Level level : {Level::eventual, Level::causal}) {
@@ -29,7 +20,7 @@ void do_not_wait_for_all(World& world) {
       store.got(get);
       for (const std::size_t request : {put, get}) {
         const Asked& asked = store.asked(request);
-        EXPECT_LT(asked.ended_at - asked.at, config.request_timeout / 2)
+        EXPECT_LT(asked.ended_at - asked.at, store.config().request_timeout / 2)
             << "two copies are enough and answer at once, so the request must not wait for the "
                "third (3e.6)";
       }
@@ -39,10 +30,8 @@ void do_not_wait_for_all(World& world) {
 
 /// For twenty retry intervals no message arrives.
 void do_not_repeat_too_often(World& world) {
-  Config config;
-  config.retry_interval = 1s;
-  config.request_timeout = 20s;
-  StoreCluster store(world, {.nodes = 4, .members = 3, .config = config});
+  StoreCluster store(world,
+                     {.nodes = 4, .members = 3, .request_timeout = 20s, .retry_interval = 1s});
   const NodeId node = store.others("k").front();
   const auto messages = std::make_shared<std::size_t>(0);
   world.drop([=](const Envelope& message) {
@@ -62,7 +51,7 @@ GRADED_TEST(Quorums, PatienceEnds, 1,
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3});
     const NodeId node = store.others("k").front();
-    world.drop([](const auto&) { return true; });
+    world.drop(every_message);
     const std::size_t put = store.put(node, "k", "a");
     const std::size_t get = store.get(node, "k");
     world.run_for(250ms).heal();
@@ -70,9 +59,7 @@ GRADED_TEST(Quorums, PatienceEnds, 1,
     store.got(get);
   });
   simulate({}, [](World& world) {
-    Config config;
-    config.request_timeout = 400ms;
-    StoreCluster store(world, {.nodes = 5, .members = 3, .config = config});
+    StoreCluster store(world, {.nodes = 5, .members = 3, .request_timeout = 400ms});
     const NodeId node = store.others("k").front();
     // The owners get its messages, but it gets none of theirs.
     for (const NodeId owner : store.owners("k")) world.cut_one_way(owner, node);
@@ -81,7 +68,7 @@ GRADED_TEST(Quorums, PatienceEnds, 1,
     const std::size_t del = store.del(node, "k");
     for (const std::size_t request : {put, get, del}) store.expect_in_vain(request);
     world.heal().run_for(2 * store.settled());
-    store.got(store.get(store.owners("k").front(), "k"));
+    store.read(store.owners("k").front(), "k");
   });
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .members = 3});
@@ -91,14 +78,14 @@ GRADED_TEST(Quorums, PatienceEnds, 1,
     const std::size_t get = store.get(node, "k");
     for (const std::size_t request : {put, get}) store.expect_in_vain(request);
     world.heal().run_for(2 * store.settled());
-    store.stored(store.put(node, "k", "b"));
-    store.got(store.get(node, "k"));
+    store.write(node, "k", "b");
+    store.read(node, "k");
   });
   simulate({}, [](World& world) {  // there is enough time to read a majority, but not to write one
     StoreCluster store(world, {.nodes = 5, .members = 3});
     const NodeId node = store.others("k").front();
     const Duration late = store.config().request_timeout * 6 / 10;
-    world.delay([=](const Envelope& sent) { return sent.to == node; }, late);
+    world.delay(sent_to(node), late);
     const std::size_t put = store.put(node, "k", "a", {}, Level::strong);
     world.run_for(late + store.config().retry_interval).isolate(node);
     store.wait(put);
@@ -115,7 +102,7 @@ void ask_in_two_lives(World& world, StoreCluster& store, const std::vector<bool>
     return writes ? store.put(node, "k", fmt::format("value {}", store.requests()))
                   : store.get(node, "k");
   };
-  world.delay([node](const Envelope& message) { return message.to == node; }, 200ms);
+  world.delay(sent_to(node), 200ms);
   for (const bool writes : former) ask(writes);
   world.run_for(50ms).crash(node).jump_clock(node, -world.now()).restart(node).heal();
   for (const NodeId owner : store.owners("k")) world.cut_one_way(node, owner);
@@ -124,7 +111,7 @@ void ask_in_two_lives(World& world, StoreCluster& store, const std::vector<bool>
   for (const std::size_t request : requests) {
     store.wait(request);
     if (store.done() > 0)
-      grading::fail(
+      fail(
           "a request succeeded that no copy has heard of, after a crash and a jump of the wall "
           "clock (3e.1)");
   }
@@ -137,7 +124,7 @@ GRADED_TEST(Quorums, AnswersToAFormerLife, 1,
     StoreCluster store(world, {.nodes = 4, .members = 3});
     ask_in_two_lives(world, store, {true, true, false, false}, {true, false, true, false});
     world.heal();
-    store.stored(store.put(store.others("k").front(), "k", "last"));
+    store.write(store.others("k").front(), "k", "last");
   });
 }
 
@@ -147,40 +134,40 @@ GRADED_TEST(Quorums, TakesEffectOnce, 1,
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3});
     const NodeId node = store.others("k").front();
-    world.duplicate([](const auto&) { return true; }, 700ms);
-    store.stored(store.put(node, "k", "a"));
-    store.stored(store.put(node, "k", "b", store.got(store.get(node, "k")).context));
-    store.stored(store.put(node, "d", "a"));
-    store.stored(store.del(node, "d", store.got(store.get(node, "d")).context));
+    world.duplicate(every_message, 700ms);
+    store.write(node, "k", "a");
+    store.replace(node, "k", "b");
+    store.write(node, "d", "a");
+    store.replace(node, "d", std::nullopt);
     world.heal().run_for(2s);
     for (const NodeId any : store.nodes()) {
-      EXPECT_EQ(store.got(store.get(any, "k")).values, Values{"b"});
-      EXPECT_EQ(store.got(store.get(any, "d")).values, Values());
+      EXPECT_EQ(store.read(any, "k").values, Values{"b"});
+      EXPECT_EQ(store.read(any, "d").values, Values());
     }
   });
   simulate({}, [](World& world) {  // the answers are dropped
     StoreCluster store(world, {.nodes = 5, .members = 3});
     const NodeId node = store.others("k").front();
-    world.drop([node](const Envelope& message) { return message.to == node; });
+    world.drop(sent_to(node));
     const std::size_t put = store.put(node, "k", "a");
     world.run_for(350ms).heal();
     store.stored(put);
-    EXPECT_EQ(store.got(store.get(node, "k")).values, Values{"a"});
+    EXPECT_EQ(store.read(node, "k").values, Values{"a"});
   });
   simulate({}, [](World& world) {  // the last owner gets the first write after the second
-    StoreCluster store(world, {.nodes = 5, .members = 3, .config = with_quorums(1, 3)});
+    StoreCluster store(world, {.nodes = 5, .members = 3, .reads = 1, .writes = 3});
     const NodeId late = store.owners("k").back();
     const NodeId node = store.others("k").front();
-    world.delay([&](const Envelope& message) { return message.to == late; }, 2500ms);
+    world.delay(sent_to(late), 2500ms);
     store.expect_in_vain(store.put(node, "k", "a"));
     world.heal();
     cut(world, {node}, {late});
-    const std::string context = store.got(store.get(node, "k")).context;
+    const std::string context = store.read(node, "k").context;
     world.heal();
-    store.stored(store.put(store.others("k").back(), "k", "b", context));
+    store.write(store.others("k").back(), "k", "b", context);
     for (const Duration at : {1200ms, 2520ms, 5000ms}) {
       world.run_for(at - world.now()).partition({{late}});
-      EXPECT_EQ(store.got(store.get(late, "k")).values, Values{"b"});
+      EXPECT_EQ(store.read(late, "k").values, Values{"b"});
       world.heal();
     }
   });

@@ -4,18 +4,12 @@
 
 #include <fmt/format.h>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
 #include "runtime/count_of.h"
 
 /// How many copies a read and a write need, and what they return (3e.1).
 namespace octet::store::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(Quorums, WhatIsWrittenIsRead, 1,
             "any node reads what another node has stored, for any key and value, even with many "
@@ -24,16 +18,15 @@ GRADED_TEST(Quorums, WhatIsWrittenIsRead, 1,
     simulate({}, [=](World& world) {
       const std::uint32_t copies = nodes < 3 ? 1 : 3;
       const std::size_t quorum = nodes < 3 ? 1 : 2;
-      StoreCluster store(world, {.nodes = nodes,
-                                 .partitions = 4,
-                                 .copies = copies,
-                                 .config = with_quorums(quorum, quorum)});
+      StoreCluster store(
+          world,
+          {.nodes = nodes, .partitions = 4, .copies = copies, .reads = quorum, .writes = quorum});
       const Values keys = {"", "x", std::string("\0\xff\n", 3), std::string(2000, 'k')};
       const Values ends = {"", "'s value", std::string("\0\0", 2), "\xff"};
       std::vector<std::size_t> puts = {
           store.put(store.nodes().back(), "large", std::string(5000, 'v'))};
       for (const std::string& key : keys) {
-        EXPECT_EQ(store.got(store.get(store.nodes().back(), key)).values, Values());
+        EXPECT_EQ(store.read(store.nodes().back(), key).values, Values());
         for (const std::string& end : ends) {
           puts.push_back(store.put(store.nodes()[puts.size() % nodes], key, key + end));
         }
@@ -46,13 +39,13 @@ GRADED_TEST(Quorums, WhatIsWrittenIsRead, 1,
     });
   }
   grading::simulate_untraced({}, [](World& world) {
-    StoreCluster store(world, {.nodes = 1, .copies = 1, .config = with_quorums(1, 1)});
+    StoreCluster store(world, one_node);
     const NodeId node = store.nodes().front();
     for (int i = 0; i < 300; ++i) {
-      const Got got = store.got(store.get(node, "k"));
-      store.stored(store.put(node, "k", fmt::format("{}", i), got.context));
+      const Got got = store.read(node, "k");
+      store.write(node, "k", fmt::format("{}", i), got.context);
     }
-    EXPECT_EQ(store.got(store.get(node, "k")).values, Values{"299"});
+    EXPECT_EQ(store.read(node, "k").values, Values{"299"});
   });
 }
 
@@ -81,7 +74,7 @@ void ask_with(World& world, StoreCluster& store, bool has_one, std::size_t copie
   if (copies >= store.config().reads) store.got(get);
   if (copies < store.config().reads) store.expect_in_vain(get);
   world.heal();
-  store.got(store.get(node, key));
+  store.read(node, key);
 }
 
 /// "a" is in all copies. "b", which replaces "a", and "c" are in all copies but the last.
@@ -89,16 +82,16 @@ void read_late_and_early(World& world, bool stale_is_last) {
   StoreCluster store(world, {.nodes = 5, .members = 3});
   const std::vector<NodeId> owners = store.owners("k");
   const NodeId node = store.others("k").front();
-  store.stored(store.put(node, "k", "a"));
+  store.write(node, "k", "a");
   world.run_for(50ms);
-  const Got old = store.got(store.get(node, "k"));
+  const Got old = store.read(node, "k");
   world.partition({{node, owners[0], owners[1]}});
-  store.stored(store.put(node, "k", "b", old.context));
-  store.stored(store.put(node, "k", "c", old.context));
+  store.write(node, "k", "b", old.context);
+  store.write(node, "k", "c", old.context);
   world.run_for(50ms).heal().partition({{node, owners[1], owners[2]}});
   const NodeId late = stale_is_last ? owners[2] : owners[1];
-  world.delay([late](const sim::Envelope& message) { return message.from == late; }, 30ms);
-  EXPECT_EQ(store.got(store.get(node, "k")).values, (Values{"b", "c"}));
+  world.delay(sent_by(late), 30ms);
+  EXPECT_EQ(store.read(node, "k").values, (Values{"b", "c"}));
 }
 
 GRADED_TEST(Quorums, AsManyCopiesAsAsked, 1,
@@ -110,16 +103,15 @@ GRADED_TEST(Quorums, AsManyCopiesAsAsked, 1,
       StoreCluster store(world, {.nodes = asks.copies + 2U,
                                  .partitions = asks.copies + 2U,
                                  .copies = asks.copies,
-                                 .config = with_quorums(asks.reads, asks.writes)});
+                                 .reads = asks.reads,
+                                 .writes = asks.writes});
       for (std::size_t copies = 0; copies <= asks.copies; ++copies) {
         ask_with(world, store, false, copies);
         if (copies > 0) ask_with(world, store, true, copies);
       }
     });
   }
-  for (const bool stale_is_last : {true, false}) {
-    simulate({}, [=](World& world) { read_late_and_early(world, stale_is_last); });
-  }
+  for (const bool stale_is_last : {true, false}) simulate({}, read_late_and_early, stale_is_last);
 }
 
 }  // namespace

@@ -3,8 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <span>
 
 #include "graders/dsl/text.h"
+#include "runtime/erase/shown.h"
 
 namespace octet::store::trial {
 namespace {
@@ -21,72 +23,62 @@ std::string shows_unwritten(const std::string& value) {
   return "it shows " + in_quotes(value) + ", which was never written";
 }
 
-template <class Writes>
-std::vector<std::size_t> stored_among(const Writes& writes) {
-  std::vector<std::size_t> stored;
-  for (std::size_t place = 0; place < writes.size(); ++place) {
-    if (writes[place].is_stored) stored.push_back(place);
-  }
-  return stored;
-}
-
 }  // namespace
 
 void SiblingRules::begin(std::size_t request, const Input& asked) {
-  const auto begin_one = [&]<class T>(const T& what) {
-    if constexpr (!std::is_same_v<T, NewMap>) {
-      Request& begun = requests_[request] = {.key = what.key};
-      Key& key = keys_[what.key];
-      if (what.level == Level::strong) key.can_tell = false;
-      if constexpr (std::is_same_v<T, Get>) {
-        begun.stored_before = stored_among(key.writes);
-      } else if constexpr (std::is_same_v<T, Put>) {
-        begin_write(what.key, begun, what.value, what.context);
-      } else {
-        begin_write(what.key, begun, std::nullopt, what.context);
-      }
-    }
+  const auto begin_one = [&](const auto& what) -> Key& {
+    Key& key = keys_[what.key];
+    if (what.level == Level::strong) key.can_tell = false;
+    requests_[request] = {.key = what.key, .stored_before = key.stored.size()};
+    return key;
   };
-  std::visit(begin_one, asked);
+  std::optional<Place> write;
+  if (const auto* get = std::get_if<Get>(&asked)) begin_one(*get);
+  if (const auto* put = std::get_if<Put>(&asked)) {
+    write = begin_write(begin_one(*put), put->value, put->context);
+  }
+  if (const auto* del = std::get_if<Delete>(&asked)) {
+    write = begin_write(begin_one(*del), std::nullopt, del->context);
+  }
+  requests_.at(request).write = write;
 }
 
-void SiblingRules::begin_write(const std::string& name, Request& request,
-                               std::optional<std::string> value, const std::string& context) {
-  Key& key = keys_[name];
+SiblingRules::Place SiblingRules::begin_write(Key& key, std::optional<std::string> value,
+                                              const std::string& context) {
   const Place place = key.writes.size();
-  request.write = place;
   if (value && !key.by_value.emplace(*value, place).second) key.can_tell = false;
-  Write& write = key.writes.emplace_back(Write{.value = std::move(value)});
-  const auto shown = key.shown_with.find(context);
-  if (context.empty() || shown == key.shown_with.end()) return;
-  for (const Place seen : shown->second) {
-    const std::vector<Place>& earlier = key.writes[seen].had_seen;
-    write.had_seen.push_back(seen);
-    write.had_seen.insert(write.had_seen.end(), earlier.begin(), earlier.end());
+  Write& write = key.writes.emplace_back(Write{std::move(value), std::vector<bool>(place)});
+  if (context.empty()) return place;
+  for (const Place seen : key.shown_with[context]) {
     key.writes[seen].replaced_by.push_back(place);
+    write.had_seen[seen] = true;
+    for (Place earlier = 0; earlier < seen; ++earlier) {
+      if (key.writes[seen].had_seen[earlier]) write.had_seen[earlier] = true;
+    }
   }
-  std::ranges::sort(write.had_seen);
-  const auto again = std::ranges::unique(write.had_seen);
-  write.had_seen.erase(again.begin(), again.end());
+  return place;
 }
 
 std::string SiblingRules::end(std::size_t number, const Output& how) {
   const Request& request = requests_.at(number);
-  if (const auto* got = std::get_if<Got>(&how)) return end_read(request, *got);
-  return request.write ? end_write(keys_.at(request.key).writes[*request.write], how) : "";
-}
-
-std::string SiblingRules::end_write(Write& write, const Output& how) {
-  write.is_stored = std::holds_alternative<Stored>(how);
-  write.has_failed = std::holds_alternative<Failed>(how);
-  if (!write.has_failed || !write.was_read) return "";
+  const bool has_failed = std::holds_alternative<Failed>(how);
+  if (!has_failed && request.write.has_value() == std::holds_alternative<Got>(how)) {
+    return "a Get must end as Got or Failed, and a write as Stored, Failed or Unknown, but it "
+           "ended as " +
+           erase::shown(how).name;
+  }
+  if (!request.write) return has_failed ? "" : end_read(request, std::get<Got>(how));
+  Key& key = keys_.at(request.key);
+  if (std::holds_alternative<Stored>(how)) key.stored.push_back(*request.write);
+  Write& write = key.writes[*request.write];
+  write.has_failed = has_failed;
+  if (!has_failed || !write.was_read) return "";
   return "it Failed, but a read has shown " + name_of(write.value) + " (3e.6)";
 }
 
 std::string SiblingRules::end_read(const Request& request, const Got& got) {
   Key& key = keys_.at(request.key);
   if (!key.can_tell) return "";
-  ++checked_;
   if (!std::ranges::is_sorted(got.values)) return "its values are not sorted by their bytes";
   std::set<Place> shown;
   for (const std::string& value : got.values) {
@@ -100,7 +92,7 @@ std::string SiblingRules::end_read(const Request& request, const Got& got) {
     }
   }
   key.shown_with[got.context].insert(shown.begin(), shown.end());
-  return check(key, shown, quorums_meet_ ? request.stored_before : std::vector<Place>());
+  return check(key, shown, quorums_meet_ ? request.stored_before : 0);
 }
 
 std::string SiblingRules::whole(const std::string& name,
@@ -115,14 +107,14 @@ std::string SiblingRules::whole(const std::string& name,
     if (write == key.by_value.end()) return shows_unwritten(value);
     shown.insert(write->second);
   }
-  return check(key, shown, stored_among(key.writes));
+  return check(key, shown, key.stored.size());
 }
 
-std::string SiblingRules::check(const Key& key, const std::set<Place>& shown,
-                                const std::vector<Place>& stored) {
+/// The first `stored` writes that were Stored must be among those that the values explain.
+std::string SiblingRules::check(const Key& key, const std::set<Place>& shown, std::size_t stored) {
   const auto replaced_by = [&](const Write& write) -> const Write* {
     for (const Place one : shown) {
-      if (std::ranges::binary_search(write.had_seen, one)) return &key.writes[one];
+      if (one < write.had_seen.size() && write.had_seen[one]) return &key.writes[one];
     }
     return nullptr;
   };
@@ -133,13 +125,14 @@ std::string SiblingRules::check(const Key& key, const std::set<Place>& shown,
                          name_of(old->value), name_of(write.value));
     }
   }
-  for (const Place place : stored) {
+  const std::vector<bool> is_explained = explained(key, shown);
+  for (const Place place : std::span(key.stored).first(stored)) {
     const Write& write = key.writes[place];
     if (const Write* old = replaced_by(write)) {
       return fmt::format("it shows {0}, but {1} has replaced that and was Stored before (3e.2)",
                          name_of(old->value), name_of(write.value));
     }
-    if (write.value && !is_explained(key, shown, place)) {
+    if (!is_explained[place]) {
       return fmt::format(
           "it shows neither {}, which was Stored before, nor a value that replaced it "
           "(3e.3)",
@@ -149,20 +142,17 @@ std::string SiblingRules::check(const Key& key, const std::set<Place>& shown,
   return "";
 }
 
-/// Whether the write is shown, or was replaced by a deletion or by a write that is explained.
-bool SiblingRules::is_explained(const Key& key, const std::set<Place>& shown, Place place) {
-  std::vector<bool> reached(key.writes.size());
-  std::vector<Place> next = {place};
-  while (!next.empty()) {
-    const Place one = next.back();
-    next.pop_back();
-    const Write& write = key.writes[one];
-    if (write.has_failed || reached[one]) continue;
-    reached[one] = true;
-    if (!write.value || shown.contains(one)) return true;
-    next.insert(next.end(), write.replaced_by.begin(), write.replaced_by.end());
+/// A write is explained if it is shown, is a deletion, or was replaced by one that is explained.
+std::vector<bool> SiblingRules::explained(const Key& key, const std::set<Place>& shown) {
+  std::vector<bool> is_explained(key.writes.size());
+  for (Place place = key.writes.size(); place-- > 0;) {  // only later writes replace this one
+    const Write& write = key.writes[place];
+    const bool is_replaced = std::ranges::any_of(
+        write.replaced_by, [&](Place later) -> bool { return is_explained[later]; });
+    is_explained[place] =
+        !write.has_failed && (!write.value || shown.contains(place) || is_replaced);
   }
-  return false;
+  return is_explained;
 }
 
 }  // namespace octet::store::trial

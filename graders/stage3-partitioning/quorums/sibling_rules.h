@@ -13,6 +13,7 @@ namespace octet::store::trial {
 
 /// Checks the answers of one store against each other, as far as its applications can tell:
 ///
+/// - A Get ends as Got or Failed, and a write as Stored, Failed or Unknown.
 /// - A value that is read was written, by a write that has not Failed.
 /// - Of two values that are read together, neither writer had seen the other value (3e.2).
 /// - With strict quorums and R + W > N, a read shows all that was Stored before it began, except
@@ -34,44 +35,37 @@ class SiblingRules {
   /// meets all others, or from copies that have all been repaired.
   std::string whole(const std::string& key, const std::vector<std::string>& values) const;
 
-  /// How many reads were checked.
-  std::size_t checked() const { return checked_; }
-
  private:
   using Place = std::size_t;  // of a write, in the order in which writes began
 
   struct Write {
     std::optional<std::string> value;     // nothing: a deletion
-    std::vector<Place> had_seen = {};     // what its writer had seen, even indirectly; sorted
+    std::vector<bool> had_seen = {};      // by place: what its writer had seen, even indirectly
     std::vector<Place> replaced_by = {};  // writes whose context had seen this one
-    bool is_stored = false;
     bool has_failed = false;
     bool was_read = false;
   };
   struct Key {
     std::vector<Write> writes;
+    std::vector<Place> stored;  // in the order of their answers
     std::map<std::string, Place> by_value;
     std::map<std::string, std::set<Place>> shown_with;  // by context
     bool can_tell = true;
   };
   struct Request {
     std::string key;
-    std::optional<Place> write = {};        // nothing: a read
-    std::vector<Place> stored_before = {};  // of a read
+    std::optional<Place> write = {};  // nothing: a read
+    std::size_t stored_before = 0;    // how many writes of the key
   };
 
-  void begin_write(const std::string& key, Request& request, std::optional<std::string> value,
-                   const std::string& context);
-  static std::string end_write(Write& write, const Output& how);
+  static Place begin_write(Key& key, std::optional<std::string> value, const std::string& context);
   std::string end_read(const Request& request, const Got& got);
-  static std::string check(const Key& key, const std::set<Place>& shown,
-                           const std::vector<Place>& stored);
-  static bool is_explained(const Key& key, const std::set<Place>& shown, Place write);
+  static std::string check(const Key& key, const std::set<Place>& shown, std::size_t stored);
+  static std::vector<bool> explained(const Key& key, const std::set<Place>& shown);
 
   bool quorums_meet_;
   std::map<std::string, Key> keys_;
   std::map<std::size_t, Request> requests_;
-  std::size_t checked_ = 0;
 };
 
 }  // namespace octet::store::trial

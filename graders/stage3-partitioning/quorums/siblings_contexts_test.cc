@@ -1,16 +1,10 @@
 #include <fmt/format.h>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
 
 /// What a context has seen: exactly what its reader was shown (3e.2 to 3e.4).
 namespace octet::store::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// Of five nodes, three have copies and the other two coordinate.
 struct Parties {
@@ -30,34 +24,34 @@ bool has(const Values& values, const std::string& value) {
 }
 
 void expect_value(const Values& values, const std::string& value, const char* why) {
-  if (!has(values, value)) grading::fail(fmt::format("\"{}\" is missing: {}", value, why));
+  if (!has(values, value)) fail(fmt::format("\"{}\" is missing: {}", value, why));
 }
 
 /// One node writes "a" to the first copy alone and "b" to the second alone. A client that has read
 /// the second copy writes "c". Then both copies are read, and a last write replaces everything.
 void write_past(World& world, bool restarts) {
-  StoreCluster store(world, {.nodes = 5, .members = 3, .config = with_quorums(2, 1)});
+  StoreCluster store(world, {.nodes = 5, .members = 3, .writes = 1});
   const Parties who(store);
   only(world, {who.writer, who.copies[0]});
-  store.stored(store.put(who.writer, "k", "a"));
+  store.write(who.writer, "k", "a");
   if (restarts) world.crash(who.writer).restart(who.writer);
   only(world, {who.writer, who.copies[1]});
-  store.stored(store.put(who.writer, "k", "b"));
+  store.write(who.writer, "k", "b");
   only(world, {who.reader, who.copies[1], who.copies[2]});
-  const Got seen = store.got(store.get(who.reader, "k"));
+  const Got seen = store.read(who.reader, "k");
   expect_value(seen.values, "b", "a copy that answered has it (3e.1)");
-  store.stored(store.put(who.reader, "k", "c", seen.context));
+  store.write(who.reader, "k", "c", seen.context);
   world.run_for(50ms);
   only(world, {who.reader, who.copies[0], who.copies[1]});
-  const Got all = store.got(store.get(who.reader, "k"));
+  const Got all = store.read(who.reader, "k");
   expect_value(all.values, "c", "the second copy has it (3e.1)");
   if (!has(seen.values, "a")) {
     expect_value(all.values, "a", "the writer of \"c\" had not been shown it (3e.2)");
   }
   only(world, {who.writer, who.copies[0]});
-  store.stored(store.put(who.writer, "k", "d", all.context));
+  store.write(who.writer, "k", "d", all.context);
   only(world, {who.reader, who.copies[0], who.copies[1]});
-  EXPECT_EQ(store.got(store.get(who.reader, "k")).values, Values{"d"})
+  EXPECT_EQ(store.read(who.reader, "k").values, Values{"d"})
       << "\"d\" was written with a context that had seen all others (3e.4)";
 }
 
@@ -66,34 +60,32 @@ void write_past(World& world, bool restarts) {
 void read_beside_a_write(World& world) {
   StoreCluster store(world, {.nodes = 5, .members = 3});
   const Parties who(store);
-  world.delay(
-      [](const sim::Envelope& sent) { return sent.bytes.find("SLOW") != std::string_view::npos; },
-      50ms);
+  world.delay(containing("SLOW"), 50ms);
   const std::size_t put = store.put(who.writer, "k", "SLOW");
-  const std::string context = store.got(store.get(who.writer, "k")).context;
+  const std::string context = store.read(who.writer, "k").context;
   store.stored(put);
-  store.stored(store.put(who.reader, "k", "b", context));
-  store.got(store.get(who.reader, "k"));
+  store.write(who.reader, "k", "b", context);
+  store.read(who.reader, "k");
 }
 
 GRADED_TEST(Siblings, WhatNobodyWasShown, 1,
             "a context covers only what its reader was shown, not earlier versions of the same "
             "node in other copies (3e.2, 3e.3)") {
-  simulate({.runs = 2}, [](World& world) { write_past(world, false); });
-  simulate({.runs = 2}, [](World& world) { write_past(world, true); });
+  simulate({.runs = 2}, write_past, false);
+  simulate({.runs = 2}, write_past, true);
   simulate({}, read_beside_a_write);
 }
 
 /// The node writes in two lives, and its wall clock shows the same time in both.
 void write_at_the_same_time(World& world) {
-  StoreCluster store(world, {.nodes = 1, .copies = 1, .config = with_quorums(1, 1)});
+  StoreCluster store(world, one_node);
   const NodeId node = store.nodes().front();
   const Duration begin = world.now();
-  store.stored(store.put(node, "k", "a"));
+  store.write(node, "k", "a");
   world.crash(node).jump_clock(node, begin - world.now());
   world.restart(node);
-  store.stored(store.put(node, "k", "b"));
-  EXPECT_EQ(store.got(store.get(node, "k")).values, (Values{"a", "b"}));
+  store.write(node, "k", "b");
+  EXPECT_EQ(store.read(node, "k").values, (Values{"a", "b"}));
 }
 
 /// A value reaches only the first copy, and the node that wrote it crashes. In its next life the
@@ -101,30 +93,30 @@ void write_at_the_same_time(World& world) {
 void write_in_two_lives(World& world) {
   StoreCluster store(world, {.nodes = 5, .members = 3});
   const Parties who(store);
-  world.drop([&](const sim::Envelope& sent) {
+  world.drop([&](const Envelope& sent) {
     return sent.to != who.copies[0] && sent.bytes.find("HALF") != std::string_view::npos;
   });
   store.put(who.writer, "k", "HALF");
   world.run_for(50ms).crash(who.writer).restart(who.writer);
   only(world, {who.writer, who.copies[1], who.copies[2]});
-  store.stored(store.put(who.writer, "k", "b"));
+  store.write(who.writer, "k", "b");
   for (const NodeId late : {who.copies[0], who.copies[1]}) {
     only(world, {who.reader, who.copies[0], who.copies[1]});
-    world.delay([late](const sim::Envelope& sent) { return sent.from == late; }, 30ms);
-    expect_value(store.got(store.get(who.reader, "k")).values, "b",
+    world.delay(sent_by(late), 30ms);
+    expect_value(store.read(who.reader, "k").values, "b",
                  "it was Stored, and is another version than that of the former life (3e.3)");
   }
 }
 
 /// A node writes a key twice, and 1500 other keys in between.
 void write_many_keys_between(World& world) {
-  StoreCluster store(world, {.nodes = 1, .copies = 1, .config = with_quorums(1, 1)});
+  StoreCluster store(world, one_node);
   const NodeId node = store.nodes().front();
-  store.stored(store.put(node, "k", "a"));
+  store.write(node, "k", "a");
   for (int i = 0; i < 1500; ++i) store.put(node, fmt::format("key {}", i), "");
   store.wait_for_all();
-  store.stored(store.put(node, "k", "b"));
-  EXPECT_EQ(store.got(store.get(node, "k")).values, (Values{"a", "b"}));
+  store.write(node, "k", "b");
+  EXPECT_EQ(store.read(node, "k").values, (Values{"a", "b"}));
 }
 
 GRADED_TEST(Siblings, ANodeThatStartsAgain, 1,
@@ -136,9 +128,7 @@ GRADED_TEST(Siblings, ANodeThatStartsAgain, 1,
 
   for (const std::size_t nodes : {1U, 5U}) {
     simulate({}, [=](World& world) {
-      StoreCluster store(
-          world, nodes == 1 ? Setup{.nodes = 1, .copies = 1, .config = with_quorums(1, 1)}
-                            : Setup{.nodes = 5, .members = 3, .config = with_quorums(2, 2)});
+      StoreCluster store(world, nodes == 1 ? one_node : Setup{.nodes = 5, .members = 3});
       Values written;
       for (const NodeId node : {store.nodes().back(), store.nodes().front()}) {
         for (int life = 0; life < 3; ++life) {
@@ -147,19 +137,18 @@ GRADED_TEST(Siblings, ANodeThatStartsAgain, 1,
           store.put(node, "k", fmt::format("half {}", store.requests()));
           world.run_for(20ms).restart(node);
           written.push_back(fmt::format("value {}", written.size()));
-          store.stored(store.put(node, "k", written.back()));
+          store.write(node, "k", written.back());
           world.crash(node).restart(node);
         }
       }
-      const Got all = store.got(store.get(store.nodes().front(), "k"));
+      const Got all = store.read(store.nodes().front(), "k");
       for (const std::string& value : written) {
         expect_value(all.values, value, "it was Stored and no later writer had seen it (3e.3)");
       }
-      for (const NodeId node : store.nodes()) world.crash(node);
-      for (const NodeId node : store.nodes()) world.restart(node);
-      store.stored(store.put(store.nodes().back(), "k", "new"));
-      store.stored(store.put(store.nodes().back(), "k", "merged", all.context));
-      Values left = store.got(store.get(store.nodes().front(), "k")).values;
+      lose_power(world, store.nodes());
+      store.write(store.nodes().back(), "k", "new");
+      store.write(store.nodes().back(), "k", "merged", all.context);
+      Values left = store.read(store.nodes().front(), "k").values;
       std::erase_if(left, [](const std::string& value) { return value.starts_with("half"); });
       EXPECT_EQ(left, (Values{"merged", "new"}));
     });
@@ -173,56 +162,56 @@ GRADED_TEST(Siblings, Deletions, 1,
     StoreCluster store(world, {.nodes = 5, .members = 3});
     for (const NodeId node : store.nodes()) {
       const std::string key = fmt::format("key of {}", node.value);
-      store.stored(store.del(node, key));
-      store.stored(store.put(node, key, "a"));
-      const Got one = store.got(store.get(node, key));
+      store.remove(node, key);
+      store.write(node, key, "a");
+      const Got one = store.read(node, key);
       EXPECT_EQ(one.values, Values{"a"})
           << "the deletion had an empty context, so it replaces nothing (3e.2)";
-      store.stored(store.put(store.nodes().front(), key, "b"));
-      store.stored(store.del(node, key));
-      EXPECT_EQ(store.got(store.get(node, key)).values, (Values{"a", "b"}))
+      store.write(store.nodes().front(), key, "b");
+      store.remove(node, key);
+      EXPECT_EQ(store.read(node, key).values, (Values{"a", "b"}))
           << "the deletion had an empty context, so it removes nothing (3e.2)";
-      store.stored(store.del(node, key, one.context));
-      const Got other = store.got(store.get(node, key));
+      store.remove(node, key, one.context);
+      const Got other = store.read(node, key);
       EXPECT_EQ(other.values, Values{"b"});
-      store.stored(store.del(store.nodes().back(), key, other.context));
-      EXPECT_EQ(store.got(store.get(node, key)).values, Values());
+      store.remove(store.nodes().back(), key, other.context);
+      EXPECT_EQ(store.read(node, key).values, Values());
     }
   });
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3});
     const Parties who(store);
-    store.stored(store.put(who.writer, "k", "a"));
+    store.write(who.writer, "k", "a");
     world.run_for(50ms);
-    const Got shown = store.got(store.get(who.writer, "k"));
+    const Got shown = store.read(who.writer, "k");
     only(world, {who.writer, who.copies[0], who.copies[1]});
-    store.stored(store.del(who.writer, "k", shown.context));
-    const Got nothing = store.got(store.get(who.writer, "k"));
+    store.remove(who.writer, "k", shown.context);
+    const Got nothing = store.read(who.writer, "k");
     EXPECT_EQ(nothing.values, Values());
     // The third copy still has "a".
     only(world, {who.reader, who.copies[1], who.copies[2]});
-    EXPECT_EQ(store.got(store.get(who.reader, "k")).values, Values());
-    store.stored(store.put(who.reader, "k", "b", nothing.context));
+    EXPECT_EQ(store.read(who.reader, "k").values, Values());
+    store.write(who.reader, "k", "b", nothing.context);
     for (const std::size_t one : {0U, 1U}) {
       only(world, {who.reader, who.copies[one], who.copies[2]});
-      EXPECT_EQ(store.got(store.get(who.reader, "k")).values, Values{"b"});
+      EXPECT_EQ(store.read(who.reader, "k").values, Values{"b"});
     }
   });
   simulate({}, [](World& world) {  // only the first copy gets the deletion
     StoreCluster store(world, {.nodes = 5, .members = 3});
     const Parties who(store);
-    store.stored(store.put(who.writer, "k", "a"));
+    store.write(who.writer, "k", "a");
     world.run_for(50ms);
-    const Got shown = store.got(store.get(who.writer, "k"));
+    const Got shown = store.read(who.writer, "k");
     only(world, {who.writer, who.copies[0]});
     store.expect_in_vain(store.del(who.writer, "k", shown.context));
     only(world, {who.reader, who.copies[0], who.copies[1]});
-    const Got seen = store.got(store.get(who.reader, "k"));
+    const Got seen = store.read(who.reader, "k");
     EXPECT_TRUE(seen.values.empty() || seen.values == Values{"a"})
         << "the deletion was not Stored, so \"a\" may be there or not";
     only(world, {who.writer, who.copies[1], who.copies[2]});
-    store.stored(store.put(who.copies[1], "k", "b", seen.context));
-    EXPECT_EQ(store.got(store.get(who.copies[2], "k")).values, Values{"b"});
+    store.write(who.copies[1], "k", "b", seen.context);
+    EXPECT_EQ(store.read(who.copies[2], "k").values, Values{"b"});
   });
 }
 

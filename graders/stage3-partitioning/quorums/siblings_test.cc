@@ -1,19 +1,10 @@
 #include <fmt/format.h>
 
-#include <algorithm>
-
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
 
 /// Values whose writers had not seen each other (§4.4).
 namespace octet::store::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// Two writes with this context at these nodes, one after the other or at the same time.
 void write_two(StoreCluster& store, NodeId one, NodeId other, bool together, const Values& values,
@@ -34,32 +25,29 @@ GRADED_TEST(Siblings, BothAreKept, 1,
       for (const NodeId one : {store.owners("k").front(), store.others("k").front()}) {
         for (const NodeId other : {one, store.owners("k").back(), store.others("k").back()}) {
           const std::string name = fmt::format("{} {}", one.value, other.value);
-          const Got before = store.got(store.get(other, "k"));
+          const Got before = store.read(other, "k");
           const Values values = {name + " b", name + " a"};
           write_two(store, one, other, together, values, before.context);
-          const Got both = store.got(store.get(one, "k"));
+          const Got both = store.read(one, "k");
           EXPECT_EQ(both.values, (Values{name + " a", name + " b"}));
           // A write with the old context replaces only what that context has seen.
-          store.stored(store.put(other, "k", name + " c", before.context));
+          store.write(other, "k", name + " c", before.context);
           write_two(store, one, other, together, {name + " e", name + " d"}, "");
-          EXPECT_EQ(store.got(store.get(one, "k")).values.size(), 5U);
+          EXPECT_EQ(store.read(one, "k").values.size(), 5U);
         }
       }
     });
   }
   for (const std::size_t nodes : {1U, 4U}) {
     simulate({}, [=](World& world) {
-      const std::uint32_t copies = nodes == 1 ? 1 : 3;
-      StoreCluster store(world, {.nodes = nodes,
-                                 .copies = copies,
-                                 .config = nodes == 1 ? with_quorums(1, 1) : with_quorums(2, 2)});
+      StoreCluster store(world, nodes == 1 ? one_node : Setup{.nodes = nodes});
       for (const NodeId node : store.nodes()) {
         const std::string key = fmt::format("key of {}", node.value);
-        store.stored(store.put(node, key, "same"));
-        const Got one = store.got(store.get(node, key));
-        store.stored(store.put(store.nodes().front(), key, "same"));
-        store.stored(store.put(node, key, "other", one.context));
-        EXPECT_EQ(store.got(store.get(node, key)).values, (Values{"other", "same"}));
+        store.write(node, key, "same");
+        const Got one = store.read(node, key);
+        store.write(store.nodes().front(), key, "same");
+        store.write(node, key, "other", one.context);
+        EXPECT_EQ(store.read(node, key).values, (Values{"other", "same"}));
       }
     });
   }
@@ -74,7 +62,7 @@ void write_one_after_the_other(World& world) {
     if (!std::holds_alternative<Got>(read)) continue;
     const Got got = std::get<Got>(read);
     if (got.values.size() > 1 + unknown) {
-      grading::fail(fmt::format(
+      fail(fmt::format(
           "one client after the other leaves one value, and each Unknown write at most one more; "
           "a read shows {} values after {} Unknown writes (3e.5)",
           got.values.size(), unknown));
@@ -102,8 +90,8 @@ GRADED_TEST(Siblings, OneAfterWhoHasSeenAll, 1,
         const NodeId reads = store.nodes()[step];
         const NodeId writes = store.nodes()[(step + static_cast<std::size_t>(round)) % 5];
         const std::string merged = fmt::format("{} merged {}", round, step);
-        store.stored(store.put(writes, "k", merged, store.got(store.get(reads, "k")).context));
-        EXPECT_EQ(store.got(store.get(writes, "k")).values, Values{merged});
+        store.write(writes, "k", merged, store.read(reads, "k").context);
+        EXPECT_EQ(store.read(writes, "k").values, Values{merged});
       }
     }
   });
@@ -117,9 +105,9 @@ GRADED_TEST(Siblings, NoContextAtAll, 1,
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .members = 3});
     grading::Random random(world.seed(), "contexts");
-    store.stored(store.put(store.nodes().front(), "k", "a"));
-    store.stored(store.put(store.nodes().back(), "k", "b"));
-    const std::string context = store.got(store.get(store.nodes().back(), "k")).context;
+    store.write(store.nodes().front(), "k", "a");
+    store.write(store.nodes().back(), "k", "b");
+    const std::string context = store.read(store.nodes().back(), "k").context;
     Values wrong = {context + "x", context.substr(0, context.size() - 1), context + context};
     for (std::size_t size = 5; size < 200; size = size * 3 / 2) {
       std::string& bytes = wrong.emplace_back();
@@ -135,7 +123,7 @@ GRADED_TEST(Siblings, NoContextAtAll, 1,
         }
       }
     }
-    EXPECT_EQ(store.got(store.get(store.nodes().front(), "k")).values, (Values{"a", "b"}));
+    EXPECT_EQ(store.read(store.nodes().front(), "k").values, (Values{"a", "b"}));
   });
 }
 

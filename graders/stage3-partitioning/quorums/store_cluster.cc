@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
 #include "graders/dsl/text.h"
 #include "runtime/erase/json.h"
 #include "runtime/erase/shown.h"
@@ -12,33 +11,10 @@
 namespace octet::store::trial {
 namespace {
 
-using grading::fail;
-
-std::vector<NodeId> nodes_of_size(std::size_t size) {
-  const std::vector<NodeId> pool = {21, 4, 37, 9, 2, 58, 16, 77};
-  return {pool.begin(), pool.begin() + static_cast<std::ptrdiff_t>(size)};
-}
-
-/// Puts the copies of each partition on different nodes, as far as there are enough.
-SlotMap founding_map(const Setup& setup, const std::vector<NodeId>& nodes) {
-  const std::size_t members = setup.members == 0 ? nodes.size() : setup.members;
-  SlotMap map{.epoch = Epoch{1}, .copies = setup.copies, .owners = {}};
-  for (std::uint32_t partition = 0; partition < setup.partitions; ++partition) {
-    for (std::uint32_t copy = 0; copy < setup.copies; ++copy) {
-      map.owners.push_back(nodes[(partition + copy) % members]);
-    }
-  }
-  return map;
-}
-
 template <class T>
 std::string text_of(const T& what) {
   const Shown shown = erase::shown(what);
   return grading::shortened(shown.name + shown.json, 100);
-}
-
-std::string text_of(const Input& input) {
-  return std::visit([](const auto& what) { return text_of(what); }, input);
 }
 
 trace::Outcome outcome_of(const Output& output) {
@@ -46,15 +22,9 @@ trace::Outcome outcome_of(const Output& output) {
   return std::holds_alternative<Unknown>(output) ? trace::Outcome::unknown : trace::Outcome::ok;
 }
 
-bool fits(const Input& asked, const Output& end) {
-  if (std::holds_alternative<Failed>(end)) return true;
-  return std::holds_alternative<Get>(asked) == std::holds_alternative<Got>(end);
-}
-
 [[noreturn]] void fail_by_its_end(const Asked& asked, const char* why) {
-  const auto told = [](const auto& end) { return erase::shown(end).name; };
   fail(fmt::format("{} at node {} {}, but it ended as {} (3e.1)", text_of(asked.what),
-                   asked.node.value, why, std::visit(told, *asked.end)));
+                   asked.node.value, why, erase::shown(*asked.end).name));
 }
 
 }  // namespace
@@ -63,45 +33,71 @@ std::uint64_t number_of(const Output& output) {
   return std::visit([](const auto& end) { return end.number; }, output);
 }
 
-Config with_quorums(std::size_t reads, std::size_t writes, bool sloppy) {
-  Config config;
-  config.reads = reads;
-  config.writes = writes;
-  config.sloppy = sloppy;
-  return config;
+bool is_success(const Output& output) {
+  return outcome_of(output) == trace::Outcome::ok;
 }
 
-StoreCluster::StoreCluster(sim::World& world, Setup setup)
+std::vector<NodeId> nodes_of_size(std::size_t size) {
+  return first_of({21, 4, 37, 9, 2, 58, 16, 77}, size);
+}
+
+Config config_of(const Setup& setup) {
+  const std::vector<NodeId> members =
+      nodes_of_size(setup.members == 0 ? setup.nodes : setup.members);
+  SlotMap map{.epoch = Epoch{1}, .copies = setup.copies, .owners = {}};
+  for (std::uint32_t partition = 0; partition < setup.partitions; ++partition) {
+    for (std::uint32_t copy = 0; copy < setup.copies; ++copy) {
+      map.owners.push_back(members[(partition + copy) % members.size()]);
+    }
+  }
+  return {map,
+          setup.reads,
+          setup.writes,
+          setup.sloppy,
+          setup.request_timeout,
+          setup.retry_interval,
+          setup.repair_interval};
+}
+
+std::vector<Slot> slots_of(const SlotMap& map, const std::string& key) {
+  std::vector<Slot> slots;
+  for (std::uint32_t copy = 0; copy < map.copies; ++copy) {
+    slots.push_back(slots::slot_of(map, slots::partition_of(map, key), copy));
+  }
+  return slots;
+}
+
+std::vector<NodeId> owners_of(const SlotMap& map, const std::string& key) {
+  std::vector<NodeId> owners;
+  for (const Slot slot : slots_of(map, key)) owners.push_back(slots::owner_of(map, slot));
+  return owners;
+}
+
+StoreCluster::StoreCluster(World& world, const Setup& setup)
     : world_(world),
-      config_(std::move(setup.config)),
+      config_(config_of(setup)),
       nodes_(nodes_of_size(setup.nodes)),
       asked_(world),
-      rules_(!config_.sloppy && config_.reads + config_.writes > setup.copies) {
-  config_.founding = founding_map(setup, nodes_);
+      rules_(!setup.sloppy && setup.reads + setup.writes > setup.copies) {
+  check_each_end("a read shows what was written", [this](std::size_t request) {
+    const Asked& asked = asked_[request];
+    const std::string wrong = rules_.end(request, *asked.end);
+    if (wrong.empty()) return wrong;
+    return fmt::format("node {} answered {}: {}", asked.node.value, text_of(asked.what), wrong);
+  });
   for (const NodeId id : nodes_) {
     world.add(id, [config = config_] { return make_store_node(config); });
     world.listen<Output>(id, [this, id](const Output& told) { hear(id, told); });
   }
 }
 
-std::vector<Slot> StoreCluster::slots_of(const std::string& key) const {
-  std::vector<Slot> slots;
-  for (std::uint32_t copy = 0; copy < map().copies; ++copy) {
-    slots.push_back(slots::slot_of(map(), slots::partition_of(map(), key), copy));
-  }
-  return slots;
+void StoreCluster::announce(const SlotMap& map, const std::vector<NodeId>& to) {
+  for (const NodeId node : to) world_.input(node, Input(NewMap{map}));
 }
 
-std::vector<NodeId> StoreCluster::owners(const std::string& key) const {
-  std::vector<NodeId> owners;
-  for (const Slot slot : slots_of(key)) owners.push_back(slots::owner_of(map(), slot));
-  return owners;
-}
-
-std::vector<NodeId> StoreCluster::others(const std::string& key) const {
-  std::vector<NodeId> others = nodes_;
-  for (const NodeId owner : owners(key)) std::erase(others, owner);
-  return others;
+void StoreCluster::check_each_end(std::string property,
+                                  std::function<std::string(std::size_t)> check) {
+  checks_.emplace_back(std::move(property), std::move(check));
 }
 
 std::size_t StoreCluster::get(NodeId node, const std::string& key, Level level,
@@ -119,6 +115,12 @@ std::size_t StoreCluster::del(NodeId node, const std::string& key, const std::st
   return ask(node, Delete{asked_.next_number(node), key, context, level, session});
 }
 
+void StoreCluster::replace(NodeId node, const std::string& key,
+                           const std::optional<std::string>& value) {
+  const std::string context = read(node, key).context;
+  stored(value ? put(node, key, *value, context) : del(node, key, context));
+}
+
 std::size_t StoreCluster::ask(NodeId node, const Input& input) {
   const auto lane = trace::ClientId(static_cast<std::uint32_t>(1000 + asked_.size()));
   const std::uint64_t bar =
@@ -130,26 +132,18 @@ std::size_t StoreCluster::ask(NodeId node, const Input& input) {
 
 void StoreCluster::hear(NodeId node, const Output& output) {
   const auto request = asked_.end(node, number_of(output), output);
-  if (request) return end(*request, output);
-  world_.fail("each request ends exactly once (3e.6)",
-              fmt::format("node {} answers {}, but has no such request in flight", node.value,
-                          std::visit([](const auto& end) { return text_of(end); }, output)));
-}
-
-void StoreCluster::end(std::size_t request, const Output& output) {
-  const Asked& asked = asked_[request];
-  if (!fits(asked.what, output)) {
-    world_.fail("a Get ends as Got or Failed, a write as Stored, Failed or Unknown",
-                fmt::format("{} ended as {}", text_of(asked.what), erase::shown(output).name));
+  if (!request) {
+    world_.fail("each request ends exactly once (3e.6)",
+                fmt::format("node {} answers {}, but has no such request in flight", node.value,
+                            text_of(output)));
     return;
   }
-  const trace::Outcome outcome = outcome_of(output);
-  if (outcome == trace::Outcome::ok) ++done_;
-  std::visit([&](const auto& end) { world_.end(asked.bar, outcome, end); }, output);
-  const std::string wrong = rules_.end(request, output);
-  if (wrong.empty()) return;
-  world_.fail("a read shows what was written",
-              fmt::format("node {} answered {}: {}", asked.node.value, text_of(asked.what), wrong));
+  if (is_success(output)) ++done_;
+  std::visit([&](const auto& end) { world_.end(asked_[*request].bar, outcome_of(output), end); },
+             output);
+  for (const auto& [property, check] : checks_) {
+    if (const std::string wrong = check(*request); !wrong.empty()) world_.fail(property, wrong);
+  }
 }
 
 const Output& StoreCluster::wait(std::size_t request) {
@@ -183,7 +177,7 @@ Stored StoreCluster::stored(std::size_t request) {
 }
 
 void StoreCluster::expect_in_vain(std::size_t request) {
-  if (outcome_of(wait(request)) != trace::Outcome::ok) return;
+  if (!is_success(wait(request))) return;
   fail_by_its_end(asked(request), "reaches too few copies and must not succeed");
 }
 

@@ -1,50 +1,76 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "graders/dsl/calls.h"
-#include "graders/dsl/world/cut.h"
 #include "graders/stage3-partitioning/quorums/sibling_rules.h"
-#include "runtime/sim/world.h"
+#include "graders/stage3-partitioning/scenarios.h"
 #include "stage3-partitioning/api/solution.h"
 
 namespace octet::store::trial {
 
-using grading::cut;
+using namespace partitioning::trial;
 
 /// Requests, as applications see them.
 using Calls = grading::Calls<sim::World, Input, Output>;
 using Asked = Calls::Call;
 
-/// The size of a store, and its configuration where that differs from the usual one.
+using Values = std::vector<std::string>;
+
+/// The size of a store, and the fields of its Config.
 struct Setup {
   std::size_t nodes = 3;
   std::size_t members = 0;  // how many nodes have slots at first; 0: all of them
   std::uint32_t partitions = 1;
   std::uint32_t copies = 3;
-  Config config = {};  // without its map
+  std::size_t reads = 2;
+  std::size_t writes = 2;
+  bool sloppy = false;
+  Duration request_timeout = 1s;
+  Duration retry_interval = 100ms;
+  Duration repair_interval = 1s;
 };
+
+/// One node, which has the only copy.
+inline constexpr Setup one_node = {.nodes = 1, .copies = 1, .reads = 1, .writes = 1};
+
+std::vector<NodeId> nodes_of_size(std::size_t size);
+
+/// Its map has the copies of each partition on different nodes, as far as there are enough.
+Config config_of(const Setup& setup);
+
+std::vector<Slot> slots_of(const SlotMap& map, const std::string& key);
+std::vector<NodeId> owners_of(const SlotMap& map, const std::string& key);
+
+/// The request number in an output.
+std::uint64_t number_of(const Output& output);
+bool is_success(const Output& output);
 
 /// The nodes of one store in a world, and the applications that use them. Each application talks to
 /// one node. When that node crashes, its open requests never end, and the next application numbers
 /// its requests from 1 again. Every answer is checked against SiblingRules.
 class StoreCluster {
  public:
-  StoreCluster(sim::World& world, Setup setup);
+  StoreCluster(World& world, const Setup& setup);
   StoreCluster(const StoreCluster&) = delete;
   StoreCluster& operator=(const StoreCluster&) = delete;
 
+  World& world() const { return world_; }
   const std::vector<NodeId>& nodes() const { return nodes_; }
   const Config& config() const { return config_; }
   const SlotMap& map() const { return config_.founding; }
   View view(NodeId node) const { return world_.view<View>(node); }
 
   /// The nodes that have a copy of the key by the founding map, and those that have none.
-  std::vector<NodeId> owners(const std::string& key) const;
-  std::vector<NodeId> others(const std::string& key) const;
-  std::vector<Slot> slots_of(const std::string& key) const;
+  std::vector<NodeId> owners(const std::string& key) const { return owners_of(map(), key); }
+  std::vector<NodeId> others(const std::string& key) const { return without(nodes_, owners(key)); }
+
+  /// The operator hands a map to these nodes.
+  void announce(const SlotMap& map, const std::vector<NodeId>& to);
 
   /// How long a repair may take after all faults have ended (3f.4).
   Duration repaired() const { return 6 * map().copies * config_.repair_interval + settled(); }
@@ -71,36 +97,47 @@ class StoreCluster {
   Got got(std::size_t request);
   Stored stored(std::size_t request);
 
+  // Requests that must succeed, from their beginning to their end.
+
+  Got read(NodeId node, const std::string& key, Level level = Level::eventual) {
+    return got(get(node, key, level));
+  }
+  void write(NodeId node, const std::string& key, const std::string& value,
+             const std::string& context = {}, Level level = Level::eventual) {
+    stored(put(node, key, value, context, level));
+  }
+  void remove(NodeId node, const std::string& key, const std::string& context = {},
+              Level level = Level::eventual) {
+    stored(del(node, key, context, level));
+  }
+  /// Reads the key, and replaces what it finds: with the value, or with a deletion if there is
+  /// none.
+  void replace(NodeId node, const std::string& key, const std::optional<std::string>& value);
+
   /// Like wait(), and the world fails if the request succeeds, since it cannot reach enough copies.
   void expect_in_vain(std::size_t request);
 
   /// Runs until all open requests have ended. The world fails when one does not end in time.
   void wait_for_all();
 
-  /// How many requests have ended, and how many of them successfully.
-  std::size_t ended() const { return asked_.ended(); }
+  /// Calls `check` with each request that ends. It returns what is wrong, or "".
+  void check_each_end(std::string property, std::function<std::string(std::size_t)> check);
+
+  /// How many requests have succeeded.
   std::size_t done() const { return done_; }
   const SiblingRules& rules() const { return rules_; }
 
  private:
   std::size_t ask(NodeId node, const Input& input);
   void hear(NodeId node, const Output& output);
-  void end(std::size_t request, const Output& how);
 
   sim::World& world_;
   Config config_;
   std::vector<NodeId> nodes_;
   Calls asked_;
   SiblingRules rules_;
+  std::vector<std::pair<std::string, std::function<std::string(std::size_t)>>> checks_;
   std::size_t done_ = 0;
 };
-
-using Values = std::vector<std::string>;
-
-/// The usual configuration with these quorums.
-Config with_quorums(std::size_t reads, std::size_t writes, bool sloppy = false);
-
-/// The request number in an output.
-std::uint64_t number_of(const Output& output);
 
 }  // namespace octet::store::trial

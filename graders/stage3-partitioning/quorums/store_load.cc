@@ -2,12 +2,8 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <map>
 #include <memory>
-
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
 
 namespace octet::store::trial {
 namespace {
@@ -20,9 +16,8 @@ class Load {
   Load(StoreCluster& store, std::uint64_t seed) : store_(store), random_(seed, "requests") {}
 
   void ask() {
-    const auto keys = keys_of_load();
     const NodeId node = store_.nodes()[random_.below(store_.nodes().size())];
-    const std::string key = keys[random_.below(keys.size())];
+    const std::string key = keys_of_load[random_.below(keys_of_load.size())];
     const std::string context = some_context(key);
     const std::uint64_t kind = random_.below(10);
     if (kind < 5) {
@@ -54,27 +49,49 @@ class Load {
 
 }  // namespace
 
-void keep_asking(sim::World& world, StoreCluster& store, Duration every, Duration until) {
+void keep_asking(StoreCluster& store, Duration every, Duration until) {
+  World& world = store.world();
   const auto load = std::make_shared<Load>(store, world.seed());
   for (Duration at = world.now(); at < until; at += every) {
     world.at(at, [load] { load->ask(); });
   }
 }
 
-std::vector<std::string> keys_of_load() {
-  return {"", "x", std::string("\0y", 2)};
-}
-
 void expect_all_is_there(StoreCluster& store) {
-  for (const std::string& key : keys_of_load()) {
+  for (const std::string& key : keys_of_load) {
     for (const NodeId node : store.nodes()) {
-      const Got got = store.got(store.get(node, key));
+      const Got got = store.read(node, key);
       const std::string wrong = store.rules().whole(key, got.values);
       if (wrong.empty()) continue;
-      grading::fail(
-          fmt::format("after all faults node {} reads key {:?}: {}", node.value, key, wrong));
+      fail(fmt::format("after all faults node {} reads key {:?}: {}", node.value, key, wrong));
     }
   }
+}
+
+SlotMap next_map(const SlotMap& map, const std::vector<NodeId>& members) {
+  SlotMap next = changed(map, {});
+  for (std::size_t slot = 0; slot < next.owners.size(); ++slot) {
+    next.owners[slot] = members[(slot / map.copies + slot) % members.size()];
+  }
+  return next;
+}
+
+SlotMap keep_changing_maps(StoreCluster& store, Duration every, Duration until) {
+  World& world = store.world();
+  grading::Random random(world.seed(), "maps");
+  SlotMap map = store.map();
+  for (Duration at = world.now() + every / 2; at < until; at += every) {
+    std::vector<NodeId> members = store.nodes();
+    while (members.size() > map.copies && random.below(3) > 0) {
+      members.erase(members.begin() + static_cast<std::ptrdiff_t>(random.below(members.size())));
+    }
+    map = next_map(map, members);
+    for (const NodeId node : store.nodes()) {
+      const Duration late = every * static_cast<std::int64_t>(random.below(100)) / 100;
+      world.at(at + late, [&store, map, node] { store.announce(map, {node}); });
+    }
+  }
+  return map;
 }
 
 }  // namespace octet::store::trial

@@ -1,24 +1,18 @@
 #pragma once
 
-#include <chrono>
-#include <cstdint>
 #include <functional>
 #include <map>
-#include <optional>
 #include <string>
 #include <vector>
 
-#include "graders/dsl/calls.h"
 #include "graders/dsl/processes/processes.h"
-#include "graders/dsl/random.h"
-#include "graders/stage3-partitioning/quorums/key_witness.h"
-#include "stage3-partitioning/api/solution.h"
+#include "graders/stage3-partitioning/quorums/store_cluster.h"
 
 namespace octet::store::trial {
 
 /// A store of real processes with strict quorums, and applications in the test that keep all nodes
 /// busy. Each application reads a key, and often writes it with the context of that read, or
-/// sometimes with none. They share a few keys. Every answer is checked when it arrives.
+/// sometimes with none. They share a few keys. Every answer is checked against SiblingRules.
 class StoreProcesses {
  public:
   StoreProcesses(std::size_t nodes, grading::Random random);
@@ -26,14 +20,11 @@ class StoreProcesses {
   const std::vector<NodeId>& nodes() const { return nodes_; }
   const SlotMap& map() const { return map_; }
 
-  void kill(const std::vector<NodeId>& nodes) { processes_.kill(nodes); }
-  void pause(const std::vector<NodeId>& nodes) { processes_.pause(nodes); }
-  /// Cuts all links between these nodes and the others.
-  void cut_off(const std::vector<NodeId>& nodes);
+  /// For faults, and to let time pass.
+  grading::Processes& processes() { return processes_; }
+
   /// Hands this map to all nodes that are up, and later to each node that starts.
   void use(const SlotMap& map);
-  void make_whole() { processes_.make_whole(); }
-  void run_for(std::chrono::milliseconds time) { processes_.run_for(time); }
 
   /// Runs until each node has completed `requests` new requests. No fault may be active. The test
   /// fails when half a minute passes without progress.
@@ -50,26 +41,14 @@ class StoreProcesses {
   bool is_slow() const { return is_slow_; }
 
  private:
-  struct Asked {
-    std::string key;
-    std::size_t acknowledged = 0;                 // writes of the key when this began
-    std::optional<KeyWitness::Write> write = {};  // of a Put
-  };
-
   void begin_life(NodeId id);
   void slow_down();
-  void begin_anything(NodeId id);
-  void begin_reads(NodeId id);
+  std::string any_key();
   void read(NodeId id, const std::string& key);
-  void write(NodeId id, const std::string& key, const KeyWitness::Values& seen,
-             const std::string& context);
+  void read_all_keys(NodeId id);
+  void write(NodeId id, const std::string& key, const std::string& context);
+  void ask(NodeId id, const Input& input);
   void hear(NodeId id, const Output& output);
-  void end(NodeId id, const Asked& asked, const Got& got);
-  void end(NodeId id, const Asked& asked, const Stored& stored);
-  void end(NodeId id, const Asked& asked, const Failed& failed);
-  void end(NodeId id, const Asked& asked, const Unknown& unknown);
-  void demand(NodeId id, const std::string& problem) const;
-  std::vector<NodeId> owners(const std::string& key) const;
   void wait_until_idle();
   void wait_until(const std::function<bool()>& condition, const std::string& what);
 
@@ -79,9 +58,9 @@ class StoreProcesses {
   bool is_slow_ = false;
   bool rests_ = false;  // applications start nothing new
   grading::Random random_;
-  std::map<std::string, KeyWitness> keys_;
+  SiblingRules rules_{true};
   grading::Processes processes_;
-  grading::Calls<grading::Processes, Asked, Output> calls_;
+  grading::Calls<grading::Processes, Input, Output> calls_;
   std::size_t waited_for_ = 0;          // the first request that counts for wait_until_done()
   std::map<NodeId, std::size_t> done_;  // how many requests that count have succeeded
 };

@@ -1,26 +1,53 @@
-#include <algorithm>
 #include <chrono>
+#include <set>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/stage3-partitioning/quorums/operator_maps.h"
 #include "graders/stage3-partitioning/quorums/store_processes.h"
 
 /// The store as people run it: processes, sockets and files.
 namespace octet::store::trial {
 namespace {
 
-using namespace std::chrono_literals;
 using grading::some;
 using std::chrono::steady_clock;
 
-/// Nodes leave and join in turn.
-SlotMap next_map(const SlotMap& map, const std::vector<NodeId>& nodes, grading::Random& random) {
-  for (const NodeId id : nodes) {
-    if (std::ranges::find(map.owners, id) == map.owners.end())
-      return slots::trial::with(map, id, random);
+bool has_copy(const SlotMap& map, NodeId node, slots::Partition partition) {
+  for (std::uint32_t copy = 0; copy < map.copies; ++copy) {
+    if (owner_of(map, slot_of(map, partition, copy)) == node) return true;
   }
-  return slots::trial::without(map, some(nodes, 1, random).front(), random);
+  return false;
+}
+
+/// The next map, in which the node has no slots. Each goes to a node without a copy of its
+/// partition.
+SlotMap after_leaving(const SlotMap& map, NodeId node, grading::Random& random) {
+  SlotMap next = changed(map, {});
+  for (std::uint32_t slot = 0; slot < next.owners.size(); ++slot) {
+    if (next.owners[slot] != node) continue;
+    std::vector<NodeId> fit;
+    for (const NodeId other : std::set(map.owners.begin(), map.owners.end())) {
+      if (!has_copy(next, other, partition_of(next, Slot{slot}))) fit.push_back(other);
+    }
+    next.owners[slot] = fit.at(random.below(fit.size()));
+  }
+  return next;
+}
+
+/// The next map, in which a node without slots takes a copy of every second partition.
+SlotMap after_joining(const SlotMap& map, NodeId node, grading::Random& random) {
+  std::map<Slot, NodeId> taken;
+  for (std::uint32_t i = 0; i < partitions_of(map); i += 2) {
+    const auto copy = static_cast<std::uint32_t>(random.below(map.copies));
+    taken[slot_of(map, slots::Partition{i}, copy)] = node;
+  }
+  return changed(map, taken);
+}
+
+/// Nodes leave and join in turn.
+void change_members(StoreProcesses& store, grading::Random& random) {
+  const std::vector<NodeId> outside = without(store.nodes(), store.map().owners);
+  if (!outside.empty()) return store.use(after_joining(store.map(), outside.front(), random));
+  store.use(after_leaving(store.map(), some(store.nodes(), 1, random).front(), random));
 }
 
 /// One fault of a round. When all nodes are killed at once, only their disks keep what was
@@ -29,20 +56,20 @@ void disturb(StoreProcesses& store, std::size_t round, grading::Random& random) 
   const std::vector<NodeId>& nodes = store.nodes();
   if (round % 4 == 0) return store.lose_power_after_a_write();
   if (round % 4 == 2) {
-    store.use(next_map(store.map(), nodes, random));
-    store.run_for(std::chrono::milliseconds(random.below(60)));
-    return store.kill(nodes);
+    change_members(store, random);
+    store.processes().run_for(std::chrono::milliseconds(random.below(60)));
+    return store.processes().kill(nodes);
   }
   const std::vector<NodeId> chosen = some(nodes, 2 + random.below(2), random);
   if (round % 6 == 1) {
-    store.cut_off(chosen);
+    store.processes().cut(chosen, without(nodes, chosen));
   } else if (round % 6 == 3) {
-    store.use(next_map(store.map(), nodes, random));
-    store.kill(chosen);
+    change_members(store, random);
+    store.processes().kill(chosen);
   } else {
-    store.pause(chosen);
+    store.processes().pause(chosen);
   }
-  store.run_for(300ms);
+  store.processes().run_for(300ms);
 }
 
 GRADED_TEST(StoreProcesses, KilledStoppedAndMoved, 2,
@@ -51,7 +78,7 @@ GRADED_TEST(StoreProcesses, KilledStoppedAndMoved, 2,
   grading::Random random(grading::seed(), "processes");
   StoreProcesses store(6, grading::Random(grading::seed(), "applications"));
   const auto become_whole = [&] {
-    store.make_whole();
+    store.processes().make_whole();
     store.wait_until_done(4);
   };
   become_whole();
@@ -59,7 +86,7 @@ GRADED_TEST(StoreProcesses, KilledStoppedAndMoved, 2,
   const auto enough = steady_clock::now() + 15s;
   const auto has_time = [&] { return !store.is_slow() && steady_clock::now() < enough; };
   for (std::size_t round = 0; round < 2 || (round < 9 && has_time()); ++round) {
-    store.run_for(std::chrono::milliseconds(random.below(50)));
+    store.processes().run_for(std::chrono::milliseconds(random.below(50)));
     disturb(store, round, random);
     become_whole();
   }

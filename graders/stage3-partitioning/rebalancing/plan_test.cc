@@ -2,10 +2,8 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <set>
+#include <ranges>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
 #include "graders/stage3-partitioning/rebalancing/shard_maps.h"
 #include "stage3-partitioning/api/solution.h"
 
@@ -36,9 +34,8 @@ std::string text_of(const std::vector<NodeId>& members) {
 /// `count` of twelve possible members, chosen at random and in random order.
 std::vector<NodeId> some_members(Random& random, std::size_t count) {
   std::vector<NodeId> pool = {21, 4, 9, 37, 2, 50, 13, 1000, 77, 6, 31, 18};
-  for (std::size_t i = pool.size() - 1; i > 0; --i) std::swap(pool[i], pool[random.below(i + 1)]);
-  pool.resize(count);
-  return pool;
+  grading::shuffle(pool, random);
+  return first_of(pool, count);
 }
 
 SlotMap of_one_owner(std::uint32_t partitions, std::uint32_t copies, NodeId owner) {
@@ -62,12 +59,7 @@ void expect_equal_shares(const SlotMap& map, const std::vector<NodeId>& members)
           << "slot " << i << " must belong to one of " << text_of(members) << " (3b.6)";
       ++copies[map.owners[i]];
     }
-    std::size_t fewest = map.copies;
-    std::size_t many = 0;
-    for (const auto& [id, count] : copies) {
-      fewest = std::min(fewest, count);
-      many = std::max(many, count);
-    }
+    const auto [fewest, many] = std::ranges::minmax(std::views::values(copies));
     EXPECT_LE(many, fewest + 1) << "the copies of partition " << first / map.copies
                                 << " must be spread evenly over " << text_of(members)
                                 << ", but the map is " << trial::text_of(map) << " (3b.6)";

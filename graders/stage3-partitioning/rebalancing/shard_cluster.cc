@@ -2,15 +2,11 @@
 
 #include <fmt/format.h>
 
-#include "graders/dsl/graded_test.h"
 #include "runtime/erase/json.h"
 #include "runtime/erase/shown.h"
 
 namespace octet::rebalancing::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::fail;
 
 /// A client retries after `soon` when it gets NotHere, and after `later` when it gets no answer.
 constexpr Duration soon = 20ms;
@@ -26,7 +22,7 @@ RequestId id_of(const Output& output) {
 
 }  // namespace
 
-ShardCluster::ShardCluster(sim::World& world, const std::vector<NodeId>& servers,
+ShardCluster::ShardCluster(World& world, const std::vector<NodeId>& servers,
                            const SlotMap& founding, Duration retry)
     : world_(world), servers_(servers), founding_(founding), retry_(retry) {
   const Config config{.founding = founding, .retry_interval = retry};
@@ -79,6 +75,12 @@ void ShardCluster::wait_until_settled(const SlotMap& map) {
   if (world_.run_until([&] { return unsettled(map).empty(); }, bound())) return;
   fail(fmt::format("map {}, {}, must be in place after {}, but {} (3b.7)", number(map.epoch),
                    text_of(map), erase::duration_text(bound()), unsettled(map)));
+}
+
+void ShardCluster::wait_until_serving(NodeId server, bool is_serving) {
+  if (world_.run_until([&] { return serves(server, Slot{0}) == is_serving; }, bound())) return;
+  fail(fmt::format("{} must {} slot 0, but it does not (3b.7)", name(server),
+                   is_serving ? "serve" : "give away"));
 }
 
 std::string ShardCluster::unsettled(const SlotMap& map) const {
@@ -163,8 +165,7 @@ void ShardCluster::hear(NodeId server, const Output& output) {
   const auto known = applications_.find(id.client);
   if (known == applications_.end()) return;
   Application& its = known->second;
-  if (!its.call || calls_[*its.call].id != id)
-    return;  // the client has gone on to its next request
+  if (!its.call || calls_[*its.call].id != id) return;  // the client has gone on
   if (const auto* done = std::get_if<Done>(&output)) return end(*its.call, done->result);
   const SlotMap& map = std::get<NotHere>(output).map;
   if (map.epoch > its.map.epoch) its.map = map;

@@ -10,20 +10,9 @@
 
 #include "graders/stage3-partitioning/rebalancing/shard_history.h"
 #include "graders/stage3-partitioning/rebalancing/shard_maps.h"
-#include "runtime/sim/world.h"
 #include "stage3-partitioning/api/solution.h"
 
 namespace octet::rebalancing::trial {
-
-/// Ten times the events of a normal run. It ends a run whose servers never stop sending.
-inline const sim::WorldOptions limited = {.max_events = 100'000};
-
-/// Messages are lost, duplicated, and delayed by seconds.
-inline const sim::WorldOptions rough = {.network = {.loss = 30'000,
-                                                    .duplication = 100'000,
-                                                    .long_delay = 20'000,
-                                                    .longest_delay = std::chrono::seconds(3)},
-                                        .max_events = 500'000};
 
 /// Servers in a world, the operator that makes their maps, and their clients. A client sends a
 /// request to the owner in the latest map that it knows. It retries with the same id when it gets
@@ -55,6 +44,9 @@ class ShardCluster {
   void wait_until_settled(const SlotMap& map);
   /// Describes a slot for which this does not hold yet, or returns "".
   std::string unsettled(const SlotMap& map) const;
+
+  /// Runs until the server serves slot 0, or until it no longer does.
+  void wait_until_serving(NodeId server, bool is_serving = true);
 
   void announce_and_settle(const SlotMap& map) {
     announce(map);
@@ -123,8 +115,7 @@ class ShardCluster {
   std::map<std::uint64_t, Application> applications_;
   std::map<std::pair<NodeId, RequestId>, std::uint64_t> unanswered_;
   std::map<std::pair<NodeId, RequestId>, std::optional<Output>> asked_;  // by ask()
-  std::map<NodeId, std::pair<std::uint64_t, std::set<Slot>>>
-      serving_;  // and when this was last checked
+  std::map<NodeId, std::pair<std::uint64_t, std::set<Slot>>> serving_;   // and when it was seen
   std::size_t done_ = 0;
 };
 

@@ -2,13 +2,10 @@
 
 #include <fmt/format.h>
 
-#include <stdexcept>
 #include <utility>
 
-#include "graders/dsl/history/check_history.h"
-#include "graders/dsl/history/explain/report.h"
-#include "graders/dsl/history/explain/shrink.h"
 #include "graders/dsl/text.h"
+#include "graders/stage3-partitioning/verdicts.h"
 #include "runtime/erase/json.h"
 #include "runtime/erase/shown.h"
 
@@ -74,7 +71,11 @@ std::string ShardHistory::problem(std::size_t call) const {
   const Called& called = calls_[call];
   if (std::string text = problem_of_versions(called); !text.empty()) return text;
   if (std::string text = problem_of_value(called); !text.empty()) return text;
-  return problem_of_history(called.key);
+  grading::Operations operations;
+  for (const Called& other : calls_) {
+    if (other.key == called.key) operations.push_back(other.operation);
+  }
+  return partitioning::trial::why_not_linearizable(called.key, operations);
 }
 
 /// Each write has its own version, which is at most the number of writes so far. A later write has
@@ -126,23 +127,6 @@ std::string ShardHistory::problem_of_value(const Called& call) const {
                        shown(found.value));
   }
   return "";
-}
-
-std::string ShardHistory::problem_of_history(const std::string& key) const {
-  grading::History history;
-  history.places = "request";
-  for (const Called& call : calls_) {
-    if (call.key == key) history.add(key, call.operation);
-  }
-  const grading::CheckedHistory checked = grading::check_history(history);
-  if (checked.verdict == grading::Linearizability::Verdict::yes) return "";
-  if (checked.verdict == grading::Linearizability::Verdict::undecided) {
-    throw std::logic_error("a history of this test is too long for the checker");
-  }
-  const grading::Violation whole = grading::first_violation(history.objects.at(key), checked.found);
-  const grading::Shrunk small = grading::shrink(whole);
-  return fmt::format("{}.\n{}", grading::sentence_of(whole, history, key),
-                     grading::events_of(small, whole, history));
 }
 
 bool fits(const Operation& operation, const Result& result) {

@@ -6,7 +6,7 @@
 #include <ostream>
 #include <string>
 
-#include "graders/dsl/history/history.h"
+#include "graders/dsl/history/operation.h"
 #include "stage3-partitioning/api/rebalancing.h"
 
 namespace octet::rebalancing::trial {
@@ -35,7 +35,6 @@ class ShardHistory {
 
   std::string problem_of_versions(const Called& call) const;
   std::string problem_of_value(const Called& call) const;
-  std::string problem_of_history(const std::string& key) const;
   std::string_view keep(std::string text) { return texts_.emplace_back(std::move(text)); }
 
   std::deque<Called> calls_;

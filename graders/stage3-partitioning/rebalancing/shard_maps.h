@@ -1,12 +1,11 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <ostream>
 #include <string>
 #include <vector>
 
-#include "stage3-partitioning/api/slots.h"
+#include "graders/stage3-partitioning/scenarios.h"
 
 /// The maps of the tests. They do not use the solution's plan().
 ///
@@ -14,20 +13,13 @@
 /// names.
 namespace octet::rebalancing::trial {
 
+using namespace partitioning::trial;
 using slots::Epoch;
 using slots::Slot;
 using slots::SlotMap;
 
-/// The ids of `size` servers. They are neither contiguous nor in order.
-std::vector<NodeId> servers_of_size(std::size_t size);
-
-std::vector<NodeId> without(const std::vector<NodeId>& servers, const std::vector<NodeId>& these);
-
 /// The first map: one copy of each partition, dealt out in turn.
 SlotMap dealt_to(const std::vector<NodeId>& members, std::uint32_t slots);
-
-/// The next map after `map`, in which these slots have new owners.
-SlotMap changed(const SlotMap& map, const std::map<Slot, NodeId>& owners);
 
 /// The next map after `map`, in which all slots are dealt out in turn.
 SlotMap dealt_anew(const SlotMap& map, const std::vector<NodeId>& members);

@@ -1,34 +1,21 @@
 #include <fmt/format.h>
 
-#include <memory>
-
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
 
 /// What a move costs, and what it must not delay (3b.7, 3b.8).
 namespace octet::rebalancing::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
-
 /// Counts the bytes that servers send each other from now on.
 class Sent {
  public:
-  explicit Sent(World& world) : world_(world), begin_(world.now()) {
-    world.drop([bytes = bytes_](const sim::Envelope& message) {
-      *bytes += message.bytes.size();
-      return false;
-    });
-  }
+  explicit Sent(World& world) : world_(world), begin_(world.now()), traffic_(measure(world)) {}
 
   /// `content` bytes had to move. A server without an answer may send them again once per retry
   /// interval. The limit is twice that, and 5 kB per interval for other messages.
   void expect_at_most(std::size_t content, Duration retry) const {
     const auto retries = static_cast<std::size_t>((world_.now() - begin_) / retry);
-    EXPECT_LE(*bytes_, 2 * content * (1 + retries) + 5'000 * (1 + retries))
+    EXPECT_LE(traffic_->bytes, 2 * content * (1 + retries) + 5'000 * (1 + retries))
         << "servers sent too many bytes to move " << content << " bytes in "
         << fmt::format("{} retry intervals (3b.8)", retries);
   }
@@ -36,7 +23,7 @@ class Sent {
  private:
   World& world_;
   Duration begin_;
-  std::shared_ptr<std::size_t> bytes_ = std::make_shared<std::size_t>(0);
+  std::shared_ptr<const Traffic> traffic_;
 };
 
 /// Fills the slot with values of 2 kB. Returns the number of bytes.
@@ -59,7 +46,7 @@ GRADED_TEST(Shards, LittleIsSent, 1,
             "servers send only slots that change their owner, and repeat a message about once per "
             "retry_interval (3b.8)") {
   const auto retry = 500ms;
-  simulate({.options = limited}, [=](World& world) {
+  simulate(once, [=](World& world) {
     ShardCluster cluster(world, {21, 4, 9}, dealt_to({21, 4}, 4), retry);
     const std::size_t content = fill(cluster, Slot{0}, 10);
     fill(cluster, Slot{1}, 10);
@@ -71,7 +58,7 @@ GRADED_TEST(Shards, LittleIsSent, 1,
     cluster.wait_until_settled(map);
     sent.expect_at_most(content, retry);
   });
-  simulate({.options = limited}, [=](World& world) {
+  simulate(once, [=](World& world) {
     ShardCluster cluster(world, {21, 4, 9}, dealt_to({21}, 4), retry);
     const std::size_t content = fill(cluster, Slot{0}, 10);
     const Sent sent(world);
@@ -88,22 +75,18 @@ GRADED_TEST(Shards, LittleIsSent, 1,
     EXPECT_EQ(cluster.found(1, key_in(map, Slot{0})).version, 1U);
   });
   // The new owner is down, and the retry interval is long.
-  simulate({.options = limited}, [](World& world) {
+  simulate(once, [](World& world) {
     constexpr Duration slowly = 5s;
     constexpr std::size_t retries = 20;
     ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1), slowly);
-    const auto messages = std::make_shared<std::size_t>(0);
-    world.crash(4).drop([=](const sim::Envelope&) {
-      ++*messages;
-      return false;
-    });
+    const auto traffic = measure(world.crash(4));
     cluster.announce(dealt_anew(cluster.founding(), {4}));
     world.run_for(retries * slowly);
-    EXPECT_LE(*messages, 10 * retries)
+    EXPECT_LE(traffic->messages, 10 * retries)
         << "too many messages in " << retries << " retry intervals to a server that is down (3b.8)";
   });
   // Clients send requests all the time.
-  simulate({.options = limited}, [=](World& world) {
+  simulate(once, [=](World& world) {
     ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1), retry);
     const std::size_t content = fill(cluster, Slot{0}, 10);
     const Sent sent(world);
@@ -122,7 +105,7 @@ GRADED_TEST(Shards, LittleIsSent, 1,
 GRADED_TEST(
     Shards, OthersGoOn, 1,
     "a slot that cannot move does not stop other slots from being served and moved (3b.7)") {
-  simulate({.options = limited, .runs = 2}, [](World& world) {
+  simulate(twice, [](World& world) {
     ShardCluster cluster(world, {21, 4, 9, 37}, dealt_to({21, 4}, 8));
     const SlotMap& founding = cluster.founding();
     for (std::uint32_t i = 0; i < 8; ++i) cluster.written(1, Put{key_in(founding, Slot{i}), "a"});
@@ -161,7 +144,7 @@ GRADED_TEST(
     }
   });
   // A slow server must not delay the others.
-  simulate({.options = limited}, [](World& world) {
+  simulate(once, [](World& world) {
     ShardCluster cluster(world, {21, 4, 9}, dealt_to({21}, 13));
     const SlotMap map = changed(dealt_anew(cluster.founding(), {4, 9}), {{Slot{12}, 21}});
     announce_around_a_slow_disk(world, cluster, map, 4, 10s);

@@ -1,16 +1,8 @@
-#include <fmt/format.h>
-
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
 
 /// Crashes while a slot moves.
 namespace octet::rebalancing::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// The place of a crash: in which handler of a move, and after how many of its effects.
 struct Torn {
@@ -103,7 +95,7 @@ GRADED_TEST(Shards, CrashesAtEveryStep, 1,
   });
   simulate({.options = options}, move_an_empty_slot);
   // The new owner has received everything, but its slow disk has not stored it.
-  simulate({.options = limited, .runs = 2}, [](World& world) {
+  simulate(twice, [](World& world) {
     ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1));
     const std::string key = key_in(cluster.founding(), Slot{0});
     EXPECT_EQ(cluster.written(1, Put{key, "a"}), 1U);

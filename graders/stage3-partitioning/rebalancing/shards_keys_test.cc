@@ -3,22 +3,11 @@
 // (shards_maps_test.cc) and crash during a move (shards_crash_test.cc). The others test costs,
 // random faults and every order of events.
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
-#include "graders/stage3-partitioning/rebalancing/shards_memory.h"
 
 /// Values, versions, expiry times and retries, at one server and after a move (3b.3).
 namespace octet::rebalancing::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
-
-WallTime wall(Duration time) {
-  return WallTime(time);
-}
 
 void write_and_read(ShardCluster& cluster, const std::string& key) {
   const std::string binary("\0\xff\n\0", 4);
@@ -35,12 +24,70 @@ void write_and_read(ShardCluster& cluster, const std::string& key) {
   EXPECT_EQ(cluster.found(1, key), (Found{"c", 6}));
 }
 
+/// Sends requests to the only server.
+class Asking {
+ public:
+  explicit Asking(World& world) : cluster_(world, {6}, dealt_to({6}, 3)) {}
+
+  Result operator()(std::uint64_t client, std::uint64_t number, const Operation& operation) {
+    return cluster_.ask_until_done(6, {client, number}, operation);
+  }
+  /// Sends the request once. Any answer will do.
+  void in_vain(RequestId id, const Operation& operation) { cluster_.ask(6, id, operation); }
+
+ private:
+  ShardCluster cluster_;
+};
+
+/// A client retries a request whose key has been deleted or has expired since.
+void ask_again_for_what_is_gone(World& world) {
+  Asking ask(world);
+  EXPECT_EQ(ask(901, 1, Append{"gone", "a"}), Result(Written{1}));
+  EXPECT_EQ(ask(902, 1, Delete{"gone"}), Result(Written{2}));
+  EXPECT_EQ(ask(901, 1, Append{"gone", "a"}), Result(Written{1}))
+      << "a retry after the deletion must get its first answer (3b.3)";
+  EXPECT_EQ(ask(903, 1, Put{"gone", "b"}), Result(Written{3}));
+  EXPECT_EQ(ask(901, 1, Append{"gone", "a"}), Result(Written{1}))
+      << "a retry after the Put must get its first answer (3b.3)";
+  EXPECT_EQ(ask(902, 1, Delete{"gone"}), Result(Written{2}))
+      << "a retry after the Put must get its first answer (3b.3)";
+  EXPECT_EQ(ask(904, 1, Get{"gone"}), Result(Found{"b", 3}));
+
+  const Operation brief = Put{"brief", "a", WallTime(world.now() + 1s)};
+  EXPECT_EQ(ask(901, 2, brief), Result(Written{1}));
+  world.run_for(2s);
+  EXPECT_EQ(ask(901, 2, brief), Result(Written{1}))
+      << "a retry must get its first answer even if the value has expired (3b.3)";
+  EXPECT_EQ(ask(902, 2, Append{"brief", "b"}), Result(Written{2}));
+  EXPECT_EQ(ask(901, 2, brief), Result(Written{1}))
+      << "a retry after the Append must get its first answer (3b.3)";
+  EXPECT_EQ(ask(904, 2, Get{"brief"}), Result(Found{"b", 2}));
+}
+
+/// Clients and requests whose numbers differ only in their upper bits, or are 0.
+void ask_with_unusual_numbers(World& world) {
+  Asking ask(world);
+  constexpr std::uint64_t far = std::uint64_t{1} << 32;
+  EXPECT_EQ(ask(901, 3, Append{"wide", "a"}), Result(Written{1}));
+  EXPECT_EQ(ask(901 + far, 3, Append{"wide", "b"}), Result(Written{2}))
+      << "this is a request of another client (3b.3)";
+  EXPECT_EQ(ask(901, 3 + far, Append{"wide", "c"}), Result(Written{3}))
+      << "this is a new request (3b.3)";
+  EXPECT_EQ(ask(902, 1, Get{"wide"}), Result(Found{"abc", 3}));
+  for (int time = 0; time < 2; ++time) {
+    EXPECT_EQ(ask(903, 0, Append{"none", "a"}), Result(Written{1}))
+        << "a client may begin with request number 0 (3b.3)";
+    EXPECT_EQ(ask(0, 1, Append{"none", "b"}), Result(Written{2}))
+        << "0 is a client like any other (3b.3)";
+  }
+}
+
 GRADED_TEST(Shards, KeysHaveVersions, 1,
             "each write takes effect once and raises the key's version by one, and expired values "
             "are gone (3b.3)") {
   for (const std::size_t size : {1U, 2U, 5U}) {
-    simulate({.options = limited}, [=](World& world) {
-      const auto servers = servers_of_size(size);
+    simulate(once, [=](World& world) {
+      const auto servers = ids_of_size(size);
       ShardCluster cluster(world, servers, dealt_to(servers, 7));
       for (const std::string& key : {std::string(), std::string("\0k", 2), std::string(300, 'k')}) {
         write_and_read(cluster, key);
@@ -49,13 +96,10 @@ GRADED_TEST(Shards, KeysHaveVersions, 1,
       EXPECT_EQ(cluster.found(1, "large").value->size(), 200'000U);
     });
   }
-  simulate({.options = limited}, ask_again_for_what_is_gone);
-  simulate({.options = limited}, ask_with_unusual_numbers);
-  simulate({.options = limited}, [](World& world) {
-    ShardCluster cluster(world, {6}, dealt_to({6}, 3));
-    const auto ask = [&](std::uint64_t client, std::uint64_t number, const Operation& operation) {
-      return cluster.ask_until_done(6, {client, number}, operation);
-    };
+  simulate(once, ask_again_for_what_is_gone);
+  simulate(once, ask_with_unusual_numbers);
+  simulate(once, [](World& world) {
+    Asking ask(world);
     EXPECT_EQ(ask(901, 1, Append{"once", "a"}), Result(Written{1}));
     EXPECT_EQ(ask(901, 1, Append{"once", "a"}), Result(Written{1}))
         << "a retry must get its first answer (3b.3)";
@@ -65,12 +109,12 @@ GRADED_TEST(Shards, KeysHaveVersions, 1,
         << "this is a new request (3b.3)";
     EXPECT_EQ(ask(902, 1, Append{"once", "b"}), Result(Written{2}))
         << "a retry must get its first answer even if other clients wrote since (3b.3)";
-    cluster.ask(6, {901, 1}, Append{"once", "a"});  // any answer will do
+    ask.in_vain({901, 1}, Append{"once", "a"});
     EXPECT_EQ(ask(903, 1, Get{"once"}), Result(Found{"abc", 3}))
         << "a retry that arrives after a later request must change nothing (3b.3)";
 
     const Duration due = world.now() + 1s;
-    ask(904, 1, Put{"due", "a", wall(due)});
+    ask(904, 1, Put{"due", "a", WallTime(due)});
     EXPECT_EQ(ask(904, 2, Append{"due", "b"}), Result(Written{2}));
     EXPECT_EQ(ask(903, 2, Get{"due"}), Result(Found{"ab", 2})) << "it has not expired yet";
     world.run_for(due - world.now());
@@ -79,11 +123,11 @@ GRADED_TEST(Shards, KeysHaveVersions, 1,
     EXPECT_EQ(ask(904, 3, Append{"due", "c"}), Result(Written{3}));
     world.run_for(1h);
     EXPECT_EQ(ask(903, 4, Get{"due"}), Result(Found{"c", 3})) << "the new value does not expire";
-    ask(904, 4, Put{"due", "d", wall(world.now() + 1h)});
+    ask(904, 4, Put{"due", "d", WallTime(world.now() + 1h)});
     ask(904, 5, Put{"due", "e"});
     world.run_for(2h);
     EXPECT_EQ(ask(903, 5, Get{"due"}), Result(Found{"e", 5})) << "the last Put has no expiry";
-    ask(904, 6, Put{"due", "f", wall(world.now() + 1h)});
+    ask(904, 6, Put{"due", "f", WallTime(world.now() + 1h)});
     ask(904, 7, Delete{"due"});
     ask(904, 8, Append{"due", "g"});
     world.run_for(2h);
@@ -104,11 +148,22 @@ GRADED_TEST(Shards, KeysHaveVersions, 1,
   });
 }
 
+void move_many_keys(World& world) {
+  constexpr int many = 300;
+  ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1));
+  const auto key = [](int number) { return "key " + std::to_string(number); };
+  for (int i = 0; i < many; ++i) cluster.written(1, Put{key(i), std::to_string(i)});
+  cluster.announce_and_settle(dealt_anew(cluster.founding(), {4}));
+  for (int i = 0; i < many; ++i) {
+    EXPECT_EQ(cluster.found(2, key(i)), (Found{std::to_string(i), 1})) << "of " << key(i);
+  }
+}
+
 GRADED_TEST(Shards, AllOfAKeyMoves, 1,
             "versions, deletions and expiry times are the same after a move, however long it takes "
             "(3b.3)") {
-  simulate({.options = limited}, move_many_keys);
-  simulate({.options = limited, .runs = 2}, [](World& world) {
+  simulate(once, move_many_keys);
+  simulate(twice, [](World& world) {
     const NodeId from = 21;
     const NodeId to = 4;
     ShardCluster cluster(world, {from, to}, dealt_to({from}, 2));
@@ -121,9 +176,9 @@ GRADED_TEST(Shards, AllOfAKeyMoves, 1,
     for (const char* value : {"a", "b", "c"}) ask(from, Put{key(0), value});
     ask(from, Put{key(1), "a"});
     ask(from, Delete{key(1)});
-    ask(from, Put{key(2), "a", wall(world.now() + 8s)});
-    ask(from, Put{key(3), "a", wall(world.now() + 1h)});
-    ask(from, Put{key(4), "a", wall(world.now())});
+    ask(from, Put{key(2), "a", WallTime(world.now() + 8s)});
+    ask(from, Put{key(3), "a", WallTime(world.now() + 1h)});
+    ask(from, Put{key(4), "a", WallTime(world.now())});
     ask(from, Put{key(5), std::string("\0", 1)});
     // The move takes five seconds.
     world.crash(to);
@@ -156,8 +211,8 @@ GRADED_TEST(Shards, AllOfAKeyMoves, 1,
 GRADED_TEST(
     Shards, AskedAgainElsewhere, 1,
     "a request that is retried at the new owner of its slot still takes effect only once (3b.3)") {
-  simulate({.options = limited, .runs = 2}, [](World& world) {
-    const auto servers = servers_of_size(3);
+  simulate(twice, [](World& world) {
+    const auto servers = ids_of_size(3);
     ShardCluster cluster(world, servers, dealt_to({servers[0]}, 3));
     SlotMap map = cluster.founding();
     const std::string key = key_in(map, Slot{1});
@@ -190,7 +245,7 @@ GRADED_TEST(
     EXPECT_EQ(ask(905, 2, Get{key}), Result(Found{"abcd", 4}));
   });
   // The old owner crashes before it answers, and the slot moves while the client retries.
-  simulate({.options = limited}, [](World& world) {
+  simulate(once, [](World& world) {
     ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1));
     SlotMap map = cluster.founding();
     for (int round = 0; round < 40; ++round) {

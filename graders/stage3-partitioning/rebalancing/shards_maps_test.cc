@@ -1,19 +1,10 @@
-#include <fmt/format.h>
-
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
-#include "graders/stage3-partitioning/rebalancing/shards_memory.h"
 
 /// How servers deal with maps in any order, and with delayed messages.
 namespace octet::rebalancing::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 constexpr std::uint32_t slots_of_tests = 6;
 
@@ -44,12 +35,66 @@ void expect_not_here(ShardCluster& cluster, NodeId server, const SlotMap& its, s
                                << " (3b.5)";
 }
 
+/// Writes so much that a solution that compacts its log does so. In the end the value is "much".
+/// Returns its version.
+std::uint64_t write_much(ShardCluster& cluster, const std::string& key) {
+  std::uint64_t version = 0;
+  for (int i = 0; i < 300; ++i) version = cluster.written(1, Append{key, "a"});
+  for (int i = 0; i < 30; ++i) version = cluster.written(1, Put{key, std::string(100'000, 'b')});
+  cluster.written(1, Put{key, "much"});
+  return version + 1;
+}
+
+/// A server persists a lot while it gives a slot away, and restarts.
+void write_much_while_giving(World& world) {
+  ShardCluster cluster(world, {21, 4}, dealt_to({21}, 2));
+  SlotMap map = cluster.founding();
+  const std::string key = key_in(map, Slot{0});
+  const std::string other = key_in(map, Slot{1});
+  cluster.written(1, Append{key, "a"});
+  cluster.announce(map = changed(map, {{Slot{0}, 4}}));
+  cluster.wait_until_serving(4);
+  world.isolate(4);  // 21 does not learn that the slot has arrived
+  const std::uint64_t version = write_much(cluster, other);
+  world.crash(21).restart(21).run_for(100ms).heal();
+  cluster.wait_until_settled(map);
+  EXPECT_EQ(cluster.found(2, key), (Found{"a", 1}));
+  EXPECT_EQ(cluster.found(2, other), (Found{"much", version}));
+
+  // The same while it has a slot that came back.
+  for (const NodeId to : {21, 4, 21}) {
+    cluster.announce_and_settle(map = changed(map, {{Slot{0}, to}}));
+  }
+  const std::uint64_t last = write_much(cluster, key);
+  for (const NodeId id : cluster.servers()) world.crash(id).restart(id);
+  cluster.announce_and_settle(changed(map, {{Slot{0}, 4}}));
+  EXPECT_EQ(cluster.found(2, key), (Found{"much", last}));
+}
+
+/// The new owner hears of a map only from the old owner, and restarts.
+void hear_of_a_map_from_the_old_owner(World& world) {
+  ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1));
+  const std::string key = key_in(cluster.founding(), Slot{0});
+  cluster.written(1, Append{key, "a"});
+  const SlotMap next = dealt_anew(cluster.founding(), {4});
+  cluster.announce(next, {21});
+  const auto moved = [&] { return cluster.unsettled(next).empty() && world.is_durable(4); };
+  if (!world.run_until(moved, cluster.bound()) || cluster.view(4).epoch != next.epoch) return;
+  // A server that has given everything away may be stopped forever.
+  world.crash(21).crash(4).restart(4);
+  cluster.announce(cluster.founding(), {4});
+  world.run_for(cluster.bound());
+  EXPECT_EQ(number(cluster.view(4).epoch), number(next.epoch))
+      << "an older map must change nothing, even after a restart (3b.5)";
+  EXPECT_EQ(cluster.ask_until_done(4, {901, 1}, Get{key}), Result(Found{"a", 1}));
+}
+
 GRADED_TEST(Shards, MapsInAnyOrder, 1,
             "servers may get maps late, twice, out of order or never, and the latest map wins "
             "(3b.2, 3b.5)") {
   for (const std::size_t size : {1U, 2U, 3U, 5U, 7U}) {
-    simulate({.options = limited}, [=](World& world) {
-      const auto servers = servers_of_size(size);
+    simulate(once, [=](World& world) {
+      const auto servers = ids_of_size(size);
       ShardCluster cluster(world, servers, dealt_to({servers[0]}, slots_of_tests));
       append_to_all(cluster, "a");
       // All join, all but the first two leave, and they come back in another order.
@@ -81,17 +126,17 @@ GRADED_TEST(Shards, MapsInAnyOrder, 1,
       expect_all(cluster, "abc");
       // Old maps and crashes must change nothing.
       for (const SlotMap& old : {few, cluster.founding(), all}) cluster.announce(old);
-      for (const NodeId id : servers) world.crash(id);
-      for (const NodeId id : servers) world.restart(id);
+      lose_power(world, servers);
       world.run_for(cluster.bound());
       EXPECT_EQ(cluster.unsettled(last), "") << "old maps and restarts must change nothing (3b.5)";
-      for (const NodeId id : servers)
+      for (const NodeId id : servers) {
         EXPECT_EQ(number(cluster.view(id).epoch), number(last.epoch)) << name(id);
+      }
       expect_all(cluster, "abc");
     });
   }
   // A client with an old map gets NotHere.
-  simulate({.options = limited}, [](World& world) {
+  simulate(once, [](World& world) {
     ShardCluster cluster(world, {21, 4, 9}, dealt_to({21, 4}, 2));
     const std::string key = key_in(cluster.founding(), Slot{0});
     EXPECT_EQ(cluster.ask_until_done(21, {901, 1}, Put{key, "a"}), Result(Written{1}));
@@ -114,11 +159,11 @@ GRADED_TEST(Shards, MapsInAnyOrder, 1,
     expect_not_here(cluster, 21, changed(next, {{Slot{1}, 21}}), 6, Get{key});
     EXPECT_EQ(cluster.found(1, other), (Found{"much", version}));
   });
-  simulate({.options = limited}, write_much_while_giving);
-  simulate({.options = limited}, hear_of_a_map_from_the_old_owner);
+  simulate(once, write_much_while_giving);
+  simulate(once, hear_of_a_map_from_the_old_owner);
   // The slot is in flight when the next map names yet another owner.
   for (const Duration time : {0ms, 20ms, 150ms, 300ms}) {
-    simulate({.options = limited}, [=](World& world) {
+    simulate(once, [=](World& world) {
       ShardCluster cluster(world, {21, 4, 9}, dealt_to({21}, 1));
       const std::string key = key_in(cluster.founding(), Slot{0});
       EXPECT_EQ(cluster.written(1, Put{key, "a"}), 1U);
@@ -134,13 +179,6 @@ GRADED_TEST(Shards, MapsInAnyOrder, 1,
   }
 }
 
-void wait_until(World& world, const ShardCluster& cluster, bool serves, NodeId server) {
-  const auto comes = [&] { return cluster.serves(server, Slot{0}) == serves; };
-  if (world.run_until(comes, cluster.bound())) return;
-  grading::fail(fmt::format("{} must {} slot 0, but it does not (3b.7)", name(server),
-                            serves ? "serve" : "give away"));
-}
-
 /// The slot has arrived at server 4, and server 21 does not know that when the next map comes. Then
 /// the two reach each other at once, or only later.
 void move_on(World& world, NodeId next, bool is_heard) {
@@ -149,7 +187,7 @@ void move_on(World& world, NodeId next, bool is_heard) {
   const std::string key = key_in(map, Slot{0});
   cluster.written(1, Append{key, "a"});
   cluster.announce(map = dealt_anew(map, {4}));
-  wait_until(world, cluster, true, 4);
+  cluster.wait_until_serving(4);
   world.isolate(4);
   const std::size_t call = cluster.call(1, Append{key, "b"});
   world.run_for(400ms);
@@ -168,10 +206,10 @@ void hear_of_the_first_time(World& world) {
   SlotMap map = cluster.founding();
   const std::string key = key_in(map, Slot{0});
   cluster.written(1, Append{key, "a"});
-  world.duplicate([](const sim::Envelope& message) { return message.from == NodeId(4); }, 800ms);
+  world.duplicate(sent_by(4), 800ms);
   for (const NodeId to : {4, 21}) cluster.announce_and_settle(map = dealt_anew(map, {to}));
   cluster.announce(map = dealt_anew(map, {4}));
-  wait_until(world, cluster, false, 21);
+  cluster.wait_until_serving(21, false);
   world.cut_one_way(21, 4).run_for(2s).heal();
   cluster.wait_until_settled(map);
   EXPECT_EQ(cluster.found(2, key), (Found{"a", 1}));
@@ -184,7 +222,7 @@ void move_without_an_answer(World& world, bool arrives) {
   cluster.written(1, Append{key, "a"});
   const SlotMap next = dealt_anew(cluster.founding(), {4});
   cluster.announce(next);
-  wait_until(world, cluster, false, 21);
+  cluster.wait_until_serving(21, false);
   arrives ? world.cut_one_way(4, 21) : world.cut_one_way(21, 4);
   world.run_for(5h).heal();
   cluster.wait_until_settled(next);
@@ -195,10 +233,10 @@ GRADED_TEST(
     Shards, LateCopies, 1,
     "delayed copies of old messages never bring back a slot that has moved on (3b.1, 3b.2)") {
   for (const Duration late : {30ms, 400ms, 1500ms}) {
-    simulate({.options = limited}, [=](World& world) {
+    simulate(once, [=](World& world) {
       const std::vector<NodeId> servers = {21, 4, 9};
       ShardCluster cluster(world, servers, dealt_to({21}, 2));
-      world.duplicate([](const sim::Envelope&) { return true; }, late);
+      world.duplicate(every_message, late);
       std::string value;
       SlotMap map = cluster.founding();
       // The slot moves to another server, back, there again, to a third one, and so on.
@@ -221,14 +259,10 @@ GRADED_TEST(
   // The slot goes to server 4, and 21 does not learn that it has arrived. Then it comes back, or
   // goes on to server 9.
   for (const NodeId next : {21, 9}) {
-    for (const bool is_heard : {true, false}) {
-      simulate({.options = limited}, [=](World& world) { move_on(world, next, is_heard); });
-    }
+    for (const bool is_heard : {true, false}) simulate(once, move_on, next, is_heard);
   }
-  simulate({.options = limited, .runs = 2}, hear_of_the_first_time);
-  for (const bool arrives : {true, false}) {
-    simulate({.options = limited}, [=](World& world) { move_without_an_answer(world, arrives); });
-  }
+  simulate(twice, hear_of_the_first_time);
+  for (const bool arrives : {true, false}) simulate(once, move_without_an_answer, arrives);
 }
 
 }  // namespace

@@ -2,19 +2,13 @@
 
 #include <memory>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/rebalancing/shard_cluster.h"
 
 /// Slots move during random faults.
 namespace octet::rebalancing::trial {
 namespace {
 
-using namespace std::chrono_literals;
 using grading::Random;
-using grading::simulate;
-using sim::World;
 
 /// An operator that makes random maps, and clients with random requests.
 class Unrest {
@@ -62,7 +56,7 @@ GRADED_TEST(Shards, WhateverIsBroken, 1,
             "while slots move, messages are lost and servers crash, clients get linearizable "
             "results (3b.1 to 3b.7)") {
   for (const std::size_t size : {2U, 4U, 7U}) {
-    const sim::Storm storm{.nodes = servers_of_size(size),
+    const sim::Storm storm{.nodes = ids_of_size(size),
                            .end = 8s,
                            .longest = 1500ms,
                            .crashes = 4,
@@ -73,7 +67,7 @@ GRADED_TEST(Shards, WhateverIsBroken, 1,
                            .slow_disks = 2};
     std::size_t done = 0;
     simulate({.options = rough, .storm = storm, .runs = 4}, [&](World& world) {
-      ShardCluster cluster(world, servers_of_size(size), dealt_to({21}, 5));
+      ShardCluster cluster(world, ids_of_size(size), dealt_to({21}, 5));
       const auto unrest = std::make_shared<Unrest>(world, cluster);
       for (Duration at = 300ms; at < 8s; at += 300ms) {
         world.at(at, [unrest] { unrest->make_map(); });

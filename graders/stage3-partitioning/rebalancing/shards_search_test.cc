@@ -2,9 +2,8 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/search.h"
 #include "graders/stage3-partitioning/rebalancing/shard_maps.h"
+#include "graders/stage3-partitioning/verdicts.h"
 #include "stage3-partitioning/api/solution.h"
 
 /// Bounded searches through all orders of events while one slot moves.
@@ -87,17 +86,6 @@ search::Model one_slot(const std::vector<NodeId>& servers,
   model.invariant("nothing acknowledged is lost (3b.1)", one_is_lost);
   model.invariant("somebody has the content (3b.4)", nobody_has_it);
   return model;
-}
-
-/// A goal that was not reached fails the test only if the search has seen all states. A design with
-/// more states may need longer.
-void search_to_all_goals(const search::Model& model, std::uint64_t max_states) {
-  const search::Result result = grading::search(model, {.max_states = max_states});
-  for (const search::Result::Goal& goal : result.goals) {
-    EXPECT_TRUE(goal.reached || !result.is_complete())
-        << "this must be possible, but no order of events leads to it: " << goal.name << ". "
-        << result.summary();
-  }
 }
 
 GRADED_TEST(Shards, EveryOrder, 1,

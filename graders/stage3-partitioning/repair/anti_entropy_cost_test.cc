@@ -1,16 +1,10 @@
 #include <fmt/format.h>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/repair/repairs.h"
 
 /// What it costs to compare copies.
 namespace octet::store::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::fail;
-using sim::World;
 
 constexpr std::size_t many = 1000;
 constexpr std::uint64_t whole = many * 108;  // bytes of keys and values
@@ -27,15 +21,15 @@ void fill(World& world, StoreCluster& store) {
   }
   for (const std::size_t put : puts) store.stored(put);
   world.run_for(store.repaired());
-  wait_until_equal(world, store);
+  wait_until_equal(store);
 }
 
 /// What the nodes send each other during the time that a repair may take.
 Traffic traffic_of_a_repair(World& world, const StoreCluster& store) {
   world.heal();
-  const std::shared_ptr<Traffic> traffic = measure(world);
+  const auto traffic = measure(world);
   world.run_for(store.repaired());
-  wait_until_equal(world, store);
+  wait_until_equal(store);
   return *traffic;
 }
 
@@ -62,7 +56,7 @@ void compare_many_keys(World& world) {
 
   const NodeId last = nodes[2];
   world.isolate(last);
-  replace(store, nodes[0], key_of(7), "another value");
+  store.replace(nodes[0], key_of(7), "another value");
   world.run_for(store.settled());
   const Traffic one = traffic_of_a_repair(world, store);
   expect_at_most(one.bytes, 2 * idle.bytes + whole / 10, "when one of 1000 keys differs");
@@ -72,10 +66,8 @@ void compare_many_keys(World& world) {
   expect_at_most(all.bytes, 2 * idle.bytes + 15 * whole, "when one copy has lost all keys");
   EXPECT_EQ(held(store, last, key_of(7)), Values{"another value"});
 
-  SlotMap map = store.map();
-  map.epoch = Epoch{2};
-  map.owners[1] = nodes[3];
-  for (const NodeId node : nodes) world.input(node, Input(NewMap{map}));
+  const SlotMap map = changed(store.map(), {{Slot{1}, nodes[3]}});
+  store.announce(map, nodes);
   world.crash(nodes[0]).restart(nodes[0]).run_for(store.repaired());
   const Traffic later = traffic_of_a_repair(world, store);
   EXPECT_EQ(held(store, nodes[3], key_of(7)), Values{"another value"})

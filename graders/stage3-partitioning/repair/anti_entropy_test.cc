@@ -1,16 +1,10 @@
 #include <fmt/format.h>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/repair/repairs.h"
 
 /// Copies that differ in exactly one way, so that nothing else reveals the difference.
 namespace octet::store::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// Replaces what the node has for the key: with the value, or with a deletion if there is none.
 struct Change {
@@ -46,12 +40,11 @@ std::vector<Difference> differences() {
       {"two missing keys with the same value", {}, {}, {{"x", "1"}, {"y", "1"}}},
       {"two keys with equal changes", {{"x", "1"}, {"y", "1"}}, {}, {{"x", "2"}, {"y", "2"}}},
       {"two keys that swap their values", {{"x", "1"}, {"y", "2"}}, {}, {{"x", "2"}, {"y", "1"}}},
-      {"a key that ends where its value begins", {}, {{"ab", "c"}}, {{"a", "bc"}}},
-  };
+      {"a key that ends where its value begins", {}, {{"ab", "c"}}, {{"a", "bc"}}}};
 }
 
 void make(StoreCluster& store, NodeId node, const Changes& changes) {
-  for (const Change& change : changes) replace(store, node, change.key, change.value);
+  for (const Change& change : changes) store.replace(node, change.key, change.value);
 }
 
 /// A write with the context of one copy must replace everything: that copy has learnt all versions,
@@ -63,11 +56,11 @@ void expect_that_it_knows_all(World& world, StoreCluster& store, NodeId here, No
     for (const Change& change : changes) contexts[change.key];
   }
   world.isolate(here);
-  for (auto& [key, context] : contexts) context = store.got(store.get(here, key)).context;
+  for (auto& [key, context] : contexts) context = store.read(here, key).context;
   world.heal();
   for (const auto& [key, context] : contexts) {
-    store.stored(store.put(there, key, "in the end", context));
-    wait_until_held(world, store, there, key, {"in the end"}, store.repaired(),
+    store.write(there, key, "in the end", context);
+    wait_until_held(store, there, key, {"in the end"},
                     fmt::format("{} was equal to it, and so had seen every version of the key "
                                 "(3f.3: {})",
                                 name(here), difference.what));
@@ -76,14 +69,14 @@ void expect_that_it_knows_all(World& world, StoreCluster& store, NodeId here, No
 
 /// More than fits well into one message.
 void exchange_a_large_value(World& world) {
-  StoreCluster store(world, {.nodes = 3, .config = with_quorums(1, 1)});
+  StoreCluster store(world, {.nodes = 3, .reads = 1, .writes = 1});
   const auto owners = store.owners("x");
   world.isolate(owners.back());
   for (const std::string key : {"x", "y", "z"}) {
-    replace(store, owners.front(), key, std::string(key == "y" ? 1'500'000 : 1, 'v'));
+    store.replace(owners.front(), key, std::string(key == "y" ? 1'500'000 : 1, 'v'));
   }
   world.run_for(store.settled()).heal();
-  wait_until_equal(world, store);
+  wait_until_equal(store);
   EXPECT_EQ(held(store, owners.back(), "y").size(), 1U);
   EXPECT_EQ(held(store, owners.back(), "z"), Values{"v"});
 }
@@ -91,13 +84,11 @@ void exchange_a_large_value(World& world) {
 /// There are no requests, and nothing differs.
 void compare_often(World& world) {
   constexpr int intervals = 100;
-  Config config;
-  config.repair_interval = 100ms;
-  StoreCluster store(world, {.nodes = 2, .copies = 2, .config = config});
-  store.stored(store.put(store.nodes().front(), "x", "1"));
-  wait_until_equal(world, store);
+  StoreCluster store(world, {.nodes = 2, .copies = 2, .repair_interval = 100ms});
+  store.write(store.nodes().front(), "x", "1");
+  wait_until_equal(store);
   const auto traffic = measure(world);
-  world.run_for(intervals * config.repair_interval);
+  world.run_for(intervals * store.config().repair_interval);
   EXPECT_GE(traffic->messages, std::uint64_t{intervals} / 2)
       << "messages in " << intervals
       << " intervals; copies must be compared in each of them (3f.4)";
@@ -109,20 +100,18 @@ GRADED_TEST(AntiEntropy, FindsEveryDifference, 1,
   for (const std::uint32_t copies : {2U, 3U}) {
     for (const Difference& difference : differences()) {
       simulate({}, [&](World& world) {
-        Config config;
-        config.reads = config.writes = 1;
-        StoreCluster store(world, {.nodes = copies + 1, .copies = copies, .config = config});
+        StoreCluster store(world, {.nodes = copies + 1, .copies = copies, .reads = 1, .writes = 1});
         const NodeId here = store.owners("x").back();
         const NodeId there = store.owners("x").front();
         make(store, there, difference.before);
-        wait_until_equal(world, store);
+        wait_until_equal(store);
         world.isolate(here);
         make(store, here, difference.here);
         make(store, there, difference.there);
         world.run_for(store.settled()).heal();
         grading::tell("the copies differ in " + difference.what);
         world.run_for(store.repaired());  // even if a view does not show the difference
-        wait_until_equal(world, store);
+        wait_until_equal(store);
         expect_that_it_knows_all(world, store, here, there, difference);
       });
     }

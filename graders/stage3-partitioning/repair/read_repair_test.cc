@@ -4,38 +4,23 @@
 
 #include <fmt/format.h>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/repair/repairs.h"
 
 /// How reads update copies that are behind. Background comparisons are off in these tests.
 namespace octet::store::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
-
-/// A read needs all copies, and a write needs one.
-Config read_all(std::size_t copies) {
-  Config config;
-  config.reads = copies;
-  config.writes = 1;
-  config.repair_interval = std::chrono::hours(1);
-  return config;
-}
-
 /// Reads each key at this node. All copies must then get all values, without another read.
-void expect_repaired(World& world, StoreCluster& store, NodeId reader, Level level,
+void expect_repaired(StoreCluster& store, NodeId reader, Level level,
                      const std::map<std::string, Values>& all) {
   for (const auto& [key, values] : all) {
-    EXPECT_EQ(store.got(store.get(reader, key, level)).values, values)
-        << "of key " << in_quotes(key);
+    EXPECT_EQ(store.read(reader, key, level).values, values) << "of key " << in_quotes(key);
   }
   for (const auto& [key, values] : all) {
     for (const NodeId owner : store.owners(key)) {
-      wait_until_held(world, store, owner, key, values, store.settled(),
-                      fmt::format("a read at {} has seen that it is behind (3f.6)", name(reader)));
+      wait_until_held(store, owner, key, values,
+                      fmt::format("a read at {} has seen that it is behind (3f.6)", name(reader)),
+                      store.settled());
     }
   }
 }
@@ -44,20 +29,20 @@ void expect_repaired(World& world, StoreCluster& store, NodeId reader, Level lev
 void miss_some(World& world, StoreCluster& store) {
   const NodeId first = store.owners("x").front();
   const NodeId last = store.owners("x").back();
-  store.stored(store.put(first, "replaced", "old"));
-  store.stored(store.put(first, "deleted", "old"));
-  store.stored(store.put(first, "both", "old"));
+  store.write(first, "replaced", "old");
+  store.write(first, "deleted", "old");
+  store.write(first, "both", "old");
   world.run_for(store.settled());
-  const std::string replaced = store.got(store.get(first, "replaced")).context;
-  const std::string deleted = store.got(store.get(first, "deleted")).context;
-  const std::string both = store.got(store.get(first, "both")).context;
+  const std::string replaced = store.read(first, "replaced").context;
+  const std::string deleted = store.read(first, "deleted").context;
+  const std::string both = store.read(first, "both").context;
   world.isolate(last);
-  store.stored(store.put(first, "replaced", "new", replaced));
-  store.stored(store.del(first, "deleted", deleted));
-  store.stored(store.put(first, "missing", "new"));
-  store.stored(store.put(first, "both", "one", both));
-  store.stored(store.put(last, "both", "other", both));
-  store.stored(store.put(last, "there", "new"));
+  store.write(first, "replaced", "new", replaced);
+  store.remove(first, "deleted", deleted);
+  store.write(first, "missing", "new");
+  store.write(first, "both", "one", both);
+  store.write(last, "both", "other", both);
+  store.write(last, "there", "new");
   world.run_for(store.settled());
   world.heal();
 }
@@ -70,10 +55,13 @@ GRADED_TEST(ReadRepair, BringsCopiesUpToDate, 1,
          {std::size_t{0}, std::size_t{copies - 1}, std::size_t{copies}}) {
       const Level level = reader == 0 ? Level::causal : Level::eventual;
       simulate({}, [=](World& world) {
-        StoreCluster store(world,
-                           {.nodes = copies + 1, .copies = copies, .config = read_all(copies)});
+        StoreCluster store(world, {.nodes = copies + 1,
+                                   .copies = copies,
+                                   .reads = copies,
+                                   .writes = 1,
+                                   .repair_interval = 1h});
         miss_some(world, store);
-        expect_repaired(world, store, store.nodes()[reader], level,
+        expect_repaired(store, store.nodes()[reader], level,
                         {{"replaced", {"new"}},
                          {"deleted", {}},
                          {"missing", {"new"}},
@@ -84,17 +72,15 @@ GRADED_TEST(ReadRepair, BringsCopiesUpToDate, 1,
   }
   // Two copies answer, and one of them is behind. The third copy is away.
   simulate({}, [](World& world) {
-    Config config = read_all(2);
-    config.writes = 2;
-    StoreCluster store(world, {.nodes = 4, .config = config});
+    StoreCluster store(world, {.nodes = 4, .repair_interval = 1h});
     const auto owners = store.owners("x");
     world.isolate(owners[2]);
-    store.stored(store.put(owners[0], "x", "new"));
+    store.write(owners[0], "x", "new");
     world.run_for(store.settled());
     world.heal().isolate(owners[0]);
-    EXPECT_EQ(store.got(store.get(store.nodes().back(), "x")).values, Values{"new"});
-    wait_until_held(world, store, owners[2], "x", {"new"}, store.settled(),
-                    "a read of two copies has seen that it is behind (3f.6)");
+    EXPECT_EQ(store.read(store.nodes().back(), "x").values, Values{"new"});
+    wait_until_held(store, owners[2], "x", {"new"},
+                    "a read of two copies has seen that it is behind (3f.6)", store.settled());
   });
 }
 
@@ -103,9 +89,7 @@ GRADED_TEST(ReadRepair, LateRepairsChangeNothing, 1,
             "a delayed read repair replaces nothing newer or concurrent, and brings no deleted "
             "value back (3f.1)") {
   simulate({}, [](World& world) {
-    Config config = read_all(3);
-    config.reads = 2;
-    StoreCluster store(world, {.nodes = 4, .config = config});
+    StoreCluster store(world, {.nodes = 4, .writes = 1, .repair_interval = 1h});
     const NodeId first = store.owners("x").front();
     const NodeId second = store.owners("x")[1];
     const NodeId last = store.owners("x").back();
@@ -114,12 +98,12 @@ GRADED_TEST(ReadRepair, LateRepairsChangeNothing, 1,
     world.isolate(last);
     std::map<std::string, std::string> contexts;
     for (const std::string& key : keys) {
-      store.stored(store.put(first, key, "OLD"));
-      contexts[key] = store.got(store.get(reader, key)).context;
+      store.write(first, key, "OLD");
+      contexts[key] = store.read(reader, key).context;
     }
     world.run_for(store.settled());
     world.heal().delay(
-        [=](const sim::Envelope& sent) {
+        [=](const Envelope& sent) {
           return sent.to == last && sent.bytes.find("OLD") != std::string_view::npos;
         },
         10s);
@@ -127,22 +111,14 @@ GRADED_TEST(ReadRepair, LateRepairsChangeNothing, 1,
     world.isolate(second);
     for (const std::string& key : keys) store.get(reader, key);
     world.run_for(store.settled());
-    store.stored(store.put(last, "replaced", "new", contexts["replaced"]));
-    store.stored(store.del(last, "deleted", contexts["deleted"]));
-    store.stored(store.put(last, "both", "mine"));
-    world.always("a delayed repair replaces nothing newer (3f.1)", [&]() -> std::string {
-      if (held(store, last, "replaced") == Values{"new"} && held(store, last, "deleted").empty()) {
-        return "";
-      }
-      return fmt::format(
-          "{} must keep \"new\" for one key and the deletion of another, but now has {} "
-          "and {}",
-          name(last), text_of(held(store, last, "replaced")),
-          text_of(held(store, last, "deleted")));
-    });
+    store.write(last, "replaced", "new", contexts["replaced"]);
+    store.remove(last, "deleted", contexts["deleted"]);
+    store.write(last, "both", "mine");
+    expect_to_stay(store, {last}, "replaced", {"new"});
+    expect_to_stay(store, {last}, "deleted", {});
     world.run_for(12s).heal();
-    wait_until_held(world, store, last, "both", {"OLD", "mine"}, store.settled(),
-                    "neither writer had seen the other value (3f.1)");
+    wait_until_held(store, last, "both", {"OLD", "mine"},
+                    "neither writer had seen the other value (3f.1)", store.settled());
   });
 }
 

@@ -1,7 +1,5 @@
 #include <fmt/format.h>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/quorums/store_load.h"
 #include "graders/stage3-partitioning/repair/repairs.h"
 
@@ -9,15 +7,11 @@
 namespace octet::store::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::fail;
-using grading::simulate;
-using sim::World;
+const sim::WorldOptions stormy{
+    .network = {.loss = 30'000, .duplication = 50'000, .long_delay = 20'000, .longest_delay = 5s},
+    .max_events = 1'000'000};
 
-constexpr sim::NetworkOptions rough_network{
-    .loss = 30'000, .duplication = 50'000, .long_delay = 20'000, .longest_delay = 5s};
-
-const sim::Storm storm{.nodes = {21, 4, 37, 9, 2},
+const sim::Storm storm{.nodes = nodes_of_size(5),
                        .begin = 500ms,
                        .end = 6s,
                        .longest = 3s,
@@ -29,7 +23,7 @@ const sim::Storm storm{.nodes = {21, 4, 37, 9, 2},
 
 /// Checks one copy of each key, since all copies are equal.
 void expect_all_is_whole(const StoreCluster& store) {
-  for (const std::string& key : keys_of_load()) {
+  for (const std::string& key : keys_of_load) {
     const Values values = held(store, store.owners(key).front(), key);
     const std::string wrong = store.rules().whole(key, values);
     if (!wrong.empty()) fail(fmt::format("after all repairs a copy is wrong: {} (3f.4)", wrong));
@@ -39,21 +33,18 @@ void expect_all_is_whole(const StoreCluster& store) {
 void repair_after_storms(const Setup& setup) {
   constexpr std::uint64_t runs = 4;
   std::size_t done = 0;
-  simulate({.options = {.network = rough_network, .max_events = 1'000'000},
-            .storm = storm,
-            .runs = runs},
-           [&](World& world) {
-             StoreCluster store(world, setup);
-             keep_asking(world, store, 40ms, 6s);
-             world.run_for(7s);
-             store.wait_for_all();
-             done += store.done();
-             wait_until_given_away(world, store);
-             wait_until_equal(world, store);
-             world.run_for(5s);  // messages of the storm that are still delayed
-             wait_until_equal(world, store);
-             expect_all_is_whole(store);
-           });
+  simulate({.options = stormy, .storm = storm, .runs = runs}, [&](World& world) {
+    StoreCluster store(world, setup);
+    keep_asking(store, 40ms, 6s);
+    world.run_for(7s);
+    store.wait_for_all();
+    done += store.done();
+    wait_until_given_away(store);
+    wait_until_equal(store);
+    world.run_for(5s);  // messages of the storm that are still delayed
+    wait_until_equal(store);
+    expect_all_is_whole(store);
+  });
   EXPECT_GT(done, runs * 30U) << "too few requests succeeded for the test to mean anything (3e.6)";
 }
 
@@ -61,8 +52,7 @@ GRADED_TEST(AntiEntropy, WhateverIsBroken, 1,
             "after a storm, copies become equal and hold all that was Stored and not replaced "
             "(3f.1 to 3f.4)") {
   for (const bool sloppy : {false, true}) {
-    repair_after_storms(
-        {.nodes = 5, .partitions = 5, .copies = 3, .config = with_quorums(2, 2, sloppy)});
+    repair_after_storms({.nodes = 5, .partitions = 5, .copies = 3, .sloppy = sloppy});
   }
 }
 

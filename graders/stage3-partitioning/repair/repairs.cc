@@ -5,15 +5,11 @@
 #include <functional>
 #include <map>
 
-#include "graders/dsl/graded_test.h"
 #include "graders/dsl/text.h"
 #include "runtime/erase/json.h"
 
 namespace octet::store::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::fail;
 
 /// A view copies everything that a node holds, so tests do not look after every event.
 constexpr Duration step = 50ms;
@@ -27,7 +23,6 @@ View::Keys there(const View::Keys& keys) {
 
 struct Copy {
   NodeId node;
-  Slot slot{};
   View::Keys keys;
 };
 
@@ -46,9 +41,20 @@ std::string difference(const Copy& one, const Copy& other) {
   return one.keys.size() == other.keys.size() ? "" : difference(other, one);
 }
 
+std::string hints_left(const StoreCluster& store) {
+  for (const NodeId node : store.nodes()) {
+    if (!store.world().is_up(node)) continue;
+    for (const auto& [slot, keys] : store.view(node).hints) {
+      if (keys.empty()) continue;
+      return fmt::format("{} still has a hint of key {} for slot {}", name(node),
+                         in_quotes(keys.begin()->first), slots::number(slot));
+    }
+  }
+  return "";
+}
+
 /// Runs until there is no complaint. Returns the last one if there is still one after `within`.
-std::string wait(sim::World& world, Duration within,
-                 const std::function<std::string()>& complaint) {
+std::string wait(World& world, Duration within, const std::function<std::string()>& complaint) {
   std::string last = complaint();
   for (const Duration end = world.now() + within; !last.empty() && world.now() < end;) {
     world.run_for(step);
@@ -60,27 +66,21 @@ std::string wait(sim::World& world, Duration within,
 
 }  // namespace
 
-std::string OnePartition::key(const std::string& begin) const {
-  std::string key = begin;
-  while (partition_of(map, key) != partition_of(map, "")) key += '+';
-  return key;
-}
-
 Values held(const StoreCluster& store, NodeId node, const std::string& key) {
   const View view = store.view(node);
-  for (const Slot slot : store.slots_of(key)) {
+  for (const Slot slot : slots_of(store.map(), key)) {
     const auto place = view.slots.find(slot);
-    if (place != view.slots.end()) return values_of({node, slot, place->second}, key);
+    if (place != view.slots.end()) return values_of({node, place->second}, key);
   }
   return {};
 }
 
-std::string difference(const sim::World& world, const StoreCluster& store) {
+std::string difference(const StoreCluster& store) {
   std::map<slots::Partition, Copy> first;
   for (const NodeId node : store.nodes()) {
-    if (!world.is_up(node)) continue;
+    if (!store.world().is_up(node)) continue;
     for (const auto& [slot, keys] : store.view(node).slots) {
-      const Copy copy{node, slot, there(keys)};
+      const Copy copy{node, there(keys)};
       const auto [place, is_first] = first.try_emplace(partition_of(store.map(), slot), copy);
       if (is_first) continue;
       if (std::string found = difference(place->second, copy); !found.empty()) return found;
@@ -89,23 +89,10 @@ std::string difference(const sim::World& world, const StoreCluster& store) {
   return "";
 }
 
-std::string hints_left(const sim::World& world, const StoreCluster& store) {
-  for (const NodeId node : store.nodes()) {
-    if (!world.is_up(node)) continue;
-    for (const auto& [slot, keys] : store.view(node).hints) {
-      if (keys.empty()) continue;
-      return fmt::format("{} still has a hint of key {} for slot {}", name(node),
-                         in_quotes(keys.begin()->first), slots::number(slot));
-    }
-  }
-  return "";
-}
-
-std::vector<NodeId> hinted_at(const sim::World& world, const StoreCluster& store, Slot slot,
-                              const std::string& key) {
+std::vector<NodeId> hinted_at(const StoreCluster& store, Slot slot, const std::string& key) {
   std::vector<NodeId> nodes;
   for (const NodeId node : store.nodes()) {
-    if (!world.is_up(node)) continue;
+    if (!store.world().is_up(node)) continue;
     const View view = store.view(node);
     const auto place = view.hints.find(slot);
     if (place != view.hints.end() && place->second.contains(key)) nodes.push_back(node);
@@ -113,56 +100,51 @@ std::vector<NodeId> hinted_at(const sim::World& world, const StoreCluster& store
   return nodes;
 }
 
-void wait_until_equal(sim::World& world, const StoreCluster& store) {
-  const std::string found = wait(world, store.repaired(), [&] { return difference(world, store); });
+void wait_until_equal(const StoreCluster& store) {
+  const std::string found =
+      wait(store.world(), store.repaired(), [&] { return difference(store); });
   if (found.empty()) return;
   fail(fmt::format("all copies must be equal after {} without faults and requests, but {} (3f.4)",
                    erase::duration_text(store.repaired()), found));
 }
 
-void wait_until_given_away(sim::World& world, const StoreCluster& store) {
-  const std::string found = wait(world, store.repaired(), [&] { return hints_left(world, store); });
+void wait_until_given_away(const StoreCluster& store) {
+  const std::string found =
+      wait(store.world(), store.repaired(), [&] { return hints_left(store); });
   if (found.empty()) return;
   fail(fmt::format("all hints must be handed over within {}, but {} (3f.2)",
                    erase::duration_text(store.repaired()), found));
 }
 
-void wait_until_held(sim::World& world, const StoreCluster& store, NodeId node,
-                     const std::string& key, const Values& values, Duration within,
-                     const std::string& why) {
-  const std::string found = wait(world, within, [&]() -> std::string {
+void wait_until_held(const StoreCluster& store, NodeId node, const std::string& key,
+                     const Values& values, const std::string& why, std::optional<Duration> within) {
+  const Duration bound = within.value_or(store.repaired());
+  const std::string found = wait(store.world(), bound, [&]() -> std::string {
     const Values now = held(store, node, key);
     return now == values ? "" : text_of(now);
   });
   if (found.empty()) return;
   fail(fmt::format("the copy of {} must have {} for key {} after {}, but has {}: {}", name(node),
-                   text_of(values), in_quotes(key), erase::duration_text(within), found, why));
+                   text_of(values), in_quotes(key), erase::duration_text(bound), found, why));
 }
 
-void replace(StoreCluster& store, NodeId node, const std::string& key,
-             const std::optional<std::string>& value) {
-  const std::string context = store.got(store.get(node, key)).context;
-  store.stored(value ? store.put(node, key, *value, context) : store.del(node, key, context));
-}
-
-std::shared_ptr<Traffic> measure(sim::World& world) {
-  auto traffic = std::make_shared<Traffic>();
-  world.drop([=](const sim::Envelope& sent) {
-    ++traffic->messages;
-    traffic->bytes += sent.bytes.size();
-    return false;  // it only measures
+void expect_to_stay(const StoreCluster& store, const std::vector<NodeId>& nodes,
+                    const std::string& key, const Values& values) {
+  store.world().always("a repair undoes nothing (3f.1)", [=, &store]() -> std::string {
+    for (const NodeId node : nodes) {
+      if (!store.world().is_up(node)) continue;
+      const Values now = held(store, node, key);
+      if (now == values) continue;
+      if (values.empty()) {
+        return fmt::format("{} must not bring deleted keys back, but it has {} again for key {}",
+                           name(node), text_of(now), in_quotes(key));
+      }
+      return fmt::format(
+          "{} must keep {} for key {}, which replaced all other values, but has {} (3f.1)",
+          name(node), text_of(values), in_quotes(key), text_of(now));
+    }
+    return "";
   });
-  return traffic;
-}
-
-void delay_all_with(sim::World& world, const std::string& bytes, Duration by) {
-  world.delay(
-      [=](const sim::Envelope& sent) { return sent.bytes.find(bytes) != std::string_view::npos; },
-      by);
-}
-
-void isolate(sim::World& world, const std::vector<NodeId>& nodes) {
-  for (const NodeId node : nodes) world.isolate(node);
 }
 
 std::string name(NodeId node) {

@@ -1,30 +1,16 @@
 #include <algorithm>
 #include <memory>
-#include <utility>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage3-partitioning/single-leader/replica_text.h"
 #include "graders/stage3-partitioning/single-leader/replicas.h"
 
 /// Which replica leads after a fail-over (3c.4).
 namespace octet::single_leader::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
-
 struct Size {
   std::size_t replicas;
   std::size_t min_copies;
 };
-
-/// The first `count` of these ids.
-std::vector<NodeId> first_of(const std::vector<NodeId>& ids, std::size_t count) {
-  return {ids.begin(), ids.begin() + static_cast<std::ptrdiff_t>(count)};
-}
 
 /// No replica may lead in this epoch. `why` continues the sentence.
 void expect_no_leader(World& world, const Replicas& replicas, Epoch epoch, const char* why) {
@@ -55,13 +41,13 @@ void lose_what_is_said_last(World& world) {
 GRADED_TEST(
     FailOver, WhoHasTheWritesLeads, 1,
     "the next leader has every acknowledged write, whichever replica gets the FailOver (3c.4)") {
-  simulate({.options = limited}, lose_what_is_said_last);
+  simulate(once, lose_what_is_said_last);
   for (const auto& [size, min_copies] : {Size{3, 2}, Size{4, 2}, Size{5, 3}, Size{7, 4}}) {
-    simulate({.options = limited, .runs = 2}, [=](World& world) {
+    simulate(twice, [=](World& world) {
       Replicas replicas(world, size, {.min_copies = min_copies});
       NodeId leader = replicas.elect(replicas.ids().front());
       for (std::size_t round = 0; round < size; ++round) {
-        replicas.wait_until_applied(replicas.put_done(leader), replicas.ids());
+        replicas.put_everywhere(leader);
         // In each round other followers are the few that have the write.
         auto followers = replicas.others({leader});
         std::ranges::rotate(
@@ -87,8 +73,7 @@ GRADED_TEST(
 /// An isolated leader appends entries, and the others go on without it.
 void let_the_newer_log_be_shorter(World& world, std::size_t size, bool ask_the_longer) {
   Replicas replicas(world, size, {.min_copies = size / 2 + 1});
-  const NodeId first = replicas.elect(replicas.ids().front());
-  replicas.wait_until_applied(replicas.put_done(first), replicas.ids());
+  const NodeId first = replicas.begin();
   world.isolate(first);
   for (int i = 0; i < 8; ++i) replicas.put(first);
   world.run_for(500ms);
@@ -131,24 +116,22 @@ GRADED_TEST(FailOver, NewerBeatsLonger, 1,
             "(3c.4)") {
   for (const std::size_t size : {3U, 5U}) {
     for (const bool ask_the_longer : {false, true}) {
-      simulate({.options = limited},
-               [=](World& world) { let_the_newer_log_be_shorter(world, size, ask_the_longer); });
+      simulate(once, let_the_newer_log_be_shorter, size, ask_the_longer);
     }
   }
-  simulate({.options = limited}, let_one_hear_of_it_only);
+  simulate(once, let_one_hear_of_it_only);
 }
 
 /// The replicas that have the write cannot be reached by the one that runs the fail-over.
-void leave_out_the_one_that_has_it(World& world, const Size& size, Duration retry = 100ms) {
+void leave_out_the_one_that_has_it(World& world, const Size& size, Duration retry) {
   Replicas replicas(world, size.replicas, {.min_copies = size.min_copies, .retry_interval = retry});
-  const NodeId leader = replicas.elect(replicas.ids().front());
-  replicas.wait_until_applied(replicas.put_done(leader), replicas.ids());
+  const NodeId leader = replicas.begin();
   auto informed = first_of(replicas.others({leader}), size.min_copies - 1);
   informed.push_back(leader);
   const auto lagging = replicas.others(informed);
   cut(world, lagging, informed);
   const Token token = replicas.put_done(leader);
-  world.duplicate([](const Envelope&) { return true; }, 30ms);
+  world.duplicate(every_message, 30ms);
   const Epoch epoch = replicas.fail_over(lagging.front());
   expect_no_leader(world, replicas, epoch,
                    ": too few replicas can be reached, and none of them has a write that was "
@@ -162,8 +145,7 @@ void leave_out_the_one_that_has_it(World& world, const Size& size, Duration retr
 /// As many replicas are down as the rules allow.
 void ask_no_more_than_enough(World& world, const Size& size, std::size_t enough) {
   Replicas replicas(world, size.replicas, {.min_copies = size.min_copies});
-  const NodeId leader = replicas.elect(replicas.ids().front());
-  replicas.wait_until_applied(replicas.put_done(leader), replicas.ids());
+  const NodeId leader = replicas.begin();
   const Token token = replicas.put_done(leader);
   const auto others = replicas.others({leader});
   const std::vector<NodeId> rest(others.end() - static_cast<std::ptrdiff_t>(enough), others.end());
@@ -177,13 +159,12 @@ void ask_no_more_than_enough(World& world, const Size& size, std::size_t enough)
 /// A promise for one epoch arrives when the replica already runs a fail-over for the next one.
 void let_an_answer_come_late(World& world) {
   Replicas replicas(world, 3);
-  const NodeId leader = replicas.elect(replicas.ids().front());
-  replicas.wait_until_applied(replicas.put_done(leader), replicas.ids());
+  const NodeId leader = replicas.begin();
   const auto followers = replicas.others({leader});
   const NodeId asks = followers.front();
   const NodeId answers = followers.back();
   cut(world, {asks}, {leader});
-  world.delay([=](const Envelope& message) { return message.to == asks; }, 1s);
+  world.delay(sent_to(asks), 1s);
   replicas.fail_over(asks);
   world.run_for(200ms).cut_one_way(asks, answers);
   const Token token = replicas.put_done(replicas.elect(leader));
@@ -200,8 +181,7 @@ void let_an_answer_come_late(World& world) {
 /// promise is needed.
 void hear_of_it_before_the_question(World& world) {
   Replicas replicas(world, 4, {.min_copies = 2});
-  const NodeId old = replicas.elect(replicas.ids().front());
-  replicas.wait_until_applied(replicas.put_done(old), replicas.ids());
+  const NodeId old = replicas.begin();
   const auto followers = replicas.others({old});
   const NodeId asks = followers.front();
   world.isolate(followers.back()).cut_one_way(asks, old);
@@ -217,29 +197,23 @@ GRADED_TEST(FailOver, EnoughAreAsked, 1,
             "a replica leads when enough replicas have promised, and it needs no more than that "
             "(3c.4, 3c.10)") {
   for (const Size& size : {Size{3, 2}, Size{4, 2}, Size{5, 2}, Size{7, 2}, Size{7, 3}}) {
-    simulate({.options = limited},
-             [=](World& world) { leave_out_the_one_that_has_it(world, size); });
+    simulate(once, leave_out_the_one_that_has_it, size, 100ms);
   }
-  simulate({.options = limited}, [](World& world) {
-    leave_out_the_one_that_has_it(world, {3, 2}, long_retry);
-  });
-  simulate({.options = limited}, let_an_answer_come_late);
-  simulate({.options = limited}, hear_of_it_before_the_question);
-  for (const auto& [size, enough] :
-       {std::pair{Size{3, 1}, 2}, std::pair{Size{5, 1}, 3}, std::pair{Size{5, 2}, 4},
-        std::pair{Size{5, 3}, 3}, std::pair{Size{7, 4}, 4}}) {
-    simulate({.options = limited}, [size = size, enough = enough](World& world) {
-      ask_no_more_than_enough(world, size, static_cast<std::size_t>(enough));
-    });
-  }
+  simulate(once, leave_out_the_one_that_has_it, Size{3, 2}, long_retry);
+  simulate(once, let_an_answer_come_late);
+  simulate(once, hear_of_it_before_the_question);
+  simulate(once, ask_no_more_than_enough, Size{3, 1}, 2U);
+  simulate(once, ask_no_more_than_enough, Size{5, 1}, 3U);
+  simulate(once, ask_no_more_than_enough, Size{5, 2}, 4U);
+  simulate(once, ask_no_more_than_enough, Size{5, 3}, 3U);
+  simulate(once, ask_no_more_than_enough, Size{7, 4}, 4U);
 }
 
 GRADED_TEST(FailOver, OldEntriesAreNotSafe, 1,
             "a leader does not count copies of an entry from an earlier epoch (3c.3, 3c.4)") {
-  simulate({.options = limited, .runs = 2}, [](World& world) {
+  simulate(twice, [](World& world) {
     Replicas replicas(world, 3, {.min_copies = 2, .max_entries = 1});
-    const NodeId first = replicas.elect(replicas.ids().front());
-    replicas.wait_until_applied(replicas.put_done(first), replicas.ids());
+    const NodeId first = replicas.begin();
     world.isolate(first);
     const std::size_t old = replicas.put(first);
     world.run_for(100ms).crash(first);

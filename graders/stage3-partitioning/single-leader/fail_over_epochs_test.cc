@@ -1,27 +1,15 @@
-#include <algorithm>
-
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage3-partitioning/single-leader/replica_text.h"
 #include "graders/stage3-partitioning/single-leader/replicas.h"
 
 /// An epoch has one leader, and replicas refuse leaders of earlier epochs (3c.4 to 3c.6).
 namespace octet::single_leader::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
-
 /// Both halves of a partition get the same epoch.
 void ask_both_halves(World& world, std::size_t size) {
   Replicas replicas(world, size, {.min_copies = size});
-  replicas.wait_until_applied(replicas.put_done(replicas.elect(replicas.ids().front())),
-                              replicas.ids());
-  const auto middle = replicas.ids().begin() + static_cast<std::ptrdiff_t>(size / 2);
-  const std::vector<NodeId> one(replicas.ids().begin(), middle);
-  const std::vector<NodeId> other(middle, replicas.ids().end());
+  replicas.begin();
+  const std::vector<NodeId> one = first_of(replicas.ids(), size / 2);
+  const std::vector<NodeId> other = replicas.others(one);
   world.partition({one, other});
   replicas.fail_over(other.back(), replicas.fail_over(one.front()));
   world.run_for(2s).heal().run_for(2s);
@@ -46,7 +34,7 @@ void ask_everybody(World& world, std::size_t size) {
 void ask_again_after_a_crash(World& world, bool crash_who_asked) {
   Replicas replicas(world, 3, {.min_copies = 2});
   const auto& ids = replicas.ids();
-  replicas.wait_until_applied(replicas.put_done(replicas.elect(ids[0])), ids);
+  replicas.begin();
   world.isolate(ids[2]);
   const NodeId leader = replicas.elect(ids[0]);
   const NodeId crashes = crash_who_asked ? ids[0] : ids[1];
@@ -86,15 +74,14 @@ void let_a_better_log_come_late(World& world) {
   Replicas replicas(world, 4, {.min_copies = 4});
   const NodeId first = replicas.elect(replicas.ids().front());
   const auto others = replicas.others({first});
-  replicas.wait_until_applied(replicas.put_done(first), replicas.ids());
+  replicas.put_everywhere(first);
   const NodeId asked = others[0];
   for (const NodeId away : others) {
     cut(world, {away}, replicas.others({away}));
     replicas.put(first);
     world.run_for(100ms);
   }
-  world.heal().delay(
-      [=](const Envelope& message) { return message.from == asked && message.to == first; }, 500ms);
+  world.heal().delay(sent_from_to(asked, first), 500ms);
   cut(world, {first}, {others[1], others[2]});
   const NodeId second = replicas.elect(asked);
   if (second != first) cut(world, {second}, {asked, first});
@@ -113,8 +100,7 @@ void let_what_is_said_last_come_late(World& world) {
   world.heal().isolate(first);
   const Epoch epoch = replicas.fail_over(lags);
   world.run_until([&] { return replicas.view(has_it).epoch == epoch; }, replicas.bound());
-  world.heal().delay(
-      [=](const Envelope& message) { return message.from == lags && message.to == has_it; }, 1s);
+  world.heal().delay(sent_from_to(lags, has_it), 1s);
   world.run_for(150ms).isolate(lags);
   replicas.put_done(replicas.elect(first));
   world.heal_one_way(lags, has_it).run_for(2s).heal();
@@ -128,7 +114,7 @@ void let_a_later_one_overtake(World& world) {
   const NodeId third = replicas.ids()[0];
   const NodeId early = replicas.ids()[1];
   const NodeId later = replicas.ids()[2];
-  replicas.wait_until_applied(replicas.put_done(replicas.elect(third)), replicas.ids());
+  replicas.begin();
   world.cut_one_way(early, later).cut_one_way(early, third);
   replicas.fail_over(early);
   world.run_for(50ms);
@@ -150,7 +136,7 @@ void ask_twice(World& world) {
   const auto followers = replicas.others({first});
   world.isolate(followers.front());
   replicas.put_done(first);
-  world.crash(first).heal().duplicate([](const Envelope&) { return true; }, 300ms);
+  world.crash(first).heal().duplicate(every_message, 300ms);
   const NodeId leader = replicas.elect(followers.front());
   replicas.put_done(leader);
   world.run_for(500ms);
@@ -178,8 +164,7 @@ void ask_for_many(World& world) {
 /// All replicas get an epoch that has a leader already.
 void hand_over_what_is_known(World& world) {
   Replicas replicas(world, 3, {.min_copies = 2});
-  const NodeId leader = replicas.elect(replicas.ids().front());
-  replicas.wait_until_applied(replicas.put_done(leader), replicas.ids());
+  const NodeId leader = replicas.begin();
   const Epoch epoch = replicas.view(leader).epoch;
   const std::size_t put = replicas.put(leader);
   for (const NodeId id : replicas.ids()) replicas.fail_over(id, epoch);
@@ -193,28 +178,24 @@ GRADED_TEST(FailOver, OneLeaderInAnEpoch, 1,
             "an epoch has at most one leader, even if several replicas get it and some of them "
             "crash (3c.4)") {
   for (const std::size_t size : {2U, 3U, 4U, 5U}) {
-    simulate({.options = limited}, [=](World& world) { ask_both_halves(world, size); });
-    simulate({.options = limited, .runs = 2}, [=](World& world) { ask_everybody(world, size); });
+    simulate(once, ask_both_halves, size);
+    simulate(twice, ask_everybody, size);
   }
-  for (const bool who_asked : {false, true}) {
-    simulate({.options = limited, .runs = 2},
-             [=](World& world) { ask_again_after_a_crash(world, who_asked); });
-  }
-  simulate({.options = limited}, ask_the_same_again);
-  simulate({.options = limited}, hand_over_what_is_known);
-  simulate({.options = limited}, ask_twice);
+  for (const bool who_asked : {false, true}) simulate(twice, ask_again_after_a_crash, who_asked);
+  simulate(once, ask_the_same_again);
+  simulate(once, hand_over_what_is_known);
+  simulate(once, ask_twice);
   grading::simulate_untraced({}, ask_for_many);
-  simulate({.options = limited, .runs = 2}, let_a_later_one_overtake);
-  simulate({.options = limited, .runs = 2}, let_a_better_log_come_late);
-  simulate({.options = limited, .runs = 2}, let_what_is_said_last_come_late);
+  simulate(twice, let_a_later_one_overtake);
+  simulate(twice, let_a_better_log_come_late);
+  simulate(twice, let_what_is_said_last_come_late);
 }
 
 /// Two of three replicas have a new leader. The old leader still reaches its follower, which may
 /// have restarted meanwhile.
 void let_the_old_leader_speak(World& world, bool crash) {
   Replicas replicas(world, 3, {.min_copies = 2});
-  const NodeId old = replicas.elect(replicas.ids().front());
-  replicas.wait_until_applied(replicas.put_done(old), replicas.ids());
+  const NodeId old = replicas.begin();
   const auto others = replicas.others({old});
   cut(world, {old}, others);
   const NodeId leader = replicas.elect(others.front());
@@ -234,15 +215,14 @@ void let_the_old_leader_speak(World& world, bool crash) {
   world.heal().run_for(1s);
   EXPECT_EQ(replicas.view(old).role, Role::follower)
       << name(old) << " must follow when it hears of a later epoch (3c.5)";
-  replicas.wait_until_applied(replicas.put_done(leader), replicas.ids());
+  replicas.put_everywhere(leader);
   replicas.expect_agreement();
 }
 
 /// Messages of the old leader arrive when the others have gone on in a later epoch.
 void let_old_messages_come_late(World& world, std::size_t min_copies) {
   Replicas replicas(world, 5, {.min_copies = min_copies});
-  const NodeId old = replicas.elect(replicas.ids().front());
-  replicas.wait_until_applied(replicas.put_done(old), replicas.ids());
+  const NodeId old = replicas.begin();
   world.delay([=](const Envelope& message) { return message.from == old || message.to == old; },
               700ms);
   for (int i = 0; i < 3; ++i) replicas.put(old);
@@ -255,7 +235,7 @@ void let_old_messages_come_late(World& world, std::size_t min_copies) {
       << "messages of an earlier epoch must not depose " << name(leader) << " (3c.5)";
   replicas.wait_until_applied(token, replicas.others({old}));
   world.heal().restart(old);
-  replicas.wait_until_applied(replicas.put_done(leader), replicas.ids());
+  replicas.put_everywhere(leader);
   replicas.expect_agreement();
 }
 
@@ -263,20 +243,16 @@ void let_old_messages_come_late(World& world, std::size_t min_copies) {
 /// follower has another log.
 void let_old_answers_count(World& world, bool are_late) {
   Replicas replicas(world, 5, {.min_copies = 3});
-  const NodeId leader = replicas.elect(replicas.ids().front());
-  replicas.wait_until_applied(replicas.put_done(leader), replicas.ids());
+  const NodeId leader = replicas.begin();
   const auto others = replicas.others({leader});
   const NodeId answers = others.front();
   world.partition({{leader, answers}, replicas.others({leader, answers})});
-  const auto is_answer = [=](const Envelope& message) {
-    return message.from == answers && message.to == leader;
-  };
-  if (are_late) world.delay(is_answer, 3s);
+  if (are_late) world.delay(sent_from_to(answers, leader), 3s);
   for (int i = 0; i < 9; ++i) replicas.put(leader);
   world.run_for(120ms).heal().cut_off({leader, answers});
   const NodeId second = replicas.elect(others.back());
   world.heal();
-  replicas.wait_until_applied(replicas.put_done(second), replicas.ids());
+  replicas.put_everywhere(second);
   if (replicas.elect(leader) != leader) return;
   cut(world, {leader, others[1]}, {others[0], others[2], others[3]});
   world.heal_one_way(answers, leader);
@@ -293,17 +269,11 @@ void let_old_answers_count(World& world, bool are_late) {
 GRADED_TEST(FailOver, TheOldLeaderIsOver, 1,
             "replicas that know a later epoch refuse the old leader, which acknowledges nothing "
             "more (3c.1, 3c.5)") {
-  for (const bool crash : {false, true}) {
-    simulate({.options = limited, .runs = 2},
-             [=](World& world) { let_the_old_leader_speak(world, crash); });
-  }
+  for (const bool crash : {false, true}) simulate(twice, let_the_old_leader_speak, crash);
   for (const std::size_t min_copies : {1U, 2U, 3U}) {
-    simulate({.options = limited, .runs = 2},
-             [=](World& world) { let_old_messages_come_late(world, min_copies); });
+    simulate(twice, let_old_messages_come_late, min_copies);
   }
-  for (const bool are_late : {false, true}) {
-    simulate({.options = limited}, [=](World& world) { let_old_answers_count(world, are_late); });
-  }
+  for (const bool are_late : {false, true}) simulate(once, let_old_answers_count, are_late);
 }
 
 struct Absence {
@@ -318,8 +288,7 @@ struct Absence {
 void let_it_rejoin(World& world, const Absence& absence) {
   const auto [min_copies, restart, newer, again, alone] = absence;
   Replicas replicas(world, 3, {.min_copies = min_copies, .max_entries = 2});
-  const NodeId old = replicas.elect(replicas.ids().front());
-  replicas.wait_until_applied(replicas.put_done(old), replicas.ids());
+  const NodeId old = replicas.begin();
   world.isolate(old);
   for (int i = 0; i < alone; ++i) replicas.submit(old, Add{"alone", replicas.next_amount()});
   world.run_for(300ms);
@@ -338,7 +307,7 @@ void let_it_rejoin(World& world, const Absence& absence) {
     EXPECT_EQ(replicas.value(early).value, std::nullopt)
         << name(old) << " must have removed the writes that only it had (3c.6)";
   }
-  replicas.wait_until_applied(replicas.put_done(leader), replicas.ids());
+  replicas.put_everywhere(leader);
   for (const NodeId id : replicas.ids()) {
     EXPECT_EQ(replicas.view(id).values.count("alone"), 0U)
         << "writes that only the old leader had must be gone, but " << name(id)
@@ -356,9 +325,7 @@ GRADED_TEST(FailOver, WhoRejoinsDiscards, 1,
       for (const int newer : {0, 2, 9}) {
         for (const bool again : {false, true}) {
           for (const int alone : {1, 5}) {
-            simulate({.options = limited}, [=](World& world) {
-              let_it_rejoin(world, {min_copies, restart, newer, again, alone});
-            });
+            simulate(once, let_it_rejoin, Absence{min_copies, restart, newer, again, alone});
           }
         }
       }

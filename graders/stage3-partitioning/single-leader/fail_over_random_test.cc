@@ -1,18 +1,11 @@
 #include <memory>
 #include <optional>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/single-leader/replicas.h"
 
 /// Leaders and followers during random faults.
 namespace octet::single_leader::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// A client that reads at any replica, always with its latest token.
 struct Session {
@@ -63,7 +56,7 @@ GRADED_TEST(FailOver, WhateverIsBroken, 1,
   for (const auto& [size, min_copies] :
        {Group{1, 1}, Group{2, 1}, Group{2, 2}, Group{3, 1}, Group{3, 2}, Group{3, 3}, Group{4, 2},
         Group{5, 2}, Group{5, 3}, Group{7, 3}}) {
-    const sim::Storm storm{.nodes = replicas_of_size(size),
+    const sim::Storm storm{.nodes = ids_of_size(size),
                            .end = 5s,
                            .longest = 1s,
                            .crashes = 4,

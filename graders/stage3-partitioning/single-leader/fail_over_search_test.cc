@@ -3,11 +3,9 @@
 #include <map>
 #include <optional>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/search.h"
 #include "graders/stage3-partitioning/single-leader/replica_model.h"
-#include "graders/stage3-partitioning/single-leader/replica_text.h"
 #include "graders/stage3-partitioning/single-leader/replicas.h"
+#include "graders/stage3-partitioning/verdicts.h"
 
 namespace octet::single_leader::trial {
 namespace {
@@ -64,7 +62,7 @@ std::string lost_write(const Snapshot& at) {
 }
 
 search::Model three_replicas(const std::vector<GivenInput>& inputs) {
-  const Config config{.replicas = replicas_of_size(3), .min_copies = 2};
+  const Config config{.replicas = ids_of_size(3), .min_copies = 2};
   search::Model model{.nodes = config.replicas,
                       .make = [config](NodeId) { return make_replica(config); },
                       .inputs = inputs,
@@ -72,17 +70,6 @@ search::Model three_replicas(const std::vector<GivenInput>& inputs) {
   model.invariant("one leader in an epoch", two_leaders);
   model.invariant("no acknowledged write is lost", lost_write);
   return model;
-}
-
-/// A goal that was not reached fails the test only if the search has seen all states. A design with
-/// more states may need longer.
-void search_to_all_goals(const search::Model& model, std::uint64_t max_states) {
-  const search::Result result = grading::search(model, {.max_states = max_states});
-  for (const search::Result::Goal& goal : result.goals) {
-    EXPECT_TRUE(goal.reached || !result.is_complete())
-        << "this must be possible, but no order of events leads to it: " << goal.name << ". "
-        << result.summary();
-  }
 }
 
 /// Opens the search with the shortest run to a leader in epoch 1, and returns that leader.
@@ -97,16 +84,15 @@ NodeId open_with_a_leader(search::Model& model) {
   });
   const search::Result result = search::explore(way, {.max_states = 50'000, .until_goals = true});
   if (result.end != search::Result::End::goals) {
-    grading::fail(
-        "a replica must lead after one got epoch 1, but in no order of messages does any: " +
-        result.summary());
+    fail("a replica must lead after one got epoch 1, but in no order of messages does any: " +
+         result.summary());
   }
   model.opening = result.trace;
   return *leader;
 }
 
 void search_one_epoch() {
-  const auto ids = replicas_of_size(3);
+  const auto ids = ids_of_size(3);
   search::Model model =
       three_replicas({given(ids[0], FailOver{Epoch{1}}), given(ids[1], FailOver{Epoch{1}}),
                       given(ids[0], FailOver{Epoch{1}})});
@@ -120,7 +106,7 @@ void search_one_epoch() {
 
 /// A write is in flight when the next epoch begins.
 void search_two_epochs() {
-  const auto ids = replicas_of_size(3);
+  const auto ids = ids_of_size(3);
   search::Model model = three_replicas({given(ids[0], FailOver{Epoch{1}})});
   const NodeId leader = open_with_a_leader(model);
   const NodeId next = leader == ids[2] ? ids[1] : ids[2];

@@ -1,20 +1,11 @@
 #include <fmt/format.h>
 
-#include <algorithm>
-
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage3-partitioning/single-leader/replica_text.h"
 #include "graders/stage3-partitioning/single-leader/replicas.h"
 #include "runtime/erase/json.h"
 
 /// When a leader may acknowledge a write (3c.1, 3c.8).
 namespace octet::single_leader::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 struct Setup {
   std::size_t replicas;
@@ -49,7 +40,7 @@ void let_one_too_few_hear(World& world, const Setup& size) {
   for (std::size_t i = reached; i < followers.size(); ++i) {
     world.isolate(followers[i]);  // even from other followers, which may pass entries on
   }
-  world.duplicate([](const sim::Envelope&) { return true; }, 50ms);
+  world.duplicate(every_message, 50ms);
   const std::size_t put = replicas.put(leader);
   if (size.min_copies > 1) {
     expect_that_it_waits(world, replicas, put);
@@ -84,10 +75,10 @@ GRADED_TEST(Followers, WaitsForEnough, 1,
   for (const Setup& size :
        {Setup{1, 1}, Setup{2, 2}, Setup{3, 1}, Setup{3, 2}, Setup{3, 3}, Setup{4, 3}, Setup{5, 2},
         Setup{5, 3}, Setup{7, 4}, Setup{3, 2, long_retry}}) {
-    simulate({.options = limited}, [=](World& world) { let_one_too_few_hear(world, size); });
+    simulate(once, let_one_too_few_hear, size);
   }
   for (const Setup& size : {Setup{2, 2}, Setup{3, 2}, Setup{5, 3}}) {
-    simulate({.options = limited}, [=](World& world) { let_too_many_crash(world, size); });
+    simulate(once, let_too_many_crash, size);
   }
 }
 
@@ -106,7 +97,7 @@ void crash_when_acknowledged(World& world, bool leader_is_slow) {
   world.run_until([&] { return replicas.answer<Acknowledged>(put) != nullptr; }, replicas.bound());
   const Token token = replicas.acknowledged(put);
   if (world.now() - begin < 1s) {
-    grading::fail(
+    fail(
         fmt::format("the write must wait for the disk of {}, which needs 1s, but the leader "
                     "acknowledges it after {} (3c.1)",
                     leader_is_slow ? "the leader" : "the only reachable follower",
@@ -129,8 +120,7 @@ void crash_when_acknowledged(World& world, bool leader_is_slow) {
 /// entry by entry.
 void crash_after_much(World& world, bool many_entries) {
   Replicas replicas(world, 3, {.min_copies = 2});
-  const NodeId old = replicas.elect(replicas.ids().front());
-  replicas.wait_until_applied(replicas.put_done(old), replicas.ids());  // now any can lead
+  const NodeId old = replicas.begin();  // now any can lead
   if (!many_entries) world.isolate(old);
   const NodeId leader = replicas.elect(replicas.others({old}).front());
   for (int i = 0; many_entries && i < 1'100; ++i) {
@@ -161,8 +151,8 @@ GRADED_TEST(Followers, OnDisksNotInMemory, 1,
   for (const bool many_entries : {false, true}) {
     grading::simulate_untraced({}, [=](World& world) { crash_after_much(world, many_entries); });
   }
-  simulate({.options = limited}, [](World& world) { crash_when_acknowledged(world, false); });
-  simulate({.options = limited}, [](World& world) { crash_when_acknowledged(world, true); });
+  simulate(once, crash_when_acknowledged, false);
+  simulate(once, crash_when_acknowledged, true);
 }
 
 }  // namespace

@@ -3,24 +3,14 @@
 // fail_over_epochs_test.cc and sessions_test.cc. replica_rules.h has the rules that hold after
 // every event.
 
-#include <algorithm>
 #include <limits>
 #include <memory>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage3-partitioning/single-leader/replica_text.h"
 #include "graders/stage3-partitioning/single-leader/replicas.h"
 
 /// How the leader's writes reach its followers (3c.2, 3c.3).
 namespace octet::single_leader::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
 
 /// Keys and values with all kinds of bytes reach all replicas. Then the replicas become quiet.
 void write_everywhere(World& world, std::size_t size, Duration retry) {
@@ -82,8 +72,8 @@ void write_something_large(World& world) {
   const NodeId leader = replicas.wait_for_leader(epoch, replicas.ids().front());
   const std::size_t put = replicas.submit(leader, Put{"x", std::string(1'500'000, 'v')});
   replicas.wait_until_applied(replicas.acknowledged(put), replicas.ids());
-  world.delay([](const Envelope&) { return true; }, 120ms);
-  replicas.wait_until_applied(replicas.put_done(replicas.elect(leader)), replicas.ids());
+  world.delay(every_message, 120ms);
+  replicas.put_everywhere(replicas.elect(leader));
 }
 
 /// The leader crashes, and all others must name the next one.
@@ -93,7 +83,7 @@ void expect_next_leader_to_be_named(World& world, Replicas& replicas, NodeId old
   const NodeId next = replicas.elect(others.back());
   replicas.wait_until_applied(replicas.put_done(next), others);
   for (const NodeId id : replicas.others({old, next})) {
-    EXPECT_EQ(replicas.expect<NotLeader>(replicas.put(id), "NotLeader").leader, next)
+    EXPECT_EQ(replicas.expect<NotLeader>(replicas.put(id)).leader, next)
         << name(id) << " must name the leader that it follows now (3c.11)";
   }
   world.restart(old);
@@ -105,19 +95,19 @@ void ask_all_to_write(World& world, std::size_t size) {
   replicas.fail_over(replicas.ids().front(), Epoch{0});
   world.run_for(1s);
   for (const NodeId id : replicas.ids()) {
-    replicas.expect<NotLeader>(replicas.put(id), "NotLeader");
+    replicas.expect<NotLeader>(replicas.put(id));
     EXPECT_EQ(replicas.value(replicas.read(id, "x")).value, std::nullopt);
   }
   const NodeId first = replicas.elect(replicas.ids().back());
-  replicas.wait_until_applied(replicas.put_done(first), replicas.ids());
+  replicas.put_everywhere(first);
   for (const NodeId id : replicas.others({first})) {
-    EXPECT_EQ(replicas.expect<NotLeader>(replicas.put(id), "NotLeader").leader, first)
+    EXPECT_EQ(replicas.expect<NotLeader>(replicas.put(id)).leader, first)
         << name(id) << " must name the leader that it follows (3c.11)";
   }
   world.crash(first).restart(first).run_for(1s);
   const NodeId second = replicas.elect(first);
   for (const NodeId id : replicas.others({second})) {
-    replicas.expect<NotLeader>(replicas.put(id), "NotLeader");
+    replicas.expect<NotLeader>(replicas.put(id));
   }
   if (size > 1) expect_next_leader_to_be_named(world, replicas, second);
   replicas.expect_agreement();
@@ -127,15 +117,11 @@ GRADED_TEST(Followers, EveryoneFollows, 1,
             "only the leader takes writes, and all replicas soon show the same values (3c.3, 3c.9, "
             "3c.11)") {
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) {
-    simulate({.options = limited}, [=](World& world) { write_everywhere(world, size, 100ms); });
+    simulate(once, write_everywhere, size, 100ms);
   }
-  for (const std::size_t size : {3U, 7U}) {
-    simulate({.options = limited}, [=](World& world) { write_everywhere(world, size, 5s); });
-  }
-  for (const std::size_t size : {1U, 3U, 4U}) {
-    simulate({.options = limited}, [=](World& world) { ask_all_to_write(world, size); });
-  }
-  simulate({.options = limited}, write_something_large);
+  for (const std::size_t size : {3U, 7U}) simulate(once, write_everywhere, size, 5s);
+  for (const std::size_t size : {1U, 3U, 4U}) simulate(once, ask_all_to_write, size);
+  simulate(once, write_something_large);
 }
 
 /// Some messages are delayed, others are duplicated.
@@ -179,15 +165,11 @@ GRADED_TEST(Followers, FarBehind, 1,
             "per message (3c.9, 3c.12)") {
   constexpr std::size_t most = 10;
   constexpr std::size_t value_bytes = 200;
-  simulate({.options = limited}, [=](World& world) {
+  simulate(once, [=](World& world) {
     Replicas replicas(world, 3, {.min_copies = 2, .max_entries = most});
     const NodeId leader = replicas.elect(replicas.ids().front());
     const NodeId away = replicas.others({leader}).front();
-    auto largest = std::make_shared<std::size_t>(0);
-    world.isolate(away).drop([=](const Envelope& message) {
-      *largest = std::max(*largest, message.bytes.size());
-      return false;  // it only measures
-    });
+    const auto traffic = measure(world.isolate(away));
     for (std::size_t i = 0; i < 15 * most; ++i) {
       std::string value = replicas.next_value();
       value.resize(value_bytes, '.');
@@ -200,7 +182,7 @@ GRADED_TEST(Followers, FarBehind, 1,
     world.join({away});
     replicas.put_done(next);
     replicas.wait_until_applied(token, {away});
-    EXPECT_LE(*largest, 500 + most * (value_bytes + 100))
+    EXPECT_LE(traffic->largest, 500 + most * (value_bytes + 100))
         << "bytes in a message are too many for " << most << " entries with " << value_bytes
         << " bytes each (3c.9)";
     replicas.expect_agreement();

@@ -5,6 +5,9 @@
 #include <cstdint>
 #include <system_error>
 
+#include "graders/dsl/text.h"
+#include "runtime/untrusted_text.h"
+
 namespace octet::single_leader::trial {
 namespace {
 
@@ -25,6 +28,10 @@ void write(const Add& add, Values& values) {
   const auto before = static_cast<std::uint64_t>(number_in(value));
   const auto sum = static_cast<std::int64_t>(before + static_cast<std::uint64_t>(add.amount));
   value = std::to_string(sum);
+}
+
+std::string shown(const std::string& text) {
+  return "\"" + grading::shortened(printable(text), 30) + "\"";
 }
 
 }  // namespace
@@ -54,6 +61,29 @@ bool has(std::span<const Entry> log, Token place) {
   if (place.index == Index{}) return place.epoch == Epoch{};
   const std::size_t at = place.index - Index{1};
   return at < log.size() && log[at].epoch == place.epoch;
+}
+
+std::string text_of(const Write& write) {
+  if (const auto* put = std::get_if<Put>(&write)) {
+    return fmt::format("put {} = {}", shown(put->key), shown(put->value));
+  }
+  const auto& add = std::get<Add>(write);
+  return fmt::format("add {} to {}", add.amount, shown(add.key));
+}
+
+std::string text_of(const Entry& entry, Index index) {
+  return fmt::format("{} of epoch {} at index {}",
+                     entry.write ? "[" + text_of(*entry.write) + "]" : "an entry without a write",
+                     number(entry.epoch), number(index));
+}
+
+std::string text_of(Token token) {
+  if (token == Token{}) return "the empty token";
+  return fmt::format("the token of index {}, epoch {}", number(token.index), number(token.epoch));
+}
+
+std::string text_of(const std::optional<std::string>& value) {
+  return value ? shown(*value) : "no value";
 }
 
 }  // namespace octet::single_leader::trial

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <functional>
 
-#include "graders/stage3-partitioning/single-leader/replica_text.h"
 #include "runtime/random.h"
 
 namespace octet::single_leader::trial {

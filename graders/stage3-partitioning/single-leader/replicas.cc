@@ -4,24 +4,19 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <set>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/stage3-partitioning/single-leader/replica_text.h"
 #include "runtime/erase/json.h"
 #include "runtime/erase/shown.h"
 
 namespace octet::single_leader::trial {
 namespace {
 
-using grading::fail;
-
 Config with_replicas(Config config, std::size_t size) {
-  config.replicas = replicas_of_size(size);
+  config.replicas = ids_of_size(size);
   return config;
 }
 
-const Config& add_replicas(sim::World& world, const Config& config) {
+const Config& add_replicas(World& world, const Config& config) {
   for (const NodeId id : config.replicas) world.add(id, [config] { return make_replica(config); });
   return config;
 }
@@ -42,14 +37,17 @@ std::string kind_of(const Output& output) {
   return erase::shown(output).name;
 }
 
-}  // namespace
-
-std::vector<NodeId> replicas_of_size(std::size_t size) {
-  const std::vector<NodeId> pool = {21, 4, 9, 37, 2, 50, 13};
-  return {pool.begin(), pool.begin() + static_cast<std::ptrdiff_t>(size)};
+std::string wrong_kind(const Request& request, const Output& output) {
+  const bool is_for_a_write =
+      std::holds_alternative<Acknowledged>(output) || std::holds_alternative<NotLeader>(output);
+  if (is_for_a_write == std::holds_alternative<Submit>(request.what)) return "";
+  return fmt::format("only a {} may be answered {}, not {}", is_for_a_write ? "write" : "read",
+                     kind_of(output), words(request));
 }
 
-Replicas::Replicas(sim::World& world, std::size_t size, Config config)
+}  // namespace
+
+Replicas::Replicas(World& world, std::size_t size, Config config)
     : world_(world),
       config_(with_replicas(std::move(config), size)),
       rules_(world, add_replicas(world, config_)),
@@ -57,13 +55,6 @@ Replicas::Replicas(sim::World& world, std::size_t size, Config config)
   for (const NodeId id : ids()) {
     world.listen<Output>(id, [this, id](const Output& output) { hear(id, output); });
   }
-}
-
-std::vector<NodeId> Replicas::others(const std::vector<NodeId>& than) const {
-  std::vector<NodeId> rest;
-  std::ranges::copy_if(ids(), std::back_inserter(rest),
-                       [&](NodeId id) { return std::ranges::count(than, id) == 0; });
-  return rest;
 }
 
 Epoch Replicas::fail_over(NodeId at, Epoch epoch) {
@@ -89,6 +80,12 @@ NodeId Replicas::wait_for_leader(Epoch epoch, NodeId asked) {
       fmt::format("a replica must lead in epoch {}, which {} was handed while enough replicas "
                   "reach each other for min_copies {}, but after {} none does (3c.10, 3c.12)",
                   number(epoch), name(asked), config().min_copies, erase::duration_text(bound())));
+}
+
+NodeId Replicas::begin() {
+  const NodeId leader = elect(ids().front());
+  put_everywhere(leader);
+  return leader;
 }
 
 std::string Replicas::next_value() {
@@ -122,6 +119,7 @@ void Replicas::hear(NodeId id, const Output& output) {
   }
   const Request& request = requests_[*answered];
   std::string problem = rules_.look();
+  if (problem.empty()) problem = wrong_kind(request, output);
   if (problem.empty()) {
     problem = std::visit([&](const auto& answer) { return wrong(request, answer); }, output);
   }
@@ -130,13 +128,12 @@ void Replicas::hear(NodeId id, const Output& output) {
 
 std::string Replicas::wrong(const Request& request, const Acknowledged& answer) {
   ++acknowledgements_;
-  const auto* submit = std::get_if<Submit>(&request.what);
-  if (submit == nullptr) return "only a write may be answered Acknowledged, not " + words(request);
+  const auto& submit = std::get<Submit>(request.what);
   if (std::string problem = wrong_token(request, answer.token); !problem.empty()) return problem;
   const std::vector<Entry>* log = rules_.log_with(answer.token);
   if (log == nullptr) return "";
   const auto seen = std::span(*log).first(number(answer.token.index));
-  if (std::ranges::find(seen, submit->write, &Entry::write) == seen.end()) {
+  if (std::ranges::find(seen, submit.write, &Entry::write) == seen.end()) {
     return fmt::format(
         "the token of an acknowledgement must have seen the write, but {} gets {}, which has not "
         "(3c.7)",
@@ -160,48 +157,44 @@ std::string Replicas::wrong_token(const Request& request, Token token) {
 }
 
 std::string Replicas::wrong(const Request& request, const NotLeader& answer) {
-  const auto* submit = std::get_if<Submit>(&request.what);
-  if (submit == nullptr) return "only a write may be answered NotLeader, not " + words(request);
+  const auto& submit = std::get<Submit>(request.what);
   if (answer.leader == request.node) {
     return "a replica that answers NotLeader must not name itself as the leader, but it does for " +
            words(request);
   }
-  return rules_.refused(submit->write);
+  return rules_.refused(submit.write);
 }
 
 /// The value must be the right one at some entry between the token of the request and the token of
 /// the answer.
 std::string Replicas::wrong(const Request& request, const Value& answer) {
-  ++values_;
-  const auto* read = std::get_if<Read>(&request.what);
-  if (read == nullptr) return "only a read may be answered with a Value, not " + words(request);
+  const auto& read = std::get<Read>(request.what);
   if (std::string problem = wrong_token(request, answer.token); !problem.empty()) return problem;
   const std::vector<Entry>* log = rules_.log_with(answer.token);
   if (log == nullptr) return "";
-  if (answer.token.index < read->seen.index || !has(*log, read->seen)) {
+  if (answer.token.index < read.seen.index || !has(*log, read.seen)) {
     return fmt::format(
         "a read must show everything its token has seen, but {} gets {}, which has seen less "
         "(3c.7)",
         words(request), text_of(answer.token));
   }
-  Values values = replay(std::span(*log).first(number(read->seen.index)));
-  for (std::uint64_t at = number(read->seen.index);; ++at) {
-    if (value_of(values, read->key) == answer.value) return not_safe(request, answer.token);
+  Values values = replay(std::span(*log).first(number(read.seen.index)));
+  for (std::uint64_t at = number(read.seen.index);; ++at) {
+    if (value_of(values, read.key) == answer.value) return not_safe(request, answer.token);
     if (at == number(answer.token.index)) break;
     apply((*log)[at], values);
   }
   return fmt::format("{} must get {}, as its log says, but gets {} with {} (3c.7)", words(request),
-                     text_of(value_of(values, read->key)), text_of(answer.value),
+                     text_of(value_of(values, read.key)), text_of(answer.value),
                      text_of(answer.token));
 }
 
 std::string Replicas::wrong(const Request& request, const Lost&) {
-  const auto* read = std::get_if<Read>(&request.what);
-  if (read == nullptr) return "only a read may be answered Lost, not " + words(request);
+  const auto& read = std::get<Read>(request.what);
   // A replica that has crashed since may have heard of any epoch.
   const bool is_up = world_.is_up(request.node);
   const Epoch heard_of = is_up ? view(request.node).epoch : Epoch{UINT64_MAX};
-  if (config_.min_copies == 1 && rules_.is_lost(read->seen, heard_of)) return "";
+  if (config_.min_copies == 1 && rules_.is_lost(read.seen, heard_of)) return "";
   return fmt::format(
       "Lost is right only if a fail-over has removed the entry of the token, but {} gets it "
       "without that (3c.7)",
@@ -209,8 +202,6 @@ std::string Replicas::wrong(const Request& request, const Lost&) {
 }
 
 std::string Replicas::wrong(const Request& request, const Busy&) {
-  const auto* read = std::get_if<Read>(&request.what);
-  if (read == nullptr) return "only a read may be answered Busy, not " + words(request);
   const auto waiting = std::ranges::count_if(requests_.all(), [&](const Request& other) {
     return !other.end && other.node == request.node && other.life == request.life &&
            std::holds_alternative<Read>(other.what);
@@ -251,15 +242,11 @@ bool Replicas::has_in_log(NodeId id, std::size_t request) const {
 }
 
 void Replicas::expect_agreement() {
-  const NodeId leader = elect(ids().front());
-  wait_until_applied(put_done(leader), ids());
+  const NodeId leader = begin();
   const View first = view(leader);
   for (const NodeId id : ids()) {
     const View now = view(id);
-    if (common_length(first.log, now.log) == first.log.size() &&
-        now.log.size() == first.log.size() && now.values == first.values) {
-      continue;
-    }
+    if (std::ranges::equal(first.log, now.log) && now.values == first.values) continue;
     fail(
         fmt::format("all replicas must have equal logs when nothing is broken, but {} and {} "
                     "differ (3c.2, 3c.6)",

@@ -6,30 +6,17 @@
 #include <vector>
 
 #include "graders/dsl/calls.h"
-#include "graders/dsl/world/cut.h"
+#include "graders/stage3-partitioning/scenarios.h"
 #include "graders/stage3-partitioning/single-leader/replica_rules.h"
-#include "runtime/sim/world.h"
+#include "runtime/erase/shown.h"
 #include "stage3-partitioning/api/solution.h"
 
 namespace octet::single_leader::trial {
 
-using grading::cut;
-
-/// Ten times the events of a normal run. It ends a run whose replicas never stop sending.
-inline const sim::WorldOptions limited = {.max_events = 100'000};
-
-/// Messages are lost, duplicated, and delayed by seconds.
-inline const sim::WorldOptions rough = {.network = {.loss = 30'000,
-                                                    .duplication = 100'000,
-                                                    .long_delay = 20'000,
-                                                    .longest_delay = std::chrono::seconds(3)},
-                                        .max_events = 300'000};
+using namespace partitioning::trial;
 
 /// A retry interval with which hours pass in few events. Some solutions lose patience only then.
 inline constexpr Duration long_retry = std::chrono::minutes(5);
-
-/// The ids of `size` replicas. They are neither contiguous nor in order.
-std::vector<NodeId> replicas_of_size(std::size_t size);
 
 /// Requests of clients to replicas.
 using Requests = grading::Calls<sim::World, Input, Output>;
@@ -47,7 +34,7 @@ class Replicas {
   const std::vector<NodeId>& ids() const { return config_.replicas; }
   const Config& config() const { return config_; }
   View view(NodeId id) const { return world_.view<View>(id); }
-  std::vector<NodeId> others(const std::vector<NodeId>& than) const;
+  std::vector<NodeId> others(const std::vector<NodeId>& than) const { return without(ids(), than); }
   const ReplicaRules& rules() const { return rules_; }
 
   /// Once the network is whole, everything that must happen happens within this time (3c.12).
@@ -83,18 +70,23 @@ class Replicas {
   }
   /// Waits for an answer of this kind.
   template <class Answer>
-  Answer expect(std::size_t number, const std::string& kind) {
+  Answer expect(std::size_t number) {
+    const std::string kind(erase::type_name<Answer>());
     wait_for_answer(number, kind);
     if (const Answer* it = answer<Answer>(number)) return *it;
     fail_with_answer(number, kind);
   }
-  Token acknowledged(std::size_t number) {
-    return expect<Acknowledged>(number, "Acknowledged").token;
-  }
-  Value value(std::size_t number) { return expect<Value>(number, "Value"); }
+  Token acknowledged(std::size_t number) { return expect<Acknowledged>(number).token; }
+  Value value(std::size_t number) { return expect<Value>(number); }
 
   /// Submits a put, waits for Acknowledged, and returns its token.
   Token put_done(NodeId at) { return acknowledged(put(at)); }
+
+  /// Submits a put, and waits until all replicas have applied it.
+  void put_everywhere(NodeId at) { wait_until_applied(put_done(at), ids()); }
+  /// How most scenarios begin: a leader is elected, and all replicas apply a write. Returns the
+  /// leader.
+  NodeId begin();
 
   /// Runs until these replicas have applied everything up to this token.
   void wait_until_applied(Token token, const std::vector<NodeId>& by);
@@ -106,7 +98,6 @@ class Replicas {
   void expect_agreement();
 
   std::size_t acknowledgements() const { return acknowledgements_; }
-  std::size_t values() const { return values_; }
 
  private:
   std::size_t ask(NodeId at, std::uint64_t number, const Input& input);
@@ -128,7 +119,6 @@ class Replicas {
   std::uint64_t last_value_ = 0;
   Requests requests_;
   std::size_t acknowledgements_ = 0;
-  std::size_t values_ = 0;
 };
 
 }  // namespace octet::single_leader::trial

@@ -1,18 +1,10 @@
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage3-partitioning/single-leader/replica_text.h"
 #include "graders/stage3-partitioning/single-leader/replicas.h"
 
 /// What reads return at each replica (3c.7).
 namespace octet::single_leader::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// Reads with a token that the isolated replica has not applied. There must be no answer yet.
 std::size_t read_in_vain(World& world, Replicas& replicas, NodeId at, Token seen) {
@@ -28,8 +20,7 @@ std::size_t read_in_vain(World& world, Replicas& replicas, NodeId at, Token seen
 /// not.
 void read_where_it_lags(World& world, std::size_t size, Duration retry) {
   Replicas replicas(world, size, {.min_copies = (size + 1) / 2, .retry_interval = retry});
-  const NodeId leader = replicas.elect(replicas.ids().front());
-  replicas.wait_until_applied(replicas.put_done(leader), replicas.ids());
+  const NodeId leader = replicas.begin();
   const NodeId lags = replicas.others({leader}).back();
   world.isolate(lags);
   const std::string value = replicas.next_value();
@@ -71,14 +62,9 @@ void read_here_and_there(World& world, std::size_t size) {
 GRADED_TEST(Sessions, NeverLessThanSeen, 1,
             "at every replica, a client reads its own writes and nothing older than it has read "
             "before (3c.7)") {
-  for (const std::size_t size : {2U, 3U, 5U}) {
-    simulate({.options = limited}, [=](World& world) { read_where_it_lags(world, size, 100ms); });
-  }
-  simulate({.options = limited}, [](World& world) { read_where_it_lags(world, 3, long_retry); });
-  for (const std::size_t size : {3U, 5U}) {
-    simulate({.options = limited, .runs = 2},
-             [=](World& world) { read_here_and_there(world, size); });
-  }
+  for (const std::size_t size : {2U, 3U, 5U}) simulate(once, read_where_it_lags, size, 100ms);
+  simulate(once, read_where_it_lags, 3, long_retry);
+  for (const std::size_t size : {3U, 5U}) simulate(twice, read_here_and_there, size);
 }
 
 /// In asynchronous mode an isolated leader acknowledges writes, and the others go on without it.
@@ -95,18 +81,17 @@ void lose_what_was_seen(World& world, int newer) {
   for (int i = 0; i < newer; ++i) replicas.put_done(leader);
   for (const NodeId id : others) {
     replicas.value(replicas.read(id, "x", kept));
-    replicas.expect<Lost>(replicas.read(id, "x", gone), "Lost");
+    replicas.expect<Lost>(replicas.read(id, "x", gone));
   }
   world.heal();
-  replicas.wait_until_applied(replicas.put_done(leader), replicas.ids());
-  replicas.expect<Lost>(replicas.read(old, "x", gone), "Lost");
+  replicas.put_everywhere(leader);
+  replicas.expect<Lost>(replicas.read(old, "x", gone));
 }
 
 /// An isolated old leader has another entry at the index that the client has seen.
 void lag_with_another_log(World& world) {
   Replicas replicas(world, 3, {.min_copies = 2});
-  const NodeId old = replicas.elect(replicas.ids().front());
-  replicas.wait_until_applied(replicas.put_done(old), replicas.ids());
+  const NodeId old = replicas.begin();
   world.isolate(old);
   for (int i = 0; i < 6; ++i) replicas.put(old);
   const NodeId leader = replicas.elect(replicas.others({old}).front());
@@ -147,11 +132,9 @@ void read_too_often(World& world) {
 GRADED_TEST(Sessions, LostOrLate, 1,
             "a read waits while its replica lags, and gets Lost if a fail-over has removed what "
             "its token has seen (3c.7)") {
-  for (const int newer : {0, 3}) {
-    simulate({.options = limited}, [=](World& world) { lose_what_was_seen(world, newer); });
-  }
-  simulate({.options = limited}, lag_with_another_log);
-  simulate({.options = limited}, read_too_often);
+  for (const int newer : {0, 3}) simulate(once, lose_what_was_seen, newer);
+  simulate(once, lag_with_another_log);
+  simulate(once, read_too_often);
 }
 
 }  // namespace

@@ -1,0 +1,151 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "graders/stage3-partitioning/quorums/store_cluster.h"
+
+/// What counts for R and W: copies on the disks of different nodes (3e.1).
+namespace octet::store::trial {
+namespace {
+
+/// Writes and deletes at one node. Each request replaces what is there and is Stored on slow disks;
+/// then all nodes crash.
+void write_and_crash(World& world, StoreCluster& store, NodeId node) {
+  for (const NodeId owner : store.owners("k")) world.slow_disk(owner, 150ms);
+  for (const char* value : {"a", "b"}) {
+    store.replace(node, "k", value);
+    lose_power(world, store.nodes());
+  }
+  store.replace(node, "gone", "a");
+  store.replace(node, "gone", std::nullopt);
+  lose_power(world, store.nodes());
+}
+
+GRADED_TEST(Quorums, StoredIsOnDisk, 1,
+            "a Stored write is on the disks of W copies, so it survives a crash of all nodes at "
+            "that moment (3e.1)") {
+  simulate({.runs = 2}, [](World& world) {
+    StoreCluster store(world, {.nodes = 4, .members = 3, .reads = 1, .writes = 3});
+    write_and_crash(world, store, store.others("k").front());
+    for (const NodeId owner : store.owners("k")) {
+      world.partition({{owner}});
+      EXPECT_EQ(store.read(owner, "k").values, Values{"b"});
+      EXPECT_EQ(store.read(owner, "gone").values, Values());
+      world.heal();
+    }
+  });
+  simulate({.runs = 2}, [](World& world) {
+    StoreCluster store(world, {.nodes = 3});
+    const std::vector<NodeId> owners = store.owners("k");
+    for (const char* key : {"k", "gone"}) store.write(owners[0], key, "in all copies");
+    world.run_for(50ms).partition({{owners[0], owners[1]}});
+    write_and_crash(world, store, owners[0]);
+    for (const std::size_t one : {0U, 1U}) {
+      world.heal().partition({{owners[one], owners[2]}});
+      EXPECT_EQ(store.read(owners[2], "k").values, Values{"b"});
+      EXPECT_EQ(store.read(owners[2], "gone").values, Values());
+    }
+  });
+  for (std::size_t effects = 0; effects < 6; ++effects) {
+    simulate({}, [=](World& world) {
+      StoreCluster store(world, {.nodes = 4, .members = 3, .reads = 1, .writes = 3});
+      const NodeId torn = store.owners("k").back();
+      world.crash_after_effects(torn, effects);
+      const std::size_t put = store.put(store.others("k").front(), "k", "a");
+      world.at(world.now() + 200ms, [&world, torn] { world.restart(torn); });
+      store.stored(put);
+      lose_power(world, store.nodes());
+      world.partition({{torn}});
+      EXPECT_EQ(store.read(torn, "k").values, Values{"a"});
+    });
+  }
+}
+
+/// A write and a read at this node must succeed if it reaches enough copies, and otherwise not.
+void write_and_read(StoreCluster& store, NodeId node, bool reaches_enough) {
+  if (reaches_enough) {
+    store.write(node, "k", fmt::format("value {}", store.requests()));
+    store.read(node, "k");
+    return;
+  }
+  const std::size_t put = store.put(node, "k", fmt::format("in vain {}", store.requests()));
+  for (const std::size_t request : {put, store.get(node, "k")}) store.expect_in_vain(request);
+}
+
+GRADED_TEST(
+    Quorums, TheSameCopyAgain, 1,
+    "duplicated answers of one copy count once, and two copies on one node count as one (3e.1)") {
+  simulate({}, [](World& world) {
+    StoreCluster store(world, {.nodes = 5, .members = 3});
+    const NodeId outside = store.others("k").front();
+    const NodeId owner = store.owners("k").front();
+    world.duplicate(every_message, 30ms);
+    world.partition({{outside, owner}});
+    write_and_read(store, outside, false);
+    write_and_read(store, owner, false);
+    world.heal();
+    write_and_read(store, outside, true);
+  });
+  for (const std::size_t nodes : {1U, 2U}) {
+    for (const std::size_t quorum : {1U, 2U, 3U}) {
+      simulate({}, [=](World& world) {
+        StoreCluster store(world, {.nodes = nodes, .reads = quorum, .writes = quorum});
+        for (const NodeId node : store.nodes()) write_and_read(store, node, quorum <= nodes);
+      });
+    }
+  }
+}
+
+/// How many of these nodes hold this value of the key, in a copy or as a hint.
+std::size_t holders(const StoreCluster& store, const std::vector<NodeId>& nodes,
+                    const std::string& value) {
+  const auto holds = [&](const std::map<Slot, View::Keys>& slots) {
+    return std::ranges::any_of(slots, [&](const auto& slot) {
+      const auto place = slot.second.find("k");
+      return place != slot.second.end() && std::ranges::count(place->second, value) > 0;
+    });
+  };
+  return static_cast<std::size_t>(std::ranges::count_if(nodes, [&](NodeId node) {
+    const View view = store.view(node);
+    return holds(view.slots) || holds(view.hints);
+  }));
+}
+
+struct SloppyCase {
+  std::size_t quorum;
+  std::size_t owners;  // how many of them can be reached
+  std::size_t others;  // how many other nodes can be reached
+};
+
+GRADED_TEST(Quorums, OthersStandIn, 1,
+            "with sloppy quorums other nodes stand in for unreachable owners; each counts once, "
+            "and keeps its hint on disk (3e.7)") {
+  for (const SloppyCase& asks : {SloppyCase{2, 1, 1}, SloppyCase{2, 0, 2}, SloppyCase{2, 0, 1},
+                                 SloppyCase{2, 1, 0}, SloppyCase{1, 0, 1}, SloppyCase{3, 1, 2},
+                                 SloppyCase{3, 1, 1}, SloppyCase{3, 2, 1}, SloppyCase{3, 0, 3}}) {
+    simulate({.runs = 2}, [&](World& world) {
+      StoreCluster store(world, {.nodes = 6,
+                                 .partitions = 6,
+                                 .reads = asks.quorum,
+                                 .writes = asks.quorum,
+                                 .sloppy = true});
+      std::vector<NodeId> reached = first_of(store.owners("k"), asks.owners);
+      const std::vector<NodeId> others = first_of(store.others("k"), asks.others);
+      reached.insert(reached.end(), others.begin(), others.end());
+      world.partition({reached});
+      if (reached.size() >= asks.quorum) store.read(reached.front(), "k");
+      for (const NodeId node : {reached.front(), reached.back()}) {
+        write_and_read(store, node, reached.size() >= asks.quorum);
+      }
+      if (reached.size() < asks.quorum) return;
+      for (const NodeId node : reached) world.slow_disk(node, 50ms);
+      store.write(reached.front(), "k", "the last");
+      lose_power(world, reached);
+      EXPECT_GE(holders(store, reached, "the last"), asks.quorum)
+          << "the nodes that counted must have the value on disk (3e.7)";
+    });
+  }
+}
+
+}  // namespace
+}  // namespace octet::store::trial

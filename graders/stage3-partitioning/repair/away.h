@@ -1,0 +1,56 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "graders/stage3-partitioning/repair/repairs.h"
+
+namespace octet::store::trial {
+
+/// Every write needs as many nodes as there are copies, so a stand-in has to replace each owner
+/// that is away. All nodes are in the map.
+inline Setup write_all(std::uint32_t copies, std::uint32_t nodes) {
+  return {.nodes = nodes,
+          .partitions = nodes,
+          .copies = copies,
+          .reads = 1,
+          .writes = copies,
+          .sloppy = true};
+}
+
+/// A store, and the partition of the empty key. Its last owner is away while others write. When it
+/// is back it can reach only nodes without a copy, so everything that it gets was hinted.
+struct OwnerAway : StoreCluster {
+  explicit OwnerAway(World& world, const Setup& setup = write_all(3, 4))
+      : StoreCluster(world, setup) {}
+
+  const std::vector<NodeId> copies = owners("");
+  const std::vector<NodeId> outside = others("");
+  const NodeId writer = copies.front();
+  const NodeId away = copies.back();
+  const Slot slot = slots_of(map(), "").back();  // of the owner that is away
+  const NodeId stand_in = outside.front();       // if no other node is outside
+
+  /// A key of this partition that begins with `begin`.
+  std::string key(std::string begin) const {
+    while (partition_of(map(), begin) != partition_of(map(), "")) begin += '+';
+    return begin;
+  }
+
+  /// The owner leaves, and misses a write of the empty key.
+  void miss(const std::string& value) {
+    world().isolate(away);
+    write(writer, "", value);
+  }
+
+  void come_back() { cut(world().heal(), {away}, without(copies, {away})); }
+
+  /// Heals everything and waits until no hints are left, even those that owners hold for each
+  /// other.
+  void give_all_away() {
+    world().heal();
+    wait_until_given_away(*this);
+  }
+};
+
+}  // namespace octet::store::trial

@@ -1,0 +1,71 @@
+#include "graders/stage3-partitioning/scenarios.h"
+
+#include <algorithm>
+
+namespace octet::partitioning::trial {
+
+std::vector<NodeId> ids_of_size(std::size_t size) {
+  return first_of({21, 4, 9, 37, 2, 50, 13}, size);
+}
+
+std::vector<NodeId> first_of(std::vector<NodeId> nodes, std::size_t count) {
+  nodes.resize(count);
+  return nodes;
+}
+
+std::vector<NodeId> without(std::vector<NodeId> nodes, const std::vector<NodeId>& these) {
+  for (const NodeId node : these) std::erase(nodes, node);
+  return nodes;
+}
+
+slots::SlotMap changed(slots::SlotMap map, const std::map<slots::Slot, NodeId>& owners) {
+  map.epoch = slots::Epoch{static_cast<std::uint64_t>(map.epoch) + 1};
+  for (const auto& [slot, owner] : owners) map.owners.at(slots::number(slot)) = owner;
+  return map;
+}
+
+void lose_power(World& world, const std::vector<NodeId>& nodes) {
+  for (const NodeId node : nodes) world.crash(node);
+  for (const NodeId node : nodes) world.restart(node);
+}
+
+bool every_message(const Envelope&) {
+  return true;
+}
+
+sim::Filter sent_by(NodeId node) {
+  return [=](const Envelope& message) { return message.from == node; };
+}
+
+sim::Filter sent_to(NodeId node) {
+  return [=](const Envelope& message) { return message.to == node; };
+}
+
+sim::Filter sent_from_to(NodeId from, NodeId to) {
+  return [=](const Envelope& message) { return message.from == from && message.to == to; };
+}
+
+sim::Filter containing(std::string bytes) {
+  return [=](const Envelope& message) { return message.bytes.find(bytes) != std::string::npos; };
+}
+
+void let_pass(World& world, NodeId from, const std::vector<NodeId>& to, std::size_t messages) {
+  const auto sent = std::make_shared<std::map<NodeId, std::size_t>>();
+  world.drop([=](const Envelope& message) {
+    if (message.from != from || std::ranges::count(to, message.to) == 0) return false;
+    return ++(*sent)[message.to] > messages;
+  });
+}
+
+std::shared_ptr<const Traffic> measure(World& world) {
+  auto traffic = std::make_shared<Traffic>();
+  world.drop([=](const Envelope& message) {
+    ++traffic->messages;
+    traffic->bytes += message.bytes.size();
+    traffic->largest = std::max<std::uint64_t>(traffic->largest, message.bytes.size());
+    return false;  // it only measures
+  });
+  return traffic;
+}
+
+}  // namespace octet::partitioning::trial

@@ -1,0 +1,74 @@
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/dsl/random.h"
+#include "graders/dsl/world/cut.h"
+#include "graders/dsl/world/simulate.h"
+#include "stage3-partitioning/api/slots.h"
+
+/// The words that the scenarios of parts 3b to 3g have in common.
+namespace octet::partitioning::trial {
+
+using namespace std::chrono_literals;
+using grading::cut;
+using grading::fail;
+using grading::simulate;
+using sim::Envelope;
+using sim::World;
+
+/// Ten times the events of a normal run. It ends a run whose nodes never stop sending.
+inline const sim::WorldOptions limited = {.max_events = 100'000};
+inline const grading::Trial once = {.options = limited};
+inline const grading::Trial twice = {.options = limited, .runs = 2};
+
+/// Messages are lost, duplicated, and delayed by seconds.
+inline const sim::WorldOptions rough = {
+    .network = {.loss = 30'000, .duplication = 100'000, .long_delay = 20'000, .longest_delay = 3s},
+    .max_events = 500'000};
+
+/// Simulates a scenario that has more arguments than its world.
+template <class Scenario, class First, class... Others>
+void simulate(const grading::Trial& trial, Scenario scenario, First first, Others... others) {
+  grading::simulate(trial, [=](World& world) { scenario(world, first, others...); });
+}
+
+/// The ids of `size` nodes. They are neither contiguous nor in order.
+std::vector<NodeId> ids_of_size(std::size_t size);
+std::vector<NodeId> first_of(std::vector<NodeId> nodes, std::size_t count);
+std::vector<NodeId> without(std::vector<NodeId> nodes, const std::vector<NodeId>& these);
+
+/// The next map after `map`, in which these slots have new owners.
+slots::SlotMap changed(slots::SlotMap map, const std::map<slots::Slot, NodeId>& owners);
+
+/// All these nodes crash, and then all restart.
+void lose_power(World& world, const std::vector<NodeId>& nodes);
+
+// Filters for messages.
+
+bool every_message(const Envelope& message);
+sim::Filter sent_by(NodeId node);
+sim::Filter sent_to(NodeId node);
+sim::Filter sent_from_to(NodeId from, NodeId to);
+sim::Filter containing(std::string bytes);
+
+/// Lets the first `messages` messages from this node to each of the others pass, and drops all
+/// later ones until the world heals. So a request is cut off between any two of its steps.
+void let_pass(World& world, NodeId from, const std::vector<NodeId>& to, std::size_t messages);
+
+/// Counts what nodes send each other over links that are not cut, from now on until the world
+/// heals.
+struct Traffic {
+  std::uint64_t messages = 0;
+  std::uint64_t bytes = 0;
+  std::uint64_t largest = 0;  // bytes of one message
+};
+std::shared_ptr<const Traffic> measure(World& world);
+
+}  // namespace octet::partitioning::trial

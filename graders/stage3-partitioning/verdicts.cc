@@ -1,0 +1,35 @@
+#include "graders/stage3-partitioning/verdicts.h"
+
+#include <stdexcept>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/dsl/history/explain/report.h"
+#include "graders/dsl/history/linearizability.h"
+#include "graders/dsl/world/search.h"
+
+namespace octet::partitioning::trial {
+
+std::string why_not_linearizable(const std::string& key, const grading::Operations& operations) {
+  const grading::Linearizability found = grading::check_linearizability(operations);
+  if (found.verdict == grading::Linearizability::Verdict::yes) return "";
+  if (found.verdict == grading::Linearizability::Verdict::undecided) {
+    throw std::logic_error("a history of this test is too long for the checker");
+  }
+  grading::History history;
+  history.places = "request";
+  history.objects[key] = operations;
+  const grading::Violation whole = grading::first_violation(operations, found);
+  return grading::sentence_of(whole, history, key) + ".\n" +
+         grading::events_of(grading::shrink(whole), whole, history);
+}
+
+void search_to_all_goals(const search::Model& model, std::uint64_t max_states) {
+  const search::Result result = grading::search(model, {.max_states = max_states});
+  for (const search::Result::Goal& goal : result.goals) {
+    EXPECT_TRUE(goal.reached || !result.is_complete())
+        << "this must be possible, but no order of events leads to it: " << goal.name << ". "
+        << result.summary();
+  }
+}
+
+}  // namespace octet::partitioning::trial
