@@ -3,14 +3,12 @@ add_library(bench_3_parts OBJECT EXCLUDE_FROM_ALL
   main.cc
   placement_measure.cc
   placement_memory.cc
-  placement_report.cc
   placement_section.cc
+  sections.cc
   staleness.cc
   store_load.cc
   store_measure.cc
-  store_report.cc
-  store_section.cc
-  store_servers.cc)
+  store_section.cc)
 target_link_libraries(bench_3_parts
   PUBLIC octet_bench octet_cluster octet_worlds CLI11::CLI11 fmt::fmt
   PRIVATE octet_strict)

@@ -12,68 +12,10 @@
 #include "bench/interrupt.h"
 #include "bench/page.h"
 #include "bench/program.h"
-#include "bench/stage3/placement_contestants.h"
-#include "bench/stage3/placement_measure.h"
-#include "bench/stage3/placement_report.h"
-#include "bench/stage3/store_report.h"
+#include "bench/stage3/sections.h"
 
 namespace octet::bench {
 namespace {
-
-constexpr std::uint64_t seed = 1;
-const std::vector<Quorums> simulated = {{1, 1}, {2, 1}, {1, 2}, {2, 2}, {3, 1}};
-const std::vector<Quorums> measured = {{1, 1}, {2, 2}, {3, 1}};
-
-struct Options {
-  int rounds = 5;
-  double seconds = 1;
-  std::size_t keys = 500'000;
-  std::size_t trials = 5'000;
-  std::string folder = ".";
-  std::string node;
-  std::string page = "bench-3.html";
-};
-
-/// Sorted, since all numbers have the same number of digits.
-std::vector<std::string> numbered_keys(std::size_t count) {
-  std::vector<std::string> keys;
-  keys.reserve(count);
-  for (std::size_t i = 0; i < count; ++i) keys.push_back(fmt::format("user:{:08}", i));
-  return keys;
-}
-
-/// Each part prints its tables and returns its section of the page.
-std::string bench_placements(const Options& options) {
-  PlacementReport report{.keys = options.keys, .rounds = options.rounds, .results = {}};
-  const std::vector<std::string> keys = numbered_keys(options.keys);
-  for (const std::uint32_t nodes : {10, 100, 1'000}) {
-    for (const Placement& placement : placements()) {
-      stop_if_interrupted();
-      fmt::print(stderr, "{} nodes: {}\n", nodes, placement.name);
-      report.results.push_back(measure_placement(placement, nodes, keys, options.rounds));
-    }
-  }
-  print_table(report);
-  return placement_section(report);
-}
-
-/// Starts with the simulator, which reports a store that is not written yet.
-std::string bench_store(const Options& options) {
-  StoreReport report{
-      .rounds = options.rounds, .seconds = options.seconds, .trials = options.trials};
-  for (const Quorums& quorums : simulated) {
-    stop_if_interrupted();
-    fmt::print(stderr, "simulated: R/W {}\n", as_text(quorums));
-    report.simulated.push_back(simulate_staleness(quorums, options.trials, seed));
-  }
-  report.measured = measure_stores({.node = options.node,
-                                    .folder = options.folder,
-                                    .rounds = options.rounds,
-                                    .seconds = options.seconds},
-                                   measured);
-  print_tables(report);
-  return store_section(report);
-}
 
 /// A student may have written only one of the two. Returns false when either cannot be measured.
 bool bench_stage3(const Options& options) {

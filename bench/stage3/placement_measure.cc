@@ -65,20 +65,12 @@ double lookup_ns(const Contestant& contestant, const std::vector<std::string>& k
 
 }  // namespace
 
-double least_moved_by_add(std::uint32_t nodes) {
-  return 1.0 / (nodes + 1);
-}
-
-double least_moved_by_remove(std::uint32_t nodes) {
-  return 1.0 / nodes;
-}
-
 PlacementResult measure_placement(const Placement& placement, std::uint32_t nodes,
                                   const std::vector<std::string>& keys, int rounds) {
   PlacementResult result{.placement = placement.name, .nodes = nodes};
   const std::size_t before = bytes_in_use();
   const auto contestant = placement.make(nodes, keys);
-  result.bytes = bytes_in_use() - before;
+  result.bytes = static_cast<double>(bytes_in_use() - before);
 
   const Owners owners = owners_of(*contestant, keys);
   const std::vector<double> all = loads(owners, nodes);

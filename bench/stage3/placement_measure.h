@@ -1,6 +1,5 @@
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -17,13 +16,9 @@ struct PlacementResult {
   double most_of_99 = 0;    // the 99th percentile, divided by the mean
   double moved_by_add = 0;  // the share of keys that get another owner with one more node
   double moved_by_remove = 0;
-  double lookup_ns = 0;   // of one key, hashing it included; the median of the rounds
-  std::size_t bytes = 0;  // memory of the placement
+  double lookup_ns = 0;  // of one key, hashing it included; the median of the rounds
+  double bytes = 0;      // memory of the placement
 };
-
-/// The least that has to move if shares are even afterwards.
-double least_moved_by_add(std::uint32_t nodes);
-double least_moved_by_remove(std::uint32_t nodes);
 
 /// The keys are in order and all different.
 PlacementResult measure_placement(const Placement& placement, std::uint32_t nodes,

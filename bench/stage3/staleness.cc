@@ -21,6 +21,9 @@ using namespace std::chrono_literals;
 
 constexpr std::array<Duration, 9> read_after = {0ms, 1ms, 2ms, 5ms, 10ms, 20ms, 30ms, 40ms, 50ms};
 
+constexpr sim::NetworkOptions network_with_a_tail = {
+    .min_latency = 1ms, .max_latency = 3ms, .long_delay = 100'000, .longest_delay = 40ms};
+
 double ms(Duration time) {
   return std::chrono::duration<double, std::milli>(time).count();
 }
@@ -36,7 +39,7 @@ store::Config config_of(const Quorums& quorums) {
 class Trials {
  public:
   Trials(const Quorums& quorums, std::uint64_t seed)
-      : config_(config_of(quorums)), world_(seed, {.network = network_with_a_tail()}) {
+      : config_(config_of(quorums)), world_(seed, {.network = network_with_a_tail}) {
     for (const NodeId node : config_.founding.owners) {
       world_.add(node, [config = config_] { return store::make_store_node(config); });
       world_.listen<store::Output>(node, [this](const store::Output& end) { end_ = end; });
@@ -94,10 +97,6 @@ Latency summary_of(std::vector<double> latencies_ms) {
 }
 
 }  // namespace
-
-sim::NetworkOptions network_with_a_tail() {
-  return {.min_latency = 1ms, .max_latency = 3ms, .long_delay = 100'000, .longest_delay = 40ms};
-}
 
 Staleness simulate_staleness(const Quorums& quorums, std::size_t trials, std::uint64_t seed) {
   Staleness result{.quorums = quorums, .points = {}, .writes = {}, .reads = {}};

@@ -2,13 +2,26 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <vector>
 
-#include "bench/stage3/quorums.h"
 #include "runtime/node.h"
-#include "runtime/sim/network.h"
 
 namespace octet::bench {
+
+constexpr std::size_t copies = 3;  // of each key: N
+
+/// How many of a key's copies a request waits for.
+struct Quorums {
+  std::size_t reads = 2;   // R, 1 to N
+  std::size_t writes = 2;  // W, 1 to N
+  bool operator==(const Quorums&) const = default;
+};
+
+/// "R/W": "2/1".
+inline std::string as_text(const Quorums& quorums) {
+  return std::to_string(quorums.reads) + "/" + std::to_string(quorums.writes);
+}
 
 /// The median and the 99th percentile of some latencies, in ms.
 struct Latency {
@@ -30,9 +43,9 @@ struct Staleness {
   Latency reads;
 };
 
-/// A network with a tail of slow messages: a message takes 1 to 3 ms, and one in ten takes up to 40
-/// ms longer. All values between these bounds are equally likely.
-sim::NetworkOptions network_with_a_tail();
+/// The network of the simulation. All values between these bounds are equally likely.
+constexpr const char* network_in_words =
+    "A message takes 1 to 3 ms, and one in ten up to 40 ms longer; a disk takes 0.5 ms";
 
 /// Runs three of the solution's store nodes in the simulator. Each has a copy of every key and a
 /// disk that needs 0.5 ms. Each trial writes a new key through one node and reads it through

@@ -10,7 +10,10 @@
 #include "bench/foreign.h"
 #include "bench/interrupt.h"
 #include "bench/stage3/store_load.h"
-#include "bench/stage3/store_servers.h"
+#include "runtime/cluster/setup.h"
+#include "runtime/process/fleet.h"
+#include "runtime/process/ports.h"
+#include "runtime/temporary_folder.h"
 
 namespace octet::bench {
 namespace {
@@ -27,69 +30,79 @@ constexpr std::size_t least = 1'000;           // requests of a measurement
 
 using Words = std::vector<std::string>;
 
-class Turn {
- public:
-  Turn(const Server& server, double seconds)
-      : server_(server), seconds_(seconds), value_(value_bytes, 'v') {}
-
-  void run(StoreResult& result) {
-    Words set = {"SET", "new:__rand_int__", value_};
-    set.insert(set.end(), server_.put_options.begin(), server_.put_options.end());
-    add(result.sets, measure(set, keys_to_set));
-    // These writes read first, like a person's, and so leave no siblings.
-    run_load(server_.port, {"SET", "key:__rand_int__", value_}, keys_to_get, fill);
-    add(result.gets, measure({"GET", "key:__rand_int__"}, keys_to_get));
-    server_.processes.check();
-  }
-
- private:
-  /// As many requests as fill the time, estimated from a few.
-  Load measure(const Words& command, std::size_t keys) {
-    const Load few = run_load(server_.port, command, keys, least);
-    const auto fitting = static_cast<std::size_t>(few.per_second * seconds_);
-    stop_if_interrupted();
-    return run_load(server_.port, command, keys, std::max(fitting, least));
-  }
-
-  static void add(Rates& rates, const Load& load) {
-    rates.per_second.push_back(load.per_second);
-    rates.p99_ms.push_back(load.p99_ms);
-  }
-
-  const Server& server_;
-  const double seconds_;
-  const std::string value_;
-};
-
-Server start(const StoreResult& which, const StoreOptions& options) {
-  return which.quorums ? start_store(options.node, *which.quorums, options.folder)
-                       : start_redis(options.folder);
+/// Starts three nodes of the store, each with a copy of every key. Returns the port of the first
+/// node, which coordinates all requests.
+std::uint16_t start_store(Fleet& processes, const std::filesystem::path& node_program,
+                          const Quorums& quorums, const std::filesystem::path& folder) {
+  cluster::Setup setup{.program = node_program,
+                       .data = folder,
+                       .nodes = copies,
+                       .serve = std::uint16_t{0},
+                       .options = {fmt::format("--reads={}", quorums.reads),
+                                   fmt::format("--writes={}", quorums.writes)}};
+  cluster::choose_ports(setup);
+  cluster::start(processes, setup);
+  return *setup.serve;
 }
 
-void take_turn(StoreResult& result, const StoreOptions& options) {
-  try {
-    const Server server = start(result, options);
-    Turn(server, options.seconds).run(result);
-  } catch (const std::runtime_error& error) {
-    throw std::runtime_error(result.name + ": " + error.what());
-  }
+/// Starts a single redis-server, which flushes each write to the disk before it acknowledges it, as
+/// the store does. Returns its port.
+std::uint16_t start_redis(Fleet& processes, const std::filesystem::path& folder) {
+  const std::uint16_t port = free_port();
+  processes.start("redis-server", {"redis-server", "--port", std::to_string(port), "--bind",
+                                   "127.0.0.1", "--dir", folder.string(), "--save", "",
+                                   "--appendonly", "yes", "--appendfsync", "always"});
+  processes.wait_for(port);
+  return port;
+}
+
+/// Sends as many requests as fill the time, estimated from a few.
+void add_round(Rates& rates, std::uint16_t port, const Words& command, std::size_t keys,
+               double seconds) {
+  const Load few = run_load(port, command, keys, least);
+  const auto fitting = static_cast<std::size_t>(few.per_second * seconds);
+  stop_if_interrupted();
+  const Load load = run_load(port, command, keys, std::max(fitting, least));
+  rates.per_second.push_back(load.per_second);
+  rates.p99_ms.push_back(load.p99_ms);
+}
+
+void take_turn(StoreResult& result, const Options& options) {
+  const TemporaryFolder folder(options.folder);
+  Fleet processes;
+  const std::uint16_t port =
+      result.quorums ? start_store(processes, options.node, *result.quorums, folder.path())
+                     : start_redis(processes, folder.path());
+  const std::string value(value_bytes, 'v');
+  Words set = {"SET", "new:__rand_int__", value};
+  if (result.quorums) set.insert(set.end(), {"CONTEXT", ""});  // a write without a read
+  add_round(result.sets, port, set, keys_to_set, options.seconds);
+  // These writes read first, like a person's, and so leave no siblings.
+  run_load(port, {"SET", "key:__rand_int__", value}, keys_to_get, fill);
+  add_round(result.gets, port, {"GET", "key:__rand_int__"}, keys_to_get, options.seconds);
+  processes.check();
 }
 
 }  // namespace
 
-MeasuredStores measure_stores(const StoreOptions& options, const std::vector<Quorums>& settings) {
+MeasuredStores measure_stores(const Options& options, const std::vector<Quorums>& settings) {
   MeasuredStores all{.results = {{.name = "redis", .quorums = std::nullopt}}};
   for (const Quorums& quorums : settings) {
-    all.results.push_back({.name = "R/W " + as_text(quorums), .quorums = quorums});
+    all.results.push_back({.name = as_text(quorums), .quorums = quorums});
   }
   const ForeignWork foreign;
   const TemporaryFolder folder(options.folder);
   for (int round = 1; round <= options.rounds; ++round) {
     all.flushes_per_second.push_back(flushes_per_second(folder.path(), record_bytes, flushing_s));
     for (StoreResult& result : all.results) {
-      take_turn(result, options);
+      const std::string name = (result.quorums ? "R/W " : "") + result.name;
+      try {
+        take_turn(result, options);
+      } catch (const std::runtime_error& error) {
+        throw std::runtime_error(name + ": " + error.what());
+      }
       fmt::print(stderr, "round {} of {}: {}: {:.0f} sets/s, {:.0f} gets/s\n", round,
-                 options.rounds, result.name, result.sets.per_second.back(),
+                 options.rounds, name, result.sets.per_second.back(),
                  result.gets.per_second.back());
     }
   }

@@ -1,20 +1,13 @@
 #pragma once
 
-#include <filesystem>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "bench/stage3/quorums.h"
+#include "bench/stage3/sections.h"
+#include "bench/stage3/staleness.h"
 
 namespace octet::bench {
-
-struct StoreOptions {
-  std::filesystem::path node;    // the program of one node, built from a stage's demo/store_node
-  std::filesystem::path folder;  // where servers keep their data: on a disk, not in memory
-  int rounds = 5;
-  double seconds = 1;  // about how long each measurement takes
-};
 
 /// The results of all rounds for one operation, in order.
 struct Rates {
@@ -24,7 +17,7 @@ struct Rates {
 
 /// One server under measurement.
 struct StoreResult {
-  std::string name;
+  std::string name;                // "redis", or R/W
   std::optional<Quorums> quorums;  // nothing for redis
   Rates sets = {};
   Rates gets = {};
@@ -39,6 +32,6 @@ struct MeasuredStores {
 /// Puts real processes under load: redis, and the store with each of these R and W. Each round
 /// measures all of them once, as new processes. Reports its progress on stderr. Throws
 /// std::runtime_error or std::system_error when a server does not start or fails, and Interrupted.
-MeasuredStores measure_stores(const StoreOptions& options, const std::vector<Quorums>& settings);
+MeasuredStores measure_stores(const Options& options, const std::vector<Quorums>& settings);
 
 }  // namespace octet::bench
