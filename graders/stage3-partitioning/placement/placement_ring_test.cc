@@ -70,6 +70,8 @@ GRADED_TEST(HashRing, SharesFollowWeights, 1,
   // The weights add up to 10, so the node with weight 1 is one of ManyTokensMakeItEven. All others
   // have more arcs and more keys, and smaller probabilities.
   expect_shares_to_follow(hash_ring(1'000), ids, {{1, 2, 3, 4}, {4, 3, 2, 1}}, random, 0.35);
+  // The same numbers of tokens, or more, from large weights.
+  expect_shares_to_follow(hash_ring(5), ids, {{200, 400, 400, 1'000}}, random, 0.35);
   tell("one weight is sixty times another");
   // The lightest has 1,100 arcs of 70,400, and some 780 keys.
   const std::vector<Member> far_apart = {{ids[0], 1}, {ids[1], 3}, {ids[2], 60}};

@@ -111,6 +111,29 @@ std::size_t holders(const StoreCluster& store, const std::vector<NodeId>& nodes,
   }));
 }
 
+/// The only other node stands in for one owner, and then for the next. After each write it is
+/// isolated, and so it answers a read in place of any owner.
+void stand_in_for_each_owner(World& world, std::size_t first) {
+  StoreCluster store(world, {.nodes = 4, .partitions = 4, .reads = 1, .writes = 3, .sloppy = true});
+  const std::vector<NodeId> owners = store.owners("k");
+  const NodeId stand_in = store.others("k").front();
+  for (const std::size_t away : {first, (first + 1) % 3}) {
+    world.heal().isolate(owners[away]);
+    cut(world, {stand_in}, {owners[first]});  // so it keeps the first hint
+    store.write(owners[(first + 2) % 3], "k", fmt::format("for copy {}", away));
+    world.isolate(stand_in);
+    const Values shown = store.read(stand_in, "k").values;
+    for (const std::size_t copy : {first, away}) {
+      const std::string value = fmt::format("for copy {}", copy);
+      if (holders(store, {stand_in}, value) == 0 || std::ranges::count(shown, value) > 0) continue;
+      fail(
+          fmt::format("a stand-in must show its hints to reads, whichever owner they are for, but "
+                      "node {} hides {:?} (3e.7)",
+                      stand_in.value, value));
+    }
+  }
+}
+
 struct SloppyCase {
   std::size_t quorum;
   std::size_t owners;  // how many of them can be reached
@@ -120,6 +143,7 @@ struct SloppyCase {
 GRADED_TEST(Quorums, OthersStandIn, 1,
             "with sloppy quorums other nodes stand in for unreachable owners; each counts once, "
             "and keeps its hint on disk (3e.7)") {
+  for (const std::size_t first : {0U, 1U, 2U}) simulate({}, stand_in_for_each_owner, first);
   for (const SloppyCase& asks : {SloppyCase{2, 1, 1}, SloppyCase{2, 0, 2}, SloppyCase{2, 0, 1},
                                  SloppyCase{2, 1, 0}, SloppyCase{1, 0, 1}, SloppyCase{3, 1, 2},
                                  SloppyCase{3, 1, 1}, SloppyCase{3, 2, 1}, SloppyCase{3, 0, 3}}) {

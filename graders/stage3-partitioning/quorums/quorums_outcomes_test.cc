@@ -43,11 +43,31 @@ void do_not_repeat_too_often(World& world) {
       << "messages for one write in 20 retry intervals, with three copies: too many (3e.6)";
 }
 
+/// Requests begin one after the other while no message arrives. Each has a time limit of its own:
+/// later ones do not extend it, and the last ones succeed after earlier ones have ended.
+void ask_one_after_the_other(World& world) {
+  StoreCluster store(world, {.nodes = 4, .members = 3});
+  const NodeId node = store.others("k").front();
+  world.drop(every_message);
+  const std::size_t first = store.get(node, "k");
+  world.run_for(400ms);
+  const std::size_t second = store.put(node, "k", "a");
+  world.run_for(550ms);
+  const std::size_t get = store.get(node, "k");
+  const std::size_t put = store.put(node, "k", "b");
+  store.expect_in_vain(first);
+  world.heal();
+  store.wait(second);
+  store.got(get);
+  store.stored(put);
+}
+
 GRADED_TEST(Quorums, PatienceEnds, 1,
             "a request without enough answers ends once, after request_timeout; a write that some "
             "copy may have ends as Unknown (3e.6)") {
   simulate({}, do_not_wait_for_all);
   simulate({}, do_not_repeat_too_often);
+  simulate({}, ask_one_after_the_other);
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3});
     const NodeId node = store.others("k").front();

@@ -146,7 +146,16 @@ GRADED_TEST(Plan, FewSlotsMove, 1,
   SlotMap uneven = of_one_owner(50, 1, members.front());
   for (NodeId& owner : uneven.owners) owner = random.below(3) == 0 ? members[2] : NodeId(999);
   EXPECT_EQ(moved(uneven, plan(uneven, members)), fewest_moves(uneven, members));
-  tell("twelve changes of members with one copy and with three");
+  // Several members come and go at once.
+  for (int round = 0; round < 40; ++round) {
+    const std::vector<NodeId> next_members = some_members(random, 1 + random.below(12));
+    const SlotMap next = plan(uneven, next_members);
+    EXPECT_EQ(moved(uneven, next), fewest_moves(uneven, next_members))
+        << "slots move when " << text_of(next_members) << " take over " << trial::text_of(uneven)
+        << " (3b.6)";
+    uneven = next;
+  }
+  tell("changes of members with one copy and with three");
 }
 
 }  // namespace

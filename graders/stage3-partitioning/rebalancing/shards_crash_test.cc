@@ -79,6 +79,29 @@ void move_an_empty_slot(World& world) {
   EXPECT_EQ(cluster.written(1, Put{key_in(next, Slot{0}), "a"}), 1U);
 }
 
+/// Server 21 does not learn that the slot has arrived at server 4. The slot moves on to these
+/// servers, and each server that has given it away is stopped forever.
+void stop_the_new_owner(World& world, const std::vector<NodeId>& later_owners) {
+  ShardCluster cluster(world, {21, 4, 9, 37}, dealt_to({21}, 1));
+  const std::string key = key_in(cluster.founding(), Slot{0});
+  cluster.written(1, Put{key, "a"});
+  SlotMap map = dealt_anew(cluster.founding(), {4});
+  cluster.announce(map);
+  cluster.wait_until_serving(4);
+  world.isolate(21);
+  for (const NodeId next : later_owners) {
+    const NodeId owner = owner_of(map, Slot{0});
+    cluster.announce(map = dealt_anew(map, {next}));
+    // A solution may keep the slot until server 21 has heard of its arrival.
+    if (!world.run_until([&] { return !cluster.holds(owner, Slot{0}); }, cluster.bound())) break;
+    world.crash(owner);
+  }
+  world.heal();
+  cluster.wait_until_settled(map);
+  EXPECT_EQ(cluster.ask_until_done(owner_of(map, Slot{0}), {901, 1}, Get{key}),
+            Result(Found{"a", 1}));
+}
+
 GRADED_TEST(Shards, CrashesAtEveryStep, 1,
             "if either server crashes at any step of a move, no acknowledged write is lost, and "
             "the move ends (3b.1, 3b.4)") {
@@ -94,6 +117,8 @@ GRADED_TEST(Shards, CrashesAtEveryStep, 1,
     }
   });
   simulate({.options = options}, move_an_empty_slot);
+  simulate(once, stop_the_new_owner, std::vector<NodeId>{9});
+  simulate(once, stop_the_new_owner, std::vector<NodeId>{9, 37});
   // The new owner has received everything, but its slow disk has not stored it.
   simulate(twice, [](World& world) {
     ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1));

@@ -1,3 +1,5 @@
+#include <fmt/format.h>
+
 #include "graders/stage3-partitioning/quorums/store_load.h"
 #include "graders/stage3-partitioning/repair/repairs.h"
 
@@ -5,13 +7,17 @@
 namespace octet::store::trial {
 namespace {
 
-/// Two of five copies are left, and each has a value that the other lacks.
-void leave_two(World& world, std::size_t one, std::size_t other) {
-  StoreCluster store(world, {.nodes = 5, .copies = 5, .reads = 1, .writes = 1});
+/// Two of five nodes are left, each with a copy of every partition. Each has values that the other
+/// lacks.
+void leave_two(World& world, std::size_t one, std::size_t other, std::uint32_t partitions) {
+  StoreCluster store(world,
+                     {.nodes = 5, .partitions = partitions, .copies = 5, .reads = 1, .writes = 1});
   const std::vector<NodeId> two = {store.nodes()[one], store.nodes()[other]};
   world.isolate(two[0]).isolate(two[1]);
-  store.write(two[0], "x", "1");
-  store.write(two[1], "y", "1");
+  for (std::uint32_t i = 0; i < partitions; ++i) {
+    store.write(two[0], fmt::format("x{}", i), "1");
+    store.write(two[1], fmt::format("y{}", i), "1");
+  }
   for (const NodeId node : store.nodes()) {
     if (node != two[0] && node != two[1]) world.crash(node);
   }
@@ -103,7 +109,12 @@ GRADED_TEST(AntiEntropy, AnyTwoCopiesMeet, 1,
             "any two copies of a partition become equal, wherever they are and wherever they have "
             "moved (3f.4)") {
   for (std::size_t one = 0; one < 5; ++one) {
-    for (std::size_t other = one + 1; other < 5; ++other) simulate({}, leave_two, one, other);
+    for (std::size_t other = one + 1; other < 5; ++other) {
+      simulate({}, leave_two, one, other, 1U);
+      // A counter that all 20 slots of a node share would give each the same partner in every
+      // round.
+      simulate({}, leave_two, one, other, 20U);
+    }
   }
   simulate({}, move_a_copy);
   simulate({}, move_a_copy_there_and_back);

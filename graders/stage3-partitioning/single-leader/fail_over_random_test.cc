@@ -46,9 +46,28 @@ void keep_busy(World& world, Replicas& replicas, Duration until) {
   }
 }
 
+/// A follower misses a fail-over, and crashes while it handles the first message of the new leader.
+/// Its disk keeps a random number of the records that are in flight. So this is repeated.
+void crash_at_a_new_epoch(World& world) {
+  Replicas replicas(world, 3);
+  NodeId leader = replicas.begin();
+  for (std::size_t round = 0; round < 60; ++round) {
+    const NodeId follower = replicas.others({leader}).back();
+    world.isolate(follower);
+    leader = replicas.elect(leader);
+    replicas.put_done(leader);
+    world.crash_after_effects(follower, 1 + round % 2).heal();
+    world.run_until([&] { return !world.is_up(follower); }, replicas.bound());
+    // The rules look at what it has recovered, before any message can mend that.
+    world.isolate(follower).crash(follower).restart(follower).run_for(150ms).heal();
+    replicas.put_everywhere(leader);
+  }
+}
+
 GRADED_TEST(FailOver, WhateverIsBroken, 1,
             "while messages are lost, links break and replicas crash, all rules hold, and "
             "afterwards work goes on (3c.1 to 3c.8)") {
+  simulate(once, crash_at_a_new_epoch);
   struct Group {
     std::size_t replicas;
     std::size_t min_copies;
