@@ -1,18 +1,11 @@
 #include <memory>
 #include <optional>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage3-partitioning/single-leader/replicas.h"
 
 /// Leaders and followers during random faults.
 namespace octet::single_leader::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// A client that reads at any replica, always with its latest token.
 struct Session {
@@ -53,9 +46,28 @@ void keep_busy(World& world, Replicas& replicas, Duration until) {
   }
 }
 
+/// A follower misses a fail-over, and crashes while it handles the first message of the new leader.
+/// Its disk keeps a random number of the records that are in flight. So this is repeated.
+void crash_at_a_new_epoch(World& world) {
+  Replicas replicas(world, 3);
+  NodeId leader = replicas.begin();
+  for (std::size_t round = 0; round < 60; ++round) {
+    const NodeId follower = replicas.others({leader}).back();
+    world.isolate(follower);
+    leader = replicas.elect(leader);
+    replicas.put_done(leader);
+    world.crash_after_effects(follower, 1 + round % 2).heal();
+    world.run_until([&] { return !world.is_up(follower); }, replicas.bound());
+    // The rules look at what it has recovered, before any message can mend that.
+    world.isolate(follower).crash(follower).restart(follower).run_for(150ms).heal();
+    replicas.put_everywhere(leader);
+  }
+}
+
 GRADED_TEST(FailOver, WhateverIsBroken, 1,
             "while messages are lost, links break and replicas crash, all rules hold, and "
             "afterwards work goes on (3c.1 to 3c.8)") {
+  simulate(once, crash_at_a_new_epoch);
   struct Group {
     std::size_t replicas;
     std::size_t min_copies;
@@ -63,7 +75,7 @@ GRADED_TEST(FailOver, WhateverIsBroken, 1,
   for (const auto& [size, min_copies] :
        {Group{1, 1}, Group{2, 1}, Group{2, 2}, Group{3, 1}, Group{3, 2}, Group{3, 3}, Group{4, 2},
         Group{5, 2}, Group{5, 3}, Group{7, 3}}) {
-    const sim::Storm storm{.nodes = replicas_of_size(size),
+    const sim::Storm storm{.nodes = ids_of_size(size),
                            .end = 5s,
                            .longest = 1s,
                            .crashes = 4,
