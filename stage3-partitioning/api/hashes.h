@@ -1,13 +1,26 @@
 #pragma once
 
-#include <string>
-
 #include "stage3-partitioning/api/placement.h"
 
 namespace octet::placement {
 
-/// The hash function with this name. Tests use the usual one, and bad ones: constants, few values,
-/// only the low or high bits, values near 0 or 2^64, and the bytes themselves.
-Hash hash_named(const std::string& name);
+/// The hash functions that tests use: the usual one, and bad ones.
+enum class HashKind {
+  usual,
+  always_0,
+  always_greatest,
+  four_values,
+  low_byte,
+  highest_bit,
+  upper_half,
+  near_greatest,
+  length,
+  sum_of_bytes,
+  first_bytes,
+  users_behind_all,
+  users_before_all,
+};
+
+Hash hash_of(HashKind kind);
 
 }  // namespace octet::placement

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "runtime/erase/node_with.h"
+#include "stage3-partitioning/api/hashes.h"
 #include "stage3-partitioning/api/multi_leader.h"
 #include "stage3-partitioning/api/placement.h"
 #include "stage3-partitioning/api/rebalancing.h"
@@ -21,7 +22,7 @@
 
 namespace octet::placement {
 
-/// A ModuloPlacement, a HashRing or a Rendezvous. Tests name the hash function (hashes.h).
+/// A ModuloPlacement, a HashRing or a Rendezvous.
 class AnyPlacement {
  public:
   virtual ~AnyPlacement() = default;
@@ -30,9 +31,9 @@ class AnyPlacement {
   virtual std::optional<NodeId> owner(std::string_view key) const = 0;
   virtual std::vector<NodeId> preference_list(std::string_view key, std::size_t nodes) const = 0;
 };
-std::unique_ptr<AnyPlacement> make_modulo(const std::string& hash);
-std::unique_ptr<AnyPlacement> make_hash_ring(const std::string& hash, std::uint32_t tokens);
-std::unique_ptr<AnyPlacement> make_rendezvous(const std::string& hash);
+std::unique_ptr<AnyPlacement> make_modulo(HashKind hash);
+std::unique_ptr<AnyPlacement> make_hash_ring(HashKind hash, std::uint32_t tokens);
+std::unique_ptr<AnyPlacement> make_rendezvous(HashKind hash);
 
 /// The jump_bucket() of jump_hash.h.
 std::uint32_t jump_bucket(std::uint64_t hash, std::uint32_t buckets);
@@ -45,7 +46,7 @@ class AnyJumpPlacement {
   virtual bool remove(NodeId id) = 0;
   virtual std::optional<NodeId> owner(std::string_view key) const = 0;
 };
-std::unique_ptr<AnyJumpPlacement> make_jump(const std::string& hash);
+std::unique_ptr<AnyJumpPlacement> make_jump(HashKind hash);
 
 /// A RangeMap.
 class AnyRangeMap {

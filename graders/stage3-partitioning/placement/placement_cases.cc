@@ -13,29 +13,11 @@ Kind modulo() {
 }
 
 Kind hash_ring(std::uint32_t tokens) {
-  return {"HashRing",
-          [tokens](const std::string& hash) { return placement::make_hash_ring(hash, tokens); }};
+  return {"HashRing", [tokens](HashKind hash) { return placement::make_hash_ring(hash, tokens); }};
 }
 
 Kind rendezvous() {
   return {"Rendezvous", &placement::make_rendezvous};
-}
-
-const std::vector<std::string>& all_hashes() {
-  static const std::vector<std::string> hashes = {usual_hash,
-                                                  "a hash that is always 0",
-                                                  "a hash that is always 2^64 - 1",
-                                                  "a hash with four values",
-                                                  "a hash below 256",
-                                                  "a hash of the highest bit alone",
-                                                  "a hash of the upper 32 bits alone",
-                                                  "a hash within 16 of 2^64",
-                                                  "the length as a hash",
-                                                  "the sum of the bytes as a hash",
-                                                  "the first eight bytes as a hash",
-                                                  "a hash that puts users' keys behind all else",
-                                                  "a hash that puts users' keys before all else"};
-  return hashes;
 }
 
 std::vector<std::string> odd_keys(Random& random) {

@@ -10,27 +10,23 @@
 #include "graders/dsl/random.h"
 #include "stage3-partitioning/api/solution.h"
 
-/// Test cases for placements: hashes, keys and members.
+/// Test cases for placements: keys and members.
 namespace octet::grading::placing {
 
 using placement::AnyPlacement;
+using placement::HashKind;
 using placement::Member;
 
 /// One of the three placements with the same functions.
 struct Kind {
   std::string name;  // as in "HashRing"
-  std::function<std::unique_ptr<AnyPlacement>(const std::string& hash)> make;
+  std::function<std::unique_ptr<AnyPlacement>(HashKind hash)> make;
 };
 Kind modulo();
 Kind hash_ring(std::uint32_t tokens);
 Kind rendezvous();
 
-inline const std::string usual_hash = "the usual hash";
-
-/// The names of all hashes (api/hashes.h): first the usual one, then bad ones.
-const std::vector<std::string>& all_hashes();
-
-/// The beginning of all keys from users(). Two of all_hashes() put such keys behind or before
+/// The beginning of all keys from users(). Two hashes put such keys behind or before
 /// everything else.
 inline constexpr std::string_view user = "user/";
 

@@ -38,7 +38,7 @@ void expect_one_list(const Lists& lists) {
 }  // namespace
 
 void expect_no_other_moves(const Kind& kind) {
-  with_every_hash([&](const std::string& hash, Random& random) {
+  with_every_hash([&](HashKind hash, Random& random) {
     const std::vector<std::string> keys = odd_keys(random);
     for (const std::size_t size : sizes) {
       std::vector<Member> members = some_members(random, size + 1);
@@ -63,7 +63,7 @@ void expect_no_other_moves(const Kind& kind) {
 }
 
 void expect_lists_to_stay(const Kind& kind) {
-  with_every_hash([&](const std::string& hash, Random& random) {
+  with_every_hash([&](HashKind hash, Random& random) {
     const std::vector<std::string> keys = odd_keys(random);
     for (const std::size_t size : sizes) {
       const std::vector<Member> members = some_members(random, size + 1);
@@ -85,7 +85,7 @@ void expect_lists_to_stay(const Kind& kind) {
 }
 
 void expect_collisions_to_hurt_nobody(const Kind& kind) {
-  with_every_hash([&](const std::string& hash, Random& random) {
+  with_every_hash([&](HashKind hash, Random& random) {
     const std::vector<std::string> keys = odd_keys(random);
     std::vector<Member> members = some_members(random, 5);
     const auto placement = placed(kind, hash, members);

@@ -64,7 +64,7 @@ void expect_list(const AnyPlacement& placement, const std::string& key, std::siz
 }  // namespace
 
 void expect_one_owner(const Kind& kind) {
-  with_every_hash([&](const std::string& hash, Random& random) {
+  with_every_hash([&](HashKind hash, Random& random) {
     const std::vector<std::string> keys = odd_keys(random);
     for (const std::size_t size : sizes) {
       const auto placement = kind.make(hash);
@@ -79,7 +79,7 @@ void expect_one_owner(const Kind& kind) {
 }
 
 void expect_members_alone_to_decide(const Kind& kind) {
-  with_every_hash([&](const std::string& hash, Random& random) {
+  with_every_hash([&](HashKind hash, Random& random) {
     const std::vector<std::string> keys = odd_keys(random);
     for (const std::size_t size : sizes) {
       std::vector<Member> members = some_members(random, size + 1);
@@ -111,7 +111,7 @@ void expect_members_alone_to_decide(const Kind& kind) {
 }
 
 void expect_lists_of_different_nodes(const Kind& kind) {
-  with_every_hash([&](const std::string& hash, Random& random) {
+  with_every_hash([&](HashKind hash, Random& random) {
     const std::vector<std::string> keys = odd_keys(random);
     for (const std::size_t size : {4, 1, 2, 3, 5, 7}) {
       const std::vector<Member> members = some_members(random, size);
@@ -165,20 +165,35 @@ void expect_same(const Lists& expected, const Lists& got, const std::string& whe
   }
 }
 
-std::unique_ptr<AnyPlacement> placed(const Kind& kind, const std::string& hash,
+std::unique_ptr<AnyPlacement> placed(const Kind& kind, HashKind hash,
                                      const std::vector<Member>& members) {
   auto placement = kind.make(hash);
   for (const Member& member : members) placement->add(member);
   return placement;
 }
 
-void with_every_hash(const std::function<void(const std::string&, Random&)>& check) {
-  for (const std::string& hash : all_hashes()) {
-    Random random(seed(), "members and keys for " + hash);
+void with_every_hash(const std::function<void(HashKind, Random&)>& check) {
+  using enum HashKind;
+  const std::pair<HashKind, std::string> hashes[] = {
+      {usual, "the usual hash"},
+      {always_0, "a hash that is always 0"},
+      {always_greatest, "a hash that is always 2^64 - 1"},
+      {four_values, "a hash with four values"},
+      {low_byte, "a hash below 256"},
+      {highest_bit, "a hash of the highest bit alone"},
+      {upper_half, "a hash of the upper 32 bits alone"},
+      {near_greatest, "a hash within 16 of 2^64"},
+      {length, "the length as a hash"},
+      {sum_of_bytes, "the sum of the bytes as a hash"},
+      {first_bytes, "the first eight bytes as a hash"},
+      {users_behind_all, "a hash that puts users' keys behind all else"},
+      {users_before_all, "a hash that puts users' keys before all else"}};
+  for (const auto& [hash, name] : hashes) {
+    Random random(seed(), "members and keys for " + name);
     try {
       check(hash, random);
     } catch (const Failed& failed) {
-      fail(fmt::format("with {}, {}", hash, failed.what()));
+      fail(fmt::format("with {}, {}", name, failed.what()));
     }
   }
 }

@@ -57,11 +57,11 @@ Lists lists_of(const AnyPlacement& placement, const std::vector<std::string>& ke
 void expect_same(const Lists& expected, const Lists& got, const std::string& when);
 
 /// A placement with these members, added in this order.
-std::unique_ptr<AnyPlacement> placed(const Kind& kind, const std::string& hash,
+std::unique_ptr<AnyPlacement> placed(const Kind& kind, HashKind hash,
                                      const std::vector<Member>& members);
 
-/// Calls `check` with each of all_hashes(). A failure names the hash.
-void with_every_hash(const std::function<void(const std::string& hash, Random&)>& check);
+/// Calls `check` with each kind of hash. A failure names the hash.
+void with_every_hash(const std::function<void(HashKind hash, Random&)>& check);
 
 bool contains(const std::vector<NodeId>& ids, NodeId id);
 

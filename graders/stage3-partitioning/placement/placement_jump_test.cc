@@ -193,7 +193,7 @@ void play(AnyJumpPlacement& placement, const std::vector<NodeId>& ids,
 GRADED_TEST(
     Jump, OnlyTheLastNodeGoes, 1,
     "only the last node can be removed, and its keys go back to their former owners (3a.4, 3a.8)") {
-  with_every_hash([](const std::string& hash, Random& random) {
+  with_every_hash([](HashKind hash, Random& random) {
     const std::vector<std::string> keys = odd_keys(random);
     for (const std::size_t size : sizes) {
       play(*placement::make_jump(hash), some_ids(random, size), keys);
@@ -201,7 +201,7 @@ GRADED_TEST(
   });
   Random random(seed(), "shares");
   const std::vector<NodeId> ids = some_ids(random, 10);
-  const auto placement = placement::make_jump(usual_hash);
+  const auto placement = placement::make_jump(HashKind::usual);
   for (const NodeId id : ids) placement->add(id);
   // B(20000, 0.1, 0.085) = 5e-12, B(20000, 0.1, 0.115) = 4e-11, for ten nodes.
   expect_shares(owners_of(*placement, users(random, 20'000)), equals(ids), 0.15);

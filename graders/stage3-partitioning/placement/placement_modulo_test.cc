@@ -47,7 +47,7 @@ GRADED_TEST(
   Random random(seed(), "modulo");
   for (const std::size_t size : {1, 2, 3, 4, 5, 7, 60}) {
     std::vector<NodeId> members = some_ids(random, size);
-    const auto placement = placement::make_modulo("the first eight bytes as a hash");
+    const auto placement = placement::make_modulo(HashKind::first_bytes);
     for (const NodeId id : members) placement->add({id});
     expect_remainders(*placement, members);
     placement->add({members[size / 2], 3});
@@ -67,7 +67,7 @@ GRADED_TEST(Modulo, SharesAreEvenAndNearlyAllMoves, 1,
   const std::vector<NodeId> members = some_ids(random, 11);
   const std::vector<std::string> keys = users(random, 20'000);
   const std::vector<Member> ten = equals({members.begin(), members.begin() + 10});
-  const auto placement = placed(modulo(), usual_hash, ten);
+  const auto placement = placed(modulo(), HashKind::usual, ten);
   const Owners before = owners_of(*placement, keys);
   // A node's count is binomial with mean 2,000. By Chernoff's bound it is 20 % off with probability
   // below 2 exp(-2000 * 0.2^2 / 3) = 6e-12, any of ten below 1e-10.

@@ -16,7 +16,7 @@ GRADED_TEST(HashRing, EveryKeyHasOneOwner, 1,
   expect_one_owner(hash_ring(few));
   expect_one_owner(hash_ring(1));
   Random random(seed(), "keys");
-  const auto placement = placement::make_hash_ring(usual_hash, 1);
+  const auto placement = placement::make_hash_ring(HashKind::usual, 1);
   const std::vector<NodeId> alone = some_ids(random, 1);
   placement->add({alone[0]});
   for (const std::string& key : users(random, 200)) {
@@ -75,7 +75,7 @@ GRADED_TEST(HashRing, SharesFollowWeights, 1,
   tell("one weight is sixty times another");
   // The lightest has 1,100 arcs of 70,400, and some 780 keys.
   const std::vector<Member> far_apart = {{ids[0], 1}, {ids[1], 3}, {ids[2], 60}};
-  const auto coarser = placed(hash_ring(1'100), usual_hash, far_apart);
+  const auto coarser = placed(hash_ring(1'100), HashKind::usual, far_apart);
   expect_shares(owners_of(*coarser, users(random, 50'000)), far_apart, 0.35);
 }
 

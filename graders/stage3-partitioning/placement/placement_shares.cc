@@ -29,7 +29,7 @@ std::vector<Member> equals(const std::vector<NodeId>& ids) {
 
 void expect_even_shares(const Kind& kind, Random& random, double tolerance) {
   const std::vector<Member> members = equals(some_ids(random, 10));
-  const auto placement = placed(kind, usual_hash, members);
+  const auto placement = placed(kind, HashKind::usual, members);
   expect_shares(owners_of(*placement, users(random, 20'000)), members, tolerance);
 }
 
@@ -37,7 +37,7 @@ void expect_shares_to_follow(const Kind& kind, const std::vector<NodeId>& ids,
                              const std::vector<std::vector<std::uint32_t>>& weights, Random& random,
                              double tolerance) {
   const std::vector<std::string> keys = users(random, 20'000);
-  const auto placement = kind.make(usual_hash);
+  const auto placement = kind.make(HashKind::usual);
   for (const std::vector<std::uint32_t>& row : weights) {
     tell(fmt::format("the weights are {}", fmt::join(row, ", ")));
     std::vector<Member> members;
@@ -61,7 +61,7 @@ void expect_one_share_to_move(const Kind& kind, std::size_t key_count, double lo
   Random random(seed(), "moved");
   const std::vector<NodeId> ids = some_ids(random, 11);
   const std::vector<std::string> keys = users(random, key_count);
-  const auto placement = placed(kind, usual_hash, equals({ids.begin(), ids.end() - 1}));
+  const auto placement = placed(kind, HashKind::usual, equals({ids.begin(), ids.end() - 1}));
   const Owners of_ten = owners_of(*placement, keys);
   placement->add({ids.back()});
   const Owners of_eleven = owners_of(*placement, keys);

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <cstdint>
 #include <cstring>
-#include <map>
-#include <stdexcept>
 
 namespace octet::placement {
 namespace {
@@ -65,24 +63,36 @@ std::uint64_t users_before_all(std::string_view bytes) {
 
 }  // namespace
 
-Hash hash_named(const std::string& name) {
-  static const std::map<std::string, Hash> hashes = {
-      {"the usual hash", good_hash},
-      {"a hash that is always 0", always_0},
-      {"a hash that is always 2^64 - 1", always_greatest},
-      {"a hash with four values", four_values},
-      {"a hash below 256", low_byte},
-      {"a hash of the highest bit alone", highest_bit},
-      {"a hash of the upper 32 bits alone", upper_half},
-      {"a hash within 16 of 2^64", near_greatest},
-      {"the length as a hash", length},
-      {"the sum of the bytes as a hash", sum_of_bytes},
-      {"the first eight bytes as a hash", first_bytes},
-      {"a hash that puts users' keys behind all else", users_behind_all},
-      {"a hash that puts users' keys before all else", users_before_all}};
-  const auto hash = hashes.find(name);
-  if (hash == hashes.end()) throw std::invalid_argument("there is no hash \"" + name + "\"");
-  return hash->second;
+Hash hash_of(HashKind kind) {
+  switch (kind) {
+    case HashKind::always_0:
+      return always_0;
+    case HashKind::always_greatest:
+      return always_greatest;
+    case HashKind::four_values:
+      return four_values;
+    case HashKind::low_byte:
+      return low_byte;
+    case HashKind::highest_bit:
+      return highest_bit;
+    case HashKind::upper_half:
+      return upper_half;
+    case HashKind::near_greatest:
+      return near_greatest;
+    case HashKind::length:
+      return length;
+    case HashKind::sum_of_bytes:
+      return sum_of_bytes;
+    case HashKind::first_bytes:
+      return first_bytes;
+    case HashKind::users_behind_all:
+      return users_behind_all;
+    case HashKind::users_before_all:
+      return users_before_all;
+    case HashKind::usual:
+      break;
+  }
+  return good_hash;
 }
 
 }  // namespace octet::placement

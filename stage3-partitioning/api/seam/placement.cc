@@ -59,20 +59,20 @@ std::unique_ptr<AnyPlacement> erased(Placement placement) {
 
 }  // namespace
 
-std::unique_ptr<AnyPlacement> make_modulo(const std::string& hash) {
-  return erased(ModuloPlacement(hash_named(hash)));
+std::unique_ptr<AnyPlacement> make_modulo(HashKind hash) {
+  return erased(ModuloPlacement(hash_of(hash)));
 }
 
-std::unique_ptr<AnyPlacement> make_hash_ring(const std::string& hash, std::uint32_t tokens) {
-  return erased(HashRing(hash_named(hash), tokens));
+std::unique_ptr<AnyPlacement> make_hash_ring(HashKind hash, std::uint32_t tokens) {
+  return erased(HashRing(hash_of(hash), tokens));
 }
 
-std::unique_ptr<AnyPlacement> make_rendezvous(const std::string& hash) {
-  return erased(Rendezvous(hash_named(hash)));
+std::unique_ptr<AnyPlacement> make_rendezvous(HashKind hash) {
+  return erased(Rendezvous(hash_of(hash)));
 }
 
-std::unique_ptr<AnyJumpPlacement> make_jump(const std::string& hash) {
-  return std::make_unique<ErasedJump>(hash_named(hash));
+std::unique_ptr<AnyJumpPlacement> make_jump(HashKind hash) {
+  return std::make_unique<ErasedJump>(hash_of(hash));
 }
 
 std::unique_ptr<AnyRangeMap> make_range_map(NodeId first_owner) {
