@@ -31,6 +31,9 @@ std::string adapted(std::string command) {
       {std::regex(R"(\./lab compare [^4]$)"), "$& --diff"},  // each would compile a starter again
       {std::regex(R"(\./lab test\b)"), "./lab test --list"},
       {std::regex(R"(--(again|seeds) \d+)"), "--$1 2"},
+      {std::regex("^cmake --preset"), "cmake -S $$(dirname $$(readlink lab)) --preset"},
+      // The reader has opened the page of ./lab run 6 live, and has seen the first lines.
+      {std::regex("^kcat .*:8601 .*"), "curl 127.0.0.1:8600/state; until $&; do sleep 1; done"},
       {std::regex(R"(--soak \d+)"), "--soak 0.01"}};
   for (const auto& [shown, run] : rules) command = std::regex_replace(command, shown, run);
   return command;
@@ -62,7 +65,8 @@ bool lacks_rights(const std::string& output) {
 /// Some commands fail because they find what the page wants to show.
 bool is_news(const std::string& output) {
   static const std::regex news(
-      "NOT linearizable|undecided|its trace is in|your solution passes none of these tests yet");
+      "NOT linearizable|undecided|its trace is in|your solution passes none of these tests yet|"
+      "Nothing is written yet|jail: the program tried");
   return std::regex_search(output, news);
 }
 
