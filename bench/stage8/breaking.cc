@@ -1,14 +1,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <asio/co_spawn.hpp>
+#include <asio/this_coro.hpp>
 #include <asio/use_awaitable.hpp>
 #include <chrono>
 #include <stdexcept>
-#include <thread>
 
-#include "bench/interrupt.h"
 #include "bench/leader.h"
 #include "bench/stage8/breaking_report.h"
 #include "bench/stage8/load.h"
@@ -22,15 +20,10 @@ namespace octet::bench {
 namespace {
 
 using namespace std::chrono_literals;
-using asio::ip::tcp;
 
 constexpr int per_second = 100;
 constexpr Clock::duration patience = 30s;
 constexpr std::uint16_t database_control = 18'070;  // 18,071 for database-1; see Fleet
-
-tcp::endpoint loopback(std::uint16_t port) {
-  return {asio::ip::address_v4::loopback(), port};
-}
 
 /// The service, as `./lab up 8` starts it, with an empty database.
 class Service {
@@ -93,46 +86,33 @@ std::string leader() {
   throw std::runtime_error("no server of the database leads");
 }
 
-/// Kills and restarts servers through the service's dashboard.
-class Breaker {
- public:
-  Breaker(asio::io_context& io, std::uint16_t dashboard, Clock::duration pause)
-      : io_(io), dashboard_(io, loopback(dashboard)), pause_(pause) {}
+asio::awaitable<void> wait(Clock::duration time) {
+  Timer timer(co_await asio::this_coro::executor, time);
+  co_await timer.async_wait(asio::use_awaitable);
+}
 
-  asio::awaitable<void> run(std::vector<std::string> servers) {
-    co_await wait(pause_);
-    for (const std::string& server : servers) {
-      breaks_.push_back({.server = server, .killed_at = Clock::now(), .restarted_at = {}});
-      co_await act("kill", server);
-      co_await wait(pause_);
-      breaks_.back().restarted_at = Clock::now();
-      co_await act("start", server);
-      co_await wait(4 * pause_);
-    }
+asio::awaitable<void> act(http::Client& dashboard, const char* action, const std::string& server) {
+  fmt::print(stderr, "{} {}\n", action, server);
+  const http::Request request{.method = "POST", .target = fmt::format("/{}/{}", action, server)};
+  const auto response = co_await dashboard.ask(request, patience);
+  if (!response || response->status != 200) {
+    throw std::runtime_error(fmt::format("the dashboard does not {} {}", action, server));
   }
+}
 
-  const std::vector<Break>& breaks() const { return breaks_; }
-
- private:
-  asio::awaitable<void> wait(Clock::duration time) {
-    Timer timer(io_, time);
-    co_await timer.async_wait(asio::use_awaitable);
+/// Kills and restarts servers through the service's dashboard, and notes when.
+asio::awaitable<void> break_each(http::Client& dashboard, Clock::duration pause,
+                                 std::vector<Break>& breaks) {
+  co_await wait(pause);
+  for (Break& next : breaks) {
+    next.killed_at = Clock::now();
+    co_await act(dashboard, "kill", next.server);
+    co_await wait(pause);
+    next.restarted_at = Clock::now();
+    co_await act(dashboard, "start", next.server);
+    co_await wait(4 * pause);
   }
-
-  asio::awaitable<void> act(const std::string& action, const std::string& server) {
-    fmt::print(stderr, "{} {}\n", action, server);
-    const http::Request request{.method = "POST", .target = "/" + action + "/" + server};
-    const auto response = co_await dashboard_.ask(request, patience);
-    if (!response || response->status != 200) {
-      throw std::runtime_error(fmt::format("the dashboard does not {} {}", action, server));
-    }
-  }
-
-  asio::io_context& io_;
-  http::Client dashboard_;
-  Clock::duration pause_;
-  std::vector<Break> breaks_;
-};
+}
 
 }  // namespace
 
@@ -140,20 +120,20 @@ std::string break_servers(const Stage8& options) {
   refuse_second_service();
   const Service service(options);
   warm_up(service.port());
-  const std::vector<std::string> servers = {leader(), "gateway-2", "backend-2", "frontend-2"};
+  BreakingReport report{.per_second = per_second,
+                        .breaks = {{leader()}, {"gateway-2"}, {"backend-2"}, {"frontend-2"}}};
   const auto pause =
       std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double>(options.seconds));
 
   asio::io_context io(1);
   Load load(io, service.port());
-  Breaker breaker(io, service.dashboard(), pause);
-  const Clock::duration length = pause * static_cast<int>(1 + 5 * servers.size());
-  BreakingReport report{.per_second = per_second, .begin = Clock::now()};
+  http::Client dashboard(io, {asio::ip::address_v4::loopback(), service.dashboard()});
+  const Clock::duration length = pause * static_cast<int>(1 + 5 * report.breaks.size());
+  report.begin = Clock::now();
   report.end = report.begin + length;
   load.send_steadily(per_second, length);
-  asio::co_spawn(io, breaker.run(servers), octet::tcp::rethrow);
+  asio::co_spawn(io, break_each(dashboard, pause, report.breaks), tcp::rethrow);
   io.run();
-  report.breaks = breaker.breaks();
   report.sent = load.sent();
   print_tables(report);
   return breaking_section(report);

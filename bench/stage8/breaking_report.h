@@ -11,8 +11,8 @@ namespace octet::bench {
 /// A server that was killed with SIGKILL and restarted.
 struct Break {
   std::string server;  // "backend-2"
-  Clock::time_point killed_at;
-  Clock::time_point restarted_at;
+  Clock::time_point killed_at = {};
+  Clock::time_point restarted_at = {};
 };
 
 /// What happened to a steady load while servers were killed, one after the other.

@@ -1,25 +1,130 @@
-#include "bench/stage8/table.h"
+// PostgreSQL alone, behind PgBouncer and behind our balancer: short reads, and long ones.
+#include <fmt/format.h>
+#include <unistd.h>
 
-#include <fmt/core.h>
-
+#include <chrono>
+#include <cstdint>
+#include <filesystem>
 #include <map>
 #include <regex>
 #include <stdexcept>
+#include <string>
+#include <thread>
 #include <utility>
+#include <vector>
 
+#include "bench/interrupt.h"
+#include "bench/process.h"
 #include "bench/samples.h"
-#include "bench/stage8/postgres_systems.h"
+#include "bench/stage8/table.h"
+#include "runtime/process/child_process.h"
+#include "runtime/process/fleet.h"
+#include "runtime/process/ports.h"
 
 namespace octet::bench {
 namespace {
+
+constexpr std::uint16_t port = 18'140;  // of our balancer; 18,151 to 18,153 are the servers
+constexpr std::uint16_t primary_port = port + 11;
+
+/// PgBouncer with its defaults, except that it lends a connection for one transaction only.
+std::vector<std::string> bouncer(const Scratch& scratch, std::uint16_t listens_at) {
+  const std::string config = fmt::format(
+      "[databases]\n* = host=127.0.0.1 port={} user=notes dbname=notes\n"
+      "[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = {}\nunix_socket_dir =\nauth_type = any\n"
+      "pool_mode = transaction\ndefault_pool_size = 20\nmax_client_conn = 2000\n",
+      primary_port, listens_at);
+  std::vector<std::string> command = {"/usr/sbin/pgbouncer", scratch.write("bouncer.ini", config)};
+  if (geteuid() == 0) command.insert(command.begin() + 1, {"-u", "postgres"});
+  return command;
+}
+
+std::vector<std::string> client(const std::string& program, std::uint16_t to) {
+  return {program, "--host=127.0.0.1", "--username=notes", "--port=" + std::to_string(to)};
+}
+
+/// A way to the database.
+struct System {
+  std::string name;
+  std::uint16_t port;
+};
+
+/// A PostgreSQL server with two replicas, PgBouncer before the server, and our balancer before all
+/// three. Each balancer has 20 connections to each server. The database has pgbench's tables, with
+/// 100,000 accounts. Everything ends and its files are removed with the object.
+class PostgresSystems {
+ public:
+  /// `service` is the program demo/service.cc of stage 8. Throws std::runtime_error if a program is
+  /// missing or fails.
+  explicit PostgresSystems(const std::string& service);
+  ~PostgresSystems() { processes_.stop("PostgreSQL"); }
+  PostgresSystems(const PostgresSystems&) = delete;
+  PostgresSystems& operator=(const PostgresSystems&) = delete;
+
+  const std::vector<System>& all() const { return all_; }
+
+  /// Runs pgbench and returns what it says, even if it fails.
+  std::string pgbench(const System& system, const std::vector<std::string>& options) const;
+
+  /// For scripts of pgbench.
+  const Scratch& scratch() const { return scratch_; }
+
+ private:
+  void fill();
+
+  Scratch scratch_;
+  Fleet processes_;
+  std::vector<System> all_;
+};
+
+/// The databases are in the folder for temporary files, because their user can reach it. PostgreSQL
+/// refuses to run as root.
+PostgresSystems::PostgresSystems(const std::string& service)
+    : scratch_(std::filesystem::temp_directory_path() / fmt::format("octet-bench-{}", getpid())),
+      all_({{"primary", primary_port}, {"pgbouncer", free_port()}, {"octet", port}}) {
+  processes_.start("PostgreSQL", {service, "databases", "--data", scratch_.path(), "--port",
+                                  std::to_string(port)});
+  processes_.start("pgbouncer", bouncer(scratch_, all_[1].port));
+  for (const System& system : all_) processes_.wait_for(system.port);
+  fill();
+}
+
+/// The tables go through our balancer, which waits for the primary. The replicas come a moment
+/// later.
+void PostgresSystems::fill() {
+  std::vector<std::string> command = client("pgbench", port);
+  command.insert(command.end(), {"--initialize", "--quiet", "notes"});
+  output_of(command);
+  command = client("psql", primary_port);
+  command.insert(command.end(), {"-Atc", "select count(*) from pg_stat_replication", "notes"});
+  while (output_of(command) != "2\n") {
+    stop_if_interrupted();
+    std::this_thread::sleep_for(std::chrono::milliseconds(200));
+  }
+}
+
+std::string PostgresSystems::pgbench(const System& system,
+                                     const std::vector<std::string>& options) const {
+  Launch launch{.command = client("pgbench", system.port),
+                .output = Launch::Output::pipe,
+                .errors = Launch::Output::pipe};
+  launch.command.insert(launch.command.end(), options.begin(), options.end());
+  launch.command.insert(launch.command.end(), {"--no-vacuum", "notes"});
+  ChildProcess process(launch);
+  std::string said;
+  while (const auto line = process.read_line()) said += *line + "\n";
+  process.wait();
+  stop_if_interrupted();
+  return said;
+}
 
 struct Speeds {
   std::vector<double> transactions;  // per second
   std::string refusal;               // of the server, if it does not take so many clients
 };
 
-void measure(const PostgresSystems& systems, const PostgresSystems::System& system, int clients,
-             double seconds, Speeds& speeds) {
+void measure(const PostgresSystems& systems, const System& system, int clients, double seconds,
+             Speeds& speeds) {
   const std::string said =
       systems.pgbench(system, {"--select-only", fmt::format("--client={}", clients),
                                fmt::format("--time={:.0f}", seconds)});
@@ -43,6 +148,32 @@ void print(int clients, const std::string& name, const Speeds& speeds, const Spe
              summarise(speeds.transactions).median, beside.median, beside.min, beside.max);
 }
 
+constexpr int analysts = 500;  // clients
+constexpr const char* analysis =
+    "select aid % 10 as region, count(*), avg(aid), variance(aid) from pgbench_accounts "
+    "group by region;\n";
+
+struct Runs {
+  std::vector<double> seconds;
+  std::vector<double> answered;
+};
+
+/// Each client connects when its turn comes, so one that is refused does not stop the others.
+void measure_analysis(const PostgresSystems& systems, const System& system, const std::string& file,
+                      Runs& runs) {
+  const auto begin = std::chrono::steady_clock::now();
+  const std::string said =
+      systems.pgbench(system, {"--connect", "--transactions=1", "--jobs=50", "--file=" + file,
+                               fmt::format("--client={}", analysts)});
+  const std::chrono::duration<double> time = std::chrono::steady_clock::now() - begin;
+  std::smatch found;
+  if (!std::regex_search(said, found, std::regex("actually processed: ([0-9]+)"))) {
+    throw std::runtime_error("pgbench has failed: " + said);
+  }
+  runs.seconds.push_back(time.count());
+  runs.answered.push_back(std::stod(found[1]));
+}
+
 }  // namespace
 
 std::string compare_poolers(const Stage8& options) {
@@ -50,7 +181,7 @@ std::string compare_poolers(const Stage8& options) {
   std::map<std::pair<int, std::string>, Speeds> all;
   for (int round = 1; round <= options.rounds; ++round) {
     for (const int clients : options.clients) {
-      for (const auto& system : systems.all()) {
+      for (const System& system : systems.all()) {
         fmt::print(stderr, "round {} of {}, {} clients, {}\n", round, options.rounds, clients,
                    system.name);
         measure(systems, system, clients, options.seconds, all[{clients, system.name}]);
@@ -60,9 +191,33 @@ std::string compare_poolers(const Stage8& options) {
   fmt::print("\nshort reads on PostgreSQL\n{:<8} {:<10} {:>15}   {}\n", "clients", "",
              "transactions/s", "beside pgbouncer, median (min to max)");
   for (const int clients : options.clients) {
-    for (const auto& system : systems.all()) {
+    for (const System& system : systems.all()) {
       print(clients, system.name, all[{clients, system.name}], all[{clients, "pgbouncer"}]);
     }
+  }
+  return {};
+}
+
+std::string analyse_in_parallel(const Stage8& options) {
+  const PostgresSystems systems(options.service);
+  const std::string file = systems.scratch().write("analysis.sql", analysis);
+  std::map<std::string, Runs> all;
+  for (int round = 1; round <= options.rounds; ++round) {
+    for (const System& system : systems.all()) {
+      fmt::print(stderr, "round {} of {}, {}\n", round, options.rounds, system.name);
+      measure_analysis(systems, system, file, all[system.name]);
+    }
+  }
+  fmt::print("\n{} clients, each with one statement that reads 100,000 rows\n", analysts);
+  fmt::print("{:<10} {:>9} {:>8} {:>8}   {}\n", "", "answered", "refused", "seconds",
+             "beside pgbouncer, median (min to max)");
+  for (const System& system : systems.all()) {
+    const Runs& runs = all[system.name];
+    const double answered = summarise(runs.answered).median;
+    const Summary beside = ratio(runs.seconds, all["pgbouncer"].seconds);
+    fmt::print("{:<10} {:>9.0f} {:>8.0f} {:>8.1f}   {:.2f} ({:.2f} to {:.2f})\n", system.name,
+               answered, analysts - answered, summarise(runs.seconds).median, beside.median,
+               beside.min, beside.max);
   }
   return {};
 }

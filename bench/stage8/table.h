@@ -19,7 +19,7 @@ struct Stage8 {
   double seconds = 4;  // of one measurement; for break_servers(), how long a server is down
 };
 
-// Each table has its own file, and a line in main.cc. bench/tables.h says what its function does.
+// Each table has a line in main.cc. bench/tables.h says what its function does.
 
 /// The balancer beside HAProxy and nginx. Each has two threads and takes turns between three
 /// servers of nginx. wrk sends requests on open connections, and everything shares the machine.
