@@ -3,13 +3,15 @@
 #include <fmt/core.h>
 
 #include <CLI/CLI.hpp>
+#include <memory>
 #include <string>
 #include <thread>
 #include <vector>
 
-#include "sample_server.h"
+#include "runtime/http/server.h"
 #include "stage8-capstone/api/solution.h"
 #include "stage8-capstone/demo/algorithms.h"
+#include "stage8-capstone/demo/event_loop.h"
 
 namespace octet::service::demo {
 namespace {
@@ -27,6 +29,15 @@ tcp::endpoint endpoint_of(const std::string& text) {
   return {address, static_cast<std::uint16_t>(port)};
 }
 
+/// An HTTP server that answers every request with its name.
+std::unique_ptr<http::Server> sample_server(asio::io_context& io, const std::string& name) {
+  const http::Response response{.headers = {{"Content-Type", "text/plain"}}, .body = name + "\n"};
+  const auto answer = [response](const http::Request&) -> asio::awaitable<http::Response> {
+    co_return response;
+  };
+  return std::make_unique<http::Server>(io, loopback(0), answer);
+}
+
 struct Options {
   std::uint16_t port = 8080;
   std::vector<std::string> upstreams;
@@ -40,7 +51,7 @@ struct Worker {
     ProxyConfig config = options.proxy;
     config.balancer.seed = seed;
     config.shares_port = options.threads > 1;
-    proxy = make_proxy(io, {asio::ip::address_v4::loopback(), options.port}, config);
+    proxy = make_proxy(io, loopback(options.port), config);
   }
 
   asio::io_context io{ASIO_CONCURRENCY_HINT_UNSAFE};  // one thread needs no locks
@@ -49,14 +60,14 @@ struct Worker {
 
 void run(Options options) {
   asio::io_context io(1);
-  std::vector<std::unique_ptr<SampleServer>> samples;
+  std::vector<std::unique_ptr<http::Server>> samples;
   for (const std::string& upstream : options.upstreams) {
     options.proxy.upstreams.push_back({.endpoint = endpoint_of(upstream)});
   }
   if (options.upstreams.empty()) {
     for (const char* const name : {"server 1", "server 2", "server 3"}) {
-      samples.push_back(std::make_unique<SampleServer>(io, name));
-      options.proxy.upstreams.push_back({.endpoint = samples.back()->endpoint()});
+      samples.push_back(sample_server(io, name));
+      options.proxy.upstreams.push_back({.endpoint = loopback(samples.back()->port())});
     }
   }
   std::uint32_t id = 0;

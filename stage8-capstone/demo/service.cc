@@ -1,14 +1,9 @@
 // The whole service on one machine: `./lab up 8`. The same program is each of its servers.
-#include "service/fleet.h"
-
 #include <fmt/core.h>
 
 #include <CLI/CLI.hpp>
-#include <algorithm>
-#include <asio/signal_set.hpp>
 #include <charconv>
 #include <chrono>
-#include <csignal>
 #include <cstdlib>
 #include <memory>
 #include <string>
@@ -20,25 +15,17 @@
 #include "service/application/workers.h"
 #include "service/balancer.h"
 #include "service/dashboard/dashboard.h"
+#include "service/fleet.h"
 #include "service/observing/collector.h"
 #include "service/parts.h"
 #include "service/postgres/tier.h"
 #include "stage8-capstone/demo/algorithms.h"
+#include "stage8-capstone/demo/event_loop.h"
 
 namespace octet::service::demo {
 namespace {
 
 using asio::ip::tcp;
-
-tcp::endpoint loopback(std::uint16_t port) {
-  return {asio::ip::address_v4::loopback(), port};
-}
-
-void run_until_stopped(asio::io_context& io) {
-  asio::signal_set stop(io, SIGINT, SIGTERM);
-  stop.async_wait([&](asio::error_code, int) { io.stop(); });
-  io.run();
-}
 
 struct Options {
   std::string name;
@@ -95,17 +82,11 @@ tcp::endpoint resolve(asio::io_context& io, const std::string& address) {
   return *resolver.resolve(address.substr(0, colon), address.substr(colon + 1)).begin();
 }
 
-/// The name of the server with this port.
-std::string name_of(const Fleet& fleet, const std::string& port) {
-  const auto server = std::ranges::find_if(
-      fleet.servers(), [&](const auto& each) { return std::to_string(each->port) == port; });
-  return server == fleet.servers().end() ? port : (*server)->name;
-}
-
 /// Runs the dashboard until somebody stops it.
-void watch(asio::io_context& io, Fleet& fleet, const Options& options) {
+void watch(asio::io_context& io, const Options& options) {
+  Fleet fleet(io, options.fleet);
   Dashboard dashboard(io, fleet);
-  Collector collector(io, [&](const std::string& port) { return name_of(fleet, port); });
+  Collector collector(io, [&](const std::string& port) { return fleet.name_at(port); });
   if (!options.traces.empty()) collector.copy_to(resolve(io, options.traces));
   const auto answer = [&](const http::Request& request) -> asio::awaitable<http::Response> {
     if (auto response = collector.answer(request)) co_return std::move(*response);
@@ -120,30 +101,17 @@ void watch(asio::io_context& io, Fleet& fleet, const Options& options) {
   run_until_stopped(io);
 }
 
-/// The dashboard of servers that another program starts.
-void watch_others(Options options) {
-  asio::io_context io(1);
-  options.fleet.port = options.port;
-  options.fleet.starts_servers = false;
-  Fleet fleet(io, options.fleet);
-  watch(io, fleet, options);
-}
-
-void start_all(Options options) {
+void start_all(asio::io_context& io, const Options& options) {
   if (options.fleet.data.empty()) throw std::runtime_error("start the service with: ./lab up 8");
   print_missing_parts();
-  asio::io_context io(1);
   const tcp::acceptor only_one = take(io, fleet_port, "stop the other ./lab up 8 first");
   for (const std::uint16_t port : {options.port, options.dashboard}) {
     take(io, port, "choose another one with --port");
   }
-  options.fleet.port = options.port;
-  options.fleet.program = "/proc/self/exe";
   // All servers run this program, and find these options in their environment.
   setenv("OCTET_DASHBOARD", std::to_string(options.dashboard).c_str(), 1);
   setenv("OCTET_MAX_RATE", std::to_string(options.max_rate).c_str(), 1);
-  Fleet fleet(io, options.fleet);
-  watch(io, fleet, options);
+  watch(io, options);
 }
 
 }  // namespace
@@ -191,6 +159,7 @@ int main(int argc, char** argv) try {
   app.add_subcommand("dashboard", "the dashboard alone, for servers that run already")
       ->excludes(database);
   CLI11_PARSE(app, argc, argv);
+  options.fleet.port = options.port;
   asio::io_context io(1);
   std::vector<tcp::endpoint> next;
   for (const std::uint16_t port : options.next) next.push_back(loopback(port));
@@ -201,16 +170,16 @@ int main(int argc, char** argv) try {
     serve(io, options,
           Backend(is_store ? store_notebook(io, next) : sql_notebook(io, next.front())));
   } else if (app.got_subcommand("proxy")) {
-    const Balancer balancer(io, {.name = options.name,
-                                 .collector = loopback(options.dashboard),
-                                 .port = options.port,
-                                 .control = options.control,
-                                 .upstreams = options.upstreams});
-    run_until_stopped(io);
+    run_balancer({.name = options.name,
+                  .collector = loopback(options.dashboard),
+                  .port = options.port,
+                  .control = options.control,
+                  .upstreams = options.upstreams});
   } else if (app.got_subcommand("dashboard")) {
-    watch_others(options);
+    options.fleet.starts_servers = false;
+    watch(io, options);
   } else if (!run_postgres()) {
-    start_all(options);
+    start_all(io, options);
   }
 } catch (const std::exception& error) {
   fmt::print(stderr, "{}\n", error.what());

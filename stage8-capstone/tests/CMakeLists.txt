@@ -1,7 +1,7 @@
 # The service's application with the reference, in one process.
 add_executable(stage8_service_test
-  fleet_test.cc gauges_test.cc otlp_test.cc postgres_layout_test.cc proxy_clients_test.cc proxy_stop_test.cc
-  request_picture_test.cc service_test.cc statement_test.cc traffic_test.cc $<TARGET_OBJECTS:stage8_reference>)
+  fleet_test.cc metrics_test.cc otlp_test.cc postgres_test.cc proxy_test.cc request_picture_test.cc service_test.cc
+  $<TARGET_OBJECTS:stage8_reference>)
 target_include_directories(stage8_service_test PRIVATE ../reference)
 target_link_libraries(stage8_service_test
   PRIVATE octet_service_demo octet_strict EXPAT::EXPAT fmt::fmt nlohmann_json::nlohmann_json GTest::gtest_main)

@@ -12,6 +12,7 @@
 
 #include "runtime/clock.h"
 #include "runtime/http/client.h"
+#include "stage8-capstone/demo/event_loop.h"
 #include "stage8-capstone/demo/service/application/application_server.h"
 #include "stage8-capstone/demo/service/application/notes.h"
 #include "stage8-capstone/demo/service/observing/otlp.h"
@@ -89,10 +90,6 @@ class Service {
   Database database;
 
  private:
-  static asio::ip::tcp::endpoint at(std::uint16_t port) {
-    return {asio::ip::address_v4::loopback(), port};
-  }
-
   asio::awaitable<http::Response> collect(const http::Request& request) {
     for (SpanRecord& span : read_otlp(request.body)) spans_.push_back(std::move(span));
     if (spans_.size() >= awaited_) io_.stop();
@@ -102,16 +99,16 @@ class Service {
   asio::io_context io_{1};
   std::vector<SpanRecord> spans_;
   std::size_t awaited_ = SIZE_MAX;
-  http::Server collector_{io_, at(0), [this](const http::Request& r) { return collect(r); }};
+  http::Server collector_{io_, loopback(0), [this](const http::Request& r) { return collect(r); }};
   Backend backend_{std::make_unique<NotesInMemory>(database)};
   ApplicationServer backend_server_{
-      io_, "backend-1", at(0), at(collector_.port()),
+      io_, "backend-1", loopback(0), loopback(collector_.port()),
       [this](const http::Request& r, const Task& task) { return backend_.answer(r, task); }};
-  Frontend frontend_{io_, at(backend_server_.port()), 0};
+  Frontend frontend_{io_, loopback(backend_server_.port()), 0};
   ApplicationServer frontend_server_{
-      io_, "frontend-1", at(0), at(collector_.port()),
+      io_, "frontend-1", loopback(0), loopback(collector_.port()),
       [this](const http::Request& r, const Task& task) { return frontend_.answer(r, task); }};
-  http::Client client_{io_, at(frontend_server_.port())};
+  http::Client client_{io_, loopback(frontend_server_.port())};
 };
 
 TEST(Service, ManyReadersCauseOneQuestion) {

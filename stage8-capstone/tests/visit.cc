@@ -5,21 +5,20 @@
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>
 #include <asio/io_context.hpp>
-#include <asio/use_awaitable.hpp>
 #include <chrono>
 #include <csignal>
-#include <fstream>
-#include <iterator>
 #include <stdexcept>
 #include <string>
 #include <utility>
 
 #include "runtime/clock.h"
+#include "runtime/content_of.h"
 #include "runtime/http/client.h"
 #include "runtime/http/server.h"
 #include "runtime/process/child_process.h"
+#include "stage8-capstone/demo/event_loop.h"
 
-namespace octet::service {
+namespace octet::service::demo {
 namespace {
 
 using namespace std::chrono_literals;
@@ -29,12 +28,8 @@ constexpr int client_count = 4;
 constexpr int reader_count = 40;  // enough to open the circuit breakers of all backends
 constexpr Clock::duration step_timeout = 200s;  // the script gives up earlier, and says why
 
-asio::ip::tcp::endpoint loopback(std::uint16_t port) {
-  return {asio::ip::address_v4::loopback(), port};
-}
-
 /// Waits until the service says that it runs.
-void wait_for(ChildProcess& service) {
+void wait_until_ready(ChildProcess& service) {
   std::string said;
   while (const auto line = service.read_line()) {
     if (*line == "Ctrl-C stops") return;
@@ -112,8 +107,7 @@ class Visit {
     for (;;) {
       const auto response = co_await service_.ask(request, step_timeout);
       if (response && response->status == 404) ++answered_;
-      Timer pause(io_, interval);
-      co_await pause.async_wait(asio::use_awaitable);
+      co_await wait_for(interval);
     }
   }
 
@@ -128,19 +122,19 @@ class Visit {
 };
 
 }  // namespace
-}  // namespace octet::service
+}  // namespace octet::service::demo
 
 int main(int argc, char** argv) try {
   using namespace octet;
+  using namespace octet::service::demo;
   if (argc != 4) throw std::runtime_error("start this test with: ./lab test service");
-  const std::string port = std::to_string(service::service_port);
+  const std::string port = std::to_string(service_port);
   ChildProcess up({.command = {argv[1], "up", "8", "--reference", "--port", port},
                    .output = Launch::Output::pipe,
                    .errors = Launch::Output::pipe});
-  service::wait_for(up);
-  std::ifstream script(argv[3]);
+  wait_until_ready(up);
   asio::io_context io(1);
-  service::Visit visit(io, {std::istreambuf_iterator<char>(script), {}});
+  Visit visit(io, content_of(argv[3]));
   ChildProcess browser(
       {.command = {argv[2], "--headless", "--no-sandbox", "--disable-gpu",
                    "--remote-debugging-port=0", "--window-size=1400,900",

@@ -1,17 +1,19 @@
 #include "stage8-capstone/demo/service/balancer.h"
 
+#include <map>
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
+#include "runtime/http/server.h"
+#include "stage8-capstone/api/solution.h"
 #include "stage8-capstone/demo/algorithms.h"
+#include "stage8-capstone/demo/event_loop.h"
+#include "stage8-capstone/demo/service/observing/tracer.h"
+#include "stage8-capstone/demo/service/observing/traffic.h"
 #include "stage8-capstone/demo/service/parts.h"
 
 namespace octet::service::demo {
 namespace {
-
-asio::ip::tcp::endpoint loopback(std::uint16_t port) {
-  return {asio::ip::address_v4::loopback(), port};
-}
 
 /// The upstreams and the algorithm of a text like that of POST /upstreams.
 ProxyConfig config_of(const std::string& text) {
@@ -28,43 +30,44 @@ ProxyConfig config_of(const std::string& text) {
   return config;
 }
 
+/// The id of an upstream is its port.
+http::Response page_of(const AnyProxy& proxy, std::map<NodeId, Traffic> traffic) {
+  std::map<std::uint16_t, Traffic> upstreams;
+  for (const UpstreamState& state : proxy.upstreams()) {
+    traffic[state.host].is_usable = state.is_usable;
+    traffic[state.host].in_progress = state.in_progress;
+    upstreams.emplace(static_cast<std::uint16_t>(state.host.value), traffic[state.host]);
+  }
+  return metrics_page(metrics_of(upstreams));
+}
+
 }  // namespace
 
-Balancer::Balancer(asio::io_context& io, const Config& config)
-    : tracer_(io, config.name, config.collector),
-      control_(io, loopback(config.control),
-               [this](const http::Request& request) { return answer(request); }) {
-  ProxyConfig proxy = config_of(config.upstreams);
+void run_balancer(const BalancerOptions& options) {
+  asio::io_context io(1);
+  Tracer tracer(io, options.name, options.collector);
+  std::map<NodeId, Traffic> traffic;
+  ProxyConfig config = config_of(options.upstreams);
   if (tracing_part.is_written()) {
-    proxy.on_attempt = [this](const Attempt& attempt) {
-      traffic_[attempt.host].add(attempt.end - attempt.begin, attempt.outcome == Outcome::failure);
-      tracer_.finish(attempt, std::to_string(attempt.host.value));
+    config.on_attempt = [&](const Attempt& attempt) {
+      traffic[attempt.host].add(attempt.end - attempt.begin, attempt.outcome == Outcome::failure);
+      tracer.finish(attempt, std::to_string(attempt.host.value));
     };
   }
-  proxy_ = make_proxy(io, loopback(config.port), proxy);
-}
+  const auto proxy = make_proxy(io, loopback(options.port), config);
 
-/// If something throws, http::Server puts the reason into the response.
-asio::awaitable<http::Response> Balancer::answer(const http::Request& request) {
-  if (request.target == "/metrics") co_return metrics_page(metrics());
-  if (request.target != "/upstreams" || request.method != "POST") {
-    co_return http::Response{.status = 404};
-  }
-  const ProxyConfig config = config_of(request.body);
-  proxy_->set_upstreams(config.upstreams, config.algorithm);
-  co_return http::Response();
-}
-
-Metrics Balancer::metrics() const {
-  std::map<std::uint16_t, Traffic> upstreams;
-  for (const UpstreamState& state : proxy_->upstreams()) {
-    const auto known = traffic_.find(state.host);
-    Traffic traffic = known == traffic_.end() ? Traffic() : known->second;
-    traffic.is_usable = state.is_usable;
-    traffic.in_progress = state.in_progress;
-    upstreams.emplace(static_cast<std::uint16_t>(state.host.value), std::move(traffic));
-  }
-  return metrics_of(upstreams);
+  // If something throws, http::Server puts the reason into the response.
+  const auto answer = [&](const http::Request& request) -> asio::awaitable<http::Response> {
+    if (request.target == "/metrics") co_return page_of(*proxy, traffic);
+    if (request.target != "/upstreams" || request.method != "POST") {
+      co_return http::Response{.status = 404};
+    }
+    const ProxyConfig changed = config_of(request.body);
+    proxy->set_upstreams(changed.upstreams, changed.algorithm);
+    co_return http::Response();
+  };
+  const http::Server control(io, loopback(options.control), answer);
+  run_until_stopped(io);
 }
 
 }  // namespace octet::service::demo

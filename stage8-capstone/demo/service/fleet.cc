@@ -77,13 +77,7 @@ void Fleet::add_postgres() {
   postgres::Layout layout;
   layout.port = port_of(4, 0);
   layout.prepare(config_.data);
-  for (const postgres::Member& member : postgres::members(config_.program, layout)) {
-    add({.name = member.name,
-         .tier = "database",
-         .port = member.port,
-         .metrics = member.metrics,
-         .command = member.command});
-  }
+  for (const Server& server : postgres::members(layout)) add(server);
 }
 
 /// The ports at which a backend finds the database. Its own gateway to the store comes first.
@@ -104,7 +98,7 @@ bool Fleet::add_copy(const std::string& tier) {
     const std::string name = fmt::format("{}-{}", role, i);
     if (std::ranges::count(servers_, name, &Server::name) > 0) continue;
     const int number = is_front ? 1 : 3;
-    Words command = {config_.program,  "--database",
+    Words command = {this_program,     "--database",
                      config_.database, role,
                      "--name",         name,
                      "--port",         std::to_string(port_of(number, i)),
@@ -129,7 +123,7 @@ void Fleet::add_balancer(const std::string& name, std::uint16_t port, const std:
        .tier = "balancers",
        .port = port,
        .control = control,
-       .command = {config_.program, "proxy", "--name", name, "--port", std::to_string(port),
+       .command = {this_program, "proxy", "--name", name, "--port", std::to_string(port),
                    "--control", std::to_string(control)},
        .balances = tier,
        .algorithm = config_.algorithm});
@@ -174,6 +168,13 @@ bool Fleet::grow(const std::string& tier) {
   if (!config_.starts_servers || !add_copy(tier)) return false;
   servers_.back()->is_new = true;
   return true;
+}
+
+std::string Fleet::name_at(const std::string& port) const {
+  for (const auto& server : servers_) {
+    if (std::to_string(server->port) == port) return server->name;
+  }
+  return port;
 }
 
 Fleet::Servers Fleet::behind(const Server& balancer) const {

@@ -18,7 +18,6 @@ constexpr std::uint16_t fleet_port = 18'000;
 
 /// What the service is made of.
 struct FleetConfig {
-  std::filesystem::path program;     // this one
   std::filesystem::path kv_node;     // a server of the replicated store of stage 4
   std::filesystem::path kv_gateway;  // its port for programs
   std::filesystem::path data;        // the folder of the store's records
@@ -39,6 +38,9 @@ class Fleet {
   const Servers& servers() const { return servers_; }
   std::uint16_t port() const { return config_.port; }  // for browsers
   bool starts_servers() const { return config_.starts_servers; }
+
+  /// The name of the server with this port, or the port if there is none.
+  std::string name_at(const std::string& port) const;
 
   /// The servers behind a balancer.
   Servers behind(const Server& balancer) const;

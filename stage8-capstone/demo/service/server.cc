@@ -1,52 +1,46 @@
 #include "stage8-capstone/demo/service/server.h"
 
+#include <fmt/format.h>
+
 #include <csignal>
-#include <map>
+#include <fstream>
 
 #include "runtime/process/ports.h"
-#include "stage8-capstone/demo/service/postgres/tier.h"
 
 namespace octet::service::demo {
-namespace {
-
-/// Sends a signal to the processes that a PostgreSQL server has, one for each connection. They are
-/// not in its group.
-octet::Fleet& with_children(Server& server, int signal) {
-  if (server.is_up()) postgres::signal_children(server.processes->pid(server.name), signal);
-  return *server.processes;
-}
-
-const std::map<std::string, void (*)(Server&)>& actions() {
-  static const std::map<std::string, void (*)(Server&)> all{
-      {"kill", [](Server& server) { with_children(server, SIGKILL).kill(server.name); }},
-      {"pause",
-       [](Server& server) {
-         server.is_paused = with_children(server, SIGSTOP).pause(server.name);
-       }},
-      {"resume",
-       [](Server& server) {
-         server.is_paused = !with_children(server, SIGCONT).resume(server.name);
-       }},
-      {"slow", [](Server& server) { server.is_slow = true; }},
-      {"fast", [](Server& server) { server.is_slow = false; }},
-      {"drain", [](Server& server) { server.is_drained = true; }},
-      {"undrain",
-       [](Server& server) { server.is_drained = server.is_leaving = server.is_idle = false; }},
-      {"remove", [](Server& server) { server.is_drained = server.is_leaving = true; }}};
-  return all;
-}
-
-}  // namespace
 
 bool Server::act(const std::string& action) {
-  const auto known = actions().find(action);
-  if (known == actions().end()) return false;
-  known->second(*this);
+  const auto with_children = [&](int signal) -> octet::Fleet& {
+    if (is_up()) signal_children(processes->pid(name), signal);
+    return *processes;
+  };
+  if (action == "kill") {
+    with_children(SIGKILL).kill(name);
+  } else if (action == "pause") {
+    is_paused = with_children(SIGSTOP).pause(name);
+  } else if (action == "resume") {
+    is_paused = !with_children(SIGCONT).resume(name);
+  } else if (action == "slow" || action == "fast") {
+    is_slow = action == "slow";
+  } else if (action == "drain") {
+    is_drained = true;
+  } else if (action == "undrain") {
+    is_drained = is_leaving = is_idle = false;
+  } else if (action == "remove") {
+    is_drained = is_leaving = true;
+  } else {
+    return false;
+  }
   return true;
 }
 
 bool Server::is_up() const {
   return processes ? processes->is_up(name) : !is_free(port);
+}
+
+void signal_children(pid_t process, int signal) {
+  std::ifstream children(fmt::format("/proc/{0}/task/{0}/children", process));
+  for (pid_t child = 0; children >> child;) kill(child, signal);
 }
 
 std::string shortened(const std::string& problem) {

@@ -8,6 +8,9 @@
 
 namespace octet::service::demo {
 
+/// Begins the command of most servers.
+constexpr const char* this_program = "/proc/self/exe";
+
 /// A server of the service, and how its operator wants it to be.
 struct Server {
   std::string name;  // "backend-2"
@@ -41,6 +44,10 @@ struct Server {
   /// Why it does not work. Empty if it does, or if somebody killed it.
   std::string problem() const { return is_up() ? refusal : failure; }
 };
+
+/// Sends a signal to the processes that a process has started. A PostgreSQL server has one for each
+/// connection, and they are not in its group.
+void signal_children(pid_t process, int signal);
 
 /// Leaves the place of "not written yet: round_robin.cc:8 (RoundRobin::...)", and all of any other
 /// text.

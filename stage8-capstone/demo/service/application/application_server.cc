@@ -1,12 +1,14 @@
 #include "stage8-capstone/demo/service/application/application_server.h"
 
 #include <algorithm>
+#include <chrono>
 #include <exception>
 #include <iterator>
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "stage8-capstone/demo/service/application/headers.h"
+#include "stage8-capstone/demo/service/application/fields.h"
+#include "stage8-capstone/demo/service/parts.h"
 
 namespace octet::service::demo {
 
@@ -17,7 +19,7 @@ ApplicationServer::ApplicationServer(asio::io_context& io, const std::string& na
     : name_(name),
       handler_(std::move(handler)),
       own_metrics_(std::move(own_metrics)),
-      load_(name),
+      durations_(histogram_part.is_written() ? make_histogram() : nullptr),
       tracer_(io, name, collector),
       server_(io, at, [this](const http::Request& request) { return answer(request); }) {}
 
@@ -28,13 +30,35 @@ asio::awaitable<http::Response> ApplicationServer::answer(const http::Request& r
   const Task task(tracer_, request);
   http::Response response = co_await handle(request, task);
   tracer_.finish(task.span, response.status >= 500);
-  load_.count(begin, response.status);
+  count(Clock::now() - begin, response.status);
   sign(response, task.span);
   co_return response;
 }
 
+void ApplicationServer::count(Clock::duration duration, unsigned status) {
+  ++requests_;
+  if (status >= 500) ++errors_;
+  sum_ += duration;
+  if (durations_) durations_->add(duration);
+}
+
 http::Response ApplicationServer::metrics() const {
-  Metrics all = load_.metrics();
+  const auto seconds = [](std::chrono::duration<double> time) { return time.count(); };
+  prometheus::ClientMetric durations;
+  durations.label = {{"server", name_}};
+  durations.summary = {.sample_count = requests_, .sample_sum = seconds(sum_), .quantile = {}};
+  if (durations_) {
+    durations.summary.quantile = {{0.5, seconds(durations_->percentile(50))},
+                                  {0.99, seconds(durations_->percentile(99))}};
+  }
+  Metrics all = {counter("octet_requests_total", "Requests that this server has answered.", name_,
+                         static_cast<double>(requests_)),
+                 counter("octet_errors_total", "Requests with a status of 500 or more.", name_,
+                         static_cast<double>(errors_)),
+                 {"octet_duration_seconds",
+                  "How long requests have taken.",
+                  prometheus::MetricType::Summary,
+                  {durations}}};
   if (own_metrics_) std::ranges::move(own_metrics_(), std::back_inserter(all));
   return metrics_page(all);
 }

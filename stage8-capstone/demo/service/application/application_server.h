@@ -5,12 +5,14 @@
 #include <asio/ip/tcp.hpp>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 
 #include "runtime/http/server.h"
+#include "stage8-capstone/api/solution.h"
 #include "stage8-capstone/demo/service/application/task.h"
-#include "stage8-capstone/demo/service/observing/load.h"
+#include "stage8-capstone/demo/service/observing/metrics.h"
 
 namespace octet::service::demo {
 
@@ -34,13 +36,17 @@ class ApplicationServer {
  private:
   asio::awaitable<http::Response> answer(const http::Request& request);
   asio::awaitable<http::Response> handle(const http::Request& request, const Task& task);
+  void count(Clock::duration duration, unsigned status);
   http::Response metrics() const;
   void sign(http::Response& response, const SpanRecord& span) const;
 
   std::string name_;
   Handler handler_;
   std::function<Metrics()> own_metrics_;
-  Load load_;
+  std::uint64_t requests_ = 0;
+  std::uint64_t errors_ = 0;
+  Clock::duration sum_ = {};                 // of all durations
+  std::unique_ptr<AnyHistogram> durations_;  // nothing if part 8i is not written
   Tracer tracer_;
   http::Server server_;
 };

@@ -1,7 +1,7 @@
 #include <nlohmann/json.hpp>
 
 #include "stage8-capstone/demo/service/application/application_server.h"
-#include "stage8-capstone/demo/service/application/form.h"
+#include "stage8-capstone/demo/service/application/fields.h"
 #include "stage8-capstone/demo/service/application/notes.h"
 
 namespace octet::service::demo {

@@ -7,9 +7,9 @@
 
 #include "runtime/untrusted_text.h"
 #include "stage8-capstone/demo/service/application/application_server.h"
-#include "stage8-capstone/demo/service/application/form.h"
-#include "stage8-capstone/demo/service/application/headers.h"
+#include "stage8-capstone/demo/service/application/fields.h"
 #include "stage8-capstone/demo/service/application/notes.h"
+#include "stage8-capstone/demo/service/parts.h"
 
 namespace octet::service::demo {
 namespace {
@@ -67,10 +67,20 @@ http::Response too_many_requests() {
 
 Frontend::Frontend(asio::io_context& io, const asio::ip::tcp::endpoint& backends,
                    std::uint32_t max_rate)
-    : balancer_(backends), backends_(io, backends), latest_(io), limit_(max_rate) {}
+    : balancer_(backends), backends_(io, backends), latest_(io) {
+  if (max_rate == 0 || !limiter_part.is_written()) return;
+  limiter_ = make_rate_limiter({.burst = max_rate, .per_second = max_rate});
+}
+
+/// The balancer says who the client is: for a frontend, all connections come from the balancer.
+bool Frontend::admits(const http::Request& request) {
+  if (!limiter_) return true;
+  const std::string client = find_header(request.headers, "X-Forwarded-For").value_or("");
+  return limiter_->admits(client, Clock::now());
+}
 
 asio::awaitable<http::Response> Frontend::answer(const http::Request& request, const Task& task) {
-  if (!limit_.admits(request)) co_return too_many_requests();
+  if (!admits(request)) co_return too_many_requests();
   const auto [path, query] = split_target(request.target);
   if (path != "/") co_return co_await ask_backend(request, task);
   if (request.method == "POST") co_return co_await add_note(request, task);

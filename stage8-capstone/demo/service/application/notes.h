@@ -11,7 +11,6 @@
 
 #include "runtime/http/client.h"
 #include "runtime/http/message.h"
-#include "stage8-capstone/demo/service/application/client_limit.h"
 #include "stage8-capstone/demo/service/application/database_guard.h"
 #include "stage8-capstone/demo/service/application/notebook.h"
 #include "stage8-capstone/demo/service/application/response_cache.h"
@@ -51,7 +50,8 @@ class Backend {
 ///     /notes, /summary        as at a backend
 class Frontend {
  public:
-  /// Accepts `max_rate` requests per second from each client. 0: any number.
+  /// Accepts `max_rate` requests per second from each client, and as many at once (part 8f). 0: any
+  /// number.
   Frontend(asio::io_context& io, const asio::ip::tcp::endpoint& backends, std::uint32_t max_rate);
 
   asio::awaitable<http::Response> answer(const http::Request& request, const Task& task);
@@ -60,6 +60,7 @@ class Frontend {
   static Metrics metrics(const std::string&) { return {}; }
 
  private:
+  bool admits(const http::Request& request);
   asio::awaitable<http::Response> show_page(std::string_view query, const Task& task);
   asio::awaitable<http::Response> add_note(const http::Request& request, const Task& task);
   asio::awaitable<http::Response> ask_backend(const http::Request& request, const Task& task);
@@ -67,7 +68,7 @@ class Frontend {
   asio::ip::tcp::endpoint balancer_;
   http::Client backends_;
   ResponseCache latest_;
-  ClientLimit limit_;
+  std::unique_ptr<AnyRateLimiter> limiter_;  // nothing without a limit
 };
 
 }  // namespace octet::service::demo

@@ -6,7 +6,7 @@
 #include <utility>
 #include <variant>
 
-#include "stage8-capstone/demo/service/application/headers.h"
+#include "stage8-capstone/demo/service/application/fields.h"
 #include "stage8-capstone/demo/service/parts.h"
 
 namespace octet::service::demo {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "stage8-capstone/api/solution.h"
-#include "stage8-capstone/demo/service/application/headers.h"
+#include "stage8-capstone/demo/service/application/fields.h"
 #include "stage8-capstone/demo/service/parts.h"
 
 namespace octet::service::demo {

@@ -4,7 +4,6 @@
 #include <array>
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>
-#include <asio/use_awaitable.hpp>
 #include <chrono>
 #include <nlohmann/json.hpp>
 #include <sstream>
@@ -12,6 +11,7 @@
 
 #include "runtime/http/client.h"
 #include "stage8-capstone/demo/algorithms.h"
+#include "stage8-capstone/demo/event_loop.h"
 #include "stage8-capstone/demo/service/dashboard/page.h"
 
 namespace octet::service::demo {
@@ -28,7 +28,7 @@ asio::awaitable<std::optional<http::Response>> ask(asio::io_context& io, const S
                                                    std::uint16_t port,
                                                    const http::Request& request) {
   if (!server.is_up() || server.is_paused) co_return std::nullopt;
-  http::Client client(io, {asio::ip::address_v4::loopback(), port});
+  http::Client client(io, loopback(port));
   co_return co_await client.ask(request, patience);
 }
 
@@ -120,8 +120,7 @@ asio::awaitable<void> Dashboard::watch() {
     gauges_ = co_await all_gauges();
     scale();
     monitor_.remember(fleet_.port(), std::exchange(mark_, {}));
-    Timer pause(io_, 1s);
-    co_await pause.async_wait(asio::use_awaitable);
+    co_await wait_for(1s);
   }
 }
 

@@ -9,7 +9,7 @@
 #include "stage8-capstone/api/solution.h"
 #include "stage8-capstone/demo/service/dashboard/monitor.h"
 #include "stage8-capstone/demo/service/fleet.h"
-#include "stage8-capstone/demo/service/observing/gauges.h"
+#include "stage8-capstone/demo/service/observing/metrics.h"
 
 namespace octet::service::demo {
 

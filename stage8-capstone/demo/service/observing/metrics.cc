@@ -2,6 +2,9 @@
 
 #include <prometheus/text_serializer.h>
 
+#include <regex>
+#include <sstream>
+
 namespace octet::service::demo {
 
 prometheus::MetricFamily counter(const std::string& name, const std::string& help,
@@ -23,6 +26,15 @@ prometheus::MetricFamily gauge(const std::string& name, const std::string& help,
 http::Response metrics_page(const Metrics& metrics) {
   return {.headers = {{"Content-Type", "text/plain; version=0.0.4"}},
           .body = prometheus::TextSerializer().Serialize(metrics)};
+}
+
+void read_gauges(const std::string& text, Gauges& gauges) {
+  static const std::regex form(R"re((\w+)\{server="([^"]*)"\} (.+))re");
+  std::istringstream lines(text);
+  std::smatch found;
+  for (std::string line; std::getline(lines, line);) {
+    if (std::regex_match(line, found, form)) gauges[found[2]][found[1]] = std::stod(found[3]);
+  }
 }
 
 }  // namespace octet::service::demo

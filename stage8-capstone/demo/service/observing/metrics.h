@@ -2,6 +2,7 @@
 
 #include <prometheus/metric_family.h>
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -21,5 +22,13 @@ prometheus::MetricFamily gauge(const std::string& name, const std::string& help,
 
 /// The response to GET /metrics, for Prometheus and for people.
 http::Response metrics_page(const Metrics& metrics);
+
+/// What servers say about themselves, by their names and the names of the metrics:
+/// {"database-2": {"octet_replication_lag_bytes": 120}}.
+using Gauges = std::map<std::string, std::map<std::string, double>>;
+
+/// Adds the numbers of a page in Prometheus' text format that have the name of a server and no
+/// other label.
+void read_gauges(const std::string& text, Gauges& gauges);
 
 }  // namespace octet::service::demo

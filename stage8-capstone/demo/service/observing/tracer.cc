@@ -4,12 +4,12 @@
 
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>
-#include <asio/use_awaitable.hpp>
 #include <iterator>
 #include <utility>
 #include <vector>
 
 #include "stage8-capstone/api/solution.h"
+#include "stage8-capstone/demo/event_loop.h"
 #include "stage8-capstone/demo/service/observing/otlp.h"
 #include "stage8-capstone/demo/service/parts.h"
 
@@ -78,8 +78,7 @@ void Tracer::record(SpanRecord span) {
 
 asio::awaitable<void> Tracer::send() {
   while (!finished_.empty()) {
-    Timer pause(io_, send_interval);
-    co_await pause.async_wait(asio::use_awaitable);
+    co_await wait_for(send_interval);
     const http::Request batch = batch_of(server_, std::exchange(finished_, {}));
     co_await collector_.ask(batch, 1s);
   }

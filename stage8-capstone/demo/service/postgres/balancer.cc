@@ -1,18 +1,19 @@
-#include "stage8-capstone/demo/service/postgres/balancer.h"
-
 #include <sys/resource.h>
 
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>
 #include <asio/redirect_error.hpp>
-#include <asio/signal_set.hpp>
 #include <chrono>
-#include <csignal>
 #include <cstdlib>
+#include <exception>
+#include <map>
+#include <random>
 #include <utility>
 
 #include "runtime/http/server.h"
-#include "stage8-capstone/demo/service/postgres/clients.h"
+#include "stage8-capstone/demo/event_loop.h"
+#include "stage8-capstone/demo/service/postgres/session.h"
+#include "stage8-capstone/demo/service/postgres/tier.h"
 
 namespace octet::service::demo::postgres {
 namespace {
@@ -21,13 +22,76 @@ using asio::ip::tcp;
 
 /// How many sessions can have a connection at a time. More are no faster, because a server works on
 /// as many statements at a time as it has processors.
-constexpr std::size_t max_connections = 20;
+constexpr std::size_t pool_size = 20;
 
 void allow_many_clients() {
   rlimit files{};
   getrlimit(RLIMIT_NOFILE, &files);
   files.rlim_cur = files.rlim_max;
   setrlimit(RLIMIT_NOFILE, &files);
+}
+
+/// All clients of the balancer. A client cancels a statement on another connection, with a key of
+/// its session.
+class Clients {
+ public:
+  Clients(asio::io_context& io, Pool& pool, Watch& watch) : io_(io), pool_(pool), watch_(watch) {
+    asio::co_spawn(io, look(), asio::detached);
+  }
+
+  /// Returns when the client has left.
+  Task<void> serve(Stream::Socket socket);
+
+ private:
+  std::string new_key();
+  Task<void> look();
+
+  asio::io_context& io_;
+  Pool& pool_;
+  Watch& watch_;
+  SessionId last_ = 0;
+  std::map<std::string, Session*> sessions_;  // by key
+  std::random_device random_;
+};
+
+Task<void> Clients::serve(Stream::Socket socket) {
+  Peer client(std::move(socket));
+  const std::string greeting = co_await client.greet();
+  if (greeting.empty()) co_return;
+  if (code_of(greeting) == cancel_request) {
+    const auto found = sessions_.find(greeting.substr(8));
+    const std::shared_ptr<Link> link = found == sessions_.end() ? nullptr : found->second->link();
+    if (link) co_await link->cancel();
+    co_return;
+  }
+  const SessionId id = ++last_;
+  const std::string key = new_key();
+  {
+    Session session(pool_, watch_, id, std::move(client), greeting);
+    sessions_[key] = &session;
+    try {
+      co_await session.run(key);
+    } catch (const std::exception&) {  // the client breaks the protocol
+    }
+    sessions_.erase(key);
+  }
+  co_await pool_.clean(id);
+}
+
+/// Eight bytes that nobody can guess.
+std::string Clients::new_key() {
+  std::string key;
+  while (key.size() < 8) key += static_cast<char>(random_());
+  return key;
+}
+
+/// A session that waits for its server does not read from its client. So this notices which clients
+/// have left.
+Task<void> Clients::look() {
+  for (;;) {
+    co_await pause(io_, std::chrono::milliseconds(100));
+    for (const auto& [key, session] : sessions_) session->look();
+  }
 }
 
 /// Clients that come before the primary is up wait.
@@ -51,20 +115,17 @@ Task<void> accept(asio::io_context& io, tcp::acceptor& acceptor, const Watch& wa
 void run_balancer(const Layout& layout) {
   leave_root();
   allow_many_clients();
-  const auto loopback = asio::ip::address_v4::loopback();
   asio::io_context io(ASIO_CONCURRENCY_HINT_UNSAFE);  // one thread needs no locks
-  Pool pool(io, layout, max_connections);
+  Pool pool(io, layout, pool_size);
   Watch watch(io, layout, pool);
   Clients clients(io, pool, watch);
-  tcp::acceptor acceptor(io, {loopback, layout.port});
+  tcp::acceptor acceptor(io, loopback(layout.port));
   asio::co_spawn(io, accept(io, acceptor, watch, clients), asio::detached);
-  const http::Server metrics(io, {loopback, layout.metrics_port()},
+  const http::Server metrics(io, loopback(layout.metrics_port()),
                              [&](const http::Request&) -> asio::awaitable<http::Response> {
                                co_return metrics_page(watch.metrics());
                              });
-  asio::signal_set stop(io, SIGINT, SIGTERM);
-  stop.async_wait([&](asio::error_code, int) { io.stop(); });
-  io.run();
+  run_until_stopped(io);
   std::quick_exit(0);  // sessions refer to each other, and nobody needs to take them apart
 }
 

@@ -1,5 +1,3 @@
-#include "stage8-capstone/demo/service/postgres/server.h"
-
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -12,6 +10,7 @@
 #include <vector>
 
 #include "runtime/process/child_process.h"
+#include "stage8-capstone/demo/service/postgres/tier.h"
 
 namespace octet::service::demo::postgres {
 namespace {

@@ -1,17 +1,12 @@
 #include "stage8-capstone/demo/service/postgres/tier.h"
 
-#include <fmt/format.h>
-
 #include <CLI/CLI.hpp>
 #include <asio/io_context.hpp>
-#include <asio/signal_set.hpp>
 #include <csignal>
-#include <fstream>
 #include <memory>
 
 #include "runtime/process/child_process.h"
-#include "stage8-capstone/demo/service/postgres/balancer.h"
-#include "stage8-capstone/demo/service/postgres/server.h"
+#include "stage8-capstone/demo/event_loop.h"
 
 namespace octet::service::demo::postgres {
 namespace {
@@ -19,39 +14,34 @@ namespace {
 void run_tier(const std::filesystem::path& data, Layout layout) {
   layout.prepare(data);
   std::vector<std::unique_ptr<ChildProcess>> processes;
-  for (const Member& member : members("/proc/self/exe", layout)) {
+  for (const Server& member : members(layout)) {
     processes.push_back(std::make_unique<ChildProcess>(Launch{.command = member.command}));
   }
   asio::io_context io;
-  asio::signal_set stop(io, SIGINT, SIGTERM);
-  stop.async_wait([](asio::error_code, int) {});
-  io.run();
+  run_until_stopped(io);
   for (const auto& process : processes) signal_children(process->pid(), SIGKILL);
 }
 
 }  // namespace
 
-std::vector<Member> members(const std::filesystem::path& program, const Layout& layout) {
-  std::vector<Member> all;
+std::vector<Server> members(const Layout& layout) {
+  std::vector<Server> all;
   for (std::uint32_t id = 1; id <= Layout::servers; ++id) {
     all.push_back({.name = layout.name_of(id),
+                   .tier = "database",
                    .port = layout.port_of(id),
-                   .command = {program, "database", "--id", std::to_string(id)}});
+                   .command = {this_program, "database", "--id", std::to_string(id)}});
   }
   all.push_back({.name = "database balancer",
+                 .tier = "database",
                  .port = layout.port,
                  .metrics = layout.metrics_port(),
-                 .command = {program, "database-balancer"}});
-  for (Member& member : all) {
+                 .command = {this_program, "database-balancer"}});
+  for (Server& member : all) {
     member.command.insert(member.command.end(),
                           {"--folder", layout.folder, "--port", std::to_string(layout.port)});
   }
   return all;
-}
-
-void signal_children(pid_t process, int signal) {
-  std::ifstream children(fmt::format("/proc/{0}/task/{0}/children", process));
-  for (pid_t child = 0; children >> child;) kill(child, signal);
 }
 
 std::function<bool()> add_commands(CLI::App& app) {

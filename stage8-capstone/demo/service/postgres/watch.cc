@@ -5,8 +5,9 @@
 #include <algorithm>
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>
-#include <asio/use_awaitable.hpp>
 #include <chrono>
+
+#include "stage8-capstone/demo/event_loop.h"
 
 namespace octet::service::demo::postgres {
 namespace {
@@ -75,8 +76,7 @@ asio::awaitable<void> Watch::ask(NodeId id) {
     } catch (const std::exception&) {  // the server is down, or it is starting
     }
     if (!is_answered) lose(id);
-    Timer pause(io_, interval);
-    co_await pause.async_wait(asio::use_awaitable);
+    co_await wait_for(interval);
   }
 }
 
@@ -152,8 +152,7 @@ asio::awaitable<void> Watch::decide() {
   const Clock::duration patience = MonitorConfig().patience;
   const Clock::time_point begin = Clock::now();
   for (;;) {
-    Timer pause(io_, interval);
-    co_await pause.async_wait(asio::use_awaitable);
+    co_await wait_for(interval);
     const Clock::time_point now = Clock::now();
     for (auto& [id, server] : servers_) {
       if (now - server.heard_at > patience) lose(id);

@@ -3,12 +3,16 @@
 #include <asio/buffer.hpp>
 #include <asio/io_context.hpp>
 #include <asio/ip/tcp.hpp>
+#include <asio/read_until.hpp>
 #include <asio/write.hpp>
 #include <atomic>
 #include <chrono>
 #include <cstdint>
+#include <string>
 #include <string_view>
+#include <thread>
 
+#include "runtime/http/server.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service {
@@ -18,6 +22,33 @@ using asio::ip::tcp;
 using namespace std::chrono_literals;
 
 const tcp::endpoint any_port(asio::ip::address_v4::loopback(), 0);
+
+asio::awaitable<http::Response> greet(const http::Request&) {
+  co_return http::Response{.body = "done"};
+}
+
+/// ApacheBench does this. It waits until the server closes the connection, unless the response says
+/// "keep-alive".
+TEST(ProxyClients, AClientOfHttp10KeepsItsConnection) {
+  asio::io_context io(1);
+  const http::Server upstream(io, any_port, greet);
+  const auto proxy = make_proxy(
+      io, any_port,
+      {.upstreams = {{.host = {.id = 1}, .endpoint = {any_port.address(), upstream.port()}}}});
+  const std::jthread server([&] { io.run(); });
+
+  asio::io_context own;
+  asio::ip::tcp::socket client(own);
+  client.connect({any_port.address(), proxy->port()});
+  for (int i = 0; i < 2; ++i) {
+    asio::write(client,
+                asio::buffer(std::string("GET / HTTP/1.0\r\nConnection: Keep-Alive\r\n\r\n")));
+    std::string response;
+    asio::read_until(client, asio::dynamic_buffer(response), "done");
+    EXPECT_NE(response.find("Connection: keep-alive\r\n"), response.npos) << response;
+  }
+  io.stop();
+}
 
 /// Stands still until the test moves it, so no wait ends by itself.
 class HeldClock {

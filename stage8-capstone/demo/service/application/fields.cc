@@ -1,4 +1,4 @@
-#include "stage8-capstone/demo/service/application/form.h"
+#include "stage8-capstone/demo/service/application/fields.h"
 
 #include <fmt/format.h>
 
@@ -8,6 +8,7 @@
 #include <iterator>
 #include <optional>
 
+#include "runtime/http/reader.h"
 #include "runtime/untrusted_text.h"
 
 namespace octet::service::demo {
@@ -27,6 +28,15 @@ std::string decoded(std::string_view value) {
 }
 
 }  // namespace
+
+std::optional<std::string> find_header(
+    const std::vector<std::pair<std::string, std::string>>& headers, std::string_view name) {
+  const auto found = std::find_if(headers.rbegin(), headers.rend(), [&](const auto& header) {
+    return http::is_same(header.first, name);
+  });
+  if (found == headers.rend()) return std::nullopt;
+  return found->second;
+}
 
 std::string form_value(std::string_view form, std::string_view field) {
   while (!form.empty()) {

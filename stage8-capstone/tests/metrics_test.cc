@@ -1,10 +1,9 @@
-#include "stage8-capstone/demo/service/observing/traffic.h"
-
 #include <gtest/gtest.h>
 
 #include <chrono>
 
 #include "stage8-capstone/demo/service/dashboard/monitor.h"
+#include "stage8-capstone/demo/service/observing/traffic.h"
 
 namespace octet::service::demo {
 namespace {
@@ -45,6 +44,18 @@ TEST(Traffic, MetricsAreReadAsTheyWereWritten) {
   EXPECT_EQ(read.at(fast).in_progress, 7U);
   EXPECT_FALSE(read.at(fast).is_usable);
   EXPECT_TRUE(read.at(slow).is_usable);
+}
+
+TEST(Gauges, AreReadAsTheyWereWritten) {
+  Gauges gauges;
+  for (const char* const server : {"database-1", "database-2"}) {
+    const Metrics page = {gauge("octet_primary", "Help.", server, 0),
+                          gauge("octet_replication_lag_bytes", "Help.", server, 12'345'678)};
+    read_gauges(metrics_page(page).body, gauges);
+  }
+  const Gauges::mapped_type expected = {{"octet_primary", 0},
+                                        {"octet_replication_lag_bytes", 12'345'678}};
+  EXPECT_EQ(gauges, (Gauges{{"database-1", expected}, {"database-2", expected}}));
 }
 
 TEST(Monitor, NumbersAreThoseOfTheLatestTime) {

@@ -1,9 +1,18 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
+/// What a message says in its headers, its target and its form.
 namespace octet::service::demo {
+
+/// The value of the last header with this name. A balancer adds its headers behind those of the
+/// client. Upper and lower case do not matter.
+std::optional<std::string> find_header(
+    const std::vector<std::pair<std::string, std::string>>& headers, std::string_view name);
 
 /// The value of a field in a form or in the query of a target, or an empty text. In
 /// "text=two+words%21&x=1", the value of "text" is "two words!".

@@ -1,6 +1,10 @@
-#include "stage8-capstone/demo/service/postgres/statement.h"
-
 #include <gtest/gtest.h>
+
+#include <fstream>
+
+#include "runtime/temporary_folder.h"
+#include "stage8-capstone/demo/service/postgres/layout.h"
+#include "stage8-capstone/demo/service/postgres/statement.h"
 
 namespace octet::service::demo::postgres {
 namespace {
@@ -40,6 +44,18 @@ TEST(Statements, OnlyPlainReadsAreHarmless) {
                                 "select 1; select 2", "call f()", ""}) {
     EXPECT_FALSE(judge(sql).is_harmless) << sql;
   }
+}
+
+TEST(PostgresLayout, TakesTheNewestVersionThatIsThere) {
+  const TemporaryFolder versions;
+  EXPECT_TRUE(program("initdb", versions.path()).empty());
+  for (const char* const version : {"9.6", "15", "17"}) {
+    std::filesystem::create_directories(versions.path() / version / "bin");
+  }
+  for (const char* const version : {"9.6", "15"}) {
+    std::ofstream(versions.path() / version / "bin/initdb") << "#!/bin/sh\n";
+  }
+  EXPECT_EQ(program("initdb", versions.path()), versions.path() / "15/bin/initdb");
 }
 
 }  // namespace
