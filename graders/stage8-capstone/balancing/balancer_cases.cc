@@ -4,11 +4,9 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/require.h"
 
 namespace octet::service::trial {
-
-using grading::fail;
 
 std::vector<Host> hosts_of(const std::vector<std::uint32_t>& weights) {
   std::vector<Host> hosts;
@@ -28,14 +26,12 @@ Client client(std::size_t number) {
 
 NodeId pick_one(AnyBalancer& balancer, const std::vector<Host>& hosts, const Client& client) {
   const auto host = balancer.pick(client);
-  if (!host) fail("a request must get a host while there are hosts, but it got none (8a.1)");
+  require(host.has_value(),
+          "a request must get a host while there are hosts, but it got none (8a.1)");
   const auto known = std::ranges::find(hosts, *host, &Host::id);
-  if (known == hosts.end()) {
-    fail(fmt::format("a request went to host {}, which is not in the list (8a.1)", host->value));
-  }
-  if (known->weight == 0) {
-    fail(fmt::format("a request went to host {}, which has no weight (8a.1)", host->value));
-  }
+  require(known != hosts.end(), "a request went to host {}, which is not in the list (8a.1)",
+          host->value);
+  require(known->weight != 0, "a request went to host {}, which has no weight (8a.1)", host->value);
   return *host;
 }
 
@@ -65,7 +61,7 @@ std::string text_of(const Picks& picks) {
 
 void expect_only_listed_hosts(Algorithm algorithm) {
   const auto balancer = make_balancer(algorithm, {});
-  if (balancer->pick(client(0))) fail("a request got a host, but the list is empty (8a.1)");
+  require(!balancer->pick(client(0)), "a request got a host, but the list is empty (8a.1)");
   std::vector<Host> hosts = equal_hosts(5);
   balancer->set_hosts(hosts);
   pick_many(*balancer, hosts, 20);
@@ -80,13 +76,11 @@ void expect_only_listed_hosts(Algorithm algorithm) {
 
   hosts.push_back(gone);
   balancer->set_hosts(hosts);
-  if (!pick_many(*balancer, hosts, 200).contains(gone.id)) {
-    fail(fmt::format("host {} is back in the list, but gets none of 200 requests (8a.1)",
-                     gone.id.value));
-  }
+  require(pick_many(*balancer, hosts, 200).contains(gone.id),
+          "host {} is back in the list, but gets none of 200 requests (8a.1)", gone.id.value);
   for (Host& host : hosts) host.weight = 0;
   balancer->set_hosts(hosts);
-  if (balancer->pick(client(0))) fail("a request got a host although none has weight (8a.1)");
+  require(!balancer->pick(client(0)), "a request got a host although none has weight (8a.1)");
 }
 
 }  // namespace octet::service::trial

@@ -1,12 +1,10 @@
-#include <fmt/format.h>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
+#include "graders/stage8-capstone/require.h"
 
 namespace octet::service::trial {
 namespace {
-
-using grading::fail;
 
 /// The hosts of many clients that each send one request after the other.
 std::vector<NodeId> hosts_of_clients(AnyBalancer& balancer, const std::vector<Host>& hosts) {
@@ -34,11 +32,10 @@ GRADED_TEST(BoundedHash, AClientKeepsItsHost, 2,
     for (AnyBalancer* const balancer : {one.get(), other.get()}) {
       const NodeId next = pick_one(*balancer, hosts, who);
       balancer->finished(next);
-      if (next == chosen) continue;
-      fail(fmt::format(
-          "{} must keep host {} with its next connection and at another balancer, but it "
-          "got host {} (8a.7)",
-          who.address, chosen.value, next.value));
+      require(next == chosen,
+              "{} must keep host {} with its next connection and at another balancer, but it got "
+              "host {} (8a.7)",
+              who.address, chosen.value, next.value);
     }
   }
 }
@@ -53,16 +50,14 @@ GRADED_TEST(BoundedHash, OnlyTheClientsOfAHostMove, 1,
   balancer->set_hosts(fewer);
   const std::vector<NodeId> without = hosts_of_clients(*balancer, fewer);
   for (std::size_t i = 0; i < before.size(); ++i) {
-    if (before[i] == hosts[0].id || before[i] == without[i]) continue;
-    fail(fmt::format("host {} left, but client {} moved from host {} to host {} (8a.7)",
-                     hosts[0].id.value, i, before[i].value, without[i].value));
+    require(before[i] == hosts[0].id || before[i] == without[i],
+            "host {} left, but client {} moved from host {} to host {} (8a.7)", hosts[0].id.value,
+            i, before[i].value, without[i].value);
   }
   balancer->set_hosts(hosts);
-  if (hosts_of_clients(*balancer, hosts) != before) {
-    fail(fmt::format(
-        "host {} is back, but not all clients have the hosts that they had before (8a.7)",
-        hosts[0].id.value));
-  }
+  require(hosts_of_clients(*balancer, hosts) == before,
+          "host {} is back, but not all clients have the hosts that they had before (8a.7)",
+          hosts[0].id.value);
 }
 
 /// A host of weight 1 beside one of weight 3 has a quarter of the requests, and a bit more.
@@ -73,11 +68,10 @@ void expect_weights_to_count() {
     balancer->set_hosts(hosts);
     Picks picks;
     for (std::size_t i = 0; i < 100; ++i) ++picks[pick_one(*balancer, hosts, client(who))];
-    if (picks[hosts[0].id] <= 32) continue;
-    fail(fmt::format(
-        "host {} has a quarter of all weights and a bound of 120 %, so it may have 30 of "
-        "100 requests, but it has {} (8a.7)",
-        hosts[0].id.value, picks[hosts[0].id]));
+    require(picks[hosts[0].id] <= 32,
+            "host {} has a quarter of all weights and a bound of 120 %, so it may have 30 of 100 "
+            "requests, but it has {} (8a.7)",
+            hosts[0].id.value, picks[hosts[0].id]);
   }
 }
 
@@ -94,17 +88,16 @@ GRADED_TEST(BoundedHash, LoadsHaveABound, 1,
       const NodeId host = pick_one(*balancer, hosts, client(7));
       const std::size_t most =
           i * percent / 1000 + 1;  // rounded up; and one more for another rounding
-      if (++picks[host] <= most + 1) continue;
-      fail(fmt::format(
-          "with {} requests in progress at 10 hosts and a bound of {} %, a host may have "
-          "{}, but host {} has {} (8a.7)",
-          i, percent, most, host.value, picks[host]));
+      ++picks[host];
+      require(picks[host] <= most + 1,
+              "with {} requests in progress at 10 hosts and a bound of {} %, a host may have {}, "
+              "but host {} has {} (8a.7)",
+              i, percent, most, host.value, picks[host]);
     }
-    if (picks.size() <= 1000 / percent + 1) continue;
-    fail(fmt::format(
-        "a client must overflow to the next hosts only when the first ones are full, but "
-        "500 requests went to {} (8a.7)",
-        text_of(picks)));
+    require(picks.size() <= 1000 / percent + 1,
+            "a client must overflow to the next hosts only when the first ones are full, but 500 "
+            "requests went to {} (8a.7)",
+            text_of(picks));
   }
   expect_weights_to_count();
 }

@@ -1,13 +1,11 @@
-#include <fmt/format.h>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
+#include "graders/stage8-capstone/require.h"
 #include "runtime/random.h"
 
 namespace octet::service::trial {
 namespace {
-
-using grading::fail;
 
 GRADED_TEST(LeastConnections, TheLeastLoadedHostIsNext, 2,
             "a request goes to a host with the fewest requests in progress (8a.1, 8a.5)") {
@@ -28,11 +26,10 @@ GRADED_TEST(LeastConnections, TheLeastLoadedHostIsNext, 2,
     }
     const NodeId chosen = pick_one(*balancer, hosts);
     for (const Host& host : hosts) {
-      if (in_progress[host.id] >= in_progress[chosen]) continue;
-      fail(fmt::format(
-          "host {} has {} requests in progress and host {} has {}, but the next one "
-          "went to host {} (8a.5)",
-          host.id.value, in_progress[host.id], chosen.value, in_progress[chosen], chosen.value));
+      require(in_progress[host.id] >= in_progress[chosen],
+              "host {} has {} requests in progress and host {} has {}, but the next one went to "
+              "host {} (8a.5)",
+              host.id.value, in_progress[host.id], chosen.value, in_progress[chosen], chosen.value);
     }
     ++in_progress[chosen];
     requests.push_back(chosen);
@@ -48,11 +45,9 @@ GRADED_TEST(LeastConnections, EqualHostsShareTheWork, 1,
   // below exp(-1000 * 0.2^2 / 2) = 2e-9 (Chernoff).
   const Picks picks = pick_in_turn(*balancer, hosts, 4'000);
   for (const Host& host : hosts) {
-    if (picks.contains(host.id) && picks.at(host.id) >= 800) continue;
-    fail(
-        fmt::format("each of 4 idle hosts must get about 1,000 of 4,000 requests, but they got {} "
-                    "(8a.5)",
-                    text_of(picks)));
+    require(picks.contains(host.id) && picks.at(host.id) >= 800,
+            "each of 4 idle hosts must get about 1,000 of 4,000 requests, but they got {} (8a.5)",
+            text_of(picks));
   }
 }
 
@@ -63,21 +58,18 @@ GRADED_TEST(LeastConnections, WeightsAndReturns, 1,
   balancer->set_hosts(hosts);
   const Picks picks = pick_many(*balancer, hosts, 200);
   const std::size_t light = picks.contains(hosts[0].id) ? picks.at(hosts[0].id) : 0;
-  if (light < 49 || light > 51) {
-    fail(
-        fmt::format("hosts with the weights 100 and 300 must have about 50 and 150 of 200 requests "
-                    "in progress, but they have {} (8a.5)",
-                    text_of(picks)));
-  }
+  require(light >= 49 && light <= 51,
+          "hosts with the weights 100 and 300 must have about 50 and 150 of 200 requests in "
+          "progress, but they have {} (8a.5)",
+          text_of(picks));
   balancer->set_hosts({hosts[0]});
   balancer->set_hosts(hosts);  // host 1 was away for a moment, and its requests go on
   for (std::size_t i = 0; i < light; ++i) balancer->finished(hosts[0].id);
   const Picks more = pick_many(*balancer, hosts, 40);
-  if (!more.contains(hosts[1].id)) return;
-  fail(
-      fmt::format("host {} was away from the list while it had {} requests; the next 40 must go to "
-                  "the idle host {}, but they went to {} (8a.5)",
-                  hosts[1].id.value, picks.at(hosts[1].id), hosts[0].id.value, text_of(more)));
+  require(!more.contains(hosts[1].id),
+          "host {} was away from the list while it had {} requests; the next 40 must go to the "
+          "idle host {}, but they went to {} (8a.5)",
+          hosts[1].id.value, picks.at(hosts[1].id), hosts[0].id.value, text_of(more));
 }
 
 }  // namespace

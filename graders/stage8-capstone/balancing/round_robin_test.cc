@@ -2,35 +2,33 @@
 // one, then read weighted_test.cc, least_connections_test.cc, two_choices_test.cc and
 // bounded_hash_test.cc.
 
-#include <fmt/format.h>
-
+#include <algorithm>
 #include <cstdint>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
+#include "graders/stage8-capstone/require.h"
 
 namespace octet::service::trial {
 namespace {
 
-using grading::fail;
-
 /// Any n consecutive requests reach n hosts, wherever one begins to count.
 void expect_turns(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size_t requests) {
-  std::vector<NodeId> last;
-  for (std::size_t i = 0; i < requests; ++i) {
+  std::vector<NodeId> turns;
+  while (turns.size() < hosts.size()) {
     const NodeId host = pick_one(balancer, hosts);
-    if (i < hosts.size()) {
-      for (const NodeId earlier : last) {
-        if (earlier != host) continue;
-        fail(fmt::format("{} requests in a row must reach {} hosts, but host {} got two (8a.2)",
-                         hosts.size(), hosts.size(), host.value));
-      }
-      last.push_back(host);
-    } else if (host != last[i % hosts.size()]) {
-      fail(fmt::format(
-          "hosts must take turns, so request {} must go to host {}, but it goes to host {} (8a.2)",
-          i + 1, last[i % hosts.size()].value, host.value));
-    }
+    require(std::ranges::count(turns, host) == 0,
+            "{0} requests in a row must reach {0} hosts, but host {1} got two (8a.2)", hosts.size(),
+            host.value);
+    turns.push_back(host);
+  }
+  for (std::size_t i = turns.size(); i < requests; ++i) {
+    const NodeId next = turns[i % turns.size()];
+    const NodeId host = pick_one(balancer, hosts);
+    require(
+        host == next,
+        "hosts must take turns, so request {} must go to host {}, but it goes to host {} (8a.2)",
+        i + 1, next.value, host.value);
   }
 }
 
@@ -71,9 +69,8 @@ GRADED_TEST(RoundRobin, AnEqualListChangesNothing, 1,
     ++picks[pick_one(*balancer, hosts)];
   }
   for (const Host& host : hosts) {
-    if (picks[host.id] == 10) continue;
-    fail(fmt::format("each of 4 hosts must get 10 of 40 requests, but they got {} (8a.2)",
-                     text_of(picks)));
+    require(picks[host.id] == 10,
+            "each of 4 hosts must get 10 of 40 requests, but they got {} (8a.2)", text_of(picks));
   }
 }
 

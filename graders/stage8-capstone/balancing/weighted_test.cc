@@ -1,15 +1,13 @@
-#include <fmt/format.h>
 
 #include <cmath>
 #include <numeric>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
+#include "graders/stage8-capstone/require.h"
 
 namespace octet::service::trial {
 namespace {
-
-using grading::fail;
 
 std::uint32_t total(const std::vector<Host>& hosts) {
   std::uint32_t sum = 0;
@@ -17,15 +15,13 @@ std::uint32_t total(const std::vector<Host>& hosts) {
   return sum;
 }
 
-void expect_exact_shares(const Picks& picks, const std::vector<Host>& hosts, std::size_t rounds) {
+void expect_exact_shares(Picks picks, const std::vector<Host>& hosts, std::size_t rounds) {
   for (const Host& host : hosts) {
-    const auto found = picks.find(host.id);
-    const std::size_t got = found == picks.end() ? 0 : found->second;
-    if (got == host.weight * rounds) continue;
-    fail(fmt::format(
-        "host {} has {} of {} shares and must get {} of {} requests, but it got {}: {} (8a.3)",
-        host.id.value, host.weight, total(hosts), host.weight * rounds, total(hosts) * rounds, got,
-        text_of(picks)));
+    const std::size_t got = picks[host.id];
+    require(got == host.weight * rounds,
+            "host {} has {} of {} shares and must get {} of {} requests, but it got {}: {} (8a.3)",
+            host.id.value, host.weight, total(hosts), host.weight * rounds, total(hosts) * rounds,
+            got, text_of(picks));
   }
 }
 
@@ -37,11 +33,10 @@ void expect_new_weights_to_count() {
   const std::vector<Host> hosts = hosts_of({5, 1, 1});
   balancer->set_hosts(hosts);
   Picks picks = pick_many(*balancer, hosts, 700);
-  if (picks[hosts[0].id] >= 490 && picks[hosts[0].id] <= 510) return;
-  fail(
-      fmt::format("the weights were 1, 1 and 1, and are 5, 1 and 1 now; so host {} must get 500 of "
-                  "700 requests, but they got {} (8a.3)",
-                  hosts[0].id.value, text_of(picks)));
+  require(picks[hosts[0].id] >= 490 && picks[hosts[0].id] <= 510,
+          "the weights were 1, 1 and 1, and are 5, 1 and 1 now; so host {} must get 500 of 700 "
+          "requests, but they got {} (8a.3)",
+          hosts[0].id.value, text_of(picks));
 }
 
 GRADED_TEST(Weighted, SharesAreExact, 2,
@@ -76,11 +71,10 @@ GRADED_TEST(Weighted, TurnsAreSpread, 1,
       ++picks[pick_one(*balancer, hosts)];
       for (const Host& host : hosts) {
         const double share = static_cast<double>(i * host.weight) / total(hosts);
-        if (std::abs(static_cast<double>(picks[host.id]) - share) <= 1.5 + 1e-9) continue;
-        fail(
-            fmt::format("host {} has {} of {} shares, so {:.1f} of the first {} requests are its "
-                        "own; it must be within 1.5 of that, but it got {} (8a.4)",
-                        host.id.value, host.weight, total(hosts), share, i, picks[host.id]));
+        require(std::abs(static_cast<double>(picks[host.id]) - share) <= 1.5 + 1e-9,
+                "host {} has {} of {} shares, so {:.1f} of the first {} requests are its own; it "
+                "must be within 1.5 of that, but it got {} (8a.4)",
+                host.id.value, host.weight, total(hosts), share, i, picks[host.id]);
       }
     }
   }

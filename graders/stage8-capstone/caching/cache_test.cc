@@ -8,18 +8,24 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::trial {
 namespace {
 
-using grading::fail;
 using namespace std::chrono_literals;
 
 constexpr Clock::time_point start = Clock::time_point(1h);
 
 CacheResponse page(const std::string& body, const std::string& control = "max-age=60") {
   return {.headers = {{"cache-control", control}}, .body = body};
+}
+
+CacheResponse with_header(CacheResponse response, const std::string& name,
+                          const std::string& value) {
+  response.headers[name] = value;
+  return response;
 }
 
 /// A proxy's view of a cache: it says what happens to each request.
@@ -41,14 +47,13 @@ class Rig {
 
   void expect(const CacheRequest& request, const std::string& result, const std::string& why) {
     const std::string got = ask(request);
-    if (got == result) return;
     const auto what = [](const std::string& text) {
       return text == "fetch"  ? "go to an upstream"
              : text == "wait" ? "wait for the request that is in flight"
                               : fmt::format("get the response \"{:.40}\"", text);
     };
-    fail(fmt::format("{}: a request for {} must {}, but it is told to {}", why, request.target,
-                     what(result), what(got)));
+    require(got == result, "{}: a request for {} must {}, but it is told to {}", why,
+            request.target, what(result), what(got));
   }
 
   Fetched answer(const std::optional<CacheResponse>& response) {
@@ -67,23 +72,17 @@ GRADED_TEST(Cache, OneFetchForAll, 1,
             "100 clients that ask for the same at once cause one request to an upstream (8f.1)") {
   Rig rig;
   rig.expect({.target = "/top"}, "fetch", "nothing is kept yet (8f.1)");
+  const std::uint64_t fetch = rig.latest;
   for (int i = 0; i < 99; ++i) {
     rig.expect({.target = "/top"}, "wait", "the first client's request is in flight (8f.1)");
   }
   rig.expect({.target = "/other"}, "fetch", "only /top is in flight (8f.1)");
-  const Fetched nobody = rig.answer(page("other"));
-  if (!nobody.respond.empty()) fail("nobody has waited for /other (8f.1)");
-  rig.latest = 0;
-  Rig fresh;
-  fresh.ask({.target = "/top"});
-  const std::uint64_t fetch = fresh.latest;
-  for (int i = 0; i < 99; ++i) fresh.ask({.target = "/top"});
-  const Fetched fetched = fresh.cache().fetched(fetch, page("top"), fresh.now);
-  if (fetched.respond.size() != 99 || !fetched.ask_again.empty()) {
-    fail(fmt::format("99 clients wait for /top and must get its response, but {} do (8f.1)",
-                     fetched.respond.size()));
-  }
-  fresh.expect({.target = "/top"}, "top", "the response may be kept for 60 s (8f.2)");
+  require(rig.answer(page("other")).respond.empty(), "nobody has waited for /other (8f.1)");
+  const Fetched fetched = rig.cache().fetched(fetch, page("top"), rig.now);
+  require(fetched.respond.size() == 99 && fetched.ask_again.empty(),
+          "99 clients wait for /top and must get its response, but {} do (8f.1)",
+          fetched.respond.size());
+  rig.expect({.target = "/top"}, "top", "the response may be kept for 60 s (8f.2)");
 }
 
 GRADED_TEST(Cache, AFailureIsNobodyElses, 1,
@@ -94,9 +93,9 @@ GRADED_TEST(Cache, AFailureIsNobodyElses, 1,
   for (const auto& bad :
        {std::optional<CacheResponse>(), std::optional(CacheResponse{.status = 503})}) {
     const Fetched fetched = rig.answer(bad);
-    if (!fetched.respond.empty() || fetched.ask_again.size() < 2) {
-      fail("a fetch has failed; the others that wait must ask again, and not get its error (8f.1)");
-    }
+    require(
+        fetched.respond.empty() && fetched.ask_again.size() >= 2,
+        "a fetch has failed; the others that wait must ask again, and not get its error (8f.1)");
     rig.expect({.target = "/top"}, "fetch", "the first one that asks again (8f.1)");
     for (std::size_t i = 1; i < fetched.ask_again.size(); ++i) {
       rig.expect({.target = "/top"}, "wait", "the others that ask again (8f.1)");
@@ -137,40 +136,30 @@ GRADED_TEST(Cache, PersonalResponsesStayPersonal, 2,
             "only responses for everybody are kept and shared (8f.3)") {
   struct Case {
     std::string what;
-    CacheRequest request;
     CacheResponse response;
+    CacheRequest request = {.target = "/me"};
   };
   const std::vector<Case> cases{
-      {"the response is private", {.target = "/me"}, page("mine", "private, max-age=60")},
-      {"the response says Private in other letters",
-       {.target = "/me"},
-       page("mine", "Private,max-age=60")},
-      {"the response says no-store", {.target = "/me"}, page("mine", "max-age=60, no-store")},
-      {"the response says no-cache", {.target = "/me"}, page("mine", "no-cache, max-age=60")},
-      {"the response varies with everything",
-       {.target = "/me"},
-       {.headers = {{"cache-control", "max-age=60"}, {"vary", "*"}}, .body = "mine"}},
-      {"the response has no max-age", {.target = "/me"}, {.body = "mine"}},
-      {"the response sets a cookie",
-       {.target = "/me"},
-       {.headers = {{"cache-control", "max-age=60"}, {"set-cookie", "id=7"}}, .body = "mine"}},
+      {"the response is private", page("mine", "private, max-age=60")},
+      {"the response says Private in other letters", page("mine", "Private,max-age=60")},
+      {"the response says no-store", page("mine", "max-age=60, no-store")},
+      {"the response says no-cache", page("mine", "no-cache, max-age=60")},
+      {"the response varies with everything", with_header(page("mine"), "vary", "*")},
+      {"the response has no max-age", {.body = "mine"}},
+      {"the response sets a cookie", with_header(page("mine"), "set-cookie", "id=7")},
+      {"the response is an error", {.status = 500, .headers = page("").headers, .body = "mine"}},
       {"the client has logged in",
-       {.target = "/me", .headers = {{"authorization", "Basic eDp5"}}},
-       page("mine")},
-      {"the response is an error",
-       {.target = "/me"},
-       {.status = 500, .headers = {{"cache-control", "max-age=60"}}, .body = "mine"}},
-      {"the request is a POST", {.method = "POST", .target = "/me"}, page("mine")}};
+       page("mine"),
+       {.target = "/me", .headers = {{"authorization", "Basic eDp5"}}}},
+      {"the request is a POST", page("mine"), {.method = "POST", .target = "/me"}}};
   for (const Case& each : cases) {
     Rig rig;
     rig.ask(each.request);
     const std::uint64_t fetch = rig.latest;
     const std::string second = rig.ask(each.request);
     const Fetched fetched = rig.cache().fetched(fetch, each.response, rig.now);
-    if (second == "wait" && fetched.ask_again.size() != 1) {
-      fail(fmt::format("{}, so the client that waits must ask again, and not get it (8f.3)",
-                       each.what));
-    }
+    require(second != "wait" || fetched.ask_again.size() == 1,
+            "{}, so the client that waits must ask again, and not get it (8f.3)", each.what);
     Rig later;
     later.ask(each.request);
     later.answer(each.response);
@@ -179,47 +168,40 @@ GRADED_TEST(Cache, PersonalResponsesStayPersonal, 2,
   expect_a_post_to_reach_an_upstream();
 }
 
+CacheRequest request_in(const std::string& language) {
+  return {.target = "/top", .headers = {{"accept-language", language}, {"x", language}}};
+}
+
+CacheResponse varying(const std::string& body) {
+  return with_header(page(body), "vary", "Accept-Encoding, Accept-Language");
+}
+
 GRADED_TEST(Cache, ResponsesVary, 1,
             "a response is kept for requests with equal headers, where it says so (8f.3)") {
   Rig rig;
-  const auto request = [](const std::string& language) {
-    return CacheRequest{.target = "/top",
-                        .headers = {{"accept-language", language}, {"x", language}}};
-  };
-  const auto response = [](const std::string& body) {
-    return CacheResponse{
-        .headers = {{"cache-control", "max-age=60"}, {"vary", "Accept-Encoding, Accept-Language"}},
-        .body = body};
-  };
-  rig.ask(request("en"));
+  rig.ask(request_in("en"));
   const std::uint64_t fetch = rig.latest;
-  const bool waits = rig.ask(request("fr")) == "wait";
-  const Fetched fetched = rig.cache().fetched(fetch, response("hello"), rig.now);
-  if (waits && fetched.ask_again.size() != 1) {
-    fail(
-        "a client that wants French must not get the English response for which it has waited "
-        "(8f.3)");
-  }
-  if (waits) rig.expect(request("fr"), "fetch", "only the English response is kept (8f.3)");
-  rig.answer(response("bonjour"));
-  rig.expect(request("en"), "hello", "the response varies with Accept-Language (8f.3)");
-  rig.expect(request("fr"), "bonjour", "the response varies with Accept-Language (8f.3)");
+  const bool waits = rig.ask(request_in("fr")) == "wait";
+  const Fetched fetched = rig.cache().fetched(fetch, varying("hello"), rig.now);
+  require(!waits || fetched.ask_again.size() == 1,
+          "a client that wants French must not get the English response for which it has waited "
+          "(8f.3)");
+  if (waits) rig.expect(request_in("fr"), "fetch", "only the English response is kept (8f.3)");
+  rig.answer(varying("bonjour"));
+  rig.expect(request_in("en"), "hello", "the response varies with Accept-Language (8f.3)");
+  rig.expect(request_in("fr"), "bonjour", "the response varies with Accept-Language (8f.3)");
 }
 
 /// Two responses are kept for one target, and the change concerns both.
 void expect_a_change_in_all_languages() {
   Rig rig;
-  const auto request = [](const std::string& language) {
-    return CacheRequest{.target = "/top", .headers = {{"accept-language", language}}};
-  };
   for (const char* const language : {"en", "fr"}) {
-    rig.ask(request(language));
-    rig.answer(CacheResponse{
-        .headers = {{"cache-control", "max-age=60"}, {"vary", "Accept-Language"}}, .body = "old"});
+    rig.ask(request_in(language));
+    rig.answer(varying("old"));
   }
   rig.cache().invalidate("/top");
   for (const char* const language : {"en", "fr"}) {
-    rig.expect(request(language), "fetch", "/top has changed in all languages (8f.4)");
+    rig.expect(request_in(language), "fetch", "/top has changed in all languages (8f.4)");
     rig.answer(std::nullopt);
   }
 }
@@ -255,9 +237,8 @@ void expect_to_fit(Rig& rig) {
     const std::string body = rig.ask({.target = target});
     if (body.starts_with('x')) bytes += target.size() + body.size() + 5'000;
   }
-  if (bytes <= 100'000) return;
-  fail(
-      fmt::format("the responses that are kept have {} bytes; max_bytes is 100,000 (8f.5)", bytes));
+  require(bytes <= 100'000,
+          "the responses that are kept have {} bytes; max_bytes is 100,000 (8f.5)", bytes);
 }
 
 GRADED_TEST(Cache, BytesAreLimited, 1, "all responses together have at most max_bytes (8f.5)") {
@@ -265,26 +246,23 @@ GRADED_TEST(Cache, BytesAreLimited, 1, "all responses together have at most max_
   for (int i = 0; i < 300; ++i) {
     const std::string target = "/" + std::to_string(i);
     rig.ask({.target = target});
-    CacheResponse response = page(std::string(i % 3 == 0 ? 20'000 : 500, 'x'));
-    response.headers["large"] = std::string(5'000, 'x');
-    rig.answer(response);
-    if (rig.cache().size() > 100'000) {
-      fail(fmt::format("the cache has {} bytes; max_bytes is 100,000 (8f.5)", rig.cache().size()));
-    }
+    const std::string body(i % 3 == 0 ? 20'000 : 500, 'x');
+    rig.answer(with_header(page(body), "large", std::string(5'000, 'x')));
+    require(rig.cache().size() <= 100'000, "the cache has {} bytes; max_bytes is 100,000 (8f.5)",
+            rig.cache().size());
   }
   expect_to_fit(rig);
-  if (rig.cache().size() < 25'000)
-    fail("the cache must keep what fits, but it is nearly empty (8f.5)");
+  require(rig.cache().size() >= 25'000,
+          "the cache must keep what fits, but it is nearly empty (8f.5)");
   rig.ask({.target = "/new"});
   const std::string body(20'000, 'n');
   rig.answer(page(body));
   rig.expect({.target = "/new"}, body, "the cache must make room for a new response (8f.5)");
   rig.ask({.target = "/huge"});
   rig.answer(page(std::string(200'000, 'x')));
-  if (rig.cache().size() > 100'000) fail("a response of 200,000 bytes must not be kept (8f.5)");
-  if (rig.cache().size() < 25'000) {
-    fail("a response that is too large by itself must displace no others (8f.5)");
-  }
+  require(rig.cache().size() <= 100'000, "a response of 200,000 bytes must not be kept (8f.5)");
+  require(rig.cache().size() >= 25'000,
+          "a response that is too large by itself must displace no others (8f.5)");
 }
 
 }  // namespace

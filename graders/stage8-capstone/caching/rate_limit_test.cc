@@ -1,4 +1,3 @@
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <chrono>
@@ -7,13 +6,13 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/net/interleave.h"
+#include "graders/stage8-capstone/require.h"
 #include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::trial {
 namespace {
 
-using grading::fail;
 using namespace std::chrono_literals;
 
 /// Two threads take turns, and one of them has always looked at its clock a moment earlier.
@@ -23,11 +22,10 @@ void expect_times_in_any_order() {
   for (int i = 0; i < 10'000; ++i) {
     admitted += limiter->admits("203.0.113.7", Clock::time_point(1h) - i % 2 * 1ms);
   }
-  if (admitted >= 18 && admitted <= 20) return;
-  fail(fmt::format(
-      "two threads have times that differ by 1 ms, and burst is 20; so 20 requests must "
-      "pass, but {} do (8f.6)",
-      admitted));
+  require(admitted >= 18 && admitted <= 20,
+          "two threads have times that differ by 1 ms, and burst is 20; so 20 requests must pass, "
+          "but {} do (8f.6)",
+          admitted);
 }
 
 GRADED_TEST(RateLimit, NeverMoreThanTheBucketHolds, 1,
@@ -46,9 +44,9 @@ GRADED_TEST(RateLimit, NeverMoreThanTheBucketHolds, 1,
     for (std::size_t end = begin; end < admitted.size() && end < begin + 400; ++end) {
       const double seconds = std::chrono::duration<double>(admitted[end] - admitted[begin]).count();
       const auto count = static_cast<double>(end - begin + 1);
-      if (count <= config.burst + config.per_second * seconds + 1e-6) continue;
-      fail(fmt::format("in {:.3f} s, a client may have {:.1f} requests, but {} are admitted (8f.6)",
-                       seconds, config.burst + config.per_second * seconds, count));
+      require(count <= config.burst + config.per_second * seconds + 1e-6,
+              "in {:.3f} s, a client may have {:.1f} requests, but {} are admitted (8f.6)", seconds,
+              config.burst + config.per_second * seconds, count);
     }
   }
   expect_times_in_any_order();
@@ -63,19 +61,15 @@ GRADED_TEST(
     Clock::time_point now = Clock::time_point(1h);
     int admitted = 0;
     for (; now < Clock::time_point(1h) + 20s; now += pause) admitted += limiter->admits("a", now);
-    if (admitted < 198 || admitted > 206) {
-      fail(fmt::format(
-          "a client asks every {} us for 20 s; about 205 requests must pass, but {} do (8f.6)",
-          pause / 1us, admitted));
-    }
+    require(admitted >= 198 && admitted <= 206,
+            "a client asks every {} us for 20 s; about 205 requests must pass, but {} do (8f.6)",
+            pause / 1us, admitted);
     now += 1h;
     int burst = 0;
     for (int i = 0; i < 100; ++i) burst += limiter->admits("a", now);
-    if (burst != 5) {
-      fail(fmt::format("after an hour of rest, 5 requests at once must pass, but {} do (8f.6)",
-                       burst));
-    }
-    if (!limiter->admits("b", now)) fail("another client has requests of its own (8f.6)");
+    require(burst == 5, "after an hour of rest, 5 requests at once must pass, but {} do (8f.6)",
+            burst);
+    require(limiter->admits("b", now), "another client has requests of its own (8f.6)");
   }
 }
 
@@ -95,11 +89,10 @@ GRADED_TEST(RateLimit, ThreadsShareABucket, 1,
             "a client gets no more requests when several threads ask at the same time (8f.6)") {
   for (int allocation = 1; allocation <= 5; ++allocation) {
     const int admitted = ask_in_the_middle(allocation);
-    if (admitted == 1) continue;
-    fail(fmt::format(
-        "a client may have one request, and asks on two threads at the same time; one request must "
-        "pass, but {} do (8f.6)",
-        admitted));
+    require(admitted == 1,
+            "a client may have one request, and asks on two threads at the same time; one request "
+            "must pass, but {} do (8f.6)",
+            admitted);
   }
 }
 

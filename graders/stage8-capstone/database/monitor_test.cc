@@ -7,13 +7,13 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/require.h"
 #include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::trial {
 namespace {
 
-using grading::fail;
 using namespace std::chrono_literals;
 
 constexpr Clock::time_point start = Clock::time_point(1h);
@@ -41,11 +41,12 @@ class Databases {
   Position acknowledged() const { return monitor_->acknowledged(); }
 
   void expect_acknowledged(Position last) const {
-    if (acknowledged() == last) return;
-    fail(
-        fmt::format("the servers have {} writes, so a majority has {} and these can be "
-                    "acknowledged, but the monitor says {} (8g.7)",
-                    positions(), last, acknowledged()));
+    std::vector<Position> counts;
+    for (const auto& [server, count] : position) counts.push_back(count);
+    require(acknowledged() == last,
+            "the servers have {} writes, so a majority has {} and these can be acknowledged, but "
+            "the monitor says {} (8g.7)",
+            fmt::join(counts, ", "), last, acknowledged());
   }
 
   /// The server that can take writes at this moment, by its own clock.
@@ -54,12 +55,11 @@ class Databases {
   }
 
   void expect_primary(std::optional<NodeId> server, const std::string& why) const {
-    if (primary() == server) return;
     const auto text = [](std::optional<NodeId> id) {
       return id ? fmt::format("server {}", id->value) : "no server";
     };
-    fail(fmt::format("{}, so {} must have a lease, but {} has one", why, text(server),
-                     text(primary())));
+    require(primary() == server, "{}, so {} must have a lease, but {} has one", why, text(server),
+            text(primary()));
   }
 
   Clock::time_point now = start;
@@ -69,25 +69,15 @@ class Databases {
   int changes = 0;
 
  private:
-  std::string positions() const {
-    std::string text;
-    for (const auto& [server, count] : position) {
-      text += fmt::format("{}{}", text.empty() ? "" : ", ", count);
-    }
-    return text;
-  }
-
   void receive(const Lease& lease) {
     if (latest && latest->server != lease.server) {
       const Clock::time_point free = latest->until + config_.max_clock_error;
-      if (now < free) {
-        fail(fmt::format(
-            "server {} can still have a lease for {} ms, with a clock that is {} ms late, but "
-            "server {} gets one (8g.5)",
-            latest->server.value, (free - now) / 1ms, config_.max_clock_error / 1ms,
-            lease.server.value));
-      }
-      if (lease.epoch <= latest->epoch) fail("another primary needs a later epoch (8g.5)");
+      require(now >= free,
+              "server {} can still have a lease for {} ms, with a clock that is {} ms late, but "
+              "server {} gets one (8g.5)",
+              latest->server.value, (free - now) / 1ms, config_.max_clock_error / 1ms,
+              lease.server.value);
+      require(lease.epoch > latest->epoch, "another primary needs a later epoch (8g.5)");
       ++changes;
     }
     const bool is_longer = !latest || lease.server != latest->server || lease.until > latest->until;
@@ -108,12 +98,9 @@ GRADED_TEST(Monitor, OnePrimaryAtATime, 2,
     server->second = !server->second || random.below(3) == 0;
     databases.run(random.below(5'000) * 1ms);
   }
-  if (databases.changes < 20) {
-    fail(fmt::format(
-        "servers stopped and returned for an hour, but the primary changed only {} times "
-        "(8g.6)",
-        databases.changes));
-  }
+  require(databases.changes >= 20,
+          "servers stopped and returned for an hour, but the primary changed only {} times (8g.6)",
+          databases.changes);
 }
 
 GRADED_TEST(Monitor, OnlyAfterLongSilence, 2,
@@ -130,11 +117,9 @@ GRADED_TEST(Monitor, OnlyAfterLongSilence, 2,
   }
   databases.is_up[5] = false;
   databases.run(10s);
-  if (!databases.primary() || databases.primary() == NodeId(5)) {
-    fail(
-        "server 5 has stopped 10 s ago, and patience is 3 s, so another server must have a lease "
-        "(8g.6)");
-  }
+  require(databases.primary() && databases.primary() != NodeId(5),
+          "server 5 has stopped 10 s ago, and patience is 3 s, so another server must have a lease "
+          "(8g.6)");
   const auto next = databases.primary();
   databases.is_up[5] = true;
   databases.run(60s);
@@ -157,13 +142,11 @@ void expect_lost_writes_not_to_count() {
   databases.expect_primary(NodeId(9), "server 5 has stopped, and server 9 has the most writes");
   databases.position = {{5, 101}, {2, 100}, {9, 105}};
   databases.run(1s);
-  if (databases.acknowledged() > 101) {
-    fail(
-        fmt::format("server 5 had 110 writes when it stopped, and server 9 took over with 101 of "
-                    "them. Now server 9 alone has new writes, which must not be acknowledged, but "
-                    "the monitor says {} (8g.7)",
-                    databases.acknowledged()));
-  }
+  require(databases.acknowledged() <= 101,
+          "server 5 had 110 writes when it stopped, and server 9 took over with 101 of them. Now "
+          "server 9 alone has new writes, which must not be acknowledged, but the monitor says {} "
+          "(8g.7)",
+          databases.acknowledged());
   databases.position[2] = 104;
   databases.run(1s);
   databases.expect_acknowledged(104);

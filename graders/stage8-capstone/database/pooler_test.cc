@@ -6,31 +6,28 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
+#include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::trial {
 namespace {
-
-using grading::fail;
 
 constexpr std::size_t sessions = 500;
 constexpr std::size_t connections = 20;
 constexpr std::size_t patient = 400;  // the others leave while they wait, and come again
 
 void come(AnyPooler& pooler, SessionId session, bool gets_one) {
-  if (pooler.want(session) == gets_one) return;
-  fail(fmt::format("{}, so session {} must {} (8g.8)",
-                   gets_one ? "a connection is free" : "all 20 connections are in use", session,
-                   gets_one ? "get one" : "wait"));
+  require(pooler.want(session) == gets_one, "{}, so session {} must {} (8g.8)",
+          gets_one ? "a connection is free" : "all 20 connections are in use", session,
+          gets_one ? "get one" : "wait");
 }
 
 void leave(AnyPooler& pooler, SessionId session, std::optional<SessionId> next) {
   const auto chosen = pooler.release(session);
-  if (chosen == next) return;
-  fail(fmt::format("session {} leaves; its connection must go to {}, but it goes to {} (8g.8)",
-                   session,
-                   next ? fmt::format("session {}, which has waited longest", *next) : "nobody",
-                   chosen ? fmt::format("session {}", *chosen) : "nobody"));
+  require(chosen == next,
+          "session {} leaves; its connection must go to {}, but it goes to {} (8g.8)", session,
+          next ? fmt::format("session {}, which has waited longest", *next) : "nobody",
+          chosen ? fmt::format("session {}", *chosen) : "nobody");
 }
 
 /// Draws the order in which the sessions get a connection, and lets them come so that it must be

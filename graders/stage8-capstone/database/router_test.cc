@@ -10,12 +10,11 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::trial {
 namespace {
-
-using grading::fail;
 
 const Roles roles{.primary = 8, .replicas = {3, 21}, .epoch = 4};
 
@@ -26,9 +25,8 @@ std::string text_of(std::optional<NodeId> server) {
 void expect_route(AnyRouter& router, SessionId session, Statement statement,
                   std::optional<NodeId> server, const std::string& why) {
   const auto chosen = router.route(session, statement);
-  if (chosen == server) return;
-  fail(fmt::format("{}, so the statement must go to {}, but it goes to {}", why, text_of(server),
-                   text_of(chosen)));
+  require(chosen == server, "{}, so the statement must go to {}, but it goes to {}", why,
+          text_of(server), text_of(chosen));
 }
 
 GRADED_TEST(Router, ReadsAreSpread, 1,
@@ -39,20 +37,18 @@ GRADED_TEST(Router, ReadsAreSpread, 1,
     expect_route(*router, session, Statement::write, NodeId(8),
                  "only the primary takes writes (8g.1)");
     const auto server = router->route(session + 1'000'000, Statement::read);
-    if (!server) fail("a read needs a server (8g.1)");
+    require(server.has_value(), "a read needs a server (8g.1)");
     ++reads[*server];
   }
   for (const NodeId replica : roles.replicas) {
-    if (reads[replica] >= 500) continue;
-    fail(fmt::format("of 3,000 reads, server {} gets only {} (8g.1)", replica.value,
-                     reads[replica]));
+    require(reads[replica] >= 500, "of 3,000 reads, server {} gets only {} (8g.1)", replica.value,
+            reads[replica]);
   }
   router->set_roles({.primary = 8, .replicas = {5}, .epoch = 4});
   for (SessionId session = 0; session < 100; ++session) {
     const auto server = router->route(session + 2'000'000, Statement::read);
-    if (server == NodeId(5) || server == NodeId(8)) continue;
-    fail(fmt::format("server 5 has replaced all replicas, but a read goes to {} (8g.1)",
-                     text_of(server)));
+    require(server == NodeId(5) || server == NodeId(8),
+            "server 5 has replaced all replicas, but a read goes to {} (8g.1)", text_of(server));
   }
   router->set_roles({.primary = 8, .replicas = {}, .epoch = 4});
   expect_route(*router, 3'000'000, Statement::read, NodeId(8), "there are no replicas (8g.1)");
@@ -67,11 +63,10 @@ GRADED_TEST(Router, SessionsReadTheirWrites, 2,
   const auto expect_fresh = [&](std::vector<NodeId> fresh, const std::string& when) {
     for (int i = 0; i < 50; ++i) {
       const auto server = router->route(7, Statement::read);
-      if (server && std::ranges::find(fresh, *server) != fresh.end()) continue;
-      fail(fmt::format(
-          "{}; a read of the session that wrote number 101 goes to {}, which does not have it "
-          "(8g.2)",
-          when, text_of(server)));
+      require(server && std::ranges::find(fresh, *server) != fresh.end(),
+              "{}; a read of the session that wrote number 101 goes to {}, which does not have it "
+              "(8g.2)",
+              when, text_of(server));
     }
   };
   expect_fresh({8}, "both replicas have 100 writes");
@@ -80,10 +75,9 @@ GRADED_TEST(Router, SessionsReadTheirWrites, 2,
   for (int i = 0; i < 10; ++i) {
     const auto server = router->route(7, Statement::begin_read_only);
     router->route(7, Statement::end);
-    if (server != NodeId(3)) continue;
-    fail(
-        "server 3 has 100 writes; a transaction of the session that wrote number 101 begins there "
-        "(8g.2)");
+    require(server != NodeId(3),
+            "server 3 has 100 writes; a transaction of the session that wrote number 101 begins "
+            "there (8g.2)");
   }
   router->reported(21, 90);  // was sent earlier
   expect_fresh({8, 21}, "server 21 has 101 writes, and an old report arrives late");

@@ -5,12 +5,12 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::trial {
 namespace {
 
-using grading::fail;
 using namespace std::chrono_literals;
 
 /// A breaker and the time.
@@ -26,7 +26,8 @@ class Rig {
 
   Ticket admitted() {
     const auto ticket = breaker_->admit(now);
-    if (!ticket) fail("the breaker is closed and must admit the request, but it refuses (8b.5)");
+    require(ticket.has_value(),
+            "the breaker is closed and must admit the request, but it refuses (8b.5)");
     return *ticket;
   }
 
@@ -49,8 +50,8 @@ class Rig {
 
   void expect_admitted(std::size_t count, const std::string& why) {
     const std::size_t admitted = admit_100().size();
-    if (admitted == count) return;
-    fail(fmt::format("{}; of 100 requests {} must be admitted, but {} are", why, count, admitted));
+    require(admitted == count, "{}; of 100 requests {} must be admitted, but {} are", why, count,
+            admitted);
   }
 
   static constexpr Clock::time_point begin = Clock::time_point(1h);
@@ -114,18 +115,16 @@ GRADED_TEST(Breaker, AFewTrials, 2,
   rig.run("----------");
   rig.now += 6s;
   std::vector<Ticket> trials = rig.admit_100();
-  if (trials.size() != 3) {
-    fail(fmt::format(
-        "after open_time, 3 of 100 requests must be admitted as a trial, but {} are (8b.6)",
-        trials.size()));
-  }
+  require(trials.size() == 3,
+          "after open_time, 3 of 100 requests must be admitted as a trial, but {} are (8b.6)",
+          trials.size());
   rig.finish(trials[0], '+');
   rig.finish(trials[1], '-');
   rig.expect_admitted(0, "a trial request has failed, so the breaker is open again (8b.6)");
   rig.now += 6s;
   const Ticket late = trials[2];
   trials = rig.admit_100();
-  if (trials.size() != 3) fail("after another open_time, there must be another trial (8b.6)");
+  require(trials.size() == 3, "after another open_time, there must be another trial (8b.6)");
   rig.finish(late, '-');
   rig.finish(trials.back(), '+');
   trials.pop_back();
@@ -148,11 +147,9 @@ GRADED_TEST(Breaker, ResultsOfEarlierTimes, 1,
   rig.now += 6s;
   const std::vector<Ticket> trials = rig.admit_100();
   for (std::size_t i = 30; i < 60; ++i) rig.finish(slow[i], '+');
-  if (!rig.admit_100().empty()) {
-    fail(
-        "the trial requests are still in flight; results from before must not close the breaker "
-        "(8b.7)");
-  }
+  require(rig.admit_100().empty(),
+          "the trial requests are still in flight; results from before must not close the breaker "
+          "(8b.7)");
   for (std::size_t i = 60; i < 100; ++i) rig.finish(slow[i], '-');
   for (const Ticket ticket : trials) rig.finish(ticket, '+');
   rig.expect_admitted(100, "the trial has succeeded, and only older requests have failed (8b.7)");

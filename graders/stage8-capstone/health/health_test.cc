@@ -2,19 +2,17 @@
 // the one that gets the results of health checks. breaker_test.cc tests the one that gets the
 // results of requests.
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <chrono>
 #include <string>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::trial {
 namespace {
 
-using grading::fail;
 using namespace std::chrono_literals;
 
 constexpr Clock::time_point start = Clock::time_point(1h);
@@ -57,9 +55,8 @@ class Tier {
   }
 
   void expect_up(std::size_t host, bool is_up, const std::string& why) const {
-    if ((percent(host) != 0) == is_up) return;
-    fail(fmt::format("{}, so host {} must {} requests (8b.1)", why, id(host).value,
-                     is_up ? "get" : "get no"));
+    require((percent(host) != 0) == is_up, "{}, so host {} must {} requests (8b.1)", why,
+            id(host).value, is_up ? "get" : "get no");
   }
 
   Clock::time_point now = start;
@@ -117,50 +114,42 @@ GRADED_TEST(Health, LateResults, 1,
   for (std::uint64_t number = 1; number < 10; ++number) {
     health.checked(tier.id(0), number, false, tier.now);
   }
-  if (tier.percent(0) == 0) {
-    fail(
-        "check 10 has passed; then the results of checks 1 to 9 arrive, which have failed. They "
-        "are older "
-        "and must not take the host out (8b.2)");
-  }
+  require(tier.percent(0) != 0,
+          "check 10 has passed; then the results of checks 1 to 9 arrive, which have failed. They "
+          "are older and must not take the host out (8b.2)");
   health.checked(tier.id(0), 11, false, tier.now);
   health.checked(tier.id(0), 12, false, tier.now);
-  if (tier.percent(0) != 0)
-    fail("checks 11 and 12 have failed, so the host must get no requests (8b.2)");
+  require(tier.percent(0) == 0,
+          "checks 11 and 12 have failed, so the host must get no requests (8b.2)");
   health.set_hosts({{.id = tier.id(1)}});
   health.checked(tier.id(0), 13, true, tier.now);
   health.responded(tier.id(0), Outcome::success, tier.now);
-  if (tier.percent(0) != 0) {
-    fail("the host has left the list, and late results must not bring it back (8b.2)");
-  }
+  require(tier.percent(0) == 0,
+          "the host has left the list, and late results must not bring it back (8b.2)");
 }
 
 GRADED_TEST(Health, SomebodyMustWork, 2,
             "when too few hosts are healthy, all of them get requests (8b.3)") {
   Tier tier({.fall = 1, .rise = 1, .min_healthy_percent = 50, .slow_start = 0s});
   for (std::size_t host = 0; host < 5; ++host) tier.check(host, "-");
-  if (tier.usable() != 5) {
-    fail(fmt::format(
-        "5 of 10 hosts are healthy, and the minimum is 50 %; these 5 must get requests, but {} "
-        "do (8b.3)",
-        tier.usable()));
-  }
+  require(tier.usable() == 5,
+          "5 of 10 hosts are healthy, and the minimum is 50 %; these 5 must get requests, but {} "
+          "do (8b.3)",
+          tier.usable());
   for (std::size_t host = 5; host < 10; ++host) {
     tier.check(host, "-");
-    if (tier.usable() == 10 && tier.percent(0) == 100) continue;
-    fail(fmt::format(
-        "only {} of 10 hosts are healthy, so all must get requests with their full weights, but {} "
-        "do, and host {} has {} % (8b.3)",
-        9 - host, tier.usable(), tier.id(0).value, tier.percent(0)));
+    require(tier.usable() == 10 && tier.percent(0) == 100,
+            "only {} of 10 hosts are healthy, so all must get requests with their full weights, "
+            "but {} do, and host {} has {} % (8b.3)",
+            9 - host, tier.usable(), tier.id(0).value, tier.percent(0));
   }
   tier.renew({4});
-  if (tier.percent(4) != 0) fail("a host without weight must get no requests (8a.1)");
+  require(tier.percent(4) == 0, "a host without weight must get no requests (8a.1)");
   tier.renew();
   tier.check(0, "+");
   for (std::size_t host = 5; host < 9; ++host) tier.check(host, "+");
-  if (tier.usable() != 5) {
-    fail("5 of 10 hosts are healthy again, so only these must get requests (8b.3)");
-  }
+  require(tier.usable() == 5,
+          "5 of 10 hosts are healthy again, so only these must get requests (8b.3)");
 }
 
 GRADED_TEST(
@@ -171,13 +160,12 @@ GRADED_TEST(
   const auto expect = [&](Clock::duration after, std::uint32_t least, std::uint32_t most) {
     tier.now = back + after;
     const std::uint32_t percent = tier.percent(0);
-    if (percent >= least && percent <= most) return;
-    fail(fmt::format(
-        "{} s after its return, with a slow start of 10 s, a host must have {} to {} % of its "
-        "weight, but it has {} % (8b.4)",
-        after / 1s, least, most, percent));
+    require(percent >= least && percent <= most,
+            "{} s after its return, with a slow start of 10 s, a host must have {} to {} % of its "
+            "weight, but it has {} % (8b.4)",
+            after / 1s, least, most, percent);
   };
-  if (tier.percent(0) != 100) fail("a host that was never out must have its full weight (8b.4)");
+  require(tier.percent(0) == 100, "a host that was never out must have its full weight (8b.4)");
   tier.check(0, "-");
   tier.now += 5s;
   tier.check(0, "+");
@@ -189,10 +177,10 @@ GRADED_TEST(
   tier.check(0, "-+");
   back = tier.now;
   expect(0s, 1, 35);
-  if (tier.percent(1) != 100) fail("the other hosts must keep their weights (8b.4)");
+  require(tier.percent(1) == 100, "the other hosts must keep their weights (8b.4)");
   tier.check(2, "-+");
   tier.renew({2});
-  if (tier.percent(2) != 0) fail("a host without weight must get no requests (8a.1)");
+  require(tier.percent(2) == 0, "a host without weight must get no requests (8a.1)");
 }
 
 }  // namespace

@@ -1,8 +1,6 @@
 // Part 8i: numbers and traces that show which server is slow. This file tests histograms.
 // proxy_tracing_test.cc follows requests through a proxy.
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <chrono>
 #include <cmath>
@@ -12,13 +10,13 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/sandbox/solution_memory.h"
+#include "graders/stage8-capstone/require.h"
 #include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::trial {
 namespace {
 
-using grading::fail;
 using namespace std::chrono_literals;
 
 /// A histogram that keeps each duration would need 8 MB here, and one that keeps each distinct
@@ -50,38 +48,32 @@ GRADED_TEST(Histogram, PercentilesOfAllServers, 2,
     }
     all->merge(*one);
   }
-  if (all->count() != exact.size()) {
-    fail(fmt::format("{} requests were counted, but the sum says {} (8i.1)", exact.size(),
-                     all->count()));
-  }
+  require(all->count() == exact.size(), "{} requests were counted, but the sum says {} (8i.1)",
+          exact.size(), all->count());
   std::ranges::sort(exact);
   for (const double percent : {1.0, 50.0, 90.0, 97.0, 99.0, 99.9, 100.0}) {
     const auto rank = std::ceil(static_cast<double>(exact.size()) * percent / 100);
     const Clock::duration truth = exact[static_cast<std::size_t>(rank) - 1];
     const Clock::duration said = all->percentile(percent);
-    if (said >= truth &&
-        static_cast<double>(said.count()) <= static_cast<double>(truth.count()) * 1.05 + 1) {
-      continue;
-    }
-    fail(fmt::format("{} % of all requests take at most {} us, but the histogram says {} us (8i.2)",
-                     percent, truth / 1us, said / 1us));
+    require(said >= truth &&
+                static_cast<double>(said.count()) <= static_cast<double>(truth.count()) * 1.05 + 1,
+            "{} % of all requests take at most {} us, but the histogram says {} us (8i.2)", percent,
+            truth / 1us, said / 1us);
   }
   for (const Clock::duration extreme : {Clock::duration(1us), Clock::duration(1h)}) {
     const auto one = make_histogram();
     one->add(extreme);
-    if (one->percentile(50) >= extreme && one->percentile(50) <= extreme * 105 / 100) continue;
-    fail(fmt::format("the only request took {} us, but the histogram says {} us (8i.2)",
-                     extreme / 1us, one->percentile(50) / 1us));
+    require(one->percentile(50) >= extreme && one->percentile(50) <= extreme * 105 / 100,
+            "the only request took {} us, but the histogram says {} us (8i.2)", extreme / 1us,
+            one->percentile(50) / 1us);
   }
   const auto few = make_histogram();
   for (const Clock::duration duration : {1ms, 10ms, 100ms}) few->add(duration);
   const Clock::duration middle = few->percentile(50);
-  if (middle < 10ms || middle > 10'500us) {
-    fail(fmt::format(
-        "three requests took 1, 10 and 100 ms, and 3 * 50 / 100 is 2, rounded up; so percentile 50 "
-        "is 10,000 us, but the histogram says {} us (8i.2)",
-        middle / 1us));
-  }
+  require(middle >= 10ms && middle <= 10'500us,
+          "three requests took 1, 10 and 100 ms, and 3 * 50 / 100 is 2, rounded up; so percentile "
+          "50 is 10,000 us, but the histogram says {} us (8i.2)",
+          middle / 1us);
 }
 
 GRADED_TEST(
@@ -93,25 +85,20 @@ GRADED_TEST(
            text.find_first_not_of('0') != std::string::npos;
   };
   const Span first = call_begin_span(std::nullopt, 7);
-  if (!is_id(first.trace_id, 32) || !is_id(first.span_id, 16) || !first.parent_id.empty()) {
-    fail(fmt::format(
-        "a request without a traceparent begins a trace with 32 and 16 hexadecimal digits; it "
-        "has \"{}\" and \"{}\" (8i.3)",
-        first.trace_id, first.span_id));
-  }
+  require(is_id(first.trace_id, 32) && is_id(first.span_id, 16) && first.parent_id.empty(),
+          "a request without a traceparent begins a trace with 32 and 16 hexadecimal digits; it "
+          "has \"{}\" and \"{}\" (8i.3)",
+          first.trace_id, first.span_id);
   EXPECT_EQ(call_traceparent(first), "00-" + first.trace_id + "-" + first.span_id + "-01")
       << "(8i.3)";
   std::set<std::string> spans{first.span_id};
   for (std::uint64_t attempt = 1'000; attempt < 1'100; ++attempt) {
     const Span span = call_begin_span(call_traceparent(first), mix(attempt));
-    if (span.trace_id != first.trace_id || span.parent_id != first.span_id) {
-      fail(
-          "an attempt belongs to the trace of its request, and its parent is the request's span "
-          "(8i.3)");
-    }
-    if (!spans.insert(span.span_id).second || !is_id(span.span_id, 16)) {
-      fail("each attempt needs a span id of its own (8i.3)");
-    }
+    require(span.trace_id == first.trace_id && span.parent_id == first.span_id,
+            "an attempt belongs to the trace of its request, and its parent is the request's span "
+            "(8i.3)");
+    require(spans.insert(span.span_id).second && is_id(span.span_id, 16),
+            "each attempt needs a span id of its own (8i.3)");
   }
   const std::string trace = "0af7651916cd43dd8448eb211c80319c";
   for (const char* const flags : {"00", "01", "02", "03"}) {  // the last bit decides
@@ -129,8 +116,8 @@ GRADED_TEST(
         "00-" + trace + "-0000000000000000-01", "00-" + trace + "-B7AD6B7169203331-01",
         "00-" + trace + "-b7ad6b7169203331-0x", "00-" + trace + "-b7ad6b7169203331-01-new"}) {
     const Span span = call_begin_span(wrong, 1);
-    if (span.trace_id != trace && is_id(span.trace_id, 32) && span.parent_id.empty()) continue;
-    fail(fmt::format("\"{}\" is no valid traceparent, so it must begin a new trace (8i.3)", wrong));
+    require(span.trace_id != trace && is_id(span.trace_id, 32) && span.parent_id.empty(),
+            "\"{}\" is no valid traceparent, so it must begin a new trace (8i.3)", wrong);
   }
 }
 

@@ -1,5 +1,3 @@
-#include <fmt/format.h>
-
 #include <chrono>
 #include <string>
 #include <vector>
@@ -7,25 +5,22 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/proxy/proxy_remote.h"
 #include "graders/stage8-capstone/proxy/proxy_rig.h"
+#include "graders/stage8-capstone/require.h"
 
 /// What a proxy reports about its attempts.
 namespace octet::service::trial {
 namespace {
 
-using grading::fail;
-using grading::ServerProcess;
-using grading::Wire;
 using namespace std::chrono_literals;
 
 const std::string trace = "0af7651916cd43dd8448eb211c80319c";
 
 /// The span that an upstream is told, as "00-TRACE-SPAN-01".
-std::string span_of(const Taken& request) {
+std::string span_of(const Request& request) {
   const auto told = request.header("traceparent");
-  if (!told) fail("a request to an upstream must have a traceparent (8i.4)");
-  if (request.request.head.find(trace) != request.request.head.rfind(trace)) {
-    fail("the traceparent of an attempt replaces that of the client, but both are sent (8i.4)");
-  }
+  require(told.has_value(), "a request to an upstream must have a traceparent (8i.4)");
+  require(request.head.find(trace) == request.head.rfind(trace),
+          "the traceparent of an attempt replaces that of the client, but both are sent (8i.4)");
   return *told;
 }
 
@@ -34,36 +29,30 @@ std::vector<Attempt> two_attempts(const std::string& lines) {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
   ProxyRemote remote;
-  ServerProcess proxy(remote.start({&left, &right}, {}, {.check_interval = 1h}),
-                      {.name = "the proxy"});
+  ProxyProcess proxy(remote.start({&left, &right}, {}, {.check_interval = 1h}), {&left, &right});
   Wire client(proxy);
-  client.send(get("/", lines));
-  const Taken lost = expect_request(proxy, {&left, &right}, "/");
+  const Request lost = proxy.ask(client, "/", lines);
   lost.close();
   proxy.advance(1s);  // a retry may wait for a while
-  const Taken served = expect_request(proxy, {&left, &right}, "/");
-  served.reply("hello");
-  expect_response(client, 200);
+  const Request served = proxy.expect_request("/");
+  expect_reply(served, client);
   const std::vector<Attempt> attempts = remote.attempts(proxy);
-  if (attempts.size() != 2) {
-    fail(fmt::format("one attempt has failed and one has not, but the proxy has reported {} (8i.4)",
-                     attempts.size()));
-  }
+  require(attempts.size() == 2,
+          "one attempt has failed and one has not, but the proxy has reported {} (8i.4)",
+          attempts.size());
   EXPECT_EQ(attempts[0].outcome, Outcome::failure) << "an upstream has closed (8i.4)";
   EXPECT_EQ(attempts[1].outcome, Outcome::success) << "an upstream has answered (8i.4)";
   for (const Attempt& attempt : attempts) {
     const std::string sent = span_of(attempt.outcome == Outcome::failure ? lost : served);
-    if (sent == call_traceparent(attempt.span)) continue;
-    fail(fmt::format(
-        "the upstream must be told the span of its attempt, {}, but it is told {} (8i.4)",
-        call_traceparent(attempt.span), sent));
+    const std::string own = call_traceparent(attempt.span);
+    require(sent == own,
+            "the upstream must be told the span of its attempt, {}, but it is told {} (8i.4)", own,
+            sent);
   }
-  if (attempts[0].span.span_id == attempts[1].span.span_id) {
-    fail("each attempt needs a span of its own (8i.4)");
-  }
-  if (attempts[0].span.trace_id != attempts[1].span.trace_id) {
-    fail("both attempts serve one request, so they must belong to one trace (8i.4)");
-  }
+  require(attempts[0].span.span_id != attempts[1].span.span_id,
+          "each attempt needs a span of its own (8i.4)");
+  require(attempts[0].span.trace_id == attempts[1].span.trace_id,
+          "both attempts serve one request, so they must belong to one trace (8i.4)");
   return attempts;
 }
 
@@ -72,25 +61,22 @@ std::vector<Attempt> two_attempts(const std::string& lines) {
 void expect_waiting_to_count() {
   ScriptedUpstream upstream("the upstream");
   ProxyRemote remote;
-  ServerProcess proxy(remote.start({&upstream}, {}, {.check_interval = 1h, .max_connections = 1}),
-                      {.name = "the proxy"});
+  const ProxyConfig config{.check_interval = 1h, .max_connections = 1};
+  ProxyProcess proxy(remote.start({&upstream}, {}, config), {&upstream});
   Wire first(proxy, {.name = "the first client"});
   Wire second(proxy, {.name = "the second client"});
-  first.send(get("/first", "traceparent: 00-" + trace + "-b7ad6b7169203331-00\r\n"));
-  const Taken request = expect_request(proxy, std::vector{&upstream}, "/first");
-  if (!span_of(request).ends_with("-00")) {
-    fail("the client's trace is not sampled, but the upstream is told that it is (8i.4)");
-  }
+  const Request request =
+      proxy.ask(first, "/first", "traceparent: 00-" + trace + "-b7ad6b7169203331-00\r\n");
+  require(span_of(request).ends_with("-00"),
+          "the client's trace is not sampled, but the upstream is told that it is (8i.4)");
   second.send(get("/second"));
   proxy.advance(5s);
   request.reply("done");
-  upstream.reply(expect_request(proxy, upstream, "/second").connection, "done");
-  expect_response(second, 200);
+  expect_reply(proxy.expect_request("/second"), second);
   for (const Attempt& attempt : remote.attempts(proxy)) {
-    if (attempt.end - attempt.begin >= 5s) continue;
-    fail(
-        "a request has waited for a connection for 5 s, but its attempt says that it took less "
-        "(8i.4)");
+    require(attempt.end - attempt.begin >= 5s,
+            "a request has waited for a connection for 5 s, but its attempt says that it took less "
+            "(8i.4)");
   }
 }
 
@@ -98,10 +84,9 @@ GRADED_TEST(Tracing, AttemptsOfAProxy, 1,
             "each attempt of the proxy is a span that the upstream gets to know (8i.4)") {
   for (const Attempt& attempt :
        two_attempts("traceparent: 00-" + trace + "-b7ad6b7169203331-01\r\n")) {
-    if (attempt.span.trace_id == trace && attempt.span.parent_id == "b7ad6b7169203331") continue;
-    fail(
-        "an attempt belongs to the trace of its request, and its parent is the client's span "
-        "(8i.4)");
+    require(attempt.span.trace_id == trace && attempt.span.parent_id == "b7ad6b7169203331",
+            "an attempt belongs to the trace of its request, and its parent is the client's span "
+            "(8i.4)");
   }
   two_attempts("");
   expect_waiting_to_count();

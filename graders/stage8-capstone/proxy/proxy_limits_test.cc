@@ -7,28 +7,25 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/proxy/proxy_rig.h"
+#include "graders/stage8-capstone/require.h"
 
 /// Limits and large bodies.
 namespace octet::service::trial {
 namespace {
 
-using grading::fail;
-using grading::ServerProcess;
-using grading::Wire;
 using namespace std::chrono_literals;
 
 constexpr std::size_t megabyte = 1 << 20;
 
 void expect_two_connections(const ScriptedUpstream& upstream) {
-  if (upstream.open() <= 2) return;
-  fail(fmt::format("an upstream with max_connections = 2 has {} connections at a time (8d.4)",
-                   upstream.open()));
+  require(upstream.open() <= 2,
+          "an upstream with max_connections = 2 has {} connections at a time (8d.4)",
+          upstream.open());
 }
 
 void expect_failed_connections_to_count_no_more() {
   ScriptedUpstream upstream("the upstream", true);
-  ServerProcess proxy(proxy_to({&upstream}, {.retries = {.max_attempts = 1}, .max_connections = 2}),
-                      {.name = "the proxy"});
+  ProxyProcess proxy({&upstream}, {.retries = {.max_attempts = 1}, .max_connections = 2});
   for (int i = 0; i < 5; ++i) {
     Wire client(proxy);
     client.send(get("/early"));
@@ -36,33 +33,30 @@ void expect_failed_connections_to_count_no_more() {
   }
   upstream.listen();
   Wire client(proxy);
-  expect_served(proxy, client, upstream, "/late");
+  proxy.expect_served(client, "/late");
 }
 
 /// A request does not wait for a connection to another upstream.
 void expect_limits_not_to_be_shared() {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
-  ServerProcess proxy(proxy_to({&left, &right}, {.max_connections = 1}), {.name = "the proxy"});
+  ProxyProcess proxy({&left, &right}, {.max_connections = 1});
   Wire one(proxy, {.name = "the first client"});
   Wire other(proxy, {.name = "the second client"});
   for (Wire* const client : {&one, &other}) client->send(get("/"));
-  proxy.settle();
-  const std::size_t busy = left.look().size() + right.look().size();
-  if (busy == 2) return;
-  fail(
-      fmt::format("two upstreams can have a connection each, so both must get a request at the "
-                  "same time, but only {} does (8d.4)",
-                  busy));
+  const std::size_t busy = proxy.requests().size();
+  require(busy == 2,
+          "two upstreams can have a connection each, so both must get a request at the same time, "
+          "but only {} does (8d.4)",
+          busy);
 }
 
 /// A client that leaves the line must not get its turn.
 void expect_lines_to_move_on() {
   ScriptedUpstream upstream("the upstream");
-  ServerProcess proxy(proxy_to({&upstream}, {.max_connections = 1}), {.name = "the proxy"});
+  ProxyProcess proxy({&upstream}, {.max_connections = 1});
   Wire busy(proxy, {.name = "the first client"});
-  busy.send(get("/busy"));
-  const auto request = expect_request(proxy, upstream, "/busy");
+  const Request request = proxy.ask(busy, "/busy");
   Wire hasty(proxy, {.name = "a client that leaves while it waits"});
   hasty.send(get("/left"));
   Wire next(proxy, {.name = "the next client"});
@@ -71,59 +65,46 @@ void expect_lines_to_move_on() {
   proxy.settle();
   hasty.reset();
   proxy.advance(1s);
-  upstream.reply(request.connection, "done");
-  EXPECT_EQ(expect_response(busy, 200), "done");
-  upstream.reply(expect_request(proxy, upstream, "/next").connection, "at last");
-  EXPECT_EQ(expect_response(next, 200), "at last");
+  expect_reply(request, busy);
+  expect_reply(proxy.expect_request("/next"), next, "at last");
 }
 
 /// Replies until no further request comes.
-void reply_to_all(ServerProcess& proxy, ScriptedUpstream& upstream) {
-  for (;;) {
-    proxy.settle();
-    const auto requests = upstream.look();
-    if (requests.empty()) return;
-    for (const auto& request : requests) upstream.reply(request.connection, "done");
+void reply_to_all(ProxyProcess& proxy) {
+  for (auto requests = proxy.requests(); !requests.empty(); requests = proxy.requests()) {
+    for (const Request& request : requests) request.reply("done");
   }
 }
 
 GRADED_TEST(Proxy, ConnectionsHaveALimit, 1,
             "no upstream gets more than max_connections, and no request waits forever (8d.4)") {
   ScriptedUpstream upstream("the upstream");
-  ServerProcess proxy(proxy_to({&upstream}, {.max_connections = 2}), {.name = "the proxy"});
+  ProxyProcess proxy({&upstream}, {.max_connections = 2});
   std::vector<Wire> clients;
   for (int i = 0; i < 6; ++i)
     clients.emplace_back(proxy, Wire::Options{.name = fmt::format("client {}", i)});
   for (std::size_t i = 0; i < clients.size(); ++i) clients[i].send(get("/" + std::to_string(i)));
-  std::size_t replied = 0;
-  while (replied < clients.size()) {
-    proxy.settle();
-    const auto requests = upstream.look();
+  for (std::size_t replied = 0; replied < clients.size();) {
+    const std::vector<Request> requests = proxy.requests();
     expect_two_connections(upstream);
-    if (requests.empty()) {
-      fail(fmt::format(
-          "{} of 6 requests have a response and no connection is in use, but the others "
-          "still wait (8d.4)",
-          replied));
-    }
-    if (requests.size() == 2) {
-      upstream.reply(requests[0].connection, requests[0].head.substr(4, 2));
-    }
-    upstream.close(requests.back().connection);  // another connection can take its place
+    require(!requests.empty(),
+            "{} of 6 requests have a response and no connection is in use, but the others still "
+            "wait (8d.4)",
+            replied);
+    if (requests.size() == 2) requests[0].reply(requests[0].head.substr(4, 2));
+    requests.back().close();  // another connection can take its place
     replied += requests.size();
-    proxy.settle();
   }
-  reply_to_all(proxy, upstream);  // some requests may have been sent again at once
+  reply_to_all(proxy);  // some requests may have been sent again at once
 
   // Idle connections count, too, when others are opened beside them.
   std::vector<Wire> late;
   for (int i = 0; i < 2; ++i) late.emplace_back(proxy);
   for (Wire& client : late) client.send(get("/get"));
-  reply_to_all(proxy, upstream);
+  reply_to_all(proxy);
   for (Wire& client : late) expect_response(client, 200);
-  for (Wire& client : late) client.send("POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 0\r\n\r\n");
-  proxy.settle();
-  upstream.look();
+  for (Wire& client : late) client.send(post("/"));
+  proxy.requests();
   expect_two_connections(upstream);
   expect_failed_connections_to_count_no_more();
   expect_limits_not_to_be_shared();
@@ -131,14 +112,13 @@ GRADED_TEST(Proxy, ConnectionsHaveALimit, 1,
 }
 
 /// Sends bytes until the proxy takes no more. Returns their number.
-std::size_t send_until_full(ServerProcess& proxy, ScriptedUpstream& upstream,
-                            std::size_t connection, std::size_t size) {
+std::size_t send_until_full(ProxyProcess& proxy, const Request& request, std::size_t size) {
   const std::string all_bytes(size, 'x');
   std::string_view rest = all_bytes;
   for (std::size_t before = 0; before != rest.size() && !rest.empty(); proxy.settle()) {
     before = rest.size();
     for (std::size_t sent = 1; sent > 0 && !rest.empty(); rest.remove_prefix(sent)) {
-      sent = upstream.send_some(connection, rest);
+      sent = request.send_some(rest);
     }
   }
   return size - rest.size();
@@ -146,65 +126,50 @@ std::size_t send_until_full(ServerProcess& proxy, ScriptedUpstream& upstream,
 
 /// An upstream responds before it has the whole body of a request, whose rest looks like another
 /// one.
-void expect_refused_uploads_to_end(ServerProcess& proxy, ScriptedUpstream& upstream) {
-  const std::string rest = get("/hidden");
+void expect_refused_uploads_to_end(ProxyProcess& proxy) {
   Wire client(proxy, {.name = "a client whose upload is refused"});
-  client.send(fmt::format("POST /upload HTTP/1.1\r\nHost: notes\r\nContent-Length: {}\r\n\r\nbody",
-                          64 * megabyte));
-  const auto upload = expect_request(proxy, upstream, "/upload");
-  upstream.reply(upload.connection, "no, thanks");
-  EXPECT_EQ(expect_response(client, 200), "no, thanks");
+  client.send(post("/upload", 64 * megabyte) + "body");
+  const Request upload = proxy.expect_request("/upload");
+  expect_reply(upload, client, "no, thanks");
   Wire other(proxy, {.name = "another client"});
-  other.send(get("/other"));
-  const auto next = expect_request(proxy, upstream, "/other");
-  if (next.connection == upload.connection) {
-    fail(
-        "the upstream lacks the rest of an upload, so it would take the next request on this "
-        "connection for it (8d.6)");
-  }
-  upstream.reply(next.connection, "done");
-  EXPECT_EQ(expect_response(other, 200), "done");
-  client.send_until_full(rest);
-  proxy.settle();
-  for (const auto& request : upstream.look()) {
-    if (request.connection == upload.connection) continue;  // there it is still a body
-    fail("the rest of an upload is no request, but the proxy passes it on as one (8d.6)");
+  const Request next = proxy.ask(other, "/other");
+  require(next.connection != upload.connection,
+          "the upstream lacks the rest of an upload, so it would take the next request on this "
+          "connection for it (8d.6)");
+  expect_reply(next, other);
+  client.send_until_full(get("/hidden"));
+  for (const Request& request : proxy.requests()) {
+    require(request.connection == upload.connection,  // there it is still a body
+            "the rest of an upload is no request, but the proxy passes it on as one (8d.6)");
   }
 }
 
 GRADED_TEST(Proxy, BodiesFlow, 1,
             "a body of any size flows through the proxy, and takes little memory there (8d.6)") {
   ScriptedUpstream upstream("the upstream");
-  ServerProcess proxy(proxy_to({&upstream}), {.name = "the proxy"});
+  ProxyProcess proxy({&upstream});
   Wire client(proxy, {.receive_buffer = 32 << 10});
-  expect_served(proxy, client, upstream, "/first");
-  expect_refused_uploads_to_end(proxy, upstream);
+  proxy.expect_served(client, "/first");
+  expect_refused_uploads_to_end(proxy);
   constexpr std::size_t size = 64 * megabyte;
-  client.send(
-      fmt::format("POST /upload HTTP/1.1\r\nHost: notes\r\nContent-Length: {}\r\n\r\n", size));
-  const auto request = expect_request(proxy, upstream, "/upload");
+  client.send(post("/upload", size));
+  const Request upload = proxy.expect_request("/upload");
   const std::size_t sent = client.send_until_full(std::string(size, 'x'));
   const std::size_t memory = proxy.memory();
-  if (memory > 16 * megabyte) {
-    fail(
-        fmt::format("the upstream does not read, so the proxy must stop reading an upload; it has "
-                    "{} MB of memory (8d.6)",
-                    memory / megabyte));
-  }
-  if (sent == size) fail("the proxy takes a whole upload that nobody reads (8d.6)");
+  require(memory <= 16 * megabyte,
+          "the upstream does not read, so the proxy must stop reading an upload; it has {} MB of "
+          "memory (8d.6)",
+          memory / megabyte);
+  require(sent < size, "the proxy takes a whole upload that nobody reads (8d.6)");
   // The upstream wants no more of it.
-  upstream.send(request.connection,
-                "HTTP/1.1 413 Payload Too Large\r\nContent-Length: 3\r\n\r\nbig");
+  upload.send("HTTP/1.1 413 Payload Too Large\r\nContent-Length: 3\r\n\r\nbig");
   EXPECT_EQ(expect_response(client, 413), "big");
 
   Wire reader(proxy, {.name = "a client that does not read", .receive_buffer = 32 << 10});
-  reader.send(get("/download"));
-  const auto download = expect_request(proxy, upstream, "/download");
-  upstream.send(download.connection,
-                fmt::format("HTTP/1.1 200 OK\r\nContent-Length: {}\r\n\r\n", size));
-  if (send_until_full(proxy, upstream, download.connection, size) == size) {
-    fail("the proxy takes a whole download that its client does not read (8d.6)");
-  }
+  const Request download = proxy.ask(reader, "/download");
+  download.send(fmt::format("HTTP/1.1 200 OK\r\nContent-Length: {}\r\n\r\n", size));
+  require(send_until_full(proxy, download, size) < size,
+          "the proxy takes a whole download that its client does not read (8d.6)");
 }
 
 }  // namespace

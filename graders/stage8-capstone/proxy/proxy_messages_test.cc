@@ -5,152 +5,130 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/proxy/proxy_rig.h"
+#include "graders/stage8-capstone/require.h"
 
 /// Lengths, headers and invalid requests.
 namespace octet::service::trial {
 namespace {
 
-using grading::fail;
-using grading::ServerProcess;
-using grading::Wire;
-
 /// Lets an upstream respond with a head alone, and expects that the client gets it.
-void expect_head(ServerProcess& proxy, Wire& client, ScriptedUpstream& upstream,
-                 const std::string& request, const std::string& head) {
+void expect_head(ProxyProcess& proxy, Wire& client, const std::string& request,
+                 const std::string& head) {
   client.send(request);
-  upstream.send(expect_request(proxy, upstream, "/page").connection, head);
+  proxy.expect_request("/page").send(head);
   client.receive_until("\r\n\r\n");
 }
 
-void expect_headers_of_one_connection_to_stop(ServerProcess& proxy, ScriptedUpstream& upstream) {
+void expect_headers_of_one_connection_to_stop(ProxyProcess& proxy) {
   Wire client(proxy);
-  client.send(get("/",
-                  "Connection: keep-alive, x-listed\r\nConnection: X-Secret\r\nX-Secret: 1\r\n"
-                  "X-Listed: 1\r\nKeep-Alive: 5\r\nTE: trailers\r\nUpgrade: h2c\r\nX-Kept: 1\r\n"));
-  const Taken request = expect_request(proxy, std::vector{&upstream}, "/");
+  const Request request =
+      proxy.ask(client, "/",
+                "Connection: keep-alive, x-listed\r\nConnection: X-Secret\r\nX-Secret: 1\r\n"
+                "X-Listed: 1\r\nKeep-Alive: 5\r\nTE: trailers\r\nUpgrade: h2c\r\nX-Kept: 1\r\n");
   for (const char* const gone : {"X-Secret", "X-Listed", "Keep-Alive", "TE", "Upgrade"}) {
-    if (!request.header(gone)) continue;
-    fail(fmt::format("{} concerns the client's connection alone, but the upstream gets it (8d.5)",
-                     gone));
+    require(!request.header(gone),
+            "{} concerns the client's connection alone, but the upstream gets it (8d.5)", gone);
   }
   EXPECT_EQ(request.header("X-Kept"), "1") << "(8d.5)";
-  request.reply("done");
-  expect_response(client, 200);
+  expect_reply(request, client);
 
-  client.send(get("/back"));
-  upstream.send(expect_request(proxy, upstream, "/back").connection,
-                "HTTP/1.1 200 OK\r\nConnection: X-Hop\r\nX-Hop: for the proxy\r\n"
-                "Set-Cookie: one=1\r\nSet-Cookie: two=2\r\nContent-Length: 0\r\n\r\n");
+  const Request back = proxy.ask(client, "/back");
+  back.send(
+      "HTTP/1.1 200 OK\r\nConnection: X-Hop\r\nX-Hop: for the proxy\r\n"
+      "Set-Cookie: one=1\r\nSet-Cookie: two=2\r\nContent-Length: 0\r\n\r\n");
   const std::string response = client.receive_until("\r\n\r\n");
   for (const char* const cookie : {"one=1", "two=2"}) {
     EXPECT_NE(response.find(cookie), std::string::npos) << "the client needs both cookies (8d.5)";
   }
-  if (response.find("for the proxy") == std::string::npos) return;
-  fail("X-Hop concerns the upstream's connection alone, but the client gets it (8d.5)");
+  require(response.find("for the proxy") == std::string::npos,
+          "X-Hop concerns the upstream's connection alone, but the client gets it (8d.5)");
 }
 
 /// A client claims that the length of its body concerns only its connection. If the proxy left the
 /// length out, the upstream would take the body for another request. The proxy may refuse, too.
-void expect_lengths_to_stay(ServerProcess& proxy, ScriptedUpstream& upstream) {
+void expect_lengths_to_stay(ProxyProcess& proxy) {
   for (const std::string name : {"Content-Length", "Transfer-Encoding"}) {
     const bool is_chunked = name == "Transfer-Encoding";
     Wire client(proxy, {.name = "a client that hides " + name});
     client.send(fmt::format(
         "POST /open HTTP/1.1\r\nHost: notes\r\nConnection: {}\r\n{}: {}\r\n\r\n{}", name, name,
         is_chunked ? "chunked" : "4", is_chunked ? "4\r\nbody\r\n0\r\n\r\n" : "body"));
-    proxy.settle();
-    const auto requests = upstream.look();
+    const std::vector<Request> requests = proxy.requests();
     if (requests.empty()) {
       expect_response(client, 400);
       continue;
     }
-    const Taken request{&upstream, requests.front()};
-    if (!request.header("Content-Length") && !request.header("Transfer-Encoding")) {
-      fail(
-          fmt::format("the client's Connection header names {}, but the upstream must still get "
-                      "to know where the body ends (8d.5)",
-                      name));
-    }
-    request.reply("done");
-    expect_response(client, 200);
+    require(requests[0].header("Content-Length") || requests[0].header("Transfer-Encoding"),
+            "the client's Connection header names {}, but the upstream must still get to know "
+            "where the body ends (8d.5)",
+            name);
+    expect_reply(requests[0], client);
   }
 }
 
 /// An upstream may ask for the body of a request before it responds.
-void expect_announcements_to_pass(ServerProcess& proxy, ScriptedUpstream& upstream) {
+void expect_announcements_to_pass(ProxyProcess& proxy) {
   Wire client(proxy);
   client.send(
       "POST /upload HTTP/1.1\r\nHost: notes\r\nContent-Length: 4\r\nExpect: 100-continue\r\n\r\n");
-  const auto request = expect_request(proxy, upstream, "/upload");
-  upstream.send(request.connection, "HTTP/1.1 100 Continue\r\n\r\n");
+  const Request request = proxy.expect_request("/upload");
+  request.send("HTTP/1.1 100 Continue\r\n\r\n");
   client.receive_until("\r\n\r\n");
   client.send("body");
-  proxy.settle();
-  upstream.look();
-  EXPECT_EQ(upstream.body(request.connection), "body") << "(8d.5)";
-  upstream.reply(request.connection, "thanks");
-  EXPECT_EQ(expect_response(client, 200), "thanks");
+  proxy.requests();
+  EXPECT_EQ(request.body(), "body") << "(8d.5)";
+  expect_reply(request, client, "thanks");
 }
 
 /// A response may end with its connection, and a client may want no further one.
-void expect_connections_to_end(ServerProcess& proxy, ScriptedUpstream& upstream) {
+void expect_connections_to_end(ProxyProcess& proxy) {
   Wire last(proxy, {.name = "a client that wants one response"});
-  last.send(get("/last", "Connection: close\r\n"));
-  upstream.reply(expect_request(proxy, upstream, "/last").connection, "done");
-  EXPECT_EQ(expect_response(last, 200), "done");
+  expect_reply(proxy.ask(last, "/last", "Connection: close\r\n"), last);
   last.expect_close();
 
   Wire client(proxy);
-  client.send(get("/chunks"));
-  upstream.send(expect_request(proxy, upstream, "/chunks").connection,
-                "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n4\r\ndone\r\n0\r\n\r\n");
+  const Request chunks = proxy.ask(client, "/chunks");
+  chunks.send("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n4\r\ndone\r\n0\r\n\r\n");
   EXPECT_NE(expect_response(client, 200).find("done"), std::string::npos) << "(8d.5)";
-  client.send(get("/endless"));
-  const auto request = expect_request(proxy, upstream, "/endless");
-  upstream.send(request.connection, "HTTP/1.1 200 OK\r\n\r\nall of it");
+  const Request endless = proxy.ask(client, "/endless");
+  endless.send("HTTP/1.1 200 OK\r\n\r\nall of it");
   proxy.settle();
-  upstream.close(request.connection);
+  endless.close();
   client.receive_until("\r\n\r\n");
   EXPECT_EQ(client.receive_all(), "all of it") << "(8d.5)";
 }
 
 /// An upstream says that it will close its connection, but has not done so yet.
-void expect_no_request_after_a_farewell(ServerProcess& proxy, ScriptedUpstream& upstream) {
+void expect_no_request_after_a_farewell(ProxyProcess& proxy) {
   Wire client(proxy);
-  client.send(get("/last"));
-  const auto last = expect_request(proxy, upstream, "/last");
-  upstream.send(last.connection,
-                "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 4\r\n\r\ndone");
+  const Request last = proxy.ask(client, "/last");
+  last.send("HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 4\r\n\r\ndone");
   EXPECT_EQ(expect_response(client, 200), "done");
   Wire next(proxy);
-  next.send(get("/next"));
-  const auto request = expect_request(proxy, upstream, "/next");
-  if (request.connection == last.connection) {
-    fail(
-        "the upstream has said \"Connection: close\", but the proxy sends the next request on that "
-        "connection (8d.2)");
-  }
-  upstream.reply(request.connection, "done");
-  EXPECT_EQ(expect_response(next, 200), "done");
+  const Request request = proxy.ask(next, "/next");
+  require(request.connection != last.connection,
+          "the upstream has said \"Connection: close\", but the proxy sends the next request on "
+          "that connection (8d.2)");
+  expect_reply(request, next);
 }
 
 GRADED_TEST(
     Proxy, LengthsFollowTheRules, 1,
     "a response without body ends with its head, and headers of one connection stop (8d.5)") {
   ScriptedUpstream upstream("the upstream");
-  ServerProcess proxy(proxy_to({&upstream}), {.name = "the proxy"});
+  ProxyProcess proxy({&upstream});
   Wire client(proxy);
-  expect_head(proxy, client, upstream, "HEAD /page HTTP/1.1\r\nHost: notes\r\n\r\n",
+  expect_head(proxy, client, "HEAD /page HTTP/1.1\r\nHost: notes\r\n\r\n",
               "HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\n");
-  expect_head(proxy, client, upstream, get("/page"), "HTTP/1.1 204 No Content\r\n\r\n");
-  expect_head(proxy, client, upstream, get("/page"),
+  expect_head(proxy, client, get("/page"), "HTTP/1.1 204 No Content\r\n\r\n");
+  expect_head(proxy, client, get("/page"),
               "HTTP/1.1 304 Not Modified\r\nContent-Length: 1000\r\n\r\n");
-  expect_served(proxy, client, upstream, "/next");
-  expect_headers_of_one_connection_to_stop(proxy, upstream);
-  expect_lengths_to_stay(proxy, upstream);
-  expect_announcements_to_pass(proxy, upstream);
-  expect_connections_to_end(proxy, upstream);
-  expect_no_request_after_a_farewell(proxy, upstream);
+  proxy.expect_served(client, "/next");
+  expect_headers_of_one_connection_to_stop(proxy);
+  expect_lengths_to_stay(proxy);
+  expect_announcements_to_pass(proxy);
+  expect_connections_to_end(proxy);
+  expect_no_request_after_a_farewell(proxy);
 }
 
 GRADED_TEST(
@@ -158,7 +136,7 @@ GRADED_TEST(
     "a request that is no valid HTTP/1.1 gets 400, reaches no upstream, and disturbs nobody "
     "(8d.11)") {
   ScriptedUpstream upstream("the upstream");
-  ServerProcess proxy(proxy_to({&upstream}), {.name = "the proxy"});
+  ProxyProcess proxy({&upstream});
   Wire honest(proxy, {.name = "an honest client"});
   for (const std::string lines :
        {"Content-Length: 4\r\nTransfer-Encoding: chunked\r\n",
@@ -167,19 +145,18 @@ GRADED_TEST(
     Wire client(proxy, {.name = "a client that sends " + lines.substr(0, lines.find('\r'))});
     client.send("POST /hidden HTTP/1.1\r\nHost: notes\r\n" + lines + "\r\n0\r\n\r\n");
     expect_response(client, 400);
-    expect_no_request(proxy, {&upstream}, "an invalid request must not reach an upstream (8d.11)");
-    expect_served(proxy, honest, upstream, "/other");
+    proxy.expect_no_request("an invalid request must not reach an upstream (8d.11)");
+    proxy.expect_served(honest, "/other");
   }
   Wire late(proxy, {.name = "a client with an invalid chunk"});
   late.send("POST /late HTTP/1.1\r\nHost: notes\r\nTransfer-Encoding: chunked\r\n\r\n");
-  const Taken request = expect_request(proxy, std::vector{&upstream}, "/late");
+  const Request request = proxy.expect_request("/late");
   late.send("no number\r\n");
   expect_response(late, 400);
   proxy.settle();
-  if (!request.has_ended()) {
-    fail("a request has turned out invalid, so its connection to the upstream must end (8d.11)");
-  }
-  expect_served(proxy, honest, upstream, "/other");
+  require(request.has_ended(),
+          "a request has turned out invalid, so its connection to the upstream must end (8d.11)");
+  proxy.expect_served(honest, "/other");
 }
 
 }  // namespace

@@ -10,7 +10,6 @@
 #include <utility>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage8-capstone/proxy/proxy_rig.h"
 
 namespace octet::service::trial {
 namespace {
@@ -61,14 +60,13 @@ class Commands {
 
  private:
   void wait() {
-    packets_.async_receive(asio::buffer(&command_, 1),
-                           [this](asio::error_code stopped, std::size_t) {
-                             if (stopped) return;
-                             if (command_ == change)
-                               proxy_->set_upstreams(later_.upstreams, later_.algorithm);
-                             if (command_ == state) answer(describe(proxy_->upstreams()));
-                             wait();
-                           });
+    const auto obey = [this](asio::error_code stopped, std::size_t) {
+      if (stopped) return;
+      if (command_ == change) proxy_->set_upstreams(later_.upstreams, later_.algorithm);
+      if (command_ == state) answer(describe(proxy_->upstreams()));
+      wait();
+    };
+    packets_.async_receive(asio::buffer(&command_, 1), obey);
   }
 
   udp::socket packets_;
@@ -84,15 +82,14 @@ ProxyRemote::ProxyRemote() : packets_(io_, {asio::ip::address_v4::loopback(), 0}
 }
 
 grading::StartServer ProxyRemote::start(const Upstreams& upstreams, const Upstreams& later,
-                                        ProxyConfig config,
+                                        const ProxyConfig& config,
                                         std::optional<Algorithm> later_algorithm) const {
-  ProxyConfig changed = config;
+  ProxyConfig changed = with_upstreams(config, later);
   changed.algorithm = later_algorithm.value_or(config.algorithm);
-  for (const ScriptedUpstream* const one : later) changed.upstreams.push_back(one->upstream());
-  for (const ScriptedUpstream* const one : upstreams) config.upstreams.push_back(one->upstream());
-  return [config, changed, port = packets_.local_endpoint().port()](asio::io_context& io) {
+  return [first = with_upstreams(config, upstreams), changed,
+          port = packets_.local_endpoint().port()](asio::io_context& io) {
     const auto commands = std::make_shared<Commands>(io, port);
-    ProxyConfig traced = config;
+    ProxyConfig traced = first;
     traced.on_attempt = [raw = commands.get()](const Attempt& one) { raw->answer(describe(one)); };
     const std::shared_ptr<AnyProxy> proxy =
         make_proxy(io, {asio::ip::address_v4::loopback(), 0}, traced);
@@ -102,7 +99,7 @@ grading::StartServer ProxyRemote::start(const Upstreams& upstreams, const Upstre
   };
 }
 
-std::vector<std::string> ProxyRemote::ask(grading::ServerProcess& proxy, char command) {
+std::vector<std::string> ProxyRemote::ask(ProxyProcess& proxy, char command) {
   proxy.settle();  // so that it has handled everything that came before
   std::vector<std::string> answers = receive();
   packets_.send_to(asio::buffer(&command, 1), proxy_);
@@ -122,12 +119,12 @@ std::vector<std::string> ProxyRemote::receive() {
   }
 }
 
-void ProxyRemote::change(grading::ServerProcess& proxy) {
+void ProxyRemote::change(ProxyProcess& proxy) {
   grading::tell("the proxy gets other upstreams");
   ask(proxy, trial::change);
 }
 
-std::string ProxyRemote::state(grading::ServerProcess& proxy) {
+std::string ProxyRemote::state(ProxyProcess& proxy) {
   std::string state = "nothing";
   for (const std::string& answer : ask(proxy, trial::state)) {
     if (answer.starts_with("host ")) state = answer;
@@ -135,7 +132,7 @@ std::string ProxyRemote::state(grading::ServerProcess& proxy) {
   return state;
 }
 
-std::vector<Attempt> ProxyRemote::attempts(grading::ServerProcess& proxy) {
+std::vector<Attempt> ProxyRemote::attempts(ProxyProcess& proxy) {
   std::vector<Attempt> attempts;
   for (const std::string& answer : ask(proxy, trial::state)) {
     if (!answer.starts_with("attempt ")) continue;

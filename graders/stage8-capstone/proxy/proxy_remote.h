@@ -6,36 +6,32 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/net/server_process.h"
-#include "graders/stage8-capstone/proxy/scripted_upstream.h"
-#include "stage8-capstone/api/solution.h"
+#include "graders/stage8-capstone/proxy/proxy_rig.h"
 
 namespace octet::service::trial {
 
 /// Calls functions of a proxy that runs in another process.
 class ProxyRemote {
  public:
-  using Upstreams = std::vector<const ScriptedUpstream*>;
-
   ProxyRemote();
 
   /// Starts a proxy with these upstreams. change() replaces them with the `later` ones, and the
   /// algorithm with `later_algorithm`, if there is one.
   grading::StartServer start(const Upstreams& upstreams, const Upstreams& later,
-                             ProxyConfig config = {},
+                             const ProxyConfig& config = {},
                              std::optional<Algorithm> later_algorithm = {}) const;
 
-  void change(grading::ServerProcess& proxy);
+  void change(ProxyProcess& proxy);
 
   /// What upstreams() says, sorted by host:
   /// "host 4: usable, 1 in progress; host 9: not usable, 0 in progress".
-  std::string state(grading::ServerProcess& proxy);
+  std::string state(ProxyProcess& proxy);
 
   /// The attempts that the proxy has reported since the last call. They begin at 0.
-  std::vector<Attempt> attempts(grading::ServerProcess& proxy);
+  std::vector<Attempt> attempts(ProxyProcess& proxy);
 
  private:
-  std::vector<std::string> ask(grading::ServerProcess& proxy, char command);
+  std::vector<std::string> ask(ProxyProcess& proxy, char command);
   std::vector<std::string> receive();
 
   asio::io_context io_;

@@ -3,19 +3,16 @@
 #include <fmt/format.h>
 
 #include <memory>
+#include <utility>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/require.h"
 #include "runtime/http/reader.h"
 
 namespace octet::service::trial {
+namespace {
 
-using grading::fail;
-using grading::ServerProcess;
-using grading::Wire;
-
-grading::StartServer proxy_to(const std::vector<const ScriptedUpstream*>& upstreams,
-                              ProxyConfig config) {
-  for (const ScriptedUpstream* const one : upstreams) config.upstreams.push_back(one->upstream());
+grading::StartServer proxy_with(const ProxyConfig& config) {
   return [config](asio::io_context& io) {
     const std::shared_ptr<AnyProxy> proxy =
         make_proxy(io, {asio::ip::address_v4::loopback(), 0}, config);
@@ -24,8 +21,65 @@ grading::StartServer proxy_to(const std::vector<const ScriptedUpstream*>& upstre
   };
 }
 
+}  // namespace
+
+ProxyConfig with_upstreams(ProxyConfig config, const Upstreams& upstreams) {
+  for (const ScriptedUpstream* const one : upstreams) config.upstreams.push_back(one->address);
+  return config;
+}
+
+ProxyProcess::ProxyProcess(const Upstreams& upstreams, const ProxyConfig& config)
+    : ProxyProcess(proxy_with(with_upstreams(config, upstreams)), upstreams) {}
+
+ProxyProcess::ProxyProcess(const grading::StartServer& make, const Upstreams& upstreams)
+    : ServerProcess(make, {.name = "the proxy"}), upstreams_(upstreams) {}
+
+std::vector<Request> ProxyProcess::requests() {
+  settle();
+  std::vector<Request> all;
+  for (ScriptedUpstream* const upstream : upstreams_) {
+    for (Request& request : upstream->look()) all.push_back(std::move(request));
+  }
+  return all;
+}
+
+Request ProxyProcess::expect_request(std::string_view target) {
+  const std::vector<Request> all = requests();
+  std::string came;
+  for (const Request& request : all) {
+    came += fmt::format(" \"{}\"", request.head.substr(0, request.head.find('\r')));
+  }
+  require(all.size() == 1 && came.find(fmt::format(" {} HTTP/1.1", target)) != std::string::npos,
+          "{} must receive one request for {}, but it has received{} (8d.1)",
+          upstreams_.size() == 1 ? upstreams_[0]->name() : "one of the upstreams", target,
+          came.empty() ? " nothing" : came);
+  return all[0];
+}
+
+Request ProxyProcess::ask(Wire& client, std::string_view target, std::string_view lines) {
+  client.send(get(target, lines));
+  return expect_request(target);
+}
+
+void ProxyProcess::expect_no_request(std::string_view why) {
+  for (const Request& request : requests()) {
+    grading::fail(fmt::format("{}, but {} gets it", why, request.upstream->name()));
+  }
+}
+
+Request ProxyProcess::expect_served(Wire& client, const std::string& target) {
+  const Request request = ask(client, target);
+  expect_reply(request, client, "for " + target);
+  return request;
+}
+
 std::string get(std::string_view target, std::string_view lines) {
   return fmt::format("GET {} HTTP/1.1\r\nHost: notes\r\n{}\r\n", target, lines);
+}
+
+std::string post(std::string_view target, std::size_t length) {
+  return fmt::format("POST {} HTTP/1.1\r\nHost: notes\r\nContent-Length: {}\r\n\r\n", target,
+                     length);
 }
 
 std::string expect_response(Wire& client, unsigned status) {
@@ -36,10 +90,9 @@ std::string expect_response(Wire& client, unsigned status) {
     head = client.receive_until("\r\n\r\n");
     reader.feed(head);
   } while (reader.has_head() && reader.head().status < 200);
-  if (!reader.has_head() || reader.head().status != status) {
-    fail(fmt::format("{} must get a response with status {}, but it gets \"{}\" (8d.1)",
-                     client.name(), status, head.substr(0, head.find('\r'))));
-  }
+  require(reader.has_head() && reader.head().status == status,
+          "{} must get a response with status {}, but it gets \"{}\" (8d.1)", client.name(), status,
+          head.substr(0, head.find('\r')));
   if (reader.head().ends_with_connection) return client.receive_all();
   if (const std::string_view* const length = reader.head().find("Content-Length")) {
     return client.receive(std::stoull(std::string(*length)));
@@ -52,55 +105,9 @@ std::string expect_response(Wire& client, unsigned status) {
   return body;
 }
 
-bool Taken::has_ended() const {
-  upstream->look();
-  return upstream->has_ended(request.connection);
-}
-
-std::optional<std::string> Taken::header(std::string_view name) const {
-  http::Reader reader(http::Kind::requests);
-  reader.feed(request.head);
-  const std::string_view* const value = reader.head().find(name);
-  return value == nullptr ? std::nullopt : std::optional<std::string>(*value);
-}
-
-Taken expect_request(ServerProcess& proxy, const std::vector<ScriptedUpstream*>& upstreams,
-                     std::string_view target) {
-  proxy.settle();
-  std::vector<Taken> taken;
-  std::string came;
-  for (ScriptedUpstream* const upstream : upstreams) {
-    for (const ScriptedUpstream::Request& request : upstream->look()) {
-      taken.push_back({upstream, request});
-      came += fmt::format(" \"{}\"", request.head.substr(0, request.head.find('\r')));
-    }
-  }
-  if (taken.size() == 1 && came.find(fmt::format(" {} HTTP/1.1", target)) != std::string::npos) {
-    return taken[0];
-  }
-  fail(fmt::format("{} must receive one request for {}, but it has received{} (8d.1)",
-                   upstreams.size() == 1 ? upstreams[0]->name() : "one of the upstreams", target,
-                   came.empty() ? " nothing" : came));
-}
-
-ScriptedUpstream::Request expect_request(ServerProcess& proxy, ScriptedUpstream& upstream,
-                                         std::string_view target) {
-  return expect_request(proxy, std::vector{&upstream}, target).request;
-}
-
-void expect_no_request(ServerProcess& proxy, const std::vector<ScriptedUpstream*>& upstreams,
-                       const std::string& why) {
-  proxy.settle();
-  for (ScriptedUpstream* const upstream : upstreams) {
-    if (!upstream->look().empty()) fail(fmt::format("{}, but {} gets it", why, upstream->name()));
-  }
-}
-
-void expect_served(ServerProcess& proxy, Wire& client, ScriptedUpstream& upstream,
-                   const std::string& target) {
-  client.send(get(target));
-  upstream.reply(expect_request(proxy, upstream, target).connection, "for " + target);
-  EXPECT_EQ(expect_response(client, 200), "for " + target);
+void expect_reply(const Request& request, Wire& client, const std::string& content) {
+  request.reply(content);
+  EXPECT_EQ(expect_response(client, 200), content);
 }
 
 }  // namespace octet::service::trial

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,43 +11,51 @@
 
 namespace octet::service::trial {
 
-/// A proxy in front of these upstreams, which take turns.
-grading::StartServer proxy_to(const std::vector<const ScriptedUpstream*>& upstreams,
-                              ProxyConfig config = {});
+using grading::Wire;
+using Request = ScriptedUpstream::Request;
+using Upstreams = std::vector<ScriptedUpstream*>;
+
+/// The configuration with these upstreams.
+ProxyConfig with_upstreams(ProxyConfig config, const Upstreams& upstreams);
+
+/// A solution's proxy in a process of its own, and the upstreams behind it.
+class ProxyProcess : public grading::ServerProcess {
+ public:
+  explicit ProxyProcess(const Upstreams& upstreams, const ProxyConfig& config = {});
+  /// A proxy that somebody else makes. These are all upstreams that it will ever have.
+  ProxyProcess(const grading::StartServer& make, const Upstreams& upstreams);
+
+  /// Waits until the proxy has nothing left to do. Returns the requests that its upstreams have got
+  /// since the last call.
+  std::vector<Request> requests();
+
+  /// The only one of requests(). Fails the test if there is none, or if it has another target.
+  Request expect_request(std::string_view target);
+
+  /// Lets a client send a GET with these further lines, and expects that it reaches an upstream.
+  Request ask(Wire& client, std::string_view target, std::string_view lines = "");
+
+  /// Fails the test if an upstream has got another request.
+  void expect_no_request(std::string_view why);
+
+  /// Lets a client send a GET and an upstream reply, and expects the reply.
+  Request expect_served(Wire& client, const std::string& target);
+
+ private:
+  Upstreams upstreams_;
+};
 
 /// "GET /x HTTP/1.1" with a Host header and these lines, each of which ends with "\r\n".
 std::string get(std::string_view target, std::string_view lines = "");
 
+/// The head of a POST whose body has this length.
+std::string post(std::string_view target, std::size_t length = 0);
+
 /// Receives one response, behind those that only announce it. Fails the test unless its status is
 /// this one. Returns its body.
-std::string expect_response(grading::Wire& client, unsigned status);
+std::string expect_response(Wire& client, unsigned status);
 
-/// A request, and the upstream that has got it.
-struct Taken {
-  ScriptedUpstream* upstream;
-  ScriptedUpstream::Request request;
-
-  void reply(std::string_view body) const { upstream->reply(request.connection, body); }
-  void close() const { upstream->close(request.connection); }
-  /// Whether the proxy has closed its connection.
-  bool has_ended() const;
-  /// The value of a header, or nothing.
-  std::optional<std::string> header(std::string_view name) const;
-};
-
-/// Waits until the proxy has nothing left to do, and returns the only request that these upstreams
-/// have got since the last call. Fails the test if there is none, or if it has another target.
-Taken expect_request(grading::ServerProcess& proxy, const std::vector<ScriptedUpstream*>& upstreams,
-                     std::string_view target);
-ScriptedUpstream::Request expect_request(grading::ServerProcess& proxy, ScriptedUpstream& upstream,
-                                         std::string_view target);
-
-/// Fails the test if an upstream has got another request.
-void expect_no_request(grading::ServerProcess& proxy,
-                       const std::vector<ScriptedUpstream*>& upstreams, const std::string& why);
-
-/// Sends a request, lets the upstream reply, and expects the reply.
-void expect_served(grading::ServerProcess& proxy, grading::Wire& client, ScriptedUpstream& upstream,
-                   const std::string& target);
+/// Lets the upstream reply to the request, and expects that this client gets the reply.
+void expect_reply(const Request& request, Wire& client, const std::string& content = "done");
 
 }  // namespace octet::service::trial

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "runtime/descriptor.h"
 #include "stage8-capstone/api/proxy.h"
 
 namespace octet::service::trial {
@@ -17,24 +18,30 @@ namespace octet::service::trial {
 /// line behind its head.
 class ScriptedUpstream {
  public:
+  /// A request that has come, and what the test can do with its connection.
   struct Request {
-    std::size_t connection = 0;  // 0, 1, 2, ... in the order in which they were accepted
+    ScriptedUpstream* upstream;
+    std::size_t connection;  // 0, 1, 2, ... in the order in which they were accepted
     std::string head;
+
+    /// The value of a header, or nothing.
+    std::optional<std::string> header(std::string_view name) const;
+    /// The bytes that have come behind the head, as far as look() knows.
+    std::string& body() const { return upstream->connections_.at(connection).received; }
+
+    void send(std::string_view bytes) const;
+    /// Sends as many of these bytes as the system takes now. Returns their number.
+    std::size_t send_some(std::string_view bytes) const;
+    /// Sends a response with this content.
+    void reply(std::string_view content) const;
+
+    void close() const;
+    /// Whether the proxy has closed the connection.
+    bool has_ended() const;
   };
 
   /// Refuses connections until listen() is called, if it `is_down`.
   explicit ScriptedUpstream(std::string name, bool is_down = false);
-  ~ScriptedUpstream();
-  ScriptedUpstream(const ScriptedUpstream&) = delete;
-  ScriptedUpstream& operator=(const ScriptedUpstream&) = delete;
-
-  /// Host 4 is the first one that a test makes, then 9, 14 and so on.
-  Upstream upstream() const {
-    return {.host = {.id = id_, .weight = weight_}, .endpoint = endpoint()};
-  }
-
-  /// Takes its weight away, so that it must get no requests. Call it before the proxy starts.
-  void drain() { weight_ = 0; }
 
   void listen();
 
@@ -42,50 +49,35 @@ class ScriptedUpstream {
   /// are complete since the last call.
   std::vector<Request> look();
 
-  /// Sends these bytes on a connection.
-  void send(std::size_t connection, std::string_view bytes);
-  /// Sends as many of these bytes as the system takes now. Returns their number.
-  std::size_t send_some(std::size_t connection, std::string_view bytes);
-  /// Sends a response with this body.
-  void reply(std::size_t connection, std::string_view body);
-
-  void close(std::size_t connection);
-
-  /// The status of its responses to GET /health from now on. Without one, it does not respond.
-  void set_health(std::optional<unsigned> status) { health_ = status; }
-  /// How often it was asked for /health.
-  std::size_t checks() const { return checks_; }
-
   const std::string& name() const { return name_; }
   std::size_t accepted() const { return connections_.size(); }
   /// The connections that the proxy has not closed, as far as look() knows, without those for
   /// checks.
   std::size_t open() const;
-  bool has_ended(std::size_t connection) const { return connections_.at(connection).has_ended; }
-  /// The bytes that have come on a connection behind the last complete head.
-  const std::string& body(std::size_t connection) const {
-    return connections_.at(connection).received;
-  }
+
+  /// What a proxy is told about it. Host 4 is the first one that a test makes, then 9, 14 and so
+  /// on.
+  Upstream address;
+  /// The status of its responses to GET /health. Without one, it does not respond.
+  std::optional<unsigned> health = 200;
+  /// How often it was asked for /health.
+  std::size_t checks = 0;
 
  private:
   struct Connection {
-    int socket = -1;
+    Descriptor socket;
     std::string received = {};
     bool has_ended = false;
     bool is_for_checks = false;
+
+    void receive();
   };
 
-  void answer_check(std::size_t connection);
-
-  asio::ip::tcp::endpoint endpoint() const;
+  void answer_check(const Request& check);
 
   std::string name_;
-  NodeId id_;
-  std::uint32_t weight_ = 1;
-  int listener_ = -1;
+  Descriptor listener_;
   std::vector<Connection> connections_;
-  std::optional<unsigned> health_ = 200;
-  std::size_t checks_ = 0;
 };
 
 }  // namespace octet::service::trial

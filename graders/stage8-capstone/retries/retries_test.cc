@@ -10,12 +10,12 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::trial {
 namespace {
 
-using grading::fail;
 using namespace std::chrono_literals;
 
 constexpr Clock::time_point now = Clock::time_point(1h);
@@ -27,8 +27,8 @@ GRADED_TEST(Retries, OnlyWhatIsSafe, 2,
   const auto expect = [&](FailedAttempt attempt, bool is_repeated, const std::string& why) {
     policy->begin(now);
     attempt.deadline = later;
-    if (policy->retry(attempt, now).has_value() == is_repeated) return;
-    fail(fmt::format("{}, so it must {}be sent again (8c.1)", why, is_repeated ? "" : "not "));
+    require(policy->retry(attempt, now).has_value() == is_repeated,
+            "{}, so it must {}be sent again (8c.1)", why, is_repeated ? "" : "not ");
   };
   expect({.is_idempotent = true, .was_sent = true}, true, "the request is idempotent");
   expect({.is_idempotent = false, .was_sent = false}, true, "no host has received the request");
@@ -56,14 +56,11 @@ GRADED_TEST(
     "when everything fails, there are few retries; when little fails, each has its retry (8c.2)") {
   const RetryConfig config{.max_attempts = 5, .budget_percent = 20, .min_budget = 10};
   const std::uint32_t attempts = attempts_of(*make_retry_policy(config, grading::seed()), 2'000);
-  if (attempts > 2'000 + 400 + 10) {
-    fail(fmt::format("2,000 requests may have 410 retries, but they have {} (8c.2)",
-                     attempts - 2'000));
-  }
-  if (attempts < 2'000 + 200) {
-    fail(fmt::format("2,000 requests have a budget of 410 retries, but they have only {} (8c.2)",
-                     attempts - 2'000));
-  }
+  require(attempts <= 2'000 + 400 + 10,
+          "2,000 requests may have 410 retries, but they have {} (8c.2)", attempts - 2'000);
+  require(attempts >= 2'000 + 200,
+          "2,000 requests have a budget of 410 retries, but they have only {} (8c.2)",
+          attempts - 2'000);
   const auto calm = make_retry_policy(config, grading::seed());
   for (int i = 0; i < 2'000; ++i) {
     calm->begin(now);
@@ -72,20 +69,16 @@ GRADED_TEST(
     calm->retry({.was_sent = true, .deadline = later}, now);
     calm->retry({.is_idempotent = true, .deadline = now}, now);
     if (i % 20 != 0) continue;
-    if (!calm->retry({.is_idempotent = true, .deadline = later}, now)) {
-      fail(
-          "one of 20 requests can be sent again, and the budget is 20 %, so it must have its "
-          "retry; "
-          "refused retries cost nothing (8c.2)");
-    }
+    require(calm->retry({.is_idempotent = true, .deadline = later}, now).has_value(),
+            "one of 20 requests can be sent again, and the budget is 20 %, so it must have its "
+            "retry; refused retries cost nothing (8c.2)");
   }
   for (int i = 1; i <= 10; ++i) {
     calm->begin(now);
-    if (calm->retry({.is_idempotent = true, .deadline = later}, now)) continue;
-    fail(fmt::format(
-        "after a calm time, min_budget = 10 requests in a row must have a retry, but only {} have "
-        "one (8c.2)",
-        i - 1));
+    require(calm->retry({.is_idempotent = true, .deadline = later}, now).has_value(),
+            "after a calm time, min_budget = 10 requests in a row must have a retry, but only {} "
+            "have one (8c.2)",
+            i - 1);
   }
 }
 
@@ -105,29 +98,24 @@ GRADED_TEST(Retries, DelaysGrowAndDiffer, 2,
       policy->begin(now);
       const auto delay =
           policy->retry({.number = number, .is_idempotent = true, .deadline = later}, now);
-      if (!delay) fail("the budget is large, so the request must be sent again (8c.2)");
+      require(delay.has_value(), "the budget is large, so the request must be sent again (8c.2)");
       delays.push_back(*delay);
       sum += *delay;
     }
     const auto [least, greatest] = std::ranges::minmax(delays);
-    if (greatest > most || least < 0s) {
-      fail(fmt::format("the delay after attempt {} must be at most {} ms, but it is {} ms (8c.3)",
-                       number, most / 1ms, greatest / 1ms));
-    }
+    require(greatest <= most && least >= 0s,
+            "the delay after attempt {} must be at most {} ms, but it is {} ms (8c.3)", number,
+            most / 1ms, greatest / 1ms);
     // The average of 1,000 values that are even in [0, most] is below a third with a probability
     // below exp(-2 * 1000 * (1/6)^2) = 1e-24 (Hoeffding).
-    if (sum / 1'000 < most / 3) {
-      fail(fmt::format(
-          "delays after attempt {} must use the time up to {} ms, but their average is {} ms "
-          "(8c.3)",
-          number, most / 1ms, sum / 1'000 / 1ms));
-    }
-    if (std::set(delays.begin(), delays.end()).size() < 10 || greatest - least < most / 4) {
-      fail(fmt::format(
-          "1,000 clients that fail together must come back at different times, but after "
-          "attempt {} all wait {} to {} ms (8c.3)",
-          number, least / 1ms, greatest / 1ms));
-    }
+    require(
+        sum / 1'000 >= most / 3,
+        "delays after attempt {} must use the time up to {} ms, but their average is {} ms (8c.3)",
+        number, most / 1ms, sum / 1'000 / 1ms);
+    require(std::set(delays.begin(), delays.end()).size() >= 10 && greatest - least >= most / 4,
+            "1,000 clients that fail together must come back at different times, but after attempt "
+            "{} all wait {} to {} ms (8c.3)",
+            number, least / 1ms, greatest / 1ms);
     most = std::min<Clock::duration>(2 * most, config.max_delay);
   }
 }
@@ -141,9 +129,10 @@ GRADED_TEST(Retries, NothingAfterTheDeadline, 2,
     policy->begin(now);
     const auto delay = policy->retry(
         {.number = 4, .is_idempotent = true, .was_sent = true, .deadline = now + left}, now);
-    if (!delay || *delay < left) continue;
-    fail(fmt::format("a request has {} ms left, so it must not be sent again after {} ms (8c.4)",
-                     left / 1ms, *delay / 1ms));
+    if (!delay) continue;
+    require(*delay < left,
+            "a request has {} ms left, so it must not be sent again after {} ms (8c.4)", left / 1ms,
+            *delay / 1ms);
   }
   // Delays are at most 800 ms, and at least a third of that on average (8c.3). So at most two
   // thirds of them are below 1 ms.
@@ -154,22 +143,19 @@ GRADED_TEST(Retries, NothingAfterTheDeadline, 2,
         .number = 4, .is_idempotent = true, .was_sent = true, .deadline = now + 1ms};
     if (policy->retry(last, now)) ++repeated;
   }
-  if (repeated > 900) {
-    fail(
-        fmt::format("1,000 requests have 1 ms left, and delays go up to 800 ms, so most of these "
-                    "must be given up; but {} are sent again (8c.4)",
-                    repeated));
-  }
+  require(repeated <= 900,
+          "1,000 requests have 1 ms left, and delays go up to 800 ms, so most of these must be "
+          "given up; but {} are sent again (8c.4)",
+          repeated);
 }
 
 void expect_hedge_after(const AnyRetryPolicy& policy, Clock::duration usual) {
   const auto after = policy.hedge_after();
-  if (after && *after >= usual * 90 / 100 && *after <= usual) return;
-  fail(fmt::format(
-      "the last responses took 1 to {} ms, evenly, and hedge_percentile is 95; an attempt must be "
-      "hedged after {} to {} ms, but it is {} (8c.6)",
-      usual / 1ms, usual * 90 / 100 / 1ms, usual / 1ms,
-      after ? fmt::format("after {} ms", *after / 1ms) : "never"));
+  require(after && *after >= usual * 90 / 100 && *after <= usual,
+          "the last responses took 1 to {} ms, evenly, and hedge_percentile is 95; an attempt must "
+          "be hedged after {} to {} ms, but it is {} (8c.6)",
+          usual / 1ms, usual * 90 / 100 / 1ms, usual / 1ms,
+          after ? fmt::format("after {} ms", *after / 1ms) : "never");
 }
 
 GRADED_TEST(Retries, SlowAttemptsAreHedged, 1,
@@ -185,22 +171,21 @@ GRADED_TEST(Retries, SlowAttemptsAreHedged, 1,
     }
   };
   respond(99, 1ms);
-  if (policy->hedge_after()) fail("99 responses are known, which is too few to hedge (8c.6)");
+  require(!policy->hedge_after(), "99 responses are known, which is too few to hedge (8c.6)");
   respond(10'000, 1ms);
   expect_hedge_after(*policy, 100ms);
   respond(1'000, 10ms);
   expect_hedge_after(*policy, 1s);
-  if (never->hedge_after()) fail("hedge_percentile is 0, so no attempt must be hedged (8c.6)");
+  require(!never->hedge_after(), "hedge_percentile is 0, so no attempt must be hedged (8c.6)");
 }
 
 GRADED_TEST(Deadlines, TravelAsTheTimeThatIsLeft, 2,
             "each tier tells the next how much time is left, and gives nobody more time (8c.5)") {
   const auto expect = [](const std::optional<std::string>& header, Clock::duration left) {
     const Clock::time_point deadline = call_deadline_of(header, 2s, now);
-    if (deadline == now + left) return;
-    fail(fmt::format(
-        "with the header {} and a max_time of 2,000 ms, a request has {} ms, not {} (8c.5)",
-        header ? '"' + *header + '"' : "missing", left / 1ms, (deadline - now) / 1ms));
+    require(deadline == now + left,
+            "with the header {} and a max_time of 2,000 ms, a request has {} ms, not {} (8c.5)",
+            header ? '"' + *header + '"' : "missing", left / 1ms, (deadline - now) / 1ms);
   };
   expect("1250", 1250ms);
   expect("0", 0ms);
@@ -212,9 +197,8 @@ GRADED_TEST(Deadlines, TravelAsTheTimeThatIsLeft, 2,
   }
   const auto expect_header = [](Clock::duration left, const std::string& header) {
     const std::string said = call_time_left(now + left, now).value_or("missing");
-    if (said == header) return;
-    fail(fmt::format("with {} us left, the header must be {}, but it is {} (8c.5)", left / 1us,
-                     header, said));
+    require(said == header, "with {} us left, the header must be {}, but it is {} (8c.5)",
+            left / 1us, header, said);
   };
   expect_header(1250ms, "1250");
   expect_header(1250ms + 999us, "1250");

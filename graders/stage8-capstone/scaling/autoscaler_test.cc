@@ -1,4 +1,3 @@
-#include <fmt/format.h>
 
 #include <chrono>
 #include <cmath>
@@ -7,12 +6,12 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::trial {
 namespace {
 
-using grading::fail;
 using namespace std::chrono_literals;
 
 /// A tier whose servers need two minutes to start. `load` is the work in servers that are fully
@@ -64,31 +63,24 @@ GRADED_TEST(
     tier.run(30min, [](auto) { return 4.9; });  // needs 10 servers that are half busy
     const std::uint32_t settled = tier.running;
     // While there are 4 servers, they are fully busy and cannot show more than a load of 4.
-    if (settled < 9 || settled > 12 || tier.most > 14) {
-      fail(fmt::format(
-          "the load needs 10 servers{}; there must be about as many at the end and never many "
-          "more, but there are {}, and there were up to {} (8h.2)",
-          lossy ? ", and half of the servers do not report" : "", settled, tier.most));
-    }
+    require(settled >= 9 && settled <= 12 && tier.most <= 14,
+            "the load needs 10 servers{}; there must be about as many at the end and never many "
+            "more, but there are {}, and there were up to {} (8h.2)",
+            lossy ? ", and half of the servers do not report" : "", settled, tier.most);
     tier.silent = true;
     tier.run(30min, [](auto) { return 4.9; });
-    if (tier.running != settled) {
-      fail(fmt::format(
-          "no server reports its load; that is no reason to go from {} to {} servers (8h.3)",
-          settled, tier.running));
-    }
+    require(tier.running == settled,
+            "no server reports its load; that is no reason to go from {} to {} servers (8h.3)",
+            settled, tier.running);
     tier.silent = false;
     tier.run(1h, [](auto) { return 19.0; });
-    if (tier.running != 20) {
-      fail(fmt::format("the load needs 38 servers, so max_servers = 20 must run, but {} do (8h.2)",
-                       tier.running));
-    }
+    require(tier.running == 20,
+            "the load needs 38 servers, so max_servers = 20 must run, but {} do (8h.2)",
+            tier.running);
     tier.run(2h, [](auto) { return 0.1; });  // servers may leave one by one
-    if (tier.running != 2) {
-      fail(
-          fmt::format("there is nearly no load, so min_servers = 2 must be left, but {} are (8h.2)",
-                      tier.running));
-    }
+    require(tier.running == 2,
+            "there is nearly no load, so min_servers = 2 must be left, but {} are (8h.2)",
+            tier.running);
   }
 }
 
@@ -96,23 +88,19 @@ GRADED_TEST(Autoscaler, CalmWhenTheLoadIsNot, 1,
             "a load that goes up and down does not start and stop servers all the time (8h.4)") {
   Tier young({.min_servers = 2, .max_servers = 20, .target_percent = 50, .patience = 5min});
   young.run(4min, [](auto) { return 0.1; });
-  if (young.running != 4) {
-    fail(
-        fmt::format("there is nearly no load, but only for 4 minutes, and patience is 5 minutes; "
-                    "so 4 servers must stay, but {} do (8h.4)",
-                    young.running));
-  }
+  require(young.running == 4,
+          "there is nearly no load, but only for 4 minutes, and patience is 5 minutes; so 4 "
+          "servers must stay, but {} do (8h.4)",
+          young.running);
   Tier tier({.min_servers = 2, .max_servers = 20, .target_percent = 50, .patience = 5min});
   const auto waves = [](Clock::duration time) { return time / 1min % 2 == 0 ? 1.6 : 2.4; };
   tier.run(30min, waves);
   tier.changes = 0;
   tier.run(3h, waves);
-  if (tier.changes > 6) {
-    fail(fmt::format(
-        "for three hours, the load is high in one minute and low in the next; the number of "
-        "servers must stay, but it has changed {} times (8h.4)",
-        tier.changes));
-  }
+  require(tier.changes <= 6,
+          "for three hours, the load is high in one minute and low in the next; the number of "
+          "servers must stay, but it has changed {} times (8h.4)",
+          tier.changes);
 }
 
 }  // namespace

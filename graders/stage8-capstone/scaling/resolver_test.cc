@@ -1,7 +1,6 @@
 // Part 8h: a tier whose servers come and go. This file tests the class that remembers addresses.
 // autoscaler_test.cc tests the one that decides how many servers there should be.
 
-#include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <chrono>
@@ -9,12 +8,12 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::trial {
 namespace {
 
-using grading::fail;
 using namespace std::chrono_literals;
 
 GRADED_TEST(
@@ -26,12 +25,11 @@ GRADED_TEST(
   const auto expect = [&](const std::vector<std::string>& addresses, bool ask,
                           const std::string& when) {
     const Resolved resolved = resolver->resolve(name, now);
-    if (resolved.addresses != addresses) {
-      fail(fmt::format("{}, the name must have the addresses {}, but it has {} (8h.1)", when,
-                       addresses, resolved.addresses));
-    }
-    if (resolved.ask == ask) return;
-    fail(fmt::format("{}, the proxy must {}ask the name server (8h.1)", when, ask ? "" : "not "));
+    require(resolved.addresses == addresses,
+            "{}, the name must have the addresses {}, but it has {} (8h.1)", when, addresses,
+            resolved.addresses);
+    require(resolved.ask == ask, "{}, the proxy must {}ask the name server (8h.1)", when,
+            ask ? "" : "not ");
   };
   const std::vector<std::string> old = {"10.0.0.1", "10.0.0.2"};
   const std::vector<std::string> fresh = {"10.0.0.3"};
@@ -52,9 +50,8 @@ GRADED_TEST(
   expect(old, true, "6 s after an answer without addresses");
   resolver->answered(name, DnsAnswer{fresh, 30s}, now);
   expect(fresh, false, "after the new answer");
-  if (!resolver->resolve("another.notes.example", now).addresses.empty()) {
-    fail("another name must have no addresses yet, but it has those of the first one (8h.1)");
-  }
+  require(resolver->resolve("another.notes.example", now).addresses.empty(),
+          "another name must have no addresses yet, but it has those of the first one (8h.1)");
 }
 
 }  // namespace

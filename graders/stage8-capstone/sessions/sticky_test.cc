@@ -8,12 +8,11 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::trial {
 namespace {
-
-using grading::fail;
 
 const SessionConfig config{.secret = "the balancers of this tier know it"};
 
@@ -30,9 +29,8 @@ std::string text_of(std::optional<NodeId> host) {
 void expect_host(const AnySessions& sessions, const std::string& cookie, std::optional<NodeId> host,
                  const std::string& when, const std::string& rule) {
   const auto found = sessions.host_of(cookie);
-  if (found == host) return;
-  fail(fmt::format("{}, the session's cookie must lead to {}, but it leads to {} ({})", when,
-                   text_of(host), text_of(found), rule));
+  require(found == host, "{}, the session's cookie must lead to {}, but it leads to {} ({})", when,
+          text_of(host), text_of(found), rule);
 }
 
 GRADED_TEST(Sticky, SessionsStay, 2,
@@ -73,12 +71,9 @@ GRADED_TEST(Sticky, NobodyMakesUpACookie, 2,
   const bool is_text = std::ranges::all_of(cookie, [](char c) {
     return c > ' ' && c < 127 && c != '"' && c != ',' && c != ';' && c != '\\';
   });
-  if (!is_text || cookie.empty() || cookie.size() > 1'000) {
-    fail(
-        "a cookie has 1 to 1,000 characters of ASCII, without spaces, quotes, commas, semicolons "
-        "and "
-        "backslashes (8e.3)");
-  }
+  require(is_text && !cookie.empty() && cookie.size() <= 1'000,
+          "a cookie has 1 to 1,000 characters of ASCII, without spaces, quotes, commas, semicolons "
+          "and backslashes (8e.3)");
   const auto refuse = [&](const std::string& made_up, const std::string& what) {
     expect_host(*sessions, made_up, std::nullopt, what, "8e.3");
   };
