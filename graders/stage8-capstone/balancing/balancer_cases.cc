@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "graders/dsl/random.h"
 #include "graders/stage8-capstone/require.h"
 
 namespace octet::service::trial {
@@ -81,6 +82,47 @@ void expect_only_listed_hosts(Algorithm algorithm) {
   for (Host& host : hosts) host.weight = 0;
   balancer->set_hosts(hosts);
   require(!balancer->pick(client(0)), "a request got a host although none has weight (8a.1)");
+}
+
+std::vector<Host> Choice::better_hosts() {
+  std::vector<Host> better = hosts;
+  for (const std::size_t more : {0, 1}) {
+    std::erase_if(better, [&](const Host& host) {
+      return (in_progress[host.id] + more) * chosen.weight >=
+             (in_progress[chosen.id] + more) * host.weight;
+    });
+  }
+  return better;
+}
+
+std::vector<Choice> choices_in_a_busy_tier(Algorithm algorithm) {
+  const auto balancer = make_balancer(algorithm, {.seed = grading::seed()});
+  Random random(grading::seed(), "requests");
+  std::vector<Host> hosts = equal_hosts(5);
+  balancer->set_hosts(hosts);
+  Picks in_progress;
+  std::vector<NodeId> requests;
+  std::vector<Choice> choices;
+  for (std::size_t step = 0; step < 6'000; ++step) {
+    if (step >= 3'000 && step % 30 == 0) {
+      hosts = equal_hosts(5);
+      grading::shuffle(hosts, random);
+      hosts.resize(2 + random.below(4));
+      for (Host& host : hosts) host.weight += static_cast<std::uint32_t>(random.below(3));
+      balancer->set_hosts(hosts);
+    }
+    if (!requests.empty() && random.below(100) < 48) {
+      std::swap(requests[random.below(requests.size())], requests.back());
+      balancer->finished(requests.back());
+      --in_progress[requests.back()];
+      requests.pop_back();
+      continue;
+    }
+    requests.push_back(pick_one(*balancer, hosts, client(step % 2)));
+    choices.push_back({*std::ranges::find(hosts, requests.back(), &Host::id), hosts, in_progress});
+    ++in_progress[requests.back()];
+  }
+  return choices;
 }
 
 }  // namespace octet::service::trial

@@ -35,4 +35,17 @@ std::string text_of(const Picks& picks);
 /// Fails the test unless hosts that are absent, without weight, or gone get no requests (8a.1).
 void expect_only_listed_hosts(Algorithm algorithm);
 
+/// A request that has got its host, and what the balancer knew before.
+struct Choice {
+  Host chosen;
+  std::vector<Host> hosts;  // those with weight
+  Picks in_progress;        // even at hosts that have left the list
+
+  /// The hosts that are less loaded than the chosen one, whether the new request counts or not.
+  std::vector<Host> better_hosts();
+};
+
+/// Lets requests begin and end at random, while hosts leave, return and change their weights.
+std::vector<Choice> choices_in_a_busy_tier(Algorithm algorithm);
+
 }  // namespace octet::service::trial

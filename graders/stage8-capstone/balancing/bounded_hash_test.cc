@@ -1,4 +1,6 @@
 
+#include <set>
+
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
 #include "graders/stage8-capstone/require.h"
@@ -58,6 +60,16 @@ GRADED_TEST(BoundedHash, OnlyTheClientsOfAHostMove, 1,
   require(hosts_of_clients(*balancer, hosts) == before,
           "host {} is back, but not all clients have the hosts that they had before (8a.7)",
           hosts[0].id.value);
+  require(std::set(before.begin(), before.end()).size() > 2,
+          "the addresses of 2,000 clients must be all around the ring, but they reach at most 2 of "
+          "10 hosts (8a.7)");
+
+  const std::vector<Host> changed = hosts_of({3, 1, 2, 1, 1, 1, 1, 1, 1, 1, 1});
+  const auto young = make_balancer(Algorithm::bounded_hash, {});
+  for (AnyBalancer* const each : {balancer.get(), young.get()}) each->set_hosts(changed);
+  require(hosts_of_clients(*balancer, changed) == hosts_of_clients(*young, changed),
+          "two balancers have the same hosts, so they must make the same choices, even if one had "
+          "other weights before (8a.7)");
 }
 
 /// A host of weight 1 beside one of weight 3 has a quarter of the requests, and a bit more.
@@ -72,6 +84,21 @@ void expect_weights_to_count() {
             "host {} has a quarter of all weights and a bound of 120 %, so it may have 30 of 100 "
             "requests, but it has {} (8a.7)",
             hosts[0].id.value, picks[hosts[0].id]);
+  }
+}
+
+/// A bound that is a whole number may be one more, because fractions are not exact.
+void expect_bounds_in_a_busy_tier() {
+  for (Choice& choice : choices_in_a_busy_tier(Algorithm::bounded_hash)) {
+    std::size_t requests = 1;
+    std::size_t weights = 0;
+    for (const auto& [host, count] : choice.in_progress) requests += count;
+    for (const Host& host : choice.hosts) weights += host.weight;
+    const std::size_t has = choice.in_progress[choice.chosen.id];
+    require(100 * has * weights <= 125 * requests * choice.chosen.weight,
+            "host {} has {} of {} shares and {} of {} requests; with a bound of 125 % it is full, "
+            "but it gets the next one (8a.7)",
+            choice.chosen.id.value, choice.chosen.weight, weights, has, requests - 1);
   }
 }
 
@@ -100,6 +127,7 @@ GRADED_TEST(BoundedHash, LoadsHaveABound, 1,
             text_of(picks));
   }
   expect_weights_to_count();
+  expect_bounds_in_a_busy_tier();
 }
 
 }  // namespace

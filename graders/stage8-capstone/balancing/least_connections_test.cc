@@ -1,8 +1,9 @@
 
+#include <fmt/format.h>
+
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
 #include "graders/stage8-capstone/require.h"
-#include "runtime/random.h"
 
 namespace octet::service::trial {
 namespace {
@@ -10,29 +11,15 @@ namespace {
 GRADED_TEST(LeastConnections, TheLeastLoadedHostIsNext, 2,
             "a request goes to a host with the fewest requests in progress (8a.1, 8a.5)") {
   expect_only_listed_hosts(Algorithm::least_connections);
-  const std::vector<Host> hosts = equal_hosts(5);
-  const auto balancer = make_balancer(Algorithm::least_connections, {.seed = grading::seed()});
-  balancer->set_hosts(hosts);
-  Random random(grading::seed(), "requests");
-  std::map<NodeId, std::size_t> in_progress;
-  std::vector<NodeId> requests;
-  for (int i = 0; i < 5'000; ++i) {
-    if (!requests.empty() && random.below(100) < 48) {
-      std::swap(requests[random.below(requests.size())], requests.back());
-      balancer->finished(requests.back());
-      --in_progress[requests.back()];
-      requests.pop_back();
-      continue;
-    }
-    const NodeId chosen = pick_one(*balancer, hosts);
-    for (const Host& host : hosts) {
-      require(in_progress[host.id] >= in_progress[chosen],
-              "host {} has {} requests in progress and host {} has {}, but the next one went to "
-              "host {} (8a.5)",
-              host.id.value, in_progress[host.id], chosen.value, in_progress[chosen], chosen.value);
-    }
-    ++in_progress[chosen];
-    requests.push_back(chosen);
+  for (Choice& choice : choices_in_a_busy_tier(Algorithm::least_connections)) {
+    const Host& chosen = choice.chosen;
+    const std::vector<Host> better = choice.better_hosts();
+    if (better.empty()) continue;
+    grading::fail(
+        fmt::format("host {} of weight {} is less loaded than host {} of weight {}, which gets the "
+                    "next request; the requests in progress are {} (8a.5)",
+                    better[0].id.value, better[0].weight, chosen.id.value, chosen.weight,
+                    text_of(choice.in_progress)));
   }
 }
 

@@ -41,6 +41,11 @@ GRADED_TEST(RoundRobin, HostsTakeTurns, 1,
     balancer->set_hosts(hosts);
     expect_turns(*balancer, hosts, 70'000);
   }
+  const auto balancer = make_balancer(Algorithm::round_robin, {.seed = grading::seed()});
+  std::vector<Host> hosts = hosts_of({5, 0, 0, 1, 300});  // only a weight of 0 counts
+  balancer->set_hosts(hosts);
+  hosts.erase(hosts.begin() + 1, hosts.begin() + 3);
+  expect_turns(*balancer, hosts, 30);
 }
 
 GRADED_TEST(RoundRobin, AnySeedAndAnyChange, 1,

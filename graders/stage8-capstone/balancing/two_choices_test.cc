@@ -29,6 +29,12 @@ GRADED_TEST(TwoChoices, TheBusierOneIsNeverChosen, 2,
           "hosts with the weights 100 and 300 must have about 50 and 150 of 200 requests in "
           "progress, but they have {} (8a.6)",
           text_of(picks));
+  for (Choice& choice : choices_in_a_busy_tier(Algorithm::two_choices)) {
+    require(choice.better_hosts().size() + 1 < choice.hosts.size(),
+            "host {} is the busiest one in the list for its weight, but it gets the next request; "
+            "the requests in progress are {} (8a.6)",
+            choice.chosen.id.value, text_of(choice.in_progress));
+  }
 }
 
 GRADED_TEST(TwoChoices, ThereAreOnlyTwo, 1,

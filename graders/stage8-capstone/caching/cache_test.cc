@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <chrono>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -82,7 +83,13 @@ GRADED_TEST(Cache, OneFetchForAll, 1,
   require(fetched.respond.size() == 99 && fetched.ask_again.empty(),
           "99 clients wait for /top and must get its response, but {} do (8f.1)",
           fetched.respond.size());
+  const std::set<std::uint64_t> callers(fetched.respond.begin(), fetched.respond.end());
+  require(callers.size() == 99 && *callers.begin() == 2 && *callers.rbegin() == 100,
+          "callers 2 to 100 wait for /top, but the response goes to others (8f.1)");
   rig.expect({.target = "/top"}, "top", "the response may be kept for 60 s (8f.2)");
+  rig.expect({.target = "/top", .headers = {{"user-agent", "curl"}}}, "top",
+             "the response is for everybody (8f.3)");
+  rig.expect({.target = "/top?page=2"}, "fetch", "only /top and /other are kept (8f.1)");
 }
 
 GRADED_TEST(Cache, AFailureIsNobodyElses, 1,
@@ -119,6 +126,17 @@ GRADED_TEST(Cache, ResponsesGrowOld, 1,
   rig.now += 3s;
   rig.expect({.target = "/top"}, is_renewed ? "wait" : "fetch",
              "61 s have passed, and max-age is 60 (8f.2)");
+  for (const int seconds : {0, 5, 100'000}) {
+    const CacheRequest request{.target = fmt::format("/{}", seconds)};
+    const std::string control = fmt::format("public, Max-Age={}, immutable", seconds);
+    rig.ask(request);
+    rig.answer(page("kept", control));
+    rig.now += seconds * 800ms;
+    if (seconds > 0)
+      rig.expect(request, "kept", "the response is young enough for " + control + " (8f.2)");
+    rig.now += seconds * 200ms + 1ms;
+    rig.expect(request, "fetch", "the response is too old for " + control + " (8f.2)");
+  }
 }
 
 /// Otherwise a write would disappear.
@@ -148,6 +166,9 @@ GRADED_TEST(Cache, PersonalResponsesStayPersonal, 2,
       {"the response has no max-age", {.body = "mine"}},
       {"the response sets a cookie", with_header(page("mine"), "set-cookie", "id=7")},
       {"the response is an error", {.status = 500, .headers = page("").headers, .body = "mine"}},
+      {"the response has status 206", {.status = 206, .headers = page("").headers, .body = "mine"}},
+      {"the response has status 404", {.status = 404, .headers = page("").headers, .body = "mine"}},
+      {"the request is a PUT", page("mine"), {.method = "PUT", .target = "/me"}},
       {"the client has logged in",
        page("mine"),
        {.target = "/me", .headers = {{"authorization", "Basic eDp5"}}}},
@@ -166,6 +187,12 @@ GRADED_TEST(Cache, PersonalResponsesStayPersonal, 2,
     later.expect(each.request, "fetch", each.what + " (8f.3)");
   }
   expect_a_post_to_reach_an_upstream();
+  Rig rig;
+  const CacheRequest logged_in{.target = "/top", .headers = {{"authorization", "Basic eDp5"}}};
+  rig.ask(logged_in);
+  rig.answer(page("top", "public, max-age=60"));
+  rig.expect({.target = "/top"}, "top",
+             "a client has logged in, but its response says public (8f.3)");
 }
 
 CacheRequest request_in(const std::string& language) {
@@ -190,6 +217,11 @@ GRADED_TEST(Cache, ResponsesVary, 1,
   rig.answer(varying("bonjour"));
   rig.expect(request_in("en"), "hello", "the response varies with Accept-Language (8f.3)");
   rig.expect(request_in("fr"), "bonjour", "the response varies with Accept-Language (8f.3)");
+  CacheRequest packed = request_in("en");
+  packed.headers["accept-encoding"] = "gzip";
+  rig.expect(packed, "fetch", "the response varies with Accept-Encoding, too (8f.3)");
+  rig.answer(std::nullopt);
+  rig.expect({.target = "/top"}, "fetch", "this request names no language (8f.3)");
 }
 
 /// Two responses are kept for one target, and the change concerns both.
@@ -204,6 +236,31 @@ void expect_a_change_in_all_languages() {
     rig.expect(request_in(language), "fetch", "/top has changed in all languages (8f.4)");
     rig.answer(std::nullopt);
   }
+}
+
+/// The fetch from before a change ends while a later one is in flight. Both have a client that
+/// waits.
+void expect_nobody_to_be_forgotten() {
+  Rig rig;
+  rig.ask({.target = "/topic"});
+  rig.answer(page("topic"));
+  rig.ask({.target = "/top"});
+  const std::uint64_t early = rig.latest;
+  rig.ask({.target = "/top"});
+  const std::vector<std::uint64_t> waiting = {rig.caller};
+  rig.cache().invalidate("/top");
+  rig.expect({.target = "/topic"}, "topic", "only /top has changed (8f.4)");
+  rig.expect({.target = "/top"}, "fetch", "/top has changed (8f.4)");
+  rig.expect({.target = "/top"}, "wait", "a fetch has begun after the change (8f.1)");
+  const Fetched old = rig.cache().fetched(early, page("old"), rig.now);
+  const bool is_told = old.respond == waiting || old.ask_again == waiting;
+  require(old.respond.empty() || old.respond == waiting,
+          "a client that has asked after the change gets the old response (8f.4)");
+  rig.expect({.target = "/top"}, "wait", "the fetch after the change is still in flight (8f.1)");
+  const Fetched next = rig.answer(page("new"));
+  require(
+      next.respond.size() + next.ask_again.size() == (is_told ? 2 : 3),
+      "three clients have waited for /top, so each must get a response or ask again, once (8f.1)");
 }
 
 GRADED_TEST(Cache, NothingOldAfterAChange, 2,
@@ -227,13 +284,18 @@ GRADED_TEST(Cache, NothingOldAfterAChange, 2,
   other.answer(page("old"));
   other.expect({.target = "/top"}, "fetch", "the only response is older than the change (8f.4)");
   expect_a_change_in_all_languages();
+  expect_nobody_to_be_forgotten();
+}
+
+std::string long_target(int number) {
+  return fmt::format("/{}?{}", number, std::string(8'000, 't'));
 }
 
 /// Asks for all targets, and adds up what is kept.
 void expect_to_fit(Rig& rig) {
   std::size_t bytes = 0;
   for (int i = 0; i < 300; ++i) {
-    const std::string target = "/" + std::to_string(i);
+    const std::string target = long_target(i);
     const std::string body = rig.ask({.target = target});
     if (body.starts_with('x')) bytes += target.size() + body.size() + 5'000;
   }
@@ -241,10 +303,26 @@ void expect_to_fit(Rig& rig) {
           "the responses that are kept have {} bytes; max_bytes is 100,000 (8f.5)", bytes);
 }
 
+/// Responses that have grown old or changed leave their room to others.
+void expect_room_to_return() {
+  Rig rig({.max_bytes = 100'000});
+  const std::string body(30'000, 'x');
+  for (int i = 0; i < 40; ++i) {
+    rig.expect({.target = "/top"}, "fetch", "the last response is gone (8f.2, 8f.4)");
+    rig.answer(page(body));
+    rig.expect({.target = "/top"}, body, "the cache must make room for a new response (8f.5)");
+    if (i % 2 == 0) {
+      rig.cache().invalidate("/top");
+    } else {
+      rig.now += 61s;
+    }
+  }
+}
+
 GRADED_TEST(Cache, BytesAreLimited, 1, "all responses together have at most max_bytes (8f.5)") {
   Rig rig({.max_bytes = 100'000});
   for (int i = 0; i < 300; ++i) {
-    const std::string target = "/" + std::to_string(i);
+    const std::string target = long_target(i);
     rig.ask({.target = target});
     const std::string body(i % 3 == 0 ? 20'000 : 500, 'x');
     rig.answer(with_header(page(body), "large", std::string(5'000, 'x')));
@@ -263,6 +341,7 @@ GRADED_TEST(Cache, BytesAreLimited, 1, "all responses together have at most max_
   require(rig.cache().size() <= 100'000, "a response of 200,000 bytes must not be kept (8f.5)");
   require(rig.cache().size() >= 25'000,
           "a response that is too large by itself must displace no others (8f.5)");
+  expect_room_to_return();
 }
 
 }  // namespace

@@ -28,6 +28,38 @@ void expect_times_in_any_order() {
           admitted);
 }
 
+int admitted_of(AnyRateLimiter& limiter, std::uint64_t requests, Clock::time_point now) {
+  int admitted = 0;
+  for (std::uint64_t i = 0; i < requests; ++i) admitted += limiter.admits("a", now);
+  return admitted;
+}
+
+/// A client uses a part of its full bucket, rests, and then wants everything. Others ask meanwhile,
+/// so that a limiter has reasons to tidy up.
+void expect_buckets_to_be_remembered() {
+  Random random(grading::seed(), "rests");
+  for (const RateConfig config : {RateConfig{20, 10}, RateConfig{50, 300}, RateConfig{150, 1}}) {
+    const auto limiter = make_rate_limiter(config);
+    const std::uint64_t fill_ms = 1'000 * config.burst / config.per_second;
+    Clock::time_point now = Clock::time_point(1h);
+    for (int round = 0; round < 100; ++round) {
+      now += 1h;
+      limiter->admits("b", now);
+      now += random.below(fill_ms) * 1ms;
+      int admitted = admitted_of(*limiter, 1 + random.below(config.burst), now);
+      const std::uint64_t rest_ms = random.below(fill_ms);
+      now += rest_ms * 1ms;
+      for (int i = 0; i < (round == 0 ? 2'000 : 1); ++i) limiter->admits(std::to_string(i), now);
+      admitted += admitted_of(*limiter, config.burst, now);
+      const double most = config.burst + static_cast<double>(config.per_second * rest_ms) / 1'000;
+      require(admitted <= most + 1e-3,
+              "a client asks, rests for {} ms, and asks again; with a burst of {} and {} per "
+              "second it may have {:.1f} requests, but {} are admitted (8f.6)",
+              rest_ms, config.burst, config.per_second, most, admitted);
+    }
+  }
+}
+
 GRADED_TEST(RateLimit, NeverMoreThanTheBucketHolds, 1,
             "in any time t, a client has at most burst + per_second * t requests (8f.6)") {
   const RateConfig config{.burst = 20, .per_second = 10};
@@ -50,6 +82,7 @@ GRADED_TEST(RateLimit, NeverMoreThanTheBucketHolds, 1,
     }
   }
   expect_times_in_any_order();
+  expect_buckets_to_be_remembered();
 }
 
 GRADED_TEST(
@@ -65,8 +98,7 @@ GRADED_TEST(
             "a client asks every {} us for 20 s; about 205 requests must pass, but {} do (8f.6)",
             pause / 1us, admitted);
     now += 1h;
-    int burst = 0;
-    for (int i = 0; i < 100; ++i) burst += limiter->admits("a", now);
+    const int burst = admitted_of(*limiter, 100, now);
     require(burst == 5, "after an hour of rest, 5 requests at once must pass, but {} do (8f.6)",
             burst);
     require(limiter->admits("b", now), "another client has requests of its own (8f.6)");

@@ -88,19 +88,24 @@ class Databases {
   std::unique_ptr<AnyMonitor> monitor_;
 };
 
-GRADED_TEST(Monitor, OnePrimaryAtATime, 2,
-            "two servers never have a lease at the same time, whatever stops and returns (8g.5)") {
-  Databases databases;
+void stop_and_return(const MonitorConfig& config) {
+  Databases databases(config);
   Random random(grading::seed(), "faults");
   for (int i = 0; i < 2'000; ++i) {
     auto server = databases.is_up.begin();
-    std::advance(server, random.below(3));
+    std::advance(server, random.below(config.servers.size()));
     server->second = !server->second || random.below(3) == 0;
     databases.run(random.below(5'000) * 1ms);
   }
   require(databases.changes >= 20,
           "servers stopped and returned for an hour, but the primary changed only {} times (8g.6)",
           databases.changes);
+}
+
+GRADED_TEST(Monitor, OnePrimaryAtATime, 2,
+            "two servers never have a lease at the same time, whatever stops and returns (8g.5)") {
+  stop_and_return({.servers = {5, 2, 9}});
+  stop_and_return({.servers = {5, 2, 9, 7, 1}, .patience = 1s, .max_clock_error = 700ms});
 }
 
 GRADED_TEST(Monitor, OnlyAfterLongSilence, 2,
@@ -110,10 +115,11 @@ GRADED_TEST(Monitor, OnlyAfterLongSilence, 2,
   databases.expect_primary(NodeId(5), "server 5 is the first primary (8g.6)");
   for (int i = 0; i < 20; ++i) {  // a lossy link
     databases.is_up[5] = false;
-    databases.run(2s);
+    databases.run(2700ms);
     databases.is_up[5] = true;
     databases.run(1s);
-    databases.expect_primary(NodeId(5), "server 5 was silent for 2 s, and patience is 3 s (8g.6)");
+    databases.expect_primary(NodeId(5),
+                             "server 5 was silent for 2.7 s, and patience is 3 s (8g.6)");
   }
   databases.is_up[5] = false;
   databases.run(10s);
@@ -130,6 +136,11 @@ GRADED_TEST(Monitor, OnlyAfterLongSilence, 2,
   young.is_up[5] = true;
   young.run(10s);
   young.expect_primary(NodeId(5), "server 5 was silent for the first second only (8g.6)");
+  Databases headless;
+  headless.is_up[5] = false;
+  headless.run(10s);
+  require(headless.primary() && headless.primary() != NodeId(5),
+          "server 5 was never heard in 10 s, so another server must have a lease (8g.6)");
 }
 
 /// The new primary uses the numbers of lost writes again.
@@ -150,6 +161,26 @@ void expect_lost_writes_not_to_count() {
   databases.position[2] = 104;
   databases.run(1s);
   databases.expect_acknowledged(104);
+}
+
+/// Of five servers, some join late, and two stay down.
+void expect_silent_servers_to_count() {
+  Databases five({.servers = {5, 2, 9, 7, 1}});
+  five.position = {{5, 50}, {2, 0}, {9, 0}, {7, 40}, {1, 0}};
+  five.is_up[2] = five.is_up[9] = five.is_up[1] = false;
+  five.run(1s);
+  five.expect_acknowledged(0);
+  five.position = {{5, 50}, {2, 10}, {9, 20}, {7, 40}, {1, 30}};
+  five.is_up[2] = five.is_up[9] = five.is_up[1] = true;
+  five.run(10s);
+  five.is_up[7] = false;
+  five.run(10s);
+  five.expect_acknowledged(30);
+  five.is_up[5] = false;
+  five.run(15s);
+  five.expect_primary(
+      NodeId(1),
+      "servers 5 and 7 have stopped, and server 1 has the most writes of the others (8g.7)");
 }
 
 GRADED_TEST(Monitor, NoAcknowledgedWriteIsLost, 2,
@@ -183,6 +214,7 @@ GRADED_TEST(Monitor, NoAcknowledgedWriteIsLost, 2,
   four.run(30s);
   four.expect_primary(std::nullopt, "only 2 of 4 servers are heard, which is no majority (8g.7)");
   expect_lost_writes_not_to_count();
+  expect_silent_servers_to_count();
 }
 
 }  // namespace

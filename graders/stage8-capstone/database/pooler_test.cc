@@ -60,6 +60,11 @@ GRADED_TEST(Pooler, ManySessionsAndFewConnections, 2,
   const auto pooler = make_pooler(connections);
   Random random(grading::seed(), "sessions");
   for (int round = 0; round < 20; ++round) serve_all(*pooler, random);
+  const auto small = make_pooler(1);
+  require(small->want(0) && !small->want(7),
+          "there is one connection, so the first session must get it, and the second one must wait "
+          "(8g.8)");
+  leave(*small, 0, 7);
 }
 
 }  // namespace

@@ -83,10 +83,32 @@ GRADED_TEST(Router, SessionsReadTheirWrites, 2,
   expect_fresh({8, 21}, "server 21 has 101 writes, and an old report arrives late");
   router->written(7, 50);  // was sent earlier, too
   expect_fresh({8, 21}, "an older write is acknowledged last");
+  router->written(9, 60);
+  router->set_roles({.primary = 8, .replicas = {3, 21, 5}, .epoch = 4});
+  expect_fresh({8, 21}, "server 5 is new and has not reported, and another session has written");
   router->reported(8, 103);
   router->set_roles({.primary = 21, .replicas = {3, 8}, .epoch = 5});
+  router->reported(3, 100);
+  expect_fresh({8, 21}, "there is a new primary, and server 3 still has 100 writes");
   router->written(7, 102);
   expect_fresh({21}, "server 8 has lost its numbers 102 and 103, which are used again");
+}
+
+/// Several transactions are open while another replica joins.
+void expect_transactions_side_by_side() {
+  const auto router = make_router(roles);
+  std::map<SessionId, std::optional<NodeId>> servers;
+  for (SessionId session = 1; session < 20; ++session) {
+    servers[session] =
+        router->route(session, session % 3 == 0 ? Statement::begin : Statement::begin_read_only);
+  }
+  router->set_roles({.primary = 8, .replicas = {5, 21, 3}, .epoch = 4});
+  for (const auto& [session, server] : servers) {
+    for (const Statement statement : {Statement::read, Statement::end}) {
+      expect_route(*router, session, statement, server, "a transaction has one server (8g.3)");
+    }
+    expect_route(*router, session, Statement::write, NodeId(8), "the transaction has ended (8g.1)");
+  }
 }
 
 GRADED_TEST(
@@ -108,6 +130,24 @@ GRADED_TEST(
     expect_route(*router, session, Statement::write, NodeId(8),
                  "the session has left, and another one with its number begins (8g.3)");
   }
+  expect_transactions_side_by_side();
+}
+
+/// Transactions of both kinds are open while server 3 becomes the primary, and then this one.
+void expect_all_transactions_to_be_lost(NodeId primary) {
+  const auto router = make_router(roles);
+  for (SessionId session = 1; session <= 4; ++session) {
+    router->route(session, session % 2 == 0 ? Statement::begin : Statement::begin_read_only);
+  }
+  router->set_roles({.primary = 3, .replicas = {8, 21}, .epoch = 5});
+  router->set_roles({.primary = primary, .replicas = {3}, .epoch = 6});
+  for (SessionId session = 1; session <= 4; ++session) {
+    expect_route(*router, session, session <= 2 ? Statement::end : Statement::read, std::nullopt,
+                 "the transaction began in an earlier epoch (8g.4)");
+    for (const Statement statement : {Statement::begin, Statement::write, Statement::end}) {
+      expect_route(*router, session, statement, primary, "the session begins anew (8g.4)");
+    }
+  }
 }
 
 GRADED_TEST(
@@ -122,6 +162,8 @@ GRADED_TEST(
   expect_route(*router, 1, Statement::write, std::nullopt,
                "the transaction began at a server that is no longer the primary (8g.4)");
   expect_route(*router, 1, Statement::write, NodeId(21), "the session begins anew (8g.4)");
+  expect_all_transactions_to_be_lost(21);
+  expect_all_transactions_to_be_lost(8);
 }
 
 }  // namespace

@@ -78,6 +78,17 @@ GRADED_TEST(Breaker, OpensWhenManyRequestsFail, 2,
   Rig strict({.min_requests = 1, .failure_percent = 100});
   strict.run("-");
   strict.expect_admitted(0, "one request has failed, and min_requests is 1 (8b.5)");
+  Rig nearly;
+  nearly.run("++++++----");
+  nearly.expect_admitted(100, "4 of 10 requests have failed, and failure_percent is 50 (8b.5)");
+  nearly.run(std::string(45, '+') + std::string(46, '-'));
+  nearly.expect_admitted(100, "50 of 101 requests have failed, and failure_percent is 50 (8b.5)");
+  nearly.run("-");
+  nearly.expect_admitted(0, "51 of 102 requests have failed (8b.5)");
+  Rig early;
+  early.run("-----+++++");
+  early.expect_admitted(0,
+                        "half of 10 requests have failed, although the last ones have not (8b.5)");
 }
 
 GRADED_TEST(Breaker, OldResultsDoNotCount, 1, "results older than the window do not count (8b.5)") {
@@ -93,6 +104,14 @@ GRADED_TEST(Breaker, OldResultsDoNotCount, 1, "results older than the window do 
   other.now += 3s;
   other.run("-----");
   other.expect_admitted(0, "10 requests have failed within 3 s (8b.5)");
+  Rig patient({.window = 100s});
+  patient.run(std::string(50, '+'));
+  patient.now += 30s;
+  patient.run("-----");
+  patient.now += 85s;
+  patient.run("-----");
+  patient.expect_admitted(0,
+                          "the window has 100 s, and all 10 requests within it have failed (8b.5)");
 }
 
 GRADED_TEST(Breaker, ClientsMakeErrors, 1, "errors of clients say nothing about the host (8b.5)") {
@@ -100,6 +119,10 @@ GRADED_TEST(Breaker, ClientsMakeErrors, 1, "errors of clients say nothing about 
   rig.run(std::string(200, '4'));
   rig.run("-----");
   rig.expect_admitted(100, "200 requests were wrong and 5 have failed (8b.5)");
+  rig.run("44444----");
+  rig.expect_admitted(100, "9 requests have failed, and all others were wrong (8b.5)");
+  rig.run("-");
+  rig.expect_admitted(0, "10 requests have failed, and all others were wrong (8b.5)");
   Rig trial;
   trial.run("----------");
   trial.now += 6s;
@@ -107,6 +130,28 @@ GRADED_TEST(Breaker, ClientsMakeErrors, 1, "errors of clients say nothing about 
     for (const Ticket ticket : trial.admit_100()) trial.finish(ticket, '4');
   }
   trial.expect_admitted(2, "all trial requests were wrong, so the host must be tried again (8b.6)");
+}
+
+/// Clients ask all the time. The breaker opens three times: twice after a failed trial.
+void expect_whole_open_times() {
+  Rig rig({.open_time = 20s, .trial_requests = 1});
+  rig.run("----------");
+  for (const char result : {'-', '-', '+'}) {
+    for (int second = 0; second < 20; ++second, rig.now += 1s) {
+      rig.expect_admitted(0,
+                          "open_time is 20 s, and less has passed since the last failure (8b.6)");
+    }
+    rig.now += 1s;
+    const std::vector<Ticket> trials = rig.admit_100();
+    require(trials.size() == 1,
+            "the breaker has refused requests for all of open_time; now 1 of 100 must be admitted "
+            "as a trial, but {} are (8b.6)",
+            trials.size());
+    rig.now += 3s;
+    rig.finish(trials[0], result);
+  }
+  rig.run("----------");
+  rig.expect_admitted(0, "10 requests have failed since the breaker closed (8b.5)");
 }
 
 GRADED_TEST(Breaker, AFewTrials, 2,
@@ -126,15 +171,16 @@ GRADED_TEST(Breaker, AFewTrials, 2,
   trials = rig.admit_100();
   require(trials.size() == 3, "after another open_time, there must be another trial (8b.6)");
   rig.finish(late, '-');
-  rig.finish(trials.back(), '+');
-  trials.pop_back();
+  rig.finish(trials[0], '+');
+  rig.finish(trials[1], '+');
   rig.expect_admitted(0,
                       "a request of the first trial has failed late, which changes nothing, and "
-                      "two of the second one are still in flight (8b.7)");
-  for (const Ticket ticket : trials) rig.finish(ticket, '+');
+                      "one of the second one is still in flight (8b.7)");
+  rig.finish(trials[2], '+');
   rig.expect_admitted(100, "all trial requests have succeeded, so the breaker is closed (8b.6)");
   rig.run("---------");
   rig.expect_admitted(100, "9 requests have failed since the breaker closed (8b.6)");
+  expect_whole_open_times();
 }
 
 GRADED_TEST(Breaker, ResultsOfEarlierTimes, 1,
@@ -144,14 +190,18 @@ GRADED_TEST(Breaker, ResultsOfEarlierTimes, 1,
   rig.run("----------");
   for (std::size_t i = 0; i < 30; ++i) rig.finish(slow[i], '+');
   rig.expect_admitted(0, "requests from before have succeeded, but the breaker is open (8b.7)");
-  rig.now += 6s;
+  rig.now += 4s;
+  rig.finish(slow[30], '-');
+  rig.now += 2s;
   const std::vector<Ticket> trials = rig.admit_100();
-  for (std::size_t i = 30; i < 60; ++i) rig.finish(slow[i], '+');
+  require(!trials.empty(), "open_time is over, and a late result must not begin it again (8b.7)");
+  for (std::size_t i = 31; i < 60; ++i) rig.finish(slow[i], '+');
   require(rig.admit_100().empty(),
           "the trial requests are still in flight; results from before must not close the breaker "
           "(8b.7)");
-  for (std::size_t i = 60; i < 100; ++i) rig.finish(slow[i], '-');
+  for (std::size_t i = 60; i < 80; ++i) rig.finish(slow[i], '-');
   for (const Ticket ticket : trials) rig.finish(ticket, '+');
+  for (std::size_t i = 80; i < 100; ++i) rig.finish(slow[i], '-');
   rig.expect_admitted(100, "the trial has succeeded, and only older requests have failed (8b.7)");
   rig.run("-");
   rig.expect_admitted(100, "one request has failed since the breaker closed (8b.6)");

@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <chrono>
+#include <iterator>
 #include <string>
+#include <vector>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/require.h"
@@ -51,7 +53,14 @@ class Tier {
   void renew(const std::vector<std::size_t>& without_weight = {}) {
     std::vector<Host> hosts = hosts_;
     for (const std::size_t host : without_weight) hosts[host].weight = 0;
+    std::ranges::reverse(hosts);  // their order means nothing
     health_->set_hosts(hosts);
+  }
+
+  /// Only the first hosts stay in the list.
+  void shrink(std::size_t count) {
+    hosts_.resize(count);
+    renew();
   }
 
   void expect_up(std::size_t host, bool is_up, const std::string& why) const {
@@ -84,7 +93,7 @@ GRADED_TEST(
   tier.expect_up(1, true, "nothing has failed");
   tier.check(1, "---");
   tier.renew();
-  tier.expect_up(1, false, "three checks have failed, and then an equal list was set");
+  tier.expect_up(1, false, "three checks have failed, and then the same hosts were set again");
   tier.check(1, "++");
 
   for (int i = 0; i < 2; ++i) tier.health().responded(tier.id(2), Outcome::failure, tier.now);
@@ -104,6 +113,52 @@ GRADED_TEST(
   tier.expect_up(2, true, "two checks have passed since");
   tier.check(2, "++");
   tier.expect_up(2, true, "four checks have passed since");
+  tier.check(4, "--");
+  tier.health().responded(tier.id(4), Outcome::success, tier.now);
+  tier.renew();
+  tier.check(4, "-");
+  tier.expect_up(4, false, "three checks in a row have failed, whatever happened between them");
+  for (int i = 0; i < 9; ++i) tier.health().responded(tier.id(4), Outcome::success, tier.now);
+  tier.expect_up(4, false, "its last requests have succeeded, but no check has passed");
+  tier.check(4, "++--");
+  tier.expect_up(4, true, "only two checks have failed since the host came back");
+}
+
+/// The numbers of this host are lower than those of another one.
+void expect_late_passes_not_to_count() {
+  Tier tier({.fall = 2, .rise = 2, .slow_start = 0s});
+  AnyHealth& health = tier.health();
+  health.checked(tier.id(0), 100, true, tier.now);
+  health.checked(tier.id(1), 5, false, tier.now);
+  health.checked(tier.id(1), 1, true, tier.now);
+  health.checked(tier.id(1), 6, false, tier.now);
+  require(tier.percent(1) == 0,
+          "checks 5 and 6 have failed, and between them it turns out that check 1 has passed; the "
+          "host must get no requests (8b.2)");
+  tier.renew();
+  for (const std::uint64_t number : {2, 3, 4}) health.checked(tier.id(1), number, true, tier.now);
+  require(tier.percent(1) == 0,
+          "checks 5 and 6 have failed; then the results of checks 2 to 4 arrive, which have "
+          "passed. They are older and must not bring the host back (8b.2)");
+}
+
+void expect_unknown_hosts_not_to_count() {
+  const auto health = make_health({.fall = 1, .min_healthy_percent = 0, .slow_start = 0s});
+  std::uint64_t number = 0;
+  for (const std::vector<Host>& hosts :
+       {std::vector<Host>(), {{.id = 3}}, {{.id = 3}, {.id = 9}}}) {
+    health->set_hosts(hosts);
+    grading::tell(fmt::format(
+        "the list has {} hosts; a check and a request fail at host 5, which is not in it",
+        hosts.size()));
+    health->checked(5, ++number, false, start);
+    health->responded(5, Outcome::failure, start);
+    const auto full = std::ranges::count(health->usable(start), 100U, &Host::weight);
+    require(full == std::ssize(hosts),
+            "only a host that is not in the list has failed, so all {} hosts of the list must get "
+            "requests, but {} do (8b.2)",
+            hosts.size(), full);
+  }
 }
 
 GRADED_TEST(Health, LateResults, 1,
@@ -126,6 +181,23 @@ GRADED_TEST(Health, LateResults, 1,
   health.responded(tier.id(0), Outcome::success, tier.now);
   require(tier.percent(0) == 0,
           "the host has left the list, and late results must not bring it back (8b.2)");
+  expect_late_passes_not_to_count();
+  expect_unknown_hosts_not_to_count();
+}
+
+/// The share is that of the present list, and it is not rounded.
+void expect_a_smaller_tier_to_work() {
+  Tier tier({.fall = 1, .rise = 1, .min_healthy_percent = 50, .slow_start = 10s});
+  for (const std::size_t host : {0, 5, 6, 7, 8, 9}) tier.check(host, "-");
+  tier.shrink(3);
+  require(tier.usable() == 2,
+          "3 hosts are left, and 2 of them are healthy; these must get requests, but {} do (8b.3)",
+          tier.usable());
+  tier.check(1, "-+");
+  tier.check(2, "-");
+  require(tier.usable() == 3 && tier.percent(1) == 100,
+          "only 1 of 3 hosts is healthy, so all must have their full weights, even one that has "
+          "just come back (8b.3)");
 }
 
 GRADED_TEST(Health, SomebodyMustWork, 2,
@@ -150,6 +222,7 @@ GRADED_TEST(Health, SomebodyMustWork, 2,
   for (std::size_t host = 5; host < 9; ++host) tier.check(host, "+");
   require(tier.usable() == 5,
           "5 of 10 hosts are healthy again, so only these must get requests (8b.3)");
+  expect_a_smaller_tier_to_work();
 }
 
 GRADED_TEST(
@@ -170,6 +243,9 @@ GRADED_TEST(
   tier.now += 5s;
   tier.check(0, "+");
   expect(0s, 1, 35);
+  expect(5s, 25, 75);
+  tier.check(0, "+");
+  tier.renew();
   expect(5s, 25, 75);
   expect(10s, 100, 100);
   tier.check(0, "+");

@@ -74,6 +74,11 @@ GRADED_TEST(Histogram, PercentilesOfAllServers, 2,
           "three requests took 1, 10 and 100 ms, and 3 * 50 / 100 is 2, rounded up; so percentile "
           "50 is 10,000 us, but the histogram says {} us (8i.2)",
           middle / 1us);
+  for (int i = 0; i < 4; ++i) few->add(1s);
+  few->merge(*make_histogram());
+  require(few->count() == 7 && few->percentile(50) >= 1s,
+          "four more requests took 1 s, and an empty histogram was merged; so there must be 7, and "
+          "percentile 50 is 1 s (8i.1, 8i.2)");
 }
 
 GRADED_TEST(
@@ -114,11 +119,17 @@ GRADED_TEST(
        {std::string(), "00-" + trace + "-b7ad6b7169203331", "ff-" + trace + "-b7ad6b7169203331-01",
         "00-" + std::string(32, '0') + "-b7ad6b7169203331-01",
         "00-" + trace + "-0000000000000000-01", "00-" + trace + "-B7AD6B7169203331-01",
-        "00-" + trace + "-b7ad6b7169203331-0x", "00-" + trace + "-b7ad6b7169203331-01-new"}) {
+        "00-" + trace + "-b7ad6b7169203331-0x", "00-" + trace + "-b7ad6b7169203331-01-new",
+        "0x-" + trace + "-b7ad6b7169203331-01", "00-" + trace + "_b7ad6b7169203331-01",
+        "cc-" + trace + "-b7ad6b7169203331-011",
+        "00-0AF" + trace.substr(3) + "-b7ad6b7169203331-01"}) {
     const Span span = call_begin_span(wrong, 1);
     require(span.trace_id != trace && is_id(span.trace_id, 32) && span.parent_id.empty(),
             "\"{}\" is no valid traceparent, so it must begin a new trace (8i.3)", wrong);
   }
+  const Span next = call_begin_span(std::nullopt, mix(8));
+  require(next.trace_id != first.trace_id,
+          "two requests without a traceparent must begin two traces (8i.3)");
 }
 
 }  // namespace

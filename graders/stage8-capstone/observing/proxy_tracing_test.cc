@@ -42,6 +42,9 @@ std::vector<Attempt> two_attempts(const std::string& lines) {
           attempts.size());
   EXPECT_EQ(attempts[0].outcome, Outcome::failure) << "an upstream has closed (8i.4)";
   EXPECT_EQ(attempts[1].outcome, Outcome::success) << "an upstream has answered (8i.4)";
+  require(attempts[0].host == lost.upstream->address.host.id &&
+              attempts[1].host == served.upstream->address.host.id,
+          "each attempt must name the upstream that it has asked (8i.4)");
   for (const Attempt& attempt : attempts) {
     const std::string sent = span_of(attempt.outcome == Outcome::failure ? lost : served);
     const std::string own = call_traceparent(attempt.span);

@@ -56,6 +56,29 @@ void expect_another_algorithm() {
       "set_upstreams() has chosen least_connections, so requests must go to the idle upstream");
 }
 
+/// Both hosts stay in the list, but one loses its weight, and one gets another address.
+void expect_hosts_to_change() {
+  ScriptedUpstream left("the left upstream");
+  ScriptedUpstream right("the right upstream");
+  ScriptedUpstream drained("the left upstream without weight");
+  ScriptedUpstream moved("the right upstream at its new address");
+  drained.address = left.address;
+  drained.address.host.weight = 0;
+  moved.address.host = right.address.host;
+  ProxyRemote remote;
+  ProxyProcess proxy(remote.start({&left, &right}, {&drained, &moved}), {&left, &right, &moved});
+  Wire client(proxy);
+  expect_turns(proxy, client, {&left, &right}, "two upstreams are usable");
+  remote.change(proxy);
+  expect_turns(proxy, client, {&moved},
+               "one host has lost its weight, and the other one has moved");
+  for (int second = 0; second < 3; ++second) {
+    proxy.advance(1s);
+    proxy.expect_no_request("no client has sent a request");
+  }
+  require(moved.checks > 0, "the proxy must ask a new upstream for /health, too (8d.8)");
+}
+
 GRADED_TEST(Proxy, UpstreamsComeAndGo, 1,
             "requests in progress go on when their upstream has to leave (8d.8)") {
   ScriptedUpstream old("the old upstream");
@@ -76,9 +99,11 @@ GRADED_TEST(Proxy, UpstreamsComeAndGo, 1,
           old.open());
   proxy.stop();
   expect_another_algorithm();
+  expect_hosts_to_change();
 }
 
-/// Sends a request that ends in each of the ways in which it can fail.
+/// Sends a request that ends in each of the ways in which it can fail. Only two of them are
+/// failures of the upstream, which is one too few to take it out.
 void fail_in_every_way(ProxyProcess& proxy, ProxyRemote& remote) {
   const std::string idle = remote.state(proxy);
   Wire client(proxy, {.name = "a client whose upstream closes"});
@@ -102,7 +127,9 @@ void fail_in_every_way(ProxyProcess& proxy, ProxyRemote& remote) {
   proxy.ask(patient, "/slow");
   proxy.advance(31s);
   expect_response(patient, 504);
-  expect_state(proxy, remote, idle, "the deadline of the only request has passed");
+  expect_state(proxy, remote, idle,
+               "no request is left, and the upstream has failed only two; the others have lost "
+               "their clients");
 }
 
 /// Upstreams are asked for /health. One says that it is not well, and one says nothing.
@@ -136,12 +163,37 @@ void expect_checks() {
                "the ill upstream passes its checks again, so two are usable");
 }
 
+/// A client that leaves between two failures is no success either.
+void expect_clients_that_leave_not_to_count() {
+  ScriptedUpstream upstream("the upstream");
+  ProxyProcess proxy({&upstream}, {.health = {.fall = 2, .min_healthy_percent = 0},
+                                   .retries = {.max_attempts = 1},
+                                   .check_interval = 1h});
+  const auto fail_once = [&] {
+    Wire client(proxy, {.name = "a client whose upstream closes"});
+    proxy.ask(client, "/closed").close();
+    expect_response(client, 502);
+  };
+  fail_once();
+  Wire hasty(proxy, {.name = "a client that leaves"});
+  proxy.ask(hasty, "/left");
+  hasty.reset();
+  proxy.advance(1s);
+  fail_once();
+  Wire last(proxy, {.name = "the last client"});
+  proxy.settle();
+  last.send(get("/last"));
+  proxy.expect_no_request(
+      "the upstream has failed twice in a row, so it must get no request (8d.8)");
+  expect_response(last, 503);
+}
+
 GRADED_TEST(Proxy, UpstreamsAreKnown, 1,
             "the proxy says which upstreams get requests, and how many they have (8d.8)") {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
   const ProxyConfig config{.algorithm = Algorithm::least_connections,
-                           .health = {.fall = 4, .min_healthy_percent = 0},
+                           .health = {.fall = 3, .min_healthy_percent = 0},
                            .retries = {.max_attempts = 1},
                            .check_interval = 1h};
   ProxyRemote remote;
@@ -172,6 +224,7 @@ GRADED_TEST(Proxy, UpstreamsAreKnown, 1,
       proxy, remote, state("not usable", 0),
       "the left upstream has failed 4 requests, and the other errors are those of clients");
   expect_checks();
+  expect_clients_that_leave_not_to_count();
 }
 
 }  // namespace

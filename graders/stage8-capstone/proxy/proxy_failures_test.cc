@@ -72,13 +72,26 @@ void expect_refused_orders_to_move_on() {
   }
 }
 
-/// After 100 responses within 20 ms, an attempt that takes longer is slow.
+/// Lets a request become slow. Returns its first attempt.
+Request ask_slowly(ProxyProcess& proxy, Wire& client) {
+  const Request slow = proxy.ask(client, "/slow");
+  proxy.advance(10ms);
+  proxy.expect_no_request(
+      "an attempt has taken 10 ms, and 20 ms are usual, so no other one must begin (8c.6)");
+  proxy.advance(100ms);  // now it is slow,
+  proxy.advance(100ms);  // and retry() may ask for a delay
+  return slow;
+}
+
+/// After 100 responses within 20 ms, an attempt that takes longer is slow. The budget is enough for
+/// two hedged requests.
 void expect_slow_attempts_to_be_hedged() {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
-  ProxyProcess proxy(
-      {&left, &right},
-      {.health = {.fall = 1}, .retries = {.hedge_percentile = 95}, .check_interval = 1h});
+  ProxyProcess proxy({&left, &right},
+                     {.health = {.fall = 1},
+                      .retries = {.budget_percent = 0, .min_budget = 2, .hedge_percentile = 95},
+                      .check_interval = 1h});
   std::vector<Wire> clients;
   for (int i = 0; i < 120; ++i) clients.emplace_back(proxy);
   for (Wire& client : clients) client.send(get("/usual"));
@@ -86,31 +99,33 @@ void expect_slow_attempts_to_be_hedged() {
   for (const Request& request : proxy.requests()) request.reply("done");
   for (Wire& client : clients) expect_response(client, 200);
 
-  const Request slow = proxy.ask(clients[0], "/slow");
-  proxy.advance(10ms);
-  proxy.expect_no_request(
-      "an attempt has taken 10 ms, and 20 ms are usual, so no other one must begin (8c.6)");
-  proxy.advance(100ms);  // now it is slow,
-  proxy.advance(100ms);  // and retry() may ask for a delay
-  const Request hedge = proxy.expect_request("/slow");
-  require(hedge.upstream != slow.upstream, "the second attempt must go to another upstream (8d.9)");
-  expect_reply(hedge, clients[0], "quick");
-  proxy.settle();
-  require(slow.has_ended(), "the client has its response, so the slow attempt must end (8d.9)");
-
   clients[1].send(post("/order"));
   const Request order = proxy.expect_request("/order");
-  proxy.advance(1s);
+  for (int i = 0; i < 2; ++i) proxy.advance(100ms);
   proxy.expect_no_request("a POST is not idempotent, so it must not be sent twice (8c.1)");
   expect_reply(order, clients[1]);
 
-  const auto is_next = [&] {
-    return proxy.expect_served(clients[2], "/next").upstream == slow.upstream;
-  };
-  require(is_next() || is_next(),
-          "{} gets no requests any more, as if it had failed; but it was only slower than another "
-          "attempt (8d.8)",
-          slow.upstream->name());
+  for (const bool hedge_wins : {true, false}) {
+    const Request slow = ask_slowly(proxy, clients[0]);
+    const Request hedge = proxy.expect_request("/slow");
+    require(hedge.upstream != slow.upstream,
+            "the second attempt must go to another upstream (8d.9)");
+    const Request& loser = hedge_wins ? slow : hedge;
+    expect_reply(hedge_wins ? hedge : slow, clients[0], "first");
+    proxy.settle();
+    require(loser.has_ended(), "the client has its response, so the other attempt must end (8d.9)");
+    const auto is_next = [&] {
+      return proxy.expect_served(clients[2], "/next").upstream == loser.upstream;
+    };
+    require(is_next() || is_next(),
+            "{} gets no requests any more, as if it had failed; but it was only slower than "
+            "another attempt (8d.8)",
+            loser.upstream->name());
+  }
+  const Request last = ask_slowly(proxy, clients[0]);
+  proxy.expect_no_request(
+      "two hedged requests have used up the budget, so this one must not be hedged (8c.6)");
+  expect_reply(last, clients[0]);
 }
 
 GRADED_TEST(Proxy, AnotherUpstreamHelps, 1,

@@ -168,8 +168,10 @@ GRADED_TEST(Proxy, BodiesFlow, 1,
   Wire reader(proxy, {.name = "a client that does not read", .receive_buffer = 32 << 10});
   const Request download = proxy.ask(reader, "/download");
   download.send(fmt::format("HTTP/1.1 200 OK\r\nContent-Length: {}\r\n\r\n", size));
-  require(send_until_full(proxy, download, size) < size,
-          "the proxy takes a whole download that its client does not read (8d.6)");
+  const std::size_t taken = send_until_full(proxy, download, size);
+  require(taken < size, "the proxy takes a whole download that its client does not read (8d.6)");
+  reader.receive_until("\r\n\r\n");
+  reader.receive(taken);  // the download goes on when its client reads
 }
 
 }  // namespace

@@ -35,13 +35,15 @@ void expect_headers_of_one_connection_to_stop(ProxyProcess& proxy) {
   const Request back = proxy.ask(client, "/back");
   back.send(
       "HTTP/1.1 200 OK\r\nConnection: X-Hop\r\nX-Hop: for the proxy\r\n"
+      "Keep-Alive: for the proxy\r\n"
       "Set-Cookie: one=1\r\nSet-Cookie: two=2\r\nContent-Length: 0\r\n\r\n");
   const std::string response = client.receive_until("\r\n\r\n");
   for (const char* const cookie : {"one=1", "two=2"}) {
     EXPECT_NE(response.find(cookie), std::string::npos) << "the client needs both cookies (8d.5)";
   }
   require(response.find("for the proxy") == std::string::npos,
-          "X-Hop concerns the upstream's connection alone, but the client gets it (8d.5)");
+          "X-Hop and Keep-Alive concern the upstream's connection alone, but the client gets one "
+          "(8d.5)");
 }
 
 /// A client claims that the length of its body concerns only its connection. If the proxy left the

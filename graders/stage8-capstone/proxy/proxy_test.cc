@@ -163,6 +163,28 @@ void expect_no_half_request(ProxyProcess& proxy) {
   expect_response(client, 502);
 }
 
+/// GET and POST are not the only methods.
+void expect_other_methods_to_be_known() {
+  ScriptedUpstream left("the left upstream");
+  ScriptedUpstream right("the right upstream");
+  ProxyProcess proxy({&left, &right}, {.health = {.fall = 100}, .check_interval = 1h});
+  Wire client(proxy);
+  const auto fail_once = [&](const char* method) {
+    client.send(fmt::format("{} /note HTTP/1.1\r\nHost: notes\r\n\r\n", method));
+    proxy.expect_request("/note").close();
+    proxy.advance(1s);  // a retry may wait for a while
+  };
+  for (const char* const method : {"HEAD", "OPTIONS", "DELETE", "TRACE"}) {
+    fail_once(method);
+    const std::vector<Request> again = proxy.requests();
+    require(again.size() == 1, "{} is idempotent, so the proxy must send it again (8d.3)", method);
+    expect_reply(again[0], client, "");
+  }
+  fail_once("PATCH");
+  proxy.expect_no_request("PATCH is not idempotent, so the proxy must not send it again (8d.3)");
+  expect_response(client, 502);
+}
+
 GRADED_TEST(Proxy, AnOrderIsNotRepeated, 1,
             "a POST that an upstream may have carried out is not sent again (8d.3)") {
   ScriptedUpstream left("the left upstream");
@@ -179,6 +201,7 @@ GRADED_TEST(Proxy, AnOrderIsNotRepeated, 1,
       "send it again (8d.3)");
   expect_response(client, 502);
   expect_no_half_request(proxy);
+  expect_other_methods_to_be_known();
 }
 
 }  // namespace

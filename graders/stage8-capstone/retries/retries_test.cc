@@ -5,12 +5,14 @@
 
 #include <algorithm>
 #include <chrono>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/require.h"
+#include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::trial {
@@ -38,15 +40,17 @@ GRADED_TEST(Retries, OnlyWhatIsSafe, 2,
          "2 of 3 attempts have failed");
   expect({.number = 3, .is_idempotent = true, .was_sent = true}, false,
          "all 3 attempts have failed");
+  expect({.number = 3, .was_sent = false}, false, "all 3 attempts have failed to reach a host");
 }
 
-/// How many attempts these requests cause if every attempt fails.
-std::uint32_t attempts_of(AnyRetryPolicy& policy, std::uint32_t requests) {
+/// How many attempts these requests cause if every attempt fails. Every other one reaches no host.
+std::uint32_t attempts_of(const RetryConfig& config, std::uint32_t requests) {
+  const auto policy = make_retry_policy(config, grading::seed());
   std::uint32_t attempts = 0;
-  for (std::uint32_t i = 0; i < requests; ++i) {
-    policy.begin(now);
-    FailedAttempt attempt{.number = 1, .is_idempotent = true, .was_sent = true, .deadline = later};
-    for (++attempts; policy.retry(attempt, now); ++attempts) ++attempt.number;
+  for (std::uint32_t i = 1; i <= requests; ++i) {
+    policy->begin(now);
+    FailedAttempt attempt{.is_idempotent = i % 2 == 0, .was_sent = i % 2 == 0, .deadline = later};
+    for (++attempts; policy->retry(attempt, now); ++attempts) ++attempt.number;
   }
   return attempts;
 }
@@ -55,12 +59,18 @@ GRADED_TEST(
     Retries, RetriesHaveABudget, 3,
     "when everything fails, there are few retries; when little fails, each has its retry (8c.2)") {
   const RetryConfig config{.max_attempts = 5, .budget_percent = 20, .min_budget = 10};
-  const std::uint32_t attempts = attempts_of(*make_retry_policy(config, grading::seed()), 2'000);
+  const std::uint32_t attempts = attempts_of(config, 2'000);
   require(attempts <= 2'000 + 400 + 10,
           "2,000 requests may have 410 retries, but they have {} (8c.2)", attempts - 2'000);
   require(attempts >= 2'000 + 200,
           "2,000 requests have a budget of 410 retries, but they have only {} (8c.2)",
           attempts - 2'000);
+  const std::uint32_t first = attempts_of(config, 10) - 10;
+  require(first <= 12, "the first 10 requests may have 12 retries, but they have {} (8c.2)", first);
+  const std::uint32_t twice = attempts_of({.budget_percent = 200, .min_budget = 2}, 50) - 50;
+  require(twice == 100,
+          "with a budget of 200 %, 50 requests must have 100 retries, but they have {} (8c.2)",
+          twice);
   const auto calm = make_retry_policy(config, grading::seed());
   for (int i = 0; i < 2'000; ++i) {
     calm->begin(now);
@@ -80,6 +90,18 @@ GRADED_TEST(
             "have one (8c.2)",
             i - 1);
   }
+}
+
+void expect_proxies_to_differ() {
+  std::set<std::optional<Clock::duration>> delays;
+  for (std::uint64_t proxy = 0; proxy < 100; ++proxy) {
+    const auto policy = make_retry_policy({}, mix(grading::seed() + proxy));
+    policy->begin(now);
+    delays.insert(policy->retry({.deadline = later}, now));
+  }
+  require(delays.size() > 1,
+          "100 proxies with different seeds fail together, so they must come back at different "
+          "times, but all wait equally long (8c.3)");
 }
 
 GRADED_TEST(Retries, DelaysGrowAndDiffer, 2,
@@ -118,22 +140,28 @@ GRADED_TEST(Retries, DelaysGrowAndDiffer, 2,
             number, least / 1ms, greatest / 1ms);
     most = std::min<Clock::duration>(2 * most, config.max_delay);
   }
+  expect_proxies_to_differ();
 }
 
 GRADED_TEST(Retries, NothingAfterTheDeadline, 2,
             "no attempt begins after the deadline of its request (8c.4)") {
   const RetryConfig config{.max_attempts = 10, .min_budget = 10'000, .first_delay = 100ms};
   const auto policy = make_retry_policy(config, grading::seed());
+  Clock::duration least_left = 1s;
   for (int i = 0; i < 1'000; ++i) {
     const Clock::duration left = i * 1ms;
     policy->begin(now);
     const auto delay = policy->retry(
         {.number = 4, .is_idempotent = true, .was_sent = true, .deadline = now + left}, now);
     if (!delay) continue;
+    least_left = std::min(least_left, left);
     require(*delay < left,
             "a request has {} ms left, so it must not be sent again after {} ms (8c.4)", left / 1ms,
             *delay / 1ms);
   }
+  require(least_left < 800ms,
+          "delays go up to 800 ms, and a request whose delay ends in time must be sent again; but "
+          "none with less than 800 ms left is (8c.4)");
   // Delays are at most 800 ms, and at least a third of that on average (8c.3). So at most two
   // thirds of them are below 1 ms.
   int repeated = 0;
@@ -161,18 +189,27 @@ void expect_hedge_after(const AnyRetryPolicy& policy, Clock::duration usual) {
 GRADED_TEST(Retries, SlowAttemptsAreHedged, 1,
             "an attempt that is slower than usual gets another one beside it (8c.6)") {
   const auto policy = make_retry_policy({.hedge_percentile = 95}, grading::seed());
+  const auto median = make_retry_policy({.hedge_percentile = 50}, grading::seed());
   const auto never = make_retry_policy({}, grading::seed());
   const auto respond = [&](int times, Clock::duration unit) {
     for (int i = 0; i < times; ++i) {
       // 37 has no common factor with 100, so any 100 responses in a row take 1 to 100 units.
-      for (AnyRetryPolicy* const each : {policy.get(), never.get()}) {
+      for (AnyRetryPolicy* const each : {policy.get(), median.get(), never.get()}) {
         each->responded((1 + i * 37 % 100) * unit);
       }
     }
   };
   respond(99, 1ms);
   require(!policy->hedge_after(), "99 responses are known, which is too few to hedge (8c.6)");
+  respond(1, 1ms);
+  require(policy->hedge_after().has_value(),
+          "100 responses are known, which is enough to hedge (8c.6)");
   respond(10'000, 1ms);
+  const Clock::duration half = median->hedge_after().value_or(0s);
+  require(half >= 45ms && half <= 55ms,
+          "the last responses took 1 to 100 ms, evenly, and hedge_percentile is 50; an attempt "
+          "must be hedged after about 50 ms, not {} (8c.6)",
+          half / 1ms);
   expect_hedge_after(*policy, 100ms);
   respond(1'000, 10ms);
   expect_hedge_after(*policy, 1s);
@@ -189,6 +226,7 @@ GRADED_TEST(Deadlines, TravelAsTheTimeThatIsLeft, 2,
   };
   expect("1250", 1250ms);
   expect("0", 0ms);
+  expect("010", 10ms);
   expect(std::nullopt, 2s);
   expect("2001", 2s);
   for (const char* const wrong :
@@ -200,12 +238,15 @@ GRADED_TEST(Deadlines, TravelAsTheTimeThatIsLeft, 2,
     require(said == header, "with {} us left, the header must be {}, but it is {} (8c.5)",
             left / 1us, header, said);
   };
+  expect_header(1ms, "1");
   expect_header(1250ms, "1250");
   expect_header(1250ms + 999us, "1250");
   for (const Clock::duration none :
        {Clock::duration(0), Clock::duration(999us), Clock::duration(-5s)}) {
     expect_header(none, "missing");
   }
+  require(call_deadline_of("4294967295", 2'000h, now) == now + 4'294'967'295ms,
+          "the header may say up to 4294967295 ms, if max_time is long enough (8c.5)");
 }
 
 }  // namespace

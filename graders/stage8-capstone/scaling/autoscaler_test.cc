@@ -31,6 +31,10 @@ struct Tier {
       const auto busy = static_cast<std::uint32_t>(std::lround(each));
       std::vector<std::uint32_t> reports(silent ? 0 : running, busy);
       if (reports.size() > 2 && lossy) reports.resize(reports.size() / 2);
+      if (reports.size() > 2 && !lossy) {  // no balancer is perfect
+        reports[0] += std::min(busy, 100 - busy);
+        reports[1] -= std::min(busy, 100 - busy);
+      }
       const auto present = running + static_cast<std::uint32_t>(starting.size());
       const std::uint32_t wanted = scaler->servers(
           {.running = running, .starting = present - running, .busy_percent = reports}, now);
@@ -82,6 +86,18 @@ GRADED_TEST(
             "there is nearly no load, so min_servers = 2 must be left, but {} are (8h.2)",
             tier.running);
   }
+  Tier growing({.target_percent = 25});
+  growing.run(15s, [](auto) { return 2.0; });
+  growing.changes = 0;
+  growing.silent = true;
+  growing.run(10min, [](auto) { return 2.0; });
+  require(growing.changes == 0,
+          "no server reports its load, so the number must stay, even while servers are starting "
+          "(8h.3)");
+  growing.silent = false;
+  growing.run(1h, [](auto) { return 2.0; });
+  require(growing.running >= 7 && growing.running <= 10,
+          "the load needs 8 servers that are 25 % busy, but there are {} (8h.2)", growing.running);
 }
 
 GRADED_TEST(Autoscaler, CalmWhenTheLoadIsNot, 1,
@@ -101,6 +117,13 @@ GRADED_TEST(Autoscaler, CalmWhenTheLoadIsNot, 1,
           "for three hours, the load is high in one minute and low in the next; the number of "
           "servers must stay, but it has changed {} times (8h.4)",
           tier.changes);
+  tier.run(1h, [](auto) { return 4.9; });
+  const std::uint32_t needed = tier.running;
+  tier.run(285s, [](auto) { return 0.1; });
+  require(tier.running == needed,
+          "the load was high for an hour and low for less than patience, so {} servers must stay, "
+          "but {} do (8h.4)",
+          needed, tier.running);
 }
 
 }  // namespace

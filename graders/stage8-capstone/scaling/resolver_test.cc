@@ -3,6 +3,7 @@
 
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <chrono>
 #include <string>
 #include <vector>
@@ -24,7 +25,8 @@ GRADED_TEST(
   Clock::time_point now = Clock::time_point(1h);
   const auto expect = [&](const std::vector<std::string>& addresses, bool ask,
                           const std::string& when) {
-    const Resolved resolved = resolver->resolve(name, now);
+    Resolved resolved = resolver->resolve(name, now);
+    std::ranges::sort(resolved.addresses);  // their order is a free choice
     require(resolved.addresses == addresses,
             "{}, the name must have the addresses {}, but it has {} (8h.1)", when, addresses,
             resolved.addresses);
@@ -41,17 +43,28 @@ GRADED_TEST(
   expect(old, false, "after 29 of 30 s");
   now += 2s;
   expect(old, true, "after 31 of 30 s");
+  expect(old, false, "while the name server is being asked again");
+  now += 3s;
   resolver->answered(name, std::nullopt, now);
   expect(old, false, "right after the name server has failed");
-  now += 6s;
+  now += 4s;
+  expect(old, false, "4 s after the name server has failed");
+  now += 2s;
   expect(old, true, "6 s after the name server has failed");
   resolver->answered(name, DnsAnswer{{}, 30s}, now);
+  expect(old, false, "right after an answer without addresses");
   now += 6s;
   expect(old, true, "6 s after an answer without addresses");
-  resolver->answered(name, DnsAnswer{fresh, 30s}, now);
+  resolver->answered(name, DnsAnswer{fresh, 2s}, now);
   expect(fresh, false, "after the new answer");
-  require(resolver->resolve("another.notes.example", now).addresses.empty(),
-          "another name must have no addresses yet, but it has those of the first one (8h.1)");
+  now += 3s;
+  expect(fresh, true, "after 3 of 2 s");
+
+  const Resolved other = resolver->resolve("another.notes.example", now);
+  require(other.addresses.empty() && other.ask,
+          "another name has no addresses yet, so the proxy must ask the name server for it (8h.1)");
+  resolver->answered("another.notes.example", DnsAnswer{old, 30s}, now);
+  expect(fresh, false, "after the answer for another name");
 }
 
 }  // namespace

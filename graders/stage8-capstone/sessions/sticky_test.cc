@@ -48,6 +48,11 @@ GRADED_TEST(Sticky, SessionsStay, 2,
   std::ranges::reverse(turned);
   other->set_hosts(turned);
   expect_host(*other, cookie, NodeId(5), "at another balancer of the tier", "8e.1");
+  const std::vector<Host> similar = {{.id = 5}, {.id = 55}, {.id = 261}, {.id = 4'000'000'005}};
+  for (AnySessions* const each : {one.get(), other.get()}) each->set_hosts(similar);
+  for (const Host& host : similar) {
+    expect_host(*other, one->cookie_for(host.id), host.id, "with hosts of similar numbers", "8e.1");
+  }
 }
 
 GRADED_TEST(Sticky, ASessionMovesOnce, 2,
