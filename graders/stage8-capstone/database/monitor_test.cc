@@ -7,13 +7,13 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/require.h"
 #include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::trial {
 namespace {
 
-using grading::fail;
 using namespace std::chrono_literals;
 
 constexpr Clock::time_point start = Clock::time_point(1h);
@@ -41,11 +41,12 @@ class Databases {
   Position acknowledged() const { return monitor_->acknowledged(); }
 
   void expect_acknowledged(Position last) const {
-    if (acknowledged() == last) return;
-    fail(
-        fmt::format("the servers have {} writes, so a majority has {} and these can be "
-                    "acknowledged, but the monitor says {} (8g.7)",
-                    positions(), last, acknowledged()));
+    std::vector<Position> counts;
+    for (const auto& [server, count] : position) counts.push_back(count);
+    require(acknowledged() == last,
+            "the servers have {} writes, so a majority has {} and these can be acknowledged, but "
+            "the monitor says {} (8g.7)",
+            fmt::join(counts, ", "), last, acknowledged());
   }
 
   /// The server that can take writes at this moment, by its own clock.
@@ -54,12 +55,11 @@ class Databases {
   }
 
   void expect_primary(std::optional<NodeId> server, const std::string& why) const {
-    if (primary() == server) return;
     const auto text = [](std::optional<NodeId> id) {
       return id ? fmt::format("server {}", id->value) : "no server";
     };
-    fail(fmt::format("{}, so {} must have a lease, but {} has one", why, text(server),
-                     text(primary())));
+    require(primary() == server, "{}, so {} must have a lease, but {} has one", why, text(server),
+            text(primary()));
   }
 
   Clock::time_point now = start;
@@ -69,25 +69,15 @@ class Databases {
   int changes = 0;
 
  private:
-  std::string positions() const {
-    std::string text;
-    for (const auto& [server, count] : position) {
-      text += fmt::format("{}{}", text.empty() ? "" : ", ", count);
-    }
-    return text;
-  }
-
   void receive(const Lease& lease) {
     if (latest && latest->server != lease.server) {
       const Clock::time_point free = latest->until + config_.max_clock_error;
-      if (now < free) {
-        fail(fmt::format(
-            "server {} can still have a lease for {} ms, with a clock that is {} ms late, but "
-            "server {} gets one (8g.5)",
-            latest->server.value, (free - now) / 1ms, config_.max_clock_error / 1ms,
-            lease.server.value));
-      }
-      if (lease.epoch <= latest->epoch) fail("another primary needs a later epoch (8g.5)");
+      require(now >= free,
+              "server {} can still have a lease for {} ms, with a clock that is {} ms late, but "
+              "server {} gets one (8g.5)",
+              latest->server.value, (free - now) / 1ms, config_.max_clock_error / 1ms,
+              lease.server.value);
+      require(lease.epoch > latest->epoch, "another primary needs a later epoch (8g.5)");
       ++changes;
     }
     const bool is_longer = !latest || lease.server != latest->server || lease.until > latest->until;
@@ -98,22 +88,24 @@ class Databases {
   std::unique_ptr<AnyMonitor> monitor_;
 };
 
-GRADED_TEST(Monitor, OnePrimaryAtATime, 2,
-            "two servers never have a lease at the same time, whatever stops and returns (8g.5)") {
-  Databases databases;
+void stop_and_return(const MonitorConfig& config) {
+  Databases databases(config);
   Random random(grading::seed(), "faults");
   for (int i = 0; i < 2'000; ++i) {
     auto server = databases.is_up.begin();
-    std::advance(server, random.below(3));
+    std::advance(server, random.below(config.servers.size()));
     server->second = !server->second || random.below(3) == 0;
     databases.run(random.below(5'000) * 1ms);
   }
-  if (databases.changes < 20) {
-    fail(fmt::format(
-        "servers stopped and returned for an hour, but the primary changed only {} times "
-        "(8g.6)",
-        databases.changes));
-  }
+  require(databases.changes >= 20,
+          "servers stopped and returned for an hour, but the primary changed only {} times (8g.6)",
+          databases.changes);
+}
+
+GRADED_TEST(Monitor, OnePrimaryAtATime, 2,
+            "two servers never have a lease at the same time, whatever stops and returns (8g.5)") {
+  stop_and_return({.servers = {5, 2, 9}});
+  stop_and_return({.servers = {5, 2, 9, 7, 1}, .patience = 1s, .max_clock_error = 700ms});
 }
 
 GRADED_TEST(Monitor, OnlyAfterLongSilence, 2,
@@ -123,18 +115,17 @@ GRADED_TEST(Monitor, OnlyAfterLongSilence, 2,
   databases.expect_primary(NodeId(5), "server 5 is the first primary (8g.6)");
   for (int i = 0; i < 20; ++i) {  // a lossy link
     databases.is_up[5] = false;
-    databases.run(2s);
+    databases.run(2700ms);
     databases.is_up[5] = true;
     databases.run(1s);
-    databases.expect_primary(NodeId(5), "server 5 was silent for 2 s, and patience is 3 s (8g.6)");
+    databases.expect_primary(NodeId(5),
+                             "server 5 was silent for 2.7 s, and patience is 3 s (8g.6)");
   }
   databases.is_up[5] = false;
   databases.run(10s);
-  if (!databases.primary() || databases.primary() == NodeId(5)) {
-    fail(
-        "server 5 has stopped 10 s ago, and patience is 3 s, so another server must have a lease "
-        "(8g.6)");
-  }
+  require(databases.primary() && databases.primary() != NodeId(5),
+          "server 5 has stopped 10 s ago, and patience is 3 s, so another server must have a lease "
+          "(8g.6)");
   const auto next = databases.primary();
   databases.is_up[5] = true;
   databases.run(60s);
@@ -145,6 +136,11 @@ GRADED_TEST(Monitor, OnlyAfterLongSilence, 2,
   young.is_up[5] = true;
   young.run(10s);
   young.expect_primary(NodeId(5), "server 5 was silent for the first second only (8g.6)");
+  Databases headless;
+  headless.is_up[5] = false;
+  headless.run(10s);
+  require(headless.primary() && headless.primary() != NodeId(5),
+          "server 5 was never heard in 10 s, so another server must have a lease (8g.6)");
 }
 
 /// The new primary uses the numbers of lost writes again.
@@ -157,16 +153,34 @@ void expect_lost_writes_not_to_count() {
   databases.expect_primary(NodeId(9), "server 5 has stopped, and server 9 has the most writes");
   databases.position = {{5, 101}, {2, 100}, {9, 105}};
   databases.run(1s);
-  if (databases.acknowledged() > 101) {
-    fail(
-        fmt::format("server 5 had 110 writes when it stopped, and server 9 took over with 101 of "
-                    "them. Now server 9 alone has new writes, which must not be acknowledged, but "
-                    "the monitor says {} (8g.7)",
-                    databases.acknowledged()));
-  }
+  require(databases.acknowledged() <= 101,
+          "server 5 had 110 writes when it stopped, and server 9 took over with 101 of them. Now "
+          "server 9 alone has new writes, which must not be acknowledged, but the monitor says {} "
+          "(8g.7)",
+          databases.acknowledged());
   databases.position[2] = 104;
   databases.run(1s);
   databases.expect_acknowledged(104);
+}
+
+/// Of five servers, some join late, and two stay down.
+void expect_silent_servers_to_count() {
+  Databases five({.servers = {5, 2, 9, 7, 1}});
+  five.position = {{5, 50}, {2, 0}, {9, 0}, {7, 40}, {1, 0}};
+  five.is_up[2] = five.is_up[9] = five.is_up[1] = false;
+  five.run(1s);
+  five.expect_acknowledged(0);
+  five.position = {{5, 50}, {2, 10}, {9, 20}, {7, 40}, {1, 30}};
+  five.is_up[2] = five.is_up[9] = five.is_up[1] = true;
+  five.run(10s);
+  five.is_up[7] = false;
+  five.run(10s);
+  five.expect_acknowledged(30);
+  five.is_up[5] = false;
+  five.run(15s);
+  five.expect_primary(
+      NodeId(1),
+      "servers 5 and 7 have stopped, and server 1 has the most writes of the others (8g.7)");
 }
 
 GRADED_TEST(Monitor, NoAcknowledgedWriteIsLost, 2,
@@ -200,6 +214,7 @@ GRADED_TEST(Monitor, NoAcknowledgedWriteIsLost, 2,
   four.run(30s);
   four.expect_primary(std::nullopt, "only 2 of 4 servers are heard, which is no majority (8g.7)");
   expect_lost_writes_not_to_count();
+  expect_silent_servers_to_count();
 }
 
 }  // namespace

@@ -2,19 +2,19 @@
 // the one that gets the results of health checks. breaker_test.cc tests the one that gets the
 // results of requests.
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <chrono>
+#include <iterator>
 #include <string>
+#include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::trial {
 namespace {
 
-using grading::fail;
 using namespace std::chrono_literals;
 
 constexpr Clock::time_point start = Clock::time_point(1h);
@@ -53,13 +53,19 @@ class Tier {
   void renew(const std::vector<std::size_t>& without_weight = {}) {
     std::vector<Host> hosts = hosts_;
     for (const std::size_t host : without_weight) hosts[host].weight = 0;
+    std::ranges::reverse(hosts);  // their order means nothing
     health_->set_hosts(hosts);
   }
 
+  /// Only the first hosts stay in the list.
+  void shrink(std::size_t count) {
+    hosts_.resize(count);
+    renew();
+  }
+
   void expect_up(std::size_t host, bool is_up, const std::string& why) const {
-    if ((percent(host) != 0) == is_up) return;
-    fail(fmt::format("{}, so host {} must {} requests (8b.1)", why, id(host).value,
-                     is_up ? "get" : "get no"));
+    require((percent(host) != 0) == is_up, "{}, so host {} must {} requests (8b.1)", why,
+            id(host).value, is_up ? "get" : "get no");
   }
 
   Clock::time_point now = start;
@@ -87,7 +93,7 @@ GRADED_TEST(
   tier.expect_up(1, true, "nothing has failed");
   tier.check(1, "---");
   tier.renew();
-  tier.expect_up(1, false, "three checks have failed, and then an equal list was set");
+  tier.expect_up(1, false, "three checks have failed, and then the same hosts were set again");
   tier.check(1, "++");
 
   for (int i = 0; i < 2; ++i) tier.health().responded(tier.id(2), Outcome::failure, tier.now);
@@ -107,6 +113,52 @@ GRADED_TEST(
   tier.expect_up(2, true, "two checks have passed since");
   tier.check(2, "++");
   tier.expect_up(2, true, "four checks have passed since");
+  tier.check(4, "--");
+  tier.health().responded(tier.id(4), Outcome::success, tier.now);
+  tier.renew();
+  tier.check(4, "-");
+  tier.expect_up(4, false, "three checks in a row have failed, whatever happened between them");
+  for (int i = 0; i < 9; ++i) tier.health().responded(tier.id(4), Outcome::success, tier.now);
+  tier.expect_up(4, false, "its last requests have succeeded, but no check has passed");
+  tier.check(4, "++--");
+  tier.expect_up(4, true, "only two checks have failed since the host came back");
+}
+
+/// The numbers of this host are lower than those of another one.
+void expect_late_passes_not_to_count() {
+  Tier tier({.fall = 2, .rise = 2, .slow_start = 0s});
+  AnyHealth& health = tier.health();
+  health.checked(tier.id(0), 100, true, tier.now);
+  health.checked(tier.id(1), 5, false, tier.now);
+  health.checked(tier.id(1), 1, true, tier.now);
+  health.checked(tier.id(1), 6, false, tier.now);
+  require(tier.percent(1) == 0,
+          "checks 5 and 6 have failed, and between them it turns out that check 1 has passed; the "
+          "host must get no requests (8b.2)");
+  tier.renew();
+  for (const std::uint64_t number : {2, 3, 4}) health.checked(tier.id(1), number, true, tier.now);
+  require(tier.percent(1) == 0,
+          "checks 5 and 6 have failed; then the results of checks 2 to 4 arrive, which have "
+          "passed. They are older and must not bring the host back (8b.2)");
+}
+
+void expect_unknown_hosts_not_to_count() {
+  const auto health = make_health({.fall = 1, .min_healthy_percent = 0, .slow_start = 0s});
+  std::uint64_t number = 0;
+  for (const std::vector<Host>& hosts :
+       {std::vector<Host>(), {{.id = 3}}, {{.id = 3}, {.id = 9}}}) {
+    health->set_hosts(hosts);
+    grading::tell(fmt::format(
+        "the list has {} hosts; a check and a request fail at host 5, which is not in it",
+        hosts.size()));
+    health->checked(5, ++number, false, start);
+    health->responded(5, Outcome::failure, start);
+    const auto full = std::ranges::count(health->usable(start), 100U, &Host::weight);
+    require(full == std::ssize(hosts),
+            "only a host that is not in the list has failed, so all {} hosts of the list must get "
+            "requests, but {} do (8b.2)",
+            hosts.size(), full);
+  }
 }
 
 GRADED_TEST(Health, LateResults, 1,
@@ -117,50 +169,60 @@ GRADED_TEST(Health, LateResults, 1,
   for (std::uint64_t number = 1; number < 10; ++number) {
     health.checked(tier.id(0), number, false, tier.now);
   }
-  if (tier.percent(0) == 0) {
-    fail(
-        "check 10 has passed; then the results of checks 1 to 9 arrive, which have failed. They "
-        "are older "
-        "and must not take the host out (8b.2)");
-  }
+  require(tier.percent(0) != 0,
+          "check 10 has passed; then the results of checks 1 to 9 arrive, which have failed. They "
+          "are older and must not take the host out (8b.2)");
   health.checked(tier.id(0), 11, false, tier.now);
   health.checked(tier.id(0), 12, false, tier.now);
-  if (tier.percent(0) != 0)
-    fail("checks 11 and 12 have failed, so the host must get no requests (8b.2)");
+  require(tier.percent(0) == 0,
+          "checks 11 and 12 have failed, so the host must get no requests (8b.2)");
   health.set_hosts({{.id = tier.id(1)}});
   health.checked(tier.id(0), 13, true, tier.now);
   health.responded(tier.id(0), Outcome::success, tier.now);
-  if (tier.percent(0) != 0) {
-    fail("the host has left the list, and late results must not bring it back (8b.2)");
-  }
+  require(tier.percent(0) == 0,
+          "the host has left the list, and late results must not bring it back (8b.2)");
+  expect_late_passes_not_to_count();
+  expect_unknown_hosts_not_to_count();
+}
+
+/// The share is that of the present list, and it is not rounded.
+void expect_a_smaller_tier_to_work() {
+  Tier tier({.fall = 1, .rise = 1, .min_healthy_percent = 50, .slow_start = 10s});
+  for (const std::size_t host : {0, 5, 6, 7, 8, 9}) tier.check(host, "-");
+  tier.shrink(3);
+  require(tier.usable() == 2,
+          "3 hosts are left, and 2 of them are healthy; these must get requests, but {} do (8b.3)",
+          tier.usable());
+  tier.check(1, "-+");
+  tier.check(2, "-");
+  require(tier.usable() == 3 && tier.percent(1) == 100,
+          "only 1 of 3 hosts is healthy, so all must have their full weights, even one that has "
+          "just come back (8b.3)");
 }
 
 GRADED_TEST(Health, SomebodyMustWork, 2,
             "when too few hosts are healthy, all of them get requests (8b.3)") {
   Tier tier({.fall = 1, .rise = 1, .min_healthy_percent = 50, .slow_start = 0s});
   for (std::size_t host = 0; host < 5; ++host) tier.check(host, "-");
-  if (tier.usable() != 5) {
-    fail(fmt::format(
-        "5 of 10 hosts are healthy, and the minimum is 50 %; these 5 must get requests, but {} "
-        "do (8b.3)",
-        tier.usable()));
-  }
+  require(tier.usable() == 5,
+          "5 of 10 hosts are healthy, and the minimum is 50 %; these 5 must get requests, but {} "
+          "do (8b.3)",
+          tier.usable());
   for (std::size_t host = 5; host < 10; ++host) {
     tier.check(host, "-");
-    if (tier.usable() == 10 && tier.percent(0) == 100) continue;
-    fail(fmt::format(
-        "only {} of 10 hosts are healthy, so all must get requests with their full weights, but {} "
-        "do, and host {} has {} % (8b.3)",
-        9 - host, tier.usable(), tier.id(0).value, tier.percent(0)));
+    require(tier.usable() == 10 && tier.percent(0) == 100,
+            "only {} of 10 hosts are healthy, so all must get requests with their full weights, "
+            "but {} do, and host {} has {} % (8b.3)",
+            9 - host, tier.usable(), tier.id(0).value, tier.percent(0));
   }
   tier.renew({4});
-  if (tier.percent(4) != 0) fail("a host without weight must get no requests (8a.1)");
+  require(tier.percent(4) == 0, "a host without weight must get no requests (8a.1)");
   tier.renew();
   tier.check(0, "+");
   for (std::size_t host = 5; host < 9; ++host) tier.check(host, "+");
-  if (tier.usable() != 5) {
-    fail("5 of 10 hosts are healthy again, so only these must get requests (8b.3)");
-  }
+  require(tier.usable() == 5,
+          "5 of 10 hosts are healthy again, so only these must get requests (8b.3)");
+  expect_a_smaller_tier_to_work();
 }
 
 GRADED_TEST(
@@ -171,17 +233,19 @@ GRADED_TEST(
   const auto expect = [&](Clock::duration after, std::uint32_t least, std::uint32_t most) {
     tier.now = back + after;
     const std::uint32_t percent = tier.percent(0);
-    if (percent >= least && percent <= most) return;
-    fail(fmt::format(
-        "{} s after its return, with a slow start of 10 s, a host must have {} to {} % of its "
-        "weight, but it has {} % (8b.4)",
-        after / 1s, least, most, percent));
+    require(percent >= least && percent <= most,
+            "{} s after its return, with a slow start of 10 s, a host must have {} to {} % of its "
+            "weight, but it has {} % (8b.4)",
+            after / 1s, least, most, percent);
   };
-  if (tier.percent(0) != 100) fail("a host that was never out must have its full weight (8b.4)");
+  require(tier.percent(0) == 100, "a host that was never out must have its full weight (8b.4)");
   tier.check(0, "-");
   tier.now += 5s;
   tier.check(0, "+");
   expect(0s, 1, 35);
+  expect(5s, 25, 75);
+  tier.check(0, "+");
+  tier.renew();
   expect(5s, 25, 75);
   expect(10s, 100, 100);
   tier.check(0, "+");
@@ -189,10 +253,10 @@ GRADED_TEST(
   tier.check(0, "-+");
   back = tier.now;
   expect(0s, 1, 35);
-  if (tier.percent(1) != 100) fail("the other hosts must keep their weights (8b.4)");
+  require(tier.percent(1) == 100, "the other hosts must keep their weights (8b.4)");
   tier.check(2, "-+");
   tier.renew({2});
-  if (tier.percent(2) != 0) fail("a host without weight must get no requests (8a.1)");
+  require(tier.percent(2) == 0, "a host without weight must get no requests (8a.1)");
 }
 
 }  // namespace
