@@ -253,13 +253,13 @@ void expect_nobody_to_be_forgotten() {
   rig.expect({.target = "/top"}, "fetch", "/top has changed (8f.4)");
   rig.expect({.target = "/top"}, "wait", "a fetch has begun after the change (8f.1)");
   const Fetched old = rig.cache().fetched(early, page("old"), rig.now);
-  const bool is_told = old.respond == waiting || old.ask_again == waiting;
+  const std::size_t told = old.respond.size() + old.ask_again.size();
   require(old.respond.empty() || old.respond == waiting,
           "a client that has asked after the change gets the old response (8f.4)");
   rig.expect({.target = "/top"}, "wait", "the fetch after the change is still in flight (8f.1)");
   const Fetched next = rig.answer(page("new"));
   require(
-      next.respond.size() + next.ask_again.size() == (is_told ? 2 : 3),
+      told + next.respond.size() + next.ask_again.size() == 3,
       "three clients have waited for /top, so each must get a response or ask again, once (8f.1)");
 }
 

@@ -88,10 +88,11 @@ Request ask_slowly(ProxyProcess& proxy, Wire& client) {
 void expect_slow_attempts_to_be_hedged() {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
-  ProxyProcess proxy({&left, &right},
-                     {.health = {.fall = 1},
-                      .retries = {.budget_percent = 0, .min_budget = 2, .hedge_percentile = 95},
-                      .check_interval = 1h});
+  ProxyProcess proxy(
+      {&left, &right},
+      {.health = {.fall = 1},
+       .retries = {.max_attempts = 2, .budget_percent = 0, .min_budget = 2, .hedge_percentile = 95},
+       .check_interval = 1h});
   std::vector<Wire> clients;
   for (int i = 0; i < 120; ++i) clients.emplace_back(proxy);
   for (Wire& client : clients) client.send(get("/usual"));
