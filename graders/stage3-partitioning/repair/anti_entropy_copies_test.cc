@@ -22,6 +22,8 @@ void leave_two(World& world, std::size_t one, std::size_t other, std::uint32_t p
     if (node != two[0] && node != two[1]) world.crash(node);
   }
   world.heal();
+  // With many partitions, partners that are chosen at random may be unlucky in one.
+  if (partitions > 1) world.run_for(2 * store.repaired());
   wait_until_equal(store);
 }
 
