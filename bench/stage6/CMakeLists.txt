@@ -1,7 +1,5 @@
 # Measures word count, and a solution's coordinator in the simulator.
 add_library(bench_6_parts OBJECT EXCLUDE_FROM_ALL
-  growth.cc
-  job.cc
   log.cc
   main.cc
   scheduling.cc

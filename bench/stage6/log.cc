@@ -1,7 +1,6 @@
 #include <fmt/format.h>
 
 #include <array>
-#include <chrono>
 #include <cstdint>
 #include <string_view>
 #include <vector>
@@ -69,10 +68,8 @@ class Brokers {
   Fleet processes_;
 };
 
-double seconds_of(const std::vector<std::string>& command) {
-  const auto begin = std::chrono::steady_clock::now();
-  output_of(command);
-  return std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
+double seconds_to_run(const std::vector<std::string>& command) {
+  return seconds_of([&] { output_of(command); });
 }
 
 struct Rates {
@@ -92,12 +89,12 @@ void measure(const Brokers& brokers, const Case& each, Rates& rates) {
   const std::string one = brokers.scratch().write("one", "x\n");
   output_of(with({"-P", "-l", one}));  // makes the topic
   const double writing =
-      seconds_of(with({"-P", "-z", std::string(each.compression), "-X",
-                       fmt::format("batch.num.messages={}", each.batch_records), "-l", file}));
+      seconds_to_run(with({"-P", "-z", std::string(each.compression), "-X",
+                           fmt::format("batch.num.messages={}", each.batch_records), "-l", file}));
   const double reading =
-      seconds_of({"sh", "-c",
-                  fmt::format("kcat -C -q -b {} -t {} -c {} > {}/read", brokers.servers(), topic,
-                              each.records + 1, brokers.scratch().path())});
+      seconds_to_run({"sh", "-c",
+                      fmt::format("kcat -C -q -b {} -t {} -c {} > {}/read", brokers.servers(),
+                                  topic, each.records + 1, brokers.scratch().path())});
   rates.written.push_back(each.records / writing);
   rates.read.push_back(each.records / reading);
 }

@@ -6,7 +6,6 @@
 #include <string>
 
 #include "bench/interrupt.h"
-#include "bench/stage6/job.h"
 #include "bench/stage6/table.h"
 #include "runtime/sim/world.h"
 #include "stage6-mapreduce/api/solution.h"

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <filesystem>
 #include <string>
@@ -16,7 +17,15 @@ struct Stage6 {
   int rounds = 3;
 };
 
-// Each table has its own file, and a line in main.cc. bench/tables.h says what its function does.
+/// How many seconds a function takes.
+template <class Function>
+double seconds_of(const Function& function) {
+  const auto begin = std::chrono::steady_clock::now();
+  function();
+  return std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
+}
+
+// Each table has a line in main.cc. bench/tables.h says what its function does.
 
 /// Word count with worker processes, beside a loop that nobody could make much faster, mawk, and
 /// sort with uniq.

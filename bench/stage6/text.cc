@@ -1,7 +1,5 @@
 #include "bench/stage6/text.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -57,14 +55,6 @@ void write_text(const std::filesystem::path& path, std::uint64_t bytes) {
     file.write(piece.data(), static_cast<std::streamsize>(piece.size()));
   }
   if (!file.flush()) throw std::runtime_error("cannot write " + path.string());
-}
-
-void refuse_small_disk(const std::filesystem::path& folder, std::uint64_t bytes) {
-  const std::uint64_t free = std::filesystem::space(folder).available;
-  if (free >= bytes) return;
-  throw std::runtime_error(
-      fmt::format("this needs {} MB of disk in {}, which has {} MB; choose a smaller --size",
-                  bytes >> 20, folder.string(), free >> 20));
 }
 
 }  // namespace octet::bench

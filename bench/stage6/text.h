@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <filesystem>
 
+/// The text whose words are counted, and the fastest way to count them.
 namespace octet::bench {
 
 /// Writes a text of this size, the same at each call. It has 200,000 different words, and their
@@ -10,7 +11,14 @@ namespace octet::bench {
 /// the first one.
 void write_text(const std::filesystem::path& file, std::uint64_t bytes);
 
-/// Throws std::runtime_error if the disk under this folder has less room.
-void refuse_small_disk(const std::filesystem::path& folder, std::uint64_t bytes);
+struct WordSums {
+  std::uint64_t words = 0;
+  std::uint64_t distinct = 0;
+  bool operator==(const WordSums&) const = default;
+};
+
+/// Counts how often each word occurs, with a thread on each processor, and keeps the counts in
+/// memory. This is the yardstick: one program for one task, tuned by hand.
+WordSums count_in_a_loop(const std::filesystem::path& file);
 
 }  // namespace octet::bench

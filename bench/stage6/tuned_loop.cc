@@ -1,5 +1,3 @@
-#include "bench/stage6/tuned_loop.h"
-
 #include <fcntl.h>
 #include <sys/mman.h>
 
@@ -21,6 +19,7 @@
 #include <immintrin.h>
 #endif
 
+#include "bench/stage6/text.h"
 #include "runtime/descriptor.h"
 
 namespace octet::bench {

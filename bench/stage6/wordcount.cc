@@ -1,22 +1,40 @@
 #include <fmt/format.h>
 
+#include <array>
 #include <fstream>
 #include <functional>
+#include <map>
 #include <stdexcept>
 #include <string>
 #include <thread>
 #include <vector>
 
 #include "bench/interrupt.h"
+#include "bench/page.h"
+#include "bench/plot.h"
 #include "bench/process.h"
 #include "bench/samples.h"
-#include "bench/stage6/job.h"
 #include "bench/stage6/table.h"
 #include "bench/stage6/text.h"
-#include "bench/stage6/tuned_loop.h"
 
 namespace octet::bench {
 namespace {
+
+/// Throws std::runtime_error if the disk under this folder has less room.
+void refuse_small_disk(const std::filesystem::path& folder, std::uint64_t bytes) {
+  const std::uint64_t free = std::filesystem::space(folder).available;
+  if (free >= bytes) return;
+  throw std::runtime_error(
+      fmt::format("this needs {} MB of disk in {}, which has {} MB; choose a smaller --size",
+                  bytes >> 20, folder.string(), free >> 20));
+}
+
+/// Counts words with worker processes. The folder for the results must not exist.
+void run_job(const Stage6& options, const std::filesystem::path& text,
+             const std::filesystem::path& results, unsigned workers) {
+  output_of({options.wordcount, "--input", text, "--output", results, "--workers",
+             std::to_string(workers)});
+}
 
 struct Contestant {
   std::string name;
@@ -56,6 +74,49 @@ void print(const std::vector<Contestant>& contestants, std::uint64_t bytes) {
   }
 }
 
+constexpr std::array<unsigned, 4> worker_counts = {1, 2, 4, 8};
+
+/// The median, for each number of workers.
+using Row = std::map<unsigned, double>;
+
+Row measure(const Stage6& options, std::uint64_t size) {
+  const Scratch scratch(options.folder / "bench-6");
+  const std::filesystem::path text = scratch.path() + "/text";
+  write_text(text, size);
+  Row row;
+  for (const unsigned workers : worker_counts) {
+    std::vector<double> seconds;
+    for (int round = 1; round <= options.rounds; ++round) {
+      stop_if_interrupted();
+      const std::filesystem::path results = scratch.path() + "/counts";
+      seconds.push_back(seconds_of([&] { run_job(options, text, results, workers); }));
+      std::filesystem::remove_all(results);
+    }
+    row[workers] = summarise(seconds).median;
+    fmt::print(stderr, "{} MB, {} workers: {:.2f} s\n", size >> 20, workers, row[workers]);
+  }
+  return row;
+}
+
+std::string tick(double value) {
+  return fmt::format("{:g}", value);
+}
+
+std::string section(const std::map<std::uint64_t, Row>& rows) {
+  Plot plot{.title = "Word count of longer and longer texts",
+            .x = {.label = "MB of text", .is_logarithmic = true, .text = tick},
+            .y = {.label = "seconds", .is_logarithmic = true, .text = tick},
+            .series = {}};
+  for (const unsigned workers : worker_counts) {
+    Series line{.name = fmt::format("{} workers", workers), .points = {}};
+    for (const auto& [size, row] : rows) {
+      line.points.push_back({static_cast<double>(size >> 20), row.at(workers)});
+    }
+    plot.series.push_back(std::move(line));
+  }
+  return figure(plot.title, "Medians, with the start of all processes.", svg(plot));
+}
+
 }  // namespace
 
 std::string compare_word_counts(const Stage6& options) {
@@ -71,10 +132,7 @@ std::string compare_word_counts(const Stage6& options) {
   std::vector<Contestant> contestants = {
       {"a loop, tuned by hand", [&] { expected = count_in_a_loop(text); }, options.rounds},
       {fmt::format("octet, {} workers", processors),
-       [&] {
-         run_job({options.wordcount, text, results, processors});
-       },
-       options.rounds},
+       [&] { run_job(options, text, results, processors); }, options.rounds},
       {"mawk",
        shell("mawk '{for (i = 1; i <= NF; ++i) ++n[$i]} END {for (w in n) print n[w], w}' \"$1\" "
              "> \"$2/mawk\"",
@@ -98,6 +156,22 @@ std::string compare_word_counts(const Stage6& options) {
              expected.words / 1'000'000, expected.distinct, processors);
   print(contestants, options.size);
   return {};
+}
+
+std::string measure_growth(const Stage6& options) {
+  refuse_small_disk(options.folder, options.size * 3 / 2);
+  std::map<std::uint64_t, Row> rows;
+  for (std::uint64_t size = 1 << 20; size <= options.size; size *= 8) {
+    rows[size] = measure(options, size);
+  }
+  fmt::print("\nSeconds of a word count, with the start of all processes\n\n{:>8}", "MB");
+  for (const unsigned workers : worker_counts) fmt::print("{:>6} workers", workers);
+  for (const auto& [size, row] : rows) {
+    fmt::print("\n{:>8}", size >> 20);
+    for (const auto& [workers, seconds] : row) fmt::print("{:>14.2f}", seconds);
+  }
+  fmt::print("\n");
+  return section(rows);
 }
 
 }  // namespace octet::bench
