@@ -6,10 +6,8 @@
 #include <algorithm>
 #include <string>
 #include <thread>
-#include <vector>
 
-#include "wordcount/coordinator.h"
-#include "wordcount/worker.h"
+#include "wordcount/wordcount.h"
 
 int main(int argc, char** argv) {
   using namespace octet::wordcount;
@@ -32,9 +30,8 @@ int main(int argc, char** argv) {
 
   // How the coordinator starts this program again. Help does not mention it.
   std::uint32_t worker = 0;
-  std::vector<std::string> nodes;
   app.add_option("--worker", worker)->group("");
-  app.add_option("--nodes", nodes)->group("");
+  app.add_option("--nodes", options.job.places)->group("");
   app.add_option("--folder", options.job.folder)->group("");
   try {
     app.parse(argc, argv);
@@ -46,7 +43,7 @@ int main(int argc, char** argv) {
     if (worker == 0) {
       run_job(options);
     } else {
-      run_worker(options.job, worker, nodes);
+      run_worker(options.job, worker);
     }
   } catch (const std::exception& error) {
     fmt::print(stderr, "{}\n", error.what());

@@ -1,28 +1,30 @@
-#include "coordinator.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <asio/co_spawn.hpp>
+#include <asio/posix/stream_descriptor.hpp>
 #include <asio/signal_set.hpp>
 #include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
+#include <cerrno>
 #include <chrono>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <set>
 #include <sstream>
 #include <stdexcept>
+#include <system_error>
 #include <variant>
 #include <vector>
 
-#include "crew.h"
 #include "nodes.h"
-#include "picture.h"
+#include "runtime/lines.h"
+#include "runtime/process/child_process.h"
+#include "runtime/process/ports.h"
 #include "runtime/tcp/spawn.h"
 #include "runtime/temporary_folder.h"
-#include "stage6-mapreduce/api/solution.h"
 #include "timeline.h"
 
 namespace octet::wordcount {
@@ -34,54 +36,67 @@ namespace fs = std::filesystem;
 
 namespace {
 
-std::vector<NodeId> first_nodes(std::uint32_t count) {
-  std::vector<NodeId> nodes;
-  for (std::uint32_t id = 1; id <= count; ++id) nodes.emplace_back(id);
-  return nodes;
+/// Finds a free port for each node.
+std::vector<std::string> free_places(std::uint32_t workers) {
+  const std::vector<std::uint16_t> ports = free_ports(workers + 1);
+  std::vector<std::string> places = {fmt::format("{}={}", coordinator.value, ports[0])};
+  for (std::uint32_t id = 1; id <= workers; ++id)
+    places.push_back(fmt::format("{}={}", id, ports[id]));
+  return places;
 }
 
-std::vector<NodeId> with_coordinator(std::vector<NodeId> workers) {
-  workers.push_back(coordinator);
-  return workers;
+/// A worker runs this program, too.
+Launch launch_of(const Job& job, NodeId worker) {
+  std::vector<std::string> command = {"/proc/self/exe",
+                                      "--worker=" + std::to_string(worker.value),
+                                      "--input=" + job.input,
+                                      "--split-size=" + std::to_string(job.split_bytes),
+                                      "--reduce-tasks=" + std::to_string(job.reduce_tasks),
+                                      "--folder=" + job.folder,
+                                      "--nodes"};
+  command.insert(command.end(), job.places.begin(), job.places.end());
+  return {.command = std::move(command), .output = Launch::Output::pipe, .own_group = true};
 }
 
 /// The coordinator's node and the worker processes.
 class Cluster {
  public:
+  /// Starts the workers, and waits until all are ready.
   explicit Cluster(const Options& options)
       : job_(options.job),
         splits_(mapreduce::make_splits(job_.input, job_.split_bytes).size()),
-        workers_(first_nodes(options.workers)),
-        places_(free_places(with_coordinator(workers_))),
-        node_(connect(io_, coordinator, places_, mapreduce::make_coordinator(cluster_config))),
-        crew_(io_, job_, workers_, places_) {
-    crew_.on_line = [this](NodeId worker, const std::string& line) { hear(worker, line); };
-    crew_.on_end = [this](NodeId worker) { lose(worker); };
-    node_->on_output = [this](const Bytes& output) {
-      decode(output, outcome_.emplace());
-      crew_.kill_all();
-    };
-    if (options.kill_after) {
-      victim_due_.expires_after(std::chrono::duration_cast<std::chrono::nanoseconds>(
-          std::chrono::duration<double>(*options.kill_after)));
-      victim_due_.async_wait([this](asio::error_code) { crew_.kill(workers_.front()); });
+        node_(connect(io_, job_, coordinator, mapreduce::make_coordinator(cluster_config))) {
+    for (std::uint32_t id = 1; id <= options.workers; ++id)
+      workers_.try_emplace(id, launch_of(job_, id));
+    for (auto& [worker, process] : workers_) {
+      process.read_line();  // "ready"
+      asio::co_spawn(io_, listen(worker), tcp::rethrow);
     }
+    node_.on_output = [this](const Bytes& output) {
+      decode(output, outcome_.emplace());
+      kill_all();
+    };
+    if (!options.kill_after) return;
+    victim_due_.expires_after(std::chrono::duration_cast<std::chrono::nanoseconds>(
+        std::chrono::duration<double>(*options.kill_after)));
+    victim_due_.async_wait([this](asio::error_code) {
+      if (workers_.contains(1)) workers_.at(1).signal(SIGKILL);
+    });
   }
 
   /// Returns when the last worker has ended.
   void run() {
     say(fmt::format("{} map tasks and {} reduce tasks", splits_, job_.reduce_tasks));
-    for (const NodeId worker : workers_) {
-      say(fmt::format("worker {} is process {}", worker.value, crew_.pid_of(worker)));
+    std::set<NodeId> everybody;  // all workers have the input on their disk
+    for (const auto& [worker, process] : workers_) {
+      say(fmt::format("worker {} is process {}", worker.value, process.pid()));
+      everybody.insert(worker);
     }
     asio::signal_set interrupts(io_, SIGINT, SIGTERM);
-    interrupts.async_wait([this](asio::error_code, int) { crew_.kill_all(); });
-    asio::co_spawn(
-        io_, [this] { return show_progress(); }, tcp::rethrow);
-    node_->start();
-    // All workers have the input on their disk.
-    const std::set<NodeId> everybody(workers_.begin(), workers_.end());
-    node_->input(encode(mapreduce::CoordinatorInput(
+    interrupts.async_wait([this](asio::error_code, int) { kill_all(); });
+    asio::co_spawn(io_, show_progress(), tcp::rethrow);
+    node_.start();
+    node_.input(encode(mapreduce::CoordinatorInput(
         mapreduce::StartJob{std::vector(splits_, everybody), job_.reduce_tasks})));
     io_.run();
   }
@@ -104,7 +119,18 @@ class Cluster {
     return std::chrono::duration<double>(std::chrono::steady_clock::now() - start_).count();
   }
 
-  /// A worker tells what it does (executor.h).
+  void kill_all() {
+    for (auto& [worker, process] : workers_) process.signal(SIGKILL);
+  }
+
+  asio::awaitable<void> listen(NodeId worker) {
+    asio::posix::stream_descriptor output(io_, workers_.at(worker).take_output().release());
+    const auto on_line = [&](const std::string& line) { hear(worker, line); };
+    co_await each_line(output, on_line);
+    lose(worker);
+  }
+
+  /// A worker tells what it does (worker.cc).
   void hear(NodeId worker, const std::string& line) {
     std::istringstream words(line);
     std::string verb;
@@ -116,16 +142,18 @@ class Cluster {
     } else if (verb == "done") {
       timeline_.succeed(worker, now());
     } else if (verb == "failed") {
-      timeline_.fail(worker, now());
+      timeline_.end(worker, Attempt::Fate::failed, now());
       problem_ = line.substr(verb.size() + 1);
     } else {
-      timeline_.give_up(worker, now());
+      timeline_.end(worker, Attempt::Fate::wasted, now());
     }
   }
 
   void lose(NodeId worker) {
-    if (crew_.is_empty()) io_.stop();
-    if (outcome_) return timeline_.give_up(worker, now());
+    workers_.erase(worker);
+    fs::remove_all(disk_of(job_, worker));
+    if (workers_.empty()) io_.stop();
+    if (outcome_) return timeline_.end(worker, Attempt::Fate::wasted, now());
     timeline_.crash(worker, now());
     say(fmt::format("worker {} has ended, and its files are gone", worker.value));
   }
@@ -149,16 +177,27 @@ class Cluster {
   const std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
   Job job_;
   std::size_t splits_;
-  std::vector<NodeId> workers_;
-  std::vector<std::string> places_;
   asio::io_context io_{1};
   asio::steady_timer victim_due_{io_};
-  std::unique_ptr<tcp::Runner> node_;
-  Crew crew_;
+  tcp::Runner node_;
+  std::map<NodeId, ChildProcess> workers_;  // those that have not ended
   Timeline timeline_;
   std::string problem_;  // the latest one of a task
   std::optional<mapreduce::CoordinatorOutput> outcome_;
 };
+
+/// Like other programs, this takes a file for a text if its beginning has no zero byte.
+void refuse_bad_input(const std::string& path) {
+  std::string begin(1 << 16, ' ');
+  std::ifstream file(path, std::ios::binary);
+  file.read(begin.data(), static_cast<std::streamsize>(begin.size()));
+  if (!file.is_open() || file.bad()) {
+    throw std::system_error(errno, std::generic_category(), "cannot read " + path);
+  }
+  const std::size_t zero = begin.find('\0');
+  if (zero == std::string::npos) return;
+  throw std::runtime_error(fmt::format("{} is no text: its byte {} is zero", path, zero));
+}
 
 /// Results of another job could have more files, so nobody could tell which ones belong together.
 void refuse_old_results(const std::string& folder) {
@@ -181,14 +220,14 @@ void write_file(const fs::path& path, const std::string& content) {
 
 }  // namespace
 
-void run_job(const Options& given) {
-  refuse_bad_input(given.job.input);
-  refuse_old_results(given.output);
-  fs::create_directories(given.output);
-  const TemporaryFolder folder(given.output);
-  Options options = given;
+void run_job(Options options) {
+  refuse_bad_input(options.job.input);
+  refuse_old_results(options.output);
+  fs::create_directories(options.output);
+  const TemporaryFolder folder(options.output);
   options.job.folder = folder.path();
   if (options.job.split_bytes == 0) options.job.split_bytes = usual_split(options);
+  options.job.places = free_places(options.workers);
   Cluster cluster(options);
   cluster.run();
   const std::uint64_t bytes = cluster.result().records;

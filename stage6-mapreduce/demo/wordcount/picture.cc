@@ -1,10 +1,10 @@
-#include "picture.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cmath>
 #include <set>
+
+#include "timeline.h"
 
 namespace octet::wordcount {
 namespace {

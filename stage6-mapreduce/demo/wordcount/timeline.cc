@@ -30,16 +30,8 @@ void Timeline::succeed(NodeId worker, double now) {
   if (is_lost) result->second = latest;
 }
 
-void Timeline::fail(NodeId worker, double now) {
-  end(worker, Fate::failed, now);
-}
-
-void Timeline::give_up(NodeId worker, double now) {
-  end(worker, Fate::wasted, now);
-}
-
 void Timeline::crash(NodeId worker, double now) {
-  give_up(worker, now);
+  end(worker, Fate::wasted, now);
   crashes_[worker] = now;
 }
 

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <map>
+#include <string>
 #include <vector>
 
 #include "stage6-mapreduce/api/scheduling.h"
@@ -24,11 +25,11 @@ class Timeline {
  public:
   void begin(NodeId worker, const mapreduce::Task& task, double now);
 
-  /// The worker's attempt has ended. A task needs one result, so a second one is wasted. But a new
-  /// result replaces one that is lost, because its worker has crashed.
+  /// The worker's attempt has a result. A task needs one result, so a second one is wasted. But a
+  /// new result replaces one that is lost, because its worker has crashed.
   void succeed(NodeId worker, double now);
-  void fail(NodeId worker, double now);
-  void give_up(NodeId worker, double now);
+  /// Ends the attempt that the worker executes, if there is one.
+  void end(NodeId worker, Attempt::Fate fate, double now);
 
   void crash(NodeId worker, double now);
 
@@ -38,12 +39,13 @@ class Timeline {
   std::size_t finished(mapreduce::Phase phase) const;
 
  private:
-  void end(NodeId worker, Attempt::Fate fate, double now);
-
   std::vector<Attempt> attempts_;
   std::map<NodeId, std::size_t> latest_;            // attempt of each worker
   std::map<mapreduce::Task, std::size_t> results_;  // the attempt that each one comes from
   std::map<NodeId, double> crashes_;
 };
+
+/// Draws a row for each worker, with a bar for each attempt, as an SVG file.
+std::string picture_of(const Timeline& timeline);
 
 }  // namespace octet::wordcount
