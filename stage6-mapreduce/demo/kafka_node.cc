@@ -18,7 +18,7 @@ int main(int argc, char** argv) {
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
   const auto serve = [&](asio::io_context& io, const asio::ip::tcp::endpoint& listen,
                          tcp::Runner& runner) {
-    auto port = std::make_shared<kafka::Port>(io, listen, runner, partitions);
+    auto port = kafka::open_port(io, listen, runner, partitions);
     std::printf("for Kafka clients: kcat -b 127.0.0.1:%u\n", listen.port());
     return port;
   };

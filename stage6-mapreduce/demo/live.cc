@@ -8,8 +8,6 @@
 #include <exception>
 #include <string>
 
-#include "live/worker.h"
-
 namespace {
 
 /// Leaves the place of "not written yet: windows.cc:8 (octet::...)", and all of any other problem.

@@ -2,15 +2,24 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
-#include "stage6-mapreduce/demo/connect/progress_file.h"
+#include "stage6-mapreduce/demo/connect/csv_file.h"
 #include "stage6-mapreduce/demo/connect/settings.h"
 #include "stage6-mapreduce/demo/kafka/client.h"
 
 namespace octet::connect {
+
+/// What a source is about to send: the records between two places of its file, with these numbers.
+struct Round {
+  std::int64_t producer = 0;
+  std::vector<std::int32_t> sequences;  // of the next record, by partition
+  Place begin;
+  Place end;
+  std::optional<std::size_t> key_column;
+};
 
 /// Sends the records of a CSV file to a topic, each of them once, even if this process is killed at
 /// any time.
@@ -19,11 +28,9 @@ namespace octet::connect {
 /// sends the same records with the same numbers again. The leaders recognise those that they have.
 class Source {
  public:
-  /// Returns the partition of a key.
-  using PartitionOf = std::function<std::uint32_t(std::string_view key, std::uint32_t partitions)>;
   using Say = std::function<void(const std::string&)>;
 
-  Source(const Settings& settings, PartitionOf partition_of, Say say);
+  Source(const Settings& settings, Say say);
 
   /// Sends what is in the file. With `is_whole`, a last line without a line break is complete.
   void send_all(bool is_whole);
@@ -37,10 +44,8 @@ class Source {
   void send(const Piece& piece);
 
   Settings settings_;
-  PartitionOf partition_of_;
   Say say_;
   kafka::Producer producer_;
-  ProgressFile file_;
   Round round_;          // its end is its beginning when all of it is in the topic
   std::string problem_;  // the last one that it said
 };

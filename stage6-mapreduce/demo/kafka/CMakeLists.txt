@@ -1,6 +1,5 @@
 # A port for Kafka clients, for any solution.
 add_library(octet_kafka STATIC
-  apis.cc
   broker.cc
   controller.cc
   coordinator.cc
@@ -10,6 +9,7 @@ add_library(octet_kafka STATIC
   record_batch.cc
   records.cc
   server.cc)
+set_target_properties(octet_kafka PROPERTIES UNITY_BUILD_BATCH_SIZE 0)  # one group parses Asio once
 target_link_libraries(octet_kafka PUBLIC octet_tcp PRIVATE octet_strict fmt::fmt)
 
 # A client that numbers its records itself, which other client libraries do not allow.

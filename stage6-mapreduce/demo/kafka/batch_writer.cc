@@ -7,7 +7,7 @@
 #include <stdexcept>
 
 #include "runtime/storage/crc32c.h"
-#include "stage6-mapreduce/demo/kafka/batch_format.h"
+#include "stage6-mapreduce/demo/kafka/record_batch.h"
 #include "stage6-mapreduce/demo/kafka/wire.h"
 
 namespace octet::kafka {

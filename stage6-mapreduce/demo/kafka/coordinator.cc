@@ -54,8 +54,7 @@ bool tells_to_rejoin(const std::vector<topics::Event>& events, const std::string
 
 Coordinator::Coordinator(asio::io_context& io, Partitions& partitions)
     : partitions_(partitions), calls_(random_number()), executed_(io) {
-  asio::co_spawn(
-      io, [this] { return follow_log(); }, tcp::rethrow);
+  asio::co_spawn(io, follow_log(), tcp::rethrow);
 }
 
 asio::awaitable<void> Coordinator::follow_log() {
@@ -142,10 +141,6 @@ asio::awaitable<std::optional<Coordinator::Events>> Coordinator::execute(std::st
   co_return std::move(results_.extract(call).mapped());
 }
 
-std::string Coordinator::new_member() {
-  return fmt::format("consumer-{:016x}", random_number());
-}
-
 /// Returns when the member has partitions. Until then, others may have to give up theirs, or their
 /// sessions must end. Nobody may say anything meanwhile, so time passes with ticks.
 asio::awaitable<JoinGroup::Reply> Coordinator::join(JoinGroup request) {
@@ -154,7 +149,7 @@ asio::awaitable<JoinGroup::Reply> Coordinator::join(JoinGroup request) {
   reply.error = is_of_consumers(request) ? problem() : Error::inconsistent_group_protocol;
   if (reply.error != Error::none) co_return reply;
   const TopicSizes wanted = sizes_now(topics_of(request));
-  if (reply.member.empty()) reply.member = new_member();
+  if (reply.member.empty()) reply.member = fmt::format("consumer-{:016x}", random_number());
   What what = topics::Join{reply.member};
   auto events = co_await execute(request.group, wanted, std::move(what));
   while (events) {

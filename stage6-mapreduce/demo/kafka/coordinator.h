@@ -42,7 +42,6 @@ class Coordinator {
   Error problem() const;
   Error problem(const Groups::Member* member, std::int32_t generation) const;
   TopicSizes sizes_now(TopicSizes sizes) const;
-  std::string new_member();
   Time now() const;
 
   Partitions& partitions_;

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "runtime/storage/crc32c.h"
-#include "stage6-mapreduce/demo/kafka/batch_format.h"
 #include "stage6-mapreduce/demo/kafka/wire.h"
 
 namespace octet::kafka {
@@ -15,6 +14,12 @@ bool is_sound(const BatchStart& start, std::string_view batch) {
   return start.format == 2 && batch.size() <= std::numeric_limits<std::int32_t>::max() &&
          start.size == static_cast<std::int32_t>(batch.size() - uncounted_bytes) &&
          start.checksum == crc32c(batch.substr(start_bytes));
+}
+
+/// The number by which replicas know a producer. After a restart, Kafka's producers have a new
+/// epoch, and number their records from 0 again.
+std::uint64_t producer_number(std::int64_t producer, std::int16_t epoch) {
+  return (static_cast<std::uint64_t>(producer) << 16 | static_cast<std::uint16_t>(epoch)) + 1;
 }
 
 }  // namespace
@@ -46,10 +51,6 @@ std::string placed(topics::Batch batch) {
   const std::string offset = write(static_cast<std::int64_t>(batch.offset));
   batch.records.replace(0, offset.size(), offset);
   return std::move(batch.records);
-}
-
-std::uint64_t producer_number(std::int64_t producer, std::int16_t epoch) {
-  return (static_cast<std::uint64_t>(producer) << 16 | static_cast<std::uint16_t>(epoch)) + 1;
 }
 
 }  // namespace octet::kafka

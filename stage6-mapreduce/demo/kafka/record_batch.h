@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -10,15 +11,35 @@
 /// a broker stores them as they are, and needs only their first 61 bytes.
 namespace octet::kafka {
 
+/// Begins a batch. The checksum covers all bytes behind it.
+struct BatchStart {
+  std::int64_t offset = 0;
+  std::int32_t size = 0;  // of what follows this field
+  std::int32_t leader_epoch = -1;
+  std::int8_t format = 2;
+  std::uint32_t checksum = 0;
+};
+constexpr std::size_t start_bytes = 21;
+constexpr std::size_t uncounted_bytes = 12;  // offset and size
+
+/// Follows the start. Then come the records, which may be compressed.
+struct BatchSummary {
+  std::int16_t attributes = 0;
+  std::int32_t last_offset = 0;  // relative to the first one
+  std::int64_t first_time = 0;   // in ms since 1970
+  std::int64_t last_time = 0;
+  std::int64_t producer = -1;
+  std::int16_t epoch = -1;
+  std::int32_t sequence = -1;
+  std::int32_t count = 0;
+};
+constexpr std::int16_t transaction_bits = 0x30;  // of the attributes
+
 /// Checks a batch of a producer: its size, its checksum and its count of records. Returns nothing
 /// if something is wrong, or if the batch belongs to a transaction.
 std::optional<topics::Batch> batch_of(std::string records);
 
 /// The bytes for a consumer, with the offset of the first record.
 std::string placed(topics::Batch batch);
-
-/// The number by which replicas know a producer. After a restart, Kafka's producers have a new
-/// epoch, and number their records from 0 again.
-std::uint64_t producer_number(std::int64_t producer, std::int16_t epoch);
 
 }  // namespace octet::kafka

@@ -16,15 +16,12 @@
 #include <utility>
 
 #include "runtime/tcp/spawn.h"
-#include "stage6-mapreduce/demo/kafka/wire.h"
 
 namespace octet::kafka {
 
-Server::Server(asio::io_context& io, const asio::ip::tcp::endpoint& listen, Answer answer,
-               Refused refused)
-    : io_(io), acceptor_(io, listen), answer_(std::move(answer)), refused_(std::move(refused)) {
-  asio::co_spawn(
-      io_, [this] { return accept(); }, tcp::rethrow);
+Server::Server(asio::io_context& io, const asio::ip::tcp::endpoint& listen, Refused refused)
+    : io_(io), acceptor_(io, listen), refused_(std::move(refused)) {
+  asio::co_spawn(io_, accept(), tcp::rethrow);
 }
 
 asio::awaitable<void> Server::accept() {
@@ -70,13 +67,44 @@ asio::awaitable<void> Server::converse(asio::ip::tcp::socket& socket) {
                               asio::transfer_exactly(size),
                               asio::redirect_error(asio::use_awaitable, error));
     if (error) co_return;
-    const std::string reply = co_await answer_(request);
+    const std::string reply = co_await answer(request);
     if (reply.empty()) continue;
     head = write(static_cast<std::uint32_t>(reply.size()));
     const std::array<asio::const_buffer, 2> both = {asio::buffer(head), asio::buffer(reply)};
     co_await asio::async_write(socket, both, asio::redirect_error(asio::use_awaitable, error));
     if (error) co_return;
   }
+}
+
+/// Returns the reply with its header, or an empty one if the client wants none. Throws Undecodable
+/// if the request is invalid.
+asio::awaitable<std::string> Server::answer(std::string_view request) const {
+  Reader reader(request, 0);
+  RequestHeader header;
+  reader.read(header);
+  std::string reply = write(header.correlation);
+  if (header.key == ApiVersions::api.key) co_return reply + versions(header.version);
+  const auto found = table_.find(header.key);
+  if (found == table_.end() || header.version < found->second.api.first ||
+      header.version > found->second.api.last) {
+    throw Undecodable(
+        fmt::format("\"{}\" sends request {} in version {}, which this broker does not know; "
+                    "kafka.apache.org/protocol names the requests",
+                    header.client.value_or(""), header.key, header.version));
+  }
+  const std::string body = co_await found->second.answer(reader.left(), header.version);
+  if (body.empty()) co_return body;
+  co_return reply + body;
+}
+
+/// A client that uses a newer version of this request gets an error in version 0, and asks again.
+std::string Server::versions(int version) const {
+  ApiVersions::Reply reply;
+  reply.apis.push_back(ApiVersions::api);
+  for (const auto& [key, entry] : table_) reply.apis.push_back(entry.api);
+  if (version <= ApiVersions::api.last) return write(reply, version);
+  reply.error = Error::unsupported_version;
+  return write(reply);
 }
 
 }  // namespace octet::kafka

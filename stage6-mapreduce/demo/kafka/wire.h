@@ -48,48 +48,37 @@ concept IsVersioned = requires {
   T::since;
 };
 
-class Writer {
- public:
-  /// Appends to `out` what this version of a message contains.
-  Writer(std::string& out, int version) : out_(out), version_(version) {}
+/// The number before a string or an array. It is -1 if the value is null.
+template <class T>
+using SizeOf = std::conditional_t<std::is_same_v<T, std::string>, std::int16_t, std::int32_t>;
 
-  template <class T>
-  void write(const T& value) {
-    if constexpr (IsNumber<T>) {
-      for (std::size_t left = sizeof(T); left-- > 0;) {
-        out_ += static_cast<char>(static_cast<std::uint64_t>(value) >> (8 * left));
-      }
-    } else if constexpr (std::is_same_v<T, std::string>) {
-      write(static_cast<std::int16_t>(value.size()));
-      out_ += value;
-    } else if constexpr (std::is_same_v<T, Blob>) {
-      write(static_cast<std::int32_t>(value.bytes.size()));
-      out_ += value.bytes;
-    } else if constexpr (IsVersioned<T>) {
-      if (version_ >= T::since) write(value.value);
-    } else if constexpr (std::is_same_v<T, Version>) {
-      return;
-    } else if constexpr (erase::is_a<T, std::optional>) {
-      write_optional(value);
-    } else if constexpr (erase::is_a<T, std::vector>) {
-      write(static_cast<std::int32_t>(value.size()));
-      for (const auto& element : value) write(element);
-    } else {
-      erase::with_fields(value, [this](const auto&... fields) { (write(fields), ...); });
+/// Appends to `out` what this version of a message contains.
+template <class T>
+void write_to(std::string& out, const T& value, int version) {
+  [[maybe_unused]] const auto add = [&](const auto&... parts) -> void {
+    (write_to(out, parts, version), ...);
+  };
+  if constexpr (IsNumber<T>) {
+    for (std::size_t left = sizeof(T); left-- > 0;) {
+      out += static_cast<char>(static_cast<std::uint64_t>(value) >> (8 * left));
     }
+  } else if constexpr (std::is_same_v<T, std::string>) {
+    add(static_cast<std::int16_t>(value.size()));
+    out += value;
+  } else if constexpr (std::is_same_v<T, Blob>) {
+    add(static_cast<std::int32_t>(value.bytes.size()));
+    out += value.bytes;
+  } else if constexpr (IsVersioned<T>) {
+    if (version >= T::since) add(value.value);
+  } else if constexpr (erase::is_a<T, std::optional>) {
+    value ? add(*value) : add(SizeOf<typename T::value_type>(-1));
+  } else if constexpr (erase::is_a<T, std::vector>) {
+    add(static_cast<std::int32_t>(value.size()));
+    for (const auto& element : value) add(element);
+  } else if constexpr (!std::is_same_v<T, Version>) {
+    erase::with_fields(value, add);
   }
-
- private:
-  template <class T>
-  void write_optional(const std::optional<T>& value) {
-    using Size = std::conditional_t<std::is_same_v<T, std::string>, std::int16_t, std::int32_t>;
-    if (value) return write(*value);
-    write(Size(-1));
-  }
-
-  std::string& out_;
-  int version_;
-};
+}
 
 /// Reads a message, never past its end. Throws Undecodable if the bytes are no such message.
 class Reader {
@@ -138,11 +127,10 @@ class Reader {
 
   template <class T>
   void read_optional(std::optional<T>& value) {
-    constexpr bool is_text = std::is_same_v<T, std::string>;
-    const auto size = this->size<std::conditional_t<is_text, std::int16_t, std::int32_t>>();
+    const auto size = this->size<SizeOf<T>>();
     value.reset();
     if (!size) return;
-    if constexpr (is_text) {
+    if constexpr (std::is_same_v<T, std::string>) {
       value = take(*size);
     } else {
       read_elements(value.emplace(), *size);
@@ -170,7 +158,7 @@ class Reader {
 template <class T>
 std::string write(const T& value, int version = 0) {
   std::string out;
-  Writer(out, version).write(value);
+  write_to(out, value, version);
   return out;
 }
 

@@ -7,8 +7,9 @@ if(NOT RDKAFKA_LIBRARY OR NOT TARGET octet_connect)
 endif()
 embed_page(. flow chart main)
 add_library(octet_live STATIC
-  arrivals.cc brokers.cc counter.cc counts.cc item.cc job.cc live.cc source.cc state.cc topic.cc
+  arrivals.cc counts.cc item.cc job.cc live.cc source.cc state.cc topic.cc
   worker.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc)
+set_target_properties(octet_live PROPERTIES UNITY_BUILD_BATCH_SIZE 0)  # one group parses Asio once
 target_link_libraries(octet_live
   PUBLIC octet_cluster octet_connect octet_http
   PRIVATE octet_strict fmt::fmt nlohmann_json::nlohmann_json ${RDKAFKA_LIBRARY})

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <any>
 #include <asio/co_spawn.hpp>
 #include <asio/signal_set.hpp>
 #include <asio/steady_timer.hpp>
@@ -11,15 +12,20 @@
 #include <csignal>
 #include <cstdio>
 #include <optional>
+#include <stdexcept>
 #include <utility>
 
+#include "runtime/cluster/setup.h"
 #include "runtime/erase/bytes.h"
+#include "runtime/erase/erased_node.h"
 #include "runtime/http/server.h"
 #include "runtime/process/fleet.h"
+#include "runtime/process/ports.h"
+#include "runtime/storage/file_disk.h"
+#include "runtime/tcp/runner.h"
 #include "runtime/tcp/spawn.h"
 #include "runtime/temporary_folder.h"
-#include "stage6-mapreduce/demo/live/brokers.h"
-#include "stage6-mapreduce/demo/live/page.h"
+#include "stage6-mapreduce/demo/kafka/controller.h"
 #include "stage6-mapreduce/demo/live/state.h"
 
 namespace octet::live {
@@ -30,6 +36,48 @@ using namespace std::chrono_literals;
 constexpr auto source_interval = 50ms;
 constexpr auto checkpoint_interval = 500ms;
 constexpr auto pause_after_kill = 3s;
+constexpr char protocol[] = "octet topics";  // that of kafka_node.cc
+constexpr std::uint32_t controller_id = 4;
+constexpr std::uint32_t port_count = 11;
+
+/// Behind the port of the page come those of the brokers: for Kafka clients, for each other (and
+/// the controller), and for people who inspect a node.
+cluster::Setup setup_of(const Options& options) {
+  return {.program = options.broker,
+          .data = options.folder,
+          .nodes = broker_count,
+          .spares = 1,  // the controller
+          .first_port = static_cast<std::uint16_t>(options.port + 4),
+          .serve = static_cast<std::uint16_t>(options.port + 1)};
+}
+
+void expect_free_ports(std::uint16_t first) {
+  for (std::uint32_t i = 0; i < port_count; ++i) {
+    const auto port = static_cast<std::uint16_t>(first + i);
+    if (is_free(port)) continue;
+    throw std::runtime_error(
+        fmt::format("port {} is in use; choose {} free ones with --port, which names the first",
+                    port, port_count));
+  }
+}
+
+/// The controller of the brokers runs in this process, so the page can show its decisions. Throws
+/// std::runtime_error if a port of the brokers is in use.
+tcp::Runner controller_of(asio::io_context& io, const Options& options) {
+  expect_free_ports(options.port);
+  const auto place_of = [setup = setup_of(options)](std::uint32_t id) -> asio::ip::tcp::endpoint {
+    return {asio::ip::address_v4::loopback(), cluster::port_of(setup, static_cast<int>(id))};
+  };
+  tcp::RunnerOptions runner{
+      .id = controller_id, .protocol = protocol, .listen = place_of(controller_id), .peers = {}};
+  std::vector<NodeId> brokers;
+  for (std::uint32_t broker = 1; broker <= broker_count; ++broker) {
+    brokers.emplace_back(broker);
+    runner.peers[broker] = place_of(broker);
+  }
+  return {io, runner, make_node(kafka::Controller(brokers)),
+          std::make_unique<FileDisk>(options.folder + "/controller", protocol)};
+}
 
 Arrivals arrivals_of(const Options& options) {
   if (!options.input.empty()) return lines_of(options.input);
@@ -46,13 +94,15 @@ class Live {
  public:
   explicit Live(const Options& options)
       : options_(options),
-        controller_(io_, options),
+        controller_(controller_of(io_, options)),
         source_(servers_of(options), arrivals_of(options), options.rate),
         job_(options.workers),
         server_(io_, {asio::ip::address_v4::loopback(), options.port},
                 [this](const http::Request& request) { return answer(request); }) {
+    controller_.start();
     for (std::uint32_t broker = 1; broker <= broker_count; ++broker) {
-      keep_up(fmt::format("broker-{}", broker), broker_command(options, broker));
+      keep_up(fmt::format("broker-{}", broker),
+              cluster::command_of(setup_of(options), static_cast<int>(broker)));
     }
     for (std::uint32_t worker = 1; worker <= options.workers; ++worker) {
       keep_up(fmt::format("worker-{}", worker), worker_command(options, worker));
@@ -98,8 +148,9 @@ class Live {
     } else if (request.target == "/state") {
       if (!is_watched_) begin();
       response.headers.emplace_back("Content-Type", "application/json");
-      response.body = json_of(
-          {source_, job_, processes_, controller_.map(), options_.workers, news_, verdict_});
+      const auto brokers = std::any_cast<kafka::ClusterMap>(controller_.node().view());
+      response.body =
+          json_of({source_, job_, processes_, brokers, options_.workers, news_, verdict_});
     } else if (request.target == "/") {
       response.headers.emplace_back("Content-Type", "text/html; charset=utf-8");
       response.body = live_page;
@@ -164,7 +215,7 @@ class Live {
   Options options_;
   asio::io_context io_{1};
   Fleet processes_;
-  Controller controller_;
+  tcp::Runner controller_;
   Source source_;
   Job job_;
   std::vector<News> news_;
@@ -175,9 +226,13 @@ class Live {
 
 }  // namespace
 
-void run_live(const Options& given) {
+std::string servers_of(const Options& options) {
+  return fmt::format("127.0.0.1:{},127.0.0.1:{},127.0.0.1:{}", options.port + 1, options.port + 2,
+                     options.port + 3);
+}
+
+void run_live(Options options) {
   const TemporaryFolder folder;
-  Options options = given;
   options.folder = folder.path();
   Live live(options);
   fmt::print("open the page, and the lines begin: http://127.0.0.1:{}\n", options.port);

@@ -30,8 +30,8 @@ void Source::send_due() {
     send(*next_);
     ++sent_;
   }
-  if (newest_ > before) send(streams::Watermark{newest_ - disorder});
-  if (is_done()) send(streams::Watermark{newest_ + std::chrono::days(1)});
+  if (newest_ > before) send_to_all(text_of(streams::Watermark{newest_ - disorder}));
+  if (is_done()) send_to_all(text_of(streams::Watermark{newest_ + std::chrono::days(1)}));
 }
 
 void Source::send(const Line& line) {
@@ -48,14 +48,6 @@ void Source::send(const Line& line) {
   partition.last = text;
   ++minutes_[minute_of(line.time)];
   newest_ = std::max(newest_, line.time);
-}
-
-void Source::send(const streams::Watermark& watermark) {
-  send_to_all(text_of(watermark));
-}
-
-void Source::send(const Barrier& barrier) {
-  send_to_all(text_of(barrier));
 }
 
 void Source::send_to_all(const std::string& text) {

@@ -31,7 +31,7 @@ class Source {
 
   /// Sends the lines that are due.
   void send_due();
-  void send(const Barrier& barrier);
+  void send(const Barrier& barrier) { send_to_all(text_of(barrier)); }
 
   /// Whether all lines have left, and a watermark behind them that ends all windows.
   bool is_done() const { return !next_; }
@@ -44,7 +44,6 @@ class Source {
   using Clock = std::chrono::steady_clock;
 
   void send(const Line& line);
-  void send(const streams::Watermark& watermark);
   void send_to_all(const std::string& text);
 
   TopicWriter topic_;

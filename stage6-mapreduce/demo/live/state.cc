@@ -1,4 +1,5 @@
 #include "stage6-mapreduce/demo/live/state.h"
+#include "stage6-mapreduce/demo/live/live.h"
 
 #include <fmt/format.h>
 
@@ -8,9 +9,6 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 #include <vector>
-
-#include "stage6-mapreduce/demo/live/brokers.h"
-#include "stage6-mapreduce/demo/live/worker.h"
 
 namespace octet::live {
 namespace {

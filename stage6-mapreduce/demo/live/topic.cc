@@ -1,7 +1,6 @@
 #include "stage6-mapreduce/demo/live/topic.h"
 
 #include <fmt/format.h>
-#include <librdkafka/rdkafkacpp.h>
 
 #include <stdexcept>
 
@@ -31,31 +30,14 @@ std::unique_ptr<T> checked(T* made, const std::string& problem) {
 
 }  // namespace
 
-/// What the leaders have answered so far.
-class TopicWriter::Answers : public RdKafka::DeliveryReportCb {
- public:
-  void dr_cb(RdKafka::Message& record) override {
-    if (record.err() != RdKafka::ERR_NO_ERROR) {
-      problem = "the log refuses a record: " + record.errstr();
-    } else {
-      ++acknowledged.at(static_cast<std::size_t>(record.partition()));
-    }
-  }
-
-  std::array<std::uint64_t, partition_count> acknowledged{};
-  std::string problem;
-};
-
-TopicWriter::TopicWriter(const std::string& servers) : answers_(std::make_unique<Answers>()) {
+TopicWriter::TopicWriter(const std::string& servers) {
   const auto settings = settings_for(servers);
   set(*settings, "enable.idempotence", "true");
   set(*settings, "message.timeout.ms", "0");  // it never gives up
   std::string problem;
-  settings->set("dr_cb", answers_.get(), problem);
+  settings->set("dr_cb", static_cast<RdKafka::DeliveryReportCb*>(this), problem);
   producer_ = checked(RdKafka::Producer::create(settings.get(), problem), problem);
 }
-
-TopicWriter::~TopicWriter() = default;
 
 void TopicWriter::send(std::uint32_t partition, const std::string& key, const std::string& text) {
   const auto error = producer_->produce(
@@ -70,15 +52,15 @@ void TopicWriter::send(std::uint32_t partition, const std::string& key, const st
 
 void TopicWriter::hear() {
   producer_->poll(0);
-  if (!answers_->problem.empty()) throw std::runtime_error(answers_->problem);
+  if (!refusal_.empty()) throw std::runtime_error(refusal_);
 }
 
-std::uint64_t TopicWriter::acknowledged(std::uint32_t partition) const {
-  return answers_->acknowledged.at(partition);
-}
-
-std::size_t TopicWriter::waiting() const {
-  return static_cast<std::size_t>(producer_->outq_len());
+void TopicWriter::dr_cb(RdKafka::Message& record) {
+  if (record.err() != RdKafka::ERR_NO_ERROR) {
+    refusal_ = "the log refuses a record: " + record.errstr();
+  } else {
+    ++acknowledged_.at(static_cast<std::size_t>(record.partition()));
+  }
 }
 
 TopicReader::TopicReader(const std::string& servers,

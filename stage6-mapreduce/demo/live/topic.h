@@ -1,17 +1,13 @@
 #pragma once
 
+#include <librdkafka/rdkafkacpp.h>
+
 #include <array>
 #include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
-
-namespace RdKafka {
-class Consumer;
-class Producer;
-class Topic;
-}  // namespace RdKafka
 
 /// The topic in your replicated log (part 6d), as other programs use it: librdkafka finds the
 /// leaders, and retries when one of them has crashed.
@@ -20,11 +16,10 @@ namespace octet::live {
 constexpr char topic_name[] = "lines";
 constexpr std::uint32_t partition_count = 4;
 
-class TopicWriter {
+class TopicWriter : private RdKafka::DeliveryReportCb {
  public:
   /// `servers` is a list such as "127.0.0.1:9092,127.0.0.1:9093".
   explicit TopicWriter(const std::string& servers);
-  ~TopicWriter();
 
   /// Sends a record soon. It will be in the partition once, behind all earlier ones.
   void send(std::uint32_t partition, const std::string& key, const std::string& text);
@@ -34,17 +29,19 @@ class TopicWriter {
 
   /// The numbers of a partition's records.
   std::uint64_t sent(std::uint32_t partition) const { return sent_.at(partition); }
-  std::uint64_t acknowledged(std::uint32_t partition) const;
+  std::uint64_t acknowledged(std::uint32_t partition) const { return acknowledged_.at(partition); }
 
   /// The number of all records that are not acknowledged.
-  std::size_t waiting() const;
+  std::size_t waiting() const { return static_cast<std::size_t>(producer_->outq_len()); }
 
  private:
-  class Answers;
+  /// Takes the answer of a leader.
+  void dr_cb(RdKafka::Message& record) override;
 
-  std::unique_ptr<Answers> answers_;
-  std::unique_ptr<RdKafka::Producer> producer_;
   std::array<std::uint64_t, partition_count> sent_{};
+  std::array<std::uint64_t, partition_count> acknowledged_{};
+  std::string refusal_;
+  std::unique_ptr<RdKafka::Producer> producer_;
 };
 
 class TopicReader {
