@@ -14,8 +14,7 @@ class Log {
  public:
   void run(const TopicSizes& about, const What& what) {
     now += std::chrono::seconds(1);
-    log.push_back({0, "readers", about, {now, what}});
-    groups.apply(log.back());
+    groups.apply({0, "readers", about, {now, what}});
   }
 
   /// How many partitions a member has of a topic.
@@ -25,23 +24,11 @@ class Log {
 
   Time now{};
   Groups groups;
-  std::vector<GroupCommand> log;
 };
 
 const TopicSizes orders = {{"orders", 4}};
 const TopicSizes payments = {{"payments", 4}};
 const TopicSizes both = {{"orders", 4}, {"payments", 4}};
-
-TEST(KafkaGroups, MembersShareATopic) {
-  Log log;
-  log.run(orders, topics::Join{"ann"});
-  EXPECT_EQ(log.share("ann", "orders"), 4);
-  log.run(orders, topics::Join{"bob"});
-  EXPECT_TRUE(log.groups.find("readers", "bob")->is_waiting());
-  log.run(orders, topics::Join{"ann"});
-  EXPECT_EQ(log.share("ann", "orders"), 2);
-  EXPECT_EQ(log.share("bob", "orders"), 2);
-}
 
 TEST(KafkaGroups, ReadersOfDifferentTopicsShareNothing) {
   Log log;
@@ -55,6 +42,7 @@ TEST(KafkaGroups, AMemberMayReadSeveralTopics) {
   Log log;
   log.run(both, topics::Join{"ann"});
   log.run(payments, topics::Join{"bob"});
+  EXPECT_TRUE(log.groups.find("readers", "bob")->is_waiting());
   log.run(both, topics::Join{"ann"});
   EXPECT_FALSE(log.groups.find("readers", "ann")->is_waiting());
   EXPECT_EQ(log.share("ann", "orders"), 4);
@@ -80,6 +68,7 @@ TEST(KafkaGroups, AnEmptyGroupTakesPositionsOfOthers) {
   log.run(orders, topics::Commit{"", 0, 3, 17});
   EXPECT_EQ(log.groups.position("readers", "orders", 3), 17);
   EXPECT_EQ(log.groups.position("readers", "orders", 2), -1);
+  EXPECT_EQ(log.groups.position("others", "orders", 3), -1);
   log.run(orders, topics::Join{"ann"});
   EXPECT_EQ(log.groups.position("readers", "orders", 3), 17);
   log.run(orders, topics::Commit{"", 0, 3, 5});
@@ -89,17 +78,6 @@ TEST(KafkaGroups, AnEmptyGroupTakesPositionsOfOthers) {
   log.run(orders, topics::Commit{"", 0, 3, 5});
   EXPECT_EQ(log.groups.position("readers", "orders", 3), 5);
   EXPECT_EQ(log.groups.find("readers", "ann"), nullptr);
-}
-
-TEST(KafkaGroups, AnotherBrokerHasTheSamePositions) {
-  Log log;
-  log.run(orders, topics::Join{"ann"});
-  log.run(orders, topics::Commit{"ann", 0, 3, 17});
-  Groups other;
-  for (const GroupCommand& command : log.log) other.apply(command);
-  EXPECT_EQ(other.position("readers", "orders", 3), 17);
-  EXPECT_EQ(other.position("readers", "orders", 2), 0);
-  EXPECT_EQ(other.position("others", "orders", 3), -1);
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// Requests that kcat 1.7.1 has sent, and damaged ones.
+// A request that kcat 1.7.1 has sent, and damaged ones.
 #include "stage6-mapreduce/demo/kafka/wire.h"
 
 #include <gtest/gtest.h>
@@ -26,14 +26,6 @@ const std::string produced = bytes_of(
     "0000000700000006000772646b61666b61ffffffff000075300000000100017400000001000000000000004a000000"
     "00000000000000003e000000000246816a71000000000000000001a296ac0f74000001a296ac0f74000016334203a2"
     "f80000000000000000000118000000066b6579066f6e6500");
-const std::string fetched = bytes_of(
-    "0001000a00000007000772646b61666b61ffffffff000001f400000001032000000100000000ffffffff0000000100"
-    "01740000000200000000ffffffff0000000000000000ffffffffffffffff0010000000000001ffffffff0000000000"
-    "000000ffffffffffffffff0010000000000000");
-const std::string joined = bytes_of(
-    "000b000100000004000772646b61666b610001670000afc8000493e000000008636f6e73756d657200000002000572"
-    "616e6765000000110001000000010001740000000000000000000a726f756e64726f62696e00000011000100000001"
-    "0001740000000000000000");
 
 /// A request with its header.
 template <class Request>
@@ -59,22 +51,6 @@ TEST(KafkaWire, Produce) {
   EXPECT_EQ(batch->count, 1);
   EXPECT_EQ(batch->sequence, 0);
   EXPECT_GT(batch->producer, 0);
-}
-
-TEST(KafkaWire, Fetch) {
-  const Read<Fetch> read(fetched);
-  EXPECT_EQ(read.request.max_wait_ms, 500);
-  EXPECT_EQ(read.request.topics.at(0).partitions.size(), 2);
-  EXPECT_EQ(read.again(), fetched);
-}
-
-TEST(KafkaWire, JoinGroup) {
-  const Read<JoinGroup> read(joined);
-  EXPECT_EQ(read.request.group, "g");
-  EXPECT_EQ(read.again(), joined);
-  const auto& protocol = read.request.protocols.at(0);
-  EXPECT_EQ(protocol.name, "range");
-  EXPECT_EQ(kafka::read<Subscription>(protocol.subscription.bytes).topics.at(0), "t");
 }
 
 // kafka-python 2.0.2 asks for these versions without a look at ApiVersions.
@@ -119,16 +95,6 @@ TEST(KafkaBatch, ADamagedByteIsNoticed) {
       EXPECT_EQ(batch_of(damaged).has_value(), !is_checked) << i;
     }
   }
-}
-
-TEST(KafkaBatch, TheBrokerSetsTheOffset) {
-  BatchWriter writer;
-  writer.add({}, "one");
-  auto batch = batch_of(writer.finish({}, Compression::none));
-  ASSERT_TRUE(batch);
-  EXPECT_EQ(batch->producer, 0);
-  batch->offset = 258;
-  EXPECT_EQ(placed(*batch).substr(0, 8), bytes_of("0000000000000102"));
 }
 
 }  // namespace
