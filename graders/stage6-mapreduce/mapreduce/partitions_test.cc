@@ -1,14 +1,10 @@
 #include <fmt/format.h>
-#include <unistd.h>
 
-#include <cstdio>
-#include <cstdlib>
 #include <iostream>
-#include <memory>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/sandbox/test_process.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
+#include "graders/stage6-mapreduce/other_process.h"
 
 namespace octet::mapreduce::trial {
 namespace {
@@ -21,9 +17,6 @@ std::vector<std::string> usual_keys() {
   return keys;
 }
 
-/// The variable is set in a process that prints its partitions.
-constexpr const char* print_partitions = "OCTET_PRINT_PARTITIONS";
-
 /// The partitions of the keys as a text, computed in this order.
 std::string partitions_of(const std::vector<std::string>& keys, std::size_t partitions) {
   std::string text;
@@ -31,31 +24,16 @@ std::string partitions_of(const std::vector<std::string>& keys, std::size_t part
   return text;
 }
 
-/// Starts this program again, which runs this test until it prints its partitions.
-std::string partitions_elsewhere() {
-  const grading::TestOrder& order = grading::current_order();
-  std::string command = fmt::format("{}=1 /proc/{}/exe --run-one {} --seed {}", print_partitions,
-                                    getpid(), order.test, order.seed);
-  for (const std::string& word : order.worker) command += " '--worker=" + word + "'";
-  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> output(popen(command.c_str(), "r"),
-                                                               &pclose);
-  std::string text;
-  for (int byte = std::fgetc(output.get()); byte != EOF; byte = std::fgetc(output.get())) {
-    text += static_cast<char>(byte);
-  }
-  return text;
-}
-
 GRADED_TEST(Partitions, EqualInEveryProcess, 1,
             "every process finds the same partition for a key (6a.2)") {
   std::vector<std::string> keys = usual_keys();
-  if (std::getenv(print_partitions) != nullptr) {
+  if (grading::is_other_process()) {
     partitions_of({keys.rbegin(), keys.rend()}, 13);  // it has another history, too
     std::cout << '\n' << partitions_of(keys, 7) << std::flush;
     return;
   }
   const std::string here = partitions_of(keys, 7);
-  const std::string there = partitions_elsewhere();
+  const std::string there = grading::output_of_other_process();
   if (there.ends_with('\n' + here)) return;  // the solution may print, too
   fail(fmt::format("two processes put the same {} keys into different partitions: {} and {} (6a.2)",
                    keys.size(), quoted(here), quoted(there)));

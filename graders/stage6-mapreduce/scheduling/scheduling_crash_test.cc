@@ -4,7 +4,8 @@
 #include "graders/dsl/world/simulate.h"
 #include "graders/stage6-mapreduce/scheduling/cluster.h"
 
-/// Workers crash, and take the outputs of their map tasks with them.
+/// Workers crash, and take the outputs of their map tasks with them. Others answer, but do not get
+/// on.
 namespace octet::mapreduce::trial {
 namespace {
 
@@ -63,6 +64,40 @@ GRADED_TEST(Scheduling, NewWorkersTakeOver, 1,
       world.run_for(5s);
       for (int i = 0; i < 3; ++i) cluster.add_worker();
       cluster.expect_done(3);
+    });
+  }
+}
+
+constexpr std::int64_t stuck = 1'000'000;
+
+GRADED_TEST(Scheduling, AWorkerIsStuck, 2,
+            "when a worker is up but never finishes its task, another one executes the task, too "
+            "(6b.6)") {
+  for (const bool in_reduce_phase : {false, true}) {
+    simulate({.options = limited, .runs = 3}, [=](World& world) {
+      Cluster cluster(world, {.workers = 4, .maps = 20, .reduces = 16});
+      if (!in_reduce_phase) cluster.slow_down(cluster.workers()[2], stuck);
+      cluster.start_job();
+      if (in_reduce_phase) {
+        cluster.wait_for_maps();
+        cluster.slow_down(cluster.workers()[2], stuck);
+      }
+      cluster.expect_done(1);
+      cluster.expect_released();
+    });
+  }
+}
+
+/// Its late results come while the others are already further.
+GRADED_TEST(Scheduling, AWorkerIsSlow, 1,
+            "a slow worker does not delay the job, and its late results count only once (6b.2, "
+            "6b.6)") {
+  for (const std::int64_t factor : {4, 10, 100}) {
+    simulate({.options = limited, .runs = 3}, [=](World& world) {
+      Cluster cluster(world, {.workers = 4, .maps = 20, .reduces = 16});
+      cluster.slow_down(cluster.workers()[1], factor);
+      cluster.start_job();
+      cluster.expect_done(1);
     });
   }
 }

@@ -1,6 +1,6 @@
 // Part 6b: a coordinator gives tasks to workers. Begin with this file, in which nothing fails. Then
-// workers crash (scheduling_crash_test.cc) or are slow (scheduling_slow_test.cc), and messages are
-// lost (scheduling_network_test.cc). scheduling_end_test.cc is about the end of a job.
+// workers crash or are slow (scheduling_crash_test.cc), and messages are lost
+// (scheduling_network_test.cc). scheduling_end_test.cc is about the end of a job.
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"

@@ -34,9 +34,8 @@ Batch numbered(std::uint64_t producer, std::uint64_t sequence, std::uint32_t cou
 }
 
 Partition::Partition(sim::World& world, std::size_t replicas, const ReplicaConfig& config)
-    : world_(world), config_(config) {
-  const std::vector<NodeId> pool = {17, 5, 31, 8, 2};
-  replicas_ = {pool.begin(), pool.begin() + static_cast<std::ptrdiff_t>(replicas)};
+    : world_(world), config_(config), replicas_{first, second, third} {
+  replicas_.resize(replicas);
   for (const NodeId id : replicas_) {
     world.add(id, [config] { return make_replica(config); });
     world.listen<Output>(id, [this, id](const Output& output) { hear(id, output); });
@@ -53,7 +52,7 @@ void Partition::appoint(NodeId leader, const std::set<NodeId>& in_sync,
 
 void Partition::restart(const std::vector<NodeId>& ids) {
   for (const NodeId id : ids) world_.crash(id).restart(id);
-  appoint(decision_.leader, decision_.in_sync, replicas_);
+  appoint(decision_.leader, decision_.in_sync);
 }
 
 void Partition::wait_for_request(NodeId id, bool with) {
@@ -86,7 +85,7 @@ void Partition::hear(NodeId id, const ChangeInSync& request) {
                             text_of(decision_.replicas)));
   }
   request_ = request.in_sync;
-  if (!is_silent_) appoint(id, request.in_sync, replicas_);
+  if (!is_silent_) appoint(id, request.in_sync);
 }
 
 Batch Partition::batch(std::uint32_t count, std::size_t bytes) {

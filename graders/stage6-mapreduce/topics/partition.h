@@ -17,6 +17,12 @@ namespace octet::topics::trial {
 /// Ten times the events of a normal run, so that a run with endless messages ends soon.
 inline const sim::WorldOptions limited = {.max_events = 300'000};
 
+/// The replicas of a partition, as far as it has that many. The ids are neither contiguous nor in
+/// order.
+constexpr NodeId first = 17;
+constexpr NodeId second = 5;
+constexpr NodeId third = 31;
+
 /// The records of a producer from this sequence on. The same arguments give the same batch.
 Batch numbered(std::uint64_t producer, std::uint64_t sequence, std::uint32_t count = 1);
 
@@ -30,7 +36,6 @@ class Partition {
   Partition(const Partition&) = delete;
   Partition& operator=(const Partition&) = delete;
 
-  /// The ids are neither contiguous nor in order.
   const std::vector<NodeId>& replicas() const { return replicas_; }
   std::set<NodeId> all() const { return {replicas_.begin(), replicas_.end()}; }
 
@@ -41,7 +46,11 @@ class Partition {
 
   /// Makes a new decision, and tells it to these replicas.
   void appoint(NodeId leader, const std::set<NodeId>& in_sync, const std::vector<NodeId>& told);
-  void appoint(NodeId leader) { appoint(leader, all(), replicas_); }
+  /// Tells it to all replicas.
+  void appoint(NodeId leader, const std::set<NodeId>& in_sync) {
+    appoint(leader, in_sync, replicas_);
+  }
+  void appoint(NodeId leader) { appoint(leader, all()); }
   /// Restarts these replicas, and appoints the same leader again.
   void restart(const std::vector<NodeId>& ids);
   const Appointed& decision() const { return decision_; }

@@ -20,13 +20,12 @@ using sim::World;
 ///
 /// The numbers are the epochs of the records.
 void lead_alone(World& world, Partition& partition) {
-  const std::vector<NodeId> ids = partition.replicas();
-  partition.appoint(ids[0]);
+  partition.appoint(first);
   partition.append_safely(partition.batch());
   partition.fall_silent();
-  world.partition({{ids[0]}, {ids[1]}, {ids[2]}});
+  world.partition({{first}, {second}, {third}});
   const std::vector<std::pair<NodeId, int>> leaders = {
-      {ids[0], 4}, {ids[1], 2}, {ids[0], 1}, {ids[2], 3}};
+      {first, 4}, {second, 2}, {first, 1}, {third, 3}};
   for (const auto& [leader, batches] : leaders) {
     partition.appoint(leader, partition.all(), {leader});
     for (int i = 0; i < batches; ++i) {
@@ -38,12 +37,12 @@ void lead_alone(World& world, Partition& partition) {
 
 GRADED_TEST(Replicas, ReplicasDiverge, 1,
             "after several leaders that could not reach the others, all logs become equal (6d.5)") {
-  for (const std::size_t first : {0U, 1U, 2U}) {
+  for (const std::size_t begin : {0U, 1U, 2U}) {
     simulate({.options = limited}, [=](World& world) {
       Partition partition(world, 3);
       lead_alone(world, partition);
       for (const std::size_t next : {0U, 1U, 2U}) {
-        partition.appoint(partition.replicas()[(first + next) % 3]);
+        partition.appoint(partition.replicas()[(begin + next) % 3]);
         partition.expect_log();
       }
     });
@@ -54,8 +53,6 @@ GRADED_TEST(Replicas, AFollowerKeepsSafeRecords, 1,
             "a follower removes no record before it knows that the leader lacks it (6d.5)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 2);
-    const NodeId first = partition.replicas()[0];
-    const NodeId second = partition.replicas()[1];
     partition.appoint(first);
     for (int i = 0; i < 3; ++i) partition.append_safely(partition.batch());
     world.isolate(second);
@@ -68,26 +65,24 @@ GRADED_TEST(Replicas, AFollowerKeepsSafeRecords, 1,
   for (const Duration later : {300ms, 600ms, 900ms}) {
     simulate({.options = limited}, [=](World& world) {
       Partition partition(world, 2);
-      const NodeId second = partition.replicas()[1];
       world.duplicate([](const sim::Envelope&) { return true; }, later);
-      partition.appoint(partition.replicas()[0]);
+      partition.appoint(first);
       world.run_for(50ms).heal();
       for (int i = 0; i < 3; ++i) partition.append_safely(partition.batch());
-      world.run_for(later).crash(partition.replicas()[0]);
+      world.run_for(later).crash(first);
       partition.appoint(second, {second}, {second});
       partition.expect_log();
     });
     // What made the logs equal arrives again, when the leader cannot repair them any more.
     simulate({.options = limited}, [=](World& world) {
       Partition partition(world, 3);
-      const std::vector<NodeId> ids = partition.replicas();
       lead_alone(world, partition);
       world.duplicate([](const sim::Envelope&) { return true; }, later);
-      partition.appoint(ids[0]);
+      partition.appoint(first);
       world.run_for(50ms).heal();
       for (int i = 0; i < 3; ++i) partition.append_safely(partition.batch());
-      world.crash(ids[0]).run_for(later);
-      partition.appoint(ids[2], {ids[1], ids[2]}, {ids[1], ids[2]});
+      world.crash(first).run_for(later);
+      partition.appoint(third, {second, third}, {second, third});
       partition.expect_log();
     });
   }

@@ -23,48 +23,45 @@ GRADED_TEST(Replicas, AcknowledgedRecordsSurvive, 1,
             "in-sync replicas (6d.4)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 3);
-    const std::vector<NodeId> ids = partition.replicas();
     partition.fall_silent();
-    for (const NodeId id : ids) world.slow_disk(id, 50ms);
+    for (const NodeId id : partition.replicas()) world.slow_disk(id, 50ms);
     for (std::size_t i = 0; i < 6; ++i) {
-      partition.appoint(ids[i % 3]);
+      partition.appoint(partition.replicas()[i % 3]);
       partition.append_safely(partition.batch());
       partition.append(partition.batch(), Acks::all);
       partition.append_safely(partition.batch());
-      for (const NodeId id : ids) world.crash(id).restart(id);
+      for (const NodeId id : partition.replicas()) world.crash(id).restart(id);
     }
-    partition.appoint(ids[0]);
+    partition.appoint(first);
     partition.expect_log();
   });
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 3);
-    const std::vector<NodeId> ids = partition.replicas();
-    partition.appoint(ids[0]);
+    partition.appoint(first);
     partition.append_safely(partition.batch());
     partition.fall_silent();
-    world.cut_one_way(ids[0], ids[1]);
-    world.delay([late = ids[0]](const sim::Envelope& message) { return message.from == late; }, 1s);
+    world.cut_one_way(first, second);
+    world.delay([](const sim::Envelope& message) { return message.from == first; }, 1s);
     partition.append(partition.batch(), Acks::all);
     world.run_for(200ms);
-    partition.appoint(ids[1], {ids[1], ids[2]}, ids);
+    partition.appoint(second, {second, third});
     world.run_for(2s);  // records of the first leader arrive, and the second one does not have them
     partition.append_safely(partition.batch());
-    world.crash(ids[0]).crash(ids[1]);
-    partition.appoint(ids[2], {ids[2]}, ids);
+    world.crash(first).crash(second);
+    partition.appoint(third, {third});
     partition.expect_log();
   });
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 1);
-    const NodeId only = partition.replicas()[0];
-    world.slow_disk(only, 50ms);
-    partition.appoint(only);
+    world.slow_disk(first, 50ms);
+    partition.appoint(first);
     for (int crashes = 0; crashes < 10; ++crashes) {
       Offset end = 0;
       for (int i = 0; i < 5; ++i) {
         const std::uint64_t call = partition.append(partition.batch(), Acks::leader);
         end = partition.wait_for_acknowledgement(call) + 1;
       }
-      partition.restart({only});
+      partition.restart({first});
       if (partition.append_safely(partition.batch()) == end) continue;
       fail("the leader has lost records in a crash, although it had acknowledged them (6d.4)");
     }
@@ -73,21 +70,19 @@ GRADED_TEST(Replicas, AcknowledgedRecordsSurvive, 1,
   // arrives when the first leader leads again.
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 3);
-    const std::vector<NodeId> ids = partition.replicas();
-    partition.appoint(ids[0]);
+    partition.appoint(first);
     partition.append_safely(partition.batch());
-    world.cut_one_way(ids[0], ids[1]);
-    world.delay([late = ids[2]](const sim::Envelope& message) { return message.from == late; },
-                20s);
+    world.cut_one_way(first, second);
+    world.delay([](const sim::Envelope& message) { return message.from == third; }, 20s);
     partition.append(partition.batch(10), Acks::all);
     world.run_for(200ms).heal();
-    partition.appoint(ids[1], {ids[1], ids[2]}, ids);
+    partition.appoint(second, {second, third});
     partition.append_safely(partition.batch());
     partition.wait_for_in_sync(partition.all());
-    partition.appoint(ids[0]);
+    partition.appoint(first);
     partition.append_safely(partition.batch());
     partition.fall_silent();
-    world.cut_one_way(ids[0], ids[2]).cut_one_way(ids[1], ids[2]);
+    world.cut_one_way(first, third).cut_one_way(second, third);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     world.run_for(25s);
     expect_open(partition, call, "an in-sync replica does not have it (6d.4)");
@@ -98,11 +93,10 @@ GRADED_TEST(Replicas, ConsumersSeeOnlySafeRecords, 1,
             "consumers do not see a record that an in-sync follower lacks (6d.4)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 3);
-    const std::vector<NodeId> ids = partition.replicas();
-    partition.appoint(ids[0]);
+    partition.appoint(first);
     const Offset end = partition.append_safely(partition.batch()) + 1;
     partition.fall_silent();
-    world.isolate(ids[2]);
+    world.isolate(third);
     partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));
     const std::uint64_t risky = partition.append(partition.batch(), Acks::all);
     for (int i = 0; i < 10; ++i) {
@@ -110,12 +104,12 @@ GRADED_TEST(Replicas, ConsumersSeeOnlySafeRecords, 1,
       const bool sees_next = !partition.read_now(end).batches.empty();
       const bool sees_last = !partition.read_now(end + 1).batches.empty();
       if (!sees_next && !sees_last) continue;
-      fail("a consumer sees a record that in-sync replica " + std::to_string(ids[2].value) +
+      fail("a consumer sees a record that in-sync replica " + std::to_string(third.value) +
            " does not have (6d.4)");
     }
     expect_open(partition, risky, "an in-sync replica does not have it (6d.4)");
-    world.crash(ids[0]).heal();
-    partition.appoint(ids[2], {ids[1], ids[2]}, ids);
+    world.crash(first).heal();
+    partition.appoint(third, {second, third});
     partition.expect_log();
   });
 }
@@ -124,19 +118,17 @@ GRADED_TEST(Replicas, TheControllerRemovesAFollower, 1,
             "a follower that lags counts until the controller has removed it (6d.6)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 2);
-    const NodeId leader = partition.replicas()[0];
-    const NodeId lags = partition.replicas()[1];
-    partition.appoint(leader);
+    partition.appoint(first);
     partition.append_safely(partition.batch());
     partition.fall_silent();
-    world.isolate(lags);
+    world.isolate(second);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
-    partition.wait_for_request(lags, false);
+    partition.wait_for_request(second, false);
     world.run_for(partition.enough());
     expect_open(partition, call,
                 "the controller may still appoint a follower that lacks it (6d.6)");
     partition.listen_again();
-    partition.wait_for_in_sync({leader});
+    partition.wait_for_in_sync({first});
     partition.wait_for_acknowledgement(call);
     partition.expect_log();
   });
@@ -146,21 +138,19 @@ GRADED_TEST(Replicas, ANewMemberCountsAtOnce, 1,
             "a follower counts from the moment when the leader asks to add it (6d.6)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 2);
-    const NodeId leader = partition.replicas()[0];
-    const NodeId returns = partition.replicas()[1];
-    partition.appoint(leader);
-    world.isolate(returns);
-    partition.wait_for_in_sync({leader});
+    partition.appoint(first);
+    world.isolate(second);
+    partition.wait_for_in_sync({first});
     partition.append_safely(partition.batch());
     partition.fall_silent();
     world.heal();
-    partition.wait_for_request(returns, true);
-    world.isolate(returns);
+    partition.wait_for_request(second, true);
+    world.isolate(second);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     world.run_for(partition.enough());
     expect_open(partition, call, "the controller may have added the follower that lacks it (6d.6)");
-    world.crash(leader);
-    partition.appoint(returns, {returns}, {returns});
+    world.crash(first);
+    partition.appoint(second, {second}, {second});
     partition.expect_log();
   });
 }
@@ -170,23 +160,22 @@ GRADED_TEST(Replicas, ANewMemberHasEverything, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     constexpr std::size_t half_a_message = 50'000;
     Partition partition(world, 3, {.max_bytes = 2 * half_a_message});
-    const std::vector<NodeId> ids = partition.replicas();
-    partition.appoint(ids[0]);
-    world.isolate(ids[2]);
-    partition.wait_for_in_sync({ids[0], ids[1]});
+    partition.appoint(first);
+    world.isolate(third);
+    partition.wait_for_in_sync({first, second});
     for (int i = 0; i < 10; ++i) partition.append_safely(partition.batch(1, half_a_message));
-    world.crash(ids[0]).crash(ids[1]).restart(ids[1]).heal();
+    world.crash(first).crash(second).restart(second).heal();
     std::size_t largest = 0;
     world.drop([&largest](const sim::Envelope& message) {
       largest = std::max(largest, message.bytes.size());
       return false;
     });
-    partition.appoint(ids[1], {ids[0], ids[1]}, ids);
-    partition.wait_for_request(ids[2], true);
+    partition.appoint(second, {first, second});
+    partition.wait_for_request(third, true);
     EXPECT_LE(largest, 3 * half_a_message)
         << "bytes are in one message, but max_bytes is " << 2 * half_a_message << " (6d.5)";
-    world.crash(ids[1]);
-    partition.appoint(ids[2], {ids[2]}, ids);
+    world.crash(second);
+    partition.appoint(third, {third});
     partition.expect_log();
   });
 }
@@ -203,30 +192,28 @@ GRADED_TEST(
     "(6d.6)") {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 3, {.max_lag = 500ms});
-    const std::vector<NodeId> ids = partition.replicas();
-    partition.appoint(ids[0]);
+    partition.appoint(first);
     const Duration end = 2 * partition.enough();
     // A record comes more often than a follower can ask.
     for (Duration at{}; at < end; at += 1ms) {
       world.at(at, [&] { partition.append(partition.batch(), Acks::leader); });
     }
-    world.isolate(ids[2]);
-    partition.wait_for_in_sync({ids[0], ids[1]});
+    world.isolate(third);
+    partition.wait_for_in_sync({first, second});
     world.heal();
     partition.wait_for_in_sync(partition.all());
     world.run_for(end - world.now());
-    expect_never_removed(partition, ids[1], "which is always milliseconds behind");
+    expect_never_removed(partition, second, "which is always milliseconds behind");
     partition.expect_log();
   });
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 2);
-    const std::vector<NodeId> ids = partition.replicas();
-    partition.appoint(ids[0]);
+    partition.appoint(first);
     partition.append_safely(partition.batch());
-    world.isolate(ids[1]);
+    world.isolate(second);
     partition.append(partition.batch(), Acks::leader);
     world.run_for(500ms).heal().run_for(partition.enough());
-    expect_never_removed(partition, ids[1], "which was away for 500ms, and max_lag is 2s");
+    expect_never_removed(partition, second, "which was away for 500ms, and max_lag is 2s");
   });
 }
 
@@ -234,12 +221,11 @@ GRADED_TEST(Replicas, TooFewReplicas, 1,
             "with fewer than min_in_sync replicas in sync, no record becomes safe (6d.4)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 3, {.min_in_sync = 2});
-    const std::vector<NodeId> ids = partition.replicas();
-    partition.appoint(ids[0]);
+    partition.appoint(first);
     const Offset end = partition.append_safely(partition.batch()) + 1;
-    world.isolate(ids[0]);
+    world.isolate(first);
     const std::uint64_t early = partition.append(partition.batch(), Acks::all);
-    partition.wait_for_in_sync({ids[0]});
+    partition.wait_for_in_sync({first});
     const std::uint64_t late = partition.append(partition.batch(), Acks::all);
     partition.expect_refusal(late, Reason::too_few_replicas, "only the leader is in sync (6d.4)");
     partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));

@@ -91,7 +91,7 @@ class Supervisor {
     if (lives == lives_ || up.empty()) return;
     lives_ = lives;
     const NodeId leader = partition_.decision().leader;
-    partition_.appoint(up.contains(leader) ? leader : *up.begin(), up, partition_.replicas());
+    partition_.appoint(up.contains(leader) ? leader : *up.begin(), up);
   }
 
  private:
@@ -103,7 +103,7 @@ class Supervisor {
 GRADED_TEST(Replicas, RandomFaults, 1,
             "clients can rely on the log despite crashes, partitions and message loss (6d.2 to "
             "6d.8)") {
-  const sim::Storm storm{.nodes = {17, 5, 31},
+  const sim::Storm storm{.nodes = {first, second, third},
                          .end = 15s,
                          .crashes = 8,
                          .torn_handlers = 8,
@@ -119,7 +119,7 @@ GRADED_TEST(Replicas, RandomFaults, 1,
   std::uint64_t sent = 0;
   simulate({.options = rough, .storm = storm, .runs = 5}, [&](World& world) {
     Partition partition(world, 3);
-    partition.appoint(partition.replicas()[0]);
+    partition.appoint(first);
     Supervisor supervisor(world, partition);
     Producer one(partition, 9);
     Producer other(partition, 4);

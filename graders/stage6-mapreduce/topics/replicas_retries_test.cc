@@ -46,8 +46,6 @@ GRADED_TEST(Replicas, RetriesAndGaps, 1,
             "(6d.8)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 2);
-    const NodeId first = partition.replicas()[0];
-    const NodeId second = partition.replicas()[1];
     partition.appoint(first);
     partition.expect_refusal(partition.append(numbered(9, 1), Acks::all), Reason::out_of_order,
                              "record 0 of producer 9 is missing (6d.8)");
@@ -68,20 +66,19 @@ GRADED_TEST(Replicas, ARetryIsNoProof, 1,
             "a retry is acknowledged only if its first attempt is in the log, and is safe (6d.8)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 3);
-    const std::vector<NodeId> ids = partition.replicas();
-    partition.appoint(ids[0]);
+    partition.appoint(first);
     partition.append_safely(partition.batch());
     partition.fall_silent();
-    world.isolate(ids[0]);
+    world.isolate(first);
     for (int i = 0; i < 3; ++i) partition.append(numbered(9, 0), Acks::all);
     world.run_for(1s);
-    partition.appoint(ids[1], partition.all(), {ids[1], ids[2]});
+    partition.appoint(second, partition.all(), {second, third});
     world.heal();
-    partition.appoint(ids[1]);
+    partition.appoint(second);
     partition.append_safely(partition.batch());  // takes its place at the old leader, too
-    partition.appoint(ids[0]);
+    partition.appoint(first);
     partition.append_safely(numbered(9, 0));
-    partition.restart(ids);  // what the old leader has removed must not return
+    partition.restart(partition.replicas());  // what the old leader has removed must not return
     partition.expect_log();
   });
 }

@@ -22,12 +22,11 @@ GRADED_TEST(Replicas, OffsetsAndReads, 1,
             "6d.3)") {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 1);
-    const NodeId only = partition.replicas().front();
-    partition.appoint(only);
+    partition.appoint(first);
     expect_nothing(partition, 0, "the log is empty");
     Offset end = 0;
     for (const std::uint32_t count : {1U, 3U, 1U, 100U, 2U, 1U}) {
-      if (count == 100) partition.restart({only});
+      if (count == 100) partition.restart({first});
       const Offset offset = partition.append_safely(partition.batch(count));
       EXPECT_EQ(offset, end) << "records must have consecutive offsets (6d.2)";
       end += count;
@@ -69,19 +68,18 @@ GRADED_TEST(Replicas, OldRecordsAreDeleted, 1,
             "all other records keep their offsets when old ones are deleted (6d.9)") {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 3);
-    const std::vector<NodeId> ids = partition.replicas();
-    partition.appoint(ids[0]);
-    world.isolate(ids[2]);
-    partition.wait_for_in_sync({ids[0], ids[1]});
+    partition.appoint(first);
+    world.isolate(third);
+    partition.wait_for_in_sync({first, second});
     for (int i = 0; i < 5; ++i) partition.append_safely(numbered(7, 2 * i, 2));
-    trim(world, {ids[0], ids[1]}, 5);  // within a batch
+    trim(world, {first, second}, 5);  // within a batch
     partition.expect_refusal(partition.read(3), Reason::out_of_range,
                              "this record is deleted (6d.9)");
     partition.expect_log(4);
     const Offset end = partition.read_now(10).high_watermark;
-    trim(world, {ids[0], ids[1]}, end);
+    trim(world, {first, second}, end);
     world.run_for(1s);  // until that is on disk
-    partition.restart(ids);
+    partition.restart(partition.replicas());
     expect_nothing(partition, end, "all records are deleted");
     partition.expect_refusal(partition.read(3), Reason::out_of_range,
                              "this record is deleted, even after a restart (6d.9)");
@@ -89,7 +87,7 @@ GRADED_TEST(Replicas, OldRecordsAreDeleted, 1,
     EXPECT_EQ(next, end) << "no record may get the offset of a deleted one (6d.9)";
     world.heal();
     partition.wait_for_in_sync(partition.all());
-    partition.appoint(ids[2]);
+    partition.appoint(third);
     partition.append_safely(numbered(7, 10));
     partition.expect_log(end);
   });

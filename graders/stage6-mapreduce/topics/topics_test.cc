@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iostream>
 #include <map>
 #include <optional>
 #include <string>
@@ -13,7 +14,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
-#include "graders/stage6-mapreduce/topics/other_process.h"
+#include "graders/stage6-mapreduce/other_process.h"
 #include "stage6-mapreduce/api/solution.h"
 
 /// What clients do: producers choose partitions, and consumers commit positions.
@@ -24,10 +25,10 @@ using grading::fail;
 
 std::vector<std::string> some_keys(const char* kind) {
   grading::Random random(grading::seed(), kind);
-  const std::uint64_t first = random.below(1'000'000'000);
+  const std::uint64_t lowest = random.below(1'000'000'000);
   std::vector<std::string> keys;
   for (std::uint64_t i = 0; i < 20'000; ++i) {
-    keys.push_back(fmt::format("{}{}", kind, first + 8 * i));
+    keys.push_back(fmt::format("{}{}", kind, lowest + 8 * i));
   }
   return keys;
 }
@@ -50,8 +51,12 @@ std::string partitions_of_keys() {
 
 GRADED_TEST(Topics, EqualKeysMeet, 1,
             "all producers send records with the same key to the same partition (6d.1)") {
-  const std::string elsewhere = in_another_process(partitions_of_keys);
-  if (partitions_of_keys() != elsewhere) {
+  const std::string here = '\n' + partitions_of_keys();  // the solution may print before it
+  if (grading::is_other_process()) {
+    std::cout << here << std::flush;
+    return;
+  }
+  if (!grading::output_of_other_process().ends_with(here)) {
     fail("two processes choose different partitions for the same key (6d.1)");
   }
   EXPECT_LT(partition_of(std::string("\0\xff", 2), 3), 3U) << "keys can be any bytes (6d.1)";

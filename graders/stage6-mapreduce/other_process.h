@@ -1,0 +1,37 @@
+#pragma once
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <cstdio>
+#include <cstdlib>
+#include <memory>
+#include <string>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/dsl/sandbox/test_process.h"
+
+/// For tests that compare what a solution computes in two processes.
+namespace octet::grading {
+
+/// Whether output_of_other_process() has started this process.
+inline bool is_other_process() {
+  return std::getenv("OCTET_OTHER_PROCESS") != nullptr;
+}
+
+/// Starts this program again, which runs this test with this seed. Returns what it prints.
+inline std::string output_of_other_process() {
+  const TestOrder& order = current_order();
+  std::string command = fmt::format("OCTET_OTHER_PROCESS=1 /proc/{}/exe --run-one {} --seed {}",
+                                    getpid(), order.test, seed());
+  for (const std::string& word : order.worker) command += " '--worker=" + word + "'";
+  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> output(popen(command.c_str(), "r"),
+                                                               &pclose);
+  std::string text;
+  for (int byte = std::fgetc(output.get()); byte != EOF; byte = std::fgetc(output.get())) {
+    text += static_cast<char>(byte);
+  }
+  return text;
+}
+
+}  // namespace octet::grading
