@@ -13,7 +13,8 @@ namespace octet::mapreduce {
 ///     greatest   For each key, its three greatest values. It has a combiner.
 ///     keys       All keys. It reads one value of some keys, and no value of the others.
 ///     stops      Like checksums, but the process stops itself before each key that ends with
-///     "stop".
+///                "stop".
+///     overtaken  Like checksums, but before such a key another thread executes the same task.
 ///
 /// In keys and values, "~" stands for a line feed, "_" for a tab, "^" for a zero byte, and "-" for
 /// a space.

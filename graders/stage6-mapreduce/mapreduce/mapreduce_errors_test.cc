@@ -25,6 +25,14 @@ void expect_error(const std::string& what, const std::string& path,
   fail(fmt::format("{} must throw an exception that names {}, but {} (6a.8)", what, path, error));
 }
 
+/// Expects that a reduce task that has failed has left nothing in the folder of its output.
+void expect_empty(const fs::path& place) {
+  for (const auto& entry : fs::directory_iterator(place)) {
+    fail(fmt::format("a reduce task that fails must leave no file, but it leaves {} (6a.6, 6a.8)",
+                     entry.path().filename().string()));
+  }
+}
+
 GRADED_TEST(MapReduce, MissingFiles, 1,
             "a function that cannot open a file throws an exception that names it (6a.8)") {
   const grading::SharedFolder folder;
@@ -39,10 +47,11 @@ GRADED_TEST(MapReduce, MissingFiles, 1,
   expect_error("a reduce task without a folder for its output", missing,
                [&] { run_reduce(run.job, files, missing + "/output"); });
   files.push_back(missing);
-  const std::string output = folder.path() / "output";
+  const fs::path place = folder.path() / "place";
+  fs::create_directory(place);
   expect_error("a reduce task without one of its files", missing,
-               [&] { run_reduce(run.job, files, output); });
-  if (fs::exists(output)) fail("a reduce task that fails must not leave an output (6a.8)");
+               [&] { run_reduce(run.job, files, place / "output"); });
+  expect_empty(place);
 }
 
 GRADED_TEST(MapReduce, AFullDisk, 1,
@@ -76,9 +85,13 @@ GRADED_TEST(MapReduce, AFullDisk, 1,
   for (const std::size_t size : {full.file_size, fs::file_size(whole) - 1}) {  // or at the very end
     expect_error("a reduce task on a full disk", place,
                  [&] { run_reduce(run.job, files, place / "output"); }, {.file_size = size});
-    if (fs::exists(place / "output"))
-      fail("a reduce task that fails must not leave an output (6a.8)");
+    expect_empty(place);
   }
+  grading::tell("a later attempt finds the output of an earlier one, and a full disk");
+  const Attempt later([&] { run_reduce(run.job, files, whole); }, full);
+  if (!fs::exists(whole))
+    fail("an attempt that fails must not remove the output of an earlier one (6a.8)");
+  expect_output(run, 0, whole);
 }
 
 }  // namespace

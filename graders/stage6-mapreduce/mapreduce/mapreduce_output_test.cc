@@ -50,7 +50,7 @@ class SlowTask {
  public:
   SlowTask() : files_(run_maps(run_, folder_.path()).front()) {}
 
-  void execute() const { run_reduce("stops", files_, output()); }
+  void execute(const std::string& job = "stops") const { run_reduce(job, files_, output()); }
 
   void expect_no_output(const std::string& when) const {
     if (fs::exists(output())) fail(fmt::format("{}, the output must not exist yet (6a.6)", when));
@@ -143,6 +143,13 @@ GRADED_TEST(MapReduce, TwoAttemptsAtOnce, 1,
   expect_success("a later attempt", third);
   task.expect_whole_output("after a later attempt");
   task.expect_no_other_file();
+
+  const SlowTask in_threads;
+  tell("while an attempt waits, another thread of its process executes the same task");
+  const Attempt both([&] { in_threads.execute("overtaken"); });
+  expect_success("each of two attempts in one process", both);
+  in_threads.expect_whole_output("when both threads have ended");
+  in_threads.expect_no_other_file();
 }
 
 }  // namespace

@@ -1,3 +1,4 @@
+#include <future>
 #include <stdexcept>
 
 #include "stage6-mapreduce/api/jobs.h"
@@ -20,6 +21,19 @@ Pairs call(const Reduce& function, const std::string& key, const std::vector<std
   };
   function(key, read, collect(pairs));
   return pairs;
+}
+
+/// A job whose reduce task waits in the middle, until another thread has executed the same task.
+Job overtaken(const std::vector<std::string>& files, const std::string& output) {
+  const Job usual = job_named("checksums");
+  Job job = usual;
+  job.reduce = [=](std::string_view key, const Values& values, const Emit& emit) {
+    if (key.ends_with("stop")) {
+      std::async(std::launch::async, [&] { run_reduce(usual, files, output); }).get();
+    }
+    usual.reduce(key, values, emit);
+  };
+  return job;
 }
 
 }  // namespace
@@ -47,7 +61,7 @@ std::vector<std::string> run_map(const std::string& job, const Split& split,
 
 void run_reduce(const std::string& job, const std::vector<std::string>& files,
                 const std::string& output) {
-  run_reduce(job_named(job), files, output);
+  run_reduce(job == "overtaken" ? overtaken(files, output) : job_named(job), files, output);
 }
 
 }  // namespace octet::mapreduce
