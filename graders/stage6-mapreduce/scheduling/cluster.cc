@@ -37,7 +37,7 @@ std::vector<Task> tasks_of(const Workload& load) {
 }  // namespace
 
 Cluster::Cluster(sim::World& world, const Workload& load)
-    : world_(world), load_(load), config_{.coordinator = coordinator} {
+    : world_(world), load_(load), config_{coordinator, load.worker_timeout, load.max_failures} {
   world.add(coordinator, [config = config_] { return make_coordinator(config); });
   world.listen<CoordinatorOutput>(coordinator,
                                   [this](const CoordinatorOutput& output) { end(output); });
@@ -129,6 +129,12 @@ void Cluster::fetch(NodeId worker, std::uint64_t attempt) {
   Unreachable unreachable;
   for (std::uint32_t map = 0; map < load_.maps; ++map) {
     if (has_output(now->what.sources[map], map)) continue;
+    if (!may_miss_) {
+      world_.fail("reduce tasks get outputs that exist",
+                  fmt::format("{} must get the new output of map task {}, but `sources` names {}, "
+                              "which crashed long ago (6b.9)",
+                              text_of(now->what.task), map, text_of(now->what.sources[map])));
+    }
     unreachable.map_tasks.push_back(map);
     missed_[now->what.task] = fmt::format(
         "it has missed the output of map task {}, which {} does "

@@ -22,6 +22,8 @@ struct Workload {
   std::uint32_t maps = 20;
   std::uint32_t reduces = 12;
   Duration task_time = std::chrono::seconds(4);  // of a usual task, up to a fifth more or less
+  Duration worker_timeout = std::chrono::seconds(1);
+  std::uint32_t max_failures = 4;
 };
 
 /// A coordinator and workers in a world, and the environment that executes tasks. A map task leaves
@@ -57,6 +59,8 @@ class Cluster {
   /// Expects that the job is done in time. Each fault may delay it, by `delay()` at most.
   void expect_done(std::int64_t faults = 0);
   void expect_failed(const Task& task);
+  /// From now on, the world fails when a reduce task misses an output.
+  void forbid_misses() { may_miss_ = false; }
   /// Expects that all workers that are up are released soon.
   void expect_released();
   Duration delay() const { return 4 * (load_.task_time + config_.worker_timeout); }
@@ -113,6 +117,7 @@ class Cluster {
   std::map<NodeId, std::uint64_t> released_;  // the life in which it was
   std::size_t attempts_ = 0;
   std::size_t begun_near_ = 0;
+  bool may_miss_ = true;
 };
 
 }  // namespace octet::mapreduce::trial

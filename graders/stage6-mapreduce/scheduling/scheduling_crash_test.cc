@@ -37,7 +37,7 @@ GRADED_TEST(Scheduling, AWorkerCrashes, 2,
   }
 }
 
-GRADED_TEST(Scheduling, OutputsAreLost, 3,
+GRADED_TEST(Scheduling, OutputsAreLost, 2,
             "when a worker crashes after its map tasks, others execute them again, and reduce "
             "tasks get the outputs from there (6b.5)") {
   for (const auto& comes_back : returns) {
@@ -74,17 +74,23 @@ GRADED_TEST(Scheduling, AWorkerIsStuck, 2,
             "when a worker is up but never finishes its task, another one executes the task, too "
             "(6b.6)") {
   for (const bool in_reduce_phase : {false, true}) {
-    simulate({.options = limited, .runs = 3}, [=](World& world) {
-      Cluster cluster(world, {.workers = 4, .maps = 20, .reduces = 16});
-      if (!in_reduce_phase) cluster.slow_down(cluster.workers()[2], stuck);
-      cluster.start_job();
-      if (in_reduce_phase) {
-        cluster.wait_for_maps();
-        cluster.slow_down(cluster.workers()[2], stuck);
-      }
-      cluster.expect_done(1);
-      cluster.expect_released();
-    });
+    for (const int count : {1, 2}) {
+      simulate({.options = limited, .runs = 3}, [=](World& world) {
+        Cluster cluster(world, {.workers = 4, .maps = 20, .reduces = 16});
+        const auto get_stuck = [&] {
+          cluster.slow_down(cluster.workers()[2], stuck);
+          if (count == 2) cluster.slow_down(cluster.workers()[0], stuck);
+        };
+        if (!in_reduce_phase) get_stuck();
+        cluster.start_job();
+        if (in_reduce_phase) {
+          cluster.wait_for_maps();
+          get_stuck();
+        }
+        cluster.expect_done(count);
+        cluster.expect_released();
+      });
+    }
   }
 }
 

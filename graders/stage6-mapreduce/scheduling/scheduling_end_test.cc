@@ -36,14 +36,16 @@ GRADED_TEST(Scheduling, AFunctionFails, 1,
     }
     cluster.expect_done(4);
   });
-  simulate({.options = limited}, [](World& world) {
-    Cluster cluster(world, {.workers = 1, .maps = 1, .reduces = 1});
-    cluster.let_always_fail({Phase::map, 0});
-    cluster.start_job();
-    cluster.expect_failed({Phase::map, 0});
-    EXPECT_EQ(cluster.failures({Phase::map, 0}), 4U)
-        << "the number of failures after which the coordinator has reported JobFailed (6b.7)";
-  });
+  for (const std::uint32_t max_failures : {4U, 1U, 7U}) {
+    simulate({.options = limited}, [=](World& world) {
+      Cluster cluster(world, {.workers = 1, .maps = 1, .reduces = 1, .max_failures = max_failures});
+      cluster.let_always_fail({Phase::map, 0});
+      cluster.start_job();
+      cluster.expect_failed({Phase::map, 0});
+      EXPECT_EQ(cluster.failures({Phase::map, 0}), max_failures)
+          << "the number of failures after which the coordinator has reported JobFailed (6b.7)";
+    });
+  }
 }
 
 GRADED_TEST(Scheduling, AllAreReleased, 1,
@@ -67,6 +69,12 @@ GRADED_TEST(Scheduling, AllAreReleased, 1,
     world.run_for(2s);
     world.drop([](const sim::Envelope&) { return true; }).run_for(20s).heal();  // no sign of life
     cluster.expect_done(1);
+    cluster.expect_released();
+  });
+  simulate({.options = limited}, [](World& world) {
+    Cluster cluster(world, {.workers = 3, .maps = 6, .reduces = 4, .worker_timeout = 200ms});
+    cluster.start_job();
+    cluster.expect_done();
     cluster.expect_released();
   });
 }

@@ -24,6 +24,25 @@ GRADED_TEST(Scheduling, OldMessages, 1,
   }
 }
 
+/// The worker has executed its task after 6 seconds. Its messages arrive among the reduce tasks.
+GRADED_TEST(Scheduling, LateReports, 1,
+            "a late report of a crashed worker does not replace a newer output (6b.9)") {
+  for (const bool is_duplicate : {false, true}) {
+    simulate({.options = limited, .runs = 2}, [=](World& world) {
+      Cluster cluster(world, {.workers = 3, .maps = 6, .reduces = 40});
+      cluster.start_job();
+      const NodeId worker = cluster.wait_for_attempt({Phase::map, 0});
+      const auto is_late = [worker](const sim::Envelope& message) {
+        return message.from == worker;
+      };
+      is_duplicate ? world.duplicate(is_late, 60s) : world.delay(is_late, 60s);
+      world.run_for(6s).crash(worker).run_for(53s);
+      cluster.forbid_misses();
+      cluster.expect_done(1);
+    });
+  }
+}
+
 /// First the orders to all workers are lost, and later the results of the last map tasks.
 GRADED_TEST(Scheduling, MessagesAreLost, 1,
             "a job is done although messages are lost and delayed (6b.9)") {
