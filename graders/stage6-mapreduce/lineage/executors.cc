@@ -208,14 +208,14 @@ void Executors::finish(std::uint64_t number, const Versions& versions) {
   if (!is_alive(attempt)) return;
   const auto copy = copies_.find(attempt.what);
   const bool is_replaced =
-      exists(attempt.what) && attempt.order < attempts_.at(copy->second.attempt).order;
+      copy != copies_.end() && attempt.order < attempts_.at(copy->second.attempt).order;
   if (!is_replaced) copies_[attempt.what] = {number, versions};
   world_.at(world_.now() + result_delay_, [=, this] { tell_computed(number); });
 }
 
 void Executors::tell_computed(std::uint64_t number) {
   Attempt& attempt = attempts_.at(number);
-  attempt.is_settled = datasets_.at(attempt.what.dataset).is_checkpointed && !is_reported(attempt);
+  attempt.is_settled = datasets_.at(attempt.what.dataset).is_checkpointed && is_alive(attempt);
   world_.input(driver, Input(Computed{number}));
 }
 
@@ -226,7 +226,9 @@ void Executors::tell_missing(std::uint64_t number, const Partition& input) {
   // said so yet.
   const bool is_of_before = copy != copies_.end() &&
                             attempts_.at(copy->second.attempt).order < attempts_.at(number).order;
-  if (is_of_before && !exists(input)) copies_.erase(copy);
+  // The driver may ignore an attempt that it has given up.
+  const bool must_listen = is_alive(attempts_.at(number)) && !something_varies_;
+  if (must_listen && is_of_before && !exists(input)) copies_.erase(copy);
   world_.input(driver, Input(Missing{number, input}));
 }
 

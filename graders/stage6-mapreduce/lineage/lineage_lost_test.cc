@@ -139,7 +139,7 @@ Declare draw_dataset(grading::Random& random, const std::vector<DatasetId>& earl
 }
 
 GRADED_TEST(Lineage, RandomGraphs, 1,
-            "datasets of any form are computed while executors come and go (6c.1 to 6c.6)") {
+            "datasets of any form are computed while executors come and go (6c.1 to 6c.7)") {
   simulate({.options = limited, .runs = 50}, [](World& world) {
     grading::Random random(world.seed(), "graph");
     Executors executors(world, 3);
@@ -156,6 +156,29 @@ GRADED_TEST(Lineage, RandomGraphs, 1,
     }
     executors.expect_collected();
   });
+  // The program goes on declaring, results are late, and two executors are lost at a time.
+  for (const bool may_vary : {false, true}) {
+    simulate({.options = limited, .runs = 100}, [=](World& world) {
+      grading::Random random(world.seed(), "growing graph");
+      Executors executors(world, 3);
+      executors.delay_results(1ms + random.below(2'000) * 1ms);
+      std::vector<DatasetId> datasets;
+      for (int i = 0; i < 8; ++i) {
+        Declare dataset = draw_dataset(random, datasets);
+        dataset.varies = may_vary && random.below(2) == 0;
+        datasets.push_back(executors.declare(dataset));
+        executors.collect(datasets.back());
+        world.run_for(random.below(8'000) * 1ms);
+        std::vector<ExecutorId> lost = executors.ids();
+        grading::shuffle(lost, random);
+        lost.resize(1 + random.below(2));
+        for (const ExecutorId id : lost) executors.lose(id, random.below(2'000) * 1ms);
+        world.run_for(2s);
+        for (const ExecutorId id : lost) executors.join(id);
+      }
+      executors.expect_collected();
+    });
+  }
 }
 
 }  // namespace
