@@ -95,6 +95,8 @@ GRADED_TEST(Groups, OldGenerationsCannotCommit, 1,
   group.expect_shared({"bob"});
   group.commit("ann", partition, 44);
   group.run(Commit{"zoe", group.generation_of("bob"), partition, 45});
+  group.run(Leave{"bob"});  // the positions outlive the last member
+  group.expect_shared({"cem"});
 }
 
 /// Members join, leave, stand still, wake up, and commit.

@@ -237,6 +237,13 @@ GRADED_TEST(Replicas, TooFewReplicas, 1,
     partition.wait_for_in_sync(partition.all());
     partition.expect_log();
   });
+  simulate({.options = limited}, [](World& world) {  // exactly min_in_sync replicas are enough
+    Partition partition(world, 3, {.min_in_sync = 2});
+    partition.appoint(first);
+    world.crash(third);
+    partition.wait_for_in_sync({first, second});
+    partition.expect_log();
+  });
 }
 
 }  // namespace

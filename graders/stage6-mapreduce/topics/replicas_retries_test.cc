@@ -32,8 +32,10 @@ std::vector<Placed> append_numbered(Partition& partition) {
 /// Repeats these batches, and tries to leave out record 8 of a producer.
 void expect_recognised(Partition& partition, const std::vector<Placed>& placed) {
   for (const auto& [batch, offset] : placed) {
-    EXPECT_EQ(partition.append_safely(batch), offset)
-        << "a retry of " << name(batch) << " must get the offset of the first attempt (6d.8)";
+    for (const Acks acks : {Acks::all, Acks::leader}) {
+      EXPECT_EQ(partition.wait_for_acknowledgement(partition.append(batch, acks)), offset)
+          << "a retry of " << name(batch) << " must get the offset of the first attempt (6d.8)";
+    }
   }
   for (const std::uint64_t sequence : {9U, 9U, 20U}) {
     partition.expect_refusal(partition.append(numbered(9, sequence), Acks::all),
@@ -58,6 +60,7 @@ GRADED_TEST(Replicas, RetriesAndGaps, 1,
     expect_recognised(partition, placed);
     partition.append_safely(numbered(9, 8, 1));
     partition.append_safely(numbered(9, 9, 1));
+    partition.append(numbered(9, 0), Acks::all);  // the leader may refuse a retry that is this old
     partition.expect_log();
   });
 }

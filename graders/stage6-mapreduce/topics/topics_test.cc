@@ -85,6 +85,10 @@ class Consumption {
  public:
   explicit Consumption(const std::string& keys) : progress_(make_progress(10)) {
     expect_position(10);
+    receive(keys);
+  }
+
+  void receive(const std::string& keys) {
     for (const char key : keys) {
       const Offset offset = end_++;
       if (key == ' ') continue;
@@ -145,6 +149,14 @@ GRADED_TEST(
   consumption.expect_position(13);
   consumption.finish(13);
   consumption.expect_position(16);
+  consumption.receive("ab");
+  consumption.expect_position(16);
+  consumption.expect_started({16, 17}, "all earlier records of these keys are processed");
+  consumption.receive("a");
+  consumption.expect_started({}, "key a is busy");
+  consumption.finish(16);
+  consumption.expect_started({18}, "record 16 of key a is processed");
+  consumption.expect_position(17);
 
   Consumption with_gap("a b");
   with_gap.expect_started({10, 12}, "record 11 does not exist, and all keys are different");
