@@ -2,7 +2,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <numeric>
+#include <set>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/mismatch.h"
@@ -49,6 +51,10 @@ void WindowsStream::receive(std::size_t input, const Item& item,
   if (event != nullptr && expected != std::vector<Output>{TooLate{*event}}) {
     events_.push_back(*event);
   }
+  for (const Output& output : expected) {
+    if (const auto* const result = std::get_if<Result>(&output))
+      complete_ = std::max(complete_, result->end);
+  }
   std::vector<Output> outputs = windows_->receive(input, item);
   for (const Output& output : outputs) grading::tell("it says that " + output_text(output));
   std::erase_if(outputs, [this](const Output& output) { return is_right_early(output); });
@@ -56,15 +62,13 @@ void WindowsStream::receive(std::size_t input, const Item& item,
   if (!problem.empty()) grading::fail(fmt::format("after {}, the operator {}", what, problem));
 }
 
-/// Whether this has the events of its window so far.
+/// Whether this is a window that is not complete, with its events so far.
 bool WindowsStream::is_right_early(const Output& output) const {
   const auto* const result = std::get_if<Result>(&output);
   if (result == nullptr || result->pane != Pane::early || result->count == 0) return false;
-  const auto* const sliding = std::get_if<Sliding>(&config_.windows);
-  if (sliding != nullptr) {
-    const bool begins_one = (result->begin - Instant()) % sliding->slide == milliseconds(0);
-    if (!begins_one || result->end - result->begin != sliding->size) return false;
-  }
+  if (result->end <= complete_) return false;
+  const auto has_bounds = [&](const auto& windows) { return is_window(*result, windows); };
+  if (!std::visit(has_bounds, config_.windows)) return false;
   std::vector<std::int64_t> values;
   for (const Event& event : events_) {
     const bool is_inside = result->begin <= event.time && event.time < result->end;
@@ -72,6 +76,26 @@ bool WindowsStream::is_right_early(const Output& output) const {
   }
   return result->count == values.size() &&
          result->sum == std::accumulate(values.begin(), values.end(), std::int64_t{0});
+}
+
+bool WindowsStream::is_window(const Result& result, const Sliding& windows) const {
+  const bool begins_one = (result.begin - Instant()) % windows.slide == milliseconds(0);
+  return begins_one && result.end - result.begin == windows.size;
+}
+
+bool WindowsStream::is_window(const Result& result, const Sessions& windows) const {
+  std::set<Instant> inside;
+  for (const Event& event : events_) {
+    if (event.key != result.key || event.time >= result.end) continue;
+    if (event.time >= result.begin) {
+      inside.insert(event.time);
+    } else if (event.time + windows.gap > std::max(result.begin, complete_)) {
+      return false;  // it is near, and its session cannot be over
+    }
+  }
+  const auto are_apart = [&](Instant one, Instant next) { return next - one >= windows.gap; };
+  return inside.contains(result.begin) && *inside.rbegin() + windows.gap == result.end &&
+         std::ranges::adjacent_find(inside, are_apart) == inside.end();
 }
 
 void WindowsStream::restart() {

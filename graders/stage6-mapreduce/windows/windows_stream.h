@@ -26,10 +26,13 @@ class WindowsStream {
 
  private:
   bool is_right_early(const Output& output) const;
+  bool is_window(const Result& result, const Sliding& windows) const;
+  bool is_window(const Result& result, const Sessions& windows) const;
 
   WindowConfig config_;
   std::unique_ptr<AnyWindows> windows_;
-  std::vector<Event> events_;  // without those that were too late
+  std::vector<Event> events_;          // without those that were too late
+  Instant complete_ = Instant::min();  // the latest end of a result that the test has expected
 };
 
 Event event(std::chrono::milliseconds time, std::int64_t value, const std::string& key = "a");
