@@ -32,8 +32,10 @@ std::vector<Placed> append_numbered(Partition& partition) {
 /// Repeats these batches, and tries to leave out record 8 of a producer.
 void expect_recognised(Partition& partition, const std::vector<Placed>& placed) {
   for (const auto& [batch, offset] : placed) {
-    EXPECT_EQ(partition.append_safely(batch), offset)
-        << "a retry of " << name(batch) << " must get the offset of the first attempt (6d.8)";
+    for (const Acks acks : {Acks::all, Acks::leader}) {
+      EXPECT_EQ(partition.wait_for_acknowledgement(partition.append(batch, acks)), offset)
+          << "a retry of " << name(batch) << " must get the offset of the first attempt (6d.8)";
+    }
   }
   for (const std::uint64_t sequence : {9U, 9U, 20U}) {
     partition.expect_refusal(partition.append(numbered(9, sequence), Acks::all),
@@ -46,8 +48,6 @@ GRADED_TEST(Replicas, RetriesAndGaps, 1,
             "(6d.8)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 2);
-    const NodeId first = partition.replicas()[0];
-    const NodeId second = partition.replicas()[1];
     partition.appoint(first);
     partition.expect_refusal(partition.append(numbered(9, 1), Acks::all), Reason::out_of_order,
                              "record 0 of producer 9 is missing (6d.8)");
@@ -60,6 +60,7 @@ GRADED_TEST(Replicas, RetriesAndGaps, 1,
     expect_recognised(partition, placed);
     partition.append_safely(numbered(9, 8, 1));
     partition.append_safely(numbered(9, 9, 1));
+    partition.append(numbered(9, 0), Acks::all);  // the leader may refuse a retry that is this old
     partition.expect_log();
   });
 }
@@ -68,20 +69,19 @@ GRADED_TEST(Replicas, ARetryIsNoProof, 1,
             "a retry is acknowledged only if its first attempt is in the log, and is safe (6d.8)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 3);
-    const std::vector<NodeId> ids = partition.replicas();
-    partition.appoint(ids[0]);
+    partition.appoint(first);
     partition.append_safely(partition.batch());
     partition.fall_silent();
-    world.isolate(ids[0]);
+    world.isolate(first);
     for (int i = 0; i < 3; ++i) partition.append(numbered(9, 0), Acks::all);
     world.run_for(1s);
-    partition.appoint(ids[1], partition.all(), {ids[1], ids[2]});
+    partition.appoint(second, partition.all(), {second, third});
     world.heal();
-    partition.appoint(ids[1]);
+    partition.appoint(second);
     partition.append_safely(partition.batch());  // takes its place at the old leader, too
-    partition.appoint(ids[0]);
+    partition.appoint(first);
     partition.append_safely(numbered(9, 0));
-    partition.restart(ids);  // what the old leader has removed must not return
+    partition.restart(partition.replicas());  // what the old leader has removed must not return
     partition.expect_log();
   });
 }
