@@ -8,15 +8,10 @@ add_library(octet_view STATIC
   checked_run.cc
   outages.cc
   page.cc
-  picture/drawing.cc
   picture/glyphs.cc
   picture/label.cc
-  picture/labels.cc
-  picture/lanes.cc
   picture/layout.cc
-  picture/links.cc
   picture/picture.cc
-  picture/rows.cc
   picture/typeset.cc
   run_data.cc
   ${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc)
@@ -35,12 +30,7 @@ add_unit_tests(view_test
   tests/page_test.cc
   tests/run_data_test.cc
   tests/verb_test.cc
-  picture/tests/arrows_test.cc
-  picture/tests/labels_test.cc
-  picture/tests/lanes_test.cc
-  picture/tests/picture_test.cc
-  picture/tests/small_runs.cc
-  picture/tests/typeset_test.cc
+  tests/picture_test.cc
   ${CMAKE_SOURCE_DIR}/tools/verbs/page_file.cc
   ${CMAKE_SOURCE_DIR}/tools/verbs/view.cc
   LIBRARIES octet_view octet_lab EXPAT::EXPAT)

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <map>
+
 #include "runtime/erase/json.h"
 #include "runtime/trace/digests.h"
 
@@ -43,58 +45,37 @@ std::string full_name(const Event& event) {
 }
 
 std::string label_of(const Event& event, const Event* lost) {
-  switch (event.kind) {
-    case Kind::start:
-      return "starts";
-    case Kind::deliver:
-      return full_name(event);
-    case Kind::fire:
-      return "fires " + full_name(event);
-    case Kind::input:
-      return "asked " + full_name(event);
-    case Kind::send:
-      return fmt::format("sends {}", full_name(event));
-    case Kind::set_timer:
-      return "sets " + event.name;
-    case Kind::cancel_timer:
-      return "cancels " + event.name;
-    case Kind::persist:
-      return with("writes " + full_name(event), event.text);
-    case Kind::durable:
-      return "on disk: " + full_name(event);
-    case Kind::emit:
-      return "tells " + full_name(event);
-    case Kind::call:
-      return full_name(event);
-    case Kind::result:
-      return with(name_of(trace::outcome_of(event.name)), brief_json(event.json));
-    case Kind::duplicate:
-      return fmt::format("\u2192{} duplicated", erase::id_text(event.peer));
-    case Kind::lose:
-      return loss(event, lost);
-    case Kind::undecodable:
-      return "bytes that are no message";
-    case Kind::crash:
-      return with("CRASH", event.text);
-    case Kind::restart:
-      return with("restarts", event.text);
-    case Kind::pause:
-      return "paused";
-    case Kind::resume:
-      return "goes on";
-    case Kind::cut:
-      return fmt::format("cut off from node {}", erase::id_text(event.peer));
-    case Kind::heal:
-      return fmt::format("reaches node {} again", erase::id_text(event.peer));
-    case Kind::clock:
-      return with("clock", event.text);
-    case Kind::disk:
-      return with("disk", event.text);
-    case Kind::fail:
-      return with("FAILS", event.text);
-    default:
-      return event.text;  // a note
+  static const std::map<Kind, std::string_view> patterns = {
+      {Kind::start, "starts"},
+      {Kind::deliver, "{full}"},
+      {Kind::fire, "fires {full}"},
+      {Kind::input, "asked {full}"},
+      {Kind::send, "sends {full}"},
+      {Kind::set_timer, "sets {name}"},
+      {Kind::cancel_timer, "cancels {name}"},
+      {Kind::persist, "writes {full}{why}"},
+      {Kind::durable, "on disk: {full}"},
+      {Kind::emit, "tells {full}"},
+      {Kind::call, "{full}"},
+      {Kind::duplicate, "\u2192{peer} duplicated"},
+      {Kind::undecodable, "bytes that are no message"},
+      {Kind::crash, "CRASH{why}"},
+      {Kind::restart, "restarts{why}"},
+      {Kind::pause, "paused"},
+      {Kind::resume, "goes on"},
+      {Kind::cut, "cut off from node {peer}"},
+      {Kind::heal, "reaches node {peer} again"},
+      {Kind::clock, "clock{why}"},
+      {Kind::disk, "disk{why}"},
+      {Kind::fail, "FAILS{why}"}};
+  if (event.kind == Kind::note) return event.text;
+  if (event.kind == Kind::lose) return loss(event, lost);
+  if (event.kind == Kind::result) {
+    return with(name_of(trace::outcome_of(event.name)), brief_json(event.json));
   }
+  return fmt::format(fmt::runtime(patterns.at(event.kind)), fmt::arg("name", event.name),
+                     fmt::arg("full", full_name(event)), fmt::arg("why", with("", event.text)),
+                     fmt::arg("peer", erase::id_text(event.peer)));
 }
 
 std::string brief_json(std::string_view json) {

@@ -1,16 +1,9 @@
 #include "tools/view/picture/layout.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
 #include <map>
-
-#include "runtime/untrusted_text.h"
-#include "tools/view/outages.h"
-#include "tools/view/picture/label.h"
-#include "tools/view/picture/labels.h"
-#include "tools/view/picture/lanes.h"
+#include <set>
 
 namespace octet::view {
 namespace {
@@ -18,136 +11,184 @@ namespace {
 using trace::Event;
 using Kind = Event::Kind;
 
-constexpr double place_of_notes = 100;
-constexpr double at_ring = 12;      // the distance from a witness where its arrow ends
+constexpr double row_height = 32;
+constexpr double beside_a_row = 9;  // the distance of an event that is close to a row
 constexpr double before_lane = 14;  // the distance from the lane where a refused message ends
+constexpr double place_of_notes = 100;
+constexpr double first_lane = 140;
+constexpr double most_between = 240;
+constexpr double most_width = 1000;
+constexpr double least_width = 560;
+constexpr double room_on_right = 330;        // for labels on the right of the last lane
+constexpr double least_room_on_right = 215;  // if there are many lanes
+constexpr double room_on_left = 290;         // for labels on the left, if there are few lanes
 
-/// "313 ms". Long times have more digits, because neighbours would look equal. page/words.js does
-/// the same.
-std::string axis_text(Duration at) {
-  const auto count = static_cast<double>(at.count());
-  if (count >= 1e9) return fmt::format("{:.4f} s", count / 1e9);
-  if (count >= 1e6) return fmt::format("{:.4g} ms", count / 1e6);
-  if (count >= 1e3) return fmt::format("{:.4g} \u00b5s", count / 1e3);
-  return count == 0 ? "0" : fmt::format("{} ns", at.count());
+LaneId lane_of(const Event& event) {
+  return {!event.is_of_client(), event.node.value};
 }
 
-class Planner {
- public:
-  explicit Planner(const trace::Trace& trace)
-      : trace_(trace), rows_(trace), links_(links_of(trace, rows_)), lanes_(trace, rows_, links_) {}
+/// The row of this event, or the next one.
+auto not_before(auto& rows, std::uint64_t number) {
+  return std::ranges::lower_bound(rows, number, {},
+                                  [](const Row& row) { return row.event.number; });
+}
 
-  Layout layout() {
-    layout_ = {.width = lanes_.width(),
-               .height = rows_.bottom(),
-               .has_steep_names = lanes_.have_steep_names(),
-               .lanes = lanes_.all()};
-    place_bands();
-    place_arrows();
-    place_rows();
-    return std::move(layout_);
+void add_rows(Layout& layout) {
+  for (const trace::StoryEvent& event : story_events(layout.trace)) {
+    Row& row = layout.rows.emplace_back(Row{.event = event});
+    if (event.left_out > 0) row.gap = layout.height += row_height;
+    row.mark.y = layout.height += row_height;
   }
+  layout.height += row_height;
+}
 
- private:
-  const Event& event(std::uint64_t number) const { return trace_.events[number - 1]; }
+/// A message that leaves at once begins at its handler, if the story contains it.
+std::uint64_t start_of_message(const Layout& layout, std::uint64_t sent) {
+  if (sent == 0 || layout.row_of(sent) != nullptr) return sent;
+  const Event& send = layout.event(sent);
+  if (send.cause >= sent || layout.row_of(send.cause) == nullptr) return sent;
+  const Event& handler = layout.event(send.cause);
+  return handler.at == send.at && lane_of(handler) == lane_of(send) ? send.cause : sent;
+}
 
-  void place_bands() {
-    for (const Outage& each : outages(trace_)) {
-      const auto x = lanes_.x_of({true, each.node.value});
-      const double top = rows_.height_of_cause(each.from);
-      const bool has_end = each.to <= trace_.events.size();
-      const double bottom = has_end ? rows_.height_of_cause(each.to) : rows_.bottom();
-      if (x && top < bottom) layout_.bands.push_back({each.is_down, *x, top, bottom});
+/// A delivery is on the receiver's lane, and a loss is on the sender's.
+void add_message(Layout& layout, std::uint64_t sent, std::uint64_t ended) {
+  const Event& event = layout.event(ended);
+  const std::uint64_t from = start_of_message(layout, sent);
+  const LaneId peer = {true, event.peer.value};
+  if (event.kind == Kind::lose) {
+    layout.arrows.push_back({from, ended, lane_of(event), peer, Arrow::End::lost});
+    if (sent > 0) not_before(layout.rows, ended)->lost = &layout.event(sent);
+  } else {
+    layout.arrows.push_back({from, ended, peer, lane_of(event)});
+  }
+}
+
+/// An input that a client has caused, or a result that a node has caused.
+void add_call_or_result(Layout& layout, std::uint64_t number) {
+  const Event& event = layout.event(number);
+  if (event.cause == 0 || event.cause >= number) return;
+  if (layout.row_of(number) == nullptr && layout.row_of(event.cause) == nullptr) return;
+  const Event& cause = layout.event(event.cause);
+  if (event.is_of_client() == cause.is_of_client()) return;
+  layout.arrows.push_back({event.cause, number, lane_of(cause), lane_of(event)});
+}
+
+void add_arrows(Layout& layout) {
+  std::map<std::uint64_t, std::uint64_t> sent;       // the last send of each id
+  std::map<std::uint64_t, std::uint64_t> in_flight;  // those that the story contains
+  for (std::uint64_t number = 1; number <= layout.trace.events.size(); ++number) {
+    const Event& event = layout.event(number);
+    const bool is_told = layout.row_of(number) != nullptr;
+    if (event.kind == Kind::send && event.id > 0) {
+      sent[event.id] = number;
+      if (is_told) in_flight[event.id] = number;
     }
-  }
-
-  void place_arrows() {
-    for (const Link& link : links_) {
-      Arrow arrow{
-          .from = start_of(link), .to = {}, .end = link.end, .is_of_client = is_of_client(link)};
-      arrow.to = end_of(link, arrow.from);
-      if (is_ringed(link.to)) arrow.before_end = at_ring;
-      layout_.arrows.push_back(arrow);
-      if (link.end == Arrow::End::lost) {
-        crosses_[link.to] = {arrow.to, link.sent > 0 ? &event(link.sent) : nullptr};
-      }
-      // An event outside of the story has a small mark where its arrow begins or ends.
-      for (const auto& [number, at] : {std::pair(link.from, arrow.from), {link.to, arrow.to}}) {
-        const bool is_told = number == 0 || rows_.find(number) != nullptr;
-        if (!is_told) layout_.marks.push_back({&event(number), at});
-      }
+    if (event.kind == Kind::deliver || event.kind == Kind::undecodable ||
+        event.kind == Kind::lose) {
+      if (is_told) add_message(layout, sent[event.id], number);
+      in_flight.erase(event.id);
     }
+    add_call_or_result(layout, number);
   }
-
-  bool is_ringed(std::uint64_t number) const {
-    const Rows::Row* const row = rows_.find(number);
-    return row != nullptr && row->event.is_witness;
+  for (const auto& [id, number] : in_flight) {
+    const Event& send = layout.event(number);
+    layout.arrows.push_back(
+        {number, 0, lane_of(send), {true, send.peer.value}, Arrow::End::in_flight});
   }
+}
 
-  static bool is_of_client(const Link& link) {
-    return !link.from_lane.is_of_node || !link.to_lane.is_of_node;
-  }
-
-  Point start_of(const Link& link) const {
-    return {lanes_.x_of(link.from_lane).value_or(place_of_notes),
-            link.from > 0 ? rows_.height_of_cause(link.from)
-                          : rows_.height_of_effect(link.to) - beside_a_row};
-  }
-
-  /// A message that the network lost ends half-way. One that a cut link or a node that is down
-  /// stopped ends near its receiver.
-  Point end_of(const Link& link, Point from) const {
-    const double x = lanes_.x_of(link.to_lane).value_or(from.x + lanes_.between());
-    const double side = x < from.x ? -1 : 1;
-    // The arrow ends before it reaches another lane.
-    const double half_way = from.x + side * std::min(std::abs(x - from.x), lanes_.between()) / 2;
-    if (link.end == Arrow::End::under_way) return {half_way, from.y + beside_a_row};
-    const double y = rows_.height_of_effect(link.to);
-    if (link.end == Arrow::End::arrives) return {x, y};
-    const bool is_at_once = link.from > 0 && event(link.from).at == event(link.to).at;
-    return {is_at_once ? half_way : x - side * before_lane, y};
-  }
-
-  void place_rows() {
-    Labels labels(layout_);
-    for (const Rows::Row& row : rows_.all()) {
-      if (row.gap > 0) layout_.gaps.push_back({row.gap, row.event.left_out});
-      place_row(row, labels);
-      std::string time = axis_text(event(row.event.number).at);
-      const bool is_new = layout_.times.empty() || layout_.times.back().text != time;
-      if (is_new || row.gap > 0) layout_.times.push_back({row.y, std::move(time)});
-    }
-  }
-
-  void place_row(const Rows::Row& row, Labels& labels) {
-    const Event& each = event(row.event.number);
-    const Point on_lane = {lanes_.x_of(lane_of(each)).value_or(place_of_notes), row.y};
-    const auto cross = crosses_.find(row.event.number);
-    const bool is_lost = cross != crosses_.end();
-    layout_.marks.push_back({.event = &each,
-                             .at = is_lost ? cross->second.at : on_lane,
-                             .is_witness = row.event.is_witness});
-    labels.add(layout_.marks.back(),
-               printable(label_of(each, is_lost ? cross->second.message : nullptr)));
-  }
-
-  struct Cross {
-    Point at;
-    const Event* message = nullptr;
+/// Nodes and clients that the trace does not list come last.
+void add_lanes(Layout& layout) {
+  std::set<LaneId> used;
+  for (const Row& row : layout.rows) used.insert(lane_of(layout.event(row.event.number)));
+  for (const Arrow& arrow : layout.arrows) used.insert({arrow.from_lane, arrow.to_lane});
+  used.erase({true, 0});  // events without a node
+  const auto take = [&](LaneId lane) {
+    if (used.erase(lane) > 0) layout.lanes.push_back({lane});
   };
+  for (const trace::ClientId client : layout.trace.clients) take({false, client.value});
+  for (const NodeId node : layout.trace.nodes) take({true, node.value});
+  for (const LaneId lane : used) layout.lanes.push_back({lane});
+}
 
-  const trace::Trace& trace_;
-  Rows rows_;
-  std::vector<Link> links_;
-  Lanes lanes_;
-  std::map<std::uint64_t, Cross> crosses_;  // by the number of the loss
-  Layout layout_;
-};
+void place_lanes(Layout& layout) {
+  const double gaps = std::max<double>(1, static_cast<double>(layout.lanes.size()) - 1);
+  const double between =
+      std::min(most_between, (most_width - first_lane - least_room_on_right) / gaps);
+  const double needed = first_lane + between * gaps + room_on_right;
+  const double spare = std::clamp(most_width - needed, 0.0, room_on_left);
+  double x = first_lane + (layout.lanes.size() > 1 ? spare : 0);
+  for (Lane& lane : layout.lanes) {
+    lane.x = x;
+    x += between;
+  }
+  layout.between_lanes = between;
+  layout.width = std::clamp(x - between + room_on_right, least_width, most_width);
+  for (Row& row : layout.rows) {
+    row.mark.x = layout.x_of(lane_of(layout.event(row.event.number))).value_or(place_of_notes);
+  }
+}
+
+/// A message that the network lost ends half-way. One that a cut link or a node that is down
+/// stopped ends near its receiver.
+Point tip_of(const Layout& layout, const Arrow& arrow) {
+  const Point tail = arrow.tail;
+  const double x = layout.x_of(arrow.to_lane).value_or(tail.x + layout.between_lanes);
+  const double side = x < tail.x ? -1 : 1;
+  // The arrow ends before it reaches another lane.
+  const double half_way = tail.x + side * std::min(std::abs(x - tail.x), layout.between_lanes) / 2;
+  if (arrow.end == Arrow::End::in_flight) return {half_way, tail.y + beside_a_row};
+  const double y = layout.height_of_effect(arrow.to);
+  if (arrow.end == Arrow::End::arrives) return {x, y};
+  const bool is_at_once =
+      arrow.from > 0 && layout.event(arrow.from).at == layout.event(arrow.to).at;
+  return {is_at_once ? half_way : x - side * before_lane, y};
+}
+
+void place_arrows(Layout& layout) {
+  for (Arrow& arrow : layout.arrows) {
+    arrow.tail = {layout.x_of(arrow.from_lane).value_or(place_of_notes),
+                  arrow.from > 0 ? layout.height_of_cause(arrow.from)
+                                 : layout.height_of_effect(arrow.to) - beside_a_row};
+    arrow.tip = tip_of(layout, arrow);
+    if (arrow.end == Arrow::End::lost) not_before(layout.rows, arrow.to)->mark = arrow.tip;
+  }
+}
 
 }  // namespace
 
+const Row* Layout::row_of(std::uint64_t number) const {
+  const auto row = not_before(rows, number);
+  return row == rows.end() || row->event.number != number ? nullptr : &*row;
+}
+
+std::optional<double> Layout::x_of(LaneId lane) const {
+  const auto found = std::ranges::find(lanes, lane, &Lane::id);
+  return found == lanes.end() ? std::nullopt : std::optional(found->x);
+}
+
+double Layout::height_of_cause(std::uint64_t number) const {
+  const auto row = not_before(rows, number);
+  if (row == rows.end()) return height - beside_a_row;
+  if (row->event.number == number) return row->mark.y;
+  return row->gap > 0 ? row->gap : row->mark.y - beside_a_row;
+}
+
+double Layout::height_of_effect(std::uint64_t number) const {
+  if (const Row* const row = row_of(number)) return row->mark.y;
+  const auto next = not_before(rows, number);
+  return next == rows.begin() ? 0 : std::prev(next)->mark.y + beside_a_row;
+}
+
 Layout layout_of(const trace::Trace& trace) {
-  return Planner(trace).layout();
+  Layout layout{trace};
+  add_rows(layout);
+  add_arrows(layout);
+  add_lanes(layout);
+  place_lanes(layout);
+  place_arrows(layout);
+  return layout;
 }
 
 }  // namespace octet::view

@@ -1,13 +1,14 @@
 #pragma once
 
-#include <cstddef>
-#include <string>
+#include <compare>
+#include <cstdint>
+#include <optional>
 #include <vector>
 
-#include "runtime/trace/trace.h"
+#include "runtime/trace/story.h"
 
-/// The places of everything in the picture of a story. Lanes go down from 0. The head above them is
-/// not part of this.
+/// The places in the picture of a story: a row for each event, a lane for each node and client, and
+/// the arrows between them. Lanes go down from 0. The head above them is not part of this.
 namespace octet::view {
 
 struct Point {
@@ -17,66 +18,62 @@ struct Point {
   bool operator==(const Point&) const = default;
 };
 
+/// Identifies a lane. Clients come before nodes.
+struct LaneId {
+  bool is_of_node = false;
+  std::uint32_t number = 0;
+
+  auto operator<=>(const LaneId&) const = default;
+};
+
 struct Lane {
-  std::string name;  // "node 9"
+  LaneId id;
   double x = 0;
 };
 
-/// The mark of an event.
-struct Mark {
-  const trace::Event* event = nullptr;
-  Point at;
-  bool is_witness = false;
+struct Row {
+  trace::StoryEvent event;
+  Point mark = {};
+  double gap = 0;                      // the place of the gap above this row; 0: there is none
+  const trace::Event* lost = nullptr;  // for a loss: the send of its message, if the trace has it
 };
 
+/// A message, a client's call or its result, with an end in the story.
 struct Arrow {
-  enum class End { arrives, lost, under_way };
-  Point from;
-  Point to;
+  enum class End { arrives, lost, in_flight };
+
+  std::uint64_t from = 0;  // number of the event where it begins; 0: it is not in the trace
+  std::uint64_t to = 0;    // number of the event where it ends; 0: it was in flight at the end
+  LaneId from_lane;
+  LaneId to_lane;
   End end = End::arrives;
-  double before_end = 5;  // the distance of its head from the end, which is the edge of a mark
-  bool is_of_client = false;
-};
-
-/// A time when a node is down or paused.
-struct Band {
-  bool is_down = false;
-  double x = 0;
-  double top = 0;
-  double bottom = 0;
-};
-
-/// A place where events are left out.
-struct Gap {
-  double y = 0;
-  std::size_t left_out = 0;
-};
-
-struct Label {
-  Point at;              // the baseline of its first letter, or of its last one if is_left
-  bool is_left = false;  // whether it is on the left of its mark
-  std::string text;
-  trace::Event::Kind kind{};
-};
-
-struct Time {
-  double y = 0;
-  std::string text;  // "312.5 ms"
+  Point tail = {};
+  Point tip = {};
 };
 
 struct Layout {
-  static constexpr double time_right = 76;  // the right edge of the column of times
-
+  const trace::Trace& trace;
+  std::vector<Row> rows = {};
+  std::vector<Lane> lanes = {};    // clients first, each in the order of the trace's list
+  std::vector<Arrow> arrows = {};  // in the order of their ends
   double width = 0;
-  double height = 0;             // of the lanes
-  bool has_steep_names = false;  // whether the lanes are too close for horizontal names
-  std::vector<Lane> lanes = {};
-  std::vector<Band> bands = {};
-  std::vector<Gap> gaps = {};
-  std::vector<Arrow> arrows = {};
-  std::vector<Mark> marks = {};
-  std::vector<Label> labels = {};
-  std::vector<Time> times = {};
+  double height = 0;
+  double between_lanes = 0;
+
+  const trace::Event& event(std::uint64_t number) const { return trace.events[number - 1]; }
+
+  /// The row of an event; nullptr if the event is not in the story.
+  const Row* row_of(std::uint64_t number) const;
+
+  /// Nothing if this node or client is not in the story.
+  std::optional<double> x_of(LaneId lane) const;
+
+  /// The height of an event that causes a later one: its row, its gap, or a little above the next
+  /// row.
+  double height_of_cause(std::uint64_t number) const;
+
+  /// The height of an event with an earlier cause: its row, or a little below the previous row.
+  double height_of_effect(std::uint64_t number) const;
 };
 
 /// The trace must outlive the layout.

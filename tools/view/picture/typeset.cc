@@ -1,6 +1,8 @@
 #include "tools/view/picture/typeset.h"
 
 #include <algorithm>
+#include <cmath>
+#include <limits>
 
 #include "runtime/untrusted_text.h"
 
@@ -8,6 +10,11 @@ namespace octet::view {
 namespace {
 
 constexpr std::string_view ellipsis = "\u2026";
+constexpr double widest_label = 340;     // about 46 letters
+constexpr double widest_note = 700;      // a note is a sentence
+constexpr double narrowest_label = 140;  // a narrower one says nothing
+constexpr double beside_edge = 14;       // of the picture
+constexpr double half_a_line = 7;
 
 /// The widths of letters relative to the size of the font. They are those of DejaVu Sans, a wide
 /// font.
@@ -48,6 +55,33 @@ std::size_t end_of_line(std::string_view text, double most, double size) {
   return std::max(fit, next_of(text).bytes);
 }
 
+/// The length of the arrows that cross the label.
+double disturbance(const Label& label, const std::vector<Arrow>& arrows) {
+  const double width = view::width_of(label.text, label_size);
+  const double left = label.is_left ? label.at.x - width : label.at.x;
+  const double middle = label.at.y - below_middle;
+  double sum = 0;
+  for (const Arrow& arrow : arrows) {
+    double from = 0;  // the part of the arrow that is inside, as fractions of it
+    double to = 1;
+    const auto clip = [&](double tail, double tip, double low, double high) {
+      if (tail == tip) {
+        if (tail < low || tail > high) to = from;
+        return;
+      }
+      const auto [first, last] =
+          std::minmax({(low - tail) / (tip - tail), (high - tail) / (tip - tail)});
+      from = std::max(from, first);
+      to = std::min(to, last);
+    };
+    clip(arrow.tail.x, arrow.tip.x, left, left + width);
+    clip(arrow.tail.y, arrow.tip.y, middle - half_a_line, middle + half_a_line);
+    const double length = std::hypot(arrow.tip.x - arrow.tail.x, arrow.tip.y - arrow.tail.y);
+    sum += std::max(0.0, to - from) * length;
+  }
+  return sum;
+}
+
 }  // namespace
 
 double width_of(std::string_view text, double size) {
@@ -77,6 +111,33 @@ std::vector<std::string> wrapped(std::string_view text, double most, double size
   }
   lines.push_back(cut_to(text, most, size));
   return lines;
+}
+
+Label label_beside(const Row& row, const std::string& text, const Layout& layout) {
+  const double away = row.event.is_witness ? 15 : 11;  // a witness has a ring
+  const double on_right = layout.width - beside_edge - (row.mark.x + away);
+  const double on_left = row.mark.x - away - time_right - beside_edge;
+  const bool is_note = layout.event(row.event.number).kind == trace::Event::Kind::note;
+  const double wanted = std::min(is_note ? widest_note : widest_label, width_of(text, label_size));
+  double least = std::numeric_limits<double>::max();
+  Label best;
+  for (const bool is_left : {false, true}) {
+    const double room = std::min(wanted, is_left ? on_left : on_right);
+    const bool says_nothing = room < std::min(wanted, narrowest_label);
+    for (const double shift : {0.0, 8.0, -8.0}) {
+      const Label label{
+          .at = {row.mark.x + (is_left ? -away : away), row.mark.y + below_middle + shift},
+          .is_left = is_left,
+          .text = cut_to(text, room, label_size)};
+      // A label is easiest to read on the right of its mark, at the same height, and complete.
+      const double cost = disturbance(label, layout.arrows) + (shift == 0 ? 0 : 6) +
+                          (is_left ? 3 : 0) + (wanted - room) / 2 + (says_nothing ? 10'000 : 0);
+      if (cost >= least) continue;
+      least = cost;
+      best = label;
+    }
+  }
+  return best;
 }
 
 }  // namespace octet::view
