@@ -11,10 +11,8 @@ add_subdirectory(view)
 add_library(octet_lab STATIC
   project/build.cc
   project/compiler_errors.cc
-  project/demos.cc
-  project/earlier_stages.cc
+  project/files.cc
   project/grades.cc
-  project/gradescope.cc
   project/parallel.cc
   project/project.cc
   project/sealed.cc
@@ -43,7 +41,6 @@ add_library(lab_verbs OBJECT
   verbs/check_history.cc
   verbs/cluster.cc
   verbs/compare.cc
-  verbs/page_file.cc
   verbs/replay.cc
   verbs/run.cc
   verbs/up.cc

@@ -5,46 +5,46 @@
 #include <string>
 #include <vector>
 
+#include "runtime/content_of.h"
+#include "tools/project/files.h"
 #include "tools/verbs/verb.h"
 
 namespace octet::lab {
 namespace {
 
-std::string indented(std::string_view text) {
-  std::string lines = "  ";
-  for (const char character : text) {
-    lines += character;
-    if (character == '\n') lines += "  ";
+/// Prints tools/help/NAME.txt, as the launcher does without a build. Throws Failure if the file
+/// does not describe exactly these options.
+int show_help(const std::string& name, const CLI::App& options) {
+  const std::string file = "tools/help/" + name + ".txt";
+  const std::string text = content_of(find_project().root() / file);
+  for (const CLI::Option* const option : options.get_options()) {
+    if (text.find(option->get_name()) != std::string::npos) continue;
+    throw Failure(fmt::format("add {} to {}", option->get_name(), file));
   }
-  return lines;
-}
-
-int show_help() {
-  fmt::print(
-      "Usage: ./lab [VERB ...]\n\nWithout a verb: your points so far, and what to do next.\n\n");
-  for (const Verb& verb : verbs()) fmt::print("  {:<13} {}\n", verb.name, verb.summary);
-  fmt::print("\nHelp for one verb: ./lab VERB --help\n");
+  for (const std::string& line : lines_of(text)) {
+    if (!line.starts_with("  --")) continue;
+    const std::string option = line.substr(2, line.find(' ', 2) - 2);
+    if (options.get_option_no_throw(option) != nullptr) continue;
+    throw Failure(fmt::format("remove {} from {}", option, file));
+  }
+  fmt::print("{}", text);
   return 0;
 }
 
 const Verb& find_verb(std::string_view name) {
   const auto found = std::ranges::find(verbs(), name, &Verb::name);
   if (found != verbs().end()) return *found;
-  std::string known;
-  for (const Verb& verb : verbs()) known += fmt::format(" {}", verb.name);
-  throw UsageError(fmt::format("there is no verb \"{}\"; the verbs are{}", name, known));
+  throw UsageError(fmt::format("there is no verb \"{}\"; ./lab --help lists them", name));
 }
 
 int run_one(const Verb& verb, std::vector<std::string> arguments) {
-  CLI::App options(std::string(verb.summary) + ".", fmt::format("./lab {}", verb.name));
-  options.footer("Examples:\n" + indented(verb.example));
+  CLI::App options;
   const Action action = verb.define(options, find_project());
   std::ranges::reverse(arguments);  // CLI11 expects them in reverse order
   try {
     options.parse(std::move(arguments));
   } catch (const CLI::CallForHelp&) {
-    fmt::print("{}\n", options.help());
-    return 0;
+    return show_help(std::string(verb.name), options);
   } catch (const CLI::ParseError& error) {
     throw UsageError(fmt::format("{} (./lab {} --help)", error.what(), verb.name));
   }
@@ -53,10 +53,7 @@ int run_one(const Verb& verb, std::vector<std::string> arguments) {
 
 int run_command_line(std::vector<std::string> arguments) {
   if (arguments.empty()) return show_status(find_project());
-  if (arguments[0] == "help" && arguments.size() > 1) arguments = {arguments[1], "--help"};
-  if (arguments[0] == "help" || arguments[0] == "--help" || arguments[0] == "-h") {
-    return show_help();
-  }
+  if (arguments[0] == "--help") return show_help("lab", CLI::App());
   const Verb& verb = find_verb(arguments[0]);
   arguments.erase(arguments.begin());
   return run_one(verb, std::move(arguments));

@@ -6,19 +6,15 @@ add_library(octet_classroom STATIC
   archive.cc
   class_page.cc
   class_run.cc
-  edited_text.cc
-  grader_version.cc
   grading.cc
   handed_in.cc
   html.cc
   likeness.cc
   preconditions.cc
-  records.cc
   reports.cc
   repositories.cc
   results_folder.cc
   roll.cc
-  slurm.cc
   student_page.cc
   tables.cc)
 target_link_libraries(octet_classroom

@@ -10,7 +10,6 @@
 #include <set>
 
 #include "runtime/count_of.h"
-#include "tools/class/grader_version.h"
 #include "tools/class/preconditions.h"
 #include "tools/class/reports.h"
 #include "tools/class/results_folder.h"

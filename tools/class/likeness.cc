@@ -8,11 +8,11 @@
 #include <map>
 #include <regex>
 #include <set>
-#include <sstream>
 
 #include "runtime/content_of.h"
 #include "runtime/temporary_folder.h"
 #include "tools/project/errors.h"
+#include "tools/project/files.h"
 #include "tools/project/subprocess.h"
 
 namespace octet::classroom {
@@ -30,16 +30,6 @@ constexpr std::size_t max_shown_lines = 60;
 constexpr std::size_t max_shown_line = 200;  // a student's line can have a megabyte
 
 using Lines = std::vector<std::string>;
-
-Lines lines_of(const std::string& text) {
-  Lines lines;
-  std::istringstream in(text);
-  for (std::string line; std::getline(in, line);) {
-    if (line.ends_with('\r')) line.pop_back();  // from an editor on Windows
-    lines.push_back(line);
-  }
-  return lines;
-}
 
 lab::SolutionFiles handed_in_by(const Student& student) {
   const Attempt& last = student.attempts.back();
@@ -61,7 +51,7 @@ lab::SolutionFiles solution_in(const fs::path& folder) {
 Lines all_lines(const lab::SolutionFiles& solution) {
   Lines all;
   for (const auto& [name, text] : solution) {
-    const Lines lines = lines_of(text);
+    const Lines lines = lab::lines_of(text);
     all.push_back("// " + name);
     all.insert(all.end(), lines.begin(), lines.end());
   }
@@ -168,19 +158,10 @@ std::vector<Likeness> find_likeness(const Class& all) {
   const std::set<std::string> given(starter.begin(), starter.end());
   const std::vector<Text> texts = texts_of(all);
   std::map<std::uintmax_t, std::string> sizes;  // of the students' code, in bytes
-  lab::Command command = {"prlimit",
-                          fmt::format("--cpu={}", max_seconds),
-                          "env",
-                          "-C",
-                          folder.path(),
-                          "sim_c++",
-                          "-n",
-                          "-e",
-                          "-s",
-                          "-r",
-                          std::to_string(min_run),
-                          "-w",
-                          "200"};
+  lab::Command command = {"prlimit", fmt::format("--cpu={}", max_seconds), "env", "-C",
+                          folder.path()};
+  command.insert(command.end(),
+                 {"sim_c++", "-n", "-e", "-s", "-r", std::to_string(min_run), "-w", "200"});
   const std::size_t options = command.size();
   for (const Text& text : texts) {
     const std::string name = fmt::format("{}.cc", command.size() - options);

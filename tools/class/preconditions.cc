@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <set>
 
-#include "tools/project/earlier_stages.h"
 #include "tools/project/errors.h"
 #include "tools/project/subprocess.h"
 #include "tools/testing/tree_files.h"

@@ -1,16 +1,17 @@
 #include "tools/class/repositories.h"
 
 #include <fmt/format.h>
+#include <iconv.h>
 
 #include <algorithm>
 #include <csignal>
 #include <regex>
 #include <sstream>
 
+#include "runtime/content_of.h"
 #include "runtime/process/child_process.h"
 #include "runtime/untrusted_text.h"
 #include "tools/class/archive.h"
-#include "tools/class/edited_text.h"
 #include "tools/project/errors.h"
 #include "tools/project/subprocess.h"
 #include "tools/release/contents.h"
@@ -58,6 +59,32 @@ std::string branch_of(const fs::path& folder) {
     if (found.status == 0) return branch;
   }
   throw lab::Failure("has no commit");
+}
+
+/// The text must begin with its byte order mark.
+std::string from_utf16(std::string text, const fs::path& file) {
+  std::string converted(2 * text.size(), '\0');  // two bytes become three at most
+  char* in = text.data();
+  char* out = converted.data();
+  std::size_t left = text.size();
+  std::size_t room = converted.size();
+  const iconv_t converter = iconv_open("UTF-8", "UTF-16");
+  const std::size_t result = iconv(converter, &in, &left, &out, &room);
+  iconv_close(converter);
+  if (result == static_cast<std::size_t>(-1)) {
+    throw lab::Failure(fmt::format("{} is no text; save it as UTF-8", file.string()));
+  }
+  converted.resize(converted.size() - room);
+  return converted;
+}
+
+/// Reads a text that somebody has written with any editor. Those of Windows begin a text with a
+/// byte order mark, and some save it in UTF-16. Returns UTF-8 without the mark.
+std::string read_edited_text(const fs::path& file) {
+  const std::string text = content_of(file);
+  if (text.starts_with("\xef\xbb\xbf")) return text.substr(3);
+  if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) return from_utf16(text, file);
+  return text;
 }
 
 std::string last_word_of(const std::string& remote) {

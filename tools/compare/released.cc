@@ -10,6 +10,7 @@
 #include "graders/dsl/results/work_json.h"
 #include "tools/project/build.h"
 #include "tools/project/errors.h"
+#include "tools/project/files.h"
 
 namespace octet::compare {
 namespace {
@@ -25,31 +26,22 @@ bool is_kept_back(const PassedTest& test, const std::vector<std::string>& words)
   });
 }
 
-void write(const Measurements& measured, const fs::path& file) {
-  json tests = json::array();
-  for (const PassedTest& test : measured.tests) {
-    tests.push_back({{"name", test.name}, {"part", test.part}, {"work", test.cost.work}});
-  }
-  std::ofstream out(file);
-  out << json{{"lines", measured.lines}, {"tests", tests}}.dump(1) << '\n';
-  if (!out.flush()) throw lab::Failure(fmt::format("cannot write {}", file.string()));
-}
-
 }  // namespace
 
-void release_measurements(const lab::Project& project, const release::Contents& contents,
-                          const fs::path& tree) {
-  for (const lab::StageFolder& stage : project.stages()) {
-    if (stage.number <= contents.solutions || stage.number > contents.through) continue;
-    const auto ours = lab::Whose::reference;
-    const fs::path program =
-        build_stage_program(project, stage, ours, lab::grader_target(stage, ours));
-    fmt::print(stderr, "measuring our solution of stage {}\n", stage.number);
-    Measurements measured = measure(program, stage, ours, {.seed = released_seed});
-    std::erase_if(measured.tests,
-                  [&](const PassedTest& test) { return is_kept_back(test, contents.kept_back); });
-    write(measured, tree / stage.folder.filename() / file_name);
+void release_measurements(const lab::Project& project, const lab::StageFolder& stage,
+                          const std::vector<std::string>& kept_back, const fs::path& tree) {
+  const auto ours = lab::Whose::reference;
+  const fs::path program =
+      build_stage_program(project, stage, ours, lab::grader_target(stage, ours));
+  fmt::print(stderr, "measuring our solution of stage {}\n", stage.number);
+  const Measurements measured = measure(program, stage, ours, {.seed = released_seed});
+  json tests = json::array();
+  for (const PassedTest& test : measured.tests) {
+    if (is_kept_back(test, kept_back)) continue;
+    tests.push_back({{"name", test.name}, {"part", test.part}, {"work", test.cost.work}});
   }
+  lab::write_file(tree / stage.folder.filename() / file_name,
+                  json{{"lines", measured.lines}, {"tests", tests}}.dump(1) + '\n');
 }
 
 std::optional<Measurements> released_measurements(const lab::StageFolder& stage) {

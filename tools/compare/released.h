@@ -4,7 +4,6 @@
 #include <optional>
 
 #include "tools/compare/measurements.h"
-#include "tools/release/contents.h"
 
 /// The measurements of our solution in a tree that does not have the solution yet. They are in the
 /// stage's folder, in measured.json. Processor time is not among them, because it depends on the
@@ -14,9 +13,10 @@ namespace octet::compare {
 /// The seed of these measurements.
 inline constexpr std::uint64_t released_seed = 1;
 
-/// Measures our solution of each stage that students get without it, and writes the results into
-/// their tree. Leaves out tests that they do not get.
-void release_measurements(const lab::Project& project, const release::Contents& contents,
+/// Measures our solution of a stage, and writes the results into the students' tree. Leaves out the
+/// parts and tests that are kept back.
+void release_measurements(const lab::Project& project, const lab::StageFolder& stage,
+                          const std::vector<std::string>& kept_back,
                           const std::filesystem::path& tree);
 
 /// Reads the measurements of a stage. Nothing if this tree does not have them.

@@ -140,6 +140,12 @@ std::filesystem::path build_stage_program(const Project& project, const StageFol
   return build_folder(project, preset) / folder / target;
 }
 
+std::filesystem::path build_demo(const Project& project, const StageFolder& stage, Whose whose,
+                                 const std::string& name, const std::string& preset) {
+  const std::string target = fmt::format("demo_{}_{}_{}", stage.number, name, name_of(whose));
+  return build_stage_program(project, stage, whose, target, preset);
+}
+
 std::string grader_target(const StageFolder& stage, Whose whose, const std::string& sanitizer,
                           bool on_reference) {
   std::string target = fmt::format("grade_{}_{}", stage.number, name_of(whose));

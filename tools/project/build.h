@@ -30,6 +30,10 @@ std::filesystem::path build_stage_program(const Project& project, const StageFol
                                           Whose whose, const std::string& target,
                                           const std::string& preset = "dev");
 
+/// Builds a program of the stage's demo folder ("chat_node") and returns its path.
+std::filesystem::path build_demo(const Project& project, const StageFolder& stage, Whose whose,
+                                 const std::string& name, const std::string& preset = "dev");
+
 /// The program that grades a solution. `sanitizer` is "address", "thread" or empty. With
 /// `on_reference`, a student's solution uses the finished solutions of earlier stages.
 std::string grader_target(const StageFolder& stage, Whose whose, const std::string& sanitizer = "",

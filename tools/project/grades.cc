@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <fstream>
 
-#include "tools/project/errors.h"
+#include "tools/project/files.h"
 
 namespace octet::lab {
 
@@ -67,12 +67,8 @@ std::optional<std::filesystem::file_time_type> Gradebook::saved_at(int stage) co
 }
 
 void Gradebook::save(int stage, const Grade& grade) const {
-  std::filesystem::create_directories(folder_);
   const std::filesystem::path fresh = file(stage).string() + ".new";
-  std::ofstream out(fresh);
-  out << grade.dump(1) << '\n';
-  out.close();
-  if (!out) throw Failure(fmt::format("cannot write {}", fresh.string()));
+  write_with_folders(fresh, grade.dump(1) + '\n');
   std::filesystem::rename(fresh, file(stage));
 }
 

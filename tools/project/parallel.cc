@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <atomic>
-#include <exception>
 #include <future>
 #include <thread>
 #include <vector>
@@ -18,15 +17,8 @@ void on_all_cores(std::size_t count, const std::function<void(std::size_t)>& wor
       for (std::size_t item = next++; item < count; item = next++) work(item);
     }));
   }
-  std::exception_ptr first;
-  for (std::future<void>& worker : workers) {
-    try {
-      worker.get();
-    } catch (...) {
-      if (!first) first = std::current_exception();
-    }
-  }
-  if (first) std::rethrow_exception(first);
+  // If one throws, the destructors of the others wait for them.
+  for (std::future<void>& worker : workers) worker.get();
 }
 
 }  // namespace octet::lab

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <fstream>
 #include <nlohmann/json.hpp>
@@ -65,6 +66,25 @@ Project find_project() {
   const char* root = std::getenv("LAB_ROOT");
   if (root == nullptr) throw Failure("start this program with the script ./lab");
   return Project(root);
+}
+
+void check_earlier_references(const Project& project, const StageFolder& stage) {
+  if (stage.uses.empty()) {
+    throw UsageError(fmt::format("stage {} uses no earlier stage", stage.number));
+  }
+  for (const std::string& part : stage.uses) {
+    project.solution(project.stage(part.substr(0, 1)), Whose::reference);
+  }
+}
+
+std::vector<std::string> demos_of(const StageFolder& stage) {
+  std::vector<std::string> names;
+  std::error_code is_missing;
+  for (const auto& entry : fs::directory_iterator(stage.folder / "demo", is_missing)) {
+    if (entry.path().extension() == ".cc") names.push_back(entry.path().stem());
+  }
+  std::ranges::sort(names);
+  return names;
 }
 
 }  // namespace octet::lab

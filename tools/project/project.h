@@ -38,8 +38,7 @@ enum class Whose { starter, reference };
 
 /// Its folder in the stage.
 inline const char* name_of(Whose whose) {
-  constexpr const char* names[] = {"starter", "reference"};
-  return names[static_cast<int>(whose)];
+  return whose == Whose::starter ? "starter" : "reference";
 }
 
 /// The tree in which the lab program works.
@@ -68,5 +67,12 @@ class Project {
 /// The tree that the launcher names. Throws Failure if the program was started without the
 /// launcher.
 Project find_project();
+
+/// For --on-reference: throws UsageError if the stage uses no solution of an earlier stage, and
+/// Failure if this tree lacks the reference of one that it uses.
+void check_earlier_references(const Project& project, const StageFolder& stage);
+
+/// The sorted names of the programs in a stage's demo folder: "chat_node" for chat_node.cc.
+std::vector<std::string> demos_of(const StageFolder& stage);
 
 }  // namespace octet::lab

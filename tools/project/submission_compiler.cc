@@ -15,6 +15,7 @@
 #include "tools/project/build.h"
 #include "tools/project/compiler_errors.h"
 #include "tools/project/errors.h"
+#include "tools/project/files.h"
 #include "tools/project/sealed.h"
 #include "tools/project/shell_word.h"
 
@@ -109,14 +110,6 @@ class Place {
   std::counting_semaphore<>& all_;
 };
 
-void write_text(const fs::path& file, const std::string& text) {
-  fs::create_directories(file.parent_path());
-  std::ofstream out(file, std::ios::binary);
-  out << text;
-  out.close();
-  if (!out) throw Failure(fmt::format("cannot write {}: is the disk full?", file.string()));
-}
-
 }  // namespace
 
 SubmissionCompiler::SubmissionCompiler(const Project& project, const StageFolder& stage,
@@ -194,7 +187,7 @@ void SubmissionCompiler::parse_headers_once() {
   std::string text;
   for (const std::string& include : includes) text += include;
   const fs::path header = headers_.path() / "given.h";
-  write_text(header, text);
+  write_with_folders(header, text);
   const std::string said = run(in_build(fmt::format("{0} {2} -x c++-header -o '{1}.gch' -c '{1}'",
                                                     options_, header.string(), optimised)),
                                stage_.folder / "starter");
@@ -221,7 +214,7 @@ Command SubmissionCompiler::compile(const SolutionFiles& files,
 
 Command SubmissionCompiler::compile(const SolutionFiles& files, const fs::path& folder) const {
   const fs::path solution = folder / "solution";
-  for (const auto& [name, text] : files) write_text(solution / name, text);
+  for (const auto& [name, text] : files) write_with_folders(solution / name, text);
   const std::vector<Source> sources = sources_of(files, solution);
   const Place place(compilers_);
   if (!compile_as_one(sources, folder)) compile_one_by_one(sources, folder);
@@ -284,7 +277,7 @@ bool SubmissionCompiler::compile_as_one(const std::vector<Source>& sources,
   std::string all;
   for (const Source& source : sources) all += fmt::format("#include \"{}\"\n", source.file);
   const fs::path file = folder / "solution.cc";
-  write_text(file, all);
+  write_with_folders(file, all);
   const std::string command =
       fmt::format("{} {} -Werror=unused-function -include '{}' -o '{}' -c '{}'",
                   sources.front().options, optimised, (headers_.path() / "given.h").string(),

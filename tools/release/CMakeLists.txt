@@ -1,14 +1,12 @@
 # ./lab release: the students' tree, its updates, and the autograder for Gradescope.
 add_library(octet_release STATIC
-  autograder.cc
   contents.cc
   definitions.cc
   git.cc
   hidden_tests.cc
   history.cc
   leaks.cc
-  starters.cc
   students_tree.cc
   texts.cc)
-target_link_libraries(octet_release PUBLIC octet_lab PRIVATE octet_compare octet_source octet_testing octet_strict)
+target_link_libraries(octet_release PUBLIC octet_lab PRIVATE octet_source octet_testing octet_strict)
 set_target_properties(octet_release PROPERTIES UNITY_BUILD_BATCH_SIZE 0)  # students compile it, too

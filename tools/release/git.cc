@@ -2,9 +2,8 @@
 
 #include <fmt/format.h>
 
-#include <sstream>
-
 #include "tools/project/errors.h"
+#include "tools/project/files.h"
 
 namespace octet::release {
 namespace {
@@ -56,14 +55,7 @@ std::string Git::operator()(const lab::Command& arguments) const {
 }
 
 std::vector<std::string> Git::lines(const lab::Command& arguments) const {
-  return lines_of((*this)(arguments));
-}
-
-std::vector<std::string> lines_of(const std::string& text) {
-  std::istringstream in(text);
-  std::vector<std::string> lines;
-  for (std::string line; std::getline(in, line);) lines.push_back(line);
-  return lines;
+  return lab::lines_of((*this)(arguments));
 }
 
 }  // namespace octet::release

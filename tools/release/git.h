@@ -36,7 +36,4 @@ class Git {
   lab::Command prefix_;
 };
 
-/// The lines of a text.
-std::vector<std::string> lines_of(const std::string& text);
-
 }  // namespace octet::release

@@ -10,9 +10,9 @@
 
 #include "runtime/content_of.h"
 #include "tools/project/errors.h"
+#include "tools/project/files.h"
 #include "tools/release/definitions.h"
 #include "tools/release/git.h"
-#include "tools/release/texts.h"
 #include "tools/testing/tree_files.h"
 
 namespace octet::release {
@@ -96,7 +96,7 @@ void cut(const fs::path& file, const lab::StageFolder& stage, Selection& selecti
   remove_unused(kept, removed);
   std::string text;
   for (const Definition& definition : kept) text += definition.text;
-  write_file(file, text);
+  lab::write_file(file, text);
 }
 
 /// Removes the headers of a stage's graders that nothing includes any more, with their sources.
@@ -121,7 +121,7 @@ void declare(const fs::path& stage, const std::string& part, int points) {
   const fs::path file = stage / "CMakeLists.txt";
   std::string text = content_of(file);
   const std::size_t begin = text.find("POINTS", text.find("add_part(" + part + " "));
-  write_file(file, text.insert(begin, fmt::format("KEPT_BACK {} ", points)));
+  lab::write_file(file, text.insert(begin, fmt::format("KEPT_BACK {} ", points)));
 }
 
 /// The names of the graded tests in a commit.

@@ -9,6 +9,7 @@
 
 #include "runtime/temporary_folder.h"
 #include "tools/project/errors.h"
+#include "tools/project/files.h"
 #include "tools/release/git.h"
 
 namespace octet::release {
@@ -91,7 +92,7 @@ void merge(const fs::path& course, const Draft& draft) {
   const Git git(course);
   const lab::Captured merged = git.attempt(
       {"merge-tree", "--write-tree", "--name-only", "--no-messages", "HEAD", draft.commit});
-  std::vector<std::string> lines = lines_of(merged.output);
+  std::vector<std::string> lines = lab::lines_of(merged.output);
   if (merged.status == 1) {
     refuse("undo your changes in " + course.string() + ", because this release conflicts with them",
            {lines.begin() + 1, lines.end()});

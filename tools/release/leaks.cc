@@ -10,6 +10,7 @@
 
 #include "runtime/content_of.h"
 #include "tools/project/errors.h"
+#include "tools/project/files.h"
 #include "tools/release/git.h"
 #include "tools/testing/tree_files.h"
 
@@ -46,49 +47,31 @@ std::string bare(std::string line, const fs::path& file) {
 }
 
 /// The telling lines of solutions, with the file in which each stands.
-class HeldBack {
- public:
-  HeldBack(const lab::Project& project, const Git& git, const std::string& commit) {
-    std::vector<fs::path> given;
-    for (const lab::StageFolder& stage : project.stages()) {
-      const fs::path reference = stage.folder / "reference";
-      const std::string name = reference.lexically_relative(project.root());
-      const bool is_given = git.attempt({"cat-file", "-e", commit + ":" + name}).status == 0;
-      given.insert(given.end(), {stage.folder / "starter", stage.folder / "api"});
-      if (is_given) given.push_back(reference);
-      if (!is_given) add(project.root(), reference);
-    }
-    for (const fs::path& folder : given) remove(folder);
-  }
+using HeldBack = std::unordered_map<std::string, std::string>;
 
-  /// The file that has this line, or nothing.
-  const std::string* file_with(const std::string& line) const {
-    const auto found = lines_.find(line);
-    return found == lines_.end() ? nullptr : &found->second;
-  }
-
- private:
-  template <class Action>
-  static void for_each_line(const fs::path& folder, const Action& action) {
+HeldBack held_back_in(const lab::Project& project, const Git& git, const std::string& commit) {
+  HeldBack secret;
+  HeldBack given;
+  const auto add = [&](const fs::path& folder, HeldBack& lines) {
     if (!fs::exists(folder)) return;
     for (const fs::path& file : selftest::tree_files(folder, {})) {
-      for (const std::string& line : lines_of(content_of(file))) {
-        action(file, bare(line, file));
+      for (const std::string& text : lab::lines_of(content_of(file))) {
+        const std::string line = bare(text, file);
+        if (line.size() < telling_length || line.starts_with("#include")) continue;
+        lines.emplace(line, file.lexically_relative(project.root()));
       }
     }
+  };
+  for (const lab::StageFolder& stage : project.stages()) {
+    const std::string reference = stage.folder.filename() / "reference";
+    const bool is_given = git.attempt({"cat-file", "-e", commit + ":" + reference}).status == 0;
+    add(stage.folder / "reference", is_given ? given : secret);
+    add(stage.folder / "starter", given);
+    add(stage.folder / "api", given);
   }
-  void add(const fs::path& root, const fs::path& folder) {
-    for_each_line(folder, [&](const fs::path& file, const std::string& line) {
-      if (line.size() < telling_length || line.starts_with("#include")) return;
-      lines_.emplace(line, file.lexically_relative(root));
-    });
-  }
-  void remove(const fs::path& folder) {
-    for_each_line(folder, [&](const fs::path&, const std::string& line) { lines_.erase(line); });
-  }
-
-  std::unordered_map<std::string, std::string> lines_;
-};
+  for (const auto& [line, file] : given) secret.erase(line);
+  return secret;
+}
 
 /// Reads the lines that commits have added, and notes where they are those of a solution.
 class Search {
@@ -129,12 +112,12 @@ class Search {
 
   void see(const std::string& text) {
     const std::string line = bare(text, file_);
-    const std::string* const solution = held_back_.file_with(line);
-    if (solution != nullptr && run_++ == 0) {
+    const auto solution = held_back_.find(line);
+    if (solution != held_back_.end() && run_++ == 0) {
       begin_ = number_;
-      solution_ = *solution;
+      solution_ = solution->second;
     }
-    if (solution == nullptr && line.size() >= telling_length) end_run();
+    if (solution == held_back_.end() && line.size() >= telling_length) end_run();
     ++number_;
   }
 
@@ -162,19 +145,13 @@ class Search {
 std::vector<std::string> find_leaks(const lab::Project& project, const fs::path& course,
                                     const std::string& commit, const std::string& known) {
   const Git git(course);
-  const HeldBack held_back(project, git, commit);
+  const HeldBack held_back = held_back_in(project, git, commit);
   Search search(held_back);
-  lab::Command log = {"log",
-                      "--patch",
-                      "--unified=0",
-                      "--format=",
-                      "--no-color",
-                      "--no-ext-diff",
-                      "--no-renames",
-                      "--diff-merges=first-parent",
-                      "--src-prefix=a/",
-                      "--dst-prefix=b/",
+  lab::Command log = {"log", "--patch", "--unified=0", "--format=", "--diff-merges=first-parent",
                       commit};
+  // The settings of the person could change what Search reads.
+  log.insert(log.end(),
+             {"--no-color", "--no-ext-diff", "--no-renames", "--src-prefix=a/", "--dst-prefix=b/"});
   if (!known.empty()) log.push_back("^" + known);
   log.emplace_back("--");
   const int status = lab::run_lines(git.command(log),

@@ -3,11 +3,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <regex>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "runtime/content_of.h"
+#include "runtime/temporary_folder.h"
 #include "tools/project/errors.h"
+#include "tools/project/files.h"
 #include "tools/release/git.h"
 #include "tools/release/hidden_tests.h"
 #include "tools/release/texts.h"
@@ -21,7 +25,7 @@ void check_committed(const Git& git) {
   const lab::Captured last = git.attempt({"rev-parse", "--verify", "HEAD"});
   if (last.status != 0) {
     throw lab::Failure(fmt::format("a release comes from your last commit, but git finds none: {}",
-                                   lines_of(last.output).front()));
+                                   lab::lines_of(last.output).front()));
   }
   const auto changed =
       git.lines({"diff", "--name-only", "HEAD", "--", ".", ":(exclude,glob)stage*/starter/**"});
@@ -110,6 +114,23 @@ void write_students_tree(const lab::Project& project, const Contents& contents,
   write_for_students(tree, project.stages());
   fs::create_directories(tree / ".github/workflows");
   fs::rename(tree / "tools/release/github/grade.yml", tree / ".github/workflows/grade.yml");
+}
+
+void write_autograder(const lab::Project& project, const lab::StageFolder& stage,
+                      const fs::path& zip) {
+  const TemporaryFolder folder;
+  const fs::path tree = folder.path() / "octet";
+  write_students_tree(project, {.through = stage.number, .solutions = stage.number - 1}, tree);
+  for (const fs::path script : {"setup.sh", "run_autograder"}) {
+    const fs::path file = folder.path() / script;
+    fs::copy_file(tree / "tools/release/gradescope" / script, file);
+    const std::string number = std::to_string(stage.number);
+    lab::write_file(file, std::regex_replace(content_of(file), std::regex("STAGE"), number));
+  }
+  const Git git(folder.path());
+  git({"init", "--quiet", "--template="});
+  git({"add", "--all"});
+  git({"archive", "--format=zip", "--output", fs::absolute(zip), git({"write-tree"})});
 }
 
 }  // namespace octet::release

@@ -1,14 +1,10 @@
 #include "tools/release/texts.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
-#include <fstream>
 #include <regex>
 
 #include "runtime/content_of.h"
-#include "tools/project/errors.h"
-#include "tools/release/git.h"
+#include "tools/project/files.h"
 #include "tools/testing/tree_files.h"
 
 namespace octet::release {
@@ -28,41 +24,24 @@ std::string without_dead_links(std::string line, const fs::path& folder) {
   return text + line;
 }
 
-bool is_mark(const std::string& line) {
-  return line == "<!-- students" || line == "students -->";
-}
-
-/// A page while it is read line by line.
-class Page {
- public:
-  explicit Page(const fs::path& folder) : folder_(folder) {}
-
-  void add(const std::string& line) {
-    if (line == "<!-- staff -->") is_for_staff_ = true;
-    if (line.starts_with("```")) is_code_ = !is_code_;
-    const bool is_second_gap = line.empty() && text_.ends_with("\n\n") && !is_code_;
-    if (!is_for_staff_ && !is_mark(line) && !is_second_gap) {
-      text_ += (is_code_ ? line : without_dead_links(line, folder_)) + '\n';
+std::string page_for_students(const std::vector<std::string>& lines, const fs::path& folder) {
+  std::string text;
+  bool is_for_staff = false;
+  bool is_code = false;
+  for (const std::string& line : lines) {
+    if (line == "<!-- staff -->") is_for_staff = true;
+    if (line.starts_with("```")) is_code = !is_code;
+    const bool is_mark = line == "<!-- students" || line == "students -->";
+    const bool is_second_gap = line.empty() && text.ends_with("\n\n") && !is_code;
+    if (!is_for_staff && !is_mark && !is_second_gap) {
+      text += (is_code ? line : without_dead_links(line, folder)) + '\n';
     }
-    if (line == "<!-- /staff -->") is_for_staff_ = false;
+    if (line == "<!-- /staff -->") is_for_staff = false;
   }
-
-  const std::string& text() const { return text_; }
-
- private:
-  fs::path folder_;
-  bool is_for_staff_ = false;
-  bool is_code_ = false;
-  std::string text_;
-};
+  return text;
+}
 
 }  // namespace
-
-void write_file(const fs::path& file, const std::string& text) {
-  std::ofstream out(file, std::ios::binary);
-  out << text;
-  if (!out.flush()) throw lab::Failure(fmt::format("cannot write {}", file.string()));
-}
 
 void write_for_students(const fs::path& tree, const std::vector<lab::StageFolder>& stages) {
   const auto names_missing = [&](const std::string& line) {
@@ -72,11 +51,9 @@ void write_for_students(const fs::path& tree, const std::vector<lab::StageFolder
     });
   };
   for (const fs::path& file : selftest::tree_files(tree, {".md"})) {
-    Page page(file.parent_path());
-    for (const std::string& line : lines_of(content_of(file))) {
-      if (file != tree / "README.md" || !names_missing(line)) page.add(line);
-    }
-    write_file(file, page.text());
+    std::vector<std::string> lines = lab::lines_of(content_of(file));
+    if (file == tree / "README.md") std::erase_if(lines, names_missing);
+    lab::write_file(file, page_for_students(lines, file.parent_path()));
   }
 }
 

@@ -8,9 +8,6 @@
 
 namespace octet::release {
 
-/// Replaces the content of a file, and keeps its permissions.
-void write_file(const std::filesystem::path& file, const std::string& text);
-
 /// Turns the texts of a tree into those for students. It shows what stands between the lines
 /// "<!-- students" and "students -->", and removes
 ///

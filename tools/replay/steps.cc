@@ -17,28 +17,6 @@ namespace {
 
 constexpr std::string_view margin = "                                   ";
 
-/// The state of every node, updated event by event.
-class States {
- public:
-  /// Takes the state after an event, and returns what has changed.
-  std::vector<trace::Change> take(const trace::Event& event) {
-    if (event.kind == trace::Event::Kind::crash) states_.erase(event.node);
-    if (event.state.empty()) return {};
-    return trace::changes(std::exchange(states_[event.node], event.state), event.state);
-  }
-
-  void write(std::ostream& out, const std::vector<NodeId>& nodes) const {
-    for (const NodeId node : nodes) {
-      const auto state = states_.find(node);
-      out << fmt::format("node {}: {}\n", erase::id_text(node),
-                         state == states_.end() ? "is down" : state->second);
-    }
-  }
-
- private:
-  std::map<NodeId, std::string> states_;
-};
-
 std::string list_of(const std::vector<NodeId>& nodes) {
   std::string text;
   for (const NodeId node : nodes) {
@@ -62,11 +40,15 @@ void check(const trace::Trace& trace, const Selection& selection) {
 
 void write_steps(std::ostream& out, const trace::Trace& trace, const Selection& selection) {
   trace::write_head(out, trace);
-  States states;
+  std::map<NodeId, std::string> states;  // of the nodes that are up
   const std::uint64_t end = selection.until.value_or(trace.events.size());
   for (std::uint64_t number = 1; number <= end; ++number) {
     const trace::Event& event = trace.events[number - 1];
-    const std::vector<trace::Change> changes = states.take(event);
+    if (event.kind == trace::Event::Kind::crash) states.erase(event.node);
+    std::vector<trace::Change> changes;
+    if (!event.state.empty()) {
+      changes = trace::changes(std::exchange(states[event.node], event.state), event.state);
+    }
     const bool is_of_node =
         selection.node && !event.is_of_client() && event.node == NodeId(*selection.node);
     if (selection.node && !is_of_node) continue;
@@ -75,7 +57,10 @@ void write_steps(std::ostream& out, const trace::Trace& trace, const Selection& 
   }
   if (!selection.until) return;
   out << fmt::format("\nafter event {}:\n", end);
-  states.write(out, trace.nodes);
+  for (const NodeId node : trace.nodes) {
+    const std::string state = states.contains(node) ? states[node] : "is down";
+    out << fmt::format("node {}: {}\n", erase::id_text(node), state);
+  }
 }
 
 }  // namespace octet::replay

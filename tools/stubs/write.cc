@@ -1,9 +1,22 @@
-#include "tools/stubs/write.h"
-
+// Writes the two sides of a stage's api/solution.h for sealed grading:
+//   write_stubs stage4-raft/api/solution.h FOLDER
+// makes FOLDER/judge.cc and FOLDER/worker.cc. It runs in the root of the tree.
 #include <fmt/format.h>
+
+#include <filesystem>
+#include <fstream>
+
+#include "runtime/content_of.h"
+#include "tools/stubs/interface.h"
 
 namespace octet::stubs {
 namespace {
+
+/// Where the interface was declared.
+struct Header {
+  std::string include;  // "stage4-raft/api/solution.h"
+  std::string path;     // of the file, for the compiler's messages
+};
 
 bool makes_node(const Function& function) {
   return function.result == "std::unique_ptr<AnyNode>" || !function.view.empty();
@@ -52,6 +65,7 @@ class Writer {
   Writer(const Interface& interface, const Header& header)
       : interface_(interface), header_(header) {}
 
+  /// Defines every function of the header as a call to the worker.
   std::string judge() {
     for (const Scope& scope : interface_.scopes) declare(scope);
     for (const Scope& scope : interface_.scopes) {
@@ -63,6 +77,7 @@ class Writer {
                        header_.include, interface_.uses_loops() ? loops : "", code_);
   }
 
+  /// The table of the same functions, in the same order.
   std::string worker() {
     for (const Scope& scope : interface_.scopes) {
       code_ += fmt::format("namespace {} {{\n", scope.space);
@@ -140,14 +155,34 @@ class Writer {
   std::string table_;
 };
 
+void write(const std::filesystem::path& file, const std::string& code) {
+  std::ofstream out(file, std::ios::binary);
+  out << code;
+  if (!out.flush()) throw Unreadable(fmt::format("cannot write {}", file.string()));
+}
+
+void write_sides(const std::string& include, const std::filesystem::path& folder) {
+  const std::string text = content_of(include);
+  if (text.empty()) throw Unreadable(fmt::format("cannot read {}", include));
+  const Interface interface = read_interface(text, include);
+  const Header header{include, std::filesystem::absolute(include).string()};
+  std::filesystem::create_directories(folder);
+  write(folder / "judge.cc", Writer(interface, header).judge());
+  write(folder / "worker.cc", Writer(interface, header).worker());
+}
+
 }  // namespace
-
-std::string judge_code(const Interface& interface, const Header& header) {
-  return Writer(interface, header).judge();
-}
-
-std::string worker_code(const Interface& interface, const Header& header) {
-  return Writer(interface, header).worker();
-}
-
 }  // namespace octet::stubs
+
+int main(int argc, char** argv) {
+  if (argc != 3) {
+    fmt::print(stderr, "usage: write_stubs HEADER FOLDER\n");
+    return 2;
+  }
+  try {
+    octet::stubs::write_sides(argv[1], argv[2]);
+  } catch (const octet::stubs::Unreadable& problem) {
+    fmt::print(stderr, "{}\n", problem.what());
+    return 1;
+  }
+}

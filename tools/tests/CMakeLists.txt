@@ -2,7 +2,6 @@ include(GoogleTest)
 
 add_executable(tools_test
   chaos_test.cc
-  check_history_test.cc
   launcher_test.cc
   line.cc
   parse_test.cc
@@ -10,11 +9,11 @@ add_executable(tools_test
   release_test.cc
   steps_test.cc
   submission_test.cc
-  ${CMAKE_SOURCE_DIR}/tools/verbs/check_history.cc
-  ${CMAKE_SOURCE_DIR}/tools/verbs/page_file.cc)
+  verbs_test.cc)
 target_link_libraries(tools_test
-  PRIVATE octet_lab octet_chaos octet_history octet_release octet_replay octet_view octet_strict GTest::gtest_main)
+  PRIVATE octet_lab octet_chaos octet_release octet_replay octet_strict GTest::gtest_main)
 target_compile_definitions(tools_test PRIVATE
   OCTET_ROOT="${CMAKE_SOURCE_DIR}"
-  OCTET_HISTORIES="${CMAKE_SOURCE_DIR}/docs/histories")
+  OCTET_LAB="$<TARGET_FILE:lab_staff>")
+add_dependencies(tools_test lab_staff)
 gtest_discover_tests(tools_test PROPERTIES LABELS tools TIMEOUT 60)

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "runtime/temporary_folder.h"
+#include "tools/project/files.h"
 #include "tools/project/subprocess.h"
 
 namespace octet::lab {
@@ -94,8 +95,7 @@ class Machine {
   }
 
   void write(const fs::path& file, const std::string& text) const {
-    fs::create_directories((folder_.path() / file).parent_path());
-    std::ofstream(folder_.path() / file) << text << '\n';
+    write_with_folders(folder_.path() / file, text + '\n');
   }
 
   std::string jobs() const {

@@ -1,13 +1,12 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <fstream>
 #include <string>
 
 #include "runtime/content_of.h"
 #include "runtime/temporary_folder.h"
 #include "tools/project/errors.h"
-#include "tools/release/definitions.h"
+#include "tools/project/files.h"
 #include "tools/release/git.h"
 #include "tools/release/hidden_tests.h"
 #include "tools/release/history.h"
@@ -18,6 +17,7 @@ namespace octet::release {
 namespace {
 
 namespace fs = std::filesystem;
+using lab::write_with_folders;
 
 constexpr auto solved = "int answer() { return six() * seven(); }\n";
 
@@ -70,7 +70,7 @@ class Department {
       write(stage + "/mutants/sums.md", solved);
     }
     write("graders/stage1-first/sums/sums_test.cc", graders);
-    git(project_)({"init", "--quiet"});
+    Git{project_}({"init", "--quiet"});
     commit(project_);
   }
 
@@ -78,17 +78,13 @@ class Department {
   lab::Project project() const { return lab::Project(project_); }
 
   void write(const fs::path& file, const std::string& text) const {
-    write_in(project_, file, text);
-  }
-  static void write_in(const fs::path& tree, const fs::path& file, const std::string& text) {
-    fs::create_directories((tree / file).parent_path());
-    std::ofstream(tree / file) << text;
+    write_with_folders(project_ / file, text);
   }
   static void commit(const fs::path& tree) {
-    git(tree)({"add", "--all"});
-    git(tree)({"commit", "--quiet", "--message", "work"});
+    const Git git(tree);
+    git({"add", "--all"});
+    git({"commit", "--quiet", "--message", "work"});
   }
-  static Git git(const fs::path& tree) { return Git(tree); }
 
   void release(const Contents& contents) const {
     write_students_tree(project(), contents, course());
@@ -145,9 +141,9 @@ TEST(Release, ComesFromTheLastCommit) {
 TEST(Release, OnlyTheNameComesFromTheSettingsOfThePerson) {
   const Department department;
   const TemporaryFolder home;
-  Department::write_in(home.path(), "hooks/pre-commit", "#!/bin/sh\nexit 1\n");
+  write_with_folders(home.path() / "hooks/pre-commit", "#!/bin/sh\nexit 1\n");
   fs::permissions(home.path() / "hooks/pre-commit", fs::perms::owner_all);
-  Department::write_in(home.path(), "ignored", "*.md\n");
+  write_with_folders(home.path() / "ignored", "*.md\n");
   std::string settings = R"(
 [user]
   name = Ann
@@ -166,12 +162,12 @@ TEST(Release, OnlyTheNameComesFromTheSettingsOfThePerson) {
   for (std::size_t at = 0; (at = settings.find("HOME")) != std::string::npos;) {
     settings.replace(at, 4, home.path().string());
   }
-  Department::write_in(home.path(), "settings", settings);
+  write_with_folders(home.path() / "settings", settings);
 
   setenv("GIT_CONFIG_GLOBAL", (home.path() / "settings").c_str(), 1);
   department.release({.through = 1});
   unsetenv("GIT_CONFIG_GLOBAL");
-  const Git git = Department::git(department.course());
+  const Git git(department.course());
   EXPECT_EQ(git({"log", "--format=%an, %D"}), "Ann, HEAD -> main");
   EXPECT_EQ(git({"ls-files", "README.md"}), "README.md");
   EXPECT_FALSE(fs::exists(department.course() / ".git/hooks"));
@@ -180,12 +176,13 @@ TEST(Release, OnlyTheNameComesFromTheSettingsOfThePerson) {
 TEST(Release, HiddenTestsLeaveNothingBehind) {
   const Department department;
   department.release({.through = 1, .kept_back = {"Sums.H*"}});
-  const std::string tests = department.text("graders/stage1-first/sums/sums_test.cc");
-  EXPECT_NE(tests.find("Easy"), std::string::npos);
-  EXPECT_NE(tests.find("int helper()"), std::string::npos);
-  EXPECT_EQ(tests.find("Hard"), std::string::npos);
-  EXPECT_EQ(tests.find("hidden_helper"), std::string::npos);
-  EXPECT_EQ(tests.find("Only one test"), std::string::npos);
+  std::string left = graders;
+  const auto erase = [&](const char* from, const char* until) {
+    left.erase(left.find(from), left.find(until) - left.find(from));
+  };
+  erase("/// Only one test", "int helper()");
+  erase("GRADED_TEST(Sums, Hard", "}  // namespace");
+  EXPECT_EQ(department.text("graders/stage1-first/sums/sums_test.cc"), left);
   EXPECT_EQ(department.text("stage1-first/CMakeLists.txt"),
             "add_part(1a sums \"Sums\" KEPT_BACK 40 POINTS 100 HOURS 1)\n");
   EXPECT_THROW(department.draft({.through = 1, .kept_back = {"Sums.Harder"}}), lab::UsageError);
@@ -206,9 +203,9 @@ TEST(Release, AnUpdateMergesWithTheWorkOfStudents) {
   const Department department;
   department.release({.through = 1});
   const fs::path mine = "stage1-first/starter/sums/answer.cc";
-  Department::write_in(department.course(), mine, "int answer() { return 42; }\n");
+  write_with_folders(department.course() / mine, "int answer() { return 42; }\n");
   Department::commit(department.course());
-  Department::write_in(department.course(), mine, "int answer() { return 43; }\n");
+  write_with_folders(department.course() / mine, "int answer() { return 43; }\n");
 
   merge(department.course(), department.draft({.through = 2, .solutions = 1}));
   EXPECT_EQ(department.text(mine), "int answer() { return 43; }\n");
@@ -250,7 +247,7 @@ TEST(Release, AConflictIsToldBeforeAnythingIsWritten) {
     }
     return std::string();
   };
-  Department::write_in(department.course(), "README.md", "theirs\n");
+  write_with_folders(department.course() / "README.md", "theirs\n");
   const std::string uncommitted = problem();
   Department::commit(department.course());
   const std::string committed = problem();
@@ -266,9 +263,9 @@ TEST(Leaks, AreFoundInTextsAndPicturesAndInTheHistory) {
   const auto leaks = [&] { return find_leaks(department.project(), department.course(), "HEAD"); };
   EXPECT_EQ(leaks(), std::vector<std::string>());
 
-  Department::write_in(department.course(), "page.md", std::string("Try:\n\n    ") + solved);
-  Department::write_in(department.course(), "picture.svg",
-                       "<text>int answer() { return six() <b>*</b> seven(); }</text>");
+  write_with_folders(department.course() / "page.md", std::string("Try:\n\n    ") + solved);
+  write_with_folders(department.course() / "picture.svg",
+                     "<text>int answer() { return six() <b>*</b> seven(); }</text>");
   Department::commit(department.course());
   const std::vector<std::string> both = {
       "page.md:3 has a line of stage1-first/reference/sums/answer.cc",
@@ -279,21 +276,6 @@ TEST(Leaks, AreFoundInTextsAndPicturesAndInTheHistory) {
   EXPECT_EQ(leaks(), both);
   EXPECT_EQ(find_leaks(department.project(), department.course(), "HEAD", "HEAD^"),
             std::vector<std::string>());
-}
-
-TEST(Definitions, AreTheWholeSource) {
-  std::string joined;
-  for (const Definition& definition : definitions_of(graders)) joined += definition.text;
-  EXPECT_EQ(joined, graders);
-}
-
-TEST(Definitions, HaveTheirCommentsAndNames) {
-  const auto definitions = definitions_of(graders);
-  EXPECT_EQ(definitions.at(1).text, "namespace {\n\n");
-  EXPECT_EQ(definitions.at(1).name, "");
-  EXPECT_EQ(definitions.at(2).text,
-            "/// Only one test uses this.\nint hidden_helper() {\n  return 1;\n}\n\n");
-  EXPECT_EQ(definitions.at(2).name, "hidden_helper");
 }
 
 }  // namespace

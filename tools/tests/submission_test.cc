@@ -3,11 +3,11 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <fstream>
 #include <map>
 
 #include "runtime/temporary_folder.h"
 #include "tools/project/errors.h"
+#include "tools/project/files.h"
 
 namespace octet::lab {
 namespace {
@@ -20,7 +20,7 @@ class Classroom {
   Classroom() {
     for (const char* file :
          {"echo/frame_codec.h", "echo/frame_codec.cc", "kv/commands.cc", "kv/client.cc"}) {
-      write(starter() / file, "// starter");
+      write_with_folders(starter() / file, "// starter");
     }
   }
 
@@ -35,7 +35,7 @@ class Classroom {
   fs::path submitted() const { return folder_.path() / "submission"; }
 
   void submit(const fs::path& file, const std::string& text = "// mine") const {
-    write(submitted() / file, text);
+    write_with_folders(submitted() / file, text);
   }
   Submission read() const { return read_submission(submitted(), stage()); }
 
@@ -44,11 +44,6 @@ class Classroom {
     std::map<std::string, std::string> places;
     for (const auto& file : read().taken) places[file.to] = file.from;
     return places;
-  }
-
-  static void write(const fs::path& file, const std::string& text) {
-    fs::create_directories(file.parent_path());
-    std::ofstream(file, std::ios::binary) << text;
   }
 
  private:
@@ -122,7 +117,7 @@ TEST(Submission, OfTwoFilesForOnePlaceTheOuterOneIsTaken) {
 
 TEST(Submission, LinksAreNotFollowed) {
   const Classroom room;
-  Classroom::write(room.submitted() / "../secret/frame_codec.cc", "secret");
+  write_with_folders(room.submitted() / "../secret/frame_codec.cc", "secret");
   room.submit("kv/commands.cc");
   fs::create_directories(room.submitted() / "echo");
   fs::create_symlink("../../secret/frame_codec.cc", room.submitted() / "echo/frame_codec.cc");

@@ -13,8 +13,6 @@
 #include "graders/dsl/history/explain/report.h"
 #include "graders/dsl/history/formats/json_history.h"
 #include "runtime/count_of.h"
-#include "tools/project/subprocess.h"
-#include "tools/verbs/page_file.h"
 #include "tools/verbs/verb.h"
 #include "tools/view/checked_run.h"
 #include "tools/view/page.h"
@@ -96,7 +94,7 @@ std::string_view name_of(Verdict verdict) {
 }
 
 void draw(const fs::path& out, const view::CheckedRun& run) {
-  write_page(out, [&] { return view::page(run.trace, nullptr, run.marks); });
+  view::write_page(out, view::page(run.trace, nullptr, run.marks));
   fmt::print("{}\n", out.string());
 }
 
@@ -154,16 +152,10 @@ int check(const Options& options) {
 
 Action check_history_verb(CLI::App& app, const Project&) {
   const auto options = std::make_shared<Options>();
-  app.add_option("FILE", options->file, "A history, or a trace with clients; - for stdin")
-      ->required()
-      ->type_name("");
-  app.add_option("--view", options->view, "Draw the violation as a page for a browser")
-      ->type_name("OUT.html");
-  app.add_option("--budget", options->budget, "The largest number of states to visit per object")
-      ->type_name("STATES");
-  app.add_option("--shrink", options->shrink_budget,
-                 "The largest number of states to visit while shrinking the violation")
-      ->type_name("STATES");
+  app.add_option("FILE", options->file)->required();
+  app.add_option("--view", options->view);
+  app.add_option("--budget", options->budget);
+  app.add_option("--shrink", options->shrink_budget);
   return [options] { return check(*options); };
 }
 

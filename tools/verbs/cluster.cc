@@ -10,14 +10,11 @@
 #include <memory>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <thread>
 #include <vector>
 
 #include "runtime/cluster/cluster.h"
 #include "tools/project/build.h"
-#include "tools/project/demos.h"
-#include "tools/project/subprocess.h"
 #include "tools/project/terminal.h"
 #include "tools/verbs/verb.h"
 
@@ -27,10 +24,8 @@ namespace {
 const std::vector<std::string> examples = {"ping", "primary_backup"};
 constexpr int most_nodes = 9;
 constexpr std::uint16_t usual_kafka = 9092;
-/// The default port for Redis clients: 7400 for stage 4.
-std::uint16_t usual_resp(const StageFolder& stage) {
-  return static_cast<std::uint16_t>(7'000 + 100 * stage.number);
-}
+constexpr auto no_resp =
+    "--resp works only for nodes with a port for Redis clients: ./lab cluster 4";
 
 struct Options {
   std::string what;  // an example, or a stage's number
@@ -59,32 +54,25 @@ void read_lines(const std::shared_ptr<asio::io_context>& io, cluster::Cluster& c
   }).detach();
 }
 
-/// The program of a node, the name of the folder for its records, and the programs beside these
-/// nodes.
-struct NodeProgram {
-  std::filesystem::path file;
-  std::string name;
-  std::uint16_t usual_resp = 0;
-  std::optional<std::filesystem::path> gateway = {};
-  std::optional<std::filesystem::path> directed_by = {};
-  std::optional<std::filesystem::path> controller = {};
-  bool serves = false;          // each node has a port for Redis clients
-  bool gateway_serves = false;  // the gateway has one
+/// The nodes to run, and the programs beside them in the stage's demo folder.
+struct Nodes {
+  std::string name;                       // "kv" for kv_node.cc
+  std::optional<StageFolder> stage = {};  // an example has none
+  bool has_gateway = false;     // kv_gateway.cc, through which other programs use the nodes
+  bool has_operator = false;    // store_operator.cc, which understands the nodes' commands
+  bool has_controller = false;  // kafka_controller.cc, which tells the nodes who leads
 };
 
 bool has(const std::vector<std::string>& names, const std::string& name) {
   return std::ranges::find(names, name) != names.end();
 }
 
-NodeProgram build_example(const Project& project, const std::string& name) {
-  const std::string target = name + "_node";
-  build(project, {.target = target, .folder = "runtime/examples/", .whose = "the example"});
-  return {build_folder(project, "dev") / "runtime" / "examples" / target, name};
-}
-
 /// The name of the requested node, or of the stage's only one.
 std::string node_of(const StageFolder& stage, const Options& options) {
-  const std::vector<std::string> nodes = demos_of(stage).nodes;
+  std::vector<std::string> nodes;
+  for (const std::string& demo : demos_of(stage)) {
+    if (demo.ends_with("_node")) nodes.push_back(demo.substr(0, demo.rfind('_')));
+  }
   if (nodes.empty()) throw Failure(fmt::format("stage {} has no nodes to run", stage.number));
   if (options.node.empty() && nodes.size() == 1) return nodes.front();
   if (has(nodes, options.node)) return options.node;
@@ -92,62 +80,40 @@ std::string node_of(const StageFolder& stage, const Options& options) {
       fmt::format("choose one of the nodes of stage {}: {}", stage.number, fmt::join(nodes, ", ")));
 }
 
-NodeProgram build_node(const Project& project, const Options& options) {
+Nodes find_nodes(const Project& project, const Options& options) {
+  if (has(examples, options.what)) {
+    if (!options.node.empty()) throw UsageError(options.what + " is an example with a single node");
+    return {options.what};
+  }
   const StageFolder stage = project.stage(options.what);
-  const std::string node = node_of(stage, options);
-  const Whose whose = options.reference ? Whose::reference : Whose::starter;
-  const auto built = [&](std::string_view what) {
-    const std::string target =
-        fmt::format("demo_{}_{}_{}_{}", stage.number, node, what, name_of(whose));
-    return build_stage_program(project, stage, whose, target);
-  };
-  NodeProgram program{built("node"), fmt::format("{}-{}-{}", stage.number, node, name_of(whose)),
-                      usual_resp(stage)};
-  if (has(demos_of(stage).gateways, node)) program.gateway = built("gateway");
-  if (has(demos_of(stage).operators, node)) program.directed_by = built("operator");
-  if (has(demos_of(stage).controllers, node)) program.controller = built("controller");
-  const auto serves = [](const std::filesystem::path& file) {
-    return capture({file, "--help"}).output.find("--serve") != std::string::npos;
-  };
-  program.serves = serves(program.file);
-  program.gateway_serves = program.gateway && serves(*program.gateway);
-  return program;
+  const std::string name = node_of(stage, options);
+  const std::vector<std::string> demos = demos_of(stage);
+  return {.name = name,
+          .stage = stage,
+          .has_gateway = has(demos, name + "_gateway"),
+          .has_operator = has(demos, name + "_operator"),
+          .has_controller = has(demos, name + "_controller")};
 }
 
-NodeProgram build_program(const Project& project, const Options& options) {
-  const bool is_example = has(examples, options.what);
-  if (!is_example) return build_node(project, options);
-  if (!options.node.empty()) throw UsageError(options.what + " is an example with a single node");
-  return build_example(project, options.what);
+/// Builds a program of the nodes. `role` is "node", "gateway", "operator" or "controller".
+std::filesystem::path build_role(const Project& project, const Nodes& nodes, Whose whose,
+                                 const std::string& role) {
+  const std::string name = nodes.name + "_" + role;
+  if (nodes.stage) return build_demo(project, *nodes.stage, whose, name);
+  build(project, {.target = name, .folder = "runtime/examples/", .whose = "the example"});
+  return build_folder(project, "dev") / "runtime/examples" / name;
 }
 
-/// The programs that run beside the nodes.
-struct Around {
-  bool gateway = false;
-  bool director = false;  // an operator
-  bool controller = false;
-};
-Around around(const Project& project, const Options& options) {
-  if (has(examples, options.what)) return {};
-  const StageFolder stage = project.stage(options.what);
-  const std::string node = node_of(stage, options);
-  const Demos demos = demos_of(stage);
-  return {.gateway = has(demos.gateways, node),
-          .director = has(demos.operators, node),
-          .controller = has(demos.controllers, node)};
+/// Whether a program can have a port for Redis clients.
+bool serves(const std::filesystem::path& program) {
+  return capture({program, "--help"}).output.find("--serve") != std::string::npos;
 }
 
 /// The number of nodes. The default is higher if nodes can leave the cluster, or lie.
-int nodes_of(const Around& around, const Options& options) {
-  const bool serves = around.gateway || around.controller;
-  const int usual = serves ? (around.director ? 4 : 3) : (around.director ? 6 : 2);
+int size_of(const Nodes& nodes, const Options& options) {
+  const bool has_clients = nodes.has_gateway || nodes.has_controller;
+  const int usual = has_clients ? (nodes.has_operator ? 4 : 3) : (nodes.has_operator ? 6 : 2);
   return options.nodes.value_or(usual);
-}
-
-/// A node that joins by starting costs nothing before.
-int usual_spares(const NodeProgram& program, int nodes) {
-  const bool can_join = program.directed_by && !program.gateway;
-  return can_join && !program.serves && nodes < most_nodes ? 1 : 0;
 }
 
 /// The options in the form in which the programs of nodes read them.
@@ -162,18 +128,16 @@ std::vector<std::string> node_options(const Options& options) {
   return all;
 }
 
-void check_usage(const Around& around, const Options& options) {
-  if (options.resp && !around.gateway && !around.director) {
-    throw UsageError("--resp works only for nodes with a port for Redis clients: ./lab cluster 4");
-  }
-  if (options.kafka && !around.controller) {
+void check_usage(const Nodes& nodes, const Options& options) {
+  if (options.resp && !nodes.has_gateway && !nodes.has_operator) throw UsageError(no_resp);
+  if (options.kafka && !nodes.has_controller) {
     throw UsageError("--kafka works only for nodes with ports for Kafka clients: ./lab cluster 6");
   }
   const int spares = options.spares.value_or(0);
-  if (spares > 0 && (!around.director || around.gateway)) {
+  if (spares > 0 && (!nodes.has_operator || nodes.has_gateway)) {
     throw UsageError("--spare works only for nodes that can join later: ./lab cluster 3");
   }
-  if (nodes_of(around, options) + spares > most_nodes) {
+  if (size_of(nodes, options) + spares > most_nodes) {
     throw UsageError(
         fmt::format("a cluster has at most {} nodes, including those of --spare", most_nodes));
   }
@@ -188,36 +152,45 @@ void check_settings(const cluster::Setup& setup) {
   if (said.status != 0) throw UsageError(said.output.substr(0, said.output.find('\n')));
 }
 
+bool has_redis_port(const cluster::Setup& setup) {
+  return setup.serve || (setup.gateway && setup.gateway->port);
+}
+
 cluster::Setup setup_of(const Project& project, const Options& options) {
-  const Around beside = around(project, options);
-  check_usage(beside, options);
-  const int nodes = nodes_of(beside, options);
+  const Nodes nodes = find_nodes(project, options);
+  check_usage(nodes, options);
+  const Whose whose = options.reference ? Whose::reference : Whose::starter;
+  const int size = size_of(nodes, options);
   const std::vector<std::string> settings = node_options(options);
-  const NodeProgram program = build_program(project, options);
-  if (options.resp && !program.gateway_serves && !program.serves) {
-    throw UsageError("--resp works only for nodes with a port for Redis clients: ./lab cluster 4");
-  }
+  const auto built = [&](const char* role) { return build_role(project, nodes, whose, role); };
+  const int stage = nodes.stage ? nodes.stage->number : 0;
   // Clusters of different sizes have different records.
-  const std::string folder = fmt::format("{}-{}", program.name, nodes);
-  cluster::Setup setup{.program = program.file,
+  const std::string folder =
+      stage == 0 ? fmt::format("{}-{}", nodes.name, size)
+                 : fmt::format("{}-{}-{}-{}", stage, nodes.name, name_of(whose), size);
+  cluster::Setup setup{.program = built("node"),
                        .data = options.data.empty() ? project.state() / "cluster" / folder
                                                     : std::filesystem::absolute(options.data),
-                       .nodes = nodes,
-                       .spares = options.spares.value_or(usual_spares(program, nodes)),
+                       .nodes = size,
+                       .spares = options.spares.value_or(0),
                        .first_port = options.port,
                        .options = settings};
-  const std::uint16_t resp = options.resp.value_or(program.usual_resp);
-  if (program.gateway) {
-    setup.gateway = {.program = *program.gateway, .port = {}};
-    if (program.gateway_serves) setup.gateway->port = resp;
+  const std::uint16_t resp = options.resp.value_or(static_cast<std::uint16_t>(7'000 + 100 * stage));
+  if (nodes.has_gateway) {
+    setup.gateway = {.program = built("gateway"), .port = {}};
+    if (serves(setup.gateway->program)) setup.gateway->port = resp;
   }
-  if (program.directed_by) {
-    if (program.serves) setup.serve = resp;
-    setup.directed_by = {.program = *program.directed_by, .on_terminal = stdout_is_terminal()};
+  if (nodes.has_operator) {
+    setup.directed_by = {.program = built("operator"), .on_terminal = stdout_is_terminal()};
+    if (serves(setup.program)) setup.serve = resp;
+    // A node that joins by starting costs nothing before.
+    const bool joins_by_starting = !nodes.has_gateway && !setup.serve;
+    if (joins_by_starting && size < most_nodes) setup.spares = options.spares.value_or(1);
   }
-  if (program.controller) {
+  if (options.resp && !has_redis_port(setup)) throw UsageError(no_resp);
+  if (nodes.has_controller) {
     setup.serve = options.kafka.value_or(usual_kafka);
-    setup.controller = {.program = *program.controller};
+    setup.controller = {.program = built("controller")};
   }
   return setup;
 }
@@ -238,9 +211,9 @@ int run_cluster(const Project& project, const Options& options) {
     throw Failure(fmt::format(
         "port {} is in use, maybe by another ./lab cluster; choose other ports with --port{}",
         *port,
-        setup.controller                                        ? " and --kafka"
-        : setup.serve || (setup.gateway && setup.gateway->port) ? " and --resp"
-                                                                : ""));
+        setup.controller        ? " and --kafka"
+        : has_redis_port(setup) ? " and --resp"
+                                : ""));
   }
   asio::signal_set stop(*io, SIGINT, SIGTERM);
   stop.async_wait([&](asio::error_code, int) { io->stop(); });
@@ -264,42 +237,19 @@ int run_cluster(const Project& project, const Options& options) {
 
 Action cluster_verb(CLI::App& app, const Project& project) {
   const auto options = std::make_shared<Options>();
-  app.add_option("WHAT", options->what,
-                 "The number of a stage, or an example: ping, primary_backup")
-      ->required()
-      ->type_name("");
-  app.add_option("NODE", options->node, "The kind of node, if the stage has several")
-      ->type_name("");
-  app.add_flag("--reference", options->reference, "Run the nodes of the reference solution");
-  app.add_option("--nodes", options->nodes,
-                 "The number of nodes, 2 to 9; default: 2, 3, 4 or 6, depending on the nodes")
-      ->check(CLI::Range(2, most_nodes))
-      ->type_name("N");
-  app.add_option("--pbft", options->replicas,
-                 "Stage 7: run a bank with N replicas, 4 to 9, and choose which of them lie")
+  app.add_option("WHAT", options->what)->required();
+  app.add_option("NODE", options->node);
+  app.add_flag("--reference", options->reference);
+  app.add_option("--nodes", options->nodes)->check(CLI::Range(2, most_nodes));
+  app.add_option("--pbft", options->replicas)
       ->check(CLI::Range(4, most_nodes))
-      ->excludes("--nodes")
-      ->type_name("N");
-  app.add_option("--spare", options->spares,
-                 "The number of additional nodes that can join later; default: 1 in stage 5")
-      ->check(CLI::Range(0, most_nodes))
-      ->type_name("N");
-  app.add_option("--set", options->settings,
-                 "Set an option of the nodes, such as sloppy=true; repeatable")
-      ->type_name("NAME=VALUE")
-      ->allow_extra_args(false);
-  app.add_option("--data", options->data, "The folder for records; default: a folder in .lab/");
-  app.add_option("--port", options->port, "The first port; each node takes two")
-      ->check(CLI::Range(1024, 65000))
-      ->capture_default_str();
-  app.add_option("--resp", options->resp,
-                 "The port for Redis clients, if the stage has one; default: 7300 or 7400")
-      ->check(CLI::Range(1024, 65000))
-      ->type_name("PORT");
-  app.add_option("--kafka", options->kafka,
-                 "The first node's port for Kafka clients, if the stage has one; default: 9092")
-      ->check(CLI::Range(1024, 65000))
-      ->type_name("PORT");
+      ->excludes("--nodes");
+  app.add_option("--spare", options->spares)->check(CLI::Range(0, most_nodes));
+  app.add_option("--set", options->settings)->allow_extra_args(false);
+  app.add_option("--data", options->data);
+  app.add_option("--port", options->port)->check(CLI::Range(1024, 65000));
+  app.add_option("--resp", options->resp)->check(CLI::Range(1024, 65000));
+  app.add_option("--kafka", options->kafka)->check(CLI::Range(1024, 65000));
   return [options, project] {
     if (options->replicas) {
       if (!options->node.empty()) throw UsageError("--pbft N already says which nodes run");

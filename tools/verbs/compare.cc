@@ -4,12 +4,10 @@
 
 #include "runtime/count_of.h"
 #include "tools/compare/difference.h"
-#include "tools/compare/graders.h"
 #include "tools/compare/released.h"
 #include "tools/compare/table.h"
-#include "tools/project/earlier_stages.h"
+#include "tools/project/build.h"
 #include "tools/replay/record.h"
-#include "tools/verbs/page_file.h"
 #include "tools/verbs/verb.h"
 #include "tools/view/page.h"
 
@@ -17,7 +15,6 @@ namespace octet::lab {
 namespace {
 
 namespace fs = std::filesystem;
-using compare::Graders;
 using compare::Measurements;
 using compare::Row;
 
@@ -35,6 +32,38 @@ void check_part(const StageFolder& stage, const std::string& id) {
   if (std::ranges::count(stage.parts, id, &Part::id) > 0) return;
   throw UsageError(fmt::format("stage {} has no part {}; it has {} to {}", stage.number, id,
                                stage.parts.front().id, stage.parts.back().id));
+}
+
+/// The programs that run the graded tests with both solutions.
+struct Graders {
+  fs::path yours;
+  fs::path ours;  // empty if this tree has only our measurements
+};
+
+void check_measurements(const StageFolder& stage, std::uint64_t seed) {
+  if (!compare::released_measurements(stage)) {
+    throw Failure(fmt::format("this tree has neither our solution of stage {} nor its measurements",
+                              stage.number));
+  }
+  if (seed != compare::released_seed) {
+    throw Failure(fmt::format("you have our measurements of stage {} for seed {} only",
+                              stage.number, compare::released_seed));
+  }
+}
+
+/// If both are there, the student's solution is compiled as ours is, so that processor times can be
+/// compared.
+Graders build_graders(const Project& project, const StageFolder& stage, const Options& options) {
+  const auto built = [&](Whose whose, const std::string& target) {
+    return build_stage_program(project, stage, whose, target);
+  };
+  const std::string yours = grader_target(stage, Whose::starter, "", options.on_reference);
+  if (!fs::is_directory(stage.folder / name_of(Whose::reference))) {
+    check_measurements(stage, options.selection.seed);
+    return {built(Whose::starter, yours), {}};
+  }
+  return {built(Whose::starter, yours + "_measured"),
+          built(Whose::reference, grader_target(stage, Whose::reference))};
 }
 
 Measurements measure_yours(const fs::path& grader, const StageFolder& stage,
@@ -69,7 +98,7 @@ fs::path draw(const Project& project, const Graders& graders, const std::string&
   const trace::Trace yours = run(graders.yours, Whose::starter, "your solution");
   const trace::Trace ours = run(graders.ours, Whose::reference, "our solution");
   const fs::path page = folder / (test + ".html");
-  write_page(page, [&] { return view::page(yours, &ours); });
+  view::write_page(page, view::page(yours, &ours));
   return fs::proximate(page);
 }
 
@@ -93,8 +122,7 @@ void show_runs(const Project& project, const Graders& graders, const std::vector
 }
 
 int compare_solutions(const Project& project, const StageFolder& stage, const Options& options) {
-  const Graders graders =
-      compare::build_graders(project, stage, options.selection.seed, options.on_reference);
+  const Graders graders = build_graders(project, stage, options);
   const Measurements yours = measure_yours(graders.yours, stage, options);
   const Measurements ours = measure_ours(graders.ours, stage, options);
   const std::vector<Row> tests = rows_by_test(yours, ours);
@@ -127,22 +155,13 @@ int run_compare(const Project& project, const Options& options) {
 
 Action compare_verb(CLI::App& app, const Project& project) {
   const auto options = std::make_shared<Options>();
-  app.add_option("STAGE", options->stage, "The number of the stage")->required()->type_name("");
-  app.add_option("FILE", options->file,
-                 "Show how this file differs, line by line; its ending may be missing")
-      ->type_name("");
-  app.add_option("--part", options->selection.parts,
-                 "Compare only this part, such as 4b; repeatable")
-      ->allow_extra_args(false);
-  app.add_option("--test", options->selection.tests,
-                 "Compare only this test, as Suite.Name; * matches anything; repeatable")
-      ->allow_extra_args(false);
-  app.add_option("--seed", options->selection.seed, "The seed of all runs")
-      ->type_name("S")
-      ->capture_default_str();
-  app.add_flag("--diff", options->diff, "Show how the files differ, line by line");
-  app.add_flag("--on-reference", options->on_reference,
-               "Use the finished solutions of earlier stages, not yours");
+  app.add_option("STAGE", options->stage)->required();
+  app.add_option("FILE", options->file);
+  app.add_option("--part", options->selection.parts)->allow_extra_args(false);
+  app.add_option("--test", options->selection.tests)->allow_extra_args(false);
+  app.add_option("--seed", options->selection.seed);
+  app.add_flag("--diff", options->diff);
+  app.add_flag("--on-reference", options->on_reference);
   return [options, project] { return run_compare(project, *options); };
 }
 

@@ -8,20 +8,19 @@
 
 #include "runtime/temporary_folder.h"
 #include "tools/project/build.h"
-#include "tools/project/earlier_stages.h"
+#include "tools/project/files.h"
 #include "tools/project/grades.h"
-#include "tools/project/gradescope.h"
 #include "tools/project/sealed.h"
 #include "tools/project/signs.h"
 #include "tools/project/submission.h"
 #include "tools/project/submission_compiler.h"
-#include "tools/project/subprocess.h"
 #include "tools/verbs/verb.h"
 
 namespace octet::lab {
 namespace {
 
 namespace fs = std::filesystem;
+using Results = nlohmann::ordered_json;
 
 struct Options {
   std::string stage;
@@ -34,11 +33,7 @@ struct Options {
   std::string json;
   std::vector<std::string> part;
   std::vector<std::string> test;
-  std::string seed;
-  std::string seeds;
-  std::string soak;
-  std::string time_limit;
-  std::string jobs;
+  Command choices;  // that only the grader reads
   std::string junit;
   std::string gradescope;
 
@@ -87,11 +82,7 @@ Command grading_command(Command command, const Options& options, const fs::path&
   };
   add_selection(command, options);
   pass("--solution", options.submission.empty() ? name_of(options.whose()) : "submission");
-  pass("--seed", options.seed);
-  pass("--seeds", options.seeds);
-  pass("--soak", options.soak);
-  pass("--time-limit", options.time_limit);
-  pass("--jobs", options.jobs);
+  command.insert(command.end(), options.choices.begin(), options.choices.end());
   pass("--junit", options.junit);
   pass("--gradescope", options.gradescope);
   pass("--json", options.json);
@@ -154,6 +145,22 @@ int grade_starter_or_reference(const Project& project, const StageFolder& stage,
   return run_grader(project, stage, options, build_grader(project, stage, options));
 }
 
+/// The grader writes the results for Gradescope, if it runs. This writes them in all other cases.
+void tell_gradescope(const Options& options, const Results& results) {
+  if (options.gradescope.empty()) return;
+  // Names of a student's files may be no UTF-8.
+  write_file(options.gradescope,
+             results.dump(2, ' ', false, Results::error_handler_t::replace) + '\n');
+}
+
+/// Adds a text that the student sees in Gradescope, beside the score.
+void add_remarks(const Options& options, const std::string& remarks) {
+  if (remarks.empty() || !fs::is_regular_file(options.gradescope)) return;
+  Results results = Results::parse(std::ifstream(options.gradescope));
+  results["output"] = results.value("output", "") + "\n\n" + remarks;
+  tell_gradescope(options, results);
+}
+
 int grade_submission(const Project& project, const StageFolder& stage, const Options& options) {
   if (!fs::is_directory(options.submission)) {
     throw Failure(fmt::format("there is no folder {}", options.submission));
@@ -167,13 +174,16 @@ int grade_submission(const Project& project, const StageFolder& stage, const Opt
     const int status =
         run_grader(project, stage, options,
                    build_submission(project, stage, options, submission, folder.path()));
-    add_remarks(options.gradescope, remarks);
+    add_remarks(options, remarks);
     return status;
   } catch (const DoesNotCompile& mistake) {
-    write_zero(options.gradescope, fmt::format("{}\n\n{}", mistake.what(), remarks));
+    const std::string reason = fmt::format("{}\n\n{}", mistake.what(), remarks);
+    tell_gradescope(options, {{"score", 0}, {"output", reason}, {"stdout_visibility", "visible"}});
     throw;
   } catch (const std::exception& problem) {
-    write_no_result(options.gradescope, problem.what());
+    // Without a score, Gradescope reports a failure of the autograder.
+    const std::string reason = problem.what();
+    tell_gradescope(options, {{"output", "This is no result, and not your mistake: " + reason}});
     throw;
   }
 }
@@ -201,31 +211,21 @@ int grade(const Project& project, const Options& options) {
 
 Action grade_verb(CLI::App& app, const Project& project) {
   const auto options = std::make_shared<Options>();
-  app.add_option("STAGE", options->stage, "The number of the stage")->required()->type_name("");
-  app.add_option("--part", options->part, "Grade only this part, such as 1a; repeatable")
-      ->allow_extra_args(false);
-  app.add_option("--test", options->test,
-                 "Run only this test, as Suite.Name; * matches anything; repeatable")
-      ->allow_extra_args(false);
-  app.add_option("--seed", options->seed, "The first seed");
-  app.add_option("--seeds", options->seeds, "Run each test with this number of seeds");
-  app.add_option("--soak", options->soak, "Repeat the tests with new seeds for this many minutes");
-  app.add_option("--time-limit", options->time_limit,
-                 "End the tests after this many minutes; default: 60 for each seed");
-  app.add_flag("--reference", options->reference, "Grade the reference solution");
-  app.add_option("--submission", options->submission,
-                 "Grade the files that a student has handed in, in this folder");
-  app.add_flag("--on-reference", options->on_reference,
-               "Use the finished solutions of earlier stages, not yours");
-  app.add_flag("--sealed", options->sealed,
-               "Run the solution in a process of its own, which cannot change its score");
-  app.add_flag("--list", options->list, "List the graded tests with part, points and claim");
-  app.add_option("--json", options->json, "Write the results to this file as JSON");
-  app.add_option("--junit", options->junit, "Write the results to this file as JUnit XML");
-  app.add_option("--gradescope", options->gradescope, "Write a results.json for Gradescope");
-  app.add_option("--jobs", options->jobs, "How many tests run at a time; default: one per core");
-  app.add_option("--sanitizer", options->sanitizer, "Build the solution with this sanitizer")
-      ->check(CLI::IsMember({"address", "thread"}));
+  app.add_option("STAGE", options->stage)->required();
+  app.add_option("--part", options->part)->allow_extra_args(false);
+  app.add_option("--test", options->test)->allow_extra_args(false);
+  for (const char* const name : {"--seed", "--seeds", "--soak", "--time-limit", "--jobs"}) {
+    pass_on(app, name, options->choices);
+  }
+  app.add_flag("--reference", options->reference);
+  app.add_option("--submission", options->submission);
+  app.add_flag("--on-reference", options->on_reference);
+  app.add_flag("--sealed", options->sealed);
+  app.add_flag("--list", options->list);
+  app.add_option("--json", options->json);
+  app.add_option("--junit", options->junit);
+  app.add_option("--gradescope", options->gradescope);
+  app.add_option("--sanitizer", options->sanitizer)->check(CLI::IsMember({"address", "thread"}));
   return [options, project] { return grade(project, *options); };
 }
 

@@ -2,9 +2,8 @@
 
 namespace octet::lab {
 
-/// The launcher prints its help.
 std::span<const Verb> verbs() {
-  static constexpr Verb table[] = {{"grade", {}, {}, grade_verb}};
+  static constexpr Verb table[] = {{"grade", grade_verb}};
   return table;
 }
 

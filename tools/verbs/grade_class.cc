@@ -5,8 +5,9 @@
 
 #include "tools/class/class_run.h"
 #include "tools/class/repositories.h"
-#include "tools/class/slurm.h"
+#include "tools/class/results_folder.h"
 #include "tools/class/tables.h"
+#include "tools/project/shell_word.h"
 #include "tools/verbs/verb.h"
 
 namespace octet::lab {
@@ -45,6 +46,35 @@ void check_places(const std::vector<std::string>& places) {
   }
 }
 
+/// Grades a class as an array of `jobs` Slurm jobs, one for each shard, and waits until they end.
+/// All machines must see this tree, the submissions and the results under the same paths. What a
+/// job could not grade has no grade afterwards.
+void grade_with_slurm(const Project& project, const classroom::Order& order, int jobs) {
+  // The jobs write their output into this folder.
+  const classroom::ResultsFolder results(order.out, order.stage.number, order.is_sealed);
+  std::string command =
+      fmt::format("{} grade-class {}", shell_word(project.root() / "lab"), order.stage.number);
+  for (const auto& place : order.places) command += " " + shell_word(place);
+  command += fmt::format(" --out {} --seed {} --shard $SLURM_ARRAY_TASK_ID/{}",
+                         shell_word(order.out), order.seeds.first, jobs);
+  if (!order.deadline.empty()) command += " --deadline " + shell_word(order.deadline);
+  if (!order.is_sealed) command += " --unsealed";
+  if (order.regrades) command += " --regrade";
+  if (order.seeds.fresh > 0) command += fmt::format(" --again {}", order.seeds.fresh);
+  constexpr int interrupted = 130;
+  const fs::path output = order.out / "slurm-1.txt";
+  fs::remove(output);
+  const int status =
+      run({"sbatch", "--wait", fmt::format("--array=1-{}", jobs), "--job-name=grade-class",
+           fmt::format("--output={}/slurm-%a.txt", order.out.string()), "--wrap", command});
+  if (status == 0) return;
+  if (status == interrupted) {
+    throw Failure("interrupted; this ends the jobs, too: scancel --name=grade-class");
+  }
+  if (!fs::exists(output)) throw Failure("Slurm has not run the jobs; sbatch says why above");
+  fmt::print(stderr, "some jobs failed; {}/slurm-*.txt say why\n", results.path().string());
+}
+
 int grade_submissions(const Project& project, const Options& options) {
   check_places(options.submissions);
   classroom::Order order{.stage = project.stage(options.stage),
@@ -59,7 +89,7 @@ int grade_submissions(const Project& project, const Options& options) {
                          .only_collects = options.slurm > 0,
                          .formats = options.formats};
   for (const std::string& place : options.submissions) order.places.push_back(fs::absolute(place));
-  if (options.slurm > 0) classroom::grade_with_slurm(project, order, options.slurm);
+  if (options.slurm > 0) grade_with_slurm(project, order, options.slurm);
   classroom::grade_class(project, order);
   return 0;
 }
@@ -68,33 +98,19 @@ int grade_submissions(const Project& project, const Options& options) {
 
 Action grade_class_verb(CLI::App& app, const Project& project) {
   const auto options = std::make_shared<Options>();
-  app.add_option("STAGE", options->stage, "The number of the stage")->required()->type_name("");
-  app.add_option("SUBMISSIONS", options->submissions,
-                 "A folder with a folder or a zip file for each student, or a list of git remotes; "
-                 "several for several deadlines")
-      ->required()
-      ->type_name("");
-  app.add_option("--out", options->out, "A folder for the results of this stage")
-      ->required()
-      ->type_name("FOLDER");
-  app.add_option("--deadline", options->deadline,
-                 "Take each repository's last commit of this day or before, unless its line in the "
-                 "list has another date")
-      ->type_name("DATE");
-  app.add_option("--seed", options->seed, "The seed of all tests; default: 1");
-  app.add_option("--again", options->again,
-                 "Grade with this number of fresh seeds, too, and report scores that differ")
-      ->check(CLI::PositiveNumber);
-  app.add_flag("--regrade", options->regrade, "Grade even submissions that have a grade");
-  app.add_option("--format", options->formats,
-                 "Write the grades for this platform, too; repeatable")
+  app.add_option("STAGE", options->stage)->required();
+  app.add_option("SUBMISSIONS", options->submissions)->required();
+  app.add_option("--out", options->out)->required();
+  app.add_option("--deadline", options->deadline);
+  app.add_option("--seed", options->seed);
+  app.add_option("--again", options->again)->check(CLI::PositiveNumber);
+  app.add_flag("--regrade", options->regrade);
+  app.add_option("--format", options->formats)
       ->check(CLI::IsMember(classroom::tables_for_platforms()))
       ->allow_extra_args(false);
-  app.add_flag("--unsealed", options->unsealed,
-               "Run solutions in the process of the grader, where they can change their score");
-  app.add_option("--shard", options->shard, "Grade only a part of the class, such as 3/8");
-  app.add_option("--slurm", options->slurm, "Grade on a cluster, with this number of Slurm jobs")
-      ->check(CLI::PositiveNumber);
+  app.add_flag("--unsealed", options->unsealed);
+  app.add_option("--shard", options->shard);
+  app.add_option("--slurm", options->slurm)->check(CLI::PositiveNumber);
   return [options, project] { return grade_submissions(project, *options); };
 }
 

@@ -4,14 +4,14 @@
 #include <algorithm>
 #include <map>
 
+#include "runtime/count_of.h"
 #include "runtime/temporary_folder.h"
 #include "tools/compare/released.h"
 #include "tools/project/interrupt.h"
-#include "tools/release/autograder.h"
+#include "tools/project/submission_compiler.h"
 #include "tools/release/hidden_tests.h"
 #include "tools/release/history.h"
 #include "tools/release/leaks.h"
-#include "tools/release/starters.h"
 #include "tools/release/students_tree.h"
 #include "tools/verbs/verb.h"
 
@@ -67,12 +67,32 @@ void print_result(const fs::path& out, const release::Contents& contents) {
   fmt::print("Kept back: the tests of {}\n", fmt::join(contents.kept_back, ", "));
 }
 
+/// Grades a released starter. Says so if it passes a test, because somebody may have committed a
+/// solution there. It is compiled like a submission, because your own starter/ may have changes
+/// that are not released.
+std::string doubts_about_starter(const Project& project, StageFolder stage, const fs::path& tree) {
+  const SubmissionCompiler compiler(project, stage, /*is_sealed=*/false);
+  const TemporaryFolder folder;
+  stage.folder = tree / stage.folder.filename();
+  const Command grader = compiler.compile(completed({}, stage), {}, folder.path());
+  const auto passed = compare::measure(grader.front(), stage, Whose::starter, {}).tests;
+  if (passed.empty()) return {};
+  return fmt::format(
+      "{0}/starter passes {1}, such as {2}. Does it have somebody's solution?\n"
+      "This shows who has changed it: git log -- {0}/starter\n",
+      stage.folder.filename().string(), count_of(passed.size(), "test"), passed.front().name);
+}
+
 /// Returns what to say about the starters at the end.
 std::string write_tree(const Project& project, const release::Contents& contents,
                        const fs::path& tree) {
   write_students_tree(project, contents, tree);
-  const std::string doubts = doubts_about_starters(project, contents, tree);
-  compare::release_measurements(project, contents, tree);
+  std::string doubts;
+  for (const StageFolder& stage : project.stages()) {
+    if (stage.number <= contents.solutions || stage.number > contents.through) continue;
+    doubts += doubts_about_starter(project, stage, tree);
+    compare::release_measurements(project, stage, contents.kept_back, tree);
+  }
   return doubts;
 }
 
@@ -187,26 +207,14 @@ int run_release(const Project& project, const Options& options) {
 
 Action release_verb(CLI::App& app, const Project& project) {
   const auto options = std::make_shared<Options>();
-  const auto option = [&](const char* name, auto& value, const char* type, const char* text) {
-    return app.add_option(name, value, text)->type_name(type);
-  };
-  option("--through", options->through, "STAGE", "The last stage that students get");
-  option("--solutions", options->solutions, "STAGE", "The last stage whose solution they get");
-  option("--keep-back", options->keep_back, "PART|TEST",
-         "Leave out the tests of this part, such as 4e, or this test, such as Reads.*; repeatable; "
-         "none: hand out what the last release left out")
-      ->allow_extra_args(false);
-  option("--out", options->out, "FOLDER",
-         "A folder for their tree; a new one, unless --update is there");
-  CLI::Option* const update_flag = app.add_flag(
-      "--update", options->update, "Add this release to the tree in --out, as one commit");
-  app.add_flag("--correct-starters", options->correct_starters,
-               "In an update, also change files in starter/ that students already have")
-      ->needs(update_flag);
-  option("--check", options->check, "FOLDER",
-         "Only look for lines in this tree that give solutions away");
-  option("--gradescope", options->gradescope, "STAGE",
-         "Instead of a tree, write the zip file with this stage's autograder to --out");
+  app.add_option("--through", options->through);
+  app.add_option("--solutions", options->solutions);
+  app.add_option("--keep-back", options->keep_back)->allow_extra_args(false);
+  app.add_option("--out", options->out);
+  app.add_flag("--update", options->update);
+  app.add_flag("--correct-starters", options->correct_starters)->needs("--update");
+  app.add_option("--check", options->check);
+  app.add_option("--gradescope", options->gradescope);
   return [options, project] { return run_release(project, *options); };
 }
 

@@ -4,7 +4,6 @@
 #include <optional>
 
 #include "tools/project/build.h"
-#include "tools/project/subprocess.h"
 #include "tools/replay/record.h"
 #include "tools/replay/steps.h"
 #include "tools/verbs/verb.h"
@@ -67,21 +66,14 @@ int replay_test(const Project& project, const Options& options) {
 
 Action replay_verb(CLI::App& app, const Project& project) {
   const auto options = std::make_shared<Options>();
-  app.add_option("STAGE", options->stage, "The number of the stage")->required()->type_name("");
-  app.add_option("TEST", options->test, "The test, as Suite.Name")->required()->type_name("");
-  app.add_option("--seed", options->seed, "The seed, as the failure names it")
-      ->type_name("S")
-      ->capture_default_str();
-  app.add_flag("--reference", options->reference, "Run the reference solution");
-  app.add_option("--until", options->selection.until,
-                 "Stop after this event, and show the state of every node")
-      ->type_name("N");
-  app.add_option("--node", options->selection.node, "Show only the events of this node")
-      ->type_name("ID");
-  app.add_flag("--gdb", options->gdb,
-               "Run the test in gdb; with --until, stop in the handler of that event");
-  app.add_option("--sanitizer", options->sanitizer, "Build the solution with this sanitizer")
-      ->check(CLI::IsMember({"address", "thread"}));
+  app.add_option("STAGE", options->stage)->required();
+  app.add_option("TEST", options->test)->required();
+  app.add_option("--seed", options->seed);
+  app.add_flag("--reference", options->reference);
+  app.add_option("--until", options->selection.until);
+  app.add_option("--node", options->selection.node);
+  app.add_flag("--gdb", options->gdb);
+  app.add_option("--sanitizer", options->sanitizer)->check(CLI::IsMember({"address", "thread"}));
   return [options, project] { return replay_test(project, *options); };
 }
 

@@ -4,8 +4,6 @@
 #include <algorithm>
 
 #include "tools/project/build.h"
-#include "tools/project/demos.h"
-#include "tools/project/subprocess.h"
 #include "tools/verbs/verb.h"
 
 namespace octet::lab {
@@ -18,6 +16,12 @@ struct Options {
   std::vector<std::string> arguments;
 };
 
+/// Such programs are for ./lab cluster.
+bool is_of_cluster(const std::string& demo) {
+  constexpr std::string_view roles[] = {"_node", "_gateway", "_operator", "_controller"};
+  return std::ranges::any_of(roles, [&](std::string_view role) { return demo.ends_with(role); });
+}
+
 int list(const StageFolder& stage, const std::vector<std::string>& names) {
   fmt::print("the demos of stage {}:\n", stage.number);
   for (const std::string& name : names) fmt::print("  ./lab run {} {}\n", stage.number, name);
@@ -26,7 +30,8 @@ int list(const StageFolder& stage, const std::vector<std::string>& names) {
 
 int run_demo(const Project& project, const Options& options) {
   const StageFolder stage = project.stage(options.stage);
-  const std::vector<std::string> names = demos_of(stage).programs;
+  std::vector<std::string> names = demos_of(stage);
+  std::erase_if(names, is_of_cluster);
   if (names.empty()) throw Failure(fmt::format("stage {} has no demos", stage.number));
   if (options.demo.empty()) return list(stage, names);
   if (std::ranges::find(names, options.demo) == names.end()) {
@@ -34,9 +39,7 @@ int run_demo(const Project& project, const Options& options) {
                                  options.demo, fmt::join(names, ", ")));
   }
   const Whose whose = options.reference ? Whose::reference : Whose::starter;
-  Command command = {build_stage_program(
-      project, stage, whose,
-      fmt::format("demo_{}_{}_{}", stage.number, options.demo, name_of(whose)))};
+  Command command = {build_demo(project, stage, whose, options.demo)};
   command.insert(command.end(), options.arguments.begin(), options.arguments.end());
   become(command);
 }
@@ -45,12 +48,10 @@ int run_demo(const Project& project, const Options& options) {
 
 Action run_verb(CLI::App& app, const Project& project) {
   const auto options = std::make_shared<Options>();
-  app.add_option("STAGE", options->stage, "The number of the stage")->required()->type_name("");
-  app.add_option("DEMO", options->demo, "The demo to run; without it, list the demos")
-      ->type_name("");
-  app.add_option("ARGUMENTS", options->arguments, "Arguments for the demo, after --")
-      ->type_name("");
-  app.add_flag("--reference", options->reference, "Run the demo with the reference solution");
+  app.add_option("STAGE", options->stage)->required();
+  app.add_option("DEMO", options->demo);
+  app.add_option("ARGUMENTS", options->arguments);
+  app.add_flag("--reference", options->reference);
   return [options, project] { return run_demo(project, *options); };
 }
 

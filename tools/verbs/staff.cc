@@ -1,5 +1,4 @@
 #include "tools/project/build.h"
-#include "tools/project/subprocess.h"
 #include "tools/verbs/verb.h"
 
 // The verbs of the staff. They need much code, so they are in a program of their own. Students do

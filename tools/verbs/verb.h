@@ -8,6 +8,7 @@
 
 #include "tools/project/errors.h"
 #include "tools/project/project.h"
+#include "tools/project/subprocess.h"
 
 /// The verbs of ./lab, one file each in tools/verbs/. To add one:
 ///
@@ -16,9 +17,9 @@
 ///      returns the exit status, or throws UsageError (status 2) or Failure (status 1) with one
 ///      line of text.
 ///   2. Declare it below and add it to the table in verbs.cc.
-///   3. Add the file to tools/CMakeLists.txt: to lab_verbs, or to lab_staff and staff.cc if
-///   students
-///      do not need the verb. List packages that only this verb needs in
+///   3. Describe it and its options in tools/help/NAME.txt, and list it in tools/help/lab.txt.
+///   4. Add the file to tools/CMakeLists.txt: to lab_verbs, or to lab_staff and staff.cc if
+///      students do not need the verb. List packages that only this verb needs in
 ///      tools/packages/NAME.txt; the launcher installs them.
 namespace octet::lab {
 
@@ -26,12 +27,9 @@ using Action = std::function<int()>;
 
 struct Verb {
   std::string_view name;
-  std::string_view summary;
-  std::string_view example;  // shown by --help
   Action (*define)(CLI::App& options, const Project& project);
 };
 
-/// In the order in which --help lists them.
 std::span<const Verb> verbs();
 
 Action bench_verb(CLI::App& options, const Project& project);
@@ -47,6 +45,14 @@ Action run_verb(CLI::App& options, const Project& project);
 Action test_verb(CLI::App& options, const Project& project);
 Action up_verb(CLI::App& options, const Project& project);
 Action view_verb(CLI::App& options, const Project& project);
+
+/// Declares an option that the verb only passes on to another program. Adds it to `words`.
+inline CLI::Option* pass_on(CLI::App& options, const char* name, Command& words) {
+  const auto add = [name, &words](const std::vector<std::string>& values) {
+    for (const std::string& value : values) words.insert(words.end(), {name, value});
+  };
+  return options.add_option_function<std::vector<std::string>>(name, add)->allow_extra_args(false);
+}
 
 /// `./lab` without a verb: prints the stages with their points, and the next step.
 int show_status(const Project& project);

@@ -4,10 +4,11 @@
 #include <fstream>
 #include <iostream>
 #include <optional>
+#include <sstream>
 
 #include "runtime/trace/json_lines.h"
 #include "runtime/trace/text.h"
-#include "tools/verbs/page_file.h"
+#include "tools/project/files.h"
 #include "tools/verbs/verb.h"
 #include "tools/view/formats.h"
 #include "tools/view/page.h"
@@ -46,7 +47,9 @@ int export_trace(const trace::Trace& trace, const std::string& format, const fs:
   if (fs::exists(file)) {
     throw Failure(fmt::format("{} exists already; name another file", file.string()));
   }
-  write_file(file, [&](std::ostream& out) { found->write(out, trace); });
+  std::ostringstream text;
+  found->write(text, trace);
+  write_file(file, text.str());
   fmt::print("{}\n", file.string());
   return 0;
 }
@@ -64,7 +67,7 @@ int view_trace(const Options& options) {
   if (!options.other.empty()) other = read(options.other);
   const fs::path out = options.out.empty() ? fs::path(options.trace).replace_extension(".html")
                                            : fs::path(options.out);
-  write_page(out, [&] { return view::page(trace, other ? &*other : nullptr); });
+  view::write_page(out, view::page(trace, other ? &*other : nullptr));
   fmt::print("{}\n", out.string());
   return 0;
 }
@@ -73,17 +76,11 @@ int view_trace(const Options& options) {
 
 Action view_verb(CLI::App& app, const Project&) {
   const auto options = std::make_shared<Options>();
-  app.add_option("TRACE", options->trace, "A trace, as JSON lines")->required()->type_name("");
-  app.add_option("--out", options->out,
-                 "The name of the page; default: the trace's name with .html")
-      ->type_name("FILE");
-  app.add_option("--compare", options->other, "Show this trace beside the first one")
-      ->type_name("OTHER");
-  app.add_flag("--text", options->text, "Print a line for each event instead of writing a page");
-  app.add_option("--export", options->export_as,
-                 "Write another format: picture, shiviz, history, jsonl or text")
-      ->expected(2)
-      ->type_name("FORMAT FILE");
+  app.add_option("TRACE", options->trace)->required();
+  app.add_option("--out", options->out);
+  app.add_option("--compare", options->other);
+  app.add_flag("--text", options->text);
+  app.add_option("--export", options->export_as)->expected(2);
   return [options] { return view_trace(*options); };
 }
 

@@ -17,7 +17,7 @@ add_library(octet_view STATIC
   ${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc)
 target_link_libraries(octet_view
   PUBLIC octet_history octet_worlds
-  PRIVATE octet_strict fmt::fmt nlohmann_json::nlohmann_json Sodium::Sodium ZLIB::ZLIB)
+  PRIVATE octet_lab octet_strict fmt::fmt nlohmann_json::nlohmann_json Sodium::Sodium ZLIB::ZLIB)
 target_compile_options(octet_view PRIVATE ${optimised})  # fast enough for long runs in everyday work
 
 # Writes traces for the tests of the view: a failing run, a similar run that passes, and a short
@@ -25,13 +25,5 @@ target_compile_options(octet_view PRIVATE ${optimised})  # fast enough for long 
 add_executable(view_example tests/example.cc)
 target_link_libraries(view_example PRIVATE octet_view octet_examples octet_strict fmt::fmt)
 
-add_unit_tests(view_test
-  tests/checked_run_test.cc
-  tests/page_test.cc
-  tests/run_data_test.cc
-  tests/verb_test.cc
-  tests/picture_test.cc
-  ${CMAKE_SOURCE_DIR}/tools/verbs/page_file.cc
-  ${CMAKE_SOURCE_DIR}/tools/verbs/view.cc
-  LIBRARIES octet_view octet_lab EXPAT::EXPAT)
-set_target_properties(view_test PROPERTIES UNITY_BUILD OFF)  # it holds two verbs
+add_unit_tests(view_test tests/page_test.cc tests/picture_test.cc
+  LIBRARIES octet_view EXPAT::EXPAT nlohmann_json::nlohmann_json)

@@ -4,14 +4,20 @@
 #include <sodium.h>
 #include <zlib.h>
 
+#include <fstream>
 #include <vector>
 
 #include "runtime/check.h"
+#include "tools/project/errors.h"
+#include "tools/project/files.h"
 #include "tools/view/picture/glyphs.h"
 #include "tools/view/run_data.h"
 
 namespace octet::view {
 namespace {
+
+/// A new page may replace a file that begins like this.
+constexpr std::string_view first_line = "<!doctype html><!-- Octet space-time view -->";
 
 /// The text compressed (RFC 1950) and in base64, which a <script> can contain.
 std::string packed(const std::string& text) {
@@ -36,6 +42,18 @@ std::string page(const trace::Trace& trace, const trace::Trace* other, const Mar
       "{}\n{}<script>\nconst glyphs = {{\n{}}};\n"
       "const ready = start([{}]);\nready.catch(showError);\n</script>\n",
       first_line, page_text, glyphs_for_page(), runs);
+}
+
+void write_page(const std::filesystem::path& file, const std::string& page) {
+  std::string beginning(first_line.size(), '\0');
+  if (std::filesystem::is_regular_file(file)) {
+    std::ifstream(file, std::ios::binary).read(beginning.data(), std::ssize(beginning));
+  }
+  if (std::filesystem::exists(file) && beginning != first_line) {
+    throw lab::Failure(file.string() +
+                       " exists and is no view of a trace; name another file with --out");
+  }
+  lab::write_file(file, page);
 }
 
 }  // namespace octet::view

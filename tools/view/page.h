@@ -1,5 +1,6 @@
 #pragma once
 
+#include <filesystem>
 #include <string>
 #include <string_view>
 
@@ -17,7 +18,7 @@ extern const std::string_view page_text;
 std::string page(const trace::Trace& trace, const trace::Trace* other = nullptr,
                  const Marks& marks = {});
 
-/// The first line of every page. A new page may replace a file that begins like this.
-constexpr std::string_view first_line = "<!doctype html><!-- Octet space-time view -->";
+/// Writes a page, and replaces an older one. Throws lab::Failure if the file is anything else.
+void write_page(const std::filesystem::path& file, const std::string& page);
 
 }  // namespace octet::view

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <filesystem>
-#include <fstream>
 #include <string>
 #include <vector>
 
@@ -9,17 +8,19 @@
 #include "tools/class/handed_in.h"
 #include "tools/class/roll.h"
 #include "tools/project/errors.h"
+#include "tools/project/files.h"
 
 namespace octet::classroom {
 
 namespace fs = std::filesystem;
+using lab::write_with_folders;
 
 inline constexpr const char* source = "echo/codec.cc";
 
 /// A stage with one part and one file.
 class Desk {
  public:
-  Desk() { write(folder_.path() / "stage1-x/starter" / source, "// starter\n"); }
+  Desk() { write_with_folders(folder_.path() / "stage1-x/starter" / source, "// starter\n"); }
 
   lab::StageFolder stage() const {
     return {.number = 1,
@@ -29,7 +30,7 @@ class Desk {
   }
   fs::path path(const fs::path& name) const { return folder_.path() / name; }
   void hand_in(const fs::path& name, const std::string& text = "// mine\n") const {
-    write(path("class") / name, text);
+    write_with_folders(path("class") / name, text);
   }
   std::vector<Student> read() const { return read_class(stage(), {path("class")}, ""); }
 
@@ -40,11 +41,6 @@ class Desk {
       return problem.what();
     }
     return "no complaint";
-  }
-
-  static void write(const fs::path& file, const std::string& text) {
-    fs::create_directories(file.parent_path());
-    std::ofstream(file, std::ios::binary) << text;
   }
 
  private:

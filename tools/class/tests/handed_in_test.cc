@@ -33,8 +33,8 @@ TEST(ReadClass, AWrongFolderIsNamed) {
 
 TEST(ReadClass, AnotherStageIsNamed) {
   const Desk desk;
-  Desk::write(desk.path("stage2-y/starter/clocks/clock.cc"), "// starter\n");
-  Desk::write(desk.path("build/dev/stages.json"), R"([
+  write_with_folders(desk.path("stage2-y/starter/clocks/clock.cc"), "// starter\n");
+  write_with_folders(desk.path("build/dev/stages.json"), R"([
     {"number": 1, "name": "x", "nodes": false, "uses": [], "parts": []},
     {"number": 2, "name": "y", "nodes": false, "uses": [], "parts": []}])");
   const lab::Project project(desk.path(""));
@@ -74,7 +74,7 @@ TEST(ReadClass, AnArchiveWritesNothingOutside) {
 
 TEST(ReadClass, AnArchiveKeepsNamesWithUmlauts) {
   const Desk desk;
-  Desk::write(desk.path("work/übung/codec.cc"), "// mine\n");
+  write_with_folders(desk.path("work/übung/codec.cc"), "// mine\n");
   fs::create_directories(desk.path("class"));
   const std::string script = R"(cd "$0" && git init -q && git add . &&
     git archive --format=zip -o ../class/ANN.ZIP $(git write-tree))";
@@ -86,7 +86,7 @@ TEST(ReadClass, AnArchiveKeepsNamesWithUmlauts) {
 
 TEST(ReadClass, FilesOfMacOsAndLinksAreNoArchives) {
   const Desk desk;
-  Desk::write(desk.path("work/codec.cc"), "// mine\n");
+  write_with_folders(desk.path("work/codec.cc"), "// mine\n");
   desk.hand_in("ann/__MACOSX/._work.tar", "Mac OS X");
   lab::capture(
       {"tar", "-C", desk.path("work"), "-cf", desk.path("class/ann/work.tar"), "codec.cc"});
@@ -121,7 +121,7 @@ TEST(ReadClass, ArchivesInAnArchiveShareItsLimit) {
 
 TEST(ReadClass, ABuildFolderInAnArchiveDoesNotCount) {
   const Desk desk;
-  Desk::write(desk.path("work/codec.cc"), "// mine\n");
+  write_with_folders(desk.path("work/codec.cc"), "// mine\n");
   const std::string script = R"(
     mkdir "$0/build" "$0/../class" && cd "$0" && truncate -s 1M build/{1..300} lib{1..300}.o &&
     tar -cSf ../class/ann.tar *)";

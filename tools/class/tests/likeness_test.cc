@@ -21,7 +21,7 @@ std::string ten_functions(const std::string& end = "\n") {
 TEST(Likeness, OurSolutionIsNamed) {
   if (!lab::is_installed("sim_c++")) GTEST_SKIP() << "needs the package similarity-tester";
   const Desk desk;
-  Desk::write(desk.path("stage1-x/reference") / source, ten_functions());
+  write_with_folders(desk.path("stage1-x/reference") / source, ten_functions());
   const std::string other =
       "struct Table { std::map<int, Row> rows; void clear() { rows = {}; } };\n";
   const Class all{.stage = desk.stage(),
@@ -45,7 +45,7 @@ TEST(Likeness, LongLinesAreShortened) {
 TEST(Likeness, TheStarterDoesNotCountWithOtherLineEnds) {
   if (!lab::is_installed("sim_c++")) GTEST_SKIP() << "needs the package similarity-tester";
   const Desk desk;
-  Desk::write(desk.path("stage1-x/starter") / source, ten_functions());
+  write_with_folders(desk.path("stage1-x/starter") / source, ten_functions());
   const std::string text = ten_functions("\r\n");
   const Class all{.stage = desk.stage(), .students = {graded("ann", text), graded("bob", text)}};
   EXPECT_TRUE(find_likeness(all).empty());

@@ -27,7 +27,7 @@ TEST(ResultsFolder, OtherFilesAreNotReplaced) {
   ResultsFolder(desk.path("results"), 1, true)
       .save({}, {}, {{"score", 7}, {"tests", lab::Grade::array()}});
   EXPECT_THROW(ResultsFolder(desk.path("results"), 2, true), lab::Failure);
-  Desk::write(desk.path("thesis/chapter1.txt"), "x");
+  write_with_folders(desk.path("thesis/chapter1.txt"), "x");
   EXPECT_THROW(ResultsFolder(desk.path("thesis"), 1, true), lab::Failure);
 }
 

@@ -11,8 +11,8 @@ namespace {
 TEST(ReadRepositories, AListMayComeFromWindows) {
   const Desk desk;
   const std::string list = "# the class\r\nj\xc3\xb6rg x /srv/1.git \r\n\r\n";
-  Desk::write(desk.path("utf8"), list);
-  Desk::write(desk.path("marked"), "\xef\xbb\xbf" + list);
+  write_with_folders(desk.path("utf8"), list);
+  write_with_folders(desk.path("marked"), "\xef\xbb\xbf" + list);
   const std::string script = R"(cd "$0" && iconv -f UTF-8 -t UTF-16 utf8 >utf16)";
   ASSERT_EQ(lab::capture({"bash", "-c", script, desk.path("")}).status, 0);
   for (const char* file : {"utf8", "marked", "utf16"}) {
@@ -25,8 +25,9 @@ TEST(ReadRepositories, AListMayComeFromWindows) {
 
 TEST(ReadRepositories, AStudentCanHaveAnExtension) {
   const Desk desk;
-  Desk::write(desk.path("list"),
-              "ann /srv/1.git\n/srv/2.git 2026-11-07\ncem l\t/srv/3.git 2026-11-07 18:00 +0100 \n");
+  write_with_folders(
+      desk.path("list"),
+      "ann /srv/1.git\n/srv/2.git 2026-11-07\ncem l\t/srv/3.git 2026-11-07 18:00 +0100 \n");
   const std::vector<Repository> all = read_repositories(desk.path("list"));
   ASSERT_EQ(all.size(), 3u);
   EXPECT_EQ(all[0].deadline, "");
@@ -34,7 +35,7 @@ TEST(ReadRepositories, AStudentCanHaveAnExtension) {
   EXPECT_EQ(all[1].deadline, "2026-11-07 23:59:59");
   EXPECT_EQ(all[2].student, "cem l");
   EXPECT_EQ(all[2].deadline, "2026-11-07 18:00 +0100");
-  Desk::write(desk.path("list"), "ann /srv/1.git 2026-31-10\n");
+  write_with_folders(desk.path("list"), "ann /srv/1.git 2026-31-10\n");
   EXPECT_THROW(read_repositories(desk.path("list")), lab::Failure);
 }
 
@@ -47,7 +48,7 @@ TEST(ReadClass, ARepositoryIsTakenAsItWasAtTheDeadline) {
         GIT_COMMITTER_DATE="2026-10-0$day 12:00" git commit -q -m "day $day"
     done)";
   ASSERT_EQ(lab::capture({"bash", "-c", script, desk.path("ann.git")}).status, 0);
-  Desk::write(desk.path("list"), "# the class\n" + desk.path("ann.git").string() + "\n");
+  write_with_folders(desk.path("list"), "# the class\n" + desk.path("ann.git").string() + "\n");
   const auto text_at = [&](const std::string& deadline) {
     return read_class(desk.stage(), {desk.path("list")}, deadline).at(0).attempts.at(0);
   };
@@ -55,7 +56,7 @@ TEST(ReadClass, ARepositoryIsTakenAsItWasAtTheDeadline) {
   EXPECT_EQ(text_at("").files.at(source), "// day 2\n");
   EXPECT_EQ(text_at("2026-09-30 23:59:59").problem, "has no commit before the deadline");
 
-  Desk::write(desk.path("list"), desk.path("ann.git").string() + " 2026-10-01\n");
+  write_with_folders(desk.path("list"), desk.path("ann.git").string() + " 2026-10-01\n");
   EXPECT_EQ(text_at("2026-10-02 23:59:59").files.at(source), "// day 1\n");
   desk.hand_in("bob/codec.cc");
   const std::vector<fs::path> both = {desk.path("list"), desk.path("class")};
@@ -74,7 +75,7 @@ TEST(ReadClass, ARepositoryThatCannotBeReadIsNotEmpty) {
   for (const char* name : {"bob.git", "new.git", "typo.git"}) {
     list += (desk.path("all") / name).string() + "\n";
   }
-  Desk::write(desk.path("list"), list);
+  write_with_folders(desk.path("list"), list);
   const auto students = read_class(desk.stage(), {desk.path("list")}, "");
   const auto attempt = [&](std::size_t i) { return students.at(i).attempts.at(0); };
   EXPECT_EQ(attempt(0).files.at(source), "// mine\n");
@@ -94,7 +95,7 @@ TEST(ReadClass, ARepositoryWithBillionsOfFilesIsRefused) {
     done
     git update-ref HEAD $(git -c user.name=eve -c user.email=a@b commit-tree -m bomb $object))";
   ASSERT_EQ(lab::capture({"bash", "-c", script, desk.path("eve.git")}).status, 0);
-  Desk::write(desk.path("list"), desk.path("eve.git").string() + "\n");
+  write_with_folders(desk.path("list"), desk.path("eve.git").string() + "\n");
   EXPECT_EQ(read_class(desk.stage(), {desk.path("list")}, "").at(0).attempts.at(0).problem,
             "unpacks to too many files or too much data");
 }
@@ -111,7 +112,7 @@ TEST(ReadClass, AReleaseThatWasMergedAfterTheDeadlineIsNobodysWork) {
       on 3 commit -q -m "Octet-stages: 2" &&
       git checkout -q main && on 5 merge -q --no-edit course)";
   ASSERT_EQ(lab::capture({"bash", "-c", script, desk.path("ann")}).status, 0);
-  Desk::write(desk.path("list"), "ann " + desk.path("ann").string() + "\n");
+  write_with_folders(desk.path("list"), "ann " + desk.path("ann").string() + "\n");
   const auto students = read_class(desk.stage(), {desk.path("list")}, "2026-10-04 23:59:59");
   EXPECT_EQ(students.at(0).attempts.at(0).files.at(source), "// mine\n");
 }
