@@ -9,12 +9,22 @@
 #include <system_error>
 #include <vector>
 
-#include "tools/chaos/event.h"
 #include "tools/chaos/faults.h"
 #include "tools/chaos/pipe.h"
 #include "tools/chaos/plan.h"
 
 namespace octet::chaos {
+
+/// An event of one connection.
+struct Event {
+  Clock::duration at = {};       // since the proxy started
+  std::uint64_t connection = 0;  // 1, 2, 3 in the order of accepting; 0 for the proxy itself
+  std::string what;
+  std::uint64_t bytes = 0;
+  bool is_error = false;  // a real problem and no planned fault: the server cannot be reached
+};
+
+using OnEvent = std::function<void(const Event&)>;
 
 /// A client's connection to the proxy, together with the proxy's connection to the server.
 class Connection : public std::enable_shared_from_this<Connection> {

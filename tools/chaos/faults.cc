@@ -3,10 +3,15 @@
 #include <fmt/format.h>
 
 #include "runtime/count_of.h"
-#include "tools/chaos/parse.h"
 
 namespace octet::chaos {
 namespace {
+
+/// "50ms", as parse_duration reads it.
+std::string in_words(Clock::duration duration) {
+  const double ms = std::chrono::duration<double, std::milli>(duration).count();
+  return ms >= 1000 ? fmt::format("{:g}s", ms / 1000) : fmt::format("{:g}ms", ms);
+}
 
 std::string when(const Moment& moment) {
   std::string text;

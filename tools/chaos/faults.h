@@ -68,8 +68,6 @@ struct Faults {
     bool operator==(const HalfOpen&) const = default;
   };
   std::optional<HalfOpen> half_open = {};
-
-  bool operator==(const Faults&) const = default;
 };
 
 /// Describes the faults, a line for each.

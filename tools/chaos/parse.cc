@@ -2,50 +2,47 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstdlib>
-#include <utility>
-#include <vector>
+#include <map>
+#include <sstream>
 
 namespace octet::chaos {
 namespace {
 
-/// A number of at least 0, and the unit after it. Nothing if there is no number.
-struct Quantity {
-  double number = 0;
-  std::string unit;
-};
-std::optional<Quantity> parse_quantity(std::string_view text) {
-  const std::size_t end = text.find_first_not_of("0123456789.");
-  const std::string digits(text.substr(0, end));
+[[noreturn]] void bad(std::string_view text, std::string_view what, std::string_view examples) {
+  throw BadValue(fmt::format("\"{}\" is not {}; write {}", text, what, examples));
+}
+
+/// A number of at least 0, times the factor of the unit after it. Nothing if either is missing.
+std::optional<double> quantity(std::string_view text,
+                               const std::map<std::string_view, double>& units) {
+  const std::string digits(text.substr(0, text.find_first_not_of("0123456789.")));
   char* rest = nullptr;
   const double number = std::strtod(digits.c_str(), &rest);
-  if (digits.empty() || *rest != '\0') return {};
-  return Quantity{number, end == std::string_view::npos ? "" : std::string(text.substr(end))};
+  const auto unit = units.find(text.substr(digits.size()));
+  if (digits.empty() || *rest != '\0' || unit == units.end()) return {};
+  return number * unit->second;
 }
 
-/// The factor of a unit, or nothing.
-template <std::size_t N>
-std::optional<double> factor(const std::pair<std::string_view, double> (&units)[N],
-                             std::string_view unit) {
-  for (const auto& [name, value] : units) {
-    if (name == unit) return value;
-  }
-  return {};
-}
+/// "down,after=2s" as {"down", ""}, {"after", "2s"}. A parser takes the words that it knows, and
+/// refuses a text of which some are left.
+using Words = std::map<std::string, std::string>;
 
-/// "down,after=2s" as words: {"down", ""}, {"after", "2s"}.
-std::vector<std::pair<std::string_view, std::string_view>> parse_words(std::string_view text) {
-  std::vector<std::pair<std::string_view, std::string_view>> words;
-  while (!text.empty()) {
-    const std::size_t comma = text.find(',');
-    const std::string_view word = text.substr(0, comma);
+Words words_of(std::string_view text) {
+  Words words;
+  std::istringstream in{std::string(text)};
+  for (std::string word; std::getline(in, word, ',');) {
     const std::size_t equals = word.find('=');
-    words.emplace_back(word.substr(0, equals), equals == std::string_view::npos
-                                                   ? std::string_view()
-                                                   : word.substr(equals + 1));
-    text = comma == std::string_view::npos ? std::string_view() : text.substr(comma + 1);
+    words[word.substr(0, equals)] = equals == std::string::npos ? "" : word.substr(equals + 1);
   }
   return words;
+}
+
+template <class Value>
+std::optional<Value> take(Words& words, const char* key, Value (*parse)(std::string_view)) {
+  const auto word = words.extract(key);
+  return word.empty() ? std::nullopt : std::optional(parse(word.mapped()));
 }
 
 std::optional<Direction> direction(std::string_view word) {
@@ -54,117 +51,77 @@ std::optional<Direction> direction(std::string_view word) {
   return {};
 }
 
-/// Reads one word of a moment. False if it does not belong to a moment.
-bool take(Moment& moment, std::string_view key, std::string_view value) {
-  if (key == "after") {
-    moment.after = parse_duration(value);
-  } else if (key == "bytes") {
-    moment.bytes = parse_size(value);
-  } else if (direction(key) && value.empty()) {
-    moment.counted = direction(key);
-  } else {
-    return false;
+Moment take_moment(Words& words) {
+  Moment moment{.after = take(words, "after", parse_duration),
+                .bytes = take(words, "bytes", parse_size)};
+  for (const char* const name : {"up", "down"}) {
+    if (moment.bytes && !moment.counted && words.erase(name) > 0) moment.counted = direction(name);
   }
-  return true;
-}
-
-[[noreturn]] void bad(std::string_view text, std::string_view what, std::string_view examples) {
-  throw BadValue(fmt::format("\"{}\" is not {}; write {}", text, what, examples));
+  return moment;
 }
 
 }  // namespace
 
 Clock::duration parse_duration(std::string_view text) {
-  static constexpr std::pair<std::string_view, double> units[] = {
-      {"us", 1e3}, {"ms", 1e6}, {"s", 1e9}, {"m", 60e9}, {"h", 3600e9}};
-  const auto quantity = parse_quantity(text);
-  const auto unit = quantity ? factor(units, quantity->unit) : std::nullopt;
-  constexpr double most = 1e18;  // thirty years, in nanoseconds
-  if (!unit || quantity->number * *unit > most) bad(text, "a duration", "one like 50ms, 2s or 1m");
-  return Clock::duration(static_cast<Clock::rep>(quantity->number * *unit));
+  const auto nanoseconds =
+      quantity(text, {{"us", 1e3}, {"ms", 1e6}, {"s", 1e9}, {"m", 60e9}, {"h", 3600e9}});
+  constexpr double thirty_years = 1e18;
+  if (!nanoseconds || *nanoseconds > thirty_years)
+    bad(text, "a duration", "one like 50ms, 2s or 1m");
+  return Clock::duration(static_cast<Clock::rep>(*nanoseconds));
 }
 
 double parse_share(std::string_view text) {
-  const auto quantity = parse_quantity(text);
-  if (!quantity || quantity->unit != "%" || quantity->number > 100) {
-    bad(text, "a percentage", "one from 0% to 100%");
-  }
-  return quantity->number / 100;
+  const auto percent = quantity(text, {{"%", 1}});
+  if (!percent || *percent > 100) bad(text, "a percentage", "one from 0% to 100%");
+  return *percent / 100;
 }
 
 std::uint64_t parse_size(std::string_view text) {
-  static constexpr std::pair<std::string_view, double> units[] = {
-      {"", 1}, {"B", 1}, {"KB", 1e3}, {"KiB", 1024}, {"MB", 1e6}, {"MiB", 1048576}};
-  const auto quantity = parse_quantity(text);
-  const auto unit = quantity ? factor(units, quantity->unit) : std::nullopt;
-  constexpr double most = 1e15;
-  if (!unit || quantity->number * *unit > most || quantity->number * *unit < 1) {
+  const auto bytes = quantity(
+      text, {{"", 1}, {"B", 1}, {"KB", 1e3}, {"KiB", 1024}, {"MB", 1e6}, {"MiB", 1048576}});
+  if (!bytes || *bytes < 1 || *bytes > 1e15) {
     bad(text, "a number of bytes", "one like 1, 512, 64KB or 1MiB");
   }
-  return static_cast<std::uint64_t>(quantity->number * *unit);
+  return static_cast<std::uint64_t>(*bytes);
 }
 
 Moment parse_moment(std::string_view text) {
-  Moment moment;
-  bool known = true;
-  for (const auto& [key, value] : parse_words(text)) known = take(moment, key, value) && known;
-  if (!known || (!moment.after && !moment.bytes) || (moment.counted && !moment.bytes)) {
+  Words words = words_of(text);
+  const Moment moment = take_moment(words);
+  if (!words.empty() || moment == Moment()) {
     bad(text, "a moment", "after=10s, bytes=100 or down,bytes=100");
   }
   return moment;
 }
 
 Faults::Coalesce parse_coalesce(std::string_view text) {
-  Faults::Coalesce coalesce;
-  bool known = true;
-  for (const auto& [key, value] : parse_words(text)) {
-    if (key == "bytes") {
-      coalesce.bytes = parse_size(value);
-    } else if (key == "quiet") {
-      coalesce.quiet = parse_duration(value);
-    } else {
-      known = false;
-    }
-  }
+  Words words = words_of(text);
+  const auto bytes = take(words, "bytes", parse_size);
+  const auto quiet = take(words, "quiet", parse_duration);
   // Without a quiet time the last bytes would be held back forever.
-  if (!known || coalesce.bytes == 0 || coalesce.quiet.count() == 0) {
+  if (!words.empty() || !bytes || !quiet || quiet->count() == 0) {
     bad(text, "a way to hold bytes back", "bytes=4096,quiet=20ms");
   }
-  return coalesce;
+  return {*bytes, *quiet};
 }
 
 Faults::Stall parse_stall(std::string_view text) {
-  Faults::Stall stall;
-  bool known = true;
-  for (const auto& [key, value] : parse_words(text)) {
-    if (key == "for") {
-      stall.lasts = parse_duration(value);
-    } else {
-      known = take(stall.from, key, value) && known;
-    }
+  Words words = words_of(text);
+  const Moment from = take_moment(words);
+  const auto lasts = take(words, "for", parse_duration);
+  if (!words.empty() || from == Moment() || !lasts || lasts->count() == 0) {
+    bad(text, "a stall", "after=1s,for=5s");
   }
-  const bool starts = stall.from.after || stall.from.bytes;
-  if (!known || !starts || stall.lasts.count() == 0) bad(text, "a stall", "after=1s,for=5s");
-  return stall;
+  return {from, *lasts};
 }
 
 Faults::HalfOpen parse_half_open(std::string_view text) {
-  Faults::HalfOpen half_open;
-  const auto words = parse_words(text);
-  const auto silent = words.empty() ? std::nullopt : direction(words.front().first);
-  bool known = silent.has_value();
-  for (std::size_t i = 1; i < words.size(); ++i) {
-    known = take(half_open.from, words[i].first, words[i].second) && known;
-  }
-  if (!known) bad(text, "a direction", "up, down or up,after=2s");
-  half_open.silent = *silent;
-  if (!half_open.from.after && !half_open.from.bytes) half_open.from.after = Clock::duration(0);
-  return half_open;
-}
-
-std::string in_words(Clock::duration duration) {
-  const double ms = std::chrono::duration<double, std::milli>(duration).count();
-  return ms >= 1000 ? fmt::format("{:g}s", ms / 1000) : fmt::format("{:g}ms", ms);
+  const std::string_view first = text.substr(0, text.find(','));
+  Words words = words_of(text.substr(std::min(text.size(), first.size() + 1)));
+  const Moment from = take_moment(words);
+  if (!words.empty() || !direction(first)) bad(text, "a direction", "up, down or up,after=2s");
+  return {*direction(first), from == Moment() ? Moment{.after = Clock::duration(0)} : from};
 }
 
 }  // namespace octet::chaos

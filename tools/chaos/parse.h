@@ -24,7 +24,4 @@ Faults::Coalesce parse_coalesce(std::string_view text);   // bytes=4096,quiet=20
 Faults::Stall parse_stall(std::string_view text);         // after=1s,for=5s
 Faults::HalfOpen parse_half_open(std::string_view text);  // up | down,after=2s
 
-/// "50ms", as parse_duration reads it.
-std::string in_words(Clock::duration duration);
-
 }  // namespace octet::chaos

@@ -2,12 +2,11 @@
 
 #include <asio/io_context.hpp>
 #include <asio/ip/tcp.hpp>
-#include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 
-#include "tools/chaos/event.h"
-#include "tools/chaos/faults.h"
+#include "tools/chaos/connection.h"
 
 namespace octet::chaos {
 
@@ -16,8 +15,7 @@ struct ProxyOptions {
   asio::ip::tcp::endpoint server;
   Faults faults = {};
   std::uint64_t seed = 1;
-  std::size_t max_connections = 1000;  // further ones are reset at once
-  OnEvent on_event = {};
+  OnEvent on_event;
 };
 
 /// Counts connections and forwarded bytes.
@@ -28,26 +26,32 @@ struct Totals {
 };
 
 /// Listens, and forwards every connection to the server, with faults. It uses Clock, so a test can
-/// set the time.
+/// set the time. Its io_context must not run after it is destroyed.
 class Proxy {
  public:
   /// Throws std::system_error if it cannot listen.
   Proxy(asio::io_context& io, ProxyOptions options);
 
-  /// Stops it.
+  /// Resets all connections.
   ~Proxy();
   Proxy(const Proxy&) = delete;
   Proxy& operator=(const Proxy&) = delete;
 
-  std::uint16_t port() const;
+  std::uint16_t port() const { return acceptor_.local_endpoint().port(); }
   Totals totals() const;
 
-  /// Resets all connections and accepts no more.
-  void stop();
-
  private:
-  class Core;  // lives until all cancelled handlers have returned
-  std::shared_ptr<Core> core_;
+  void accept();
+  void accept_later(std::error_code error);
+  void serve(asio::ip::tcp::socket client);
+  void report(std::uint64_t connection, Event event) const;
+
+  ProxyOptions options_;
+  asio::ip::tcp::acceptor acceptor_;
+  Timer retry_;
+  Clock::time_point started_ = Clock::now();
+  std::map<std::uint64_t, std::shared_ptr<Connection>> connections_;  // by their numbers
+  Totals totals_;  // without the bytes of connections that are open
 };
 
 }  // namespace octet::chaos

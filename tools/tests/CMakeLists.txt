@@ -3,7 +3,6 @@ include(GoogleTest)
 add_executable(tools_test
   chaos_test.cc
   launcher_test.cc
-  line.cc
   parse_test.cc
   project_test.cc
   release_test.cc

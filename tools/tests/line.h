@@ -1,74 +1,129 @@
 #pragma once
 
-#include <asio/io_context.hpp>
-#include <asio/ip/tcp.hpp>
-#include <atomic>
-#include <cstdint>
-#include <functional>
-#include <optional>
-#include <string>
-#include <string_view>
-#include <vector>
+#include <linux/sockios.h>
+#include <sys/ioctl.h>
+
+#include <algorithm>
+#include <array>
+#include <asio/write.hpp>
 
 #include "tools/chaos/proxy.h"
 
 namespace octet::chaos {
 
-/// A client and a server with a proxy between them. The test plays both ends, in virtual time: the
-/// clock moves only when the test moves it.
+inline const asio::ip::tcp::endpoint any_port(asio::ip::address_v4::loopback(), 0);
+
+/// A client that has connected to a server through a proxy. The test plays both ends, in virtual
+/// time: the clock moves only when the test moves it.
 class Line {
  public:
-  explicit Line(Faults faults, std::uint64_t seed = 1);
-  ~Line();
+  /// The client or the server.
+  struct End {
+    asio::ip::tcp::socket socket;  // that of the server is closed until the proxy connects
+    std::string received = {};     // everything so far
+    std::error_code ending = {};   // eof, connection_reset, or nothing
+  };
 
-  /// Connects the client; the server accepts when the proxy connects.
-  void connect();
+  explicit Line(Faults faults, std::uint64_t seed = 1) {
+    Clock::follow(&hand_);
+    acceptor_.async_accept(server.socket,
+                           [this](std::error_code) { server.socket.non_blocking(true); });
+    const auto note = [this](const Event& event) { events_.push_back(event); };
+    proxy.emplace(io_, ProxyOptions{any_port, acceptor_.local_endpoint(), faults, seed, note});
+    client.socket.connect({any_port.address(), proxy->port()});
+    client.socket.non_blocking(true);
+    while (!has_event("accepted")) io_.run_one();
+    settle();
+  }
+  ~Line() { Clock::follow(nullptr); }
 
-  void client_sends(std::string_view bytes) { send(client_, bytes); }
-  void server_sends(std::string_view bytes) { send(*server_, bytes); }
-  void client_shuts_down() { client_.shutdown(asio::ip::tcp::socket::shutdown_send); }
+  void client_sends(std::string_view bytes) { send(client, bytes); }
+  void server_sends(std::string_view bytes) { send(server, bytes); }
 
-  /// Runs handlers until no byte is in flight and no handler is ready.
-  void settle();
+  /// Runs handlers until no byte is in flight and no handler is ready. Then both ends read.
+  void settle() {
+    // Checks twice, because an acknowledgement may come before the news that bytes can be read.
+    for (int quiet = 0; quiet < 2;) {
+      quiet = io_.poll() == 0 && has_arrived(client) && has_arrived(server) ? quiet + 1 : 0;
+    }
+    receive(client);
+    receive(server);
+  }
 
   /// Moves the clock in small steps and settles after each.
-  void advance(Clock::duration by);
-
-  /// Everything that has arrived so far.
-  const std::string& at_client() { return receive(client_, client_end_, at_client_); }
-  const std::string& at_server();
-
-  /// How the client's connection ended: eof, connection_reset, or nothing.
-  std::error_code client_end();
-  std::error_code server_end();
-  bool has_server() const { return server_.has_value(); }
+  void advance(Clock::duration by) {
+    constexpr int steps = 10;
+    for (int step = 0; step < steps; ++step) {
+      hand_ += by.count() / steps;
+      // A timer that comes before all others makes Asio check the clock.
+      Timer look(io_, Clock::time_point());
+      bool has_looked = false;
+      look.async_wait([&](std::error_code) { has_looked = true; });
+      while (!has_looked) io_.run_one();
+      settle();
+    }
+  }
 
   /// Sends until the buffers of the sockets and the proxy are full. Nobody reads meanwhile.
-  std::size_t client_sends_until_full(std::size_t most);
+  std::size_t client_sends_until_full(std::size_t most) {
+    const std::string bytes(64 << 10, 'x');
+    std::size_t sent = 0;
+    int refused = 0;
+    // The proxy may still empty a full buffer, so one refusal is not enough.
+    while (sent < most && refused < 3) {
+      std::error_code error;
+      sent += client.socket.write_some(asio::buffer(bytes), error);
+      refused = error ? refused + 1 : 0;
+      io_.poll();
+    }
+    return sent;
+  }
 
   /// The sizes of the proxy's writes.
-  std::vector<std::uint64_t> passed(Direction direction) const;
-  bool has_event(std::string_view beginning) const;
+  std::vector<std::uint64_t> passed(Direction direction) const {
+    std::vector<std::uint64_t> sizes;
+    for (const Event& event : events_) {
+      if (event.what == arrow(direction)) sizes.push_back(event.bytes);
+    }
+    return sizes;
+  }
 
-  Proxy& proxy() { return *proxy_; }
+  bool has_event(std::string_view beginning) const {
+    return std::ranges::any_of(
+        events_, [&](const Event& event) { return event.what.starts_with(beginning); });
+  }
 
  private:
-  using Socket = asio::ip::tcp::socket;
+  /// True if the system of the other end has taken every byte that was sent.
+  static bool has_arrived(End& end) {
+    int unsent = 0;
+    return ioctl(end.socket.native_handle(), SIOCOUTQ, &unsent) != 0 || unsent == 0;
+  }
 
-  void send(Socket& socket, std::string_view bytes);
-  const std::string& receive(Socket& socket, std::error_code& end, std::string& into);
+  static void receive(End& end) {
+    std::array<char, 4096> piece;
+    while (end.socket.is_open() && !end.ending) {
+      std::error_code error;
+      end.received.append(piece.data(), end.socket.read_some(asio::buffer(piece), error));
+      if (error == asio::error::would_block) return;
+      end.ending = error;
+    }
+  }
+
+  void send(End& end, std::string_view bytes) {
+    asio::write(end.socket, asio::buffer(bytes));
+    settle();
+  }
 
   std::atomic<std::int64_t> hand_ = 3'600'000'000'000;
   asio::io_context io_;
-  asio::ip::tcp::acceptor acceptor_;
+  asio::ip::tcp::acceptor acceptor_{io_, any_port};
   std::vector<Event> events_;
-  std::optional<Proxy> proxy_;
-  Socket client_;
-  std::optional<Socket> server_;
-  std::string at_client_;
-  std::string at_server_;
-  std::error_code client_end_;
-  std::error_code server_end_;
+
+ public:  // after what they use
+  End client{asio::ip::tcp::socket(io_)};
+  End server{asio::ip::tcp::socket(io_)};
+  std::optional<Proxy> proxy;
 };
 
 }  // namespace octet::chaos

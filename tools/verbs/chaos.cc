@@ -20,66 +20,32 @@ struct Options {
   std::string to;
   std::uint64_t seed = 1;
   bool quiet = false;
-  chaos::Faults faults;
-};
-
-/// The form in which people write a value: its name in the help, and its parser.
-template <class Value>
-struct Form {
-  const char* name;
-  Value (*parse)(std::string_view text);
-};
-
-constexpr Form duration{"TIME", chaos::parse_duration};
-constexpr Form size{"BYTES", chaos::parse_size};
-constexpr Form share{"SHARE", chaos::parse_share};
-constexpr Form moment{"WHEN", chaos::parse_moment};
-constexpr Form stall{"WHEN", chaos::parse_stall};
-constexpr Form coalesce{"HOW", chaos::parse_coalesce};
-constexpr Form half_open{"WHICH", chaos::parse_half_open};
-
-/// Adds options that set faults. A value that the form refuses is a usage error.
-class FaultOptions {
- public:
-  explicit FaultOptions(CLI::App& app) : app_(app) {}
-
-  template <class Target, class Value>
-  FaultOptions& add(const char* name, Target& target, Form<Value> form, const char* help) {
-    const auto set = [name, &target, form](const std::string& text) {
-      try {
-        target = form.parse(text);
-      } catch (const chaos::BadValue& bad) {
-        throw CLI::ValidationError(name, bad.what());
-      }
-    };
-    app_.add_option_function<std::string>(name, set, help)->type_name(form.name);
-    return *this;
-  }
-
- private:
-  CLI::App& app_;
+  chaos::Faults faults{.gap = std::chrono::milliseconds(1)};
 };
 
 void add_faults(CLI::App& app, chaos::Faults& faults) {
-  FaultOptions(app)
-      .add("--delay", faults.delay, duration, "Delay all bytes: 50ms")
-      .add("--jitter", faults.jitter, duration, "Change each delay by up to this much: 20ms")
-      .add("--chunk", faults.chunk, size, "Forward bytes in pieces of this size: 1")
-      .add("--gap", faults.gap, duration, "Time between two pieces of --chunk; default: 1ms")
-      .add("--coalesce", faults.coalesce, coalesce,
-           "Collect bytes and forward them at once: bytes=4096,quiet=20ms")
-      .add("--bandwidth", faults.bandwidth, size, "Bytes per second in each direction: 64KB")
-      .add("--stall", faults.stall, stall, "Forward nothing for a while: after=1s,for=5s")
-      .add("--refuse", faults.refuse, share, "Reset this share of connections at once: 30%")
-      .add("--loss-of-connection", faults.loss_of_connection, share,
-           "Reset this share within their first 64 KiB: 5%")
-      .add("--cut", faults.cut, moment,
-           "Close every connection: after=10s, bytes=100, down,bytes=100")
-      .add("--reset", faults.reset, moment, "Reset every connection, at a moment as for --cut")
-      .add("--blackhole", faults.blackhole, moment,
-           "Drop all bytes from then on, without an error: after=0s")
-      .add("--half-open", faults.half_open, half_open,
-           "Drop the bytes of one direction: up, down, up,after=2s");
+  const auto add = [&](const char* name, auto& fault, auto parse) {
+    app.add_option_function<std::string>(name, [name, &fault, parse](const std::string& text) {
+      try {
+        fault = parse(text);
+      } catch (const chaos::BadValue& bad) {
+        throw CLI::ValidationError(name, bad.what());
+      }
+    });
+  };
+  add("--delay", faults.delay, chaos::parse_duration);
+  add("--jitter", faults.jitter, chaos::parse_duration);
+  add("--chunk", faults.chunk, chaos::parse_size);
+  add("--gap", faults.gap, chaos::parse_duration);
+  add("--coalesce", faults.coalesce, chaos::parse_coalesce);
+  add("--bandwidth", faults.bandwidth, chaos::parse_size);
+  add("--stall", faults.stall, chaos::parse_stall);
+  add("--refuse", faults.refuse, chaos::parse_share);
+  add("--loss-of-connection", faults.loss_of_connection, chaos::parse_share);
+  add("--cut", faults.cut, chaos::parse_moment);
+  add("--reset", faults.reset, chaos::parse_moment);
+  add("--blackhole", faults.blackhole, chaos::parse_moment);
+  add("--half-open", faults.half_open, chaos::parse_half_open);
 }
 
 /// "7000" on this machine alone, or "ADDRESS:7000".
@@ -105,17 +71,24 @@ void print(const std::string& line) {
   std::fflush(stdout);
 }
 
-std::unique_ptr<chaos::Proxy> listen(asio::io_context& io, const Options& options) {
+/// "   1.250s  connection 3  client -> server: 17 bytes"
+std::string to_line(const chaos::Event& event) {
+  const double seconds = std::chrono::duration<double>(event.at).count();
+  std::string line = fmt::format("{:8.3f}s  ", seconds);
+  if (event.connection > 0) line += fmt::format("connection {}  ", event.connection);
+  line += event.what;
+  if (event.bytes > 0) line += ": " + count_of(event.bytes, "byte");
+  return line;
+}
+
+chaos::Proxy listen(asio::io_context& io, const Options& options) {
   const tcp::endpoint at = parse_endpoint("--listen", options.listen);
+  const tcp::endpoint server = parse_endpoint("--to", options.to);
+  const auto on_event = [&options](const chaos::Event& event) {
+    if (!options.quiet || event.is_error) print(to_line(event));
+  };
   try {
-    return std::make_unique<chaos::Proxy>(
-        io, chaos::ProxyOptions{.listen = at,
-                                .server = parse_endpoint("--to", options.to),
-                                .faults = options.faults,
-                                .seed = options.seed,
-                                .on_event = [quiet = options.quiet](const chaos::Event& event) {
-                                  if (!quiet || event.is_error) print(to_line(event));
-                                }});
+    return {io, {at, server, options.faults, options.seed, on_event}};
   } catch (const std::system_error& error) {
     throw Failure(fmt::format("cannot listen on port {}: {}", at.port(), error.code().message()));
   }
@@ -123,8 +96,8 @@ std::unique_ptr<chaos::Proxy> listen(asio::io_context& io, const Options& option
 
 int run_chaos(const Options& options) {
   asio::io_context io;
-  const auto proxy = listen(io, options);
-  print(fmt::format("listening on port {}, forwarding to {}, seed {}; Ctrl-C stops", proxy->port(),
+  chaos::Proxy proxy = listen(io, options);
+  print(fmt::format("listening on port {}, forwarding to {}, seed {}; Ctrl-C stops", proxy.port(),
                     options.to, options.seed));
   if (!options.quiet) {
     for (const std::string& line : describe(options.faults)) print("  " + line);
@@ -134,7 +107,7 @@ int run_chaos(const Options& options) {
   interrupt.async_wait([&](std::error_code, int) { io.stop(); });
   io.run();
   if (options.quiet) return 0;
-  const chaos::Totals totals = proxy->totals();
+  const chaos::Totals totals = proxy.totals();
   print(fmt::format("\n{}, {} client -> server, {} server -> client",
                     count_of(totals.connections, "connection"), count_of(totals.bytes_up, "byte"),
                     count_of(totals.bytes_down, "byte")));
@@ -145,17 +118,10 @@ int run_chaos(const Options& options) {
 
 Action chaos_verb(CLI::App& app, const Project&) {
   const auto options = std::make_shared<Options>();
-  options->faults.gap = std::chrono::milliseconds(1);
-  app.add_option("--listen", options->listen, "The port for clients: 7000, or 0.0.0.0:7000")
-      ->required()
-      ->type_name("PORT");
-  app.add_option("--to", options->to, "The port of the server: 7001, or 10.77.0.2:7001")
-      ->required()
-      ->type_name("PORT");
-  app.add_option("--seed", options->seed, "The seed of all random faults")
-      ->type_name("N")
-      ->capture_default_str();
-  app.add_flag("--quiet", options->quiet, "Print only the ports and errors");
+  app.add_option("--listen", options->listen)->required();
+  app.add_option("--to", options->to)->required();
+  app.add_option("--seed", options->seed);
+  app.add_flag("--quiet", options->quiet);
   add_faults(app, options->faults);
   return [options] { return run_chaos(*options); };
 }
