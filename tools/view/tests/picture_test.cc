@@ -95,7 +95,9 @@ TEST(Arrows, AMessageWithoutAnEndIsInFlight) {
 }
 
 TEST(Lanes, AreThoseOfTheStoryInTheOrderOfTheTrace) {
-  Trace trace = ping({arrival(2ms), {.kind = Kind::call, .node = 63, .peer = 1, .id = 1}});
+  Trace trace = ping({arrival(2ms),
+                      {.kind = Kind::call, .node = 63, .peer = 1, .id = 1},
+                      {.kind = Kind::input, .node = 1, .cause = 4}});
   trace.nodes = {3, 2, 1};
   trace.clients = {7, 63};
   EXPECT_EQ(texts(trace, "lane"), (Texts{"client 63", "node 3", "node 1"}));
