@@ -13,6 +13,7 @@ target_link_libraries(tools_test
   PRIVATE octet_lab octet_chaos octet_release octet_replay octet_strict GTest::gtest_main)
 target_compile_definitions(tools_test PRIVATE
   OCTET_ROOT="${CMAKE_SOURCE_DIR}"
+  OCTET_BUILD="${CMAKE_BINARY_DIR}"
   OCTET_LAB="$<TARGET_FILE:lab_staff>")
 add_dependencies(tools_test lab_staff)
 gtest_discover_tests(tools_test PROPERTIES LABELS tools TIMEOUT 60)

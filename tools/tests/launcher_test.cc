@@ -86,6 +86,15 @@ TEST(Launcher, OnlyBuildingInsistsOnEveryPackage) {
   EXPECT_EQ(built.find("configuring failed"), std::string::npos) << built;
 }
 
+TEST(FirstVerdict, WaitsForNoOtherVerbAndNoBench) {
+  const Captured needed = capture({"ninja", "-C", OCTET_BUILD, "-t", "commands", "lab_grade"});
+  ASSERT_EQ(needed.status, 0) << needed.output;
+  for (const char* const folder : {"bench/", "graders/", "tools/chaos/", "tools/class/",
+                                   "tools/release/", "tools/testing/", "tools/view/"}) {
+    EXPECT_EQ(needed.output.find(fmt::format(" -o {}", folder)), std::string::npos) << folder;
+  }
+}
+
 /// The files of a machine with four processors that tools/build-jobs reads.
 class Machine {
  public:
