@@ -57,7 +57,7 @@ void read_lines(const std::shared_ptr<asio::io_context>& io, cluster::Cluster& c
 /// The nodes to run, and the programs beside them in the stage's demo folder.
 struct Nodes {
   std::string name;                       // "kv" for kv_node.cc
-  std::optional<StageFolder> stage = {};  // an example has none
+  std::optional<StageFolder> stage = {};  // empty for an example
   bool has_gateway = false;     // kv_gateway.cc, through which other programs use the nodes
   bool has_operator = false;    // store_operator.cc, which understands the nodes' commands
   bool has_controller = false;  // kafka_controller.cc, which tells the nodes who leads

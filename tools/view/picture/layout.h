@@ -34,7 +34,7 @@ struct Lane {
 struct Row {
   trace::StoryEvent event;
   Point mark = {};
-  double gap = 0;                      // the place of the gap above this row; 0: there is none
+  double gap = 0;                      // the place of the gap above this row; 0: no gap
   const trace::Event* lost = nullptr;  // for a loss: the send of its message, if the trace has it
 };
 
