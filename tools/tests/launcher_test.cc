@@ -7,6 +7,7 @@
 #include <string>
 
 #include "runtime/temporary_folder.h"
+#include "tools/project/files.h"
 #include "tools/project/subprocess.h"
 
 namespace octet::lab {
@@ -85,6 +86,15 @@ TEST(Launcher, OnlyBuildingInsistsOnEveryPackage) {
   EXPECT_EQ(built.find("configuring failed"), std::string::npos) << built;
 }
 
+TEST(FirstVerdict, WaitsForNoOtherVerbAndNoBench) {
+  const Captured needed = capture({"ninja", "-C", OCTET_BUILD, "-t", "commands", "lab_grade"});
+  ASSERT_EQ(needed.status, 0) << needed.output;
+  for (const char* const folder : {"bench/", "graders/", "tools/chaos/", "tools/class/",
+                                   "tools/release/", "tools/testing/", "tools/view/"}) {
+    EXPECT_EQ(needed.output.find(fmt::format(" -o {}", folder)), std::string::npos) << folder;
+  }
+}
+
 /// The files of a machine with four processors that tools/build-jobs reads.
 class Machine {
  public:
@@ -94,8 +104,7 @@ class Machine {
   }
 
   void write(const fs::path& file, const std::string& text) const {
-    fs::create_directories((folder_.path() / file).parent_path());
-    std::ofstream(folder_.path() / file) << text << '\n';
+    write_with_folders(folder_.path() / file, text + '\n');
   }
 
   std::string jobs() const {
