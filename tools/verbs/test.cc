@@ -122,16 +122,13 @@ int test(const Project& project, const Options& options) {
 
 Action test_verb(CLI::App& app, const Project& project) {
   const auto options = std::make_shared<Options>();
-  app.add_option("SUITE", options->words,
-                 "Run these suites, or all; 5 selects a stage, and 5e a part");
-  app.add_flag("--list", options->list, "List the suites");
-  app.add_option("--seed", options->first_seed, "The first seed");
-  app.add_option("--seeds", options->seeds, "Run each graded test with this number of seeds");
-  app.add_option("--only", options->only,
-                 "Grade only variants, or try only pages, whose names contain this");
-  app.add_flag("--every-test", options->every_test,
-               "Grade mutants and alternatives with all tests, and a class with all attacks");
-  app.add_option("--json", options->json, "Write the results of mutants to this file as JSON");
+  app.add_option("SUITE", options->words);
+  app.add_flag("--list", options->list);
+  app.add_option("--seed", options->first_seed);
+  app.add_option("--seeds", options->seeds);
+  app.add_option("--only", options->only);
+  app.add_flag("--every-test", options->every_test);
+  app.add_option("--json", options->json);
   return [options, project] { return test(project, *options); };
 }
 

@@ -110,18 +110,13 @@ Check check_leaks(const fs::path& root) {
   return check;
 }
 
-/// ./lab prints tools/help/VERB.txt, so that nobody waits for a build to read it.
-Check check_help(const Request& request, const std::string& verb) {
-  Check check{fmt::format("tools/help/{}.txt is what the program prints", verb), ""};
+/// The program refuses to print tools/help/VERB.txt if that file names other options than it has.
+Check check_help(const std::string& verb) {
   const std::string program = fs::read_symlink("/proc/self/exe");
-  const lab::Command command =
-      verb == "lab" ? lab::Command{program, "--help"} : lab::Command{program, verb, "--help"};
-  if (lab::capture(command).output !=
-      content_of(request.project.root() / "tools/help" / (verb + ".txt"))) {
-    check.problem = fmt::format("write it again: build/dev/tools/lab {} --help >tools/help/{}.txt",
-                                verb == "lab" ? "" : verb, verb);
-  }
-  return check;
+  const lab::Captured help = lab::capture(verb == "lab" ? lab::Command{program, "--help"}
+                                                        : lab::Command{program, verb, "--help"});
+  return {fmt::format("tools/help/{}.txt has the options of the program", verb),
+          help.status == 0 ? "" : help.output};
 }
 
 }  // namespace
@@ -129,8 +124,8 @@ Check check_help(const Request& request, const std::string& verb) {
 Checks check_docs(const Request& request) {
   const fs::path& root = request.project.root();
   Checks checks = {check_leaks(root)};
-  checks.push_back(check_help(request, "lab"));
-  for (const std::string& verb : request.verbs) checks.push_back(check_help(request, verb));
+  checks.push_back(check_help("lab"));
+  for (const std::string& verb : request.verbs) checks.push_back(check_help(verb));
   for (const fs::path& file : tree_files(root, {".md"})) {
     const Text text(request, file);
     checks.insert(checks.end(), {text.links(), text.paths(), text.verbs(), text.failures()});
