@@ -90,7 +90,7 @@ void expect_collisions_to_hurt_nobody(const Kind& kind) {
     std::vector<Member> members = some_members(random, 5);
     const auto placement = placed(kind, hash, members);
     const Lists all = lists_of(*placement, keys);
-    if (hash.starts_with("a hash that is always")) expect_one_list(all);
+    if (hash == HashKind::always_0 || hash == HashKind::always_greatest) expect_one_list(all);
     for (std::size_t gone = 1; gone < members.size(); ++gone) {
       placement->remove(members[gone - 1].id);
       const std::span left = std::span(members).subspan(gone);

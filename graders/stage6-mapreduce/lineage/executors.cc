@@ -54,7 +54,7 @@ void Executors::expect_collected() {
   const auto up = static_cast<std::size_t>(
       std::ranges::count_if(executors_, [](const auto& entry) { return entry.second.is_up; }));
   for (const auto& [id, dataset] : datasets_)
-    rounds += 1s * (1 + dataset.partitions / std::max<std::size_t>(up, 1));
+    rounds += (1s + result_delay_) * (1 + dataset.partitions / std::max<std::size_t>(up, 1));
   const Duration within = 2 * rounds + 10s;
   if (world_.run_until([this] { return wanted_.empty(); }, within)) return;
   const DatasetId dataset = *wanted_.begin();
