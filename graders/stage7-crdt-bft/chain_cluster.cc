@@ -3,100 +3,89 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <utility>
 
 #include "graders/dsl/graded_test.h"
 #include "runtime/erase/json.h"
 
 namespace octet::chain {
 
-using hotstuff::Input;
-using hotstuff::Output;
-using hotstuff::Submit;
-
-Cluster::Cluster(sim::World& world, Part part, std::size_t size, Duration view_timeout)
-    : world_(world), part_(std::move(part)), view_timeout_(view_timeout), log_(part_.id + ".1") {
-  const std::vector<std::uint32_t> pool = {30, 17, 9, 22, 35, 4, 41};
-  for (std::size_t i = 0; i < size; ++i) replicas_.emplace_back(pool.at(i));
-  keys_ = make_keys(replicas_, Signing::simulated, world.seed());
-  for (const NodeId id : replicas_) {
-    world.add(id, [make = part_.make_replica, own = config(id)] { return make(own); });
-    world.listen<Output>(id, [=, this](const Output& output) {
+Cluster::Cluster(World& world, const Part& part, std::size_t size, Duration view_timeout)
+    : Replicas(world, part.make_replica,
+               {.view_timeout = view_timeout,
+                .max_view_timeout = std::max(view_timeout, Config().max_view_timeout)},
+               size),
+      part_(part.id) {
+  for (const NodeId id : replicas()) {
+    world.add(id, [make = make_, own = config(id)] { return make(own); });
+    world.listen<hotstuff::Output>(id, [=, this](const hotstuff::Output& output) {
       if (liars_.contains(id)) return;
-      const std::string wrong = log_.commit(id, world_.lives(id), std::get<Committed>(output));
-      if (!wrong.empty()) world_.fail("all replicas commit the same", wrong);
+      const std::string wrong = commit(id, std::get<hotstuff::Committed>(output));
+      if (!wrong.empty()) world_.fail("all replicas commit the same", wrong + " (" + part_ + ".1)");
     });
   }
 }
 
-Config Cluster::config(NodeId id) const {
-  return {.replicas = replicas_,
-          .keys = keys_.at(id),
-          .view_timeout = view_timeout_,
-          .max_view_timeout = std::max(view_timeout_, Config().max_view_timeout)};
-}
-
-std::vector<NodeId> Cluster::without(const std::vector<NodeId>& some) const {
-  std::vector<NodeId> others = replicas_;
-  std::erase_if(others, [&](NodeId id) { return std::ranges::count(some, id) > 0; });
-  return others;
-}
-
-void Cluster::expect_lies(NodeId liar) {
-  liars_.insert(liar);
-  log_.expect_lies();
-}
-
-NodeId Cluster::add_twin(NodeId liar, const Config& its_own) {
-  expect_lies(liar);
-  const NodeId twin(++last_twin_);
-  liars_.insert(twin);
-  world_.add_twin(twin, liar, [make = part_.make_replica, its_own] { return make(its_own); });
-  return twin;
-}
-
-NodeId Cluster::add_actor(NodeId liar, NodeId role) {
-  expect_lies(liar);
-  const NodeId actor(++last_twin_);
-  liars_.insert(actor);
-  Config own = config(role);
-  own.keys = keys_.at(liar).posing_as(without({liar}));
-  world_.add_twin(actor, role, [make = part_.make_replica, own] { return make(own); });
-  return actor;
+/// Returns what is wrong with this report of a correct replica, or an empty string.
+std::string Cluster::commit(NodeId replica, const hotstuff::Committed& committed) {
+  const auto& [height, command] = committed;
+  Progress& progress = progress_[replica];
+  const bool has_restarted = progress.life != world_.lives(replica);
+  const std::uint64_t first = has_restarted ? 1 : progress.last + 1;
+  const std::uint64_t last = has_restarted ? progress.highest + 1 : progress.last + 1;
+  if (height < first || height > last) {
+    return fmt::format("replica {} must commit height {} next, but it commits \"{}\" at {}",
+                       replica.value, last, command, height);
+  }
+  progress = {world_.lives(replica), height, std::max(progress.highest, height)};
+  if (height > log_.size()) log_.push_back({command, replica});
+  const Entry& entry = log_[height - 1];
+  if (entry.command != command) {
+    return fmt::format(
+        "at height {}, replica {} commits \"{}\", but replica {} has committed \"{}\"", height,
+        replica.value, command, entry.by.value, entry.command);
+  }
+  if (liars_.empty() && !submitted_.contains(command)) {  // liars may make up commands
+    return fmt::format("replica {} commits \"{}\", which no application has submitted",
+                       replica.value, command);
+  }
+  const std::uint64_t before = heights_.emplace(command, height).first->second;
+  if (before == height) return "";
+  return fmt::format("replica {} commits \"{}\" at height {}, and again at {}", replica.value,
+                     command, before, height);
 }
 
 void Cluster::divide() {
   std::vector<NodeId> one;
   std::vector<NodeId> other;
-  for (std::size_t i = 0; i < replicas_.size(); ++i) {
-    const NodeId id = replicas_[i];
+  for (std::size_t i = 0; i < replicas().size(); ++i) {
+    const NodeId id = replicas()[i];
     (i < 2 * max_faulty() ? one : other).push_back(id);
     if (i < max_faulty()) other.push_back(add_twin(id));
   }
   world_.partition({one, other});
   for (int i = 0; i < 10; ++i) {
     for (const NodeId id : world_.ids()) submit(id);
-    world_.run_for(std::chrono::milliseconds(300));
+    world_.run_for(300ms);
   }
   world_.heal();
 }
 
 std::string Cluster::submit(NodeId at) {
-  const std::string command = fmt::format("command {}", ++submitted_);
-  log_.submit(command);
+  const std::string command = fmt::format("command {}", submitted_.size() + 1);
+  submitted_.insert(command);
   if (world_.is_up(at)) open_.emplace(command, Submitted{at, world_.lives(at)});
-  world_.input(at, Input(Submit{command}));
+  world_.input(at, hotstuff::Input(hotstuff::Submit{command}));
   return command;
 }
 
 void Cluster::submit_to_all() {
-  for (const NodeId id : replicas_) submit(id);
+  for (const NodeId id : replicas()) submit(id);
 }
 
 std::string Cluster::what_is_missing() {
   std::erase_if(open_, [this](const auto& entry) {
     const auto& [command, submitted] = entry;
-    return log_.contains(command) || !is_correct(submitted.at) ||
+    return has_committed(command) || !is_correct(submitted.at) ||
            world_.lives(submitted.at) != submitted.life;
   });
   if (!open_.empty()) {
@@ -104,10 +93,10 @@ std::string Cluster::what_is_missing() {
     return fmt::format("nobody has committed \"{}\", which was submitted at replica {}", command,
                        submitted.at.value);
   }
-  for (const NodeId id : replicas_) {
-    if (!is_correct(id) || log_.height(id) == log_.height()) continue;
+  for (const NodeId id : replicas()) {
+    if (!is_correct(id) || progress_[id].last == log_.size()) continue;
     return fmt::format("replica {} has committed {} commands, and others {}", id.value,
-                       log_.height(id), log_.height());
+                       progress_[id].last, log_.size());
   }
   return "";
 }
@@ -127,7 +116,7 @@ void Cluster::expect_progress() {
 void Cluster::expect_steady_progress() {
   for (int i = 0; i < 40; ++i) {
     submit_to_all();
-    world_.run_for(std::chrono::milliseconds(7));
+    world_.run_for(7ms);
   }
   expect_agreement();
 }

@@ -43,7 +43,10 @@ struct PnCounterType {
   }
   static std::int64_t shown(const AnyPnCounter& counter) { return counter.value(); }
   static std::vector<std::int64_t> after(std::int64_t sum, const std::vector<What>& updates) {
-    for (const What& what : updates) sum += change(what);
+    for (const What& what : updates) {
+      const auto by = static_cast<std::int64_t>(std::visit([](auto one) { return one.by; }, what));
+      sum += std::holds_alternative<Increment>(what) ? by : -by;
+    }
     return {sum};
   }
   static What random(grading::Random& random) {
@@ -52,14 +55,6 @@ struct PnCounterType {
   }
   static constexpr bool commutes = true;
   static constexpr const char* rule = "7a.2";
-
- private:
-  static std::int64_t change(const What& what) {
-    if (const auto* const increment = std::get_if<Increment>(&what)) {
-      return static_cast<std::int64_t>(increment->by);
-    }
-    return -static_cast<std::int64_t>(std::get<Decrement>(what).by);
-  }
 };
 
 }  // namespace octet::crdt::model

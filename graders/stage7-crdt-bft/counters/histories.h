@@ -2,12 +2,18 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "graders/dsl/random.h"
 #include "graders/stage7-crdt-bft/counters/replicas.h"
 
 namespace octet::crdt::model {
+
+/// One of the first `count` letters.
+inline std::string random_letter(grading::Random& random, std::uint64_t count) {
+  return {static_cast<char>('a' + random.below(count))};
+}
 
 struct Bounds {
   std::size_t replicas = 3;

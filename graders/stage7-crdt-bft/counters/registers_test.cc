@@ -4,12 +4,57 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/stage7-crdt-bft/counters/counter_types.h"
 #include "graders/stage7-crdt-bft/counters/histories.h"
-#include "graders/stage7-crdt-bft/counters/register_types.h"
 
 namespace octet::crdt::model {
-namespace {
 
 using namespace std::chrono_literals;
+
+struct TimedWrite {
+  std::string value;
+  Duration time{};  // since 1970, on the writer's clock
+};
+
+struct LastWriterWinsType {
+  using What = TimedWrite;
+  static auto make(ReplicaId id) { return make_last_writer_wins(id); }
+  static void update(AnyLastWriterWins& cell, const TimedWrite& what) {
+    cell.write(what.value, WallTime(what.time));
+  }
+  static std::string shown(const AnyLastWriterWins& cell) { return cell.read(); }
+  /// Any of the values, because clocks may be wrong.
+  static std::vector<std::string> after(const std::string&, const std::vector<What>& writes) {
+    std::vector<std::string> values;
+    for (const TimedWrite& write : writes) values.push_back(write.value);
+    return values;
+  }
+  static TimedWrite random(grading::Random& random) {
+    return {random_letter(random, 26), std::chrono::milliseconds(random.below(5))};
+  }
+  static constexpr bool commutes = false;
+  static constexpr const char* rule = "7a.3";
+};
+
+struct Write {
+  std::string value;
+};
+
+struct MultiValueType {
+  using What = Write;
+  using Values = std::set<std::string>;
+  static auto make(ReplicaId id) { return make_multi_value(id); }
+  static void update(AnyMultiValue& cell, const Write& what) { cell.write(what.value); }
+  static Values shown(const AnyMultiValue& cell) { return cell.read(); }
+  static std::vector<Values> after(const Values&, const std::vector<What>& writes) {
+    Values values;
+    for (const Write& write : writes) values.insert(write.value);
+    return {values};
+  }
+  static Write random(grading::Random& random) { return {random_letter(random, 26)}; }
+  static constexpr bool commutes = false;
+  static constexpr const char* rule = "7a.4";
+};
+
+namespace {
 
 GRADED_TEST(Registers, TheLatestWriteWins, 1,
             "a LastWriterWins shows the latest of all writes that have reached it (7a.3)") {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <exception>
 #include <map>
 #include <memory>
 #include <set>
@@ -13,7 +14,6 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage7-crdt-bft/counters/story.h"
 #include "runtime/erase/shown.h"
 #include "stage7-crdt-bft/api/solution.h"
 
@@ -51,11 +51,16 @@ class Replicas {
     for (std::size_t i = 0; i < ids.size(); ++i) people_.push_back({names.at(i), ids[i]});
     for (const Person& person : people_) expect_same(person);
   }
+  /// Tells the story only if it ends with an exception, because a test plays thousands of them.
+  ~Replicas() {
+    if (std::uncaught_exceptions() == 0) return;
+    for (const std::string& line : story_) grading::tell(line);
+  }
 
   void update(std::size_t person, const What& what) {
     Person& who = people_.at(person);
     const Shown shown = erase::shown(what);
-    story_.add(
+    story_.push_back(
         fmt::format("{} shows {}, and does {}{}", who.name, text(who), shown.name, shown.json));
     updates_.push_back({what, who.seen});
     who.seen.insert(updates_.size() - 1);
@@ -66,7 +71,8 @@ class Replicas {
   /// Copies the state of a replica. Returns the number of the copy.
   std::size_t save(std::size_t person) {
     const Person& who = people_.at(person);
-    story_.add(fmt::format("{} shows {}, and sends state {}", who.name, text(who), states_.size()));
+    story_.push_back(
+        fmt::format("{} shows {}, and sends state {}", who.name, text(who), states_.size()));
     states_.push_back({who.replica->state(), who.seen});
     if (states_.back().bytes.empty()) {
       grading::fail(fmt::format(
@@ -77,7 +83,7 @@ class Replicas {
 
   void merge(std::size_t person, std::size_t state) {
     Person& who = people_.at(person);
-    story_.add(fmt::format("{} shows {}, and merges state {}", who.name, text(who), state));
+    story_.push_back(fmt::format("{} shows {}, and merges state {}", who.name, text(who), state));
     who.replica->merge(states_.at(state).bytes);
     who.seen.insert(states_[state].seen.begin(), states_[state].seen.end());
     look(who);
@@ -86,7 +92,7 @@ class Replicas {
   /// The person's replica crashes. A new one, with this id, merges a copy.
   void restore(std::size_t person, std::size_t state, ReplicaId id) {
     people_.at(person) = {people_.at(person).name, id};
-    story_.add(fmt::format("{} crashes, and has a new replica {}", people_[person].name, id));
+    story_.push_back(fmt::format("{} crashes, and has a new replica {}", people_[person].name, id));
     merge(person, state);
   }
 
@@ -167,7 +173,7 @@ class Replicas {
                     person.name, name, erase::to_json(before), erase::to_json(shown), Type::rule));
   }
 
-  Story story_;
+  std::vector<std::string> story_;
   std::vector<Person> people_;
   std::vector<Update> updates_;
   std::vector<State> states_;

@@ -49,7 +49,9 @@ class Rounds {
     const auto loyal = loyal_.extract(commander);
     if (!loyal.empty()) send(commander, loyal.mapped()->command(council_.order));
     for (round_ = 1; round_ <= council_.max_traitors + 1; ++round_) {
-      for (const GeneralId traitor : council_.traitors) lie(traitor);
+      for (const GeneralId traitor : council_.traitors) {
+        if ((traitor == commander) == (round_ == 1)) lie_about(traitor, {commander});
+      }
       end_round();
     }
     check_decisions(!loyal.empty());
@@ -57,13 +59,8 @@ class Rounds {
   }
 
  private:
-  /// Lets the traitor tell every loyal lieutenant something about every path that is possible.
-  void lie(GeneralId traitor) {
-    const Path path = {council_.generals.front()};
-    if ((traitor == path.front()) != (round_ == 1)) return;
-    lie_about(traitor, path);
-  }
-
+  /// Lets the traitor tell every loyal lieutenant something about every possible path that begins
+  /// like this one.
   void lie_about(GeneralId traitor, const Path& path) {
     if (path.size() == round_) return tell_lies(path);
     const bool is_sender_next = path.size() + 1 == round_;
@@ -81,7 +78,7 @@ class Rounds {
       const std::optional<Order> order = council_.lies(path, to);
       if (!order) continue;
       lies_.push_back({to, path, *order});
-      sent_.emplace(to, lies_.back());
+      sent_[to].push_back(lies_.back());
     }
   }
 
@@ -90,7 +87,7 @@ class Rounds {
     for (const Message& message : messages) {
       const std::string wrong = what_is_wrong(from, message);
       if (wrong.empty()) {
-        sent_.emplace(message.to, message);
+        sent_[message.to].push_back(message);
       } else if (needless_.empty()) {
         needless_ = fmt::format("general {} sends the message \"{}\", {} (7e.4)", from,
                                 text_of(message), wrong);
@@ -111,14 +108,8 @@ class Rounds {
   }
 
   void end_round() {
-    const auto sent = std::exchange(sent_, {});
-    for (const auto& [id, general] : loyal_) {
-      std::vector<Message> received;
-      const auto [first, last] = sent.equal_range(id);
-      std::transform(first, last, std::back_inserter(received),
-                     [](const auto& message) { return message.second; });
-      send(id, general->receive(received));
-    }
+    auto sent = std::exchange(sent_, {});
+    for (const auto& [id, general] : loyal_) send(id, general->receive(sent[id]));
   }
 
   void check_decisions(bool is_commander_loyal) {
@@ -152,7 +143,7 @@ class Rounds {
   const Council& council_;
   std::map<GeneralId, std::unique_ptr<AnyGeneral>> loyal_;  // without the commander
   std::size_t round_ = 0;
-  std::multimap<GeneralId, Message> sent_;  // by receiver; arrive at the end of this round
+  std::map<GeneralId, std::vector<Message>> sent_;  // by receiver; arrive when the round ends
   std::set<std::pair<Path, GeneralId>> said_;
   std::string needless_;
   std::vector<Message> lies_;
@@ -167,27 +158,6 @@ std::vector<GeneralId> generals(std::size_t count) {
 
 std::string hold(const Council& council) {
   return Rounds(council).play();
-}
-
-std::size_t Choices::choose(std::size_t options) {
-  if (next_ == made_.size()) made_.push_back({0, options});
-  return made_[next_++].chosen;
-}
-
-/// Changes the last choice that has another option. Returns false if there is none.
-bool Choices::advance() {
-  while (!made_.empty() && made_.back().chosen + 1 == made_.back().options) made_.pop_back();
-  next_ = 0;
-  if (made_.empty()) return false;
-  ++made_.back().chosen;
-  return true;
-}
-
-void try_all(const std::function<void(Choices&)>& play) {
-  Choices choices;
-  do {
-    play(choices);
-  } while (choices.advance());
 }
 
 }  // namespace octet::generals::trial

@@ -29,25 +29,4 @@ std::vector<GeneralId> generals(std::size_t count);
 /// loyal generals that rule 7e.4 does not allow, and returns what is wrong with the first of them.
 std::string hold(const Council& council);
 
-/// Makes choices, so that try_all() can make all others, too.
-class Choices {
- public:
-  /// Returns a number below `options`.
-  std::size_t choose(std::size_t options);
-
- private:
-  friend void try_all(const std::function<void(Choices&)>& play);
-  struct Choice {
-    std::size_t chosen;
-    std::size_t options;
-  };
-  bool advance();
-
-  std::vector<Choice> made_;
-  std::size_t next_ = 0;
-};
-
-/// Calls `play` again and again, until it has made every sequence of choices.
-void try_all(const std::function<void(Choices&)>& play);
-
 }  // namespace octet::generals::trial

@@ -21,26 +21,37 @@ GRADED_TEST(Generals, AllAreLoyal, 1, "lieutenants obey when nobody is a traitor
   }
 }
 
+std::size_t place_of(GeneralId id, const std::vector<GeneralId>& all) {
+  return static_cast<std::size_t>(std::ranges::find(all, id) - all.begin());
+}
+
+/// Each general is the only traitor in turn, and tells the lieutenants every combination of these
+/// words. A combination is a number with a digit for each lieutenant.
+void try_all_lies(std::size_t size, const std::vector<std::optional<Order>>& words) {
+  const std::vector<GeneralId> all = generals(size);
+  std::vector<std::size_t> powers = {1};
+  while (powers.size() < size) powers.push_back(powers.back() * words.size());
+  for (const GeneralId traitor : all) {
+    for (std::size_t combination = 0; combination < powers.back(); ++combination) {
+      const Lies lies = [&](const auto&, GeneralId to) {
+        return words[combination / powers[size - 1 - place_of(to, all)] % words.size()];
+      };
+      for (const Order order : orders) hold({all, 1, {traitor}, order, lies});
+    }
+  }
+}
+
 GRADED_TEST(Generals, OneTraitor, 2,
             "whatever one traitor says to whom, the loyal lieutenants agree, and obey a loyal "
             "commander (7e.1, 7e.2)") {
-  for (const std::size_t size : {4U, 5U}) {
-    for (const GeneralId traitor : generals(size)) {
-      for (const Order order : orders) {
-        try_all([&](Choices& choices) {
-          const Lies lies = [&](const auto&, GeneralId) { return orders[choices.choose(2)]; };
-          hold({generals(size), 1, {traitor}, order, lies});
-        });
-      }
-    }
-  }
+  for (const std::size_t size : {4U, 5U}) try_all_lies(size, {Order::attack, Order::retreat});
 }
 
 /// The commander says nothing to one lieutenant. Its accomplice tells only some of the others what
 /// that one has heard.
 Lies pass_over_one(const std::vector<GeneralId>& all, std::size_t passed_over, std::size_t told) {
   return [=](const std::vector<GeneralId>& path, GeneralId to) -> std::optional<Order> {
-    const auto place = static_cast<std::size_t>(std::ranges::find(all, to) - all.begin());
+    const std::size_t place = place_of(to, all);
     if (path.size() == 2) return Order::attack;
     if (place == passed_over || (path.size() == 3 && place > told)) return std::nullopt;
     return place < passed_over || path.size() == 3 ? Order::attack : Order::retreat;
@@ -49,18 +60,7 @@ Lies pass_over_one(const std::vector<GeneralId>& all, std::size_t passed_over, s
 
 GRADED_TEST(Generals, Silence, 1,
             "the loyal lieutenants agree even if traitors send no message to some of them (7e.3)") {
-  for (const GeneralId traitor : generals(4)) {
-    for (const Order order : orders) {
-      try_all([&](Choices& choices) {
-        const Lies lies = [&](const auto&, GeneralId) -> std::optional<Order> {
-          const std::size_t choice = choices.choose(3);
-          if (choice == 2) return std::nullopt;
-          return orders[choice];
-        };
-        hold({generals(4), 1, {traitor}, order, lies});
-      });
-    }
-  }
+  try_all_lies(4, {Order::attack, Order::retreat, std::nullopt});
   const std::vector<GeneralId> all = generals(7);
   for (const std::size_t passed_over : {3U, 4U, 5U}) {
     for (const std::size_t told : {2U, 3U, 4U, 5U}) {
@@ -73,8 +73,7 @@ GRADED_TEST(Generals, Silence, 1,
 /// In each round, the traitors say "attack" to the first few generals, and "retreat" to the others.
 Lies divide(const std::vector<GeneralId>& all, const std::vector<std::size_t>& attackers) {
   return [=](const std::vector<GeneralId>& path, GeneralId to) {
-    const auto place = static_cast<std::size_t>(std::ranges::find(all, to) - all.begin());
-    return place <= attackers.at(path.size() - 1) ? Order::attack : Order::retreat;
+    return place_of(to, all) <= attackers.at(path.size() - 1) ? Order::attack : Order::retreat;
   };
 }
 
@@ -85,12 +84,9 @@ GRADED_TEST(Generals, TwoTraitors, 2,
   const std::vector<std::set<GeneralId>> pairs = {
       {all[0], all[1]}, {all[0], all[6]}, {all[1], all[2]}, {all[3], all[6]}};
   for (const std::set<GeneralId>& traitors : pairs) {
-    for (const Order order : orders) {
-      try_all([&](Choices& choices) {
-        std::vector<std::size_t> attackers;
-        for (int round = 0; round < 3; ++round) attackers.push_back(2 + choices.choose(4));
-        hold({all, 2, traitors, order, divide(all, attackers)});
-      });
+    for (std::size_t plan = 0; plan < 4 * 4 * 4; ++plan) {  // 2 to 5 attackers in each round
+      const Lies lies = divide(all, {2 + plan / 16, 2 + plan / 4 % 4, 2 + plan % 4});
+      for (const Order order : orders) hold({all, 2, traitors, order, lies});
     }
   }
 }

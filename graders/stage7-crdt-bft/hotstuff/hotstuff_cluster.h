@@ -4,23 +4,24 @@
 
 namespace octet::hotstuff::trial {
 
-using chain::even;
-using chain::latency;
-using chain::limited;
+using namespace chain;
 
 /// Replicas whose views say who leads.
 class Cluster : public chain::Cluster {
  public:
   Cluster(sim::World& world, std::size_t size, Duration view_timeout = Config().view_timeout)
-      : chain::Cluster(world, {"7g", make_replica}, size, view_timeout), world_(world) {}
+      : chain::Cluster(world, {"7g", make_replica}, size, view_timeout) {}
 
   /// The leader, as the correct replica in the latest view sees it.
-  NodeId leader() const;
-  /// The replica that leads after this one, when leaders take turns.
-  NodeId leader_after(NodeId leader);
-
- private:
-  sim::World& world_;
+  NodeId leader() const {
+    View latest;
+    for (const NodeId id : replicas()) {
+      if (!is_correct(id)) continue;
+      const View view = world_.view<View>(id);
+      if (view.view >= latest.view) latest = view;
+    }
+    return latest.leader;
+  }
 };
 
 }  // namespace octet::hotstuff::trial

@@ -2,16 +2,11 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/cut.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage7-crdt-bft/hotstuff/hotstuff_cluster.h"
 
-/// Up to f replicas lie, and replicas restart.
+/// Up to f replicas lie, replicas restart, and blocks compete with committed ones.
 namespace octet::hotstuff::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(HotStuff, TwoFacedLeaders, 1,
             "leaders that propose different blocks to different replicas do not divide them "
@@ -34,7 +29,7 @@ void restart_between_proposals(World& world, Cluster& cluster) {
   const std::vector<NodeId> others = cluster.without({leader});
   const NodeId both = others[2];
   grading::cut(world, {leader, others[0]}, {twin, others[1]});
-  world.delay([=](const sim::Envelope& message) { return message.from == twin; }, 2 * disk);
+  world.delay(sent_by(twin), 2 * disk);
   world.crash(leader).restart(leader);  // so its first proposal has receivers, as that of the twin
   for (const NodeId id : world.ids()) cluster.submit(id);
   for (int i = 0; i < 100; ++i) {
@@ -83,7 +78,7 @@ GRADED_TEST(HotStuff, ForgedCertificates, 1,
     confused.keys = cluster.config(cluster[1]).keys.posing_as({cluster[0]});
     cluster.add_twin(cluster[0], confused);
     world.crash(cluster[0]);
-    world.delay([=](const sim::Envelope& message) { return message.from == last; }, latency);
+    world.delay(sent_by(last), latency);
     cluster.expect_progress();
   });
   // One replica wants another leader before the leader can do anything.
@@ -95,6 +90,88 @@ GRADED_TEST(HotStuff, ForgedCertificates, 1,
     world.crash(cluster[3]);
     cluster.expect_progress();
   });
+}
+
+/// The replica that leads after this one, when leaders take turns.
+NodeId leader_after(World& world, const Cluster& cluster, NodeId leader) {
+  const auto leads = [&] { return cluster.leader() == leader; };
+  world.run_until(leads, cluster.patience());
+  world.run_until([&] { return !leads(); }, 5s);
+  const NodeId next = cluster.leader();
+  world.run_until(leads, 5s);
+  return next == leader ? cluster.without({leader}).front() : next;
+}
+
+/// The old leader is so slow that the others want the next one, but only that one hears it. Its
+/// first proposal is late, and meanwhile the old leader goes on. One replica misses all this.
+void propose_late(World& world, Cluster& cluster, Duration late) {
+  const NodeId old = cluster.leader();
+  const NodeId next = leader_after(world, cluster, old);
+  const std::vector<NodeId> others = cluster.without({old, next});
+  const auto cut_some = [&] { world.isolate(others.back()).cut_one_way(old, next); };
+  world.delay(sent_by(old), 150ms).delay(sent_by(next), late).run_for(50ms);
+  cut_some();
+  for (const NodeId id : others) {
+    for (const NodeId other : cluster.without({next, id})) world.cut_one_way(id, other);
+  }
+  cluster.submit_to_all();
+  world.run_for(100ms).heal();
+  cut_some();
+  world.run_for(late + 500ms).heal();
+}
+
+/// A twin of the liar misses what the others do `missed` before their leader is isolated. The liar
+/// also plays two of them, so the twin believes that they want it as the next leader. It proposes a
+/// block in the place of those that it has missed.
+void lead_from_the_past(World& world, Cluster& cluster, NodeId liar, Duration when,
+                        Duration missed) {
+  const NodeId old = cluster.leader();
+  const std::vector<NodeId> others = cluster.without({old, liar});
+  const NodeId twin = cluster.add_twin(liar);
+  std::vector<NodeId> actors = {twin};
+  for (const NodeId id : others) actors.push_back(cluster.add_actor(liar, id));
+  world.partition({cluster.replicas()});
+  for (const NodeId id : cluster.replicas()) world.heal_one_way(id, twin);
+  world.crash(old).restart(old);  // so its first proposal has receivers
+  cluster.submit(twin);           // so the blocks differ
+  const auto work_for = [&](Duration time) {
+    for (Duration passed{}; passed < time; passed += latency / 2) {
+      cluster.submit(old);
+      world.run_for(latency / 2);
+    }
+  };
+  work_for(when);
+  world.heal().partition({actors, cluster.replicas()});
+  for (const NodeId id : others) world.heal_one_way(twin, id);
+  work_for(missed);
+  world.crash(liar).isolate(old);
+  world.run_until([&] { return world.view<View>(twin).leader == liar; }, 1s);
+  for (const NodeId id : others) world.heal_one_way(id, twin);
+  for (std::size_t i = 1; i < actors.size(); ++i) world.crash(actors[i]);
+  world.run_for(1s).crash(twin).heal();
+}
+
+GRADED_TEST(HotStuff, LateProposals, 1,
+            "a replica votes for no block that contradicts a committed one (7g.3)") {
+  for (Duration late = 160ms; late <= 400ms; late += 20ms) {
+    simulate({.options = even}, [=](World& world) {
+      Cluster cluster(world, 7);
+      cluster.expect_progress();
+      propose_late(world, cluster, late);
+      cluster.expect_progress();
+    });
+  }
+  for (const Duration missed : {2 * latency, 6 * latency}) {
+    for (Duration when = 5 * latency; when < 7 * latency; when += latency / 2) {
+      for (std::size_t liar = 1; liar < 4; ++liar) {
+        simulate({.options = even}, [=](World& world) {
+          Cluster cluster(world, 4);
+          lead_from_the_past(world, cluster, cluster[liar], when, missed);
+          cluster.expect_progress();
+        });
+      }
+    }
+  }
 }
 
 GRADED_TEST(HotStuff, RandomFaults, 1,
@@ -115,7 +192,7 @@ GRADED_TEST(HotStuff, RandomFaults, 1,
   simulate({.options = rough, .storm = storm, .runs = 6}, [&](World& world) {
     Cluster cluster(world, 4);
     const NodeId twin = cluster.add_twin(cluster[3]);
-    world.corrupt([=](const sim::Envelope& message) { return message.from == twin; });
+    world.corrupt(sent_by(twin));
     while (world.now() < storm.end && world.failure().empty()) {
       for (const NodeId id : world.ids()) cluster.submit(id);
       world.run_for(200ms);

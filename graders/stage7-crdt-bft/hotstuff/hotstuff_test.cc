@@ -1,6 +1,6 @@
 // Part 7g: replicas agree on a chain of blocks, although some of them lie. In this file nobody
-// lies. hotstuff_locks_test.cc has blocks that compete with committed ones, and
-// hotstuff_liars_test.cc has liars. ../chain_cluster.h has the replicas and checks their chains.
+// lies. hotstuff_liars_test.cc has liars, and blocks that compete with committed ones.
+// ../chain_cluster.h has the replicas and checks their chains.
 
 #include <fmt/format.h>
 
@@ -8,17 +8,12 @@
 #include <string>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage7-crdt-bft/hotstuff/hotstuff_cluster.h"
 #include "runtime/erase/json.h"
 
 /// Nobody lies.
 namespace octet::hotstuff::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// A time-out that a test notices.
 constexpr Duration patient = 5s;

@@ -1,15 +1,100 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <bit>
+#include <map>
+#include <set>
+
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage7-crdt-bft/kademlia/peers.h"
-#include "graders/stage7-crdt-bft/kademlia/tables.h"
 
 /// Whom a node knows.
 namespace octet::kademlia::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
+/// Messages arrive in the order in which they were sent, so the test knows who was heard last.
+const sim::WorldOptions equal_latencies = {.network = {.min_latency = 5ms, .max_latency = 5ms},
+                                           .max_events = 1'000'000};
+
+/// Compares the buckets of all nodes with the messages that they got (7h.3). Needs a network with
+/// equal latencies, in which nothing fails.
+class Tables {
+ public:
+  Tables(sim::World& world, std::size_t k) : world_(world), k_(k) {
+    world.drop([this](const sim::Envelope& message) {
+      std::vector<NodeId>& heard = heard_[message.to];
+      std::erase(heard, message.from);
+      heard.push_back(message.from);
+      last_message_ = world_.now();
+      return false;  // it only watches
+    });
+  }
+
+  /// Waits until no message is in flight, and checks the buckets of all nodes.
+  void expect_right() {
+    const auto is_quiet = [this] { return world_.now() > last_message_ + 10ms; };
+    while (!is_quiet() && world_.failure().empty()) world_.run_for(10ms);
+    for (const NodeId at : world_.ids()) expect_right(at);
+  }
+
+ private:
+  void expect_right(NodeId at) {
+    const std::vector<NodeId>& heard = heard_[at];
+    std::set<NodeId> contacts;
+    for (const std::vector<NodeId>& bucket : world_.view<View>(at).buckets) {
+      if (bucket.size() > k_) {
+        fail(fmt::format("a bucket of node {} must have at most {} contacts; it has {} (7h.3)",
+                         id_text(at), k_, list(bucket)));
+      }
+      for (const NodeId contact : bucket) {
+        const bool is_new = contacts.insert(contact).second;
+        if (is_new && std::ranges::count(heard, contact) != 0) continue;
+        const char* const problem = !is_new         ? "twice"
+                                    : contact == at ? "although it is this node itself"
+                                                    : "although it has never heard from it";
+        fail(fmt::format("node {} has the contact {} {} (7h.3)", id_text(at), id_text(contact),
+                         problem));
+      }
+      std::vector<NodeId> in_order = heard;
+      std::erase_if(in_order, [&](NodeId id) { return std::ranges::count(bucket, id) == 0; });
+      if (bucket != in_order) {
+        fail(fmt::format(
+            "node {} has heard from {}, in this order; its bucket has the order {} (7h.3)",
+            id_text(at), list(in_order), list(bucket)));
+      }
+    }
+    for (const NodeId old : contacts_[at]) {
+      if (contacts.contains(old)) continue;
+      fail(fmt::format("node {} must keep its contact {}, which is up and answers (7h.3)",
+                       id_text(at), id_text(old)));
+    }
+    expect_room(at, contacts);
+    contacts_[at] = std::move(contacts);
+  }
+
+  /// At each distance from 2^i to 2^(i+1) - 1 there is room for k contacts.
+  void expect_room(NodeId at, const std::set<NodeId>& contacts) const {
+    std::map<int, std::vector<NodeId>> known;
+    std::map<int, std::vector<NodeId>> missing;
+    for (const NodeId id : heard_.at(at)) {
+      const int bucket = std::bit_width(id.value ^ at.value) - 1;
+      (contacts.contains(id) ? known : missing)[bucket].push_back(id);
+    }
+    for (const auto& [bucket, ids] : missing) {
+      if (known[bucket].size() >= k_) continue;
+      fail(fmt::format(
+          "node {0} has heard from node {1}, and has room for it: at distances from 2^{2} to 2^{3} "
+          "- 1 it has only the contacts {4} (7h.3)",
+          id_text(at), id_text(ids.front()), bucket, bucket + 1, list(known[bucket])));
+    }
+  }
+
+  sim::World& world_;
+  std::size_t k_;
+  Duration last_message_{};
+  std::map<NodeId, std::vector<NodeId>> heard_;  // by receiver: the senders, the latest one last
+  std::map<NodeId, std::set<NodeId>> contacts_;  // at the last check
+};
 
 GRADED_TEST(Kademlia, Buckets, 1,
             "a node has room for k contacts at each distance, ordered by their last message "

@@ -1,16 +1,11 @@
 #include <algorithm>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage7-crdt-bft/kademlia/peers.h"
 
 /// Values, and the nodes that keep them.
 namespace octet::kademlia::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// A node stores a value, and `survivor` is one of the 3 closest. All others near the key crash.
 /// Both are places in the order of distance, and may be the same.

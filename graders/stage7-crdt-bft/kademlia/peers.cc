@@ -6,16 +6,11 @@
 #include <array>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
-#include "runtime/erase/json.h"
 #include "runtime/random.h"
 #include "runtime/untrusted_text.h"
 
 namespace octet::kademlia::trial {
 namespace {
-
-using erase::id_text;
-using grading::fail;
 
 const char* name_of(const Input& call) {
   constexpr std::array names = {"Find", "Store", "Get"};
@@ -131,13 +126,6 @@ void Peers::store(NodeId at, Key key, const std::string& value) {
   run({{at, Store{0, key, value}}});
 }
 
-std::vector<NodeId> Peers::right_answer(NodeId at, Key key) const {
-  std::vector<NodeId> nodes = by_distance(key);
-  std::erase(nodes, at);
-  nodes.resize(std::min(nodes.size(), config_.k));
-  return nodes;
-}
-
 void Peers::expect_closest(const std::vector<Key>& keys) {
   std::vector<Call> calls;
   for (const NodeId at : up()) {
@@ -146,7 +134,9 @@ void Peers::expect_closest(const std::vector<Key>& keys) {
   const std::vector<Output> ends = run(calls);
   for (std::size_t i = 0; i < calls.size(); ++i) {
     const Key key = std::get<Find>(calls[i].what).key;
-    const std::vector<NodeId> right = right_answer(calls[i].at, key);
+    std::vector<NodeId> right = by_distance(key);
+    std::erase(right, calls[i].at);
+    right.resize(std::min(right.size(), config_.k));
     const std::vector<NodeId>& found = std::get<Found>(ends[i]).nodes;
     if (found == right) continue;
     fail(fmt::format("the closest nodes to key {} are {}, in this order; node {} finds {} (7h.4)",

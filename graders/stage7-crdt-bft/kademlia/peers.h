@@ -6,10 +6,18 @@
 #include <vector>
 
 #include "graders/dsl/calls.h"
-#include "runtime/sim/world.h"
+#include "graders/dsl/graded_test.h"
+#include "graders/dsl/world/simulate.h"
+#include "runtime/erase/json.h"
 #include "stage7-crdt-bft/api/solution.h"
 
 namespace octet::kademlia::trial {
+
+using namespace std::chrono_literals;
+using erase::id_text;
+using grading::fail;
+using grading::simulate;
+using sim::World;
 
 /// The nodes of one network, and the calls of their applications.
 class Peers {
@@ -49,7 +57,6 @@ class Peers {
 
  private:
   void hear(NodeId from, const Output& output);
-  std::vector<NodeId> right_answer(NodeId at, Key key) const;
 
   sim::World& world_;
   Config config_;

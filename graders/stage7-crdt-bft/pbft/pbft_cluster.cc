@@ -13,26 +13,27 @@ namespace octet::pbft::trial {
 
 using grading::fail;
 
-bool any_message(const sim::Envelope&) {
-  return true;
+namespace {
+
+std::vector<NodeId> client_ids(std::size_t count) {
+  std::vector<NodeId> ids;
+  for (std::uint32_t i = 0; i < count; ++i) ids.emplace_back(70 + 3 * i);
+  return ids;
 }
 
-Cluster::Cluster(sim::World& world, const Setup& setup) : world_(world) {
-  const std::vector<std::uint32_t> pool = {30, 17, 9, 22, 35, 4, 41};
-  for (std::size_t i = 0; i < setup.replicas; ++i) replicas_.emplace_back(pool.at(i));
-  for (std::uint32_t i = 0; i < setup.clients; ++i) clients_.emplace_back(70 + 3 * i);
-  std::vector<NodeId> all = replicas_;
-  all.insert(all.end(), clients_.begin(), clients_.end());
-  keys_ = make_keys(all, Signing::simulated, world.seed());
+}  // namespace
 
-  for (std::size_t i = 0; i < replicas_.size(); ++i) {
-    const NodeId id = replicas_[i];
-    const bool is_misled = setup.misled == i;
-    if (is_misled) liars_.insert(id);
-    const Config own = is_misled ? setup.mislead(*this, id) : config(id);
+Cluster::Cluster(World& world, const Setup& setup)
+    : Replicas(world, make_replica, {}, setup.replicas, client_ids(setup.clients)),
+      clients_(client_ids(setup.clients)) {
+  last_address_ = 1000;  // above those of the clients
+  if (setup.misled) liars_.insert(replicas().at(*setup.misled));
+  for (const NodeId id : replicas()) {
+    const Config own = liars_.contains(id) ? setup.mislead(*this, id) : config(id);
     world.add(id, [own] { return make_replica(own); });
-    world.listen<ReplicaOutput>(
-        id, [=, this](const ReplicaOutput& output) { hear(id, std::get<Executed>(output)); });
+    world.listen<ReplicaOutput>(id, [=, this](const ReplicaOutput& output) {
+      if (!liars_.contains(id)) note(history_.execute(id, std::get<Executed>(output)));
+    });
   }
   for (const NodeId id : clients_) {
     world.add(id, [own = config(id)] { return make_client(own); });
@@ -41,50 +42,24 @@ Cluster::Cluster(sim::World& world, const Setup& setup) : world_(world) {
   }
 }
 
-Config Cluster::config(NodeId id) const {
-  return {.replicas = replicas_, .keys = keys_.at(id)};
-}
-
 NodeId Cluster::primary() const {
   const auto correct =
-      std::ranges::find_if(replicas_, [this](NodeId id) { return is_correct(id); });
+      std::ranges::find_if(replicas(), [this](NodeId id) { return is_correct(id); });
   const NodeId primary = world_.view<ReplicaView>(*correct).primary;
-  if (std::ranges::count(replicas_, primary) == 0) {
+  if (std::ranges::count(replicas(), primary) == 0) {
     fail(fmt::format("replica {} shows node {} as the primary, which is no replica", correct->value,
                      primary.value));
   }
   return primary;
 }
 
-NodeId Cluster::add_twin(NodeId liar) {
-  liars_.insert(liar);
-  const NodeId twin(++last_address_);
-  world_.add_twin(twin, liar, [own = config(liar)] { return make_replica(own); });
-  return twin;
-}
-
 NodeId Cluster::add_impostor(NodeId liar, NodeId claimed, std::unique_ptr<AnyNode> node) {
-  liars_.insert(liar);
-  const NodeId address(++last_address_);
   const std::shared_ptr<AnyNode> first = std::move(node);
-  world_.add_twin(address, liar,
-                  [=] { return std::make_unique<Impostor>(first->clone(), claimed); });
-  return address;
-}
-
-NodeId Cluster::add_actor(NodeId liar, NodeId role) {
-  liars_.insert(liar);
-  const NodeId actor(++last_address_);
-  Config own = config(role);
-  own.keys = keys_.at(liar).posing_as(replicas_);
-  world_.add_twin(actor, role, [own] { return make_replica(own); });
-  return actor;
+  return add_liar(liar, liar, [=] { return std::make_unique<Impostor>(first->clone(), claimed); });
 }
 
 void Cluster::contradict(NodeId client) {
-  liars_.insert(client);
-  const NodeId twin(++last_address_);
-  world_.add_twin(twin, client, [own = config(client)] { return make_client(own); });
+  const NodeId twin = add_liar(client, client, [own = config(client)] { return make_client(own); });
   for (const NodeId id : {client, twin}) {
     const Invoke invoke{1, {"", "all", id.value}};
     history_.invoke(client, invoke);
@@ -108,7 +83,7 @@ void Cluster::pay(NodeId client, const Payment& payment) {
 
 void Cluster::pay_all() {
   for (const NodeId client : clients_) {
-    if (world_.is_up(client) && !liars_.contains(client)) pay(client);
+    if (is_correct(client)) pay(client);
   }
 }
 
@@ -126,8 +101,10 @@ void Cluster::give_up(NodeId client) {
   open_.erase(client);
 }
 
-void Cluster::hear(NodeId replica, const Executed& executed) {
-  if (!liars_.contains(replica)) note(history_.execute(replica, executed));
+void Cluster::drop_replies() {
+  for (const NodeId id : replicas()) {
+    for (const NodeId client : clients_) world_.cut_one_way(id, client);
+  }
 }
 
 void Cluster::hear_client(NodeId client, const Result& result) {
@@ -178,7 +155,7 @@ void Cluster::expect_agreement() {
 }
 
 std::string Cluster::what_differs() const {
-  for (const NodeId id : replicas_) {
+  for (const NodeId id : replicas()) {
     if (!is_correct(id)) continue;
     const ReplicaView view = world_.view<ReplicaView>(id);
     if (view.executed < executed()) {

@@ -10,21 +10,20 @@
 #include <string>
 #include <vector>
 
+#include "graders/stage7-crdt-bft/byzantine.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_history.h"
-#include "runtime/sim/world.h"
 #include "stage7-crdt-bft/api/solution.h"
 
 namespace octet::pbft::trial {
+
+using namespace byzantine;
 
 /// Ten times the events of a normal run, so that a run with endless messages ends soon.
 inline const sim::WorldOptions limited = {.max_events = 500'000};
 
 /// The replicas and their clients in a world. The world fails when a correct replica or client does
-/// something wrong (History).
-///
-/// Liars are made of correct nodes: twins that see different parts of the network, nodes with
-/// another configuration, and impostors. All of them speak the student's own protocol.
-class Cluster {
+/// something wrong (History). Liars are twins, nodes with another configuration, and impostors.
+class Cluster : public Replicas<Config> {
  public:
   struct Setup {
     std::size_t replicas = 4;
@@ -35,18 +34,12 @@ class Cluster {
   };
 
   Cluster(sim::World& world, const Setup& setup);
-  Cluster(const Cluster&) = delete;
-  Cluster& operator=(const Cluster&) = delete;
 
-  const std::vector<NodeId>& replicas() const { return replicas_; }
   const std::vector<NodeId>& clients() const { return clients_; }
-  std::size_t max_faulty() const { return (replicas_.size() - 1) / 3; }
   /// The primary, as the first correct replica sees it.
   NodeId primary() const;
   std::uint64_t executed() const { return history_.size(); }
   std::size_t finished() const { return finished_; }
-
-  Config config(NodeId id) const;
 
   /// How long a request may take when at most f replicas are faulty, and all others reach each
   /// other and the client (7f.7).
@@ -54,13 +47,8 @@ class Cluster {
 
   // Liars.
 
-  /// Adds a twin of this replica, which is a liar from now on. Returns the twin's address.
-  NodeId add_twin(NodeId liar);
   /// Adds a node of this liar that pretends to be somebody else. Returns its address.
   NodeId add_impostor(NodeId liar, NodeId claimed, std::unique_ptr<AnyNode> node);
-  /// The liar plays this replica for itself, and signs with its own key. Returns the address. Only
-  /// the liar's own messages may reach other replicas from there.
-  NodeId add_actor(NodeId liar, NodeId role);
   /// The client asks for two payments with one number. Its results do not count.
   void contradict(NodeId client);
 
@@ -76,6 +64,8 @@ class Cluster {
   void stop_paying() { pays_until_.clear(); }
   /// The client crashes, so nobody expects its result.
   void give_up(NodeId client);
+  /// The clients hear no replica, until the world heals.
+  void drop_replies();
 
   /// Runs until the client has its result.
   void expect_result(NodeId client);
@@ -86,28 +76,16 @@ class Cluster {
   void expect_agreement();
 
  private:
-  bool is_correct(NodeId replica) const {
-    return world_.is_up(replica) && !liars_.contains(replica);
-  }
-  void hear(NodeId replica, const Executed& executed);
   void hear_client(NodeId client, const Result& result);
   void note(const std::string& problem);
   std::string what_differs() const;
 
-  sim::World& world_;
-  std::vector<NodeId> replicas_;
   std::vector<NodeId> clients_;
-  std::map<NodeId, Keys> keys_;
-  std::set<NodeId> liars_;
-  std::uint32_t last_address_ = 1000;
   std::map<NodeId, std::uint64_t> numbers_;  // of each client's latest request
   std::set<NodeId> open_;                    // clients without a result
   std::map<NodeId, Duration> pays_until_;
   std::size_t finished_ = 0;
   History history_;
 };
-
-/// Every message. For World::duplicate() and others.
-bool any_message(const sim::Envelope& message);
 
 }  // namespace octet::pbft::trial

@@ -3,7 +3,6 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_liars.h"
 
@@ -11,14 +10,9 @@
 namespace octet::pbft::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
-
 /// One replica and one client see only the liar, who plays all other replicas for them.
 void deceive(World& world, Cluster& cluster, NodeId liar, NodeId deceived) {
-  std::vector<NodeId> others = cluster.replicas();
-  std::erase_if(others, [=](NodeId id) { return id == liar || id == deceived; });
+  const std::vector<NodeId> others = cluster.without({liar, deceived});
   const Config config = posing_as(others, cluster, liar);
   std::vector<NodeId> actors = {liar};
   for (const NodeId id : others) {
@@ -49,8 +43,7 @@ void let_execute_first(World& world, Cluster& cluster, NodeId first) {
 void invent_view(World& world, Cluster& cluster, NodeId liar) {
   const NodeId primary = cluster.primary();
   const NodeId client = cluster.clients()[1];
-  std::vector<NodeId> others = cluster.replicas();
-  std::erase_if(others, [=](NodeId id) { return id == liar || id == primary; });
+  const std::vector<NodeId> others = cluster.without({liar, primary});
   let_execute_first(world, cluster, others[0]);
 
   const std::vector<NodeId> actors = {cluster.add_actor(liar, liar),
@@ -120,13 +113,13 @@ GRADED_TEST(Pbft, ForgedVotes, 1,
   for (std::size_t liar = 0; liar < 4; ++liar) {  // any replica may be the next primary
     simulate({.options = even}, [=](World& world) {
       Cluster cluster(world, {});
-      invent_view(world, cluster, cluster.replicas()[liar]);
+      invent_view(world, cluster, cluster[liar]);
       cluster.expect_agreement();
     });
   }
   simulate({.options = even}, [](World& world) {
     Cluster cluster(world, {});
-    run_through_views(world, cluster, cluster.replicas()[2]);
+    run_through_views(world, cluster, cluster[2]);
     cluster.expect_agreement();
   });
   for (std::size_t misled = 0; misled < 4; ++misled) {

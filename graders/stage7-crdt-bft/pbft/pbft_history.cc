@@ -34,7 +34,9 @@ std::string History::execute(NodeId replica, const Executed& executed) {
                        text_of(executed), executed.place, last);
   }
   last = executed.place;
-  if (executed.place > entries_.size()) return append(replica, executed);
+  if (executed.place > entries_.size()) {
+    if (std::string wrong = append(replica, executed); !wrong.empty()) return wrong;
+  }
   const auto& [expected, by] = entries_[executed.place - 1];
   if (executed == expected) return "";
   const bool is_other_request =
@@ -78,19 +80,12 @@ std::string History::append(NodeId replica, const Executed& executed) {
   expected.balance = bank.pay(executed.payment);
   banks_.push_back(std::move(bank));
   entries_.push_back({expected, replica});
-  if (executed == expected) return compare_results(request);
-  return fmt::format("replica {} executes {} with the result {}, but it should be {} (7f.1)",
-                     replica.value, text_of(executed), text_of(executed.balance),
-                     text_of(expected.balance));
+  return executed == expected ? compare_results(request) : "";
 }
 
 std::string History::finish(NodeId client, const Result& result) {
-  const RequestId request(client, result.number);
-  if (!results_.emplace(request, result.balance).second) {
-    return fmt::format("client {} reports the result of its request {} twice", client.value,
-                       result.number);
-  }
-  return compare_results(request);
+  results_[{client, result.number}] = result.balance;
+  return compare_results({client, result.number});
 }
 
 std::string History::find_invented_result() const {

@@ -1,19 +1,48 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <vector>
 
+#include "graders/dsl/world/cut.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 
 namespace octet::pbft::trial {
 
+inline std::vector<NodeId> first_of(const std::vector<NodeId>& all, std::size_t count) {
+  return {all.begin(), all.begin() + static_cast<std::ptrdiff_t>(count)};
+}
+
+inline std::vector<NodeId> without_first(const std::vector<NodeId>& all, std::size_t count) {
+  return {all.begin() + static_cast<std::ptrdiff_t>(count), all.end()};
+}
+
+inline std::vector<NodeId> joined(std::vector<NodeId> some, const std::vector<NodeId>& others) {
+  some.insert(some.end(), others.begin(), others.end());
+  return some;
+}
+
 /// f replicas that lie. Each has a twin. One of them is the primary.
 struct Liars {
-  explicit Liars(Cluster& cluster);
+  explicit Liars(Cluster& cluster) : first({cluster.primary()}) {
+    for (const NodeId id : cluster.without(first)) {
+      (first.size() < cluster.max_faulty() ? first : correct).push_back(id);
+    }
+    for (const NodeId id : first) second.push_back(cluster.add_twin(id));
+  }
 
   /// The liars show these nodes one face, and their twins show the others another one.
-  void face(sim::World& world, const std::vector<NodeId>& these) const;
-  void crash(sim::World& world) const;
+  void face(World& world, const std::vector<NodeId>& these) const {
+    for (const NodeId id : world.ids()) {
+      if (std::ranges::count(joined(first, second), id) > 0) continue;
+      grading::cut(world, {id}, std::ranges::count(these, id) > 0 ? second : first);
+    }
+    grading::cut(world, first, second);
+  }
+
+  void crash(World& world) const {
+    for (const NodeId id : joined(first, second)) world.crash(id);
+  }
 
   std::vector<NodeId> first;
   std::vector<NodeId> second;  // their twins
@@ -21,10 +50,10 @@ struct Liars {
 };
 
 /// The configuration of a liar that takes its own signatures for those of these nodes.
-Config posing_as(const std::vector<NodeId>& others, const Cluster& cluster, NodeId liar);
-
-std::vector<NodeId> first_of(const std::vector<NodeId>& all, std::size_t count);
-std::vector<NodeId> without_first(const std::vector<NodeId>& all, std::size_t count);
-std::vector<NodeId> joined(std::vector<NodeId> some, const std::vector<NodeId>& others);
+inline Config posing_as(const std::vector<NodeId>& others, const Cluster& cluster, NodeId liar) {
+  Config config = cluster.config(liar);
+  config.keys = config.keys.posing_as(others);
+  return config;
+}
 
 }  // namespace octet::pbft::trial

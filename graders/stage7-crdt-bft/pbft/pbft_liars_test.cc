@@ -2,17 +2,13 @@
 #include <string>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/dsl/random.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_liars.h"
 
 /// Up to f replicas lie.
 namespace octet::pbft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(Pbft, ATwoFacedPrimary, 1,
             "a primary that proposes different requests to different replicas does not divide them "
@@ -70,7 +66,7 @@ GRADED_TEST(Pbft, ForgedRequests, 1,
   for (std::size_t misled = 0; misled < 4; ++misled) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.misled = misled, .mislead = posing_as_last_client});
-      const NodeId liar = cluster.replicas()[misled];
+      const NodeId liar = cluster[misled];
       const NodeId impostor = cluster.add_impostor(
           liar, cluster.clients().back(), make_client(posing_as_last_client(cluster, liar)));
       const auto is_to_itself = [=](const sim::Envelope& message) {
@@ -80,7 +76,7 @@ GRADED_TEST(Pbft, ForgedRequests, 1,
       world.input(impostor, ClientInput(Invoke{100, {"", "the liar", 1000}}));
       world.run_for(2s);
       cluster.expect_agreement();
-      world.corrupt([=](const sim::Envelope& message) { return message.from == liar; });
+      world.corrupt(sent_by(liar));
       for (int i = 0; i < 5; ++i) cluster.expect_progress();
       cluster.expect_agreement();
     });
@@ -97,15 +93,12 @@ Config alone(const Cluster& cluster, NodeId id) {
 /// The clients hear nothing, so they ask all replicas. When they hear again, a correct replica
 /// replies first, the liar second, and the others later.
 void let_liar_reply_second(World& world, Cluster& cluster, NodeId liar) {
-  const NodeId first = cluster.replicas()[cluster.replicas()[0] == liar ? 1 : 0];
-  for (const NodeId id : cluster.replicas()) {
-    for (const NodeId client : cluster.clients()) world.cut_one_way(id, client);
-  }
+  const NodeId first = cluster.without({liar}).front();
+  cluster.drop_replies();
   cluster.pay_all();
   world.run_for(1700ms).heal();
-  for (const NodeId id : cluster.replicas()) {
-    const auto is_from = [=](const sim::Envelope& message) { return message.from == id; };
-    if (id != first) world.delay(is_from, id == liar ? 20ms : 60ms);
+  for (const NodeId id : cluster.without({first})) {
+    world.delay(sent_by(id), id == liar ? 20ms : 60ms);
   }
   cluster.expect_results();
   world.heal();
@@ -116,7 +109,7 @@ GRADED_TEST(Pbft, AFalseReply, 1,
   for (std::size_t misled = 0; misled < 4; ++misled) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.misled = misled, .mislead = alone});
-      const NodeId liar = cluster.replicas()[misled];
+      const NodeId liar = cluster[misled];
       const NodeId early = cluster.clients().back();
       world.partition({{liar, early}});
       cluster.pay(early);
@@ -137,11 +130,9 @@ GRADED_TEST(Pbft, AFalseReply, 1,
 void mislead_late_replica(World& world, Cluster& cluster, NodeId late, NodeId liar) {
   world.isolate(late);
   for (int i = 0; i < 15; ++i) cluster.expect_progress();
-  world.heal().corrupt([=](const sim::Envelope& message) { return message.from == liar; });
-  for (const NodeId id : cluster.replicas()) {
-    if (id != liar) world.cut_one_way(id, late);
-    for (const NodeId client : cluster.clients()) world.cut_one_way(id, client);
-  }
+  world.heal().corrupt(sent_by(liar));
+  for (const NodeId id : cluster.without({liar})) world.cut_one_way(id, late);
+  cluster.drop_replies();
   cluster.pay_all();  // the clients hear nothing, so they ask all replicas
   world.run_for(1500ms).heal();
   cluster.expect_agreement();
@@ -157,8 +148,8 @@ GRADED_TEST(Pbft, AFalseState, 1,
       cluster.expect_results();
     }
     for (std::size_t round = 0; round < 6; ++round) {
-      const NodeId late = cluster.replicas()[round % 4];
-      mislead_late_replica(world, cluster, late, cluster.replicas()[(round + 1) % 4]);
+      const NodeId late = cluster[round % 4];
+      mislead_late_replica(world, cluster, late, cluster[(round + 1) % 4]);
     }
   });
 }
@@ -179,6 +170,44 @@ GRADED_TEST(Pbft, AnIgnoredClient, 1,
       cluster.expect_agreement();
     });
   }
+}
+
+/// Every half second, the liars show their faces to other nodes.
+void keep_lying(World& world, const Liars& liars, Duration until) {
+  for (Duration at = 0ms; at < until; at += 500ms) {
+    world.at(at, [&world, &liars, at] {
+      grading::Random random(world.seed() + static_cast<std::uint64_t>(at / 1ms), "faces");
+      std::vector<NodeId> these;
+      for (const NodeId id : world.ids()) {
+        if (random.below(2) == 0) these.push_back(id);
+      }
+      world.join(joined(liars.first, liars.second));
+      liars.face(world, these);
+    });
+  }
+}
+
+GRADED_TEST(Pbft, RandomFaults, 1,
+            "replicas execute the same despite liars, partitions and lost messages, and go on when "
+            "the network works again (7f.1 to 7f.7)") {
+  const sim::Storm storm{
+      .nodes = {30, 17, 9, 22}, .end = 12s, .pauses = 3, .cuts = 6, .partitions = 3, .drifts = 2};
+  const sim::WorldOptions rough{
+      .network = {.loss = 10'000, .duplication = 50'000, .long_delay = 10'000, .longest_delay = 3s},
+      .max_events = 1'000'000};
+  std::size_t finished = 0;
+  simulate({.options = rough, .storm = storm, .runs = 4}, [&](World& world) {
+    Cluster cluster(world, {.clients = 5});
+    const Liars liars(cluster);
+    cluster.contradict(cluster.clients().back());
+    keep_lying(world, liars, 12s);
+    for (const NodeId client : first_of(cluster.clients(), 4)) cluster.keep_paying(client, 12s);
+    world.run_for(16s).heal();
+    for (int i = 0; i < 5; ++i) cluster.expect_progress();  // no rule promises earlier ones
+    cluster.expect_agreement();
+    finished += cluster.finished();
+  });
+  EXPECT_GT(finished, 100U) << "too few payments for this test to prove much";
 }
 
 }  // namespace

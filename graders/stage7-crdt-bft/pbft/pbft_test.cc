@@ -5,16 +5,11 @@
 #include <gtest/gtest.h>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 
 /// Nobody lies.
 namespace octet::pbft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(Pbft, AllExecuteTheSame, 1,
             "all replicas execute the same requests in the same order (7f.1)") {
@@ -49,9 +44,7 @@ GRADED_TEST(Pbft, RepeatedRequests, 1,
       Cluster cluster(world, {});
       world.duplicate(any_message, later);
       for (int i = 0; i < 3; ++i) cluster.expect_progress();
-      for (const NodeId replica : cluster.replicas()) {  // so the clients repeat their requests
-        for (const NodeId client : cluster.clients()) world.cut_one_way(replica, client);
-      }
+      cluster.drop_replies();  // so the clients repeat their requests
       cluster.pay_all();
       world.run_for(2s).heal();
       for (int i = 0; i < 3; ++i) cluster.expect_progress();
@@ -65,7 +58,7 @@ GRADED_TEST(Pbft, OldMessagesAreForgotten, 1,
             "a replica does not remember every request that it has executed (7f.6)") {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, {});
-    const NodeId replica = cluster.replicas()[1];
+    const NodeId replica = cluster[1];
     const auto largest_state = [&](int rounds) {
       std::size_t largest = 0;
       for (int i = 0; i < rounds; ++i) {
@@ -96,8 +89,8 @@ void hide_a_result(World& world, Cluster& cluster, NodeId replica, NodeId client
   world.isolate(replica).isolate(client).heal_one_way(client, replica);
   cluster.pay(client);
   world.run_for(600ms);  // so the client asks all replicas
-  for (const NodeId id : cluster.replicas()) {
-    if (id != replica) world.heal_one_way(id, client).heal_one_way(client, id);
+  for (const NodeId id : cluster.without({replica})) {
+    world.heal_one_way(id, client).heal_one_way(client, id);
   }
   cluster.expect_result(client);
   cluster.give_up(client);
@@ -108,14 +101,14 @@ GRADED_TEST(Pbft, AReplicaCatchesUp, 1,
   for (const std::size_t size : {4U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.replicas = size});
-      const NodeId away = cluster.replicas()[1];  // it may be the next primary
+      const NodeId away = cluster[1];  // it may be the next primary
       leave_behind(world, cluster, away);
       world.heal();
       cluster.expect_agreement();
       hide_a_result(world, cluster, away, cluster.clients().back());
       leave_behind(world, cluster, away);
-      world.crash(cluster.replicas()[0]);
-      if (size == 7) world.crash(cluster.replicas()[6]);
+      world.crash(cluster[0]);
+      if (size == 7) world.crash(cluster[6]);
       world.heal();
       for (int i = 0; i < 15; ++i) cluster.expect_progress();
       cluster.expect_agreement();

@@ -3,17 +3,12 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/cut.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_liars.h"
 
 /// Primaries fail, and messages are lost.
 namespace octet::pbft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(Pbft, PrimariesFail, 1,
             "clients get their results although f primaries crash, one after the other (7f.7)") {
@@ -63,8 +58,8 @@ void let_one_decide(const Cluster::Setup& setup, Duration earlier, const Beginni
     Cluster cluster(world, setup);
     begin(world, cluster);
     world.run_for(std::max(Duration(), rehearsal.now() - world.now() - earlier));
-    let_only_hear(world, cluster.replicas()[2]);
-    const NodeId primary = world.view<ReplicaView>(cluster.replicas()[3]).primary;
+    let_only_hear(world, cluster[2]);
+    const NodeId primary = world.view<ReplicaView>(cluster[3]).primary;
     if (cluster.max_faulty() > 1) world.isolate(primary);
     cluster.expect_progress();
     world.heal();
@@ -77,7 +72,7 @@ void let_one_decide(const Cluster::Setup& setup, Duration earlier, const Beginni
 void propose_to_some(World& world, Cluster& cluster, NodeId one) {
   cluster.expect_progress();
   const NodeId primary = cluster.primary();
-  const std::vector<NodeId> deaf = {cluster.replicas()[3], cluster.replicas()[4]};
+  const std::vector<NodeId> deaf = {cluster[3], cluster[4]};
   for (const NodeId from : cluster.replicas()) {
     for (const NodeId to : cluster.replicas()) {
       const bool is_deaf = std::ranges::count(deaf, to) > 0;
@@ -104,7 +99,7 @@ GRADED_TEST(Pbft, DecisionsSurvive, 1,
   for (const std::size_t place : {5U, 6U}) {
     for (const Duration earlier : {1ms, 2ms, 3ms, 4ms, 5ms, 6ms}) {
       let_one_decide({.replicas = 7, .clients = 8}, earlier, [=](World& world, Cluster& cluster) {
-        propose_to_some(world, cluster, cluster.replicas()[place]);
+        propose_to_some(world, cluster, cluster[place]);
       });
     }
   }
@@ -147,10 +142,8 @@ GRADED_TEST(Pbft, ALongPartition, 1,
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.replicas = size, .clients = 4});
       cluster.expect_progress();
-      const auto middle = cluster.replicas().begin() + static_cast<std::ptrdiff_t>(size / 2);
-      const std::vector<NodeId> one(cluster.replicas().begin(), middle);
-      const std::vector<NodeId> other(middle, cluster.replicas().end());
-      grading::cut(world, one, other);
+      const std::vector<NodeId> half = first_of(cluster.replicas(), size / 2);
+      grading::cut(world, half, cluster.without(half));
       cluster.pay_all();
       world.run_for(200s).crash(cluster.primary()).heal();
       cluster.expect_results();

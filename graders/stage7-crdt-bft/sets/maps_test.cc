@@ -4,9 +4,63 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage7-crdt-bft/counters/histories.h"
-#include "graders/stage7-crdt-bft/sets/map_type.h"
 
 namespace octet::crdt::model {
+
+struct AddValue {
+  std::string key;
+  std::string value;
+};
+struct RemoveValue {
+  std::string key;
+  std::string value;
+};
+struct RemoveKey {
+  std::string key;
+};
+struct WriteKey {
+  std::string key;
+  std::string value;
+};
+
+struct MapType {
+  using What = std::variant<AddValue, RemoveValue, RemoveKey, WriteKey>;
+  using Contents = std::map<std::string, std::set<std::string>>;
+  static auto make(ReplicaId id) { return make_map(id); }
+  static void update(AnyMap& map, const What& what) {
+    if (const auto* add = std::get_if<AddValue>(&what)) map.add(add->key, add->value);
+    if (const auto* drop = std::get_if<RemoveValue>(&what)) map.remove(drop->key, drop->value);
+    if (const auto* drop = std::get_if<RemoveKey>(&what)) map.remove_key(drop->key);
+    if (const auto* write = std::get_if<WriteKey>(&what)) map.write(write->key, write->value);
+  }
+  static Contents shown(const AnyMap& map) { return map.contents(); }
+  /// Removals remove only what was there before. A write is a removal of the key, and an addition.
+  static std::vector<Contents> after(Contents map, const std::vector<What>& updates) {
+    for (const What& what : updates) {
+      if (const auto* drop = std::get_if<RemoveValue>(&what)) map[drop->key].erase(drop->value);
+      if (const auto* drop = std::get_if<RemoveKey>(&what)) map.erase(drop->key);
+      if (const auto* write = std::get_if<WriteKey>(&what)) map.erase(write->key);
+    }
+    for (const What& what : updates) {
+      if (const auto* add = std::get_if<AddValue>(&what)) map[add->key].insert(add->value);
+      if (const auto* write = std::get_if<WriteKey>(&what)) map[write->key].insert(write->value);
+    }
+    std::erase_if(map, [](const auto& key) { return key.second.empty(); });
+    return {map};
+  }
+  static What random(grading::Random& random) {
+    const std::string key = random.below(2) == 0 ? "k" : "l";
+    const std::string value = random_letter(random, 3);
+    const std::uint64_t what = random.below(10);
+    if (what < 5) return AddValue{key, value};
+    if (what < 7) return RemoveValue{key, value};
+    if (what < 8) return RemoveKey{key};
+    return WriteKey{key, value};
+  }
+  static constexpr bool commutes = false;
+  static constexpr const char* rule = "7b.4";
+};
+
 namespace {
 
 GRADED_TEST(Maps, OneReplica, 1,

@@ -3,10 +3,44 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage7-crdt-bft/counters/histories.h"
-#include "graders/stage7-crdt-bft/sets/set_type.h"
 
 /// Each test writes what people do, and what all see at the end. Replicas checks each step.
 namespace octet::crdt::model {
+
+struct Add {
+  std::string element;
+};
+struct Remove {
+  std::string element;
+};
+
+struct SetType {
+  using What = std::variant<Add, Remove>;
+  using Elements = std::set<std::string>;
+  static auto make(ReplicaId id) { return make_set(id); }
+  static void update(AnySet& set, const What& what) {
+    if (const auto* addition = std::get_if<Add>(&what)) set.add(addition->element);
+    if (const auto* removal = std::get_if<Remove>(&what)) set.remove(removal->element);
+  }
+  static Elements shown(const AnySet& set) { return set.elements(); }
+  /// Additions win.
+  static std::vector<Elements> after(Elements elements, const std::vector<What>& updates) {
+    for (const What& what : updates) {
+      if (const auto* removal = std::get_if<Remove>(&what)) elements.erase(removal->element);
+    }
+    for (const What& what : updates) {
+      if (const auto* addition = std::get_if<Add>(&what)) elements.insert(addition->element);
+    }
+    return {elements};
+  }
+  static What random(grading::Random& random) {
+    const std::string element = random_letter(random, 4);
+    return random.below(2) == 0 ? What(Add{element}) : What(Remove{element});
+  }
+  static constexpr bool commutes = false;
+  static constexpr const char* rule = "7b.2";
+};
+
 namespace {
 
 GRADED_TEST(Sets, OneReplica, 1,

@@ -6,21 +6,14 @@
 #include <cstddef>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage7-crdt-bft/chain_cluster.h"
 
 namespace octet::tendermint::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using chain::Cluster;
-using chain::even;
-using chain::latency;
-using chain::limited;
-using grading::simulate;
-using sim::World;
+using namespace chain;
 
-const chain::Part part = {.id = "7i", .make_replica = make_replica};
+const Part part = {.id = "7i", .make_replica = make_replica};
 
 GRADED_TEST(Tendermint, AllCommitTheSame, 1,
             "all replicas commit each command once, in the same order (7i.1, 7i.4)") {
@@ -122,21 +115,16 @@ void invent_prevotes(World& world, Cluster& cluster, NodeId one, NodeId liar) {
 
 GRADED_TEST(Tendermint, OnlyOneHasCommitted, 1,
             "a replica that has helped to commit a block votes for no other one (7i.3)") {
-  for (Duration when = latency / 2; when < 5 * latency; when += latency) {
-    for (std::size_t one = 0; one < 4; ++one) {
-      for (std::size_t liar = 0; liar < 4; ++liar) {
-        if (liar == one) continue;
+  for (std::size_t one = 0; one < 4; ++one) {
+    for (std::size_t liar = 0; liar < 4; ++liar) {
+      if (liar == one) continue;
+      for (Duration when = latency / 2; when < 5 * latency; when += latency) {
         simulate({.options = even}, [=](World& world) {
           Cluster cluster(world, part, 4);
           propose_from_elsewhere(world, cluster, cluster[one], cluster[liar], when);
           cluster.expect_progress();
         });
       }
-    }
-  }
-  for (std::size_t one = 0; one < 4; ++one) {
-    for (std::size_t liar = 0; liar < 4; ++liar) {
-      if (liar == one) continue;
       simulate({.options = even}, [=](World& world) {
         Cluster cluster(world, part, 4);
         invent_prevotes(world, cluster, cluster[one], cluster[liar]);
@@ -180,16 +168,15 @@ GRADED_TEST(Tendermint, DifferentLocks, 1,
 
 GRADED_TEST(Tendermint, ASlowNetwork, 1,
             "replicas wait longer in later rounds, and join others that are rounds ahead (7i.4)") {
-  const auto any = [](const sim::Envelope&) { return true; };
   simulate({.options = even}, [=](World& world) {
     Cluster cluster(world, part, 4);
-    world.delay(any, 290ms);
+    world.delay(any_message, 290ms);
     cluster.expect_progress();
   });
   for (std::size_t late = 0; late < 4; ++late) {
     simulate({.options = even}, [=](World& world) {
       Cluster cluster(world, part, 4, 400ms);
-      world.isolate(cluster[late]).delay(any, 2s);  // longer than every time-out
+      world.isolate(cluster[late]).delay(any_message, 2s);  // longer than every time-out
       cluster.submit_to_all();
       world.run_for(150s).crash(cluster[(late + 1) % 4]).heal();
       cluster.expect_progress();

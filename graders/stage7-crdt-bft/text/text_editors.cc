@@ -3,18 +3,16 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <deque>
 #include <numeric>
 #include <utility>
 
 #include "graders/dsl/graded_test.h"
 
 namespace octet::crdt::trial {
-namespace {
 
 using grading::fail;
 using grading::tell;
-
-}  // namespace
 
 TextEditors::TextEditors(const std::vector<ReplicaId>& ids) {
   const std::vector<std::string> names = {"Ann", "Bob", "Cem"};
@@ -134,9 +132,8 @@ void TextEditors::restore(Editor editor, const Backup& backup, ReplicaId id) {
 void TextEditors::look(Editor editor) {
   Person& person = people_[editor];
   const std::string text = person.replica->text();
-  const std::vector<std::string> characters = characters_of(text);
   std::set<std::string> shown;
-  for (const std::string& character : characters) {
+  for (const std::string& character : characters_of(text)) {
     const char* const problem = !inserted_.contains(character)      ? "was never inserted"
                                 : !shown.insert(character).second   ? "was inserted once (7c.6)"
                                 : person.erased.contains(character) ? "was erased there (7c.5)"
@@ -148,8 +145,39 @@ void TextEditors::look(Editor editor) {
     if (!shown.contains(character)) person.erased.insert(std::move(character));
   }
   person.text = text;
-  const auto contradiction = order_.add(person.name, characters);
-  if (contradiction) fail(*contradiction + " (7c.3)");
+  expect_one_order(person);
+}
+
+/// One order of all characters, even of those that are erased by now, must agree with all texts
+/// that anybody has shown (Attiya et al. 2016).
+void TextEditors::expect_one_order(const Person& person) {
+  const std::vector<std::string> text = characters_of(person.text);
+  for (std::size_t i = 1; i < text.size(); ++i) {
+    const std::string& left = text[i - 1];
+    const std::string& right = text[i];
+    if (!next_[left].emplace(right, person.name).second) continue;
+    const std::string opposite = proof(right, left);
+    if (opposite.empty()) continue;
+    fail(fmt::format("{} shows \"{}\" before \"{}\", but {} (7c.3)", person.name, left, right,
+                     opposite));
+  }
+}
+
+/// Why one character stands before another one, or nothing if no text says so.
+std::string TextEditors::proof(const std::string& first, const std::string& second) const {
+  std::map<std::string, std::string> proofs = {{first, ""}};
+  for (std::deque<std::string> open = {first}; !open.empty(); open.pop_front()) {
+    const auto neighbours = next_.find(open.front());
+    if (neighbours == next_.end()) continue;
+    const std::string so_far = proofs.at(open.front());
+    for (const auto& [neighbour, who] : neighbours->second) {
+      std::string proof = fmt::format("{}{}{} has shown \"{}\" before \"{}\"", so_far,
+                                      so_far.empty() ? "" : ", and ", who, open.front(), neighbour);
+      if (neighbour == second) return proof;
+      if (proofs.emplace(neighbour, std::move(proof)).second) open.push_back(neighbour);
+    }
+  }
+  return {};
 }
 
 void TextEditors::expect_all_characters(const Person& person) const {

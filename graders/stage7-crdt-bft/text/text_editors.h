@@ -2,12 +2,12 @@
 
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "graders/stage7-crdt-bft/text/text_order.h"
 #include "stage7-crdt-bft/api/solution.h"
 
 namespace octet::crdt::trial {
@@ -62,13 +62,16 @@ class TextEditors {
 
   void finish_edit(Editor editor, const std::string& expected);
   void look(Editor editor);
+  void expect_one_order(const Person& person);
+  std::string proof(const std::string& first, const std::string& second) const;
   void expect_all_characters(const Person& person) const;
 
   std::vector<Person> people_;
   std::vector<Bytes> sent_;
   std::set<std::string> inserted_;  // characters
   std::set<std::string> erased_;    // characters
-  TextOrder order_;
+  /// For each character, those that stood next to it on the right, and who has shown that.
+  std::map<std::string, std::map<std::string, std::string>> next_;
 };
 
 inline constexpr TextEditors::Editor ann = 0;

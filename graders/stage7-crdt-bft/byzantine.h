@@ -1,0 +1,104 @@
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "graders/dsl/world/simulate.h"
+#include "runtime/keys/keys.h"
+
+/// What parts 7f, 7g and 7i have in common.
+namespace octet::byzantine {
+
+using namespace std::chrono_literals;
+using grading::simulate;
+using sim::World;
+
+// Filters for World::delay() and others.
+
+inline bool any_message(const sim::Envelope&) {
+  return true;
+}
+inline sim::Filter sent_by(NodeId id) {
+  return [=](const sim::Envelope& message) { return message.from == id; };
+}
+
+/// 3f + 1 replicas with their keys. Liars are made of correct nodes, so they speak the student's
+/// own protocol. Twins see different parts of the network, and together they contradict themselves.
+template <class Config>
+class Replicas {
+ public:
+  using Make = std::function<std::unique_ptr<AnyNode>(const Config&)>;
+
+  Replicas(const Replicas&) = delete;
+  Replicas& operator=(const Replicas&) = delete;
+
+  const std::vector<NodeId>& replicas() const { return common_.replicas; }
+  NodeId operator[](std::size_t index) const { return replicas().at(index); }
+  std::size_t max_faulty() const { return (replicas().size() - 1) / 3; }
+  bool is_correct(NodeId id) const { return world_.is_up(id) && !liars_.contains(id); }
+
+  /// All replicas except these.
+  std::vector<NodeId> without(const std::vector<NodeId>& some) const {
+    std::vector<NodeId> others = replicas();
+    std::erase_if(others, [&](NodeId id) { return std::ranges::count(some, id) > 0; });
+    return others;
+  }
+
+  Config config(NodeId id) const {
+    Config own = common_;
+    own.keys = keys_.at(id);
+    return own;
+  }
+
+  /// Adds a twin of this replica, which is a liar from now on. Returns the twin's address.
+  NodeId add_twin(NodeId liar) { return add_twin(liar, config(liar)); }
+  NodeId add_twin(NodeId liar, const Config& own) {
+    return add_liar(liar, liar, [make = make_, own] { return make(own); });
+  }
+
+  /// The liar plays this replica for itself, and signs with its own key. Returns the address. Only
+  /// the liar's own messages may reach other replicas from there.
+  NodeId add_actor(NodeId liar, NodeId role) {
+    Config own = config(role);
+    own.keys = keys_.at(liar).posing_as(replicas());
+    return add_liar(liar, role, [make = make_, own] { return make(own); });
+  }
+
+ protected:
+  /// Makes the keys of replicas and clients. Adds no node.
+  Replicas(World& world, Make make, const Config& common, std::size_t size,
+           const std::vector<NodeId>& clients = {})
+      : world_(world), make_(std::move(make)), common_(common) {
+    common_.replicas = {30, 17, 9, 22, 35, 4, 41};
+    common_.replicas.resize(size);
+    std::vector<NodeId> all = replicas();
+    all.insert(all.end(), clients.begin(), clients.end());
+    keys_ = make_keys(all, Signing::simulated, world.seed());
+  }
+
+  /// Adds a node of this liar, which all others take for `role`. Returns its address.
+  NodeId add_liar(NodeId liar, NodeId role, sim::Factory make) {
+    const NodeId address(++last_address_);
+    liars_.insert({liar, address});
+    world_.add_twin(address, role, std::move(make));
+    return address;
+  }
+
+  World& world_;
+  Make make_;
+  std::set<NodeId> liars_;
+  std::uint32_t last_address_ = 100;
+
+ private:
+  Config common_;
+  std::map<NodeId, Keys> keys_;
+};
+
+}  // namespace octet::byzantine
