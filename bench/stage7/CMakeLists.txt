@@ -1,15 +1,6 @@
 # Measures a solution, and the solution of stage 4 beside it.
 add_library(bench_7_parts OBJECT EXCLUDE_FROM_ALL
-  agreement.cc
-  hotstuff.cc
-  lookups.cc
-  machine.cc
-  main.cc
-  messages.cc
-  pbft.cc
-  raft.cc
-  text.cc
-  typing.cc)
+  agreement.cc lookups.cc main.cc messages.cc service.cc text.cc typing.cc)
 target_link_libraries(bench_7_parts
   PUBLIC octet_bank octet_bench octet_overlay octet_tcp CLI11::CLI11 fmt::fmt nlohmann_json::nlohmann_json
   PRIVATE octet_strict)

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "bench/stage7/service.h"
 #include "bench/stage7/table.h"
 #include "runtime/sim/world.h"
 #include "stage7-crdt-bft/api/solution.h"
@@ -19,17 +20,11 @@ constexpr int decisions = 100;
 /// Messages are so fast that no timer fires between two decisions.
 const sim::WorldOptions fast = {.network = {.min_latency = 10us, .max_latency = 10us}};
 
-std::vector<NodeId> ids(std::uint32_t count) {
-  std::vector<NodeId> all;
-  for (std::uint32_t id = 1; id <= count; ++id) all.emplace_back(id);
-  return all;
-}
-
 /// One client pays again and again.
 double messages_of_pbft(std::uint32_t size) {
-  const std::vector<NodeId> replicas = ids(size);
+  const std::vector<NodeId> replicas = first_ids(size);
   const NodeId client = size + 1;
-  const auto keys = make_keys(ids(size + 1), Signing::simulated, 1);
+  const auto keys = make_keys(first_ids(size + 1), Signing::simulated, 1);
   const auto config = [&](NodeId id) {
     return pbft::Config{
         .replicas = replicas, .keys = keys.at(id), .checkpoint_interval = 2 * decisions};
@@ -50,7 +45,7 @@ double messages_of_pbft(std::uint32_t size) {
 
 /// In the long run, each view commits a block.
 double messages_of_hotstuff(std::uint32_t size) {
-  const std::vector<NodeId> replicas = ids(size);
+  const std::vector<NodeId> replicas = first_ids(size);
   const auto keys = make_keys(replicas, Signing::simulated, 1);
   sim::World world(1, fast);
   for (const NodeId id : replicas) {

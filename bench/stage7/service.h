@@ -5,8 +5,18 @@
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <vector>
+
+#include "runtime/node.h"
 
 namespace octet::bench {
+
+/// Nodes 1, 2, 3 and so on.
+inline std::vector<NodeId> first_ids(std::size_t count) {
+  std::vector<NodeId> ids;
+  for (std::uint32_t id = 1; id <= count; ++id) ids.emplace_back(id);
+  return ids;
+}
 
 /// A replicated service with some clients. Each has at most one request at a time.
 class Service {

@@ -2,11 +2,8 @@
 // replica, and what they believe.
 #include <fmt/format.h>
 
-#include "runtime/erase/erased_node.h"
 #include "runtime/tcp/process.h"
-#include "stage7-crdt-bft/api/solution.h"
-#include "stage7-crdt-bft/demo/bank/branch.h"
-#include "stage7-crdt-bft/demo/bank/config.h"
+#include "stage7-crdt-bft/demo/bank/nodes.h"
 #include "stage7-crdt-bft/demo/bank/orders.h"
 
 int main(int argc, char** argv) {
@@ -15,19 +12,15 @@ int main(int argc, char** argv) {
   std::size_t enough = 0;  // f + 1
   const auto make = [&](NodeId, const std::vector<NodeId>& replicas) {
     enough = (replicas.size() - 1) / 3 + 1;
-    std::vector<Contained> clients;
-    for (std::uint32_t i = 0; i < usual_clients; ++i) {
-      clients.emplace_back(pbft::make_client(config_of(first_client + i, replicas)));
-    }
-    return make_node(Branch(clients));
+    return make_branch({.common = {.replicas = replicas}});
   };
   const auto parse = [](std::string_view line) -> std::optional<Bytes> {
     const auto pay = payments_in(line);
     if (!pay) return std::nullopt;
-    return encode(BranchProtocol::Input(*pay));
+    return encode(BranchInput(*pay));
   };
   const auto tell = [&](const Bytes& bytes) {
-    BranchProtocol::Output output;
+    BranchOutput output;
     decode(bytes, output);
     fmt::print("{}\n", std::visit([&](const auto& news) { return text_of(news, enough); }, output));
     std::fflush(stdout);

@@ -1,10 +1,5 @@
 # A bank with replicas that lie, for people and for measurements.
-add_library(octet_bank STATIC
-  accounts.cc
-  branch.cc
-  config.cc
-  lying_replica.cc
-  orders.cc)
+add_library(octet_bank STATIC accounts.cc branch.cc lying_replica.cc orders.cc)
 target_link_libraries(octet_bank
   PUBLIC octet_keys
   PRIVATE octet_strict fmt::fmt nlohmann_json::nlohmann_json)

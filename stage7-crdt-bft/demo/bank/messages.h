@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include "runtime/erase/bytes.h"
@@ -38,11 +39,13 @@ struct Lie {
   std::vector<NodeId> accomplices = {};  // all that tell these two stories, with this replica
   bool operator==(const Lie&) const = default;
 };
+using ReplicaInput = std::variant<Lie>;
 
 /// Somebody wants these payments at the same time, each from another client.
 struct Pay {
   std::vector<Payment> payments;
 };
+using BranchInput = std::variant<Pay>;
 
 /// A client has got this message from a replica.
 struct Heard {
@@ -60,5 +63,6 @@ struct Paid {
 struct Refused {
   Payment payment;
 };
+using BranchOutput = std::variant<Heard, Paid, Refused>;
 
 }  // namespace octet::bank

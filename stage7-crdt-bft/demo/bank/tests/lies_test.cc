@@ -3,22 +3,17 @@
 #include <algorithm>
 #include <chrono>
 
-#include "runtime/erase/erased_node.h"
 #include "runtime/sim/world.h"
-#include "stage7-crdt-bft/api/solution.h"
-#include "stage7-crdt-bft/demo/bank/branch.h"
-#include "stage7-crdt-bft/demo/bank/config.h"
-#include "stage7-crdt-bft/demo/bank/lying_replica.h"
+#include "stage7-crdt-bft/demo/bank/nodes.h"
 
 namespace octet::bank {
 namespace {
 
 using namespace std::chrono_literals;
-using pbft::make_client;
-using pbft::make_replica;
 using pbft::ReplicaView;
 using sim::World;
 using Kind = Lie::Kind;
+using Balances = std::vector<std::optional<std::uint64_t>>;
 
 const std::vector<NodeId> replicas = {1, 2, 3, 4};
 
@@ -26,35 +21,27 @@ const std::vector<NodeId> replicas = {1, 2, 3, 4};
 class Demo {
  public:
   Demo() {
-    for (const NodeId id : replicas) {
-      world.add(id, [=] {
-        return make_node(LyingReplica(replicas, make_replica(config_of(id, replicas))));
-      });
-    }
-    world.add(branch, [] {
-      std::vector<Contained> clients;
-      for (std::uint32_t i = 0; i < usual_clients; ++i) {
-        clients.emplace_back(make_client(config_of(first_client + i, replicas)));
-      }
-      return make_node(Branch(clients));
+    const Setup setup{.common = {.replicas = replicas}};
+    for (const NodeId id : replicas) world.add(id, [=] { return make_lying_replica(id, setup); });
+    world.add(branch, [=] { return make_branch(setup); });
+    world.listen<BranchOutput>(branch, [this](const BranchOutput& output) {
+      if (const auto* paid = std::get_if<Paid>(&output)) results_.push_back(paid->balance);
     });
   }
 
   void lie(Kind kind, const std::vector<NodeId>& liars) {
     const std::vector<NodeId> accomplices =
         kind == Kind::equivocate ? liars : std::vector<NodeId>();
-    for (const NodeId id : liars) world.input(id, LyingProtocol::Input(Lie{kind, accomplices}));
+    for (const NodeId id : liars) world.input(id, ReplicaInput(Lie{kind, accomplices}));
   }
 
   /// Returns the balances that the clients believe.
-  std::vector<std::optional<std::uint64_t>> pay(const std::vector<Payment>& payments) {
-    const std::size_t before = results().size();
-    world.input(branch, BranchProtocol::Input(Pay{payments}));
-    world.run_until([&] { return results().size() == before + payments.size(); }, 20s);
+  Balances pay(const std::vector<Payment>& payments) {
+    results_.clear();
+    world.input(branch, BranchInput(Pay{payments}));
+    world.run_until([&] { return results_.size() == payments.size(); }, 20s);
     world.run_for(2s);  // the slowest replicas, too
-    auto all = results();
-    all.erase(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(before));
-    return all;
+    return results_;
   }
 
   pbft::Bank bank(NodeId replica) const { return world.view<ReplicaView>(replica).bank; }
@@ -62,16 +49,8 @@ class Demo {
   World world{1};
 
  private:
-  std::vector<std::optional<std::uint64_t>> results() const {
-    std::vector<std::optional<std::uint64_t>> balances;
-    for (const auto& output : world.outputs<BranchProtocol::Output>(branch)) {
-      if (const auto* paid = std::get_if<Paid>(&output)) balances.push_back(paid->balance);
-    }
-    return balances;
-  }
+  Balances results_;
 };
-
-using Balances = std::vector<std::optional<std::uint64_t>>;
 
 TEST(BankDemo, OneLiarOfFourChangesNothing) {
   for (const Kind kind : {Kind::silent, Kind::wrong_replies, Kind::equivocate}) {

@@ -1,0 +1,181 @@
+#include "bench/stage7/service.h"
+
+#include <fmt/format.h>
+
+#include <asio/post.hpp>
+#include <chrono>
+#include <future>
+#include <map>
+#include <string>
+#include <utility>
+
+#include "runtime/process/ports.h"
+#include "runtime/storage/file_disk.h"
+#include "runtime/tcp/runner.h"
+#include "stage4-raft/api/solution.h"
+#include "stage7-crdt-bft/api/solution.h"
+#include "stage7-crdt-bft/demo/bank/nodes.h"
+
+namespace octet::bench {
+namespace {
+
+/// For time-outs of nodes. On a busy machine, nobody should take a slow leader for a dead one.
+constexpr auto patience = std::chrono::seconds(10);
+
+using Nodes = std::map<NodeId, std::unique_ptr<AnyNode>>;
+
+/// A node over TCP, in a thread of its own.
+struct Machine {
+  Machine(const octet::tcp::RunnerOptions& options, std::unique_ptr<AnyNode> node,
+          const std::filesystem::path& folder)
+      : runner(io, options, std::move(node), std::make_unique<FileDisk>(folder, options.protocol)) {
+  }
+  ~Machine() { io.stop(); }
+
+  asio::io_context io{1};
+  octet::tcp::Runner runner;
+  std::future<void> running;  // its destructor waits for the thread
+};
+
+/// A service whose nodes use each other over TCP.
+class Machines : public Service {
+ public:
+  explicit Machines(const ServiceOptions& options) : options_(options) {}
+
+  void check() override {
+    for (auto& [id, machine] : machines_) {
+      const auto status = machine.running.wait_for(std::chrono::seconds(0));
+      if (status == std::future_status::ready) machine.running.get();
+    }
+  }
+
+ protected:
+  /// Opens the ports of all nodes, and then starts them. `hear` gets their outputs in the thread of
+  /// the measurement.
+  template <class Output>
+  void start(const std::string& protocol, Nodes nodes, std::function<void(const Output&)> hear) {
+    const std::vector<std::uint16_t> ports = free_ports(nodes.size());
+    auto port = ports.begin();
+    std::map<NodeId, asio::ip::tcp::endpoint> places;
+    for (const auto& [id, node] : nodes) places[id] = {asio::ip::address_v4::loopback(), *port++};
+    for (auto& [id, node] : nodes) {
+      octet::tcp::RunnerOptions own{id, protocol, places.at(id), places};
+      own.peers.erase(id);
+      const auto folder = options_.folder / std::to_string(id.value);
+      Machine& machine = machines_.try_emplace(id, own, std::move(node), folder).first->second;
+      machine.runner.on_output = [this, hear](const Bytes& bytes) {
+        Output output;
+        decode(bytes, output);
+        asio::post(options_.io, [=] { hear(output); });
+      };
+    }
+    for (auto& [id, machine] : machines_) {
+      machine.running = std::async(std::launch::async, [&own = machine] {
+        own.runner.start();
+        own.io.run();
+      });
+    }
+  }
+
+  template <class Input>
+  void input(NodeId id, const Input& input) {
+    Machine& machine = machines_.at(id);
+    asio::post(machine.io, [&machine, bytes = encode(input)] { machine.runner.input(bytes); });
+  }
+
+  const ServiceOptions options_;
+
+ private:
+  std::map<NodeId, Machine> machines_;
+};
+
+class Pbft final : public Machines {
+ public:
+  explicit Pbft(const ServiceOptions& options) : Machines(options) {
+    const bank::Setup setup{.common = {.replicas = first_ids(3 * options.max_faulty + 1),
+                                       .request_timeout = patience,
+                                       .max_batch = options.clients},
+                            .clients = static_cast<std::uint32_t>(options.clients)};
+    Nodes nodes;
+    for (const NodeId id : setup.common.replicas) nodes[id] = bank::make_lying_replica(id, setup);
+    nodes[bank::branch] = bank::make_branch(setup);
+    start<bank::BranchOutput>("pbft", std::move(nodes), [this](const bank::BranchOutput& output) {
+      const auto* paid = std::get_if<bank::Paid>(&output);
+      if (paid != nullptr) options_.done(paid->client.value - bank::first_client);
+    });
+  }
+
+  /// The branch gives the payment to the client that is free.
+  void send(std::size_t) override {
+    input(bank::branch, bank::BranchInput(bank::Pay{{{"", "all", 1}}}));
+  }
+};
+
+class HotStuff final : public Machines {
+ public:
+  explicit HotStuff(const ServiceOptions& options)
+      : Machines(options), replicas_(first_ids(3 * options.max_faulty + 1)) {
+    Nodes nodes;
+    for (const auto& [id, keys] : make_keys(replicas_, Signing::ed25519, 1)) {
+      nodes[id] = hotstuff::make_replica({.replicas = replicas_,
+                                          .keys = keys,
+                                          .view_timeout = patience,
+                                          .max_view_timeout = patience});
+    }
+    start<hotstuff::Output>("hotstuff", std::move(nodes), [this](const hotstuff::Output& output) {
+      const std::string& command = std::get<hotstuff::Committed>(output).command;
+      if (++committed_[command] == options_.max_faulty + 1) options_.done(std::stoul(command));
+    });
+  }
+
+  void send(std::size_t client) override {
+    const std::string command = fmt::format("{} {}", client, ++submitted_);
+    input(replicas_[client % replicas_.size()], hotstuff::Input(hotstuff::Submit{command}));
+  }
+
+ private:
+  std::vector<NodeId> replicas_;
+  std::uint64_t submitted_ = 0;
+  std::map<std::string, std::size_t> committed_;  // by how many replicas
+};
+
+class Raft final : public Machines {
+ public:
+  explicit Raft(const ServiceOptions& options) : Machines(options) {
+    const std::vector<NodeId> servers = first_ids(2 * options.max_faulty + 1);
+    Nodes nodes;
+    for (const NodeId id : servers) nodes[id] = kv::make_kv_server({.servers = servers});
+    nodes[client_node] = kv::make_kv_client({.servers = servers});
+    start<kv::ClientOutput>("raft", std::move(nodes), [this](const kv::ClientOutput& output) {
+      const auto number = std::visit([](const auto& end) { return end.number; }, output);
+      options_.done(clients_.extract(number).mapped());
+    });
+  }
+
+  void send(std::size_t client) override {
+    clients_[++last_] = client;
+    const kv::Put put{fmt::format("key {}", client), "value"};
+    input(client_node, kv::ClientInput(kv::Call{last_, put}));
+  }
+
+ private:
+  static constexpr NodeId client_node = 100;
+  std::uint64_t last_ = 0;
+  std::map<std::uint64_t, std::size_t> clients_;  // of the requests in flight
+};
+
+}  // namespace
+
+std::unique_ptr<Service> start_pbft(const ServiceOptions& options) {
+  return std::make_unique<Pbft>(options);
+}
+
+std::unique_ptr<Service> start_hotstuff(const ServiceOptions& options) {
+  return std::make_unique<HotStuff>(options);
+}
+
+std::unique_ptr<Service> start_raft(const ServiceOptions& options) {
+  return std::make_unique<Raft>(options);
+}
+
+}  // namespace octet::bench

@@ -1,0 +1,34 @@
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+#include "runtime/erase/any_node.h"
+#include "stage7-crdt-bft/demo/bank/messages.h"
+
+namespace octet::bank {
+
+/// What all processes of a bank have in common.
+struct Setup {
+  pbft::Config common;  // without keys
+  std::uint32_t clients = 4;
+
+  /// The configuration of a replica or a client. All processes make all keys from the same number,
+  /// so nobody has to hand them out. Real replicas would keep their secrets.
+  pbft::Config config_of(NodeId id) const {
+    std::vector<NodeId> all = common.replicas;
+    for (std::uint32_t i = 0; i < clients; ++i) all.emplace_back(first_client + i);
+    pbft::Config own = common;
+    own.keys = make_keys(all, Signing::ed25519, 1).at(id);
+    return own;
+  }
+};
+
+/// A replica of the solution, which lies when it gets a ReplicaInput. Its view is a ReplicaView.
+std::unique_ptr<AnyNode> make_lying_replica(NodeId id, const Setup& setup);
+
+/// All clients in one node, with a BranchInput and a BranchOutput.
+std::unique_ptr<AnyNode> make_branch(const Setup& setup);
+
+}  // namespace octet::bank
