@@ -9,7 +9,6 @@
 #include <cstdint>
 #include <cstdio>
 #include <exception>
-#include <list>
 #include <stdexcept>
 #include <string>
 #include <system_error>
@@ -35,24 +34,15 @@ void try_text() {
 }
 
 asio::awaitable<http::Response> show_overview(const http::Request& request) {
-  http::Response response{.status = request.target == "/" ? 200U : 404U};
-  response.headers.emplace_back("Content-Type", "text/html; charset=utf-8");
-  if (response.status == 200) response.body = overview_page;
-  co_return response;
+  if (request.target == "/") co_return html(overview_page);
+  co_return http::Response{.status = 404};
 }
 
 void run(std::uint16_t port) {
   asio::io_context io(1);
   const http::Server overview(io, {asio::ip::address_v4::loopback(), port}, show_overview);
-  std::list<Server> servers;
-  for (Author author = 0; author < people.size(); ++author) {
-    servers.emplace_back(io, author, static_cast<std::uint16_t>(port + 1 + author));
-  }
-  for (Server& server : servers) {
-    for (const Server& peer : servers) {
-      if (&server != &peer) server.connect(peer);
-    }
-  }
+  const auto after = [=](int count) { return static_cast<std::uint16_t>(port + count); };
+  Servers servers(io, {after(1), after(2), after(3)});
   fmt::print("all three  http://127.0.0.1:{}\n", port);
   for (Author author = 0; author < people.size(); ++author) {
     fmt::print("{}        http://127.0.0.1:{}\n", people[author], port + 1 + author);

@@ -9,31 +9,78 @@
 #include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 #include "runtime/erase/bytes.h"
-#include "stage7-crdt-bft/demo/editor/document.h"
-#include "stage7-crdt-bft/tests/typing_page.h"
+#include "stage7-crdt-bft/demo/editor/server.h"
 
 namespace octet::editor {
 namespace {
 
 using nlohmann::json;
 
+/// Does what the page of the editor does in a browser. `./lab test editor` tests the page itself.
+class TypingPage {
+ public:
+  explicit TypingPage(Server& server) : server_(server) {}
+
+  void type(char32_t letter) {
+    edits_.emplace_back(cursor_, 0, utf8({&letter, 1}));
+    text_.insert(cursor_++, 1, letter);
+  }
+
+  /// Sends what was typed, and shows the news. `meanwhile` happens before the response arrives.
+  void exchange(const std::function<void()>& meanwhile = [] {}) {
+    const std::size_t sent = edits_.size();
+    state_ = ask("/exchange", {{"page", "typing"},
+                               {"offer", offer_},
+                               {"first", confirmed_},
+                               {"edits", edits_},
+                               {"cursor", cursor_}});
+    meanwhile();
+    edits_.erase(edits_.begin(), edits_.begin() + static_cast<std::ptrdiff_t>(sent));
+    confirmed_ += sent;
+    if (!edits_.empty()) return;
+    offer_ = state_.at("offer");
+    for (const json& edit : state_.at("news")) apply(edit);
+  }
+
+  json ask(const std::string& target, const json& body) {
+    return json::parse(
+        server_.answer({.method = "POST", .target = target, .body = body.dump()}).body);
+  }
+
+  /// The latest response.
+  const json& state() const { return state_; }
+  const std::u32string& text() const { return text_; }
+  std::u32string before_cursor() const { return text_.substr(0, cursor_); }
+
+ private:
+  void apply(const json& edit) {
+    const std::size_t at = edit.at(0);
+    const std::size_t erased = edit.at(1);
+    std::u32string inserted;
+    for (const auto& run : edit.at(2)) inserted += code_points(run.at(1).get<std::string>());
+    text_.replace(at, erased, inserted);
+    if (cursor_ <= at) return;
+    cursor_ = cursor_ < at + erased ? at : cursor_ + inserted.size() - erased;
+  }
+
+  Server& server_;
+  json state_;
+  std::u32string text_;
+  std::size_t cursor_ = 0;
+  std::vector<std::tuple<std::size_t, std::size_t, std::string>> edits_;  // not confirmed
+  std::size_t confirmed_ = 0;
+  std::uint32_t offer_ = 0;
+};
+
 /// Three servers, and a page of each.
 struct Editors {
   asio::io_context io{1};
-  std::array<Server, 3> servers{Server(io, 0, 0), Server(io, 1, 0), Server(io, 2, 0)};
-  std::array<TypingPage, 3> pages{TypingPage(io, servers[0]), TypingPage(io, servers[1]),
-                                  TypingPage(io, servers[2])};
-
-  Editors() {
-    for (Server& server : servers) {
-      for (const Server& peer : servers) {
-        if (&server != &peer) server.connect(peer);
-      }
-    }
-  }
+  Servers servers{io};
+  std::vector<TypingPage> pages{servers.all.begin(), servers.all.end()};
 
   /// All type a word at the same time. Every second letter comes while the page waits for a
   /// response.

@@ -2,19 +2,17 @@
 // "FAIL STEP: REASON" for each step.
 #include <fmt/core.h>
 
-#include <array>
 #include <asio/io_context.hpp>
 #include <chrono>
 #include <csignal>
 #include <cstddef>
 #include <exception>
-#include <fstream>
-#include <iterator>
 #include <stdexcept>
 #include <string>
 #include <utility>
 
 #include "runtime/clock.h"
+#include "runtime/content_of.h"
 #include "runtime/http/server.h"
 #include "runtime/process/child_process.h"
 #include "stage7-crdt-bft/demo/editor/server.h"
@@ -33,13 +31,10 @@ class Visit {
       : io_(io),
         script_(std::move(script)),
         listener_(io, {asio::ip::address_v4::loopback(), 0},
-                  [this](const http::Request& request) { return answer(request); }),
+                  [this](const http::Request& request) -> asio::awaitable<http::Response> {
+                    co_return answer(request);
+                  }),
         deadline_(io) {
-    for (Server& server : servers_) {
-      for (const Server& peer : servers_) {
-        if (&server != &peer) server.connect(peer);
-      }
-    }
     begin("the pages open");
   }
 
@@ -48,27 +43,22 @@ class Visit {
 
  private:
   /// The page of server 0 is /0/.
-  asio::awaitable<http::Response> answer(const http::Request& request) {
-    if (request.target == "/") {
-      http::Response response{.body =
-                                  "<!doctype html><body></body><script>" + script_ + "</script>"};
-      response.headers.emplace_back("Content-Type", "text/html; charset=utf-8");
-      co_return response;
-    }
-    if (request.target == "/next") {
+  http::Response answer(http::Request request) {
+    const std::string target = request.target;
+    if (target == "/") return html("<!doctype html><body></body><script>" + script_ + "</script>");
+    if (target == "/next") {
       fmt::print("PASS {}\n", step_);
       begin(request.body);
-      co_return http::Response();
+      return {};
     }
-    if (request.target == "/failed") {
+    if (target == "/failed") {
       fail(request.body);
-      co_return http::Response();
+      return {};
     }
-    const auto number = static_cast<std::size_t>(request.target[1] - '0');
-    if (number >= servers_.size()) co_return http::Response{.status = 404};
-    http::Request passed = request;
-    passed.target = request.target.substr(2);
-    co_return co_await servers_[number].answer(passed);
+    const auto number = static_cast<std::size_t>(target[1] - '0');
+    if (number >= people.size()) return {.status = 404};
+    request.target = target.substr(2);
+    return servers_.all[number].answer(request);
   }
 
   void begin(const std::string& step) {
@@ -87,7 +77,7 @@ class Visit {
 
   asio::io_context& io_;
   std::string script_;
-  std::array<Server, 3> servers_{Server(io_, 0, 0), Server(io_, 1, 0), Server(io_, 2, 0)};
+  Servers servers_{io_};
   http::Server listener_;
   Timer deadline_;
   std::string step_;
@@ -99,9 +89,8 @@ class Visit {
 int main(int argc, char** argv) try {
   using namespace octet;
   if (argc != 3) throw std::runtime_error("start this test with: ./lab test editor");
-  std::ifstream script(argv[2]);
   asio::io_context io(1);
-  editor::Visit visit(io, {std::istreambuf_iterator<char>(script), {}});
+  editor::Visit visit(io, content_of(argv[2]));
   ChildProcess browser(
       {.command = {argv[1], "--headless", "--no-sandbox", "--disable-gpu",
                    "--remote-debugging-port=0", "--window-size=1400,900",

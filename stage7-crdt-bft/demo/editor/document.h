@@ -6,13 +6,13 @@
 #include <memory>
 #include <optional>
 #include <span>
+#include <string>
 #include <string_view>
 #include <vector>
 
 #include "stage7-crdt-bft/api/solution.h"
 #include "stage7-crdt-bft/demo/editor/changes.h"
 #include "stage7-crdt-bft/demo/editor/letters.h"
-#include "stage7-crdt-bft/demo/editor/merge.h"
 
 namespace octet::editor {
 
@@ -21,6 +21,24 @@ struct Step {
   Author author = 0;
   std::vector<Edit> edits;
 };
+
+/// Changes of another author that came late, and had to be merged with what this side had edited.
+struct Merge {
+  Author from = 0;
+  Known ours = {};
+  Known theirs = {};
+};
+
+/// A merge as texts.
+struct Explanation {
+  Letters before;  // what both sides had
+  Letters ours;
+  Letters theirs;
+  Letters together;
+};
+
+/// Says in which order two texts stand that both sides have written at one place.
+std::string order_of(const Explanation& merge);
 
 /// The replica of one server, and everything that has happened to it.
 class Document {

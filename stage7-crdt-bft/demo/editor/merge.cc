@@ -1,10 +1,10 @@
-#include "stage7-crdt-bft/demo/editor/merge.h"
-
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <iterator>
 #include <set>
+
+#include "stage7-crdt-bft/demo/editor/document.h"
 
 namespace octet::editor {
 namespace {
@@ -45,8 +45,7 @@ std::string order_of(const Explanation& merge) {
   const auto end = std::find_if_not(second, text.end(), is_second);
   return fmt::format(
       "{0} wrote {1} and {2} wrote {3} at the same place. All replicas put {0}'s text first, "
-      "because "
-      "they compare the same ids.",
+      "because they compare the same ids.",
       people[author_of(last->stamp)], quoted(first, second), people[author_of(second->stamp)],
       quoted(second, end));
 }

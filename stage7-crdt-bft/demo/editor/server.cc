@@ -5,11 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 #include <string_view>
-#include <tuple>
-#include <utility>
 
 #include "runtime/erase/bytes.h"
-#include "stage7-crdt-bft/demo/editor/json.h"
 #include "stage7-crdt-bft/demo/editor/page.h"
 
 namespace octet::editor {
@@ -28,32 +25,55 @@ std::size_t number_in(std::string_view text) {
   return number;
 }
 
+/// A text as a page gets it, without stamps: [[author, "what they wrote"], ...]
+json runs_of(const Letters& letters) {
+  json runs = json::array();
+  for (auto begin = letters.begin(); begin != letters.end();) {
+    const Author author = author_of(begin->stamp);
+    const auto is_same = [&](const Letter& letter) { return author_of(letter.stamp) == author; };
+    const auto end = std::find_if_not(begin, letters.end(), is_same);
+    std::u32string codes;
+    for (; begin != end; ++begin) codes += begin->code;
+    runs.push_back(json::array({author, utf8(codes)}));
+  }
+  return runs;
+}
+
+/// [[index, how many letters are erased, runs], ...]
+json json_of(const std::vector<Edit>& edits) {
+  json list = json::array();
+  for (const Edit& edit : edits) {
+    list.push_back(json::array({edit.at, edit.erased, runs_of(edit.inserted)}));
+  }
+  return list;
+}
+
 }  // namespace
 
 Server::Server(asio::io_context& io, Author self, std::uint16_t port)
     : io_(io),
       document_(self),
       listener_(io, {asio::ip::address_v4::loopback(), port},
-                [this](const http::Request& request) { return answer(request); }) {}
+                [this](const http::Request& request) -> asio::awaitable<http::Response> {
+                  co_return answer(request);
+                }) {}
 
-void Server::connect(const Server& peer) {
-  const asio::ip::tcp::endpoint endpoint(asio::ip::address_v4::loopback(), peer.port());
-  links_.emplace(std::piecewise_construct, std::forward_as_tuple(peer.document_.self()),
-                 std::forward_as_tuple(io_, document_, endpoint));
+void Server::connect(std::span<const Server> all) {
+  for (const Server& peer : all) {
+    if (&peer == this) continue;
+    const asio::ip::tcp::endpoint endpoint(asio::ip::address_v4::loopback(), peer.port());
+    links_.try_emplace(peer.document_.self(), io_, document_, endpoint);
+  }
 }
 
 /// An exception becomes a response with status 500 and its text, which the page shows.
-asio::awaitable<http::Response> Server::answer(const http::Request& request) {
+http::Response Server::answer(const http::Request& request) {
   const std::string_view target = request.target;
   const std::string_view argument = target.substr(target.rfind('/') + 1);
   json result;
-  if (target == "/") {
-    http::Response response{.body = std::string(editor_page)};
-    response.headers.emplace_back("Content-Type", "text/html; charset=utf-8");
-    co_return response;
-  }
+  if (target == "/") return html(editor_page);
   if (request.method == "POST" && target == "/changes") {
-    if (is_cut_) co_return http::Response{.status = 503, .body = "this server is cut off\n"};
+    if (is_cut_) return http::Response{.status = 503, .body = "this server is cut off\n"};
     receive(request.body);
   } else if (request.method == "POST" && target == "/exchange") {
     result = exchange(json::parse(request.body));
@@ -64,11 +84,9 @@ asio::awaitable<http::Response> Server::answer(const http::Request& request) {
   } else if (target.starts_with("/merges/")) {
     result = merge(number_in(argument));
   } else {
-    co_return http::Response{.status = 404, .body = "this address does not exist\n"};
+    return http::Response{.status = 404, .body = "this address does not exist\n"};
   }
-  http::Response response{.body = result.dump()};
-  response.headers.emplace_back("Content-Type", "application/json");
-  co_return response;
+  return {.headers = {{"Content-Type", "application/json"}}, .body = result.dump()};
 }
 
 json Server::exchange(const json& request) {
@@ -173,6 +191,15 @@ void Server::receive(const std::string& message) {
 void Server::cut(bool is_cut) {
   is_cut_ = is_cut;
   for (auto& [author, link] : links_) link.cut(is_cut);
+}
+
+Servers::Servers(asio::io_context& io, const std::array<std::uint16_t, people.size()>& ports)
+    : all{Server(io, 0, ports[0]), Server(io, 1, ports[1]), Server(io, 2, ports[2])} {
+  for (Server& server : all) server.connect(all);
+}
+
+http::Response html(std::string_view page) {
+  return {.headers = {{"Content-Type", "text/html; charset=utf-8"}}, .body = std::string(page)};
 }
 
 }  // namespace octet::editor

@@ -1,11 +1,12 @@
 #pragma once
 
-#include <asio/awaitable.hpp>
+#include <array>
 #include <asio/io_context.hpp>
 #include <asio/ip/tcp.hpp>
 #include <cstdint>
 #include <map>
 #include <nlohmann/json_fwd.hpp>
+#include <span>
 #include <string>
 
 #include "runtime/http/message.h"
@@ -31,10 +32,10 @@ class Server {
 
   std::uint16_t port() const { return listener_.port(); }
 
-  /// Sends changes to this server from now on.
-  void connect(const Server& peer);
+  /// Sends changes to the other servers from now on.
+  void connect(std::span<const Server> all);
 
-  asio::awaitable<http::Response> answer(const http::Request& request);
+  http::Response answer(const http::Request& request);
 
  private:
   nlohmann::json exchange(const nlohmann::json& request);
@@ -53,5 +54,14 @@ class Server {
   bool is_cut_ = false;
   http::Server listener_;
 };
+
+/// A server for each of the people, connected with the others. The system chooses a port that is 0.
+struct Servers {
+  explicit Servers(asio::io_context& io,
+                   const std::array<std::uint16_t, people.size()>& ports = {});
+  std::array<Server, people.size()> all;
+};
+
+http::Response html(std::string_view page);
 
 }  // namespace octet::editor

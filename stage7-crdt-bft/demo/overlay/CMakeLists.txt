@@ -1,5 +1,5 @@
 # A simulated network for people and for measurements. Its peers come from the solution that a program links.
-add_library(octet_overlay STATIC line.cc overlay.cc picture.cc search.cc)
+add_library(octet_overlay STATIC overlay.cc picture.cc)
 target_link_libraries(octet_overlay PUBLIC octet_keys PRIVATE octet_strict fmt::fmt)
 
 if(TARGET stage7_reference)

@@ -1,17 +1,126 @@
 #include "stage7-crdt-bft/demo/overlay/overlay.h"
 
 #include <algorithm>
+#include <functional>
 #include <limits>
+#include <optional>
 #include <set>
+#include <stdexcept>
+#include <utility>
 
 #include "stage7-crdt-bft/api/solution.h"
-#include "stage7-crdt-bft/demo/overlay/machine.h"
-#include "stage7-crdt-bft/demo/overlay/search.h"
 
 namespace octet::overlay {
+namespace {
 
 using kademlia::Config;
 using kademlia::make_peer;
+
+constexpr Duration latency = std::chrono::milliseconds(50);
+constexpr int max_events = 100'000;
+
+/// What a simulated peer sees of its machine.
+class Machine final : public Environment {
+ public:
+  Machine(NodeId id, Duration now, Random& random) : id_(id), now_(now), random_(random) {}
+  NodeId id() const override { return id_; }
+  Time now() const override { return Time(now_); }
+  WallTime wall_clock() const override { return WallTime(now_); }
+  std::uint64_t choose(std::uint64_t options) override { return random_.below(options); }
+
+ private:
+  NodeId id_;
+  Duration now_;
+  Random& random_;
+};
+
+/// Runs one peer, in virtual time, until its lookup ends. All others only answer it.
+class Search {
+ public:
+  Search(NodeId asks, AnyNode& peer, Random& random) : asks_(asks), peer_(peer), random_(random) {}
+
+  /// What a node does when this message arrives. A node that has left does nothing.
+  using Answer =
+      std::function<std::vector<AnyEffect>(NodeId node, const Bytes& question, NodeId from)>;
+
+  Lookup run(const kademlia::Find& find, const Answer& answer) {
+    std::vector<AnyEffect> effects;
+    Machine machine(asks_, now_, random_);
+    peer_.input(encode(kademlia::Input(find)), machine, effects);
+    for (int i = 0; i < max_events; ++i) {
+      for (const AnyEffect& effect : std::exchange(effects, {})) perform(effect, answer);
+      if (is_over_ && !lookup_.found.empty()) return std::move(lookup_);
+      if (is_over_ || events_.empty()) break;
+      const auto next = events_.extract(events_.begin());
+      now_ = next.key();
+      happen(next.mapped(), effects);
+    }
+    throw std::runtime_error("a lookup does not end, or finds nobody");
+  }
+
+ private:
+  struct Event {
+    std::optional<NodeId> from;  // nothing if this is a timer
+    Bytes bytes;
+  };
+
+  void happen(const Event& event, std::vector<AnyEffect>& effects) {
+    Machine machine(asks_, now_, random_);
+    if (event.from) {
+      peer_.deliver(event.bytes, *event.from, machine, effects);
+      return;
+    }
+    const auto timer = timers_.find(event.bytes);
+    if (timer == timers_.end() || timer->second != now_) return;  // cancelled, or set again
+    timers_.erase(timer);
+    peer_.fire(event.bytes, machine, effects);
+  }
+
+  void perform(const AnyEffect& effect, const Answer& answer) {
+    if (effect.kind == AnyEffect::Kind::send) {
+      send(effect, answer);
+    } else if (effect.kind == AnyEffect::Kind::set_timer) {
+      timers_[effect.bytes] = now_ + effect.max;
+      events_.emplace(now_ + effect.max, Event{std::nullopt, effect.bytes});
+    } else if (effect.kind == AnyEffect::Kind::cancel_timer) {
+      timers_.erase(effect.bytes);
+    } else if (effect.kind == AnyEffect::Kind::emit) {
+      kademlia::Output output;
+      decode(effect.bytes, output);
+      lookup_.found = std::get<kademlia::Found>(output).nodes;
+      lookup_.took = now_;
+      is_over_ = true;
+    }
+  }
+
+  /// The first message of a lookup is a question. Others, such as pings, have another name.
+  void send(const AnyEffect& message, const Answer& answer) {
+    const std::string name = peer_.show(List::message, message.bytes).name;
+    if (question_.empty()) question_ = name;
+    if (name == question_) {
+      if (std::exchange(last_question_, now_) != now_) ++round_;
+      lookup_.questions.push_back({message.to, round_});
+    }
+    for (AnyEffect& effect : answer(message.to, message.bytes, asks_)) {
+      if (effect.kind != AnyEffect::Kind::send || effect.to != asks_) continue;
+      events_.emplace(now_ + 2 * latency, Event{message.to, std::move(effect.bytes)});
+    }
+  }
+
+  NodeId asks_;
+  AnyNode& peer_;
+  Random& random_;
+  Duration now_{};
+  std::multimap<Duration, Event> events_;
+  std::map<Bytes, Duration> timers_;  // when they fire
+  std::string question_;              // the name of the messages that belong to the lookup
+  Duration last_question_{-1};
+  int round_ = 0;
+  Lookup lookup_;
+  bool is_over_ = false;
+};
+
+}  // namespace
 
 int Lookup::hops() const {
   const auto closest = std::ranges::find(questions, found.front(), &Question::node);

@@ -3,15 +3,18 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <bit>
-
-#include "stage7-crdt-bft/demo/overlay/line.h"
+#include <cmath>
 
 namespace octet::overlay {
 namespace {
 
-constexpr double top = 160;    // of the first line
-constexpr double pitch = 120;  // from one line to the next
+constexpr double left = 30;
+constexpr double width = 1000;    // of a line
+constexpr double thickness = 34;  // of a line
+constexpr double top = 160;       // of the first line
+constexpr double pitch = 120;     // from one line to the next
 
 constexpr std::string_view style = R"(<style>
 text { font-family: system-ui, sans-serif; fill: #222 }
@@ -23,6 +26,94 @@ text { font-family: system-ui, sans-serif; fill: #222 }
 </style>
 <rect width="100%" height="100%" fill="#fff"/>
 )";
+
+/// The ids that begin with the same bits.
+struct Region {
+  std::uint32_t first = 0;
+  int bits = 32;  // that differ within it
+
+  std::uint32_t last() const {
+    return first + static_cast<std::uint32_t>((std::uint64_t{1} << bits) - 1);
+  }
+  bool contains(NodeId id) const { return id.value >= first && id.value <= last(); }
+  /// The bits that are the same, or the first 16 of them.
+  std::string beginning() const {
+    constexpr int most = 16;
+    std::string same;
+    for (int bit = 31; bit >= bits && bit > 31 - most; --bit)
+      same += (first >> bit & 1) != 0 ? '1' : '0';
+    return same + (32 - bits > most ? "..." : "");
+  }
+};
+
+/// The smallest region that contains the key and these nodes.
+Region region_around(Key key, const std::vector<NodeId>& nodes) {
+  std::uint32_t differences = 1;
+  for (const NodeId id : nodes) differences |= id.value ^ key.value;
+  const int bits = static_cast<int>(std::bit_width(differences));
+  return {static_cast<std::uint32_t>(std::uint64_t{key.value} >> bits << bits), bits};
+}
+
+/// All nodes of a region, from left to right.
+struct Line {
+  Region region;
+  double y = 0;
+
+  double x(NodeId id) const {
+    const auto size = static_cast<double>(std::uint64_t{1} << region.bits);
+    return left + width * (static_cast<double>(id.value - region.first) + 0.5) / size;
+  }
+};
+
+std::string drawn(const Line& line, const std::vector<NodeId>& nodes) {
+  std::string ticks;
+  double last = 0;
+  for (const NodeId id : nodes) {
+    if (!line.region.contains(id)) continue;
+    const double x = std::round(line.x(id));
+    if (x > last)
+      ticks += fmt::format("M{} {}v{}", x, line.y, thickness);  // one for all at this place
+    last = x;
+  }
+  return fmt::format(
+      "<rect class=\"line\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\"/>\n"
+      "<path class=\"node\" d=\"{}\"/>\n",
+      left, line.y, width, thickness, ticks);
+}
+
+std::string key_on(const Line& line, Key key) {
+  constexpr double overhang = 8;
+  return fmt::format("<path class=\"key\" d=\"M{:.1f} {}v{}\"/>\n", line.x(key), line.y - overhang,
+                     thickness + 2 * overhang);
+}
+
+std::string dot(double x, double y, int round) {
+  constexpr std::array<const char*, 6> colours = {"#d1495b", "#edae49", "#00798c",
+                                                  "#5f4bb6", "#2e933c", "#8a5a44"};
+  return fmt::format("<circle cx=\"{:.1f}\" cy=\"{}\" r=\"7\" fill=\"{}\" stroke=\"#fff\"/>\n", x,
+                     y, colours[static_cast<std::size_t>(round - 1) % colours.size()]);
+}
+
+/// The nodes that a round has asked, in the colour of this round.
+std::string asked_on(const Line& line, const std::vector<NodeId>& nodes, int round) {
+  std::string dots;
+  for (const NodeId id : nodes) {
+    if (line.region.contains(id)) dots += dot(line.x(id), line.y + thickness / 2, round);
+  }
+  return dots;
+}
+
+/// Shows which part of the upper line the lower one magnifies.
+std::string magnifier(const Line& upper, const Line& lower) {
+  const double from = upper.y + thickness;
+  return fmt::format("<path class=\"magnifier\" d=\"M{:.1f} {}L{} {}H{}L{:.1f} {}z\"/>\n",
+                     upper.x(lower.region.first), from, left, lower.y, left + width,
+                     upper.x(lower.region.last()), from);
+}
+
+std::string text(double x, double y, const std::string& words, const std::string& kind = "large") {
+  return fmt::format("<text class=\"{}\" x=\"{:.1f}\" y=\"{}\">{}</text>\n", kind, x, y, words);
+}
 
 /// A contact is a blue dot above the line. The larger buckets have a bracket with their number.
 std::string buckets_above(Overlay& overlay, const Line& line, NodeId asks) {

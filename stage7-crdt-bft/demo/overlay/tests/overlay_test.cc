@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "stage7-crdt-bft/demo/overlay/line.h"
+#include "stage7-crdt-bft/demo/overlay/picture.h"
 
 namespace octet::overlay {
 namespace {
@@ -30,12 +30,13 @@ TEST(Overlay, LookupsFindTheClosestNodeAlthoughManyHaveLeft) {
   }
 }
 
-TEST(Overlay, ARegionHasIdsWithTheSameBeginning) {
-  const Region region = region_around(0b1011u << 28, {NodeId(0b1000u << 28)});
-  EXPECT_EQ(region.beginning(), "10");
-  EXPECT_TRUE(region.contains(0xbfffffff));
-  EXPECT_FALSE(region.contains(0xc0000000));
-  EXPECT_EQ(Region().beginning(), "");
+TEST(Overlay, APictureSaysHowTheIdsNearTheKeyBegin) {
+  Overlay overlay({.nodes = 50});
+  const Lookup lookup{.questions = {{0b1000U << 28}}, .found = {0b1000U << 28}};
+  const auto near =
+      std::ranges::count(overlay.nodes(), 0b10U, [](NodeId id) { return id.value >> 30; });
+  const std::string picture = picture_of(overlay, overlay.any_node(), 0b1011U << 28, lookup);
+  EXPECT_NE(picture.find(std::to_string(near) + " nodes whose ids begin with 10,"), picture.npos);
 }
 
 }  // namespace
