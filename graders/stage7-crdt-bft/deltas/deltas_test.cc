@@ -29,6 +29,7 @@ GRADED_TEST(
       copies.expect_agreement();
       for (int i = 0; i < 2; ++i) copies.add(id, element);
       copies.expect_agreement();
+      world.run_for(1s);  // the second addition may be in flight, and could win against a removal
     }
   });
 }
@@ -181,11 +182,24 @@ GRADED_TEST(Deltas, Restarts, 1,
     world.run_for(1s).crash(copies[0]).run_for(1s).heal().isolate(copies[3]).restart(copies[0]);
     copies.expect_agreement({copies[0], copies[1], copies[2]});
   });
+  simulate({.options = limited}, [](World& world) {  // old messages arrive in its next life
+    Copies copies(world, 2, line(2));
+    world.duplicate([](const sim::Envelope&) { return true; }, 5s);
+    for (std::size_t i = 0; i < 20; ++i) {
+      copies.add(copies[i % 2]);
+      world.run_for(Copies::interval);
+    }
+    world.run_for(1s).heal().crash(copies[0]).restart(copies[0]).run_for(5s);
+    for (const NodeId id : copies.ids()) {
+      copies.add(id);
+      copies.expect_agreement();
+    }
+  });
 }
 
 GRADED_TEST(Deltas, RandomFaults, 1,
-            "all copies agree after partitions, and lost, late and duplicated messages "
-            "(7d.1 to 7d.4)") {
+            "all copies agree after partitions, restarts, and lost, late and duplicated messages "
+            "(7d.1 to 7d.6)") {
   const sim::WorldOptions rough = {.network = {.loss = 100'000,
                                                .duplication = 100'000,
                                                .long_delay = 50'000,
@@ -200,6 +214,14 @@ GRADED_TEST(Deltas, RandomFaults, 1,
     while (world.now() < storm.end && world.failure().empty()) {
       copies.update(copies[random.below(4)], random.next());
       world.run_for(std::chrono::milliseconds(random.below(200)));
+    }
+    copies.expect_agreement(10);
+    for (int life = 0; life < 5; ++life) {
+      const std::size_t down = random.below(4);
+      world.run_for(1200ms).crash(copies[down]);  // a crash may undo updates of the last second
+      copies.update(copies[(down + 1) % 4], random.next());
+      world.restart(copies[down]);
+      for (std::size_t i = 0; i < 6; ++i) copies.update(copies[(down + i) % 4], random.next());
     }
     copies.expect_agreement(10);
   });

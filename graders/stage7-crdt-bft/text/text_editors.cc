@@ -100,14 +100,24 @@ void TextEditors::expect_any_order() const {
   std::vector<std::size_t> order(sent_.size());
   std::iota(order.begin(), order.end(), 0);
   do {
-    const auto replica = make_text(1'000);
-    for (const std::size_t changes : order) replica->receive(sent_[changes]);
-    if (replica->text() == people_[ann].text) continue;
-    fail(
-        fmt::format("a new replica that receives the changes in the order {} must show \"{}\", as "
-                    "Ann does; but it shows \"{}\" (7c.2, 7c.6)",
-                    fmt::join(order, ", "), people_[ann].text, replica->text()));
+    expect_order(order);
   } while (std::ranges::next_permutation(order).found);
+}
+
+void TextEditors::expect_order(const std::vector<std::size_t>& order,
+                               std::optional<std::size_t> crash_after) const {
+  auto replica = make_text(1'000);
+  for (std::size_t i = 0; i < order.size(); ++i) {
+    if (i == crash_after) replica = restore_text(1'001, replica->save());
+    replica->receive(sent_[order[i]]);
+  }
+  if (replica->text() == people_[ann].text) return;
+  if (crash_after)
+    tell(fmt::format("a new replica is saved and restored after {} changes (7c.7)", *crash_after));
+  fail(
+      fmt::format("a new replica that receives the changes in the order {} must show \"{}\", as "
+                  "Ann does; but it shows \"{}\" (7c.2, 7c.6)",
+                  fmt::join(order, ", "), people_[ann].text, replica->text()));
 }
 
 TextEditors::Backup TextEditors::save(Editor editor) {

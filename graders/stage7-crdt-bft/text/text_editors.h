@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -42,6 +43,9 @@ class TextEditors {
 
   /// Expects that new replicas end with the same text, in whatever order they receive all changes.
   void expect_any_order() const;
+  /// The same for this order. The replica crashes after `crash_after` changes, and is restored.
+  void expect_order(const std::vector<std::size_t>& order,
+                    std::optional<std::size_t> crash_after = {}) const;
 
   Backup save(Editor editor);
   /// The editor's replica crashes. A new one, with this id, goes on from the backup.

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <numeric>
 #include <optional>
 #include <string>
 
@@ -32,7 +33,13 @@ class RandomEditors {
     backup_ = editors_.save(editor);
   }
 
-  void finish() { editors_.exchange(); }
+  void finish() {
+    editors_.exchange();
+    std::vector<std::size_t> order(editors_.sent());
+    std::iota(order.begin(), order.end(), 0);
+    grading::shuffle(order, random_);
+    editors_.expect_order(order, order.size() / 2);
+  }
 
  private:
   void insert(TextEditors::Editor editor) {

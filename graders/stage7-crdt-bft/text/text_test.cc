@@ -64,7 +64,8 @@ GRADED_TEST(Text, OnePlaceInEveryOrder, 3,
 }
 
 GRADED_TEST(Text, NextToErasedText, 2,
-            "erasing a text removes nothing that others insert into it or next to it (7c.5)") {
+            "an erasure removes all that its author has seen, and nothing that others insert "
+            "(7c.5, 7c.6)") {
   with_all_ids([](TextEditors& editors) {
     editors.insert(ann, "", "abcdef");
     editors.exchange();
@@ -79,6 +80,17 @@ GRADED_TEST(Text, NextToErasedText, 2,
     editors.exchange();
     editors.insert(cem, "5", "6");
     editors.exchange();
+  });
+  with_all_ids([](TextEditors& editors) {  // an erasure may arrive between the insertions
+    editors.insert(ann, "", "ab");
+    editors.send(ann);
+    editors.insert(ann, "b", "cd");
+    editors.exchange();
+    editors.insert(cem, "d", "ef");
+    editors.exchange();
+    editors.erase(bob, "bcde");
+    editors.exchange();
+    editors.expect_any_order();
   });
 }
 
