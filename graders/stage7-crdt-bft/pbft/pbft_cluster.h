@@ -21,6 +21,11 @@ using namespace byzantine;
 /// Ten times the events of a normal run, so that a run with endless messages ends soon.
 inline const sim::WorldOptions limited = {.max_events = 500'000};
 
+/// Every message takes equally long. So a new view arrives before its first proposal, and a test
+/// can act between two phases.
+inline const sim::WorldOptions even = {.network = {.min_latency = 10ms, .max_latency = 10ms},
+                                       .max_events = 2'000'000};
+
 /// The replicas and their clients in a world. The world fails when a correct replica or client does
 /// something wrong (History). Liars are twins, nodes with another configuration, and impostors.
 class Cluster : public Replicas<Config> {

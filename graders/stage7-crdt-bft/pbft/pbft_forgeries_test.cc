@@ -29,6 +29,27 @@ void deceive(World& world, Cluster& cluster, NodeId liar, NodeId deceived) {
   }
 }
 
+/// For one replica and one client, two lying clients take the places of the other replicas. They
+/// vote for what a twin of the primary proposes, and reply.
+void let_clients_vote(World& world, Cluster& cluster) {
+  const NodeId primary = cluster.primary();
+  const std::vector<NodeId> others = cluster.without({primary});
+  const std::vector<NodeId> liars = {primary, cluster.clients()[2], cluster.clients()[3]};
+  std::vector<NodeId> actors;
+  for (const NodeId liar : liars) {
+    Config own = cluster.config(liar);
+    std::ranges::replace(own.replicas, others[1], liars[1]);
+    std::ranges::replace(own.replicas, others[2], liars[2]);
+    actors.push_back(cluster.add_twin(liar, own));
+  }
+  for (const NodeId client : {liars[1], liars[2]}) cluster.give_up(client);
+  world.cut_off(joined(actors, {others[0], cluster.clients()[0]}));
+  cluster.pay_all();
+  world.run_for(400ms);
+  for (const NodeId id : joined(actors, {primary})) world.crash(id);
+  world.heal();
+}
+
 /// Runs until this replica has executed a request, because it hears everything before all others.
 void let_execute_first(World& world, Cluster& cluster, NodeId first) {
   world.delay([=](const sim::Envelope& message) { return message.to != first; }, 50ms);
@@ -95,7 +116,7 @@ Config with_a_wrong_key(const Cluster& cluster, NodeId liar) {
 
 GRADED_TEST(Pbft, ForgedVotes, 1,
             "a replica knows who has voted, left a view or signed a proof, whatever a liar says "
-            "(7f.2, 7f.7)") {
+            "(7f.2, 7f.3, 7f.7)") {
   for (const std::size_t size : {4U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.replicas = size, .clients = 4});
@@ -107,9 +128,11 @@ GRADED_TEST(Pbft, ForgedVotes, 1,
       cluster.expect_agreement();
     });
   }
-  // All messages take equally long, so that a new view arrives before its first proposal.
-  const sim::WorldOptions even{.network = {.min_latency = 10ms, .max_latency = 10ms},
-                               .max_events = 2'000'000};
+  simulate({.options = limited}, [](World& world) {
+    Cluster cluster(world, {.clients = 4});
+    let_clients_vote(world, cluster);
+    cluster.expect_agreement();
+  });
   for (std::size_t liar = 0; liar < 4; ++liar) {  // any replica may be the next primary
     simulate({.options = even}, [=](World& world) {
       Cluster cluster(world, {});

@@ -10,22 +10,6 @@
 namespace octet::pbft::trial {
 namespace {
 
-GRADED_TEST(Pbft, ATwoFacedPrimary, 1,
-            "a primary that proposes different requests to different replicas does not divide them "
-            "(7f.3)") {
-  for (const std::size_t size : {4U, 7U}) {
-    simulate({.options = limited, .runs = 3}, [=](World& world) {
-      Cluster cluster(world, {.replicas = size, .clients = 4});
-      const Liars liars(cluster);
-      const std::size_t few = cluster.max_faulty();
-      liars.face(world, joined(first_of(liars.correct, few), first_of(cluster.clients(), 2)));
-      for (int i = 0; i < 5; ++i) cluster.expect_progress();
-      world.heal();
-      cluster.expect_agreement();
-    });
-  }
-}
-
 /// Divides the replicas, with the liars on both sides. The larger side has 2f + 1 replicas, but the
 /// liars there have just begun, and know nothing.
 void divide(World& world, Cluster& cluster, Duration when) {
@@ -42,9 +26,18 @@ void divide(World& world, Cluster& cluster, Duration when) {
 }
 
 GRADED_TEST(Pbft, LiarsOnBothSides, 1,
-            "a decision needs the votes of 2f + 1 replicas, and repeated votes do not count "
+            "a decision needs equal votes of 2f + 1 replicas, and repeated votes do not count "
             "(7f.3)") {
   for (const std::size_t size : {4U, 7U}) {
+    simulate({.options = limited, .runs = 3}, [=](World& world) {  // the primary has two faces
+      Cluster cluster(world, {.replicas = size, .clients = 4});
+      const Liars liars(cluster);
+      const std::size_t few = cluster.max_faulty();
+      liars.face(world, joined(first_of(liars.correct, few), first_of(cluster.clients(), 2)));
+      for (int i = 0; i < 5; ++i) cluster.expect_progress();
+      world.heal();
+      cluster.expect_agreement();
+    });
     for (int step = 0; step < 10; ++step) {
       simulate({.options = limited}, [=](World& world) {
         Cluster cluster(world, {.replicas = size, .clients = 9});
@@ -60,9 +53,29 @@ Config posing_as_last_client(const Cluster& cluster, NodeId liar) {
   return posing_as({cluster.clients().back()}, cluster, liar);
 }
 
+/// The primary orders a request. Its twin orders another one first, and then this one again.
+void propose_twice(World& world, Cluster& cluster) {
+  const NodeId primary = cluster.primary();
+  const NodeId twin = cluster.add_twin(primary);
+  const NodeId again = cluster.clients()[0];
+  const NodeId other = cluster.clients()[1];
+  world.partition({joined(cluster.replicas(), {again}), {twin, again, other}});
+  world.delay([=](const sim::Envelope& sent) { return sent.from == again && sent.to == twin; },
+              400ms);
+  cluster.pay_all({again, other});
+  world.run_for(350ms).crash(primary);
+  for (const NodeId id : cluster.replicas()) world.heal_one_way(twin, id);
+  world.run_for(300ms).crash(twin).heal();
+}
+
 GRADED_TEST(Pbft, ForgedRequests, 1,
-            "replicas execute only what the client has signed, whatever a primary proposes "
-            "(7f.2)") {
+            "replicas execute only what the client has signed, and only once, whatever a primary "
+            "proposes (7f.2, 7f.4)") {
+  simulate({.options = limited}, [](World& world) {
+    Cluster cluster(world, {});
+    propose_twice(world, cluster);
+    cluster.expect_agreement();
+  });
   for (std::size_t misled = 0; misled < 4; ++misled) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.misled = misled, .mislead = posing_as_last_client});

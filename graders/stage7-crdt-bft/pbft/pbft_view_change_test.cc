@@ -29,6 +29,16 @@ GRADED_TEST(Pbft, PrimariesFail, 1,
       cluster.expect_agreement();
     });
   }
+  for (std::size_t ahead = 1; ahead < 4; ++ahead) {
+    simulate({.options = limited}, [=](World& world) {
+      Cluster cluster(world, {});
+      // Only this replica hears that 2f + 1 have left, so it alone goes on to the next view.
+      world.crash(cluster[0]).drop(sent_by(cluster[ahead]));
+      cluster.pay_all();
+      world.run_for(10s).heal();
+      cluster.expect_agreement();
+    });
+  }
 }
 
 /// For a moment, only this replica receives anything. Then it is isolated.
@@ -43,21 +53,44 @@ void let_only_hear(World& world, NodeId one) {
 
 using Beginning = std::function<void(World&, Cluster&)>;
 
-/// Lets one replica execute a request of which nobody else knows that it is decided. A rehearsal
-/// shows when that happens, and a little earlier the others hear nothing more. Then they go on
-/// without this replica. With f = 2 they also lose their primary. Otherwise they could repeat their
-/// votes, and need no other view.
+/// Runs from this beginning until a little `earlier` than the next execution of a request. A
+/// rehearsal with the same options shows when that happens.
+void approach_decision(World& world, const sim::WorldOptions& options, Cluster& cluster,
+                       Duration earlier, const Beginning& begin) {
+  World rehearsal(world.seed(), options);
+  Cluster same(rehearsal,
+               {.replicas = cluster.replicas().size(), .clients = cluster.clients().size()});
+  begin(rehearsal, same);
+  const std::uint64_t before = same.executed();
+  rehearsal.run_until([&] { return same.executed() > before; }, same.patience());
+  begin(world, cluster);
+  world.run_for(std::max(Duration(), rehearsal.now() - world.now() - earlier));
+}
+
+/// One replica executes a request, of which `deaf` has not even heard. The others leave the view
+/// before they can repeat their votes. So only their proofs say what is decided.
+void leave_after_decision(World& world, Cluster& cluster, NodeId one, NodeId deaf) {
+  const NodeId client = cluster.clients()[0];
+  approach_decision(world, even, cluster, 5ms, [=](World& any, Cluster& its) {
+    any.isolate(deaf);
+    its.pay(client);
+  });
+  let_only_hear(world, one);
+  cluster.give_up(client);
+  for (const NodeId id : cluster.replicas()) grading::cut(world, {id}, cluster.without({id}));
+  cluster.pay_all();
+  world.run_for(3s).heal().isolate(one);
+  cluster.expect_results();
+  world.heal();
+}
+
+/// Lets one replica execute a request of which nobody else knows that it is decided. Then the
+/// others go on without this replica. With f = 2 they also lose their primary. Otherwise they could
+/// repeat their votes, and need no other view.
 void let_one_decide(const Cluster::Setup& setup, Duration earlier, const Beginning& begin) {
   simulate({.options = limited}, [=](World& world) {
-    World rehearsal(world.seed(), limited);
-    Cluster same(rehearsal, setup);
-    begin(rehearsal, same);
-    const std::uint64_t before = same.executed();
-    rehearsal.run_until([&] { return same.executed() > before; }, same.patience());
-
     Cluster cluster(world, setup);
-    begin(world, cluster);
-    world.run_for(std::max(Duration(), rehearsal.now() - world.now() - earlier));
+    approach_decision(world, limited, cluster, earlier, begin);
     let_only_hear(world, cluster[2]);
     const NodeId primary = world.view<ReplicaView>(cluster[3]).primary;
     if (cluster.max_faulty() > 1) world.isolate(primary);
@@ -87,6 +120,13 @@ void propose_to_some(World& world, Cluster& cluster, NodeId one) {
 GRADED_TEST(Pbft, DecisionsSurvive, 1,
             "if one replica has executed a request, all later views order it at the same place "
             "(7f.5)") {
+  for (std::size_t deaf = 0; deaf < 4; ++deaf) {  // any replica may be the next primary
+    simulate({.options = even}, [=](World& world) {
+      Cluster cluster(world, {});
+      leave_after_decision(world, cluster, cluster[(deaf + 1) % 4], cluster[deaf]);
+      cluster.expect_agreement();
+    });
+  }
   for (const std::size_t size : {4U, 7U}) {
     for (const Duration earlier : {1ms, 3ms, 5ms}) {
       let_one_decide({.replicas = size, .clients = 8}, earlier, [](World&, Cluster& cluster) {
@@ -95,7 +135,12 @@ GRADED_TEST(Pbft, DecisionsSurvive, 1,
       });
     }
   }
-  // Now a replica returns that remembers other proposals from an earlier view.
+}
+
+/// A replica returns that remembers other proposals from an earlier view.
+GRADED_TEST(
+    Pbft, TheLatestProofCounts, 1,
+    "a request keeps its place, even if an earlier view has prepared another one there (7f.5)") {
   for (const std::size_t place : {5U, 6U}) {
     for (const Duration earlier : {1ms, 2ms, 3ms, 4ms, 5ms, 6ms}) {
       let_one_decide({.replicas = 7, .clients = 8}, earlier, [=](World& world, Cluster& cluster) {
@@ -135,6 +180,29 @@ GRADED_TEST(Pbft, ASlowNetwork, 1,
   });
 }
 
+/// For a long time, f replicas hear only a client. Then f others crash.
+void leave_alone(World& world, Cluster& cluster) {
+  const std::size_t few = cluster.max_faulty();
+  const NodeId client = cluster.clients()[0];
+  world.cut_off(joined(without_first(cluster.replicas(), 2 * few + 1), {client}));
+  cluster.pay(client);
+  world.run_for(100s).heal();
+  for (const NodeId id : first_of(cluster.replicas(), few)) world.crash(id);
+}
+
+/// One replica misses many views, in each of which the others execute a request. Then their primary
+/// crashes.
+void miss_views(World& world, Cluster& cluster, NodeId away) {
+  const auto primary = [&] { return world.view<ReplicaView>(cluster.without({away})[0]).primary; };
+  for (int i = 0; i < 8; ++i) {
+    world.isolate(away).isolate(primary());
+    cluster.pay(cluster.clients()[0]);
+    world.run_for(cluster.patience()).heal().isolate(away);
+    cluster.expect_results();
+  }
+  world.crash(primary()).heal();
+}
+
 GRADED_TEST(Pbft, ALongPartition, 1,
             "after a long time without 2f + 1 connected replicas, clients soon get their results "
             "(7f.7)") {
@@ -146,10 +214,19 @@ GRADED_TEST(Pbft, ALongPartition, 1,
       grading::cut(world, half, cluster.without(half));
       cluster.pay_all();
       world.run_for(200s).crash(cluster.primary()).heal();
-      cluster.expect_results();
+      cluster.expect_agreement();
+    });
+    simulate({.options = limited}, [=](World& world) {
+      Cluster cluster(world, {.replicas = size});
+      leave_alone(world, cluster);
       cluster.expect_agreement();
     });
   }
+  simulate({.options = limited}, [](World& world) {
+    Cluster cluster(world, {});
+    miss_views(world, cluster, cluster[3]);
+    cluster.expect_agreement();
+  });
 }
 
 }  // namespace
