@@ -132,8 +132,8 @@ void lead_from_the_past(World& world, Cluster& cluster, NodeId liar, Duration wh
   for (const NodeId id : others) actors.push_back(cluster.add_actor(liar, id));
   world.partition({cluster.replicas()});
   for (const NodeId id : cluster.replicas()) world.heal_one_way(id, twin);
-  world.crash(old).restart(old);  // so its first proposal has receivers
-  cluster.submit(twin);           // so the blocks differ
+  if (when > Duration()) world.crash(old).restart(old);  // so the twin hears its first proposal
+  cluster.submit(twin);                                  // so the blocks differ
   const auto work_for = [&](Duration time) {
     for (Duration passed{}; passed < time; passed += latency / 2) {
       cluster.submit(old);
@@ -161,7 +161,7 @@ GRADED_TEST(HotStuff, LateProposals, 1,
       cluster.expect_progress();
     });
   }
-  for (const Duration missed : {2 * latency, 6 * latency}) {
+  for (const Duration missed : {2 * latency, 4 * latency, 6 * latency}) {
     for (Duration when = 5 * latency; when < 7 * latency; when += latency / 2) {
       for (std::size_t liar = 1; liar < 4; ++liar) {
         simulate({.options = even}, [=](World& world) {
@@ -170,6 +170,20 @@ GRADED_TEST(HotStuff, LateProposals, 1,
           cluster.expect_progress();
         });
       }
+    }
+  }
+  // The first leader is silent. So the twin misses blocks that follow a view without a certificate.
+  for (const Duration missed : {9 * latency / 2, 13 * latency / 2}) {
+    for (std::size_t liar = 0; liar < 4; ++liar) {
+      simulate({.options = even}, [=](World& world) {
+        Cluster cluster(world, 4);
+        const NodeId silent = cluster.leader();
+        world.drop(sent_by(silent));
+        cluster.submit_to_all();
+        world.run_until([&] { return cluster.leader() != silent; }, cluster.patience());
+        lead_from_the_past(world.heal(), cluster, cluster[liar], Duration(), missed);
+        cluster.expect_progress();
+      });
     }
   }
 }

@@ -102,14 +102,17 @@ void expect_only_live_nodes(World& world, Peers& peers, Key key) {
 
 GRADED_TEST(Kademlia, HalfOfTheNodesCrash, 1,
             "lookups end in time and find no dead node, even if half of the nodes crash at once "
-            "(7h.5)") {
+            "(7h.2, 7h.5)") {
   simulate({.runs = 3}, [](World& world) {
     Peers peers(world, {.k = 4});
-    const std::vector<NodeId> ids = random_ids(world, 30);
+    std::vector<NodeId> ids = random_ids(world, 31);
+    const NodeId late = ids.back();
+    ids.pop_back();
     peers.join(ids);
     peers.settle();
     for (std::size_t i = 15; i < ids.size(); ++i) world.crash(ids[i]);
     for (const Key key : random_keys(world, 3)) expect_only_live_nodes(world, peers, key);
+    peers.add(late, {late, ids[20], ids[0], ids[21]});  // only one of its seeds answers
     peers.settle();
     peers.expect_closest(random_keys(world, 3));
   });

@@ -51,6 +51,8 @@ GRADED_TEST(Kademlia, AValueOutlivesItsNodes, 1,
     peers.settle();
     const Key key = random_keys(world, 1).front();
     peers.store(peers.by_distance(key).front(), key, "a value");  // the first node to crash
+    const Key beside = key.value ^ 1;                             // the same nodes keep its value
+    peers.store(peers.by_distance(key).back(), beside, "another value");
     for (auto next = ids.begin() + 12; next != ids.end(); next += 2) {
       const std::vector<NodeId> closest = peers.by_distance(key);
       world.crash(closest[0]).crash(closest[1]);
@@ -59,6 +61,7 @@ GRADED_TEST(Kademlia, AValueOutlivesItsNodes, 1,
     }
     peers.settle();
     peers.expect_value(key, "a value", "2 of 4 copies were left each time (7h.7)");
+    peers.expect_value(beside, "another value", "2 of 4 copies were left each time (7h.7)");
   });
 }
 
@@ -77,14 +80,14 @@ GRADED_TEST(Kademlia, ValuesExpire, 1,
     settle_with_other_clocks(world, peers, peers.up().front());
     const std::vector<Key> keys = random_keys(world, 2);
     for (const Key key : keys) peers.store(peers.up().front(), key, "a value");
-    world.run_for(5h);
-    peers.expect_value(keys[0], "a value", "it was stored 5 hours ago (7h.8)");
+    world.run_for(5h + 55min);
+    peers.expect_value(keys[0], "a value", "it was stored less than 6 hours ago (7h.8)");
     peers.store(peers.up().back(), keys[1], "a value");
-    world.run_for(2h);
+    world.run_for(65min);
     peers.expect_value(keys[0], std::nullopt, "it was stored 7 hours ago, for 6 hours (7h.8)");
-    peers.expect_value(keys[1], "a value", "it was stored again 2 hours ago (7h.8)");
+    peers.expect_value(keys[1], "a value", "it was stored again an hour ago (7h.8)");
     peers.join({keys[1].value ^ 1});  // the closest node to this key
-    world.run_for(5h);
+    world.run_for(5h + 55min);
     peers.expect_value(keys[1], std::nullopt, "it was stored 7 hours ago, for 6 hours (7h.8)");
   });
 }

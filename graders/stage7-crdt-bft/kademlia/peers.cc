@@ -53,10 +53,15 @@ Peers::Peers(sim::World& world, const Config& config)
     : world_(world), config_(config), calls_(world) {}
 
 void Peers::add(NodeId id) {
+  std::vector<NodeId> seeds = up();
+  seeds.push_back(id);
+  seeds.resize(std::min<std::size_t>(seeds.size(), 2));
+  add(id, seeds);
+}
+
+void Peers::add(NodeId id, const std::vector<NodeId>& seeds) {
   Config config = config_;
-  config.seeds = up();
-  config.seeds.push_back(id);
-  config.seeds.resize(std::min<std::size_t>(config.seeds.size(), 2));
+  config.seeds = seeds;
   ids_.push_back(id);
   world_.add(id, [config] { return make_peer(config); });
   world_.listen<Output>(id, [this, id](const Output& output) { hear(id, output); });

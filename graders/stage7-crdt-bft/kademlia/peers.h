@@ -29,6 +29,7 @@ class Peers {
   /// Adds a node. Its seeds are the first two nodes that are up; the node itself may be one of
   /// them.
   void add(NodeId id);
+  void add(NodeId id, const std::vector<NodeId>& seeds);
   /// Adds these nodes, one in a second.
   void join(const std::vector<NodeId>& ids);
 

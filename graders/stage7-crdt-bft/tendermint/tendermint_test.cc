@@ -151,18 +151,71 @@ void lock_different_blocks(World& world, Cluster& cluster, const std::vector<Nod
   world.run_for(latency).crash(liar).crash(twin).heal();
 }
 
+void listen(World& world, NodeId listener, const std::vector<NodeId>& speakers) {
+  for (const NodeId id : speakers) world.heal_one_way(id, listener);
+}
+
+/// Adds an actor of the liar that is rounds ahead. So two replicas that hear it wait for no third
+/// one, but they never have 2f + 1 equal votes.
+NodeId run_ahead(World& world, Cluster& cluster, NodeId liar) {
+  const std::vector<NodeId> others = cluster.without({liar});
+  const std::vector<NodeId> actors = {cluster.add_actor(liar, liar),
+                                      cluster.add_actor(liar, others[0]),
+                                      cluster.add_actor(liar, others[1])};
+  world.partition({actors}).delay(any_message, 600ms);
+  for (const NodeId id : actors) cluster.submit(id);
+  world.run_for(10s - 1ms);  // so it repeats its vote next
+  world.crash(actors[1]).crash(actors[2]).heal();
+  return actors[0];
+}
+
+/// These replicas propose in turn, and the last one is a liar. In each round, two replicas prevote,
+/// and only those that listen to both precommit. So the first block has three precommits in rounds
+/// 1 and 3 together. The block of round 2 is committed in round 4.
+void precommit_in_two_rounds(World& world, Cluster& cluster, const std::vector<NodeId>& replicas) {
+  const NodeId first = replicas[0];
+  const NodeId second = replicas[1];
+  const NodeId third = replicas[2];
+  const NodeId liar = replicas[3];
+  const NodeId twin = cluster.add_twin(liar);
+  const NodeId ahead = run_ahead(world, cluster, liar);
+  world.partition({{first, second}});
+  for (const NodeId id : {first, second, third}) listen(world, id, {ahead});
+  listen(world, third, {first, second});
+  listen(world, liar, {first, third});
+  cluster.submit(first);
+  world.run_for(50ms).isolate(liar).run_for(200ms);  // round 2 has begun
+  listen(world, twin, {first, second});
+  world.run_for(300ms).heal().partition({{first, third}});  // round 3 begins soon
+  for (const NodeId id : {second, twin}) listen(world, id, {first, third});
+  world.run_for(200ms);
+  listen(world, second, {liar});  // which repeats the precommits of round 1
+  for (const NodeId id : {first, third}) listen(world, id, {twin});
+  world.run_for(1s).crash(liar).crash(twin).crash(ahead).heal();
+}
+
+/// All replicas, beginning with this one.
+std::vector<NodeId> rotated(const Cluster& cluster, std::size_t first) {
+  std::vector<NodeId> replicas = cluster.replicas();
+  std::ranges::rotate(replicas, replicas.begin() + static_cast<std::ptrdiff_t>(first));
+  return replicas;
+}
+
 GRADED_TEST(Tendermint, DifferentLocks, 1,
-            "replicas agree again after each has seen the votes for another block (7i.4)") {
-  for (Duration when = 250ms; when < 330ms; when += latency / 2) {
-    for (std::size_t first = 0; first < 4; ++first) {
+            "replicas agree again after each has seen the votes for another block (7i.2, 7i.4)") {
+  for (std::size_t first = 0; first < 4; ++first) {
+    for (Duration when = 250ms; when < 330ms; when += latency / 2) {
       simulate({.options = even}, [=](World& world) {
         Cluster cluster(world, part, 4);
-        std::vector<NodeId> replicas = cluster.replicas();
-        std::ranges::rotate(replicas, replicas.begin() + static_cast<std::ptrdiff_t>(first));
-        lock_different_blocks(world, cluster, replicas, when);
+        lock_different_blocks(world, cluster, rotated(cluster, first), when);
         cluster.expect_progress();
       });
     }
+    simulate({.options = even}, [=](World& world) {
+      Cluster cluster(world, part, 4);
+      precommit_in_two_rounds(world, cluster, rotated(cluster, first));
+      cluster.expect_progress();
+    });
   }
 }
 
