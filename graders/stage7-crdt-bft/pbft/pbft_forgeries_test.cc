@@ -3,7 +3,6 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_liars.h"
 
@@ -11,14 +10,9 @@
 namespace octet::pbft::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
-
 /// One replica and one client see only the liar, who plays all other replicas for them.
 void deceive(World& world, Cluster& cluster, NodeId liar, NodeId deceived) {
-  std::vector<NodeId> others = cluster.replicas();
-  std::erase_if(others, [=](NodeId id) { return id == liar || id == deceived; });
+  const std::vector<NodeId> others = cluster.without({liar, deceived});
   const Config config = posing_as(others, cluster, liar);
   std::vector<NodeId> actors = {liar};
   for (const NodeId id : others) {
@@ -35,6 +29,27 @@ void deceive(World& world, Cluster& cluster, NodeId liar, NodeId deceived) {
   }
 }
 
+/// For one replica and one client, two lying clients take the places of the other replicas. They
+/// vote for what a twin of the primary proposes, and reply.
+void let_clients_vote(World& world, Cluster& cluster) {
+  const NodeId primary = cluster.primary();
+  const std::vector<NodeId> others = cluster.without({primary});
+  const std::vector<NodeId> liars = {primary, cluster.clients()[2], cluster.clients()[3]};
+  std::vector<NodeId> actors;
+  for (const NodeId liar : liars) {
+    Config own = cluster.config(liar);
+    std::ranges::replace(own.replicas, others[1], liars[1]);
+    std::ranges::replace(own.replicas, others[2], liars[2]);
+    actors.push_back(cluster.add_twin(liar, own));
+  }
+  for (const NodeId client : {liars[1], liars[2]}) cluster.give_up(client);
+  world.cut_off(joined(actors, {others[0], cluster.clients()[0]}));
+  cluster.pay_all();
+  world.run_for(400ms);
+  for (const NodeId id : joined(actors, {primary})) world.crash(id);
+  world.heal();
+}
+
 /// Runs until this replica has executed a request, because it hears everything before all others.
 void let_execute_first(World& world, Cluster& cluster, NodeId first) {
   world.delay([=](const sim::Envelope& message) { return message.to != first; }, 50ms);
@@ -49,8 +64,7 @@ void let_execute_first(World& world, Cluster& cluster, NodeId first) {
 void invent_view(World& world, Cluster& cluster, NodeId liar) {
   const NodeId primary = cluster.primary();
   const NodeId client = cluster.clients()[1];
-  std::vector<NodeId> others = cluster.replicas();
-  std::erase_if(others, [=](NodeId id) { return id == liar || id == primary; });
+  const std::vector<NodeId> others = cluster.without({liar, primary});
   let_execute_first(world, cluster, others[0]);
 
   const std::vector<NodeId> actors = {cluster.add_actor(liar, liar),
@@ -102,7 +116,7 @@ Config with_a_wrong_key(const Cluster& cluster, NodeId liar) {
 
 GRADED_TEST(Pbft, ForgedVotes, 1,
             "a replica knows who has voted, left a view or signed a proof, whatever a liar says "
-            "(7f.2, 7f.7)") {
+            "(7f.2, 7f.3, 7f.7)") {
   for (const std::size_t size : {4U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.replicas = size, .clients = 4});
@@ -114,19 +128,21 @@ GRADED_TEST(Pbft, ForgedVotes, 1,
       cluster.expect_agreement();
     });
   }
-  // All messages take equally long, so that a new view arrives before its first proposal.
-  const sim::WorldOptions even{.network = {.min_latency = 10ms, .max_latency = 10ms},
-                               .max_events = 2'000'000};
+  simulate({.options = limited}, [](World& world) {
+    Cluster cluster(world, {.clients = 4});
+    let_clients_vote(world, cluster);
+    cluster.expect_agreement();
+  });
   for (std::size_t liar = 0; liar < 4; ++liar) {  // any replica may be the next primary
     simulate({.options = even}, [=](World& world) {
       Cluster cluster(world, {});
-      invent_view(world, cluster, cluster.replicas()[liar]);
+      invent_view(world, cluster, cluster[liar]);
       cluster.expect_agreement();
     });
   }
   simulate({.options = even}, [](World& world) {
     Cluster cluster(world, {});
-    run_through_views(world, cluster, cluster.replicas()[2]);
+    run_through_views(world, cluster, cluster[2]);
     cluster.expect_agreement();
   });
   for (std::size_t misled = 0; misled < 4; ++misled) {

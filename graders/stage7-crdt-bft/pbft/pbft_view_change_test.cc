@@ -3,17 +3,12 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/cut.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_liars.h"
 
 /// Primaries fail, and messages are lost.
 namespace octet::pbft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(Pbft, PrimariesFail, 1,
             "clients get their results although f primaries crash, one after the other (7f.7)") {
@@ -34,6 +29,16 @@ GRADED_TEST(Pbft, PrimariesFail, 1,
       cluster.expect_agreement();
     });
   }
+  for (std::size_t ahead = 1; ahead < 4; ++ahead) {
+    simulate({.options = limited}, [=](World& world) {
+      Cluster cluster(world, {});
+      // Only this replica hears that 2f + 1 have left, so it alone goes on to the next view.
+      world.crash(cluster[0]).drop(sent_by(cluster[ahead]));
+      cluster.pay_all();
+      world.run_for(10s).heal();
+      cluster.expect_agreement();
+    });
+  }
 }
 
 /// For a moment, only this replica receives anything. Then it is isolated.
@@ -48,23 +53,46 @@ void let_only_hear(World& world, NodeId one) {
 
 using Beginning = std::function<void(World&, Cluster&)>;
 
-/// Lets one replica execute a request of which nobody else knows that it is decided. A rehearsal
-/// shows when that happens, and a little earlier the others hear nothing more. Then they go on
-/// without this replica. With f = 2 they also lose their primary. Otherwise they could repeat their
-/// votes, and need no other view.
+/// Runs from this beginning until a little `earlier` than the next execution of a request. A
+/// rehearsal with the same options shows when that happens.
+void approach_decision(World& world, const sim::WorldOptions& options, Cluster& cluster,
+                       Duration earlier, const Beginning& begin) {
+  World rehearsal(world.seed(), options);
+  Cluster same(rehearsal,
+               {.replicas = cluster.replicas().size(), .clients = cluster.clients().size()});
+  begin(rehearsal, same);
+  const std::uint64_t before = same.executed();
+  rehearsal.run_until([&] { return same.executed() > before; }, same.patience());
+  begin(world, cluster);
+  world.run_for(std::max(Duration(), rehearsal.now() - world.now() - earlier));
+}
+
+/// One replica executes a request, of which `deaf` has not even heard. The others leave the view
+/// before they can repeat their votes. So only their proofs say what is decided.
+void leave_after_decision(World& world, Cluster& cluster, NodeId one, NodeId deaf) {
+  const NodeId client = cluster.clients()[0];
+  approach_decision(world, even, cluster, 5ms, [=](World& any, Cluster& its) {
+    any.isolate(deaf);
+    its.pay(client);
+  });
+  let_only_hear(world, one);
+  cluster.give_up(client);
+  for (const NodeId id : cluster.replicas()) grading::cut(world, {id}, cluster.without({id}));
+  cluster.pay_all();
+  world.run_for(3s).heal().isolate(one);
+  cluster.expect_results();
+  world.heal();
+}
+
+/// Lets one replica execute a request of which nobody else knows that it is decided. Then the
+/// others go on without this replica. With f = 2 they also lose their primary. Otherwise they could
+/// repeat their votes, and need no other view.
 void let_one_decide(const Cluster::Setup& setup, Duration earlier, const Beginning& begin) {
   simulate({.options = limited}, [=](World& world) {
-    World rehearsal(world.seed(), limited);
-    Cluster same(rehearsal, setup);
-    begin(rehearsal, same);
-    const std::uint64_t before = same.executed();
-    rehearsal.run_until([&] { return same.executed() > before; }, same.patience());
-
     Cluster cluster(world, setup);
-    begin(world, cluster);
-    world.run_for(std::max(Duration(), rehearsal.now() - world.now() - earlier));
-    let_only_hear(world, cluster.replicas()[2]);
-    const NodeId primary = world.view<ReplicaView>(cluster.replicas()[3]).primary;
+    approach_decision(world, limited, cluster, earlier, begin);
+    let_only_hear(world, cluster[2]);
+    const NodeId primary = world.view<ReplicaView>(cluster[3]).primary;
     if (cluster.max_faulty() > 1) world.isolate(primary);
     cluster.expect_progress();
     world.heal();
@@ -77,7 +105,7 @@ void let_one_decide(const Cluster::Setup& setup, Duration earlier, const Beginni
 void propose_to_some(World& world, Cluster& cluster, NodeId one) {
   cluster.expect_progress();
   const NodeId primary = cluster.primary();
-  const std::vector<NodeId> deaf = {cluster.replicas()[3], cluster.replicas()[4]};
+  const std::vector<NodeId> deaf = {cluster[3], cluster[4]};
   for (const NodeId from : cluster.replicas()) {
     for (const NodeId to : cluster.replicas()) {
       const bool is_deaf = std::ranges::count(deaf, to) > 0;
@@ -92,6 +120,13 @@ void propose_to_some(World& world, Cluster& cluster, NodeId one) {
 GRADED_TEST(Pbft, DecisionsSurvive, 1,
             "if one replica has executed a request, all later views order it at the same place "
             "(7f.5)") {
+  for (std::size_t deaf = 0; deaf < 4; ++deaf) {  // any replica may be the next primary
+    simulate({.options = even}, [=](World& world) {
+      Cluster cluster(world, {});
+      leave_after_decision(world, cluster, cluster[(deaf + 1) % 4], cluster[deaf]);
+      cluster.expect_agreement();
+    });
+  }
   for (const std::size_t size : {4U, 7U}) {
     for (const Duration earlier : {1ms, 3ms, 5ms}) {
       let_one_decide({.replicas = size, .clients = 8}, earlier, [](World&, Cluster& cluster) {
@@ -100,11 +135,16 @@ GRADED_TEST(Pbft, DecisionsSurvive, 1,
       });
     }
   }
-  // Now a replica returns that remembers other proposals from an earlier view.
+}
+
+/// A replica returns that remembers other proposals from an earlier view.
+GRADED_TEST(
+    Pbft, TheLatestProofCounts, 1,
+    "a request keeps its place, even if an earlier view has prepared another one there (7f.5)") {
   for (const std::size_t place : {5U, 6U}) {
     for (const Duration earlier : {1ms, 2ms, 3ms, 4ms, 5ms, 6ms}) {
       let_one_decide({.replicas = 7, .clients = 8}, earlier, [=](World& world, Cluster& cluster) {
-        propose_to_some(world, cluster, cluster.replicas()[place]);
+        propose_to_some(world, cluster, cluster[place]);
       });
     }
   }
@@ -140,6 +180,29 @@ GRADED_TEST(Pbft, ASlowNetwork, 1,
   });
 }
 
+/// For a long time, f replicas hear only a client. Then f others crash.
+void leave_alone(World& world, Cluster& cluster) {
+  const std::size_t few = cluster.max_faulty();
+  const NodeId client = cluster.clients()[0];
+  world.cut_off(joined(without_first(cluster.replicas(), 2 * few + 1), {client}));
+  cluster.pay(client);
+  world.run_for(100s).heal();
+  for (const NodeId id : first_of(cluster.replicas(), few)) world.crash(id);
+}
+
+/// One replica misses many views, in each of which the others execute a request. Then their primary
+/// crashes.
+void miss_views(World& world, Cluster& cluster, NodeId away) {
+  const auto primary = [&] { return world.view<ReplicaView>(cluster.without({away})[0]).primary; };
+  for (int i = 0; i < 8; ++i) {
+    world.isolate(away).isolate(primary());
+    cluster.pay(cluster.clients()[0]);
+    world.run_for(cluster.patience()).heal().isolate(away);
+    cluster.expect_results();
+  }
+  world.crash(primary()).heal();
+}
+
 GRADED_TEST(Pbft, ALongPartition, 1,
             "after a long time without 2f + 1 connected replicas, clients soon get their results "
             "(7f.7)") {
@@ -147,16 +210,23 @@ GRADED_TEST(Pbft, ALongPartition, 1,
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.replicas = size, .clients = 4});
       cluster.expect_progress();
-      const auto middle = cluster.replicas().begin() + static_cast<std::ptrdiff_t>(size / 2);
-      const std::vector<NodeId> one(cluster.replicas().begin(), middle);
-      const std::vector<NodeId> other(middle, cluster.replicas().end());
-      grading::cut(world, one, other);
+      const std::vector<NodeId> half = first_of(cluster.replicas(), size / 2);
+      grading::cut(world, half, cluster.without(half));
       cluster.pay_all();
       world.run_for(200s).crash(cluster.primary()).heal();
-      cluster.expect_results();
+      cluster.expect_agreement();
+    });
+    simulate({.options = limited}, [=](World& world) {
+      Cluster cluster(world, {.replicas = size});
+      leave_alone(world, cluster);
       cluster.expect_agreement();
     });
   }
+  simulate({.options = limited}, [](World& world) {
+    Cluster cluster(world, {});
+    miss_views(world, cluster, cluster[3]);
+    cluster.expect_agreement();
+  });
 }
 
 }  // namespace
