@@ -3,13 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/text.h"
-#include "graders/stage4-raft/text.h"
+#include "runtime/count_of.h"
 #include "runtime/erase/json.h"
-#include "runtime/untrusted_text.h"
+#include "runtime/random.h"
 
 namespace octet::raft::trial {
 namespace {
@@ -21,56 +19,44 @@ Config with_servers(Config config, std::size_t size) {
   return config;
 }
 
-const std::vector<NodeId>& add_servers(sim::World& world, const Config& config) {
-  for (const NodeId id : config.servers) world.add(id, [config] { return make_server(config); });
-  return config.servers;
-}
-
-std::string names(const std::vector<NodeId>& ids) {
-  std::string text;
-  for (const NodeId id : ids) text += (text.empty() ? "" : ", ") + std::to_string(id.value);
-  return (ids.size() == 1 ? "server " : "servers ") + text;
+const std::vector<NodeId>& add_servers(World& world, const std::vector<NodeId>& servers,
+                                       const Config& config) {
+  for (const NodeId id : servers) world.add(id, [config] { return make_server(config); });
+  return servers;
 }
 
 }  // namespace
 
-std::shared_ptr<std::uint64_t> count_sends(sim::World& world, NodeId from, NodeId to) {
-  auto sent = std::make_shared<std::uint64_t>(0);
-  world.drop([=](const sim::Envelope& message) {
-    if (message.from == from && message.to == to) ++*sent;
-    return false;  // it only counts
-  });
-  return sent;
-}
-
-Cluster::Cluster(sim::World& world, std::size_t size, Config config)
+Cluster::Cluster(World& world, std::size_t size, Config config, std::size_t spares)
     : world_(world),
       config_(with_servers(std::move(config), size)),
-      figure3_(world, add_servers(world, config_)) {
-  for (const NodeId id : servers()) {
-    world.listen<Output>(id, [this, id](const Output& output) { hear(id, output); });
+      servers_(servers_of_size(size + spares)),
+      members_(config_.servers),
+      figure3_(world, add_servers(world, servers_, config_)) {
+  if (spares > 0) figure3_.let_members_change();
+  for (const NodeId id : servers_) {
+    world.listen_to_bytes(id, [this, id](const Bytes& output) { hear(id, output); });
   }
 }
 
 std::vector<NodeId> Cluster::leaders(const std::vector<NodeId>& among) const {
   std::vector<NodeId> leaders;
-  for (const NodeId id : among.empty() ? servers() : among) {
+  for (const NodeId id : or_members(among)) {
     if (world_.is_up(id) && view(id).role == Role::leader) leaders.push_back(id);
   }
   return leaders;
 }
 
 NodeId Cluster::wait_for_leader(const std::vector<NodeId>& among) {
-  const std::vector<NodeId>& all = among.empty() ? servers() : among;
-  const auto leader = run_until_one_leads(
-      world_, all, [this](NodeId id) { return view(id); }, election_bound());
-  if (!leader) {
-    fail(
-        fmt::format("expected a leader in the latest term, because {} reach each other; there was "
-                    "none for {}, which is time for 20 elections (§5.2)",
-                    names(all), erase::duration_text(election_bound())));
-  }
-  return *leader;
+  const std::vector<NodeId>& all = or_members(among);
+  const auto leader = [&] {
+    return latest_leader(world_, all, [this](NodeId id) { return view(id); });
+  };
+  if (world_.run_until([&] { return leader().has_value(); }, election_bound())) return *leader();
+  fail(
+      fmt::format("expected a leader in the latest term, because {} reach each other; there was "
+                  "none for {}, which is time for 20 elections (§5.2)",
+                  names({all.begin(), all.end()}), erase::duration_text(election_bound())));
 }
 
 NodeId Cluster::wait_for_a_settled_leader(const std::vector<NodeId>& among) {
@@ -88,8 +74,15 @@ NodeId Cluster::wait_for_a_settled_leader(const std::vector<NodeId>& among) {
       tries));
 }
 
-std::string Cluster::propose(NodeId at) {
+NodeId Cluster::wait_for_a_working_leader() {
+  const NodeId leader = wait_for_a_settled_leader();
+  expect_progress();
+  return leader;
+}
+
+std::string Cluster::propose(NodeId at, std::size_t bytes) {
   std::string command = fmt::format("command {}", ++last_command_);
+  if (command.size() < bytes) command += " " + std::string(bytes - command.size(), 'x');
   propose(at, command);
   return command;
 }
@@ -100,28 +93,42 @@ void Cluster::propose(NodeId at, const std::string& command) {
   world_.input(at, Input(Propose{command}));
 }
 
-void Cluster::propose_many(NodeId at, std::size_t count) {
-  for (std::size_t i = 0; i < count; ++i) propose(at);
+void Cluster::propose_many(NodeId at, std::size_t count, std::size_t bytes) {
+  for (std::size_t i = 0; i < count; ++i) propose(at, bytes);
 }
 
 void Cluster::keep_proposing(Duration every, Duration until) {
-  grading::Random random(world_.seed(), "proposals");
+  Random random(world_.seed(), "proposals");
   for (Duration at = world_.now(); at < until; at += every) {
     const NodeId server = servers()[random.below(servers().size())];
     world_.at(at, [this, server] { propose(server); });
   }
 }
 
-bool Cluster::is_committed(const std::string& command) const {
-  return committed_.contains(command);
+bool Cluster::has_executed(NodeId id, const std::string& command) const {
+  const auto found = executed_.find(command);
+  return found != executed_.end() && found->second.contains(id);
 }
 
-void Cluster::hear(NodeId id, const Output& output) {
+bool Cluster::has_in_log(NodeId id, const std::string& command) const {
+  const View now = view(id);
+  return std::ranges::find(now.log, command, &Entry::command) != now.log.end();
+}
+
+Index Cluster::end_of_log(NodeId id) const {
+  const View now = view(id);
+  return now.first + now.log.size();
+}
+
+void Cluster::hear(NodeId id, const Bytes& bytes) {
+  Output output;
+  decode(bytes, output);
   if (const auto* refused = std::get_if<NotLeader>(&output)) return refuse(id, refused->command);
   const auto* told = std::get_if<Committed>(&output);
   if (told == nullptr) return;
+  figure3_.hear(id, *told);
   const std::string& command = told->command;
-  committed_[command].insert(id);
+  executed_[command].insert(id);
   for (; counted_ < figure3_.committed().size(); ++counted_) {
     ++times_[figure3_.committed()[counted_].command];
   }
@@ -131,8 +138,8 @@ void Cluster::hear(NodeId id, const Output& output) {
 void Cluster::refuse(NodeId id, const std::string& command) {
   if (proposed_[command] == 0) {
     world_.fail("only proposals are refused, once each",
-                fmt::format("{} refuses \"{}\", which was never proposed or already refused",
-                            name(id), grading::shortened(printable(command), 40)));
+                fmt::format("{} refuses {}, which was never proposed or already refused", name(id),
+                            in_quotes(command)));
     return;
   }
   --proposed_[command];
@@ -143,48 +150,57 @@ void Cluster::check_proposed(NodeId id, const std::string& command) {
   if (times_[command] <= proposed_[command]) return;
   world_.fail(
       "only proposals are committed, once each",
-      fmt::format("\"{}\" is committed {}, as an output of {} shows, but was proposed only {}, not "
+      fmt::format("{} is committed {}, as an output of {} shows, but was proposed only {}, not "
                   "counting refused proposals",
-                  grading::shortened(printable(command), 40), count_of(times_[command], "time"),
-                  name(id), count_of(proposed_[command], "time")));
+                  in_quotes(command), count_of(times_[command], "time"), name(id),
+                  count_of(proposed_[command], "time")));
+}
+
+void Cluster::wait_until_in_log(const std::string& command, NodeId id, Duration within) {
+  if (world_.run_until([&] { return has_in_log(id, command); }, within)) return;
+  fail(fmt::format("{} lacks {}, although its leader has it and reaches it (§5.3)", name(id),
+                   in_quotes(command)));
 }
 
 void Cluster::wait_until_committed(const std::string& command, const std::vector<NodeId>& at,
                                    Duration within) {
-  const auto has_all = [&] {
-    return std::ranges::all_of(at, [&](NodeId id) { return committed_[command].contains(id); });
-  };
-  if (world_.run_until(has_all, within)) return;
-  std::vector<NodeId> missing;
-  std::ranges::copy_if(at, std::back_inserter(missing),
-                       [&](NodeId id) { return !committed_[command].contains(id); });
+  const auto lacks_it = [&](NodeId id) { return !has_executed(id, command); };
+  if (world_.run_until([&] { return std::ranges::none_of(at, lacks_it); }, within)) return;
+  std::set<NodeId> missing;
+  std::ranges::copy_if(at, std::inserter(missing, missing.end()), lacks_it);
   fail(fmt::format(
-      "expected \"{}\" to be committed, because it was proposed to a leader; {} {} not reported it "
+      "expected {} to be committed, because it was proposed to a leader; {} {} not reported it "
       "within {} (§5.3)",
-      grading::shortened(printable(command), 40), names(missing),
-      missing.size() == 1 ? "has" : "have", erase::duration_text(within)));
+      in_quotes(command), names(missing), missing.size() == 1 ? "has" : "have",
+      erase::duration_text(within)));
 }
 
 void Cluster::expect_progress(const std::vector<NodeId>& among) {
   constexpr int tries = 5;  // the leader may step down before it commits
   for (int i = 1; i < tries; ++i) {
     const std::string command = propose(wait_for_leader(among));
-    const auto has_all = [&] { return committed_[command].size() >= among.size(); };
-    if (world_.run_until(has_all, election_bound() / 4)) return;
+    const auto has_it = [&](NodeId id) { return has_executed(id, command); };
+    const auto have_all = [&] { return std::ranges::all_of(or_members(among), has_it); };
+    if (world_.run_until(have_all, election_bound() / 4)) return;
   }
-  wait_until_committed(propose(wait_for_leader(among)), among, election_bound());
+  wait_until_committed(propose(wait_for_leader(among)), or_members(among), election_bound());
 }
 
-void elect_beside_a_deaf_leader(sim::World& world, Cluster& cluster) {
-  const NodeId deaf = cluster.wait_for_a_settled_leader();
-  const std::vector<NodeId> others = cluster.others({deaf});
-  world.isolate(deaf);
-  const NodeId next = cluster.wait_for_a_settled_leader(others);
-  for (const NodeId id : others) world.heal_one_way(deaf, id);
-  world.crash(next);
-  cluster.wait_for_leader(cluster.others({deaf, next}));
-  world.heal();
-  cluster.wait_for_a_settled_leader();
+void Cluster::expect_agreement() {
+  expect_progress();
+  const auto has_all = [this](NodeId id) {
+    return end_of_log(id) == end_of_log(servers_.front()) &&
+           figure3_.committed_at(id) == figure3_.committed().size();
+  };
+  const auto agree = [&] { return std::ranges::all_of(servers_, has_all); };
+  if (world_.run_until(agree, election_bound())) return;
+  std::string state;
+  for (const NodeId id : servers_) {
+    state += fmt::format("{}{} has committed {} commands, and its log ends before index {}",
+                         state.empty() ? "" : "; ", name(id), figure3_.committed_at(id),
+                         number(end_of_log(id)));
+  }
+  fail("expected equal logs, because all servers are connected (§5.3): " + state);
 }
 
 }  // namespace octet::raft::trial

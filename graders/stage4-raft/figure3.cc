@@ -3,17 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <functional>
+#include <iterator>
 
 #include "graders/stage4-raft/text.h"
-#include "runtime/random.h"
 
 namespace octet::raft::trial {
 namespace {
-
-std::uint64_t digest(std::uint64_t before, const Entry& entry) {
-  return mix(mix(before ^ number(entry.term)) ^ std::hash<std::string>()(entry.command));
-}
 
 /// The length of the common beginning of two logs.
 std::size_t common_length(std::span<const Entry> one, std::span<const Entry> other) {
@@ -31,12 +26,7 @@ std::string lost_on_disk(NodeId id, const Committed& committed) {
 }  // namespace
 
 Figure3::Figure3(sim::World& world, std::vector<NodeId> servers) : world_(world) {
-  for (const NodeId id : servers) {
-    servers_[id];
-    world.listen<Output>(id, [this, id](const Output& output) {
-      if (const auto* committed = std::get_if<Committed>(&output)) hear(id, *committed);
-    });
-  }
+  for (const NodeId id : servers) servers_[id];
   world.always("the properties of Figure 3", [this] { return look(); });
 }
 
@@ -80,7 +70,7 @@ std::string Figure3::look_at(NodeId id) {
   // It is enough to look at the last committed entry: a log that has it has all before it.
   const bool is_lost = has_restarted && !committed_.empty() && !has(now, committed_.back()) &&
                        !is_on_majority(committed_.back());
-  return is_lost ? lost_on_disk(id, committed_.back()) : wrong_match(id);
+  return is_lost ? lost_on_disk(id, committed_.back()) : wrong_match(id, now, same);
 }
 
 void Figure3::take_over(Known& known, const View& view, std::size_t same) {
@@ -91,11 +81,7 @@ void Figure3::take_over(Known& known, const View& view, std::size_t same) {
   known.commit_index = view.commit_index;
   known.first = view.first;
   known.log.resize(same);
-  known.digests.resize(same);
-  for (const Entry& entry : view.log.subspan(same)) {
-    known.digests.push_back(digest(known.digests.empty() ? 0 : known.digests.back(), entry));
-    known.log.push_back(entry);
-  }
+  std::ranges::copy(view.log.subspan(same), std::back_inserter(known.log));
 }
 
 std::string Figure3::wrong_term(NodeId id, const Known& known, const View& now) const {
@@ -188,23 +174,33 @@ std::string Figure3::wrong_leader(NodeId id, const View& now) {
   return "";
 }
 
-/// If two logs have an entry with the same index and term, they are equal up to that entry. It is
-/// enough to check the last such entry.
-std::string Figure3::wrong_match(NodeId id) const {
-  const Known& one = servers_.at(id);
-  for (const auto& [other_id, other] : servers_) {
-    if (other_id == id || other.is_new || other.first != one.first) continue;
-    std::size_t at = std::min(one.log.size(), other.log.size());
-    while (at > 0 && one.log[at - 1].term != other.log[at - 1].term) --at;
-    if (at == 0 || one.digests[at - 1] == other.digests[at - 1]) continue;
-    const std::size_t same = common_length(one.log, other.log);
+/// If two logs have an entry with the same index and term, these entries are equal, and so are the
+/// terms of the entries before them. By induction the logs are equal up to that entry.
+std::string Figure3::wrong_match(NodeId id, const View& now, std::size_t same) {
+  if (servers_.size() == 1) return "";  // it may lead before its term is durable, and then again
+  for (std::size_t at = same; at < now.log.size(); ++at) {
+    const Entry& entry = now.log[at];
+    const Index index = now.first + at;
+    const auto before =
+        at == 0 ? committed_term_at(index - 1) : std::optional(now.log[at - 1].term);
+    Seen& seen = seen_.try_emplace({index, entry.term}, Seen{id, entry, before}).first->second;
+    if (!seen.before) seen.before = before;
+    if (seen.entry == entry && (!before || before == seen.before)) continue;
     return fmt::format(
-        "the logs of {} and {} both have an entry of term {} at index {}, but differ at index {}: "
-        "{}, and {} (Log Matching, §5.3)",
-        name(id), name(other_id), number(one.log[at - 1].term), number(one.first + (at - 1)),
-        number(one.first + same), text_of(one.log[same]), text_of(other.log[same]));
+        "the logs of {} and {} both have an entry of term {} at index {}, but {}: {}, and {} (Log "
+        "Matching, §5.3)",
+        name(seen.at), name(id), number(entry.term), number(index),
+        seen.entry == entry ? "the entries before it differ" : "the entries differ",
+        text_of(seen.entry), text_of(entry));
   }
   return "";
+}
+
+/// The term of the committed command at this index, if there is one.
+std::optional<Term> Figure3::committed_term_at(Index index) const {
+  const auto found = std::ranges::lower_bound(committed_, index, {}, &Committed::index);
+  if (found == committed_.end() || found->index != index) return std::nullopt;
+  return found->term;
 }
 
 void Figure3::hear(NodeId id, const Committed& committed) {
@@ -237,6 +233,7 @@ bool Figure3::has(const View& view, const Committed& committed) {
 }
 
 bool Figure3::is_on_majority(const Committed& committed) const {
+  if (!has_fixed_members_) return true;
   const auto has_it = [&](const auto& server) {
     const auto& [id, known] = server;
     return has(

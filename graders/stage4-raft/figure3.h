@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "runtime/sim/world.h"
@@ -20,10 +21,20 @@ class Figure3 {
   Figure3(const Figure3&) = delete;
   Figure3& operator=(const Figure3&) = delete;
 
+  /// A server reports a command as Committed.
+  void hear(NodeId id, const Committed& committed);
+
+  /// A snapshot gives the application of a server its state after this number of commands.
+  void skip(NodeId id, std::size_t commands) { known(id).told = commands; }
+
+  /// From now on nobody knows which servers are a majority, so no property depends on that.
+  void let_members_change() { has_fixed_members_ = false; }
+  bool has_fixed_members() const { return has_fixed_members_; }
+
   /// All committed commands, in log order.
   const std::vector<Committed>& committed() const { return committed_; }
 
-  /// How many commands this server has reported as Committed in its current life.
+  /// How many commands this server has reported as Committed, or skipped, in its current life.
   std::size_t committed_at(NodeId id) const;
 
   /// All leaders so far, by term.
@@ -41,8 +52,14 @@ class Figure3 {
     Index first{};
     Index commit_index{};
     std::vector<Entry> log = {};
-    std::vector<std::uint64_t> digests = {};  // for each entry, of the log up to it
     std::size_t told = 0;
+  };
+
+  /// An entry that was seen in a log, and the term of the entry before it.
+  struct Seen {
+    NodeId at;
+    Entry entry;
+    std::optional<Term> before;
   };
 
   Known& known(NodeId id);
@@ -59,15 +76,17 @@ class Figure3 {
                                   std::size_t same) const;
   std::string wrong_order(NodeId id, const View& now, std::size_t from) const;
   std::string wrong_leader(NodeId id, const View& now);
-  std::string wrong_match(NodeId id) const;
+  std::string wrong_match(NodeId id, const View& now, std::size_t same);
 
-  void hear(NodeId id, const Committed& committed);
+  std::optional<Term> committed_term_at(Index index) const;
   static bool has(const View& view, const Committed& committed);
   bool is_on_majority(const Committed& committed) const;
 
   sim::World& world_;
   std::map<NodeId, Known> servers_;
   std::map<Term, NodeId> leaders_;
+  std::map<std::pair<Index, Term>, Seen> seen_;
+  bool has_fixed_members_ = true;
   std::vector<Committed> committed_;
   /// For each committed command, the term of the server that reported it first. A leader of an
   /// earlier term may have been elected before the commit, so it need not have the entry.

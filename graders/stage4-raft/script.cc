@@ -3,10 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/search.h"
 #include "graders/stage4-raft/cluster.h"
-#include "graders/stage4-raft/text.h"
 
 namespace octet::raft::trial {
 

@@ -10,7 +10,6 @@
 
 #include "graders/dsl/world/search.h"
 #include "graders/stage4-raft/cluster.h"
-#include "graders/stage4-raft/text.h"
 
 namespace octet::raft::trial {
 namespace {

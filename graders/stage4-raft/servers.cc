@@ -11,36 +11,53 @@ std::vector<NodeId> servers_of_size(std::size_t size) {
 }
 
 Config with_long_timeouts() {
-  Config config;
-  config.election_timeout = std::chrono::minutes(1);
-  config.heartbeat_interval = std::chrono::seconds(20);
-  return config;
+  return {.servers = {}, .election_timeout = 1min, .heartbeat_interval = 20s};
+}
+
+Config with_max_bytes(std::size_t bytes) {
+  return {.servers = {}, .max_bytes = bytes};
+}
+
+Config that_reads(Reads reads, std::uint32_t max_drift_ppm) {
+  return {.servers = {}, .reads = reads, .max_drift_ppm = max_drift_ppm};
+}
+
+bool contains(const std::vector<NodeId>& servers, NodeId id) {
+  return std::ranges::find(servers, id) != servers.end();
 }
 
 std::vector<NodeId> without(const std::vector<NodeId>& servers, const std::vector<NodeId>& these) {
   std::vector<NodeId> rest;
   std::ranges::copy_if(servers, std::back_inserter(rest),
-                       [&](NodeId id) { return std::ranges::count(these, id) == 0; });
+                       [&](NodeId id) { return !contains(these, id); });
   return rest;
 }
 
-std::optional<NodeId> run_until_one_leads(sim::World& world, const std::vector<NodeId>& among,
-                                          const std::function<View(NodeId)>& view,
-                                          Duration within) {
+std::optional<NodeId> latest_leader(const World& world, const std::vector<NodeId>& among,
+                                    const std::function<View(NodeId)>& view) {
   std::optional<NodeId> leader;
-  const auto one_leads = [&] {
-    Term latest{};
-    for (const NodeId id : among) {
-      if (!world.is_up(id)) continue;
-      const View now = view(id);
-      if (now.term > latest) leader.reset();
-      latest = std::max(latest, now.term);
-      if (now.role == Role::leader && now.term == latest) leader = id;
-    }
-    return leader.has_value();
-  };
-  world.run_until(one_leads, within);
+  Term latest{};
+  for (const NodeId id : among) {
+    if (!world.is_up(id)) continue;
+    const View now = view(id);
+    if (now.term > latest) leader.reset();
+    latest = std::max(latest, now.term);
+    if (now.role == Role::leader && now.term == latest) leader = id;
+  }
   return leader;
+}
+
+std::shared_ptr<Traffic> measure(World& world, const std::vector<NodeId>& receivers,
+                                 std::optional<NodeId> sender) {
+  auto traffic = std::make_shared<Traffic>();
+  world.drop([=](const Envelope& sent) {
+    if (!contains(receivers, sent.to) || sent.from != sender.value_or(sent.from)) return false;
+    ++traffic->messages;
+    traffic->bytes += sent.bytes.size();
+    traffic->largest = std::max<std::uint64_t>(traffic->largest, sent.bytes.size());
+    return false;  // it only measures
+  });
+  return traffic;
 }
 
 }  // namespace octet::raft::trial

@@ -1,13 +1,21 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <optional>
 #include <vector>
 
-#include "runtime/sim/world.h"
-#include "stage4-raft/api/raft.h"
+#include "graders/dsl/graded_test.h"
+#include "graders/dsl/world/simulate.h"
+#include "graders/stage4-raft/text.h"
 
+/// What all scenarios with Raft servers use: networks, configurations and measurements.
 namespace octet::raft::trial {
+
+using namespace std::chrono_literals;
+using grading::simulate;
+using sim::Envelope;
+using sim::World;
 
 /// Ten times the events of a normal run, so that a run with endless messages ends soon.
 inline const sim::WorldOptions limited = {.max_events = 100'000};
@@ -19,6 +27,10 @@ inline const sim::WorldOptions rough = {.network = {.loss = 30'000,
                                                     .longest_delay = std::chrono::seconds(3)},
                                         .max_events = 500'000};
 
+/// A fast network, so that much happens during a lease.
+inline const sim::WorldOptions quick = {.network = {.min_latency = 500us, .max_latency = 2ms},
+                                        .max_events = 500'000};
+
 /// The ids of `size` servers, neither contiguous nor in order.
 std::vector<NodeId> servers_of_size(std::size_t size);
 
@@ -26,11 +38,32 @@ std::vector<NodeId> servers_of_size(std::size_t size);
 /// solutions lose patience only then.
 Config with_long_timeouts();
 
+/// The default configuration with this max_bytes.
+Config with_max_bytes(std::size_t bytes);
+
+Config that_reads(Reads reads, std::uint32_t max_drift_ppm = 10'000);
+inline constexpr Reads both_ways[] = {Reads::index, Reads::lease};
+
+bool contains(const std::vector<NodeId>& servers, NodeId id);
 std::vector<NodeId> without(const std::vector<NodeId>& servers, const std::vector<NodeId>& these);
 
-/// Runs until one of the servers `among` leads in the latest term that any of them has reached, and
-/// returns it. Returns nothing if that takes longer than `within`.
-std::optional<NodeId> run_until_one_leads(sim::World& world, const std::vector<NodeId>& among,
-                                          const std::function<View(NodeId)>& view, Duration within);
+/// The one of the servers `among` that leads in the latest term that any of them has reached.
+std::optional<NodeId> latest_leader(const World& world, const std::vector<NodeId>& among,
+                                    const std::function<View(NodeId)>& view);
+
+/// Counts sent messages, including those that are lost.
+struct Traffic {
+  std::uint64_t messages = 0;
+  std::uint64_t bytes = 0;
+  std::uint64_t largest = 0;  // bytes of the largest message
+};
+
+/// Measures the messages sent to these servers over links that are not cut, from now until the
+/// world heals. With a `sender`, only its messages count.
+std::shared_ptr<Traffic> measure(World& world, const std::vector<NodeId>& receivers,
+                                 std::optional<NodeId> sender = {});
+
+/// How many bytes a message may have besides its commands: once, and once more for each entry.
+constexpr std::uint64_t overhead = 200;
 
 }  // namespace octet::raft::trial

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <iosfwd>
+#include <set>
 #include <string>
 
 #include "stage4-raft/api/raft.h"
@@ -20,6 +21,12 @@ inline std::uint64_t number(Index index) {
 inline std::string name(NodeId id) {
   return fmt::format("server {}", id.value);
 }
+
+/// "servers 4, 9 and 21".
+std::string names(const std::set<NodeId>& ids);
+
+/// The beginning of a command, in quotation marks.
+std::string in_quotes(const std::string& command);
 
 /// For the messages of GoogleTest.
 void PrintTo(Role role, std::ostream* out);

@@ -1,22 +1,14 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/cluster.h"
-#include "graders/stage4-raft/text.h"
 
 /// The logs decide which server may lead (§5.4.1). These tests also need replication.
 namespace octet::raft::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
-
 /// One server has many uncommitted entries of an old term. The others have committed fewer entries
 /// of a newer term. Then that server and one of the others must elect a leader.
 void elect_from_a_long_and_a_new_log(World& world) {
   Cluster cluster(world, 3);
-  const NodeId old = cluster.wait_for_a_settled_leader();
-  cluster.expect_progress(cluster.servers());
+  const NodeId old = cluster.wait_for_a_working_leader();
   world.isolate(old);
   cluster.propose_many(old, 5);
   const std::vector<NodeId> others = cluster.others({old});
@@ -41,8 +33,7 @@ GRADED_TEST(Election, TheNewerLogWins, 1,
 /// committed or does not know it yet.
 void elect_from_a_short_and_a_long_log(World& world, bool knows_it) {
   Cluster cluster(world, 3);
-  const NodeId leader = cluster.wait_for_a_settled_leader();
-  cluster.expect_progress(cluster.servers());
+  const NodeId leader = cluster.wait_for_a_working_leader();
   const NodeId behind = cluster.others({leader}).front();
   const NodeId ahead = cluster.others({leader, behind}).front();
   world.partition({{leader, ahead}});
@@ -60,8 +51,7 @@ void elect_from_a_short_and_a_long_log(World& world, bool knows_it) {
 /// win the next election.
 void depose_the_longer_log(World& world) {
   Cluster cluster(world, 3);
-  const NodeId leader = cluster.wait_for_a_settled_leader();
-  cluster.expect_progress(cluster.servers());
+  const NodeId leader = cluster.wait_for_a_working_leader();
   const NodeId behind = cluster.others({leader}).front();
   const NodeId last = cluster.others({leader}).back();
   world.isolate(behind);
@@ -114,14 +104,14 @@ GRADED_TEST(Election, TermsSpread, 1,
     world.run_for(2s);
     world.isolate(voter).run_for(1s);  // long enough to give up on its leader
     world.heal().partition({{stale, voter}});
-    const auto asked = count_sends(world, stale, voter);
+    const auto asked = measure(world, {voter}, stale);
     for (int i = 0; i < 10; ++i) {
       const Term before = cluster.view(stale).term;
-      *asked = 0;
+      asked->messages = 0;
       const auto stands = [&] { return cluster.view(stale).term > before; };
       if (!world.run_until(stands, 2s)) break;
       world.run_for(50ms);
-      if (*asked == 0) continue;
+      if (asked->messages == 0) continue;
       EXPECT_GE(number(cluster.view(voter).term), number(before) + 1)
           << name(voter) << " keeps its term, although " << name(stale)
           << ", a candidate of a later term, has sent it a message";

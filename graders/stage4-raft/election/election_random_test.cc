@@ -1,16 +1,9 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/cluster.h"
+#include "runtime/random.h"
 
 /// Elections under random faults (§5.2).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::Random;
-using grading::simulate;
-using sim::World;
 
 /// Delays the messages of each server by its own random time, up to the length of an election, and
 /// draws new delays every half second.

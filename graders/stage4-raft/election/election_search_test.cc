@@ -4,10 +4,8 @@
 #include <algorithm>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
 #include "graders/stage4-raft/cluster.h"
 #include "graders/stage4-raft/script.h"
-#include "graders/stage4-raft/text.h"
 
 namespace octet::raft::trial {
 namespace {

@@ -1,15 +1,8 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/cluster.h"
-#include "graders/stage4-raft/text.h"
 
 /// How servers learn about later terms (§5.1).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(Election, AnAnswerDeposes, 1,
             "a leader steps down when a reply shows a later term (4a.2)") {
@@ -21,13 +14,13 @@ GRADED_TEST(Election, AnAnswerDeposes, 1,
     const NodeId leader = cluster.wait_for_a_settled_leader(cluster.others({old}));
     const NodeId between = cluster.others({old, leader}).front();
     world.heal().bridge(between, {old}, {leader});
-    const auto answers = count_sends(world, between, old);
+    const auto answers = measure(world, {old}, between);
     world.run_for(2s);
     const View now = cluster.view(old);
-    if (*answers > 0) {
+    if (answers->messages > 0) {
       EXPECT_FALSE(now.role == Role::leader && now.term == term)
           << name(old) << " still leads in term " << number(term) << ", although " << name(between)
-          << ", which is in a later term, has sent " << *answers << " messages to it";
+          << ", which is in a later term, has sent " << answers->messages << " messages to it";
     }
     world.heal();
     cluster.wait_for_a_settled_leader();

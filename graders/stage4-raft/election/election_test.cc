@@ -7,18 +7,11 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/cluster.h"
-#include "graders/stage4-raft/text.h"
 
 /// Leaders and terms (§5.1, §5.2).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(Election, OneLeads, 1,
             "servers that reach each other elect one leader, and the others follow it in "

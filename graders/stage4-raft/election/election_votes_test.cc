@@ -1,17 +1,10 @@
 #include <map>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/cluster.h"
-#include "graders/stage4-raft/text.h"
 
 /// Which votes count (§5.2).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(Election, CopiesAreOneVote, 1, "a duplicated vote counts once (4a.4)") {
   const auto reach = [](std::size_t size, std::size_t together) {
@@ -19,7 +12,7 @@ GRADED_TEST(Election, CopiesAreOneVote, 1, "a duplicated vote counts once (4a.4)
       Cluster cluster(world, size);
       const auto& all = cluster.servers();
       world.partition({{all.begin(), all.begin() + static_cast<std::ptrdiff_t>(together)}});
-      world.duplicate([](const sim::Envelope&) { return true; }, 0ms);
+      world.duplicate([](const Envelope&) { return true; }, 0ms);
       world.run_for(20s);
       EXPECT_EQ(cluster.figure3().leaders().size(), 0U)
           << "a server became leader, although only " << together << " of " << size
@@ -76,7 +69,7 @@ GRADED_TEST(Election, SplitVotesEnd, 1,
   for (const std::size_t size : {2U, 3U, 4U, 5U, 7U}) {
     simulate({.options = even, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
-      world.drop([](const sim::Envelope&) { return true; });
+      world.drop([](const Envelope&) { return true; });
       world.run_for(2 * cluster.config().election_timeout).heal();
       cluster.wait_for_a_settled_leader();
     });
@@ -98,7 +91,7 @@ GRADED_TEST(Election, ALostVoteIsGivenAgain, 1,
     // servers are lost, too.
     world.duplicate([=](const auto& message) { return message.from == candidate; }, 15ms);
     std::map<NodeId, Duration> last;
-    world.drop([&](const sim::Envelope& message) {
+    world.drop([&](const Envelope& message) {
       if (message.to != candidate) return false;
       const bool is_first = !last.contains(message.from) || world.now() - last[message.from] > 60ms;
       last[message.from] = world.now();

@@ -1,14 +1,8 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage4-raft/replication/replication.h"
+#include "graders/stage4-raft/cluster.h"
 
 /// Entries that only the leader has when it is deposed.
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// Isolates the other servers from all messages, so that they start elections and none wins. Their
 /// messages still reach the leader, which accepts commands until it sees a later term. Throws
@@ -32,16 +26,15 @@ GRADED_TEST(Persistence, ADeposedLeadersEntries, 1,
             "(4c.2)") {
   const auto scenario = [](World& world) {
     Cluster cluster(world, 3);
-    const NodeId leader = cluster.wait_for_a_settled_leader();
-    cluster.expect_progress(cluster.servers());
+    const NodeId leader = cluster.wait_for_a_working_leader();
     depose(world, cluster, leader);
     const NodeId other = cluster.others({leader}).front();
-    elect(world, cluster, leader, {other});
+    cluster.elect(leader, {other});
     const std::string command = cluster.propose(leader);
     cluster.wait_until_committed(command, {leader, other}, cluster.election_bound());
     world.crash(leader).restart(leader);
-    connect_all(world, cluster);
-    expect_agreement(world, cluster);
+    cluster.connect_all();
+    cluster.expect_agreement();
   };
   simulate({.options = limited, .runs = 3}, steered(scenario));
 }

@@ -2,8 +2,7 @@
 #include <algorithm>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/stage4-raft/replication/replication.h"
+#include "graders/stage4-raft/cluster.h"
 #include "graders/stage4-raft/script.h"
 
 namespace octet::raft::trial {

@@ -1,31 +1,23 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage4-raft/replication/replication.h"
-#include "graders/stage4-raft/text.h"
+#include "graders/stage4-raft/cluster.h"
 
 /// Crashes at any moment.
 namespace octet::raft::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
-
 /// The first reply of a follower is late, so the leader sends an entry again, together with a new
 /// one. The follower crashes while it handles that request, and must still have the first entry.
 void crash_at_a_repeated_entry(World& world, std::size_t effects) {
   Cluster cluster(world, 3);
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_a_working_leader();
   const NodeId hears = cluster.others({leader}).front();
-  cluster.expect_progress(cluster.servers());
   world.partition({{leader, hears}});
-  world.delay([=](const sim::Envelope& sent) { return sent.from == hears; }, 150ms);
+  world.delay([=](const Envelope& sent) { return sent.from == hears; }, 150ms);
   const std::string first = cluster.propose(leader);
-  world.run_until([&] { return has_in_log(cluster, hears, first); }, 150ms);
+  world.run_until([&] { return cluster.has_in_log(hears, first); }, 150ms);
   cluster.propose(leader);
   world.crash_after_effects(hears, effects).run_for(300ms);  // the late reply arrives
   world.restart(hears).heal();
-  cluster.expect_progress(cluster.servers());
+  cluster.expect_progress();
 }
 
 GRADED_TEST(Persistence, ACrashInAnyHandler, 1,
@@ -45,7 +37,7 @@ GRADED_TEST(Persistence, ACrashInAnyHandler, 1,
           cluster.propose_many(leader, 3);
           world.run_for(2s);
           world.restart(crashes);
-          cluster.expect_progress(cluster.servers());
+          cluster.expect_progress();
         }
       });
     }
@@ -71,7 +63,7 @@ GRADED_TEST(Persistence, RandomCrashes, 1,
       Cluster cluster(world, size);
       cluster.keep_proposing(30ms, 20s);
       world.run_for(21s);
-      cluster.expect_progress(cluster.servers());
+      cluster.expect_progress();
       committed += cluster.figure3().committed().size();
       terms += cluster.figure3().leaders().size();
     });

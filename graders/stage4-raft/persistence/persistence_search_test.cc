@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <array>
 
-#include "graders/dsl/graded_test.h"
 #include "graders/stage4-raft/cluster.h"
 #include "graders/stage4-raft/script.h"
 

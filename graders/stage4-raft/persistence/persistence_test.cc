@@ -2,18 +2,11 @@
 // (persistence_vote_test.cc) and about entries of deposed leaders (persistence_deposed_test.cc).
 // The other files crash servers at any moment, at random and in every order.
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage4-raft/replication/replication.h"
-#include "graders/stage4-raft/text.h"
+#include "graders/stage4-raft/cluster.h"
 
 /// What a server still knows after a crash (§5.1, Figure 2: persistent state).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 void crash_all(World& world, const Cluster& cluster) {
   for (const NodeId id : cluster.servers()) world.crash(id);
@@ -32,11 +25,11 @@ GRADED_TEST(Persistence, AllRestart, 1,
       for (int round = 0; round < 3; ++round) {
         const NodeId leader = cluster.wait_for_a_settled_leader();
         cluster.propose_many(leader, 5);
-        cluster.expect_progress(cluster.servers());
+        cluster.expect_progress();
         crash_all(world, cluster);
         restart_all(world, cluster);
       }
-      cluster.expect_progress(cluster.servers());
+      cluster.expect_progress();
       EXPECT_GE(cluster.figure3().committed().size(), 19U);
       for (const NodeId id : cluster.servers()) {
         EXPECT_EQ(cluster.figure3().committed_at(id), cluster.figure3().committed().size())
@@ -51,9 +44,8 @@ GRADED_TEST(Persistence, OneRestarts, 1,
             "(4b.6, 4c.3)") {
   simulate({.options = limited, .runs = 5}, [](World& world) {
     Cluster cluster(world, 3);
-    const NodeId leader = cluster.wait_for_a_settled_leader();
+    const NodeId leader = cluster.wait_for_a_working_leader();
     const NodeId down = cluster.others({leader}).front();
-    cluster.expect_progress(cluster.servers());
     world.crash(down);
     cluster.propose_many(leader, 20);
     cluster.expect_progress(cluster.others({down}));
@@ -61,7 +53,7 @@ GRADED_TEST(Persistence, OneRestarts, 1,
     world.crash(leader).restart(down);
     cluster.expect_progress(cluster.others({leader}));
     world.restart(leader);
-    cluster.expect_progress(cluster.servers());
+    cluster.expect_progress();
   });
 }
 
@@ -70,20 +62,19 @@ GRADED_TEST(Persistence, WhatWasRemovedIsGone, 1,
             "(4c.3)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Cluster cluster(world, 3);
-    const NodeId old = cluster.wait_for_a_settled_leader();
-    cluster.expect_progress(cluster.servers());
+    const NodeId old = cluster.wait_for_a_working_leader();
     world.isolate(old);
     cluster.propose_many(old, 10);
     const std::string removed = cluster.propose(old);
     // The next leader has fewer entries than the old one must remove.
     cluster.expect_progress(cluster.others({old}));
     world.heal();
-    cluster.expect_progress(cluster.servers());
+    cluster.expect_progress();
     world.run_for(1s).crash(old).restart(old);
-    EXPECT_FALSE(has_in_log(cluster, old, removed))
+    EXPECT_FALSE(cluster.has_in_log(old, removed))
         << name(old) << " has \"" << removed
         << "\" again, which it had removed before its restart (4c.3)";
-    cluster.expect_progress(cluster.servers());
+    cluster.expect_progress();
   });
 }
 
@@ -92,15 +83,14 @@ GRADED_TEST(Persistence, TheTermSurvives, 1,
   simulate({.options = limited, .runs = 5}, [](World& world) {
     Cluster cluster(world, 3);
     for (int round = 0; round < 3; ++round) {
-      const NodeId leader = cluster.wait_for_a_settled_leader();
-      cluster.expect_progress(cluster.servers());
+      const NodeId leader = cluster.wait_for_a_working_leader();
       world.run_for(1s);
       world.isolate(leader);
       cluster.wait_for_a_settled_leader(cluster.others({leader}));
       world.heal();
     }
     cluster.wait_for_a_settled_leader();
-    cluster.expect_progress(cluster.servers());
+    cluster.expect_progress();
     world.run_for(1s);
     for (const NodeId id : cluster.servers()) {
       const Term before = cluster.view(id).term;
@@ -108,7 +98,7 @@ GRADED_TEST(Persistence, TheTermSurvives, 1,
       EXPECT_GE(number(cluster.view(id).term), number(before))
           << name(id) << " is in an earlier term after its restart";
     }
-    cluster.expect_progress(cluster.servers());
+    cluster.expect_progress();
   });
 }
 
@@ -117,8 +107,7 @@ GRADED_TEST(Persistence, AnAnswerWaitsForTheDisk, 2,
   for (const std::size_t size : {2U, 3U, 5U}) {
     simulate({.options = limited, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
-      const NodeId leader = cluster.wait_for_a_settled_leader();
-      cluster.expect_progress(cluster.servers());
+      const NodeId leader = cluster.wait_for_a_working_leader();
       const std::vector<NodeId> followers = cluster.others({leader});
       for (const NodeId id : followers) world.slow_disk(id, 2s);
       const std::string command = cluster.propose(leader);
@@ -129,7 +118,7 @@ GRADED_TEST(Persistence, AnAnswerWaitsForTheDisk, 2,
       for (const NodeId id : followers) {
         world.crash(id).slow_disk(id, 500us).restart(id);
       }
-      cluster.expect_progress(cluster.servers());
+      cluster.expect_progress();
     });
   }
 }

@@ -1,15 +1,8 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/cluster.h"
-#include "graders/stage4-raft/text.h"
 
 /// A vote that was given before a crash (§5.2, Figure 2: votedFor is persistent).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// Two servers are candidates in one term. The first one wins with the vote of the third server. At
 /// that moment a voter crashes: the third server, or the winner, which has voted for itself. It
@@ -41,7 +34,7 @@ void ask_again_after_a_crash(World& world, bool crash_the_winner) {
     for (const Duration up : {5ms, 500ms}) world.crash(crashed).restart(crashed).run_for(up);
   }
   world.heal();
-  cluster.expect_progress(cluster.servers());
+  cluster.expect_progress();
 }
 
 GRADED_TEST(Persistence, OneVoteAcrossACrash, 1,

@@ -3,20 +3,11 @@
 
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage4-raft/replication/replication.h"
-#include "graders/stage4-raft/replication/traffic.h"
-#include "graders/stage4-raft/text.h"
+#include "graders/stage4-raft/cluster.h"
 
 /// Several requests in flight to a follower (dissertation, §10.2.1).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
 
 constexpr Duration round_trip = 100ms;
 
@@ -77,15 +68,15 @@ GRADED_TEST(Pipelining, AFollowerCatchesUp, 1,
     Cluster cluster(world, 3, pipelined(8, 1'000));
     const NodeId leader = cluster.wait_for_a_settled_leader();
     const NodeId away = cluster.others({leader}).back();
-    connect(world, cluster, {cluster.others({away})});
+    cluster.connect({cluster.others({away})});
     std::string last;
     for (int i = 0; i < 100; ++i) {
       last = std::string(900, 'x') + std::to_string(i);
       cluster.propose(leader, last);
     }
     cluster.wait_until_committed(last, {leader}, 200 * round_trip);
-    connect_all(world, cluster);
-    cluster.wait_until_committed(last, {away}, 50 * round_trip + heartbeats(cluster, 2));
+    cluster.connect_all();
+    cluster.wait_until_committed(last, {away}, 50 * round_trip + cluster.heartbeats(2));
   });
 }
 
@@ -111,7 +102,8 @@ GRADED_TEST(Pipelining, NoMoreThanAllowed, 1,
           << "too many messages to " << name(follower) << " while 300 commands are proposed, with "
           << most << " requests allowed in flight";
       cluster.wait_until_committed(last, {leader}, 3 * round_trip);
-      expect_agreement(world.heal(), cluster);
+      world.heal();
+      cluster.expect_agreement();
     });
   }
 }
@@ -127,12 +119,12 @@ GRADED_TEST(Pipelining, LostAndOvertaken, 1,
     const NodeId leader = cluster.wait_for_a_settled_leader();
     const auto traffic = measure(world, cluster.others({leader}));
     const std::string last = propose_one_by_one(world, cluster, leader, 3ms);
-    cluster.wait_until_committed(last, {leader}, heartbeats(cluster, 10));
+    cluster.wait_until_committed(last, {leader}, cluster.heartbeats(10));
     EXPECT_LE(traffic->messages, 4 * 2 * commands)
         << "too many messages for " << commands << " commands to 2 servers";
     EXPECT_LE(traffic->bytes, 6 * 2 * commands * (length + overhead))
         << "too many bytes for " << commands << " commands of " << length << " bytes to 2 servers";
-    expect_agreement(world, cluster);
+    cluster.expect_agreement();
   });
 }
 
@@ -155,7 +147,7 @@ GRADED_TEST(Pipelining, WhateverIsBroken, 1,
       cluster.keep_proposing(20ms, 5s);
       world.run_for(5s);
       committed += cluster.figure3().committed().size();
-      expect_agreement(world, cluster);
+      cluster.expect_agreement();
     });
     EXPECT_GT(committed, 4 * 10U) << "too few commands were committed for this test to prove much";
   }

@@ -2,8 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "graders/stage4-raft/text.h"
-
 namespace octet::raft::trial {
 
 Config that_asks_first() {
@@ -28,8 +26,7 @@ void expect_unchanged(const Cluster& cluster, const Standing& before, const std:
 }
 
 void expect_asking(sim::World& world, Cluster& cluster) {
-  const NodeId leader = cluster.wait_for_a_settled_leader();
-  cluster.expect_progress(cluster.servers());
+  const NodeId leader = cluster.wait_for_a_working_leader();
   const Standing before = standing(cluster);
   world.isolate(cluster.others({leader}).back()).run_for(10 * cluster.config().election_timeout);
   world.heal().run_for(std::chrono::seconds(1));

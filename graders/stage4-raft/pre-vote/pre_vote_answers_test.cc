@@ -1,18 +1,10 @@
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/pre-vote/asking.h"
-#include "graders/stage4-raft/text.h"
 
 /// Which answers to a pre-vote question count (dissertation, §9.6).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
 
 void expect_term_0(const Cluster& cluster, const std::vector<NodeId>& servers,
                    const std::string& why) {
@@ -62,8 +54,7 @@ void answer_late(World& world) {
 /// majority all the time.
 void answer_when_it_hears_a_leader(World& world) {
   Cluster cluster(world, 5, that_asks_first());
-  const NodeId leader = cluster.wait_for_a_settled_leader();
-  cluster.expect_progress(cluster.servers());
+  const NodeId leader = cluster.wait_for_a_working_leader();
   const std::vector<NodeId> others = cluster.others({leader});
   const NodeId asker = others[0];
   const NodeId one = others[1];
@@ -75,7 +66,7 @@ void answer_when_it_hears_a_leader(World& world) {
   world.cut_one_way(leader, two).run_for(1'200ms);
   world.heal().run_for(2s);
   expect_unchanged(cluster, before, "an answer reached a server that heard the leader again");
-  cluster.expect_progress(cluster.servers());
+  cluster.expect_progress();
 }
 
 GRADED_TEST(PreVote, AnswersAreNoVotes, 1,

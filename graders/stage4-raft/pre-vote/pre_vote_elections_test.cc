@@ -2,21 +2,12 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/pre-vote/asking.h"
-#include "graders/stage4-raft/replication/replication.h"
-#include "graders/stage4-raft/text.h"
+#include "runtime/random.h"
 
 /// With pre-vote, elections still succeed in time (4a.6).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::Random;
-using grading::simulate;
-using sim::World;
 
 /// Crashes one leader after the other, as long as a majority is left.
 void replace_leaders(std::size_t size) {
@@ -32,7 +23,7 @@ void replace_leaders(std::size_t size) {
     for (const NodeId id : cluster.servers()) world.crash(id);
     for (const NodeId id : cluster.servers()) world.restart(id);
     cluster.wait_for_a_settled_leader();
-    cluster.expect_progress(cluster.servers());
+    cluster.expect_progress();
     if (size > 2) expect_asking(world, cluster);
   });
 }
@@ -44,7 +35,7 @@ void ask_at_the_same_time(std::size_t size) {
   simulate({.options = even, .runs = 5}, [&](World& world) {
     Cluster cluster(world, size, that_asks_first());
     for (int i = 0; i < 3; ++i) {
-      world.drop([](const sim::Envelope&) { return true; });
+      world.drop([](const Envelope&) { return true; });
       world.run_for(4 * cluster.config().election_timeout).heal();
       cluster.wait_for_a_settled_leader();
     }
@@ -56,10 +47,10 @@ void begin_in_different_terms(std::size_t size) {
   simulate({.options = {.max_events = 500'000}, .runs = 5}, [&](World& world) {
     Cluster cluster(world, size, that_asks_first());
     Random random(world.seed(), "losses");
-    world.drop([&](const sim::Envelope&) { return random.below(100) < 60; });
+    world.drop([&](const Envelope&) { return random.below(100) < 60; });
     world.run_for(20s).heal();
     cluster.wait_for_a_settled_leader();
-    cluster.expect_progress(cluster.servers());
+    cluster.expect_progress();
   });
 }
 
@@ -67,14 +58,13 @@ void begin_in_different_terms(std::size_t size) {
 /// are exactly a majority.
 void reach_one_only(World& world, std::size_t size) {
   Cluster cluster(world, size, that_asks_first());
-  const NodeId old = cluster.wait_for_a_settled_leader();
-  cluster.expect_progress(cluster.servers());
+  const NodeId old = cluster.wait_for_a_working_leader();
   std::vector<NodeId> up = cluster.others({old});
   for (; up.size() > cluster.majority(); up.pop_back()) world.crash(up.back());
-  connect(world, cluster, {{old, up.front()}, up});
+  cluster.connect({{old, up.front()}, up});
   const NodeId leader = cluster.wait_for_a_settled_leader(up);
   cluster.wait_until_committed(cluster.propose(leader), up, cluster.election_bound());
-  connect_all(world, cluster);
+  cluster.connect_all();
   for (const NodeId id : cluster.servers()) {
     if (!world.is_up(id)) world.restart(id);
   }
@@ -85,14 +75,13 @@ void reach_one_only(World& world, std::size_t size) {
 /// and it is in an earlier term than another one, which has started an election in vain.
 void ask_in_an_earlier_term(World& world) {
   Cluster cluster(world, 5, that_asks_first());
-  const NodeId old = cluster.wait_for_a_settled_leader();
-  cluster.expect_progress(cluster.servers());
+  const NodeId old = cluster.wait_for_a_working_leader();
   const std::vector<NodeId> others = cluster.others({old});
   const NodeId ahead = others.front();
   const std::vector<NodeId> behind(others.begin() + 1, others.end());
   world.partition({{old, ahead}, behind});
   const std::string command = cluster.propose(old);
-  world.run_until([&] { return has_in_log(cluster, ahead, command); }, heartbeats(cluster, 2));
+  world.run_until([&] { return cluster.has_in_log(ahead, command); }, cluster.heartbeats(2));
   world.crash(old);
   const Term term = cluster.view(ahead).term;
   const auto stands = [&](NodeId id) { return cluster.view(id).term > term; };
@@ -101,7 +90,7 @@ void ask_in_an_earlier_term(World& world) {
   world.run_for(50ms).heal();
   cluster.wait_for_leader();
   world.restart(old).restart(behind.front()).restart(behind.back());
-  cluster.expect_progress(cluster.servers());
+  cluster.expect_progress();
 }
 
 /// The old leader can send but not receive, and its clock is fast. So it asks often and gets no
@@ -113,10 +102,10 @@ void ask_without_hearing(World& world, std::size_t size) {
   const auto let_it_speak = [&] {
     for (const NodeId id : others) world.heal_one_way(deaf, id);
   };
-  connect(world, cluster, {});
+  cluster.connect({});
   let_it_speak();
   world.skew_clock(deaf, 1'000'000).run_for(10 * cluster.config().election_timeout);
-  connect(world, cluster, {others});
+  cluster.connect({others});
   let_it_speak();
   cluster.wait_for_a_settled_leader(others);
   cluster.expect_progress(others);

@@ -1,18 +1,10 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/pre-vote/asking.h"
 #include "graders/stage4-raft/reads/reads.h"
+#include "runtime/random.h"
 
 /// Pre-vote under random faults.
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::Random;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
 
 constexpr Duration trouble = 8s;
 

@@ -5,19 +5,11 @@
 #include <functional>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/pre-vote/asking.h"
-#include "graders/stage4-raft/replication/replication.h"
-#include "graders/stage4-raft/text.h"
 
 /// A server that hears from no leader, while others do, changes nothing (dissertation, §9.6).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 constexpr Duration long_time = 20s;
 
@@ -35,22 +27,21 @@ using Loss = std::function<void(World&, const Cluster&, NodeId leader, NodeId aw
 void lose_a_follower(std::size_t size, const std::string& what, const Loss& lose) {
   simulate({.options = limited, .runs = 3}, [&](World& world) {
     Cluster cluster(world, size, that_asks_first());
-    const NodeId leader = cluster.wait_for_a_settled_leader();
-    cluster.expect_progress(cluster.servers());
+    const NodeId leader = cluster.wait_for_a_working_leader();
     const NodeId away = cluster.others({leader}).front();
     const NodeId other = cluster.others({leader}).back();
     const Standing before = standing(cluster);
     const std::size_t records = world.durable_records(away).size();
-    const auto sent = count_sends(world, away, other);
+    const auto sent = measure(world, {other}, away);
     lose(world, cluster, leader, away);
     world.run_for(long_time);
     expect_unchanged(cluster, before, "a while in which " + what);
-    expect_modest(world, away, records, *sent);
+    expect_modest(world, away, records, sent->messages);
     // The entries that it misses make its log older than those of the others.
-    cluster.wait_until_committed(cluster.propose(leader), {leader}, heartbeats(cluster, 20));
+    cluster.wait_until_committed(cluster.propose(leader), {leader}, cluster.heartbeats(20));
     world.heal().resume(away).run_for(3s);
     expect_unchanged(cluster, before, "the return of a server: " + what);
-    cluster.expect_progress(cluster.servers());
+    cluster.expect_progress();
   });
 }
 
@@ -80,8 +71,7 @@ GRADED_TEST(PreVote, WhoIsCutOffKeepsItsTerm, 1,
 /// has a slow clock and starts its election late.
 void leave_a_worse_log(World& world, std::size_t size) {
   Cluster cluster(world, size, that_asks_first());
-  const NodeId leader = cluster.wait_for_a_settled_leader();
-  cluster.expect_progress(cluster.servers());
+  const NodeId leader = cluster.wait_for_a_working_leader();
   const std::vector<NodeId> others = cluster.others({leader});
   const auto has_it = others.begin() + static_cast<std::ptrdiff_t>(cluster.majority() - 1);
   const std::vector<NodeId> behind(has_it, others.end());
@@ -89,11 +79,11 @@ void leave_a_worse_log(World& world, std::size_t size) {
   world.skew_clock(ahead, -500'000).run_for(1s);
   for (const NodeId id : behind) world.isolate(id);
   const std::string command = cluster.propose(leader);
-  cluster.wait_until_committed(command, {leader, ahead}, heartbeats(cluster, 20));
+  cluster.wait_until_committed(command, {leader, ahead}, cluster.heartbeats(20));
   const Term term = cluster.view(leader).term;
   world.always("no candidate with an old log", [=, &cluster, &world]() -> std::string {
     for (const NodeId id : behind) {
-      if (!world.is_up(id) || has_in_log(cluster, id, command)) continue;
+      if (!world.is_up(id) || cluster.has_in_log(id, command)) continue;
       const View now = cluster.view(id);
       if (now.term <= term || now.voted_for != id) continue;
       return name(id) + " started an election in term " + std::to_string(number(now.term)) +
@@ -110,7 +100,7 @@ void leave_a_worse_log(World& world, std::size_t size) {
   for (const NodeId id : cluster.servers()) {
     if (!world.is_up(id)) world.restart(id);
   }
-  cluster.expect_progress(cluster.servers());
+  cluster.expect_progress();
 }
 
 GRADED_TEST(PreVote, WhoCannotWinDoesNotStand, 1,

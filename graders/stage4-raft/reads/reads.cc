@@ -5,9 +5,7 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
-#include "graders/stage4-raft/text.h"
 #include "runtime/erase/json.h"
 
 namespace octet::raft::trial {
@@ -40,6 +38,17 @@ std::vector<Reader::Question> Reader::read_many(NodeId at, std::size_t count) {
 void Reader::read_for(NodeId at, Duration every, Duration time) {
   for (Duration passed{}; passed < time; passed += every) {
     read(at);
+    world_.run_for(every);
+  }
+}
+
+void Reader::race(NodeId old, Duration every, Duration time) {
+  std::set<Term> terms;
+  for (Duration passed{}; passed < time; passed += every) {
+    for (const NodeId id : cluster_.leaders(cluster_.others({old}))) {
+      if (terms.insert(cluster_.view(id).term).second) cluster_.propose(id);
+    }
+    read(old);
     world_.run_for(every);
   }
 }
@@ -141,13 +150,6 @@ bool Reader::is_reached(const std::vector<NodeId>& among) const {
   Index reached{};
   for (const NodeId id : among) reached = std::max(reached, cluster_.view(id).commit_index);
   return std::ranges::all_of(answers_, [=](const auto& each) { return each.second <= reached; });
-}
-
-Config that_reads(Reads reads, std::uint32_t max_drift_ppm) {
-  Config config;
-  config.reads = reads;
-  config.max_drift_ppm = max_drift_ppm;
-  return config;
 }
 
 }  // namespace octet::raft::trial

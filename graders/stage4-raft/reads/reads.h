@@ -34,6 +34,9 @@ class Reader {
   /// Runs for `time`, and meanwhile reads at this server every `every`.
   void read_for(NodeId at, Duration every, Duration time);
 
+  /// The same at a leader that may be deposed, while each new leader commits a command at once.
+  void race(NodeId old, Duration every, Duration time);
+
   /// Schedules a read every `every` until `until`, at all servers in turn.
   void keep_reading(Duration every, Duration until);
 
@@ -65,9 +68,5 @@ class Reader {
   std::set<Question> refused_;
   std::map<NodeId, std::pair<std::uint64_t, std::uint64_t>> last_;  // life and number of last read
 };
-
-Config that_reads(Reads reads, std::uint32_t max_drift_ppm = 10'000);
-
-inline constexpr Reads both_ways[] = {Reads::index, Reads::lease};
 
 }  // namespace octet::raft::trial

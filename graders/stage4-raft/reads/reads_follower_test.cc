@@ -1,17 +1,8 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/reads/reads.h"
-#include "graders/stage4-raft/replication/replication.h"
-#include "graders/stage4-raft/text.h"
 
 /// Reads at followers, which may refuse or ask their leader (dissertation, §6.4).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
 
 /// Reads at a follower that has just heard its leader, but lacks entries that the others have
 /// committed.
@@ -24,7 +15,7 @@ void lag_behind(World& world, Reads reads) {
   for (int i = 0; i < 3; ++i) {
     world.cut_one_way(leader, follower);
     const std::string command = cluster.propose(leader);
-    cluster.wait_until_committed(command, {leader}, heartbeats(cluster, 20));
+    cluster.wait_until_committed(command, {leader}, cluster.heartbeats(20));
     reader.read_for(follower, 5ms, 100ms);
     world.heal();
     reader.read_for(follower, 20ms, 300ms);
@@ -47,11 +38,12 @@ void answer_to_a_former_life(World& world, Reads reads) {
   is_slow = false;
   world.crash(follower).restart(follower).run_for(500ms);
   const std::string command = cluster.propose(leader);
-  cluster.wait_until_committed(command, {leader}, heartbeats(cluster, 20));
+  cluster.wait_until_committed(command, {leader}, cluster.heartbeats(20));
   for (const NodeId id : cluster.others({follower})) world.cut_one_way(follower, id);
   reader.read_many(follower, 3);
   world.run_for(4s);
-  connect_all(world.heal(), cluster);
+  world.heal();
+  cluster.connect_all();
   reader.expect_read(cluster.servers());
 }
 

@@ -1,24 +1,13 @@
 #include <functional>
-#include <set>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/reads/reads.h"
-#include "graders/stage4-raft/replication/replication.h"
-#include "graders/stage4-raft/text.h"
+#include "runtime/random.h"
 
 /// Leases: for some time after a majority has answered, no other server can lead (dissertation,
 /// §6.4.1).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::Random;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
 
 GRADED_TEST(Reads, ALeaseNeedsNoMessage, 1,
             "with Reads::lease, a leader that reaches a majority answers reads without any "
@@ -28,26 +17,9 @@ GRADED_TEST(Reads, ALeaseNeedsNoMessage, 1,
       Cluster cluster(world, size, that_reads(Reads::lease));
       Reader reader(world, cluster);
       reader.expect_read(cluster.servers());
-      const NodeId leader = cluster.wait_for_a_settled_leader();
-      cluster.expect_progress(cluster.servers());
+      const NodeId leader = cluster.wait_for_a_working_leader();
       reader.expect_lease(leader);
     });
-  }
-}
-
-/// A fast network, so that much happens during a lease.
-const sim::WorldOptions quick = {.network = {.min_latency = 500us, .max_latency = 2ms},
-                                 .max_events = 500'000};
-
-/// Keeps reading at the old leader for `time`, while each new leader commits a command at once.
-void race(World& world, Cluster& cluster, Reader& reader, NodeId old, Duration time) {
-  std::set<Term> terms;
-  for (Duration passed{}; passed < time; passed += 4ms) {
-    for (const NodeId id : cluster.leaders(cluster.others({old}))) {
-      if (terms.insert(cluster.view(id).term).second) cluster.propose(id);
-    }
-    reader.read(old);
-    world.run_for(4ms);
   }
 }
 
@@ -64,9 +36,10 @@ void lose_leaders(World& world, Cluster& cluster, const std::function<void(NodeI
     if (cluster.view(leader).role == Role::leader) {
       reader.read_for(leader, 5ms, 20ms);
       lose(leader);
-      race(world, cluster, reader, leader, 600ms);
+      reader.race(leader, 4ms, 600ms);
     }
-    connect_all(world.heal(), cluster);
+    world.heal();
+    cluster.connect_all();
     reader.expect_read(cluster.servers());
   }
 }
@@ -111,16 +84,16 @@ void ask_a_voter(World& world, Cluster& cluster, Reader& reader, Voter what) {
   const NodeId leader = cluster.wait_for_a_settled_leader();
   const NodeId voter = cluster.others({leader}).front();
   const NodeId candidate = cluster.others({leader}).back();
-  expect_agreement(world, cluster);
-  connect(world, cluster, {{leader, voter}, {voter, candidate}});
+  cluster.expect_agreement();
+  cluster.connect({{leader, voter}, {voter, candidate}});
   const Term term = cluster.view(candidate).term;
   world.run_until([&] { return cluster.view(candidate).term != term; },
                   2 * cluster.config().election_timeout);
   world.isolate(leader);
   if (what == Voter::restarts) world.crash(voter).restart(voter);
   if (what == Voter::wall_clock_jumps) world.jump_clock(voter, 1h);
-  race(world, cluster, reader, leader, 400ms);
-  connect_all(world, cluster);
+  reader.race(leader, 4ms, 400ms);
+  cluster.connect_all();
   reader.expect_read(cluster.servers());
 }
 
@@ -130,13 +103,14 @@ void restart_a_voter(World& world, Cluster& cluster, Reader& reader) {
   const NodeId leader = cluster.wait_for_a_settled_leader();
   const NodeId voter = cluster.others({leader}).front();
   const NodeId third = cluster.others({leader}).back();
-  expect_agreement(world, cluster);
+  cluster.expect_agreement();
   world.skew_clock(third, -500'000).run_for(200ms);  // so that it starts no election itself
-  connect(world, cluster, {{leader, voter}, {voter, third}});
+  cluster.connect({{leader, voter}, {voter, third}});
   world.run_for(2 * cluster.config().election_timeout + 10ms);
   world.isolate(leader).crash(voter).restart(voter);
-  race(world, cluster, reader, leader, 400ms);
-  connect_all(world.skew_clock(third, 0), cluster);
+  reader.race(leader, 4ms, 400ms);
+  world.skew_clock(third, 0);
+  cluster.connect_all();
   reader.expect_read(cluster.servers());
 }
 
@@ -145,7 +119,7 @@ void restart_a_voter(World& world, Cluster& cluster, Reader& reader) {
 void elect_by_the_leader(World& world, Cluster& cluster, Reader& reader) {
   const NodeId leader = cluster.wait_for_a_settled_leader();
   const NodeId candidate = cluster.others({leader}).back();
-  expect_agreement(world, cluster);
+  cluster.expect_agreement();
   world.cut_one_way(leader, candidate);
   const auto leads = [&] { return cluster.view(candidate).role == Role::leader; };
   const auto stands = [&] { return cluster.view(candidate).role != Role::follower; };
@@ -153,9 +127,9 @@ void elect_by_the_leader(World& world, Cluster& cluster, Reader& reader) {
   world.heal_one_way(leader, candidate);  // so that the leader's vote arrives
   if (world.run_until(leads, 50ms)) {
     world.isolate(leader);
-    race(world, cluster, reader, leader, 400ms);
+    reader.race(leader, 4ms, 400ms);
   }
-  connect_all(world, cluster);
+  cluster.connect_all();
   reader.expect_read(cluster.servers());
 }
 

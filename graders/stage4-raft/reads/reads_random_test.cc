@@ -1,15 +1,8 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/reads/reads.h"
-#include "graders/stage4-raft/text.h"
 
 /// Reads under random faults.
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(Reads, RandomReads, 1,
             "a read sees everything committed before it, despite crashes, pauses, "

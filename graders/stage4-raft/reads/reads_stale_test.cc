@@ -1,20 +1,11 @@
 #include <algorithm>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/reads/reads.h"
-#include "graders/stage4-raft/replication/replication.h"
-#include "graders/stage4-raft/text.h"
 
 /// Servers that must not answer, because their state may be stale (dissertation, §6.4).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
 
 /// What happens to the leader.
 enum class Lost { alone, with_a_follower, paused };
@@ -27,7 +18,7 @@ void lose_a_leader(World& world, std::size_t size, Reads reads, Lost how) {
   std::vector<NodeId> lost = {old};
   if (how == Lost::with_a_follower) lost.push_back(cluster.others({old}).front());
   const auto others = cluster.others(lost);
-  connect(world, cluster, {lost, others});
+  cluster.connect({lost, others});
   if (how == Lost::paused) world.pause(old);
 
   for (int i = 0; i < 3; ++i) {
@@ -38,7 +29,7 @@ void lose_a_leader(World& world, std::size_t size, Reads reads, Lost how) {
   world.resume(old);
   for (const NodeId id : lost) reader.read_for(id, 20ms, 1s);
   const auto question = reader.read(old);
-  connect_all(world, cluster);
+  cluster.connect_all();
   EXPECT_TRUE(world.run_until([&] { return reader.has_ended(question); }, cluster.election_bound()))
       << name(old) << " sees a later term, but never refuses a read that it has not answered";
   reader.expect_read(cluster.servers());
@@ -53,10 +44,10 @@ void wait_in_vain(World& world, Reads reads) {
   const NodeId old = cluster.wait_for_a_settled_leader();
   reader.expect_read(cluster.servers());
   const auto others = cluster.others({old});
-  connect(world, cluster, {others});
+  cluster.connect({others});
   cluster.expect_progress(others);
   reader.read_for(old, 3min, cluster.election_bound());
-  connect_all(world, cluster);
+  cluster.connect_all();
   reader.expect_read(cluster.servers());
 }
 
@@ -99,7 +90,8 @@ void confirm_late(World& world, Reads reads, bool copies) {
   lose_all_that_is_sent_to(world, old);
   cluster.expect_progress(others);
   reader.read_for(old, 2s, end - world.now());
-  connect_all(world.heal(), cluster);
+  world.heal();
+  cluster.connect_all();
   reader.expect_read(cluster.servers());
 }
 
@@ -119,18 +111,19 @@ void confirm_in_a_later_term(World& world, Reads reads) {
   const Duration end = world.now() + late + 3s;
 
   const auto others = cluster.others({old});
-  elect(world, cluster, others[0], {others[1]});
-  connect_all(world, cluster);
-  expect_agreement(world, cluster);
-  elect(world, cluster, old, {others[1]});
+  cluster.elect(others[0], {others[1]});
+  cluster.connect_all();
+  cluster.expect_agreement();
+  cluster.elect(old, {others[1]});
   reader.expect_read({old, others[1]});
   world.run_for(std::max(Duration(), end - late / 2 - world.now()));
-  connect(world, cluster, {others});
+  cluster.connect({others});
   for (const NodeId id : others) world.heal_one_way(id, old);
   lose_all_that_is_sent_to(world, old);
   cluster.expect_progress(others);
   reader.read_for(old, 2s, end - world.now());
-  connect_all(world.heal(), cluster);
+  world.heal();
+  cluster.connect_all();
   reader.expect_read(cluster.servers());
 }
 
@@ -154,18 +147,18 @@ void elect_who_knows_little(World& world, Reads reads) {
   const NodeId next = cluster.others({old}).front();
   const NodeId behind = cluster.others({old}).back();
   reader.expect_read(cluster.servers());
-  connect(world, cluster, {{old, next}});
+  cluster.connect({{old, next}});
   cluster.propose_many(old, 3);
-  world.run_for(heartbeats(cluster, 1));
+  world.run_for(cluster.heartbeats(1));
   const std::string last = cluster.propose(old);
   const auto is_committed = [&] { return cluster.is_committed(last); };
-  EXPECT_TRUE(world.run_until(is_committed, heartbeats(cluster, 20)));
-  connect(world, cluster, {{next, behind}});
+  EXPECT_TRUE(world.run_until(is_committed, cluster.heartbeats(20)));
+  cluster.connect({{next, behind}});
   EXPECT_EQ(cluster.wait_for_leader({next, behind}), next)
       << name(behind) << " must not win, because its log is shorter";
   reader.read_for(next, 1ms, 200ms);
   reader.expect_read({next, behind});
-  connect_all(world, cluster);
+  cluster.connect_all();
   reader.expect_read(cluster.servers());
 }
 

@@ -4,23 +4,13 @@
 // answer.
 
 #include <algorithm>
-#include <memory>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/reads/reads.h"
-#include "graders/stage4-raft/replication/replication.h"
-#include "graders/stage4-raft/text.h"
 
 /// Reads without faults, and with few (dissertation, §6.4).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
 
 bool have_ended(const Reader& reader, const std::vector<Reader::Question>& questions) {
   return std::ranges::all_of(questions, [&](const auto& each) { return reader.has_ended(each); });
@@ -58,16 +48,6 @@ void read_somehow(World& world, std::size_t size, Reads reads) {
       << "a read at " << name(last) << " never got an answer, after messages were lost for 50 ms";
 }
 
-/// Counts the messages sent from now on.
-std::shared_ptr<std::uint64_t> count_messages(World& world) {
-  auto count = std::make_shared<std::uint64_t>(0);
-  world.drop([=](const Envelope&) {
-    ++*count;
-    return false;  // it only counts
-  });
-  return count;
-}
-
 /// The number of entries in all logs and records on all disks.
 std::uint64_t entries_and_records(const World& world, const Cluster& cluster) {
   std::uint64_t count = 0;
@@ -83,15 +63,15 @@ void read_much(World& world, Reads reads) {
   Reader reader(world, cluster);
   reader.expect_read(cluster.servers());
   const NodeId leader = cluster.wait_for_a_settled_leader();
-  expect_agreement(world, cluster);
-  world.run_for(heartbeats(cluster, 10));
+  cluster.expect_agreement();
+  world.run_for(cluster.heartbeats(10));
   const std::uint64_t before = entries_and_records(world, cluster);
   const std::size_t answered_before = reader.answered(leader);
-  const auto messages = count_messages(world);
+  const auto traffic = measure(world, cluster.servers());
   const Duration begin = world.now();
   constexpr std::uint64_t count = 100;
   reader.read_many(leader, count);
-  world.run_for(heartbeats(cluster, 5));
+  world.run_for(cluster.heartbeats(5));
   EXPECT_EQ(reader.answered(leader), answered_before + count)
       << "the leader did not answer all of 100 reads that arrived together";
   for (std::uint64_t i = 0; i < count; ++i) {
@@ -100,8 +80,8 @@ void read_much(World& world, Reads reads) {
   }
   EXPECT_LE(entries_and_records(world, cluster), before)
       << "reads added entries to logs or records to disks";
-  const auto beats = static_cast<std::uint64_t>((world.now() - begin) / heartbeats(cluster, 1));
-  EXPECT_LE(*messages, 3 * 2 * 4 * (2 * count + beats + 1))
+  const auto beats = static_cast<std::uint64_t>((world.now() - begin) / cluster.heartbeats(1));
+  EXPECT_LE(traffic->messages, 3 * 2 * 4 * (2 * count + beats + 1))
       << "too many messages for " << 2 * count << " reads and " << beats << " heartbeats";
 }
 

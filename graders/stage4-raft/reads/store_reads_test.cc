@@ -1,24 +1,10 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/store/kv_load.h"
 
 /// The store when a Get does not go through the log.
 namespace octet::kv::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
 using raft::Reads;
-using raft::trial::limited;
-using raft::trial::rough;
-using sim::World;
-
-raft::Config config_with(Reads reads) {
-  raft::Config config;
-  config.reads = reads;
-  config.max_drift_ppm = 100'000;
-  return config;
-}
 
 std::size_t entries_at(const KvCluster& cluster, NodeId server) {
   return cluster.view(server).raft.log.size();
@@ -26,7 +12,7 @@ std::size_t entries_at(const KvCluster& cluster, NodeId server) {
 
 /// Nobody writes after the leader has crashed. So its successor must commit an entry of its own.
 void only_read_after_a_crash(World& world, Reads reads) {
-  KvCluster cluster(world, 3, 1, config_with(reads));
+  KvCluster cluster(world, 3, 1, that_reads(reads, 100'000));
   const NodeId client = cluster.clients().front();
   cluster.done(client, Put{"x", "a"});
   world.crash(cluster.wait_for_leader());
@@ -36,12 +22,12 @@ void only_read_after_a_crash(World& world, Reads reads) {
 GRADED_TEST(StoreReads, NotInTheLog, 1,
             "a Get sees all earlier writes, waits for no later ones, and adds no log entry "
             "(4e.1, 4e.2, 4e.5)") {
-  for (const Reads reads : {Reads::index, Reads::lease}) {
+  for (const Reads reads : both_ways) {
     simulate({.options = limited, .runs = 3},
              [=](World& world) { only_read_after_a_crash(world, reads); });
     for (const std::size_t size : {1U, 3U}) {
       simulate({.options = limited}, [=](World& world) {
-        KvCluster cluster(world, size, 2, config_with(reads));
+        KvCluster cluster(world, size, 2, that_reads(reads, 100'000));
         const NodeId client = cluster.clients().front();
         std::string written;
         for (int i = 0; i < 5; ++i) {
@@ -65,9 +51,9 @@ GRADED_TEST(StoreReads, NotInTheLog, 1,
 GRADED_TEST(StoreReads, WhatIsNotAppliedYet, 1,
             "a server answers a read only after it has applied the log up to the read's "
             "index (4e.3)") {
-  for (const Reads reads : {Reads::index, Reads::lease}) {
+  for (const Reads reads : both_ways) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
-      KvCluster cluster(world, 3, 2, config_with(reads));
+      KvCluster cluster(world, 3, 2, that_reads(reads, 100'000));
       const NodeId reader = cluster.clients().front();
       const NodeId writer = cluster.clients().back();
       std::string written;
@@ -87,8 +73,8 @@ GRADED_TEST(StoreReads, WhatIsNotAppliedYet, 1,
 GRADED_TEST(StoreReads, WhateverIsBroken, 2,
             "results are linearizable when reads bypass the log, despite faults and clock "
             "drift (4e.1 to 4e.4)") {
-  for (const Reads reads : {Reads::index, Reads::lease}) {
-    const sim::Storm storm{.nodes = raft::trial::servers_of_size(3),
+  for (const Reads reads : both_ways) {
+    const sim::Storm storm{.nodes = servers_of_size(3),
                            .end = 10s,
                            .longest = 2s,
                            .crashes = 3,
@@ -100,7 +86,7 @@ GRADED_TEST(StoreReads, WhateverIsBroken, 2,
                            .jumps = 2};
     std::size_t done = 0;
     simulate({.options = rough, .storm = storm, .runs = 6}, [&](World& world) {
-      KvCluster cluster(world, 3, 4, config_with(reads), 3s);
+      KvCluster cluster(world, 3, 4, that_reads(reads, 100'000), 3s);
       keep_calling(world, cluster, 50ms, 10s);
       world.run_for(14s);
       done += cluster.done();

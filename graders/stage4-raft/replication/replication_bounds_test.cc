@@ -1,19 +1,11 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage4-raft/replication/replication.h"
-#include "graders/stage4-raft/replication/traffic.h"
+#include "graders/stage4-raft/cluster.h"
 
 /// What replication may cost: at least three times as much as our own solution needs (4b.7).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
 
 /// The new leader need not send what all the others have.
 void replace_the_leader_of_equal_logs(World& world) {
@@ -21,8 +13,8 @@ void replace_the_leader_of_equal_logs(World& world) {
   const NodeId leader = cluster.wait_for_a_settled_leader();
   for (int i = 0; i < 100; ++i)
     cluster.propose(leader, std::string(1'000, 'x') + std::to_string(i));
-  expect_agreement(world, cluster);
-  world.run_for(heartbeats(cluster, 10));
+  cluster.expect_agreement();
+  world.run_for(cluster.heartbeats(10));
   const auto others = cluster.others({leader});
   const auto traffic = measure(world, others);
   world.crash(leader);
@@ -39,11 +31,11 @@ GRADED_TEST(Replication, IdleServersOnlyHeartbeat, 1,
     const NodeId leader = cluster.wait_for_a_settled_leader();
     for (int i = 0; i < 20; ++i)
       cluster.propose(leader, std::string(1'000, 'x') + std::to_string(i));
-    expect_agreement(world, cluster);
-    world.run_for(heartbeats(cluster, 10));
+    cluster.expect_agreement();
+    world.run_for(cluster.heartbeats(10));
     const auto traffic = measure(world, cluster.servers());
     const auto requests = measure(world, cluster.others({leader}));
-    world.run_for(heartbeats(cluster, 100));
+    world.run_for(cluster.heartbeats(100));
     EXPECT_GE(requests->messages, 4 * 90U)
         << "the leader sends too few heartbeats to 4 servers in 100 intervals";
     EXPECT_LE(traffic->messages, 3 * 2 * 4 * 101U)  // some replies belong to earlier requests
@@ -66,9 +58,9 @@ GRADED_TEST(Replication, ACommandIsSentOnce, 1,
     for (std::uint64_t i = 0; i < commands; ++i) {
       const std::string command = std::string(size, 'x') + std::to_string(i);
       cluster.propose(leader, command);
-      cluster.wait_until_committed(command, {leader}, heartbeats(cluster, 10));
+      cluster.wait_until_committed(command, {leader}, cluster.heartbeats(10));
     }
-    const auto beats = static_cast<std::uint64_t>((world.now() - begin) / heartbeats(cluster, 1));
+    const auto beats = static_cast<std::uint64_t>((world.now() - begin) / cluster.heartbeats(1));
     const std::uint64_t max_messages = 3 * 2 * 4 * (commands + beats + 1);
     EXPECT_LE(traffic->messages, max_messages)
         << "too many messages for " << commands << " commands";
@@ -94,7 +86,7 @@ Traffic sent_to_a_weak_server(World& world, Cluster& cluster, bool is_down) {
   }
   const Traffic sent = *traffic;
   world.heal();
-  expect_agreement(world, cluster);
+  cluster.expect_agreement();
   return sent;
 }
 
@@ -125,14 +117,14 @@ std::uint64_t largest_message(World& world, std::size_t max_bytes, std::size_t s
   Cluster cluster(world, 3, with_max_bytes(max_bytes));
   const NodeId leader = cluster.wait_for_a_settled_leader();
   const NodeId away = cluster.others({leader}).back();
-  connect(world, cluster, {cluster.others({away})});
+  cluster.connect({cluster.others({away})});
   const auto traffic = measure(world, cluster.servers());
   for (int i = 0; i < count; ++i) {
     cluster.propose(leader, std::string(size - 2, 'x') + std::to_string(10 + i));
   }
-  world.run_for(heartbeats(cluster, 50));
-  connect_all(world, cluster);
-  expect_agreement(world, cluster);
+  world.run_for(cluster.heartbeats(50));
+  cluster.connect_all();
+  cluster.expect_agreement();
   EXPECT_GE(traffic->bytes, 2 * size * static_cast<std::size_t>(count));
   return traffic->largest;
 }

@@ -1,18 +1,11 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/guard.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage4-raft/replication/replication.h"
+#include "graders/stage4-raft/cluster.h"
 
 /// Logs that differ become equal again (§5.3).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(Replication, ACutOffFollowerCatchesUp, 1,
             "a follower that was isolated gets all committed entries when it is back (4b.6)") {
@@ -22,15 +15,15 @@ GRADED_TEST(Replication, ACutOffFollowerCatchesUp, 1,
         Cluster cluster(world, 3, with_max_bytes(50));
         const NodeId away = cluster.servers().back();
         const auto there = cluster.others({away});
-        if (!from_the_start) cluster.expect_progress(cluster.servers());
-        connect(world, cluster, {there});
+        if (!from_the_start) cluster.expect_progress();
+        cluster.connect({there});
         const NodeId leader = cluster.wait_for_a_settled_leader(there);
         for (int i = 1; i < commands; ++i) cluster.propose(leader);
         const std::string last = cluster.propose(leader);
         cluster.wait_until_committed(last, there, cluster.election_bound());
-        connect_all(world, cluster);
+        cluster.connect_all();
         cluster.wait_until_committed(last, {away}, cluster.election_bound());
-        expect_agreement(world, cluster);
+        cluster.expect_agreement();
       });
     }
   }
@@ -38,38 +31,34 @@ GRADED_TEST(Replication, ACutOffFollowerCatchesUp, 1,
 
 /// Fills the logs of two servers with uncommitted entries of many terms. The two lead in turns: all
 /// others elect one of them, which then reaches only the other one.
-void fill_logs(World& world, Cluster& cluster, const std::vector<NodeId>& pair, int terms,
+void fill_logs(Cluster& cluster, const std::vector<NodeId>& pair, int terms,
                std::size_t entries_each) {
   const auto voters = cluster.others(pair);
   for (int i = 0; i < terms; ++i) {
     const NodeId leader = pair[static_cast<std::size_t>(i % 2)];
     const NodeId other = pair[static_cast<std::size_t>((i + 1) % 2)];
-    elect(world, cluster, leader, voters);
-    connect(world, cluster, {pair});
+    cluster.elect(leader, voters);
+    cluster.connect({pair});
     cluster.propose_many(leader, entries_each - 1);
-    const std::string last = cluster.propose(leader);
-    const auto has_all = [&] { return has_in_log(cluster, other, last); };
-    EXPECT_TRUE(world.run_until(has_all, heartbeats(cluster, 200)))
-        << "server " << other.value << " lacks \"" << last << "\", although its leader reaches it";
+    cluster.wait_until_in_log(cluster.propose(leader), other, cluster.heartbeats(200));
   }
 }
 
 /// Two servers have many entries that conflict with those of the other three. The leader is new and
 /// does not know where the logs differ.
-void repair_logs(World& world, Cluster& cluster, int terms, std::size_t entries_each,
-                 int max_heartbeats) {
+void repair_logs(Cluster& cluster, int terms, std::size_t entries_each, int max_heartbeats) {
   const auto others = cluster.others({cluster.wait_for_a_settled_leader()});
   const std::vector<NodeId> pair = {others[0], others[2]};
-  fill_logs(world, cluster, pair, terms, entries_each);
+  fill_logs(cluster, pair, terms, entries_each);
   const auto rest = cluster.others(pair);
-  elect(world, cluster, rest[0], {rest[1], rest[2]});
-  connect(world, cluster, {rest});
+  cluster.elect(rest[0], {rest[1], rest[2]});
+  cluster.connect({rest});
   cluster.propose_many(rest[0], static_cast<std::size_t>(terms) * entries_each);
   cluster.expect_progress(rest);
-  elect(world, cluster, rest[1], {rest[0], rest[2]});
+  cluster.elect(rest[1], {rest[0], rest[2]});
   const std::string last = cluster.propose(rest[1]);
-  connect_all(world, cluster);
-  cluster.wait_until_committed(last, cluster.servers(), heartbeats(cluster, max_heartbeats));
+  cluster.connect_all();
+  cluster.wait_until_committed(last, cluster.servers(), cluster.heartbeats(max_heartbeats));
 }
 
 GRADED_TEST(Replication, EntriesOfManyTermsAreReplaced, 1,
@@ -77,9 +66,9 @@ GRADED_TEST(Replication, EntriesOfManyTermsAreReplaced, 1,
             "several terms (4b.6)") {
   simulate({.options = limited, .runs = 2}, steered([](World& world) {
              Cluster cluster(world, 5);
-             cluster.expect_progress(cluster.servers());
-             repair_logs(world, cluster, 6, 40, 100);
-             expect_agreement(world, cluster);
+             cluster.expect_progress();
+             repair_logs(cluster, 6, 40, 100);
+             cluster.expect_agreement();
            }));
 }
 
@@ -87,14 +76,13 @@ GRADED_TEST(Replication, EntriesOfManyTermsAreReplaced, 1,
 GRADED_TEST(Replication, ThousandsOfEntriesAreReplaced, 1,
             "within 750 heartbeats, a leader replaces two thousand conflicting entries "
             "(4b.6)") {
-  World world(grading::seed(), {.max_events = 1'000'000});
-  grading::guarded(steered([](World& guarded) {
-    Cluster cluster(guarded, 5);
-    cluster.expect_progress(cluster.servers());
-    repair_logs(guarded, cluster, 4, 500, 750);
-    expect_agreement(guarded, cluster);
-  }))(world);
-  if (!world.failure().empty()) grading::fail(world.failure());
+  const auto scenario = [](World& world) {
+    Cluster cluster(world, 5);
+    cluster.expect_progress();
+    repair_logs(cluster, 4, 500, 750);
+    cluster.expect_agreement();
+  };
+  grading::simulate_untraced({.max_events = 1'000'000}, steered(scenario));
 }
 
 }  // namespace

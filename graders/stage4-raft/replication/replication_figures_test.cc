@@ -1,31 +1,21 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage4-raft/replication/replication.h"
+#include "graders/stage4-raft/cluster.h"
 
 /// The logs of Figures 7 and 8 (§5.3, §5.4.2).
 namespace octet::raft::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
-
 /// Proposes `count` commands to the leader, which reaches only the servers `at`. The leader is one
 /// of them.
-void add_entries(World& world, Cluster& cluster, NodeId leader, const std::vector<NodeId>& at,
+void add_entries(Cluster& cluster, NodeId leader, const std::vector<NodeId>& at,
                  std::size_t count) {
-  connect(world, cluster, {at});
+  cluster.connect({at});
   cluster.propose_many(leader, count - 1);
   const std::string last = cluster.propose(leader);
-  for (const NodeId id : at) {
-    const auto has_it = [&] { return has_in_log(cluster, id, last); };
-    EXPECT_TRUE(world.run_until(has_it, heartbeats(cluster, 20)))
-        << "server " << id.value << " lacks \"" << last << "\", although its leader reaches it";
-  }
-  connect(world, cluster, {});
+  for (const NodeId id : at) cluster.wait_until_in_log(last, id, cluster.heartbeats(20));
+  cluster.connect({});
 }
 
 std::vector<NodeId> with_first(const Cluster& cluster, NodeId leader) {
@@ -36,7 +26,7 @@ std::vector<NodeId> with_first(const Cluster& cluster, NodeId leader) {
 
 void come_to_figure_7(World& world) {
   Cluster cluster(world, 7);
-  cluster.expect_progress(cluster.servers());
+  cluster.expect_progress();
   const auto s = with_first(cluster, cluster.wait_for_a_settled_leader());
   const NodeId a = s[0];
   const NodeId b = s[1];
@@ -45,23 +35,23 @@ void come_to_figure_7(World& world) {
   const NodeId e = s[4];
   const NodeId f = s[5];
   const NodeId top = s[6];
-  elect(world, cluster, f, {top, a, b, c, d});
-  add_entries(world, cluster, f, {f}, 8);
-  elect(world, cluster, e, {top, a, b, c, d});
-  add_entries(world, cluster, e, {top, a, b, c, d, e}, 1);
-  add_entries(world, cluster, e, {top, a, c, d, e}, 1);
-  add_entries(world, cluster, e, {e}, 2);
-  elect(world, cluster, a, {top, c, d});
-  add_entries(world, cluster, a, {top, a, c, d}, 2);
-  elect(world, cluster, c, {top, a, d});
-  add_entries(world, cluster, c, {top, a, c, d}, 2);
-  add_entries(world, cluster, c, {top, c, d}, 1);
-  add_entries(world, cluster, c, {c}, 1);
-  elect(world, cluster, d, {top, a, b});
-  add_entries(world, cluster, d, {d}, 2);
-  elect(world, cluster, top, {a, b, e, f});
-  connect_all(world, cluster);
-  expect_agreement(world, cluster);
+  cluster.elect(f, {top, a, b, c, d});
+  add_entries(cluster, f, {f}, 8);
+  cluster.elect(e, {top, a, b, c, d});
+  add_entries(cluster, e, {top, a, b, c, d, e}, 1);
+  add_entries(cluster, e, {top, a, c, d, e}, 1);
+  add_entries(cluster, e, {e}, 2);
+  cluster.elect(a, {top, c, d});
+  add_entries(cluster, a, {top, a, c, d}, 2);
+  cluster.elect(c, {top, a, d});
+  add_entries(cluster, c, {top, a, c, d}, 2);
+  add_entries(cluster, c, {top, c, d}, 1);
+  add_entries(cluster, c, {c}, 1);
+  cluster.elect(d, {top, a, b});
+  add_entries(cluster, d, {d}, 2);
+  cluster.elect(top, {a, b, e, f});
+  cluster.connect_all();
+  cluster.expect_agreement();
   EXPECT_GE(cluster.figure3().leaders().size(), 7U);
 }
 
@@ -78,20 +68,20 @@ void return_with_a_tail(World& world, std::size_t theirs, bool with_a_new_leader
   const NodeId old = cluster.wait_for_a_settled_leader();
   const auto others = cluster.others({old});
   cluster.propose_many(old, 20);
-  expect_agreement(world, cluster);
-  connect(world, cluster, {others});
+  cluster.expect_agreement();
+  cluster.connect({others});
   const std::string gone = cluster.propose(old);
   cluster.propose_many(old, 30);
   const NodeId leader = cluster.wait_for_a_settled_leader(others);
   cluster.propose_many(leader, theirs);
   cluster.expect_progress(others);
   const NodeId next = cluster.others({old, leader}).front();
-  if (with_a_new_leader) elect(world, cluster, next, {leader});
-  connect_all(world, cluster);
-  expect_agreement(world, cluster);
+  if (with_a_new_leader) cluster.elect(next, {leader});
+  cluster.connect_all();
+  cluster.expect_agreement();
   for (const NodeId id : cluster.servers()) {
-    EXPECT_FALSE(has_in_log(cluster, id, gone))
-        << "server " << id.value << " still has \"" << gone << "\", which only the old leader had";
+    EXPECT_FALSE(cluster.has_in_log(id, gone))
+        << name(id) << " still has \"" << gone << "\", which only the old leader had";
   }
 }
 
@@ -110,24 +100,19 @@ GRADED_TEST(Replication, AnOldLeaderReturns, 1,
 /// Leads to (c) of Figure 8: the first leader leads again, and an entry of its first term is now on
 /// a majority, but no entry of its second term is. Returns the old entry. The other servers are not
 /// connected with each other.
-std::string come_to_figure_8(World& world, Cluster& cluster, const std::vector<NodeId>& s) {
-  cluster.expect_progress(cluster.servers());
+std::string come_to_figure_8(Cluster& cluster, const std::vector<NodeId>& s) {
+  cluster.expect_progress();
   // Longer than max_bytes, so that no other entry travels with it.
   const std::string old_entry = "an entry of the first term";
-  connect(world, cluster, {{s[0], s[1]}});
+  cluster.connect({{s[0], s[1]}});
   cluster.propose(s[0], old_entry);
-  const auto has_it = [&](NodeId id) {
-    return [&, id] { return has_in_log(cluster, id, old_entry); };
-  };
-  EXPECT_TRUE(world.run_until(has_it(s[1]), heartbeats(cluster, 10)));
-  elect(world, cluster, s[4], {s[2], s[3]});
-  connect(world, cluster, {});
+  cluster.wait_until_in_log(old_entry, s[1], cluster.heartbeats(10));
+  cluster.elect(s[4], {s[2], s[3]});
+  cluster.connect({});
   cluster.propose(s[4]);
-  elect(world, cluster, s[0], {s[1], s[2], s[3]});
-  connect(world, cluster, {{s[0], s[1]}, {s[0], s[2]}});
-  EXPECT_TRUE(world.run_until(has_it(s[2]), heartbeats(cluster, 20)))
-      << "server " << s[2].value << " lacks \"" << old_entry
-      << "\", although its leader has it and reaches it";
+  cluster.elect(s[0], {s[1], s[2], s[3]});
+  cluster.connect({{s[0], s[1]}, {s[0], s[2]}});
+  cluster.wait_until_in_log(old_entry, s[2], cluster.heartbeats(20));
   return old_entry;
 }
 
@@ -137,15 +122,15 @@ GRADED_TEST(Replication, Figure8, 1,
   simulate({.options = limited, .runs = 5}, steered([](World& world) {
              Cluster cluster(world, 5, with_max_bytes(10));
              const auto s = with_first(cluster, cluster.wait_for_a_settled_leader());
-             come_to_figure_8(world, cluster, s);
+             come_to_figure_8(cluster, s);
              // Replies still arrive at the leader, but it can send nothing new.
              world.cut_one_way(s[0], s[1]).cut_one_way(s[0], s[2]);
              world.run_for(50ms);
              const std::vector<NodeId> rest = {s[2], s[3], s[4]};
-             connect(world, cluster, {rest});
+             cluster.connect({rest});
              cluster.expect_progress(rest);
-             connect_all(world, cluster);
-             expect_agreement(world, cluster);
+             cluster.connect_all();
+             cluster.expect_agreement();
            }));
 }
 
@@ -155,18 +140,18 @@ GRADED_TEST(Replication, EarlierEntriesCommitWithALaterOne, 1,
   simulate({.options = limited, .runs = 3}, steered([](World& world) {
              Cluster cluster(world, 5, with_max_bytes(10));
              const auto s = with_first(cluster, cluster.wait_for_a_settled_leader());
-             const std::string old_entry = come_to_figure_8(world, cluster, s);
+             const std::string old_entry = come_to_figure_8(cluster, s);
              const std::vector<NodeId> most = {s[0], s[1], s[2]};
-             connect(world, cluster, {most});
+             cluster.connect({most});
              const std::string own = cluster.propose(s[0]);
-             cluster.wait_until_committed(own, most, heartbeats(cluster, 20));
+             cluster.wait_until_committed(own, most, cluster.heartbeats(20));
              EXPECT_TRUE(cluster.is_committed(old_entry))
                  << "\"" << old_entry
                  << "\" comes before a committed entry, so it is committed, too";
-             connect(world, cluster, {{s[1], s[3], s[4]}});
+             cluster.connect({{s[1], s[3], s[4]}});
              cluster.expect_progress({s[1], s[3], s[4]});
-             connect_all(world, cluster);
-             expect_agreement(world, cluster);
+             cluster.connect_all();
+             cluster.expect_agreement();
            }));
 }
 

@@ -2,45 +2,36 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage4-raft/replication/replication.h"
-#include "graders/stage4-raft/text.h"
+#include "graders/stage4-raft/cluster.h"
 
 /// Messages that are delayed, reordered or duplicated (§5.3).
 namespace octet::raft::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
-
 GRADED_TEST(Replication, AnOlderRequestComesLater, 1,
             "a delayed request removes no entries that a newer request has added (4b.2)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Cluster cluster(world, 3);
-    const NodeId leader = cluster.wait_for_a_settled_leader();
+    const NodeId leader = cluster.wait_for_a_working_leader();
     const NodeId hears = cluster.others({leader}).front();
-    cluster.expect_progress(cluster.servers());
-    connect(world, cluster, {{leader, hears}});
+    cluster.connect({{leader, hears}});
     bool is_slow = true;
     world.delay([&](const Envelope& sent) { return is_slow && sent.to == hears; }, 270ms);
     const std::string first = cluster.propose(leader);
     world.run_for(20ms);
     is_slow = false;
     const std::string second = cluster.propose(leader);
-    cluster.wait_until_committed(second, {leader}, heartbeats(cluster, 20));
+    cluster.wait_until_committed(second, {leader}, cluster.heartbeats(20));
     const auto is_gone = [&] {
-      return !has_in_log(cluster, hears, first) || !has_in_log(cluster, hears, second);
+      return !cluster.has_in_log(hears, first) || !cluster.has_in_log(hears, second);
     };
     EXPECT_FALSE(world.run_until(is_gone, 500ms))
-        << "server " << hears.value
+        << name(hears)
         << " removed an entry that it had acknowledged, and its leader has counted the copy";
-    connect(world, cluster, {cluster.others({leader})});
+    cluster.connect({cluster.others({leader})});
     cluster.expect_progress(cluster.others({leader}));
-    connect_all(world, cluster);
-    expect_agreement(world, cluster);
+    cluster.connect_all();
+    cluster.expect_agreement();
   });
 }
 
@@ -48,42 +39,41 @@ GRADED_TEST(Replication, AnOlderRequestComesLater, 1,
 /// in both logs. Then `one` leads again, but does not reach `two`.
 void lead_twice(World& world, Duration replies_late_by) {
   Cluster cluster(world, 5);
-  const NodeId one = cluster.wait_for_a_settled_leader();
+  const NodeId one = cluster.wait_for_a_working_leader();
   const auto others = cluster.others({one});
   const NodeId two = others[0];
   const std::vector<NodeId> voters = {others[1], others[2]};
   const NodeId five = others[3];
-  cluster.expect_progress(cluster.servers());
 
-  connect(world, cluster, {{one, two}});
+  cluster.connect({{one, two}});
   bool is_late = true;
   world.delay([&](const Envelope& sent) { return is_late && sent.from == two; }, replies_late_by);
   cluster.propose_many(one, 9);
   const std::string last = cluster.propose(one);
   const Duration acknowledged = world.now() + replies_late_by + 1s;
-  const auto has_it = [&] { return has_in_log(cluster, two, last); };
-  const bool has_arrived = world.run_until(has_it, heartbeats(cluster, 10));
+  const auto has_it = [&] { return cluster.has_in_log(two, last); };
+  const bool has_arrived = world.run_until(has_it, cluster.heartbeats(10));
   if (!has_arrived && replies_late_by > 0s) return;  // a leader may wait for the first reply
   EXPECT_TRUE(has_arrived);
   world.run_for(50ms);
   is_late = false;
 
-  elect(world, cluster, five, voters);
-  connect_all(world, cluster);
-  expect_agreement(world, cluster);
-  EXPECT_FALSE(has_in_log(cluster, one, last))
-      << "server " << one.value << " still has \"" << last << "\", which its new leader lacked";
+  cluster.elect(five, voters);
+  cluster.connect_all();
+  cluster.expect_agreement();
+  EXPECT_FALSE(cluster.has_in_log(one, last))
+      << name(one) << " still has \"" << last << "\", which its new leader lacked";
 
-  elect(world, cluster, one, voters);
-  connect(world, cluster, {{one, voters.front()}});
+  cluster.elect(one, voters);
+  cluster.connect({{one, voters.front()}});
   world.heal_one_way(two, one);
   cluster.propose_many(one, 9);
   const std::string here = cluster.propose(one);
   world.run_for(std::max<Duration>(acknowledged - world.now(), 500ms));
   EXPECT_FALSE(cluster.is_committed(here))
       << "\"" << here << "\" is committed, although only two of five servers have it";
-  connect_all(world, cluster);
-  expect_agreement(world, cluster);
+  cluster.connect_all();
+  cluster.expect_agreement();
 }
 
 GRADED_TEST(Replication, AnEarlierTermIsOver, 1,
@@ -99,29 +89,29 @@ GRADED_TEST(Replication, AnOldLeaderWritesNothing, 1,
             "a request from an earlier term changes no log, however late it arrives (4a.2)") {
   simulate({.options = limited, .runs = 3}, steered([](World& world) {
              Cluster cluster(world, 3);
-             const NodeId old = cluster.wait_for_a_settled_leader();
+             const NodeId old = cluster.wait_for_a_working_leader();
              const auto others = cluster.others({old});
-             cluster.expect_progress(cluster.servers());
-             connect(world, cluster, {});
+             cluster.connect({});
              world.heal_one_way(old, others[0]).heal_one_way(old, others[1]);
              world.delay([&](const Envelope& sent) { return sent.from == old; }, 20s);
              cluster.propose_many(old, 5);
-             world.run_for(heartbeats(cluster, 3));
+             world.run_for(cluster.heartbeats(3));
              const Duration late = world.now() + 21s;
-             elect(world, cluster, others[0], {others[1]});
-             connect(world, cluster, {others});
+             cluster.elect(others[0], {others[1]});
+             cluster.connect({others});
              cluster.propose_many(others[0], 2);
              const std::string committed = cluster.propose(others[0]);
-             cluster.wait_until_committed(committed, others, heartbeats(cluster, 20));
+             cluster.wait_until_committed(committed, others, cluster.heartbeats(20));
              world.heal_one_way(old, others[0]).heal_one_way(old, others[1]);
              const auto is_gone = [&] {
-               return !has_in_log(cluster, others[0], committed) ||
-                      !has_in_log(cluster, others[1], committed);
+               return !cluster.has_in_log(others[0], committed) ||
+                      !cluster.has_in_log(others[1], committed);
              };
              EXPECT_FALSE(world.run_until(is_gone, late - world.now()))
                  << "a follower removed \"" << committed << "\", which is committed";
-             connect_all(world.heal(), cluster);
-             expect_agreement(world, cluster);
+             world.heal();
+             cluster.connect_all();
+             cluster.expect_agreement();
            }));
 }
 
@@ -131,22 +121,22 @@ GRADED_TEST(Replication, ALaterTermIsTakenOver, 1,
     Cluster cluster(world, 3);
     const NodeId old = cluster.wait_for_a_settled_leader();
     const auto others = cluster.others({old});
-    connect(world, cluster, {others});
+    cluster.connect({others});
     const NodeId leader = cluster.wait_for_a_settled_leader(others);
     cluster.expect_progress(others);
     const NodeId follower = cluster.others({old, leader}).front();
     const Term term = cluster.view(follower).term;
-    connect(world, cluster, {others, {old, follower}});
-    const auto answers = count_sends(world, follower, old);
+    cluster.connect({others, {old, follower}});
+    const auto answers = measure(world, {old}, follower);
     cluster.propose_many(old, 3);
-    world.run_for(heartbeats(cluster, 20));
-    if (*answers > 0) {
+    world.run_for(cluster.heartbeats(20));
+    if (answers->messages > 0) {
       EXPECT_GE(number(cluster.view(old).term), number(term))
           << name(old) << " keeps its old term, although " << name(follower)
           << " has answered it from a later one";
     }
     world.heal();
-    expect_agreement(world, cluster);
+    cluster.expect_agreement();
   });
 }
 
@@ -159,9 +149,9 @@ GRADED_TEST(Replication, EveryMessageComesTwice, 1,
     Cluster cluster(world, 3);
     for (int i = 0; i < 5; ++i) {
       cluster.propose_many(cluster.wait_for_leader(), 5);
-      world.run_for(heartbeats(cluster, 3));
+      world.run_for(cluster.heartbeats(3));
     }
-    expect_agreement(world, cluster);
+    cluster.expect_agreement();
     EXPECT_GE(cluster.figure3().committed().size(), 15U);
   });
 }

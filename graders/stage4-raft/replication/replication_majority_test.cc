@@ -3,17 +3,11 @@
 #include <variant>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage4-raft/replication/replication.h"
+#include "graders/stage4-raft/cluster.h"
 
 /// Which entries are committed, and how servers answer proposals (§5.3, §8).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 std::vector<NotLeader> refusals(const World& world, NodeId id) {
   std::vector<NotLeader> refusals;
@@ -30,17 +24,17 @@ void meet_a_long_log(World& world) {
   const NodeId old = cluster.wait_for_a_settled_leader();
   const std::vector<NodeId> others = cluster.others({old});
   cluster.propose_many(old, 20);
-  expect_agreement(world, cluster);
-  connect(world, cluster, {others});
+  cluster.expect_agreement();
+  cluster.connect({others});
   cluster.propose_many(old, 60);
   cluster.propose_many(cluster.wait_for_a_settled_leader(others), 20);
   cluster.expect_progress(others);
-  elect(world, cluster, others[0], {others[1]});
-  connect(world, cluster, {{old, others[0]}});
+  cluster.elect(others[0], {others[1]});
+  cluster.connect({{old, others[0]}});
   cluster.propose_many(others[0], 5);
-  world.run_for(heartbeats(cluster, 20));
-  connect_all(world, cluster);
-  expect_agreement(world, cluster);
+  world.run_for(cluster.heartbeats(20));
+  cluster.connect_all();
+  cluster.expect_agreement();
 }
 
 GRADED_TEST(Replication, AMinorityCommitsNothing, 1,
@@ -48,21 +42,20 @@ GRADED_TEST(Replication, AMinorityCommitsNothing, 1,
   const auto lose_the_majority = [](std::size_t size, const Config& config) {
     simulate({.options = limited}, [&](World& world) {
       Cluster cluster(world, size, config);
-      const NodeId leader = cluster.wait_for_a_settled_leader();
-      cluster.expect_progress(cluster.servers());
+      const NodeId leader = cluster.wait_for_a_working_leader();
       const std::size_t before = cluster.figure3().committed().size();
       std::vector<NodeId> minority = {leader};
       for (const NodeId id : cluster.others({leader})) {
         if (minority.size() < size - cluster.majority()) minority.push_back(id);
       }
-      connect(world, cluster, {minority});
+      cluster.connect({minority});
       cluster.propose_many(leader, 5);
       world.run_for(cluster.election_bound());
       EXPECT_EQ(cluster.figure3().committed().size(), before)
           << "the leader committed commands that are on only " << minority.size() << " of " << size
           << " servers";
-      connect_all(world, cluster);
-      expect_agreement(world, cluster);
+      cluster.connect_all();
+      cluster.expect_agreement();
     });
   };
   for (const Config& config : {Config(), with_long_timeouts()}) {
@@ -76,22 +69,18 @@ GRADED_TEST(Replication, OnlyRepliesCount, 1,
             "(4b.5)") {
   simulate({.options = limited, .runs = 5}, [](World& world) {
     Cluster cluster(world, 3);
-    const NodeId leader = cluster.wait_for_a_settled_leader();
-    cluster.expect_progress(cluster.servers());
+    const NodeId leader = cluster.wait_for_a_working_leader();
     const NodeId hears = cluster.others({leader}).front();
-    connect(world, cluster, {{leader, hears}});
+    cluster.connect({{leader, hears}});
     const std::string first = cluster.propose(leader);
-    const bool arrived =
-        world.run_until([&] { return has_in_log(cluster, hears, first); }, heartbeats(cluster, 10));
-    EXPECT_TRUE(arrived) << "the leader does not send \"" << first
-                         << "\" to a server that it reaches";
+    cluster.wait_until_in_log(first, hears, cluster.heartbeats(10));
     world.cut_one_way(leader, hears);
     const std::string second = cluster.propose(leader);
-    world.run_for(heartbeats(cluster, 2));
+    world.run_for(cluster.heartbeats(2));
     EXPECT_FALSE(cluster.is_committed(second))
         << "\"" << second << "\" is committed, although no other server has received it";
-    connect_all(world, cluster);
-    expect_agreement(world, cluster);
+    cluster.connect_all();
+    cluster.expect_agreement();
     EXPECT_TRUE(cluster.is_committed(first))
         << "\"" << first << "\" is not committed, although a majority had it";
   });
@@ -102,9 +91,9 @@ void propose_before_the_first_election(World& world) {
   Cluster cluster(world, 3);
   std::vector<std::string> commands;
   for (const NodeId id : cluster.servers()) commands.push_back(cluster.propose(id));
-  expect_agreement(world, cluster);
+  cluster.expect_agreement();
   if (cluster.figure3().leaders().size() > 1) return;  // the first one may have lost its entries
-  world.run_for(heartbeats(cluster, 20));
+  world.run_for(cluster.heartbeats(20));
   std::map<std::string, int> ends;
   for (const NodeId id : cluster.servers()) {
     for (const NotLeader& refusal : refusals(world, id)) ++ends[refusal.command];
@@ -125,7 +114,7 @@ GRADED_TEST(Replication, OthersDoNotTakeProposals, 1,
     const NodeId leader = cluster.wait_for_a_settled_leader();
     for (const NodeId id : cluster.others({leader})) {
       const std::string command = cluster.propose(id);
-      world.run_for(heartbeats(cluster, 20));
+      world.run_for(cluster.heartbeats(20));
       const auto refused = refusals(world, id);
       EXPECT_EQ(refused.size() + (cluster.is_committed(command) ? 1 : 0), 1)
           << "the number of times that the proposal at server " << id.value
@@ -133,10 +122,10 @@ GRADED_TEST(Replication, OthersDoNotTakeProposals, 1,
       for (const NotLeader& refusal : refused) {
         EXPECT_EQ(refusal.command, command) << "a refusal names the command that was proposed";
         EXPECT_EQ(refusal.leader.value_or(leader), leader)
-            << "server " << id.value << " names a server that does not lead";
+            << name(id) << " names a server that does not lead";
       }
     }
-    expect_agreement(world, cluster);
+    cluster.expect_agreement();
   });
 }
 
@@ -149,31 +138,29 @@ GRADED_TEST(Replication, ADeposedLeaderIsHonest, 1,
              Cluster cluster(world, 3);
              const NodeId old = cluster.wait_for_a_settled_leader();
              const NodeId next = cluster.others({old}).front();
-             connect(world, cluster, {});
+             cluster.connect({});
              world.heal_one_way(old, next);
              const std::string taken = cluster.propose(old);
              const bool has_arrived = world.run_until(
-                 [&] { return has_in_log(cluster, next, taken); }, heartbeats(cluster, 10));
+                 [&] { return cluster.has_in_log(next, taken); }, cluster.heartbeats(10));
              const NodeId voter = cluster.others({old, next}).front();
-             elect(world, cluster, next, {voter});
+             cluster.elect(next, {voter});
              // It may learn about the later term from a reply, before it knows the new leader.
-             connect(world, cluster, {{old, voter}, {next, voter}});
+             cluster.connect({{old, voter}, {next, voter}});
              const auto is_deposed = [&] { return cluster.view(old).role != Role::leader; };
-             world.run_until(is_deposed, heartbeats(cluster, 3));
+             world.run_until(is_deposed, cluster.heartbeats(3));
              if (is_deposed()) cluster.propose_many(old, 3);
-             connect_all(world, cluster);
+             cluster.connect_all();
              EXPECT_TRUE(world.run_until(is_deposed, cluster.election_bound()))
-                 << "server " << old.value
-                 << " still leads, although a leader of a later term reaches it";
+                 << name(old) << " still leads, although a leader of a later term reaches it";
              cluster.propose_many(old, 3);
-             expect_agreement(world, cluster);
+             cluster.expect_agreement();
              EXPECT_TRUE(cluster.is_committed(taken) || !has_arrived)
                  << "\"" << taken
                  << "\" is not committed, although it was in the next leader's log";
              for (const NotLeader& refusal : refusals(world, old)) {
-               EXPECT_FALSE(refusal.leader == old)
-                   << "server " << old.value << " refuses \"" << refusal.command
-                   << "\", but names itself as the leader";
+               EXPECT_FALSE(refusal.leader == old) << name(old) << " refuses \"" << refusal.command
+                                                   << "\", but names itself as the leader";
              }
            }));
 }

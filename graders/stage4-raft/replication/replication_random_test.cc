@@ -1,18 +1,11 @@
 #include <cstdint>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage4-raft/replication/replication.h"
+#include "graders/stage4-raft/cluster.h"
+#include "runtime/random.h"
 
 /// Replication under random faults (§5).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::Random;
-using grading::simulate;
-using sim::World;
 
 constexpr Duration trouble = 15s;
 
@@ -47,7 +40,7 @@ GRADED_TEST(Replication, WhateverIsBroken, 1,
       world.run_for(trouble);
       committed += cluster.figure3().committed().size();
       leaders += cluster.figure3().leaders().size();
-      expect_agreement(world, cluster);
+      cluster.expect_agreement();
     });
   }
   EXPECT_GT(committed, 18 * 10U) << "too few commands were committed for this test to prove much";

@@ -3,10 +3,8 @@
 #include <string>
 #include <variant>
 
-#include "graders/dsl/graded_test.h"
 #include "graders/stage4-raft/cluster.h"
 #include "graders/stage4-raft/script.h"
-#include "graders/stage4-raft/text.h"
 
 namespace octet::raft::trial {
 namespace {

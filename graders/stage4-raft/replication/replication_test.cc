@@ -7,17 +7,12 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage4-raft/replication/replication.h"
+#include "graders/stage4-raft/cluster.h"
 #include "runtime/untrusted_text.h"
 
 /// All servers apply all proposals in one order (§5.3).
 namespace octet::raft::trial {
 namespace {
-
-using grading::simulate;
-using sim::World;
 
 std::ptrdiff_t times_committed(const Cluster& cluster, const std::string& command) {
   return std::ranges::count(cluster.figure3().committed(), command, &Committed::command);
@@ -33,9 +28,9 @@ GRADED_TEST(Replication, AllApplyTheSame, 1,
       const NodeId leader = cluster.wait_for_a_settled_leader();
       for (std::size_t i = 0; i < commands; ++i) {
         const std::string command = cluster.propose(leader);
-        cluster.wait_until_committed(command, cluster.servers(), heartbeats(cluster, 10));
+        cluster.wait_until_committed(command, cluster.servers(), cluster.heartbeats(10));
       }
-      expect_agreement(world, cluster);
+      cluster.expect_agreement();
       EXPECT_GE(cluster.figure3().committed().size(), commands);
     });
   }
@@ -55,7 +50,7 @@ GRADED_TEST(Replication, CommandsAreBytes, 1,
     for (const std::string& command : commands) {
       for (int i = 0; i < 3; ++i) cluster.propose(leader, command);
     }
-    expect_agreement(world, cluster);
+    cluster.expect_agreement();
     for (const std::string& command : commands) {
       EXPECT_EQ(times_committed(cluster, command), 3)
           << "the number of times that \"" << printable(command.substr(0, 40)) << "\" was applied";
@@ -72,9 +67,9 @@ GRADED_TEST(Replication, ManyAtOnce, 1,
       constexpr std::size_t commands = 60;
       const NodeId leader = cluster.wait_for_a_settled_leader();
       cluster.propose_many(leader, commands);
-      world.run_for(heartbeats(cluster, 10));
+      world.run_for(cluster.heartbeats(10));
       cluster.propose_many(leader, commands);
-      expect_agreement(world, cluster);
+      cluster.expect_agreement();
       EXPECT_GE(cluster.figure3().committed().size(), 2 * commands);
     });
   }

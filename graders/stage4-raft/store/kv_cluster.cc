@@ -4,9 +4,7 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
 #include "graders/dsl/text.h"
-#include "graders/stage4-raft/text.h"
 #include "runtime/erase/json.h"
 #include "runtime/erase/shown.h"
 
@@ -49,7 +47,7 @@ KvCluster::KvCluster(sim::World& world, std::size_t servers, std::size_t clients
                      Duration request_timeout)
     : world_(world),
       raft_(std::move(raft)),
-      client_{.servers = raft::trial::servers_of_size(servers), .request_timeout = request_timeout},
+      client_{.servers = servers_of_size(servers), .request_timeout = request_timeout},
       clients_(clients_of_size(clients)),
       calls_(world),
       equal_servers_(world, client_.servers) {
@@ -64,16 +62,15 @@ KvCluster::KvCluster(sim::World& world, std::size_t servers, std::size_t clients
 }
 
 NodeId KvCluster::wait_for_leader(const std::vector<NodeId>& among) {
-  const auto leader = raft::trial::run_until_one_leads(
-      world_, among.empty() ? servers() : among, [this](NodeId id) { return view(id).raft; },
-      bound());
-  if (!leader) {
-    fail(
-        fmt::format("expected a leader, because a majority of servers is connected; there was none "
-                    "for {} (4a.6)",
-                    erase::duration_text(bound())));
-  }
-  return *leader;
+  const auto leader = [&] {
+    return latest_leader(world_, among.empty() ? servers() : among,
+                         [this](NodeId id) { return view(id).raft; });
+  };
+  if (world_.run_until([&] { return leader().has_value(); }, bound())) return *leader();
+  fail(
+      fmt::format("expected a leader, because a majority of servers is connected; there was none "
+                  "for {} (4a.6)",
+                  erase::duration_text(bound())));
 }
 
 std::size_t KvCluster::call(NodeId client, const Operation& operation) {

@@ -15,6 +15,7 @@
 
 namespace octet::kv::trial {
 
+using namespace raft::trial;  // servers.h and text.h
 using grading::cut;
 
 /// Calls, as applications see them.

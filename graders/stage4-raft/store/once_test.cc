@@ -1,22 +1,10 @@
 #include <memory>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/store/kv_cluster.h"
 
 /// Each call takes effect once, however often its messages arrive (4d.2, 4d.3).
 namespace octet::kv::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using raft::trial::limited;
-using sim::Envelope;
-using sim::World;
-
-bool contains(const std::vector<NodeId>& ids, NodeId id) {
-  return std::ranges::find(ids, id) != ids.end();
-}
 
 /// From now until the world heals, loses all messages from servers to clients.
 void silence_servers(World& world, const KvCluster& cluster) {
@@ -104,7 +92,7 @@ GRADED_TEST(Once, ACopyComesLater, 1,
   });
   // The duplicate arrives hours later.
   simulate({.options = limited}, [](World& world) {
-    KvCluster cluster(world, 3, 2, raft::trial::with_long_timeouts());
+    KvCluster cluster(world, 3, 2, with_long_timeouts());
     const NodeId client = cluster.clients().front();
     cluster.wait_for_leader();
     world.duplicate([client](const Envelope& message) { return message.from == client; }, 5h);

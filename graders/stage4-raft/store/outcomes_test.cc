@@ -1,18 +1,11 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/store/kv_cluster.h"
 
 /// Clients report only what they know about the end of a call (4d.5).
 namespace octet::kv::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using raft::trial::limited;
-using sim::World;
 
 /// No server answers, and the application goes on calling. New calls must not delay the end of
 /// earlier ones.

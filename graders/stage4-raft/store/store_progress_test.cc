@@ -1,15 +1,8 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/store/kv_cluster.h"
 
 /// Clients get their calls done while a majority of servers is connected (4d.6).
 namespace octet::kv::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using raft::trial::limited;
-using sim::World;
 
 GRADED_TEST(Store, FindsWhoLeads, 1,
             "a client finds the leader, whichever server leads and whichever one is down "
@@ -39,7 +32,7 @@ void leave_a_follower(World& world) {
     cluster.done(client, Append{"x", "."});
     const NodeId leader = cluster.wait_for_leader();
     const NodeId follower = cluster.others(leader)[i];
-    cut(world, {leader, follower}, raft::trial::without(cluster.servers(), {leader, follower}));
+    cut(world, {leader, follower}, without(cluster.servers(), {leader, follower}));
     cluster.done(client, Append{"x", "."});
     world.heal();
   }
@@ -63,7 +56,7 @@ void lose_the_entry_of_a_call(World& world) {
   // The third server misses an entry, so without `next` only the old leader can win.
   world.heal();
   cut(world, {client}, cluster.servers());
-  cut(world, raft::trial::without(cluster.servers(), {old, next}), {old, next});
+  cut(world, without(cluster.servers(), {old, next}), {old, next});
   cluster.done(other, Put{"y", "2"});
   world.heal();
   cut(world, {client}, cluster.servers());

@@ -1,21 +1,14 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/store/kv_load.h"
 
 /// The store under random faults.
 namespace octet::kv::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using raft::trial::rough;
-using sim::World;
-
 GRADED_TEST(Store, WhateverIsBroken, 1,
             "results are linearizable despite crashes, partitions and message loss, and "
             "calls are done afterwards (4d.1 to 4d.6)") {
   for (const std::size_t size : {3U, 5U}) {
-    const sim::Storm storm{.nodes = raft::trial::servers_of_size(size),
+    const sim::Storm storm{.nodes = servers_of_size(size),
                            .end = 10s,
                            .longest = 2s,
                            .crashes = 4,

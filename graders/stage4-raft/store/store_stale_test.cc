@@ -1,15 +1,8 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/store/kv_cluster.h"
 
 /// Reads at servers that miss the latest writes.
 namespace octet::kv::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using raft::trial::limited;
-using sim::World;
 
 /// Waits for a read. Another client keeps writing, because a new leader may need an entry of its
 /// term.
@@ -39,9 +32,7 @@ void read_at(World& world, KvCluster& cluster, NodeId server) {
 
 /// Reads at isolated leaders and followers, one after the other.
 void read_at_all(World& world, raft::Reads reads) {
-  raft::Config config;
-  config.reads = reads;
-  KvCluster cluster(world, 3, 2, config);
+  KvCluster cluster(world, 3, 2, that_reads(reads));
   for (int round = 0; round < 3; ++round) {
     const NodeId leader = cluster.wait_for_leader();
     cluster.done(cluster.clients().front(), Append{"x", "a"});
@@ -59,7 +50,7 @@ GRADED_TEST(Store, WhoIsCutOffDoesNotTell, 1,
 
 GRADED_TEST(StoreReads, WhoIsCutOffDoesNotTell, 2,
             "an isolated server returns no stale value when reads bypass the log (4e.1)") {
-  for (const raft::Reads reads : {raft::Reads::index, raft::Reads::lease}) {
+  for (const raft::Reads reads : both_ways) {
     simulate({.options = limited, .runs = 3}, [=](World& world) { read_at_all(world, reads); });
   }
 }

@@ -5,18 +5,11 @@
 
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/store/kv_load.h"
 
 /// The results of operations, and the values that servers hold.
 namespace octet::kv::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using raft::trial::limited;
-using sim::World;
 
 const std::string binary("\0\xff \n\r\"", 6);
 
@@ -49,9 +42,7 @@ GRADED_TEST(Store, LongValues, 1,
             "an operation of max_bytes is done, and a larger one fails without taking "
             "effect (4d.5)") {
   simulate({.options = limited}, [](World& world) {
-    raft::Config config;
-    config.max_bytes = 1'000;
-    KvCluster cluster(world, 3, 1, config);
+    KvCluster cluster(world, 3, 1, with_max_bytes(1'000));
     const NodeId client = cluster.clients().front();
     const std::string longer(5'000, 'l');
     cluster.done(client, Put{"x", longer});

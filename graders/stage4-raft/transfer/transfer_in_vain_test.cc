@@ -1,20 +1,12 @@
 #include <functional>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/pre-vote/asking.h"
-#include "graders/stage4-raft/replication/replication.h"
-#include "graders/stage4-raft/text.h"
 #include "graders/stage4-raft/transfer/transfers.h"
 
 /// Leadership transfers in which the target does not take over (dissertation, §3.10).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// Expects that this leader commits a new proposal within this time, in its current term.
 void expect_to_go_on(World& world, Cluster& cluster, NodeId leader, Duration within) {
@@ -41,8 +33,7 @@ void give_up(std::size_t size, const Loss& lose) {
       Config config;
       config.pre_vote = pre_vote;
       Cluster cluster(world, size, config);
-      const NodeId leader = cluster.wait_for_a_settled_leader();
-      cluster.expect_progress(cluster.servers());
+      const NodeId leader = cluster.wait_for_a_working_leader();
       const NodeId target = cluster.others({leader}).front();
       const NodeId other = cluster.others({leader}).back();
       lose(world, cluster, target);
@@ -52,8 +43,7 @@ void give_up(std::size_t size, const Loss& lose) {
       }
       expect_transfer(world, cluster, leader, other);
       world.heal().restart(target).run_for(1s);
-      const NodeId last = cluster.wait_for_a_settled_leader();
-      cluster.expect_progress(cluster.servers());
+      const NodeId last = cluster.wait_for_a_working_leader();
       expect_transfer(world, cluster, last, last == target ? other : target);
     });
   }
@@ -86,8 +76,7 @@ GRADED_TEST(Transfer, TheLeaderGoesOn, 1,
   for (const std::size_t size : {1U, 3U, 4U}) {
     simulate({.options = limited}, [&](World& world) {
       Cluster cluster(world, size);
-      const NodeId leader = cluster.wait_for_a_settled_leader();
-      cluster.expect_progress(cluster.servers());
+      const NodeId leader = cluster.wait_for_a_working_leader();
       ask_for_nothing(world, cluster, leader, leader);
       ask_for_nothing(world, cluster, leader, 1000);
       for (const NodeId id : cluster.others({leader})) {

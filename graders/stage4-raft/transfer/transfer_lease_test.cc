@@ -1,38 +1,13 @@
 #include <functional>
-#include <set>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/reads/reads.h"
-#include "graders/stage4-raft/replication/replication.h"
 #include "graders/stage4-raft/transfer/transfers.h"
+#include "runtime/random.h"
 
 /// A lease is safe only while no other server can lead. A leadership transfer breaks exactly that
 /// (dissertation, §6.4.1).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::Random;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
-
-const sim::WorldOptions quick = {.network = {.min_latency = 500us, .max_latency = 2ms},
-                                 .max_events = 500'000};
-
-/// Keeps reading at the old leader, while each new leader commits a command at once.
-void race(World& world, Cluster& cluster, Reader& reader, NodeId old, Duration time) {
-  std::set<Term> terms;
-  for (Duration passed{}; passed < time; passed += 2ms) {
-    for (const NodeId id : cluster.leaders(cluster.others({old}))) {
-      if (terms.insert(cluster.view(id).term).second) cluster.propose(id);
-    }
-    reader.read(old);
-    world.run_for(2ms);
-  }
-}
 
 /// From now on the old leader receives nothing, and only the target receives its messages.
 void leave_with(World& world, NodeId old, NodeId target) {
@@ -45,9 +20,9 @@ void cut_off_in_time(World& world, Cluster& cluster, Reader& reader, Random& ran
   const NodeId target = cluster.others({old}).front();
   reader.read_for(old, 5ms, 20ms);
   transfer(world, old, target);
-  race(world, cluster, reader, old, std::chrono::milliseconds(2 * random.below(3)));
+  reader.race(old, 2ms, std::chrono::milliseconds(2 * random.below(3)));
   leave_with(world, old, target);
-  race(world, cluster, reader, old, 500ms);
+  reader.race(old, 2ms, 500ms);
 }
 
 /// Delays all messages from the leader to the target, by more than the leader waits for the
@@ -62,9 +37,9 @@ void be_told_late(World& world, Cluster& cluster, Reader& reader, Random& random
   world.skew_clock(target, 0);
   reader.read_for(old, 5ms, 20ms);
   transfer(world, old, target);
-  race(world, cluster, reader, old, late - std::chrono::milliseconds(1 + random.below(6)));
+  reader.race(old, 2ms, late - std::chrono::milliseconds(1 + random.below(6)));
   leave_with(world, old, target);
-  race(world, cluster, reader, old, 500ms);
+  reader.race(old, 2ms, 500ms);
 }
 
 using Scene = std::function<void(World&, Cluster&, Reader&, Random&)>;
@@ -79,7 +54,8 @@ void play(std::size_t size, bool pre_vote, const Scene& scene) {
     for (int i = 0; i < 5; ++i) {
       reader.expect_read(cluster.servers());
       scene(world, cluster, reader, random);
-      connect_all(world.heal(), cluster);
+      world.heal();
+      cluster.connect_all();
     }
     reader.expect_read(cluster.servers());
     expect_some_transfer(world, cluster);
@@ -91,13 +67,12 @@ void play(std::size_t size, bool pre_vote, const Scene& scene) {
 void lead_once_more(World& world) {
   Cluster cluster(world, 3, that_reads(Reads::lease));
   Reader reader(world, cluster);
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_a_working_leader();
   const NodeId other = cluster.others({leader}).front();
-  cluster.expect_progress(cluster.servers());
   expect_transfer(world, cluster, leader, other);
-  cluster.expect_progress(cluster.servers());
+  cluster.expect_progress();
   expect_transfer(world, cluster, other, leader);
-  cluster.expect_progress(cluster.servers());
+  cluster.expect_progress();
   reader.expect_lease(leader);
 }
 

@@ -2,22 +2,13 @@
 // transfer_in_vain_test.cc it fails. transfer_lease_test.cc checks that no lease outlives a
 // transfer.
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/pre-vote/asking.h"
 #include "graders/stage4-raft/reads/reads.h"
-#include "graders/stage4-raft/replication/replication.h"
-#include "graders/stage4-raft/text.h"
 #include "graders/stage4-raft/transfer/transfers.h"
 
 /// Successful leadership transfers (dissertation, §3.10).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
 
 std::vector<Config> all_ways() {
   std::vector<Config> ways;
@@ -35,8 +26,7 @@ void pass_on(World& world, std::size_t size, const Config& config) {
   Cluster cluster(world, size, config);
   Proposals proposals(world, cluster);
   Reader reader(world, cluster);
-  NodeId leader = cluster.wait_for_a_settled_leader();
-  cluster.expect_progress(cluster.servers());
+  NodeId leader = cluster.wait_for_a_working_leader();
   for (int i = 0; i < 4; ++i) {
     const auto others = cluster.others({leader});
     const NodeId to = others[static_cast<std::size_t>(i) % others.size()];
@@ -51,7 +41,7 @@ void pass_on(World& world, std::size_t size, const Config& config) {
           << ", which has led for two seconds";
     }
     EXPECT_EQ(cluster.leaders(), std::vector<NodeId>{to});
-    cluster.expect_progress(cluster.servers());
+    cluster.expect_progress();
     leader = to;
   }
   proposals.expect_ended();
@@ -60,8 +50,7 @@ void pass_on(World& world, std::size_t size, const Config& config) {
 /// Duplicates all messages of the old leader, so that they arrive again when other servers lead.
 void repeat_what_was_said(World& world, const Config& config) {
   Cluster cluster(world, 5, config);
-  const NodeId first = cluster.wait_for_a_settled_leader();
-  cluster.expect_progress(cluster.servers());
+  const NodeId first = cluster.wait_for_a_working_leader();
   const NodeId second = cluster.others({first}).front();
   const NodeId third = cluster.others({first}).back();
   const Duration begin = world.now();
@@ -77,7 +66,7 @@ void repeat_what_was_said(World& world, const Config& config) {
   const Standing before = standing(cluster);
   world.run_for(3s);
   expect_unchanged(cluster, before, "duplicates of an old leader's messages arrived");
-  cluster.expect_progress(cluster.servers());
+  cluster.expect_progress();
 }
 
 GRADED_TEST(Transfer, TheTargetLeads, 1,
@@ -97,8 +86,7 @@ void lag_behind(World& world, std::size_t size, bool pre_vote) {
   config.pre_vote = pre_vote;
   Cluster cluster(world, size, config);
   Proposals proposals(world, cluster);
-  const NodeId leader = cluster.wait_for_a_settled_leader();
-  cluster.expect_progress(cluster.servers());
+  const NodeId leader = cluster.wait_for_a_working_leader();
   const NodeId to = cluster.others({leader}).front();
   const Term term = cluster.view(leader).term;
   const std::size_t leaders = cluster.figure3().leaders().size();
@@ -121,7 +109,7 @@ void lag_behind(World& world, std::size_t size, bool pre_vote) {
       << name(to) << " needed several elections: it was told to start one while it lacked entries";
   EXPECT_EQ(cluster.figure3().leaders().size(), leaders + 1);
   world.run_for(6s);
-  cluster.expect_progress(cluster.servers());
+  cluster.expect_progress();
   proposals.expect_ended();
 }
 

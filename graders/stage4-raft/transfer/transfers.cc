@@ -2,8 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/stage4-raft/text.h"
 #include "runtime/erase/json.h"
 
 namespace octet::raft::trial {
@@ -33,8 +31,7 @@ void expect_transfer(sim::World& world, Cluster& cluster, NodeId from, NodeId to
 }
 
 void expect_some_transfer(sim::World& world, Cluster& cluster) {
-  const NodeId leader = cluster.wait_for_a_settled_leader();
-  cluster.expect_progress(cluster.servers());
+  const NodeId leader = cluster.wait_for_a_working_leader();
   expect_transfer(world, cluster, leader, cluster.others({leader}).back());
 }
 

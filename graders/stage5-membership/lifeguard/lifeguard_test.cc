@@ -7,17 +7,11 @@
 #include <memory>
 #include <ranges>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage5-membership/swim/swim_group.h"
 
 /// Lifeguard (Dadgar, Phillips and Currey 2018): members that may be slow themselves are careful.
 namespace octet::membership::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(Lifeguard, ASlowMemberAccusesLess, 1,
             "a member that gets all messages 3 periods late accuses others in at most a third of "

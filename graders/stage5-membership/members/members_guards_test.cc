@@ -4,27 +4,20 @@
 #include <variant>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage5-membership/snapshots/raft_cluster.h"
+#include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 
 /// Changes that could lead to two majorities without a common server.
 namespace octet::raft::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
-
 GRADED_TEST(Members, OnlyMembersCount, 1,
             "a copy at a server that is not yet a member does not count (5d.3)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Cluster cluster(world, {.members = 3, .spares = 1});
+    SnapshotCluster cluster(world, {.members = 3, .spares = 1});
     std::set<NodeId> members = cluster.members();
     const NodeId spare = cluster.servers().back();
-    const NodeId leader = cluster.wait_for_a_settled_leader();
+    const NodeId leader = cluster.wait_for_a_working_leader();
     const std::vector<NodeId> others = cluster.others({leader, spare});
-    cluster.expect_progress();
     cluster.connect({{leader, spare}, others});
     members.insert(spare);
     cluster.ask_for(members, leader);
@@ -38,12 +31,11 @@ GRADED_TEST(Members, OnlyMembersCount, 1,
 
 /// A leader reaches only two new servers, and the other two members reach each other.
 void add_two(World& world, bool at_once) {
-  Cluster cluster(world, {.members = 3, .spares = 2});
+  SnapshotCluster cluster(world, {.members = 3, .spares = 2});
   std::set<NodeId> members = cluster.members();
-  const std::vector<NodeId> spares = cluster.others(members);
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const std::vector<NodeId> spares = cluster.spares();
+  const NodeId leader = cluster.wait_for_a_working_leader();
   const std::vector<NodeId> others = cluster.others({leader, spares[0], spares[1]});
-  cluster.expect_progress();
   cluster.connect({{leader, spares[0], spares[1]}, others});
   for (const NodeId id : spares) {
     members.insert(id);
@@ -59,13 +51,13 @@ void add_two(World& world, bool at_once) {
 
 /// A leader is asked for two changes at the same time, and all servers are connected.
 void expect_two_answers(World& world) {
-  Cluster cluster(world, {.members = 3, .spares = 2});
+  SnapshotCluster cluster(world, {.members = 3, .spares = 2});
   const std::set<NodeId> members = cluster.members();
   const NodeId leader = cluster.wait_for_a_settled_leader();
   const Term term = cluster.view(leader).term;
   cluster.expect_progress();
   std::vector<std::set<NodeId>> changes;
-  for (const NodeId spare : cluster.others(members)) {
+  for (const NodeId spare : cluster.spares()) {
     changes.push_back(members);
     changes.back().insert(spare);
     cluster.ask_for(changes.back(), leader);
@@ -73,11 +65,11 @@ void expect_two_answers(World& world) {
   world.run_for(2 * cluster.election_bound());
   if (cluster.view(leader).term != term) return;  // it may have stepped down without an answer
   for (const std::set<NodeId>& change : changes) {
-    EXPECT_TRUE(cluster.oracle().is_answered(change))
+    EXPECT_TRUE(cluster.is_answered(change))
         << name(leader) << " must commit or refuse each change, but it does neither with that to "
         << names(change) << " (5d.2)";
   }
-  const std::size_t committed = cluster.oracle().changes().size();
+  const std::size_t committed = cluster.changes().size();
   for (const NodeId id : members) {
     const std::vector<AnyOutput> outputs = world.outputs<AnyOutput>(id);
     const auto reports = std::ranges::count_if(outputs, [](const AnyOutput& output) {
@@ -101,15 +93,14 @@ GRADED_TEST(Members, OneChangeAtATime, 2,
 /// may do that at once, two of three members commit the change. But `one`, `four` and `five` are
 /// three of five.
 void change_before_a_commit(World& world) {
-  Cluster cluster(world, {.members = 4, .spares = 1});
+  SnapshotCluster cluster(world, {.members = 4, .spares = 1});
   std::set<NodeId> members = cluster.members();
-  const NodeId one = cluster.wait_for_a_settled_leader();
+  const NodeId one = cluster.wait_for_a_working_leader();
   const NodeId five = cluster.servers().back();
   const std::vector<NodeId> others = cluster.others({one, five});
   const NodeId two = others[0];
   const NodeId three = others[1];
   const NodeId four = others[2];
-  cluster.expect_progress();
 
   cluster.connect({{one, five}});
   cluster.begin_change({one, two, three, four, five}, one, five);

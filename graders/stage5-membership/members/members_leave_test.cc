@@ -3,23 +3,17 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage5-membership/snapshots/raft_cluster.h"
+#include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 #include "runtime/random.h"
 
 /// Servers that are no longer members.
 namespace octet::raft::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
-
 GRADED_TEST(Members, ARemovedServerDisturbsNobody, 1,
             "a server that does not know that it was removed deposes no leader (5d.5)") {
   simulate({.options = limited, .runs = 2}, [](World& world) {
-    Cluster cluster(world, {.members = 4});
+    SnapshotCluster cluster(world, {.members = 4});
     std::set<NodeId> members = cluster.members();
     const NodeId removed = cluster.others({cluster.wait_for_a_settled_leader()}).front();
     cluster.expect_progress();
@@ -29,12 +23,12 @@ GRADED_TEST(Members, ARemovedServerDisturbsNobody, 1,
     cluster.change_to(members, rest);
     cluster.connect_all();
     world.run_for(2s);
-    const std::size_t before = cluster.oracle().leaders().size();
+    const std::size_t before = cluster.figure3().leaders().size();
     for (int i = 0; i < 20; ++i) {
       cluster.expect_progress();
       world.run_for(1s);
     }
-    EXPECT_LE(cluster.oracle().leaders().size(), before + 1)
+    EXPECT_LE(cluster.figure3().leaders().size(), before + 1)
         << "leaders in 20 seconds without faults; " << name(removed)
         << " was removed while it was isolated, and is back";
     members.insert(removed);
@@ -47,10 +41,9 @@ GRADED_TEST(Members, TheLeaderLeaves, 1,
             "a leader can be removed; then another one leads, and the removed one is not needed "
             "(5d.5)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Cluster cluster(world, {.members = 3});
-    const NodeId leader = cluster.wait_for_a_settled_leader();
+    SnapshotCluster cluster(world, {.members = 3});
+    const NodeId leader = cluster.wait_for_a_working_leader();
     const std::vector<NodeId> rest = cluster.others({leader});
-    cluster.expect_progress();
     cluster.change_to({rest.begin(), rest.end()});
     cluster.expect_progress();
     world.run_for(2s);
@@ -66,14 +59,13 @@ GRADED_TEST(Members, TheLeaderLeaves, 1,
 GRADED_TEST(Members, TheRemovedOneMayHaveToLead, 1,
             "a server whose removal is not committed can still be elected, to commit it (5d.5)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Cluster cluster(world, {.members = 2});
-    const NodeId leader = cluster.wait_for_a_settled_leader();
+    SnapshotCluster cluster(world, {.members = 2});
+    const NodeId leader = cluster.wait_for_a_working_leader();
     const NodeId other = cluster.others({leader}).front();
-    cluster.expect_progress();
     cluster.connect({});
     cluster.ask_for({other}, leader);
     world.run_for(100ms);
-    EXPECT_TRUE(cluster.oracle().changes().empty())
+    EXPECT_TRUE(cluster.changes().empty())
         << name(leader) << " has committed its own removal, but " << name(other)
         << ", the only member left, has no copy of it (5d.3)";
     world.crash(leader).restart(leader);
@@ -84,7 +76,7 @@ GRADED_TEST(Members, TheRemovedOneMayHaveToLead, 1,
 
 /// Every second, adds or removes a random server. Asks all servers, because only the leader
 /// accepts.
-void keep_changing(World& world, Cluster& cluster, Duration until) {
+void keep_changing(World& world, SnapshotCluster& cluster, Duration until) {
   const auto random = std::make_shared<Random>(world.seed(), "changes");
   for (Duration at = 1s; at < until; at += 1s) {
     world.at(at, [&cluster, random] {
@@ -111,14 +103,14 @@ GRADED_TEST(Members, WhateverIsBroken, 2,
   std::size_t committed = 0;
   std::size_t changes = 0;
   simulate({.options = rough, .storm = storm, .runs = 10}, [&](World& world) {
-    Cluster cluster(world,
-                    {.members = 3, .spares = 3, .commands_for_a_snapshot = 20, .commands_late = 3});
+    SnapshotCluster cluster(
+        world, {.members = 3, .spares = 3, .commands_for_a_snapshot = 20, .commands_late = 3});
     cluster.keep_proposing(40ms, 30s);
     keep_changing(world, cluster, 30s);
     world.run_for(31s);
     cluster.expect_progress();
-    committed += cluster.oracle().committed().size();
-    changes += cluster.oracle().changes().size();
+    committed += cluster.figure3().committed().size();
+    changes += cluster.changes().size();
   });
   EXPECT_GT(committed, 300U) << "too few commands were committed for this test to prove much";
   EXPECT_GT(changes, 30U) << "too few changes were committed for this test to prove much";

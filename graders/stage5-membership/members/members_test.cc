@@ -1,6 +1,6 @@
 // Part 5d: a Raft cluster changes its members while it works. In this file servers come and go.
 // members_guards_test.cc has changes that could lead to two majorities, and members_leave_test.cc
-// has servers that were removed. The cluster is that of ../snapshots/raft_cluster.h.
+// has servers that were removed. The cluster is that of ../snapshots/snapshot_cluster.h.
 
 #include <fmt/format.h>
 
@@ -8,25 +8,19 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage5-membership/snapshots/raft_cluster.h"
+#include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 
 /// Servers come and go (§6; dissertation, chapter 4).
 namespace octet::raft::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
-
 GRADED_TEST(Members, TheClusterGrowsAndShrinks, 1,
             "a cluster grows from one member to five and shrinks again, and always makes "
             "progress (5d.1)") {
   simulate({.options = limited, .runs = 2}, [](World& world) {
-    Cluster cluster(world, {.members = 1, .spares = 4, .commands_for_a_snapshot = 10});
+    SnapshotCluster cluster(world, {.members = 1, .spares = 4, .commands_for_a_snapshot = 10});
     std::set<NodeId> members = cluster.members();
-    for (const NodeId id : cluster.others(members)) {
+    for (const NodeId id : cluster.spares()) {
       const Term term = cluster.view(cluster.wait_for_a_settled_leader()).term;
       for (int i = 0; i < 5; ++i) cluster.expect_progress();
       world.run_for(1s);
@@ -46,13 +40,13 @@ GRADED_TEST(Members, TheClusterGrowsAndShrinks, 1,
 
 /// Adds all spare servers while one member is isolated. Returns this member, which does not know
 /// them.
-NodeId grow_without_one(World& world, Cluster& cluster) {
+NodeId grow_without_one(World& world, SnapshotCluster& cluster) {
   std::set<NodeId> members = cluster.members();
   const NodeId unaware = cluster.others({cluster.wait_for_a_settled_leader()}).front();
   const std::vector<NodeId> aware = cluster.others({unaware});
   cluster.expect_progress();
   cluster.connect({aware});
-  for (const NodeId id : cluster.others(members)) {
+  for (const NodeId id : cluster.spares()) {
     members.insert(id);
     cluster.change_to(members, aware);
   }
@@ -63,7 +57,7 @@ NodeId grow_without_one(World& world, Cluster& cluster) {
 
 /// One of five members does not know two others. Then all but this one restart.
 void restart_with_five(World& world, bool with_snapshots) {
-  Cluster cluster(world, {.members = 3, .spares = 2});
+  SnapshotCluster cluster(world, {.members = 3, .spares = 2});
   const NodeId unaware = grow_without_one(world, cluster);
   const std::vector<NodeId> aware = cluster.others({unaware});
   for (const NodeId id : aware) {
@@ -99,8 +93,8 @@ GRADED_TEST(Members, AStrangerMayWin, 1,
             "a server votes for a candidate that it does not know as a member, and follows it "
             "(5d.3)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Cluster cluster(world, {.members = 3, .spares = 2});
-    std::vector<NodeId> three = cluster.others(cluster.members());
+    SnapshotCluster cluster(world, {.members = 3, .spares = 2});
+    std::vector<NodeId> three = cluster.spares();
     const NodeId unaware = grow_without_one(world, cluster);
     world.skew_clock(unaware, -500'000);  // so that another one is the first candidate
     three.push_back(unaware);
@@ -113,12 +107,11 @@ GRADED_TEST(Members, AStrangerMayWin, 1,
 
 /// A leader adds a server, and only the two of them have this entry. The next leader overwrites it.
 void take_back(World& world, bool with_snapshot) {
-  Cluster cluster(world, {.members = 3, .spares = 1});
+  SnapshotCluster cluster(world, {.members = 3, .spares = 1});
   const std::set<NodeId> members = cluster.members();
-  const NodeId leader = cluster.wait_for_a_settled_leader();
-  const NodeId spare = cluster.others(members).front();
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId spare = cluster.spares().front();
   const std::vector<NodeId> others = cluster.others({leader, spare});
-  cluster.expect_progress();
   cluster.connect({{leader, spare}});
   cluster.begin_change({cluster.servers().begin(), cluster.servers().end()}, leader, leader);
   if (with_snapshot) cluster.save(leader, cluster.snapshot_of(leader));  // ends before the change
@@ -145,7 +138,8 @@ GRADED_TEST(Members, AChangeIsTakenBack, 1,
 }
 
 /// Proposes commands for three seconds. Each must be committed within 10 heartbeats.
-void expect_quick_commits(World& world, Cluster& cluster, NodeId leader, const std::string& why) {
+void expect_quick_commits(World& world, SnapshotCluster& cluster, NodeId leader,
+                          const std::string& why) {
   for (int i = 0; i < 30; ++i) {
     const std::string command = cluster.propose(leader);
     EXPECT_TRUE(
@@ -161,7 +155,7 @@ GRADED_TEST(Members, ANewServerBlocksNothing, 2,
             "commits do not wait for a new server that is down or lacks most of the log (5d.6)") {
   for (const bool is_dead : {true, false}) {
     simulate({.options = limited, .runs = 2}, [=](World& world) {
-      Cluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
+      SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
       std::set<NodeId> members = cluster.members();
       const NodeId leader = cluster.wait_for_a_settled_leader();
       const NodeId down = cluster.others({leader}).front();

@@ -5,25 +5,18 @@
 #include <string_view>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage5-membership/snapshots/raft_cluster.h"
+#include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 
 /// Servers that need entries which their leader no longer has (§7, Figure 13).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
 
 /// States of 40 chunks.
 const Setup in_chunks = {.state_bytes = 4'000, .max_bytes = 100};
 
 /// Isolates `behind`. Meanwhile all others execute commands, and save snapshots for the same
 /// indices. There are two, because a server may keep the entries since the last one.
-void leave_behind(World& world, Cluster& cluster, NodeId behind) {
+void leave_behind(World& world, SnapshotCluster& cluster, NodeId behind) {
   const std::vector<NodeId> others = cluster.others({behind});
   cluster.connect({others});
   for (int i = 0; i < 2; ++i) {
@@ -34,9 +27,9 @@ void leave_behind(World& world, Cluster& cluster, NodeId behind) {
 }
 
 /// Runs until the application at this server has the state after all committed commands.
-void expect_to_catch_up(World& world, Cluster& cluster, NodeId id) {
+void expect_to_catch_up(World& world, SnapshotCluster& cluster, NodeId id) {
   const auto has_all = [&] {
-    return cluster.oracle().executed_at(id) == cluster.oracle().committed().size();
+    return cluster.figure3().committed_at(id) == cluster.figure3().committed().size();
   };
   EXPECT_TRUE(world.run_until(has_all, cluster.election_bound() + cluster.heartbeats(3 * 40)))
       << name(id)
@@ -47,7 +40,7 @@ void expect_to_catch_up(World& world, Cluster& cluster, NodeId id) {
 /// A leader reaches only a server that needs its snapshot. As soon as it commits a new command, it
 /// is isolated.
 void commit_behind_a_snapshot(World& world) {
-  Cluster cluster(world, {});
+  SnapshotCluster cluster(world, {});
   const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
   leave_behind(world, cluster, behind);
   const NodeId leader = cluster.wait_for_leader(cluster.others({behind}));
@@ -66,7 +59,7 @@ GRADED_TEST(Snapshots, AServerFarBehindCatchesUp, 1,
             "and counts only for entries that it has (5c.5, 4b.5)") {
   for (const std::size_t bytes : {0U, 100U, 101U, 4'000U}) {
     simulate({.options = limited}, [=](World& world) {
-      Cluster cluster(world, {.state_bytes = bytes, .max_bytes = 100});
+      SnapshotCluster cluster(world, {.state_bytes = bytes, .max_bytes = 100});
       const NodeId leader = cluster.wait_for_a_settled_leader();
       const NodeId behind = cluster.others({leader}).front();
       leave_behind(world, cluster, behind);
@@ -85,9 +78,8 @@ GRADED_TEST(Snapshots, AServerFarBehindCatchesUp, 1,
 GRADED_TEST(Snapshots, AConflictingLogIsRemoved, 1,
             "a server that installs a snapshot removes entries that conflict with it (5c.7)") {
   simulate({.options = limited, .runs = 2}, [](World& world) {
-    Cluster cluster(world, {});
-    const NodeId behind = cluster.wait_for_a_settled_leader();
-    cluster.expect_progress();
+    SnapshotCluster cluster(world, {});
+    const NodeId behind = cluster.wait_for_a_working_leader();
     cluster.connect({cluster.others({behind})});
     cluster.propose_many(behind, 30);
     leave_behind(world, cluster, behind);
@@ -99,17 +91,13 @@ GRADED_TEST(Snapshots, AConflictingLogIsRemoved, 1,
 
 GRADED_TEST(Snapshots, ChunksAreSmall, 1, "a message has at most max_bytes of a snapshot (5c.5)") {
   simulate({.options = limited}, [](World& world) {
-    Cluster cluster(world, in_chunks);
+    SnapshotCluster cluster(world, in_chunks);
     const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
     leave_behind(world, cluster, behind);
-    const auto largest = std::make_shared<std::size_t>(0);
-    world.drop([=](const Envelope& sent) {
-      *largest = std::max(*largest, sent.bytes.size());
-      return false;  // it only measures
-    });
+    const auto traffic = measure(world, cluster.servers());
     cluster.connect_all();
     expect_to_catch_up(world, cluster, behind);
-    EXPECT_LE(*largest, 100 + 400U)
+    EXPECT_LE(traffic->largest, 100 + 400U)
         << "bytes in a message, with max_bytes = 100 and a snapshot of 4000 bytes";
     cluster.expect_progress();
   });
@@ -122,7 +110,7 @@ GRADED_TEST(Snapshots, ChunksOutOfOrder, 1,
       .network = {.max_latency = 60ms, .loss = 100'000, .duplication = 500'000},
       .max_events = 100'000};
   simulate({.options = options, .runs = 3}, [](World& world) {
-    Cluster cluster(world, in_chunks);
+    SnapshotCluster cluster(world, in_chunks);
     const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
     leave_behind(world, cluster, behind);
     cluster.connect_all();
@@ -133,7 +121,8 @@ GRADED_TEST(Snapshots, ChunksOutOfOrder, 1,
 }
 
 /// Connects all servers, until a message like this has been sent.
-void send_until(World& world, Cluster& cluster, const std::function<bool(const Envelope&)>& is_it) {
+void send_until(World& world, SnapshotCluster& cluster,
+                const std::function<bool(const Envelope&)>& is_it) {
   const auto is_sent = std::make_shared<bool>(false);
   world.drop([=](const Envelope& message) {
     *is_sent = *is_sent || is_it(message);
@@ -149,7 +138,7 @@ GRADED_TEST(Snapshots, ACrashWhileInstalling, 1,
             "snapshot (5c.3)") {
   for (const std::size_t effects : {1U, 2U, 3U, 4U}) {
     simulate({.options = limited, .runs = 5}, [=](World& world) {
-      Cluster cluster(world, {});
+      SnapshotCluster cluster(world, {});
       const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
       for (int i = 0; i < 3; ++i) cluster.expect_progress();
       world.run_for(1s);
@@ -161,8 +150,7 @@ GRADED_TEST(Snapshots, ACrashWhileInstalling, 1,
         return message.to == behind && message.bytes.find("written by") != std::string_view::npos;
       });
       world.crash_after_effects(behind, effects).run_for(1s).restart(behind);
-      const View now = cluster.view(behind);
-      EXPECT_TRUE(now.first + now.log.size() > known)
+      EXPECT_TRUE(cluster.end_of_log(behind) > known)
           << name(behind) << " has lost entries that it knew to be committed, because it crashed "
           << "while it installed a snapshot (5c.3)";
       expect_to_catch_up(world, cluster, behind);
@@ -175,7 +163,7 @@ GRADED_TEST(Snapshots, ChunksOfTwoLeaders, 1,
             "the same index (5c.6)") {
   for (const std::size_t chunks : {5U, 15U, 25U}) {
     simulate({.options = limited}, [=](World& world) {
-      Cluster cluster(world, in_chunks);
+      SnapshotCluster cluster(world, in_chunks);
       const NodeId leader = cluster.wait_for_a_settled_leader();
       const NodeId behind = cluster.others({leader}).front();
       leave_behind(world, cluster, behind);
@@ -196,7 +184,7 @@ GRADED_TEST(Snapshots, ANewerSnapshotMeanwhile, 1,
             "completely (5c.6)") {
   for (const std::size_t place : {2'000U, 3'750U, 3'850U}) {
     simulate({.options = limited}, [=](World& world) {
-      Cluster cluster(world, in_chunks);
+      SnapshotCluster cluster(world, in_chunks);
       const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
       leave_behind(world, cluster, behind);
       const std::vector<NodeId> others = cluster.others({behind});

@@ -1,23 +1,16 @@
 #include <memory>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage5-membership/snapshots/raft_cluster.h"
+#include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 
 /// Snapshots that arrive late or twice.
 namespace octet::raft::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
-
 /// Leaves a server behind, so that its leader sends it a snapshot. From then on, each message from
 /// the leader to this server arrives once more, `later`.
-void bring_back_with_duplicates(World& world, Cluster& cluster, NodeId leader, NodeId behind,
-                                Duration later) {
+void bring_back_with_duplicates(World& world, SnapshotCluster& cluster, NodeId leader,
+                                NodeId behind, Duration later) {
   const std::vector<NodeId> others = cluster.others({behind});
   cluster.connect({others});
   for (int i = 0; i < 5; ++i) cluster.expect_progress(others);
@@ -31,7 +24,7 @@ void bring_back_with_duplicates(World& world, Cluster& cluster, NodeId leader, N
 GRADED_TEST(Snapshots, AnOldSnapshotChangesNothing, 1,
             "a duplicated snapshot that arrives after newer entries removes none of them (5c.7)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Cluster cluster(world, {});
+    SnapshotCluster cluster(world, {});
     const NodeId leader = cluster.wait_for_a_settled_leader();
     const NodeId behind = cluster.others({leader}).front();
     const NodeId other = cluster.others({leader}).back();
@@ -53,7 +46,7 @@ GRADED_TEST(Snapshots, AnOldSnapshotChangesNothing, 1,
 /// acknowledged newer entries and restarted. No other message arrives twice, since it could tell
 /// `back` what is committed.
 void install_after_a_restart(World& world, std::size_t copied) {
-  Cluster cluster(world, {});
+  SnapshotCluster cluster(world, {});
   const NodeId back = cluster.wait_for_a_settled_leader();
   const NodeId leader = cluster.others({back}).front();
   const NodeId other = cluster.others({back}).back();
@@ -97,7 +90,7 @@ GRADED_TEST(Snapshots, AnOldLeadersSnapshot, 1,
             "a snapshot from a leader of an earlier term does not make the present leader a "
             "follower (5c.7)") {
   simulate({.options = limited, .runs = 3}, steered([](World& world) {
-             Cluster cluster(world, {});
+             SnapshotCluster cluster(world, {});
              const NodeId old = cluster.wait_for_a_settled_leader();
              const NodeId next = cluster.others({old}).front();
              const NodeId other = cluster.others({old}).back();
@@ -134,16 +127,16 @@ GRADED_TEST(Snapshots, WhateverIsBroken, 2,
     std::size_t committed = 0;
     std::size_t installed = 0;
     simulate({.options = rough, .storm = storm, .runs = 10}, [&](World& world) {
-      Cluster cluster(world, {.members = members,
-                              .commands_for_a_snapshot = 10,
-                              .commands_late = 3,
-                              .state_bytes = 250,
-                              .max_bytes = 100});
+      SnapshotCluster cluster(world, {.members = members,
+                                      .commands_for_a_snapshot = 10,
+                                      .commands_late = 3,
+                                      .state_bytes = 250,
+                                      .max_bytes = 100});
       cluster.keep_proposing(40ms, 20s);
       world.run_for(21s);
       cluster.expect_progress();
-      committed += cluster.oracle().committed().size();
-      for (const NodeId id : cluster.servers()) installed += cluster.oracle().installed_at(id);
+      committed += cluster.figure3().committed().size();
+      installed += cluster.installed();
     });
     EXPECT_GT(committed, 500U) << "too few commands were committed for this test to prove much";
     EXPECT_GT(installed, 50U) << "too few snapshots were installed for this test to prove much";

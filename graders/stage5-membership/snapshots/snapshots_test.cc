@@ -1,23 +1,17 @@
 // Part 5c: a snapshot replaces the beginning of the log. In this file servers save snapshots and
 // restart with them. In snapshots_install_test.cc they send them to servers that are far behind,
-// and in snapshots_late_test.cc old ones arrive late. raft_oracle.h checks all servers after every
-// event.
+// and in snapshots_late_test.cc old ones arrive late. snapshot_cluster.h checks all servers after
+// every event.
 
 #include <string>
 
-#include "graders/dsl/graded_test.h"
 #include "graders/dsl/sandbox/sanitizers.h"
 #include "graders/dsl/sandbox/solution_memory.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage5-membership/snapshots/raft_cluster.h"
+#include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 
 /// Snapshots in the place of the log's beginning (§7).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 std::size_t bytes_on_disk(const World& world, NodeId id) {
   std::size_t bytes = 0;
@@ -51,7 +45,7 @@ GRADED_TEST(Snapshots, TheLogStaysShort, 1,
   constexpr std::size_t each = 50;
   constexpr std::size_t command = 100;
   simulate({.options = limited}, [&](World& world) {
-    Cluster cluster(world, {.commands_for_a_snapshot = each});
+    SnapshotCluster cluster(world, {.commands_for_a_snapshot = each});
     for (int i = 0; i < 80; ++i) {
       cluster.propose_many(cluster.wait_for_leader(), 9, command);
       cluster.expect_progress();
@@ -74,7 +68,7 @@ GRADED_TEST(Snapshots, ARestartBeginsWithTheSnapshot, 1,
             "after it, once each (5c.2)") {
   for (const std::size_t members : {1U, 3U}) {
     simulate({.options = limited, .runs = 2}, [&](World& world) {
-      Cluster cluster(world, {.members = members, .commands_for_a_snapshot = 10});
+      SnapshotCluster cluster(world, {.members = members, .commands_for_a_snapshot = 10});
       for (int round = 0; round < 3; ++round) {
         cluster.propose_many(cluster.wait_for_a_settled_leader(), 15);
         cluster.expect_progress();
@@ -94,7 +88,7 @@ GRADED_TEST(Snapshots, ARestartBeginsWithTheSnapshot, 1,
             << "has voted for itself (5c.3)";
         cluster.expect_progress();
       }
-      EXPECT_GE(cluster.oracle().committed().size(), 51U);
+      EXPECT_GE(cluster.figure3().committed().size(), 51U);
     });
   }
 }
@@ -103,7 +97,7 @@ GRADED_TEST(Snapshots, TheLogMayBeEmpty, 1,
             "replication, elections and restarts work when the snapshot stands for the whole "
             "log (5c.4)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Cluster cluster(world, {.commands_for_a_snapshot = 1});
+    SnapshotCluster cluster(world, {.commands_for_a_snapshot = 1});
     for (int round = 0; round < 3; ++round) {
       for (int i = 0; i < 5; ++i) cluster.expect_progress();
       world.run_for(1s);
@@ -121,9 +115,8 @@ GRADED_TEST(Snapshots, TheEndOfTheSnapshotCounts, 1,
             "a voter whose log is empty after a snapshot refuses candidates with an older log "
             "(5c.4)") {
   simulate({.options = limited, .runs = 4}, [](World& world) {
-    Cluster cluster(world, {});
-    const NodeId leader = cluster.wait_for_a_settled_leader();
-    cluster.expect_progress();
+    SnapshotCluster cluster(world, {});
+    const NodeId leader = cluster.wait_for_a_working_leader();
     const NodeId voter = cluster.others({leader}).front();
     const NodeId old = cluster.others({leader}).back();
     cluster.connect({{leader, voter}});
@@ -144,9 +137,8 @@ GRADED_TEST(Snapshots, ASnapshotComesLate, 1,
             "a late snapshot removes only the entries that it stands for, and one that is older "
             "than the server's changes nothing (5c.1)") {
   simulate({.options = limited, .runs = 2}, [](World& world) {
-    Cluster cluster(world, {});
-    const NodeId leader = cluster.wait_for_a_settled_leader();
-    cluster.expect_progress();
+    SnapshotCluster cluster(world, {});
+    const NodeId leader = cluster.wait_for_a_working_leader();
     const SaveSnapshot first = cluster.snapshot_of(leader);
     cluster.expect_progress();
     const SaveSnapshot second = cluster.snapshot_of(leader);
@@ -165,7 +157,7 @@ GRADED_TEST(Snapshots, ACrashWhileSaving, 1,
   for (const std::size_t members : {1U, 3U}) {
     for (const std::size_t effects : {0U, 1U, 2U, 3U, 4U}) {
       simulate({.options = limited}, [&](World& world) {
-        Cluster cluster(world, {.members = members});
+        SnapshotCluster cluster(world, {.members = members});
         for (int round = 0; round < 4; ++round) {
           const NodeId leader = cluster.wait_for_a_settled_leader();
           for (int i = 0; i < 3; ++i) cluster.expect_progress();

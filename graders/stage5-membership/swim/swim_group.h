@@ -10,10 +10,15 @@
 #include <utility>
 #include <vector>
 
-#include "runtime/sim/world.h"
+#include "graders/dsl/graded_test.h"
+#include "graders/dsl/world/simulate.h"
 #include "stage5-membership/api/solution.h"
 
 namespace octet::membership::trial {
+
+using namespace std::chrono_literals;
+using grading::simulate;
+using sim::World;
 
 inline const sim::WorldOptions quiet = {.max_events = 300'000};
 

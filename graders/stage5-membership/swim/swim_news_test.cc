@@ -1,16 +1,10 @@
 #include <fmt/format.h>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage5-membership/swim/swim_group.h"
 
 /// Which news replaces which.
 namespace octet::membership::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(Swim, ALiveMemberRefutes, 2,
             "a member that is suspected by mistake refutes with a higher number, and does not fail "

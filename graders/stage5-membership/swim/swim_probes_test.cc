@@ -3,9 +3,7 @@
 #include <map>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/cut.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage5-membership/swim/swim_group.h"
 #include "runtime/erase/json.h"
 
@@ -13,11 +11,8 @@
 namespace octet::membership::trial {
 namespace {
 
-using namespace std::chrono_literals;
 using grading::cut;
-using grading::simulate;
 using grading::simulate_untraced;
-using sim::World;
 
 /// Only `way` reaches `target`, and it is one of the relays, because there are no others.
 void leave_one_way(World& world, std::size_t size, std::size_t relays) {

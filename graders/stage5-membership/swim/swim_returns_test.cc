@@ -1,14 +1,8 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage5-membership/swim/swim_group.h"
 
 /// Members that have lost each other find each other again.
 namespace octet::membership::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// The others have never heard of their seed.
 void start_without_the_seed(World& world) {

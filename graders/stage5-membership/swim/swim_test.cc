@@ -2,18 +2,13 @@
 // swim_probes_test.cc (who probes whom), swim_news_test.cc (which news counts) and
 // swim_returns_test.cc (members that were away). SwimGroup (swim_group.h) is the group.
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage5-membership/swim/swim_group.h"
 
 /// Members come, crash and leave.
 namespace octet::membership::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
 using grading::simulate_untraced;
-using sim::World;
 
 GRADED_TEST(Swim, TheyFindEachOther, 2,
             "members that know one seed find all others, and stay together (5b.5, 5b.7)") {

@@ -5,10 +5,15 @@
 #include <string>
 #include <vector>
 
-#include "runtime/sim/world.h"
+#include "graders/dsl/graded_test.h"
+#include "graders/dsl/world/simulate.h"
 #include "stage5-membership/api/solution.h"
 
 namespace octet::transactions::trial {
+
+using namespace std::chrono_literals;
+using grading::simulate;
+using sim::World;
 
 /// Ten times the events of a normal run, so that a run with endless messages ends soon.
 inline const sim::WorldOptions limited = {.max_events = 100'000};

@@ -1,19 +1,14 @@
 #include <algorithm>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/cut.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage5-membership/transactions/transactions.h"
 
 /// Two-phase commit with crashes.
 namespace octet::transactions::trial {
 namespace {
 
-using namespace std::chrono_literals;
 using grading::fail;
-using grading::simulate;
-using sim::World;
 
 /// The participant crashes this long after the decision. Only the coordinator can tell it.
 void crash_after_the_decision(World& world, Duration later) {

@@ -1,14 +1,8 @@
-#include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage5-membership/transactions/transactions.h"
 
 namespace octet::transactions::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// Begins a transaction at random participants every 50 ms. Half of them write the same key.
 void keep_writing(World& world, Transactions& transactions, Duration until) {

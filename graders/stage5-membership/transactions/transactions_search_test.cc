@@ -1,6 +1,5 @@
 #include <fmt/format.h>
 
-#include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/search.h"
 #include "graders/stage5-membership/transactions/transactions.h"
 #include "runtime/erase/erased_node.h"

@@ -4,17 +4,11 @@
 
 #include "graders/stage5-membership/transactions/transactions.h"
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-
 /// Two-phase commit without crashes.
 namespace octet::transactions::trial {
 namespace {
 
-using namespace std::chrono_literals;
 using grading::fail;
-using grading::simulate;
-using sim::World;
 
 GRADED_TEST(TwoPhase, AllVoteYes, 1,
             "a transaction commits at all of its participants when they all vote yes (5e.1)") {

@@ -1,17 +1,11 @@
 #include <functional>
 
-#include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage5-membership/transactions/transactions.h"
 
 /// Three-phase commit. Messages arrive in time, and nodes only crash.
 namespace octet::transactions::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
 
 /// Crashes a node while it sends: its messages that are in flight do not reach these nodes.
 void crash_while_sending(World& world, NodeId id, const std::vector<NodeId>& unreached) {

@@ -1,0 +1,82 @@
+#include <algorithm>
+#include <utility>
+
+#include "graders/stage4-raft/cluster.h"
+
+/// How tests choose which servers are connected, and which one leads.
+namespace octet::raft::trial {
+namespace {
+
+void set_links(World& world, const std::vector<NodeId>& servers,
+               const std::vector<std::vector<NodeId>>& groups) {
+  for (const NodeId from : servers) {
+    for (const NodeId to : servers) {
+      const bool together = std::ranges::any_of(
+          groups, [&](const auto& group) { return contains(group, from) && contains(group, to); });
+      together ? world.heal_one_way(from, to) : world.cut_one_way(from, to);
+    }
+  }
+}
+
+}  // namespace
+
+void Cluster::connect(const std::vector<std::vector<NodeId>>& groups) {
+  set_links(world_, servers_, groups);
+  for (const auto& group : groups) {
+    for (const NodeId id : group) world_.resume(id);
+  }
+}
+
+void Cluster::elect(NodeId chosen, const std::vector<NodeId>& voters) {
+  constexpr int tries = 10;
+  std::vector<std::vector<NodeId>> star;
+  for (const NodeId voter : voters) star.push_back({chosen, voter});
+  for (int i = 0; i < tries; ++i) {
+    for (const NodeId id : others({chosen})) world_.pause(id);
+    set_links(world_, servers_, star);
+    // Alone, it starts several elections, so that its term becomes later than those of the voters.
+    // Their timers do not run in the meantime.
+    world_.resume(chosen).run_for(10 * config_.election_timeout);
+    Term before{};
+    for (const NodeId id : voters) before = std::max(before, view(id).term);
+    for (const NodeId id : voters) world_.resume(id);
+    const auto leads = [&] {
+      const View now = view(chosen);
+      return now.role == Role::leader && now.term > before;
+    };
+    if (world_.run_until(leads, 2 * config_.election_timeout)) return;
+  }
+  // They are a majority, so somebody must win, unless one of them has led and changed the members.
+  std::vector<NodeId> all = voters;
+  all.push_back(chosen);
+  const auto is_one = [&](const auto& leader) { return contains(all, leader.second); };
+  if (figure3_.has_fixed_members() || std::ranges::none_of(figure3_.leaders(), is_one)) {
+    connect({all});
+    wait_for_leader(all);
+  }
+  throw NotSteered();
+}
+
+std::function<void(World&)> steered(std::function<void(World&)> scenario) {
+  return [scenario = std::move(scenario)](World& world) {
+    try {
+      scenario(world);
+    } catch (const NotSteered&) {
+      world.note("the scenario ends here, because it needs another server to win the election");
+    }
+  };
+}
+
+void elect_beside_a_deaf_leader(World& world, Cluster& cluster) {
+  const NodeId deaf = cluster.wait_for_a_settled_leader();
+  const std::vector<NodeId> others = cluster.others({deaf});
+  world.isolate(deaf);
+  const NodeId next = cluster.wait_for_a_settled_leader(others);
+  for (const NodeId id : others) world.heal_one_way(deaf, id);
+  world.crash(next);
+  cluster.wait_for_leader(cluster.others({deaf, next}));
+  world.heal();
+  cluster.wait_for_a_settled_leader();
+}
+
+}  // namespace octet::raft::trial

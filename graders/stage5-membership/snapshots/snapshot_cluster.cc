@@ -1,0 +1,161 @@
+#include "graders/stage5-membership/snapshots/snapshot_cluster.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "runtime/count_of.h"
+#include "runtime/erase/shown.h"
+#include "runtime/random.h"
+
+namespace octet::raft::trial {
+namespace {
+
+/// A state of which every byte depends on its place, on the commands and on the server that wrote
+/// it. Real servers, too, may write one state in different ways, such as the keys in another order.
+std::string write_state(NodeId id, std::size_t commands, std::size_t bytes) {
+  std::string state = fmt::format("{} commands, written by {} ", commands, name(id));
+  while (state.size() < bytes) {
+    state += static_cast<char>('a' + mix(mix(state.size()) ^ id.value ^ commands << 32) % 26);
+  }
+  state.resize(bytes);
+  return state;
+}
+
+}  // namespace
+
+SnapshotCluster::SnapshotCluster(World& world, const Setup& setup)
+    : Cluster(world, setup.members, with_max_bytes(setup.max_bytes), setup.spares), setup_(setup) {}
+
+SaveSnapshot SnapshotCluster::snapshot_of(NodeId id) const {
+  return {.index = applications_.at(id).last,
+          .state = write_state(id, figure3_.committed_at(id), setup_.state_bytes)};
+}
+
+void SnapshotCluster::save(NodeId id, const SaveSnapshot& snapshot) {
+  saved_.emplace(snapshot.index, snapshot.state);
+  tell(id, snapshot);
+}
+
+void SnapshotCluster::ask_for(const std::set<NodeId>& members, NodeId at) {
+  figure3_.let_members_change();
+  ++open_changes_[members];
+  tell(at, ChangeMembers{members});
+}
+
+void SnapshotCluster::begin_change(const std::set<NodeId>& members, NodeId leader, NodeId copy) {
+  const Index before = end_of_log(leader);
+  ask_for(members, leader);
+  world_.run_until([&] { return end_of_log(copy) > before; }, std::chrono::seconds(1));
+}
+
+void SnapshotCluster::change_to(const std::set<NodeId>& members, const std::vector<NodeId>& among) {
+  constexpr int tries = 40;
+  const auto is_done = [&] { return this->members() == members; };
+  for (int i = 0; i < tries; ++i) {
+    if (is_done()) return;
+    ask_for(members, wait_for_leader(among));
+    world_.run_until(is_done, election_bound() / tries);
+  }
+  grading::fail(fmt::format(
+      "expected a change from {} to {}, because all of them are connected; leaders were "
+      "asked {} times (5d.1)",
+      names(this->members()), names(members), tries));
+}
+
+void SnapshotCluster::tell(NodeId id, const AnyInput& input) {
+  const std::uint64_t before = world_.undecodable();
+  world_.input(id, input);
+  if (world_.undecodable() == before) return;
+  world_.fail("a Raft of stage 4 gets the inputs of this stage",
+              fmt::format("{} does not know {}: add it to the Input of your Raft", name(id),
+                          erase::shown(input).name));
+}
+
+void SnapshotCluster::hear(NodeId id, const Bytes& bytes) {
+  Application& application = applications_[id];
+  if (application.life != world_.lives(id)) application = {.life = world_.lives(id)};
+  AnyOutput output;
+  decode(bytes, output);
+  if (output.index() < std::variant_size_v<Output>) Cluster::hear(id, bytes);  // one of stage 4
+  if (const auto* committed = std::get_if<Committed>(&output)) {
+    application.last = committed->index;
+    take_snapshot_if_due(id, application);
+  }
+  std::string wrong;
+  if (const auto* install = std::get_if<Install>(&output)) wrong = take(id, *install);
+  if (const auto* change = std::get_if<MembersChanged>(&output)) wrong = take(id, *change);
+  if (const auto* refused = std::get_if<ChangeRefused>(&output)) wrong = take(id, *refused);
+  if (!wrong.empty()) world_.fail("what servers tell their applications", wrong);
+}
+
+void SnapshotCluster::take_snapshot_if_due(NodeId id, Application& application) {
+  const std::size_t executed = figure3_.committed_at(id);
+  const std::size_t each = setup_.commands_for_a_snapshot;
+  if (each > 0 && executed % each == 0) {
+    application.written = snapshot_of(id);
+    application.due = executed + setup_.commands_late;
+  }
+  if (!application.written || executed < application.due) return;
+  save(id, *std::exchange(application.written, std::nullopt));
+}
+
+/// How many bytes the state shares with one that was saved for the same index.
+std::size_t SnapshotCluster::known_beginning(const Install& install) const {
+  std::size_t longest = 0;
+  for (const auto& [index, state] : saved_) {
+    if (index != install.index) continue;
+    const auto differ = std::ranges::mismatch(state, install.state);
+    longest = std::max(longest, static_cast<std::size_t>(differ.in1 - state.begin()));
+  }
+  return longest;
+}
+
+std::string SnapshotCluster::take(NodeId id, const Install& install) {
+  ++installed_;
+  applications_[id].last = install.index;
+  if (!saved_.contains({install.index, install.state})) {
+    return fmt::format(
+        "{} tells its application to install {} as the state at index {}, but no application has "
+        "saved this state; its first {} match one that was saved",
+        name(id), count_of(install.state.size(), "byte"), number(install.index),
+        count_of(known_beginning(install), "byte"));
+  }
+  std::size_t executed = 0;
+  for (const Committed& each : figure3_.committed()) {
+    if (each.index > install.index) break;
+    executed_[each.command].insert(id);
+    ++executed;
+  }
+  if (executed < figure3_.committed_at(id)) {
+    return fmt::format(
+        "{} tells its application to install the state after {}, although the application has "
+        "already executed {}",
+        name(id), count_of(executed, "command"), figure3_.committed_at(id));
+  }
+  figure3_.skip(id, executed);
+  return "";
+}
+
+std::string SnapshotCluster::take(NodeId id, const MembersChanged& change) {
+  const auto [agreed, is_new] = changes_.emplace(change.index, change.members);
+  if (agreed->second != change.members) {
+    return fmt::format("the members from index {} on are {}, but {} reports {}",
+                       number(change.index), names(agreed->second), name(id),
+                       names(change.members));
+  }
+  members_.assign(changes_.rbegin()->second.begin(), changes_.rbegin()->second.end());
+  if (!is_new || --open_changes_[change.members] >= 0) return "";
+  return fmt::format(
+      "{} reports a change to {} at index {}, but the application has not asked for it, or the "
+      "request was refused or committed before",
+      name(id), names(change.members), number(change.index));
+}
+
+std::string SnapshotCluster::take(NodeId id, const ChangeRefused& refused) {
+  if (--open_changes_[refused.members] >= 0) return "";
+  return fmt::format("{} refuses a change to {}, but no such request is open", name(id),
+                     names(refused.members));
+}
+
+}  // namespace octet::raft::trial

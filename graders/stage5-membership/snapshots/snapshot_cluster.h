@@ -1,0 +1,90 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "graders/stage4-raft/cluster.h"
+#include "stage5-membership/api/solution.h"
+
+namespace octet::raft::trial {
+
+struct Setup {
+  std::size_t members = 3;  // at the start
+  std::size_t spares = 0;   // more servers, which are no members yet
+  /// Each application saves a snapshot after this number of commands, and never if it is 0. Writing
+  /// it takes as long as `commands_late` more commands.
+  std::size_t commands_for_a_snapshot = 0;
+  std::size_t commands_late = 0;
+  std::size_t state_bytes = 50;  // the size of a state
+  std::size_t max_bytes = Config().max_bytes;
+};
+
+/// The cluster of stage 4, whose applications save snapshots and change the members.
+///
+/// The world also fails when a server installs a state that no application has saved, or an older
+/// one than its application has, and when it reports a change that nobody has asked for.
+class SnapshotCluster : public Cluster {
+ public:
+  SnapshotCluster(World& world, const Setup& setup);
+
+  // Snapshots.
+
+  /// The present state of the application at this server. Requires that the server has reported a
+  /// command in this life.
+  SaveSnapshot snapshot_of(NodeId id) const;
+  void save(NodeId id, const SaveSnapshot& snapshot);
+
+  /// How many states all servers have told their applications to install.
+  std::size_t installed() const { return installed_; }
+
+  // Members.
+
+  /// The latest committed members, and all other servers.
+  std::set<NodeId> members() const { return {members_.begin(), members_.end()}; }
+  std::vector<NodeId> spares() const { return others(members_); }
+
+  /// Asks a server for this change.
+  void ask_for(const std::set<NodeId>& members, NodeId at);
+  /// Asks a leader for this change, and waits until the log of `copy` has it, for at most a second.
+  void begin_change(const std::set<NodeId>& members, NodeId leader, NodeId copy);
+  /// Asks the leader among these servers, by default of all members, until these are the members.
+  void change_to(const std::set<NodeId>& members, const std::vector<NodeId>& among = {});
+
+  /// All committed changes of the members.
+  const std::map<Index, std::set<NodeId>>& changes() const { return changes_; }
+  /// Whether each request for these members was committed or refused.
+  bool is_answered(const std::set<NodeId>& members) const { return open_changes_.at(members) <= 0; }
+
+ private:
+  /// An application at one server, in one life of it.
+  struct Application {
+    std::uint64_t life = 0;
+    Index last{};                              // the log up to here has led to its state
+    std::optional<SaveSnapshot> written = {};  // being written
+    std::size_t due = 0;  // the number of executed commands at which that is finished
+  };
+
+  void tell(NodeId id, const AnyInput& input);
+  void hear(NodeId id, const Bytes& bytes) override;
+  void take_snapshot_if_due(NodeId id, Application& application);
+  std::size_t known_beginning(const Install& install) const;
+
+  // Each takes note of an output, and returns what is wrong with it, or "".
+  std::string take(NodeId id, const Install& install);
+  std::string take(NodeId id, const MembersChanged& change);
+  std::string take(NodeId id, const ChangeRefused& refused);
+
+  Setup setup_;
+  std::map<NodeId, Application> applications_;
+  std::set<std::pair<Index, std::string>> saved_;
+  std::size_t installed_ = 0;
+  std::map<Index, std::set<NodeId>> changes_;
+  std::map<std::set<NodeId>, int> open_changes_;  // asked for, neither committed nor refused
+};
+
+}  // namespace octet::raft::trial
