@@ -9,7 +9,6 @@ endif()
 add_library(bench_4_parts OBJECT EXCLUDE_FROM_ALL
   ../leader.cc
   etcd.cc
-  etcd_client.cc
   load.cc
   main.cc
   octet.cc

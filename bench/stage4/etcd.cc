@@ -1,15 +1,17 @@
-#include "bench/stage4/etcd.h"
-
 #include <fmt/format.h>
+#include <grpcpp/grpcpp.h>
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <set>
 #include <stdexcept>
 #include <thread>
 #include <utility>
+#include <vector>
 
-#include "bench/stage4/etcd_client.h"
+#include "bench/stage4/store.h"
+#include "etcd.grpc.pb.h"
 #include "runtime/process/fleet.h"
 #include "runtime/process/ports.h"
 #include "runtime/temporary_folder.h"
@@ -25,6 +27,72 @@ constexpr auto patience = 30s;  // for a leader
 std::string url(std::uint16_t port) {
   return fmt::format("http://127.0.0.1:{}", port);
 }
+
+/// A new connection to a port on 127.0.0.1, not shared with other channels.
+std::shared_ptr<grpc::Channel> grpc_channel(std::uint16_t port) {
+  grpc::ChannelArguments arguments;
+  arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);  // or channels share one connection
+  arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);          // no proxy leads to this machine
+  return grpc::CreateCustomChannel("127.0.0.1:" + std::to_string(port),
+                                   grpc::InsecureChannelCredentials(), arguments);
+}
+
+/// A client of one etcd member over gRPC, with one completion queue and one thread.
+class EtcdClient : public Client {
+ public:
+  EtcdClient(std::uint16_t port, int connections) {
+    for (int i = 0; i < connections; ++i) {
+      connections_.push_back(etcdserverpb::KV::NewStub(grpc_channel(port)));
+    }
+  }
+
+  ~EtcdClient() override {
+    for (const auto& [id, call] : under_way_) call->context.TryCancel();
+    queue_.Shutdown();
+    void* tag = nullptr;
+    bool ok = false;
+    while (queue_.Next(&tag, &ok)) continue;
+  }
+
+  void put(std::size_t id, const std::string& key, const std::string& value) override {
+    etcdserverpb::PutRequest request;
+    request.set_key(key);
+    request.set_value(value);
+    auto call = std::make_unique<Call>();
+    call->id = id;
+    call->reader =
+        connections_[id % connections_.size()]->AsyncPut(&call->context, request, &queue_);
+    call->reader->Finish(&call->response, &call->status, call.get());
+    under_way_.emplace(id, std::move(call));
+  }
+
+  std::optional<Answer> next(Clock::time_point until) override {
+    const auto left = std::chrono::duration_cast<std::chrono::system_clock::duration>(
+        until - Clock::now());  // gRPC knows no other clock
+    void* tag = nullptr;
+    bool ok = false;
+    if (queue_.AsyncNext(&tag, &ok, std::chrono::system_clock::now() + left) !=
+        grpc::CompletionQueue::GOT_EVENT) {
+      return std::nullopt;
+    }
+    const auto call = std::move(under_way_.extract(static_cast<Call*>(tag)->id).mapped());
+    if (call->status.ok()) return Answer{call->id, std::nullopt};
+    return Answer{call->id, call->status.error_message()};
+  }
+
+ private:
+  struct Call {
+    std::size_t id = 0;
+    grpc::ClientContext context;
+    etcdserverpb::PutResponse response;
+    grpc::Status status;
+    std::unique_ptr<grpc::ClientAsyncResponseReader<etcdserverpb::PutResponse>> reader;
+  };
+
+  grpc::CompletionQueue queue_;
+  std::vector<std::unique_ptr<etcdserverpb::KV::Stub>> connections_;
+  std::map<std::size_t, std::unique_ptr<Call>> under_way_;  // by id
+};
 
 struct Member {
   std::string name;

@@ -12,9 +12,7 @@
 #include "bench/interrupt.h"
 #include "bench/program.h"
 #include "bench/samples.h"
-#include "bench/stage4/etcd.h"
 #include "bench/stage4/load.h"
-#include "bench/stage4/octet.h"
 #include "bench/stage4/tables.h"
 #include "runtime/temporary_folder.h"
 

@@ -1,5 +1,3 @@
-#include "bench/stage4/octet.h"
-
 #include <asio/io_context.hpp>
 #include <asio/ip/tcp.hpp>
 #include <deque>
@@ -10,6 +8,7 @@
 #include <vector>
 
 #include "bench/leader.h"
+#include "bench/stage4/store.h"
 #include "runtime/cluster/setup.h"
 #include "runtime/process/fleet.h"
 #include "runtime/storage/file_disk.h"

@@ -61,4 +61,13 @@ struct Contestant {
   std::function<std::unique_ptr<Store>(const std::filesystem::path& folder)> start;
 };
 
+/// Starts three members of etcd. Only their addresses, data folder and log level differ from the
+/// defaults.
+std::unique_ptr<Store> start_etcd(const std::filesystem::path& folder);
+
+/// Starts three servers of a solution's store, each as a process of node_program. The clients are
+/// nodes that run in this process, with one connection to each server.
+std::unique_ptr<Store> start_octet(const std::filesystem::path& node_program,
+                                   const std::filesystem::path& folder);
+
 }  // namespace octet::bench

@@ -6,9 +6,7 @@ add_library(bench_5_parts OBJECT EXCLUDE_FROM_ALL
   serf.cc
   simulated.cc
   simulated_group.cc
-  snapshots.cc
-  store.cc
-  traffic.cc)
+  snapshots.cc)
 target_link_libraries(bench_5_parts
   PUBLIC octet_bench octet_cluster octet_locks octet_tcp CLI11::CLI11 fmt::fmt
   PRIVATE octet_strict)

@@ -1,14 +1,21 @@
 #include "bench/stage5/agents.h"
 
 #include <fmt/format.h>
+#include <net/if.h>
+#include <sched.h>
+#include <sys/ioctl.h>
+#include <sys/socket.h>
 
 #include <asio/co_spawn.hpp>
 #include <asio/ip/tcp.hpp>
 #include <chrono>
+#include <cstring>
+#include <fstream>
+#include <sstream>
 #include <stdexcept>
 
 #include "bench/interrupt.h"
-#include "bench/stage5/traffic.h"
+#include "runtime/descriptor.h"
 #include "runtime/lines.h"
 #include "runtime/tcp/spawn.h"
 
@@ -19,11 +26,45 @@ using namespace std::chrono_literals;
 
 constexpr Clock::duration patience = 90s;
 
-double seconds(Clock::duration time) {
-  return std::chrono::duration<double>(time).count();
+bool start_loopback() {
+  const Descriptor socket(::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+  ifreq request = {};
+  std::strcpy(request.ifr_name, "lo");
+  request.ifr_flags = IFF_UP | IFF_RUNNING;
+  return ioctl(socket.number(), SIOCSIFFLAGS, &request) == 0;
+}
+
+/// Reads a counter of the kernel. Its files have pairs of lines: names, and then values.
+std::uint64_t counter(const char* file, const std::string& protocol, const std::string& name) {
+  std::ifstream in(file);
+  std::string names;
+  std::string values;
+  while (std::getline(in, names) && std::getline(in, values)) {
+    if (!names.starts_with(protocol + ":")) continue;
+    std::istringstream all_names(names);
+    std::istringstream all_values(values);
+    std::string value;
+    for (std::string each; all_names >> each && all_values >> value;) {
+      if (each == name) return std::stoull(value);
+    }
+  }
+  throw std::runtime_error("the kernel does not count " + protocol + " " + name);
+}
+
+/// The messages that were sent in this network so far: UDP datagrams, and TCP segments with data.
+/// So the acknowledgements of TCP do not count.
+std::uint64_t messages_sent() {
+  return counter("/proc/net/snmp", "Udp", "OutDatagrams") +
+         counter("/proc/net/netstat", "TcpExt", "TCPOrigDataSent");
 }
 
 }  // namespace
+
+bool enter_own_network() {
+  const bool is_alone = unshare(CLONE_NEWNET) == 0 ||                // for root
+                        unshare(CLONE_NEWUSER | CLONE_NEWNET) == 0;  // for others
+  return is_alone && start_loopback();
+}
 
 Agents::Agents(System system, int count) : system_(std::move(system)), count_(count) {
   for (int id = 1; id <= count_; ++id) {
@@ -66,9 +107,9 @@ Detection Agents::kill() {
   std::erase_if(beliefs_, [this](const auto& each) { return each.first.first == count_; });
   start(count_);
   wait_until([this] { return know_each_other(); }, "a restarted member does not return");
-  return {.suspected = seconds(suspected.first - begin),
-          .failed = seconds(failed.first - begin),
-          .known = seconds(failed.second - begin)};
+  return {.suspected = in_seconds(suspected.first - begin),
+          .failed = in_seconds(failed.first - begin),
+          .known = in_seconds(failed.second - begin)};
 }
 
 void Agents::hear(int by, const std::string& line) {

@@ -10,11 +10,16 @@
 #include <utility>
 #include <vector>
 
-#include "bench/stage5/detection.h"
+#include "bench/stage5/table.h"
 #include "runtime/clock.h"
 #include "runtime/process/fleet.h"
 
 namespace octet::bench {
+
+/// Moves this thread, and the processes that it starts from now on, into a network of their own. It
+/// has the loopback address only, so nobody else sends anything there. False if the system does not
+/// allow it.
+bool enter_own_network();
 
 /// A system whose members are processes. They print what they believe of each other.
 struct System {

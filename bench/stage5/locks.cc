@@ -15,7 +15,6 @@
 #include "bench/stage5/table.h"
 #include "runtime/process/child_process.h"
 #include "stage5-membership/demo/locks/servers.h"
-#include "stage5-membership/demo/locks/worker.h"
 
 namespace octet::bench {
 namespace {

@@ -9,7 +9,6 @@
 #include "bench/samples.h"
 #include "bench/stage5/agents.h"
 #include "bench/stage5/table.h"
-#include "bench/stage5/traffic.h"
 #include "runtime/cluster/setup.h"
 #include "runtime/process/ports.h"
 #include "runtime/temporary_folder.h"

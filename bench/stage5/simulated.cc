@@ -21,7 +21,7 @@ constexpr std::uint32_t crashes = 20;  // in each group
 struct Row {
   std::uint32_t members = 0;
   Detection detection = {};
-  SimulatedGroup::Load load = {};
+  double load = 0;  // messages of a member in a second
   SimulatedGroup::Mistakes mistakes = {};
 };
 
@@ -82,7 +82,7 @@ void print(const Row& row) {
       fmt::format("{:.1f} s ({:.1f})", detection.suspected, periods_until_probed(row.members)),
       fmt::format("+{:.1f} s ({:.1f})", detection.known - detection.failed,
                   periods_of_news(row.members)),
-      fmt::format("{:.1f} (2)", row.load.messages),
+      fmt::format("{:.1f} (2)", row.load),
       fmt::format("{:.2f} ({:.2f})", row.mistakes.suspicions, suspicions_in_an_hour()),
       row.mistakes.failures);
   std::fflush(stdout);

@@ -20,17 +20,12 @@ using membership::SwimView;
 constexpr Duration period = 1s;
 constexpr NodeId seed = 1;
 
-double seconds(Duration time) {
-  return std::chrono::duration<double>(time).count();
-}
-
 }  // namespace
 
 SimulatedGroup::SimulatedGroup(std::uint32_t size)
     : size_(size), world_(1, {.keep_outputs = false}) {
   world_.drop([this](const sim::Envelope& message) {
     ++messages_;
-    bytes_ += message.bytes.size();
     const bool is_lost = lost_ > 0 && static_cast<double>(random_.below(1'000'000)) < lost_ * 1e6;
     return is_lost || (is_deaf_ && message.from == seed);
   });
@@ -75,12 +70,10 @@ void SimulatedGroup::run(std::uint32_t periods) {
   }
 }
 
-SimulatedGroup::Load SimulatedGroup::load(std::uint32_t periods) {
+double SimulatedGroup::load(std::uint32_t periods) {
   messages_ = 0;
-  bytes_ = 0;
   run(periods);
-  const double time = size_ * seconds(periods * period);
-  return {static_cast<double>(messages_) / time, static_cast<double>(bytes_) / time};
+  return static_cast<double>(messages_) / (size_ * in_seconds(periods * period));
 }
 
 std::vector<Detection> SimulatedGroup::crash(std::uint32_t count) {
@@ -95,9 +88,9 @@ std::vector<Detection> SimulatedGroup::crash(std::uint32_t count) {
   std::vector<Detection> detections;
   for (const NodeId id : crashed_) {
     const Reported& reported = reported_.at(id);
-    detections.push_back({.suspected = seconds(reported.suspected - begin),
-                          .failed = seconds(reported.failed - begin),
-                          .known = seconds(reported.known - begin)});
+    detections.push_back({.suspected = in_seconds(reported.suspected - begin),
+                          .failed = in_seconds(reported.failed - begin),
+                          .known = in_seconds(reported.known - begin)});
   }
   return detections;
 }
@@ -139,7 +132,7 @@ SimulatedGroup::Mistakes SimulatedGroup::lose(double share, std::uint32_t period
   lost_ = share;
   run(periods);
   lost_ = 0;
-  const double hours = size_ * seconds(periods * period) / 3600;
+  const double hours = size_ * in_seconds(periods * period) / 3600;
   return {static_cast<double>(refutations() - before) / hours,
           static_cast<double>(failures_) / hours};
 }

@@ -5,7 +5,7 @@
 #include <set>
 #include <vector>
 
-#include "bench/stage5/detection.h"
+#include "bench/stage5/table.h"
 #include "runtime/random.h"
 #include "runtime/sim/world.h"
 #include "stage5-membership/api/solution.h"
@@ -19,12 +19,8 @@ class SimulatedGroup {
   /// Starts the members. Returns when they know each other, and this is no news any more.
   explicit SimulatedGroup(std::uint32_t size);
 
-  /// What a member sends in a second.
-  struct Load {
-    double messages = 0;
-    double bytes = 0;
-  };
-  Load load(std::uint32_t periods);
+  /// How many messages a member sends in a second.
+  double load(std::uint32_t periods);
 
   /// Crashes several members at once, and returns when all others know it.
   std::vector<Detection> crash(std::uint32_t count);
@@ -61,7 +57,6 @@ class SimulatedGroup {
   double lost_ = 0;       // the share of messages
   bool is_deaf_ = false;  // nobody hears the first member
   std::uint64_t messages_ = 0;
-  std::uint64_t bytes_ = 0;
   std::uint64_t failures_ = 0;
   std::map<NodeId, Reported> reported_;
   std::set<NodeId> crashed_;

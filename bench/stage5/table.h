@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <filesystem>
 #include <string>
 
@@ -13,6 +14,17 @@ struct Stage5 {
   int rounds = 3;       // how many members are killed, and how often a store restarts
   double seconds = 10;  // how long the messages of processes are counted
 };
+
+/// How a group notices that a member has crashed, in seconds since the crash.
+struct Detection {
+  double suspected = 0;  // somebody suspects the member
+  double failed = 0;     // for somebody, it has failed
+  double known = 0;      // for all others, it has failed
+};
+
+inline double in_seconds(std::chrono::nanoseconds time) {
+  return std::chrono::duration<double>(time).count();
+}
 
 // Each table has its own file, and a line in main.cc. bench/tables.h says what its function does.
 
