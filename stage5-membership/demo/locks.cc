@@ -10,13 +10,14 @@
 #include <csignal>
 #include <string>
 #include <string_view>
+#include <thread>
 
 #include "locks/lock_table.h"
+#include "runtime/resp/redis_client.h"
 #include "runtime/tcp/process.h"
 #include "runtime/tcp/spawn.h"
 #include "stage5-membership/demo/locks/lock_server.h"
 #include "stage5-membership/demo/locks/story.h"
-#include "stage5-membership/demo/locks/worker.h"
 
 namespace {
 
@@ -36,6 +37,38 @@ int serve(int argc, char** argv) {
                                         std::make_unique<SavedTableOf<LockTable>>());
   };
   return tcp::run_process(argc, argv, {"octet locks", make, parse, open_port});
+}
+
+struct WorkerOptions {
+  std::string name;
+  std::string service;
+  Ports servers;
+  std::uint16_t file = 0;  // the port of the SharedFile
+};
+
+void take_turns(LockService& locks, resp::RedisClient& file, const std::string& name) {
+  while (true) {
+    const std::string token = std::to_string(locks.acquire(the_lock));
+    std::this_thread::sleep_for(std::chrono::milliseconds(200));  // its work takes a moment
+    if (!locks.is_valid()) throw SessionOver("the lease is over");
+    const std::string last = file.ask({"LAST", name, token});
+    if (last.starts_with("REFUSED")) throw SessionOver(last);
+    file.ask({"APPEND", std::to_string(std::stoi(last) + 1), name, token});
+    locks.release(the_lock);
+  }
+}
+
+/// Appends lines to the file until somebody ends the process.
+[[noreturn]] void work(const WorkerOptions& options) {
+  resp::RedisClient file(options.file);
+  while (true) {
+    try {
+      const auto locks = connect(options.service, options.servers);
+      take_turns(*locks, file, options.name);
+    } catch (const SessionOver&) {
+      continue;  // another worker may have the lock, and this one begins a new session
+    }
+  }
 }
 
 /// Takes the lock and keeps it until somebody kills this process. `./lab bench 5` does.

@@ -1,16 +1,13 @@
 # Locks for real processes. The clients of ZooKeeper and etcd need packages that tools/packages/run-zookeeper.txt
 # and run-etcd.txt list. Without them, missing/ has their places.
 add_library(octet_locks STATIC
-  client_commands.cc
   lock_server.cc
   lock_service.cc
   octet_client.cc
   renewals.cc
-  server_kinds.cc
   servers.cc
   shared_file.cc
-  story.cc
-  worker.cc)
+  story.cc)
 target_link_libraries(octet_locks
   PUBLIC octet_fleet octet_redis_client octet_resp
   PRIVATE octet_strict fmt::fmt)

@@ -5,11 +5,14 @@
 #include <asio/post.hpp>
 #include <asio/redirect_error.hpp>
 #include <asio/use_awaitable.hpp>
+#include <charconv>
 #include <chrono>
+#include <stdexcept>
 #include <utility>
 #include <variant>
 
 #include "runtime/resp/answers.h"
+#include "runtime/resp/commands.h"
 #include "runtime/tcp/spawn.h"
 
 namespace octet::locks::demo {
@@ -20,10 +23,56 @@ using namespace std::chrono_literals;
 constexpr Duration tick = 100ms;          // how late the table may notice the end of a lease
 constexpr Duration longest_wait = 500ms;  // a client gets an answer within this time
 constexpr int commands_per_snapshot = 10'000;
+constexpr std::uint64_t max_lease_ms = 3'600'000;
 
 const std::string not_leader = resp::error("NOTLEADER ask another server");
 const std::string no_session = resp::error("NOSESSION the session is over");
 const std::string not_yet = resp::error("WAITING repeat the command");
+
+std::uint64_t number_in(const std::string& word) {
+  std::uint64_t number = 0;
+  const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), number);
+  if (error != std::errc() || end != word.data() + word.size()) {
+    throw std::invalid_argument("a session, a lease and a request are numbers");
+  }
+  return number;
+}
+
+What open(const resp::Request& command) {
+  const std::uint64_t lease_ms = std::min(number_in(command[2]), max_lease_ms);
+  return Open{number_in(command[1]), std::chrono::milliseconds(lease_ms)};
+}
+
+template <class OfSession>
+What of_session(const resp::Request& command) {
+  return OfSession{number_in(command[1])};
+}
+
+template <class OfLock>
+What of_lock(const resp::Request& command) {
+  return OfLock{number_in(command[1]), command[2], number_in(command[3])};
+}
+
+/// Returns what a command asks of the lock table, or an error for the client. Knows all but ROLE.
+resp::Wanted<What> wanted(const resp::Request& command) try {
+  static const resp::Commands<What> all("OPEN, RENEW, ACQUIRE, RELEASE, CLOSE and ROLE",
+                                        {{"OPEN", {3, 3, open}},
+                                         {"RENEW", {2, 2, of_session<Renew>}},
+                                         {"ACQUIRE", {4, 4, of_lock<Acquire>}},
+                                         {"RELEASE", {4, 4, of_lock<Release>}},
+                                         {"CLOSE", {2, 2, of_session<Close>}}});
+  return all.wanted(command);
+} catch (const std::invalid_argument& error) {
+  return resp::error(std::string("ERR ") + error.what());
+}
+
+SessionId session_of(const What& what) {
+  const auto session = [](const auto& command) -> SessionId {
+    if constexpr (requires { command.session; }) return command.session;
+    return 0;  // a Tick or Elected, which no client sends
+  };
+  return std::visit(session, what);
+}
 
 }  // namespace
 

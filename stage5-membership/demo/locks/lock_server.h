@@ -11,13 +11,26 @@
 #include "runtime/resp/server.h"
 #include "runtime/tcp/runner.h"
 #include "stage5-membership/api/raft.h"
-#include "stage5-membership/demo/locks/client_commands.h"
 #include "stage5-membership/demo/locks/saved_table.h"
 
 namespace octet::locks::demo {
 
+using What = decltype(Command::what);
+
 /// A server of your lock service. The Raft node in its process replicates each command, and the
-/// lock table executes it. client_commands.h lists the commands.
+/// lock table executes it. It speaks the protocol of Redis, so redis-cli is a client:
+///
+///     OPEN session lease_ms          begins a session
+///     RENEW session
+///     ACQUIRE session lock request   returns the fencing token when the session holds the lock
+///     RELEASE session lock request
+///     CLOSE session
+///     ROLE                           returns "leader" or "follower"
+///
+/// NOSESSION means that the session is over. After the other errors, the client repeats the command
+/// with the same request number, perhaps at another server: NOTLEADER comes from a server that does
+/// not lead, and WAITING after half a second without a result, for example while another session
+/// holds the lock.
 class LockServer {
  public:
   /// Requires that the runner's node is a Raft server.

@@ -11,6 +11,9 @@
 
 namespace octet::locks::demo {
 
+/// The lock that all workers take.
+constexpr char the_lock[] = "the-file";
+
 /// The session has ended, and its locks may belong to others.
 struct SessionOver : std::runtime_error {
   using std::runtime_error::runtime_error;

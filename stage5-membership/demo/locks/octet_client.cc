@@ -7,7 +7,7 @@
 #include "stage5-membership/demo/locks/lock_service.h"
 #include "stage5-membership/demo/locks/renewals.h"
 
-/// A client of your lock service. client_commands.h lists the commands.
+/// A client of your lock service. lock_server.h lists the commands.
 namespace octet::locks::demo {
 namespace {
 

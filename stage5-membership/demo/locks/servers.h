@@ -9,9 +9,17 @@
 #include "runtime/process/fleet.h"
 #include "runtime/temporary_folder.h"
 #include "stage5-membership/demo/locks/lock_service.h"
-#include "stage5-membership/demo/locks/server_kinds.h"
 
 namespace octet::locks::demo {
+
+/// One of the servers of a lock service, and what it may use.
+struct ServerPlace {
+  std::size_t number;            // from 1
+  std::filesystem::path folder;  // for its files
+  std::uint16_t port;            // for clients
+  std::uint16_t peers;           // for the other servers
+  std::uint16_t third;           // for what the service needs besides
+};
 
 /// Three servers of a lock service, as processes of this machine. They use free ports and a
 /// temporary folder, so they disturb no service that runs here. The destructor kills them and
