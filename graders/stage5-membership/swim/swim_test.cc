@@ -1,6 +1,6 @@
 // Part 5b: members find out which others are up, with few messages. Begin with this file. Then read
 // swim_probes_test.cc (who probes whom), swim_news_test.cc (which news counts) and
-// swim_returns_test.cc (members that were away). SwimGroup (swim_group.h) is the group.
+// swim_returns_test.cc (members that were away). Group (swim_group.h) is the group.
 
 #include "graders/stage5-membership/swim/swim_group.h"
 
