@@ -80,9 +80,41 @@ GRADED_TEST(Pipelining, AFollowerCatchesUp, 1,
   });
 }
 
+/// A follower near the leader answers many requests, and then none. Meanwhile duplicates of its
+/// old replies arrive.
+void repeat_old_replies(World& world) {
+  constexpr std::size_t most = 4;
+  Cluster cluster(world, 3, pipelined(most));
+  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId follower = cluster.others({leader}).front();
+  const auto propose_for_300_ms = [&] {
+    for (int i = 0; i < 150; ++i) {
+      cluster.propose(leader);
+      world.run_for(2ms);
+    }
+  };
+  world.duplicate([=](const Envelope& sent) { return sent.from == follower; }, 500ms);
+  propose_for_300_ms();
+  world.run_for(200ms);
+  std::size_t requests = 0;
+  world.drop([&](const Envelope& sent) {
+    if (sent.to == follower && sent.bytes.find("command ") != std::string::npos) ++requests;
+    return sent.from == follower;
+  });
+  propose_for_300_ms();
+  EXPECT_LE(requests, 6 * most)  // heartbeats may repeat all requests in flight
+      << "too many requests with entries to " << name(follower) << ", with " << most
+      << " allowed in flight; it has acknowledged none of them";
+  world.heal();
+  cluster.expect_agreement();
+}
+
 GRADED_TEST(Pipelining, NoMoreThanAllowed, 1,
             "at most max_in_flight requests are in flight to a follower, and later commands "
             "share the next one (4h.2)") {
+  const sim::WorldOptions near = {.network = {.min_latency = 5ms, .max_latency = 5ms},
+                                  .max_events = limited.max_events};
+  simulate({.options = near}, repeat_old_replies);
   for (const bool is_silent : {true, false}) {
     simulate({.options = far}, [=](World& world) {
       constexpr std::size_t most = 4;

@@ -49,6 +49,29 @@ void answer_late(World& world) {
   cluster.wait_for_a_settled_leader();
 }
 
+/// All servers agree, but each answer arrives long after the asker has asked again.
+void answer_all_late(World& world) {
+  Cluster cluster(world, 3, that_asks_first());
+  world.delay([](const Envelope&) { return true; }, 2s).run_for(10s);
+  expect_term_0(cluster, cluster.servers(), "it got answers to earlier questions only");
+  world.heal();
+  cluster.wait_for_a_settled_leader();
+}
+
+/// Only one server reaches the others. It gets more answers than it needs, so some of them arrive
+/// during its election.
+void answer_a_candidate(World& world) {
+  Cluster cluster(world, 7, that_asks_first());
+  const NodeId asker = cluster.servers().front();
+  world.partition({});
+  for (const NodeId id : cluster.others({asker})) {
+    world.heal_one_way(asker, id).heal_one_way(id, asker);
+  }
+  EXPECT_EQ(number(cluster.view(cluster.wait_for_leader()).term), 1U)
+      << name(asker) << " started several elections, although it had no rival, and no message "
+      << "was lost; answers count only until its term changes (4f.3)";
+}
+
 /// The asker and server `one` do not hear the leader for a while. When they hear it again, the
 /// delayed question reaches server `two`, which does not hear the leader now. The leader reaches a
 /// majority all the time.
@@ -77,6 +100,8 @@ GRADED_TEST(PreVote, AnswersAreNoVotes, 1,
   double_everything(5, 2);
   double_everything(7, 3);
   simulate({.options = limited, .runs = 5}, answer_late);
+  simulate({.options = limited, .runs = 2}, answer_all_late);
+  simulate({.options = limited, .runs = 5}, answer_a_candidate);
   simulate({.options = limited, .runs = 5}, answer_when_it_hears_a_leader);
 }
 

@@ -133,6 +133,31 @@ void elect_by_the_leader(World& world, Cluster& cluster, Reader& reader) {
   reader.expect_read(cluster.servers());
 }
 
+/// The last reply that a new leader gets is a refusal from a voter that lacks entries. It arrives
+/// once more a second later. The candidate has not heard the leader for longer than the voter.
+void end_with_a_refusal(World& world) {
+  Cluster cluster(world, 3, that_reads(Reads::lease));
+  Reader reader(world, cluster);
+  const NodeId candidate = cluster.wait_for_a_working_leader();
+  const NodeId voter = cluster.others({candidate}).front();
+  const NodeId leader = cluster.others({candidate}).back();
+  cluster.connect({{candidate, leader}});
+  cluster.expect_progress({candidate, leader});
+  cluster.elect(leader, {voter});
+  cluster.connect({{candidate, leader}});
+  const std::string command = cluster.propose(leader);
+  world.run_until([&] { return cluster.is_committed(command); }, cluster.heartbeats(3));
+  cluster.connect({{candidate, voter}});
+  world.run_for(150ms).duplicate([=](const Envelope& sent) { return sent.to == leader; }, 1s);
+  const auto replies = measure(world, {leader});
+  cluster.connect({{candidate, voter}, {leader, voter}});
+  world.run_until([&] { return replies->messages > 0; }, cluster.heartbeats(2));
+  world.cut_one_way(leader, voter).drop([=](const Envelope& sent) { return sent.to == leader; });
+  reader.race(leader, 10ms, 1'400ms);
+  world.heal();
+  reader.expect_read(cluster.servers());
+}
+
 GRADED_TEST(Reads, ALeaseIsKept, 1,
             "a server that heard from a leader votes for no other one during the lease, "
             "even after a restart (4e.4)") {
@@ -151,6 +176,7 @@ GRADED_TEST(Reads, ALeaseIsKept, 1,
   }
   play(restart_a_voter);
   play(elect_by_the_leader);
+  simulate({.options = quick, .runs = 16}, steered(end_with_a_refusal));
   // Votes are owed to the latest leader only.
   simulate({.options = quick}, [](World& world) {
     Cluster cluster(world, 5, that_reads(Reads::lease));

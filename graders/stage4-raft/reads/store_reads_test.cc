@@ -57,11 +57,18 @@ GRADED_TEST(StoreReads, WhatIsNotAppliedYet, 1,
       const NodeId reader = cluster.clients().front();
       const NodeId writer = cluster.clients().back();
       std::string written;
-      for (int round = 0; round < 5; ++round) {
-        const NodeId follower = cluster.others(cluster.wait_for_leader()).front();
+      for (int round = 0; round < 10; ++round) {
+        const NodeId leader = cluster.wait_for_leader();
+        const NodeId follower = cluster.others(leader).front();
         cut(world, {reader}, cluster.others(follower));
-        cluster.done(writer, Append{"x", "a"});
-        written += "a";
+        // In every second round the follower misses several writes, and commits them together.
+        const int writes = round % 2 == 0 ? 1 : 3;
+        if (writes > 1) world.cut_one_way(leader, follower);
+        for (int i = 0; i < writes; ++i) {
+          cluster.done(writer, Append{"x", "a"});
+          written += "a";
+        }
+        world.heal_one_way(leader, follower);
         const std::size_t read = cluster.call(reader, Get{"x"});
         world.run_for(1s).heal();
         EXPECT_EQ(cluster.wait_until_done(read), Result(Value{written}));

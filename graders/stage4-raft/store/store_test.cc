@@ -49,11 +49,18 @@ GRADED_TEST(Store, LongValues, 1,
     EXPECT_EQ(cluster.get(client, "x"), longer);
     const std::size_t most = cluster.client_config().max_bytes;
     cluster.done(client, Put{"y", std::string(most - 1, 'm')});
-    const std::size_t too_long = cluster.call(client, Put{"y", std::string(most, 'n')});
-    EXPECT_TRUE(std::holds_alternative<Failed>(*cluster.wait_for_end(too_long).end))
-        << "a Put of " << most + 1 << " bytes did not fail, although ClientConfig::max_bytes is "
-        << most;
-    EXPECT_EQ(cluster.get(client, "y").front(), 'm');
+    const std::string half(most / 2, 'n');
+    cluster.done(client, Cas{"", half, half});
+    const std::vector<Operation> too_long = {Put{"y", half + half}, Append{"y", half + half},
+                                             Cas{"y", half, half}, Get{"y" + half + half}};
+    for (const Operation& operation : too_long) {
+      const Asked& asked = cluster.wait_for_end(cluster.call(client, operation));
+      EXPECT_TRUE(std::holds_alternative<Failed>(*asked.end))
+          << "an operation whose key and values have " << most + 1
+          << " bytes together did not fail, although ClientConfig::max_bytes is " << most;
+      world.run_for(1s);  // time to take effect, if it was sent
+    }
+    EXPECT_EQ(cluster.get(client, "y").back(), 'm');
   });
 }
 

@@ -69,6 +69,22 @@ void repeat_what_was_said(World& world, const Config& config) {
   cluster.expect_progress();
 }
 
+/// Leadership returns to the first leader at once. Its old transfer is over.
+void take_it_back(World& world, const Config& config) {
+  Cluster cluster(world, 3, config);
+  const NodeId first = cluster.wait_for_a_working_leader();
+  const NodeId second = cluster.others({first}).front();
+  expect_transfer(world, cluster, first, second);
+  cluster.wait_until_committed(cluster.propose(second), {second}, cluster.election_bound());
+  expect_transfer(world, cluster, second, first);
+  const Term term = cluster.view(first).term;
+  const std::string command = cluster.propose(first);
+  world.run_for(2s);
+  EXPECT_TRUE(cluster.is_committed(command) && cluster.view(first).term == term)
+      << name(first) << " leads again, so it must commit proposals and keep its term; its transfer "
+      << "to " << name(second) << " belongs to an earlier term (4a.7, 4g.1)";
+}
+
 GRADED_TEST(Transfer, TheTargetLeads, 1,
             "the target leads in the next term within an election timeout, and no proposal "
             "is lost (4g.1, 4g.3)") {
@@ -77,6 +93,7 @@ GRADED_TEST(Transfer, TheTargetLeads, 1,
       simulate({.options = limited}, [&](World& world) { pass_on(world, size, config); });
     }
     simulate({.options = limited}, [&](World& world) { repeat_what_was_said(world, config); });
+    simulate({.options = limited}, [&](World& world) { take_it_back(world, config); });
   }
 }
 
