@@ -101,12 +101,12 @@ GRADED_TEST(Phi, OldIntervalsAreForgotten, 1,
     Watched other({.window = size, .first_interval = 20s});
     node.beat(1'000, 100ms);
     other.beat(7, 20s);
-    node.beat(window + 1, 1s);
-    other.beat(window + 1, 1s);
-    EXPECT_LE(node.phi_after(1s), 1) << "the latest " << window + 1 << " intervals took 1 s (5a.7)";
+    node.beat(window, 1s);
+    other.beat(window, 1s);
+    EXPECT_LE(node.phi_after(1s), 1) << "the latest " << window << " intervals took 1 s (5a.7)";
     for (const Duration silence : {500ms, 1'000ms, 1'005ms, 1'500ms}) {
       EXPECT_NEAR(node.phi_after(silence), other.phi_after(silence), 0.01)
-          << "two nodes must have the same phi, because their latest " << window + 1
+          << "two nodes must have the same phi, because their latest " << window
           << " intervals were the same (5a.7)";
     }
   }

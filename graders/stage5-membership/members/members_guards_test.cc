@@ -49,6 +49,23 @@ void add_two(World& world, bool at_once) {
   cluster.expect_progress();
 }
 
+/// A leader reaches one server, and the two of them would be a majority of the three new members.
+/// The others are a majority of the old ones. So the change removes two of five members, or
+/// replaces one of three.
+void change_to_three(World& world, const Setup& setup) {
+  SnapshotCluster cluster(world, setup);
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId near = cluster.others({leader}).back();
+  const std::vector<NodeId> others = cluster.others({leader, near});
+  cluster.connect({{leader, near}, others});
+  cluster.begin_change({leader, near, others.front()}, leader, near);
+  cluster.propose(leader);
+  cluster.expect_progress(others);
+  world.run_for(1s);
+  cluster.connect_all();
+  cluster.expect_progress();
+}
+
 /// A leader is asked for two changes at the same time, and all servers are connected.
 void expect_two_answers(World& world) {
   SnapshotCluster cluster(world, {.members = 3, .spares = 2});
@@ -84,6 +101,9 @@ GRADED_TEST(Members, OneChangeAtATime, 2,
             "while a change is not committed, a second one waits or is refused (5d.2)") {
   for (const bool at_once : {false, true}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) { add_two(world, at_once); });
+  }
+  for (const auto& setup : {Setup{.members = 5}, Setup{.members = 3, .spares = 1}}) {
+    simulate({.options = limited, .runs = 2}, [&](World& world) { change_to_three(world, setup); });
   }
   simulate({.options = limited, .runs = 2}, expect_two_answers);
 }

@@ -56,22 +56,32 @@ GRADED_TEST(Members, TheLeaderLeaves, 1,
 
 /// The leader of two members removes itself and crashes, before the other one has heard of it. The
 /// other one cannot win, because its log is shorter.
+void remove_one_of_two(World& world, Duration alone) {
+  SnapshotCluster cluster(world, {.members = 2});
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId other = cluster.others({leader}).front();
+  cluster.connect({});
+  cluster.ask_for({other}, leader);
+  world.run_for(100ms);
+  EXPECT_TRUE(cluster.changes().empty())
+      << name(leader) << " has committed its own removal, but " << name(other)
+      << ", the only member left, has no copy of it (5d.3)";
+  const std::size_t leaders = cluster.figure3().leaders().size();
+  world.crash(leader).restart(leader).run_for(alone);
+  EXPECT_EQ(cluster.figure3().leaders().size(), leaders)
+      << "a server was elected without the vote of another one; that of " << name(leader)
+      << " does not count after its removal (5d.3)";
+  cluster.connect_all();
+  cluster.expect_progress({other});
+}
+
 GRADED_TEST(Members, TheRemovedOneMayHaveToLead, 1,
-            "a server whose removal is not committed can still be elected, to commit it (5d.5)") {
-  simulate({.options = limited, .runs = 3}, [](World& world) {
-    SnapshotCluster cluster(world, {.members = 2});
-    const NodeId leader = cluster.wait_for_a_working_leader();
-    const NodeId other = cluster.others({leader}).front();
-    cluster.connect({});
-    cluster.ask_for({other}, leader);
-    world.run_for(100ms);
-    EXPECT_TRUE(cluster.changes().empty())
-        << name(leader) << " has committed its own removal, but " << name(other)
-        << ", the only member left, has no copy of it (5d.3)";
-    world.crash(leader).restart(leader);
-    cluster.connect_all();
-    cluster.expect_progress({other});
-  });
+            "a server whose removal is not committed can still be elected, but not by its own vote "
+            "(5d.3, 5d.5)") {
+  for (const Duration alone : {0s, 2s}) {
+    simulate({.options = limited, .runs = 3},
+             [=](World& world) { remove_one_of_two(world, alone); });
+  }
 }
 
 /// Every second, adds or removes a random server. Asks all servers, because only the leader

@@ -106,11 +106,13 @@ GRADED_TEST(Members, AStrangerMayWin, 1,
 }
 
 /// A leader adds a server, and only the two of them have this entry. The next leader overwrites it.
-void take_back(World& world, bool with_snapshot) {
-  SnapshotCluster cluster(world, {.members = 3, .spares = 1});
-  const std::set<NodeId> members = cluster.members();
+/// There are three members before it. A committed change may have added one of them.
+void take_back(World& world, std::size_t first_members, bool with_snapshot) {
+  SnapshotCluster cluster(world, {.members = first_members, .spares = 4 - first_members});
+  const std::set<NodeId> members(cluster.servers().begin(), cluster.servers().end() - 1);
+  cluster.change_to(members);
   const NodeId leader = cluster.wait_for_a_working_leader();
-  const NodeId spare = cluster.spares().front();
+  const NodeId spare = cluster.servers().back();
   const std::vector<NodeId> others = cluster.others({leader, spare});
   cluster.connect({{leader, spare}});
   cluster.begin_change({cluster.servers().begin(), cluster.servers().end()}, leader, leader);
@@ -132,15 +134,17 @@ GRADED_TEST(Members, AChangeIsTakenBack, 1,
             "a server that removes a change of the members from its log returns to the members "
             "before it (5d.3)") {
   for (const bool with_snapshot : {false, true}) {
-    simulate({.options = limited, .runs = 3},
-             [=](World& world) { take_back(world, with_snapshot); });
+    for (const std::size_t first_members : {3U, 2U}) {
+      simulate({.options = limited, .runs = 3},
+               [=](World& world) { take_back(world, first_members, with_snapshot); });
+    }
   }
 }
 
-/// Proposes commands for three seconds. Each must be committed within 10 heartbeats.
-void expect_quick_commits(World& world, SnapshotCluster& cluster, NodeId leader,
+/// Proposes `count` commands, about ten in a second. Each must be committed within 10 heartbeats.
+void expect_quick_commits(World& world, SnapshotCluster& cluster, NodeId leader, int count,
                           const std::string& why) {
-  for (int i = 0; i < 30; ++i) {
+  for (int i = 0; i < count; ++i) {
     const std::string command = cluster.propose(leader);
     EXPECT_TRUE(
         world.run_until([&] { return cluster.is_committed(command); }, cluster.heartbeats(10)))
@@ -151,8 +155,25 @@ void expect_quick_commits(World& world, SnapshotCluster& cluster, NodeId leader,
   }
 }
 
+/// The new server needs three seconds for the log. By then the log has grown by more than half.
+void add_a_slow_server(World& world) {
+  SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
+  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId spare = cluster.servers().back();
+  cluster.propose_many(leader, 100, 100);
+  cluster.expect_progress();
+  world.crash(cluster.others({leader}).front());
+  world.delay([=](const Envelope& sent) { return sent.to == spare; }, 20ms);
+  for (int i = 0; i < 60; ++i) {
+    world.at(world.now() + i * 100ms, [&cluster, leader] { cluster.propose(leader, 100); });
+  }
+  cluster.ask_for({cluster.servers().begin(), cluster.servers().end()}, leader);
+  expect_quick_commits(world, cluster, leader, 60, name(spare) + " is to be added, and is slow");
+}
+
 GRADED_TEST(Members, ANewServerBlocksNothing, 2,
             "commits do not wait for a new server that is down or lacks most of the log (5d.6)") {
+  simulate({.options = limited}, add_a_slow_server);
   for (const bool is_dead : {true, false}) {
     simulate({.options = limited, .runs = 2}, [=](World& world) {
       SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
@@ -168,11 +189,18 @@ GRADED_TEST(Members, ANewServerBlocksNothing, 2,
       world.crash(down);
       if (is_dead) world.crash(spare);
       members.insert(spare);
+      const Term term = cluster.view(leader).term;
       cluster.ask_for(members, leader);
-      expect_quick_commits(world, cluster, leader,
+      expect_quick_commits(world, cluster, leader, 30,
                            fmt::format("{} is to be added, and {}", name(spare),
                                        is_dead ? "is down" : "has an empty log"));
       world.restart(down).restart(spare);
+      const auto is_over = [&] {
+        return cluster.is_answered(members) || cluster.view(leader).term != term;
+      };
+      EXPECT_TRUE(world.run_until(is_over, 2 * cluster.election_bound()))
+          << name(leader) << " must commit or refuse the change, because " << name(spare)
+          << " answers by now; it does neither (5d.2)";
       cluster.change_to(members);
       cluster.expect_progress();
     });

@@ -120,6 +120,10 @@ GRADED_TEST(Snapshots, ChunksOutOfOrder, 1,
   });
 }
 
+bool is_first_chunk(const Envelope& message) {
+  return message.bytes.find("written by") != std::string_view::npos;
+}
+
 /// Connects all servers, until a message like this has been sent.
 void send_until(World& world, SnapshotCluster& cluster,
                 const std::function<bool(const Envelope&)>& is_it) {
@@ -147,7 +151,7 @@ GRADED_TEST(Snapshots, ACrashWhileInstalling, 1,
       leave_behind(world, cluster, behind);
       world.restart(behind);
       send_until(world, cluster, [=](const Envelope& message) {
-        return message.to == behind && message.bytes.find("written by") != std::string_view::npos;
+        return message.to == behind && is_first_chunk(message);
       });
       world.crash_after_effects(behind, effects).run_for(1s).restart(behind);
       EXPECT_TRUE(cluster.end_of_log(behind) > known)
@@ -179,9 +183,30 @@ GRADED_TEST(Snapshots, ChunksOfTwoLeaders, 1,
   }
 }
 
+/// The first chunk of a snapshot arrives once more, `later`, while the leader sends a newer one.
+void repeat_an_old_chunk(World& world, Duration later) {
+  SnapshotCluster cluster(world, in_chunks);
+  const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
+  const std::vector<NodeId> others = cluster.others({behind});
+  world.crash(behind);  // alone, it would reach a later term, and refuse the old chunk
+  leave_behind(world, cluster, behind);
+  cluster.expect_progress(others);
+  world.run_for(1s).restart(behind);
+  bool is_old = true;
+  world.duplicate([&](const Envelope& sent) { return is_old && is_first_chunk(sent); }, later);
+  send_until(world, cluster, is_first_chunk);
+  is_old = false;
+  for (const NodeId id : others) cluster.save(id, cluster.snapshot_of(id));
+  expect_to_catch_up(world, cluster, behind);
+  cluster.expect_progress();
+}
+
 GRADED_TEST(Snapshots, ANewerSnapshotMeanwhile, 1,
             "a leader that saves a snapshot while it sends an older one sends one of them "
             "completely (5c.6)") {
+  for (const Duration later : {150ms, 300ms}) {
+    simulate({.options = limited}, [=](World& world) { repeat_an_old_chunk(world, later); });
+  }
   for (const std::size_t place : {2'000U, 3'750U, 3'850U}) {
     simulate({.options = limited}, [=](World& world) {
       SnapshotCluster cluster(world, in_chunks);

@@ -93,9 +93,24 @@ GRADED_TEST(Snapshots, ARestartBeginsWithTheSnapshot, 1,
   }
 }
 
+/// The replies of a follower are lost, and only this follower saves a snapshot. So its leader
+/// repeats entries that begin inside the snapshot.
+void repeat_removed_entries(World& world) {
+  SnapshotCluster cluster(world, {});
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId follower = cluster.others({leader}).front();
+  world.cut_one_way(follower, leader);
+  for (int i = 0; i < 3; ++i) cluster.expect_progress(cluster.others({follower}));
+  world.run_for(1s);
+  cluster.save(follower, cluster.snapshot_of(follower));
+  world.heal();
+  cluster.expect_progress();
+}
+
 GRADED_TEST(Snapshots, TheLogMayBeEmpty, 1,
             "replication, elections and restarts work when the snapshot stands for the whole "
             "log (5c.4)") {
+  simulate({.options = limited, .runs = 2}, repeat_removed_entries);
   simulate({.options = limited, .runs = 3}, [](World& world) {
     SnapshotCluster cluster(world, {.commands_for_a_snapshot = 1});
     for (int round = 0; round < 3; ++round) {

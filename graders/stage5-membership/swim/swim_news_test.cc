@@ -36,6 +36,20 @@ GRADED_TEST(Swim, ALiveMemberRefutes, 2,
   }
 }
 
+/// All know that the victim is gone. Runs until all old messages have arrived.
+void expect_to_stay_away(World& world, const Group& group, NodeId victim, const char* how) {
+  const Duration known = world.now();
+  world.run_for(65s);
+  for (const Status status : {Status::alive, Status::suspect}) {
+    if (const auto revived = group.first({victim, status}, known)) {
+      grading::fail(
+          fmt::format("{} has {}, and all knew it; but after an old message {} believes that it is "
+                      "here (5b.4)",
+                      name(victim), how, name(revived->by)));
+    }
+  }
+}
+
 /// Each message arrives a second time, much later. So old answers keep arriving while the members
 /// probe the crashed one, and old news says that it is alive.
 void repeat_old_messages(World& world, std::size_t size, Duration end, bool leaves) {
@@ -49,21 +63,36 @@ void repeat_old_messages(World& world, std::size_t size, Duration end, bool leav
   }
   world.crash(victim);
   group.expect_failed(victim, group.time_to_fail());
-  const Duration known = world.now();
-  world.run_for(65s);
-  for (const Status status : {Status::alive, Status::suspect}) {
-    if (const auto revived = group.first({victim, status}, known)) {
-      grading::fail(
-          fmt::format("{} has {}, and all knew it; but after an old message {} believes that it is "
-                      "here (5b.4)",
-                      name(victim), leaves ? "left" : "failed", name(revived->by)));
-    }
-  }
+  expect_to_stay_away(world, group, victim, leaves ? "left" : "failed");
   group.expect_together(1ms);  // outputs may wait for the disk
+}
+
+/// The victim fails twice. A paused member misses its second life, and hears of the second failure.
+/// Only then do messages from that life reach it.
+void fail_twice(World& world) {
+  Group group(world, 3);
+  group.expect_together(group.time_for_news());
+  const NodeId seed = group.ids()[0];
+  const NodeId paused = group.ids()[1];
+  const NodeId victim = group.ids()[2];
+  const auto to_paused = [=](const sim::Envelope& sent) { return sent.to == paused; };
+  world.crash(victim);
+  group.expect_failed(victim, group.time_to_fail());
+  world.pause(paused).delay(to_paused, 60s);
+  group.restart(victim);
+  world.run_for(group.periods(8));
+  const auto shown = world.view<SwimView>(seed).members;
+  const Known alive{Status::alive, group.own_number(victim)};
+  if (!shown.contains(victim) || shown.at(victim) != alive) return;  // it may take longer to return
+  world.crash(victim).drop(to_paused);
+  group.expect_failed(victim, group.time_to_fail());
+  world.heal().resume(paused).run_for(group.time_for_news());
+  expect_to_stay_away(world, group, victim, "failed");
 }
 
 GRADED_TEST(Swim, OldMessagesChangeNothing, 2,
             "old answers do not count for new probes, and old news revives nobody (5b.2, 5b.4)") {
+  simulate({.options = quiet, .runs = 3}, fail_twice);
   for (const std::size_t size : {2U, 5U}) {
     for (const Duration end : {Duration(65s), Duration(20s)}) {
       for (const bool leaves : {false, true}) {

@@ -1,6 +1,9 @@
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <functional>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "graders/dsl/world/cut.h"
@@ -37,9 +40,46 @@ void be_slow(World& world) {
                                                 " come before the end of the period (5b.2)");
 }
 
+/// Ten members reach each other only through two more. So these are relays for many probes at once,
+/// and one of the targets crashes.
+void share_two_relays(World& world) {
+  Group group(world, 12, {.relays = 10});
+  group.expect_together(group.time_for_news());
+  const std::vector<NodeId> apart(group.ids().begin() + 2, group.ids().end());
+  cut(world, apart, apart);
+  group.expect_no_change(group.periods(10), "two relays reach all members (5b.2)");
+  const NodeId victim = apart.back();
+  world.crash(victim);
+  const auto wrong = [&] { return group.first({victim, Status::suspect}) ? "" : "nobody does"; };
+  group.wait_until(
+      wrong, group.periods(2 * 12 + 1),
+      "somebody must suspect " + name(victim) + ", because no relay reaches it (5b.2)");
+}
+
+/// All messages are lost. So each member sends a probe first, and asks its relays later in that
+/// period. A few members may be in the middle of something else.
+void count_relays(World& world, std::size_t relays) {
+  Group group(world, 9, {.relays = relays});
+  group.expect_together(group.time_for_news());
+  world.run_for(group.periods(40) + 100ms);
+  std::map<NodeId, Duration> begun;
+  std::map<NodeId, std::set<NodeId>> targets;
+  std::map<NodeId, std::set<NodeId>> asked;
+  world.drop([&](const sim::Envelope& sent) {
+    const Duration since = world.now() - begun.try_emplace(sent.from, world.now()).first->second;
+    if (since < 100ms) targets[sent.from].insert(sent.to);
+    if (since < 900ms && !targets[sent.from].contains(sent.to)) asked[sent.from].insert(sent.to);
+    return true;
+  });
+  world.run_for(group.periods(2));
+  const auto asks_more = [&](NodeId id) { return asked[id].size() > relays; };
+  EXPECT_LT(std::ranges::count_if(group.ids(), asks_more), 7)
+      << "of 9 members ask more than " << relays << " relays when a probe has no answer (5b.2)";
+}
+
 GRADED_TEST(Swim, OneBrokenLink, 2,
-            "a member that answers a prober or any relay before the end of the period is not "
-            "suspected (5b.2)") {
+            "a prober asks `relays` others, and suspects its target only if none of them gets an "
+            "answer in time (5b.2)") {
   for (const std::size_t size : {3U, 4U, 7U}) {
     for (const bool both_ways : {true, false}) {
       simulate({.options = quiet}, [=](World& world) {
@@ -59,37 +99,94 @@ GRADED_TEST(Swim, OneBrokenLink, 2,
   simulate({.options = quiet}, [](World& world) { leave_one_way(world, 4, 3); });
   simulate({.options = quiet}, [](World& world) { leave_one_way(world, 7, 5); });
   simulate({.options = quiet}, be_slow);
+  simulate({.options = quiet, .runs = 3}, share_two_relays);
+  for (const std::size_t relays : {1U, 3U}) {
+    simulate({.options = quiet}, [=](World& world) { count_relays(world, relays); });
+  }
+}
+
+/// Fails the world when one of the probers sends nothing to one of the targets for more than
+/// 2 n - 1 periods, during `play`.
+void watch_probes(World& world, const Group& group, std::size_t n,
+                  const std::vector<NodeId>& probers, const std::vector<NodeId>& targets,
+                  const std::function<void()>& play) {
+  std::map<std::pair<NodeId, NodeId>, Duration> probed;  // when a prober last sent to a target
+  for (const NodeId prober : probers) {
+    for (const NodeId target : targets) probed[{prober, target}] = world.now();
+  }
+  const auto note_probe = [&](NodeId prober, NodeId target) {
+    const Duration pause = world.now() - std::exchange(probed.at({prober, target}), world.now());
+    if (pause <= group.periods(2 * n - 1)) return;
+    world.fail("every member is probed",
+               fmt::format("{} must probe each of {} others once in 2 * {} - 1 periods, but it has "
+                           "not probed {} for {} (5b.1)",
+                           name(prober), n - 1, n, name(target), erase::duration_text(pause)));
+  };
+  world.drop([&](const sim::Envelope& sent) {
+    if (probed.contains({sent.from, sent.to})) note_probe(sent.from, sent.to);
+    return false;  // it only watches
+  });
+  play();
+  world.heal();
+  for (const auto& [link, last] : probed) note_probe(link.first, link.second);
 }
 
 /// A crashed member gets nothing but probes: it asks nothing, and there are no relays. Suspicions
 /// last very long, so the others keep probing it.
+const SwimConfig patient = {.relays = 0, .suspicion_periods = 10'000};
+
+void probe_a_suspect(World& world) {
+  Group group(world, 8, patient);
+  group.expect_together(group.time_for_news());
+  const NodeId victim = group.ids().back();
+  world.crash(victim);
+  watch_probes(world, group, 8, {group.ids().begin(), group.ids().end() - 1}, {victim},
+               [&] { world.run_for(group.periods(180)); });
+}
+
+/// One member leaves and returns again and again, in the middle of the others' rounds.
+void probe_while_one_leaves(World& world) {
+  Group group(world, 10, patient);
+  group.expect_together(group.time_for_news());
+  const std::vector<NodeId> probers(group.ids().begin(), group.ids().begin() + 4);
+  const NodeId leaver = group.ids()[4];
+  const std::vector<NodeId> victims(group.ids().begin() + 5, group.ids().end());
+  for (const NodeId victim : victims) world.crash(victim);
+  watch_probes(world, group, 10, probers, victims, [&] {
+    for (int i = 0; i < 10; ++i) {
+      group.leave(leaver);
+      world.run_for(group.periods(30)).crash(leaver);
+      group.restart(leaver);
+      world.run_for(group.periods(30));
+    }
+  });
+}
+
+/// Two of ten members remain. They spend no periods on the others.
+void probe_the_last_one(World& world, bool have_left) {
+  Group group(world, 10, {.relays = 0});
+  group.expect_together(group.time_for_news());
+  for (std::size_t i = 9; i >= 2; --i) {
+    if (have_left) {
+      group.leave(group.ids()[i]);
+      group.expect_together(group.time_to_reunite());
+    }
+    world.crash(group.ids()[i]);
+  }
+  group.expect_together(group.time_to_fail() + group.periods(2 * 10));
+  world.run_for(group.periods(10));
+  watch_probes(world, group, 2, {group.ids()[0]}, {group.ids()[1]},
+               [&] { world.run_for(group.periods(40)); });
+}
+
 GRADED_TEST(Swim, EveryMemberIsProbed, 2,
             "a member probes each other one at least once in 2 n - 1 periods, even a suspected one "
             "(5b.1)") {
-  simulate({.options = quiet}, [](World& world) {
-    Group group(world, 8, {.relays = 0, .suspicion_periods = 10'000});
-    group.expect_together(group.time_for_news());
-    const NodeId victim = group.ids().back();
-    world.crash(victim);
-    std::map<NodeId, Duration> probed;  // when each member has last probed it
-    for (const NodeId id : group.ids()) probed[id] = world.now();
-    const auto note_probe = [&](NodeId prober) {
-      const Duration pause = world.now() - std::exchange(probed[prober], world.now());
-      if (pause <= group.periods(15)) return;
-      world.fail("every member is probed",
-                 fmt::format("{} must probe each of 7 others once in 2 * 8 - 1 periods, but it has "
-                             "not probed {} for {} (5b.1)",
-                             name(prober), name(victim), erase::duration_text(pause)));
-    };
-    world.drop([&](const sim::Envelope& message) {
-      if (message.to == victim) note_probe(message.from);
-      return false;  // it only watches
-    });
-    world.run_for(group.periods(180));
-    for (const NodeId id : group.ids()) {
-      if (id != victim) note_probe(id);
-    }
-  });
+  simulate({.options = quiet}, probe_a_suspect);
+  simulate({.options = quiet, .runs = 5}, probe_while_one_leaves);
+  for (const bool have_left : {false, true}) {
+    simulate({.options = quiet}, [=](World& world) { probe_the_last_one(world, have_left); });
+  }
 }
 
 struct Load {

@@ -113,9 +113,21 @@ GRADED_TEST(TwoPhase, InDoubtTheyWait, 1,
   });
 }
 
+/// The decision reaches no participant at first, so none of them can tell the others.
+void lose_the_decision(World& world) {
+  Transactions transactions(world, 2);
+  const std::uint64_t transaction = transactions.write("a");
+  transactions.wait_until_locked("a", transactions.participants());
+  for (const NodeId id : transactions.participants()) world.cut_one_way(coordinator, id);
+  world.run_for(2 * transactions.enough()).heal();
+  transactions.wait_until_over();
+  transactions.expect_committed(transaction, "all participants have voted yes");
+}
+
 GRADED_TEST(TwoPhase, NobodyWaitsForever, 1,
             "a transaction ends although a participant is down, a message was lost, or the "
             "coordinator has crashed (5e.6)") {
+  simulate({.options = limited}, lose_the_decision);
   simulate({.options = limited}, [](World& world) {
     Transactions transactions(world, 3);
     for (const NodeId down : transactions.participants()) {

@@ -57,8 +57,11 @@ GRADED_TEST(TwoPhase, NothingShowsBeforeTheDecision, 1,
     const std::vector<NodeId> others = transactions.others(silent);
     world.cut_one_way(silent, coordinator);
     const std::uint64_t waits = transactions.write("a");
-    transactions.wait_until_locked("a", others);
+    transactions.write("b");
+    for (const char* const key : {"a", "b"}) transactions.wait_until_locked(key, others);
     for (const NodeId id : others) {
+      EXPECT_TRUE(transactions.is_locked(id, "a") && transactions.is_locked(id, "b"))
+          << name(id) << " must show the keys of both open transactions in View::locked (5e.4)";
       EXPECT_EQ(transactions.value(id, "a"), Transactions::value_of(old))
           << name(id) << " shows the value of transaction " << waits << ", although the vote of "
           << name(silent) << " is missing (5e.4)";

@@ -81,6 +81,34 @@ void crash_at_random(World& world) {
   transactions.expect_progress("a");
 }
 
+/// After the votes, the coordinator reaches only one participant, and both crash. The others decide
+/// before this one restarts.
+void restart_the_only_one_ahead(World& world, std::size_t which) {
+  Transactions transactions(world, 3, true);
+  const NodeId ahead = transactions.participants()[which];
+  transactions.write("a");
+  transactions.wait_until_locked("a", transactions.participants());
+  for (const NodeId id : transactions.others(ahead)) world.cut_one_way(coordinator, id);
+  world.run_for(30ms).crash(coordinator).crash(ahead);
+  transactions.wait_until_over();
+  world.restart(ahead);
+  transactions.wait_until_over();
+  transactions.expect_all_or_nothing();
+}
+
+/// The coordinator commits, and crashes before a participant hears of it. All participants but one
+/// restart at that moment.
+void restart_after_the_commit(World& world, std::size_t survivor) {
+  Transactions transactions(world, 3, true);
+  const std::vector<NodeId>& all = transactions.participants();
+  const std::uint64_t transaction = transactions.write("a");
+  world.run_until([&] { return transactions.is_committed(transaction); }, transactions.enough());
+  crash_while_sending(world, coordinator, all);
+  for (const NodeId id : transactions.others(all[survivor])) world.crash(id).restart(id);
+  transactions.wait_until_over();
+  transactions.expect_committed(transaction, "all participants have voted yes");
+}
+
 GRADED_TEST(ThreePhase, CrashedNodesFollow, 1,
             "a node that crashes during a transaction and restarts follows the others (5e.8)") {
   after_every_crash([](World& world, Transactions& transactions, std::uint64_t) {
@@ -101,6 +129,10 @@ GRADED_TEST(ThreePhase, CrashedNodesFollow, 1,
       transactions.wait_until_over();
       transactions.expect_all_or_nothing();
     });
+  }
+  for (const std::size_t which : {0U, 1U, 2U}) {
+    simulate({.options = limited}, [=](World& world) { restart_the_only_one_ahead(world, which); });
+    simulate({.options = limited}, [=](World& world) { restart_after_the_commit(world, which); });
   }
   simulate({.options = limited, .runs = 50}, crash_at_random);
 }
