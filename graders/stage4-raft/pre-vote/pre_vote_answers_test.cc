@@ -1,18 +1,10 @@
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/pre-vote/asking.h"
-#include "graders/stage4-raft/text.h"
 
 /// Which answers to a pre-vote question count (dissertation, §9.6).
 namespace octet::raft::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::Envelope;
-using sim::World;
 
 void expect_term_0(const Cluster& cluster, const std::vector<NodeId>& servers,
                    const std::string& why) {
@@ -57,13 +49,35 @@ void answer_late(World& world) {
   cluster.wait_for_a_settled_leader();
 }
 
+/// All servers agree, but each answer arrives long after the asker has asked again.
+void answer_all_late(World& world) {
+  Cluster cluster(world, 3, that_asks_first());
+  world.delay([](const Envelope&) { return true; }, 2s).run_for(10s);
+  expect_term_0(cluster, cluster.servers(), "it got answers to earlier questions only");
+  world.heal();
+  cluster.wait_for_a_settled_leader();
+}
+
+/// Only one server reaches the others. It gets more answers than it needs, so some of them arrive
+/// during its election.
+void answer_a_candidate(World& world) {
+  Cluster cluster(world, 7, that_asks_first());
+  const NodeId asker = cluster.servers().front();
+  world.partition({});
+  for (const NodeId id : cluster.others({asker})) {
+    world.heal_one_way(asker, id).heal_one_way(id, asker);
+  }
+  EXPECT_EQ(number(cluster.view(cluster.wait_for_leader()).term), 1U)
+      << name(asker) << " started several elections, although it had no rival, and no message "
+      << "was lost; answers count only until its term changes (4f.3)";
+}
+
 /// The asker and server `one` do not hear the leader for a while. When they hear it again, the
 /// delayed question reaches server `two`, which does not hear the leader now. The leader reaches a
 /// majority all the time.
 void answer_when_it_hears_a_leader(World& world) {
   Cluster cluster(world, 5, that_asks_first());
-  const NodeId leader = cluster.wait_for_a_settled_leader();
-  cluster.expect_progress(cluster.servers());
+  const NodeId leader = cluster.wait_for_a_working_leader();
   const std::vector<NodeId> others = cluster.others({leader});
   const NodeId asker = others[0];
   const NodeId one = others[1];
@@ -75,7 +89,7 @@ void answer_when_it_hears_a_leader(World& world) {
   world.cut_one_way(leader, two).run_for(1'200ms);
   world.heal().run_for(2s);
   expect_unchanged(cluster, before, "an answer reached a server that heard the leader again");
-  cluster.expect_progress(cluster.servers());
+  cluster.expect_progress();
 }
 
 GRADED_TEST(PreVote, AnswersAreNoVotes, 1,
@@ -86,6 +100,8 @@ GRADED_TEST(PreVote, AnswersAreNoVotes, 1,
   double_everything(5, 2);
   double_everything(7, 3);
   simulate({.options = limited, .runs = 5}, answer_late);
+  simulate({.options = limited, .runs = 2}, answer_all_late);
+  simulate({.options = limited, .runs = 5}, answer_a_candidate);
   simulate({.options = limited, .runs = 5}, answer_when_it_hears_a_leader);
 }
 

@@ -5,18 +5,11 @@
 
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/store/kv_load.h"
 
 /// The results of operations, and the values that servers hold.
 namespace octet::kv::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using raft::trial::limited;
-using sim::World;
 
 const std::string binary("\0\xff \n\r\"", 6);
 
@@ -49,20 +42,25 @@ GRADED_TEST(Store, LongValues, 1,
             "an operation of max_bytes is done, and a larger one fails without taking "
             "effect (4d.5)") {
   simulate({.options = limited}, [](World& world) {
-    raft::Config config;
-    config.max_bytes = 1'000;
-    KvCluster cluster(world, 3, 1, config);
+    KvCluster cluster(world, 3, 1, with_max_bytes(1'000));
     const NodeId client = cluster.clients().front();
     const std::string longer(5'000, 'l');
     cluster.done(client, Put{"x", longer});
     EXPECT_EQ(cluster.get(client, "x"), longer);
     const std::size_t most = cluster.client_config().max_bytes;
     cluster.done(client, Put{"y", std::string(most - 1, 'm')});
-    const std::size_t too_long = cluster.call(client, Put{"y", std::string(most, 'n')});
-    EXPECT_TRUE(std::holds_alternative<Failed>(*cluster.wait_for_end(too_long).end))
-        << "a Put of " << most + 1 << " bytes did not fail, although ClientConfig::max_bytes is "
-        << most;
-    EXPECT_EQ(cluster.get(client, "y").front(), 'm');
+    const std::string half(most / 2, 'n');
+    cluster.done(client, Cas{"", half, half});
+    const std::vector<Operation> too_long = {Put{"y", half + half}, Append{"y", half + half},
+                                             Cas{"y", half, half}, Get{"y" + half + half}};
+    for (const Operation& operation : too_long) {
+      const Asked& asked = cluster.wait_for_end(cluster.call(client, operation));
+      EXPECT_TRUE(std::holds_alternative<Failed>(*asked.end))
+          << "an operation whose key and values have " << most + 1
+          << " bytes together did not fail, although ClientConfig::max_bytes is " << most;
+      world.run_for(1s);  // time to take effect, if it was sent
+    }
+    EXPECT_EQ(cluster.get(client, "y").back(), 'm');
   });
 }
 

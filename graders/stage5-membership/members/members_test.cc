@@ -1,6 +1,6 @@
 // Part 5d: a Raft cluster changes its members while it works. In this file servers come and go.
 // members_guards_test.cc has changes that could lead to two majorities, and members_leave_test.cc
-// has servers that were removed. The cluster is that of ../snapshots/raft_cluster.h.
+// has servers that were removed. The cluster is that of ../snapshots/snapshot_cluster.h.
 
 #include <fmt/format.h>
 
@@ -8,25 +8,19 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "graders/stage5-membership/snapshots/raft_cluster.h"
+#include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 
 /// Servers come and go (§6; dissertation, chapter 4).
 namespace octet::raft::trial {
 namespace {
 
-using namespace std::chrono_literals;
-using grading::simulate;
-using sim::World;
-
 GRADED_TEST(Members, TheClusterGrowsAndShrinks, 1,
             "a cluster grows from one member to five and shrinks again, and always makes "
             "progress (5d.1)") {
   simulate({.options = limited, .runs = 2}, [](World& world) {
-    Cluster cluster(world, {.members = 1, .spares = 4, .commands_for_a_snapshot = 10});
+    SnapshotCluster cluster(world, {.members = 1, .spares = 4, .commands_for_a_snapshot = 10});
     std::set<NodeId> members = cluster.members();
-    for (const NodeId id : cluster.others(members)) {
+    for (const NodeId id : cluster.spares()) {
       const Term term = cluster.view(cluster.wait_for_a_settled_leader()).term;
       for (int i = 0; i < 5; ++i) cluster.expect_progress();
       world.run_for(1s);
@@ -46,13 +40,13 @@ GRADED_TEST(Members, TheClusterGrowsAndShrinks, 1,
 
 /// Adds all spare servers while one member is isolated. Returns this member, which does not know
 /// them.
-NodeId grow_without_one(World& world, Cluster& cluster) {
+NodeId grow_without_one(World& world, SnapshotCluster& cluster) {
   std::set<NodeId> members = cluster.members();
   const NodeId unaware = cluster.others({cluster.wait_for_a_settled_leader()}).front();
   const std::vector<NodeId> aware = cluster.others({unaware});
   cluster.expect_progress();
   cluster.connect({aware});
-  for (const NodeId id : cluster.others(members)) {
+  for (const NodeId id : cluster.spares()) {
     members.insert(id);
     cluster.change_to(members, aware);
   }
@@ -63,7 +57,7 @@ NodeId grow_without_one(World& world, Cluster& cluster) {
 
 /// One of five members does not know two others. Then all but this one restart.
 void restart_with_five(World& world, bool with_snapshots) {
-  Cluster cluster(world, {.members = 3, .spares = 2});
+  SnapshotCluster cluster(world, {.members = 3, .spares = 2});
   const NodeId unaware = grow_without_one(world, cluster);
   const std::vector<NodeId> aware = cluster.others({unaware});
   for (const NodeId id : aware) {
@@ -99,8 +93,8 @@ GRADED_TEST(Members, AStrangerMayWin, 1,
             "a server votes for a candidate that it does not know as a member, and follows it "
             "(5d.3)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Cluster cluster(world, {.members = 3, .spares = 2});
-    std::vector<NodeId> three = cluster.others(cluster.members());
+    SnapshotCluster cluster(world, {.members = 3, .spares = 2});
+    std::vector<NodeId> three = cluster.spares();
     const NodeId unaware = grow_without_one(world, cluster);
     world.skew_clock(unaware, -500'000);  // so that another one is the first candidate
     three.push_back(unaware);
@@ -112,13 +106,14 @@ GRADED_TEST(Members, AStrangerMayWin, 1,
 }
 
 /// A leader adds a server, and only the two of them have this entry. The next leader overwrites it.
-void take_back(World& world, bool with_snapshot) {
-  Cluster cluster(world, {.members = 3, .spares = 1});
-  const std::set<NodeId> members = cluster.members();
-  const NodeId leader = cluster.wait_for_a_settled_leader();
-  const NodeId spare = cluster.others(members).front();
+/// There are three members before it. A committed change may have added one of them.
+void take_back(World& world, std::size_t first_members, bool with_snapshot) {
+  SnapshotCluster cluster(world, {.members = first_members, .spares = 4 - first_members});
+  const std::set<NodeId> members(cluster.servers().begin(), cluster.servers().end() - 1);
+  cluster.change_to(members);
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId spare = cluster.servers().back();
   const std::vector<NodeId> others = cluster.others({leader, spare});
-  cluster.expect_progress();
   cluster.connect({{leader, spare}});
   cluster.begin_change({cluster.servers().begin(), cluster.servers().end()}, leader, leader);
   if (with_snapshot) cluster.save(leader, cluster.snapshot_of(leader));  // ends before the change
@@ -139,14 +134,17 @@ GRADED_TEST(Members, AChangeIsTakenBack, 1,
             "a server that removes a change of the members from its log returns to the members "
             "before it (5d.3)") {
   for (const bool with_snapshot : {false, true}) {
-    simulate({.options = limited, .runs = 3},
-             [=](World& world) { take_back(world, with_snapshot); });
+    for (const std::size_t first_members : {3U, 2U}) {
+      simulate({.options = limited, .runs = 3},
+               [=](World& world) { take_back(world, first_members, with_snapshot); });
+    }
   }
 }
 
-/// Proposes commands for three seconds. Each must be committed within 10 heartbeats.
-void expect_quick_commits(World& world, Cluster& cluster, NodeId leader, const std::string& why) {
-  for (int i = 0; i < 30; ++i) {
+/// Proposes `count` commands, about ten in a second. Each must be committed within 10 heartbeats.
+void expect_quick_commits(World& world, SnapshotCluster& cluster, NodeId leader, int count,
+                          const std::string& why) {
+  for (int i = 0; i < count; ++i) {
     const std::string command = cluster.propose(leader);
     EXPECT_TRUE(
         world.run_until([&] { return cluster.is_committed(command); }, cluster.heartbeats(10)))
@@ -157,11 +155,28 @@ void expect_quick_commits(World& world, Cluster& cluster, NodeId leader, const s
   }
 }
 
+/// The new server needs three seconds for the log. By then the log has grown by more than half.
+void add_a_slow_server(World& world) {
+  SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
+  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId spare = cluster.servers().back();
+  cluster.propose_many(leader, 100, 100);
+  cluster.expect_progress();
+  world.crash(cluster.others({leader}).front());
+  world.delay([=](const Envelope& sent) { return sent.to == spare; }, 20ms);
+  for (int i = 0; i < 60; ++i) {
+    world.at(world.now() + i * 100ms, [&cluster, leader] { cluster.propose(leader, 100); });
+  }
+  cluster.ask_for({cluster.servers().begin(), cluster.servers().end()}, leader);
+  expect_quick_commits(world, cluster, leader, 60, name(spare) + " is to be added, and is slow");
+}
+
 GRADED_TEST(Members, ANewServerBlocksNothing, 2,
             "commits do not wait for a new server that is down or lacks most of the log (5d.6)") {
+  simulate({.options = limited}, add_a_slow_server);
   for (const bool is_dead : {true, false}) {
     simulate({.options = limited, .runs = 2}, [=](World& world) {
-      Cluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
+      SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
       std::set<NodeId> members = cluster.members();
       const NodeId leader = cluster.wait_for_a_settled_leader();
       const NodeId down = cluster.others({leader}).front();
@@ -174,11 +189,18 @@ GRADED_TEST(Members, ANewServerBlocksNothing, 2,
       world.crash(down);
       if (is_dead) world.crash(spare);
       members.insert(spare);
+      const Term term = cluster.view(leader).term;
       cluster.ask_for(members, leader);
-      expect_quick_commits(world, cluster, leader,
+      expect_quick_commits(world, cluster, leader, 30,
                            fmt::format("{} is to be added, and {}", name(spare),
                                        is_dead ? "is down" : "has an empty log"));
       world.restart(down).restart(spare);
+      const auto is_over = [&] {
+        return cluster.is_answered(members) || cluster.view(leader).term != term;
+      };
+      EXPECT_TRUE(world.run_until(is_over, 2 * cluster.election_bound()))
+          << name(leader) << " must commit or refuse the change, because " << name(spare)
+          << " answers by now; it does neither (5d.2)";
       cluster.change_to(members);
       cluster.expect_progress();
     });
