@@ -28,7 +28,7 @@ struct Test {
 };
 
 std::optional<Test> test_in(const Definition& definition) {
-  static const std::regex head(R"(GRADED_TEST\((\w+),\s*(\w+),\s*(\d+),)");
+  static const std::regex head(R"(GRADED_TEST\(\s*(\w+),\s*(\w+),\s*(\d+),)");
   const std::string text(definition.text);
   std::smatch found;
   if (!std::regex_search(text, found, head)) return std::nullopt;

@@ -38,8 +38,9 @@ GRADED_TEST(Sums, Easy, 60, "one and one is two (1a.1)") {
   helper();
 }
 
-GRADED_TEST(Sums, Hard, 40,
-            "two and two is four (1a.2)") {
+GRADED_TEST(
+    Sums, Hard, 40,
+    "two and two is four (1a.2)") {
   hidden_helper();
   helper();
 }
@@ -181,7 +182,7 @@ TEST(Release, HiddenTestsLeaveNothingBehind) {
     left.erase(left.find(from), left.find(until) - left.find(from));
   };
   erase("/// Only one test", "int helper()");
-  erase("GRADED_TEST(Sums, Hard", "}  // namespace");
+  erase("GRADED_TEST(\n", "}  // namespace");
   EXPECT_EQ(department.text("graders/stage1-first/sums/sums_test.cc"), left);
   EXPECT_EQ(department.text("stage1-first/CMakeLists.txt"),
             "add_part(1a sums \"Sums\" KEPT_BACK 40 POINTS 100 HOURS 1)\n");
