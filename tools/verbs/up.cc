@@ -55,7 +55,7 @@ Action up_verb(CLI::App& app, const Project& project) {
       ->check(CLI::IsMember(
           {"round-robin", "weighted", "least-connections", "two-choices", "bounded-hash"}));
   app.add_option("--database", options->database)->check(CLI::IsMember({"store", "postgres"}));
-  pass_on(app, "--max-rate", options->choices)->check(CLI::NonNegativeNumber);
+  pass_on(app, "--max-rate", options->choices)->check(CLI::Range(0, 1'000'000'000));
   pass_on(app, "--traces", options->choices);
   return [options, project] { return up(project, *options); };
 }

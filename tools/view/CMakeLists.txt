@@ -25,5 +25,7 @@ target_compile_options(octet_view PRIVATE ${optimised})  # fast enough for long 
 add_executable(view_example tests/example.cc)
 target_link_libraries(view_example PRIVATE octet_view octet_examples octet_strict fmt::fmt)
 
-add_unit_tests(view_test tests/page_test.cc tests/picture_test.cc
-  LIBRARIES octet_view EXPAT::EXPAT nlohmann_json::nlohmann_json)
+if(EXISTS ${CMAKE_SOURCE_DIR}/runtime/tests)  # not in a students' tree
+  add_unit_tests(view_test tests/page_test.cc tests/picture_test.cc
+    LIBRARIES octet_view EXPAT::EXPAT nlohmann_json::nlohmann_json)
+endif()

@@ -60,10 +60,9 @@ Config config_of(const Setup& setup) {
 }
 
 std::vector<Slot> slots_of(const SlotMap& map, const std::string& key) {
-  std::vector<Slot> slots;
-  for (std::uint32_t copy = 0; copy < map.copies; ++copy) {
-    slots.push_back(slots::slot_of(map, slots::partition_of(map, key), copy));
-  }
+  const auto partition = slots::partition_of(map, key);
+  std::vector<Slot> slots(map.copies);
+  for (std::uint32_t i = 0; i < map.copies; ++i) slots[i] = slots::slot_of(map, partition, i);
   return slots;
 }
 
