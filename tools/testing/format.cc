@@ -4,6 +4,7 @@
 #include <string>
 
 #include "runtime/content_of.h"
+#include "tools/project/files.h"
 #include "tools/project/subprocess.h"
 #include "tools/testing/namespaces.h"
 #include "tools/testing/suite.h"
@@ -42,12 +43,36 @@ Check check_names(const fs::path& root, const std::vector<fs::path>& files) {
   return {"no class takes the name of a student's", problems};
 }
 
+/// Nothing outside of bench/ and tools/ includes their files. The runtime knows no grader, and
+/// neither it nor the graders' common code knows a stage.
+bool runs_up(const std::string& file, const std::string& included) {
+  for (const char* top : {"bench/", "tools/"}) {
+    if (included.starts_with(top)) return !file.starts_with(top);
+  }
+  if (included.starts_with("graders/dsl/")) return file.starts_with("runtime/");
+  const bool is_of_stage = included.starts_with("stage") || included.starts_with("graders/");
+  return is_of_stage && (file.starts_with("runtime/") || file.starts_with("graders/dsl/"));
+}
+
+Check check_includes(const fs::path& root, const std::vector<fs::path>& files) {
+  constexpr std::string_view include = "#include \"";
+  std::string problems;
+  for (const fs::path& file : files) {
+    const std::string name = fs::relative(file, root);
+    for (const std::string& line : lab::lines_of(content_of(file))) {
+      if (!line.starts_with(include) || !runs_up(name, line.substr(include.size()))) continue;
+      problems += fmt::format("{}: {}\n", name, line);
+    }
+  }
+  return {"no include runs up", problems};
+}
+
 }  // namespace
 
 Checks check_format(const Request& request) {
   const fs::path& root = request.project.root();
   const std::vector<fs::path> files = tree_files(root, {".cc", ".h"});
-  Checks checks = {check_names(root, files)};
+  Checks checks = {check_names(root, files), check_includes(root, files)};
   const std::string has =
       lab::is_installed(clang_format) ? lab::capture({clang_format, "--version"}).output : "none\n";
   if (has.find(version) == std::string::npos) {
