@@ -89,7 +89,7 @@ std::span<const Suite> suites() {
        .needs_reference = true,
        .run = check_release},
       {.name = "debian",
-       .summary = "our solutions get every point in the other release of Debian; takes an hour",
+       .summary = "our solutions get every point in the other release of Debian; takes minutes",
        .runs = Runs::on_request,
        .needs_reference = true,
        .run = check_debian},

@@ -51,7 +51,7 @@ Checks check_debian(const Request& request) {
     std::fflush(stdout);
     checks.push_back({fmt::format("stage {}'s reference gets every point in {}",
                                   line.substr(0, line.find(':')), release),
-                      line.ends_with("score: 100/100") ? "" : std::string(line)});
+                      line.find("score: 100/100") != line.npos ? "" : std::string(line)});
   });
   if (!checks.empty() && checks.size() < request.stages.size()) {
     checks.push_back({"every stage is graded in " + release, "it ended early: " + last});
