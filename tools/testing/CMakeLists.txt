@@ -15,6 +15,7 @@ add_library(octet_testing STATIC
   debian/bare_debian.cc
   debian/debian.cc
   debian/release.cc
+  graders/changed_grader.cc
   graders/explained.cc
   graders/grader.cc
   graders/grades.cc

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <regex>
 #include <sstream>
 
 namespace octet::selftest {
@@ -20,9 +21,22 @@ Explained::Explained(std::string_view text) {
   }
 }
 
-bool Explained::has(std::string_view change) const {
-  return std::ranges::any_of(lines_,
-                             [&](const std::string& line) { return is_about(line, change); });
+std::string Explained::reason(std::string_view change) const {
+  const auto line =
+      std::ranges::find_if(lines_, [&](const std::string& each) { return is_about(each, change); });
+  return line == lines_.end() ? "" : line->substr(change.size() + 2);
+}
+
+bool Explained::is_harmless(std::string_view change) const {
+  return !reason(change).empty() && !noticing_part(change);
+}
+
+std::optional<std::string> Explained::noticing_part(std::string_view change) const {
+  static const std::regex sentence(R"(Part (\d\w) notices it\.)");
+  const std::string text = reason(change);
+  std::smatch match;
+  if (!std::regex_match(text, match, sentence)) return std::nullopt;
+  return match.str(1);
 }
 
 std::vector<std::string> Explained::unknown(const std::vector<std::string>& changes) const {

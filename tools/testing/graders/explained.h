@@ -1,25 +1,34 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace octet::selftest {
 
-/// The changes of a part that no test has to notice, each with the reason. A line of
-/// mutants/PART.explained.md looks like this:
+/// The changes of a part that its tests need not notice, each with the reason. Lines of
+/// mutants/PART.explained.md look like this:
 ///
 ///     - Coordinator::forget without `open_.erase(number)`: It remembers every commit.
+///     - Raft::become_follower without `transfer_.reset()`: Part 4g notices it.
 class Explained {
  public:
   explicit Explained(std::string_view text);
 
-  bool has(std::string_view change) const;
+  /// Whether the change has a reason, and no other part has to notice it.
+  bool is_harmless(std::string_view change) const;
+
+  /// "4g", if the reason is "Part 4g notices it."
+  std::optional<std::string> noticing_part(std::string_view change) const;
 
   /// The lines that explain none of these changes.
   std::vector<std::string> unknown(const std::vector<std::string>& changes) const;
 
  private:
+  /// Empty if there is none.
+  std::string reason(std::string_view change) const;
+
   std::vector<std::string> lines_;
 };
 

@@ -6,100 +6,20 @@
 #include <algorithm>
 #include <fstream>
 #include <map>
-#include <regex>
-#include <set>
+#include <nlohmann/json.hpp>
 
 #include "runtime/content_of.h"
-#include "tools/project/build.h"
-#include "tools/project/errors.h"
-#include "tools/project/last_line.h"
 #include "tools/project/subprocess.h"
-#include "tools/project/turn.h"
+#include "tools/testing/graders/changed_grader.h"
 #include "tools/testing/graders/explained.h"
 #include "tools/testing/graders/grader.h"
 #include "tools/testing/graders/trial.h"
 #include "tools/testing/suite.h"
-#include "tools/testing/tree_files.h"
-#include "tools/variants/changes.h"
 
 namespace octet::selftest {
 namespace {
 
 namespace fs = std::filesystem;
-
-/// By their numbers, which begin with 1.
-using Changes = std::map<int, variants::Change>;
-
-Changes changes_of_part(const lab::StageFolder& stage, const lab::Part& part) {
-  Changes all;
-  for (const fs::path& file : tree_files(stage.folder / "reference" / part.folder, {".cc", ".h"})) {
-    for (variants::Change& change : variants::changes_of(content_of(file))) {
-      all.emplace(static_cast<int>(all.size()) + 1, std::move(change));
-    }
-  }
-  return all;
-}
-
-std::string catalogue_of(const Changes& changes) {
-  std::string text;
-  for (const auto& [number, change] : changes) {
-    text += fmt::format("## {} {}\n\n```diff\n{}```\n\n", number, change.what, change.diff);
-  }
-  return text;
-}
-
-/// Builds a target. Returns the numbers of the variants that do not compile.
-std::set<int> build_variants(const Request& request, const std::string& target) {
-  static const std::regex place(R"(variant-(\d+):)");  // as tools/variants/weave.cc names them
-  const lab::Turn turn(request.project, "lock", "building");
-  const auto [status, output] =
-      lab::capture({"cmake", "--build", lab::build_folder(request.project, "dev"), "--target",
-                    target, "--", "-k", "0"});
-  if (status == 0) return {};
-  std::set<int> broken;
-  for (std::sregex_iterator at(output.begin(), output.end(), place), end; at != end; ++at) {
-    broken.insert(std::stoi(at->str(1)));
-  }
-  if (!broken.empty()) return broken;
-  throw lab::Failure(fmt::format("building {} failed: {}", target, lab::last_line(output)));
-}
-
-/// Builds the stage's grader with all changes that compile, and forgets the others.
-fs::path build(const Request& request, const lab::StageFolder& stage, Changes& changes) {
-  const std::string target = fmt::format("grade_{}_changes", stage.number);
-  const fs::path folder = lab::build_folder(request.project, "dev") / stage.folder.filename();
-  std::set<int> broken;
-  do {
-    std::erase_if(changes, [&](const auto& change) { return broken.contains(change.first); });
-    std::ofstream file(folder / "changes.md");
-    if (!(file << catalogue_of(changes) << std::flush)) {
-      throw lab::Failure("cannot write " + (folder / "changes.md").string());
-    }
-    broken = build_variants(request, target);
-  } while (!broken.empty());
-  return folder / target;
-}
-
-Graded grade_reference(const fs::path& program, const lab::Part& part) {
-  Graded reference;
-  reference.kind = Graded::Kind::reference;
-  run_grader(program, {.jobs = 2, .draft = true, .arguments = {"--part", part.id}}, reference);
-  return reference;
-}
-
-/// Most changes fail many tests, so the quick tests come first.
-std::vector<Trial> trials_of(const Changes& changes, std::vector<TestScore> scores) {
-  std::ranges::sort(scores, {}, &TestScore::seconds);
-  Trial trial{.one_failure_is_enough = true};
-  for (const TestScore& score : scores) trial.tests.push_back(score.name);
-  std::vector<Trial> trials;
-  for (const auto& [number, change] : changes) {
-    trial.variant.name = std::to_string(number);
-    trial.graded.name = change.what;
-    trials.push_back(trial);
-  }
-  return trials;
-}
 
 /// The processor time of all programs that we have started and waited for.
 double seconds_of_children() {
@@ -114,35 +34,96 @@ fs::path list_of(const lab::StageFolder& stage, const lab::Part& part) {
   return stage.folder.filename() / "mutants" / (part.folder + ".explained.md");
 }
 
-Checks check_part(const Request& request, const lab::StageFolder& stage, const lab::Part& part) {
-  const double begin = seconds_of_children();
-  const fs::path list = list_of(stage, part);
-  const Explained explained(content_of(request.project.root() / list));
-  Changes changes = changes_of_part(stage, part);
-  std::vector<std::string> names;
-  for (const auto& [number, change] : changes) names.push_back(change.what);
-  Checks checks = {{fmt::format("{} is about the reference", list.string()),
-                    fmt::format("{}", fmt::join(explained.unknown(names), "\n"))}};
-
-  fmt::print(stderr, "part {}: compiling up to {} changes\n", part.id, changes.size());
-  const fs::path program = build(request, stage, changes);
-  const Graded reference = grade_reference(program, part);
-  checks.push_back(judge(reference));
-  if (!checks.back().holds()) return checks;
-  std::vector<Trial> trials = trials_of(changes, reference.runs.front().tests);
-  grade(request, program, trials);
-  int survivors = 0;
-  for (const Trial& trial : trials) {
-    const Graded& graded = trial.graded;
-    const bool survives = graded.broken.empty() && graded.always_fail().empty();
-    if (survives) ++survivors;
-    checks.push_back({graded.name, survives && !explained.has(graded.name)
-                                       ? "survives: write a test, or explain it in " + list.string()
-                                       : graded.broken});
+/// Searches the parts of one stage.
+class HoleSearch {
+ public:
+  HoleSearch(const Request& request, const lab::StageFolder& stage, ChangedGrader grader)
+      : request_(request), stage_(stage), grader_(std::move(grader)) {
+    const auto earlier = nlohmann::json::parse(content_of(memory_), nullptr, false);
+    if (earlier.is_object()) earlier.get_to(noticed_by_);
+    reference_.kind = Graded::Kind::reference;
+    reference_.name = fmt::format("the reference of stage {}", stage.number);
+    run_grader(grader_.program, {.jobs = 4, .draft = true}, reference_);
   }
-  fmt::print("  part {}: {} of {} changes survive, {:.0f} s of processor time\n", part.id,
-             survivors, trials.size(), seconds_of_children() - begin);
-  std::fflush(stdout);
+
+  /// Without this, a failing test says nothing about a change.
+  Check check_reference() const { return judge(reference_); }
+
+  Checks check(const lab::Part& part) {
+    const double begin = seconds_of_children();
+    const fs::path list = list_of(stage_, part);
+    const Explained explained(content_of(request_.project.root() / list));
+    std::vector<std::string> names;
+    std::vector<Trial> trials;
+    for (const NumberedChange& each : grader_.changes) {
+      if (each.part != part.id) continue;
+      const std::string& name = names.emplace_back(each.change.what);
+      if (explained.is_harmless(name) || name.find(request_.only) == std::string::npos) continue;
+      trials.push_back(trial_of(each, explained.noticing_part(name).value_or(part.id)));
+    }
+    grade(request_, grader_.program, trials);
+
+    Checks checks = {{fmt::format("{} is about the reference", list.string()),
+                      fmt::format("{}", fmt::join(explained.unknown(names), "\n"))}};
+    int noticed = 0;
+    for (const Trial& trial : trials) {
+      checks.push_back(verdict_on(trial.graded, list));
+      if (checks.back().holds()) ++noticed;
+    }
+    std::ofstream(memory_) << nlohmann::json(noticed_by_).dump(1);
+    fmt::print(
+        "  part {}: {} changes, {} noticed, {} harmless, {:.0f} s of processor time\n", part.id,
+        names.size(), noticed,
+        std::ranges::count_if(names, [&](auto& name) { return explained.is_harmless(name); }),
+        seconds_of_children() - begin);
+    std::fflush(stdout);
+    return checks;
+  }
+
+ private:
+  /// Begins with the test that noticed the change last time. Most changes fail many tests, so the
+  /// quick ones come next.
+  Trial trial_of(const NumberedChange& change, const std::string& part) {
+    std::vector<TestScore> tests = reference_.runs.front().tests;
+    std::erase_if(tests, [&](const TestScore& test) { return test.part != part; });
+    const std::string& last_time = noticed_by_[change.change.what];
+    std::ranges::sort(tests, {}, [&](const TestScore& test) {
+      return std::pair(test.name != last_time, test.seconds);
+    });
+    Trial trial{.one_failure_is_enough = true};
+    for (const TestScore& test : tests) trial.tests.push_back(test.name);
+    trial.variant.name = std::to_string(change.number);
+    trial.graded.name = change.change.what;
+    return trial;
+  }
+
+  Check verdict_on(const Graded& graded, const fs::path& list) {
+    if (!graded.broken.empty()) return {graded.name, graded.broken};
+    const std::set<std::string> failing = graded.always_fail();
+    noticed_by_[graded.name] = failing.empty() ? "" : *failing.begin();
+    if (!failing.empty()) return {graded.name, ""};
+    return {graded.name, "survives: write a test, or explain it in " + list.string()};
+  }
+
+  const Request& request_;
+  const lab::StageFolder& stage_;
+  const ChangedGrader grader_;
+  const fs::path memory_ = grader_.program.parent_path() / "noticed_by.json";
+  std::map<std::string, std::string> noticed_by_;  // a test for each change
+  Graded reference_;
+};
+
+Checks check_parts(const Request& request, const lab::StageFolder& stage,
+                   const std::vector<lab::Part>& parts) {
+  const double begin = seconds_of_children();
+  HoleSearch search(request, stage, build_changed_grader(request, stage, parts));
+  fmt::print("  stage {}: {:.0f} s of processor time to build and to grade the reference\n",
+             stage.number, seconds_of_children() - begin);
+  Checks checks = {search.check_reference()};
+  if (!checks.back().holds()) return checks;
+  for (const lab::Part& part : parts) {
+    std::ranges::move(search.check(part), std::back_inserter(checks));
+  }
   return checks;
 }
 
@@ -155,21 +136,23 @@ bool is_touched(const lab::StageFolder& stage, const lab::Part& part) {
   return changed.status == 0 && !changed.output.empty();
 }
 
+bool has_touched_part(const lab::StageFolder& stage) {
+  return std::ranges::any_of(stage.parts, [&](auto& part) { return is_touched(stage, part); });
+}
+
 }  // namespace
 
 Checks check_holes(const Request& request) {
-  std::vector<std::pair<lab::StageFolder, lab::Part>> parts;
-  for (const lab::StageFolder& stage : request.stages) {
-    for (const lab::Part& part : stage.parts) {
-      if (request.has_part(part.id)) parts.emplace_back(stage, part);
-    }
-  }
-  auto touched = parts;
-  std::erase_if(touched, [](const auto& each) { return !is_touched(each.first, each.second); });
-  if (request.parts.empty() && !touched.empty()) parts = touched;
+  const bool only_touched =
+      request.parts.empty() && std::ranges::any_of(request.stages, has_touched_part);
   Checks checks;
-  for (const auto& [stage, part] : parts) {
-    std::ranges::move(check_part(request, stage, part), std::back_inserter(checks));
+  for (const lab::StageFolder& stage : request.stages) {
+    std::vector<lab::Part> parts = stage.parts;
+    std::erase_if(parts, [&](const lab::Part& part) {
+      return !request.has_part(part.id) || (only_touched && !is_touched(stage, part));
+    });
+    if (parts.empty()) continue;
+    std::ranges::move(check_parts(request, stage, parts), std::back_inserter(checks));
   }
   return checks;
 }
