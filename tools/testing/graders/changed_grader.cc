@@ -44,9 +44,11 @@ void write_catalogue(const fs::path& file, const std::vector<NumberedChange>& ch
   if (!out.flush()) throw lab::Failure("cannot write " + file.string());
 }
 
-/// Builds a target. Returns the numbers of the variants that do not compile.
+/// Builds a target. Returns the numbers of the variants that do not compile, or whose function
+/// stands word for word in another class, too.
 std::set<int> build_variants(const Request& request, const std::string& target) {
-  static const std::regex place(R"(variant-(\d+):)");  // as tools/variants/weave.cc names them
+  // As tools/variants/ names them.
+  static const std::regex place(R"((?:variant-|: (?=.*: error: more than one place))(\d+)[: ])");
   const lab::Turn turn(request.project, "lock", "building");
   const auto [status, output] =
       lab::capture({"cmake", "--build", lab::build_folder(request.project, "dev"), "--target",
