@@ -25,6 +25,16 @@ std::string failures_of(const std::string& program, const std::string& tests) {
   return status == 0 ? "" : failures + current;
 }
 
+/// One build for all programs, because a core has nothing to do at the end of each build.
+void build_all(const Request& request, const std::string& sanitizer,
+               const std::vector<lab::StageFolder>& stages) {
+  lab::BuildRequest all{.target = "runtime_test_" + sanitizer, .whose = "our code"};
+  for (const lab::StageFolder& stage : stages) {
+    all.files.push_back(lab::grader_target(stage, lab::Whose::reference, sanitizer));
+  }
+  lab::build(request.project, all);
+}
+
 /// Builds and runs unit tests, whose program is in `folder` of the build.
 Check run_tests(const Request& request, const std::string& what, const std::string& folder,
                 const std::string& target, const std::string& tests = "*") {
@@ -41,7 +51,7 @@ Check check_reference(const Request& request, const lab::StageFolder& stage,
   const auto whose = lab::Whose::reference;
   const auto program = lab::build_stage_program(request.project, stage, whose,
                                                 lab::grader_target(stage, whose, sanitizer));
-  run_grader(program, {.jobs = 2}, graded);
+  run_grader(program, {.jobs = 4}, graded);  // many tests wait most of the time
   Check check = judge(graded);
   check.what += fmt::format(" with the {} sanitizer, stage {}", sanitizer, stage.number);
   fmt::print("  {}: {:.1f} s\n", check.what, graded.seconds);
@@ -51,6 +61,7 @@ Check check_reference(const Request& request, const lab::StageFolder& stage,
 }  // namespace
 
 Checks check_asan(const Request& request) {
+  build_all(request, "address", request.stages);
   Checks checks;
   checks.push_back(run_tests(request, "the runtime", "runtime/tests", "runtime_test_address"));
   checks.push_back(
@@ -62,11 +73,14 @@ Checks check_asan(const Request& request) {
 }
 
 Checks check_tsan(const Request& request) {
+  std::vector<lab::StageFolder> with_threads = request.stages;
+  std::erase_if(with_threads, [](const lab::StageFolder& stage) { return stage.nodes; });
+  build_all(request, "thread", with_threads);
   Checks checks;
   checks.push_back(run_tests(request, "nodes as processes", "runtime/tests", "runtime_test_thread",
                              "Conformance/Tcp.*:TcpProcess.*:*Disk.*:Link.*"));
-  for (const lab::StageFolder& stage : request.stages) {
-    if (!stage.nodes) checks.push_back(check_reference(request, stage, "thread"));
+  for (const lab::StageFolder& stage : with_threads) {
+    checks.push_back(check_reference(request, stage, "thread"));
   }
   return checks;
 }

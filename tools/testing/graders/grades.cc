@@ -11,7 +11,7 @@ namespace octet::selftest {
 namespace {
 
 constexpr int usual_seeds = 3;
-constexpr int jobs = 2;
+constexpr int jobs = 4;  // many tests wait most of the time
 
 Check check_solution(const Request& request, const lab::StageFolder& stage, lab::Whose whose) {
   const std::string name = lab::name_of(whose);

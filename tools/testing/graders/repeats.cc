@@ -18,7 +18,7 @@ using Fingerprints = std::map<std::string, std::string>;
 Fingerprints fingerprints_of(const std::filesystem::path& program) {
   const TemporaryFolder folder;
   const std::filesystem::path results = folder.path() / "results.json";
-  lab::capture({program, "--json", results, "--jobs", "2"});
+  lab::capture({program, "--json", results, "--jobs", "4"});
   std::ifstream in(results);
   Fingerprints fingerprints;
   const auto json = nlohmann::json::parse(in, nullptr, false);
