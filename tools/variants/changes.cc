@@ -59,6 +59,7 @@ class Changer {
       begin_ = each.all.front().text;
       const Tokens result(each.head.data(), each.name.data());
       returns_bool_ = std::ranges::count(result, "bool", &Token::text) > 0;
+      returns_auto_ = std::ranges::count(result, "auto", &Token::text) > 0;
       change_block(each.body);
     }
   }
@@ -130,6 +131,8 @@ class Changer {
     const std::size_t sign = find(code, "=");
     if (is_bool && sign < code.size()) force_both(code.subspan(sign + 1));
     if (is_return && returns_bool_) force_both(value);
+    // Without its value, the function would have another type, which all variants share.
+    if (is_return && returns_auto_) return;
     constexpr std::string_view declares[] = {"const", "constexpr", "auto", "static", "using"};
     if (std::ranges::count(declares, code[0].text) == 0) remove(value.empty() ? code : value);
   }
@@ -195,6 +198,7 @@ class Changer {
   std::string name_;        // of the function
   std::string_view begin_;  // of the function
   bool returns_bool_ = false;
+  bool returns_auto_ = false;
 };
 
 }  // namespace
