@@ -24,9 +24,11 @@ namespace fs = std::filesystem;
 /// is not compiled again.
 void add_changes(const lab::StageFolder& stage, const lab::Part& part,
                  std::vector<NumberedChange>& all) {
+  const fs::path folder = stage.folder / "reference" / part.folder;
+  if (!fs::exists(folder)) return;  // the part only changes the files of earlier ones
   int number = 1000 * (part.id.back() - 'a' + 1);
   std::map<std::string, int> seen;
-  for (const fs::path& file : tree_files(stage.folder / "reference" / part.folder, {".cc", ".h"})) {
+  for (const fs::path& file : tree_files(folder, {".cc", ".h"})) {
     for (variants::Change& change : variants::changes_of(content_of(file))) {
       if (const int times = ++seen[change.what]; times > 1) {
         change.what += fmt::format(" ({})", times);
