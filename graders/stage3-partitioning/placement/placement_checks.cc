@@ -106,6 +106,11 @@ void expect_members_alone_to_decide(const Kind& kind) {
         placement->add(member);
       }
       expect_same(expected, lists_of(*placement, keys), "each one replaced");
+
+      placement->add(visitor);
+      lists_of(*placement, keys);  // a cache now has the visitor
+      placement->remove(visitor.id);
+      expect_same(expected, lists_of(*placement, keys), "one more, removed");
     }
   });
 }

@@ -53,6 +53,15 @@ void expect_bucket_to_stay_or_be_new(std::uint64_t hash, std::uint32_t few, std:
                   hash, before, few, now, more));
 }
 
+void expect_lower_bits_to_count() {
+  for (const std::uint64_t hash : some_hashes("lower bits", 100, UINT64_MAX)) {
+    if (jump_bucket(hash, UINT32_MAX) != jump_bucket(hash ^ 0x7fff'ffff, UINT32_MAX)) return;
+  }
+  fail(
+      "all 64 bits of a hash must count, but 100 hashes keep their buckets when their lower bits "
+      "change (3a.8)");
+}
+
 GRADED_TEST(Jump, BucketsAreEven, 1,
             "every hash has a bucket, and buckets have nearly equal shares (3a.2, 3a.3)") {
   for (const std::uint64_t hash : {std::uint64_t{0}, std::uint64_t{1}, UINT64_MAX}) {
@@ -132,6 +141,7 @@ GRADED_TEST(Jump, AnyNumberOfBuckets, 1,
   for (const std::uint64_t hash : {std::uint64_t{0}, std::uint64_t{1}, UINT64_MAX}) {
     expect_bucket_to_stay_or_be_new(hash, 1, UINT32_MAX);
   }
+  expect_lower_bits_to_count();
 }
 
 void expect_no_moves(const Owners& before, const Owners& now, const std::string& when) {
@@ -205,6 +215,15 @@ GRADED_TEST(
   for (const NodeId id : ids) placement->add(id);
   // B(20000, 0.1, 0.085) = 5e-12, B(20000, 0.1, 0.115) = 4e-11, for ten nodes.
   expect_shares(owners_of(*placement, users(random, 20'000)), equals(ids), 0.15);
+  const auto constant = placement::make_jump(HashKind::always_0);
+  for (const NodeId id : ids) constant->add(id);
+  for (const auto& [key, owner] : owners_of(*constant, odd_keys(random))) {
+    if (owner == constant->owner("")) continue;
+    fail(
+        fmt::format("with a constant hash all keys must have one owner, but the keys {} and {} do "
+                    "not; use the given hash function (3a.1)",
+                    shown(""), shown(key)));
+  }
 }
 
 }  // namespace
