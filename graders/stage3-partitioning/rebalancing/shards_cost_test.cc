@@ -52,10 +52,30 @@ void rest_after_moves(World& world) {
          "last move (3b.8)";
 }
 
+/// The new owner is down. The old owner gets a hundred maps and requests in one retry interval.
+void repeat_only_after_an_interval(World& world) {
+  ShardCluster cluster(world, {21, 4}, dealt_to({21}, 2), 5s);
+  const auto times = std::make_shared<std::map<std::string, int>>();
+  world.crash(4).drop([=](const Envelope& message) {
+    ++(*times)[std::string(message.bytes)];
+    return true;
+  });
+  SlotMap map = cluster.founding();
+  for (int i = 0; i < 100; ++i) {
+    cluster.announce(map = changed(map, {{Slot{0}, 4}}));
+    cluster.call(1 + i, Get{key_in(map, Slot{0}, i)});
+    world.run_for(10ms);
+  }
+  for (const auto& [message, count] : *times) {
+    EXPECT_LE(count, 10) << "server 21 repeats a message too often in one retry interval (3b.8)";
+  }
+}
+
 GRADED_TEST(Shards, LittleIsSent, 1,
             "servers send only slots that change their owner, and repeat a message about once per "
             "retry_interval (3b.8)") {
   simulate(once, rest_after_moves);
+  simulate(once, repeat_only_after_an_interval);
   const auto retry = 500ms;
   simulate(once, [=](World& world) {
     ShardCluster cluster(world, {21, 4, 9}, dealt_to({21, 4}, 4), retry);

@@ -22,6 +22,8 @@ void write_and_read(ShardCluster& cluster, const std::string& key) {
   EXPECT_EQ(cluster.written(2, Delete{key}), 5U) << "even if there was nothing to delete";
   EXPECT_EQ(cluster.written(2, Append{key, "c"}), 6U);
   EXPECT_EQ(cluster.found(1, key), (Found{"c", 6}));
+  EXPECT_EQ(cluster.written(1, Put{key, "c"}), 7U) << "even if the value stays the same";
+  EXPECT_EQ(cluster.written(1, Append{key, ""}), 8U) << "even if the value stays the same";
 }
 
 /// Sends requests to the only server.
@@ -82,6 +84,23 @@ void ask_with_unusual_numbers(World& world) {
   }
 }
 
+/// Values expire by the wall clock, which is a day ahead here. Each Put sets a new expiry time.
+void change_expiry_times(World& world) {
+  Asking ask(world);
+  world.jump_clock(6, 24h);
+  const WallTime begin(world.now() + 24h);
+  ask(901, 1, Put{"longer", "a", begin + 1h});
+  ask(901, 2, Put{"longer", "a", begin + 3h});
+  ask(901, 3, Put{"shorter", "a", begin + 3h});
+  ask(901, 4, Put{"shorter", "a", begin + 1h});
+  world.run_for(2h).crash(6).restart(6);
+  EXPECT_EQ(ask(901, 5, Get{"longer"}), Result(Found{"a", 2}))
+      << "the last Put says when it expires";
+  ask(901, 6, Append{"shorter", ""});
+  EXPECT_EQ(ask(901, 7, Get{"shorter"}), Result(Found{"", 3}))
+      << "it had expired before the Append";
+}
+
 GRADED_TEST(Shards, KeysHaveVersions, 1,
             "each write takes effect once and raises the key's version by one, and expired values "
             "are gone (3b.3)") {
@@ -98,6 +117,7 @@ GRADED_TEST(Shards, KeysHaveVersions, 1,
   }
   simulate(once, ask_again_for_what_is_gone);
   simulate(once, ask_with_unusual_numbers);
+  simulate(once, change_expiry_times);
   simulate(once, [](World& world) {
     Asking ask(world);
     EXPECT_EQ(ask(901, 1, Append{"once", "a"}), Result(Written{1}));

@@ -215,6 +215,34 @@ void hear_of_the_first_time(World& world) {
   EXPECT_EQ(cluster.found(2, key), (Found{"a", 1}));
 }
 
+/// An answer of server 9 arrives two moves later, when the slot is to go to server 9 again.
+void hear_an_old_answer(World& world) {
+  ShardCluster cluster(world, {21, 4, 9}, dealt_to({21}, 1), 1s);
+  SlotMap map = cluster.founding();
+  world.delay(sent_by(9), 700ms);
+  cluster.announce(map = dealt_anew(map, {9}));
+  world.run_for(50ms).heal();
+  for (const NodeId to : {4, 21}) cluster.announce_and_settle(map = dealt_anew(map, {to}));
+  world.isolate(9);
+  cluster.announce(map = dealt_anew(map, {9}));
+  world.run_for(50ms).heal();
+  cluster.wait_until_serving(9);
+  cluster.written(1, Append{key_in(map, Slot{0}), "a"});
+  cluster.wait_until_settled(map);
+  EXPECT_EQ(cluster.found(2, key_in(map, Slot{0})), (Found{"a", 1}));
+}
+
+/// Server 4 has had slot 0, compacts its log and restarts. Then the content arrives again.
+void compact_before_a_late_copy(World& world) {
+  ShardCluster cluster(world, {21, 4}, dealt_to({21, 4}, 2));
+  SlotMap map = cluster.founding();
+  world.duplicate(sent_to(4), 20s);
+  for (const NodeId to : {4, 21}) cluster.announce_and_settle(map = changed(map, {{Slot{0}, to}}));
+  write_much(cluster, key_in(map, Slot{1}));
+  world.crash(4).restart(4).run_for(21s);
+  EXPECT_EQ(cluster.unsettled(map), "") << "copies of old messages must change nothing (3b.2)";
+}
+
 /// For hours, server 21 does not hear whether the slot has arrived at server 4.
 void move_without_an_answer(World& world, bool arrives) {
   ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1), 1min);
@@ -262,6 +290,8 @@ GRADED_TEST(
     for (const bool is_heard : {true, false}) simulate(once, move_on, next, is_heard);
   }
   simulate(twice, hear_of_the_first_time);
+  simulate(once, hear_an_old_answer);
+  simulate(once, compact_before_a_late_copy);
   for (const bool arrives : {true, false}) simulate(once, move_without_an_answer, arrives);
 }
 
