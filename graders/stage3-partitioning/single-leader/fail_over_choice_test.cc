@@ -203,6 +203,7 @@ GRADED_TEST(FailOver, EnoughAreAsked, 1,
   simulate(once, let_an_answer_come_late);
   simulate(once, hear_of_it_before_the_question);
   simulate(once, ask_no_more_than_enough, Size{3, 1}, 2U);
+  simulate(once, ask_no_more_than_enough, Size{4, 1}, 3U);
   simulate(once, ask_no_more_than_enough, Size{5, 1}, 3U);
   simulate(once, ask_no_more_than_enough, Size{5, 2}, 4U);
   simulate(once, ask_no_more_than_enough, Size{5, 3}, 3U);

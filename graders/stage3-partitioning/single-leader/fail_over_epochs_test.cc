@@ -5,8 +5,8 @@ namespace octet::single_leader::trial {
 namespace {
 
 /// Both halves of a partition get the same epoch.
-void ask_both_halves(World& world, std::size_t size) {
-  Replicas replicas(world, size, {.min_copies = size});
+void ask_both_halves(World& world, std::size_t size, std::size_t min_copies) {
+  Replicas replicas(world, size, {.min_copies = min_copies});
   replicas.begin();
   const std::vector<NodeId> one = first_of(replicas.ids(), size / 2);
   const std::vector<NodeId> other = replicas.others(one);
@@ -178,7 +178,8 @@ GRADED_TEST(FailOver, OneLeaderInAnEpoch, 1,
             "an epoch has at most one leader, even if several replicas get it and some of them "
             "crash (3c.4)") {
   for (const std::size_t size : {2U, 3U, 4U, 5U}) {
-    simulate(once, ask_both_halves, size);
+    for (const std::size_t copies : {size, std::size_t{1}})
+      simulate(once, ask_both_halves, size, copies);
     simulate(twice, ask_everybody, size);
   }
   for (const bool who_asked : {false, true}) simulate(twice, ask_again_after_a_crash, who_asked);
@@ -212,6 +213,7 @@ void let_the_old_leader_speak(World& world, bool crash) {
       << name(follower)
       << " must refuse the old leader, because it has promised a later epoch, but " << name(old)
       << " acknowledges a write (3c.5)";
+  if (crash) world.crash(old).restart(old).run_for(150ms);  // a refusal may have told it the epoch
   world.heal().run_for(1s);
   EXPECT_EQ(replicas.view(old).role, Role::follower)
       << name(old) << " must follow when it hears of a later epoch (3c.5)";

@@ -40,6 +40,7 @@ void write_everywhere(World& world, std::size_t size, Duration retry) {
   replicas.submit(leader, Add{"small", 1});
   const std::size_t last = replicas.submit(leader, Add{"words", 7});
   const Token token = replicas.acknowledged(last);
+  for (std::size_t earlier = 0; earlier < last; ++earlier) replicas.acknowledged(earlier);
   replicas.wait_until_applied(token, replicas.ids());
   const Values values = {{"", zeros},
                          {zeros, ""},
@@ -106,11 +107,30 @@ void ask_all_to_write(World& world, std::size_t size) {
   }
   world.crash(first).restart(first).run_for(1s);
   const NodeId second = replicas.elect(first);
+  for (const NodeId id : replicas.ids()) replicas.fail_over(id, Epoch{1});  // too old
   for (const NodeId id : replicas.others({second})) {
     replicas.expect<NotLeader>(replicas.put(id));
   }
   if (size > 1) expect_next_leader_to_be_named(world, replicas, second);
   replicas.expect_agreement();
+}
+
+/// A follower that lags behind hears the new leader, but nobody hears the follower. The messages of
+/// the fail-over reach it late.
+void name_the_leader_while_behind(World& world) {
+  Replicas replicas(world, 3);
+  const NodeId old = replicas.begin();
+  const NodeId lags = replicas.others({old}).back();
+  world.isolate(lags);
+  replicas.put_done(old);
+  world.run_for(20ms).heal().drop(sent_by(lags)).delay(sent_to(lags), 1050ms);
+  const NodeId leader = replicas.elect(old);
+  world.heal().drop(sent_by(lags)).run_for(500ms);
+  for (int i = 0; i < 200; ++i) {
+    ASSERT_EQ(replicas.expect<NotLeader>(replicas.put(lags)).leader, leader)
+        << name(lags) << " must name the leader, from which it has received messages (3c.11)";
+    world.run_for(4ms);
+  }
 }
 
 GRADED_TEST(Followers, EveryoneFollows, 1,
@@ -122,6 +142,7 @@ GRADED_TEST(Followers, EveryoneFollows, 1,
   for (const std::size_t size : {3U, 7U}) simulate(once, write_everywhere, size, 5s);
   for (const std::size_t size : {1U, 3U, 4U}) simulate(once, ask_all_to_write, size);
   simulate(once, write_something_large);
+  simulate(once, name_the_leader_while_behind);
 }
 
 /// Some messages are delayed, others are duplicated.
@@ -160,33 +181,54 @@ GRADED_TEST(Followers, InOrderAndOnce, 1,
   }
 }
 
+/// Fails the world if a message has more than `most` values that contain `mark`.
+void limit_entries(World& world, const std::string& mark, std::size_t most) {
+  world.drop([=, &world](const Envelope& message) {
+    std::size_t entries = 0;
+    for (auto at = message.bytes.find(mark); at != std::string_view::npos; ++entries) {
+      at = message.bytes.find(mark, at + mark.size());
+    }
+    if (entries <= most) return false;
+    world.fail("messages are small",
+               fmt::format("a message may have {} entries, but {} sends {} (3c.9)", most,
+                           name(message.from), entries));
+    return false;
+  });
+}
+
+/// A follower misses 150 entries and a fail-over. Its replies arrive a second time when it has
+/// caught up.
+void catch_up(World& world, std::size_t most) {
+  constexpr std::size_t value_bytes = 200;
+  Replicas replicas(world, 3, {.min_copies = 2, .retry_interval = 200ms, .max_entries = most});
+  const NodeId leader = replicas.elect(replicas.ids().back());
+  const NodeId away = replicas.others({leader}).front();
+  const auto traffic = measure(world.isolate(away));
+  limit_entries(world, std::string(value_bytes * 3 / 4, '.'), most);
+  for (std::size_t i = 0; i < 150; ++i) {
+    std::string value = replicas.next_value();
+    value.resize(value_bytes, '.');
+    replicas.submit(leader, Put{"x", value});
+    if (i % 10 == 0) world.run_for(50ms);
+  }
+  replicas.put_done(leader);
+  const NodeId next = replicas.elect(replicas.others({leader, away}).front());
+  const Token token = replicas.put_done(next);
+  world.join({away}).duplicate(sent_by(away), replicas.bound());
+  replicas.put_done(next);
+  replicas.wait_until_applied(token, {away});
+  EXPECT_LE(traffic->largest, 500 + most * (value_bytes + 100))
+      << "bytes in a message are too many for " << most << " entries with " << value_bytes
+      << " bytes each (3c.9)";
+  world.heal().run_for(replicas.bound());
+  replicas.put_everywhere(next);
+  replicas.expect_agreement();
+}
+
 GRADED_TEST(Followers, FarBehind, 1,
             "a follower that was away for long catches up soon, with at most max_entries entries "
             "per message (3c.9, 3c.12)") {
-  constexpr std::size_t most = 10;
-  constexpr std::size_t value_bytes = 200;
-  simulate(once, [=](World& world) {
-    Replicas replicas(world, 3, {.min_copies = 2, .max_entries = most});
-    const NodeId leader = replicas.elect(replicas.ids().front());
-    const NodeId away = replicas.others({leader}).front();
-    const auto traffic = measure(world.isolate(away));
-    for (std::size_t i = 0; i < 15 * most; ++i) {
-      std::string value = replicas.next_value();
-      value.resize(value_bytes, '.');
-      replicas.submit(leader, Put{"x", value});
-      if (i % most == 0) world.run_for(50ms);
-    }
-    replicas.put_done(leader);
-    const NodeId next = replicas.elect(replicas.others({leader, away}).front());
-    const Token token = replicas.put_done(next);
-    world.join({away});
-    replicas.put_done(next);
-    replicas.wait_until_applied(token, {away});
-    EXPECT_LE(traffic->largest, 500 + most * (value_bytes + 100))
-        << "bytes in a message are too many for " << most << " entries with " << value_bytes
-        << " bytes each (3c.9)";
-    replicas.expect_agreement();
-  });
+  for (const std::size_t most : {10U, 3U}) simulate(once, catch_up, most);
 }
 
 }  // namespace

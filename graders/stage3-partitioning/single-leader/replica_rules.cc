@@ -65,6 +65,7 @@ std::string ReplicaRules::look() {
     if (world_.handled(id) != known.handled) {
       if (std::string wrong = look_at(id); !wrong.empty()) return wrong;
     }
+    if (world_.is_durable(id)) known.durable_epoch = known.epoch;
     // A crash may still undo what is not on disk.
     if (config_.min_copies == 1 || known.settled >= known.applied || !world_.is_durable(id)) {
       continue;
@@ -122,6 +123,16 @@ std::string ReplicaRules::wrong_epoch(NodeId id, const Known& known, const View&
   if (!known.is_new && now.epoch < known.epoch) {
     return fmt::format("epochs must never go back, but {} went from epoch {} to epoch {} (3c.5)",
                        name(id), number(known.epoch), number(now.epoch));
+  }
+  if (now.epoch < known.durable_epoch) {
+    return fmt::format("a restarted replica must remember epoch {}, but {} is in epoch {} (3c.5)",
+                       number(known.durable_epoch), name(id), number(now.epoch));
+  }
+  const bool steps_down = !known.is_new && known.role == Role::leader && now.role != Role::leader;
+  if (steps_down && now.epoch == known.epoch) {
+    return fmt::format(
+        "a leader must lead until it hears of a later epoch, but {} steps down in epoch {} (3c.5)",
+        name(id), number(now.epoch));
   }
   if (!now.log.empty() && now.log.back().epoch > now.epoch) {
     return fmt::format(

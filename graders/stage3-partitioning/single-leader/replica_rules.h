@@ -54,6 +54,7 @@ class ReplicaRules {
     bool is_new = true;  // nothing is known since its last restart
     Role role = Role::follower;
     Epoch epoch{};
+    Epoch durable_epoch{};  // the latest one that it showed while no record was in flight
     Index applied{};
     Index settled{};
     std::vector<Entry> log = {};

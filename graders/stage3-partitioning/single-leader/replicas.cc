@@ -252,6 +252,10 @@ void Replicas::expect_agreement() {
                     "differ (3c.2, 3c.6)",
                     name(leader), name(id)));
   }
+  for (std::size_t number = 0; number < requests_.size(); ++number) {
+    const bool is_read = std::holds_alternative<Read>(request(number).what);
+    if (is_read && requests_.is_open(number)) wait_for_answer(number, "Value or Lost");
+  }
 }
 
 }  // namespace octet::single_leader::trial

@@ -94,7 +94,7 @@ class Replicas {
   bool has_in_log(NodeId id, std::size_t request) const;
 
   /// Call this when nothing is broken any more. A new leader must be found, a write must be
-  /// acknowledged, and all replicas must reach the same log and values.
+  /// acknowledged, all replicas must reach the same log and values, and no read may go on waiting.
   void expect_agreement();
 
   std::size_t acknowledgements() const { return acknowledgements_; }

@@ -88,6 +88,41 @@ void lose_what_was_seen(World& world, int newer) {
   replicas.expect<Lost>(replicas.read(old, "x", gone));
 }
 
+/// The token's entry is lost, and an entry of an earlier epoch is at its index in the new log.
+void lose_it_to_an_older_entry(World& world) {
+  Replicas replicas(world, 3, {.min_copies = 1});
+  const NodeId first = replicas.begin();
+  world.isolate(first);
+  for (int i = 0; i < 5; ++i) replicas.put_done(first);
+  const NodeId second = replicas.elect(replicas.others({first}).front());
+  world.heal().isolate(second);
+  const Token gone = replicas.put_done(second);
+  std::vector<std::size_t> reads;
+  for (const NodeId id : replicas.others({second})) reads.push_back(replicas.read(id, "x", gone));
+  replicas.put_done(replicas.elect(first));
+  for (const std::size_t read : reads) replicas.expect<Lost>(read);
+}
+
+/// Reads with different tokens wait at one replica, which gets only the earlier entry at first. A
+/// fail-over follows.
+void wait_for_different_entries(World& world) {
+  Replicas replicas(world, 3, {.max_entries = 1});
+  const NodeId leader = replicas.begin();
+  const NodeId lags = replicas.others({leader}).back();
+  world.isolate(lags);
+  const Token early = replicas.put_done(leader);
+  const Token late = replicas.acknowledged(replicas.submit(leader, Put{"x", "LATE"}));
+  const std::size_t first = replicas.read(lags, "x", late);
+  const std::size_t second = replicas.read(lags, "x", early);
+  world.heal().drop(containing("LATE"));
+  const auto has_applied = [&] { return replicas.view(lags).applied >= early.index; };
+  if (world.run_until(has_applied, replicas.bound())) replicas.value(second);
+  world.isolate(lags);
+  replicas.elect(leader);
+  world.heal();
+  for (const std::size_t read : {first, second}) replicas.value(read);
+}
+
 /// An isolated old leader has another entry at the index that the client has seen.
 void lag_with_another_log(World& world) {
   Replicas replicas(world, 3, {.min_copies = 2});
@@ -134,6 +169,8 @@ GRADED_TEST(Sessions, LostOrLate, 1,
             "its token has seen (3c.7)") {
   for (const int newer : {0, 3}) simulate(once, lose_what_was_seen, newer);
   simulate(once, lag_with_another_log);
+  simulate(once, lose_it_to_an_older_entry);
+  simulate(once, wait_for_different_entries);
   simulate(once, read_too_often);
 }
 

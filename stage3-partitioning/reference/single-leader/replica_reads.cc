@@ -1,4 +1,4 @@
-#include <algorithm>
+#include <deque>
 
 #include "replica.h"
 
@@ -26,14 +26,14 @@ bool Replica::answer(const Read& read, Context& ctx) const {
   return true;
 }
 
-/// Epochs never decrease along a log. So if this log has an entry of a later epoch at the token's
-/// index or before, it will never have the token's entry: that one is lost. An entry of an earlier
-/// epoch there proves nothing. With min_copies 1 this replica may have applied it alone, and a
-/// leader may still replace it (3c.7).
+/// Epochs never decrease along a log. So if this replica has applied an entry of a later epoch, and
+/// not the token's entry, that one is lost. An entry of an earlier epoch at the token's index
+/// proves nothing by itself. With min_copies 1 this replica may have applied it alone, and a leader
+/// may still replace it (3c.7).
 Replica::Shows Replica::shows(Token seen) const {
-  const Index place = std::min(seen.index, values_.applied());
-  if (seen.epoch < log_.epoch_at(place)) return Shows::never;
-  return log_.place(place) == seen ? Shows::all : Shows::not_yet;
+  const Index applied = values_.applied();
+  if (seen.index <= applied && log_.has(seen)) return Shows::all;
+  return seen.epoch < log_.epoch_at(applied) ? Shows::never : Shows::not_yet;
 }
 
 }  // namespace octet::single_leader
