@@ -35,8 +35,8 @@ void expect_rest(World& world, const Group& group) {
   EXPECT_LE(messages, most) << "too many messages in " << intervals
                             << " intervals without a write, over " << group.links()
                             << " links (3d.6)";
-  EXPECT_LE(bytes, most * (50 + 20 * group.size()))
-      << "too many bytes in " << intervals << " intervals without a write (3d.6)";
+  EXPECT_LE(bytes, messages * (50 + 20 * group.size()))
+      << "too many bytes in " << messages << " messages while nothing is new (3d.6)";
 }
 
 GRADED_TEST(MultiLeader, ManyWays, 1,
