@@ -43,6 +43,18 @@ void do_not_repeat_too_often(World& world) {
       << "messages for one write in 20 retry intervals, with three copies: too many (3e.6)";
 }
 
+/// No message arrives for ninety retry intervals. Ten more are left until the requests time out.
+void repeat_until_the_end(World& world) {
+  StoreCluster store(world, {.nodes = 4, .members = 3, .request_timeout = 10s});
+  const NodeId node = store.others("k").front();
+  world.drop(every_message);
+  const std::size_t put = store.put(node, "k", "a");
+  const std::size_t get = store.get(node, "k");
+  world.run_for(9s).heal();
+  store.stored(put);
+  store.got(get);
+}
+
 /// Requests begin one after the other while no message arrives. Each has a time limit of its own:
 /// later ones do not extend it, and the last ones succeed after earlier ones have ended.
 void ask_one_after_the_other(World& world) {
@@ -67,6 +79,7 @@ GRADED_TEST(Quorums, PatienceEnds, 1,
             "copy may have ends as Unknown (3e.6)") {
   simulate({}, do_not_wait_for_all);
   simulate({}, do_not_repeat_too_often);
+  simulate({}, repeat_until_the_end);
   simulate({}, ask_one_after_the_other);
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3});

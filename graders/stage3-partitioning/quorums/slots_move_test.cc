@@ -111,6 +111,17 @@ void move_a_deletion(World& world) {
   EXPECT_EQ(store.read(heir, "k").values, Values());
 }
 
+/// Only the old owner gets the map, and there are no requests from which the new owner could learn.
+void tell_only_the_old_owner(World& world) {
+  StoreCluster store(world, {.nodes = 4, .members = 3, .repair_interval = 1h});
+  const NodeId old = store.owners("k").front();
+  const Slot slot = slots_of(store.map(), "k").front();
+  store.announce(changed(store.map(), {{slot, store.others("k").front()}}), {old});
+  wait_until_empty(store, {old});
+  EXPECT_FALSE(world.run_until([&] { return !store.view(old).slots.empty(); }, store.settled()))
+      << "the new owner must learn of the new map, but it gives the slot back (3e.8)";
+}
+
 GRADED_TEST(SlotsMove, WithWhatIsInThem, 1,
             "Stored values stay readable while their slots move, even through a node with an old "
             "map (3e.3, 3e.8)") {
@@ -129,6 +140,12 @@ GRADED_TEST(SlotsMove, WithWhatIsInThem, 1,
       store.write(store.nodes()[6], key, "b", got.context);
     }
     wait_until_empty(store, leave);
+    store.announce(changed(store.map(), {}), leave);
+    for (const NodeId node : leave) {
+      EXPECT_TRUE(store.view(node).epoch == map.epoch)
+          << "node " << node.value << " must show the epoch of its newest map, but shows "
+          << static_cast<std::uint64_t>(store.view(node).epoch) << " (3e.8)";
+    }
     for (const NodeId node : leave) world.crash(node);
     for (const std::string& key : keys) {
       for (const NodeId node : {store.nodes()[3], store.nodes()[5], store.nodes()[6]}) {
@@ -141,6 +158,7 @@ GRADED_TEST(SlotsMove, WithWhatIsInThem, 1,
   simulate({}, ask_both_owners);
   simulate({}, write_to_who_has_promised);
   simulate({}, move_a_deletion);
+  simulate({}, tell_only_the_old_owner);
 }
 
 GRADED_TEST(SlotsMove, WhateverIsBroken, 1,
