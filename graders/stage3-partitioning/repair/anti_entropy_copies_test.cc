@@ -73,10 +73,17 @@ void move_a_copy_there_and_back(World& world) {
   wait_until_held(store, owners[1], "x", {"2"}, "the other copy has that value (3f.4)");
 }
 
-/// All copies have moved to other nodes, and two of them have a value of their own.
+/// All copies have moved to other nodes, and two of them have a value of their own. The old owners
+/// get the messages of their last comparisons a second time.
 void move_all_copies(World& world) {
   StoreCluster store(world, {.nodes = 6, .members = 3, .reads = 1, .writes = 1});
   const std::vector<NodeId> heirs = store.others("x");
+  const std::vector<NodeId> owners = store.owners("x");
+  world.isolate(owners.back());
+  store.write(owners.front(), "early", "1");
+  world.run_for(store.settled()).heal().duplicate(every_message, store.repaired());
+  wait_until_equal(store);
+  world.heal();
   const SlotMap map = next_map(store.map(), heirs);
   store.announce(map, store.nodes());
   world.run_for(store.repaired());  // they have moved

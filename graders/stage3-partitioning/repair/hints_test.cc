@@ -50,19 +50,25 @@ void hint_and_give_away(World& world, std::uint32_t copies, std::uint32_t others
   store.give_all_away();
 }
 
-/// One node stands in for two owners. One of them comes back long before the other.
+/// One node stands in for two owners. One of them comes back long before the other, whose
+/// keys are written all the time.
 void one_after_the_other(World& world, std::size_t first) {
   OwnerAway store(world, write_all(1, 3));
   const auto& nodes = store.nodes();
   const std::vector<NodeId> away = {nodes[first], nodes[3 - first]};
-  const auto key_of = [&](NodeId owner) {
-    std::string key;
+  const auto key_of = [&](NodeId owner, std::string key = "") {
     while (store.owners(key).front() != owner) key += '+';
     return key;
   };
   world.isolate(away[0]).isolate(away[1]);
   for (const NodeId owner : away) store.write(nodes[0], key_of(owner), "v");
   world.heal().isolate(away[1]);
+  for (Duration at = 0ms; at < store.repaired(); at += 300ms) {
+    world.at(world.now() + at, [&] {
+      const bool is_done = !held(store, away[0], key_of(away[0])).empty();
+      if (!is_done) store.put(nodes[0], key_of(away[1], std::to_string(store.requests())), "v");
+    });
+  }
   wait_until_held(store, away[0], key_of(away[0]), {"v"},
                   "it is back and must not wait for another owner that is still away (3f.2)");
   world.heal();
@@ -143,6 +149,13 @@ void restart_the_stand_in(World& world, std::size_t after_effects) {
   store.give_all_away();
 }
 
+/// The stand-in gets a hint of the empty key for the second owner, and cannot hand it over.
+void hint_for_the_second_owner(World& world, OwnerAway& store) {
+  world.isolate(store.copies[1]);
+  store.write(store.writer, "", "for the second");
+  cut(world.heal(), {store.stand_in}, {store.copies[1]});
+}
+
 /// Makes the log of a stand-in long, with many versions of a few hints or of a few own keys. It
 /// holds some records of the other kind, too. Then it is restarted.
 void fill_the_log(World& world, bool with_hints) {
@@ -159,7 +172,10 @@ void fill_the_log(World& world, bool with_hints) {
   const NodeId writer = with_hints ? store.writer : store.stand_in;
   const std::string own = with_hints ? own_key("own") : keys[0];
   store.replace(store.stand_in, own, "first");
-  store.miss("once");
+  if (with_hints) hint_for_the_second_owner(world, store);
+  world.isolate(store.away);
+  const Values early = {store.key("a"), store.key("z")};
+  for (const std::string& key : early) store.write(store.writer, key, "once");
   for (int i = 0; i < 1'100; ++i) store.replace(writer, keys[i % 20], std::to_string(i));
   for (int i = 0; i < 12; ++i) store.replace(writer, keys[i], std::string(100'000, 'v'));
   for (const std::string& key : keys) store.replace(writer, key, "last");
@@ -168,8 +184,10 @@ void fill_the_log(World& world, bool with_hints) {
   EXPECT_EQ(held(store, store.stand_in, own), Values{last})
       << "the stand-in must keep its own copies when it compacts its log (3e.3)";
   store.come_back();
-  wait_until_held(store, store.away, "", {"once"},
-                  "its stand-in was restarted and must still have the hint (3f.2)");
+  for (const std::string& key : early) {
+    wait_until_held(store, store.away, key, {"once"},
+                    "its stand-in was restarted and must still have the hint (3f.2)");
+  }
   store.give_all_away();
 }
 
@@ -232,12 +250,24 @@ void hint_more(World& world) {
   store.give_all_away();
 }
 
+/// The stand-in has hints of one key for two owners, and only one of them confirms.
+void confirm_one_of_two(World& world) {
+  OwnerAway store(world);
+  hint_for_the_second_owner(world, store);
+  store.miss("for the third");
+  expect_hinted(store, "", "the write was Stored while the slot's owner was away");
+  world.heal().isolate(store.away).run_for(store.repaired());
+  expect_hinted(store, "", "only the owner of another slot has confirmed that key");
+  store.give_all_away();
+}
+
 GRADED_TEST(Hints, StayUntilTheOwnerHasThem, 1,
             "a stand-in keeps a hint until the owner confirms that exactly this copy is on its "
             "disk (3f.2)") {
   for (const Duration interval : {Duration(1s), Duration(1h)}) simulate({}, lose_answers, interval);
   simulate({}, crash_the_owner);
   simulate({}, hint_more);
+  simulate({}, confirm_one_of_two);
 }
 
 }  // namespace

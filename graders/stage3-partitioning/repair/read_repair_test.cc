@@ -47,6 +47,31 @@ void miss_some(World& world, StoreCluster& store) {
   world.heal();
 }
 
+/// Two copies show the same values, but the second one is behind. It lacks a deletion of a value
+/// that it never had, or a new version with the same value. Later it is read beside the third copy.
+void repair_what_looks_equal(World& world, bool deletes) {
+  StoreCluster store(world, {.nodes = 3, .writes = 1, .repair_interval = 1h});
+  const auto owners = store.owners("x");
+  const auto read_at = [&](NodeId node, NodeId other) {
+    world.run_for(store.settled()).heal().partition({{node, other}});
+    return store.read(node, "x");
+  };
+  if (deletes) world.isolate(owners[1]);
+  store.write(owners[0], "x", "same");
+  const std::string context = read_at(owners[0], owners[2]).context;
+  world.run_for(store.settled()).isolate(owners[0]);
+  store.stored(deletes ? store.del(owners[0], "x", context)
+                       : store.put(owners[0], "x", "same", context));
+  read_at(owners[0], owners[1]);
+  const Got repaired = read_at(owners[1], owners[2]);
+  EXPECT_EQ(repaired.values.empty(), deletes)
+      << "a read must have repaired " << name(owners[1]) << " (3f.6)";
+  store.write(owners[0], "x", "new", repaired.context);
+  wait_until_held(store, owners[0], "x", {"new"},
+                  "the context is from a repaired copy, which must know all versions (3f.6)",
+                  store.settled());
+}
+
 GRADED_TEST(ReadRepair, BringsCopiesUpToDate, 1,
             "a read updates every copy that was behind when it answered, with values, siblings and "
             "deletions (3f.6)") {
@@ -70,6 +95,7 @@ GRADED_TEST(ReadRepair, BringsCopiesUpToDate, 1,
       });
     }
   }
+  for (const bool deletes : {false, true}) simulate({}, repair_what_looks_equal, deletes);
   // Two copies answer, and one of them is behind. The third copy is away.
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .repair_interval = 1h});
