@@ -23,11 +23,15 @@ Id write_x(TwoSides& sides) {
   return writer;
 }
 
-/// A new session reads y at this node, and then tries to read x on the far side.
+/// Two sessions read y at this node, and then try to read x on the far side. One of them has read
+/// the old x before.
 void read_y_and_then_x(TwoSides& sides, NodeId node) {
-  const Id reader = sides.sessions.open();
-  sides.read(reader, node, "y");
-  sides.try_to_read(reader, sides.there, "x");
+  for (const bool knows_x : {false, true}) {
+    const Id reader = sides.sessions.open();
+    if (knows_x) sides.read(reader, sides.there, "x");
+    sides.read(reader, node, "y");
+    sides.try_to_read(reader, sides.there, "x");
+  }
 }
 
 void own_writes(TwoSides& sides) {
@@ -43,6 +47,22 @@ void reads(TwoSides& sides) {
   EXPECT_EQ(sides.read(reader, sides.here, "x").values, Values{"new x"});
   sides.read(reader, sides.there, "y");
   sides.try_to_read(reader, sides.there, "x");
+}
+
+/// The far side has nothing of one key, and no copy has anything of another one.
+void missing_keys(TwoSides& sides) {
+  const Id writer = sides.sessions.open();
+  sides.write(writer, sides.here, "new", "new value");
+  sides.try_to_read(sides.sessions.copy_of(writer), sides.there, "new");
+  sides.read(writer, sides.there, "never written");
+  sides.try_to_read(writer, sides.there, "new");
+}
+
+/// A value depends on a sibling of the same key, which its writer has seen and not replaced.
+void depends_on_its_own_key(TwoSides& sides) {
+  sides.write(write_x(sides), sides.there, "x", "x, after the new x");
+  const Id reader = sides.sessions.open();
+  for (int time = 0; time < 2; ++time) sides.try_to_read(reader, sides.there, "x");
 }
 
 void what_was_read_depends(TwoSides& sides) {
@@ -209,8 +229,9 @@ void go_on(TwoSides& sides) {
 GRADED_TEST(Causal, WhatIsSeenStays, 1,
             "a causal read never shows less than its session has seen or depends on, at any node "
             "and for any key (3g.2)") {
-  for (const auto story : {own_writes, reads, what_was_read_depends, many_other_keys, a_chain,
-                           a_deletion, a_deletion_that_depends, siblings, siblings_that_depend,
+  for (const auto story : {own_writes, reads, missing_keys, depends_on_its_own_key,
+                           what_was_read_depends, many_other_keys, a_chain, a_deletion,
+                           a_deletion_that_depends, siblings, siblings_that_depend,
                            nodes_that_crash, copies_that_are_repaired, copies_that_reads_repair}) {
     simulate({}, [=](World& world) {
       TwoSides sides(world);

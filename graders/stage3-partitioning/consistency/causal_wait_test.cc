@@ -44,7 +44,11 @@ void no_copy_has_it(World& world) {
   EXPECT_EQ(sides.read(other, sides.there, "x").values, Values{"old"});
   EXPECT_EQ(sides.store.read(sides.there, "x").values, Values{"old"});
   sides.store.wait(read);
-  EXPECT_EQ(sides.read(session, sides.there, "y").values, Values{"y"});
+  const Got y = sides.read(session, sides.there, "y");
+  EXPECT_EQ(y.values, Values{"y"});
+  for (const Level ignores_it : {Level::eventual, Level::strong}) {
+    sides.store.got(sides.store.get(sides.there, "x", ignores_it, y.session));
+  }
   sides.write(session, sides.there, "x", "newest");
   sides.try_to_read(session, sides.there, "x");
   world.heal();

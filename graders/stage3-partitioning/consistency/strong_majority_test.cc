@@ -90,6 +90,26 @@ void two_halves(World& world) {
   for (const NodeId node : sides) store.read(node, "x", Level::strong);
 }
 
+/// A write reaches two of five copies. One read asks these two and a third one, which gets only its
+/// first `messages`. The next read asks the three copies that the write has missed.
+void two_of_five(World& world, std::size_t messages) {
+  StoreCluster store(world, {.nodes = 7, .copies = 5, .repair_interval = 1h});
+  const StrongHistory history(store);
+  const std::vector<NodeId> owners = store.owners("x");
+  const std::vector<NodeId> three = {owners[2], owners[3], owners[4]};
+  const NodeId writer = store.others("x").front();
+  const NodeId reader = store.others("x").back();
+  store.write(writer, "x", "old", {}, Level::strong);
+  cut(world.run_for(store.settled()), {owners[0], owners[1]}, three);
+  let_pass(world, writer, three, 1);
+  store.wait(store.put(writer, "x", "new", {}, Level::strong));
+  world.heal().partition({{reader, owners[0], owners[1], owners[2]}});
+  let_pass(world, reader, three, messages);
+  store.wait(store.get(reader, "x", Level::strong));
+  world.heal().cut_off({reader, owners[0], owners[1]});
+  store.read(writer, "x", Level::strong);
+}
+
 /// Weaker levels need all three copies here, and only two can be reached.
 void a_majority_is_enough(World& world) {
   StoreCluster store(world, {.nodes = 5, .reads = 3, .writes = 3, .request_timeout = 10s});
@@ -113,6 +133,7 @@ GRADED_TEST(Strong, AMajorityOrNothing, 1,
   simulate({}, a_few_are_cut_off, 7U, 5U);
   simulate({}, a_few_are_cut_off, 7U, 4U);
   simulate({}, two_halves);
+  for (const std::size_t messages : {1U, 2U}) simulate({}, two_of_five, messages);
   simulate({}, a_majority_is_enough);
 }
 

@@ -112,6 +112,24 @@ void writers_in_turn(World& world) {
   }
 }
 
+/// One copy has missed three writes, and answers the next writer first. That may be its own node.
+void write_after_an_old_answer(World& world, bool deletes, bool at_the_copy) {
+  StoreCluster store(world, {.nodes = 5, .reads = 1, .writes = 1, .repair_interval = 1h});
+  const StrongHistory history(store);
+  const std::vector<NodeId> owners = store.owners("x");
+  const NodeId first = store.others("x").front();
+  const NodeId next = at_the_copy ? owners[2] : store.others("x").back();
+  world.isolate(owners[2]);
+  for (const char* value : {"1", "2", "3"}) store.write(first, "x", value, {}, Level::strong);
+  world.run_for(store.settled())
+      .heal()
+      .delay(sent_by(owners[0]), 40ms)
+      .delay(sent_by(owners[1]), 40ms);
+  store.stored(deletes ? store.del(next, "x", {}, Level::strong)
+                       : store.put(next, "x", "4", {}, Level::strong));
+  store.read(first, "x", Level::strong);
+}
+
 /// Weaker requests see that a strong write has replaced everything, and can continue from the
 /// context of a strong read.
 void levels_in_turn(World& world) {
@@ -132,6 +150,10 @@ void levels_in_turn(World& world) {
     store.write(first, key, "e", got.context);
     EXPECT_EQ(store.read(last, key).values, Values{"e"})
         << "a write with the context of a strong read replaces what that has seen (3e.4)";
+    store.write(last, key, "f");
+    store.remove(node, key, {}, Level::strong);
+    EXPECT_EQ(store.read(last, key).values, Values())
+        << "a strong deletion replaces everything (3g.1)";
   }
 }
 
@@ -140,6 +162,10 @@ GRADED_TEST(Strong, WritersMeet, 1,
             "replaces all earlier values (3g.1)") {
   simulate({}, writers_in_turn);
   simulate({}, levels_in_turn);
+  for (const bool deletes : {false, true}) {
+    for (const bool at_the_copy : {false, true})
+      simulate({}, write_after_an_old_answer, deletes, at_the_copy);
+  }
   simulate({.runs = 4}, three_writers);
 }
 
