@@ -205,6 +205,12 @@ GRADED_TEST(
 /// Returns the total size of all members' states after a conversation.
 std::size_t memory_after(World& world, bool all_twice) {
   Conversation talk(world, members_of_size(3), kind);
+  // Most of these are held back, and their duplicates arrive meanwhile.
+  if (all_twice) world.duplicate([](const Envelope&) { return true; });
+  for (int i = 0; i < 15; ++i) {
+    talk.say(talk.members().front(), fmt::format("row {}", i) + std::string(1'000, '.'));
+  }
+  world.run_for(1s).heal();
   if (all_twice) world.duplicate([](const Envelope&) { return true; }, 200ms);
   for (int i = 0; i < 30; ++i) {
     const NodeId who = talk.members()[static_cast<std::size_t>(i % 3)];

@@ -200,6 +200,8 @@ GRADED_TEST(
   const VectorStamp last = b.receive(c.tick());
   expect_order(late, last, Order::before);
   expect_order(after_other, last, Order::before);
+  tell("--- a message from a process with more than 2^32 events");
+  b.receive({{{7, (std::uint64_t{1} << 40) + 5}}});
 }
 
 Stamped judge_vector(const Execution& execution) {

@@ -85,9 +85,16 @@ GRADED_TEST(Fields, OnlyOneFormIsRead, 1,
   expect_malformed(from_hex("04 01 05 00 00"), "since a tag occurs twice",
                    {{1, Kind::number, {1}}});
   tell("a field has another kind than the caller asks for");
-  EXPECT_FALSE(found(from_hex("04 01 00"), {{1, Kind::bytes}}).well_formed);
-  EXPECT_FALSE(found(from_hex("05 00 00"), {{1, Kind::blocks}}).well_formed);
-  EXPECT_FALSE(found(from_hex("06 00 00"), {{1, Kind::number}}).well_formed);
+  for (const auto& [field, bytes] : all_pieces()) {
+    for (const Kind kind : {Kind::number, Kind::bytes, Kind::numbers, Kind::blocks}) {
+      if (kind == field.kind) continue;
+      const Found got = found(bytes + '\0', {{field.tag, kind}});
+      if (!got.well_formed && got.fields.empty()) continue;
+      fail(fmt::format("{} is malformed for a caller that asks for kind {}, but {}", text(field),
+                       static_cast<int>(kind),
+                       got.well_formed ? "finish() returns true" : "the reader returns it"));
+    }
+  }
 }
 
 /// Tries the cut message twice: alone in memory, and followed by the rest, which must not be read.
@@ -224,14 +231,30 @@ void expect_limit_of_depth(Kind kind) {
   }
 }
 
+void expect_no_depth_from_neighbours() {
+  tell("50 messages stand side by side, in a list and then in fields of their own");
+  const std::string inner = nested(1, Kind::bytes);
+  Fields all = {{1, Kind::blocks, {}, std::vector<std::string>(50, inner)}};
+  for (fields::Tag tag = 2; tag <= 51; ++tag) all.push_back({tag, Kind::bytes, {}, {inner}});
+  const std::string bytes = written(all);
+  Reader reader(bytes);
+  int opened = 0;
+  for (Reader& each : reader.messages(1)) opened += each.message(1) ? 1 : 0;
+  for (fields::Tag tag = 2; tag <= 51; ++tag) opened += reader.message(tag) ? 1 : 0;
+  EXPECT_EQ(opened, 100) << "messages that the reader opens; none is inside more than 2 others";
+}
+
 GRADED_TEST(Fields, NestingHasALimit, 1,
             "messages may be nested up to max_depth, and no deeper (2b.3)") {
   expect_limit_of_depth(Kind::bytes);
   expect_limit_of_depth(Kind::blocks);
+  expect_no_depth_from_neighbours();
   tell("an empty list in the innermost message contains no message, so it is allowed");
   const std::string deepest = nested(max_depth, Kind::bytes, written({{1, Kind::blocks}}));
   Reader innermost = go_inwards(deepest, Kind::bytes, max_depth);
   EXPECT_TRUE(innermost.messages(1).empty());
+  EXPECT_FALSE(innermost.message(2).has_value()) << "a missing field has no reader (2b.1)";
+  EXPECT_TRUE(innermost.messages(3).empty()) << "a missing field has no readers (2b.1)";
   EXPECT_TRUE(innermost.finish());
 }
 

@@ -117,6 +117,10 @@ GRADED_TEST(Fields, EveryValueComesBack, 1,
   EXPECT_FALSE(reader.bytes(3).has_value());
   EXPECT_TRUE(reader.bytes(4).has_value());
   EXPECT_FALSE(reader.blocks(5).has_value());
+  EXPECT_FALSE(reader.numbers(6).has_value());
+  EXPECT_FALSE(reader.signed_number(7).has_value());
+  EXPECT_FALSE(reader.message(8).has_value());
+  EXPECT_TRUE(reader.messages(9).empty());
   EXPECT_TRUE(reader.finish());
 }
 

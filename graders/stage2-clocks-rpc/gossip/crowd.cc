@@ -85,6 +85,19 @@ void Crowd::expect_a_full_round(NodeId id) {
                           id.value, expected, reached.size()));
 }
 
+void Crowd::expect_a_round_in_time(NodeId id) {
+  const auto check = [this, id, before = sent_before_, rumour = told_.back()] {
+    for (std::size_t i = before; i < sent_->size(); ++i) {
+      if (sent_->at(i).from == id) return;
+    }
+    world_.fail("a round begins in time",
+                fmt::format("process {} must begin a round within round_interval after it hears "
+                            "{}, but it sends nothing (2g.3)",
+                            id.value, shown(rumour)));
+  };
+  world_.at(world_.now() + round + round / 10, check);  // messages may wait for the disk
+}
+
 void Crowd::expect_on_its_way(const std::string& rumour, std::size_t others) {
   if (count_who_heard(rumour) > others) return;
   world_.fail(

@@ -38,6 +38,8 @@ class Crowd {
   /// send to `fanout` others in it.
   void expect_a_full_round(NodeId id);
 
+  /// Fails the run later, unless this process sends within round_interval after the last Tell.
+  void expect_a_round_in_time(NodeId id);
   /// Checks that at least `others` processes have heard the rumour, besides its first one.
   void expect_on_its_way(const std::string& rumour, std::size_t others);
 

@@ -61,6 +61,20 @@ GRADED_TEST(Rumour, EverybodyHears, 1,
   });
 }
 
+/// A process gets four new rumours in each round. It is isolated, so it has nothing to answer.
+void play_stream(World& world) {
+  world.drop([](const sim::Envelope&) { return true; });  // the Crowd still sees each message
+  Crowd crowd(world, {.size = 5, .fanout = 2});
+  const NodeId teller = crowd.id(0);
+  for (int i = 0; i < 200; ++i) {
+    crowd.tell(teller, std::to_string(i));
+    crowd.expect_a_round_in_time(teller);
+    world.run_for(Crowd::round / 4);
+  }
+  world.run_for(2 * Crowd::round);
+  crowd.expect_fanout();
+}
+
 GRADED_TEST(Rumour, TheFanoutIsKept, 1,
             "in each round a process sends to `fanout` different members, never to itself (2g.3)") {
   simulate_each<Case>({}, {{3, 1}, {12, 2}, {12, 3}, {20, 1}}, [](World& world, const Case& of) {
@@ -83,6 +97,7 @@ GRADED_TEST(Rumour, TheFanoutIsKept, 1,
                         }
                         crowd.expect_fanout();
                       });
+  simulate({}, play_stream);
 }
 
 GRADED_TEST(Rumour, TrafficStops, 1,

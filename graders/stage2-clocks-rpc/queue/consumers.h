@@ -12,11 +12,14 @@
 
 namespace octet::queue::trial {
 
+inline constexpr Duration visibility_timeout = std::chrono::seconds(10);
+/// After this time a message must be visible again.
+inline constexpr Duration surely_visible = 2 * visibility_timeout + std::chrono::seconds(1);
+
 /// The applications of one queue, and the answers that they got. Every call waits for the answer.
 class Consumers {
  public:
   static constexpr NodeId id = 9;
-  static constexpr Duration visibility_timeout = std::chrono::seconds(10);
 
   Consumers(sim::World& world, std::uint32_t max_deliveries, Duration timeout = visibility_timeout);
 

@@ -1,6 +1,6 @@
 // Part 2h: a queue that delivers each message at least once, even after a crash. Consumers
-// (consumers.h) are the applications, and check every answer. The last test looks at the size of
-// the queue.
+// (consumers.h) are the applications, and check every answer. queue_limits_test.cc is about dead
+// messages and the size of the queue.
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -20,11 +20,6 @@ using grading::simulate;
 using grading::simulate_each;
 using grading::tell;
 using sim::World;
-
-constexpr Duration visibility_timeout = Consumers::visibility_timeout;
-
-/// After this time a message must be visible again.
-constexpr Duration surely_visible = 2 * visibility_timeout + 1s;
 
 struct CrashAt {
   std::size_t earlier;  // crashes before that; each changes which records survive the next crash
@@ -194,6 +189,7 @@ GRADED_TEST(Queue, AReceiptIsOfOneDelivery, 1,
     users.acknowledge(UINT64_MAX);
     world.run_for(surely_visible);
     if (!crashes) {
+      users.acknowledge(0);
       users.acknowledge(first.receipt);
       tell("that acknowledgement was too late");
     }
@@ -276,114 +272,6 @@ GRADED_TEST(Queue, TheOrderIsOfAcceptance, 1,
     }
   });
   simulate({}, keep_a_backlog);
-}
-
-GRADED_TEST(
-    Queue, GivenUpOnce, 1,
-    "after max_deliveries unacknowledged deliveries a message is reported dead, once (2h.5)") {
-  simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
-    Consumers users(world, 3);
-    users.enqueue("bad");
-    users.enqueue("good");
-    for (int i = 0; i < 3; ++i) {
-      users.expect_delivery("bad", "it has a delivery left");
-      users.expect_dead({}, "it has a delivery left");
-      if (i == 0) users.acknowledge(users.expect_delivery("good", "it is visible").receipt);
-      if (crashes) users.restart();
-      world.run_for(surely_visible);
-    }
-    users.expect_dead({"bad"}, "its third delivery was not acknowledged");
-    if (crashes) users.restart();
-    world.run_for(surely_visible);
-    users.expect_nothing("it is dead");
-    users.expect_dead({"bad"}, "a dead message is reported once (2h.5)");
-    tell("the last delivery is acknowledged");
-    users.enqueue("late");
-    for (int i = 0; i < 2; ++i) {
-      users.expect_delivery("late", "it has a delivery left");
-      world.run_for(surely_visible);
-    }
-    const auto last = users.expect_delivery("late", "it has a delivery left");
-    if (crashes) users.restart();
-    world.run_for(visibility_timeout / 2);
-    users.acknowledge(last.receipt);
-    world.run_for(surely_visible);
-    users.expect_nothing("it was acknowledged");
-    users.expect_dead({"bad"}, "the last delivery was acknowledged in time");
-  });
-  simulate({}, [](World& world) {
-    Consumers users(world, 1);
-    users.enqueue("once");
-    users.enqueue("done");
-    users.expect_delivery("once", "it is visible");
-    users.acknowledge(users.expect_delivery("done", "it is visible").receipt);
-    world.run_for(surely_visible);
-    users.expect_dead({"once"}, "max_deliveries is 1");
-    users.expect_nothing("one message is dead and the other was acknowledged");
-  });
-}
-
-void work(Consumers& users, int times) {
-  for (int i = 0; i < times; ++i) {
-    users.enqueue("work");
-    users.acknowledge(users.expect_delivery("work", "it is visible").receipt);
-  }
-}
-
-void expect_small(const World& world) {
-  EXPECT_LT(world.durable_records(Consumers::id).size(), 250U)
-      << "records on disk, with 1 message in the queue, after 300 others (2h.6)";
-  EXPECT_LT(world.node(Consumers::id).state().size(), 2'000U)
-      << "bytes of state, with 1 message in the queue, after 300 others (2h.6)";
-}
-
-/// Ten messages at a time are delivered and never acknowledged.
-void let_many_die(World& world) {
-  Consumers users(world, 1);
-  for (int round = 0; round < 30; ++round) {
-    for (int i = 0; i < 10; ++i) users.enqueue("poison");
-    for (int i = 0; i < 10; ++i) users.expect_delivery("poison", "it is visible");
-    world.run_for(surely_visible);
-  }
-  EXPECT_EQ(users.dead().size(), 300U) << "dead messages; max_deliveries is 1 (2h.5)";
-  users.enqueue("last");
-  expect_small(world);
-}
-
-GRADED_TEST(Queue, StaysSmall, 1,
-            "memory and disk hold the messages in the queue, not its history (2h.6)") {
-  simulate({}, [](World& world) {
-    Consumers users(world, 3, 1min);  // so "first" stays hidden
-    users.enqueue("first");
-    users.expect_delivery("first", "it is visible");
-    work(users, 300);
-    EXPECT_EQ(users.answers(), 301U);
-    expect_small(world);
-    tell("a crash after each acknowledgement, so also soon after the log was rewritten");
-    for (int i = 0; i < 300; ++i) {
-      work(users, 1);
-      users.restart();
-    }
-    expect_small(world);
-    users.enqueue("last");
-    world.run_for(3min);
-    users.acknowledge(users.expect_delivery("first", "it was not acknowledged").receipt);
-    users.acknowledge(users.expect_delivery("last", "it is visible").receipt);
-    users.expect_nothing("both were acknowledged");
-  });
-  simulate({}, [](World& world) {
-    Consumers users(world, 2);
-    users.enqueue("bad");
-    users.expect_delivery("bad", "it is visible");
-    world.run_for(surely_visible);
-    users.expect_delivery("bad", "it has a delivery left");
-    work(users, 300);
-    users.restart();
-    world.run_for(surely_visible);
-    users.expect_dead({"bad"},
-                      "it had two deliveries, and a rewritten log must still count them (2h.5)");
-  });
-  simulate({}, let_many_die);
 }
 
 }  // namespace

@@ -50,12 +50,21 @@ void call_with_any_bytes(sim::World& world, std::size_t count) {
   EXPECT_EQ(run.executions(), 4 * count) << "executions, one for each call";
 }
 
+void call_without_a_retry(sim::World& world) {
+  RpcRun run(world, {.retry_interval = 10s, .call_timeout = 100s});
+  run.call(caller, "quick");
+  world.run_for(2s);
+  EXPECT_EQ(run.returned(), 1U)
+      << "returned calls after 2 s; without faults, a call must not wait for a retry (2c.1)";
+}
+
 GRADED_TEST(Rpc, ACallReturns, 1,
             "the handler gets the body of each call, and the call returns the handler's result "
             "(2c.1, 2c.3)") {
   for (const std::size_t count : {1, 2, 3, 5, 7}) {
     simulate({}, [count](sim::World& world) { call_with_any_bytes(world, count); });
   }
+  simulate({}, call_without_a_retry);
 }
 
 GRADED_TEST(Rpc, EqualCallsAreDifferent, 1,

@@ -39,6 +39,21 @@ void fill_the_disk(sim::World& world) {
   EXPECT_LE(most, 1'000U) << "records on a client's disk during " << calls << " calls (2c.5)";
 }
 
+/// The handler answers each call after its client has given up.
+void give_up_often(sim::World& world) {
+  const auto too_slow = [](std::uint64_t, std::string_view) { return 400ms; };
+  RpcRun run(world, {.clients = {7, 8, 200}, .call_timeout = 300ms, .takes = too_slow});
+  const auto remembered = [&] {
+    return world.node(server).state().size() + world.node(7).state().size();
+  };
+  call_often(world, run, 5);
+  const std::size_t before = remembered();
+  call_often(world, run, 60);
+  EXPECT_LT(remembered(), before + 1000)
+      << "bytes of server and client state after 780 calls that timed out (2c.5); after 60 calls "
+      << "they had " << before;
+}
+
 GRADED_TEST(Rpc, MemoryIsBounded, 1,
             "after many hundreds of calls, neither the server nor a client remembers more than "
             "before (2c.5)") {
@@ -58,6 +73,7 @@ GRADED_TEST(Rpc, MemoryIsBounded, 1,
     EXPECT_GT(run.returned(), 1500U) << "calls returned: too few for a meaningful test";
   });
   simulate({}, fill_the_disk);
+  simulate({}, give_up_often);
 }
 
 GRADED_TEST(Rpc, ASlowCallKeepsNothing, 1,

@@ -47,6 +47,21 @@ void HeartbeatNodes::hear(NodeId id, const HeartbeatOutput& output) {
                   id.value, suspicion != nullptr ? "suspects" : "trusts", about.value));
 }
 
+void HeartbeatNodes::expect_steady_heartbeats() {
+  world_.drop([this, last = std::map<std::pair<NodeId, NodeId>, Duration>()](
+                  const sim::Envelope& sent) mutable {
+    Duration& before = last.try_emplace({sent.from, sent.to}, world_.now()).first->second;
+    const Duration pause = world_.now() - std::exchange(before, world_.now());
+    if (pause > config_.heartbeat_interval * 21 / 20) {  // messages may wait for the disk
+      world_.fail("a node sends in every interval",
+                  fmt::format("node {} must send to node {} once per heartbeat_interval, but it "
+                              "has paused for {} (5a.2)",
+                              sent.from.value, sent.to.value, erase::duration_text(pause)));
+    }
+    return false;  // it only watches
+  });
+}
+
 void HeartbeatNodes::expect_suspected(const std::set<NodeId>& nodes, const std::string& because) {
   for (const NodeId id : world_.ids()) {
     if (!world_.is_up(id)) continue;

@@ -26,6 +26,8 @@ class HeartbeatNodes {
   /// Expects each node that is up to suspect these nodes and no others, except for itself.
   void expect_suspected(const std::set<NodeId>& nodes, const std::string& because);
 
+  /// Expects each node to send to each other one in every interval. None may restart from now on.
+  void expect_steady_heartbeats();
   /// The latest time at which a node must be suspected, after its crash.
   Duration bound() const { return config_.timeout + 3 * config_.heartbeat_interval; }
 

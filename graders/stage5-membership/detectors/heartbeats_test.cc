@@ -24,7 +24,8 @@ GRADED_TEST(
     Heartbeats, TheCrashedAreSuspected, 1,
     "all others suspect a node when it has been silent for `timeout`, and not before (5a.1)") {
   for (const HeartbeatConfig& config :
-       {HeartbeatConfig(), HeartbeatConfig{.heartbeat_interval = 1s, .timeout = 7s}}) {
+       {HeartbeatConfig(), HeartbeatConfig{.heartbeat_interval = 1s, .timeout = 7s},
+        HeartbeatConfig{.heartbeat_interval = 20ms, .timeout = 70ms}}) {
     for (const std::size_t size : {2U, 3U, 6U}) {
       simulate({.options = few_events}, [&](World& world) {
         HeartbeatNodes nodes(world, size, config);
@@ -72,6 +73,7 @@ GRADED_TEST(Heartbeats, SlowMessagesAreFine, 1,
       .max_events = 200'000};
   simulate({.options = uneven, .runs = 3}, [](World& world) {
     HeartbeatNodes nodes(world, 4);
+    nodes.expect_steady_heartbeats();
     for (int i = 0; i < 600; ++i) {
       world.run_for(100ms);
       nodes.expect_suspected({}, "their heartbeats come in time (5a.2)");
@@ -104,7 +106,7 @@ GRADED_TEST(Heartbeats, TrustReturns, 1,
 GRADED_TEST(Heartbeats, TheLastOneIsLate, 1,
             "a crashed node is suspected again after its last heartbeat arrives late (5a.1)") {
   simulate({.options = few_events}, [](World& world) {
-    const HeartbeatConfig config = {};
+    const HeartbeatConfig config = {.timeout = 599ms};  // no multiple of the interval
     HeartbeatNodes nodes(world, 2, config);
     const NodeId crashed = nodes.ids()[1];
     world.run_for(1s);

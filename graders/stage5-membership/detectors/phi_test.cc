@@ -86,6 +86,7 @@ GRADED_TEST(Phi, RegularHeartbeats, 1,
   for (const Duration deviation : {10ms, 50ms}) {
     Watched node({.min_deviation = deviation});
     node.beat(300, 100ms);
+    EXPECT_LE(node.phi_after(100ms), 0.6) << "the next heartbeat is exactly on time (5a.6)";
     EXPECT_LE(node.phi_after(101ms), 1) << "the next heartbeat is late by a millisecond (5a.6)";
     EXPECT_LE(node.phi_after(100ms + deviation), 2)
         << "the next heartbeat is late by min_deviation, which is "
@@ -93,8 +94,22 @@ GRADED_TEST(Phi, RegularHeartbeats, 1,
   }
 }
 
+/// The `older` intervals of the window are long for one node, and short for the other.
+void expect_to_count(int older, int window) {
+  Watched regular({.window = static_cast<std::size_t>(window)});
+  Watched was_slow({.window = static_cast<std::size_t>(window)});
+  regular.beat(window, 100ms);
+  was_slow.beat(older, 1s);
+  was_slow.beat(window - older, 100ms);
+  EXPECT_LT(was_slow.phi_after(500ms), regular.phi_after(500ms) - 0.1)
+      << "phi must be lower for a node whose window of " << window << " intervals begins with "
+      << older << " of 1 s, than for a node with intervals of 100 ms only (5a.7)";
+}
+
 GRADED_TEST(Phi, OldIntervalsAreForgotten, 1,
             "only the latest `window` intervals count, so phi adapts to a new rhythm (5a.7)") {
+  expect_to_count(1, 2);
+  expect_to_count(600, 1'000);
   for (const int window : {10, 100}) {
     const auto size = static_cast<std::size_t>(window);
     Watched node({.window = size});

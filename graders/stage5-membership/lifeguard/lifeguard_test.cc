@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <memory>
 #include <ranges>
+#include <set>
 
 #include "graders/stage5-membership/swim/swim_group.h"
 
@@ -52,10 +53,39 @@ void let_few_accuse(std::size_t survivors, std::size_t least) {
   });
 }
 
+/// The only survivor becomes slower and slower. It may notice the end of a suspicion only in its
+/// next period, which takes up to 9 usual ones.
+void accuse_slowly(World& world) {
+  Group group(world, 6, {.lifeguard = true});
+  group.expect_together(group.time_for_news());
+  const std::vector<NodeId> victims(group.ids().begin() + 1, group.ids().end());
+  for (const NodeId victim : victims) world.crash(victim);
+  for (const NodeId victim : victims) {
+    group.expect_failed(victim, group.periods(200));
+    world.run_for(10ms);  // outputs may wait for the disk
+    const auto suspected = group.first({victim, Status::suspect});
+    const auto failed = group.first({victim, Status::failed});
+    if (!suspected || !failed || failed->at - suspected->at <= group.periods(30 + 10)) continue;
+    grading::fail(fmt::format("a suspicion lasts at most 30s, but that of {} lasts {} (5g.2)",
+                              name(victim), erase::duration_text(failed->at - suspected->at)));
+  }
+}
+
 GRADED_TEST(Lifeguard, FewAccusersWait, 1,
             "a suspicion lasts longer while only one or two members have it (5g.2)") {
   let_few_accuse(1, 20);
   let_few_accuse(2, 10);
+  simulate({.options = quiet}, accuse_slowly);
+}
+
+/// Three members remain, and one of them crashes. The two others are all who can accuse it.
+void let_the_last_two_accuse(World& world, std::size_t size) {
+  Group group(world, size, {.lifeguard = true});
+  group.expect_together(group.time_for_news());
+  for (std::size_t i = 3; i < size; ++i) world.crash(group.ids()[i]);
+  group.expect_together(group.periods(200));
+  world.run_for(group.periods(60)).crash(group.ids()[2]);
+  group.expect_failed(group.ids()[2], group.periods(17));
 }
 
 GRADED_TEST(Lifeguard, ManyAccusersAreQuick, 1,
@@ -71,6 +101,9 @@ GRADED_TEST(Lifeguard, ManyAccusersAreQuick, 1,
       group.expect_failed(victim, group.periods(25));
       group.expect_patience(victim, crash, 5);
     });
+  }
+  for (const std::size_t size : {3U, 6U}) {
+    simulate({.options = quiet}, [=](World& world) { let_the_last_two_accuse(world, size); });
   }
 }
 
@@ -117,6 +150,34 @@ std::uint64_t count_probes(World& world, const Group& group, NodeId member, bool
   return sent;
 }
 
+/// A member that hears nothing reaches the greatest slowness. It may send more than its probes, so
+/// the test looks for any two messages with the right pause.
+void measure_the_slowest(World& world) {
+  // So many members that some are not suspected yet, and can be relays.
+  Group group(world, 18, {.suspicion_periods = 10'000, .lifeguard = true});
+  group.expect_together(group.time_for_news());
+  const NodeId member = group.ids().front();
+  world.drop([=](const sim::Envelope& message) { return message.to == member; });
+  world.run_for(group.periods(45));
+  std::set<Duration> sent;
+  world.drop([&](const sim::Envelope& message) {
+    if (message.from == member) sent.insert(world.now());
+    return false;  // it only watches
+  });
+  world.run_for(group.periods(30));
+  const SwimConfig config;
+  for (const auto& [what, usual] : {std::pair("period", config.protocol_period),
+                                    std::pair("ping_timeout", config.ping_timeout)}) {
+    const Duration pause = 9 * usual;
+    const auto is_followed = [&](Duration at) {
+      return sent.lower_bound(at + pause - 50ms) != sent.upper_bound(at + pause + 50ms);
+    };
+    EXPECT_TRUE(std::ranges::any_of(sent, is_followed))
+        << "with a slowness of 8, the " << what << " of " << name(member) << " must be "
+        << erase::duration_text(pause) << ", but no two of its messages are that far apart (5g.1)";
+  }
+}
+
 GRADED_TEST(Lifeguard, ASlowMemberRecovers, 1,
             "a member probes less often while nobody answers, and normally 60 periods after that "
             "(5g.1)") {
@@ -136,6 +197,7 @@ GRADED_TEST(Lifeguard, ASlowMemberRecovers, 1,
                         << "answer about as many probes";
     group.expect_together(group.time_to_reunite());
   });
+  simulate({.options = quiet}, measure_the_slowest);
 }
 
 }  // namespace

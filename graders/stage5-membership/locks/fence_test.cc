@@ -26,6 +26,7 @@ GRADED_TEST(Fence, RefusesOldTokens, 1,
   }
   expect(*fence, "a", 34, true, "the resource has seen no greater token");
   expect(*fence, "a", 1'000'000'000'000, true, "tokens may have gaps");
+  expect(*fence, "a", 999'999'999'999, false, "the resource has seen a greater token");
   expect(*fence, "a", 34, false, "the resource has seen a greater token");
 }
 

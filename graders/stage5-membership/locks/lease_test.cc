@@ -37,6 +37,8 @@ GRADED_TEST(Lease, CountsFromTheRequest, 2,
   lease->sent(4, Time(203s));
   lease->answered(4, 2s);
   expect_end(*lease, 205s, "the request of 203 s was answered, and now the service grants 2 s");
+  lease->answered(3, 10s);
+  expect_end(*lease, 205s, "a duplicate of an older answer came after the shorter lease");
 }
 
 GRADED_TEST(Lease, AnswersAreLostAndLate, 1,
@@ -60,6 +62,9 @@ GRADED_TEST(Lease, AnswersAreLostAndLate, 1,
   lease->sent(5, Time(20s));  // a late retry
   lease->answered(5, 10s);
   expect_end(*lease, 19s, "the request of 5 s was repeated after a newer one had its answer");
+  lease->sent(6, Time(21s));
+  lease->answered(6, 10s);
+  expect_end(*lease, 19s, "the request of 9 s was repeated after its own answer");
 }
 
 }  // namespace

@@ -57,6 +57,19 @@ GRADED_TEST(Locks, TokensRise, 2,
   }
 }
 
+/// Whatever the next command is, it first ends the session that is over.
+void expire_before(const LockService::What& what, std::vector<Event> expected) {
+  LockService service;
+  open(service, {1});
+  service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
+  service.pass(5s);
+  open(service, {2});
+  service.run(Release{1, "b", 2});  // this renews nothing
+  service.pass(5s);
+  expected.emplace_back(Expired{1});
+  service.run(what, expected);
+}
+
 GRADED_TEST(Locks, SilentSessionsExpire, 2,
             "a session that is not renewed within its lease loses its locks, and no other one does "
             "(5f.3)") {
@@ -84,11 +97,34 @@ GRADED_TEST(Locks, SilentSessionsExpire, 2,
   service.run(Tick{});
   service.pass(1ns);
   service.run(Release{5, "a", 1}, {Expired{5}, NoSession{5}});
+  expire_before(Open{1}, {NoSession{1}});
+  expire_before(Close{1}, {NoSession{1}});
+  expire_before(Acquire{1, "a", 1}, {NoSession{1}});
+  expire_before(Acquire{2, "a", 1}, {Granted{2, "a", 1}});
+}
+
+/// `Elected` and `Renew` give each session the lease that it has asked for.
+void keep_different_leases() {
+  LockService service;
+  service.run(Open{1, 1min});
+  service.run(Open{2, 3s});
+  service.elect(Time(7h));
+  service.pass(2s);
+  service.run(Renew{2});
+  service.pass(3s);
+  service.run(Tick{}, {Expired{2}});
+  service.pass(54s);
+  service.run(Renew{1});
+  service.pass(59s);
+  service.run(Tick{});
+  service.pass(1s);
+  service.run(Tick{}, {Expired{1}});
 }
 
 GRADED_TEST(Locks, ANewLeaderHasAnotherClock, 2,
             "after an election, each session has one more lease, whatever the new leader's clock "
             "shows (5f.4)") {
+  keep_different_leases();
   for (const Duration clock : {Duration(0s), Duration(105s), Duration(5h), Duration(90h)}) {
     LockService service;
     open(service, {1, 2, 3});
@@ -152,6 +188,9 @@ GRADED_TEST(
   service.run(Acquire{2, "a", 2}, {Granted{2, "a", 2}});
   service.run(Close{3});
   service.run(Open{3, 10s}, {NoSession{3}});  // a late duplicate
+  service.run(Renew{8}, {NoSession{8}});      // overtakes its Open
+  open(service, {9, 8, 0x1'0000'0003});       // numbers need not rise
+  service.run(Acquire{8, "c", 1}, {Granted{8, "c", 1}});
 }
 
 GRADED_TEST(

@@ -37,7 +37,7 @@ std::string name(NodeId id) {
 Group::Group(sim::World& world, std::size_t size, SwimConfig config)
     : world_(world), config_(std::move(config)) {
   for (std::size_t i = 0; i < size; ++i) add();
-  world.always("only a member raises its own number", [this] { return wrong_number(); });
+  world.always("views follow the order of news", [this] { return wrong_number(); });
 }
 
 NodeId Group::add(std::vector<NodeId> seeds) {
@@ -75,7 +75,16 @@ void Group::restart(NodeId id) {
 
 void Group::hear(NodeId by, const Changed& change) {
   reports_.push_back({world_.now(), by, change});
-  reported_[{by, world_.lives(by)}][change.node] = change.status;
+  auto& reported = reported_[{by, world_.lives(by)}];
+  // A member may forget those that are gone, and report them again when it hears of them.
+  if (is_present(change.status) && reported.contains(change.node) &&
+      reported.at(change.node) == change.status) {
+    world_.fail("a member reports changes",
+                fmt::format("{} must report only changes, but it reports twice in a row that it {} "
+                            "(5b.10)",
+                            name(by), belief(change.status, change.node)));
+  }
+  reported[change.node] = change.status;
 }
 
 std::optional<Group::Report> Group::first(const Changed& change, Duration since) const {
@@ -175,6 +184,23 @@ void Group::expect_no_change(Duration time, const std::string& because) {
                    belief(report.change.status, report.change.node)));
 }
 
+/// Compares the view of a member with its last one.
+std::string Group::wrong_change(NodeId at, const SwimView& view) {
+  const auto before = std::exchange(shown_[{at, world_.lives(at)}], view.members);
+  if (before == view.members) return "";
+  for (const auto& [id, was] : before) {
+    const auto is = view.members.find(id);
+    if (id == at || !is_present(was.status) || is == view.members.end()) continue;
+    const auto [status, number] = is->second;
+    if (number > was.incarnation || (number == was.incarnation && status >= was.status)) continue;
+    return fmt::format(
+        "only newer news may change a view. {} {}, with number {}; but then it {}, with number {} "
+        "(5b.4)",
+        name(at), belief(was.status, id), was.incarnation, belief(status, id), number);
+  }
+  return "";
+}
+
 std::string Group::wrong_number() {
   std::vector<std::pair<NodeId, SwimView>> changed;
   for (const NodeId id : ids_) {
@@ -188,6 +214,7 @@ std::string Group::wrong_number() {
     highest_[id] = std::max(highest_[id], members.at(id).incarnation);
   }
   for (const auto& [at, view] : changed) {
+    if (std::string what = wrong_change(at, view); !what.empty()) return what;
     for (const auto& [id, known] : view.members) {
       if (known.incarnation <= highest_[id]) continue;
       return fmt::format(

@@ -25,6 +25,7 @@ inline const sim::WorldOptions quiet = {.max_events = 300'000};
 /// The members of one group, and what they report about each other. Fails the world when somebody
 /// knows a higher incarnation number of a member than the member itself has ever shown (5b.4). So
 /// no member may crash in the middle of a handler, where it may have raised its number.
+/// It also fails the world when older news replaces newer news, or a report is no change.
 class Group {
  public:
   /// Adds `size` members. The first one is the seed of all.
@@ -80,6 +81,7 @@ class Group {
  private:
   bool is_here(NodeId id) const { return world_.is_up(id) && !left_.contains(id); }
   std::string wrong_view(NodeId at) const;
+  std::string wrong_change(NodeId at, const SwimView& view);
   std::string wrong_number();
   void hear(NodeId by, const Changed& change);
 
@@ -90,6 +92,8 @@ class Group {
   std::vector<Report> reports_;
   /// By member and life: the last status of each other member that it has reported.
   std::map<std::pair<NodeId, std::uint64_t>, std::map<NodeId, Status>> reported_;
+  /// By member and life: its view at the last look.
+  std::map<std::pair<NodeId, std::uint64_t>, std::map<NodeId, Known>> shown_;
   std::map<NodeId, std::uint64_t> highest_;  // each member's highest number, in its own view
   std::map<NodeId, std::uint64_t> handled_;  // how many handlers had run at the last look
 };

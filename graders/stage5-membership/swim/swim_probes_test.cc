@@ -56,6 +56,18 @@ void share_two_relays(World& world) {
       "somebody must suspect " + name(victim) + ", because no relay reaches it (5b.2)");
 }
 
+/// Only one member can be the relay: the target cannot, and the others have failed.
+void leave_one_relay(World& world) {
+  Group group(world, 6, {.relays = 1});
+  group.expect_together(group.time_for_news());
+  for (std::size_t i = 3; i < 6; ++i) world.crash(group.ids()[i]);
+  group.expect_together(group.time_to_fail() + group.periods(2 * 6));
+  world.run_for(group.periods(20));
+  cut(world, {group.ids()[1]}, {group.ids()[2]});
+  group.expect_no_change(group.periods(40),
+                         name(group.ids()[0]) + " is the only relay, and reaches all (5b.2)");
+}
+
 /// All messages are lost. So each member sends a probe first, and asks its relays later in that
 /// period. A few members may be in the middle of something else.
 void count_relays(World& world, std::size_t relays) {
@@ -99,6 +111,7 @@ GRADED_TEST(Swim, OneBrokenLink, 2,
   simulate({.options = quiet}, [](World& world) { leave_one_way(world, 4, 3); });
   simulate({.options = quiet}, [](World& world) { leave_one_way(world, 7, 5); });
   simulate({.options = quiet}, be_slow);
+  simulate({.options = quiet}, leave_one_relay);
   simulate({.options = quiet, .runs = 3}, share_two_relays);
   for (const std::size_t relays : {1U, 3U}) {
     simulate({.options = quiet}, [=](World& world) { count_relays(world, relays); });
@@ -162,6 +175,23 @@ void probe_while_one_leaves(World& world) {
   });
 }
 
+/// Two sides hear of each other only through one member. So they suspect and refute all the time.
+void probe_while_news_comes(World& world) {
+  Group group(world, 7, patient);
+  group.expect_together(group.time_for_news());
+  const std::vector<NodeId> probers(group.ids().begin() + 1, group.ids().begin() + 4);
+  const std::vector<NodeId> targets(group.ids().begin() + 4, group.ids().end());
+  // Unlike a cut, this rule lets watch_probes() see the messages.
+  const auto is_one_of = [](const auto& side, NodeId id) {
+    return std::ranges::count(side, id) > 0;
+  };
+  world.drop([=](const sim::Envelope& sent) {
+    return (is_one_of(probers, sent.from) && is_one_of(targets, sent.to)) ||
+           (is_one_of(targets, sent.from) && is_one_of(probers, sent.to));
+  });
+  watch_probes(world, group, 7, probers, targets, [&] { world.run_for(group.periods(150)); });
+}
+
 /// Two of ten members remain. They spend no periods on the others.
 void probe_the_last_one(World& world, bool have_left) {
   Group group(world, 10, {.relays = 0});
@@ -183,6 +213,7 @@ GRADED_TEST(Swim, EveryMemberIsProbed, 2,
             "a member probes each other one at least once in 2 n - 1 periods, even a suspected one "
             "(5b.1)") {
   simulate({.options = quiet}, probe_a_suspect);
+  simulate({.options = quiet}, probe_while_news_comes);
   simulate({.options = quiet, .runs = 5}, probe_while_one_leaves);
   for (const bool have_left : {false, true}) {
     simulate({.options = quiet}, [=](World& world) { probe_the_last_one(world, have_left); });

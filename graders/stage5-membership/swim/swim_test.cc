@@ -55,6 +55,19 @@ void crash_the_accuser(World& world) {
   group.expect_failed(victim, group.time_to_fail());
 }
 
+/// A member refutes a suspicion, and crashes before the time of that suspicion is over.
+void crash_after_a_refutation(World& world) {
+  Group group(world, 2, {.suspicion_periods = 40});
+  group.expect_together(group.time_for_news());
+  const NodeId victim = group.ids().back();
+  world.isolate(victim).run_for(group.periods(6)).heal().run_for(group.periods(10));
+  group.expect_together(group.time_for_news());
+  const Duration crash = world.now();
+  world.crash(victim);
+  group.expect_failed(victim, group.time_to_fail());
+  group.expect_patience(victim, crash, 40);
+}
+
 GRADED_TEST(Swim, TheCrashedFail, 2,
             "a member that crashes is suspected for `suspicion_periods` periods, and then it has "
             "failed, whoever suspected it (5b.3)") {
@@ -66,6 +79,7 @@ GRADED_TEST(Swim, TheCrashedFail, 2,
     }
   }
   simulate({.options = quiet, .runs = 2}, crash_the_accuser);
+  simulate({.options = quiet}, crash_after_a_refutation);
 }
 
 GRADED_TEST(Swim, NewsReachesAll, 2,

@@ -47,6 +47,7 @@ Transactions::Transactions(sim::World& world, std::size_t participants, bool thr
     world.add(id, [config] { return make_participant(config); });
   }
   const auto hear = [this](NodeId id, const Decided& decided) {
+    told_.emplace(id, decided.number);
     const std::string problem = decide(id, decided);
     if (!problem.empty()) world_.fail("all nodes decide the same", problem);
   };
@@ -210,6 +211,14 @@ void Transactions::expect_committed(std::uint64_t transaction, const std::string
   }
   const auto& [key, participants, life] = begun_.at(transaction);
   for (const NodeId id : participants) {
+    // A crash may come between a participant's record and its output.
+    const bool may_be_silent = world_.lives(id) > 1 || value(id, key) != value_of(transaction);
+    if (!may_be_silent && !told_.contains({id, transaction})) {
+      fail(
+          fmt::format("{} must tell its application that transaction {} has committed; it only "
+                      "shows the value (5e.1)",
+                      name(id), transaction));
+    }
     if (value(id, key) == value_of(transaction)) continue;
     fail(fmt::format(
         "transaction {} has committed, so {} must show {} as the value of {}; it shows {} (5e.1)",

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,12 @@ using sim::World;
 
 /// Ten times the events of a normal run, so that a run with endless messages ends soon.
 inline const sim::WorldOptions limited = {.max_events = 100'000};
+
+/// A message and its answer may take almost `Config::timeout`.
+inline sim::WorldOptions slow_network(Duration min_latency) {
+  return {.network = {.min_latency = min_latency, .max_latency = 90ms},
+          .max_events = limited.max_events};
+}
 
 inline constexpr NodeId coordinator = 30;
 
@@ -93,6 +100,7 @@ class Transactions {
   std::vector<NodeId> participants_;
   std::map<std::uint64_t, Begun> begun_;
   std::map<std::uint64_t, Decision> decisions_;
+  std::set<std::pair<NodeId, std::uint64_t>> told_;  // who has had an output for which transaction
   std::map<NodeId, std::uint64_t> looked_at_;  // World::handled() of a participant, at that time
   std::map<NodeId, std::map<std::string, std::vector<std::string>>> shown_;
 };

@@ -22,8 +22,15 @@ GRADED_TEST(TwoPhase, AllVoteYes, 1,
       const std::string why = "the open transactions write different keys";
       transactions.expect_committed(one, why);
       transactions.expect_committed(other, why);
+      const std::uint64_t messages = world.run_for(transactions.enough()).delivered();
+      EXPECT_EQ(world.run_for(transactions.enough()).delivered(), messages)
+          << "messages; no node may send more, long after all transactions have ended (5e.6)";
     });
   }
+  simulate({.options = slow_network(90ms)}, [](World& world) {
+    Transactions transactions(world, 3);
+    transactions.expect_progress("a");
+  });
 }
 
 GRADED_TEST(TwoPhase, OneVotesNo, 1,
@@ -67,6 +74,10 @@ GRADED_TEST(TwoPhase, NothingShowsBeforeTheDecision, 1,
           << name(silent) << " is missing (5e.4)";
     }
     const std::uint64_t refused = transactions.write("a", {others[0]});
+    world.run_for(100ms);  // the coordinator still waits for the missing vote
+    EXPECT_TRUE(transactions.is_locked(others[0], "a"))
+        << name(others[0]) << " must keep the lock of transaction " << waits
+        << ", even if it has refused another one (5e.4)";
     transactions.wait_until_over();
     transactions.expect_aborted(refused, name(others[0]) + " had locked the key (5e.3)");
     world.heal();
@@ -78,6 +89,21 @@ GRADED_TEST(TwoPhase, NothingShowsBeforeTheDecision, 1,
     }
     transactions.expect_progress("a");
   });
+}
+
+void repeat_a_refused_request(World& world, bool restarts) {
+  Transactions transactions(world, 2);
+  world.duplicate([](const sim::Envelope&) { return true; }, 3s);
+  world.delay([](const sim::Envelope& message) { return message.to == coordinator; }, 50ms);
+  transactions.write("a");
+  transactions.wait_until_locked("a", transactions.participants());
+  const std::uint64_t refused = transactions.write("a");
+  transactions.wait_until_over();
+  transactions.expect_aborted(refused, "another transaction had locked the key");
+  const NodeId voter = transactions.participants().front();
+  if (restarts) world.crash(voter).restart(voter);
+  if (!world.run_until([&] { return transactions.is_locked(voter, "a"); }, 10s)) return;
+  fail(name(voter) + " has voted no, but locks the key when the request comes again (5e.5)");
 }
 
 GRADED_TEST(TwoPhase, OldMessagesComeAgain, 1,
@@ -93,20 +119,10 @@ GRADED_TEST(TwoPhase, OldMessagesComeAgain, 1,
       transactions.expect_committed(last, "all voted yes");
     });
   }
-  simulate({.options = limited, .runs = 3}, [](World& world) {
-    Transactions transactions(world, 2);
-    world.duplicate([](const sim::Envelope&) { return true; }, 3s);
-    world.delay([](const sim::Envelope& message) { return message.to == coordinator; }, 50ms);
-    transactions.write("a");
-    transactions.wait_until_locked("a", transactions.participants());
-    const std::uint64_t refused = transactions.write("a");
-    transactions.wait_until_over();
-    transactions.expect_aborted(refused, "another transaction had locked the key");
-    const NodeId voter = transactions.participants().front();
-    world.crash(voter).restart(voter);
-    if (!world.run_until([&] { return transactions.is_locked(voter, "a"); }, 10s)) return;
-    fail(name(voter) + " has voted no, but locks the key when the request comes again (5e.5)");
-  });
+  for (const bool restarts : {false, true}) {
+    simulate({.options = limited, .runs = 3},
+             [=](World& world) { repeat_a_refused_request(world, restarts); });
+  }
 }
 
 }  // namespace

@@ -34,6 +34,43 @@ void after_every_crash(const std::function<void(World&, Transactions&, std::uint
   }
 }
 
+/// The coordinator crashes while several transactions are in different stages. One of them gets a
+/// no vote. A participant may crash later, while the others decide.
+void crash_among_many(World& world) {
+  Transactions transactions(world, 3, true);
+  const std::vector<NodeId>& all = transactions.participants();
+  grading::Random random(world.seed(), "many");
+  transactions.expect_progress("a");
+  const std::uint64_t refused = transactions.write_if("a", all[random.below(3)], "another value");
+  for (const char* const key : {"b", "c", "d", "e"}) {
+    transactions.write(key);
+    world.run_for(random.below(150) * 1ms);
+  }
+  crash_while_sending(world, coordinator, {all[random.below(3)]});
+  world.run_for(random.below(1'200) * 1ms);
+  if (random.below(2) == 0) world.crash(all[random.below(3)]);
+  transactions.wait_until_over();
+  world.heal();
+  for (const NodeId id : world.ids()) world.restart(id);
+  transactions.wait_until_over();
+  transactions.expect_all_or_nothing();
+  transactions.expect_aborted(refused, "a participant has voted no");
+}
+
+/// The participants hear the decision of one transaction, and miss that of the next.
+void crash_between_two_decisions(World& world) {
+  Transactions transactions(world, 3, true);
+  const std::vector<NodeId>& all = transactions.participants();
+  const std::uint64_t first = transactions.write("a");
+  world.run_for(50ms);
+  transactions.write("b");
+  const auto has_decided = [&](NodeId id) { return transactions.has_decided(id, first); };
+  world.run_until([&] { return std::ranges::all_of(all, has_decided); }, transactions.enough());
+  crash_while_sending(world, coordinator, all);
+  transactions.wait_until_over();
+  transactions.expect_all_or_nothing();
+}
+
 GRADED_TEST(ThreePhase, TheyDecideWithoutTheCoordinator, 1,
             "when the coordinator crashes at any moment, the participants decide without it "
             "(5e.8)") {
@@ -41,6 +78,9 @@ GRADED_TEST(ThreePhase, TheyDecideWithoutTheCoordinator, 1,
     transactions.wait_until_over();
     transactions.expect_all_or_nothing();
   });
+  simulate({.options = slow_network(1ms), .runs = 80}, crash_among_many);
+  simulate({.options = slow_network(90ms), .runs = 10}, crash_among_many);
+  simulate({.options = slow_network(90ms)}, crash_between_two_decisions);
 }
 
 GRADED_TEST(ThreePhase, TheFirstToDecideCrashes, 1,

@@ -35,9 +35,10 @@ void Member::await_refutation(NodeId member, MemberContext& ctx) {
 /// slow one.
 Duration Member::time_to_refute(const Rumour& suspicion) const {
   const Duration least = config_.suspicion_periods * config_.protocol_period;
-  // Two members are the accuser and the suspect, and all others may accuse as well.
-  const std::size_t wanted =
-      std::min(further_accusers, std::max<std::size_t>(members_.size(), 2) - 2);
+  std::size_t present = 0;
+  for (const auto& [member, known] : members_) present += is_present(member) ? 1 : 0;
+  // Two of them are the accuser and the suspect, and all others may accuse as well.
+  const std::size_t wanted = std::min(further_accusers, std::max<std::size_t>(present, 2) - 2);
   if (!config_.lifeguard || wanted == 0) return least;
   const double agreement = std::log(suspicion.accusers.size()) / std::log(1 + wanted);
   const double factor = max_suspicion - (max_suspicion - 1) * std::min(agreement, 1.0);
