@@ -213,7 +213,7 @@ GRADED_TEST(Swim, EveryMemberIsProbed, 2,
             "a member probes each other one at least once in 2 n - 1 periods, even a suspected one "
             "(5b.1)") {
   simulate({.options = quiet}, probe_a_suspect);
-  simulate({.options = quiet}, probe_while_news_comes);
+  simulate({.options = quiet, .runs = 4}, probe_while_news_comes);
   simulate({.options = quiet, .runs = 5}, probe_while_one_leaves);
   for (const bool have_left : {false, true}) {
     simulate({.options = quiet}, [=](World& world) { probe_the_last_one(world, have_left); });
