@@ -111,13 +111,13 @@ void wait_for_different_entries(World& world) {
   const NodeId lags = replicas.others({leader}).back();
   world.isolate(lags);
   const Token early = replicas.put_done(leader);
-  const Token late = replicas.acknowledged(replicas.submit(leader, Put{"x", "LATE"}));
+  const Token late = replicas.acknowledged(replicas.submit(leader, Put{"y", "LATE"}));
   const std::size_t first = replicas.read(lags, "x", late);
   const std::size_t second = replicas.read(lags, "x", early);
   world.heal().drop(containing("LATE"));
   const auto has_applied = [&] { return replicas.view(lags).applied >= early.index; };
   if (world.run_until(has_applied, replicas.bound())) replicas.value(second);
-  world.isolate(lags);
+  world.heal().isolate(lags);
   replicas.elect(leader);
   world.heal();
   for (const std::size_t read : {first, second}) replicas.value(read);
