@@ -98,7 +98,8 @@ GRADED_TEST(Phi, RegularHeartbeats, 1,
 void expect_to_count(int older, int window) {
   Watched regular({.window = static_cast<std::size_t>(window)});
   Watched was_slow({.window = static_cast<std::size_t>(window)});
-  regular.beat(window, 100ms);
+  regular.beat(1 + window, 100ms);
+  was_slow.beat(1, 100ms);  // the time before the first heartbeat need not count
   was_slow.beat(older, 1s);
   was_slow.beat(window - older, 100ms);
   EXPECT_LT(was_slow.phi_after(500ms), regular.phi_after(500ms) - 0.1)
