@@ -11,9 +11,10 @@ namespace {
 
 using MakeServer = std::function<std::unique_ptr<Server>(asio::io_context&, Endpoint)>;
 
-grading::StartServer start(MakeServer make) {
-  return [make = std::move(make)](asio::io_context& io) {
-    const std::shared_ptr<Server> server = make(io, Endpoint(asio::ip::address_v4::loopback(), 0));
+grading::StartServer start(MakeServer make, std::uint16_t port = 0) {
+  return [make = std::move(make), port](asio::io_context& io) {
+    const std::shared_ptr<Server> server =
+        make(io, Endpoint(asio::ip::address_v4::loopback(), port));
     return grading::HostedServer{
         .server = server, .port = server->port(), .stop = [raw = server.get()] { raw->stop(); }};
   };
@@ -21,9 +22,10 @@ grading::StartServer start(MakeServer make) {
 
 }  // namespace
 
-grading::StartServer echo_server(EchoConfig config) {
+grading::StartServer echo_server(EchoConfig config, std::uint16_t port) {
   return start(
-      [config](asio::io_context& io, Endpoint at) { return make_echo_server(io, at, config); });
+      [config](asio::io_context& io, Endpoint at) { return make_echo_server(io, at, config); },
+      port);
 }
 
 grading::StartServer kv_server(KvConfig config) {

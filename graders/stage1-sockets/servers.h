@@ -1,15 +1,16 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 
 #include "graders/dsl/net/server_process.h"
 #include "stage1-sockets/api/solution.h"
 
-/// A solution's servers, each in its own process and on a port that the system chooses.
+/// A solution's servers, each in its own process. With port 0, the system chooses the port.
 namespace octet::sockets::trial {
 
-grading::StartServer echo_server(EchoConfig config = {});
+grading::StartServer echo_server(EchoConfig config = {}, std::uint16_t port = 0);
 grading::StartServer kv_server(KvConfig config = {});
 grading::StartServer chat_server(ChatConfig config = {});
 

@@ -7,6 +7,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
+#include "graders/stage1-sockets/cap/random_runs.h"
 #include "graders/stage1-sockets/cap/register_pair.h"
 
 namespace octet::sockets::trial {
@@ -24,8 +25,8 @@ Answer reads(std::string value) {
 /// Votes with which `side` is a majority by itself.
 RegisterPair::Options consistent_with_majority(Side side) {
   return {.choice = Choice::consistency,
-          .left_votes = side == left ? 2u : 1u,
-          .right_votes = side == right ? 2u : 1u};
+          .left_votes = side == left ? 2u : 3u,
+          .right_votes = side == left ? 1u : 4u};
 }
 
 /// Runs the same requests in the same order for any options, and returns the answers.
@@ -38,7 +39,7 @@ std::vector<Answer> answers_to_script(RegisterPair::Options options, std::uint64
   for (int i = 0; i < 60; ++i) {
     const Side at = random.below(2) == 0 ? left : right;
     if (random.below(2) == 0) {
-      last = "value " + std::to_string(i);
+      last = i % 4 == 3 ? "" : "value " + std::to_string(i);
       answers.push_back(pair.write(at, last));
       EXPECT_EQ(answers.back(), done) << "a write at the " << name(at) << " without a partition";
     } else {
@@ -70,6 +71,8 @@ GRADED_TEST(Cap, OnlyAPartitionMakesTheChoicesDiffer, 1,
   EXPECT_EQ(answers_to_script({}, grading::seed()), expected);
   EXPECT_EQ(answers_to_script(consistent_with_majority(left), grading::seed()), expected);
   EXPECT_EQ(answers_to_script(consistent_with_majority(right), grading::seed()), expected);
+  EXPECT_EQ(answers_to_script({.choice = Choice::availability, .left_votes = 2}, grading::seed()),
+            expected);
   Random random(grading::seed(), "two writes");
   for (int run = 0; run < 100 && !testing::Test::HasFailure(); ++run) {
     expect_both_writes_to_be_answered(random);
@@ -112,7 +115,7 @@ GRADED_TEST(
         << "each read must return the last write that was acknowledged, or a refused one that took "
            "effect later";
   }
-  RegisterPair equals(RegisterPair::Options{});
+  RegisterPair equals({.left_votes = 2, .right_votes = 2});
   EXPECT_EQ(equals.write(left, "before"), done);
   equals.cut();
   for (const Side side : {left, right}) {
@@ -124,7 +127,7 @@ GRADED_TEST(
 /// The partition begins after at most `messages` messages of a write, or when the client has its
 /// answer. Messages in flight are lost.
 void expect_a_write_to_outlast_a_partition(Side side, int messages) {
-  RegisterPair pair({.choice = Choice::availability});
+  RegisterPair pair({.choice = Choice::availability, .left_votes = 2});  // votes change nothing
   EXPECT_EQ(pair.write(other(side), "old"), done);
   const Request write = pair.begin(side, "new");
   for (int i = 0; i < messages && !pair.answer(write); ++i) {
@@ -193,6 +196,7 @@ GRADED_TEST(Cap, BothSidesGoOnAndAgreeAfterwards, 1,
     EXPECT_EQ(pair.write(left, "whole"), done);
     EXPECT_EQ(pair.read(right), reads("whole"));
   }
+  expect_random_runs_to_hold(Choice::availability);
 }
 
 /// Messages of a write arrive in any order and several times, some of them after a newer write.
@@ -256,6 +260,7 @@ GRADED_TEST(Cap, LateMessagesAnswerNothing, 1,
   for (int run = 0; run < 100 && !testing::Test::HasFailure(); ++run) {
     expect_the_newer_write_to_stay(random);
   }
+  expect_random_runs_to_hold(Choice::consistency);
 }
 
 }  // namespace

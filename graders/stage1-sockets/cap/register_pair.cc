@@ -39,6 +39,19 @@ std::string text(const PeerMessage& message) {
   return fmt::format("{} {}", kinds[message.index()], std::visit(content, message));
 }
 
+/// Fails the test if `message` is a `Question`, and the effects have no `Response` to it.
+template <class Question, class Response>
+void expect_response(Side at, const PeerMessage& message, const RegisterEffects& effects) {
+  const auto* question = std::get_if<Question>(&message);
+  if (!question) return;
+  for (const PeerMessage& sent : effects.to_peer) {
+    const auto* response = std::get_if<Response>(&sent);
+    if (response && response->request == question->request) return;
+  }
+  fail(fmt::format("expected the {} to answer {} at once; it does not (1e.4)", name(at),
+                   text(message)));
+}
+
 /// True if some order of these operations explains their answers, when the register holds `value`.
 bool has_an_order(const std::vector<const Operation*>& open, const std::string& value) {
   if (std::ranges::none_of(open, &Operation::has_succeeded)) return true;
@@ -106,6 +119,16 @@ void RegisterPair::deliver(std::size_t index) {
   RegisterEffects effects;
   replicas_[to]->receive(message, effects);
   carry_out(to, effects);
+  expect_response<Ask, Tell>(to, message, effects);
+  // No client waits for the answer to an Offer of exchange().
+  const auto* offer = std::get_if<Offer>(&message);
+  if (offer && offer->request != 0) expect_response<Offer, Accepted>(to, message, effects);
+}
+
+void RegisterPair::drop(std::size_t index) {
+  const auto& [to, message] = in_flight_[index];
+  if (told_) tell("lost: " + text(message) + " of the " + name(other(to)));
+  in_flight_.erase(in_flight_.begin() + static_cast<std::ptrdiff_t>(index));
 }
 
 void RegisterPair::deliver_again(std::size_t index) {
@@ -179,10 +202,20 @@ Answer RegisterPair::finish(Request request) {
 
 void RegisterPair::carry_out(Side from, const RegisterEffects& effects) {
   for (const PeerMessage& message : effects.to_peer) {
+    if (const auto* told = std::get_if<Tell>(&message)) note(told->held);
+    if (const auto* offer = std::get_if<Offer>(&message)) note(offer->held);
     if (!cut_) in_flight_.push_back({other(from), message});
     if (cut_ && told_) tell("lost: " + text(message) + " of the " + name(from));
   }
   for (const auto& [number, given] : effects.to_clients) record({from, number}, given);
+}
+
+void RegisterPair::note(const Versioned& sent) {
+  const std::string& known = sent_.try_emplace(sent.version, sent.value).first->second;
+  if (known == sent.value) return;
+  fail(fmt::format(
+      "expected a version for each write; \"{}\" and \"{}\" both have version {} by {} (1e.4)",
+      known, sent.value, sent.version.counter, sent.version.writer));
 }
 
 void RegisterPair::record(Request request, const Answer& answer) {
@@ -193,6 +226,10 @@ void RegisterPair::record(Request request, const Answer& answer) {
   }
   if (operation->answer)
     fail("expected one answer; " + text(request) + " is answered a second time");
+  if ((operation->written || !answer.available) && !answer.value.empty()) {
+    fail("expected an empty value for a write or a refusal; " + text(request) + " gets \"" +
+         answer.value + "\" (1e.5)");
+  }
   operation->answer = answer;
   operation->ended = ++step_;
 }

@@ -2,6 +2,7 @@
 
 #include <array>
 #include <cstddef>
+#include <map>
 #include <memory>
 #include <optional>
 #include <ostream>
@@ -52,6 +53,7 @@ struct Operation {
 
 /// Two replicas of a register and the network between them. Every message stays in flight until the
 /// test delivers it. The test fails if a replica answers a request twice, or an unknown request.
+/// It also fails if a replica does not answer its peer, or gives two values the same version.
 class RegisterPair {
  public:
   struct Options {
@@ -81,6 +83,7 @@ class RegisterPair {
   void deliver_all();
   void deliver_shuffled(Random& random);  // in any order, some messages twice
   void drop_all() { in_flight_.clear(); }
+  void drop(std::size_t index);
 
   /// Loses every message sent from now on. Messages in flight stay there and may arrive later.
   void cut();
@@ -91,6 +94,9 @@ class RegisterPair {
 
   /// Asks a replica what it holds, as its peer would.
   Versioned held(Side at);
+
+  /// The newest version that any message has carried.
+  Version newest_sent() const { return sent_.empty() ? Version() : sent_.rbegin()->first; }
 
   const std::vector<Operation>& history() const { return history_; }
 
@@ -107,6 +113,7 @@ class RegisterPair {
 
   Answer finish(Request request);
   void carry_out(Side from, const RegisterEffects& effects);
+  void note(const Versioned& sent);
   void record(Request request, const Answer& answer);
 
   bool told_;
@@ -116,6 +123,7 @@ class RegisterPair {
   std::array<RequestId, 2> last_request_ = {};
   std::vector<Operation> history_;
   std::vector<InFlight> in_flight_;
+  std::map<Version, std::string> sent_;  // the values in all messages so far
 };
 
 }  // namespace octet::sockets::trial

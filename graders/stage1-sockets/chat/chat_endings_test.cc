@@ -5,14 +5,11 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
 #include "graders/stage1-sockets/chat/chat_guest.h"
 #include "graders/stage1-sockets/servers.h"
 
 namespace octet::sockets::trial {
 namespace {
-
-using grading::Random;
 
 /// One way for a member to end.
 struct Ending {
@@ -98,10 +95,34 @@ void expect_one_to_get_the_name(ServerProcess& server) {
        "\" and \"" + heard[1] + '"');
 }
 
+/// Only the end of its owner frees a name, and a refused NAME takes none.
+void expect_a_name_to_stay_with_its_owner(ServerProcess& server) {
+  Guest eve(server, "eve");
+  eve.join("attic");
+  eve.say("LEAVE attic");
+  eve.expect("LEFT attic eve");
+  eve.say("NAME fay");
+  eve.expect_error("a second NAME");
+  Guest fay(server, "fay");
+  for (const char* name : {"first rival", "second rival"}) {
+    Guest rival = Guest::without_name(server, name);
+    rival.say("NAME eve");
+    rival.expect_error("NAME eve, which is taken");
+    rival.wire().close();
+    server.settle();
+  }
+  tell("eve ends while she is in no room");
+  eve.wire().shut_down_sending();
+  eve.wire().expect_close();
+  server.settle();
+  Guest next(server, "eve");
+}
+
 GRADED_TEST(Chat, ANameHasOneOwner, 2,
             "a name is free once its owner has ended, and no two connections share one (1c.5)") {
   ServerProcess server(chat_server({.max_line = 70'000, .max_queued_bytes = 32 << 20}));
   expect_one_to_get_the_name(server);
+  expect_a_name_to_stay_with_its_owner(server);
   Guest ann(server, "ann");
   ann.join("den");
   for (const Ending& ending : endings()) {
@@ -131,77 +152,6 @@ GRADED_TEST(Chat, ANameHasOneOwner, 2,
     next.wire().expect_close_after("BYE\n");
     ann.expect("LEFT den bob");
     ann.expect_only("den", "ann");
-  }
-}
-
-/// Fails the test unless the guest has received all of ann's lines in order, and each LEFT once.
-void expect_all(Guest& guest, std::vector<std::string> said, std::vector<std::string> leaves,
-                const std::string& members) {
-  std::vector<std::string> messages;
-  std::vector<std::string> left;
-  for (const std::string& line : guest.hear_until_now("den", members)) {
-    (line.starts_with("LEFT ") ? left : messages).push_back(line);
-  }
-  std::sort(left.begin(), left.end());
-  std::sort(leaves.begin(), leaves.end());
-  if (messages != said) {
-    fail(guest.name() + " expected the " + std::to_string(said.size()) +
-         " lines of m0-ann in order, and received " + std::to_string(messages.size()) +
-         " lines, or another order");
-  }
-  if (left != leaves) {
-    fail(guest.name() + " expected one LEFT for each of " + std::to_string(leaves.size()) +
-         " members that ended, and received " + std::to_string(left.size()));
-  }
-}
-
-GRADED_TEST(Chat, MembersMayEndInsideABroadcast, 2,
-            "if members end during a broadcast, the others still get every line (1c.2, 1a.7)") {
-  Random random(grading::seed(), "victims");
-  ServerProcess server(chat_server({.max_queued_bytes = 1 << 20}));
-  Guest ann(server, "m0-ann");
-  ann.join("den");
-  for (int round = 0; round < 4; ++round) {
-    Guests members;
-    for (int i = 1; i < 10; ++i) {
-      add_to_the_den(members, server, "m" + std::to_string(i), {.receive_buffer = 4096});
-      ann.expect("JOINED den m" + std::to_string(i));
-    }
-    std::vector<std::string> said;
-    std::string sent;
-    for (int i = 0; i < 12; ++i) {
-      const std::string text(4000, static_cast<char>('a' + i));
-      sent += "SAY den " + text + "\n";
-      said.push_back("MSG den m0-ann " + text);
-    }
-    // The server is paused. So it meets all of this at once when it goes on.
-    server.pause();
-    std::vector<std::string> leaves;
-    std::string staying = "m0-ann";
-    ann.wire().send(sent);
-    for (auto& member : members) {
-      const bool ends = &member == &members.front() || random.below(2) == 0;
-      if (!ends) {
-        staying += " " + member->name();
-        continue;
-      }
-      leaves.push_back("LEFT den " + member->name());
-      if (random.below(3) == 0) {
-        member->wire().close();
-      } else {
-        member->wire().reset();
-      }
-      member.reset();
-    }
-    server.resume();
-    server.settle();
-    expect_all(ann, said, leaves, staying);
-    for (auto& member : members) {
-      if (member) expect_all(*member, said, leaves, staying);
-    }
-    members.clear();
-    server.settle();
-    ann.hear_until_now("den", "m0-ann");
   }
 }
 

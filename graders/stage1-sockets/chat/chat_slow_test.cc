@@ -48,6 +48,9 @@ void expect_all_of(const Flood& flood, Guest& guest) {
 /// may be cut.
 void expect_prefix(const Flood& flood, Guest& guest) {
   std::string came = guest.wire().receive_all();
+  // A reset drops the bytes that the system holds for the server. The guest's own buffer is small.
+  EXPECT_LT(came.size(), 128u << 10) << "the server must reset the connection of " << guest.name()
+                                     << "; it has closed it in the ordinary way";
   came.erase(came.rfind('\n') + 1);
   flood.numbers_of(guest, came);
 }
@@ -69,6 +72,29 @@ void expect_what_the_policy_leaves(const Flood& flood, Guest& slow, std::string_
     EXPECT_LT(newest, last) << "with drop_newest a full queue takes no new lines, but "
                             << slow.name() << " got all of the last " << last;
   }
+}
+
+/// The lines are so long that the same one is too much for several members.
+void expect_several_to_be_disconnected_at_once() {
+  ServerProcess server(chat_server({.max_line = 250'000}), {.name = "a server for long lines"});
+  Guests guests;
+  Guest& ann = add_to_the_den(guests, server, "ann");
+  for (const char* name : {"bob", "cat", "dan"}) {
+    add_to_the_den(guests, server, name, {.receive_buffer = 4096});
+  }
+  const std::string text(200'000, 'x');
+  std::vector<std::string> leaves;
+  for (int line = 0; line < 300 && leaves.size() < 3; ++line) {
+    ann.say("SAY den " + text);
+    for (std::string heard = ann.hear(); heard != "MSG den ann " + text; heard = ann.hear()) {
+      leaves.push_back(heard.substr(0, 40));
+    }
+    server.settle();  // ann's queue is empty
+  }
+  std::sort(leaves.begin(), leaves.end());
+  EXPECT_EQ(leaves, (std::vector<std::string>{"LEFT den bob", "LEFT den cat", "LEFT den dan"}))
+      << "ann must receive one LEFT for each member that does not read";
+  ann.expect_only("den", "ann");
 }
 
 GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
@@ -100,7 +126,7 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
                                          "LEFT den cat", "LEFT two bob"};
   EXPECT_EQ(leaves, disconnects ? seen : std::vector<std::string>())
       << "ann and dan see who leaves; more than max_queued_bytes wait for bob and for cat";
-  constexpr int more_rounds = 120;  // 13 MB for each of the two
+  constexpr int more_rounds = 170;  // 19 MB for each of the two
   for (int round = 0; round < more_rounds; ++round) flood.say_round({&ann, &dan});
   EXPECT_LT(server.memory(), modest_memory)
       << "the server must not keep all lines for two members that do not read";
@@ -112,6 +138,7 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
     expect_prefix(flood, cat);
     Guest next(server, "bob");
     next.join("den", {&ann});
+    expect_several_to_be_disconnected_at_once();
   } else {
     ann.expect_only("den", "ann bob cat dan");
     for (Guest* slow : {&bob, &cat}) {
@@ -197,8 +224,45 @@ GRADED_TEST(
   }
 }
 
+/// The system's buffers for bob are full. Then `cause` makes more than twice `max_queued_bytes` of
+/// short lines for him.
+void expect_the_limit_to_count(const std::string& what,
+                               const std::function<void(Guest& ann, Guest& bob)>& cause) {
+  ServerProcess server(chat_server());
+  Guest ann(server, "ann");
+  ann.join("den");
+  Guest bob(server, "bob", {.receive_buffer = 4096});
+  bob.join("den", {&ann});
+  Flood(ann).leave_behind(server, bob, 0, {&ann});
+  tell("bob does not read, and more than max_queued_bytes of " + what + " follow for him");
+  cause(ann, bob);
+  server.settle();
+  if (chat_slow_consumer_policy() == SlowConsumer::disconnect) {
+    ann.hear_until_now("den", "ann");
+  } else {
+    catch_up(server, bob, "ann bob");
+  }
+}
+
+void cause_errors(Guest&, Guest& bob) {
+  bob.wire().send_until_full(std::string(too_much / std::size("ERROR x"), '\n'));
+}
+
+void cause_notices(Guest& ann, Guest& bob) {
+  const std::string room(32, 'r');
+  bob.say("JOIN " + room);
+  bob.say("SAY den here");
+  ann.expect("MSG den bob here");
+  std::string visits;
+  for (int i = 0; i < 500; ++i) visits += "JOIN " + room + "\nLEAVE " + room + "\n";
+  for (int round = 0; round < 20; ++round) {  // each has 43 KB of notices
+    ann.wire().send(visits + "WHO none\n");
+    ann.wire().receive_until("MEMBERS none\n");
+  }
+}
+
 GRADED_TEST(Chat, RepliesAreBoundedToo, 1,
-            "a client that never reads its replies costs bounded memory (1c.3, 1a.6)") {
+            "the limit of a queue counts replies and notices, too (1c.3, 1a.6)") {
   ServerProcess server(chat_server());
   Guests crowd;
   std::string members;
@@ -217,6 +281,8 @@ GRADED_TEST(Chat, RepliesAreBoundedToo, 1,
   crowd.front()->say("SAY den and me?");
   for (auto& member : crowd) member->expect("MSG den " + crowd.front()->name() + " and me?");
   crowd.back()->expect_only("den", members);
+  expect_the_limit_to_count("ERROR lines", cause_errors);
+  expect_the_limit_to_count("JOINED and LEFT lines", cause_notices);
 }
 
 }  // namespace

@@ -44,6 +44,7 @@ GRADED_TEST(Chat, TalkReachesEveryMember, 2,
   bob.expect_only("7", "ann cat");
   ann.expect_only("den", "Bob-2_ ann cat");
   ann.expect_only("nowhere", "");
+  ann.expect_only("DEN", "");
 
   ann.say("LEAVE den");
   for (Guest* member : {&cat, &ann, &bob}) member->expect("LEFT den ann");
@@ -86,6 +87,25 @@ GRADED_TEST(Chat, LinesDoNotDependOnReads, 2,
   ann.wire().send_cut("SAY den " + text + "\r\n", {100, 101});
   ann.expect("MSG den ann " + text);
   ann.expect_only("den", "ann");
+
+  tell("the CR after the longest allowed line turns out to be no ending");
+  ann.wire().send_cut("WHO den\nSAY den " + text + "\rx", {50, 109});
+  ann.expect("MEMBERS den ann");
+  ann.expect_error("a line of 102 bytes");
+  ann.wire().expect_close();
+}
+
+/// These bytes are the neighbours of letters, digits, '-' and '_' in ASCII, and a few others.
+void expect_other_bytes_to_be_refused(ServerProcess& server, Guest& member) {
+  Guest nameless = Guest::without_name(server, "client without a name");
+  for (const char byte : std::string_view("\0\t\r,./:@[^`{\x7f", 13)) {
+    const std::string word = {'a', byte, 'z'};
+    nameless.say("NAME " + word);
+    nameless.expect_error("NAME " + word);
+    member.say("JOIN " + word);
+    member.expect_error("JOIN " + word);
+  }
+  member.join("azAZ09-_");
 }
 
 GRADED_TEST(Chat, MistakesChangeNothing, 2, "a wrong line gets ERROR and changes nothing (1c.7)") {
@@ -107,9 +127,10 @@ GRADED_TEST(Chat, MistakesChangeNothing, 2, "a wrong line gets ERROR and changes
       "quit",
       // Too few or too many words.
       "JOIN", "JOIN ", "JOIN den den", "JOIN  other", "SAY", "SAY own", "SAY own ", "LEAVE",
-      "LEAVE own now", "WHO", "WHO den own", "QUIT now", "QUIT ",
+      "LEAVE own now", "WHO", "WHO den own", "QUIT now", "QUIT ", "JOIN other ", "LEAVE own ",
+      "WHO own ", "JOIN\tother", "SAY own\tx",
       // Invalid rooms.
-      "JOIN d.n", "JOIN t\xc3\xa9", "JOIN " + longest + "n"};
+      "JOIN d.n", "WHO d.n", "JOIN t\xc3\xa9", "JOIN " + longest + "n"};
   Guest ann(server, "ann");
   ann.join("den");
   Guest bob = Guest::without_name(server, "bob");
@@ -130,6 +151,7 @@ GRADED_TEST(Chat, MistakesChangeNothing, 2, "a wrong line gets ERROR and changes
   bob.join(longest);
   bob.say("SAY own fine");
   bob.expect("MSG own bob fine");
+  expect_other_bytes_to_be_refused(server, bob);
   Guest nobody = Guest::without_name(server, "nobody");
   nobody.say("QUIT");
   nobody.wire().expect_close_after("BYE\n");
@@ -139,8 +161,13 @@ GRADED_TEST(Chat, MistakesChangeNothing, 2, "a wrong line gets ERROR and changes
   Guest cat(small, "cat");
   cat.join("one");
   cat.join("two");
-  cat.say("JOIN three");
-  cat.expect_error("JOIN three, with a limit of two rooms");
+  Guest dan(small, "dan");
+  dan.join("four");
+  for (const std::string line : {"JOIN three", "JOIN four"}) {
+    cat.say(line);
+    cat.expect_error(line + ", with a limit of two rooms");
+  }
+  dan.expect_only("four", "dan");
   cat.expect_only("three", "");
   cat.say("LEAVE one");
   cat.expect("LEFT one cat");
@@ -159,7 +186,8 @@ GRADED_TEST(Chat, AnEndlessLineEndsItsSender, 2,
        {std::string(4097, 'x'), too_long, too_long + "\n", too_long + "\r\n"}) {
     Guest bob(server, "bob");
     bob.join("den", {&ann});
-    bob.wire().send(line);
+    bob.wire().send("SAY den before\n" + line);
+    for (Guest* member : {&ann, &bob}) member->expect("MSG den bob before");
     bob.expect_error("a line of 4097 bytes, with or without its ending");
     bob.wire().expect_close();
     ann.expect("LEFT den bob");

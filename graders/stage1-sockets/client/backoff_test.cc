@@ -57,9 +57,11 @@ void expect_delays_in_range(AnyBackoff& backoff, BackoffConfig config, std::uint
 
 GRADED_TEST(Backoff, DelaysGrowTowardsTheCap, 1,
             "delays start small, grow to the cap, and start small again after reset() (1d.4)") {
-  for (const BackoffConfig config : {BackoffConfig{}, BackoffConfig{milliseconds(1), seconds(1)}}) {
+  for (const BackoffConfig config : {BackoffConfig{}, BackoffConfig{milliseconds(1), seconds(1)},
+                                     BackoffConfig{seconds(2), seconds(3)}}) {
     tell("base " + in_ms(config.base) + ", cap " + in_ms(config.cap));
     const auto backoff = make_backoff(config, 1);
+    EXPECT_GE(backoff->range(1).max, config.base) << "range(1).max must be at least the base";
     EXPECT_LE(backoff->range(1).max, 4 * config.base)
         << "the first delay must be at most four times the base";
     for (std::uint64_t attempt = 1; attempt <= 100; ++attempt) {
@@ -123,7 +125,7 @@ GRADED_TEST(Backoff, JitterSpreadsClients, 1,
   std::vector<std::vector<Clock::duration>> delays;
   for (int i = 0; i < clients; ++i) delays.push_back(first_delays({}, random.next(), attempts));
   const auto backoff = make_backoff({}, 1);
-  for (const std::uint64_t attempt : {2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 255, 256, 257, 258}) {
+  for (const std::uint64_t attempt : {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 255, 256, 257, 258}) {
     std::set<Clock::duration> seen;
     for (const auto& client : delays) seen.insert(client[attempt - 1]);
     const DelayRange range = backoff->range(attempt);
@@ -135,8 +137,14 @@ GRADED_TEST(Backoff, JitterSpreadsClients, 1,
         << clients << " clients with different seeds must not all wait for nearly the same time";
   }
   const std::uint64_t seed = random.next();
-  EXPECT_EQ(first_delays({}, seed, attempts), first_delays({}, seed, attempts))
-      << "the same seed must give the same delays";
+  const auto one = make_backoff({}, seed);
+  const auto twin = make_backoff({}, seed);
+  for (std::uint64_t attempt = 1; attempt <= attempts; ++attempt) {
+    ASSERT_EQ(in_ms(one->next_delay()), in_ms(twin->next_delay()))
+        << "the same seed must give the same delays";
+    ASSERT_EQ(text(one->range(attempt)), text(backoff->range(attempt)))
+        << "range(" << attempt << ") must depend neither on the seed nor on earlier delays";
+  }
 }
 
 }  // namespace

@@ -12,6 +12,7 @@ namespace {
 
 using grading::tell;
 using std::chrono::hours;
+using std::chrono::seconds;
 using End = ClientRig::End;
 
 /// The bodies of all requests that the server has received and the test has not taken yet.
@@ -48,6 +49,16 @@ std::vector<Ending> endings() {
   };
 }
 
+void expect_the_last_reply_to_count(const Ending& ending) {
+  tell("the server replies and then at once " + ending.name);
+  ClientRig rig;
+  const std::size_t answered = rig.request("the last", hours(1));
+  rig.peer.reply(rig.await_request(), "goodbye");
+  ending.happen(rig.peer, rig.peer.newest());
+  rig.settle();
+  EXPECT_EQ(rig.outcome(answered), ok("goodbye")) << "the reply came before the end";
+}
+
 GRADED_TEST(Client, EveryEndingLosesWhatWasSent, 1,
             "when a connection ends, every request sent on it ends as lost at once (1d.7)") {
   for (const Ending& ending : endings()) {
@@ -78,13 +89,17 @@ GRADED_TEST(Client, EveryEndingLosesWhatWasSent, 1,
     rig.expect_that_it_still_works("after all");
     if (testing::Test::HasFailure()) return;
   }
-  tell("a reply and the end of its connection arrive together");
+  for (const Ending& ending : endings()) {
+    if (ending.name != "resets") expect_the_last_reply_to_count(ending);
+  }
+  tell("a frame that is too short and a reply arrive together");
   ClientRig rig;
-  const std::size_t answered = rig.request("the last", hours(1));
-  rig.peer.reply(rig.await_request(), "goodbye");
-  rig.peer.close(rig.peer.newest());
+  const std::size_t place = rig.request("the last", hours(1));
+  const ScriptedPeer::Request received = rig.await_request();
+  rig.peer.send(received.connection, frame("short"));
+  rig.peer.reply(received, "too late");
   rig.settle();
-  EXPECT_EQ(rig.outcome(answered), ok("goodbye")) << "the reply came before the end";
+  EXPECT_EQ(rig.outcome(place), lost) << "the short frame has ended the connection";
 }
 
 /// The server ends the connection while the client has sent only a part of a request.
@@ -136,6 +151,7 @@ GRADED_TEST(Client, NoRequestIsSentTwice, 1,
 }
 
 void expect_closed(ClientRig& rig, std::size_t open_request, End how) {
+  const std::size_t unsent = rig.request("just before the end", hours(1));
   rig.end(how);
   if (how == End::close) {
     const std::size_t after = rig.request("after close()", hours(1));
@@ -145,9 +161,10 @@ void expect_closed(ClientRig& rig, std::size_t open_request, End how) {
   }
   rig.settle();
   EXPECT_EQ(rig.outcome(open_request), lost);
+  EXPECT_EQ(rig.outcome(unsent), lost);
   rig.expect_no_work_left();
   const std::size_t accepted = rig.peer.accepted();
-  rig.advance(std::chrono::seconds(60));
+  rig.advance(seconds(60));
   EXPECT_EQ(rig.peer.accepted(), accepted) << "a closed client must not connect";
 }
 
@@ -180,10 +197,69 @@ GRADED_TEST(Client, CloseEndsEverything, 1,
       ClientRig rig;
       expect_closed(rig, rig.request("closed before it began", hours(1)), how);
     }
+    {
+      ClientRig rig({.max_payload = any_payload});
+      const std::size_t open = rig.request_more_than_fits(hours(1));
+      rig.settle();
+      expect_closed(rig, open, how);
+    }
+    {
+      ClientRig rig;
+      rig.expect_that_it_still_works("before a pause without requests");
+      rig.peer.close(0);
+      rig.settle();
+      rig.end(how);
+      rig.expect_no_work_left();
+    }
     ClientRig idle;
     idle.expect_that_it_still_works("before it is idle");
     idle.end(how);
     idle.expect_no_work_left();
+    EXPECT_FALSE(idle.peer.is_open(0)) << "a closed client must end its connection";
+  }
+}
+
+GRADED_TEST(Client, HandlersMayDoAnything, 1,
+            "a handler may make a request, close the client, or destroy it (1d.1)") {
+  {
+    ClientRig rig({.max_waiting = 1});  // a request has ended when its handler runs
+    std::size_t chained = 0;
+    const std::size_t first = rig.request(
+        "first", hours(1), [&] { chained = rig.request("from the handler", hours(1)); });
+    rig.peer.reply(rig.await_request(), "one");
+    const ScriptedPeer::Request second = rig.await_request();
+    EXPECT_EQ(second.body, "from the handler");
+    rig.peer.reply(second, "two");
+    rig.settle();
+    EXPECT_EQ(rig.outcome(first), ok("one"));
+    EXPECT_EQ(rig.outcome(chained), ok("two"));
+
+    tell("the handler of a lost request makes another one");
+    rig.request("lost", hours(1), [&] { chained = rig.request("once more", hours(1)); });
+    rig.peer.close(rig.await_request().connection);
+    rig.peer.reply(rig.await_request(), "three");
+    rig.settle();
+    EXPECT_EQ(rig.outcome(chained), ok("three"));
+  }
+  for (const End how : {End::close, End::destroy}) {
+    for (const Reply::Status why :
+         {Reply::Status::ok, Reply::Status::timed_out, Reply::Status::lost}) {
+      ClientRig rig;
+      const std::size_t waiting = rig.request("waiting", hours(1));
+      rig.await_request();
+      const std::size_t last = rig.request("last", seconds(1), [&] { rig.end(how); });
+      rig.settle();
+      const auto received = rig.peer.take_requests();
+      if (why == Reply::Status::timed_out) rig.advance(seconds(1));
+      if (why == Reply::Status::lost) rig.peer.close(rig.peer.newest());
+      if (why == Reply::Status::ok && !received.empty()) rig.peer.reply(received.front(), "bye");
+      // A client with one request at a time has not sent the last one yet.
+      if (received.empty()) rig.advance(seconds(1));
+      rig.settle();
+      ASSERT_TRUE(rig.has_ended(last));
+      EXPECT_EQ(rig.outcome(waiting), lost) << "the handler has ended the client";
+      rig.expect_no_work_left();
+    }
   }
 }
 

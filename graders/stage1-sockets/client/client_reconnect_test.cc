@@ -27,6 +27,23 @@ void expect_an_unsent_request_to_wait() {
       [&] { rig.peer.reset(rig.peer.newest()); });
 }
 
+/// Neither sending a request nor other bytes of the server give the request more time.
+void expect_a_deadline_to_stay() {
+  tell("a request waits for a connection, and then for its reply");
+  ClientRig rig;
+  rig.peer.stop_listening();
+  const std::size_t place = rig.request("never answered", rig.longest_pause() + seconds(2));
+  rig.settle();
+  rig.peer.listen_again();
+  rig.advance(rig.longest_pause());
+  const ScriptedPeer::Request received = rig.await_request();
+  rig.advance(seconds(1));
+  rig.peer.send(received.connection, std::string(2, '\0'));
+  rig.settle();
+  rig.advance(seconds(1));
+  EXPECT_EQ(rig.outcome(place), timed_out) << "its timeout counts from request()";
+}
+
 GRADED_TEST(Client, WaitsForTheServerToComeBack, 1,
             "requests that were not sent wait until the client can connect again (1d.2, 1d.7)") {
   ClientRig rig;
@@ -53,6 +70,7 @@ GRADED_TEST(Client, WaitsForTheServerToComeBack, 1,
     EXPECT_EQ(rig.outcome(places[i]), ok("answer to patient " + std::to_string(i)));
   }
   expect_an_unsent_request_to_wait();
+  expect_a_deadline_to_stay();
 }
 
 /// The server accepts and closes at once. Fails the test unless the client's next attempt comes
@@ -106,6 +124,31 @@ void expect_a_pause_after_a_timeout(const ClientConfig& config) {
   ASSERT_EQ(rig.peer.accepted(), 1u);
   rig.advance(seconds(1));
   expect_delay_in_range(rig, make_backoff(config.backoff, config.seed)->range(1), 1);
+}
+
+/// Each refused attempt is one failure. Requests that come and time out do not change the pause.
+void expect_refusals_to_count(std::uint64_t failures, std::uint64_t seed) {
+  tell("the server refuses " + std::to_string(failures) + " attempts");
+  // The delays are so long that none is zero by chance.
+  const ClientConfig config = {.backoff = {.base = hours(100), .cap = hours(100'000)},
+                               .seed = seed};
+  const auto declared = make_backoff(config.backoff, seed);
+  Clock::duration timeout = nanoseconds(1);
+  for (std::uint64_t k = 1; k < failures; ++k) timeout += declared->range(k).max;
+  ClientRig rig(config);
+  rig.peer.stop_listening();
+  rig.request("times out during the last pause", timeout);
+  rig.settle();
+  for (std::uint64_t k = 1; k < failures; ++k) rig.advance(declared->range(k).max);
+  rig.peer.listen_again();
+  const DelayRange range = declared->range(failures);
+  const Clock::duration early = std::max(range.min - nanoseconds(1), nanoseconds(1));
+  rig.advance(early);
+  rig.request("comes during the last pause", Clock::duration::max());
+  rig.settle();
+  EXPECT_EQ(rig.peer.accepted(), 0u) << "the client must wait for range(" << failures << ").min";
+  rig.advance(range.max - early);
+  EXPECT_EQ(rig.peer.accepted(), 1u) << "range(" << failures << ").max has passed";
 }
 
 /// Lets at least `count` attempts fail and then one succeed.
@@ -173,6 +216,9 @@ GRADED_TEST(Client, AttemptsKeepTheirDistance, 1,
     ASSERT_EQ(rig.peer.accepted(), 1u);
     for (std::uint64_t attempt = 1; attempt <= 6; ++attempt) {
       expect_delay_in_range(rig, declared->range(attempt), attempt);
+      if (attempt != 3) continue;
+      tell("the server sends an empty frame, which is no reply");
+      rig.peer.send(rig.peer.newest(), std::string(4, '\0'));
     }
     tell("at least 60 more attempts fail");
     refuse_attempts(rig, 60);
@@ -190,66 +236,8 @@ GRADED_TEST(Client, AttemptsKeepTheirDistance, 1,
   }
   expect_a_broken_write_to_count_once(config);
   expect_a_pause_after_a_timeout(config);
+  for (const std::uint64_t failures : {1, 2, 4}) expect_refusals_to_count(failures, config.seed);
   expect_a_crowd_to_spread();
-}
-
-void expect_no_connection_without_a_request() {
-  ClientRig rig;
-  rig.advance(rig.longest_pause());
-  EXPECT_EQ(rig.peer.accepted(), 0u) << "the client must not connect before the first request";
-  rig.expect_that_it_still_works("the first");
-  tell("the connection ends, and the client has nothing to send");
-  rig.peer.close(rig.peer.newest());
-  for (int i = 0; i < 3; ++i) rig.advance(rig.longest_pause());
-  EXPECT_EQ(rig.peer.accepted(), 1u)
-      << "the client must not connect again if it has nothing to send";
-  rig.expect_that_it_still_works("the second");
-  rig.request("lost", hours(1));
-  rig.await_request();
-  const std::size_t accepted = rig.peer.accepted();
-  rig.peer.reset(rig.peer.newest());
-  for (int i = 0; i < 3; ++i) rig.advance(rig.longest_pause());
-  EXPECT_EQ(rig.peer.accepted(), accepted)
-      << "the client must not connect again for a lost request";
-}
-
-/// The first attempt fails, and the only request times out before the second one is due.
-void expect_no_connection_for_an_ended_request() {
-  tell("the server refuses a connection, and the request times out during the pause");
-  ClientRig rig;
-  rig.peer.stop_listening();
-  const std::size_t place = rig.request("in a hurry", nanoseconds(1));
-  rig.settle();
-  rig.advance(nanoseconds(1));
-  EXPECT_EQ(rig.outcome(place), timed_out);
-  rig.peer.listen_again();
-  for (int i = 0; i < 3; ++i) rig.advance(rig.longest_pause());
-  EXPECT_EQ(rig.peer.accepted(), 0u)
-      << "the client must not connect again if its only request has timed out";
-  rig.expect_that_it_still_works("after that");
-}
-
-GRADED_TEST(Client, OneAttemptAtATime, 1,
-            "the client connects only to send, and makes one attempt at a time (1d.5)") {
-  expect_no_connection_without_a_request();
-  expect_no_connection_for_an_ended_request();
-  ClientRig rig({}, 0);
-  rig.peer.ignore_attempts();
-  for (int i = 1; i <= 10; ++i) {
-    rig.request("waits " + std::to_string(i), seconds(i));
-    rig.settle();
-    EXPECT_LE(rig.peer.attempts_under_way(), 1u);
-  }
-  EXPECT_EQ(rig.peer.attempts_under_way(), 1u)
-      << "requests wait, so the client must make an attempt";
-  for (int i = 1; i <= 10; ++i) {
-    rig.advance(seconds(1));
-    EXPECT_LE(rig.peer.attempts_under_way(), 1u)
-        << "after " << i << " s without an answer to the attempt";
-  }
-  rig.end(ClientRig::End::close);
-  rig.expect_no_work_left();
-  EXPECT_EQ(rig.peer.attempts_under_way(), 0u) << "a closed client must end its attempt";
 }
 
 }  // namespace

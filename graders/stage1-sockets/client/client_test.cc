@@ -18,8 +18,6 @@ using grading::tell;
 using std::chrono::hours;
 using std::chrono::nanoseconds;
 using std::chrono::seconds;
-using End = ClientRig::End;
-using Status = Reply::Status;
 
 std::string body(std::size_t request) {
   return "request " + std::to_string(request);
@@ -76,9 +74,10 @@ GRADED_TEST(
     Client, EachRequestGetsItsOwnReply, 1,
     "each request ends once, with its own reply, in whatever order replies come (1d.1, 1d.3)") {
   ClientRig rig;
-  for (std::size_t i = 0; i < 20; ++i) rig.request(body(i), hours(1));
+  constexpr std::size_t count = 300;  // their numbers need more than one byte
+  for (std::size_t i = 0; i < count; ++i) rig.request(body(i), hours(1));
   answer_in_reverse(rig);
-  for (std::size_t i = 0; i < 20; ++i) EXPECT_EQ(rig.outcome(i), ok("answer to " + body(i)));
+  for (std::size_t i = 0; i < count; ++i) ASSERT_EQ(rig.outcome(i), ok("answer to " + body(i)));
 
   std::string all_bytes;
   for (int byte = 0; byte < 256; ++byte) all_bytes += static_cast<char>(byte);
@@ -183,12 +182,12 @@ GRADED_TEST(Client, ALateReplyAnswersNothing, 1,
     EXPECT_EQ(rig.outcome(next), ok("in time"));
     EXPECT_EQ(rig.outcome(slow), timed_out);
   }
-  for (const std::uint64_t offset : {1u, 2u, 1000u}) {
+  for (const std::uint64_t offset : {1ULL, 2ULL, 1000ULL, 1ULL << 32, 1ULL << 63}) {
     const std::size_t place = rig.request("offset " + std::to_string(offset), hours(1));
     const ScriptedPeer::Request received = rig.await_request();
     rig.peer.reply(received.connection, received.number + offset, "to an unknown number");
     rig.settle();
-    rig.peer.reply(received, "right");
+    for (const char* text : {"right", "a second reply"}) rig.peer.reply(received, text);
     rig.settle();
     ASSERT_TRUE(rig.has_ended(place));
     EXPECT_TRUE(*rig.outcome(place) == ok("right") || *rig.outcome(place) == lost)
@@ -273,49 +272,6 @@ GRADED_TEST(
   rig.peer.reply(rig.await_request(), std::string(1000 - 7, 'z'));
   rig.settle();
   EXPECT_EQ(rig.outcome(flooded), lost) << "a reply above max_payload ends its connection (1d.7)";
-}
-
-GRADED_TEST(Client, HandlersMayDoAnything, 1,
-            "a handler may make a request, close the client, or destroy it (1d.1)") {
-  {
-    ClientRig rig;
-    std::size_t chained = 0;
-    const std::size_t first = rig.request(
-        "first", hours(1), [&] { chained = rig.request("from the handler", hours(1)); });
-    rig.peer.reply(rig.await_request(), "one");
-    const ScriptedPeer::Request second = rig.await_request();
-    EXPECT_EQ(second.body, "from the handler");
-    rig.peer.reply(second, "two");
-    rig.settle();
-    EXPECT_EQ(rig.outcome(first), ok("one"));
-    EXPECT_EQ(rig.outcome(chained), ok("two"));
-
-    tell("the handler of a lost request makes another one");
-    rig.request("lost", hours(1), [&] { chained = rig.request("once more", hours(1)); });
-    rig.peer.close(rig.await_request().connection);
-    rig.peer.reply(rig.await_request(), "three");
-    rig.settle();
-    EXPECT_EQ(rig.outcome(chained), ok("three"));
-  }
-  for (const End how : {End::close, End::destroy}) {
-    for (const Status why : {Status::ok, Status::timed_out, Status::lost}) {
-      ClientRig rig;
-      const std::size_t waiting = rig.request("waiting", hours(1));
-      rig.await_request();
-      const std::size_t last = rig.request("last", seconds(1), [&] { rig.end(how); });
-      rig.settle();
-      const auto received = rig.peer.take_requests();
-      if (why == Status::timed_out) rig.advance(seconds(1));
-      if (why == Status::lost) rig.peer.close(rig.peer.newest());
-      if (why == Status::ok && !received.empty()) rig.peer.reply(received.front(), "bye");
-      // A client with one request at a time has not sent the last one yet.
-      if (received.empty()) rig.advance(seconds(1));
-      rig.settle();
-      ASSERT_TRUE(rig.has_ended(last));
-      EXPECT_EQ(rig.outcome(waiting), lost) << "the handler has ended the client";
-      rig.expect_no_work_left();
-    }
-  }
 }
 
 }  // namespace

@@ -196,6 +196,10 @@ void ScriptedPeer::recognise(std::size_t index) {
       fail("the client must not send a request twice; the server has received " +
            shown(next->body) + " a second time");
     }
+    if (!numbers_.insert(number).second) {
+      fail(fmt::format("expected a new number for each request; the client has used {} again",
+                       number));
+    }
     requests_.push_back({.connection = index, .number = number, .body = next->body});
     bytes.erase(0, header_bytes + number_bytes + next->body.size());
   }

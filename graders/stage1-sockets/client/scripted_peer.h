@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -16,8 +17,8 @@ namespace octet::sockets::trial {
 /// event loop. It reads everything that comes, and it replies to nothing by itself.
 ///
 /// It recognises the requests of its test, and nothing else. So it also checks the rules that hold
-/// in every test: the client sends whole frames with a number, it sends no request twice, and it
-/// has at most one connection.
+/// in every test: the client sends whole frames with a new number, it sends no request twice, and
+/// it has at most one connection.
 class ScriptedPeer {
  public:
   struct Request {
@@ -106,6 +107,7 @@ class ScriptedPeer {
   std::vector<Connection> connections_;
   std::vector<Request> requests_;
   std::vector<Expected> expected_;
+  std::set<std::uint64_t> numbers_;  // of all requests that have come
 };
 
 /// The size of a request that does not fit into the buffers of a connection, in bytes. After the

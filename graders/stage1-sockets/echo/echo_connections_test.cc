@@ -24,6 +24,9 @@ constexpr std::size_t big = 256 * kilobyte;  // a payload larger than any socket
 /// The longest pause that a server may make after a failure (rules 1a.2, 1a.8).
 constexpr auto a_while = 10s;
 
+/// A client that pauses for this long must stay connected (rule 1a.6).
+constexpr auto almost_a_minute = 59s;
+
 void expect_descriptors(ServerProcess& server, std::size_t at_most) {
   server.advance(a_while);
   if (server.open_descriptors() <= at_most) return;
@@ -106,8 +109,15 @@ GRADED_TEST(Echo, PeerThatSendsNoMore, 2,
   Wire slow(server, {.name = "slow client", .receive_buffer = 4096});
   const std::string sent = send_until_replies_queue(server, slow);
   slow.shut_down_sending();
-  server.advance(a_while);
+  server.advance(almost_a_minute);
   slow.expect_close_after(sent);
+
+  tell("the time until the server closes counts from its last reply (1a.2)");
+  Wire refused(server, {.name = "slow client that announces too much", .receive_buffer = 4096});
+  const std::string before = send_until_replies_queue(server, refused);
+  refused.send(header(default_max_payload + 1));
+  server.advance(almost_a_minute);
+  refused.expect_close_after(before);
 
   Wire silent(server, {.name = "client that says nothing"});
   silent.shut_down_sending();
@@ -159,8 +169,9 @@ GRADED_TEST(Echo, OthersDoNotWait, 1,
   stalled.send(header(10) + "four");
   stalled.expect_silence();
   Wire silent(server, {.name = "client that says nothing"});
-  Wire deaf(server, {.name = "client that never reads", .receive_buffer = 32 * kilobyte});
-  deaf.send_until_full(numbered_frames(60, big));
+  Wire deaf(server, {.name = "client that does not read", .receive_buffer = 32 * kilobyte});
+  const std::string frames = numbered_frames(60, big);
+  const std::size_t sent = deaf.send_until_full(frames);
   Wire ended(server, {.name = "client that ends its side only"});
   ended.shut_down_sending();
   server.expect_at_rest();
@@ -169,21 +180,25 @@ GRADED_TEST(Echo, OthersDoNotWait, 1,
   for (int i = 0; i < 100; ++i) crowd.emplace_back(server);
   for (Wire& wire : crowd) wire.send(frame("quick"));
   for (Wire& wire : crowd) wire.expect(frame("quick"));
-  tell("50 seconds pass; a server may close an idle connection after a minute");
-  server.advance(50s);
+  tell("59 seconds pass; a server may close an idle connection after a minute");
+  server.advance(almost_a_minute);
   stalled.send("and six");
   stalled.expect(header(10) + "fourand si");
   silent.send(frame("at last"));
   silent.expect(frame("at last"));
+  expect_same(deaf.send_and_receive(frames.substr(sent), frames.size()), frames);
+  tell("each pause counts by itself");
+  server.advance(almost_a_minute);
+  silent.send(frame("once more"));
+  silent.expect(frame("once more"));
 }
 
-GRADED_TEST(Echo, MemoryDoesNotGrowForWhoNeverReads, 1,
-            "the server stops reading from a client that does not read its replies (1a.6)") {
+void expect_reading_to_stop(std::size_t payload) {
   constexpr std::size_t offered = 64 * megabyte;
   ServerProcess server(echo_server());
   expect_served(server, "first client");
   Wire deaf(server, {.name = "client that never reads", .receive_buffer = 32 * kilobyte});
-  const std::string frames = numbered_frames(offered / (16 * kilobyte), 16 * kilobyte);
+  const std::string frames = numbered_frames(offered / payload, payload);
   const std::size_t sent = deaf.send_until_full(frames);
   const std::size_t memory = server.memory();
   if (memory > modest_memory) {
@@ -192,12 +207,18 @@ GRADED_TEST(Echo, MemoryDoesNotGrowForWhoNeverReads, 1,
   }
   server.expect_at_rest();
   tell("the client begins to read");
-  constexpr std::size_t frame_size = 16 * kilobyte + 4;
+  const std::size_t frame_size = payload + 4;
   const std::size_t rest = (frame_size - sent % frame_size) % frame_size;
   const std::string_view more = std::string_view(frames).substr(sent, rest);
   expect_same(deaf.send_and_receive(more, sent + rest),
               std::string_view(frames).substr(0, sent + rest));
   deaf.expect_silence();
+}
+
+GRADED_TEST(Echo, MemoryDoesNotGrowForWhoNeverReads, 1,
+            "the server stops reading from a client that does not read its replies (1a.6)") {
+  expect_reading_to_stop(16 * kilobyte);
+  expect_reading_to_stop(megabyte);  // a limit on the number of replies is not enough
 }
 
 GRADED_TEST(Echo, Resets, 1,
@@ -231,40 +252,6 @@ GRADED_TEST(Echo, Resets, 1,
   bystander.expect(frame("still here"));
   expect_descriptors(server, at_start);
   server.expect_at_rest();
-}
-
-GRADED_TEST(Echo, LackOfDescriptors, 1,
-            "the server accepts again after it ran out of descriptors (1a.8)") {
-  ServerProcess server(echo_server());
-  Wire early(server, {.name = "early client"});
-  early.send(frame("before"));
-  early.expect(frame("before"));
-
-  tell("the server may open no more descriptors");
-  server.limit_descriptors(0);
-  Wire waiting(server, {.name = "waiting client"});
-  waiting.send(frame("let me in"));
-  server.settle();
-  early.send(frame("meanwhile"));
-  early.expect(frame("meanwhile"));
-  tell("the server may open descriptors again");
-  server.limit_descriptors(std::nullopt);
-  server.advance(a_while);
-  expect_served(server, "newcomer");
-
-  server.settle();  // it closes the newcomer's connection
-  tell("the server may open one more descriptor");
-  server.limit_descriptors(1);
-  Wire last(server, {.name = "client with the last descriptor"});
-  last.send(frame("in"));
-  last.expect(frame("in"));
-  Wire outside(server, {.name = "client outside"});
-  server.settle();
-  last.close();
-  outside.close();
-  // A server that accepts `outside` uses the last descriptor again, so it may pause a second time.
-  for (int pause = 0; pause < 2; ++pause) server.advance(a_while);
-  expect_served(server, "client after that");
 }
 
 GRADED_TEST(Echo, StopWithOperationsPending, 1,

@@ -108,7 +108,8 @@ GRADED_TEST(Echo, LongestFrameAndHostileLengths, 2,
   const std::size_t descriptors = server.open_descriptors();
   Wire chatty(server, {.name = "client that announces too much and goes on"});
   chatty.send(header(default_max_payload + 1));
-  chatty.send_until_full(std::string(2 * megabyte, 'x'));
+  chatty.send_until_full(std::string(32 * megabyte, 'x'));
+  EXPECT_LT(server.peak_memory(), 32 * megabyte) << "the server must discard these bytes";
   bystander.send(frame("still here"));
   bystander.expect(frame("still here"));
   expect_served(server, "newcomer");

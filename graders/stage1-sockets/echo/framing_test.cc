@@ -29,6 +29,7 @@ std::string encode(const Frames& frames) {
 
 void drain(AnyFrameDecoder& decoder, Frames& into) {
   while (auto payload = decoder.next()) into.push_back(std::move(*payload));
+  if (decoder.next()) fail("next() returned nothing, and then a frame without any new bytes");
 }
 
 /// Returns the frames that a decoder finds in the bytes, cut after each position in `cuts`.
@@ -181,8 +182,10 @@ GRADED_TEST(Framing, LimitIsExact, 1,
     ASSERT_TRUE(decoder->too_long())
         << "all four bytes of the length have come, and it is above the limit";
 
-    decoder->feed(longest + "x" + frame(""));
-    drain(*decoder, frames);
+    for (const std::string& more : {frame(""), longest + "x" + frame("")}) {
+      decoder->feed(more);
+      drain(*decoder, frames);
+    }
     ASSERT_EQ(frames.size(), 1U) << "next() must return nothing after a frame that is too long";
     ASSERT_TRUE(decoder->too_long());
   }
@@ -208,10 +211,12 @@ GRADED_TEST(Framing, HostileLengthTakesNoMemory, 2,
   }
   tell("the limit is 4294967295, and a frame of that length begins");
   const auto decoder = make_frame_decoder(0xffffffffU);
+  const AllocationWatch watch;
   decoder->feed(header(0xffffffffU) + "1234567890");
   EXPECT_FALSE(decoder->next().has_value())
       << "the frame is incomplete; did the sum of header and length overflow?";
   EXPECT_FALSE(decoder->too_long());
+  EXPECT_LE(watch.largest(), modest) << "the decoder must take no memory for an announced length";
 }
 
 GRADED_TEST(Framing, FramesTakenAreForgotten, 1,

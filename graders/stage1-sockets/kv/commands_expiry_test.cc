@@ -22,10 +22,12 @@ void expect_gone(Keys& keys, const std::string& key) {
   keys.expect({"DEL", key}, integer(0));
 }
 
-/// Each command has to notice the expiry, even if it is the first one after it.
-void expect_each_command_to_notice_expiry() {
-  const auto first_after_expiry = [](const Words& command, const RespValue& reply) {
+/// Each command has to notice the expiry, even if it is the first one after it, and `others` keys
+/// have expired before.
+void expect_each_command_to_notice_expiry(int others) {
+  const auto first_after_expiry = [others](const Words& command, const RespValue& reply) {
     Keys keys;
+    for (int i = 0; i < others; ++i) keys.expect({"SET", std::to_string(i), "v", "PX", "9"}, ok());
     keys.expect("SET k 41 PX 500", ok());
     keys.pass(500ms);
     keys.expect(command, reply);
@@ -82,7 +84,7 @@ GRADED_TEST(Commands, KeysExpireAtTheInstant, 1,
       expect_gone(keys, "k");
     }
   }
-  expect_each_command_to_notice_expiry();
+  for (const int others : {0, 100}) expect_each_command_to_notice_expiry(others);
   expect_many_keys_to_expire_at_once();
 }
 
@@ -147,6 +149,15 @@ void expect_rounding() {
   keys.expect("TTL k", integer(0));
   keys.expect("PTTL k", integer(499));
   keys.expect("GET k", bulk("v"));
+  keys.pass(500us);
+  keys.expect("PTTL k", integer(499));
+  keys.pass(1us);
+  keys.expect("PTTL k", integer(498));
+  keys.expect("PEXPIRE k 1", integer(1));
+  keys.pass(999us);
+  keys.expect("GET k", bulk("v"));
+  keys.pass(1us);
+  keys.expect("GET k", null());
 }
 
 GRADED_TEST(Commands, ExpireReplacesAnExpiry, 1,
@@ -189,6 +200,10 @@ void expect_refused_or_honoured(const std::string& command, const std::string& k
          shown(reply));
   }
   const bool replaced = reply == ok();
+  const RespValue left = keys.run("TTL k");
+  if (left != integer(-1) && left.integer < 1000 * 3600) {
+    fail("expected a long time or -1; TTL k replies " + shown(left));
+  }
   keys.pass(1000h);
   keys.expect("GET k", bulk(replaced ? "new" : "old"));
   if (is_error(reply)) keys.expect("TTL k", integer(-1));

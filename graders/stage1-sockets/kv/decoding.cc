@@ -16,6 +16,7 @@ std::vector<RespValue> Decoding::feed(std::string_view bytes) {
     if (values.size() <= fed_) continue;
     fail("next() must return nothing at the end; it has returned more values than bytes were fed");
   }
+  if (decoder_->next()) fail("next() returned nothing, and then a value without any new bytes");
   read_buffer.assign(read_buffer.size(), '?');
   return values;
 }
@@ -41,13 +42,18 @@ void Decoding::expect_refused(std::string_view bytes, const std::vector<RespValu
     fail("fed " + escaped(bytes) +
          "\nexpected an error\n     got none: the decoder waits for more bytes");
   }
+  const std::string error = *decoder_->error();
   const std::vector<RespValue> after = feed("+OK\r\n+OK\r\n+OK\r\n");
   if (!after.empty()) {
     fail("expected nothing after the error in " + escaped(bytes) + "; next() returned " +
          shown(after));
   }
-  if (!in_error())
-    fail("expected error() to last after " + escaped(bytes) + "; the next feed() has cleared it");
+  for (const char* more : {"", ":x\r\n", "$-2\r\n"}) {
+    feed(more);
+    if (decoder_->error() == error) continue;
+    fail("expected error() to keep its text after " + escaped(bytes) +
+         "; a later feed() has changed or cleared it");
+  }
 }
 
 }  // namespace octet::grading

@@ -27,6 +27,9 @@ class KeyValueClient {
   /// Fails the test unless one line that starts with "-ERR " comes next.
   void receive_error() {
     const std::string line = wire_.receive_until("\r\n");
+    if (line.find_first_of("\r\n") != line.size() - 2) {
+      fail("expected a line without a CR or LF inside\n     got " + escaped(line));
+    }
     if (line.starts_with("-ERR ")) return;
     fail("expected an error reply, a line that starts with \"-ERR \"\n     got " + escaped(line));
   }

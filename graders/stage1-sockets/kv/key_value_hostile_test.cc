@@ -75,8 +75,10 @@ GRADED_TEST(KeyValue, MalformedBytesEndTheirConnection, 1,
     expect_error_then_close(server, malformed);
     other.expect("GET k", "$1\r\n1\r\n");
   }
-  for (const char* bytes : {"@nonsense\r\n", "*1\r\n$-1\r\n", "*1\r\n:1\r\n", "*1\r\n*0\r\n",
-                            "*2\r\n$3\r\nGET\r\n$-1\r\n", "*2\r\n$3\r\nGET\r\n*1\r\n$1\r\nk\r\n"}) {
+  for (const char* bytes :
+       {"@nonsense\r\n", ":5\r\n", "+PING\r\n", "$4\r\nPING\r\n", "*1\r\n+PING\r\n",
+        "*2\r\n$4\r\nECHO\r\n:1\r\n", "*1\r\n$-1\r\n", "*1\r\n:1\r\n", "*1\r\n*0\r\n",
+        "*2\r\n$3\r\nGET\r\n$-1\r\n", "*2\r\n$3\r\nGET\r\n*1\r\n$1\r\nk\r\n"}) {
     expect_error(server, bytes);
     other.expect("GET k", "$1\r\n1\r\n");
   }
@@ -87,13 +89,19 @@ GRADED_TEST(KeyValue, MalformedBytesEndTheirConnection, 1,
   }
 
   ServerProcess strict(
-      sockets::trial::kv_server({.limits = {.max_bulk = 10, .max_items = 2000, .max_value = 4096}}),
-      {.name = "a server with limits of 10 bytes, 2000 items and 4096 bytes for one value"});
+      sockets::trial::kv_server(
+          {.limits = {.max_bulk = 10, .max_items = 2000, .max_line = 100, .max_value = 4096}}),
+      {.name = "a server with limits of 10 bytes, 2000 items, 100 bytes in a line and 4096 in a "
+               "value"});
   expect_error_then_close(strict, "*2\r\n$4\r\nECHO\r\n$11\r\n");
   expect_error_then_close(strict, "*2001\r\n");
   std::string too_large = "*2000\r\n";
   for (int i = 0; i < 1500; ++i) too_large += "$10\r\n0123456789\r\n";
   expect_error_then_close(strict, too_large);
+  expect_error_then_close(strict, "*" + std::string(200, '0'));
+  expect_error(strict, std::string(200, 'x'));
+  KeyValueClient modest(strict, {.name = "client with many commands within the limits"});
+  for (int i = 0; i < 300; ++i) modest.expect("ECHO 0123456789", "$10\r\n0123456789\r\n");
 }
 
 /// A few bytes can request hundreds of megabytes. `k` holds one megabyte.
@@ -111,6 +119,37 @@ void expect_bounded_replies(ServerProcess& server, KeyValueClient& client) {
          " MB, with 9 MB of values and one client that does not read");
   }
   client.expect("PING", "+PONG\r\n");
+}
+
+/// Each read brings only a few commands, and their replies are short.
+void expect_reading_to_stop() {
+  ServerProcess server(sockets::trial::kv_server(), {.name = "a second server"});
+  KeyValueClient busy(server, {.name = "client that sends 120 MB of commands and does not read",
+                               .receive_buffer = 32 * kibibyte});
+  std::string echoes;
+  for (int i = 0; i < 256; ++i) echoes += wire_form(Words{"ECHO", std::string(16'000, 'e')});
+  for (int i = 0; i < 30 && busy.wire().send_until_full(echoes) == echoes.size(); ++i) continue;
+  EXPECT_LE(server.memory(), 100 * mebibyte) << "the server must stop reading from this client";
+}
+
+/// Commands wait in the server while their client does not read. They run at the time when it reads
+/// again, even if it has ended its side. `k` holds `value`.
+void expect_waiting_commands_to_run(ServerProcess& server, KeyValueClient& client,
+                                    const std::string& value) {
+  constexpr int count = 16;
+  client.expect("SET n 4 EX 1", "+OK\r\n");
+  KeyValueClient slow(server,
+                      {.name = "slow client that ends its side", .receive_buffer = 32 * kibibyte});
+  std::string commands;
+  for (int i = 0; i < count; ++i) commands += wire_form(Words("GET k"));
+  slow.wire().send(commands + wire_form(Words("INCR n")));
+  slow.wire().shut_down_sending();
+  server.settle();
+  client.send("GET n");
+  const bool has_run = client.wire().receive(7) == "$1\r\n5\r\n";
+  server.advance(std::chrono::seconds(1));
+  for (int i = 0; i < count; ++i) receive_large(slow, value);
+  slow.wire().expect_close_after(has_run ? ":5\r\n" : ":1\r\n");
 }
 
 GRADED_TEST(KeyValue, LargeValuesAndSlowReaders, 1,
@@ -135,7 +174,9 @@ GRADED_TEST(KeyValue, LargeValuesAndSlowReaders, 1,
   receive_large(client, value);
   for (int i = 1; i < 6; ++i) receive_large(slow, value);
   slow.expect("PING", "+PONG\r\n");
+  expect_waiting_commands_to_run(server, client, value);
   expect_bounded_replies(server, client);
+  expect_reading_to_stop();
 }
 
 }  // namespace

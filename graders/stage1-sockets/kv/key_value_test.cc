@@ -61,14 +61,26 @@ std::vector<std::size_t> inside_line_ends(const std::string& bytes) {
 /// A client must not be able to forge a reply with line ends in a name or an argument.
 void expect_errors_in_one_line(KeyValueClient& client) {
   const std::string forged = "NO\r\n+OK\r\n$1\r\nx\r\n";
-  for (const Words& command : {Words{forged}, Words{"NO", forged}, Words{std::string(300'000, 'x')},
-                               Words{"SET", "k", "v", forged}, Words{"SET", "k", "v", "EX", forged},
-                               Words{"INCRBY", "k", forged}}) {
+  for (const Words& command :
+       {Words{forged}, Words{"NO\r+OK"}, Words{"NO\n+OK"}, Words{"NO", forged},
+        Words{std::string(300'000, 'x')}, Words{"SET", "k", "v", forged},
+        Words{"SET", "k", "v", "EX", forged}, Words{"INCRBY", "k", forged}}) {
     client.wire().send(wire_form(command) + wire_form(Words("PING")));
     client.receive_error();
     client.receive("+PONG\r\n");
   }
   client.wire().expect_silence();
+}
+
+/// A line that starts with a letter is a typed command or an error. It must not be ignored.
+void expect_a_reply_to_a_typed_line(ServerProcess& server) {
+  Wire typist(server, {.name = "client that types its commands"});
+  typist.send("PING\r\n");
+  const std::string reply = typist.receive_until("\r\n");
+  if (reply.starts_with("-ERR ")) return;
+  if (reply != "+PONG\r\n") fail("expected PONG or an error; the server sent " + escaped(reply));
+  typist.send_cut("ECHO hello\r\n", {7});
+  typist.expect("$5\r\nhello\r\n");
 }
 
 GRADED_TEST(
@@ -91,6 +103,7 @@ GRADED_TEST(
   client.receive("$1\r\n1\r\n");
   client.wire().expect_silence();
   expect_errors_in_one_line(client);
+  expect_a_reply_to_a_typed_line(server);
 }
 
 GRADED_TEST(KeyValue, ACutAnywhereChangesNothing, 1,
@@ -201,7 +214,7 @@ GRADED_TEST(KeyValue, QuitIsAnsweredThenCloses, 1,
   client.wire().send(pipeline({"GET k", "quit"}));
   client.wire().expect_close_after("$1\r\n1\r\n+OK\r\n");
   KeyValueClient hasty(server, {.name = "client that goes on after QUIT"});
-  hasty.wire().send(pipeline({"PING", "QUIT", "SET k 2"}));
+  hasty.wire().send(pipeline({"PING", "QUIT", "SET k 2"}) + "*abc\r\n");
   hasty.wire().expect_close_after("+PONG\r\n+OK\r\n");
   other.expect("GET k", "$1\r\n1\r\n");
 }

@@ -36,9 +36,11 @@ class Keys {
   }
 
   /// Moves the time forward. Nothing runs meanwhile, so a keyspace cannot rely on a timer.
-  void pass(std::chrono::milliseconds time) {
+  void pass(std::chrono::microseconds time) {
     now_ += time;
-    tell(std::to_string(time.count()) + " ms pass");
+    const bool is_whole = time.count() % 1000 == 0;
+    tell(is_whole ? std::to_string(time.count() / 1000) + " ms pass"
+                  : std::to_string(time.count()) + " microseconds pass");
   }
 
  private:

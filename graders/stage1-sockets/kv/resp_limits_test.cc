@@ -72,16 +72,24 @@ GRADED_TEST(
   const std::vector<std::string> malformed = {
       // Integers.
       ":\r\n", ":abc\r\n", ":1 \r\n", ": 1\r\n", ":1.0\r\n", ":--1\r\n", ":0x1\r\n", ":1\rX\r\n",
-      ":1\n:1\r\n", ":9223372036854775808\r\n", ":-9223372036854775809\r\n",
+      ":1\n:1\r\n", ":9223372036854775808\r\n", ":-9223372036854775809\r\n", ":12\n:1\r\n",
+      ":-\r\n", ":+\r\n", ":+-1\r\n",
       // Bulk strings.
       "$abc\r\n", "$\r\n", "$-2\r\n", "$3\r\nabcXY", "$3\r\nabcde\r\n", "$0\r\nX\r\n", "$1.5\r\n",
-      "$-1x\r\n",
+      "$-1x\r\n", "$-\r\n", "$3\r\nabc\rX", "$3\r\nabcX\n", "$1\rXa\r\n",
       // Arrays.
       "*abc\r\n", "*\r\n", "*-2\r\n", "*1x\r\n", "*1\r\n@x\r\n", "*2\r\n:1\r\n@x\r\n",
-      "*1\r\n*1\r\n$x\r\n"};
+      "*1\r\n*1\r\n$x\r\n", "*1\r\n@4\r\n"};
   for (const std::string& bytes : malformed) {
     Decoding().expect_refused(bytes);
     Decoding().expect_refused("+OK\r\n$2\r\nhi\r\n" + bytes + ":1\r\n", {ok(), bulk("hi")});
+    Decoding in_pieces;
+    for (const char byte : bytes.substr(0, bytes.size() - 1)) {
+      ASSERT_TRUE(in_pieces.feed({&byte, 1}).empty())
+          << "fed " << escaped(bytes) << " byte by byte; expected an error, and got a value";
+    }
+    tell("the decoder was fed all bytes of " + escaped(bytes) + " but the last, one by one");
+    in_pieces.expect_refused(bytes.substr(bytes.size() - 1));
   }
 }
 
@@ -106,6 +114,13 @@ void expect_values_to_end_at_the_limit() {
                           {bulk(std::string(1500, 'x')), value});
   const std::string half = bulk_form(std::string(3000, 'x'));
   Decoding(limits).expect_refused("*2\r\n" + half + half);
+  Decoding(limits).expect_refused(bulk_form(std::string(6000, 'x')));
+  Decoding(limits).expect_refused("*2\r\n" + repeated('+' + std::string(3000, 'x') + "\r\n", 2));
+  Decoding in_pieces(limits);
+  in_pieces.expect("*9\r\n", {});
+  for (int i = 0; i < 7; ++i) in_pieces.feed(bulk_form(std::string(1000, 'x')));
+  EXPECT_TRUE(in_pieces.in_error())
+      << "7000 bytes of one array have come in 7 pieces, and max_value is 4096";
   Decoding(limits).expect_refused("*2\r\n*1\r\n" + half + half);
   Decoding(limits).expect_refused("*1000\r\n" + repeated(":1\r\n", 1000));
   Decoding(limits).expect_refused("*2\r\n*500\r\n" + repeated("$-1\r\n", 500) + "*500\r\n" +
@@ -138,6 +153,10 @@ GRADED_TEST(Resp, LimitsHold, 1,
   for (const char type : {'+', '-', ':', '$', '*'}) {
     Decoding(small).expect_refused("+OK\r\n" + (type + std::string(44, '1')), {ok()});
   }
+  Decoding(small).expect_refused("+" + std::string(44, 'x') + "\r\n");
+  Decoding in_pieces(small);
+  in_pieces.expect("+" + line, {});
+  in_pieces.expect_refused("12345678");
   Decoding(small).expect_refused(repeated("*1\r\n", 4));
   expect_nesting_to_end_at_the_limit();
   expect_values_to_end_at_the_limit();

@@ -1,0 +1,102 @@
+#include "graders/stage1-sockets/cap/random_runs.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/stage1-sockets/cap/register_pair.h"
+
+namespace octet::sockets::trial {
+namespace {
+
+using grading::fail;
+
+Side any_side(Random& random) {
+  return random.below(2) == 0 ? left : right;
+}
+
+void disturb(RegisterPair& pair, Random& random) {
+  const std::uint64_t event = random.below(12);
+  if (event == 0)
+    return pair.report_silence(pair.history()[random.below(pair.history().size())].request);
+  if (pair.in_flight() == 0) return;
+  const std::size_t message = random.below(pair.in_flight());
+  if (event == 1) return pair.drop(message);
+  if (event < 5) return pair.deliver_again(message);
+  pair.deliver(message);
+}
+
+/// Makes six requests. All of them have their answers at the end, and messages may be in flight.
+void make_requests(RegisterPair& pair, Random& random) {
+  for (int i = 1; i <= 6; ++i) {
+    const Side at = any_side(random);
+    pair.begin(at, random.below(2) == 0 ? std::optional(fmt::format("w{}", i)) : std::nullopt);
+    for (std::uint64_t events = random.below(8); events > 0; --events) disturb(pair, random);
+  }
+  for (const Operation& each : pair.history()) {
+    if (!each.answer) pair.report_silence(each.request);
+  }
+}
+
+void expect_one_register(RegisterPair& pair, Random& random) {
+  const Side first = any_side(random);
+  for (const Side at : {first, other(first)}) {
+    if (!pair.read(at).available)
+      fail("expected an answer; the replica refuses without a partition");
+  }
+  if (pair.is_linearizable()) return;
+  fail("expected answers as from one register, but no order of the requests explains them (1e.1)");
+}
+
+/// True if the replica of `read` had acknowledged a write that replaces the value of `read`.
+bool is_stale(const RegisterPair& pair, const Operation& read) {
+  const auto& all = pair.history();
+  const auto source = std::ranges::find(all, read.answer->value, &Operation::written);
+  if (source != all.end() && source->request.at != read.request.at) return false;
+  return std::ranges::any_of(all, [&](const Operation& write) {
+    return write.written && write.request.at == read.request.at && write.ended < read.began &&
+           (source == all.end() || source->ended < write.began);
+  });
+}
+
+void expect_agreement(RegisterPair& pair, Random& random) {
+  for (const Operation& each : pair.history()) {
+    if (each.written || !is_stale(pair, each)) continue;
+    fail(fmt::format(
+        "expected the {} to return its last write or a newer one; request {} gets \"{}\" (1e.2)",
+        name(each.request.at), each.request.number, each.answer->value));
+  }
+  pair.exchange();
+  pair.deliver_shuffled(random);
+  const Versioned one = pair.held(left);
+  const Versioned another = pair.held(right);
+  if (one == another && one.version >= pair.newest_sent()) return;
+  fail(
+      fmt::format("expected both replicas to hold the newest version after exchange(); they hold "
+                  "\"{}\" and \"{}\" (1e.2)",
+                  one.value, another.value));
+}
+
+}  // namespace
+
+void expect_random_runs_to_hold(Choice choice) {
+  Random random(grading::seed(), "random runs");
+  for (int run = 0; run < 1000; ++run) {
+    grading::tell(fmt::format("random run {} begins", run));
+    const auto votes = static_cast<std::uint32_t>(1 + run % 3);
+    RegisterPair pair({.choice = choice, .left_votes = votes, .right_votes = 2});
+    make_requests(pair, random);
+    for (const Operation& each : pair.history()) {
+      const bool is_majority = each.request.at == left ? votes > 2 : votes < 2;
+      if (each.has_succeeded() || (choice == Choice::consistency && !is_majority)) continue;
+      fail(fmt::format("expected the {} to go on without its peer; it refuses request {}",
+                       name(each.request.at), each.request.number));
+    }
+    if (choice == Choice::consistency) expect_one_register(pair, random);
+    if (choice == Choice::availability) expect_agreement(pair, random);
+  }
+}
+
+}  // namespace octet::sockets::trial

@@ -1,0 +1,91 @@
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <cstdint>
+#include <string>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/dsl/net/wire.h"
+#include "graders/stage1-sockets/echo/frames.h"
+#include "graders/stage1-sockets/servers.h"
+#include "runtime/descriptor.h"
+
+/// Where the server listens, and how it goes on after a failed accept.
+namespace octet::sockets::trial {
+namespace {
+
+using grading::ServerProcess;
+using grading::tell;
+using grading::Wire;
+using namespace std::chrono_literals;
+
+constexpr auto longest_pause = 10s;  // after a failed accept
+
+/// The server must not give up, and its pause must not grow beyond the limit.
+void expect_a_long_shortage_to_end() {
+  ServerProcess server(echo_server(), {.name = "a server that has no descriptor for a day"});
+  server.limit_descriptors(0);
+  Wire waiting(server, {.name = "waiting client"});
+  for (int hour = 0; hour < 24; ++hour) server.advance(1h);
+  tell("the server may open descriptors again");
+  server.limit_descriptors(std::nullopt);
+  server.advance(longest_pause);
+  expect_served(server, "newcomer");
+}
+
+/// Returns a free port below those that the system gives to other tests.
+std::uint16_t free_port() {
+  const Descriptor probe(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  for (int port = 10'000 + getpid() % 20'000; port < 32'768; ++port) {
+    const Endpoint at(asio::ip::address_v4::loopback(), static_cast<std::uint16_t>(port));
+    if (::bind(probe.number(), at.data(), sizeof(sockaddr_in)) == 0) return at.port();
+  }
+  grading::fail("the test finds no free port");
+}
+
+void expect_the_given_port() {
+  const std::uint16_t port = free_port();
+  ServerProcess server(echo_server({}, port), {.name = "a server with a given port"});
+  ASSERT_TRUE(server.port() == port) << "expected the given port; port() returns another one";
+  expect_served(server, "client");
+}
+
+GRADED_TEST(Echo, LackOfDescriptors, 1,
+            "the server listens on its port, and accepts again after it ran out of descriptors "
+            "(1a.8, 1a.9)") {
+  ServerProcess server(echo_server());
+  Wire early(server, {.name = "early client"});
+  early.send(frame("before"));
+  early.expect(frame("before"));
+
+  tell("the server may open no more descriptors");
+  server.limit_descriptors(0);
+  Wire waiting(server, {.name = "waiting client"});
+  waiting.send(frame("let me in"));
+  server.settle();
+  early.send(frame("meanwhile"));
+  early.expect(frame("meanwhile"));
+  tell("the server may open descriptors again");
+  server.limit_descriptors(std::nullopt);
+  server.advance(longest_pause);
+  expect_served(server, "newcomer");
+
+  server.settle();  // it closes the newcomer's connection
+  tell("the server may open one more descriptor");
+  server.limit_descriptors(1);
+  Wire last(server, {.name = "client with the last descriptor"});
+  last.send(frame("in"));
+  last.expect(frame("in"));
+  Wire outside(server, {.name = "client outside"});
+  server.settle();
+  last.close();
+  outside.close();
+  // A server that accepts `outside` uses the last descriptor again, so it may pause a second time.
+  for (int pause = 0; pause < 2; ++pause) server.advance(longest_pause);
+  expect_served(server, "client after that");
+  expect_a_long_shortage_to_end();
+  expect_the_given_port();
+}
+
+}  // namespace
+}  // namespace octet::sockets::trial
