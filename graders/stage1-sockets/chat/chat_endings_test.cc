@@ -213,6 +213,7 @@ GRADED_TEST(Chat, NothingStaysBehind, 1,
   server.stop();
 
   ServerProcess full(chat_server(), {.name = "a server that waits for a descriptor"});
+  full.settle();
   full.limit_descriptors(0);
   Wire outside(full, {.name = "client that was not accepted"});
   full.settle();

@@ -227,7 +227,7 @@ GRADED_TEST(
 /// The system's buffers for bob are full. Then `cause` makes more than twice `max_queued_bytes` of
 /// short lines for him.
 void expect_the_limit_to_count(const std::string& what,
-                               const std::function<void(Guest& ann, Guest& bob)>& cause) {
+                               void (&cause)(ServerProcess& server, Guest& ann, Guest& bob)) {
   ServerProcess server(chat_server());
   Guest ann(server, "ann");
   ann.join("den");
@@ -235,7 +235,7 @@ void expect_the_limit_to_count(const std::string& what,
   bob.join("den", {&ann});
   Flood(ann).leave_behind(server, bob, 0, {&ann});
   tell("bob does not read, and more than max_queued_bytes of " + what + " follow for him");
-  cause(ann, bob);
+  cause(server, ann, bob);
   server.settle();
   if (chat_slow_consumer_policy() == SlowConsumer::disconnect) {
     ann.hear_until_now("den", "ann");
@@ -244,11 +244,15 @@ void expect_the_limit_to_count(const std::string& what,
   }
 }
 
-void cause_errors(Guest&, Guest& bob) {
-  bob.wire().send_until_full(std::string(too_much / std::size("ERROR x"), '\n'));
+void cause_errors(ServerProcess& server, Guest&, Guest& bob) {
+  constexpr std::size_t steps = 8;  // a server may use only so much processor time for each
+  for (std::size_t step = 0; step < steps; ++step) {
+    bob.wire().send_until_full(std::string(too_much / std::size("ERROR x") / steps, '\n'));
+    server.settle();
+  }
 }
 
-void cause_notices(Guest& ann, Guest& bob) {
+void cause_notices(ServerProcess&, Guest& ann, Guest& bob) {
   const std::string room(32, 'r');
   bob.say("JOIN " + room);
   bob.say("SAY den here");

@@ -196,7 +196,7 @@ void ScriptedPeer::recognise(std::size_t index) {
       fail("the client must not send a request twice; the server has received " +
            shown(next->body) + " a second time");
     }
-    if (!numbers_.insert(number).second) {
+    if (!numbers_.emplace(index, number).second) {
       fail(fmt::format("expected a new number for each request; the client has used {} again",
                        number));
     }

@@ -107,7 +107,7 @@ class ScriptedPeer {
   std::vector<Connection> connections_;
   std::vector<Request> requests_;
   std::vector<Expected> expected_;
-  std::set<std::uint64_t> numbers_;  // of all requests that have come
+  std::set<std::pair<std::size_t, std::uint64_t>> numbers_;  // of requests, with their connection
 };
 
 /// The size of a request that does not fit into the buffers of a connection, in bytes. After the

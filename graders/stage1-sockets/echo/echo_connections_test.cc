@@ -262,6 +262,7 @@ GRADED_TEST(Echo, StopWithOperationsPending, 1,
   }
   {
     ServerProcess full(echo_server(), {.name = "a server that waits for a descriptor"});
+    full.settle();
     full.limit_descriptors(0);
     Wire outside(full, {.name = "client that was not accepted"});
     full.settle();

@@ -24,6 +24,7 @@ constexpr auto longest_pause = 10s;  // after a failed accept
 /// The server must not give up, and its pause must not grow beyond the limit.
 void expect_a_long_shortage_to_end() {
   ServerProcess server(echo_server(), {.name = "a server that has no descriptor for a day"});
+  server.settle();  // its other threads may open descriptors, too
   server.limit_descriptors(0);
   Wire waiting(server, {.name = "waiting client"});
   for (int hour = 0; hour < 24; ++hour) server.advance(1h);
