@@ -17,6 +17,11 @@ struct Decrement {
   std::uint64_t by = 0;
 };
 
+/// Some amounts are too large for an int, and their sums are too exact for a double.
+inline std::uint64_t random_amount(grading::Random& random) {
+  return random.below(random.below(8) == 0 ? std::uint64_t{1} << 56 : 100);
+}
+
 struct GCounterType {
   using What = Increment;
   static auto make(ReplicaId id) { return make_g_counter(id); }
@@ -26,7 +31,7 @@ struct GCounterType {
     for (const Increment& what : updates) sum += what.by;
     return {sum};
   }
-  static Increment random(grading::Random& random) { return {random.below(100)}; }
+  static Increment random(grading::Random& random) { return {random_amount(random)}; }
   static constexpr bool commutes = true;
   static constexpr const char* rule = "7a.2";
 };
@@ -50,7 +55,7 @@ struct PnCounterType {
     return {sum};
   }
   static What random(grading::Random& random) {
-    const std::uint64_t by = random.below(100);
+    const std::uint64_t by = random_amount(random);
     return random.below(2) == 0 ? What(Increment{by}) : What(Decrement{by});
   }
   static constexpr bool commutes = true;

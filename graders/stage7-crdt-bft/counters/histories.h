@@ -10,9 +10,10 @@
 
 namespace octet::crdt::model {
 
-/// One of the first `count` letters.
-inline std::string random_letter(grading::Random& random, std::uint64_t count) {
-  return {static_cast<char>('a' + random.below(count))};
+/// The empty word, or one of the first `count - 1` letters.
+inline std::string random_word(grading::Random& random, std::uint64_t count) {
+  const std::uint64_t number = random.below(count);
+  return number == 0 ? "" : std::string{static_cast<char>('a' + number - 1)};
 }
 
 struct Bounds {

@@ -28,7 +28,7 @@ struct LastWriterWinsType {
     return values;
   }
   static TimedWrite random(grading::Random& random) {
-    return {random_letter(random, 26), std::chrono::milliseconds(random.below(5))};
+    return {random_word(random, 8), std::chrono::milliseconds(random.below(5))};
   }
   static constexpr bool commutes = false;
   static constexpr const char* rule = "7a.3";
@@ -49,7 +49,7 @@ struct MultiValueType {
     for (const Write& write : writes) values.insert(write.value);
     return {values};
   }
-  static Write random(grading::Random& random) { return {random_letter(random, 26)}; }
+  static Write random(grading::Random& random) { return {random_word(random, 4)}; }
   static constexpr bool commutes = false;
   static constexpr const char* rule = "7a.4";
 };
@@ -58,14 +58,17 @@ namespace {
 
 GRADED_TEST(Registers, TheLatestWriteWins, 1,
             "a LastWriterWins shows the latest of all writes that have reached it (7a.3)") {
-  std::vector<TimedWrite> writes = {{"a", 11s}, {"b", 12s}, {"latest", 13s}};
-  do {
-    Replicas<LastWriterWinsType> replicas({0, 300, ReplicaId{1} << 63});
-    for (int i = 0; i < 3; ++i) replicas.update(ann, {"early", i * 1s});
-    for (const std::size_t person : {ann, bob, cem}) replicas.update(person, writes[person]);
-    replicas.exchange();
-    replicas.expect("latest");
-  } while (std::ranges::next_permutation(writes, {}, &TimedWrite::time).found);
+  const Duration today = std::chrono::years(56);
+  for (const Duration gap : {Duration(1s), Duration(1)}) {
+    std::vector<TimedWrite> writes = {{"z", today - gap}, {"a", today}, {"latest", today + gap}};
+    do {
+      Replicas<LastWriterWinsType> replicas({0, 300, ReplicaId{1} << 63});
+      for (int i = 3; i > 0; --i) replicas.update(ann, {"early", today - gap - i * 1ms});
+      for (const std::size_t person : {ann, bob, cem}) replicas.update(person, writes[person]);
+      replicas.exchange();
+      replicas.expect("latest");
+    } while (std::ranges::next_permutation(writes, {}, &TimedWrite::time).found);
+  }
 }
 
 /// Here most writes have the time of another one, or an earlier one.

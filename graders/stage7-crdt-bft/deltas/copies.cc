@@ -9,6 +9,11 @@
 #include "runtime/erase/json.h"
 
 namespace octet::deltas::trial {
+namespace {
+
+constexpr const char* disputed = "disputed";
+
+}  // namespace
 
 std::string name(NodeId id) {
   return fmt::format("node {}", id.value);
@@ -34,7 +39,8 @@ Links mesh(std::size_t size) {
   return links;
 }
 
-Copies::Copies(sim::World& world, std::size_t size, const Links& links) : world_(world) {
+Copies::Copies(sim::World& world, std::size_t size, const Links& links, Duration interval)
+    : world_(world), interval_(interval) {
   for (std::uint32_t place = 0; place < size; ++place) ids_.push_back(5 + 29 * place % 83);
   std::map<NodeId, Config> configs;
   for (const auto& [one, other] : links) {
@@ -79,8 +85,37 @@ void Copies::update(NodeId at, std::uint64_t choice) {
   }
 }
 
+void Copies::dispute(NodeId at, bool is_there) {
+  world_.input(at, is_there ? Input(Add{disputed}) : Input(Remove{disputed}));
+  expect_shown(at, disputed, is_there);
+}
+
+void Copies::expect_end_of_dispute() {
+  if (!world_.run_for(time_to_agree()).failure().empty()) return;
+  for (const NodeId id : ids_) {
+    if (shows(id, disputed) == shows(ids_.front(), disputed)) continue;
+    grading::fail(fmt::format(
+        "within {} all copies must be equal, but only one of {} and {} shows \"{}\" (7d.2)",
+        erase::duration_text(time_to_agree()), name(ids_.front()), name(id), disputed));
+  }
+}
+
+Copies::Elements Copies::elements(NodeId id) const {
+  Elements shown = world_.view<View>(id).elements;
+  shown.erase(disputed);
+  return shown;
+}
+
+bool Copies::shows(NodeId id, const std::string& element) const {
+  return world_.view<View>(id).elements.contains(element);
+}
+
+Duration Copies::time_to_agree() const {
+  return static_cast<std::int64_t>(ids_.size()) * (3 * interval_ + std::chrono::milliseconds(100));
+}
+
 void Copies::expect_shown(NodeId at, const std::string& element, bool is_there) const {
-  if (!world_.failure().empty() || elements(at).contains(element) == is_there) return;
+  if (!world_.failure().empty() || shows(at, element) == is_there) return;
   grading::fail(fmt::format("{} must show at once that \"{}\" is {} the set (7d.1)", name(at),
                             element, is_there ? "in" : "no longer in"));
 }
@@ -165,8 +200,7 @@ void Copies::expect_agreement(const std::vector<NodeId>& nodes, int patience) {
     }
     return wrong.empty();
   };
-  const Duration limit = patience * static_cast<std::int64_t>(ids_.size()) *
-                         (3 * interval + std::chrono::milliseconds(100));
+  const Duration limit = patience * time_to_agree();
   if (agree() || world_.run_until(agree, limit) || !world_.failure().empty()) return;
   grading::fail(fmt::format("within {} all copies must be equal, but {} (7d.2)",
                             erase::duration_text(limit), wrong));

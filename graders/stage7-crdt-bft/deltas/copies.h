@@ -15,6 +15,8 @@ namespace octet::deltas::trial {
 /// Ten times the events of a normal run, so that a run with endless messages ends soon.
 inline const sim::WorldOptions limited = {.max_events = 200'000};
 
+inline constexpr Duration usual_interval = std::chrono::milliseconds(100);
+
 /// Links between nodes, by their places.
 using Links = std::vector<std::pair<std::size_t, std::size_t>>;
 Links line(std::size_t size);
@@ -25,7 +27,8 @@ Links mesh(std::size_t size);
 /// element that vanishes or returns (7d.3), or one without those that its author had seen (7d.4).
 class Copies {
  public:
-  Copies(sim::World& world, std::size_t size, const Links& links);
+  Copies(sim::World& world, std::size_t size, const Links& links,
+         Duration interval = usual_interval);
   Copies(const Copies&) = delete;
   Copies& operator=(const Copies&) = delete;
 
@@ -45,7 +48,11 @@ class Copies {
   void expect_agreement(int patience = 1) { expect_agreement(ids_, patience); }
   void expect_agreement(const std::vector<NodeId>& nodes, int patience = 1);
 
-  static constexpr Duration interval = std::chrono::milliseconds(100);
+  /// Adds or removes the one element about which nodes may have different opinions. The other
+  /// functions ignore it.
+  void dispute(NodeId at, bool is_there);
+  /// Runs for the limit of 7d.2, and expects all copies to agree on that element.
+  void expect_end_of_dispute();
 
  private:
   using Elements = std::set<std::string>;
@@ -56,7 +63,9 @@ class Copies {
     Elements gone = {};  // elements that it has shown in this life, and shows no more
   };
 
-  Elements elements(NodeId id) const { return world_.view<View>(id).elements; }
+  Elements elements(NodeId id) const;
+  bool shows(NodeId id, const std::string& element) const;
+  Duration time_to_agree() const;
   Elements latest_of_each_author(NodeId seen_by) const;
   void expect_shown(NodeId at, const std::string& element, bool is_there) const;
   std::string look();
@@ -66,6 +75,7 @@ class Copies {
   std::string difference(NodeId id) const;
 
   sim::World& world_;
+  Duration interval_;
   std::vector<NodeId> ids_;
   std::map<NodeId, Copy> copies_;
   std::map<NodeId, std::vector<std::string>> added_by_;

@@ -55,7 +55,7 @@ class Rounds {
       end_round();
     }
     check_decisions(!loyal.empty());
-    return needless_;
+    return wrong_;
   }
 
  private:
@@ -88,9 +88,9 @@ class Rounds {
       const std::string wrong = what_is_wrong(from, message);
       if (wrong.empty()) {
         sent_[message.to].push_back(message);
-      } else if (needless_.empty()) {
-        needless_ = fmt::format("general {} sends the message \"{}\", {} (7e.4)", from,
-                                text_of(message), wrong);
+      } else if (wrong_.empty()) {
+        wrong_ = fmt::format("general {} sends the message \"{}\", {} (7e.4)", from,
+                             text_of(message), wrong);
       }
     }
   }
@@ -109,7 +109,31 @@ class Rounds {
 
   void end_round() {
     auto sent = std::exchange(sent_, {});
-    for (const auto& [id, general] : loyal_) send(id, general->receive(sent[id]));
+    for (const auto& [id, general] : loyal_) {
+      send(id, general->receive(sent[id]));
+      if (!council_.traitors.empty() || round_ > council_.max_traitors) continue;
+      for (const Message& heard : sent[id]) expect_passed_on(heard);
+    }
+  }
+
+  void expect_passed_on(Message message) {
+    if (message.order == Order::retreat) return;  // silence says the same
+    message.path.push_back(message.to);
+    for (const GeneralId to : council_.generals) {
+      if (contains(message.path, to) || said_.contains({message.path, to})) continue;
+      message.to = to;
+      if (!wrong_.empty()) return;
+      wrong_ = fmt::format("expected the message \"{}\"; general {} does not send it (7e.4)",
+                           text_of(message), message.path.back());
+    }
+  }
+
+  /// Whether the commander is a traitor, and has told no loyal lieutenant to attack.
+  bool is_attack_unheard() const {
+    return council_.traitors.contains(council_.generals.front()) &&
+           std::ranges::none_of(lies_, [](const Message& lie) {
+             return lie.path.size() == 1 && lie.order == Order::attack;
+           });
   }
 
   void check_decisions(bool is_commander_loyal) {
@@ -120,6 +144,12 @@ class Rounds {
         fail_with(fmt::format(
             "the loyal commander orders {}, so general {} must obey; it decides {} (7e.2)",
             text_of(council_.order), id, text_of(decision)));
+      }
+      if (decision == Order::attack && is_attack_unheard()) {
+        fail_with(
+            fmt::format("the commander has told no loyal lieutenant to attack, so general {} must "
+                        "retreat; it decides attack (7e.3)",
+                        id));
       }
       if (!first) first = {id, decision};
       if (decision == first->second) continue;
@@ -145,14 +175,14 @@ class Rounds {
   std::size_t round_ = 0;
   std::map<GeneralId, std::vector<Message>> sent_;  // by receiver; arrive when the round ends
   std::set<std::pair<Path, GeneralId>> said_;
-  std::string needless_;
+  std::string wrong_;  // the first offence against 7e.4
   std::vector<Message> lies_;
 };
 
 }  // namespace
 
 std::vector<GeneralId> generals(std::size_t count) {
-  const std::vector<GeneralId> pool = {30, 4, 17, 9, 22, 41, 5, 12, 38, 3};
+  const std::vector<GeneralId> pool = {30, 4, 17, 9, 22, 0, 260, 12, 38, 3};
   return {pool.begin(), pool.begin() + static_cast<std::ptrdiff_t>(count)};
 }
 

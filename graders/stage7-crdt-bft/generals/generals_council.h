@@ -26,7 +26,8 @@ struct Council {
 std::vector<GeneralId> generals(std::size_t count);
 
 /// Plays all rounds, and ends the test if the loyal lieutenants decide wrongly. Drops messages of
-/// loyal generals that rule 7e.4 does not allow, and returns what is wrong with the first of them.
+/// loyal generals that rule 7e.4 does not allow, and returns what is wrong with the first of them,
+/// or which message is missing.
 std::string hold(const Council& council);
 
 }  // namespace octet::generals::trial

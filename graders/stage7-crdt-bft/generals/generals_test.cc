@@ -15,8 +15,10 @@ constexpr std::array orders = {Order::attack, Order::retreat};
 
 GRADED_TEST(Generals, AllAreLoyal, 1, "lieutenants obey when nobody is a traitor (7e.2)") {
   for (const Order order : orders) {
-    for (const std::size_t size : {2U, 3U, 4U, 6U}) {
-      hold({.generals = generals(size), .max_traitors = (size - 1) / 3, .order = order});
+    for (const std::size_t size : {2U, 3U, 4U, 6U, 7U}) {
+      for (std::size_t traitors = 0; 3 * traitors < size; ++traitors) {
+        hold({.generals = generals(size), .max_traitors = traitors, .order = order});
+      }
     }
   }
 }
@@ -92,10 +94,9 @@ GRADED_TEST(Generals, TwoTraitors, 2,
 }
 
 /// Lies without a plan.
-void lie_at_random(std::size_t size, int councils) {
+void lie_at_random(std::size_t size, std::size_t traitors, int councils) {
   grading::Random random(grading::seed(), "traitors");
   const std::vector<GeneralId> all = generals(size);
-  const std::size_t traitors = (size - 1) / 3;
   const Lies lies = [&](const auto&, GeneralId) -> std::optional<Order> {
     const std::size_t choice = random.below(5);
     if (choice == 4) return std::nullopt;
@@ -112,16 +113,26 @@ void lie_at_random(std::size_t size, int councils) {
 GRADED_TEST(Generals, RandomLies, 1,
             "up to three traitors who say anything to anybody do not divide the others (7e.1 to "
             "7e.3)") {
-  lie_at_random(7, 300);
-  lie_at_random(10, 20);
+  lie_at_random(7, 1, 50);
+  lie_at_random(7, 2, 300);
+  lie_at_random(8, 2, 50);
+  lie_at_random(9, 2, 50);
+  lie_at_random(10, 3, 20);
 }
 
 GRADED_TEST(Generals, NoNeedlessMessages, 1,
             "a lieutenant passes an order on once, to those who are not on its path (7e.4)") {
+  const auto expect_right_messages = [](const Council& council) {
+    const std::string wrong = hold(council);
+    if (!wrong.empty()) grading::fail(wrong);
+  };
   for (const std::size_t size : {2U, 4U, 7U, 10U}) {
-    const std::string needless = hold({.generals = generals(size), .max_traitors = (size - 1) / 3});
-    if (!needless.empty()) grading::fail(needless);
+    for (std::size_t traitors = 0; 3 * traitors < size; ++traitors) {
+      expect_right_messages({.generals = generals(size), .max_traitors = traitors});
+    }
   }
+  const std::vector<GeneralId> all = generals(7);  // some hear nothing in the first round
+  expect_right_messages({all, 2, {all[0], all[1]}, Order::attack, pass_over_one(all, 4, 3)});
 }
 
 }  // namespace

@@ -22,6 +22,7 @@ class Tables {
  public:
   Tables(sim::World& world, std::size_t k) : world_(world), k_(k) {
     world.drop([this](const sim::Envelope& message) {
+      if (message.from == message.to) return false;  // it may keep a value in this way
       std::vector<NodeId>& heard = heard_[message.to];
       std::erase(heard, message.from);
       heard.push_back(message.from);
@@ -117,6 +118,12 @@ GRADED_TEST(Kademlia, Buckets, 1,
     for (const Key key : random_keys(world, 5)) {
       peers.expect_closest({key});
       tables.expect_right();
+      std::vector<Peers::Call> calls;  // the messages about values count, too
+      for (const NodeId at : peers.up()) {
+        calls.push_back({at, Store{0, key.value ^ (at.value & 31U), "a value"}});
+      }
+      peers.run(calls);
+      tables.expect_right();
     }
   });
 }
@@ -137,6 +144,61 @@ GRADED_TEST(Kademlia, OldContactsStay, 1,
     }
     peers.settle();
     tables.expect_right();
+  });
+}
+
+/// Expects at most `limit` between two of these times, at which a node has done `what`.
+void expect_regular(const std::vector<Duration>& times, Duration limit, const std::string& what) {
+  for (std::size_t i = 1; i < times.size(); ++i) {
+    if (times[i] - times[i - 1] <= limit) continue;
+    fail(fmt::format("{} at least once in {}; it does not from {} to {} (7h.2)", what,
+                     erase::duration_text(limit), erase::duration_text(times[i - 1]),
+                     erase::duration_text(times[i])));
+  }
+}
+
+GRADED_TEST(Kademlia, Joining, 1,
+            "a new node asks its seeds until one answers, and then regularly looks for contacts "
+            "(7h.2)") {
+  simulate({}, [](World& world) {
+    Peers peers(world, {.k = 2, .alpha = 2, .reply_timeout = 100ms});
+    const std::vector<NodeId> ids = random_ids(world, 7);
+    const NodeId late = ids.back();
+    for (std::size_t i = 0; i < 6; ++i) peers.add(ids[i], {ids[i]});
+    for (const std::size_t i : {0U, 1U, 2U, 4U, 5U}) world.crash(ids[i]);
+    std::vector<Duration> questions = {world.now()};
+    world.drop([&](const sim::Envelope& message) {
+      if (message.to == message.from) {
+        world.fail("a new node sends itself nothing",
+                   fmt::format("node {} must not ask itself; it does (7h.2)", id_text(message.to)));
+      }
+      questions.push_back(world.now());
+      return true;
+    });
+    peers.add(late, ids);
+    questions.push_back(world.run_for(1min).heal().now());
+    expect_regular(questions, 510ms, fmt::format("node {} must ask a seed", id_text(late)));
+    world.run_for(10s);
+    peers.expect_closest({late});
+  });
+  simulate({.options = equal_latencies}, [](World& world) {
+    Peers peers(world, {.refresh_interval = 20min});
+    const std::vector<NodeId> ids = random_ids(world, 2);
+    peers.add(ids[0]);
+    world.run_for(7min + 337ms);
+    peers.add(ids[1]);
+    std::set<Duration> arrivals;
+    std::vector<Duration> searches = {world.now()};  // its messages that are no reply
+    world.drop([&](const sim::Envelope& message) {
+      if (message.from == ids[0]) arrivals.insert(world.now() + 5ms);
+      if (message.from == ids[1] && !arrivals.contains(world.now()))
+        searches.push_back(world.now());
+      return false;  // it only watches
+    });
+    peers.settle();
+    searches.push_back(world.heal().now());
+    expect_regular(searches, 20min + 30s,
+                   fmt::format("node {} must look for contacts", id_text(ids[1])));
   });
 }
 

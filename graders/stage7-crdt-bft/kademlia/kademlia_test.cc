@@ -14,11 +14,11 @@
 namespace octet::kademlia::trial {
 namespace {
 
-/// Keys at both ends of the key space, beside a node, and anywhere.
+/// Keys at both ends of the key space, beside a node, and anywhere. One of them comes twice.
 std::vector<Key> some_keys(const World& world, const Peers& peers) {
   const NodeId node = peers.up().front();
   std::vector<Key> keys = random_keys(world, 2);
-  keys.insert(keys.end(), {0, ~0U, node, node.value ^ 1});
+  keys.insert(keys.end(), {0, ~0U, node, node.value ^ 1, ~0U});
   return keys;
 }
 
@@ -77,7 +77,7 @@ void expect_few_messages(World& world, Peers& peers, NodeId at) {
                             id_text(at), least));
 }
 
-GRADED_TEST(Kademlia, FewMessages, 2,
+GRADED_TEST(Kademlia, FewMessages, 1,
             "in a network of 100 nodes, lookups are right and need at most 60 messages (7h.4)") {
   grading::simulate_untraced({}, [](World& world) {
     Peers peers(world, {.k = 4});
@@ -89,9 +89,14 @@ GRADED_TEST(Kademlia, FewMessages, 2,
   });
 }
 
+/// The three calls are made at the same time, and all must end.
+std::vector<Output> find_store_and_get(Peers& peers, NodeId at, Key key) {
+  return peers.run({{at, Find{0, key}}, {at, Store{0, key, "a value"}}, {at, Get{0, key}}});
+}
+
 void expect_only_live_nodes(World& world, Peers& peers, Key key) {
   for (const NodeId at : peers.up()) {
-    const std::vector<Output> ends = peers.run({{at, Find{0, key}}});
+    const std::vector<Output> ends = find_store_and_get(peers, at, key);
     for (const NodeId node : std::get<Found>(ends.front()).nodes) {
       if (world.is_up(node)) continue;
       grading::fail(fmt::format("node {} finds node {}, which crashed before (7h.5)", id_text(at),
@@ -116,11 +121,19 @@ GRADED_TEST(Kademlia, HalfOfTheNodesCrash, 1,
     peers.settle();
     peers.expect_closest(random_keys(world, 3));
   });
+  simulate({}, [](World& world) {  // two of the closest nodes answer once more, and crash then
+    Peers peers(world, {.k = 3, .reply_timeout = 100ms});
+    peers.join(random_ids(world, 8));
+    const Key key = random_keys(world, 1).front();
+    const std::vector<NodeId> nodes = peers.by_distance(key);
+    world.crash_after_effects(nodes[0], 100).crash_after_effects(nodes[2], 100);
+    peers.store(nodes[7], key, "a value");
+  });
 }
 
 GRADED_TEST(Kademlia, WhateverIsBroken, 1,
-            "after crashes, pauses and broken links, all lookups are right again, and no value is "
-            "lost (7h.4, 7h.6)") {
+            "after crashes, pauses and broken links, lookups are right again and no value is lost; "
+            "calls end even if messages are lost (7h.4 to 7h.6)") {
   const sim::Storm storm = {.nodes = {70, 3'000'000'000U, 2'000'000'000U},
                             .begin = 220s,
                             .end = 280s,
@@ -147,6 +160,15 @@ GRADED_TEST(Kademlia, WhateverIsBroken, 1,
     for (const Key key : keys) {
       peers.expect_value(key, fmt::format("value of {}", id_text(key)),
                          "at most 3 of the 4 nodes that had it have crashed (7h.6)");
+    }
+  });
+  const sim::NetworkOptions lossy = {
+      .loss = 100'000, .duplication = 100'000, .long_delay = 50'000, .longest_delay = 3s};
+  simulate({.options = {.network = lossy, .max_events = 1'000'000}}, [](World& world) {
+    Peers peers(world, {.k = 3});
+    peers.join(random_ids(world, 8));
+    for (const Key key : random_keys(world, 4)) {
+      for (const NodeId at : peers.up()) find_store_and_get(peers, at, key);
     }
   });
 }

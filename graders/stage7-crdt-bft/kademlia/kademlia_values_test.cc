@@ -16,13 +16,20 @@ void expect_copy_at(World& world, std::size_t survivor, std::size_t publisher) {
   const Key key = random_keys(world, 1).front();
   const std::vector<NodeId> nodes = peers.by_distance(key);
   peers.expect_value(key, std::nullopt, "nobody has stored one");
-  const auto is_from_publisher = [&](const auto& message) {
-    return message.from == nodes[publisher];
+  // The survivor gets its copy last, and the others seem to confirm theirs twice.
+  const auto is_slow = [&](const sim::Envelope& message) {
+    return message.from == nodes[publisher] &&
+           (message.to == nodes[survivor] || publisher == survivor);
   };
-  world.delay(is_from_publisher, 300ms);  // so others could ask before they have a copy
+  world.duplicate([&](const sim::Envelope& message) { return message.to == nodes[publisher]; });
+  world.delay(is_slow, 300ms);
   peers.store(nodes[publisher], key, "a value");
   world.heal();
-  peers.expect_value(key, "a value", "it has been stored (7h.6)");
+  if (publisher == survivor) {
+    peers.expect_value(key, "a value", "it has been stored (7h.6)");
+  } else {
+    world.isolate(nodes[publisher]);  // what it has sent too late is lost
+  }
   for (const std::size_t other : {0U, 1U, 2U, 3U, 11U}) {
     if (other != survivor) world.crash(nodes[other]);
   }
@@ -38,6 +45,32 @@ GRADED_TEST(Kademlia, TheClosestKeepAValue, 1,
     simulate({}, [=](World& world) { expect_copy_at(world, survivor, 11); });
     simulate({}, [=](World& world) { expect_copy_at(world, survivor, survivor); });
   }
+  for (const std::size_t size : {1U, 2U, 5U}) {  // several calls at once, even at a single node
+    simulate({}, [=](World& world) {
+      Peers peers(world, {.k = 2, .refresh_interval = 1min});
+      peers.join(random_ids(world, size));
+      peers.settle();
+      const NodeId at = peers.up().back();
+      peers.run({{at, Store{0, 1, "a value"}}, {at, Store{0, 2, ""}}});
+      peers.expect_value(1, "a value", "it has been stored (7h.6)");
+      peers.expect_value(2, "", "it has been stored (7h.6)");
+    });
+  }
+}
+
+/// The node asks for a value, restarts, and asks for another key when the old answers arrive again.
+void expect_no_answer_from_an_earlier_life(World& world, Peers& peers, NodeId at, Key key) {
+  const auto is_to_it = [at](const sim::Envelope& message) { return message.to == at; };
+  world.crash(at).restart(at).run_for(5s).duplicate(is_to_it, 10s);
+  const Duration asked = world.now();
+  peers.run({{at, Get{0, key}}});
+  world.heal().run_for(asked + 5s - world.now()).crash(at).restart(at).run_for(5s);
+  world.delay(is_to_it, 300ms);
+  const std::vector<Output> ends = peers.run({{at, Get{0, key.value ^ 1}}});
+  if (!std::get<Got>(ends.front()).value) return;
+  fail(fmt::format(
+      "node {} must get no value for key {}, which nobody has stored; it gets one (7h.7)",
+      id_text(at), id_text(key.value ^ 1)));
 }
 
 GRADED_TEST(Kademlia, AValueOutlivesItsNodes, 1,
@@ -62,6 +95,28 @@ GRADED_TEST(Kademlia, AValueOutlivesItsNodes, 1,
     peers.settle();
     peers.expect_value(key, "a value", "2 of 4 copies were left each time (7h.7)");
     peers.expect_value(beside, "another value", "2 of 4 copies were left each time (7h.7)");
+  });
+  simulate({}, [](World& world) {
+    Peers peers(world, {.k = 3, .refresh_interval = 10min});
+    const std::vector<NodeId> ids = random_ids(world, 8);
+    peers.join(ids);
+    peers.settle();
+    const Key key = ids[1].value ^ 0x100;
+    const std::vector<NodeId> old = peers.by_distance(key);
+    peers.store(old.back(), key, "a value");
+    // Two of the closest nodes restart, and later the third one.
+    world.run_for(11min).crash(old[0]).restart(old[0]).run_for(1s).crash(old[1]).restart(old[1]);
+    world.run_for(11min).crash(old[2]).restart(old[2]);
+    peers.settle();
+    peers.expect_value(key, "a value", "there was time to replace the lost copies (7h.7)");
+    // Three closer nodes come, and then the old ones go.
+    peers.join({key.value ^ 2, key.value ^ 4, key.value ^ 8});
+    world.run_for(11min).crash(old[0]).crash(old[1]).crash(old[2]);
+    peers.settle();
+    peers.expect_value(key, "a value", "there was time to hand it to the new nodes (7h.7)");
+    const NodeId far = ~key.value;
+    peers.join({far});
+    expect_no_answer_from_an_earlier_life(world, peers, far, key);
   });
 }
 
@@ -89,6 +144,19 @@ GRADED_TEST(Kademlia, ValuesExpire, 1,
     peers.join({keys[1].value ^ 1});  // the closest node to this key
     world.run_for(5h + 55min);
     peers.expect_value(keys[1], std::nullopt, "it was stored 7 hours ago, for 6 hours (7h.8)");
+  });
+  simulate({}, [](World& world) {  // a key is stored again just after its value has expired
+    Peers peers(world, {.k = 3, .expiry = 2h});
+    peers.join(random_ids(world, 5));
+    peers.settle();
+    const Key key = random_keys(world, 1).front();
+    for (const char* const value : {"oldest", "old"}) {
+      world.run_for(1min);
+      peers.store(peers.up().front(), key, value);
+    }
+    world.run_for(2h + 1min);
+    peers.store(peers.up().back(), key, "new");
+    peers.expect_value(key, "new", "it was stored last (7h.8, 7h.9)");
   });
 }
 
@@ -118,6 +186,21 @@ GRADED_TEST(Kademlia, TheLatestValueCounts, 1,
     world.heal();
     peers.settle();
     peers.expect_value(key, "fourth", "it was stored last (7h.9)");
+    // It misses another one. Its old value is the first or the last that the next store hears of.
+    for (const bool is_last : {false, true}) {
+      world.isolate(nodes[0]);
+      peers.store(nodes[8], key, "missed");
+      world.heal().run_for(1min);
+      world.delay(
+          [&](const auto& message) {
+            return (message.from == nodes[0]) == is_last && message.to == nodes[9];
+          },
+          200ms);
+      peers.store(nodes[9], key, "latest");
+      world.heal();
+      peers.settle();
+      peers.expect_value(key, "latest", "it was stored last (7h.9)");
+    }
   });
 }
 

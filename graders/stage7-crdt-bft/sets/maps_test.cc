@@ -50,7 +50,7 @@ struct MapType {
   }
   static What random(grading::Random& random) {
     const std::string key = random.below(2) == 0 ? "k" : "l";
-    const std::string value = random_letter(random, 3);
+    const std::string value = random_word(random, 3);
     const std::uint64_t what = random.below(10);
     if (what < 5) return AddValue{key, value};
     if (what < 7) return RemoveValue{key, value};
@@ -76,6 +76,14 @@ GRADED_TEST(Maps, OneReplica, 1,
   replicas.update(ann, WriteKey{"fruits", "fig"});
   replicas.update(ann, WriteKey{"fruit", "kiwi"});
   replicas.update(ann, RemoveKey{""});
+  for (const char separator : {':', '/', '|', '=', ',', ' ', '\n', '\0'}) {  // all may be in a key
+    const std::string longer = std::string("a") + separator + "b";
+    replicas.update(ann, AddValue{longer, "a"});
+    replicas.update(ann, AddValue{"a", longer});
+    replicas.update(ann, RemoveValue{"a", "a"});
+    replicas.update(ann, RemoveKey{"a"});
+    replicas.update(ann, RemoveKey{longer});
+  }
 }
 
 GRADED_TEST(Maps, UpdatesInARemovedKey, 2,
@@ -115,16 +123,19 @@ GRADED_TEST(Maps, NothingIsLeftBehind, 2,
   const std::array<std::unique_ptr<AnyMap>, 3> maps = {make_map(1), make_map(2), make_map(3)};
   for (std::size_t round = 0; round < 1'000; ++round) {
     AnyMap& map = *maps[round % 3];
-    map.add("short", "lived");
+    const std::string before = std::to_string(round);  // the replica before has added it
+    const std::string next = std::to_string(round + 1);
+    round % 2 == 0 ? map.remove_key(before) : map.remove(before, "once");
+    map.add("long", next);
+    map.remove("long", next);
     map.add("long", "lived");
-    map.write("often", "written");
-    map.remove("short", "lived");
-    map.add(std::to_string(round), "once");
-    map.remove_key(std::to_string(round));
+    map.write("often", round < 500 ? next : "written");
+    map.add(next, "once");
     maps[(round + 1) % 3]->merge(map.state());
     expect_small(map.state(), 6 * (round + 1));
   }
-  const MapType::Contents expected = {{"long", {"lived"}}, {"often", {"written"}}};
+  const MapType::Contents expected = {
+      {"1000", {"once"}}, {"long", {"lived"}}, {"often", {"written"}}};
   EXPECT_EQ(maps.front()->contents(), expected) << "the test means nothing if updates are missing";
 }
 

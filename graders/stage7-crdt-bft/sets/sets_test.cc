@@ -34,7 +34,7 @@ struct SetType {
     return {elements};
   }
   static What random(grading::Random& random) {
-    const std::string element = random_letter(random, 4);
+    const std::string element = random_word(random, 4);
     return random.below(2) == 0 ? What(Add{element}) : What(Remove{element});
   }
   static constexpr bool commutes = false;

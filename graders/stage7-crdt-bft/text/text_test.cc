@@ -8,6 +8,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage7-crdt-bft/text/text_editors.h"
+#include "runtime/untrusted_text.h"
 
 /// Each test writes what people do. TextEditors checks what they see.
 namespace octet::crdt::trial {
@@ -40,10 +41,15 @@ GRADED_TEST(Text, TheyExchangeChanges, 1,
     editors.erase(ann, "2");
     editors.insert(bob, "1", "45");
     editors.exchange();
+    editors.insert(ann, "a", "");  // these two change nothing
+    editors.erase(bob, "");
+    editors.exchange();
+    editors.insert(ann, "a", "6");
+    editors.exchange();
   });
 }
 
-GRADED_TEST(Text, OnePlaceInEveryOrder, 3,
+GRADED_TEST(Text, OnePlaceInEveryOrder, 2,
             "replicas show the same text after concurrent edits at one place, in whatever order "
             "changes arrive (7c.2, 7c.6)") {
   with_all_ids([](TextEditors& editors) {
@@ -130,6 +136,13 @@ GRADED_TEST(Text, WordsStayWhole, 2,
     });
   }
   with_all_ids([](TextEditors& editors) { expect_whole_words(editors, ""); });
+  with_all_ids([](TextEditors& editors) {  // in the place of erased text
+    editors.insert(cem, "", "(xy)");
+    editors.exchange();
+    editors.erase(cem, "xy");
+    editors.receive(ann, editors.send(cem));
+    expect_whole_words(editors, "(");
+  });
 }
 
 GRADED_TEST(Text, Duplicates, 1,
@@ -186,6 +199,42 @@ GRADED_TEST(Text, BackupsKeepEarlyChanges, 1,
     grading::fail("Cem has received both changes, so he must show \"ab\", but shows \"" +
                   editors.text(cem) + "\" (7c.7)");
   });
+}
+
+void expect_text(const AnyText& replica, const std::string& expected, const char* which) {
+  if (replica.text() == expected) return;
+  grading::fail(fmt::format("{} must show \"{}\", but shows \"{}\"", which, printable(expected),
+                            printable(replica.text())));
+}
+
+/// Here characters repeat, so TextEditors cannot follow them.
+GRADED_TEST(Text, ALongLine, 1,
+            "a long line with any characters arrives whole, even if its changes come in reverse "
+            "order (7c.6, 7c.7)") {
+  using namespace std::string_literals;
+  const std::string keys = "aaa  \n\n\t00,;:|\\\"\0\1\x7f"s;
+  const auto author = make_text(1);
+  author->insert(0, "()");
+  std::string line = "()";
+  std::vector<Bytes> changes = {author->take_changes()};
+  for (std::size_t i = 0; i < 300; ++i) {
+    const std::string typed(i == 299 ? 300 : 1, keys[i % keys.size()]);
+    author->insert(i + 1, typed);
+    line.insert(i + 1, typed);
+    changes.push_back(author->take_changes());
+  }
+  expect_text(*author, line, "after 300 insertions (7c.1), the author");
+  auto reader = make_text(2);
+  for (std::size_t i = changes.size(); i-- > 0;) {
+    if (i == 100 || i == 10) reader = restore_text(1'000 + i, reader->save());
+    reader->receive(changes[i]);
+  }
+  expect_text(*reader, line, "after all changes in reverse order (7c.6, 7c.7), a replica");
+  reader = restore_text(3, reader->save());
+  expect_text(*reader, line, "after a restore (7c.7), a replica");
+  reader->erase(2, 590);
+  author->receive(reader->take_changes());
+  expect_text(*author, line.erase(2, 590), "after a long erasure of another (7c.5), the author");
 }
 
 }  // namespace
