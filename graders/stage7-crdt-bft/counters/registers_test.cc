@@ -82,6 +82,15 @@ GRADED_TEST(Registers, ClocksAreWrong, 1,
 GRADED_TEST(Registers, ConcurrentValues, 2,
             "a MultiValue shows the values of all writes that no later one has replaced (7a.4)") {
   play_all_histories<MultiValueType>({{"a"}, {"b"}}, {.steps = 4});
+  Replicas<MultiValueType> replicas({1, 2, 3});  // two writes of one value are replaced one by one
+  for (const std::size_t person : {ann, bob}) {
+    replicas.update(person, {"same"});
+    replicas.merge(cem, replicas.save(person));
+  }
+  replicas.update(ann, {"a"});
+  replicas.update(bob, {"b"});
+  replicas.exchange();
+  replicas.expect({"a", "b"});
 }
 
 GRADED_TEST(Registers, AnyHistory, 1,

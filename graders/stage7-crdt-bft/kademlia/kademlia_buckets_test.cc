@@ -38,6 +38,19 @@ class Tables {
     for (const NodeId at : world_.ids()) expect_right(at);
   }
 
+  /// Expects the contacts of the last check that are still up. Other nodes may have crashed.
+  void expect_old_contacts(NodeId at) {
+    std::set<NodeId> missing = contacts_[at];
+    for (const std::vector<NodeId>& bucket : world_.view<View>(at).buckets) {
+      for (const NodeId contact : bucket) missing.erase(contact);
+    }
+    for (const NodeId old : missing) {
+      if (!world_.is_up(old)) continue;
+      fail(fmt::format("node {} must keep its contact {}, which is up and answers (7h.3)",
+                       id_text(at), id_text(old)));
+    }
+  }
+
  private:
   void expect_right(NodeId at) {
     const std::vector<NodeId>& heard = heard_[at];
@@ -64,11 +77,7 @@ class Tables {
             id_text(at), list(in_order), list(bucket)));
       }
     }
-    for (const NodeId old : contacts_[at]) {
-      if (contacts.contains(old)) continue;
-      fail(fmt::format("node {} must keep its contact {}, which is up and answers (7h.3)",
-                       id_text(at), id_text(old)));
-    }
+    expect_old_contacts(at);
     expect_room(at, contacts);
     contacts_[at] = std::move(contacts);
   }
@@ -124,12 +133,25 @@ GRADED_TEST(Kademlia, Buckets, 1,
       }
       peers.run(calls);
       tables.expect_right();
+      world.run_for(2s);  // for timers that still wait for a reply
+      tables.expect_right();
+    }
+  });
+  simulate({.options = equal_latencies}, [](World& world) {  // a Find during a Store
+    Peers peers(world);
+    Tables tables(world, Config().k);
+    const std::vector<NodeId> ids = random_ids(world, 10);
+    peers.join(ids);
+    for (std::size_t i = 1; i < ids.size(); ++i) {
+      peers.run({{ids[i], Store{0, ids[i], "a value"}}, {ids[i - 1], Find{0, ~ids[i].value}}});
+      tables.expect_right();
     }
   });
 }
 
-GRADED_TEST(Kademlia, OldContactsStay, 1,
-            "a flood of new nodes displaces no old contact that is still there (7h.3)") {
+GRADED_TEST(
+    Kademlia, OldContactsStay, 1,
+    "a node keeps its contacts that still answer, even if many others come or crash (7h.3)") {
   simulate({.options = equal_latencies, .runs = 2}, [](World& world) {
     Peers peers(world, {.k = 3});
     Tables tables(world, 3);
@@ -144,6 +166,13 @@ GRADED_TEST(Kademlia, OldContactsStay, 1,
     }
     peers.settle();
     tables.expect_right();
+    for (std::size_t i = 0; i < 4; ++i) {  // a dead contact takes no other with it
+      world.crash(old[i]);
+      for (const NodeId at : peers.up()) {
+        peers.run({{at, Find{0, old[i]}}});
+        tables.expect_old_contacts(at);
+      }
+    }
   });
 }
 

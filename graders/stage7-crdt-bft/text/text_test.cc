@@ -67,6 +67,16 @@ GRADED_TEST(Text, OnePlaceInEveryOrder, 2,
     editors.exchange();
     editors.expect_any_order();
   });
+  with_all_ids([](TextEditors& editors) {  // between two characters that were concurrent, too
+    editors.insert(ann, "", ".");
+    editors.exchange();
+    editors.insert(ann, "", "a");
+    editors.insert(bob, "", "b");
+    editors.exchange();
+    const std::string first = editors.text(ann).substr(0, 1);
+    for (const auto editor : {ann, bob, cem}) editors.insert(editor, first, std::to_string(editor));
+    editors.exchange();
+  });
 }
 
 GRADED_TEST(Text, NextToErasedText, 2,
