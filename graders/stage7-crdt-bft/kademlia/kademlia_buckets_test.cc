@@ -137,7 +137,7 @@ GRADED_TEST(Kademlia, Buckets, 1,
       tables.expect_right();
     }
   });
-  simulate({.options = equal_latencies}, [](World& world) {  // a Find during a Store
+  simulate({.options = equal_latencies, .runs = 5}, [](World& world) {  // a Find during a Store
     Peers peers(world);
     Tables tables(world, Config().k);
     const std::vector<NodeId> ids = random_ids(world, 10);

@@ -14,7 +14,7 @@
 namespace octet::kademlia::trial {
 namespace {
 
-/// Keys at both ends of the key space, beside a node, and anywhere. One of them comes twice.
+/// Keys at both ends of the key space, beside a node, and anywhere. One key is repeated.
 std::vector<Key> some_keys(const World& world, const Peers& peers) {
   const NodeId node = peers.up().front();
   std::vector<Key> keys = random_keys(world, 2);
