@@ -44,6 +44,11 @@ GRADED_TEST(Checkpoints, OutputWaits, 1,
   outside.take(sink->completed(3));
   outside.take(sink->completed(4));
   expect_lines(outside, {"a", "b", "c", "d2", "d3"}, "when checkpoint 4 is complete");
+  for (const char* const line : {"a", "a", ""}) sink->write(line);
+  sink->barrier(5);
+  outside.take(sink->completed(5));
+  expect_lines(outside, {"", "a", "a", "a", "b", "c", "d2", "d3", "d4"},
+               "when checkpoint 5 is complete, which has equal lines and an empty one");
 }
 
 enum class CrashPoint { before_completion, before_writing, after_writing };

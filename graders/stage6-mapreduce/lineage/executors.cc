@@ -45,6 +45,12 @@ DatasetId Executors::declare(Declare dataset) {
 
 void Executors::collect(DatasetId dataset) {
   if (!wanted_.insert(dataset).second) return;  // the program still waits for the last answer
+  for (std::vector<Partition> open = partitions_of(dataset); !open.empty();) {
+    const Partition next = open.back();
+    open.pop_back();
+    if (!lineages_[dataset].insert(next).second) continue;
+    for (const Partition& input : inputs_of(next)) open.push_back(input);
+  }
   world_.input(driver, Input(Collect{dataset}));
 }
 
@@ -130,8 +136,8 @@ std::string Executors::wrong_order(const Compute& order) const {
                        text_of(input));
   }
   if (something_varies_) return "";  // it may have to compute more (6c.7)
-  // Parents have lower ids than their children.
-  if (wanted_.empty() || order.what.dataset > *wanted_.rbegin()) {
+  const auto needs_it = [&](DatasetId id) { return lineages_.at(id).contains(order.what); };
+  if (std::ranges::none_of(wanted_, needs_it)) {
     return fmt::format(
         "the driver computes {}, which no dataset that is to be collected needs (6c.1)", what);
   }

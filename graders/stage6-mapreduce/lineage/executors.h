@@ -94,6 +94,7 @@ class Executors {
   std::map<DatasetId, Declare> datasets_;
   bool something_varies_ = false;
   std::set<DatasetId> wanted_;
+  std::map<DatasetId, std::set<Partition>> lineages_;  // its partitions, and all their ancestors
   std::vector<ExecutorId> ids_;
   std::map<ExecutorId, Executor> executors_;
   Duration result_delay_ = std::chrono::milliseconds(1);

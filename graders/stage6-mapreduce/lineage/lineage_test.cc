@@ -34,7 +34,13 @@ GRADED_TEST(Lineage, ParentsFirst, 2,
     for (const ExecutorId id : executors.ids()) {
       EXPECT_LE(executors.attempts_at(id), executors.attempts() / 2)
           << "partitions were computed at executor " << id << ", one of four (6c.3)";
+      EXPECT_GT(executors.attempts_at(id), 0U) << "executor " << id << " must take part (6c.3)";
     }
+    executors.join(0);
+    executors.collect(executors.declare({.partitions = 100}));
+    executors.expect_collected();
+    EXPECT_GT(executors.attempts_at(0), 0U)
+        << "executor 0 has joined later, and must get some of 100 new partitions (6c.3)";
   });
 }
 

@@ -68,14 +68,14 @@ GRADED_TEST(MapReduce, AFullDisk, 1,
   const auto files = run_maps(run, folder.path()).front();
 
   constexpr AttemptLimits full{.file_size = 100'000};
-  const fs::path again = folder.path() / "again";
-  fs::create_directory(again);
-  expect_error(
-      "a map task on a full disk", again,
-      [&] {
-        run_map(run.job, {folder.path() / "input", 0, run.input.size()}, {.folder = again});
-      },
-      full);
+  // A single pair stays in the buffer of a stream until the file is closed.
+  for (const std::size_t end : {run.input.size(), run.input.find('\n') + 1}) {
+    const fs::path again = folder.path() / fmt::format("again-{}", end);
+    fs::create_directory(again);
+    const Split split{folder.path() / "input", 0, end};
+    expect_error(fmt::format("a map task with {} bytes of input on a full disk", end), again,
+                 [&] { run_map(run.job, split, {.folder = again}); }, {.file_size = end / 5});
+  }
 
   const fs::path whole = folder.path() / "whole";
   run_reduce(run.job, files, whole);

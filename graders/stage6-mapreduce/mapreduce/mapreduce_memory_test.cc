@@ -50,6 +50,13 @@ GRADED_TEST(MapReduce, MorePairsThanMemory, 1,
     add_key(run, std::to_string(100 + i), kilobytes(all_pairs / keys));
   }
   expect_little_memory(std::move(run));
+
+  JobRun long_keys{.job = "checksums", .partitions = 16};
+  for (std::size_t i = 0; i < keys; ++i) {
+    add_key(long_keys, std::to_string(100 + i) + std::string(1'000, 'x'),
+            {{"v", all_pairs / keys / 1'000}});
+  }
+  expect_little_memory(std::move(long_keys));
 }
 
 GRADED_TEST(MapReduce, MoreOutputThanMemory, 1,

@@ -102,6 +102,12 @@ GRADED_TEST(MapReduce, AnyBytes, 1,
     run.max_memory = max_memory;
     expect_right_outputs(run);
   }
+
+  JobRun unusual{.job = "checksums", .max_memory = 100'000};
+  add_key(unusual, "bytes", {{std::string("a\0b\rc", 5), 2}});  // these are in the input itself
+  add_key(unusual, std::string(70'000, 'k'), {{"value", 2}});
+  add_key(unusual, "long", {{std::string(300'000, 'v'), 2}, {"short", 1}});
+  expect_right_outputs(unusual);
 }
 
 /// The job reads one value of every second key, and no value of the others.
@@ -129,6 +135,10 @@ GRADED_TEST(MapReduce, Combiners, 1,
     run.max_memory = 1 + random.below(5'000);
     expect_right_outputs(run);
   }
+  grading::tell("a key and a value may be empty");
+  expect_right_outputs({.job = "greatest",
+                        .input = " a 1\n b 1\nkey  2\n",
+                        .output = {"\tb", "\ta", "key\t", "key\t"}});
 }
 
 }  // namespace

@@ -79,7 +79,8 @@ GRADED_TEST(Splits, UnusualFiles, 1,
   const std::string longer(100'000, 'x');
   for (const std::string& text :
        {std::string(), std::string("\n"), std::string("x"), std::string("\n\n\n"),
-        std::string("first\nlast"), longer, "x\n" + longer + "\nx\n" + longer + "\n\nx"}) {
+        std::string("first\nlast"), std::string("a\rb\0c\xff\r\nd\r\ne\n", 13), longer,
+        "x\n" + longer + "\nx\n" + longer + "\n\nx"}) {
     for (const std::uint64_t split_bytes : {1U, 3U, 1'000U, 1'000'000'000U}) {
       expect_whole_lines(text, split_bytes);
     }

@@ -94,6 +94,15 @@ GRADED_TEST(WordCount, FindsWords, 1,
   expect_counts(text + longest + " last", counts);
   for (const char* const nothing : {"", "\n", " "}) expect_counts(nothing, {});
   for (const char* const small : {"x", " x", "x\n"}) expect_counts(small, {{"x", 1}});
+
+  std::string many;
+  Counts many_counts;
+  for (int i = 0; i < 3'000; ++i) {
+    const std::string word = fmt::format("w{}", i % 2'000);
+    many += word + (i % 10 == 9 ? '\n' : ' ');
+    ++many_counts[word];
+  }
+  expect_counts(many, many_counts);
 }
 
 GRADED_TEST(

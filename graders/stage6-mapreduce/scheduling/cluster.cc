@@ -24,7 +24,7 @@ std::string text_of(NodeId worker) {
 }
 
 std::uint64_t records_of(const Task& task) {
-  return task.phase == Phase::map ? 1'000 + task.number : 10 + task.number;
+  return task.phase == Phase::map ? 5'000'000'000 + task.number : 10 + task.number;
 }
 
 std::vector<Task> tasks_of(const Workload& load) {
@@ -176,7 +176,7 @@ void Cluster::release(NodeId worker) {
 
 void Cluster::end(const CoordinatorOutput& output) {
   std::string problem = std::visit([this](const auto& end) { return wrong_end(end); }, output);
-  if (end_) problem = "the coordinator reports the end of the job twice (6b.2)";
+  if (end_) problem = "the coordinator reports the end of the job twice (6b.2, 6b.7)";
   if (!problem.empty()) world_.fail("the coordinator reports the truth", problem);
   end_ = output;
 }
@@ -195,8 +195,7 @@ std::string Cluster::wrong_end(const JobDone& done) const {
 }
 
 std::string Cluster::wrong_end(const JobFailed& failed) const {
-  const auto failures = failures_.find(failed.task);
-  if (failures != failures_.end() && failures->second >= config_.max_failures) return "";
+  if (failures(failed.task) >= config_.max_failures) return "";
   return fmt::format(
       "the coordinator reports that {} has failed, but the user's function has not "
       "failed {} times in it (6b.7)",
@@ -260,9 +259,9 @@ void Cluster::expect_failed(const Task& task) {
   const auto* failed = end_ ? std::get_if<JobFailed>(&*end_) : nullptr;
   if (failed != nullptr && failed->task == task) return;
   fail(
-      fmt::format("the job must fail within {}, because the user's function always fails in {} "
+      fmt::format("the job must fail within {}, because the user's function fails {} times in {} "
                   "(6b.7)",
-                  erase::duration_text(within), text_of(task)));
+                  erase::duration_text(within), config_.max_failures, text_of(task)));
 }
 
 void Cluster::expect_released() {

@@ -67,7 +67,9 @@ class Cluster {
 
   std::size_t attempts() const { return attempts_; }
   /// How many times the user's function has failed in this task.
-  std::uint32_t failures(const Task& task) const { return failures_.at(task); }
+  std::uint32_t failures(const Task& task) const {
+    return failures_.contains(task) ? failures_.at(task) : 0;
+  }
   std::size_t tasks() const { return load_.maps + load_.reduces; }
   /// How many map tasks a worker with the input has begun.
   std::size_t begun_near() const { return begun_near_; }

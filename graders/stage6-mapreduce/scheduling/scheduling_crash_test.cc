@@ -51,6 +51,13 @@ GRADED_TEST(Scheduling, OutputsAreLost, 2,
       cluster.expect_done(3);
     });
   }
+  simulate({.options = limited},
+           [](World& world) {  // there is no time to execute all of them again
+             Cluster cluster(world, {.workers = 10, .maps = 200, .reduces = 10});
+             cluster.start_job();
+             world.at(75s, [&] { world.crash(cluster.workers()[1]); });
+             cluster.expect_done(1);
+           });
 }
 
 GRADED_TEST(Scheduling, NewWorkersTakeOver, 1,
@@ -104,6 +111,7 @@ GRADED_TEST(Scheduling, AWorkerIsSlow, 1,
       cluster.slow_down(cluster.workers()[1], factor);
       cluster.start_job();
       cluster.expect_done(1);
+      world.run_for(1min);  // a result may come after the end, too
     });
   }
 }

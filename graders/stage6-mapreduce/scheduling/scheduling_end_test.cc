@@ -10,11 +10,35 @@ using namespace std::chrono_literals;
 using grading::simulate;
 using sim::World;
 
+/// The function fails once at each worker. The worker has time to report that, and then it crashes.
+void fail_at_new_workers(World& world) {
+  const Task task{Phase::map, 0};
+  Cluster cluster(world, {.workers = 1, .maps = 1, .reduces = 1, .task_time = 10s});
+  cluster.let_fail(task, 4);
+  cluster.start_job();
+  for (std::uint32_t failures = 1; failures < 4; ++failures) {
+    const NodeId worker = cluster.wait_for_attempt(task);
+    world.run_until([&] { return cluster.failures(task) == failures; }, cluster.delay());
+    world.run_for(4s).crash(worker);
+    cluster.add_worker();
+  }
+  cluster.expect_failed(task);
+}
+
+/// All tasks fail at about the same time, and the job still ends once.
+void fail_in_all_tasks(World& world) {
+  Cluster cluster(world, {.workers = 3, .maps = 3, .reduces = 1, .max_failures = 1});
+  for (const std::uint32_t number : {0U, 1U, 2U}) cluster.let_always_fail({Phase::map, number});
+  cluster.start_job();
+  world.run_for(2 * cluster.delay());
+  cluster.expect_released();
+}
+
 /// Each message arrives twice, so a failure may seem to be two.
 GRADED_TEST(Scheduling, AFunctionFails, 1,
             "a job fails when the user's function has failed `max_failures` times in one task, and "
             "not before (6b.7)") {
-  for (const Task& task : {Task{Phase::map, 3}, Task{Phase::reduce, 2}}) {
+  for (const Task& task : {Task{Phase::map, 3}, Task{Phase::reduce, 1}}) {
     for (const bool always : {false, true}) {
       simulate({.options = limited}, [=](World& world) {
         world.duplicate([](const sim::Envelope&) { return true; }, 20ms);
@@ -46,6 +70,8 @@ GRADED_TEST(Scheduling, AFunctionFails, 1,
           << "the number of failures after which the coordinator has reported JobFailed (6b.7)";
     });
   }
+  simulate({.options = limited}, fail_at_new_workers);
+  simulate({.options = limited, .runs = 5}, fail_in_all_tasks);
 }
 
 GRADED_TEST(Scheduling, AllAreReleased, 1,

@@ -22,6 +22,15 @@ GRADED_TEST(Scheduling, OldMessages, 1,
       cluster.expect_released();
     });
   }
+  simulate({.options = limited}, [](World& world) {  // old orders reach a worker that is released
+    world.duplicate([](const sim::Envelope&) { return true; }, 40s);
+    Cluster cluster(world, {.workers = 1, .maps = 1, .reduces = 1});
+    cluster.start_job();
+    cluster.expect_done();
+    world.crash(cluster.workers()[0]).restart(cluster.workers()[0]);
+    cluster.expect_released();
+    world.run_for(1min);
+  });
 }
 
 /// The worker has executed its task after 6 seconds. Its messages arrive among the reduce tasks.

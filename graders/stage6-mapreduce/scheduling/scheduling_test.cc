@@ -68,6 +68,7 @@ GRADED_TEST(Scheduling, WorkNearTheInput, 2,
     std::vector<std::set<NodeId>> splits(maps);
     for (auto& holders : splits) {
       while (holders.size() < 2) holders.insert(cluster.workers()[random.below(6)]);
+      holders.insert({NodeId(1), NodeId(1'000)});  // these never appear
     }
     world.run_for(5s);
     cluster.start_job(splits);
@@ -91,6 +92,11 @@ GRADED_TEST(Scheduling, NobodyIsNear, 1,
     Cluster cluster(world, load);
     world.crash(cluster.workers()[2]);
     cluster.start_job(std::vector<std::set<NodeId>>(maps, {cluster.workers()[2], NodeId(1'000)}));
+    cluster.expect_done();
+  });
+  simulate({.options = limited}, [](World& world) {  // the wait is most of this job's time
+    Cluster cluster(world, {.workers = 2, .maps = 1, .reduces = 1, .task_time = 400ms});
+    cluster.start_job({{NodeId(1'000)}});
     cluster.expect_done();
   });
 }

@@ -28,6 +28,11 @@ GRADED_TEST(Groups, EveryPartitionHasAnOwner, 1,
       group.run(Leave{name});
       group.expect_shared(members);
     }
+    const std::size_t generations = group.count_generations();
+    group.run(Leave{"eli"});  // a second time
+    group.expect_shared(members);
+    EXPECT_EQ(group.count_generations(), generations)
+        << "the members have stayed the same, so they must keep their partitions (6d.10)";
   }
 }
 
@@ -71,6 +76,11 @@ GRADED_TEST(Groups, SilentMembersLoseTheirPartitions, 1,
   group.pass(15s);
   group.run(Tick{});  // the others are out, but not eli, who has been waiting for them
   group.expect_shared({"eli"});
+  group.pass(10s);
+  group.heartbeat("eli");  // too late, even without a Tick before
+  group.expect_shared({"eli"});
+  group.pass(10s);
+  group.commit("eli", 0, 4);  // the same
 }
 
 GRADED_TEST(Groups, OldGenerationsCannotCommit, 1,
@@ -89,6 +99,8 @@ GRADED_TEST(Groups, OldGenerationsCannotCommit, 1,
   group.commit("ann", partition, 42);  // and wakes up
   group.expect_shared({"ann", "bob"});
   group.run(old);
+  group.run(Heartbeat{"ann", old.generation});
+  group.commit("bob", 2, 61);  // there is no such partition
   group.run(Join{"ann"});
   group.commit("ann", *group.partitions_of("ann").begin(), 70);  // she has just given it up
   group.run(Leave{"ann"});
@@ -124,7 +136,7 @@ GRADED_TEST(Groups, RandomMembers, 1,
   std::size_t generations = 0;
   for (std::uint64_t run = 0; run < 30; ++run) {
     grading::Random random(grading::seed() + run, "members");
-    WatchedGroup group(5);
+    WatchedGroup group(5, std::array{10s, 6s, 15s}.at(run % 3));
     live_at_random(group, random);
     group.expect_equal_replica();
     generations += group.count_generations();

@@ -33,6 +33,12 @@ Batch numbered(std::uint64_t producer, std::uint64_t sequence, std::uint32_t cou
           .records = fmt::format("sequence {} of producer {}", sequence, producer)};
 }
 
+void drop_large_batches(sim::World& world, NodeId to) {
+  world.drop([to](const sim::Envelope& message) {
+    return message.to == to && message.bytes.size() >= large_batch;
+  });
+}
+
 Partition::Partition(sim::World& world, std::size_t replicas, const ReplicaConfig& config)
     : world_(world), config_(config), replicas_{first, second, third} {
   replicas_.resize(replicas);

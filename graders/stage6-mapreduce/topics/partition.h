@@ -26,6 +26,10 @@ constexpr NodeId third = 31;
 /// The records of a producer from this sequence on. The same arguments give the same batch.
 Batch numbered(std::uint64_t producer, std::uint64_t sequence, std::uint32_t count = 1);
 
+/// From now on, this replica gets no message with a batch of `large_batch` bytes.
+constexpr std::size_t large_batch = 2'000;
+void drop_large_batches(sim::World& world, NodeId to);
+
 /// One partition in a world: its replicas, the controller that appoints leaders, and clients.
 ///
 /// The world fails when a record that clients rely on changes (SeenLog), or when an answer breaks a
@@ -90,6 +94,8 @@ class Partition {
 
   /// Reads the whole log at the leader. Expects that it has all records that clients rely on.
   void expect_log(Offset start = 0);
+  /// Expects that the last Advanced of the leader names this high watermark.
+  void expect_news_of(Offset high_watermark);
 
  private:
   struct Call {
@@ -101,7 +107,6 @@ class Partition {
 
   std::uint64_t call(NodeId at, Input what, std::uint64_t number);
   void wait_for_answer(std::uint64_t call);
-  void expect_news_of(Offset high_watermark);
   void hear(NodeId id, const Output& output);
   void hear(NodeId id, const ChangeInSync& request);
   void take(NodeId id, const Answer& answer);

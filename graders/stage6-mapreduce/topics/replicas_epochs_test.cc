@@ -61,6 +61,20 @@ GRADED_TEST(Replicas, AFollowerKeepsSafeRecords, 1,
     partition.appoint(second, {second}, {second});
     partition.expect_log();
   });
+  // The follower has one record too many. The leader crashes before it can send any.
+  simulate({.options = limited}, [](World& world) {
+    Partition partition(world, 2);
+    partition.appoint(first);
+    for (int i = 0; i < 3; ++i) partition.append_safely(partition.batch(1, large_batch));
+    world.isolate(first);
+    partition.appoint(first);
+    partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));
+    partition.appoint(second);
+    drop_large_batches(world.heal(), first);
+    world.run_for(500ms).crash(second);
+    partition.appoint(first, {first}, {first});
+    partition.expect_log();
+  });
   // The first messages of the leader arrive again when the follower has records.
   for (const Duration later : {300ms, 600ms, 900ms}) {
     simulate({.options = limited}, [=](World& world) {
@@ -69,6 +83,19 @@ GRADED_TEST(Replicas, AFollowerKeepsSafeRecords, 1,
       partition.appoint(first);
       world.run_for(50ms).heal();
       for (int i = 0; i < 3; ++i) partition.append_safely(partition.batch());
+      world.run_for(later).crash(first);
+      partition.appoint(second, {second}, {second});
+      partition.expect_log();
+    });
+    // They arrive in a later epoch, whose leader has not said anything yet.
+    simulate({.options = limited}, [=](World& world) {
+      Partition partition(world, 3);
+      world.duplicate([](const sim::Envelope&) { return true; }, later);
+      partition.appoint(first);
+      world.run_for(50ms).heal();
+      for (int i = 0; i < 3; ++i) partition.append_safely(partition.batch(1, large_batch));
+      drop_large_batches(world.crash(third), second);
+      partition.appoint(third, partition.all(), {first, second});
       world.run_for(later).crash(first);
       partition.appoint(second, {second}, {second});
       partition.expect_log();

@@ -108,6 +108,7 @@ GRADED_TEST(Replicas, ConsumersSeeOnlySafeRecords, 1,
            " does not have (6d.4)");
     }
     expect_open(partition, risky, "an in-sync replica does not have it (6d.4)");
+    partition.expect_news_of(end);
     world.crash(first).heal();
     partition.appoint(third, {second, third});
     partition.expect_log();
@@ -132,6 +133,14 @@ GRADED_TEST(Replicas, TheControllerRemovesAFollower, 1,
     partition.wait_for_acknowledgement(call);
     partition.expect_log();
   });
+  simulate({.options = limited}, [](World& world) {  // the leader still hears the follower
+    Partition partition(world, 2);
+    partition.appoint(first);
+    partition.append_safely(partition.batch());
+    world.cut_one_way(first, second);
+    partition.append(partition.batch(), Acks::leader);
+    partition.wait_for_in_sync({first});
+  });
 }
 
 GRADED_TEST(Replicas, ANewMemberCountsAtOnce, 1,
@@ -153,17 +162,31 @@ GRADED_TEST(Replicas, ANewMemberCountsAtOnce, 1,
     partition.appoint(second, {second}, {second});
     partition.expect_log();
   });
+  simulate({.options = limited}, [](World& world) {  // the leader has a reason for another request
+    Partition partition(world, 3);
+    partition.appoint(first);
+    world.isolate(first);
+    partition.append_safely(partition.batch());
+    partition.wait_for_in_sync({first});
+    partition.fall_silent();
+    world.heal().isolate(third);
+    partition.wait_for_request(second, true);
+    world.heal().isolate(second);
+    const std::uint64_t call = partition.append(partition.batch(), Acks::all);
+    world.run_for(partition.enough());
+    expect_open(partition, call, "the controller may have accepted the first request (6d.6)");
+  });
 }
 
 GRADED_TEST(Replicas, ANewMemberHasEverything, 1,
             "a new leader adds a follower only when it has all records that may be safe (6d.6)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    constexpr std::size_t half_a_message = 50'000;
-    Partition partition(world, 3, {.max_bytes = 2 * half_a_message});
+    constexpr std::size_t max_bytes = 50'000;
+    Partition partition(world, 3, {.max_bytes = max_bytes});
     partition.appoint(first);
     world.isolate(third);
     partition.wait_for_in_sync({first, second});
-    for (int i = 0; i < 10; ++i) partition.append_safely(partition.batch(1, half_a_message));
+    for (int i = 0; i < 10; ++i) partition.append_safely(partition.batch(1, max_bytes - 1));
     world.crash(first).crash(second).restart(second).heal();
     std::size_t largest = 0;
     world.drop([&largest](const sim::Envelope& message) {
@@ -172,8 +195,8 @@ GRADED_TEST(Replicas, ANewMemberHasEverything, 1,
     });
     partition.appoint(second, {first, second});
     partition.wait_for_request(third, true);
-    EXPECT_LE(largest, 3 * half_a_message)
-        << "bytes are in one message, but max_bytes is " << 2 * half_a_message << " (6d.5)";
+    EXPECT_LE(largest, max_bytes * 3 / 2)
+        << "bytes are in one message, but max_bytes is " << max_bytes << " (6d.5)";
     world.crash(second);
     partition.appoint(third, {third});
     partition.expect_log();
@@ -215,6 +238,12 @@ GRADED_TEST(
     world.run_for(500ms).heal().run_for(partition.enough());
     expect_never_removed(partition, second, "which was away for 500ms, and max_lag is 2s");
   });
+  simulate({.options = limited}, [](World& world) {
+    Partition partition(world, 2, {.max_bytes = 100});
+    partition.appoint(first);
+    partition.append_safely(partition.batch(1, 1'000));
+    expect_never_removed(partition, second, "which must get a batch larger than max_bytes, too");
+  });
 }
 
 GRADED_TEST(Replicas, TooFewReplicas, 1,
@@ -222,12 +251,16 @@ GRADED_TEST(Replicas, TooFewReplicas, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 3, {.min_in_sync = 2});
     partition.appoint(first);
-    const Offset end = partition.append_safely(partition.batch()) + 1;
+    const Offset end = partition.append_safely(numbered(9, 0)) + 1;
     world.isolate(first);
     const std::uint64_t early = partition.append(partition.batch(), Acks::all);
     partition.wait_for_in_sync({first});
-    const std::uint64_t late = partition.append(partition.batch(), Acks::all);
-    partition.expect_refusal(late, Reason::too_few_replicas, "only the leader is in sync (6d.4)");
+    for (const std::uint64_t sequence : {0U, 1U}) {  // a retry, and a new batch
+      partition.expect_refusal(partition.append(numbered(9, sequence), Acks::all),
+                               Reason::too_few_replicas, "only the leader is in sync (6d.4)");
+    }
+    EXPECT_EQ(partition.read_now(0).high_watermark, end)
+        << "the high watermark must stay at the end of the safe records (6d.4)";
     partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));
     expect_open(partition, early, "only one replica has it, and min_in_sync is 2 (6d.4)");
     if (!partition.read_now(end).batches.empty()) {
@@ -235,6 +268,7 @@ GRADED_TEST(Replicas, TooFewReplicas, 1,
     }
     world.heal();
     partition.wait_for_in_sync(partition.all());
+    partition.append_safely(numbered(9, 1));
     partition.expect_log();
   });
   simulate({.options = limited}, [](World& world) {  // exactly min_in_sync replicas are enough

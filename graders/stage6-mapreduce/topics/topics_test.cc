@@ -61,7 +61,7 @@ GRADED_TEST(Topics, EqualKeysMeet, 1,
   }
   EXPECT_LT(partition_of(std::string("\0\xff", 2), 3), 3U) << "keys can be any bytes (6d.1)";
   EXPECT_LT(partition_of("", 3), 3U) << "a key can be empty (6d.1)";
-  for (const char* const kind : {"user ", ""}) {
+  for (const char* const kind : {"user ", "", "https://example.org/accounts/users/"}) {
     for (const std::uint32_t count : {2U, 8U, 10U}) {
       std::map<std::uint32_t, std::size_t> sizes;
       const std::vector<std::string> keys = some_keys(kind);
@@ -80,7 +80,7 @@ GRADED_TEST(Topics, EqualKeysMeet, 1,
 }
 
 /// A consumer that receives records with these keys, from offset 10 on, and starts what it can. No
-/// record has the offset of a blank.
+/// record has the offset of a blank, and "-" stands for the empty key.
 class Consumption {
  public:
   explicit Consumption(const std::string& keys) : progress_(make_progress(10)) {
@@ -93,7 +93,7 @@ class Consumption {
       const Offset offset = end_++;
       if (key == ' ') continue;
       grading::tell(fmt::format("the consumer receives record {} with key {}", offset, key));
-      progress_->received(offset, std::string(1, key));
+      progress_->received(offset, key == '-' ? "" : std::string(1, key));
     }
   }
 
@@ -163,6 +163,8 @@ GRADED_TEST(
   with_gap.finish(10);
   with_gap.finish(12);
   with_gap.expect_position(13);
+
+  Consumption("--").expect_started({10}, "the empty key is a key like any other");
 }
 
 }  // namespace

@@ -26,9 +26,11 @@ bool contains(const std::vector<Event>& events, const Event& event) {
 
 }  // namespace
 
-WatchedGroup::WatchedGroup(std::uint32_t partitions)
-    : config_{.partitions = partitions}, group_(make_group(config_)) {
-  grading::tell(fmt::format("--- a new group for {}", count_of(partitions, "partition")));
+WatchedGroup::WatchedGroup(std::uint32_t partitions, Duration session_timeout)
+    : config_{partitions, session_timeout}, group_(make_group(config_)) {
+  grading::tell(fmt::format("--- a new group for {}, with a session_timeout of {}",
+                            count_of(partitions, "partition"),
+                            erase::duration_text(session_timeout)));
 }
 
 void WatchedGroup::run(const What& what) {

@@ -18,7 +18,8 @@ class WatchedGroup {
  public:
   using What = decltype(Command::what);
 
-  explicit WatchedGroup(std::uint32_t partitions);
+  explicit WatchedGroup(std::uint32_t partitions,
+                        Duration session_timeout = std::chrono::seconds(10));
 
   /// Executes a command at this moment, and checks its events.
   void run(const What& what);

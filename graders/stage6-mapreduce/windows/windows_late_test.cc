@@ -80,6 +80,17 @@ GRADED_TEST(Windows, LateEventsMergeSessions, 1,
   stream.receive(0, event(20s, 9), {late(-8s, 40s, {1, 2, 3, 4, 5, 6, 9})});
   stream.receive(0, watermark(3min));
   stream.expect_too_late(event(50s, 10));
+
+  WindowsStream past({.windows = Sessions{10s}, .allowed_lateness = 30s});
+  past.receive(0, event(0s, 1));
+  past.receive(0, event(15s, 2));
+  past.receive(0, watermark(35s), {on_time(0s, 10s, {1}), on_time(15s, 25s, {2})});
+  past.receive(0, event(8s, 3), {late(0s, 25s, {1, 2, 3})});      // joins two complete sessions
+  past.receive(0, event(20s, 4), {late(0s, 30s, {1, 2, 3, 4})});  // longer, but still complete
+  past.receive(0, watermark(60s - 1ms));                          // the new end decides
+  past.receive(0, event(1s, 5), {late(0s, 30s, {1, 2, 3, 4, 5})});
+  past.receive(0, watermark(60s));
+  past.expect_too_late(event(20s, 6));
 }
 
 }  // namespace

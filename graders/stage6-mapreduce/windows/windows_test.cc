@@ -29,6 +29,12 @@ GRADED_TEST(Windows, BeginAndEnd, 1,
   stream.receive(0, watermark(2min),
                  {on_time(-20s, -10s, {1}), on_time(-10s, 0s, {2, 3}), on_time(0s, 10s, {4, 5, 6}),
                   on_time(0s, 10s, {8}, ""), on_time(10s, 20s, {7})});
+
+  constexpr std::chrono::seconds today = 1'800'000'000s;
+  constexpr std::int64_t large = 1'000'000'000'000'000'001;
+  stream.receive(0, event(today, large));
+  stream.receive(0, event(today + 10s - 1ms, large));
+  stream.receive(0, watermark(today + 10s), {on_time(today, today + 10s, {large, large})});
 }
 
 GRADED_TEST(Windows, SlidingWindowsOverlap, 1,
@@ -106,9 +112,10 @@ GRADED_TEST(Windows, IdleInputs, 1,
   stream.receive(0, watermark(50s));
   stream.receive(1, watermark(39s));
   stream.receive(1, watermark(41s), {on_time(30s, 40s, {5})});
+  stream.receive(0, event(45s, 6));
   for (const std::size_t input : {0U, 1U, 2U}) stream.receive(input, Idle{});
-  stream.receive(2, event(55s, 6));
-  stream.receive(2, watermark(2min), {on_time(50s, 60s, {6})});
+  stream.receive(2, event(55s, 7));
+  stream.receive(2, watermark(2min), {on_time(40s, 50s, {6}), on_time(50s, 60s, {7})});
   stream.receive(1, watermark(1min));
   stream.receive(2, watermark(3min));
 }
