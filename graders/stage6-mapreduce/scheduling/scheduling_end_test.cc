@@ -27,7 +27,8 @@ void fail_at_new_workers(World& world) {
 
 /// All tasks fail at about the same time, and the job still ends once.
 void fail_in_all_tasks(World& world) {
-  Cluster cluster(world, {.workers = 3, .maps = 3, .reduces = 1, .max_failures = 1});
+  Cluster cluster(world,
+                  {.workers = 3, .maps = 3, .reduces = 1, .task_time = 100ms, .max_failures = 1});
   for (const std::uint32_t number : {0U, 1U, 2U}) cluster.let_always_fail({Phase::map, number});
   cluster.start_job();
   world.run_for(2 * cluster.delay());
