@@ -65,8 +65,8 @@ class Replicas {
 
   /// The liar plays this replica for itself, and signs with its own key. Returns the address. Only
   /// the liar's own messages may reach other replicas from there.
-  NodeId add_actor(NodeId liar, NodeId role) {
-    Config own = config(role);
+  NodeId add_actor(NodeId liar, NodeId role) { return add_actor(liar, role, config(role)); }
+  NodeId add_actor(NodeId liar, NodeId role, Config own) {
     own.keys = keys_.at(liar).posing_as(replicas());
     return add_liar(liar, role, [make = make_, own] { return make(own); });
   }

@@ -23,13 +23,13 @@ GRADED_TEST(HotStuff, TwoFacedLeaders, 1,
 /// The leader and its twin each have one replica of their own. The third one hears both, the twin a
 /// little later, and restarts after everything that it hears.
 void restart_between_proposals(World& world, Cluster& cluster) {
-  constexpr Duration disk = 600us;  // enough to make a vote durable and send it
+  constexpr Duration disk = 600us;  // enough to write a block and a vote, and to send the vote
   const NodeId leader = cluster.leader();
   const NodeId twin = cluster.add_twin(leader);
   const std::vector<NodeId> others = cluster.without({leader});
   const NodeId both = others[2];
   grading::cut(world, {leader, others[0]}, {twin, others[1]});
-  world.delay(sent_by(twin), 2 * disk);
+  world.delay(sent_by(twin), 2 * disk).slow_disk(both, disk / 3);
   world.crash(leader).restart(leader);  // so its first proposal has receivers, as that of the twin
   for (const NodeId id : world.ids()) cluster.submit(id);
   for (int i = 0; i < 100; ++i) {
@@ -47,6 +47,21 @@ GRADED_TEST(HotStuff, BetweenTwoProposals, 1,
     restart_between_proposals(world, cluster);
     cluster.expect_progress();
   });
+}
+
+/// Two liars of seven replicas believe that there are only four. So they make certificates of three
+/// votes, and show them to the other two of these four.
+void certify_with_few(World& world, Cluster& cluster) {
+  const std::vector<NodeId> four = {cluster[0], cluster[1], cluster[2], cluster[3]};
+  std::vector<NodeId> misled = {four[2], four[3]};
+  for (const NodeId liar : {four[0], four[1]}) {
+    Config own = cluster.config(liar);
+    own.replicas = four;
+    misled.push_back(cluster.add_twin(liar, own));
+  }
+  world.cut_off(misled);
+  for (const NodeId id : world.ids()) cluster.submit(id);
+  world.run_for(500ms).crash(misled[2]).crash(misled[3]).heal();
 }
 
 GRADED_TEST(HotStuff, ForgedCertificates, 1,
@@ -70,6 +85,11 @@ GRADED_TEST(HotStuff, ForgedCertificates, 1,
       cluster.expect_progress();
     });
   }
+  simulate({.options = even}, [](World& world) {
+    Cluster cluster(world, 7);
+    certify_with_few(world, cluster);
+    cluster.expect_progress();
+  });
   // One replica signs with the key of another one. Its votes are among the first 2f + 1.
   simulate({.options = even}, [](World& world) {
     Cluster cluster(world, 4);
@@ -151,6 +171,44 @@ void lead_from_the_past(World& world, Cluster& cluster, NodeId liar, Duration wh
   world.run_for(1s).crash(twin).heal();
 }
 
+/// This face of a leader restarts until it is in the view of the voters. They hear `count`
+/// proposals, and it keeps the last certificate to itself.
+void lead(World& world, Cluster& cluster, NodeId face, const std::vector<NodeId>& voters,
+          int count) {
+  const auto is_behind = [&] {
+    return world.view<View>(face).view < world.view<View>(voters[0]).view;
+  };
+  for (int i = 0; i < 4 && is_behind(); ++i) world.crash(face).restart(face).run_for(12ms);
+  for (const NodeId id : voters) world.heal_one_way(face, id).heal_one_way(id, face);
+  world.crash(face).restart(face);
+  cluster.submit(face);
+  world.run_for(count * (2 * latency + 1ms) - latency / 2);
+  for (const NodeId id : voters) world.cut_one_way(face, id);
+  world.run_for(2 * latency);
+  grading::cut(world, {face}, voters);
+}
+
+/// The leader and its twin build two branches. The twin gets one view in between, unless `after` is
+/// 0. One replica sees the last certificate of the leader. The others restart, and hear the twin.
+void build_two_branches(World& world, Cluster& cluster, int before, int after) {
+  const NodeId leader = cluster.leader();
+  const NodeId twin = cluster.add_twin(leader);
+  const std::vector<NodeId> all = cluster.without({leader});
+  const std::vector<NodeId> others = {all[0], all[1]};
+  for (const NodeId id : all) world.cut_one_way(twin, id);
+  world.at(5 * latency / 2, [&world, twin, all] { grading::cut(world, {twin}, all); });
+  lead(world, cluster, leader, all, before);
+  if (after > 0) {
+    lead(world, cluster, twin, all, 1);
+    lead(world, cluster, leader, all, after);
+  }
+  lead(world, cluster, leader, {all[2]}, 1);
+  world.isolate(all[2]);
+  for (const NodeId id : others) world.crash(id).restart(id);
+  lead(world, cluster, twin, others, 4);
+  world.crash(leader).crash(twin).heal();
+}
+
 GRADED_TEST(HotStuff, LateProposals, 1,
             "a replica votes for no block that contradicts a committed one (7g.3)") {
   for (Duration late = 160ms; late <= 400ms; late += 20ms) {
@@ -171,6 +229,13 @@ GRADED_TEST(HotStuff, LateProposals, 1,
         });
       }
     }
+  }
+  for (const int after : {0, 1, 2}) {
+    simulate({.options = even}, [=](World& world) {
+      Cluster cluster(world, 4);
+      build_two_branches(world, cluster, 4 - after, after);
+      cluster.expect_progress();
+    });
   }
   // The first leader is silent. So the twin misses blocks that follow a view without a certificate.
   for (const Duration missed : {9 * latency / 2, 13 * latency / 2}) {

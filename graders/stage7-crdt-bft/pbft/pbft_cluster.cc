@@ -75,7 +75,8 @@ void Cluster::pay(NodeId client) {
 }
 
 void Cluster::pay(NodeId client, const Payment& payment) {
-  const Invoke invoke{++numbers_[client], payment};
+  numbers_[client] += client == clients_.front() ? 3 : 1;  // numbers rise, but not always by 1
+  const Invoke invoke{numbers_[client], payment};
   history_.invoke(client, invoke);
   open_.insert(client);
   world_.input(client, ClientInput(invoke));
@@ -144,6 +145,10 @@ void Cluster::expect_progress() {
 
 void Cluster::expect_agreement() {
   expect_progress();
+  expect_same_state();
+}
+
+void Cluster::expect_same_state() {
   // A client may have its result before the replicas execute the request (§5.1 of the paper).
   const auto is_complete = [this] {
     return what_differs().empty() && history_.find_invented_result().empty();

@@ -79,6 +79,8 @@ class Cluster : public Replicas<Config> {
   void expect_progress();
   /// Expects that after further payments all correct replicas that are up reach the same state.
   void expect_agreement();
+  /// Expects the same without further payments.
+  void expect_same_state();
 
  private:
   void hear_client(NodeId client, const Result& result);

@@ -107,6 +107,47 @@ void run_through_views(World& world, Cluster& cluster, NodeId liar) {
   world.heal();
 }
 
+/// Two liars of seven replicas believe that there are only four. One of them begins the next view
+/// when three have left for it, of which none knows what the others have executed.
+void begin_view_with_few(World& world, Cluster& cluster) {
+  const NodeId ignorant = cluster[3];
+  const std::vector<NodeId> deceived = {cluster[0], cluster[4]};
+  std::vector<NodeId> twins;
+  for (const NodeId liar : {cluster[1], cluster[2]}) {
+    for (const NodeId fourth : deceived) {
+      Config own = cluster.config(liar);
+      own.replicas = {fourth, cluster[1], cluster[2], ignorant};
+      twins.push_back(cluster.add_twin(liar, own));
+    }
+  }
+  world.cut_off(joined(twins, {ignorant, cluster.clients()[0]}));
+  cluster.pay_all();
+  world.run_until([&] { return world.view<ReplicaView>(ignorant).view > 0; }, 2s);
+  world.crash(cluster[1]).crash(cluster[2]).join(joined(joined(twins, deceived), {ignorant}));
+  world.run_for(200ms);
+  for (const NodeId twin : twins) world.crash(twin);
+  world.heal();
+}
+
+/// The liar plays all replicas for itself. They first execute requests that nobody else knows, and
+/// then those of three other clients. One replica hears the liar's checkpoints and proofs.
+void invent_history(World& world, Cluster& cluster, NodeId liar, NodeId deceived) {
+  const std::vector<NodeId> hidden = without_first(cluster.clients(), 3);
+  std::vector<NodeId> actors = {cluster.add_actor(liar, liar)};
+  for (const NodeId id : cluster.without({liar})) actors.push_back(cluster.add_actor(liar, id));
+  world.crash(liar).cut_off(actors);
+  grading::cut(world, hidden, cluster.replicas());
+  for (const NodeId client : cluster.clients()) {
+    for (const NodeId actor : actors) world.heal_one_way(client, actor);
+  }
+  cluster.pay_all(hidden);
+  for (const NodeId client : hidden) cluster.give_up(client);
+  world.run_for(100ms).join({actors[0], deceived}).run_for(1s);
+  for (int i = 0; i < 4; ++i) cluster.expect_progress();
+  for (const NodeId actor : actors) world.crash(actor);
+  world.heal();
+}
+
 /// This liar signs with the key of another node, and does not notice.
 Config with_a_wrong_key(const Cluster& cluster, NodeId liar) {
   Config config = cluster.config(liar);
@@ -144,14 +185,27 @@ GRADED_TEST(Pbft, ForgedVotes, 1,
     Cluster cluster(world, {});
     run_through_views(world, cluster, cluster[2]);
     cluster.expect_agreement();
+    interrupt_primary(world, cluster, 1500ms);  // with the liar, f + 1 replicas have left
+    cluster.expect_agreement();
   });
+  simulate({.options = even}, [](World& world) {
+    Cluster cluster(world, {.replicas = 7});
+    begin_view_with_few(world, cluster);
+    cluster.expect_agreement();
+  });
+  for (const std::size_t ahead : {1U, 12U}) {
+    simulate({.options = even}, [=](World& world) {
+      Cluster cluster(world, {.clients = 3 + ahead});
+      invent_history(world, cluster, cluster[3], cluster[2]);
+      interrupt_primary(world, cluster, 1500ms);
+      cluster.expect_agreement();
+    });
+  }
   for (std::size_t misled = 0; misled < 4; ++misled) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.misled = misled, .mislead = with_a_wrong_key});
       for (int i = 0; i < 3; ++i) cluster.expect_progress();
-      world.isolate(cluster.primary());
-      cluster.pay_all();
-      world.run_for(2s).heal();
+      interrupt_primary(world, cluster, 2s);
       cluster.expect_agreement();
     });
   }

@@ -49,6 +49,13 @@ struct Liars {
   std::vector<NodeId> correct;
 };
 
+/// The primary is isolated while all clients pay. So the others leave its view.
+inline void interrupt_primary(World& world, Cluster& cluster, Duration time) {
+  world.isolate(cluster.primary());
+  cluster.pay_all();
+  world.run_for(time).heal();
+}
+
 /// The configuration of a liar that takes its own signatures for those of these nodes.
 inline Config posing_as(const std::vector<NodeId>& others, const Cluster& cluster, NodeId liar) {
   Config config = cluster.config(liar);

@@ -68,6 +68,17 @@ void propose_twice(World& world, Cluster& cluster) {
   world.run_for(300ms).crash(twin).heal();
 }
 
+/// The liar asks itself for a payment in the name of the last client.
+void forge_request(World& world, Cluster& cluster, NodeId liar) {
+  const NodeId impostor = cluster.add_impostor(liar, cluster.clients().back(),
+                                               make_client(posing_as_last_client(cluster, liar)));
+  const auto is_to_itself = [=](const sim::Envelope& message) {
+    return message.from == impostor && message.to == impostor;
+  };
+  world.redirect(is_to_itself, liar);
+  world.input(impostor, ClientInput(Invoke{100, {"", "the liar", 1000}}));
+}
+
 GRADED_TEST(Pbft, ForgedRequests, 1,
             "replicas execute only what the client has signed, and only once, whatever a primary "
             "proposes (7f.2, 7f.4)") {
@@ -80,17 +91,23 @@ GRADED_TEST(Pbft, ForgedRequests, 1,
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.misled = misled, .mislead = posing_as_last_client});
       const NodeId liar = cluster[misled];
-      const NodeId impostor = cluster.add_impostor(
-          liar, cluster.clients().back(), make_client(posing_as_last_client(cluster, liar)));
-      const auto is_to_itself = [=](const sim::Envelope& message) {
-        return message.from == impostor && message.to == impostor;
-      };
-      world.redirect(is_to_itself, liar);
-      world.input(impostor, ClientInput(Invoke{100, {"", "the liar", 1000}}));
+      forge_request(world, cluster, liar);
       world.run_for(2s);
       cluster.expect_agreement();
       world.corrupt(sent_by(liar));
       for (int i = 0; i < 5; ++i) cluster.expect_progress();
+      cluster.expect_agreement();
+    });
+    // The next primary has the forged request between two real ones, perhaps in one batch.
+    simulate({.options = even}, [=](World& world) {
+      Cluster cluster(world, {.misled = misled, .mislead = posing_as_last_client});
+      const NodeId primary = cluster.primary();
+      world.isolate(primary);
+      cluster.pay(cluster.clients()[0]);
+      forge_request(world.run_for(5ms), cluster, cluster[misled]);
+      world.isolate(primary).run_for(5ms);
+      cluster.pay(cluster.clients()[1]);
+      world.run_for(2s).heal();
       cluster.expect_agreement();
     });
   }
@@ -137,6 +154,18 @@ GRADED_TEST(Pbft, AFalseReply, 1,
       cluster.expect_agreement();
     });
   }
+  simulate({.options = limited}, [](World& world) {  // two liars send the same false reply
+    Cluster cluster(world, {.replicas = 7});
+    cluster.expect_progress();
+    std::vector<NodeId> stage = {cluster.clients()[0]};
+    for (const NodeId liar : first_of(cluster.replicas(), 2)) {
+      stage.push_back(cluster.add_twin(liar, alone(cluster, liar)));
+    }
+    world.cut_off(stage);
+    cluster.pay(stage[0]);
+    world.run_for(2s).crash(stage[1]).crash(stage[2]).heal();
+    cluster.expect_agreement();
+  });
 }
 
 /// A replica misses a checkpoint. Then it hears only from a liar, who damages all its messages.

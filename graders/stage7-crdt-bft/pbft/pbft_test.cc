@@ -1,5 +1,5 @@
 // Part 7f: replicas execute the same requests, although some of them lie. In this file nobody lies.
-// Then primaries fail (pbft_view_change_test.cc), replicas lie (pbft_liars_test.cc) and forge
+// Then primaries fail (pbft_view_change_*.cc), replicas lie (pbft_liars_test.cc) and forge
 // messages (pbft_forgeries_test.cc). pbft_history.h says which replies are right.
 
 #include <gtest/gtest.h>
@@ -112,6 +112,15 @@ GRADED_TEST(Pbft, AReplicaCatchesUp, 1,
       world.heal();
       for (int i = 0; i < 15; ++i) cluster.expect_progress();
       cluster.expect_agreement();
+    });
+  }
+  for (const int missed : {1, 10, 25}) {  // no later request shows that something is missing
+    simulate({.options = limited}, [=](World& world) {
+      Cluster cluster(world, {.clients = 1});
+      world.isolate(cluster[3]);
+      for (int i = 0; i < missed; ++i) cluster.expect_progress();
+      world.run_for(3s).heal();
+      cluster.expect_same_state();
     });
   }
 }

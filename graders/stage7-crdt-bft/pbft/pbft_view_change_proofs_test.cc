@@ -1,0 +1,180 @@
+#include <algorithm>
+#include <functional>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/dsl/world/cut.h"
+#include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
+#include "graders/stage7-crdt-bft/pbft/pbft_liars.h"
+
+/// One replica executes a request, and the others go on in a later view without it.
+namespace octet::pbft::trial {
+namespace {
+
+/// For a moment, only this replica receives anything. Then it is isolated.
+void let_only_hear(World& world, NodeId one) {
+  for (const NodeId from : world.ids()) {
+    for (const NodeId to : world.ids()) {
+      if (to != one) world.cut_one_way(from, to);
+    }
+  }
+  world.run_for(50ms).heal().isolate(one);
+}
+
+using Beginning = std::function<void(World&, Cluster&)>;
+
+/// Runs from this beginning until a little `earlier` than the next execution of a request. A
+/// rehearsal with the same options shows when that happens.
+void approach_decision(World& world, const sim::WorldOptions& options, Cluster& cluster,
+                       Duration earlier, const Beginning& begin) {
+  World rehearsal(world.seed(), options);
+  Cluster same(rehearsal,
+               {.replicas = cluster.replicas().size(), .clients = cluster.clients().size()});
+  begin(rehearsal, same);
+  const std::uint64_t before = same.executed();
+  rehearsal.run_until([&] { return same.executed() > before; }, same.patience());
+  begin(world, cluster);
+  world.run_for(std::max(Duration(), rehearsal.now() - world.now() - earlier));
+}
+
+/// For some time, replicas hear only clients. Then all except this one reach each other again.
+void separate_replicas(World& world, const Cluster& cluster, NodeId one) {
+  for (const NodeId id : cluster.replicas()) grading::cut(world, {id}, cluster.without({id}));
+  world.run_for(3s).heal().isolate(one);
+}
+
+/// One replica executes a request, of which `deaf` has not even heard. The others leave the view
+/// before they can repeat their votes. So only their proofs say what is decided.
+void leave_after_decision(World& world, Cluster& cluster, NodeId one, NodeId deaf) {
+  const NodeId client = cluster.clients()[0];
+  approach_decision(world, even, cluster, 5ms, [=](World& any, Cluster& its) {
+    any.isolate(deaf);
+    its.pay(client);
+  });
+  let_only_hear(world, one);
+  cluster.give_up(client);
+  cluster.pay_all();
+  separate_replicas(world, cluster, one);
+}
+
+/// The same, but the next view begins and decides nothing. So the proofs must last for two views.
+void leave_twice(World& world, Cluster& cluster, NodeId one, NodeId deaf) {
+  approach_decision(world, even, cluster, 15ms,
+                    [=](World& any, Cluster& its) { leave_after_decision(any, its, one, deaf); });
+  separate_replicas(world, cluster, one);
+}
+
+/// The votes for a request are so slow that replicas leave the view before they have a proof. So
+/// they must not commit it there. `deaf` knows only another request.
+void leave_before_decision(World& world, Cluster& cluster, NodeId one, NodeId deaf) {
+  approach_decision(world, even, cluster, 5ms, [=](World& any, Cluster& its) {
+    const NodeId other = its.clients()[1];
+    any.isolate(deaf).isolate(other).heal_one_way(other, deaf).delay(any_message, 700ms);
+    its.pay_all(first_of(its.clients(), 2));
+  });
+  let_only_hear(world, one);
+}
+
+/// Lets one replica execute a request of which nobody else knows that it is decided. Then the
+/// others go on without this replica. With f = 2 they also lose their primary. Otherwise they could
+/// repeat their votes, and need no other view.
+void let_one_decide(const Cluster::Setup& setup, Duration earlier, const Beginning& begin) {
+  simulate({.options = limited}, [=](World& world) {
+    Cluster cluster(world, setup);
+    approach_decision(world, limited, cluster, earlier, begin);
+    let_only_hear(world, cluster[2]);
+    const NodeId primary = world.view<ReplicaView>(cluster[3]).primary;
+    if (cluster.max_faulty() > 1) world.isolate(primary);
+    cluster.expect_progress();
+    world.heal();
+    cluster.expect_agreement();
+  });
+}
+
+/// Four replicas hear what the primary proposes, but only `one` of them hears what they answer.
+/// Then it and the primary are isolated.
+void propose_to_some(World& world, Cluster& cluster, NodeId one) {
+  cluster.expect_progress();
+  const NodeId primary = cluster.primary();
+  const std::vector<NodeId> deaf = {cluster[3], cluster[4]};
+  for (const NodeId from : cluster.replicas()) {
+    for (const NodeId to : cluster.replicas()) {
+      const bool is_deaf = std::ranges::count(deaf, to) > 0;
+      if (to != one && (from != primary || is_deaf)) world.cut_one_way(from, to);
+    }
+  }
+  cluster.pay_all(first_of(cluster.clients(), 4));
+  world.run_for(60ms).heal().isolate(one).isolate(primary);
+  cluster.pay_all(without_first(cluster.clients(), 4));
+}
+
+GRADED_TEST(Pbft, DecisionsSurvive, 1,
+            "if one replica has executed a request, all later views order it at the same place "
+            "(7f.5)") {
+  for (std::size_t deaf = 0; deaf < 4; ++deaf) {  // any replica may be the next primary
+    for (const auto leave : {leave_after_decision, leave_twice, leave_before_decision}) {
+      simulate({.options = even}, [=](World& world) {
+        Cluster cluster(world, {});
+        leave(world, cluster, cluster[(deaf + 1) % 4], cluster[deaf]);
+        cluster.expect_results();
+        world.heal();
+        cluster.expect_agreement();
+      });
+    }
+  }
+  for (const std::size_t size : {4U, 7U}) {
+    for (const Duration earlier : {1ms, 3ms, 5ms}) {
+      let_one_decide({.replicas = size, .clients = 8}, earlier, [](World&, Cluster& cluster) {
+        cluster.expect_progress();
+        cluster.pay_all();
+      });
+    }
+  }
+}
+
+/// Only the witness prepares a request in the first view. It is so slow that the next view begins
+/// without its proof, and orders another request there. `deaf` hears nothing of that.
+void prepare_in_two_views(World& world, Cluster& cluster, NodeId witness, NodeId deaf) {
+  const std::vector<NodeId>& clients = cluster.clients();
+  world.partition({{cluster[0], clients[0]}, {cluster[1], clients[1]}, {cluster[2]}, {cluster[3]}});
+  for (const NodeId id : cluster.without({cluster[1]})) {
+    world.heal_one_way(cluster[0], id).heal_one_way(id, witness);
+  }
+  cluster.pay_all(first_of(clients, 2));
+  world.run_for(Config().request_timeout + 5ms).heal().delay(sent_by(witness), 30ms);
+  for (const NodeId id : cluster.without({deaf})) world.cut_one_way(id, deaf);
+}
+
+/// The second primary executes the second request, and is isolated. The fourth replica is a liar,
+/// and forgets everything. So only the witness can prove what is decided.
+void leave_one_witness(World& world, Cluster& cluster, NodeId witness, NodeId deaf) {
+  const NodeId liar = cluster.without({cluster[1], witness, deaf}).front();
+  approach_decision(world, even, cluster, 5ms, [=](World& any, Cluster& its) {
+    prepare_in_two_views(any, its, witness, deaf);
+  });
+  let_only_hear(world, cluster[1]);
+  cluster.add_twin(liar);
+  world.crash(liar).isolate(cluster[1]).run_for(5s).heal();
+}
+
+/// A replica returns that remembers other proposals from an earlier view.
+GRADED_TEST(
+    Pbft, TheLatestProofCounts, 1,
+    "a request keeps its place, even if an earlier view has prepared another one there (7f.5)") {
+  for (const std::size_t witness : {0U, 2U, 3U}) {
+    simulate({.options = even}, [=](World& world) {
+      Cluster cluster(world, {});
+      leave_one_witness(world, cluster, cluster[witness], cluster[witness == 2 ? 3 : 2]);
+      cluster.expect_agreement();
+    });
+  }
+  for (const std::size_t place : {5U, 6U}) {
+    for (const Duration earlier : {1ms, 2ms, 3ms, 4ms, 5ms, 6ms}) {
+      let_one_decide({.replicas = 7, .clients = 8}, earlier, [=](World& world, Cluster& cluster) {
+        propose_to_some(world, cluster, cluster[place]);
+      });
+    }
+  }
+}
+
+}  // namespace
+}  // namespace octet::pbft::trial

@@ -1,0 +1,108 @@
+#pragma once
+
+#include <algorithm>
+#include <cctype>
+#include <cstddef>
+#include <map>
+#include <ranges>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "graders/stage7-crdt-bft/chain_cluster.h"
+
+namespace octet::tendermint::trial {
+
+using namespace chain;
+
+inline const Part part = {.id = "7i", .make_replica = make_replica};
+
+/// All replicas, beginning with this one.
+inline std::vector<NodeId> rotated(const Cluster& cluster, std::size_t first) {
+  std::vector<NodeId> replicas = cluster.replicas();
+  std::ranges::rotate(replicas, replicas.begin() + static_cast<std::ptrdiff_t>(first));
+  return replicas;
+}
+
+/// Who hears whom in each step of a round. "AB>C D>AB" means that C hears A and B, and that A and B
+/// hear D. Each replica also hears itself.
+struct Round {
+  std::string_view proposal = {};
+  std::string_view prevotes = {};
+  std::string_view precommits = {};
+  std::string_view gossip = {};
+};
+
+/// Drops all messages that its rounds do not allow, until the world heals. The replicas A, B, C and
+/// D propose in turn, and c is a twin of C.
+///
+/// A script reads no message. It counts them, and expects the order of gossip.cc. For a solution
+/// with other messages, it is only a network that loses a lot.
+class Script {
+ public:
+  /// Submits a command at each of the nodes A, B, C, D and perhaps c. The world must be new, and
+  /// have the options `even`.
+  Script(World& world, Cluster& cluster, const std::vector<NodeId>& nodes,
+         std::vector<Round> rounds)
+      : world_(world), rounds_(std::move(rounds)) {
+    for (std::size_t i = 0; i < nodes.size(); ++i) names_[nodes[i]] = "ABCDc"[i];
+    world.run_for(latency / 2);
+    world.delay([this](const sim::Envelope&) { return is_gossip(); }, latency / 2);
+    world.drop([this](const sim::Envelope& sent) { return !passes(sent.from, sent.to); });
+    // The command of A is the last one, so that no other block begins with it.
+    for (const NodeId id : nodes | std::views::reverse) cluster.submit(id);
+  }
+
+  /// The latest round in which somebody has said something. The first one is 0.
+  std::size_t round() const { return latest_; }
+
+ private:
+  /// The next message on a link.
+  struct Place {
+    std::size_t round = 0;
+    std::size_t sent = 0;  // in this round
+    bool has_begun = false;
+  };
+
+  /// Everything else happens half a latency later.
+  bool is_gossip() const { return world_.now() % latency == Duration(); }
+
+  bool passes(NodeId from, NodeId to) {
+    if (from == to) return true;
+    const char speaker = names_.at(from);
+    Place& place = places_[{from, to}];
+    std::string_view Round::*step = &Round::gossip;
+    if (!is_gossip()) {
+      if (!std::exchange(place.has_begun, true)) return false;  // the submitted command
+      step = next_step(speaker, place);
+    }
+    return place.round < rounds_.size() &&
+           allows(rounds_[place.round].*step, speaker, names_.at(to));
+  }
+
+  std::string_view Round::*next_step(char speaker, Place& place) {
+    if (place.sent == 3) place = {place.round + 1, 0, true};
+    if (place.sent == 0 && std::toupper(speaker) != "ABCD"[place.round % 4]) ++place.sent;
+    latest_ = std::max(latest_, place.round);
+    ++place.sent;
+    if (place.sent == 1) return &Round::proposal;
+    return place.sent == 2 ? &Round::prevotes : &Round::precommits;
+  }
+
+  static bool allows(std::string_view links, char speaker, char listener) {
+    for (const auto word : std::views::split(links, ' ')) {
+      const std::string_view link(word.begin(), word.end());
+      const std::size_t arrow = link.find('>');
+      if (link.find(speaker) < arrow && link.find(listener, arrow) != link.npos) return true;
+    }
+    return false;
+  }
+
+  World& world_;
+  std::map<NodeId, char> names_;
+  std::vector<Round> rounds_;
+  std::map<std::pair<NodeId, NodeId>, Place> places_;
+  std::size_t latest_ = 0;
+};
+
+}  // namespace octet::tendermint::trial
