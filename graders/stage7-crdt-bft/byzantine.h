@@ -1,5 +1,7 @@
 #pragma once
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -7,6 +9,7 @@
 #include <map>
 #include <memory>
 #include <set>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -69,6 +72,23 @@ class Replicas {
   NodeId add_actor(NodeId liar, NodeId role, Config own) {
     own.keys = keys_.at(liar).posing_as(replicas());
     return add_liar(liar, role, [make = make_, own] { return make(own); });
+  }
+
+  /// From now on, the world fails if the view of a correct replica falls without a restart.
+  template <class View>
+  void watch_views(const std::string& rule) {
+    using Life = std::pair<NodeId, std::uint64_t>;
+    world_.always("views never fall", [=, this, seen = std::map<Life, std::uint64_t>()]() mutable {
+      for (const NodeId id : replicas()) {
+        if (!is_correct(id)) continue;
+        const std::uint64_t view = world_.view<View>(id).view;
+        const std::uint64_t before = std::exchange(seen[{id, world_.lives(id)}], view);
+        if (view >= before) continue;
+        return fmt::format("replica {} has been in view {}, but it returns to view {} ({})",
+                           id.value, before, view, rule);
+      }
+      return std::string();
+    });
   }
 
  protected:

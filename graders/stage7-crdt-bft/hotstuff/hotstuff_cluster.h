@@ -10,7 +10,9 @@ using namespace chain;
 class Cluster : public chain::Cluster {
  public:
   Cluster(sim::World& world, std::size_t size, Duration view_timeout = Config().view_timeout)
-      : chain::Cluster(world, {"7g", make_replica}, size, view_timeout) {}
+      : chain::Cluster(world, {"7g", make_replica}, size, view_timeout) {
+    watch_views<View>("7g.2");
+  }
 
   /// The leader, as the correct replica in the latest view sees it.
   NodeId leader() const {

@@ -130,8 +130,9 @@ void begin_view_with_few(World& world, Cluster& cluster) {
 }
 
 /// The liar plays all replicas for itself. They first execute requests that nobody else knows, and
-/// then those of three other clients. One replica hears the liar's checkpoints and proofs.
-void invent_history(World& world, Cluster& cluster, NodeId liar, NodeId deceived) {
+/// then three clients pay `rounds` times. The correct replicas hear the liar's checkpoints and
+/// proofs, and what it says when the primary fails.
+void invent_history(World& world, Cluster& cluster, NodeId liar, int rounds) {
   const std::vector<NodeId> hidden = without_first(cluster.clients(), 3);
   std::vector<NodeId> actors = {cluster.add_actor(liar, liar)};
   for (const NodeId id : cluster.without({liar})) actors.push_back(cluster.add_actor(liar, id));
@@ -142,8 +143,11 @@ void invent_history(World& world, Cluster& cluster, NodeId liar, NodeId deceived
   }
   cluster.pay_all(hidden);
   for (const NodeId client : hidden) cluster.give_up(client);
-  world.run_for(100ms).join({actors[0], deceived}).run_for(1s);
-  for (int i = 0; i < 4; ++i) cluster.expect_progress();
+  world.run_for(100ms).join(joined(cluster.replicas(), {actors[0]})).run_for(1s);
+  for (int i = 0; i < rounds; ++i) cluster.expect_progress();
+  world.isolate(cluster[0]).isolate(actors[1]);
+  cluster.pay_all();
+  world.run_for(1500ms);
   for (const NodeId actor : actors) world.crash(actor);
   world.heal();
 }
@@ -193,11 +197,10 @@ GRADED_TEST(Pbft, ForgedVotes, 1,
     begin_view_with_few(world, cluster);
     cluster.expect_agreement();
   });
-  for (const std::size_t ahead : {1U, 12U}) {
+  for (const std::size_t ahead : {1U, 10U}) {
     simulate({.options = even}, [=](World& world) {
       Cluster cluster(world, {.clients = 3 + ahead});
-      invent_history(world, cluster, cluster[3], cluster[2]);
-      interrupt_primary(world, cluster, 1500ms);
+      invent_history(world, cluster, cluster[3], ahead == 1 ? 4 : 0);
       cluster.expect_agreement();
     });
   }

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/world/cut.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 
 /// Nobody lies.
@@ -54,11 +55,24 @@ GRADED_TEST(Pbft, RepeatedRequests, 1,
   }
 }
 
-GRADED_TEST(Pbft, OldMessagesAreForgotten, 1,
-            "a replica does not remember every request that it has executed (7f.6)") {
+GRADED_TEST(
+    Pbft, OldMessagesAreForgotten, 1,
+    "a replica forgets old messages and states, and goes on even if checkpoints are lost (7f.6)") {
+  simulate({.options = even}, [](World& world) {
+    Cluster cluster(world, {.clients = 1});
+    for (std::uint64_t i = 0; i < 45; ++i) {  // what replicas say right after an execution is lost
+      cluster.pay_all();
+      world.run_until([&] { return cluster.executed() > i; }, cluster.patience());
+      world.run_for(1ms);
+      for (const NodeId id : cluster.replicas()) grading::cut(world, {id}, cluster.without({id}));
+      world.run_for(10ms).heal();
+      cluster.expect_results();
+    }
+  });
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, {});
     const NodeId replica = cluster[1];
+    cluster.pay(cluster.clients()[0], {"", std::string(1000, 'a'), 1});  // so states are large
     const auto largest_state = [&](int rounds) {
       std::size_t largest = 0;
       for (int i = 0; i < rounds; ++i) {

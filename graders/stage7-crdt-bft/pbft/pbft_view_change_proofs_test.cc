@@ -144,9 +144,9 @@ void prepare_in_two_views(World& world, Cluster& cluster, NodeId witness, NodeId
   for (const NodeId id : cluster.without({deaf})) world.cut_one_way(id, deaf);
 }
 
-/// The second primary executes the second request, and is isolated. The fourth replica is a liar,
-/// and forgets everything. So only the witness can prove what is decided.
-void leave_one_witness(World& world, Cluster& cluster, NodeId witness, NodeId deaf) {
+/// The second primary executes the second request, and is isolated. Another replica is a liar, and
+/// forgets everything. So only one replica can prove what is decided.
+void leave_one_proof(World& world, Cluster& cluster, NodeId witness, NodeId deaf) {
   const NodeId liar = cluster.without({cluster[1], witness, deaf}).front();
   approach_decision(world, even, cluster, 5ms, [=](World& any, Cluster& its) {
     prepare_in_two_views(any, its, witness, deaf);
@@ -161,11 +161,14 @@ GRADED_TEST(
     Pbft, TheLatestProofCounts, 1,
     "a request keeps its place, even if an earlier view has prepared another one there (7f.5)") {
   for (const std::size_t witness : {0U, 2U, 3U}) {
-    simulate({.options = even}, [=](World& world) {
-      Cluster cluster(world, {});
-      leave_one_witness(world, cluster, cluster[witness], cluster[witness == 2 ? 3 : 2]);
-      cluster.expect_agreement();
-    });
+    const std::size_t other = witness == 2 ? 3 : 2;
+    for (const std::size_t deaf : {other, witness}) {
+      simulate({.options = even}, [=](World& world) {
+        Cluster cluster(world, {});
+        leave_one_proof(world, cluster, cluster[witness], cluster[deaf]);
+        cluster.expect_agreement();
+      });
+    }
   }
   for (const std::size_t place : {5U, 6U}) {
     for (const Duration earlier : {1ms, 2ms, 3ms, 4ms, 5ms, 6ms}) {

@@ -39,6 +39,17 @@ GRADED_TEST(Pbft, PrimariesFail, 1,
       cluster.expect_agreement();
     });
   }
+  // Two replicas have left the second view. Then they hear again how it began.
+  simulate({.options = even}, [](World& world) {
+    Cluster cluster(world, {});
+    cluster.watch_views<ReplicaView>("7f.5");
+    world.isolate(cluster[0]).duplicate(any_message, 5s);
+    cluster.expect_progress();
+    world.isolate(cluster[3]);
+    cluster.pay_all();
+    world.run_for(6s).heal();
+    cluster.expect_agreement();
+  });
 }
 
 GRADED_TEST(Pbft, GapsAreFilled, 1,
@@ -109,6 +120,8 @@ GRADED_TEST(Pbft, ALongPartition, 1,
     });
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.replicas = size});
+      interrupt_primary(world, cluster, 1500ms);  // so replicas know old view changes
+      cluster.expect_agreement();
       leave_alone(world, cluster);
       cluster.expect_agreement();
     });

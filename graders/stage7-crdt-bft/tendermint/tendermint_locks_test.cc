@@ -84,6 +84,7 @@ constexpr Round a_and_twin_lock_x = {"A>Bc", "ABc>Ac ABD>B ACD>CD", "ABCDc>ABCDc
 constexpr Round twin_locks_x = {"A>Bc", "ABc>c ABD>AB ACD>CD", "ABCDc>ABCDc"};
 // In the second round, B proposes y, unless it has committed x.
 constexpr Round nobody_proposes = {"", "ACD>ACD", "ACD>ACD"};
+constexpr Round b_locks_y = {"B>ACDc", "BCD>BC ABD>ADc", "ABD>ABD"};
 constexpr Round a_and_b_lock_y = {"B>ACDc", "BCD>ABC AB>Dc", ""};
 constexpr Round b_commits_y = {"B>ACDc", "BCD>ABC AB>Dc", "ABC>B ADc>ADc"};
 // In the third round, the liar proposes. Only its twin has heard 2f + 1 prevotes for x.
@@ -190,6 +191,7 @@ GRADED_TEST(Tendermint, DifferentLocks, 1,
       cluster.expect_progress();
     });
   }
+  play({a_and_twin_lock_x, b_locks_y});
   play({a_and_twin_lock_x, a_and_b_lock_y});
 }
 

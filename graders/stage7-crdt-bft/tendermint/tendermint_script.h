@@ -24,7 +24,7 @@ inline std::vector<NodeId> rotated(const Cluster& cluster, std::size_t first) {
   return replicas;
 }
 
-/// Who hears whom in each step of a round. "AB>C D>AB" means that C hears A and B, and that A and B
+/// The open links in each step of a round. "AB>C D>AB" means that C hears A and B, and that A and B
 /// hear D. Each replica also hears itself.
 struct Round {
   std::string_view proposal = {};
