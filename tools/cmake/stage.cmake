@@ -289,7 +289,7 @@ macro(compile_solution library whose)
     target_sources(${library} PRIVATE ${student_seam})
     set_target_properties(${library} PROPERTIES UNITY_BUILD OFF)
     target_link_libraries(${library} PRIVATE octet_warnings)
-    target_compile_options(${library} PRIVATE -Wno-unused-parameter $<$<CONFIG:Debug>:-g2>)
+    target_compile_options(${library} PRIVATE -Wno-unused-parameter "$<$<CONFIG:Debug>:-g2;${checked}>")
   endif()
 endmacro()
 
@@ -358,7 +358,7 @@ macro(add_woven_grader what catalogue)
   list(TRANSFORM part_roots PREPEND ${woven}/ OUTPUT_VARIABLE woven_roots)
   target_include_directories(${program} PRIVATE ${woven} ${woven_roots} ${used_includes})
   target_link_libraries(${program} PRIVATE ${grading} octet_chosen_variant)
-  target_compile_options(${program} PRIVATE -O1 -g0 -w)
+  target_compile_options(${program} PRIVATE -O1 -g0 -w ${checked})
 endmacro()
 
 # Writes build/PRESET/stages.json: [{"number", "name", "nodes", "files", "sockets", "uses", "parts": [{"id", "folder", "title",

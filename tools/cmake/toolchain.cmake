@@ -64,6 +64,10 @@ endfunction()
 # For what long runs depend on, in every build.
 set(optimised -O2)
 
+# For students' code and mutants. The standard library then stops at an index that is too large, or at an empty
+# optional. Otherwise luck would decide the verdict.
+set(checked -D_GLIBCXX_ASSERTIONS)
+
 # Solutions and the runtime can be tested with these. Graders are compiled once, without a sanitizer.
 set(sanitizers address thread)
 # Without vptr, whose check opens a pipe to see whether an object can be read. So it takes every object for a

@@ -10,7 +10,7 @@ using Found = std::vector<std::string>;
 TEST(Texts, HaveRelativeLinks) {
   EXPECT_EQ(
       relative_links("[a](b.md) ![p](img/x.png \"title\") [c](../d.md#part) [w](https://x.org) "
-                     "[here](#below) f(x)"),
+                     "[here](#below) f(x) `[this](const Vote& vote)`"),
       (Found{"b.md", "img/x.png", "../d.md"}));
 }
 

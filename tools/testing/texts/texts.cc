@@ -33,7 +33,7 @@ std::string without_code(std::string_view markdown) {
 }  // namespace
 
 std::vector<std::string> relative_links(std::string_view markdown) {
-  static const std::regex link(R"(\]\((?![a-z]+:|#)([^)#\s]+)[^)]*\))");
+  static const std::regex link(R"(\]\((?![a-z]+:|#)([^)#\s]+)(?:#[^)\s]*)?(?: "[^"]*")?\))");
   return find_all(without_code(markdown), link);
 }
 
