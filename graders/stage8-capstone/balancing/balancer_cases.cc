@@ -45,6 +45,7 @@ Picks pick_many(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size
 Picks pick_in_turn(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size_t count) {
   Picks picks;
   for (std::size_t i = 0; i < count; ++i) {
+    if (i >= count / 2) balancer.set_hosts(hosts);
     const NodeId host = pick_one(balancer, hosts, client(i));
     balancer.finished(host);
     ++picks[host];

@@ -26,7 +26,8 @@ NodeId pick_one(AnyBalancer& balancer, const std::vector<Host>& hosts, const Cli
 /// Picks `count` hosts for requests that stay in progress.
 Picks pick_many(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size_t count);
 
-/// Picks `count` hosts for requests that end before the next one.
+/// Picks `count` hosts for requests that end before the next one. In the second half, the list is
+/// set again before each request.
 Picks pick_in_turn(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size_t count);
 
 /// "host 7: 3, host 12: 1".

@@ -40,6 +40,15 @@ GRADED_TEST(BoundedHash, AClientKeepsItsHost, 2,
               who.address, chosen.value, next.value);
     }
   }
+  std::set<NodeId> reached;
+  for (std::size_t i = 0; i < 2'000; ++i) {
+    const NodeId chosen = pick_one(*one, hosts, {fmt::format("2001:db8:{:x}::{:x}", i * 31, i)});
+    one->finished(chosen);
+    reached.insert(chosen);
+  }
+  require(
+      reached.size() > 1,
+      "IPv6 addresses must be all around the ring, too, but 2,000 of them reach one host (8a.7)");
 }
 
 GRADED_TEST(BoundedHash, OnlyTheClientsOfAHostMove, 1,
@@ -72,21 +81,6 @@ GRADED_TEST(BoundedHash, OnlyTheClientsOfAHostMove, 1,
           "other weights before (8a.7)");
 }
 
-/// A host of weight 1 beside one of weight 3 has a quarter of the requests, and a bit more.
-void expect_weights_to_count() {
-  const std::vector<Host> hosts = hosts_of({1, 3});
-  for (std::size_t who = 0; who < 50; ++who) {
-    const auto balancer = make_balancer(Algorithm::bounded_hash, {.max_load_percent = 120});
-    balancer->set_hosts(hosts);
-    Picks picks;
-    for (std::size_t i = 0; i < 100; ++i) ++picks[pick_one(*balancer, hosts, client(who))];
-    require(picks[hosts[0].id] <= 32,
-            "host {} has a quarter of all weights and a bound of 120 %, so it may have 30 of 100 "
-            "requests, but it has {} (8a.7)",
-            hosts[0].id.value, picks[hosts[0].id]);
-  }
-}
-
 /// A bound that is a whole number may be one more, because fractions are not exact.
 void expect_bounds_in_a_busy_tier() {
   for (Choice& choice : choices_in_a_busy_tier(Algorithm::bounded_hash)) {
@@ -102,31 +96,50 @@ void expect_bounds_in_a_busy_tier() {
   }
 }
 
+/// The hosts in the order in which they follow a client on the ring. Another balancer shows it,
+/// when the client's host leaves again and again.
+std::vector<NodeId> order_on_the_ring(std::vector<Host> hosts, const Client& who) {
+  const auto balancer = make_balancer(Algorithm::bounded_hash, {});
+  std::vector<NodeId> order;
+  while (!hosts.empty()) {
+    balancer->set_hosts(hosts);
+    order.push_back(pick_one(*balancer, hosts, who));
+    balancer->finished(order.back());
+    std::erase_if(hosts, [&](const Host& host) { return host.id == order.back(); });
+  }
+  return order;
+}
+
+/// A bound that is a whole number may be one more here, too.
+void expect_the_first_with_room(std::uint32_t percent, const Client& who) {
+  const std::vector<Host> hosts = equal_hosts(10);
+  const std::vector<NodeId> order = order_on_the_ring(hosts, who);
+  const auto balancer = make_balancer(Algorithm::bounded_hash,
+                                      {.seed = grading::seed(), .max_load_percent = percent});
+  Picks picks;
+  for (std::size_t i = 1; i <= 200; ++i) {
+    if (i % 10 == 1) balancer->set_hosts(hosts);  // the requests in progress go on
+    const NodeId host = pick_one(*balancer, hosts, who);
+    const double bound = static_cast<double>(i * percent) / 1'000;
+    require(static_cast<double>(picks[host]) <= bound,
+            "with {} requests at 10 hosts, {} % of a share is {}; so host {} is full with {}, but "
+            "it gets the next one (8a.7)",
+            i, percent, bound, host.value, picks[host]);
+    for (std::size_t place = 0; order[place] != host; ++place) {
+      require(static_cast<double>(picks[order[place]]) >= bound,
+              "with {} requests at 10 hosts, {} % of a share is {}; so host {} has room with {}, "
+              "but host {} gets the next one, although it is later on the ring (8a.7)",
+              i, percent, bound, order[place].value, picks[order[place]], host.value);
+    }
+    ++picks[host];
+  }
+}
+
 GRADED_TEST(BoundedHash, LoadsHaveABound, 1,
             "one busy client overflows to other hosts, and none exceeds its share (8a.7)") {
-  for (const std::uint32_t percent : {110, 125, 200}) {
-    const std::vector<Host> hosts = equal_hosts(10);
-    const auto balancer = make_balancer(Algorithm::bounded_hash,
-                                        {.seed = grading::seed(), .max_load_percent = percent});
-    balancer->set_hosts(hosts);
-    Picks picks;
-    for (std::size_t i = 1; i <= 500; ++i) {
-      if (i % 10 == 0) balancer->set_hosts(hosts);  // the requests in progress go on
-      const NodeId host = pick_one(*balancer, hosts, client(7));
-      const std::size_t most =
-          i * percent / 1000 + 1;  // rounded up; and one more for another rounding
-      ++picks[host];
-      require(picks[host] <= most + 1,
-              "with {} requests in progress at 10 hosts and a bound of {} %, a host may have {}, "
-              "but host {} has {} (8a.7)",
-              i, percent, most, host.value, picks[host]);
-    }
-    require(picks.size() <= 1000 / percent + 1,
-            "a client must overflow to the next hosts only when the first ones are full, but 500 "
-            "requests went to {} (8a.7)",
-            text_of(picks));
+  for (const std::uint32_t percent : {100, 110, 125, 200}) {
+    for (std::size_t who = 0; who < 3; ++who) expect_the_first_with_room(percent, client(who));
   }
-  expect_weights_to_count();
   expect_bounds_in_a_busy_tier();
 }
 

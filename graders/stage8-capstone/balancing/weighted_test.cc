@@ -29,13 +29,13 @@ void expect_exact_shares(Picks picks, const std::vector<Host>& hosts, std::size_
 void expect_new_weights_to_count() {
   const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
   balancer->set_hosts(equal_hosts(3));
-  pick_many(*balancer, equal_hosts(3), 3);
-  const std::vector<Host> hosts = hosts_of({5, 1, 1});
+  pick_many(*balancer, equal_hosts(3), 3'000);
+  const std::vector<Host> hosts = hosts_of({5, 1, 1, 3});
   balancer->set_hosts(hosts);
-  Picks picks = pick_many(*balancer, hosts, 700);
+  Picks picks = pick_many(*balancer, hosts, 1'000);
   require(picks[hosts[0].id] >= 490 && picks[hosts[0].id] <= 510,
-          "the weights were 1, 1 and 1, and are 5, 1 and 1 now; so host {} must get 500 of 700 "
-          "requests, but they got {} (8a.3)",
+          "the weights were 1, 1 and 1, and are 5, 1, 1 and 3 now; so host {} must get 500 of "
+          "the next 1,000 requests, but they got {} (8a.3)",
           hosts[0].id.value, text_of(picks));
 }
 
@@ -62,7 +62,7 @@ GRADED_TEST(Weighted, SharesAreExact, 2,
 GRADED_TEST(Weighted, TurnsAreSpread, 1,
             "at every moment, each host is within 1.5 requests of its share (8a.4)") {
   for (const std::vector<std::uint32_t>& weights :
-       {std::vector<std::uint32_t>{4, 3, 2}, {7, 5, 3, 2}}) {
+       {std::vector<std::uint32_t>{4, 3, 2}, {7, 5, 3, 2}, {200, 100}}) {
     const std::vector<Host> hosts = hosts_of(weights);
     const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
     balancer->set_hosts(hosts);

@@ -1,5 +1,6 @@
 // Part 8f: two classes that keep work away from the upstreams. This file tests the cache: who
-// fetches, what may be stored, and for how long. rate_limit_test.cc tests the limits for clients.
+// fetches, what may be stored, and for how long. capacity_test.cc tests how much is stored, and
+// rate_limit_test.cc the limits for clients.
 
 #include <fmt/format.h>
 
@@ -9,6 +10,7 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/caching/cache_rig.h"
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
@@ -17,61 +19,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr Clock::time_point start = Clock::time_point(1h);
-
-CacheResponse page(const std::string& body, const std::string& control = "max-age=60") {
-  return {.headers = {{"cache-control", control}}, .body = body};
-}
-
-CacheResponse with_header(CacheResponse response, const std::string& name,
-                          const std::string& value) {
-  response.headers[name] = value;
-  return response;
-}
-
-/// A proxy's view of a cache: it says what happens to each request.
-class Rig {
- public:
-  explicit Rig(CacheConfig config = {}) : cache_(make_cache(config)) {}
-  AnyCache& cache() { return *cache_; }
-
-  /// "fetch", "wait", or the body of the response.
-  std::string ask(const CacheRequest& request) {
-    const Decision decision = cache_->look_up(request, ++caller, now);
-    if (const auto* const fetch = std::get_if<Fetch>(&decision)) {
-      latest = fetch->number;
-      return "fetch";
-    }
-    const auto* const hit = std::get_if<Hit>(&decision);
-    return hit != nullptr ? hit->response.body : "wait";
-  }
-
-  void expect(const CacheRequest& request, const std::string& result, const std::string& why) {
-    const std::string got = ask(request);
-    const auto what = [](const std::string& text) {
-      return text == "fetch"  ? "go to an upstream"
-             : text == "wait" ? "wait for the request that is in flight"
-                              : fmt::format("get the response \"{:.40}\"", text);
-    };
-    require(got == result, "{}: a request for {} must {}, but it is told to {}", why,
-            request.target, what(result), what(got));
-  }
-
-  Fetched answer(const std::optional<CacheResponse>& response) {
-    return cache_->fetched(latest, response, now);
-  }
-
-  Clock::time_point now = start;
-  std::uint64_t caller = 0;
-  std::uint64_t latest = 0;  // the fetch that began last
-
- private:
-  std::unique_ptr<AnyCache> cache_;
-};
-
 GRADED_TEST(Cache, OneFetchForAll, 1,
             "100 clients that ask for the same at once cause one request to an upstream (8f.1)") {
-  Rig rig;
+  CacheRig rig;
   rig.expect({.target = "/top"}, "fetch", "nothing is kept yet (8f.1)");
   const std::uint64_t fetch = rig.latest;
   for (int i = 0; i < 99; ++i) {
@@ -94,7 +44,7 @@ GRADED_TEST(Cache, OneFetchForAll, 1,
 
 GRADED_TEST(Cache, AFailureIsNobodyElses, 1,
             "when a fetch fails, those who wait for it ask again, and one of them fetches (8f.1)") {
-  Rig rig;
+  CacheRig rig;
   rig.ask({.target = "/top"});
   for (int i = 0; i < 3; ++i) rig.ask({.target = "/top"});
   for (const auto& bad :
@@ -112,7 +62,7 @@ GRADED_TEST(Cache, AFailureIsNobodyElses, 1,
 
 GRADED_TEST(Cache, ResponsesGrowOld, 1,
             "a response is kept for its max-age, and no longer (8f.2)") {
-  Rig rig;
+  CacheRig rig;
   rig.ask({.target = "/top"});
   rig.answer(page("old"));
   rig.now += 50s;  // somebody may renew the response before it is too old
@@ -140,14 +90,20 @@ GRADED_TEST(Cache, ResponsesGrowOld, 1,
 }
 
 /// Otherwise a write would disappear.
-void expect_a_post_to_reach_an_upstream() {
-  Rig rig;
-  const CacheRequest post{.method = "POST", .target = "/top"};
-  rig.ask({.target = "/top"});
+void expect_a_write_to_reach_an_upstream(const std::string& method) {
+  CacheRig rig;
+  const CacheRequest write{.method = method, .target = "/top"};
+  rig.ask(write);
+  const std::uint64_t early = rig.latest;
+  rig.expect({.target = "/top"}, "fetch", "only a " + method + " is in flight (8f.3)");
   const std::uint64_t fetch = rig.latest;
-  rig.expect(post, "fetch", "a GET for this target is in flight, but this is a POST (8f.3)");
+  rig.expect(write, "fetch",
+             "a GET for this target is in flight, but this is a " + method + " (8f.3)");
+  rig.cache().fetched(early, page("written"), rig.now);
+  require(rig.ask({.target = "/top"}) != "written", "a GET gets the response to a {} (8f.3)",
+          method);
   rig.cache().fetched(fetch, page("top"), rig.now);
-  rig.expect(post, "fetch", "the response to a GET is kept, but this is a POST (8f.3)");
+  rig.expect(write, "fetch", "the response to a GET is kept, but this is a " + method + " (8f.3)");
 }
 
 GRADED_TEST(Cache, PersonalResponsesStayPersonal, 2,
@@ -165,6 +121,11 @@ GRADED_TEST(Cache, PersonalResponsesStayPersonal, 2,
       {"the response varies with everything", with_header(page("mine"), "vary", "*")},
       {"the response has no max-age", {.body = "mine"}},
       {"the response sets a cookie", with_header(page("mine"), "set-cookie", "id=7")},
+      {"the response says public, but sets a cookie",
+       with_header(page("mine", "public, max-age=60"), "set-cookie", "id=7")},
+      {"the response says public, but also no-store",
+       page("mine", "public, NO-STORE , max-age=60")},
+      {"the response says public, but has no max-age", page("mine", "public")},
       {"the response is an error", {.status = 500, .headers = page("").headers, .body = "mine"}},
       {"the response has status 206", {.status = 206, .headers = page("").headers, .body = "mine"}},
       {"the response has status 404", {.status = 404, .headers = page("").headers, .body = "mine"}},
@@ -174,20 +135,22 @@ GRADED_TEST(Cache, PersonalResponsesStayPersonal, 2,
        {.target = "/me", .headers = {{"authorization", "Basic eDp5"}}}},
       {"the request is a POST", page("mine"), {.method = "POST", .target = "/me"}}};
   for (const Case& each : cases) {
-    Rig rig;
+    CacheRig rig;
     rig.ask(each.request);
     const std::uint64_t fetch = rig.latest;
-    const std::string second = rig.ask(each.request);
+    std::size_t waiting = rig.ask(each.request) == "wait" ? 1 : 0;
+    if (rig.ask({.target = "/me"}) == "wait") ++waiting;
     const Fetched fetched = rig.cache().fetched(fetch, each.response, rig.now);
-    require(second != "wait" || fetched.ask_again.size() == 1,
-            "{}, so the client that waits must ask again, and not get it (8f.3)", each.what);
-    Rig later;
+    require(fetched.respond.empty() && fetched.ask_again.size() == waiting,
+            "{}, so the clients that wait must ask again, and not get it (8f.3)", each.what);
+    CacheRig later;
     later.ask(each.request);
     later.answer(each.response);
     later.expect(each.request, "fetch", each.what + " (8f.3)");
   }
-  expect_a_post_to_reach_an_upstream();
-  Rig rig;
+  for (const char* const method : {"POST", "PUT", "DELETE"})
+    expect_a_write_to_reach_an_upstream(method);
+  CacheRig rig;
   const CacheRequest logged_in{.target = "/top", .headers = {{"authorization", "Basic eDp5"}}};
   rig.ask(logged_in);
   rig.answer(page("top", "public, max-age=60"));
@@ -205,14 +168,20 @@ CacheResponse varying(const std::string& body) {
 
 GRADED_TEST(Cache, ResponsesVary, 1,
             "a response is kept for requests with equal headers, where it says so (8f.3)") {
-  Rig rig;
+  CacheRig rig;
   rig.ask(request_in("en"));
   const std::uint64_t fetch = rig.latest;
+  rig.expect(request_in("en"), "wait", "an equal request is in flight (8f.1)");
+  const std::vector<std::uint64_t> english = {rig.caller};
   const bool waits = rig.ask(request_in("fr")) == "wait";
   const Fetched fetched = rig.cache().fetched(fetch, varying("hello"), rig.now);
   require(!waits || fetched.ask_again.size() == 1,
           "a client that wants French must not get the English response for which it has waited "
           "(8f.3)");
+  require(
+      fetched.respond == english,
+      "one client waits for the English response and must get it, but it goes to {} clients (8f.1)",
+      fetched.respond.size());
   if (waits) rig.expect(request_in("fr"), "fetch", "only the English response is kept (8f.3)");
   rig.answer(varying("bonjour"));
   rig.expect(request_in("en"), "hello", "the response varies with Accept-Language (8f.3)");
@@ -222,11 +191,16 @@ GRADED_TEST(Cache, ResponsesVary, 1,
   rig.expect(packed, "fetch", "the response varies with Accept-Encoding, too (8f.3)");
   rig.answer(std::nullopt);
   rig.expect({.target = "/top"}, "fetch", "this request names no language (8f.3)");
+  rig.answer(std::nullopt);
+  rig.expect({.target = "/top", .headers = {{"accept-language", "en"}}}, "hello",
+             "only the headers that Vary names count (8f.3)");
+  rig.expect({.target = "/top", .headers = {{"accept-encoding", "en"}}}, "fetch",
+             "this request has its value in another header (8f.3)");
 }
 
 /// Two responses are kept for one target, and the change concerns both.
 void expect_a_change_in_all_languages() {
-  Rig rig;
+  CacheRig rig;
   for (const char* const language : {"en", "fr"}) {
     rig.ask(request_in(language));
     rig.answer(varying("old"));
@@ -241,7 +215,7 @@ void expect_a_change_in_all_languages() {
 /// The fetch from before a change ends while a later one is in flight. Both have a client that
 /// waits.
 void expect_nobody_to_be_forgotten() {
-  Rig rig;
+  CacheRig rig;
   rig.ask({.target = "/topic"});
   rig.answer(page("topic"));
   rig.ask({.target = "/top"});
@@ -265,7 +239,7 @@ void expect_nobody_to_be_forgotten() {
 
 GRADED_TEST(Cache, NothingOldAfterAChange, 2,
             "after invalidate(), nobody who asks gets an older response (8f.4)") {
-  Rig rig;
+  CacheRig rig;
   rig.ask({.target = "/top"});
   rig.answer(page("old"));
   rig.cache().invalidate("/top");
@@ -278,70 +252,17 @@ GRADED_TEST(Cache, NothingOldAfterAChange, 2,
   rig.cache().fetched(late, page("new"), rig.now);
   rig.cache().fetched(early, page("old"), rig.now);
   rig.expect({.target = "/top"}, "new", "the older response has come last (8f.4)");
-  Rig other;
-  other.ask({.target = "/top"});
-  other.cache().invalidate("/top");
+  CacheRig other;
+  other.ask({.target = "/topic"});
+  for (int change = 0; change < 2; ++change) {
+    other.expect({.target = "/top"}, "fetch", "no fetch has begun since /top changed (8f.4)");
+    other.cache().invalidate("/top");
+  }
+  other.expect({.target = "/topic"}, "wait", "only /top has changed (8f.1)");
   other.answer(page("old"));
   other.expect({.target = "/top"}, "fetch", "the only response is older than the change (8f.4)");
   expect_a_change_in_all_languages();
   expect_nobody_to_be_forgotten();
-}
-
-std::string long_target(int number) {
-  return fmt::format("/{}?{}", number, std::string(8'000, 't'));
-}
-
-/// Asks for all targets, and adds up what is kept.
-void expect_to_fit(Rig& rig) {
-  std::size_t bytes = 0;
-  for (int i = 0; i < 300; ++i) {
-    const std::string target = long_target(i);
-    const std::string body = rig.ask({.target = target});
-    if (body.starts_with('x')) bytes += target.size() + body.size() + 5'000;
-  }
-  require(bytes <= 100'000,
-          "the responses that are kept have {} bytes; max_bytes is 100,000 (8f.5)", bytes);
-}
-
-/// Responses that have grown old or changed leave their room to others.
-void expect_room_to_return() {
-  Rig rig({.max_bytes = 100'000});
-  const std::string body(30'000, 'x');
-  for (int i = 0; i < 40; ++i) {
-    rig.expect({.target = "/top"}, "fetch", "the last response is gone (8f.2, 8f.4)");
-    rig.answer(page(body));
-    rig.expect({.target = "/top"}, body, "the cache must make room for a new response (8f.5)");
-    if (i % 2 == 0) {
-      rig.cache().invalidate("/top");
-    } else {
-      rig.now += 61s;
-    }
-  }
-}
-
-GRADED_TEST(Cache, BytesAreLimited, 1, "all responses together have at most max_bytes (8f.5)") {
-  Rig rig({.max_bytes = 100'000});
-  for (int i = 0; i < 300; ++i) {
-    const std::string target = long_target(i);
-    rig.ask({.target = target});
-    const std::string body(i % 3 == 0 ? 20'000 : 500, 'x');
-    rig.answer(with_header(page(body), "large", std::string(5'000, 'x')));
-    require(rig.cache().size() <= 100'000, "the cache has {} bytes; max_bytes is 100,000 (8f.5)",
-            rig.cache().size());
-  }
-  expect_to_fit(rig);
-  require(rig.cache().size() >= 25'000,
-          "the cache must keep what fits, but it is nearly empty (8f.5)");
-  rig.ask({.target = "/new"});
-  const std::string body(20'000, 'n');
-  rig.answer(page(body));
-  rig.expect({.target = "/new"}, body, "the cache must make room for a new response (8f.5)");
-  rig.ask({.target = "/huge"});
-  rig.answer(page(std::string(200'000, 'x')));
-  require(rig.cache().size() <= 100'000, "a response of 200,000 bytes must not be kept (8f.5)");
-  require(rig.cache().size() >= 25'000,
-          "a response that is too large by itself must displace no others (8f.5)");
-  expect_room_to_return();
 }
 
 }  // namespace

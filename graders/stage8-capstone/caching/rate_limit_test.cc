@@ -103,6 +103,17 @@ GRADED_TEST(
             burst);
     require(limiter->admits("b", now), "another client has requests of its own (8f.6)");
   }
+  for (const std::uint32_t rate : {7, 600, 4'000}) {
+    const auto limiter = make_rate_limiter({.burst = 5, .per_second = rate});
+    std::uint32_t admitted = 0;
+    for (int i = 0; i < 10'000; ++i)
+      admitted += limiter->admits("a", Clock::time_point(1h) + i * 100us);
+    require(admitted >= rate && admitted <= rate + 5,
+            "a client asks all the time for 1 s; with a burst of 5 and {} per second, about {} "
+            "requests "
+            "must pass, but {} do (8f.6)",
+            rate, rate + 4, admitted);
+  }
 }
 
 /// Two threads ask for the only request in a new bucket. The first one stops at an allocation,

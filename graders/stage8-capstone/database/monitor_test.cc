@@ -108,11 +108,35 @@ GRADED_TEST(Monitor, OnePrimaryAtATime, 2,
   stop_and_return({.servers = {5, 2, 9, 7, 1}, .patience = 1s, .max_clock_error = 700ms});
 }
 
+/// Each primary is silent for a little less than `patience`, and later for a long time.
+void expect_patience_with_each_primary() {
+  Databases databases({.servers = {5, 2, 9}, .patience = 20s});
+  databases.run(100s);
+  for (int round = 0; round < 3; ++round) {
+    require(databases.primary().has_value(), "all servers are heard, but none has a lease (8g.6)");
+    const NodeId primary = *databases.primary();
+    for (const Clock::duration silence : {19s, 100s}) {
+      databases.is_up[primary] = false;
+      databases.run(silence);
+      databases.is_up[primary] = true;
+      databases.run(30s);
+      require((databases.primary() == primary) == (silence < 20s),
+              "patience is 20 s, and server {} was silent for {} s, so it must {} (8g.6)",
+              primary.value, silence / 1s, silence < 20s ? "stay the primary" : "be replaced");
+    }
+  }
+}
+
 GRADED_TEST(Monitor, OnlyAfterLongSilence, 2,
             "a primary stays while it is heard, and is replaced soon after it has stopped (8g.6)") {
   Databases databases;
   databases.run(10s);
   databases.expect_primary(NodeId(5), "server 5 is the first primary (8g.6)");
+  const std::uint64_t epoch = databases.latest->epoch;
+  databases.run(10s);
+  require(databases.latest->epoch == epoch,
+          "the primary has stayed, so the epoch must stay {}, but it is {} (8g.5)", epoch,
+          databases.latest->epoch);
   for (int i = 0; i < 20; ++i) {  // a lossy link
     databases.is_up[5] = false;
     databases.run(2700ms);
@@ -141,6 +165,7 @@ GRADED_TEST(Monitor, OnlyAfterLongSilence, 2,
   headless.run(10s);
   require(headless.primary() && headless.primary() != NodeId(5),
           "server 5 was never heard in 10 s, so another server must have a lease (8g.6)");
+  expect_patience_with_each_primary();
 }
 
 /// The new primary uses the numbers of lost writes again.
@@ -181,6 +206,13 @@ void expect_silent_servers_to_count() {
   five.expect_primary(
       NodeId(1),
       "servers 5 and 7 have stopped, and server 1 has the most writes of the others (8g.7)");
+  five.position[1] = five.position[2] = 45;
+  five.run(1s);
+  require(five.acknowledged() <= 30,
+          "server 1 took over with 30 writes, so the later ones of servers 5 and 7 are lost. Only "
+          "2 of 5 "
+          "servers have new ones, but the monitor acknowledges {} (8g.7)",
+          five.acknowledged());
 }
 
 GRADED_TEST(Monitor, NoAcknowledgedWriteIsLost, 2,

@@ -65,6 +65,10 @@ GRADED_TEST(Pooler, ManySessionsAndFewConnections, 2,
           "there is one connection, so the first session must get it, and the second one must wait "
           "(8g.8)");
   leave(*small, 0, 7);
+  for (const SessionId idle : {0, 9}) leave(*small, idle, std::nullopt);  // they have no connection
+  require(!small->want(0), "session 7 has the only connection, so session 0 must wait (8g.8)");
+  leave(*small, 9, std::nullopt);
+  leave(*small, 7, 0);
 }
 
 }  // namespace

@@ -70,6 +70,8 @@ GRADED_TEST(Router, SessionsReadTheirWrites, 2,
     }
   };
   expect_fresh({8}, "both replicas have 100 writes");
+  for (const Statement statement : {Statement::begin, Statement::end}) router->route(7, statement);
+  expect_fresh({8}, "both replicas have 100 writes, and a transaction has ended");
   router->reported(21, 101);
   expect_fresh({8, 21}, "server 21 has 101 writes");
   for (int i = 0; i < 10; ++i) {
@@ -87,11 +89,17 @@ GRADED_TEST(Router, SessionsReadTheirWrites, 2,
   router->set_roles({.primary = 8, .replicas = {3, 21, 5}, .epoch = 4});
   expect_fresh({8, 21}, "server 5 is new and has not reported, and another session has written");
   router->reported(8, 103);
+  router->route(7, Statement::begin);
   router->set_roles({.primary = 21, .replicas = {3, 8}, .epoch = 5});
+  router->route(7, Statement::end);  // this transaction is lost, but not the earlier writes
   router->reported(3, 100);
   expect_fresh({8, 21}, "there is a new primary, and server 3 still has 100 writes");
   router->written(7, 102);
   expect_fresh({21}, "server 8 has lost its numbers 102 and 103, which are used again");
+  router->reported(3, 104);
+  router->set_roles({.primary = 21, .replicas = {3, 8}, .epoch = 7});
+  router->written(7, 104);
+  expect_fresh({21}, "server 3 has reported 104 writes, but the primary has changed twice since");
 }
 
 /// Several transactions are open while another replica joins.
@@ -103,6 +111,8 @@ void expect_transactions_side_by_side() {
         router->route(session, session % 3 == 0 ? Statement::begin : Statement::begin_read_only);
   }
   router->set_roles({.primary = 8, .replicas = {5, 21, 3}, .epoch = 4});
+  router->set_roles({.primary = 3, .replicas = {8}, .epoch = 3});  // arrives late
+  router->written(3, 1);
   for (const auto& [session, server] : servers) {
     for (const Statement statement : {Statement::read, Statement::end}) {
       expect_route(*router, session, statement, server, "a transaction has one server (8g.3)");
@@ -133,13 +143,14 @@ GRADED_TEST(
   expect_transactions_side_by_side();
 }
 
-/// Transactions of both kinds are open while server 3 becomes the primary, and then this one.
-void expect_all_transactions_to_be_lost(NodeId primary) {
+/// Transactions of both kinds are open while server 3 becomes the primary, and then this one. The
+/// router may miss the first change.
+void expect_all_transactions_to_be_lost(NodeId primary, bool misses_a_change) {
   const auto router = make_router(roles);
   for (SessionId session = 1; session <= 4; ++session) {
     router->route(session, session % 2 == 0 ? Statement::begin : Statement::begin_read_only);
   }
-  router->set_roles({.primary = 3, .replicas = {8, 21}, .epoch = 5});
+  if (!misses_a_change) router->set_roles({.primary = 3, .replicas = {8, 21}, .epoch = 5});
   router->set_roles({.primary = primary, .replicas = {3}, .epoch = 6});
   for (SessionId session = 1; session <= 4; ++session) {
     expect_route(*router, session, session <= 2 ? Statement::end : Statement::read, std::nullopt,
@@ -162,8 +173,8 @@ GRADED_TEST(
   expect_route(*router, 1, Statement::write, std::nullopt,
                "the transaction began at a server that is no longer the primary (8g.4)");
   expect_route(*router, 1, Statement::write, NodeId(21), "the session begins anew (8g.4)");
-  expect_all_transactions_to_be_lost(21);
-  expect_all_transactions_to_be_lost(8);
+  expect_all_transactions_to_be_lost(21, false);
+  for (const bool misses : {false, true}) expect_all_transactions_to_be_lost(8, misses);
 }
 
 }  // namespace

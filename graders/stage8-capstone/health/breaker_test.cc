@@ -24,10 +24,10 @@ class Rig {
     for (const char result : results) finish(admitted(), result);
   }
 
-  Ticket admitted() {
+  Ticket admitted(
+      const char* why = "the breaker is closed and must admit the request, but it refuses (8b.5)") {
     const auto ticket = breaker_->admit(now);
-    require(ticket.has_value(),
-            "the breaker is closed and must admit the request, but it refuses (8b.5)");
+    require(ticket.has_value(), "{}", why);
     return *ticket;
   }
 
@@ -112,6 +112,14 @@ GRADED_TEST(Breaker, OldResultsDoNotCount, 1, "results older than the window do 
   patient.run("-----");
   patient.expect_admitted(0,
                           "the window has 100 s, and all 10 requests within it have failed (8b.5)");
+  Rig idle({.min_requests = 2});
+  for (int second = 0; second < 10; ++second, idle.now += 1s) idle.run("+++");
+  const Ticket slow = idle.admitted();
+  idle.now += 20s;
+  idle.finish(slow, '-');
+  idle.finish(idle.admitted(), '-');
+  idle.expect_admitted(0,
+                       "min_requests is 2, and both results of the last 20 s are failures (8b.5)");
 }
 
 GRADED_TEST(Breaker, ClientsMakeErrors, 1, "errors of clients say nothing about the host (8b.5)") {
@@ -130,6 +138,17 @@ GRADED_TEST(Breaker, ClientsMakeErrors, 1, "errors of clients say nothing about 
     for (const Ticket ticket : trial.admit_100()) trial.finish(ticket, '4');
   }
   trial.expect_admitted(2, "all trial requests were wrong, so the host must be tried again (8b.6)");
+  const char* const trial_is_due = "the breaker must admit another trial, but it refuses (8b.6)";
+  Rig mixed;
+  const Ticket early = mixed.admitted();
+  mixed.run("----------");
+  mixed.now += 6s;
+  for (const char result : {'+', '4'}) mixed.finish(mixed.admitted(trial_is_due), result);
+  const Ticket last = mixed.admitted(trial_is_due);
+  mixed.finish(early, '4');
+  mixed.expect_admitted(0, "one trial has succeeded, and the other one is in flight (8b.6, 8b.7)");
+  mixed.finish(last, '+');
+  mixed.expect_admitted(100, "two trials have succeeded, and one between them was wrong (8b.6)");
 }
 
 /// Clients ask all the time. The breaker opens three times: twice after a failed trial.

@@ -94,7 +94,10 @@ GRADED_TEST(
   tier.check(1, "---");
   tier.renew();
   tier.expect_up(1, false, "three checks have failed, and then the same hosts were set again");
-  tier.check(1, "++");
+  tier.check(1, "+");
+  tier.renew();
+  tier.check(1, "+");
+  tier.expect_up(1, true, "two checks have passed, and the same hosts were set between them");
 
   for (int i = 0; i < 2; ++i) tier.health().responded(tier.id(2), Outcome::failure, tier.now);
   tier.health().responded(tier.id(2), Outcome::success, tier.now);
@@ -105,6 +108,7 @@ GRADED_TEST(
   tier.health().responded(tier.id(3), Outcome::failure, tier.now);
   tier.expect_up(3, true, "two checks and one request have failed, but never three of a kind");
   tier.check(2, "++++");
+  tier.renew();
   tier.health().responded(tier.id(2), Outcome::failure, tier.now);
   tier.expect_up(2, false, "three requests in a row have failed, although its checks pass");
   tier.check(2, "+");
@@ -113,6 +117,10 @@ GRADED_TEST(
   tier.expect_up(2, true, "two checks have passed since");
   tier.check(2, "++");
   tier.expect_up(2, true, "four checks have passed since");
+  for (int i = 1; i <= 3; ++i) {
+    tier.health().responded(tier.id(2), Outcome::failure, tier.now);
+    tier.expect_up(2, i < 3, fmt::format("{} requests have failed since the host came back", i));
+  }
   tier.check(4, "--");
   tier.health().responded(tier.id(4), Outcome::success, tier.now);
   tier.renew();
@@ -159,6 +167,10 @@ void expect_unknown_hosts_not_to_count() {
             "requests, but {} do (8b.2)",
             hosts.size(), full);
   }
+  health->set_hosts({{.id = 3}, {.id = 5}});
+  require(std::ranges::count(health->usable(start), 100U, &Host::weight) == 2,
+          "host 5 has failed only before it joined the list, so it must be healthy, but it lacks "
+          "its weight (8b.2)");
 }
 
 GRADED_TEST(Health, LateResults, 1,
@@ -257,6 +269,9 @@ GRADED_TEST(
   tier.check(2, "-+");
   tier.renew({2});
   require(tier.percent(2) == 0, "a host without weight must get no requests (8a.1)");
+  Tier quick({.fall = 1, .rise = 1, .slow_start = 0s});
+  quick.check(0, "-+");
+  require(quick.percent(0) == 100, "without slow_start, a host must get its full weight (8b.4)");
 }
 
 }  // namespace

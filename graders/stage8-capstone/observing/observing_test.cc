@@ -30,6 +30,25 @@ void expect_little_memory() {
       << "a histogram must not keep all durations (8i.2)";
 }
 
+void expect_each_duration_and_rank() {
+  for (Clock::duration next = 1us; next < 61min; next += next / 61) {
+    const Clock::duration only = std::min<Clock::duration>(next / 1us * 1us, 1h);
+    const auto one = make_histogram();
+    one->add(only);
+    require(one->percentile(50) >= only && one->percentile(50) <= only * 105 / 100 + 1ns,
+            "the only request took {} ns, but the histogram says {} ns (8i.2)", only / 1ns,
+            one->percentile(50) / 1ns);
+  }
+  const auto four = make_histogram();
+  for (const Clock::duration duration : {1s, 2s, 3s, 4s}) four->add(duration);
+  for (const auto& [percent, rank] : {std::pair(25.0, 1), {25.5, 2}, {50.0, 2}, {80.0, 4}}) {
+    require(four->percentile(percent) / 1s == rank,
+            "four requests took 1, 2, 3 and 4 s, so percentile {} is {} s, but the histogram says "
+            "{} ms (8i.2)",
+            percent, rank, four->percentile(percent) / 1ms);
+  }
+}
+
 GRADED_TEST(Histogram, PercentilesOfAllServers, 2,
             "percentiles of merged histograms are at most 5 % above the exact ones (8i.1, 8i.2)") {
   expect_little_memory();  // first, because freed memory stays in the process
@@ -60,24 +79,15 @@ GRADED_TEST(Histogram, PercentilesOfAllServers, 2,
             "{} % of all requests take at most {} us, but the histogram says {} us (8i.2)", percent,
             truth / 1us, said / 1us);
   }
-  for (const Clock::duration extreme : {Clock::duration(1us), Clock::duration(1h)}) {
-    const auto one = make_histogram();
-    one->add(extreme);
-    require(one->percentile(50) >= extreme && one->percentile(50) <= extreme * 105 / 100,
-            "the only request took {} us, but the histogram says {} us (8i.2)", extreme / 1us,
-            one->percentile(50) / 1us);
-  }
+  expect_each_duration_and_rank();
   const auto few = make_histogram();
   for (const Clock::duration duration : {1ms, 10ms, 100ms}) few->add(duration);
-  const Clock::duration middle = few->percentile(50);
-  require(middle >= 10ms && middle <= 10'500us,
-          "three requests took 1, 10 and 100 ms, and 3 * 50 / 100 is 2, rounded up; so percentile "
-          "50 is 10,000 us, but the histogram says {} us (8i.2)",
-          middle / 1us);
+  few->percentile(50);  // must not be remembered
   for (int i = 0; i < 4; ++i) few->add(1s);
   few->merge(*make_histogram());
   require(few->count() == 7 && few->percentile(50) >= 1s,
-          "four more requests took 1 s, and an empty histogram was merged; so there must be 7, and "
+          "3 short requests and 4 of 1 s were counted, and an empty histogram was merged; so there "
+          "must be 7, and "
           "percentile 50 is 1 s (8i.1, 8i.2)");
 }
 
@@ -106,27 +116,38 @@ GRADED_TEST(
             "each attempt needs a span id of its own (8i.3)");
   }
   const std::string trace = "0af7651916cd43dd8448eb211c80319c";
-  for (const char* const flags : {"00", "01", "02", "03"}) {  // the last bit decides
+  for (const char* const flags :
+       {"00", "01", "02", "03", "0a", "0b", "10", "f1"}) {  // the last bit decides
     const Span span = call_begin_span("00-" + trace + "-b7ad6b7169203331-" + flags, 1);
-    EXPECT_EQ(span.is_sampled, flags[1] % 2 == 1) << "the flags are " << flags << " (8i.3)";
+    EXPECT_EQ(span.is_sampled, std::stoi(flags, nullptr, 16) % 2 == 1)
+        << "the flags are " << flags << " (8i.3)";
     EXPECT_EQ(call_traceparent(span),
               "00-" + trace + "-" + span.span_id + (span.is_sampled ? "-01" : "-00"))
         << "the next server must get to know whether the trace is sampled (8i.3)";
   }
-  EXPECT_EQ(call_begin_span("cc-" + trace + "-b7ad6b7169203331-01-new", 1).trace_id, trace)
-      << "a later version may have more fields (8i.3)";
+  for (const std::string more : {"", "-new"}) {
+    EXPECT_EQ(call_begin_span("cc-" + trace + "-0000000000000001-01" + more, 1).trace_id, trace)
+        << "a later version may have more fields, or the same ones (8i.3)";
+  }
   for (const std::string& wrong :
        {std::string(), "00-" + trace + "-b7ad6b7169203331", "ff-" + trace + "-b7ad6b7169203331-01",
         "00-" + std::string(32, '0') + "-b7ad6b7169203331-01",
         "00-" + trace + "-0000000000000000-01", "00-" + trace + "-B7AD6B7169203331-01",
         "00-" + trace + "-b7ad6b7169203331-0x", "00-" + trace + "-b7ad6b7169203331-01-new",
         "0x-" + trace + "-b7ad6b7169203331-01", "00-" + trace + "_b7ad6b7169203331-01",
-        "cc-" + trace + "-b7ad6b7169203331-011",
+        "cc-" + trace + "-b7ad6b7169203331-011", "00_" + trace + "-b7ad6b7169203331-01",
+        "00-" + trace + "-b7ad6b7169203331_01", "00-" + trace + "-0000000000000000-00",
+        "00-" + trace + "-b7ad6b7169203331-0B", "00-" + trace + "-g7ad6b7169203331-01",
+        "cc-" + trace + "-b7ad6b7169203331-1",
         "00-0AF" + trace.substr(3) + "-b7ad6b7169203331-01"}) {
     const Span span = call_begin_span(wrong, 1);
-    require(span.trace_id != trace && is_id(span.trace_id, 32) && span.parent_id.empty(),
-            "\"{}\" is no valid traceparent, so it must begin a new trace (8i.3)", wrong);
+    require(span.trace_id != trace && is_id(span.trace_id, 32) && span.parent_id.empty() &&
+                span.is_sampled,
+            "\"{}\" is no valid traceparent, so it must begin a new trace, which is sampled (8i.3)",
+            wrong);
   }
+  const Span zero = call_begin_span(std::nullopt, 0);
+  EXPECT_TRUE(is_id(zero.trace_id, 32) && is_id(zero.span_id, 16)) << "no id may be 0 (8i.3)";
   const Span next = call_begin_span(std::nullopt, mix(8));
   require(next.trace_id != first.trace_id,
           "two requests without a traceparent must begin two traces (8i.3)");

@@ -19,6 +19,9 @@ const std::string trace = "0af7651916cd43dd8448eb211c80319c";
 std::string span_of(const Request& request) {
   const auto told = request.header("traceparent");
   require(told.has_value(), "a request to an upstream must have a traceparent (8i.4)");
+  require(
+      request.header(time_left_header).has_value(),
+      "an upstream must be told its span and the time that is left, but it lacks the time (8d.10)");
   require(request.head.find(trace) == request.head.rfind(trace),
           "the traceparent of an attempt replaces that of the client, but both are sent (8i.4)");
   return *told;
@@ -81,17 +84,20 @@ void expect_waiting_to_count() {
             "a request has waited for a connection for 5 s, but its attempt says that it took less "
             "(8i.4)");
   }
+  const auto next_trace = [&] { return span_of(proxy.expect_served(second, "/")).substr(0, 35); };
+  require(next_trace() != next_trace(),
+          "two requests without a traceparent must begin two traces, but they share one (8i.3)");
 }
 
 GRADED_TEST(Tracing, AttemptsOfAProxy, 1,
             "each attempt of the proxy is a span that the upstream gets to know (8i.4)") {
   for (const Attempt& attempt :
-       two_attempts("traceparent: 00-" + trace + "-b7ad6b7169203331-01\r\n")) {
+       two_attempts("Traceparent: 00-" + trace + "-b7ad6b7169203331-01\r\n")) {
     require(attempt.span.trace_id == trace && attempt.span.parent_id == "b7ad6b7169203331",
             "an attempt belongs to the trace of its request, and its parent is the client's span "
             "(8i.4)");
   }
-  two_attempts("");
+  for (const char* const lines : {"", "traceparent: invalid\r\n"}) two_attempts(lines);
   expect_waiting_to_count();
 }
 

@@ -54,6 +54,28 @@ void expect_another_algorithm() {
   expect_turns(
       proxy, client, {slow.upstream == &left ? &right : &left},
       "set_upstreams() has chosen least_connections, so requests must go to the idle upstream");
+  remote.change(proxy);
+  expect_turns(proxy, client, {&left, &right}, "round robin is back, so both upstreams take turns");
+}
+
+/// A host that stays in the list still has its request, and its only connection.
+void expect_hosts_to_stay() {
+  ScriptedUpstream upstream("the upstream");
+  ScriptedUpstream drained("the upstream without weight");
+  drained.address.host.weight = 0;
+  ProxyRemote remote;
+  ProxyProcess proxy(remote.start({&upstream}, {&drained, &upstream}, {.max_connections = 1}),
+                     {&upstream});
+  Wire first(proxy, {.name = "the first client"});
+  proxy.ask(first, "/slow");
+  remote.change(proxy);
+  expect_state(proxy, remote,
+               fmt::format("host {}: usable, 1 in progress; host {}: not usable, 0 in progress",
+                           upstream.address.host.id.value, drained.address.host.id.value),
+               "one host has stayed with its request, and the new one has no weight");
+  Wire second(proxy, {.name = "the second client"});
+  second.send(get("/next"));
+  proxy.expect_no_request("the only connection is in use, so the next request must wait (8d.4)");
 }
 
 /// Both hosts stay in the list, but one loses its weight, and one gets another address.
@@ -100,6 +122,7 @@ GRADED_TEST(Proxy, UpstreamsComeAndGo, 1,
   proxy.stop();
   expect_another_algorithm();
   expect_hosts_to_change();
+  expect_hosts_to_stay();
 }
 
 /// Sends a request that ends in each of the ways in which it can fail. Only two of them are
@@ -178,6 +201,10 @@ void expect_clients_that_leave_not_to_count() {
   Wire hasty(proxy, {.name = "a client that leaves"});
   proxy.ask(hasty, "/left");
   hasty.reset();
+  Wire uploader(proxy, {.name = "a client that ends in the middle of its upload"});
+  uploader.send(post("/upload", 8));
+  proxy.expect_request("/upload");
+  uploader.close();
   proxy.advance(1s);
   fail_once();
   Wire last(proxy, {.name = "the last client"});

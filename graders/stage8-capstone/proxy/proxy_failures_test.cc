@@ -1,17 +1,13 @@
-#include <fmt/format.h>
-
 #include <chrono>
-#include <cstdlib>
 #include <set>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/proxy/proxy_rig.h"
 #include "graders/stage8-capstone/require.h"
 
-/// Upstreams that fail or are slow, and clients that wait or leave.
+/// Upstreams that fail or are slow.
 namespace octet::service::trial {
 namespace {
 
@@ -72,9 +68,33 @@ void expect_refused_orders_to_move_on() {
   }
 }
 
+/// Only one upstream has a weight, so it gets the retries. Their delays are up to an hour.
+void expect_retries_to_wait() {
+  ScriptedUpstream upstream("the upstream");
+  ScriptedUpstream drained("the upstream without weight");
+  drained.address.host.weight = 0;
+  ProxyProcess proxy({&upstream, &drained},
+                     {.health = {.fall = 100},
+                      .retries = {.min_budget = 100, .first_delay = 1h, .max_delay = 1h},
+                      .check_interval = 100h,
+                      .response_timeout = 100h});
+  std::vector<Wire> clients;
+  for (int i = 0; i < 20; ++i) clients.emplace_back(proxy).send(get("/"));
+  for (const Request& request : proxy.requests()) request.close();
+  require(proxy.requests().size() < 20,
+          "retries must wait for their delays, but 20 come at once (8c.3)");
+  proxy.advance(1h);
+  const std::vector<Request> retries = proxy.requests();
+  require(!retries.empty(),
+          "the only usable upstream must get the retries, but it gets none (8d.9)");
+  for (const Request& request : retries) request.close();
+  proxy.settle();
+  proxy.stop();  // while they wait again
+}
+
 /// Lets a request become slow. Returns its first attempt.
-Request ask_slowly(ProxyProcess& proxy, Wire& client) {
-  const Request slow = proxy.ask(client, "/slow");
+Request ask_slowly(ProxyProcess& proxy, Wire& client, std::string_view lines = "") {
+  const Request slow = proxy.ask(client, "/slow", lines);
   proxy.advance(10ms);
   proxy.expect_no_request(
       "an attempt has taken 10 ms, and 20 ms are usual, so no other one must begin (8c.6)");
@@ -83,8 +103,18 @@ Request ask_slowly(ProxyProcess& proxy, Wire& client) {
   return slow;
 }
 
-/// After 100 responses within 20 ms, an attempt that takes longer is slow. The budget is enough for
-/// two hedged requests.
+/// After 100 responses within 20 ms, an attempt that takes longer is slow.
+std::vector<Wire> serve_usual_requests(ProxyProcess& proxy) {
+  std::vector<Wire> clients;
+  for (int i = 0; i < 120; ++i) clients.emplace_back(proxy);
+  for (Wire& client : clients) client.send(get("/usual"));
+  proxy.advance(20ms);
+  for (const Request& request : proxy.requests()) request.reply("done");
+  for (Wire& client : clients) expect_response(client, 200);
+  return clients;
+}
+
+/// The budget is enough for two hedged requests.
 void expect_slow_attempts_to_be_hedged() {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
@@ -93,12 +123,7 @@ void expect_slow_attempts_to_be_hedged() {
       {.health = {.fall = 1},
        .retries = {.max_attempts = 2, .budget_percent = 0, .min_budget = 2, .hedge_percentile = 95},
        .check_interval = 1h});
-  std::vector<Wire> clients;
-  for (int i = 0; i < 120; ++i) clients.emplace_back(proxy);
-  for (Wire& client : clients) client.send(get("/usual"));
-  proxy.advance(20ms);
-  for (const Request& request : proxy.requests()) request.reply("done");
-  for (Wire& client : clients) expect_response(client, 200);
+  std::vector<Wire> clients = serve_usual_requests(proxy);
 
   clients[1].send(post("/order"));
   const Request order = proxy.expect_request("/order");
@@ -107,12 +132,13 @@ void expect_slow_attempts_to_be_hedged() {
   expect_reply(order, clients[1]);
 
   for (const bool hedge_wins : {true, false}) {
-    const Request slow = ask_slowly(proxy, clients[0]);
+    Wire& client = clients[hedge_wins ? 3 : 4];
+    const Request slow = ask_slowly(proxy, client, "Connection: close\r\n");
     const Request hedge = proxy.expect_request("/slow");
     require(hedge.upstream != slow.upstream,
             "the second attempt must go to another upstream (8d.9)");
     const Request& loser = hedge_wins ? slow : hedge;
-    expect_reply(hedge_wins ? hedge : slow, clients[0], "first");
+    expect_reply(hedge_wins ? hedge : slow, client, "first");
     proxy.settle();
     require(loser.has_ended(), "the client has its response, so the other attempt must end (8d.9)");
     const auto is_next = [&] {
@@ -129,82 +155,46 @@ void expect_slow_attempts_to_be_hedged() {
   expect_reply(last, clients[0]);
 }
 
+/// A response begins, and then the other attempt responds, too.
+void expect_one_whole_response() {
+  ScriptedUpstream left("the left upstream");
+  ScriptedUpstream right("the right upstream");
+  ProxyProcess proxy({&left, &right}, {.health = {.fall = 100},
+                                       .retries = {.max_attempts = 2, .hedge_percentile = 50},
+                                       .check_interval = 1h});
+  Wire client = std::move(serve_usual_requests(proxy)[0]);
+  const auto expect_to_win = [&](const Request& winner, const auto& meanwhile) {
+    winner.send("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nhalf");
+    proxy.settle();
+    meanwhile();
+    for (int i = 0; i < 2; ++i) proxy.advance(100ms);
+    proxy.expect_no_request("the response has begun, so no other attempt must begin (8c.6)");
+    winner.send("half");
+    EXPECT_EQ(expect_response(client, 200), "halfhalf") << "the first response counts (8d.9)";
+  };
+  expect_to_win(proxy.ask(client, "/long"), [] {});
+  for (const bool hedge_wins : {true, false}) {
+    const Request slow = ask_slowly(proxy, client);
+    const Request hedge = proxy.expect_request("/slow");
+    expect_to_win(hedge_wins ? hedge : slow, [&] {
+      (hedge_wins ? slow : hedge).send_some("HTTP/1.1 204 No Content\r\n\r\n");
+    });
+  }
+  const Request slow = ask_slowly(proxy, client);
+  proxy.expect_request("/slow").close();
+  proxy.advance(100ms);
+  for (const Request& again : proxy.requests()) again.close();  // the connection was an idle one
+  proxy.advance(100ms);
+  expect_reply(slow, client, "the hedged request has failed, but this one has not");
+}
+
 GRADED_TEST(Proxy, AnotherUpstreamHelps, 1,
             "when an upstream fails or is slow, the next attempt goes to another one (8d.9)") {
   expect_failures_to_move_on();
   expect_refused_orders_to_move_on();
   expect_slow_attempts_to_be_hedged();
-}
-
-void expect_time_left(const Request& request, long most) {
-  const std::string left = request.header(time_left_header).value_or("nothing");
-  const long number = std::strtol(left.c_str(), nullptr, 10);
-  require(number > most - 1'100 && number <= most,
-          "a request has {} ms left, but the upstream is told \"{}: {}\" (8d.10)", most,
-          time_left_header, left);
-}
-
-/// The upstream has one connection. The time in which a request waits for it counts, too.
-void expect_lines_to_end() {
-  ScriptedUpstream upstream("the upstream");
-  ProxyProcess proxy({&upstream},
-                     {.check_interval = 1h, .max_connections = 1, .response_timeout = 10s});
-  Wire busy(proxy, {.name = "the first client"});
-  const Request first = proxy.ask(busy, "/busy");
-  Wire hurried(proxy, {.name = "a client with little time"});
-  hurried.send(get("/hurried", fmt::format("{}: 1000\r\n", time_left_header)));
-  Wire patient(proxy, {.name = "a client with more time"});
-  patient.send(get("/patient"));
-  proxy.advance(2s);
-  expect_response(hurried, 504);
-  expect_reply(first, busy);
-  expect_time_left(proxy.expect_request("/patient"), 8'000);
-  busy.send(get("/late"));
-  proxy.settle();
-  proxy.stop();  // one request has the connection, and another one waits for it
-}
-
-GRADED_TEST(Proxy, NobodyWaitsInVain, 1,
-            "a request ends at its deadline, or when its client has gone (8d.10)") {
-  ScriptedUpstream left("the left upstream");
-  ScriptedUpstream right("the right upstream");
-  ProxyProcess proxy({&left, &right},
-                     {.health = {.fall = 100}, .check_interval = 1h, .response_timeout = 10s});
-  // The client may want less than response_timeout, but gets no more.
-  for (const auto& [wish, seconds] :
-       {std::pair("", 10), std::pair("4000", 4), std::pair("60000", 10)}) {
-    Wire client(proxy);
-    const std::string header = fmt::format("{}: {}\r\n", time_left_header, wish);
-    const Request first = proxy.ask(client, "/slow", *wish == '\0' ? "" : header);
-    expect_time_left(first, 1'000 * seconds);
-    proxy.advance(2s);
-    first.close();
-    proxy.advance(1s);  // the retry may wait for a while
-    const Request second = proxy.expect_request("/slow");
-    expect_time_left(second, 1'000 * seconds - 2'000);
-    proxy.advance(seconds * 1s - 2s);  // the deadline was a second ago
-    expect_response(client, 504);
-    require(second.has_ended(), "the deadline has passed, so the attempt must end (8d.10)");
-  }
-  Wire reader(proxy, {.name = "a client with a long download"});
-  const Request download = proxy.ask(reader, "/long");
-  download.send("HTTP/1.1 200 OK\r\nContent-Length: 12\r\n\r\npart");
-  for (int i = 0; i < 2; ++i) {  // the response has begun in time, and is never silent for long
-    proxy.advance(6s);
-    download.send("part");
-  }
-  EXPECT_EQ(expect_response(reader, 200), "partpartpart") << "(8d.10)";
-
-  Wire client(proxy, {.name = "a client that leaves"});
-  const Request request = proxy.ask(client, "/left");
-  client.reset();
-  proxy.advance(1s);
-  require(request.has_ended(),
-          "the client has gone, so the proxy must close the connection on which the upstream works "
-          "for it (8d.10)");
-  proxy.advance(1s);
-  proxy.expect_no_request("nobody waits for this request any more (8d.10)");
-  expect_lines_to_end();
+  expect_one_whole_response();
+  expect_retries_to_wait();
 }
 
 }  // namespace

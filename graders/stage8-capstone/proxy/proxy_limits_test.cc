@@ -49,6 +49,7 @@ void expect_limits_not_to_be_shared() {
           "two upstreams can have a connection each, so both must get a request at the same time, "
           "but only {} does (8d.4)",
           busy);
+  proxy.stop();  // both upstreams are busy
 }
 
 /// A client that leaves the line must not get its turn.
@@ -106,6 +107,7 @@ GRADED_TEST(Proxy, ConnectionsHaveALimit, 1,
   for (Wire& client : late) client.send(post("/"));
   proxy.requests();
   expect_two_connections(upstream);
+  proxy.stop();  // both connections are busy
   expect_failed_connections_to_count_no_more();
   expect_limits_not_to_be_shared();
   expect_lines_to_move_on();

@@ -23,13 +23,15 @@ void expect_headers_of_one_connection_to_stop(ProxyProcess& proxy) {
   Wire client(proxy);
   const Request request =
       proxy.ask(client, "/",
-                "Connection: keep-alive, x-listed\r\nConnection: X-Secret\r\nX-Secret: 1\r\n"
-                "X-Listed: 1\r\nKeep-Alive: 5\r\nTE: trailers\r\nUpgrade: h2c\r\nX-Kept: 1\r\n");
+                "Connection: x-listed , keep-alive\r\nconnection: X-Secret\r\nX-Secret: 1\r\n"
+                "X-Listed: 1\r\nkeep-alive: 5\r\nTE: trailers\r\nUpgrade: h2c\r\nX-List: 1\r\n"
+                "X-Names: X-List\r\ntraceparent: mine\r\n");
   for (const char* const gone : {"X-Secret", "X-Listed", "Keep-Alive", "TE", "Upgrade"}) {
     require(!request.header(gone),
             "{} concerns the client's connection alone, but the upstream gets it (8d.5)", gone);
   }
-  EXPECT_EQ(request.header("X-Kept"), "1") << "(8d.5)";
+  EXPECT_EQ(request.header("X-List"), "1") << "no Connection header names it (8d.5)";
+  EXPECT_EQ(request.header("traceparent"), "mine") << "this proxy traces nothing (8d.5)";
   expect_reply(request, client);
 
   const Request back = proxy.ask(client, "/back");
@@ -79,6 +81,8 @@ void expect_announcements_to_pass(ProxyProcess& proxy) {
   client.send("body");
   proxy.requests();
   EXPECT_EQ(request.body(), "body") << "(8d.5)";
+  request.send("HTTP/1.1 103 Early Hints\r\n\r\n");
+  client.receive_until("\r\n\r\n");
   expect_reply(request, client, "thanks");
 }
 
@@ -97,7 +101,7 @@ void expect_connections_to_end(ProxyProcess& proxy) {
   proxy.settle();
   endless.close();
   client.receive_until("\r\n\r\n");
-  EXPECT_EQ(client.receive_all(), "all of it") << "(8d.5)";
+  client.expect_close_after("all of it");
 }
 
 /// An upstream says that it will close its connection, but has not done so yet.
@@ -159,6 +163,19 @@ GRADED_TEST(
   require(request.has_ended(),
           "a request has turned out invalid, so its connection to the upstream must end (8d.11)");
   proxy.expect_served(honest, "/other");
+  honest.send("no request\r\n\r\n");
+  expect_response(honest, 400);
+
+  Wire last(proxy, {.name = "a client whose response has begun"});
+  last.send("POST /last HTTP/1.1\r\nHost: notes\r\nTransfer-Encoding: chunked\r\n\r\n");
+  const Request begun = proxy.expect_request("/last");
+  begun.send("HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\nhalf");
+  last.receive_until("half");
+  last.send("no number\r\n");
+  proxy.settle();
+  begun.close();
+  require(last.receive_all().find("HTTP/") == std::string::npos,
+          "a response has begun, so no other one may follow, but one comes in its body (8d.1)");
 }
 
 }  // namespace

@@ -47,8 +47,9 @@ class Commands {
   void answer(const std::string& text) { packets_.send(asio::buffer(text)); }
 
   /// Obeys from now on.
-  void serve(std::shared_ptr<AnyProxy> proxy, const ProxyConfig& later) {
+  void serve(std::shared_ptr<AnyProxy> proxy, const ProxyConfig& first, const ProxyConfig& later) {
     proxy_ = std::move(proxy);
+    present_ = first;
     later_ = later;
     wait();
   }
@@ -62,7 +63,10 @@ class Commands {
   void wait() {
     const auto obey = [this](asio::error_code stopped, std::size_t) {
       if (stopped) return;
-      if (command_ == change) proxy_->set_upstreams(later_.upstreams, later_.algorithm);
+      if (command_ == change) {
+        std::swap(present_, later_);
+        proxy_->set_upstreams(present_.upstreams, present_.algorithm);
+      }
       if (command_ == state) answer(describe(proxy_->upstreams()));
       wait();
     };
@@ -72,6 +76,7 @@ class Commands {
   udp::socket packets_;
   char command_ = 0;
   std::shared_ptr<AnyProxy> proxy_;
+  ProxyConfig present_;
   ProxyConfig later_;
 };
 
@@ -93,7 +98,7 @@ grading::StartServer ProxyRemote::start(const Upstreams& upstreams, const Upstre
     traced.on_attempt = [raw = commands.get()](const Attempt& one) { raw->answer(describe(one)); };
     const std::shared_ptr<AnyProxy> proxy =
         make_proxy(io, {asio::ip::address_v4::loopback(), 0}, traced);
-    commands->serve(proxy, changed);
+    commands->serve(proxy, first, changed);
     return grading::HostedServer{
         .server = commands, .port = proxy->port(), .stop = [raw = commands.get()] { raw->stop(); }};
   };

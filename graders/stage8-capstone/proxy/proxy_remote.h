@@ -16,7 +16,7 @@ class ProxyRemote {
   ProxyRemote();
 
   /// Starts a proxy with these upstreams. change() replaces them with the `later` ones, and the
-  /// algorithm with `later_algorithm`, if there is one.
+  /// algorithm with `later_algorithm`, if there is one. The next change() goes back.
   grading::StartServer start(const Upstreams& upstreams, const Upstreams& later,
                              const ProxyConfig& config = {},
                              std::optional<Algorithm> later_algorithm = {}) const;

@@ -1,7 +1,7 @@
 // Part 8d: an HTTP proxy between real sockets. Begin with this file and proxy_messages_test.cc, in
 // which all upstreams work. Then upstreams fail (proxy_failures_test.cc) and change
-// (proxy_changes_test.cc), and clients ask for too much (proxy_limits_test.cc). The upstreams are
-// scripts (scripted_upstream.h).
+// (proxy_changes_test.cc), clients ask for too much (proxy_limits_test.cc), and time runs out
+// (proxy_waiting_test.cc). The upstreams are scripts (scripted_upstream.h).
 
 #include <fmt/format.h>
 
@@ -108,6 +108,10 @@ GRADED_TEST(Proxy, ConnectionsAreUsedAgain, 1,
           "20 requests, one after the other, need one connection to the upstream; the proxy has "
           "opened {} (8d.2)",
           upstream.accepted());
+  Wire last(proxy);
+  proxy.expect_served(last, "/last");
+  last.shut_down_sending();
+  last.expect_close();  // there is no further request, so there is no further response
 }
 
 GRADED_TEST(Proxy, AnIdleConnectionMayEnd, 1,
@@ -174,7 +178,7 @@ void expect_other_methods_to_be_known() {
     proxy.expect_request("/note").close();
     proxy.advance(1s);  // a retry may wait for a while
   };
-  for (const char* const method : {"HEAD", "OPTIONS", "DELETE", "TRACE"}) {
+  for (const char* const method : {"HEAD", "OPTIONS", "PUT", "DELETE", "TRACE"}) {
     fail_once(method);
     const std::vector<Request> again = proxy.requests();
     require(again.size() == 1, "{} is idempotent, so the proxy must send it again (8d.3)", method);
@@ -201,6 +205,12 @@ GRADED_TEST(Proxy, AnOrderIsNotRepeated, 1,
       "send it again (8d.3)");
   expect_response(client, 502);
   expect_no_half_request(proxy);
+  Wire uploader(proxy, {.name = "a client in the middle of an upload"});
+  uploader.send(post("/upload", 8) + "half");
+  const Request upload = proxy.expect_request("/upload");
+  EXPECT_EQ(upload.body(), "half") << "the proxy must not wait for the rest of a body (8d.6)";
+  upload.close();
+  expect_response(uploader, 502);
   expect_other_methods_to_be_known();
 }
 

@@ -1,5 +1,6 @@
 // Part 8c: when a proxy may send a request again, and until when. Each test gives the rules a time
-// and some results, and needs no network. The last one follows a deadline from server to server.
+// and some results, and needs no network. retries_time_test.cc is about slow attempts, and follows
+// a deadline from server to server.
 
 #include <fmt/format.h>
 
@@ -65,6 +66,8 @@ GRADED_TEST(
   require(attempts >= 2'000 + 200,
           "2,000 requests have a budget of 410 retries, but they have only {} (8c.2)",
           attempts - 2'000);
+  const std::uint32_t odd = attempts_of({.budget_percent = 35}, 1'000) - 1'000;
+  require(odd <= 360, "with 35 %, 1,000 requests may have 360 retries, not {} (8c.2)", odd);
   const std::uint32_t first = attempts_of(config, 10) - 10;
   require(first <= 12, "the first 10 requests may have 12 retries, but they have {} (8c.2)", first);
   const std::uint32_t twice = attempts_of({.budget_percent = 200, .min_budget = 2}, 50) - 50;
@@ -104,15 +107,14 @@ void expect_proxies_to_differ() {
           "times, but all wait equally long (8c.3)");
 }
 
-GRADED_TEST(Retries, DelaysGrowAndDiffer, 2,
-            "the delay before a retry is random, and its limit doubles up to max_delay (8c.3)") {
+void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
   const RetryConfig config{.max_attempts = 100,
                            .budget_percent = 100'000,
                            .min_budget = 100'000,
-                           .first_delay = 25ms,
-                           .max_delay = 1s};
+                           .first_delay = first_delay,
+                           .max_delay = max_delay};
   const auto policy = make_retry_policy(config, grading::seed());
-  Clock::duration most = config.first_delay;
+  Clock::duration most = std::min(first_delay, max_delay);
   for (std::uint32_t number = 1; number <= 90; ++number) {
     std::vector<Clock::duration> delays;
     Clock::duration sum = {};
@@ -140,7 +142,28 @@ GRADED_TEST(Retries, DelaysGrowAndDiffer, 2,
             number, least / 1ms, greatest / 1ms);
     most = std::min<Clock::duration>(2 * most, config.max_delay);
   }
+}
+
+GRADED_TEST(Retries, DelaysGrowAndDiffer, 2,
+            "the delay before a retry is random, and its limit doubles up to max_delay (8c.3)") {
+  expect_delays(25ms, 1s);
+  expect_delays(700ms, 1min);
+  expect_delays(3s, 2s);
   expect_proxies_to_differ();
+}
+
+/// A policy with the same seed shows which delay comes next.
+void expect_no_retry_at_the_deadline() {
+  const auto scout = make_retry_policy({}, grading::seed());
+  const auto policy = make_retry_policy({}, grading::seed());
+  for (AnyRetryPolicy* const each : {scout.get(), policy.get()}) each->begin(now);
+  const Clock::duration left = scout->retry({.deadline = later}, now).value_or(0s);
+  const auto delay = policy->retry({.deadline = now + left}, now);
+  require(!delay || *delay < left,
+          "a request has {} us left, so it must not be sent again after {} us (8c.4)", left / 1us,
+          delay.value_or(0s) / 1us);
+  require(!policy->retry({.deadline = now - 1s}, now),
+          "the deadline has passed, so the request must be given up, but it is sent again (8c.4)");
 }
 
 GRADED_TEST(Retries, NothingAfterTheDeadline, 2,
@@ -175,78 +198,7 @@ GRADED_TEST(Retries, NothingAfterTheDeadline, 2,
           "1,000 requests have 1 ms left, and delays go up to 800 ms, so most of these must be "
           "given up; but {} are sent again (8c.4)",
           repeated);
-}
-
-void expect_hedge_after(const AnyRetryPolicy& policy, Clock::duration usual) {
-  const auto after = policy.hedge_after();
-  require(after && *after >= usual * 90 / 100 && *after <= usual,
-          "the last responses took 1 to {} ms, evenly, and hedge_percentile is 95; an attempt must "
-          "be hedged after {} to {} ms, but it is {} (8c.6)",
-          usual / 1ms, usual * 90 / 100 / 1ms, usual / 1ms,
-          after ? fmt::format("after {} ms", *after / 1ms) : "never");
-}
-
-GRADED_TEST(Retries, SlowAttemptsAreHedged, 1,
-            "an attempt that is slower than usual gets another one beside it (8c.6)") {
-  const auto policy = make_retry_policy({.hedge_percentile = 95}, grading::seed());
-  const auto median = make_retry_policy({.hedge_percentile = 50}, grading::seed());
-  const auto never = make_retry_policy({}, grading::seed());
-  const auto respond = [&](int times, Clock::duration unit) {
-    for (int i = 0; i < times; ++i) {
-      // 37 has no common factor with 100, so any 100 responses in a row take 1 to 100 units.
-      for (AnyRetryPolicy* const each : {policy.get(), median.get(), never.get()}) {
-        each->responded((1 + i * 37 % 100) * unit);
-      }
-    }
-  };
-  respond(99, 1ms);
-  require(!policy->hedge_after(), "99 responses are known, which is too few to hedge (8c.6)");
-  respond(1, 1ms);
-  require(policy->hedge_after().has_value(),
-          "100 responses are known, which is enough to hedge (8c.6)");
-  respond(10'000, 1ms);
-  const Clock::duration half = median->hedge_after().value_or(0s);
-  require(half >= 45ms && half <= 55ms,
-          "the last responses took 1 to 100 ms, evenly, and hedge_percentile is 50; an attempt "
-          "must be hedged after about 50 ms, not {} (8c.6)",
-          half / 1ms);
-  expect_hedge_after(*policy, 100ms);
-  respond(1'000, 10ms);
-  expect_hedge_after(*policy, 1s);
-  require(!never->hedge_after(), "hedge_percentile is 0, so no attempt must be hedged (8c.6)");
-}
-
-GRADED_TEST(Deadlines, TravelAsTheTimeThatIsLeft, 2,
-            "each tier tells the next how much time is left, and gives nobody more time (8c.5)") {
-  const auto expect = [](const std::optional<std::string>& header, Clock::duration left) {
-    const Clock::time_point deadline = call_deadline_of(header, 2s, now);
-    require(deadline == now + left,
-            "with the header {} and a max_time of 2,000 ms, a request has {} ms, not {} (8c.5)",
-            header ? '"' + *header + '"' : "missing", left / 1ms, (deadline - now) / 1ms);
-  };
-  expect("1250", 1250ms);
-  expect("0", 0ms);
-  expect("010", 10ms);
-  expect(std::nullopt, 2s);
-  expect("2001", 2s);
-  for (const char* const wrong :
-       {"", "soon", "12x", "-5", "+5", "99999999999999999999999", "4294968296", "1.5", " 7"}) {
-    expect(wrong, 2s);
-  }
-  const auto expect_header = [](Clock::duration left, const std::string& header) {
-    const std::string said = call_time_left(now + left, now).value_or("missing");
-    require(said == header, "with {} us left, the header must be {}, but it is {} (8c.5)",
-            left / 1us, header, said);
-  };
-  expect_header(1ms, "1");
-  expect_header(1250ms, "1250");
-  expect_header(1250ms + 999us, "1250");
-  for (const Clock::duration none :
-       {Clock::duration(0), Clock::duration(999us), Clock::duration(-5s)}) {
-    expect_header(none, "missing");
-  }
-  require(call_deadline_of("4294967295", 2'000h, now) == now + 4'294'967'295ms,
-          "the header may say up to 4294967295 ms, if max_time is long enough (8c.5)");
+  expect_no_retry_at_the_deadline();
 }
 
 }  // namespace

@@ -100,14 +100,41 @@ GRADED_TEST(
           "the load needs 8 servers that are 25 % busy, but there are {} (8h.2)", growing.running);
 }
 
+/// The time of a low load begins anew after a high load, and after servers were removed.
+void expect_patience_each_time() {
+  Tier tier({.min_servers = 3, .max_servers = 15, .target_percent = 50, .patience = 20min});
+  const auto expect_to_stay = [&](const std::string& before) {
+    const std::uint32_t needed = tier.running;
+    tier.run(15min, [](auto) { return 0.1; });
+    require(
+        tier.running >= needed,
+        "patience is 20 minutes, and the load was low for 15 minutes {}; so {} servers must stay, "
+        "but {} do (8h.4)",
+        before, needed, tier.running);
+  };
+  expect_to_stay("at the start");
+  tier.run(15min, [](auto) { return 19.0; });
+  require(
+      tier.running > 4 && tier.most <= 15,
+      "the load has needed 38 servers for 15 minutes, and max_servers is 15; so there must be 5 to "
+      "15, but there are {} (8h.2, 8h.4)",
+      tier.most);
+  expect_to_stay("after servers were added");
+  tier.run(2h, [](auto) { return 19.0; });
+  for (int i = 0; i < 400 && tier.running == 15; ++i) tier.run(15s, [](auto) { return 3.9; });
+  const std::uint32_t left = tier.running;
+  tier.run(15min, [](auto) { return 0.1; });
+  require(
+      tier.running >= std::min(left, 7U),
+      "the load needed 8 servers 15 minutes ago, and patience is 20 minutes; so about as many must "
+      "stay, but {} do (8h.4)",
+      tier.running);
+  tier.run(8h, [](auto) { return 0.1; });
+  require(tier.running == 3, "min_servers = 3 must be left, but {} are (8h.2)", tier.running);
+}
+
 GRADED_TEST(Autoscaler, CalmWhenTheLoadIsNot, 1,
             "a load that goes up and down does not start and stop servers all the time (8h.4)") {
-  Tier young({.min_servers = 2, .max_servers = 20, .target_percent = 50, .patience = 5min});
-  young.run(4min, [](auto) { return 0.1; });
-  require(young.running == 4,
-          "there is nearly no load, but only for 4 minutes, and patience is 5 minutes; so 4 "
-          "servers must stay, but {} do (8h.4)",
-          young.running);
   Tier tier({.min_servers = 2, .max_servers = 20, .target_percent = 50, .patience = 5min});
   const auto waves = [](Clock::duration time) { return time / 1min % 2 == 0 ? 1.6 : 2.4; };
   tier.run(30min, waves);
@@ -124,6 +151,16 @@ GRADED_TEST(Autoscaler, CalmWhenTheLoadIsNot, 1,
           "the load was high for an hour and low for less than patience, so {} servers must stay, "
           "but {} do (8h.4)",
           needed, tier.running);
+  tier.run(1h, [](auto) { return 4.9; });
+  tier.run(30s, [](auto) { return 0.1; });
+  tier.silent = true;
+  tier.changes = 0;
+  tier.run(30min, [](auto) { return 0.1; });
+  require(
+      tier.changes == 0,
+      "the load was low for 30 s, and then no server has reported; so the number must stay, but it "
+      "has changed (8h.3)");
+  expect_patience_each_time();
 }
 
 }  // namespace

@@ -21,7 +21,7 @@ GRADED_TEST(
     Resolver, AnswersAreValidForTheirTtl, 2,
     "the name server is asked again when the TTL is over; old addresses serve until then (8h.1)") {
   const std::string name = "backends.notes.example";
-  const auto resolver = make_resolver(5s);
+  auto resolver = make_resolver(5s);
   Clock::time_point now = Clock::time_point(1h);
   const auto expect = [&](const std::vector<std::string>& addresses, bool ask,
                           const std::string& when) {
@@ -65,6 +65,22 @@ GRADED_TEST(
           "another name has no addresses yet, so the proxy must ask the name server for it (8h.1)");
   resolver->answered("another.notes.example", DnsAnswer{old, 30s}, now);
   expect(fresh, false, "after the answer for another name");
+
+  resolver = make_resolver(20s);
+  expect({}, true, "at first");
+  resolver->answered(name, std::nullopt, now);
+  now += 19s;
+  expect({}, false, "19 s after the first question has failed, with a retry_interval of 20 s");
+  now += 2s;
+  expect({}, true, "21 s after the first question has failed");
+  resolver->answered(name, DnsAnswer{old, 0s}, now);
+  now += 1ms;
+  expect(old, true, "after an answer with a TTL of 0");
+  resolver->answered(name, DnsAnswer{old, 30s}, now);
+  now += 29s;
+  expect(old, false, "29 of 30 s after an answer with the same addresses");
+  now += 24h;
+  expect(old, true, "a day later");
 }
 
 }  // namespace

@@ -48,7 +48,8 @@ GRADED_TEST(Sticky, SessionsStay, 2,
   std::ranges::reverse(turned);
   other->set_hosts(turned);
   expect_host(*other, cookie, NodeId(5), "at another balancer of the tier", "8e.1");
-  const std::vector<Host> similar = {{.id = 5}, {.id = 55}, {.id = 261}, {.id = 4'000'000'005}};
+  const std::vector<Host> similar = {
+      {.id = 0}, {.id = 5}, {.id = 55}, {.id = 261}, {.id = 4'000'000'005}};
   for (AnySessions* const each : {one.get(), other.get()}) each->set_hosts(similar);
   for (const Host& host : similar) {
     expect_host(*other, one->cookie_for(host.id), host.id, "with hosts of similar numbers", "8e.1");
@@ -60,6 +61,7 @@ GRADED_TEST(Sticky, ASessionMovesOnce, 2,
   const auto sessions = make_sessions(config);
   sessions->set_hosts(hosts(3, 6));
   const std::string old = sessions->cookie_for(5);
+  expect_host(*sessions, old, NodeId(5), "while host 5 is there", "8e.1");
   sessions->set_hosts({{.id = 3}, {.id = 4}, {.id = 6}});
   expect_host(*sessions, old, std::nullopt, "after host 5 has gone", "8e.2");
   const std::string moved = sessions->cookie_for(6);
@@ -92,8 +94,14 @@ GRADED_TEST(Sticky, NobodyMakesUpACookie, 2,
       refuse(changed, fmt::format("when somebody has changed character {}", i + 1));
     }
     refuse(cookie.substr(0, i), fmt::format("when only {} characters are left", i));
+    for (const char* const more : {"0", "+", " ", "99999999999999999999"}) {
+      refuse(std::string(cookie).insert(i, more),
+             fmt::format("when somebody has put \"{}\" before character {}", more, i + 1));
+    }
   }
-  refuse(cookie + "0", "when somebody has added a character");
+  for (const char more : {'0', '.', ':', '-', '|', ' '}) {
+    refuse(cookie + more, "when somebody has added a character");
+  }
   for (const char* const guess : {"5", "6", "host=5", "127.0.0.1:8080", "5."}) {
     refuse(guess, fmt::format("when somebody sends \"{}\"", guess));
   }

@@ -57,6 +57,7 @@ asio::awaitable<Result> relay_both(Job& job, UpstreamConnection& upstream) {
       co_await (relay_response(job, upstream) || relay_upload(job.requests, *upstream.connection));
   const bool has_upload = ended.index() == 0 && job.requests.is_complete();
   upstream.has_whole_request = has_upload;
+  if (ended.index() == 0 && !job.has_response) co_return Result::failed;
   co_return has_upload ? std::get<0>(ended) : Result::closing;
 }
 

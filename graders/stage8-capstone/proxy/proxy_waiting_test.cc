@@ -1,0 +1,123 @@
+#include <fmt/format.h>
+
+#include <chrono>
+#include <cstdlib>
+#include <string>
+#include <utility>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/proxy/proxy_rig.h"
+#include "graders/stage8-capstone/require.h"
+
+/// Clients that wait or leave.
+namespace octet::service::trial {
+namespace {
+
+using namespace std::chrono_literals;
+
+void expect_time_left(const Request& request, long most) {
+  const std::string left = request.header(time_left_header).value_or("nothing");
+  const long number = std::strtol(left.c_str(), nullptr, 10);
+  require(number > most - 1'100 && number <= most,
+          "a request has {} ms left, but the upstream is told \"{}: {}\" (8d.10)", most,
+          time_left_header, left);
+}
+
+/// The upstream has one connection. The time in which a request waits for it counts, too.
+void expect_lines_to_end() {
+  ScriptedUpstream upstream("the upstream");
+  ProxyProcess proxy({&upstream},
+                     {.check_interval = 1h, .max_connections = 1, .response_timeout = 10s});
+  Wire busy(proxy, {.name = "the first client"});
+  const Request first = proxy.ask(busy, "/busy");
+  Wire hurried(proxy, {.name = "a client with little time"});
+  hurried.send(get("/hurried", fmt::format("{}: 1000\r\n", time_left_header)));
+  Wire patient(proxy, {.name = "a client with more time"});
+  patient.send(get("/patient"));
+  proxy.advance(2s);
+  expect_response(hurried, 504);
+  expect_reply(first, busy);
+  expect_time_left(proxy.expect_request("/patient"), 8'000);
+  busy.send(get("/late"));
+  proxy.settle();
+  proxy.stop();  // one request has the connection, and another one waits for it
+}
+
+/// The connection has served other requests before. A response that does not come is a failure.
+void expect_used_connections_to_have_deadlines() {
+  ScriptedUpstream upstream("the upstream");
+  ProxyProcess proxy({&upstream},
+                     {.health = {.fall = 1, .min_healthy_percent = 0}, .check_interval = 1h});
+  Wire client(proxy);
+  proxy.expect_served(client, "/first");
+  proxy.ask(client, "/slow");
+  for (int second = 0; second < 31; ++second) proxy.advance(1s);
+  expect_response(client, 504);
+  Wire next(proxy, {.name = "the next client"});
+  proxy.settle();
+  next.send(get("/next"));
+  proxy.expect_no_request(
+      "the upstream has failed by being late, so it must get no request (8b.1)");
+}
+
+GRADED_TEST(Proxy, NobodyWaitsInVain, 1,
+            "a request ends at its deadline, or when its client has gone (8d.10)") {
+  ScriptedUpstream left("the left upstream");
+  ScriptedUpstream right("the right upstream");
+  ProxyProcess proxy({&left, &right},
+                     {.health = {.fall = 100}, .check_interval = 1h, .response_timeout = 10s});
+  // The client may want less than response_timeout, but gets no more.
+  for (const auto& [wish, seconds] :
+       {std::pair("", 10), std::pair("4000", 4), std::pair("60000", 10)}) {
+    Wire client(proxy);
+    const std::string header = fmt::format("{}: {}\r\n", time_left_header, wish);
+    const Request first = proxy.ask(client, "/slow", *wish == '\0' ? "" : header);
+    expect_time_left(first, 1'000 * seconds);
+    proxy.advance(2s);
+    first.close();
+    proxy.advance(1s);  // the retry may wait for a while
+    const Request second = proxy.expect_request("/slow");
+    expect_time_left(second, 1'000 * seconds - 2'000);
+    proxy.advance(seconds * 1s - 2s);  // the deadline was a second ago
+    expect_response(client, 504);
+    require(second.has_ended(), "the deadline has passed, so the attempt must end (8d.10)");
+  }
+  Wire hurried(proxy, {.name = "a client with little time"});
+  for (int i = 0; i < 2; ++i) proxy.expect_served(hurried, "/first");
+  const Request brief = proxy.ask(hurried, "/brief", "time-left-ms: 100\r\n");
+  require(brief.head.find(": 100\r\n") == brief.head.rfind(": 100\r\n"),
+          "the upstream must be told once how much time is left, but it is told twice (8d.10)");
+  proxy.advance(500ms);
+  expect_response(hurried, 504);
+
+  Wire reader(proxy, {.name = "a client with a long download"});
+  const Request download = proxy.ask(reader, "/long");
+  download.send("HTTP/1.1 200 OK\r\nContent-Length: 12\r\n\r\npart");
+  for (int i = 0; i < 2; ++i) {  // the response has begun in time, and is never silent for long
+    proxy.advance(6s);
+    download.send("part");
+  }
+  EXPECT_EQ(expect_response(reader, 200), "partpartpart") << "(8d.10)";
+  const Request unread = proxy.ask(reader, "/unread");
+  unread.send("HTTP/1.1 200 OK\r\nContent-Length: 12\r\n\r\npart");
+  reader.receive_until("part");
+  reader.reset();
+  proxy.advance(1s);
+  require(unread.has_ended(),
+          "a client has left its download, so the attempt must end, but it goes on (8d.10)");
+
+  Wire client(proxy, {.name = "a client that leaves"});
+  const Request request = proxy.ask(client, "/left");
+  client.reset();
+  proxy.advance(1s);
+  require(request.has_ended(),
+          "the client has gone, so the proxy must close the connection on which the upstream works "
+          "for it (8d.10)");
+  proxy.advance(1s);
+  proxy.expect_no_request("nobody waits for this request any more (8d.10)");
+  expect_lines_to_end();
+  expect_used_connections_to_have_deadlines();
+}
+
+}  // namespace
+}  // namespace octet::service::trial

@@ -1,0 +1,111 @@
+#include <fmt/format.h>
+
+#include <chrono>
+#include <optional>
+#include <string>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/require.h"
+#include "stage8-capstone/api/solution.h"
+
+namespace octet::service::trial {
+namespace {
+
+using namespace std::chrono_literals;
+
+void expect_hedge_after(const AnyRetryPolicy& policy, Clock::duration usual) {
+  const auto after = policy.hedge_after();
+  require(after && *after >= usual * 90 / 100 && *after <= usual,
+          "the last responses took 1 to {} ms, evenly, and hedge_percentile is 95; an attempt must "
+          "be hedged after {} to {} ms, but it is {} (8c.6)",
+          usual / 1ms, usual * 90 / 100 / 1ms, usual / 1ms,
+          after ? fmt::format("after {} ms", *after / 1ms) : "never");
+}
+
+/// Of each 100 responses, the first 5 are slow.
+void expect_rare_times_to_count(std::uint32_t percentile) {
+  const auto policy = make_retry_policy({.hedge_percentile = percentile}, grading::seed());
+  for (int i = 0; i < 1'200; ++i) {
+    policy->responded(i % 100 < 5 ? 1s : 1ms);
+    if (i < 99) continue;
+    const Clock::duration after = policy->hedge_after().value_or(0s);
+    require(after >= 900ms && after <= 1'100ms,
+            "5 % of {} responses took 1 s, and hedge_percentile is {}; an attempt must be hedged "
+            "after about 1,000 ms, not {} (8c.6)",
+            i + 1, percentile, after / 1ms);
+  }
+}
+
+GRADED_TEST(Retries, SlowAttemptsAreHedged, 1,
+            "an attempt that is slower than usual gets another one beside it (8c.6)") {
+  const auto policy = make_retry_policy({.hedge_percentile = 95}, grading::seed());
+  const auto median = make_retry_policy({.hedge_percentile = 50}, grading::seed());
+  const auto never = make_retry_policy({}, grading::seed());
+  const auto respond = [&](int times, Clock::duration unit) {
+    for (int i = 0; i < times; ++i) {
+      // 37 has no common factor with 100, so any 100 responses in a row take 1 to 100 units.
+      for (AnyRetryPolicy* const each : {policy.get(), median.get(), never.get()}) {
+        each->responded((1 + i * 37 % 100) * unit);
+      }
+    }
+  };
+  respond(99, 1ms);
+  require(!policy->hedge_after(), "99 responses are known, which is too few to hedge (8c.6)");
+  respond(1, 1ms);
+  require(policy->hedge_after().has_value(),
+          "100 responses are known, which is enough to hedge (8c.6)");
+  respond(10'000, 1ms);
+  const Clock::duration half = median->hedge_after().value_or(0s);
+  require(half >= 45ms && half <= 55ms,
+          "the last responses took 1 to 100 ms, evenly, and hedge_percentile is 50; an attempt "
+          "must be hedged after about 50 ms, not {} (8c.6)",
+          half / 1ms);
+  expect_hedge_after(*policy, 100ms);
+  respond(1'000, 10ms);
+  expect_hedge_after(*policy, 1s);
+  respond(1'000, 1ms);
+  expect_hedge_after(*policy, 100ms);
+  expect_rare_times_to_count(99);
+  expect_rare_times_to_count(100);
+  require(!never->hedge_after(), "hedge_percentile is 0, so no attempt must be hedged (8c.6)");
+}
+
+GRADED_TEST(Deadlines, TravelAsTheTimeThatIsLeft, 2,
+            "each tier tells the next how much time is left, and gives nobody more time (8c.5)") {
+  static constexpr Clock::time_point start = Clock::time_point(1h);
+  const auto expect = [](const std::optional<std::string>& header, Clock::duration left) {
+    const Clock::time_point deadline = call_deadline_of(header, 2s, start);
+    require(deadline == start + left,
+            "with the header {} and a max_time of 2,000 ms, a request has {} ms, not {} (8c.5)",
+            header ? '"' + *header + '"' : "missing", left / 1ms, (deadline - start) / 1ms);
+  };
+  expect("1250", 1250ms);
+  expect("0", 0ms);
+  expect("010", 10ms);
+  expect("00000000000010", 10ms);
+  expect(std::nullopt, 2s);
+  expect("2001", 2s);
+  for (const char* const wrong : {"", "soon", "12x", "-5", "+5", "99999999999999999999999",
+                                  "4294968296", "1.5", " 7", "7 "}) {
+    expect(wrong, 2s);
+  }
+  const auto expect_header = [](Clock::duration left, const std::string& header) {
+    const std::string said = call_time_left(start + left, start).value_or("missing");
+    require(said == header, "with {} us left, the header must be {}, but it is {} (8c.5)",
+            left / 1us, header, said);
+  };
+  expect_header(1ms, "1");
+  expect_header(1250ms, "1250");
+  expect_header(1250ms + 999us, "1250");
+  for (const Clock::duration none :
+       {Clock::duration(0), Clock::duration(999us), Clock::duration(-5s)}) {
+    expect_header(none, "missing");
+  }
+  require(call_deadline_of("4294967295", 2'000h, start) == start + 4'294'967'295ms,
+          "the header may say up to 4294967295 ms, if max_time is long enough (8c.5)");
+  require(call_deadline_of("4294967296", 2'000h, start) == start + 2'000h,
+          "4294967296 is too large for the header, so the request must have max_time (8c.5)");
+}
+
+}  // namespace
+}  // namespace octet::service::trial
