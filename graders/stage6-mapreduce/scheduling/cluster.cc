@@ -265,6 +265,7 @@ void Cluster::expect_failed(const Task& task) {
 }
 
 void Cluster::expect_released() {
+  if (!end_) fail("the job must have ended, with JobDone or JobFailed; it has not (6b.7)");
   world_.run_for(4 * config_.worker_timeout);
   for (const NodeId worker : workers_) {
     if (!world_.is_up(worker)) continue;

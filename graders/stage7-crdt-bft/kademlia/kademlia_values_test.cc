@@ -68,9 +68,10 @@ void expect_no_answer_from_an_earlier_life(World& world, Peers& peers, NodeId at
   world.delay(is_to_it, 300ms);
   const std::vector<Output> ends = peers.run({{at, Get{0, key.value ^ 1}}});
   if (!std::get<Got>(ends.front()).value) return;
-  fail(fmt::format(
-      "node {} must get no value for key {}, which nobody has stored; it gets one (7h.7)",
-      id_text(at), id_text(key.value ^ 1)));
+  fail(
+      fmt::format("node {} must get no value for key {}, which nobody has stored; it gets one, "
+                  "while answers from before its restart arrive (7h.7)",
+                  id_text(at), id_text(key.value ^ 1)));
 }
 
 GRADED_TEST(Kademlia, AValueOutlivesItsNodes, 1,

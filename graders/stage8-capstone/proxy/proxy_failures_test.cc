@@ -104,12 +104,14 @@ Request ask_slowly(ProxyProcess& proxy, Wire& client, std::string_view lines = "
 }
 
 /// After 100 responses within 20 ms, an attempt that takes longer is slow.
-std::vector<Wire> serve_usual_requests(ProxyProcess& proxy) {
+std::vector<Wire> serve_usual_requests(ProxyProcess& proxy, const std::string& lines = "") {
   std::vector<Wire> clients;
   for (int i = 0; i < 120; ++i) clients.emplace_back(proxy);
   for (Wire& client : clients) client.send(get("/usual"));
   proxy.advance(20ms);
-  for (const Request& request : proxy.requests()) request.reply("done");
+  for (const Request& request : proxy.requests()) {
+    request.send("HTTP/1.1 200 OK\r\n" + lines + "Content-Length: 4\r\n\r\ndone");
+  }
   for (Wire& client : clients) expect_response(client, 200);
   return clients;
 }
@@ -188,12 +190,34 @@ void expect_one_whole_response() {
   expect_reply(slow, client, "the hedged request has failed, but this one has not");
 }
 
+/// The upstreams keep no connection open, so each failure counts.
+void expect_hedged_requests_to_fail() {
+  ScriptedUpstream left("the left upstream");
+  ScriptedUpstream right("the right upstream");
+  ProxyProcess proxy({&left, &right}, {.health = {.fall = 100},
+                                       .retries = {.max_attempts = 2, .hedge_percentile = 95},
+                                       .check_interval = 1h});
+  serve_usual_requests(proxy, "Connection: close\r\n");
+  for (const bool is_hedged : {true, false}) {
+    Wire client(proxy);
+    const Request first = is_hedged ? ask_slowly(proxy, client) : proxy.ask(client, "/slow");
+    if (is_hedged) proxy.expect_request("/slow").close();
+    first.close();
+    for (int i = 0; i < 2; ++i) proxy.advance(100ms);
+    if (!is_hedged) proxy.expect_request("/slow").close();
+    for (int i = 0; i < 3; ++i) proxy.advance(100ms);
+    proxy.expect_no_request("max_attempts is 2, and a hedged request is an attempt, too (8c.6)");
+    expect_response(client, 502);
+  }
+}
+
 GRADED_TEST(Proxy, AnotherUpstreamHelps, 1,
             "when an upstream fails or is slow, the next attempt goes to another one (8d.9)") {
   expect_failures_to_move_on();
   expect_refused_orders_to_move_on();
   expect_slow_attempts_to_be_hedged();
   expect_one_whole_response();
+  expect_hedged_requests_to_fail();
   expect_retries_to_wait();
 }
 

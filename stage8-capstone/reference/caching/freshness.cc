@@ -45,8 +45,10 @@ Clock::duration lifetime(const CacheRequest& request, const CacheResponse& respo
   };
   const bool is_personal = response.headers.contains("set-cookie") ||
                            (request.headers.contains("authorization") && !says("public"));
+  const bool varies_with_all =
+      std::ranges::count(words_of(value_of(response.headers, "vary")), "*") > 0;
   if (request.method != "GET" || response.status != 200 || is_personal || says("private") ||
-      says("no-store") || says("no-cache") || value_of(response.headers, "vary") == "*") {
+      says("no-store") || says("no-cache") || varies_with_all) {
     return {};
   }
   for (const std::string_view word : control) {

@@ -2,6 +2,7 @@
 
 #include <sys/socket.h>
 
+#include <algorithm>
 #include <asio/redirect_error.hpp>
 #include <asio/use_awaitable.hpp>
 #include <cerrno>
@@ -78,7 +79,7 @@ asio::awaitable<Pool::Loan> Pool::borrow(NodeId host, bool is_new, Clock::time_p
   if (loan) co_return loan;
   if (place->idle.size() + place->lent > max_connections_) place->drop_oldest();
   const auto socket = std::make_shared<tcp::socket>(io_);
-  if (!co_await connect(socket, *place)) co_return loan;
+  if (!co_await connect(socket, *place, deadline)) co_return loan;
   const int descriptor = socket->native_handle();
   const auto connection = std::make_shared<Connection>(std::move(*socket));
   place->open.insert(connection);
@@ -99,10 +100,11 @@ asio::awaitable<void> Pool::wait_for_turn(std::shared_ptr<Place> place,
   }
 }
 
-/// Gives up after connect_timeout, or when close() closes the socket.
-asio::awaitable<bool> Pool::connect(std::shared_ptr<tcp::socket> socket, Place& place) {
+/// Gives up after connect_timeout, at the `latest` time, or when close() closes the socket.
+asio::awaitable<bool> Pool::connect(std::shared_ptr<tcp::socket> socket, Place& place,
+                                    Clock::time_point latest) {
   connecting_.insert(socket);
-  Timer deadline(io_, connect_timeout);
+  Timer deadline(io_, std::min(latest, Clock::now() + connect_timeout));
   deadline.async_wait([socket](asio::error_code cancelled) {
     asio::error_code ignored;
     if (!cancelled) socket->close(ignored);

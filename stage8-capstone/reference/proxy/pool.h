@@ -76,7 +76,8 @@ class Pool {
   };
 
   asio::awaitable<void> wait_for_turn(std::shared_ptr<Place> place, Clock::time_point deadline);
-  asio::awaitable<bool> connect(std::shared_ptr<asio::ip::tcp::socket> socket, Place& place);
+  asio::awaitable<bool> connect(std::shared_ptr<asio::ip::tcp::socket> socket, Place& place,
+                                Clock::time_point latest);
 
   asio::io_context& io_;
   std::size_t max_connections_;
