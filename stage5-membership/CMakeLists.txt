@@ -7,7 +7,7 @@ add_part(5f locks "Locks" POINTS 18 HOURS 7 SUITES Locks Lease Fence)
 add_part(5g lifeguard "Lifeguard" POINTS 5 HOURS 3 CHALLENGE SUITES Lifeguard)
 add_stage(NUMBER 5 NAME membership NODES)
 # The tests of 5c and 5d go on with the cluster of stage 4.
-foreach(name IN ITEMS cluster figure3 servers steering text)
+foreach(name IN ITEMS basic_elections basic_replication cluster figure3 servers steering text)
   find_files(file ${CMAKE_SOURCE_DIR}/graders/stage4-raft/${name}.cc)
   target_sources(grader5 PRIVATE ${file})
   group_by_folder(grader5 ${file})

@@ -122,7 +122,7 @@ GRADED_TEST(Election, ALeaderIsReplaced, 1,
   }
 }
 
-GRADED_TEST(Election, ADeposedLeaderFollows, 2,
+GRADED_TEST(Election, ADeposedLeaderFollows, 1,
             "a leader that was isolated sees the later term when it returns, and becomes a "
             "follower (4a.2)") {
   for (const std::size_t size : {3U, 5U}) {

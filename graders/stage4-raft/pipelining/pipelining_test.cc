@@ -1,6 +1,7 @@
 // Part 4h: a leader has several requests in flight to each follower. The first test counts round
 // trips. The last ones lose and reorder these requests.
 
+#include <map>
 #include <string>
 
 #include "graders/stage4-raft/cluster.h"
@@ -109,12 +110,40 @@ void repeat_old_replies(World& world) {
   cluster.expect_agreement();
 }
 
+/// Proposes ten commands right after a heartbeat, in less than a round trip. So each follower gets
+/// exactly `most` requests with entries.
+void expect_a_full_window(World& world, std::size_t most) {
+  Cluster cluster(world, 3, pipelined(most));
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  world.run_for(cluster.heartbeats(5));
+  const auto heartbeats = measure(world, cluster.others({leader}));
+  world.run_until([&] { return heartbeats->messages > 0; }, cluster.heartbeats(1));
+  std::map<NodeId, std::size_t> requests;
+  world.drop([&](const Envelope& sent) {
+    if (sent.bytes.find("command ") != std::string::npos) ++requests[sent.to];
+    return false;  // it only counts
+  });
+  for (int i = 0; i < 10; ++i) {
+    cluster.propose(leader);
+    world.run_for(8ms);
+  }
+  world.heal();
+  for (const NodeId id : cluster.others({leader})) {
+    EXPECT_EQ(requests[id], most) << "requests with entries in flight to " << name(id)
+                                  << ", after 10 commands in less than "
+                                  << "a round trip; max_in_flight is " << most << " (4h.1, 4h.2)";
+  }
+}
+
 GRADED_TEST(Pipelining, NoMoreThanAllowed, 1,
             "at most max_in_flight requests are in flight to a follower, and later commands "
             "share the next one (4h.2)") {
   const sim::WorldOptions near = {.network = {.min_latency = 5ms, .max_latency = 5ms},
                                   .max_events = limited.max_events};
   simulate({.options = near}, repeat_old_replies);
+  for (const std::size_t most : {2U, 5U}) {
+    simulate({.options = far}, [=](World& world) { expect_a_full_window(world, most); });
+  }
   for (const bool is_silent : {true, false}) {
     simulate({.options = far}, [=](World& world) {
       constexpr std::size_t most = 4;

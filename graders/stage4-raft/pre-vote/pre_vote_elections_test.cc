@@ -62,6 +62,9 @@ void reach_one_only(World& world, std::size_t size) {
   std::vector<NodeId> up = cluster.others({old});
   for (; up.size() > cluster.majority(); up.pop_back()) world.crash(up.back());
   cluster.connect({{old, up.front()}, up});
+  world.run_for(3 * cluster.config().election_timeout);
+  EXPECT_NE(cluster.view(old).role, Role::leader)
+      << name(old) << " must step down: no majority has answered it for 3 election timeouts (4f.4)";
   const NodeId leader = cluster.wait_for_a_settled_leader(up);
   cluster.wait_until_committed(cluster.propose(leader), up, cluster.election_bound());
   cluster.connect_all();

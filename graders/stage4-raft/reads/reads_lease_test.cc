@@ -76,7 +76,7 @@ GRADED_TEST(Reads, ALeaseEndsInTime, 1,
 }
 
 /// What happens to the one voter that has answered the leader's last round.
-enum class Voter { nothing, restarts, wall_clock_jumps };
+enum class Voter { nothing, restarts, wall_clock_jumps, is_asked_late };
 
 /// The candidate does not hear the leader. The leader is isolated as soon as the candidate starts
 /// an election.
@@ -92,6 +92,10 @@ void ask_a_voter(World& world, Cluster& cluster, Reader& reader, Voter what) {
   world.isolate(leader);
   if (what == Voter::restarts) world.crash(voter).restart(voter);
   if (what == Voter::wall_clock_jumps) world.jump_clock(voter, 1h);
+  if (what == Voter::is_asked_late) {
+    const Duration sent_by = world.now() + 5ms;
+    world.delay([&world, sent_by](const Envelope&) { return world.now() < sent_by; }, 180ms);
+  }
   reader.race(leader, 4ms, 400ms);
   cluster.connect_all();
   reader.expect_read(cluster.servers());
@@ -169,7 +173,8 @@ GRADED_TEST(Reads, ALeaseIsKept, 1,
       for (int i = 0; i < 4; ++i) round(world, cluster, reader);
     });
   };
-  for (const Voter what : {Voter::nothing, Voter::restarts, Voter::wall_clock_jumps}) {
+  for (const Voter what :
+       {Voter::nothing, Voter::restarts, Voter::wall_clock_jumps, Voter::is_asked_late}) {
     play([=](World& world, Cluster& cluster, Reader& reader) {
       ask_a_voter(world, cluster, reader, what);
     });

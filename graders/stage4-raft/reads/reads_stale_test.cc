@@ -19,6 +19,10 @@ void lose_a_leader(World& world, std::size_t size, Reads reads, Lost how) {
   if (how == Lost::with_a_follower) lost.push_back(cluster.others({old}).front());
   const auto others = cluster.others(lost);
   cluster.connect({lost, others});
+  const auto at_once = reader.read(old);
+  world.run_for(50ms);
+  EXPECT_FALSE(reads == Reads::index && reader.is_answered(at_once))
+      << name(old) << " answers a read, although no majority has replied since it arrived (4e.1)";
   if (how == Lost::paused) world.pause(old);
 
   for (int i = 0; i < 3; ++i) {

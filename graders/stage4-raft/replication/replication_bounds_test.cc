@@ -1,7 +1,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/stage4-raft/cluster.h"
+#include "graders/stage4-raft/basic_rules.h"
 
 /// What replication may cost: at least three times as much as our own solution needs (4b.7).
 namespace octet::raft::trial {
@@ -111,39 +111,10 @@ GRADED_TEST(Replication, AWeakServerIsNotFlooded, 1,
   }
 }
 
-/// Brings a server up to date that lacks `count` commands of `size` bytes, and returns the size of
-/// the largest message.
-std::uint64_t largest_message(World& world, std::size_t max_bytes, std::size_t size, int count) {
-  Cluster cluster(world, 3, with_max_bytes(max_bytes));
-  const NodeId leader = cluster.wait_for_a_settled_leader();
-  const NodeId away = cluster.others({leader}).back();
-  cluster.connect({cluster.others({away})});
-  const auto traffic = measure(world, cluster.servers());
-  for (int i = 0; i < count; ++i) {
-    cluster.propose(leader, std::string(size - 2, 'x') + std::to_string(10 + i));
-  }
-  world.run_for(cluster.heartbeats(50));
-  cluster.connect_all();
-  cluster.expect_agreement();
-  EXPECT_GE(traffic->bytes, 2 * size * static_cast<std::size_t>(count));
-  return traffic->largest;
-}
-
 GRADED_TEST(Replication, MessagesAreNotTooLarge, 1,
             "a message has at most max_bytes of commands, unless a single command is longer "
             "(4b.7)") {
-  simulate({.options = limited}, [](World& world) {
-    EXPECT_LE(largest_message(world, 1'000, 100, 50), 1'000 + 11 * overhead)
-        << "a message is too large, with commands of 100 bytes and max_bytes = 1000";
-  });
-  simulate({.options = limited}, [](World& world) {
-    EXPECT_LE(largest_message(world, 1'000, 900, 5), 900 + 2 * overhead)
-        << "a message is too large, with commands of 900 bytes and max_bytes = 1000";
-  });
-  simulate({.options = limited}, [](World& world) {
-    EXPECT_LE(largest_message(world, 1'000, 3'000, 2), 3'000 + 2 * overhead)
-        << "a message is too large, with commands of 3000 bytes and max_bytes = 1000";
-  });
+  expect_messages_of_max_bytes();
 }
 
 }  // namespace

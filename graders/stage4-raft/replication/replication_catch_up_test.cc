@@ -1,14 +1,16 @@
 #include <string>
 #include <vector>
 
-#include "graders/stage4-raft/cluster.h"
+#include "graders/stage4-raft/basic_rules.h"
 
 /// Logs that differ become equal again (§5.3).
 namespace octet::raft::trial {
 namespace {
 
 GRADED_TEST(Replication, ACutOffFollowerCatchesUp, 1,
-            "a follower that was isolated gets all committed entries when it is back (4b.6)") {
+            "a follower that was isolated follows the leader and gets all committed entries when "
+            "it is back (4a.6, 4b.6)") {
+  expect_refused_requests_to_be_heartbeats();
   for (const bool from_the_start : {true, false}) {
     for (const int commands : {1, 40}) {
       simulate({.options = limited, .runs = 2}, [&](World& world) {

@@ -1,8 +1,7 @@
-#include <algorithm>
 #include <string>
 #include <vector>
 
-#include "graders/stage4-raft/cluster.h"
+#include "graders/stage4-raft/basic_rules.h"
 
 /// Messages that are delayed, reordered or duplicated (§5.3).
 namespace octet::raft::trial {
@@ -35,54 +34,10 @@ GRADED_TEST(Replication, AnOlderRequestComesLater, 1,
   });
 }
 
-/// `one` leads, and `two` acknowledges its entries. Then `five` leads and overwrites these entries
-/// in both logs. Then `one` leads again, but does not reach `two`.
-void lead_twice(World& world, Duration replies_late_by) {
-  Cluster cluster(world, 5);
-  const NodeId one = cluster.wait_for_a_working_leader();
-  const auto others = cluster.others({one});
-  const NodeId two = others[0];
-  const std::vector<NodeId> voters = {others[1], others[2]};
-  const NodeId five = others[3];
-
-  cluster.connect({{one, two}});
-  bool is_late = true;
-  world.delay([&](const Envelope& sent) { return is_late && sent.from == two; }, replies_late_by);
-  cluster.propose_many(one, 9);
-  const std::string last = cluster.propose(one);
-  const Duration acknowledged = world.now() + replies_late_by + 1s;
-  const auto has_it = [&] { return cluster.has_in_log(two, last); };
-  const bool has_arrived = world.run_until(has_it, cluster.heartbeats(10));
-  if (!has_arrived && replies_late_by > 0s) return;  // a leader may wait for the first reply
-  EXPECT_TRUE(has_arrived);
-  world.run_for(50ms);
-  is_late = false;
-
-  cluster.elect(five, voters);
-  cluster.connect_all();
-  cluster.expect_agreement();
-  EXPECT_FALSE(cluster.has_in_log(one, last))
-      << name(one) << " still has \"" << last << "\", which its new leader lacked";
-
-  cluster.elect(one, voters);
-  cluster.connect({{one, voters.front()}});
-  world.heal_one_way(two, one);
-  cluster.propose_many(one, 9);
-  const std::string here = cluster.propose(one);
-  world.run_for(std::max<Duration>(acknowledged - world.now(), 500ms));
-  EXPECT_FALSE(cluster.is_committed(here))
-      << "\"" << here << "\" is committed, although only two of five servers have it";
-  cluster.connect_all();
-  cluster.expect_agreement();
-}
-
 GRADED_TEST(Replication, AnEarlierTermIsOver, 1,
             "a leader that is elected again forgets old match indices and ignores replies "
             "to old requests (4b.5)") {
-  for (const Duration replies_late_by : {0s, 30s}) {
-    simulate({.options = limited, .runs = 2},
-             steered([&](World& world) { lead_twice(world, replies_late_by); }));
-  }
+  expect_old_replies_not_to_count();
 }
 
 GRADED_TEST(Replication, AnOldLeaderWritesNothing, 1,
@@ -143,17 +98,7 @@ GRADED_TEST(Replication, ALaterTermIsTakenOver, 1,
 GRADED_TEST(Replication, EveryMessageComesTwice, 1,
             "when every message is duplicated, servers apply each command once and traffic "
             "stays bounded (4b.4, 4b.7)") {
-  const sim::WorldOptions twice = {.network = {.max_latency = 120ms, .duplication = 1'000'000},
-                                   .max_events = 50'000};
-  simulate({.options = twice, .runs = 5}, [&](World& world) {
-    Cluster cluster(world, 3);
-    for (int i = 0; i < 5; ++i) {
-      cluster.propose_many(cluster.wait_for_leader(), 5);
-      world.run_for(cluster.heartbeats(3));
-    }
-    cluster.expect_agreement();
-    EXPECT_GE(cluster.figure3().committed().size(), 15U);
-  });
+  expect_duplicates_to_cause_nothing();
 }
 
 }  // namespace

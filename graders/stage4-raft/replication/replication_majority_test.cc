@@ -1,21 +1,12 @@
 #include <map>
 #include <string>
-#include <variant>
 #include <vector>
 
-#include "graders/stage4-raft/cluster.h"
+#include "graders/stage4-raft/basic_rules.h"
 
 /// Which entries are committed, and how servers answer proposals (§5.3, §8).
 namespace octet::raft::trial {
 namespace {
-
-std::vector<NotLeader> refusals(const World& world, NodeId id) {
-  std::vector<NotLeader> refusals;
-  for (const Output& output : world.outputs<Output>(id)) {
-    if (const auto* refused = std::get_if<NotLeader>(&output)) refusals.push_back(*refused);
-  }
-  return refusals;
-}
 
 /// A new leader reaches only a deposed one, which has many entries of its own. They first find
 /// entries that both have. The new leader must not count the ones that follow.
@@ -109,24 +100,7 @@ GRADED_TEST(Replication, OthersDoNotTakeProposals, 1,
             "a server that does not lead refuses a proposal or passes it to the leader "
             "(4b.8)") {
   simulate({.options = limited}, propose_before_the_first_election);
-  simulate({.options = limited, .runs = 2}, [](World& world) {
-    Cluster cluster(world, 5);
-    const NodeId leader = cluster.wait_for_a_settled_leader();
-    for (const NodeId id : cluster.others({leader})) {
-      const std::string command = cluster.propose(id);
-      world.run_for(cluster.heartbeats(20));
-      const auto refused = refusals(world, id);
-      EXPECT_EQ(refused.size() + (cluster.is_committed(command) ? 1 : 0), 1)
-          << "the number of times that the proposal at server " << id.value
-          << " was refused or committed";
-      for (const NotLeader& refusal : refused) {
-        EXPECT_EQ(refusal.command, command) << "a refusal names the command that was proposed";
-        EXPECT_EQ(refusal.leader.value_or(leader), leader)
-            << name(id) << " names a server that does not lead";
-      }
-    }
-    cluster.expect_agreement();
-  });
+  expect_followers_to_refuse_proposals();
 }
 
 /// The old leader can send but not receive. So its entry gets into the log of the next leader, and

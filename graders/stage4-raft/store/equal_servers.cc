@@ -52,6 +52,12 @@ std::string EqualServers::look_at(NodeId server) {
     return fmt::format("View::applied of {} went back from {} to {} (4d.4)", name(server),
                        raft::trial::number(before), raft::trial::number(now.applied));
   }
+  for (const auto& [key, value] : now.values) {
+    if (!value.empty()) continue;
+    return fmt::format(
+        "View::values leaves out keys whose value is empty, but {} shows \"{}\" (4d.4)",
+        name(server), printable(key));
+  }
   return compare(server, std::move(now));
 }
 

@@ -222,6 +222,23 @@ GRADED_TEST(Once, AnswersToAFormerLife, 1,
   });
 }
 
+GRADED_TEST(Once, AnotherClientWrites, 1,
+            "a duplicate of a Put or of a Cas that did not swap changes nothing after another "
+            "client's write (4d.2)") {
+  for (const Operation& operation : {Operation(Put{"x", "a"}), Operation(Cas{"x", "b", "a"})}) {
+    simulate({.options = limited}, [&](World& world) {
+      KvCluster cluster(world, 3, 2);
+      const NodeId client = cluster.clients().front();
+      cluster.wait_for_leader();
+      world.duplicate([=](const Envelope& message) { return message.from == client; }, 3s);
+      cluster.done(client, operation);
+      cluster.done(cluster.clients().back(), Put{"x", "b"});
+      world.run_for(4s);
+      EXPECT_EQ(cluster.get(cluster.clients().back(), "x"), "b");
+    });
+  }
+}
+
 GRADED_TEST(Once, CallsOvertakeEachOther, 1,
             "all calls that a client has in flight take effect, in whatever order they "
             "arrive (4d.2)") {

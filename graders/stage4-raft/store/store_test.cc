@@ -32,6 +32,8 @@ GRADED_TEST(Store, OneAfterTheOther, 2,
         EXPECT_EQ(cluster.get(client, key), "");
         EXPECT_EQ(cluster.done(client, Append{key, "c"}), Result(Stored{}));
         EXPECT_EQ(cluster.get(client, key), "c");
+        EXPECT_EQ(cluster.done(client, Put{key, ""}), Result(Stored{}));
+        EXPECT_EQ(cluster.get(client, key), "");
       }
       cluster.expect_agreement();
     });
@@ -64,7 +66,7 @@ GRADED_TEST(Store, LongValues, 1,
   });
 }
 
-GRADED_TEST(Store, ManyClientsAtOnce, 2,
+GRADED_TEST(Store, ManyClientsAtOnce, 1,
             "the results of several clients with several calls in flight are linearizable "
             "(4d.1)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {

@@ -42,6 +42,44 @@ void be_told_late(World& world, Cluster& cluster, Reader& reader, Random& random
   reader.race(old, 2ms, 500ms);
 }
 
+/// The order is lost, but a duplicate of it arrives many election timeouts later. Meanwhile the
+/// leader tries a transfer to a server that is isolated and lacks an entry.
+void be_told_much_later(World& world) {
+  Cluster cluster(world, 5, that_reads(Reads::lease));
+  Reader reader(world, cluster);
+  const NodeId old = cluster.wait_for_a_working_leader();
+  const NodeId target = cluster.others({old}).front();
+  const NodeId away = cluster.others({old}).back();
+  world.isolate(away).skew_clock(target, -500'000);  // so that it starts no election on its own
+  cluster.expect_progress(cluster.others({away}));
+  world.run_for(1s).duplicate([=](const Envelope& sent) { return sent.to == target; }, 5s);
+  transfer(world, old, target);
+  world.cut_one_way(old, target).run_for(350ms).heal_one_way(old, target).run_for(650ms);
+  transfer(world, old, away);
+  world.run_for(4s);
+  leave_with(world, old, target);
+  reader.race(old, 2ms, 500ms);
+}
+
+/// Only the election that the order starts may ignore leases. A server that has taken over before
+/// starts an ordinary election, and asks a voter that still hears the leader.
+void stand_after_a_transfer(World& world) {
+  Cluster cluster(world, 3, that_reads(Reads::lease));
+  Reader reader(world, cluster);
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId candidate = cluster.others({leader}).front();
+  const NodeId voter = cluster.others({leader}).back();
+  for (const NodeId to : {candidate, leader}) {
+    expect_transfer(world, cluster, cluster.wait_for_a_working_leader(), to);
+  }
+  cluster.expect_agreement();
+  cluster.connect({{leader, voter}, {voter, candidate}});
+  const Term term = cluster.view(candidate).term;
+  world.run_until([&] { return cluster.view(candidate).term != term; }, 1s);
+  world.isolate(leader);
+  reader.race(leader, 2ms, 400ms);
+}
+
 using Scene = std::function<void(World&, Cluster&, Reader&, Random&)>;
 
 void play(std::size_t size, bool pre_vote, const Scene& scene) {
@@ -80,6 +118,8 @@ GRADED_TEST(Transfer, LeasesEnd, 1,
             "a leader uses no lease while its order to start an election may take effect, but has "
             "one in later terms (4g.4)") {
   simulate({.options = limited}, lead_once_more);
+  simulate({.options = quick, .runs = 2}, be_told_much_later);
+  simulate({.options = quick, .runs = 2}, stand_after_a_transfer);
   for (const std::size_t size : {3U, 5U}) {
     for (const bool pre_vote : {false, true}) {
       play(size, pre_vote, cut_off_in_time);

@@ -14,9 +14,24 @@
 namespace octet::raft::trial {
 namespace {
 
+/// The new server answers all the time, but needs several election timeouts for the snapshot.
+void send_a_long_snapshot(World& world) {
+  SnapshotCluster cluster(
+      world, {.spares = 1, .commands_for_a_snapshot = 1, .state_bytes = 4'000, .max_bytes = 100});
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  for (int i = 0; i < 3; ++i) cluster.expect_progress();
+  const NodeId spare = cluster.servers().back();
+  world.run_for(1s).delay([=](const Envelope& sent) { return sent.to == spare; }, 20ms);
+  cluster.ask_for({cluster.servers().begin(), cluster.servers().end()}, leader);
+  EXPECT_TRUE(world.run_until([&] { return cluster.spares().empty(); }, cluster.election_bound()))
+      << name(leader) << " must add " << name(spare) << ", because all servers are connected; "
+      << "it has not, although the snapshot has only 40 chunks (5d.1)";
+}
+
 GRADED_TEST(Members, TheClusterGrowsAndShrinks, 1,
             "a cluster grows from one member to five and shrinks again, and always makes "
             "progress (5d.1)") {
+  simulate({.options = limited, .runs = 2}, send_a_long_snapshot);
   simulate({.options = limited, .runs = 2}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 1, .spares = 4, .commands_for_a_snapshot = 10});
     std::set<NodeId> members = cluster.members();
@@ -35,6 +50,10 @@ GRADED_TEST(Members, TheClusterGrowsAndShrinks, 1,
       cluster.change_to(members);
       cluster.expect_progress();
     }
+    cluster.ask_for({}, cluster.wait_for_a_working_leader());
+    world.run_for(1s);
+    EXPECT_TRUE(cluster.is_answered({}) && cluster.members() == members)
+        << "the leader must refuse to remove the last member, but it does not (5d.2)";
   });
 }
 

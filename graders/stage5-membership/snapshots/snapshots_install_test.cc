@@ -105,19 +105,22 @@ GRADED_TEST(Snapshots, ChunksAreSmall, 1, "a message has at most max_bytes of a 
 
 GRADED_TEST(Snapshots, ChunksOutOfOrder, 1,
             "a snapshot arrives complete, although its chunks are lost, duplicated and "
-            "reordered, and the server restarts in between (5c.6)") {
-  const sim::WorldOptions options = {
-      .network = {.max_latency = 60ms, .loss = 100'000, .duplication = 500'000},
-      .max_events = 100'000};
-  simulate({.options = options, .runs = 3}, [](World& world) {
-    SnapshotCluster cluster(world, in_chunks);
-    const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
-    leave_behind(world, cluster, behind);
-    cluster.connect_all();
-    world.run_for(1500ms).crash(behind).restart(behind);
-    expect_to_catch_up(world, cluster, behind);
-    cluster.expect_progress();
-  });
+            "reordered, and the server restarts in between (5c.6, 4b.7)") {
+  const sim::NetworkOptions uneven = {.max_latency = 60ms, .loss = 100'000, .duplication = 500'000};
+  // If each duplicated reply caused another chunk, their number would double again and again.
+  const sim::NetworkOptions twice = {
+      .min_latency = 5ms, .max_latency = 5ms, .duplication = 1'000'000};
+  for (const sim::NetworkOptions& network : {uneven, twice}) {
+    simulate({.options = {.network = network, .max_events = 100'000}, .runs = 3}, [](World& world) {
+      SnapshotCluster cluster(world, in_chunks);
+      const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
+      leave_behind(world, cluster, behind);
+      cluster.connect_all();
+      world.run_for(1500ms).crash(behind).restart(behind);
+      expect_to_catch_up(world, cluster, behind);
+      cluster.expect_progress();
+    });
+  }
 }
 
 bool is_first_chunk(const Envelope& message) {
@@ -165,7 +168,7 @@ GRADED_TEST(Snapshots, ACrashWhileInstalling, 1,
 GRADED_TEST(Snapshots, ChunksOfTwoLeaders, 1,
             "a server never puts chunks of different snapshots together, even if they are for "
             "the same index (5c.6)") {
-  for (const std::size_t chunks : {5U, 15U, 25U}) {
+  for (const std::size_t chunks : {5U, 15U, 20U, 25U}) {
     simulate({.options = limited}, [=](World& world) {
       SnapshotCluster cluster(world, in_chunks);
       const NodeId leader = cluster.wait_for_a_settled_leader();
@@ -175,7 +178,7 @@ GRADED_TEST(Snapshots, ChunksOfTwoLeaders, 1,
       send_until(world, cluster, [=](const Envelope& message) {
         return message.to == behind && ++*sent >= chunks;
       });
-      world.isolate(leader);
+      chunks == 20 ? world.crash(leader).restart(leader) : world.isolate(leader);
       expect_to_catch_up(world, cluster, behind);
       cluster.connect_all();
       cluster.expect_progress();
@@ -201,9 +204,37 @@ void repeat_an_old_chunk(World& world, Duration later) {
   cluster.expect_progress();
 }
 
+/// Two servers have most of a snapshot when the leader saves a much shorter one. They get its first
+/// chunk, and then duplicates of all old chunks.
+void save_a_shorter_state(World& world) {
+  SnapshotCluster cluster(world, {.members = 5, .state_bytes = 4'000, .max_bytes = 100});
+  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const std::vector<NodeId> behind = {cluster.others({leader})[0], cluster.others({leader})[1]};
+  const std::vector<NodeId> others = cluster.others(behind);
+  for (const NodeId id : behind) world.crash(id);
+  for (int i = 0; i < 2; ++i) {  // a server may keep the entries since its last snapshot
+    cluster.expect_progress(others);
+    cluster.save(leader, cluster.snapshot_of(leader));
+  }
+  const std::string part = cluster.snapshot_of(leader).state.substr(3'050, 10);
+  cluster.expect_progress(others);
+  for (const NodeId id : behind) world.restart(id);
+  world.duplicate([=](const Envelope& sent) { return contains(behind, sent.to); }, 6s);
+  send_until(world, cluster,
+             [=](const Envelope& sent) { return sent.bytes.find(part) != std::string_view::npos; });
+  SaveSnapshot shorter = cluster.snapshot_of(leader);
+  shorter.state.resize(500);
+  cluster.save(leader, shorter);
+  send_until(world.heal(), cluster, is_first_chunk);
+  for (const NodeId id : behind) world.cut_one_way(id, leader);
+  world.run_for(7s).heal();
+  for (const NodeId id : behind) expect_to_catch_up(world, cluster, id);
+}
+
 GRADED_TEST(Snapshots, ANewerSnapshotMeanwhile, 1,
             "a leader that saves a snapshot while it sends an older one sends one of them "
             "completely (5c.6)") {
+  simulate({.options = limited, .runs = 3}, save_a_shorter_state);
   for (const Duration later : {150ms, 300ms}) {
     simulate({.options = limited}, [=](World& world) { repeat_an_old_chunk(world, later); });
   }

@@ -1,8 +1,9 @@
 // Part 5c: a snapshot replaces the beginning of the log. In this file servers save snapshots and
 // restart with them. In snapshots_install_test.cc they send them to servers that are far behind,
-// and in snapshots_late_test.cc old ones arrive late. snapshot_cluster.h checks all servers after
-// every event.
+// and in snapshots_late_test.cc old ones arrive late. snapshots_raft_test.cc repeats the rules of
+// stage 4. snapshot_cluster.h checks all servers after every event.
 
+#include <optional>
 #include <string>
 
 #include "graders/dsl/sandbox/sanitizers.h"
@@ -63,29 +64,31 @@ GRADED_TEST(Snapshots, TheLogStaysShort, 1,
   grading::simulate_untraced({.keep_outputs = false}, expect_free_memory);
 }
 
+/// Requires that nothing has happened for a while, so that all terms and votes are durable.
+void restart_all_with_their_votes(World& world, const Cluster& cluster) {
+  for (const NodeId id : cluster.servers()) {
+    const Term term = cluster.view(id).term;
+    const std::optional<NodeId> vote = cluster.view(id).voted_for;
+    const View now = world.crash(id).restart(id).view<View>(id);
+    EXPECT_TRUE(now.term > term || (now.term == term && now.voted_for == vote))
+        << name(id) << " must keep its term and its vote; after a restart, it has lost "
+        << (now.term < term ? "its term " : "its vote of term ") << number(term) << " (4c.3, 5c.3)";
+  }
+}
+
 GRADED_TEST(Snapshots, ARestartBeginsWithTheSnapshot, 1,
             "after a restart, the application gets its last snapshot, and then the commands "
             "after it, once each (5c.2)") {
   for (const std::size_t members : {1U, 3U}) {
     simulate({.options = limited, .runs = 2}, [&](World& world) {
       SnapshotCluster cluster(world, {.members = members, .commands_for_a_snapshot = 10});
+      cluster.wait_for_a_settled_leader();
+      restart_all_with_their_votes(world, cluster);  // without a snapshot
       for (int round = 0; round < 3; ++round) {
         cluster.propose_many(cluster.wait_for_a_settled_leader(), 15);
         cluster.expect_progress();
         world.run_for(1s);
-        const NodeId leader = cluster.wait_for_leader();
-        const Term term = cluster.view(leader).term;
-        for (const NodeId id : cluster.servers()) world.crash(id);
-        for (const NodeId id : cluster.servers()) {
-          world.restart(id);
-          EXPECT_TRUE(cluster.view(id).term >= term)
-              << name(id) << " is in an earlier term after a restart";
-        }
-        const View now = cluster.view(leader);
-        EXPECT_TRUE(now.term > term || now.voted_for == leader)
-            << name(leader)
-            << " has led in this term, but after a restart it does not know that it "
-            << "has voted for itself (5c.3)";
+        restart_all_with_their_votes(world, cluster);
         cluster.expect_progress();
       }
       EXPECT_GE(cluster.figure3().committed().size(), 51U);
@@ -160,6 +163,7 @@ GRADED_TEST(Snapshots, ASnapshotComesLate, 1,
     for (int i = 0; i < 5; ++i) cluster.expect_progress();
     cluster.save(leader, second);
     cluster.save(leader, first);
+    cluster.save(leader, second);
     cluster.expect_progress();
     world.run_for(1s).crash(leader).restart(leader);
     cluster.expect_progress();

@@ -1,0 +1,185 @@
+#include <algorithm>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "graders/stage4-raft/basic_rules.h"
+
+namespace octet::raft::trial {
+namespace {
+
+/// `one` leads, and `two` acknowledges its entries. Then `five` leads and overwrites these entries
+/// in both logs. Then `one` leads again, but does not reach `two`.
+void lead_twice(World& world, Duration replies_late_by) {
+  Cluster cluster(world, 5);
+  const NodeId one = cluster.wait_for_a_working_leader();
+  const auto others = cluster.others({one});
+  const NodeId two = others[0];
+  const std::vector<NodeId> voters = {others[1], others[2]};
+  const NodeId five = others[3];
+
+  cluster.connect({{one, two}});
+  bool is_late = true;
+  world.delay([&](const Envelope& sent) { return is_late && sent.from == two; }, replies_late_by);
+  const Index before = cluster.end_of_log(one);
+  cluster.propose_many(one, 9);
+  const std::string last = cluster.propose(one);
+  const Duration acknowledged = world.now() + replies_late_by + 1s;
+  const auto has_it = [&] { return cluster.end_of_log(two) >= before + 10; };
+  const bool has_arrived = world.run_until(has_it, cluster.heartbeats(10));
+  if (!has_arrived && replies_late_by > 0s) return;  // a leader may wait for the first reply
+  EXPECT_TRUE(has_arrived);
+  world.run_for(50ms);
+  is_late = false;
+
+  cluster.elect(five, voters);
+  cluster.connect_all();
+  cluster.expect_agreement();
+  EXPECT_FALSE(cluster.has_in_log(one, last))
+      << name(one) << " still has \"" << last << "\", which its new leader lacked";
+
+  cluster.elect(one, voters);
+  cluster.connect({{one, voters.front()}});
+  world.heal_one_way(two, one);
+  cluster.propose_many(one, 9);
+  const std::string here = cluster.propose(one);
+  world.run_for(std::max<Duration>(acknowledged - world.now(), 500ms));
+  EXPECT_FALSE(cluster.is_committed(here))
+      << "\"" << here << "\" is committed, although only two of five servers have it";
+  cluster.connect_all();
+  cluster.expect_agreement();
+}
+
+/// Brings a server up to date that lacks `count` commands of `size` bytes, and returns the size of
+/// the largest message.
+std::uint64_t largest_message(World& world, std::size_t max_bytes, std::size_t size, int count) {
+  Cluster cluster(world, 3, with_max_bytes(max_bytes));
+  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId away = cluster.others({leader}).back();
+  cluster.connect({cluster.others({away})});
+  const auto traffic = measure(world, cluster.servers());
+  for (int i = 0; i < count; ++i) {
+    cluster.propose(leader, std::string(size - 2, 'x') + std::to_string(10 + i));
+  }
+  world.run_for(cluster.heartbeats(50));
+  cluster.connect_all();
+  cluster.expect_agreement();
+  EXPECT_GE(traffic->bytes, 2 * size * static_cast<std::size_t>(count));
+  return traffic->largest;
+}
+
+/// The leader is isolated, and no majority is left. Servers reach later terms, in which nobody
+/// leads.
+void propose_in_a_term_without_a_leader(World& world) {
+  Cluster cluster(world, 5);
+  const NodeId old = cluster.wait_for_a_settled_leader();
+  const Term term = cluster.view(old).term;
+  const std::vector<NodeId> others = cluster.others({old});
+  cluster.connect({{others[0], others[1]}});
+  world.skew_clock(others[0], -500'000);  // so that it is a voter first
+  for (int i = 0; i < 20; ++i) {
+    world.run_for(100ms);
+    for (const NodeId id : others) {
+      if (cluster.view(id).term > term) cluster.propose(id);
+    }
+  }
+  for (const NodeId id : others) {
+    for (const NotLeader& refusal : refusals(world, id)) {
+      ASSERT_FALSE(refusal.leader.has_value())
+          << name(id) << " must name no leader, because its term has none; it names "
+          << name(*refusal.leader) << " (4b.8)";
+    }
+  }
+}
+
+/// A follower lacks entries, and its refusals do not reach the new leader. So it gets only requests
+/// that do not fit its log.
+void refuse_every_request(World& world) {
+  Cluster cluster(world, 3);
+  const NodeId old = cluster.wait_for_a_working_leader();
+  const NodeId next = cluster.others({old}).front();
+  const NodeId behind = cluster.others({old}).back();
+  cluster.connect({{old, next}});
+  world.pause(behind);
+  cluster.expect_progress({old, next});
+  cluster.elect(next, {old});
+  const NodeId leader = cluster.wait_for_a_settled_leader({old, next});
+  world.heal_one_way(leader, behind).resume(behind).run_for(3s);
+  EXPECT_LE(number(cluster.view(behind).term), number(cluster.view(leader).term))
+      << name(behind) << " starts elections, although it hears from its leader; a request that it "
+      << "refuses is a heartbeat, too (4a.6)";
+}
+
+}  // namespace
+
+void expect_old_replies_not_to_count() {
+  for (const Duration replies_late_by : {0s, 30s}) {
+    simulate({.options = limited, .runs = 2},
+             steered([&](World& world) { lead_twice(world, replies_late_by); }));
+  }
+}
+
+void expect_duplicates_to_cause_nothing() {
+  const sim::WorldOptions twice = {.network = {.max_latency = 120ms, .duplication = 1'000'000},
+                                   .max_events = 50'000};
+  simulate({.options = twice, .runs = 5}, [&](World& world) {
+    Cluster cluster(world, 3);
+    for (int i = 0; i < 5; ++i) {
+      cluster.propose_many(cluster.wait_for_leader(), 5);
+      world.run_for(cluster.heartbeats(3));
+    }
+    cluster.expect_agreement();
+    EXPECT_GE(cluster.figure3().committed().size(), 15U);
+  });
+}
+
+void expect_messages_of_max_bytes() {
+  simulate({.options = limited}, [](World& world) {
+    EXPECT_LE(largest_message(world, 1'000, 100, 50), 1'000 + 11 * overhead)
+        << "a message is too large, with commands of 100 bytes and max_bytes = 1000";
+  });
+  simulate({.options = limited}, [](World& world) {
+    EXPECT_LE(largest_message(world, 1'000, 900, 5), 900 + 2 * overhead)
+        << "a message is too large, with commands of 900 bytes and max_bytes = 1000";
+  });
+  simulate({.options = limited}, [](World& world) {
+    EXPECT_LE(largest_message(world, 1'000, 3'000, 2), 3'000 + 2 * overhead)
+        << "a message is too large, with commands of 3000 bytes and max_bytes = 1000";
+  });
+}
+
+void expect_followers_to_refuse_proposals() {
+  simulate({.options = limited, .runs = 2}, [](World& world) {
+    Cluster cluster(world, 5);
+    const NodeId leader = cluster.wait_for_a_settled_leader();
+    for (const NodeId id : cluster.others({leader})) {
+      const std::string command = cluster.propose(id);
+      world.run_for(cluster.heartbeats(20));
+      const auto refused = refusals(world, id);
+      EXPECT_EQ(refused.size() + (cluster.is_committed(command) ? 1 : 0), 1)
+          << "the number of times that the proposal at server " << id.value
+          << " was refused or committed";
+      for (const NotLeader& refusal : refused) {
+        EXPECT_EQ(refusal.command, command) << "a refusal names the command that was proposed";
+        EXPECT_EQ(refusal.leader.value_or(leader), leader)
+            << name(id) << " names a server that does not lead";
+      }
+    }
+    cluster.expect_agreement();
+  });
+  simulate({.options = limited, .runs = 4}, propose_in_a_term_without_a_leader);
+}
+
+void expect_refused_requests_to_be_heartbeats() {
+  simulate({.options = limited, .runs = 3}, steered(refuse_every_request));
+}
+
+std::vector<NotLeader> refusals(const World& world, NodeId id) {
+  std::vector<NotLeader> refusals;
+  for (const Output& output : world.outputs<Output>(id)) {
+    if (const auto* refused = std::get_if<NotLeader>(&output)) refusals.push_back(*refused);
+  }
+  return refusals;
+}
+
+}  // namespace octet::raft::trial

@@ -1,0 +1,30 @@
+#pragma once
+
+#include <vector>
+
+#include "graders/stage4-raft/cluster.h"
+
+/// Scenarios for the rules of 4a and 4b. Stage 5 runs them again, because these rules also hold for
+/// a Raft with snapshots. Each function `expect_...` simulates worlds of its own.
+namespace octet::raft::trial {
+
+// Elections (basic_elections.cc).
+
+void expect_one_vote_of_each_server();
+void expect_old_votes_not_to_count();
+void expect_candidates_to_follow();
+void expect_candidates_to_adopt_terms();
+void expect_the_configured_times();
+
+// Replication (basic_replication.cc).
+
+void expect_old_replies_not_to_count();
+void expect_duplicates_to_cause_nothing();
+void expect_messages_of_max_bytes();
+void expect_followers_to_refuse_proposals();
+void expect_refused_requests_to_be_heartbeats();
+
+/// All proposals that this server has refused.
+std::vector<NotLeader> refusals(const World& world, NodeId id);
+
+}  // namespace octet::raft::trial
