@@ -110,10 +110,12 @@ void repeat_old_replies(World& world) {
   cluster.expect_agreement();
 }
 
-/// Proposes ten commands right after a heartbeat, in less than a round trip. So each follower gets
-/// exactly `most` requests with entries.
+/// Keeps proposing between two heartbeats. So each follower gets `most` requests with entries in
+/// the first round trip, and at most as many in the second one.
 void expect_a_full_window(World& world, std::size_t most) {
-  Cluster cluster(world, 3, pipelined(most));
+  Config config = pipelined(most);
+  config.heartbeat_interval = 700ms;
+  Cluster cluster(world, 3, config);
   const NodeId leader = cluster.wait_for_a_working_leader();
   world.run_for(cluster.heartbeats(5));
   const auto heartbeats = measure(world, cluster.others({leader}));
@@ -123,15 +125,16 @@ void expect_a_full_window(World& world, std::size_t most) {
     if (sent.bytes.find("command ") != std::string::npos) ++requests[sent.to];
     return false;  // it only counts
   });
-  for (int i = 0; i < 10; ++i) {
-    cluster.propose(leader);
-    world.run_for(8ms);
-  }
-  world.heal();
-  for (const NodeId id : cluster.others({leader})) {
-    EXPECT_EQ(requests[id], most) << "requests with entries in flight to " << name(id)
-                                  << ", after 10 commands in less than "
-                                  << "a round trip; max_in_flight is " << most << " (4h.1, 4h.2)";
+  for (const std::size_t trips : {1U, 2U}) {
+    for (int i = 0; i < 12; ++i) {
+      cluster.propose(leader);
+      world.run_for(8ms);
+    }
+    for (const NodeId id : cluster.others({leader})) {
+      EXPECT_TRUE(most <= requests[id] && requests[id] <= trips * most)
+          << "expected " << most << " requests with entries in flight (4h.1, 4h.2); " << name(id)
+          << " was sent " << requests[id] << " of them in " << trips * 96 << " ms";
+    }
   }
 }
 

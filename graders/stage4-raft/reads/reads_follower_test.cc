@@ -47,6 +47,22 @@ void answer_to_a_former_life(World& world, Reads reads) {
   reader.expect_read(cluster.servers());
 }
 
+/// A follower's question arrives when the old leader follows a new one. No message is lost.
+void ask_a_former_leader(World& world, Reads reads) {
+  Cluster cluster(world, 3, that_reads(reads));
+  Reader reader(world, cluster);
+  const NodeId old = cluster.wait_for_a_working_leader();
+  world.delay([=](const Envelope& sent) { return sent.to == old; }, 20s);
+  const auto question = reader.read(cluster.others({old}).front());
+  world.run_for(20ms).heal().pause(old);
+  const NodeId leader = cluster.wait_for_a_settled_leader(cluster.others({old}));
+  const Term term = cluster.view(leader).term;
+  world.resume(old).run_for(22s);
+  EXPECT_TRUE(reader.has_ended(question)) << "a read got no answer, although no message was lost";
+  EXPECT_TRUE(cluster.view(leader).role == Role::leader && cluster.view(leader).term == term)
+      << name(leader) << " was deposed, although only old messages have arrived (4a.2, 4a.7)";
+}
+
 GRADED_TEST(Reads, FollowersKnowNothing, 1,
             "a follower answers a read only with an index that its leader has confirmed, "
             "and only once (4e.1, 4e.5)") {
@@ -55,6 +71,7 @@ GRADED_TEST(Reads, FollowersKnowNothing, 1,
   for (const Reads reads : both_ways) {
     simulate({.options = limited}, [&](World& world) { lag_behind(world, reads); });
     simulate({.options = limited}, [&](World& world) { answer_to_a_former_life(world, reads); });
+    simulate({.options = limited}, [&](World& world) { ask_a_former_leader(world, reads); });
     simulate({.options = twice}, [&](World& world) {
       Cluster cluster(world, 3, that_reads(reads));
       Reader reader(world, cluster);

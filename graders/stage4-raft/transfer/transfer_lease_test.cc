@@ -43,8 +43,8 @@ void be_told_late(World& world, Cluster& cluster, Reader& reader, Random& random
 }
 
 /// The order is lost, but a duplicate of it arrives many election timeouts later. Meanwhile the
-/// leader tries a transfer to a server that is isolated and lacks an entry.
-void be_told_much_later(World& world) {
+/// leader tries a transfer to a server that is isolated and lacks an entry, and commits a command.
+void be_told_much_later(World& world, bool misses_a_command) {
   Cluster cluster(world, 5, that_reads(Reads::lease));
   Reader reader(world, cluster);
   const NodeId old = cluster.wait_for_a_working_leader();
@@ -56,7 +56,11 @@ void be_told_much_later(World& world) {
   transfer(world, old, target);
   world.cut_one_way(old, target).run_for(350ms).heal_one_way(old, target).run_for(650ms);
   transfer(world, old, away);
-  world.run_for(4s);
+  world.run_for(3'800ms);
+  if (misses_a_command)
+    world.drop([=](const Envelope& sent) { return sent.from == old && sent.to == target; });
+  cluster.propose(old);
+  world.run_for(200ms);
   leave_with(world, old, target);
   reader.race(old, 2ms, 500ms);
 }
@@ -118,7 +122,10 @@ GRADED_TEST(Transfer, LeasesEnd, 1,
             "a leader uses no lease while its order to start an election may take effect, but has "
             "one in later terms (4g.4)") {
   simulate({.options = limited}, lead_once_more);
-  simulate({.options = quick, .runs = 2}, be_told_much_later);
+  for (const bool misses_a_command : {false, true}) {
+    simulate({.options = quick},
+             [=](World& world) { be_told_much_later(world, misses_a_command); });
+  }
   simulate({.options = quick, .runs = 2}, stand_after_a_transfer);
   for (const std::size_t size : {3U, 5U}) {
     for (const bool pre_vote : {false, true}) {

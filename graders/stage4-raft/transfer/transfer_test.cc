@@ -34,11 +34,12 @@ void pass_on(World& world, std::size_t size, const Config& config) {
     proposals.keep_proposing(leader, 2ms, world.now() + 400ms);
     if (config.reads != Reads::log) reader.keep_reading(5ms, world.now() + 400ms);
     expect_transfer(world, cluster, leader, to);
+    const Term term = cluster.view(to).term;
+    transfer(world, leader, to);  // comes too late
     world.run_for(2s);
     for (const NodeId id : cluster.servers()) {
-      EXPECT_EQ(number(cluster.view(id).term), number(cluster.view(to).term))
-          << name(id) << " is in another term than " << name(to)
-          << ", which has led for two seconds";
+      EXPECT_EQ(number(cluster.view(id).term), number(term))
+          << name(id) << " is not in the term in which " << name(to) << " took over 2 s ago";
     }
     EXPECT_EQ(cluster.leaders(), std::vector<NodeId>{to});
     cluster.expect_progress();

@@ -44,6 +44,11 @@ GRADED_TEST(Members, TheLeaderLeaves, 1,
     SnapshotCluster cluster(world, {.members = 3});
     const NodeId leader = cluster.wait_for_a_working_leader();
     const std::vector<NodeId> rest = cluster.others({leader});
+    cluster.propose(leader);  // this entry is committed first
+    cluster.ask_for({rest.begin(), rest.end()}, leader);
+    world.run_for(200ms);
+    EXPECT_TRUE(cluster.view(leader).role == Role::leader || !cluster.changes().empty())
+        << name(leader) << " must lead until its removal is committed; it stepped down before";
     cluster.change_to({rest.begin(), rest.end()});
     cluster.expect_progress();
     world.run_for(2s);

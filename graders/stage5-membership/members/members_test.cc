@@ -76,7 +76,8 @@ NodeId grow_without_one(World& world, SnapshotCluster& cluster) {
 
 /// One of five members does not know two others. Then all but this one restart.
 void restart_with_five(World& world, bool with_snapshots) {
-  SnapshotCluster cluster(world, {.members = 3, .spares = 2});
+  SnapshotCluster cluster(world, {.members = 2, .spares = 3});
+  cluster.change_to({cluster.servers().begin(), cluster.servers().begin() + 3});
   const NodeId unaware = grow_without_one(world, cluster);
   const std::vector<NodeId> aware = cluster.others({unaware});
   for (const NodeId id : aware) {
