@@ -86,7 +86,7 @@ void propose_in_a_term_without_a_leader(World& world) {
   for (const NodeId id : others) {
     for (const NotLeader& refusal : refusals(world, id)) {
       ASSERT_FALSE(refusal.leader.has_value())
-          << name(id) << " must name no leader, because its term has none; it names "
+          << name(id) << " must name no leader, because nobody leads in its term; it names "
           << name(*refusal.leader) << " (4b.8)";
     }
   }

@@ -178,7 +178,10 @@ GRADED_TEST(Snapshots, ChunksOfTwoLeaders, 1,
       send_until(world, cluster, [=](const Envelope& message) {
         return message.to == behind && ++*sent >= chunks;
       });
-      chunks == 20 ? world.crash(leader).restart(leader) : world.isolate(leader);
+      for (const NodeId id : cluster.others({behind})) {
+        if (chunks == 20) world.crash(id).restart(id);  // a reply then reaches a follower
+      }
+      if (chunks != 20) world.isolate(leader);
       expect_to_catch_up(world, cluster, behind);
       cluster.connect_all();
       cluster.expect_progress();
