@@ -30,6 +30,7 @@ GRADED_TEST(Store, OneAfterTheOther, 2,
         EXPECT_EQ(cluster.get(client, key), "b");
         EXPECT_EQ(cluster.done(client, Cas{key, "b", ""}), Result(Swapped{true}));
         EXPECT_EQ(cluster.get(client, key), "");
+        EXPECT_EQ(cluster.done(client, Put{key, ""}), Result(Stored{}));
         EXPECT_EQ(cluster.done(client, Append{key, "c"}), Result(Stored{}));
         EXPECT_EQ(cluster.get(client, key), "c");
       }
@@ -64,7 +65,7 @@ GRADED_TEST(Store, LongValues, 1,
   });
 }
 
-GRADED_TEST(Store, ManyClientsAtOnce, 2,
+GRADED_TEST(Store, ManyClientsAtOnce, 1,
             "the results of several clients with several calls in flight are linearizable "
             "(4d.1)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
