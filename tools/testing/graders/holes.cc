@@ -72,7 +72,7 @@ class HoleSearch {
     }
     std::ofstream(memory_) << nlohmann::json(noticed_by_).dump(1);
     fmt::print(
-        "  part {}: {} changes, {} noticed, {} harmless, {:.0f} s of processor time\n", part.id,
+        "  part {}: {} changes, {} noticed, {} explained, {:.0f} s of processor time\n", part.id,
         names.size(), noticed,
         std::ranges::count_if(names, [&](auto& name) { return explained.is_harmless(name); }),
         seconds_of_children() - begin);
