@@ -26,7 +26,7 @@ class Explained {
   std::vector<std::string> unknown(const std::vector<std::string>& changes) const;
 
  private:
-  /// Empty if there is none.
+  /// Returns an empty text if no line explains the change.
   std::string reason(std::string_view change) const;
 
   std::vector<std::string> lines_;
