@@ -28,7 +28,11 @@ std::string Explained::reason(std::string_view change) const {
 }
 
 bool Explained::is_harmless(std::string_view change) const {
-  return !reason(change).empty() && !noticing_part(change);
+  return !reason(change).empty() && !is_known_hole(change) && !noticing_part(change);
+}
+
+bool Explained::is_known_hole(std::string_view change) const {
+  return reason(change).starts_with("Not tested:");
 }
 
 std::optional<std::string> Explained::noticing_part(std::string_view change) const {

@@ -12,12 +12,17 @@ namespace octet::selftest {
 ///
 ///     - Coordinator::forget without `open_.erase(number)`: It remembers every commit.
 ///     - Raft::become_follower without `transfer_.reset()`: Part 4g notices it.
+///     - append_frame where `is_too_long` is always false: Not tested: it needs 4 GiB.
 class Explained {
  public:
   explicit Explained(std::string_view text);
 
-  /// Whether the change has a reason, and no other part has to notice it.
+  /// Whether the change has a reason, is no known hole, and no other part has to notice it.
   bool is_harmless(std::string_view change) const;
+
+  /// Whether the reason begins with "Not tested:". Such a change is a mistake that keeps its
+  /// points.
+  bool is_known_hole(std::string_view change) const;
 
   /// "4g", if the reason is "Part 4g notices it."
   std::optional<std::string> noticing_part(std::string_view change) const;

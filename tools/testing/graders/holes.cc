@@ -55,11 +55,18 @@ class HoleSearch {
     const Explained explained(content_of(request_.project.root() / list));
     std::vector<std::string> names;
     std::vector<Trial> trials;
+    int harmless = 0;
+    int known_holes = 0;
     for (const NumberedChange& each : grader_.changes) {
       if (each.part != part.id) continue;
       const std::string& name = names.emplace_back(each.change.what);
-      if (explained.is_harmless(name) || name.find(request_.only) == std::string::npos) continue;
-      trials.push_back(trial_of(each, explained.noticing_part(name).value_or(part.id)));
+      if (explained.is_harmless(name)) {
+        ++harmless;
+      } else if (explained.is_known_hole(name)) {
+        ++known_holes;
+      } else if (name.find(request_.only) != std::string::npos) {
+        trials.push_back(trial_of(each, explained.noticing_part(name).value_or(part.id)));
+      }
     }
     grade(request_, grader_.program, trials);
 
@@ -72,10 +79,9 @@ class HoleSearch {
     }
     std::ofstream(memory_) << nlohmann::json(noticed_by_).dump(1);
     fmt::print(
-        "  part {}: {} changes, {} noticed, {} explained, {:.0f} s of processor time\n", part.id,
-        names.size(), noticed,
-        std::ranges::count_if(names, [&](auto& name) { return explained.is_harmless(name); }),
-        seconds_of_children() - begin);
+        "  part {}: {} changes, {} noticed, {} harmless, {} known holes, {:.0f} s of processor "
+        "time\n",
+        part.id, names.size(), noticed, harmless, known_holes, seconds_of_children() - begin);
     std::fflush(stdout);
     return checks;
   }

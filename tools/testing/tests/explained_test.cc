@@ -22,5 +22,13 @@ TEST(Explained, AnotherPartMayHaveToNoticeAChange) {
   EXPECT_EQ(explained.noticing_part("f without `b`"), std::nullopt);
 }
 
+TEST(Explained, AKnownHoleIsNotHarmless) {
+  const Explained explained(
+      "- f without `a`: Not tested: it needs 4 GiB.\n- f without `b`: It is slower.\n");
+  EXPECT_TRUE(explained.is_known_hole("f without `a`"));
+  EXPECT_FALSE(explained.is_harmless("f without `a`"));
+  EXPECT_FALSE(explained.is_known_hole("f without `b`"));
+}
+
 }  // namespace
 }  // namespace octet::selftest
