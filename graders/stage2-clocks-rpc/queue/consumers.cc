@@ -9,8 +9,6 @@
 namespace octet::queue::trial {
 namespace {
 
-using namespace std::chrono_literals;
-
 /// Longer than a write takes, and much shorter than the visibility timeout.
 constexpr Duration moment = 5ms;
 

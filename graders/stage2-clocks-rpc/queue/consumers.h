@@ -7,10 +7,17 @@
 #include <string>
 #include <vector>
 
+#include "graders/stage2-clocks-rpc/cases.h"
 #include "runtime/sim/world.h"
 #include "stage2-clocks-rpc/api/queue.h"
 
 namespace octet::queue::trial {
+
+using namespace std::chrono_literals;
+using grading::simulate;
+using grading::simulate_each;
+using grading::tell;
+using sim::World;
 
 inline constexpr Duration visibility_timeout = std::chrono::seconds(10);
 /// After this time a message must be visible again.

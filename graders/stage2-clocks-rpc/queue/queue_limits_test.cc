@@ -5,18 +5,11 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
-#include "graders/stage2-clocks-rpc/cases.h"
 #include "graders/stage2-clocks-rpc/queue/consumers.h"
 
 /// A queue gives up on messages, and forgets its history.
 namespace octet::queue::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using grading::simulate_each;
-using grading::tell;
-using sim::World;
 
 GRADED_TEST(
     Queue, GivenUpOnce, 1,

@@ -8,18 +8,11 @@
 #include <algorithm>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage2-clocks-rpc/cases.h"
 #include "graders/stage2-clocks-rpc/queue/consumers.h"
 
 /// A queue that delivers at least once.
 namespace octet::queue::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using grading::simulate_each;
-using grading::tell;
-using sim::World;
 
 struct CrashAt {
   std::size_t earlier;  // crashes before that; each changes which records survive the next crash
