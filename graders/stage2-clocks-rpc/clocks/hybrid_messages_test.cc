@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/random.h"
 #include "graders/stage2-clocks-rpc/clocks/execution.h"
 #include "graders/stage2-clocks-rpc/clocks/hybrid_process.h"
 
@@ -32,21 +33,27 @@ void expect_limit(std::int64_t max_ahead_us) {
 }
 
 /// Two processes do the same, but one of them also gets messages that it must refuse.
-void expect_no_trace_of_refused() {
-  HybridProcess one;
-  HybridProcess same;
-  const auto expect_same = [](const HybridStamp& left, const HybridStamp& right) {
-    EXPECT_EQ(left, right)
-        << "a refused message must not change later stamps, but with it the stamp is " << text(left)
-        << " and without it " << text(right);
-  };
+void expect_no_trace_of_refused(Random& random) {
+  constexpr std::int64_t limit = 7;
   tell("--- two processes do the same, but one also gets messages that are too far ahead");
-  one.expect_refused({noon_us + hour_us, 40}, noon_us);
-  expect_same(one.tick(noon_us), same.tick(noon_us));
-  one.expect_refused({noon_us + hour_us, 40}, noon_us);
-  expect_same(one.tick(noon_us), same.tick(noon_us));
-  one.expect_refused({noon_us + hour_us, 40}, noon_us + 5);
-  expect_same(one.receive({noon_us, 9}, noon_us), same.receive({noon_us, 9}, noon_us));
+  HybridProcess one({.max_ahead_us = limit});
+  HybridProcess same({.max_ahead_us = limit});
+  same.set_tells(HybridProcess::Tells::what_fails);
+  const auto about_noon = [&] { return noon_us + static_cast<std::int64_t>(random.below(limit)); };
+  const std::vector<std::uint16_t> counters = {0, 1, 2, 3, UINT16_MAX - 1, UINT16_MAX};
+  const auto counter = [&] { return counters[random.below(counters.size())]; };
+  for (int i = 0; i < 6; ++i) {
+    const std::int64_t then = about_noon();
+    one.expect_refused({then + limit + 1, counter()}, then);
+    const std::int64_t now = about_noon();
+    const HybridStamp message{about_noon(), counter()};
+    const bool receives = random.below(2) == 0;
+    const HybridStamp with = receives ? one.receive(message, now) : one.tick(now);
+    const HybridStamp without = receives ? same.receive(message, now) : same.tick(now);
+    if (with == without) continue;
+    grading::fail("a refused message must not change later stamps, but with it the stamp is " +
+                  text(with) + " and without it " + text(without));
+  }
 }
 
 GRADED_TEST(Hybrid, OnlyTheFarFutureIsRefused, 1,
@@ -63,7 +70,8 @@ GRADED_TEST(Hybrid, OnlyTheFarFutureIsRefused, 1,
   for (const std::int64_t age : {std::int64_t{1}, second_us, hour_us, 24 * hour_us, noon_us}) {
     process.receive({noon_us - age, 0}, noon_us);
   }
-  expect_no_trace_of_refused();
+  Random random(grading::seed(), "refused messages");
+  for (int i = 0; i < 200; ++i) expect_no_trace_of_refused(random);
 }
 
 std::string flaw_of(const Execution& execution, const std::vector<HybridStamp>& stamps) {

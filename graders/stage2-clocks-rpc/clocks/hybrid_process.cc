@@ -73,8 +73,9 @@ void HybridProcess::check(const char* what, const HybridStamp* message, std::int
   ++events_;
   const HybridStamp known = message == nullptr ? last_ : std::max(last_, *message);
   const int counted = last_.counter + (message == nullptr ? 0 : message->counter);
-  const std::int64_t most =
-      std::max(now_us, known.time_us) + 1 + (events_ + counted) / least_full_counter;
+  const bool may_be_full = counted + 1 >= least_full_counter;
+  const std::int64_t most = std::max(now_us, known.time_us) +
+                            (may_be_full ? 1 + (events_ + counted) / least_full_counter : 0);
   const bool sound = known < stamp && now_us <= stamp.time_us && stamp.time_us <= most;
   if (tells_ == Tells::every_event || (tells_ == Tells::what_fails && !sound)) {
     tell(fmt::format("event {} at {}, {}{}: {}", events_, time_text(now_us), what,
@@ -92,6 +93,8 @@ void HybridProcess::check(const char* what, const HybridStamp* message, std::int
     fail(
         "the time of the stamp must not be ahead of every clock and stamp that the process knows, "
         "but it is");
+  if (!may_be_full && now_us > known.time_us && stamp != HybridStamp{.time_us = now_us})
+    fail("the stamp must be the physical time with counter 0 (2a.7), but it is " + text(stamp));
   last_ = stamp;
 }
 

@@ -17,9 +17,9 @@ inline constexpr std::int64_t noon_us = 1'700'000'000 * second_us;
 /// "noon + 3 us, counter 7"
 std::string text(const HybridStamp& stamp);
 
-/// A process with its hybrid clock. It notes each event in the story, and fails the test in three
-/// cases: a stamp is not above every stamp that the process knows (2a.5, 2a.8); its time is below
-/// the physical time; or its time is above both the physical time and every known stamp (2a.6).
+/// A process with its hybrid clock. It notes each event in the story, and fails the test unless the
+/// stamp is above every stamp that the process knows (2a.5, 2a.8), stays close to the physical time
+/// (2a.6), and is the physical time when that is ahead (2a.7).
 class HybridProcess {
  public:
   explicit HybridProcess(HybridConfig config = {}, HybridStamp last = {});

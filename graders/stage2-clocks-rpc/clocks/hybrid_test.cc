@@ -74,7 +74,7 @@ void expect_sound_receive(const ReceiveCase& at) {
 GRADED_TEST(Hybrid, AReceiveComesAfterItsSend, 1,
             "the stamp of a receive is above the message's stamp and the last stamp of its process "
             "(2a.5)") {
-  const std::vector<std::uint16_t> counters = {0, 4, 5, 6, 9, 10, 60'000};
+  const std::vector<std::uint16_t> counters = {0, 4, 5, 6, 9, 10, 60'000, full};
   for (const int own_counter : {0, 5, 9}) {
     for (const std::int64_t message_at : {-1000, -1, 0, 1, 1000}) {
       for (const std::uint16_t counter : counters) {

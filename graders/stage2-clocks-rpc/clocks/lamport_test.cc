@@ -95,9 +95,14 @@ GRADED_TEST(
   tell("--- the same message arrives again, much later");
   right.tick();
   right.receive(from_left);
-  tell("--- times above 32 bits");
-  right.receive({.time = (std::uint64_t{1} << 40) + 5, .process = 1});
-  right.tick();
+  tell("--- a process sends to itself");
+  right.receive(right.tick());
+  tell("--- large times");
+  for (const int bits : {16, 31, 32, 53, 63}) {
+    right.receive({.time = (std::uint64_t{1} << bits) + 5, .process = 1});
+    right.receive(from_left);
+    right.tick();
+  }
 }
 
 Stamped judge_lamport(const Execution& execution) {

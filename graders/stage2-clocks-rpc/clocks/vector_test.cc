@@ -71,6 +71,8 @@ GRADED_TEST(Vector, ComparisonHasFourResults, 1,
   expect_both_ways({{1, 3}, {5, 4}}, {{1, 4}, {5, 3}}, Order::concurrent);
   expect_both_ways({{1, 1}, {2, 9}, {3, 1}}, {{1, 2}, {2, 1}, {3, 2}}, Order::concurrent);
   expect_both_ways({{7, huge - 1}}, {{7, huge}}, Order::before);
+  for (int bits = 1; bits < 64; ++bits)
+    expect_both_ways({{7, 1}}, {{7, (std::uint64_t{1} << bits) + 5}}, Order::before);
   expect_both_ways({{7, 1}}, {{7, std::uint64_t{1} << 32}}, Order::before);
   expect_both_ways({{7, 1}, {9, huge}}, {{7, huge}, {9, 1}}, Order::concurrent);
 }
@@ -177,6 +179,7 @@ GRADED_TEST(
   tell("--- a message that brings no news");
   sender.receive(other.tick());
   sender.receive(message);
+  sender.receive(sender.tick());
 }
 
 GRADED_TEST(
