@@ -58,6 +58,24 @@ Found found(std::string_view bytes, const Fields& wanted) {
   return result;
 }
 
+void expect_malformed_inside(std::string_view bytes, std::string_view why) {
+  const std::vector<std::string> inner = {std::string(bytes)};
+  const std::string outer =
+      written({{1, fields::Kind::bytes, {}, inner}, {2, fields::Kind::blocks, {}, inner}});
+  Reader reader(outer);
+  std::optional<Reader> alone = reader.message(1);
+  std::vector<Reader> listed = reader.messages(2);
+  if (!alone || listed.size() != 1 || !reader.finish()) {
+    fail(
+        fmt::format("{} is well-formed and has two inner messages, but the reader refuses it or "
+                    "returns no reader for one of them",
+                    hex(outer)));
+  }
+  if (!alone->finish() && !listed[0].finish()) return;
+  fail(fmt::format("the inner message {} is malformed, {}, but its finish() returns true",
+                   hex(bytes), why));
+}
+
 void expect_malformed(std::string_view bytes, std::string_view why, const Fields& before,
                       const Fields& next) {
   std::vector<Fields> questions = {{}, before};
@@ -74,6 +92,7 @@ void expect_malformed(std::string_view bytes, std::string_view why, const Fields
                        text(field)));
     }
   }
+  expect_malformed_inside(bytes, why);
 }
 
 }  // namespace octet::grading

@@ -61,8 +61,12 @@ struct Found {
 };
 Found found(std::string_view bytes, const Fields& wanted);
 
+/// Puts these bytes into fields of a message. Only their own readers may find them malformed.
+void expect_malformed_inside(std::string_view bytes, std::string_view why);
+
 /// Fails the test unless the solution finds these bytes malformed: when it skips all fields, when
-/// it reads those before the malformed place, and when it then reads one of `next`.
+/// it reads those before the malformed place, when it then reads one of `next`, and as an inner
+/// message.
 void expect_malformed(std::string_view bytes, std::string_view why, const Fields& before = {},
                       const Fields& next = {});
 

@@ -70,10 +70,28 @@ void expect_malformed_anywhere(Random& random) {
   }
 }
 
+/// Each message would be right without one high bit in a key, a count or a length.
+void expect_every_bit_to_count() {
+  for (int bit = 7; bit < 64; ++bit) {
+    const auto with_bit = [bit](char low) {
+      const std::string zeros(static_cast<std::size_t>(bit / 7 - 1), '\x80');
+      return static_cast<char>(low | '\x80') + zeros + static_cast<char>(1 << bit % 7);
+    };
+    if (bit >= 32) expect_malformed(with_bit(4) + "\1\0"s, "since its tag is above max_tag");
+    for (const std::string& begin : {"\5"s, "\6"s, "\7"s, "\7\1"s}) {
+      expect_malformed(begin + with_bit(1) + "\0\0"s, "since it announces more than follows", {},
+                       {{1, static_cast<Kind>(begin[0] - 4)}});
+    }
+  }
+}
+
 GRADED_TEST(Fields, OnlyOneFormIsRead, 1,
             "the reader accepts only the bytes that a writer would produce (2b.5)") {
   Random random(seed(), "malformed fields");
   for (int i = 0; i < 50; ++i) expect_malformed_anywhere(random);
+  expect_every_bit_to_count();
+  for (const char* end : {"01", "02", "03", "80 00"})
+    expect_malformed(from_hex(end), "since its end is not the byte 00");
   tell("a tag is not above the one before");
   for (const Piece& first : all_pieces()) {
     for (const Piece& second : all_pieces()) {
