@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/random.h"
 #include "graders/dsl/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 
@@ -33,6 +34,26 @@ void hear_it_again(sim::World& world) {
   run.expect_all_returned();
 }
 
+/// Most lives make no call. Meanwhile, another client makes slow calls.
+void live_many_lives(sim::World& world) {
+  const auto takes = [](std::uint64_t, std::string_view body) {
+    return body == "slow" ? 500ms : 0ms;
+  };
+  RpcRun run(world, {.clients = {caller, 8}, .takes = takes});
+  Random random(world.seed(), "lives");
+  for (int life = 1; life <= 1'100; ++life) {
+    if (life % 100 == 1) run.call(8, "slow");
+    if (life == 1 || random.below(8) == 0) {
+      run.call(caller, fmt::format("call of life {}", life));
+      world.run_until([&] { return run.calls().all().back().end.has_value(); }, 11s);
+    }
+    world.run_for(5ms);
+    run.crash(caller);
+  }
+  run.run_to_the_end(11s);
+  run.expect_all_returned();
+}
+
 GRADED_TEST(
     Rpc, ARestartedClientIsNew, 1,
     "a restarted client's calls get their own replies, while old messages still arrive (2c.7)") {
@@ -56,6 +77,7 @@ GRADED_TEST(
     world.run_for(70s);
   });
   simulate({.runs = 2}, hear_it_again);
+  simulate({}, live_many_lives);
 }
 
 /// The handler still executes calls of an earlier life when the next life makes its own.

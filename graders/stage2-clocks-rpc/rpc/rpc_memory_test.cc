@@ -54,6 +54,23 @@ void give_up_often(sim::World& world) {
       << "they had " << before;
 }
 
+/// Sixty calls get large replies, in time or too late. Later calls show the server that they have
+/// ended.
+void keep_ten_replies(sim::World& world, Duration handler) {
+  RpcRun run(world, {.takes = [=](auto, auto body) { return body == "large" ? handler : 0s; },
+                     .result = [](auto, auto) { return std::string(2'000, 'x'); }});
+  for (int i = 0; i < 60; ++i) run.call(7, "large");
+  for (int i = 0; i < 4; ++i) {
+    run.call(7, "later");
+    run.run_to_the_end(11s);
+  }
+  world.run_for(1min);
+  for (const NodeId node : {server, caller}) {
+    EXPECT_LT(world.node(node).state().size(), 26'000U)
+        << "bytes of state in node " << node.value << "; it may keep ten replies of 2000 (2c.5)";
+  }
+}
+
 GRADED_TEST(Rpc, MemoryIsBounded, 1,
             "after many hundreds of calls, neither the server nor a client remembers more than "
             "before (2c.5)") {
@@ -74,6 +91,8 @@ GRADED_TEST(Rpc, MemoryIsBounded, 1,
   });
   simulate({}, fill_the_disk);
   simulate({}, give_up_often);
+  for (const Duration handler : {0s, 30s})
+    simulate({}, [&](sim::World& world) { keep_ten_replies(world, handler); });
 }
 
 GRADED_TEST(Rpc, ASlowCallKeepsNothing, 1,

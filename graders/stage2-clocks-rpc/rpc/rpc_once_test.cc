@@ -175,23 +175,26 @@ GRADED_TEST(Rpc, AnExecutedCallIsUnknown, 1,
 }
 
 /// Each call times out on its own, even if newer calls keep coming.
-void call_again_and_again_in_vain(sim::World& world) {
-  RpcRun run(world, {.call_timeout = 2s});
+void call_again_and_again_in_vain(sim::World& world, Duration retry_interval, Duration timeout) {
+  RpcRun run(world, {.retry_interval = retry_interval, .call_timeout = timeout});
   world.drop(to(server));
   for (int i = 0; i < 20; ++i) {
     run.call(7, fmt::format("call {}", i));
     world.run_for(300ms);
   }
   EXPECT_TRUE(run.calls()[0].end)
-      << "the first call must end within 2.1 s, but it has no output after 6 s (2c.8)";
-  run.run_to_the_end(3s);
+      << "the first call must have ended, but it has no output after 6 s (2c.8)";
+  run.run_to_the_end(timeout + 2 * retry_interval);
 }
 
 GRADED_TEST(Rpc, ALateRequestIsUnknown, 1,
             "a client reports NotExecuted only if the call can never be executed later (2c.6)") {
   call_in_vain([](sim::World& world) { world.delay(to(server), 5s); }, 0s, 0);
   call_in_vain([](sim::World& world) { world.drop(to(server)); }, 0s, 0);
-  simulate({}, call_again_and_again_in_vain);
+  for (const Duration retry : {100ms, 730ms, 3s + 1ms}) {
+    for (const Duration timeout : {55'555us, 2'000'500us})
+      simulate({}, [&](sim::World& world) { call_again_and_again_in_vain(world, retry, timeout); });
+  }
 }
 
 }  // namespace
