@@ -280,6 +280,8 @@ GRADED_TEST(Causal, RandomConversations, 2,
     simulate({.options = {.network = network, .max_events = 100'000}, .storm = storm, .runs = 8},
              [&](World& world) { converse(world, size, 30s); });
   }
+  for (const std::size_t size : {3U, 4U, 9U})
+    simulate({.runs = 12}, [&](World& world) { chatter(world, size, 40, kind); });
 }
 
 }  // namespace

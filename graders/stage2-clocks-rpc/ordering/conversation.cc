@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "graders/dsl/random.h"
+
 namespace octet::grading {
 
 Conversation::Conversation(sim::World& world, const std::vector<NodeId>& members, const Kind& kind)
@@ -25,7 +27,7 @@ void Conversation::say(NodeId who, const std::string& text) {
   auto& known = known_[who];
   std::size_t chain = 1;
   for (const std::size_t each : known) chain = std::max(chain, texts_[each].chain + 1);
-  index_[text] = texts_.size();
+  index_[text].push_back(texts_.size());
   texts_.push_back({.from = who, .text = text, .known = known.size(), .chain = chain});
   known.push_back(texts_.size() - 1);
   world_.input_bytes(who, kind_.input(text));
@@ -38,11 +40,19 @@ void Conversation::on_delivery(std::function<void(NodeId, const Delivery&)> list
 void Conversation::deliver(NodeId at, const Delivery& delivery) {
   if (problem_.empty()) problem_ = what_is_wrong(at, delivery);
   if (!problem_.empty()) return;
-  const std::size_t text = index_.at(delivery.text);
+  const std::size_t text = next_of(at, delivery).value();
   known_[at].push_back(text);
   delivered_[at].insert(text);
   if (delivered(at) > order_.size()) order_.push_back(text);
   if (listener_) listener_(at, delivery);
+}
+
+/// Of equal texts of one sender, a member must deliver the earliest one first.
+std::optional<std::size_t> Conversation::next_of(NodeId at, const Delivery& delivery) const {
+  for (const std::size_t text : index_.at(delivery.text)) {
+    if (texts_[text].from == delivery.from && !delivered_.at(at).contains(text)) return text;
+  }
+  return std::nullopt;
 }
 
 std::string Conversation::what_is_wrong(NodeId at, const Delivery& delivery) const {
@@ -51,17 +61,27 @@ std::string Conversation::what_is_wrong(NodeId at, const Delivery& delivery) con
     return fmt::format("process {} delivers \"{}\", but no member has sent that text", at.value,
                        delivery.text);
   }
-  const Text& text = texts_[found->second];
-  if (delivery.from != text.from) {
+  if (const auto next = next_of(at, delivery)) return out_of_order(at, *next);
+  const auto sender = [this](std::size_t text) { return texts_[text].from; };
+  if (std::ranges::count(found->second, delivery.from, sender) == 0) {
     return fmt::format("process {} delivers \"{}\" as from process {}, but process {} sent it",
-                       at.value, text.text, delivery.from.value, text.from.value);
+                       at.value, delivery.text, delivery.from.value,
+                       sender(found->second[0]).value);
   }
-  if (delivered_.at(at).contains(found->second)) {
-    return fmt::format(
-        "each text must be delivered once, but process {} delivers \"{}\" a second time", at.value,
-        text.text);
+  return fmt::format(
+      "each text must be delivered once, but process {} delivers \"{}\" a second time", at.value,
+      delivery.text);
+}
+
+void Conversation::expect_no_waiting(NodeId at, std::size_t arrived) {
+  arrived_[at].push_back(arrived);
+  for (const std::size_t text : arrived_[at]) {
+    if (delivered_[at].contains(text) || !out_of_order(at, text).empty()) continue;
+    world_.fail("a broadcast waits only for its dependencies",
+                fmt::format("process {} must deliver \"{}\" from process {}, which has arrived and "
+                            "whose dependencies are delivered, but it waits (2e.3)",
+                            at.value, texts_[text].text, texts_[text].from.value));
   }
-  return out_of_order(at, found->second);
 }
 
 std::string Conversation::out_of_order(NodeId at, std::size_t index) const {
@@ -83,13 +103,14 @@ std::string Conversation::out_of_order(NodeId at, std::size_t index) const {
 
 bool Conversation::has_delivered(NodeId at, const std::string& text) const {
   const auto found = index_.find(text);
-  return found != index_.end() && delivered_.at(at).contains(found->second);
+  return found != index_.end() && delivered_.at(at).contains(found->second.back());
 }
 
 std::string Conversation::missing() const {
-  for (const Text& text : texts_) {
+  for (std::size_t i = 0; i < texts_.size(); ++i) {
+    const Text& text = texts_[i];
     for (const NodeId member : members_) {
-      if (has_delivered(member, text.text)) continue;
+      if (delivered_.at(member).contains(i)) continue;
       return fmt::format("process {} has not delivered \"{}\" from process {}", member.value,
                          text.text, text.from.value);
     }
@@ -103,9 +124,34 @@ std::size_t Conversation::longest_chain() const {
   return longest;
 }
 
+void chatter(sim::World& world, std::size_t size, std::size_t count,
+             const Conversation::Kind& kind) {
+  using namespace std::chrono_literals;
+  Conversation talk(world, members_of_size(size), kind);
+  Random random(world.seed(), "chatter");
+  const std::vector<std::string> words = {"", "ok", "yes"};
+  const bool one_lags = random.below(2) == 0;  // it gets the first texts after a long dialogue
+  for (std::size_t i = 0; i < count; ++i) {
+    world.heal();
+    for (const NodeId at : talk.members()) {
+      Duration delay = std::chrono::milliseconds(random.below(5) == 0 ? random.below(900) : 0);
+      if (one_lags) delay = i < 2 && at == talk.members().back() ? 3s : 0s;
+      world.delay([at](const sim::Envelope& message) { return message.to == at; }, delay);
+      if (kind.all_in_one_order) continue;
+      world.at(world.now() + delay + 30ms, [&talk, at, i] { talk.expect_no_waiting(at, i); });
+    }
+    const NodeId who = talk.members()[random.below(size)];
+    talk.say(who, words[random.below(words.size())]);
+    world.run_for(random.below(2) == 0 ? 2ms : 40ms);
+  }
+  world.heal().run_for(10s);
+  if (!talk.missing().empty()) world.fail("every text is delivered", talk.missing());
+}
+
 std::vector<NodeId> members_of_size(std::size_t size) {
   std::vector<NodeId> members;
   for (std::uint32_t i = 1; i <= size; ++i) members.emplace_back(i % 2 == 0 ? 3 * i : 1000 - 7 * i);
+  if (size >= 5) members[4] = members[0].value + (1U << 31);  // the ids differ in one high bit
   return members;
 }
 

@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <variant>
@@ -16,7 +17,7 @@ namespace octet::grading {
 /// Members that send each other texts. After every event this class checks what they deliver. Each
 /// text must have been sent by the named member, must be delivered once, and only after every text
 /// that its sender had sent or delivered before it. With `all_in_one_order`, all members must also
-/// deliver in the same order. Each text is used once.
+/// deliver in the same order.
 class Conversation {
  public:
   struct Delivery {
@@ -62,6 +63,10 @@ class Conversation {
   std::size_t delivered(NodeId at) const { return delivered_.at(at).size(); }
   bool has_delivered(NodeId at, const std::string& text) const;
 
+  /// Notes that the text with this index has arrived at a member. Then checks that every text that
+  /// has arrived there is delivered, or waits for a dependency.
+  void expect_no_waiting(NodeId at, std::size_t arrived);
+
   /// Names a text that some member has not delivered, or returns "".
   std::string missing() const;
 
@@ -77,6 +82,7 @@ class Conversation {
   };
 
   void deliver(NodeId at, const Delivery& delivery);
+  std::optional<std::size_t> next_of(NodeId at, const Delivery& delivery) const;
   std::string what_is_wrong(NodeId at, const Delivery& delivery) const;
   std::string out_of_order(NodeId at, std::size_t text) const;
 
@@ -85,12 +91,18 @@ class Conversation {
   Kind kind_;
   std::function<void(NodeId, const Delivery&)> listener_;
   std::vector<Text> texts_;
-  std::map<std::string, std::size_t> index_;           // of each text
+  std::map<std::string, std::vector<std::size_t>> index_;  // of each text, each time it was sent
+  std::map<NodeId, std::vector<std::size_t>> arrived_;
   std::map<NodeId, std::vector<std::size_t>> known_;   // sent or delivered, in order
   std::map<NodeId, std::set<std::size_t>> delivered_;  // has an entry for each member
   std::vector<std::size_t> order_;                     // of the member that has delivered most
   std::string problem_;
 };
+
+/// Random members send short texts in bursts, and many texts are equal. Each has its own delay to
+/// each member. In the end all must be delivered; without `all_in_one_order`, as early as possible.
+void chatter(sim::World& world, std::size_t size, std::size_t count,
+             const Conversation::Kind& kind);
 
 /// Returns `size` ids, with gaps and not sorted.
 std::vector<NodeId> members_of_size(std::size_t size);

@@ -1,3 +1,5 @@
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
@@ -57,30 +59,33 @@ GRADED_TEST(MutualExclusion, SimultaneousRequests, 1,
   }
 }
 
-/// The first process is inside while the others make their requests.
-void request_in_order(World& world, std::vector<NodeId> order) {
-  LockUsers users(world, members_of_size(order.size()));
-  const auto shift = static_cast<std::ptrdiff_t>(world.seed() % order.size());
-  std::ranges::rotate(order, order.begin() + shift);
-  for (const NodeId id : order) {
-    users.request(id);
+/// Random processes make requests and release, one after the other.
+void request_in_order(World& world, std::size_t size) {
+  LockUsers users(world, members_of_size(size));
+  Random random(world.seed(), "requests");
+  std::vector<NodeId> line;
+  for (int i = 0; i < 60; ++i) {
+    const NodeId who = users.members()[random.below(size)];
+    if (std::ranges::count(line, who) == 0) {
+      line.push_back(who);
+      users.request(who);
+    } else {
+      users.release(line.front());
+      line.erase(line.begin());
+    }
     world.run_for(enough);
-  }
-  for (const NodeId id : order) {
-    EXPECT_EQ(users.inside(), id) << "process " << id.value
-                                  << " must be inside, since its request is the oldest";
-    if (users.inside()) users.release(*users.inside());
-    world.run_for(enough);
+    if (line.empty() || users.inside() == line.front()) continue;
+    grading::fail(
+        fmt::format("process {} must be inside, since its request is the oldest, but it "
+                    "still waits (2d.6)",
+                    line.front().value));
   }
 }
 
-/// In the order of the members and in reverse order, so that no token on a ring passes by chance.
 GRADED_TEST(MutualExclusion, GrantsFollowTheOrderOfRequests, 1,
             "processes enter in the order in which they made their requests (2d.6)") {
-  auto order = members_of_size(5);
-  simulate({.runs = 3}, [&](World& world) { request_in_order(world, order); });
-  std::ranges::reverse(order);
-  simulate({.runs = 3}, [&](World& world) { request_in_order(world, order); });
+  for (const std::size_t size : {3U, 5U, 7U})
+    simulate({.runs = 2}, [&](World& world) { request_in_order(world, size); });
 }
 
 /// Plays a scenario with three processes in all six assignments of roles.
@@ -215,8 +220,7 @@ GRADED_TEST(MutualExclusion, MessagesForAnEntry, 1,
 }
 
 /// Applications enter and leave, with random pauses.
-void come_and_go(World& world, std::size_t size) {
-  constexpr std::size_t times = 6;
+void come_and_go(World& world, std::size_t size, std::size_t times) {
   LockUsers users(world, members_of_size(size));
   Random random(world.seed(), "lock users");
   users.come_and_go(std::chrono::milliseconds(random.below(100)), times,
@@ -240,8 +244,15 @@ GRADED_TEST(MutualExclusion, RandomCrowds, 1,
   for (const std::size_t size : {2U, 3U, 5U}) {
     const sim::Storm storm{.nodes = members_of_size(size), .pauses = 3};
     simulate({.options = options, .storm = storm, .runs = 15},
-             [&](World& world) { come_and_go(world, size); });
+             [&](World& world) { come_and_go(world, size, 6); });
   }
+  // In a short run, no later message repairs a mistake.
+  const sim::NetworkOptions wild = {.long_delay = 600'000, .longest_delay = 5s};
+  simulate({.options = {.network = wild, .max_events = 100'000}, .runs = 2'000}, [](World& world) {
+    const bool is_doubled = world.seed() % 8 == 0;
+    world.duplicate([=](const Envelope&) { return is_doubled; }, 1ms * (world.seed() % 9'001));
+    come_and_go(world, world.seed() % 7 == 0 ? 3 : 2, 2);
+  });
 }
 
 }  // namespace

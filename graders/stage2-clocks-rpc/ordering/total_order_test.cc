@@ -178,7 +178,10 @@ GRADED_TEST(TotalOrder, RandomConversations, 1,
     const sim::Storm storm{.nodes = members_of_size(size), .pauses = 3};
     simulate({.options = options, .storm = storm, .runs = 7},
              [&](World& world) { converse(world, size); });
+    simulate({.runs = 25}, [&](World& world) { chatter(world, size, 6, kind); });
   }
+  simulate({}, [](World& world) { chatter(world, 2, 600, kind); });
+  simulate({}, [](World& world) { chatter(world, 12, 10, kind); });
 }
 
 }  // namespace
