@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/random.h"
 #include "graders/stage2-clocks-rpc/cases.h"
 #include "graders/stage2-clocks-rpc/elections/electorate.h"
 #include "runtime/erase/json.h"
@@ -27,7 +28,7 @@ struct CrashAt {
 
 std::vector<CrashAt> all_crashes() {
   std::vector<CrashAt> all;
-  for (const std::size_t initiator : {0U, 1U}) {
+  for (const std::size_t initiator : {0U, 1U, 2U}) {
     for (const std::size_t victim : {0U, 1U, 2U}) {
       for (std::uint64_t events = 0; events < 24; ++events) {
         for (const std::size_t effects : {0U, 1U, 2U, 3U}) {
@@ -77,6 +78,7 @@ void play_crash(World& world, Make make, const CrashAt& at) {
   voters.run_for_an_election();
   if (at.comes_back) return voters.expect_agreement("the restart");
   expect_an_answer(world, voters, initiator, old_leader);
+  voters.expect_one_leader();
   world.crash(victim);
   notice(world, voters);
   voters.run_for_an_election();
@@ -84,11 +86,55 @@ void play_crash(World& world, Make make, const CrashAt& at) {
   voters.expect_silence();
 }
 
+/// Crashes each process with a chance of one in `odds`, but never the last one.
+void crash_some(World& world, const Electorate& voters, Random& random, std::uint64_t odds) {
+  for (const NodeId id : voters.up()) {
+    if (random.below(odds) == 0 && voters.up().size() > 1) world.crash(id);
+  }
+}
+
+/// Any processes are down. More crash during one election, and all restart after the next one.
+void play_crashes(World& world, Make make, Duration max_delay) {
+  Random random(world.seed(), "crashes");
+  Electorate voters(world, make, 3 + random.below(10), max_delay);
+  const auto anybody = [&] { return voters.up()[random.below(voters.up().size())]; };
+  for (int round = 0; round < 3; ++round) {
+    const NodeId old_leader = voters.highest_up();
+    world.crash(old_leader);
+    crash_some(world, voters, random, 2 + random.below(8));
+    const NodeId initiator = random.below(2) == 0 ? anybody() : voters.highest_up();
+    voters.elect(initiator);
+    const std::uint64_t at = world.events() + random.below(6 * voters.size());
+    world.run_until([&] { return world.events() >= at; }, voters.bound());
+    if (random.below(2) == 0 && voters.up().size() > 1) world.crash(voters.highest_up());
+    crash_some(world, voters, random, 4);
+    voters.run_for_an_election();
+    expect_an_answer(world, voters, initiator, old_leader);
+    voters.expect_one_leader();
+    voters.expect_silence();
+    voters.expect_nobody_but(voters.highest_up());
+    voters.elect(anybody());
+    voters.run_for_an_election();
+    voters.expect_agreement("the Elect that followed the last crash");
+    voters.expect_nobody_but(std::nullopt);
+    for (const NodeId id : world.ids()) {
+      if (!world.is_up(id)) voters.restart(id);
+    }
+    voters.run_for_an_election();
+    voters.expect_agreement("the restart of all that were down");
+  }
+}
+
 /// A process crashes before or after any of its effects: the initiator, the winner, or one between
 /// them. It stays down or restarts.
 void try_a_crash_at_any_step(Make make) {
   simulate_each({.network = latencies()[0]}, all_crashes(),
                 [&](World& world, const CrashAt& at) { play_crash(world, make, at); });
+  for (const Duration delay : {Duration(1'900us), Duration(3s)}) {
+    const sim::NetworkOptions network{.min_latency = delay / 20, .max_latency = delay - 1us};
+    simulate({.options = {.network = network, .max_events = 100'000}, .runs = 40},
+             [&](World& world) { play_crashes(world, make, delay); });
+  }
 }
 
 GRADED_TEST(Bully, ACrashAtAnyStep, 1,
@@ -114,16 +160,16 @@ void play_comeback(World& world, Make make, Duration after) {
 
 /// A pause breaks the timing assumption, so another process leads meanwhile. The next election must
 /// correct that.
-void play_pause(World& world, Make make, Duration after) {
+void play_pause(World& world, Make make, Duration after, std::size_t initiator) {
   Electorate voters(world, make, 4);
   const NodeId highest = voters.highest_up();
-  voters.elect(voters.id(0));
+  voters.elect(voters.id(initiator));
   world.run_for(after);
   world.pause(highest);
   voters.run_for_an_election();
   world.resume(highest);
   voters.run_for_an_election();
-  voters.elect(voters.id(0));
+  voters.elect(voters.id(initiator));
   voters.run_for_an_election();
   voters.expect_agreement("the Elect after a pause of the highest");
 }
@@ -190,8 +236,10 @@ void try_comebacks(Make make) {
   // Messages are quick, so a new leader is known while a process still waits for one that is down.
   simulate_each({.network = latencies()[1]}, moments(),
                 [&](World& world, Duration at) { play_comeback(world, make, at); });
-  simulate_each(options, moments(),
-                [&](World& world, Duration at) { play_pause(world, make, at); });
+  for (const std::size_t initiator : {0U, 2U}) {
+    simulate_each(options, moments(),
+                  [&](World& world, Duration at) { play_pause(world, make, at, initiator); });
+  }
   simulate_each({.network = latencies()[1]}, all_overtakings(),
                 [&](World& world, const Overtaking& at) { play_overtaking(world, make, at); });
   const sim::Storm storm{.nodes = {3, 7, 12, 40, 88},

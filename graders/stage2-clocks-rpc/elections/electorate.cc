@@ -15,7 +15,7 @@ namespace {
 using namespace std::chrono_literals;
 
 /// In the order of the ring.
-const std::vector<NodeId> pool = {12, 3, 40, 7, 88, 21, 5};
+const std::vector<NodeId> pool = {12, 3, 40, 7, 88, 21, 5, 4'000'000'000, 64, 1, 65'539, 30};
 
 std::string name_of(const std::optional<NodeId>& leader) {
   return leader ? fmt::format("process {}", leader->value) : "no leader";
@@ -124,6 +124,18 @@ void Electorate::expect_agreement(const std::string& what) {
                     "follows {} (2f.1, 2f.5)",
                     id.value, highest_up().value, erase::duration_text(bound()), what,
                     name_of(leader(id))));
+  }
+}
+
+void Electorate::expect_one_leader() {
+  const NodeId first = up().front();
+  for (const NodeId id : up()) {
+    if (leader(id) && leader(id) == leader(first)) continue;
+    world_.fail("all processes follow the same leader",
+                fmt::format("all processes must follow one leader {} after the last crash, but "
+                            "process {} follows {}, and process {} follows {} (2f.1, 2f.5)",
+                            erase::duration_text(bound()), first.value, name_of(leader(first)),
+                            id.value, name_of(leader(id))));
   }
 }
 

@@ -39,7 +39,8 @@ class Electorate {
   void run_for_an_election() { world_.run_for(bound()); }
 
   /// From now on no process crashes, so none may report another leader, not even for a moment.
-  void expect_nobody_but(NodeId leader) { only_ = leader; }
+  /// Without a leader, this check ends.
+  void expect_nobody_but(std::optional<NodeId> leader) { only_ = leader; }
 
   /// From now on, a process may send only to the next one on the ring that is up, to those that it
   /// skips, and to those that have sent to it. No process crashes or restarts from now on.
@@ -47,6 +48,9 @@ class Electorate {
 
   /// Checks that every process that is up follows the highest one. `what` names the last event.
   void expect_agreement(const std::string& what);
+
+  /// Checks that all processes that are up follow the same leader, which may have crashed since.
+  void expect_one_leader();
 
   /// Checks that no process sends messages any more.
   void expect_silence();
