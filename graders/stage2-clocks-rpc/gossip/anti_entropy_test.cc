@@ -5,6 +5,7 @@
 #include <string>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/random.h"
 #include "graders/stage2-clocks-rpc/cases.h"
 #include "graders/stage2-clocks-rpc/gossip/replicas.h"
 
@@ -53,6 +54,26 @@ GRADED_TEST(AntiEntropy, KeysAreIndependent, 1,
   });
 }
 
+/// In each round, each key has one writer. Values repeat, so equal values may have different ages.
+void play_random_puts(World& world, std::size_t size) {
+  constexpr Duration interval = 3'700us;
+  Replicas all(world, size, interval);
+  Random random(world.seed(), "puts");
+  const std::vector<std::string> words = {"", "a", "ab"};
+  for (int round = 0; round < 25; ++round) {
+    std::map<std::string, std::string> newest;
+    for (const std::string& key : words) {
+      const NodeId writer = all.id(random.below(size));
+      for (std::uint64_t left = random.below(2) == 0 ? 1 : random.below(6); left > 0; --left) {
+        newest[key] = words[random.below(words.size())];
+        all.put(writer, key, newest[key]);
+      }
+    }
+    world.run_for(all.intervals() * interval);
+    for (const auto& [key, value] : newest) all.expect_value(key, value);
+  }
+}
+
 GRADED_TEST(
     AntiEntropy, TheNewestWins, 1,
     "a Put replaces every value that its process has seen, even if clocks are wrong (2g.4)") {
@@ -71,31 +92,36 @@ GRADED_TEST(
       all.expect_value("key", value);
     }
   });
+  simulate_each<std::size_t>({.network = {.min_latency = 10us, .max_latency = 300us}}, {2, 3, 4},
+                             play_random_puts);
 }
 
-/// One process puts increasing numbers, and a duplicate of every message arrives much later.
+/// One process puts new values, and a duplicate of every message arrives much later.
 void play_late_copies(World& world, std::size_t size) {
   world.duplicate([](const sim::Envelope&) { return true; }, 7 * Replicas::interval);
   Replicas all(world, size);
+  std::map<std::string, int> rounds;  // in which each value was put
   std::map<NodeId, std::string> shown;
   world.always("a process never shows an older value again (2g.4)", [&] {
     for (std::size_t i = 0; i < size; ++i) {
       const auto values = all.values(all.id(i));
       if (!values.contains("key")) continue;
-      std::string& before = shown[all.id(i)];
-      if (values.at("key") < before)
-        return "a process must not go back from " + before + " to the older value " +
-               values.at("key");
+      std::string& before = shown.try_emplace(all.id(i), values.at("key")).first->second;
+      if (rounds[values.at("key")] < rounds[before])
+        return "a process must not go back from \"" + before + "\" to the older value \"" +
+               values.at("key") + "\"";
       before = values.at("key");
     }
     return std::string();
   });
-  for (int i = 100; i < 130; ++i) {
-    all.put(all.id(0), "key", std::to_string(i));
-    world.run_for(2 * Replicas::interval);
+  for (int i = 1; i <= 30; ++i) {
+    const std::string value = i == 15 ? "" : std::to_string(i);
+    rounds[value] = i;
+    all.put(all.id(0), "key", value);
+    world.run_for((value.empty() ? 10 : 2) * Replicas::interval);
   }
   all.expect_convergence("the last Put");
-  all.expect_value("key", "129");
+  all.expect_value("key", "30");
 }
 
 GRADED_TEST(AntiEntropy, OneOfConcurrentPutsWins, 1,
@@ -152,10 +178,10 @@ GRADED_TEST(AntiEntropy, TheIsolatedCatchUp, 1,
   simulate({}, [](World& world) {
     Replicas all(world, 2);
     world.isolate(all.id(0));
-    tell("two processes are partitioned for five minutes");
+    tell("two processes are partitioned for half an hour");
     all.put(all.id(0), "mine", "yes");
     all.put(all.id(1), "yours", "yes");
-    world.run_for(5min);
+    world.run_for(30min);
     world.heal();
     all.expect_convergence("the network has healed");
     all.expect_value("mine", "yes");

@@ -22,7 +22,7 @@ std::string shown(const std::string& rumour) {
 
 Crowd::Crowd(sim::World& world, const Options& options) : world_(world) {
   config_.fanout = options.fanout;
-  config_.round_interval = round;
+  config_.round_interval = options.round_interval;
   for (std::size_t i = 0; i < options.size; ++i) {
     config_.members.push_back(static_cast<std::uint32_t>(7 * i * (options.size + 1) % 997 + 2));
   }
@@ -59,7 +59,7 @@ std::size_t Crowd::count_who_heard(const std::string& rumour) const {
 
 void Crowd::expect_heard_by_all(const std::string& rumour) {
   const auto all_heard = [&] { return count_who_heard(rumour) == size(); };
-  if (world_.run_until(all_heard, rounds_to_hear() * round)) return;
+  if (world_.run_until(all_heard, rounds_to_hear() * config_.round_interval)) return;
   world_.fail(
       "all processes hear a rumour",
       fmt::format("all {} processes must have heard {} after {} rounds, but only {} have (2g.1)",
@@ -67,15 +67,16 @@ void Crowd::expect_heard_by_all(const std::string& rumour) {
 }
 
 void Crowd::expect_a_full_round(NodeId id) {
-  const Duration latest = world_.now() + round;
-  world_.run_for(2 * round);
+  const Duration latest = world_.now() + config_.round_interval;
+  world_.run_for(2 * config_.round_interval);
   std::optional<Duration> begin;
   std::set<NodeId> reached;
   for (std::size_t i = sent_before_; i < sent_->size(); ++i) {
     const Message& message = sent_->at(i);
     if (message.from != id) continue;
     if (!begin) begin = message.at;
-    if (*begin <= latest && message.at < *begin + round) reached.insert(message.to);
+    if (*begin <= latest && message.at < *begin + config_.round_interval)
+      reached.insert(message.to);
   }
   const std::size_t expected = std::min(config_.fanout, size() - 1);
   if (reached.size() >= expected) return;
@@ -95,7 +96,8 @@ void Crowd::expect_a_round_in_time(NodeId id) {
                             "{}, but it sends nothing (2g.3)",
                             id.value, shown(rumour)));
   };
-  world_.at(world_.now() + round + round / 10, check);  // messages may wait for the disk
+  // A tenth more, because messages may wait for the disk.
+  world_.at(world_.now() + config_.round_interval * 11 / 10, check);
 }
 
 void Crowd::expect_on_its_way(const std::string& rumour, std::size_t others) {
@@ -130,7 +132,7 @@ void Crowd::expect_silence() {
   if (before == 0 && size() > 1)
     world_.fail("processes send messages",
                 "a rumour must spread by messages, but no process has sent one");
-  world_.run_for(20 * round);
+  world_.run_for(20 * config_.round_interval);
   if (sent_->size() == before) return;
   world_.fail("messages stop",
               fmt::format("messages must have stopped by now, but there are {} in 20 rounds (2g.2)",
@@ -159,8 +161,8 @@ void Crowd::expect_fanout(NodeId id) const {
     return std::ranges::upper_bound(times, until) - std::ranges::upper_bound(times, after);
   };
   for (const Duration now : sends) {
-    const auto sent = count(sends, now - round, now);
-    const auto received = count(arrivals, now - 2 * round, now);
+    const auto sent = count(sends, now - config_.round_interval, now);
+    const auto received = count(arrivals, now - 2 * config_.round_interval, now);
     const auto limit = 2 * static_cast<std::int64_t>(config_.fanout) + received;
     if (sent <= limit) continue;
     world_.fail(

@@ -14,9 +14,12 @@ namespace octet::gossip::rumour::trial {
 /// The processes of one group, and the rumours and messages of each.
 class Crowd {
  public:
+  static constexpr Duration round = std::chrono::milliseconds(100);  // in most tests
+
   struct Options {
     std::size_t size = 2;
     std::size_t fanout = 2;
+    Duration round_interval = round;
   };
 
   Crowd(sim::World& world, const Options& options);
@@ -50,8 +53,6 @@ class Crowd {
   /// Checks that no process sends more than `fanout` messages in a round, besides answers, or sends
   /// to itself. Any period as long as a round may touch two rounds.
   void expect_fanout() const;
-
-  static constexpr Duration round = std::chrono::milliseconds(100);
 
  private:
   struct Message {

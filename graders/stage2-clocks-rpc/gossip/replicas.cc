@@ -18,8 +18,8 @@ std::string shown(const std::map<std::string, std::string>& values, const std::s
 
 }  // namespace
 
-Replicas::Replicas(sim::World& world, std::size_t size) : world_(world) {
-  config_.interval = interval;
+Replicas::Replicas(sim::World& world, std::size_t size, Duration pause) : world_(world) {
+  config_.interval = pause;
   for (std::size_t i = 0; i < size; ++i) {
     config_.members.push_back(static_cast<std::uint32_t>(31 * (i + 4) % 97));
   }
@@ -52,7 +52,7 @@ bool Replicas::is_converged() const {
 }
 
 void Replicas::expect_convergence(const std::string& what) {
-  const Duration limit = intervals() * interval;
+  const Duration limit = intervals() * config_.interval;
   if (!world_.run_until([&] { return is_converged(); }, limit)) {
     world_.fail(
         "all processes become equal",
@@ -62,7 +62,7 @@ void Replicas::expect_convergence(const std::string& what) {
     return;
   }
   const auto before = values(id(0));
-  world_.run_for(20 * interval);  // late duplicates arrive
+  world_.run_for(20 * config_.interval);  // late duplicates arrive
   if (is_converged() && values(id(0)) == before) return;
   world_.fail(
       "equal processes stay equal",

@@ -13,7 +13,8 @@ namespace octet::gossip::anti_entropy::trial {
 /// Processes that keep their data equal by anti-entropy.
 class Replicas {
  public:
-  Replicas(sim::World& world, std::size_t size);
+  /// `pause` is the interval of their configuration.
+  Replicas(sim::World& world, std::size_t size, Duration pause = interval);
 
   NodeId id(std::size_t index) const { return config_.members.at(index); }
   std::size_t size() const { return config_.members.size(); }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/random.h"
 #include "graders/stage2-clocks-rpc/cases.h"
 #include "graders/stage2-clocks-rpc/gossip/crowd.h"
 
@@ -98,6 +99,13 @@ GRADED_TEST(Rumour, TheFanoutIsKept, 1,
                         crowd.expect_fanout();
                       });
   simulate({}, play_stream);
+  simulate({}, [](World& world) {
+    Crowd crowd(world, {.size = 12, .fanout = 1, .round_interval = 7s});
+    crowd.tell(crowd.id(0), "slowly");
+    world.run_for(1min);
+    crowd.expect_heard_by_all("slowly");
+    crowd.expect_fanout();
+  });
 }
 
 GRADED_TEST(Rumour, TrafficStops, 1,
@@ -112,6 +120,10 @@ GRADED_TEST(Rumour, TrafficStops, 1,
                         crowd.expect_heard_by_all("tea at four");
                         expect_all_is_well(world, crowd);
                       });
+  // With this fanout, the formula for the number of rounds gives less than one.
+  grading::simulate_untraced({.max_events = 1'000'000}, [](World& world) {
+    play_one_rumour(world, {.size = 33, .fanout = 32});
+  });
 }
 
 /// A rumour begins while its process still passes on another, and its first two messages are lost.
@@ -132,6 +144,24 @@ void play_300_rumours(World& world) {
   for (int i = 0; i < 300; ++i) crowd.tell(crowd.id(0), std::to_string(i));
   for (int i = 0; i < 300; ++i) crowd.expect_heard_by_all(std::to_string(i));
   expect_all_is_well(world, crowd);
+}
+
+/// Random processes tell new and old rumours. Each message arrives again after the next silence.
+void play_random_rumours(World& world, const Crowd::Options& options) {
+  world.duplicate([](const sim::Envelope&) { return true; }, 300 * options.round_interval);
+  Crowd crowd(world, options);
+  Random random(world.seed(), "rumours");
+  for (int i = 1; i <= 60; ++i) {
+    const NodeId teller = crowd.id(random.below(crowd.size()));
+    std::vector<std::string> rumours(1 + random.below(3));
+    for (std::string& rumour : rumours) {
+      rumour = std::to_string(random.below(300));
+      crowd.tell(teller, rumour);
+    }
+    for (const std::string& rumour : rumours) crowd.expect_heard_by_all(rumour);
+    if (i % 20 == 0) world.run_for(250 * options.round_interval);
+  }
+  crowd.expect_heard_once();
 }
 
 GRADED_TEST(
@@ -172,6 +202,8 @@ GRADED_TEST(
   std::iota(later.begin(), later.end(), 1);
   simulate_each({}, later, play_second_rumour);
   simulate({}, play_300_rumours);
+  simulate_each<Crowd::Options>({.network = {.min_latency = 10us, .max_latency = 100us}},
+                                {{2, 1, 1'900us}, {3, 2, 7s}, {4, 3}}, play_random_rumours);
   simulate(Trial{.options = options}, [](World& world) {
     Crowd crowd(world, {.size = 3, .fanout = 2});
     const std::string large(50'000, 'x');
