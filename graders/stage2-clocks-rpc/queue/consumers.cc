@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
+
 #include "graders/dsl/graded_test.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -60,6 +62,8 @@ void Consumers::acknowledge(std::uint64_t receipt) {
 }
 
 void Consumers::hear(const Delivery& delivery) {
+  if (delivery.receipt == 0)
+    world_.fail("no receipt is 0", "no receipt may be 0, but one is (2h.3)");
   if (!receipts_.insert(delivery.receipt).second) {
     world_.fail(
         "every delivery has its own receipt",
@@ -99,7 +103,7 @@ void Consumers::expect_nothing(const std::string& why) {
 }
 
 void Consumers::expect_dead(const std::vector<std::string>& bodies, const std::string& why) {
-  if (dead_ == bodies) return;
+  if (std::ranges::is_permutation(dead_, bodies)) return;
   world_.fail(
       "the right messages are dead",
       fmt::format("the dead messages must be {}, since {}, but they are {}", bodies, why, dead_));

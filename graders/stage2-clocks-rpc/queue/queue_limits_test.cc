@@ -1,7 +1,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include <deque>
+#include <algorithm>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
@@ -86,31 +86,72 @@ void let_many_die(World& world) {
   expect_small(world);
 }
 
-/// Any input may be the one that makes the queue rewrite its log. A restart follows each of them.
-void restart_after_each_input(World& world) {
-  Consumers users(world, 9, 1h);
+/// The queue is long at first, and then gets no new messages. Each message has had one delivery.
+void work_off_a_backlog(World& world) {
+  Consumers users(world, 2);
+  for (int i = 0; i <= 330; ++i) users.enqueue("old");
+  for (int i = 0; i <= 330; ++i) users.expect_delivery("old", "it is visible");
+  world.run_for(surely_visible);
+  for (int i = 0; i < 330; ++i)
+    users.acknowledge(users.expect_delivery("old", "it is visible again").receipt);
+  expect_small(world);
+  users.restart();
+  world.run_for(surely_visible);
+  users.expect_delivery("old", "it has a delivery left");
+  world.run_for(surely_visible);
+  users.expect_dead({"old"}, "a rewritten log must still count its deliveries (2h.5)");
+}
+
+/// What the consumers know of a message in the queue.
+struct Known {
+  std::string body;
+  std::vector<std::uint64_t> receipts = {};
+  bool is_hidden = false;
+};
+
+/// Random inputs, so that any of them may make the queue rewrite its log. A restart follows one in
+/// `odds` of them.
+void play_random_inputs(World& world, std::uint32_t max_deliveries, std::uint64_t odds, int steps) {
+  constexpr Duration timeout = 61'700ms;
+  Consumers users(world, max_deliveries, timeout);
   grading::Random random(world.seed(), "inputs");
-  int enqueued = 0;
-  int delivered = 0;
-  std::deque<Delivery> in_hand;
-  while (enqueued < 400) {
-    const std::uint64_t what = random.below(3);
-    if (what == 0 && enqueued < delivered + 2) {
-      users.enqueue(std::to_string(enqueued++));
-    } else if (what == 1 && delivered < enqueued && in_hand.size() < 2) {
-      in_hand.push_back(users.expect_delivery(std::to_string(delivered++),
-                                              "it is the oldest visible one (2h.1, 2h.4)"));
-    } else if (what == 2 && !in_hand.empty()) {
-      users.acknowledge(in_hand.front().receipt);
-      in_hand.pop_front();
-    } else {
+  std::vector<Known> known;
+  std::vector<std::string> dead;
+  bool has_restarted = false;  // since the last wait; then delivered messages may be hidden again
+  const auto wait = [&] {
+    world.run_for(2 * timeout + 10ms);
+    std::erase_if(known, [&](const Known& each) {
+      if (each.receipts.size() == max_deliveries) dead.push_back(each.body);
+      return each.receipts.size() == max_deliveries;
+    });
+    for (Known& each : known) each.is_hidden = false;
+    users.expect_dead(dead, "these have had all their deliveries (2h.5)");
+    has_restarted = false;
+  };
+  for (int i = 0; i < steps && world.failure().empty(); ++i) {
+    const std::uint64_t what = random.below(10);
+    const auto oldest = std::ranges::find(known, false, &Known::is_hidden);
+    const auto any = known.begin() + static_cast<std::ptrdiff_t>(random.below(known.size() + 1));
+    if (what < 3 && known.size() < 4) {
+      users.enqueue(known.emplace_back(Known{std::to_string(i)}).body);
+    } else if (what < 6 && oldest == known.end()) {
+      users.expect_nothing("no message is visible (2h.1, 2h.2)");
+    } else if (what < 6 && (oldest->receipts.empty() || !has_restarted)) {
+      const char* why = "it is the oldest visible one (2h.1 to 2h.4)";
+      oldest->receipts.push_back(users.expect_delivery(oldest->body, why).receipt);
+      oldest->is_hidden = true;
+    } else if (what < 7) {
+      wait();
       continue;
+    } else if (any != known.end() && !any->receipts.empty() && (any->is_hidden || !has_restarted)) {
+      const std::uint64_t receipt = any->receipts[random.below(any->receipts.size())];
+      users.acknowledge(receipt);
+      if (any->is_hidden && receipt == any->receipts.back()) known.erase(any);
     }
+    if (random.below(odds) > 0) continue;
     users.restart();
+    has_restarted = true;
   }
-  for (const Delivery& delivery : in_hand) users.acknowledge(delivery.receipt);
-  world.run_for(3h);
-  users.expect_delivery(std::to_string(delivered), "all older ones were acknowledged (2h.1)");
 }
 
 GRADED_TEST(Queue, StaysSmall, 1,
@@ -147,7 +188,10 @@ GRADED_TEST(Queue, StaysSmall, 1,
                       "it had two deliveries, and a rewritten log must still count them (2h.5)");
   });
   simulate({}, let_many_die);
-  simulate({}, restart_after_each_input);
+  simulate({}, work_off_a_backlog);
+  simulate({.runs = 100}, [](World& world) { play_random_inputs(world, 3, 15, 60); });
+  simulate({}, [](World& world) { play_random_inputs(world, 2, 1, 5'000); });
+  simulate({}, [](World& world) { play_random_inputs(world, 4, 15, 3'000); });
 }
 
 }  // namespace
