@@ -132,6 +132,7 @@ GRADED_TEST(Causal, ARowArrivesInEveryOrder, 1,
     simulate({}, [&](World& world) { play_row(world, places); });
   } while (std::ranges::next_permutation(places).found);
   simulate({}, play_long_row);
+  simulate({}, [](World& world) { overtake_by_many(world, kind); });
 }
 
 GRADED_TEST(Causal, ToReceiveIsNotToBroadcast, 1,
@@ -202,9 +203,13 @@ GRADED_TEST(
   }
 }
 
-/// Returns the total size of all members' states after a conversation.
+/// Returns the total size of all members' states while one broadcast is still missing.
 std::size_t memory_after(World& world, bool all_twice) {
-  Conversation talk(world, members_of_size(3), kind);
+  Conversation talk(world, members_of_size(4), kind);
+  world.delay([](const Envelope&) { return true; }, 1min);
+  talk.say(talk.members().back(), "missing");
+  world.heal();
+  talk.say(talk.members().back(), "waits for it");
   // Most of these are held back, and their duplicates arrive meanwhile.
   if (all_twice) world.duplicate([](const Envelope&) { return true; });
   for (int i = 0; i < 15; ++i) {
@@ -218,9 +223,10 @@ std::size_t memory_after(World& world, bool all_twice) {
     world.run_for(i % 2 == 0 ? 2ms : 90ms);
   }
   world.run_for(2s);
-  EXPECT_EQ(talk.missing(), "");
   std::size_t bytes = 0;
   for (const NodeId id : world.ids()) bytes += world.node(id).state().size();
+  world.run_for(1min);
+  EXPECT_EQ(talk.missing(), "");
   return bytes;
 }
 

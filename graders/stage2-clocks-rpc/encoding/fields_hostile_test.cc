@@ -262,11 +262,28 @@ void expect_no_depth_from_neighbours() {
   EXPECT_EQ(opened, 100) << "messages that the reader opens; none is inside more than 2 others";
 }
 
+void expect_no_message_in_another_kind(int depth, Kind asked) {
+  for (const char* field :
+       {"04 00 00", "06 00 00", asked == Kind::bytes ? "07 00 00" : "05 00 00"}) {
+    const std::string bytes = nested(depth, Kind::bytes, from_hex(field));
+    Reader reader = go_inwards(bytes, Kind::bytes, depth);
+    if (!inner_of(reader, asked) && !reader.finish()) continue;
+    fail(
+        fmt::format("{} inside {} others is malformed for a caller that asks for messages of kind "
+                    "{}, but the reader accepts it (2b.5)",
+                    field, depth, static_cast<int>(asked)));
+  }
+}
+
 GRADED_TEST(Fields, NestingHasALimit, 1,
             "messages may be nested up to max_depth, and no deeper (2b.3)") {
   expect_limit_of_depth(Kind::bytes);
   expect_limit_of_depth(Kind::blocks);
   expect_no_depth_from_neighbours();
+  for (const int depth : {0, max_depth}) {
+    for (const Kind kind : {Kind::bytes, Kind::blocks})
+      expect_no_message_in_another_kind(depth, kind);
+  }
   tell("an empty list in the innermost message contains no message, so it is allowed");
   const std::string deepest = nested(max_depth, Kind::bytes, written({{1, Kind::blocks}}));
   Reader innermost = go_inwards(deepest, Kind::bytes, max_depth);

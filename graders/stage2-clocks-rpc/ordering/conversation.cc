@@ -144,7 +144,19 @@ void chatter(sim::World& world, std::size_t size, std::size_t count,
     talk.say(who, words[random.below(words.size())]);
     world.run_for(random.below(2) == 0 ? 2ms : 40ms);
   }
-  world.heal().run_for(10s);
+  world.heal().run_for(1min);  // the delays may have left a long backlog
+  if (!talk.missing().empty()) world.fail("every text is delivered", talk.missing());
+}
+
+void overtake_by_many(sim::World& world, const Conversation::Kind& kind) {
+  using namespace std::chrono_literals;
+  Conversation talk(world, members_of_size(2), kind);
+  world.delay([](const sim::Envelope&) { return true; }, 10s);
+  for (int i = 1; i <= 1'100; ++i) {
+    talk.say(talk.members().front(), std::to_string(i));
+    world.heal().run_for(1ms);
+  }
+  world.run_for(2min);
   if (!talk.missing().empty()) world.fail("every text is delivered", talk.missing());
 }
 

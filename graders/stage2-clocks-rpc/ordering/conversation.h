@@ -104,6 +104,9 @@ class Conversation {
 void chatter(sim::World& world, std::size_t size, std::size_t count,
              const Conversation::Kind& kind);
 
+/// More than a thousand texts of one member overtake its first one. All must be delivered.
+void overtake_by_many(sim::World& world, const Conversation::Kind& kind);
+
 /// Returns `size` ids, with gaps and not sorted.
 std::vector<NodeId> members_of_size(std::size_t size);
 

@@ -46,6 +46,18 @@ GRADED_TEST(
   }
 }
 
+/// Each process of a large group is inside once, while the next one waits.
+void hand_over_in_a_large_group(World& world) {
+  LockUsers users(world, members_of_size(70));
+  for (const NodeId next : users.members()) {
+    users.request(next);
+    world.run_for(enough);
+    if (users.inside() && users.inside() != next) users.release(*users.inside());
+    world.run_for(enough);
+  }
+  EXPECT_EQ(users.entries().size(), 70) << "entries; each process must enter once";
+}
+
 GRADED_TEST(MutualExclusion, SimultaneousRequests, 1,
             "after simultaneous requests, all processes enter, one at a time (2d.5, 2d.7)") {
   for (const std::size_t size : {2U, 3U, 5U, 7U}) {
@@ -57,6 +69,7 @@ GRADED_TEST(MutualExclusion, SimultaneousRequests, 1,
       EXPECT_EQ(users.entries().size(), 2 * size) << "entries; each process must enter twice";
     });
   }
+  simulate({}, hand_over_in_a_large_group);
 }
 
 /// Random processes make requests and release, one after the other.

@@ -145,6 +145,7 @@ GRADED_TEST(TotalOrder, ManyTextsOfOneMember, 1,
     EXPECT_EQ(talk.said(), 24) << "texts, half of them answers";
     EXPECT_GT(talk.longest_chain(), 12);
   });
+  simulate({}, [](World& world) { overtake_by_many(world, kind); });
 }
 
 /// For ten seconds, random members send texts, and some of these are answered.

@@ -11,6 +11,8 @@
 namespace octet::queue::trial {
 namespace {
 
+using namespace std::string_literals;
+
 GRADED_TEST(
     Queue, GivenUpOnce, 1,
     "after max_deliveries unacknowledged deliveries a message is reported dead, once (2h.5)") {
@@ -133,7 +135,8 @@ void play_random_inputs(World& world, std::uint32_t max_deliveries, std::uint64_
     const auto oldest = std::ranges::find(known, false, &Known::is_hidden);
     const auto any = known.begin() + static_cast<std::ptrdiff_t>(random.below(known.size() + 1));
     if (what < 3 && known.size() < 4) {
-      users.enqueue(known.emplace_back(Known{std::to_string(i)}).body);
+      const std::string body = i % 5 == 0 ? "" : std::to_string(i) + (i % 5 == 1 ? "\0 \n"s : "");
+      users.enqueue(known.emplace_back(Known{body}).body);
     } else if (what < 6 && oldest == known.end()) {
       users.expect_nothing("no message is visible (2h.1, 2h.2)");
     } else if (what < 6 && (oldest->receipts.empty() || !has_restarted)) {

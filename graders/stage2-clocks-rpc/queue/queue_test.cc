@@ -178,6 +178,7 @@ GRADED_TEST(Queue, AReceiptIsOfOneDelivery, 1,
     users.enqueue("b");
     const auto first = users.expect_delivery("a", "it is visible");
     users.acknowledge(first.receipt + 1'000);
+    for (int bit = 0; bit < 64; ++bit) users.acknowledge(first.receipt ^ (std::uint64_t{1} << bit));
     users.acknowledge(0);
     users.acknowledge(UINT64_MAX);
     world.run_for(surely_visible);
