@@ -70,10 +70,28 @@ void expect_malformed_anywhere(Random& random) {
   }
 }
 
+/// Each message would be right without one high bit in a key, a count or a length.
+void expect_every_bit_to_count() {
+  for (int bit = 7; bit < 64; ++bit) {
+    const auto with_bit = [bit](char low) {
+      const std::string zeros(static_cast<std::size_t>(bit / 7 - 1), '\x80');
+      return static_cast<char>(low | '\x80') + zeros + static_cast<char>(1 << bit % 7);
+    };
+    if (bit >= 32) expect_malformed(with_bit(4) + "\1\0"s, "since its tag is above max_tag");
+    for (const std::string& begin : {"\5"s, "\6"s, "\7"s, "\7\1"s}) {
+      expect_malformed(begin + with_bit(1) + "\0\0"s, "since it announces more than follows", {},
+                       {{1, static_cast<Kind>(begin[0] - 4)}});
+    }
+  }
+}
+
 GRADED_TEST(Fields, OnlyOneFormIsRead, 1,
             "the reader accepts only the bytes that a writer would produce (2b.5)") {
   Random random(seed(), "malformed fields");
   for (int i = 0; i < 50; ++i) expect_malformed_anywhere(random);
+  expect_every_bit_to_count();
+  for (const char* end : {"01", "02", "03", "80 00"})
+    expect_malformed(from_hex(end), "since its end is not the byte 00");
   tell("a tag is not above the one before");
   for (const Piece& first : all_pieces()) {
     for (const Piece& second : all_pieces()) {
@@ -244,11 +262,28 @@ void expect_no_depth_from_neighbours() {
   EXPECT_EQ(opened, 100) << "messages that the reader opens; none is inside more than 2 others";
 }
 
+void expect_no_message_in_another_kind(int depth, Kind asked) {
+  for (const char* field :
+       {"04 00 00", "06 00 00", asked == Kind::bytes ? "07 00 00" : "05 00 00"}) {
+    const std::string bytes = nested(depth, Kind::bytes, from_hex(field));
+    Reader reader = go_inwards(bytes, Kind::bytes, depth);
+    if (!inner_of(reader, asked) && !reader.finish()) continue;
+    fail(
+        fmt::format("{} inside {} others is malformed for a caller that asks for messages of kind "
+                    "{}, but the reader accepts it (2b.5)",
+                    field, depth, static_cast<int>(asked)));
+  }
+}
+
 GRADED_TEST(Fields, NestingHasALimit, 1,
             "messages may be nested up to max_depth, and no deeper (2b.3)") {
   expect_limit_of_depth(Kind::bytes);
   expect_limit_of_depth(Kind::blocks);
   expect_no_depth_from_neighbours();
+  for (const int depth : {0, max_depth}) {
+    for (const Kind kind : {Kind::bytes, Kind::blocks})
+      expect_no_message_in_another_kind(depth, kind);
+  }
   tell("an empty list in the innermost message contains no message, so it is allowed");
   const std::string deepest = nested(max_depth, Kind::bytes, written({{1, Kind::blocks}}));
   Reader innermost = go_inwards(deepest, Kind::bytes, max_depth);

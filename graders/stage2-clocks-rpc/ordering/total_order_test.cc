@@ -145,6 +145,7 @@ GRADED_TEST(TotalOrder, ManyTextsOfOneMember, 1,
     EXPECT_EQ(talk.said(), 24) << "texts, half of them answers";
     EXPECT_GT(talk.longest_chain(), 12);
   });
+  simulate({}, [](World& world) { overtake_by_many(world, kind); });
 }
 
 /// For ten seconds, random members send texts, and some of these are answered.
@@ -178,7 +179,10 @@ GRADED_TEST(TotalOrder, RandomConversations, 1,
     const sim::Storm storm{.nodes = members_of_size(size), .pauses = 3};
     simulate({.options = options, .storm = storm, .runs = 7},
              [&](World& world) { converse(world, size); });
+    simulate({.runs = 25}, [&](World& world) { chatter(world, size, 6, kind); });
   }
+  simulate({}, [](World& world) { chatter(world, 2, 600, kind); });
+  simulate({}, [](World& world) { chatter(world, 12, 10, kind); });
 }
 
 }  // namespace

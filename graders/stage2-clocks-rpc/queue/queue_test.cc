@@ -8,18 +8,11 @@
 #include <algorithm>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage2-clocks-rpc/cases.h"
 #include "graders/stage2-clocks-rpc/queue/consumers.h"
 
 /// A queue that delivers at least once.
 namespace octet::queue::trial {
 namespace {
-
-using namespace std::chrono_literals;
-using grading::simulate;
-using grading::simulate_each;
-using grading::tell;
-using sim::World;
 
 struct CrashAt {
   std::size_t earlier;  // crashes before that; each changes which records survive the next crash
@@ -185,6 +178,7 @@ GRADED_TEST(Queue, AReceiptIsOfOneDelivery, 1,
     users.enqueue("b");
     const auto first = users.expect_delivery("a", "it is visible");
     users.acknowledge(first.receipt + 1'000);
+    for (int bit = 0; bit < 64; ++bit) users.acknowledge(first.receipt ^ (std::uint64_t{1} << bit));
     users.acknowledge(0);
     users.acknowledge(UINT64_MAX);
     world.run_for(surely_visible);
