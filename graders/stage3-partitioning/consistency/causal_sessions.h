@@ -34,6 +34,9 @@ class CausalSessions {
   std::size_t put(Id session, NodeId node, const std::string& key, const std::string& value);
   std::size_t del(Id session, NodeId node, const std::string& key);
 
+  /// The next write of this key has no context, unless the session reads it before.
+  void forget_context(Id session, const std::string& key) { sessions_[session].shown.erase(key); }
+
   /// Whether the session has no request in flight. A request of a crashed node is not in flight.
   bool is_free(Id session) const;
 

@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include "graders/stage3-partitioning/consistency/two_sides.h"
+#include "graders/stage3-partitioning/quorums/store_load.h"
 
 /// What a session has seen stays visible to it (3g.2).
 namespace octet::store::trial {
@@ -34,40 +35,11 @@ void read_y_and_then_x(TwoSides& sides, NodeId node) {
   }
 }
 
-void own_writes(TwoSides& sides) {
-  const Id writer = write_x(sides);
-  sides.try_to_read(writer, sides.there, "x");
-  sides.read(writer, sides.there, "z");
-  sides.try_to_read(writer, sides.there, "x");
-}
-
-void reads(TwoSides& sides) {
-  write_x(sides);
-  const Id reader = sides.sessions.open();
-  EXPECT_EQ(sides.read(reader, sides.here, "x").values, Values{"new x"});
-  sides.read(reader, sides.there, "y");
-  sides.try_to_read(reader, sides.there, "x");
-}
-
-/// The far side has nothing of one key, and no copy has anything of another one.
-void missing_keys(TwoSides& sides) {
-  const Id writer = sides.sessions.open();
-  sides.write(writer, sides.here, "new", "new value");
-  sides.try_to_read(sides.sessions.copy_of(writer), sides.there, "new");
-  sides.read(writer, sides.there, "never written");
-  sides.try_to_read(writer, sides.there, "new");
-}
-
 /// A value depends on a sibling of the same key, which its writer has seen and not replaced.
 void depends_on_its_own_key(TwoSides& sides) {
   sides.write(write_x(sides), sides.there, "x", "x, after the new x");
   const Id reader = sides.sessions.open();
   for (int time = 0; time < 2; ++time) sides.try_to_read(reader, sides.there, "x");
-}
-
-void what_was_read_depends(TwoSides& sides) {
-  sides.write(write_x(sides), sides.here, "y", "y, after x");
-  read_y_and_then_x(sides, sides.here);
 }
 
 void many_other_keys(TwoSides& sides) {
@@ -123,19 +95,6 @@ void a_deletion_that_depends(TwoSides& sides) {
   sides.world.run_for(sides.store.repaired());
   sides.try_to_read(reader, sides.there, "x");
   sides.try_to_read(reader, sides.there, "z");
-}
-
-void siblings(TwoSides& sides) {
-  const Id one = sides.sessions.open();
-  const Id other = sides.sessions.open();
-  sides.write(one, sides.here, "x", "one");
-  sides.write(other, sides.there, "x", "other");
-  const Id reader = sides.sessions.open();
-  sides.read(reader, sides.here, "x");
-  sides.try_to_read(reader, sides.there, "x");
-  const Id second = sides.sessions.open();
-  sides.read(second, sides.there, "x");
-  sides.try_to_read(second, sides.here, "x");
 }
 
 /// Two siblings of y depend on different writes.
@@ -216,6 +175,29 @@ void stand_ins(World& world) {
   for (const Id session : {reader, second}) store.wait(sessions.get(session, there, "x"));
 }
 
+/// Three sessions read and write three keys. Most requests reach only one copy, so copies differ. A
+/// read that reaches all owners must succeed, unless stand-ins have taken writes.
+void wander_between_islands(World& world) {
+  Setup setup = any_setup(world, world.seed() % 3 == 0);
+  setup.reads = setup.writes = 1;
+  Islands store(world, setup);
+  CausalSessions sessions(store);
+  std::vector<Id> ids = {sessions.open(), sessions.open(), sessions.open()};
+  for (int round = 0; round < 60; ++round) {
+    const std::string& key = keys_of_load[store.below(3)];
+    Id& id = ids[store.below(3)];
+    const std::uint64_t what = store.below(16);
+    const NodeId node = store.next_island(key, what < 2 ? setup.copies : 1, setup.sloppy);
+    if (what == 2) id = sessions.open();
+    if (what == 10 || what == 11) sessions.forget_context(id, key);
+    const std::size_t request = what < 10   ? sessions.get(id, node, key)
+                                : what < 15 ? sessions.put(id, node, key, std::to_string(round))
+                                            : sessions.del(id, node, key);
+    if (what < 2 && !setup.sloppy) store.got(request);
+    store.wait(request);
+  }
+}
+
 /// After healing, all sessions can read everything everywhere.
 void go_on(TwoSides& sides) {
   sides.world.heal().run_for(sides.store.repaired());
@@ -229,10 +211,9 @@ void go_on(TwoSides& sides) {
 GRADED_TEST(Causal, WhatIsSeenStays, 1,
             "a causal read never shows less than its session has seen or depends on, at any node "
             "and for any key (3g.2)") {
-  for (const auto story : {own_writes, reads, missing_keys, depends_on_its_own_key,
-                           what_was_read_depends, many_other_keys, a_chain, a_deletion,
-                           a_deletion_that_depends, siblings, siblings_that_depend,
-                           nodes_that_crash, copies_that_are_repaired, copies_that_reads_repair}) {
+  for (const auto story : {depends_on_its_own_key, many_other_keys, a_chain, a_deletion,
+                           a_deletion_that_depends, siblings_that_depend, nodes_that_crash,
+                           copies_that_are_repaired, copies_that_reads_repair}) {
     simulate({}, [=](World& world) {
       TwoSides sides(world);
       write_old(sides);
@@ -242,6 +223,7 @@ GRADED_TEST(Causal, WhatIsSeenStays, 1,
     });
   }
   simulate({}, stand_ins);
+  simulate({.runs = 30}, wander_between_islands);
 }
 
 }  // namespace

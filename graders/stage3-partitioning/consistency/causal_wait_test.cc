@@ -74,6 +74,24 @@ void a_copy_learns_of_it(World& world) {
   EXPECT_EQ(store.got(read).values, Values{"new"});
 }
 
+/// Only a stand-in has the write. All owners answer without it, long before the request times out.
+void a_hint_has_it(World& world) {
+  StoreCluster store(world, {.nodes = 4,
+                             .partitions = 4,
+                             .reads = 1,
+                             .writes = 1,
+                             .sloppy = true,
+                             .request_timeout = 30s});
+  CausalSessions sessions(store);
+  const NodeId stand_in = store.others("x").front();
+  const Id session = sessions.open();
+  world.isolate(stand_in);
+  store.stored(sessions.put(session, stand_in, "x", "new"));
+  const std::size_t read = sessions.get(session, store.owners("x").front(), "x");
+  world.run_for(1s).heal();
+  EXPECT_EQ(store.got(read).values, Values{"new"});
+}
+
 /// The session has seen two values. A read needs two copies, and each of them has one value.
 void copies_have_it_together(World& world) {
   StoreCluster store(world, {.nodes = 5, .writes = 1, .repair_interval = 1h});
@@ -101,7 +119,7 @@ void any_key(World& world) {
   }
 }
 
-/// Requests with bytes that are no session.
+/// Requests with bytes that are no session, and a write that reaches too few copies.
 void rubbish(World& world) {
   StoreCluster store(world, {.nodes = 4});
   const NodeId node = store.nodes().back();
@@ -115,13 +133,16 @@ void rubbish(World& world) {
   }
   store.stored(store.put(node, "x", "2", {}, Level::eventual, session));
   EXPECT_EQ(store.got(store.get(node, "x", Level::strong, session)).values, Values{"2"});
+  world.isolate(store.nodes().front());  // one copy is not W copies
+  store.expect_in_vain(store.put(store.nodes().front(), "x", "3", {}, Level::causal));
 }
 
 GRADED_TEST(Causal, ACopyThatHasItIsFound, 1,
             "a causal read succeeds if it reaches a copy that is new enough in time, and otherwise "
             "ends as Failed (3g.4)") {
-  for (const auto story : {a_slow_copy_has_it, a_copy_is_reached_later, no_copy_has_it,
-                           a_copy_learns_of_it, copies_have_it_together, any_key, rubbish}) {
+  for (const auto story :
+       {a_slow_copy_has_it, a_copy_is_reached_later, no_copy_has_it, a_copy_learns_of_it,
+        a_hint_has_it, copies_have_it_together, any_key, rubbish}) {
     simulate({}, story);
   }
 }

@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include "graders/stage3-partitioning/consistency/strong_history.h"
+#include "graders/stage3-partitioning/quorums/store_load.h"
 
 /// Levels that a request cannot reach (3g.4).
 namespace octet::store::trial {
@@ -74,22 +75,6 @@ void a_few_are_cut_off(World& world, std::size_t nodes, std::uint32_t copies) {
   store.read(outside, "x", Level::strong);
 }
 
-/// Two copies of four are on each side, and neither side knows what the other does.
-void two_halves(World& world) {
-  StoreCluster store(
-      world, {.nodes = 7, .partitions = 7, .copies = 4, .reads = 1, .writes = 1, .sloppy = true});
-  const StrongHistory history(store);
-  const std::vector<NodeId> sides = {store.owners("x").front(), store.owners("x").back()};
-  store.write(sides.front(), "x", "old", {}, Level::strong);
-  world.cut_off({store.owners("x").at(0), store.owners("x").at(1), store.others("x").front()});
-  for (const NodeId node : sides) {
-    store.wait(store.put(node, "x", fmt::format("by node {}", node.value), {}, Level::strong));
-  }
-  for (const NodeId node : sides) store.wait(store.get(node, "x", Level::strong));
-  world.heal();
-  for (const NodeId node : sides) store.read(node, "x", Level::strong);
-}
-
 /// A write reaches two of five copies. One read asks these two and a third one, which gets only its
 /// first `messages`. The next read asks the three copies that the write has missed.
 void two_of_five(World& world, std::size_t messages) {
@@ -126,15 +111,36 @@ void a_majority_is_enough(World& world) {
          "(3e.6)";
 }
 
+/// Each request reaches a bare majority of the owners, or one too few. Some are cut short: all
+/// owners but one get only their first message.
+void ask_any_majority(World& world) {
+  Islands store(world, any_setup(world, world.seed() % 2 == 0));
+  const StrongHistory history(store);
+  const std::size_t too_few = store.map().copies / 2;
+  for (int round = 0; round < 40; ++round) {
+    const std::string key = std::to_string(round / 20);
+    const bool is_enough = store.below(8) > 0;
+    const bool is_cut_short = is_enough && store.below(3) == 0;
+    const NodeId node = store.next_island(key, too_few + (is_enough ? 1 : 0));
+    if (is_cut_short) let_pass(world, node, first_of(store.owners_here(key), too_few), 1);
+    const std::size_t request = store.below(2) == 0 ? store.get(node, key, Level::strong)
+                                                    : store.any_write(node, key, Level::strong);
+    if (!is_enough) store.expect_in_vain(request);
+    if (is_enough && !is_cut_short) store.expect_success(request);
+    store.wait(request);
+  }
+}
+
 GRADED_TEST(Strong, AMajorityOrNothing, 1,
             "a strong request needs a majority of the owners, whatever R and W are; without one it "
             "never succeeds (3g.4)") {
   simulate({}, a_few_are_cut_off, 5U, 3U);
   simulate({}, a_few_are_cut_off, 7U, 5U);
   simulate({}, a_few_are_cut_off, 7U, 4U);
-  simulate({}, two_halves);
   for (const std::size_t messages : {1U, 2U}) simulate({}, two_of_five, messages);
   simulate({}, a_majority_is_enough);
+  simulate({.runs = 30}, ask_any_majority);
+  for (const bool moved : {false, true}) simulate({}, answer_late, Level::strong, moved);
 }
 
 }  // namespace

@@ -16,7 +16,12 @@ struct Copies {
 
   World& world;
   StoreCluster store{world,
-                     {.nodes = 5, .reads = 1, .writes = 1, .sloppy = true, .repair_interval = 1h}};
+                     {.nodes = 5,
+                      .partitions = 5,
+                      .reads = 1,
+                      .writes = 1,
+                      .sloppy = true,
+                      .repair_interval = 1h}};
   StrongHistory history{store};
   NodeId a = store.owners("x").at(0);
   NodeId b = store.owners("x").at(1);

@@ -46,8 +46,8 @@ void wait_for_all(StoreCluster& store, const Requests& requests) {
 
 /// The first write reaches only `a`, and the second only `c`. The third has read `a` and continues
 /// after the first two have been read. So it is later than the first, and concurrent with the
-/// second.
-void three_writers(World& world) {
+/// second. The first write may be a deletion.
+void three_writers(World& world, bool deletes) {
   StoreCluster store(
       world, {.nodes = 7, .reads = 1, .writes = 1, .request_timeout = 4s, .repair_interval = 1h});
   const StrongHistory history(store);
@@ -67,7 +67,10 @@ void three_writers(World& world) {
   cut(world, {a}, {b, c});
   cut(world, {b}, {c});
   let_pass(world, first, {b, c}, many);
-  write_all(store, first, 0);
+  for (const std::string& key : many_keys()) {
+    deletes ? store.del(first, key, {}, Level::strong)
+            : store.put(first, key, value(key, 0), {}, Level::strong);
+  }
   world.run_for(50ms);
   cut(world, {second}, {a});
   let_pass(world, second, {b}, many);
@@ -139,9 +142,10 @@ void levels_in_turn(World& world) {
   for (const NodeId node : store.nodes()) {
     const std::string key = fmt::format("key of {}", node.value);
     store.write(first, key, "a");
+    const std::string old = node == first ? store.read(first, key).context : "";
     store.write(last, key, "b");
     for (const char* value : {"c", "", "d"}) {
-      store.write(node, key, value, {}, Level::strong);
+      store.write(node, key, value, old, Level::strong);
       EXPECT_EQ(store.read(last, key).values, Values{value})
           << "a strong write replaces everything (3g.1)";
       EXPECT_EQ(store.read(last, key, Level::strong).values, Values{value});
@@ -166,7 +170,8 @@ GRADED_TEST(Strong, WritersMeet, 1,
     for (const bool at_the_copy : {false, true})
       simulate({}, write_after_an_old_answer, deletes, at_the_copy);
   }
-  simulate({.runs = 4}, three_writers);
+  simulate({.runs = 4}, three_writers, false);
+  simulate({.runs = 2}, three_writers, true);
 }
 
 }  // namespace

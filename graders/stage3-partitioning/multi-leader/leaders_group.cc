@@ -87,9 +87,9 @@ void Group::add(NodeId at, const std::string& counter) {
   if (is_there(at)) write(watch_.writes().add(counter, at, watch_.shown(at)));
 }
 
-void Group::add_one(NodeId at, const std::string& counter) {
-  watch_.writes().ignore(counter);
-  world_.input(at, Input(Add{counter, 1}));
+void Group::write_unwatched(NodeId at, const Input& write) {
+  watch_.writes().ignore(std::visit([](const auto& content) { return content.key; }, write));
+  world_.input(at, write);
 }
 
 bool Group::is_there(NodeId id) {

@@ -34,8 +34,12 @@ class Group {
   void set(NodeId at, const std::string& key);
   void set(NodeId at, const std::string& key, const std::string& value);
   void add(NodeId at, const std::string& counter);
-  /// Adds 1. These writes all look alike, so only their sum can be checked.
-  void add_one(NodeId at, const std::string& counter);
+  /// A write that may equal other ones. A view does not tell them apart, so the test must check
+  /// their result.
+  void write_unwatched(NodeId at, const Input& write);
+
+  /// The time limit of 3d.1.
+  Duration bound() const;
 
   /// Runs until these two leaders show the same.
   void wait_until_alike(NodeId one, NodeId other);
@@ -64,7 +68,6 @@ class Group {
   void write(Writes::Number number);
   void only_links_there_are();
   sim::Filter on_links(sim::Filter filter) const;
-  Duration bound() const;
   bool agree() const;
   std::string missing_at(NodeId id) const;
   std::string disagreement() const;

@@ -1,3 +1,5 @@
+#include <set>
+
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
 
 /// Each update is applied once, however often it arrives, and whichever leader crashes (3d.2,
@@ -9,8 +11,8 @@ namespace {
 void write_alike(World& world, Group& group, int rounds) {
   for (int round = 0; round < rounds; ++round) {
     for (const NodeId id : group.leaders()) {
-      group.add_one(id, "likes");
-      group.add_one(id, "likes");
+      group.write_unwatched(id, Add{"likes", 1});
+      group.write_unwatched(id, Add{"likes", 1});
       group.set(id, "x");
       world.run_for(3ms);
     }
@@ -21,7 +23,7 @@ void expect_likes(Group& group, std::int64_t likes) {
   const View view = group.expect_agreement();
   const auto place = view.counters.find("likes");
   const std::int64_t shown = place == view.counters.end() ? 0 : place->second;
-  EXPECT_EQ(shown, likes) << "the counter \"likes\" must grow by 1 with each Add (3d.2)";
+  EXPECT_EQ(shown, likes) << "the counter \"likes\" must be the sum of all Adds (3d.2)";
 }
 
 /// Checks how much the leaders send while nothing is new (3d.6).
@@ -120,13 +122,44 @@ void restart_alone(World& world, Group& group, std::int64_t likes = 0) {
 void restart_after_much(World& world) {
   Group group(world, line(2));
   for (int i = 0; i < 500; ++i) {
-    for (const NodeId id : group.leaders()) group.add_one(id, "likes");
+    for (const NodeId id : group.leaders()) group.write_unwatched(id, Add{"likes", 1});
     if (i % 20 == 0) world.run_for(5ms);
   }
   for (int i = 0; i < 12; ++i)
     group.set(group[0], "large", std::to_string(i) + std::string(100'000, 'l'));
   group.set(group[1], "x");
   restart_alone(world, group, 1'000);
+}
+
+/// In each round, isolated leaders take a few writes that often change nothing: the same value
+/// again, or amounts that cancel out. Before some rounds they all restart.
+void write_the_same_again(World& world, bool causal) {
+  grading::Random random(world.seed(), "the same");
+  Group group(world, line(3), {.causal = causal});
+  std::int64_t likes = 0;
+  for (int round = 0; round < 40; ++round) {
+    const View before = group.view(group[0]);
+    world.drop(every_message);
+    if (random.below(2) == 0) lose_power(world, group.leaders());
+    std::set<std::string> last_values;
+    for (const NodeId id : group.leaders()) {
+      ASSERT_EQ(group.view(id), before) << "leader " << id.value << " must keep all writes (3d.5)";
+      for (std::uint64_t left = random.below(4); left > 0; --left) {
+        const std::string value(random.below(3), 'a');
+        const std::int64_t amount = static_cast<std::int64_t>(random.below(3)) - 1;
+        if (left % 2 == 0) group.write_unwatched(id, Add{"likes", amount});
+        if (left % 2 == 0) likes += amount;
+        group.write_unwatched(id, Set{"same", value});
+        if (left == 1) last_values.insert(value);
+      }
+    }
+    world.run_for(5ms);
+    group.heal();
+    world.run_for(group.bound());
+    expect_likes(group, likes);
+    ASSERT_TRUE(last_values.empty() || last_values.contains(group.view(group[0]).values["same"]))
+        << "the last write of some leader must win, because it has seen the earlier ones (3d.3)";
+  }
 }
 
 GRADED_TEST(MultiLeader, CrashesAnywhere, 1,
@@ -140,6 +173,7 @@ GRADED_TEST(MultiLeader, CrashesAnywhere, 1,
       });
     }
   }
+  for (const bool causal : {false, true}) simulate(once, write_the_same_again, causal);
   grading::simulate_untraced({}, restart_after_much);
   for (const auto crash : {crash_while_writing, crash_while_hearing}) {
     for (const Topology& topology : {line(2), line(3), ring(4)}) {

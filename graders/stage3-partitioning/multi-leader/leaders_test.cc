@@ -101,7 +101,7 @@ void lose_the_first(World& world) {
   group.expect_agreement();
 }
 
-/// One message is lost, while its sender has new writes all the time.
+/// One message is lost, while both leaders have new writes all the time.
 void lose_one_among_many(World& world) {
   Group group(world, line(2));
   world.run_for(330ms);
@@ -110,22 +110,33 @@ void lose_one_among_many(World& world) {
   world.run_for(1ms);
   group.heal();
   for (int i = 0; i < 40; ++i) {
-    group.set(group[0], "x");
+    for (const NodeId id : group.leaders()) group.set(id, "x");
     world.run_for(30ms);
   }
   EXPECT_TRUE(group.view(group[1]).values.contains("early"))
       << "leader " << group[1].value
-      << " must learn of a lost update while its neighbour goes on writing (3d.1)";
+      << " must learn of a lost update while clients go on writing (3d.1)";
 }
 
-/// Leaders miss 900 updates, more than fit well into one message.
-void miss_much(World& world) {
-  Group group(world, line(2));
-  world.isolate(group[0]);
-  for (int i = 0; i < 900; ++i) group.set(group[i % 9 == 0 ? 1 : 0], std::to_string(i));
-  world.run_for(1s);
-  group.heal();
-  group.expect_agreement();
+/// Leaders miss 900 updates, more than fit well into one message. If the second leader is silent,
+/// it has no update at all, and also misses a large value. A Group would be slow with so many keys.
+void miss_much(World& world, bool is_silent) {
+  world.add(4, [] { return make_leader({.neighbours = {23}}); });
+  world.add(23, [] { return make_leader({.neighbours = {4}}); }).isolate(4);
+  View all;
+  for (int i = 0; i < 900; ++i) {
+    const Set set{std::to_string(i), std::string(is_silent && i == 898 ? 1'500'000 : 1, 'v')};
+    world.input(i % 9 == 0 && !is_silent ? 23 : 4, Input(set));
+    all.values[set.key] = set.value;
+  }
+  world.run_for(1s).heal().run_for(2 * (3 * Config().sync_interval + 100ms));
+  for (const NodeId id : world.ids()) {
+    const View view = world.view<View>(id);
+    EXPECT_TRUE(view.values == all.values)
+        << "leader " << id.value
+        << " must show all 900 values when it has been connected for 800ms, "
+        << "but it shows " << view.values.size() << " values: " << text_of(view) << " (3d.1, 3d.7)";
+  }
 }
 
 /// Two leaders answer each other 240 times, and the third one misses it all.
@@ -133,7 +144,7 @@ void miss_a_dialogue(World& world) {
   Group group(world, line(3), {.causal = true});
   world.isolate(group[2]);
   for (std::size_t i = 0; i < 240; ++i) {
-    group.set(group[i % 2], "line " + std::to_string(i));
+    group.set(group[i % 2], "line " + std::to_string(i % 8));
     group.wait_until_alike(group[0], group[1]);
   }
   group.heal();
@@ -161,7 +172,9 @@ GRADED_TEST(
   simulate(once, lose_the_first);
   simulate(once, lose_one_among_many);
   simulate(once, miss_a_dialogue);
-  grading::simulate_untraced(limited, miss_much);
+  for (const bool is_silent : {false, true}) {
+    grading::simulate_untraced(limited, [=](World& world) { miss_much(world, is_silent); });
+  }
 }
 
 }  // namespace

@@ -72,6 +72,11 @@ std::string Watch::gone(NodeId id, const Leader& leader, const Writes::Numbers& 
 }
 
 std::string Watch::without_cause(NodeId id, const Writes::Numbers& shown) const {
+  Writes::Numbers causes;  // of all writes together, because that is quicker to check
+  for (Writes::Number each = 0; each < writes_.size(); ++each) {
+    if (shown[each]) causes |= writes_.causes(each);
+  }
+  if (writes_.missing(causes, shown).empty()) return "";
   for (Writes::Number each = 0; each < writes_.size(); ++each) {
     if (!shown[each]) continue;
     const std::string missing = writes_.missing(writes_.causes(each), shown);

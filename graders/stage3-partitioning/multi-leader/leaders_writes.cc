@@ -61,6 +61,7 @@ Writes::Number Writes::append(Write write, const Numbers& shown) {
 Writes::Shown Writes::shown_in(const View& view) const {
   Shown shown;
   for (const auto& [key, value] : view.values) {
+    if (ignored_.contains(key)) continue;
     const auto of_key = keys_.find(key);
     if (of_key != keys_.end() && of_key->second.by_value.contains(value)) {
       shown.writes.set(of_key->second.by_value.at(value));

@@ -24,8 +24,8 @@ class Writes {
   Number set(const std::string& key, const std::string& value, NodeId at, const Numbers& shown);
   Number add(const std::string& counter, NodeId at, const Numbers& shown);
 
-  /// Does not decode this counter, because other writes add to it.
-  void ignore(const std::string& counter) { ignored_.insert(counter); }
+  /// Does not decode the counter and the key with this name, because other writes change them.
+  void ignore(const std::string& name) { ignored_.insert(name); }
 
   std::size_t size() const { return writes_.size(); }
   const Input& input(Number write) const { return writes_[write].input; }

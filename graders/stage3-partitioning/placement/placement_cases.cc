@@ -38,7 +38,8 @@ std::vector<std::string> users(Random& random, std::size_t count) {
   std::vector<std::string> keys;
   keys.reserve(count);
   for (std::size_t i = 0; i < count; ++i) {
-    keys.push_back(std::string(user) + std::string(i % 2, '\0') + std::to_string(first + i));
+    const std::string zeros(i % 8 == 7 ? 300 : i % 2, '\0');
+    keys.push_back(std::string(user) + zeros + std::to_string(first + i));
   }
   return keys;
 }

@@ -33,7 +33,7 @@ inline constexpr std::string_view user = "user/";
 /// The empty key, keys with any bytes, long keys, and names of users.
 std::vector<std::string> odd_keys(Random& random);
 
-/// Different names of users. Every second one has a zero byte in the middle.
+/// Different names of users. Every second one has zero bytes in the middle, some of them 300.
 std::vector<std::string> users(Random& random, std::size_t count);
 
 /// Different ids in random order: small ones, large ones below UINT32_MAX, and some with equal

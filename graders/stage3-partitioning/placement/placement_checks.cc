@@ -61,6 +61,30 @@ void expect_list(const AnyPlacement& placement, const std::string& key, std::siz
                    text(all)));
 }
 
+/// Nodes come, go and get other weights. One key is looked up before and after these changes, so a
+/// cache has it.
+void change_members_at_random(const Kind& kind, HashKind hash, Random& random) {
+  const std::vector<std::string> keys = odd_keys(random);
+  const std::vector<NodeId> ids = some_ids(random, 5);
+  std::vector<Member> members = {{ids[0]}};
+  const auto placement = placed(kind, hash, members);
+  for (int round = 0; round < 60; ++round) {
+    const std::string& key = keys[random.below(keys.size())];
+    lists_of(*placement, {key});
+    for (std::uint64_t left = 1 + random.below(2); left > 0; --left) {
+      const Member next{ids[1 + random.below(4)], static_cast<std::uint32_t>(1 + random.below(9))};
+      std::erase_if(members, [&](const Member& member) { return member.id == next.id; });
+      if (random.below(2) == 0) {
+        placement->remove(next.id);
+      } else {
+        placement->add(members.emplace_back(next));
+      }
+    }
+    const Lists changed = lists_of(*placement, {key});
+    expect_same(lists_of(*placed(kind, hash, members), {key}), changed, "after other changes");
+  }
+}
+
 }  // namespace
 
 void expect_one_owner(const Kind& kind) {
@@ -82,44 +106,25 @@ void expect_members_alone_to_decide(const Kind& kind) {
   with_every_hash([&](HashKind hash, Random& random) {
     const std::vector<std::string> keys = odd_keys(random);
     for (const std::size_t size : sizes) {
-      std::vector<Member> members = some_members(random, size + 1);
-      const Member visitor = members.back();
-      members.pop_back();
+      std::vector<Member> members = some_members(random, size);
       std::ranges::sort(members, {}, &Member::id);
       const Lists expected = lists_of(*placed(kind, hash, members), keys);
       expect_same(expected, lists_of(*placed(kind, hash, members), keys), "added again");
 
       std::ranges::reverse(members);
       expect_same(expected, lists_of(*placed(kind, hash, members), keys), "in reverse order");
-
-      shuffle(members, random);
-      const auto placement = kind.make(hash);
-      placement->add(visitor);
-      for (const Member& member : members) placement->add({member.id, 5});
-      placement->remove(visitor.id);
-      placement->remove(visitor.id);
-      for (const Member& member : members) placement->add(member);
-      expect_same(expected, lists_of(*placement, keys), "after other changes");
-
-      for (const Member& member : members) {
-        placement->remove(member.id);
-        placement->add(member);
-      }
-      expect_same(expected, lists_of(*placement, keys), "each one replaced");
-
-      placement->add(visitor);
-      lists_of(*placement, keys);  // a cache now has the visitor
-      placement->remove(visitor.id);
-      expect_same(expected, lists_of(*placement, keys), "one more, removed");
     }
+    change_members_at_random(kind, hash, random);
   });
 }
 
 void expect_lists_of_different_nodes(const Kind& kind) {
   with_every_hash([&](HashKind hash, Random& random) {
     const std::vector<std::string> keys = odd_keys(random);
-    for (const std::size_t size : {4, 1, 2, 3, 5, 7}) {
-      const std::vector<Member> members = some_members(random, size);
+    for (const std::size_t size : {4, 1, 2, 3, 5, 7, 70}) {
+      if (size == 70 && hash != HashKind::usual) continue;
+      std::vector<Member> members = some_members(random, size);
+      if (size == 2 && hash == HashKind::usual) members[0].weight = 1'000;
       const auto placement = placed(kind, hash, members);
       for (const auto& [key, all] : lists_of(*placement, keys)) {
         for (const std::size_t nodes : {size, size - 1, std::size_t{0}, std::size_t{1},

@@ -149,16 +149,16 @@ void change_at_random(Random& random) {
   for (std::uint32_t i = 0; i < 60; ++i) {
     const std::string& key = keys[random.below(keys.size())];
     const std::vector<Range> before = map.ranges();
-    const std::uint32_t owner = 100 + i;  // a new one
+    const Range& range = before[random.below(before.size())];
     switch (random.below(3)) {
       case 0:
-        map.split(key, owner);
+        map.split(key, 1 + i % 3);  // owners are few, so neighbours often have the same one
         break;
       case 1:
         map.merge(key);
         break;
       default:
-        map.move(before[random.below(before.size())].begin, owner);
+        map.move(range.begin, 1 + range.owner.value % 3);
     }
     map.look_up({key, keys[random.below(keys.size())]});
   }

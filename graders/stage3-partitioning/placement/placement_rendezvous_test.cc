@@ -43,6 +43,7 @@ GRADED_TEST(Rendezvous, SharesFollowWeights, 1,
   // probabilities.
   expect_shares_to_follow(rendezvous(), ids, {{1, 2, 3, 4}, {4, 3, 2, 1}, {200, 400, 400, 1'000}},
                           random, 0.15);
+  expect_shares_far_apart(rendezvous(), random);
 }
 
 GRADED_TEST(Rendezvous, EqualScoresHurtNobody, 1,

@@ -72,11 +72,7 @@ GRADED_TEST(HashRing, SharesFollowWeights, 1,
   expect_shares_to_follow(hash_ring(1'000), ids, {{1, 2, 3, 4}, {4, 3, 2, 1}}, random, 0.35);
   // The same numbers of tokens, or more, from large weights.
   expect_shares_to_follow(hash_ring(5), ids, {{200, 400, 400, 1'000}}, random, 0.35);
-  tell("one weight is sixty times another");
-  // The lightest has 1,100 arcs of 70,400, and some 780 keys.
-  const std::vector<Member> far_apart = {{ids[0], 1}, {ids[1], 3}, {ids[2], 60}};
-  const auto coarser = placed(hash_ring(1'100), HashKind::usual, far_apart);
-  expect_shares(owners_of(*coarser, users(random, 50'000)), far_apart, 0.35);
+  expect_shares_far_apart(hash_ring(2'000), random);  // the lightest has 2,000 arcs of 128,000
 }
 
 GRADED_TEST(HashRing, CollisionsHurtNobody, 1,

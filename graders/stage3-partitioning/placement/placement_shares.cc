@@ -47,6 +47,14 @@ void expect_shares_to_follow(const Kind& kind, const std::vector<NodeId>& ids,
   }
 }
 
+void expect_shares_far_apart(const Kind& kind, Random& random) {
+  tell("nodes 11, 111 and 1 have the weights 1, 3 and 60");
+  // The lightest has some 780 keys: B(50000, 1 / 64, 0.75 / 64) = 2e-12.
+  const std::vector<Member> members = {{11, 1}, {111, 3}, {1, 60}};
+  const auto placement = placed(kind, HashKind::usual, members);
+  expect_shares(owners_of(*placement, users(random, 50'000)), members, 0.35);
+}
+
 void expect_moved(const Owners& before, const Owners& after, double low, double high,
                   const std::string& what) {
   double moved = 0;

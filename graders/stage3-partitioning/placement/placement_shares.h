@@ -33,6 +33,9 @@ void expect_shares_to_follow(const Kind& kind, const std::vector<NodeId>& ids,
                              const std::vector<std::vector<std::uint32_t>>& weights, Random& random,
                              double tolerance);
 
+/// One node weighs sixty times as much as another. Their ids begin with the same digits.
+void expect_shares_far_apart(const Kind& kind, Random& random);
+
 /// The part of the keys that have another owner must be `low` to `high`.
 void expect_moved(const Owners& before, const Owners& after, double low, double high,
                   const std::string& what);

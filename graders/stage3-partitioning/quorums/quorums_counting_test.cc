@@ -134,6 +134,32 @@ void stand_in_for_each_owner(World& world, std::size_t first) {
   }
 }
 
+/// A node joins and gets a slot of another partition. From then on it is a stand-in.
+void stand_in_after_joining(World& world) {
+  StoreCluster store(world,
+                     {.nodes = 4, .members = 3, .partitions = 2, .writes = 3, .sloppy = true});
+  const Slot other{(slots::number(slots_of(store.map(), "k").front()) + 3) % 6};
+  store.announce(changed(store.map(), {{other, store.nodes().back()}}), store.nodes());
+  world.run_for(100 * store.config().retry_interval).isolate(store.owners("k").back());
+  store.write(store.owners("k").front(), "k", "a");
+}
+
+/// No owner can be reached. Two stand-ins take writes alone, and answer reads together.
+void read_two_stand_ins(World& world) {
+  StoreCluster store(world, {.nodes = 5, .partitions = 5, .writes = 1, .sloppy = true});
+  const std::vector<NodeId> two = store.others("k");
+  world.partition({});
+  store.write(two[0], "k", "a");
+  store.write(two[1], "k", "b");
+  world.heal().partition({two});
+  const Got both = store.read(two[0], "k");
+  EXPECT_EQ(both.values, (Values{"a", "b"})) << "a read must merge the hints of both (3e.7)";
+  world.partition({});
+  store.remove(two[0], "k", both.context);
+  world.heal().partition({two});
+  EXPECT_EQ(store.read(two[1], "k").values, Values()) << "a stand-in has the deletion (3e.7)";
+}
+
 struct SloppyCase {
   std::size_t quorum;
   std::size_t owners;  // how many of them can be reached
@@ -144,6 +170,8 @@ GRADED_TEST(Quorums, OthersStandIn, 1,
             "with sloppy quorums other nodes stand in for unreachable owners; each counts once, "
             "and keeps its hint on disk (3e.7)") {
   for (const std::size_t first : {0U, 1U, 2U}) simulate({}, stand_in_for_each_owner, first);
+  simulate({}, stand_in_after_joining);
+  simulate({}, read_two_stand_ins);
   for (const SloppyCase& asks : {SloppyCase{2, 1, 1}, SloppyCase{2, 0, 2}, SloppyCase{2, 0, 1},
                                  SloppyCase{2, 1, 0}, SloppyCase{1, 0, 1}, SloppyCase{3, 1, 2},
                                  SloppyCase{3, 1, 1}, SloppyCase{3, 2, 1}, SloppyCase{3, 0, 3}}) {

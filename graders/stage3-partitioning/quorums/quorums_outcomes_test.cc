@@ -2,7 +2,7 @@
 
 #include <memory>
 
-#include "graders/stage3-partitioning/quorums/store_cluster.h"
+#include "graders/stage3-partitioning/quorums/store_load.h"
 
 /// Requests that get no answer, or a wrong one.
 namespace octet::store::trial {
@@ -82,16 +82,6 @@ GRADED_TEST(Quorums, PatienceEnds, 1,
   simulate({}, repeat_until_the_end);
   simulate({}, ask_one_after_the_other);
   simulate({}, [](World& world) {
-    StoreCluster store(world, {.nodes = 5, .members = 3});
-    const NodeId node = store.others("k").front();
-    world.drop(every_message);
-    const std::size_t put = store.put(node, "k", "a");
-    const std::size_t get = store.get(node, "k");
-    world.run_for(250ms).heal();
-    store.stored(put);
-    store.got(get);
-  });
-  simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3, .request_timeout = 400ms});
     const NodeId node = store.others("k").front();
     // The owners get its messages, but it gets none of theirs.
@@ -114,15 +104,9 @@ GRADED_TEST(Quorums, PatienceEnds, 1,
     store.write(node, "k", "b");
     store.read(node, "k");
   });
-  simulate({}, [](World& world) {  // there is enough time to read a majority, but not to write one
-    StoreCluster store(world, {.nodes = 5, .members = 3});
-    const NodeId node = store.others("k").front();
-    const Duration late = store.config().request_timeout * 6 / 10;
-    world.delay(sent_to(node), late);
-    const std::size_t put = store.put(node, "k", "a", {}, Level::strong);
-    world.run_for(late + store.config().retry_interval).isolate(node);
-    store.wait(put);
-  });
+  for (const Level level : {Level::eventual, Level::strong}) {
+    for (const bool moved : {false, true}) simulate({}, answer_late, level, moved);
+  }
 }
 
 /// Sends requests to a node that then crashes; the copies' answers arrive in its next life, which

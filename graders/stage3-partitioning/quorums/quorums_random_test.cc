@@ -31,9 +31,28 @@ void ask_in_storms(const Setup& setup, std::uint64_t runs) {
       << "too few requests succeeded in these storms for the test to mean anything (3e.6)";
 }
 
+/// Each request reaches as many nodes as it needs, or one too few.
+void ask_on_islands(World& world, bool sloppy) {
+  Islands store(world, any_setup(world, sloppy));
+  for (int round = 0; round < 30; ++round) {
+    const std::string& key = keys_of_load[store.below(2)];
+    const bool reads = store.below(2) == 0;
+    const std::size_t needed = reads ? store.config().reads : store.config().writes;
+    const bool is_enough = store.below(4) > 0 || (sloppy && needed == 1);
+    const NodeId node = store.next_island(key, is_enough ? needed : needed - 1, sloppy);
+    const std::size_t request = reads ? store.get(node, key) : store.any_write(node, key);
+    if (!is_enough) store.expect_in_vain(request);
+    // Otherwise a stand-in may have taken the place of an owner that can be reached.
+    const std::size_t owners = store.owners_here(key).size();
+    if (is_enough && (owners == 0 || owners == needed)) store.expect_success(request);
+    store.wait(request);
+  }
+}
+
 GRADED_TEST(Quorums, StrictWhateverIsBroken, 1,
             "with strict quorums reads show what was Stored and not replaced, despite crashes and "
             "message loss (3e.1 to 3e.4)") {
+  simulate({.runs = 30}, ask_on_islands, false);
   ask_in_storms({.nodes = 5, .partitions = 3, .copies = 3}, 4);
   ask_in_storms({.nodes = 5, .copies = 5, .reads = 3, .writes = 3}, 2);
 }
@@ -41,6 +60,7 @@ GRADED_TEST(Quorums, StrictWhateverIsBroken, 1,
 GRADED_TEST(Quorums, SloppyWhateverIsBroken, 1,
             "with sloppy quorums reads show only written values, and no value beside one that "
             "replaced it (3e.2, 3e.4)") {
+  simulate({.runs = 30}, ask_on_islands, true);
   ask_in_storms({.nodes = 5, .partitions = 3, .copies = 3, .sloppy = true}, 4);
 }
 

@@ -119,12 +119,25 @@ void write_many_keys_between(World& world) {
   EXPECT_EQ(store.read(node, "k").values, (Values{"a", "b"}));
 }
 
+/// Nodes write 70 siblings in as many lives. A large value replaces them all, and nodes restart.
+void write_in_many_lives(World& world) {
+  StoreCluster store(world, {.nodes = 4});
+  for (std::size_t life = 0; life < 70; ++life) {
+    store.write(store.nodes()[life % 4], "k", fmt::format("value {}", life));
+    lose_power(world, {store.nodes()[life % 4]});
+  }
+  store.replace(store.nodes().back(), "k", std::string(1'500'000, 'v'));
+  lose_power(world, store.nodes());
+  EXPECT_EQ(store.read(store.nodes().front(), "k").values.size(), 1U);
+}
+
 GRADED_TEST(Siblings, ANodeThatStartsAgain, 1,
             "after a restart, a node's new versions are never taken for versions of its former "
             "lives (3e.3)") {
   simulate({}, write_at_the_same_time);
   simulate({}, write_in_two_lives);
   grading::simulate_untraced({.max_events = 1'000'000}, write_many_keys_between);
+  grading::simulate_untraced(limited, write_in_many_lives);
 
   for (const std::size_t nodes : {1U, 5U}) {
     simulate({}, [=](World& world) {

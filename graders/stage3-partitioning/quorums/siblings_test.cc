@@ -48,6 +48,12 @@ GRADED_TEST(Siblings, BothAreKept, 1,
         store.write(store.nodes().front(), key, "same");
         store.write(node, key, "other", one.context);
         EXPECT_EQ(store.read(node, key).values, (Values{"other", "same"}));
+        // A value that replaces an equal one is a new version, too.
+        store.replace(node, key, "same");
+        const Got old = store.read(node, key);
+        store.write(store.nodes().front(), key, "same", old.context);
+        store.write(store.nodes().back(), key, "third", old.context);
+        EXPECT_EQ(store.read(node, key).values, (Values{"same", "third"}));
       }
     });
   }

@@ -5,6 +5,8 @@
 #include <map>
 #include <memory>
 
+#include "runtime/erase/json.h"
+
 namespace octet::store::trial {
 namespace {
 
@@ -92,6 +94,91 @@ SlotMap keep_changing_maps(StoreCluster& store, Duration every, Duration until) 
     }
   }
   return map;
+}
+
+void answer_late(World& world, Level level, bool moved) {
+  constexpr Duration timeout = 3130ms;
+  StoreCluster store(
+      world, {.nodes = 7, .members = 3, .request_timeout = timeout, .retry_interval = 300ms});
+  const NodeId node = store.nodes().back();
+  SlotMap map = store.map();
+  if (moved) map = next_map(map, first_of(store.others("k"), 3));
+  store.announce(map, without(store.nodes(), {node}));
+  world.run_for(12s).delay(sent_to(node), timeout * 6 / 10);
+  const std::size_t put = store.put(node, "k", "a", {}, level);
+  world.run_for(130ms);
+  const std::size_t get = store.get(node, "k", level);
+  world.run_for(timeout * 7 / 10).isolate(node);
+  store.announce(changed(map, {}), {node});
+  for (const std::size_t request : {put, get}) {
+    store.wait(request);
+    const Duration took = store.asked(request).ended_at - store.asked(request).at;
+    if (took <= timeout + 20ms) continue;  // its answer may wait for the disk
+    fail(fmt::format("a request must end within its request_timeout of {}, but takes {} (3e.6)",
+                     erase::duration_text(timeout), erase::duration_text(took)));
+  }
+}
+
+Setup any_setup(const World& world, bool sloppy) {
+  grading::Random random(world.seed(), "setup");
+  const auto copies = static_cast<std::uint32_t>(random.below(3) == 0 ? 3 : 1 + random.below(5));
+  return {.nodes = copies + 2U,
+          .members = copies + random.below(3),
+          .partitions = 3,
+          .copies = copies,
+          .reads = 1 + random.below(copies),
+          .writes = 1 + random.below(copies),
+          .sloppy = sloppy,
+          .request_timeout = 1430ms,
+          .retry_interval = 70ms,
+          .repair_interval = 1h};
+}
+
+Islands::Islands(World& world, const Setup& setup)
+    : StoreCluster(world, setup), random_(world.seed(), "islands"), latest_(map()) {
+  check_each_end("", [this](std::size_t request) {
+    if (const auto* got = std::get_if<Got>(&*asked(request).end)) {
+      contexts_[std::get<Get>(asked(request).what).key].push_back(got->context);
+    }
+    return std::string();
+  });
+}
+
+NodeId Islands::next_island(const std::string& key, std::size_t copies, bool sloppy) {
+  world().run_for(50ms).heal();
+  std::vector<NodeId> shuffled = nodes();
+  grading::shuffle(shuffled, random_);
+  if (below(16) == 0) {
+    latest_ = next_map(latest_, first_of(shuffled, latest_.copies + below(3)));
+    announce(latest_, nodes());
+    world().run_for(100 * config().retry_interval);
+  }
+  if (below(4) == 0) lose_power(world(), {shuffled[below(shuffled.size())]});
+  const std::vector<NodeId> counted = sloppy ? latest_.owners : owners_of(latest_, key);
+  island_ = without(shuffled, counted);
+  shuffled = without(shuffled, island_);
+  if (sloppy) island_.clear();
+  for (const NodeId node : first_of(shuffled, copies)) island_.push_back(node);
+  world().partition({island_});
+  return island_[below(island_.size())];
+}
+
+std::vector<NodeId> Islands::owners_here(const std::string& key) const {
+  return without(owners_of(latest_, key), without(nodes(), island_));
+}
+
+std::size_t Islands::any_write(NodeId node, const std::string& key, Level level) {
+  const Values& known = contexts_[key];
+  const std::size_t age = below(contexts + 1);
+  const std::string context =
+      age < contexts && age < known.size() ? known[known.size() - 1 - age] : "";
+  if (below(4) == 0) return del(node, key, context, level);
+  return put(node, key, fmt::format("value {}", requests()), context, level);
+}
+
+void Islands::expect_success(std::size_t request) {
+  if (std::holds_alternative<Get>(asked(request).what)) return (void)got(request);
+  stored(request);
 }
 
 }  // namespace octet::store::trial

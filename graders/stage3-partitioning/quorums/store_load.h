@@ -1,5 +1,7 @@
 #pragma once
 
+#include <map>
+
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
 
 /// Random requests and random maps for a store.
@@ -23,5 +25,40 @@ SlotMap next_map(const SlotMap& map, const std::vector<NodeId>& members);
 /// Makes a new map at each interval `every`, until `until`. Its members are random nodes, at least
 /// as many as there are copies. Each node gets the map at a time of its own. Returns the last map.
 SlotMap keep_changing_maps(StoreCluster& store, Duration every, Duration until);
+
+/// A node gets late answers and a new map while its requests wait, and then nothing more. The
+/// requests must end in time. If `moved`, the answers are refusals.
+void answer_late(World& world, Level level, bool moved);
+
+/// Random numbers of nodes and copies, and random R and W. Copies are compared once an hour.
+Setup any_setup(const World& world, bool sloppy);
+
+/// A store with one request at a time. Each runs on an *island*: random nodes that reach only each
+/// other. Between requests, nodes restart and slots move.
+class Islands : public StoreCluster {
+ public:
+  Islands(World& world, const Setup& setup);
+
+  std::uint64_t below(std::uint64_t limit) { return random_.below(limit); }
+
+  /// Makes the next island, and returns one of its nodes. It has `copies` owners of the key, and
+  /// all nodes without a copy. If `sloppy`, it has only `copies` nodes of the map, at least one.
+  NodeId next_island(const std::string& key, std::size_t copies, bool sloppy = false);
+
+  /// The owners of the key that are on the island.
+  std::vector<NodeId> owners_here(const std::string& key) const;
+
+  /// A Put of a new value, or a Delete. It has the context of an earlier read, or none.
+  std::size_t any_write(NodeId node, const std::string& key, Level level = Level::eventual);
+
+  /// Like wait(), and the world fails unless the request succeeds.
+  void expect_success(std::size_t request);
+
+ private:
+  grading::Random random_;
+  SlotMap latest_;
+  std::vector<NodeId> island_;
+  std::map<std::string, Values> contexts_;  // by key
+};
 
 }  // namespace octet::store::trial

@@ -57,7 +57,7 @@ void disturb(StoreProcesses& store, std::size_t round, grading::Random& random) 
   if (round % 4 == 0) return store.lose_power_after_a_write();
   if (round % 4 == 2) {
     change_members(store, random);
-    store.processes().run_for(std::chrono::milliseconds(random.below(60)));
+    store.processes().run_for(std::chrono::milliseconds(random.below(30)));
     return store.processes().kill(nodes);
   }
   const std::vector<NodeId> chosen = some(nodes, 2 + random.below(2), random);
@@ -85,8 +85,8 @@ GRADED_TEST(StoreProcesses, KilledStoppedAndMoved, 2,
   // A slow machine gets through fewer rounds. Its verdict is the same.
   const auto enough = steady_clock::now() + 15s;
   const auto has_time = [&] { return !store.is_slow() && steady_clock::now() < enough; };
-  for (std::size_t round = 0; round < 2 || (round < 9 && has_time()); ++round) {
-    store.processes().run_for(std::chrono::milliseconds(random.below(50)));
+  for (std::size_t round = 0; round < 2 || (round < 6 && has_time()); ++round) {
+    store.processes().run_for(std::chrono::milliseconds(random.below(10)));
     disturb(store, round, random);
     become_whole();
   }

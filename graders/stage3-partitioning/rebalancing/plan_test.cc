@@ -73,6 +73,24 @@ void expect_same_plan(const SlotMap& now, std::vector<NodeId> members, const Slo
   EXPECT_EQ(plan(now, members), planned) << "a member that is listed twice counts once (3b.6)";
 }
 
+/// A small map that no plan has made. Its shares may be equal although its copies are not spread.
+void plan_from_any_map(Random& random) {
+  const auto up_to = [&](std::uint32_t most) {
+    return static_cast<std::uint32_t>(1 + random.below(most));
+  };
+  const std::vector<NodeId> members = some_members(random, up_to(6));
+  const std::vector<NodeId> owners = up_to(2) == 1 ? members : some_members(random, up_to(12));
+  const std::uint32_t copies = up_to(4);
+  SlotMap map = of_one_owner(up_to(6), copies, 3);
+  for (std::size_t i = 0; i < map.owners.size(); ++i) map.owners[i] = owners[i % owners.size()];
+  grading::shuffle(map.owners, random);
+  const SlotMap next = plan(map, members);
+  expect_equal_shares(next, members);
+  expect_same_plan(map, members, next);
+  EXPECT_EQ(plan(next, members), changed(next, {}))
+      << "only the epoch may change if the members stay the same (3b.6)";
+}
+
 GRADED_TEST(Plan, EverybodyHasAnEqualShare, 1,
             "plan() gives all members equal shares, and the copies of a partition to different "
             "members (3b.6)") {
@@ -94,6 +112,7 @@ GRADED_TEST(Plan, EverybodyHasAnEqualShare, 1,
   for (const SlotMap& map : {of_one_owner(2, 1, 3), of_one_owner(100, 3, 3)}) {
     expect_equal_shares(plan(map, {8, 5, 9, 3}), {8, 5, 9, 3});
   }
+  for (int i = 0; i < 300 && !testing::Test::HasFailure(); ++i) plan_from_any_map(random);
 }
 
 /// With one copy, two kinds of slots must move: those that no member owns, and those that a member

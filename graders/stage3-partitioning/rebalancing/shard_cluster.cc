@@ -31,21 +31,38 @@ ShardCluster::ShardCluster(World& world, const std::vector<NodeId>& servers,
     world.listen<Output>(id, [this, id](const Output& output) { hear(id, output); });
   }
   world.always("a slot has one server at most (3b.2)", [this] { return two_who_serve(); });
+  world.always("a server keeps its latest map (3b.5)", [this] { return forgotten_map(); });
+}
+
+ShardCluster::Known& ShardCluster::look_at(NodeId server) {
+  Known& known = known_[server];
+  if (known.handled == world_.handled(server)) return known;
+  const View now = view(server);
+  known = {.handled = world_.handled(server), .epoch = now.epoch, .durable = known.durable};
+  for (const auto& [slot, held] : now.held) {
+    if (held.serves) known.serves.insert(slot);
+  }
+  return known;
+}
+
+std::string ShardCluster::forgotten_map() {
+  for (const NodeId id : servers_) {
+    if (!world_.is_up(id)) continue;
+    Known& known = look_at(id);
+    if (known.epoch < known.durable) {
+      return fmt::format("{} must keep map {}, even after a restart, but it shows map {} (3b.5)",
+                         name(id), number(known.durable), number(known.epoch));
+    }
+    if (world_.is_durable(id)) known.durable = known.epoch;
+  }
+  return "";
 }
 
 std::string ShardCluster::two_who_serve() {
   std::map<Slot, NodeId> servers;
   for (const NodeId id : servers_) {
     if (!world_.is_up(id)) continue;
-    auto& [seen_at, slots] = serving_[id];
-    if (seen_at != world_.handled(id)) {
-      seen_at = world_.handled(id);
-      slots.clear();
-      for (const auto& [slot, held] : view(id).held) {
-        if (held.serves) slots.insert(slot);
-      }
-    }
-    for (const Slot slot : slots) {
+    for (const Slot slot : look_at(id).serves) {
       const auto [other, is_first] = servers.emplace(slot, id);
       if (is_first) continue;
       return fmt::format(
@@ -226,6 +243,15 @@ Result ShardCluster::ask_until_done(NodeId server, RequestId id, const Operation
     }
     world_.run_for(soon);
   }
+}
+
+Found ShardCluster::write_much(NodeId server, const std::string& key, int large_values) {
+  const auto put = [&](const std::string& value) {
+    return ask_until_done(server, {900, ++much_written_}, Put{key, value});
+  };
+  for (int i = 0; i < 300; ++i) put("a");
+  for (int i = 0; i < large_values; ++i) put(std::string(100'000, 'b'));
+  return {"much", std::get<Written>(put("much")).version};
 }
 
 }  // namespace octet::rebalancing::trial

@@ -18,8 +18,8 @@ namespace octet::rebalancing::trial {
 /// request to the owner in the latest map that it knows. It retries with the same id when it gets
 /// NotHere, or when it gets no answer for a while.
 ///
-/// The world fails when two servers serve one slot (3b.2), or when the results that clients get are
-/// not linearizable (3b.1).
+/// The world fails when two servers serve one slot (3b.2), when a server forgets a map (3b.5), or
+/// when the results that clients get are not linearizable (3b.1).
 class ShardCluster {
  public:
   ShardCluster(sim::World& world, const std::vector<NodeId>& servers, const SlotMap& founding,
@@ -79,6 +79,10 @@ class ShardCluster {
   /// Retries a request at this server until it is done.
   Result ask_until_done(NodeId server, RequestId id, const Operation& operation);
 
+  /// Writes a key so often that a solution that compacts its log does so. Each large value has
+  /// 100 kB. Returns what the key has then. Clients must not use it afterwards.
+  Found write_much(NodeId server, const std::string& key, int large_values = 15);
+
   /// How many requests of clients are done.
   std::size_t done() const { return done_; }
 
@@ -96,7 +100,16 @@ class ShardCluster {
     std::optional<std::size_t> call = {};  // in flight
     std::uint64_t asked = 0;               // how many messages it has sent
   };
+  /// What a server has shown after this number of handlers.
+  struct Known {
+    std::uint64_t handled = 0;
+    std::set<Slot> serves = {};
+    Epoch epoch{};
+    Epoch durable{};  // the latest epoch that it showed while no record was in flight
+  };
 
+  Known& look_at(NodeId server);
+  std::string forgotten_map();
   std::string two_who_serve();
   void hand_over(NodeId server, const Request& request);
   void ask_for(std::uint64_t client);
@@ -115,7 +128,8 @@ class ShardCluster {
   std::map<std::uint64_t, Application> applications_;
   std::map<std::pair<NodeId, RequestId>, std::uint64_t> unanswered_;
   std::map<std::pair<NodeId, RequestId>, std::optional<Output>> asked_;  // by ask()
-  std::map<NodeId, std::pair<std::uint64_t, std::set<Slot>>> serving_;   // and when it was seen
+  std::map<NodeId, Known> known_;
+  std::uint64_t much_written_ = 0;
   std::size_t done_ = 0;
 };
 

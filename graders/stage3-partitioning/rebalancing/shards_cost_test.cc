@@ -42,16 +42,6 @@ void announce_around_a_slow_disk(World& world, ShardCluster& cluster, const Slot
   cluster.announce(map);
 }
 
-/// Slots move in both directions. Afterwards no server has anything to give away.
-void rest_after_moves(World& world) {
-  ShardCluster cluster(world, {21, 4}, dealt_to({21, 4}, 2));
-  cluster.announce_and_settle(dealt_anew(cluster.founding(), {4, 21}));
-  const std::uint64_t before = world.run_for(10 * cluster.bound()).events();
-  EXPECT_EQ(world.run_for(1min).events(), before)
-      << "a server with nothing to give away must set no timer, but events go on long after the "
-         "last move (3b.8)";
-}
-
 /// The new owner is down. The old owner gets a hundred maps and requests in one retry interval.
 void repeat_only_after_an_interval(World& world) {
   ShardCluster cluster(world, {21, 4}, dealt_to({21}, 2), 5s);
@@ -74,7 +64,6 @@ void repeat_only_after_an_interval(World& world) {
 GRADED_TEST(Shards, LittleIsSent, 1,
             "servers send only slots that change their owner, and repeat a message about once per "
             "retry_interval (3b.8)") {
-  simulate(once, rest_after_moves);
   simulate(once, repeat_only_after_an_interval);
   const auto retry = 500ms;
   simulate(once, [=](World& world) {

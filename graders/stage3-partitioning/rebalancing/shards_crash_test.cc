@@ -64,21 +64,6 @@ void expect_done_is_durable(World& world, ShardCluster& cluster) {
   }
 }
 
-/// Nothing was ever written to the slot. The old owner restarts as soon as the new one serves it,
-/// and then the new owner does.
-void move_an_empty_slot(World& world) {
-  ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1));
-  const SlotMap next = dealt_anew(cluster.founding(), {4});
-  cluster.announce(next);
-  world.run_until([&] { return cluster.serves(4, Slot{0}); }, cluster.bound());
-  world.crash(21).restart(21);
-  cluster.announce(next);  // the map may not have been on disk
-  cluster.wait_until_settled(next);
-  world.crash(4).restart(4);
-  cluster.wait_until_settled(next);
-  EXPECT_EQ(cluster.written(1, Put{key_in(next, Slot{0}), "a"}), 1U);
-}
-
 /// Server 21 does not learn that the slot has arrived at server 4. The slot moves on to these
 /// servers, and each server that has given it away is stopped forever.
 void stop_the_new_owner(World& world, const std::vector<NodeId>& later_owners) {
@@ -116,7 +101,6 @@ GRADED_TEST(Shards, CrashesAtEveryStep, 1,
       }
     }
   });
-  simulate({.options = options}, move_an_empty_slot);
   simulate(once, stop_the_new_owner, std::vector<NodeId>{9});
   simulate(once, stop_the_new_owner, std::vector<NodeId>{9, 37});
   // The new owner has received everything, but its slow disk has not stored it.

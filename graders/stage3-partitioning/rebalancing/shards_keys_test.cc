@@ -77,6 +77,8 @@ void ask_with_unusual_numbers(World& world) {
       << "this is a new request (3b.3)";
   EXPECT_EQ(ask(902, 1, Get{"wide"}), Result(Found{"abc", 3}));
   for (int time = 0; time < 2; ++time) {
+    EXPECT_EQ(ask(901, UINT64_MAX, Append{"wide", "d"}), Result(Written{4}))
+        << "request numbers use all their 64 bits (3b.9)";
     EXPECT_EQ(ask(903, 0, Append{"none", "a"}), Result(Written{1}))
         << "a client may begin with request number 0 (3b.3)";
     EXPECT_EQ(ask(0, 1, Append{"none", "b"}), Result(Written{2}))
@@ -99,6 +101,11 @@ void change_expiry_times(World& world) {
   ask(901, 6, Append{"shorter", ""});
   EXPECT_EQ(ask(901, 7, Get{"shorter"}), Result(Found{"", 3}))
       << "it had expired before the Append";
+  ask(901, 8, Put{"longer", "b", begin});
+  EXPECT_EQ(ask(901, 9, Get{"longer"}), Result(Found{std::nullopt, 3}))
+      << "a Put replaces the value, even if its expiry time has passed";
+  ask(901, 10, Put{"zero", "a", WallTime()});
+  EXPECT_EQ(ask(901, 11, Get{"zero"}), Result(Found{std::nullopt, 1})) << "0 is an expiry time";
 }
 
 GRADED_TEST(Shards, KeysHaveVersions, 1,

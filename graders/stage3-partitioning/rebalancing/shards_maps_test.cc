@@ -35,58 +35,39 @@ void expect_not_here(ShardCluster& cluster, NodeId server, const SlotMap& its, s
                                << " (3b.5)";
 }
 
-/// Writes so much that a solution that compacts its log does so. In the end the value is "much".
-/// Returns its version.
-std::uint64_t write_much(ShardCluster& cluster, const std::string& key) {
-  std::uint64_t version = 0;
-  for (int i = 0; i < 300; ++i) version = cluster.written(1, Append{key, "a"});
-  for (int i = 0; i < 30; ++i) version = cluster.written(1, Put{key, std::string(100'000, 'b')});
-  cluster.written(1, Put{key, "much"});
-  return version + 1;
-}
+enum class Meanwhile { nothing, restart, compaction };
 
-/// A server persists a lot while it gives a slot away, and restarts.
-void write_much_while_giving(World& world) {
-  ShardCluster cluster(world, {21, 4}, dealt_to({21}, 2));
-  SlotMap map = cluster.founding();
-  const std::string key = key_in(map, Slot{0});
-  const std::string other = key_in(map, Slot{1});
-  cluster.written(1, Append{key, "a"});
-  cluster.announce(map = changed(map, {{Slot{0}, 4}}));
-  cluster.wait_until_serving(4);
-  world.isolate(4);  // 21 does not learn that the slot has arrived
-  const std::uint64_t version = write_much(cluster, other);
-  world.crash(21).restart(21).run_for(100ms).heal();
-  cluster.wait_until_settled(map);
-  EXPECT_EQ(cluster.found(2, key), (Found{"a", 1}));
-  EXPECT_EQ(cluster.found(2, other), (Found{"much", version}));
-
-  // The same while it has a slot that came back.
-  for (const NodeId to : {21, 4, 21}) {
-    cluster.announce_and_settle(map = changed(map, {{Slot{0}, to}}));
+/// Slots move in both directions, by a map that only server 21 gets. All links break after `time`.
+/// Later maps leave slots at their new owner, take them back, or give them to server 9. Every
+/// second slot is empty.
+void interrupt_moves(World& world, Duration time, Meanwhile what) {
+  const SlotMap first{Epoch{1}, 1, {21, 21, 21, 21, 21, 21, 4, 4, 21, 4}};
+  const SlotMap second{Epoch{2}, 1, {4, 4, 4, 4, 4, 4, 21, 21, 21, 4}};
+  const SlotMap third{Epoch{UINT64_MAX - 9}, 1, {4, 4, 21, 21, 9, 9, 21, 21, 21, 4}};
+  const SlotMap last = changed(third, {});
+  ShardCluster cluster(world, {21, 4, 9}, first);
+  const std::vector<std::string> keys = keys_of(first);
+  for (std::size_t i = 0; i < 8; i += 2) cluster.written(1, Append{keys[i], "a"});
+  cluster.announce(second, {21});
+  world.run_for(time).partition({}).run_for(20ms);
+  if (what == Meanwhile::restart) lose_power(world, cluster.servers());
+  for (const SlotMap& map : {third, last}) cluster.announce(map);
+  if (what == Meanwhile::compaction) {
+    for (const std::size_t stays : {8U, 9U}) cluster.write_much(last.owners[stays], keys[stays], 0);
   }
-  const std::uint64_t last = write_much(cluster, key);
-  for (const NodeId id : cluster.servers()) world.crash(id).restart(id);
-  cluster.announce_and_settle(changed(map, {{Slot{0}, 4}}));
-  EXPECT_EQ(cluster.found(2, key), (Found{"much", last}));
-}
-
-/// The new owner hears of a map only from the old owner, and restarts.
-void hear_of_a_map_from_the_old_owner(World& world) {
-  ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1));
-  const std::string key = key_in(cluster.founding(), Slot{0});
-  cluster.written(1, Append{key, "a"});
-  const SlotMap next = dealt_anew(cluster.founding(), {4});
-  cluster.announce(next, {21});
-  const auto moved = [&] { return cluster.unsettled(next).empty() && world.is_durable(4); };
-  if (!world.run_until(moved, cluster.bound()) || cluster.view(4).epoch != next.epoch) return;
-  // A server that has given everything away may be stopped forever.
-  world.crash(21).crash(4).restart(4);
-  cluster.announce(cluster.founding(), {4});
-  world.run_for(cluster.bound());
-  EXPECT_EQ(number(cluster.view(4).epoch), number(next.epoch))
-      << "an older map must change nothing, even after a restart (3b.5)";
-  EXPECT_EQ(cluster.ask_until_done(4, {901, 1}, Get{key}), Result(Found{"a", 1}));
+  if (what != Meanwhile::nothing) lose_power(world.run_for(20ms), cluster.servers());
+  cluster.announce(second);
+  world.heal();
+  for (std::uint64_t i = 0; i < 80 && !cluster.unsettled(last).empty(); ++i) {
+    cluster.ask(21, {902, i}, Put{keys[8], "more often than servers retry"});
+    world.run_for(cluster.bound() / 80);
+  }
+  ASSERT_EQ(cluster.unsettled(last), "") << "all moves must end in 40 retry intervals (3b.7)";
+  const std::uint64_t events = world.run_for(10 * cluster.bound()).events();
+  EXPECT_EQ(world.run_for(1min).events(), events)
+      << "a server with nothing to give away must set no timer, but events go on (3b.8)";
+  cluster.announce_and_settle(dealt_anew(last, {4, 4, 21, 21, 21}));
+  for (std::size_t i = 0; i < 8; ++i) cluster.found(2, keys[i]);
 }
 
 GRADED_TEST(Shards, MapsInAnyOrder, 1,
@@ -152,30 +133,19 @@ GRADED_TEST(Shards, MapsInAnyOrder, 1,
         << "a request that got NotHere must never take effect (3b.5)";
     // A slot that has left must not come back, even after the log was compacted.
     const std::string other = key_in(next, Slot{1});
-    write_much(cluster, other);
+    cluster.write_much(4, other);
     cluster.announce_and_settle(changed(next, {{Slot{1}, 21}}));
-    const std::uint64_t version = write_much(cluster, other);
+    const Found much = cluster.write_much(21, other);
     for (const NodeId id : cluster.servers()) world.crash(id).restart(id);
     expect_not_here(cluster, 21, changed(next, {{Slot{1}, 21}}), 6, Get{key});
-    EXPECT_EQ(cluster.found(1, other), (Found{"much", version}));
+    EXPECT_EQ(cluster.ask_until_done(21, {903, 2}, Get{other}), Result(much));
   });
-  simulate(once, write_much_while_giving);
-  simulate(once, hear_of_a_map_from_the_old_owner);
-  // The slot is in flight when the next map names yet another owner.
-  for (const Duration time : {0ms, 20ms, 150ms, 300ms}) {
-    simulate(once, [=](World& world) {
-      ShardCluster cluster(world, {21, 4, 9}, dealt_to({21}, 1));
-      const std::string key = key_in(cluster.founding(), Slot{0});
-      EXPECT_EQ(cluster.written(1, Put{key, "a"}), 1U);
-      for (const NodeId id : cluster.servers()) world.slow_disk(id, 100ms);
-      const SlotMap next = dealt_anew(cluster.founding(), {4});
-      cluster.announce(next);
-      world.run_for(time);
-      const SlotMap last = dealt_anew(next, {9});
-      cluster.announce(last);
-      cluster.wait_until_settled(last);
-      EXPECT_EQ(cluster.found(1, key), (Found{"a", 1}));
-    });
+  const sim::WorldOptions steady = {.network = {.min_latency = 10ms, .max_latency = 10ms},
+                                    .max_events = 100'000};
+  for (Duration time = 5ms; time < 80ms; time += 10ms) {
+    for (const Meanwhile what : {Meanwhile::nothing, Meanwhile::restart, Meanwhile::compaction}) {
+      simulate({.options = steady}, interrupt_moves, time, what);
+    }
   }
 }
 
@@ -238,7 +208,7 @@ void compact_before_a_late_copy(World& world) {
   SlotMap map = cluster.founding();
   world.duplicate(sent_to(4), 20s);
   for (const NodeId to : {4, 21}) cluster.announce_and_settle(map = changed(map, {{Slot{0}, to}}));
-  write_much(cluster, key_in(map, Slot{1}));
+  cluster.write_much(4, key_in(map, Slot{1}));
   world.crash(4).restart(4).run_for(21s);
   EXPECT_EQ(cluster.unsettled(map), "") << "copies of old messages must change nothing (3b.2)";
 }

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "graders/stage3-partitioning/quorums/store_load.h"
 #include "graders/stage3-partitioning/repair/away.h"
 
 /// Hints for slots that get a new owner, hints that arrive late, and hints that must not count.
@@ -69,12 +68,14 @@ void meet_the_old_owner(World& world) {
 }
 
 /// The stand-in has left the map when the owner comes back.
-void let_the_stand_in_leave(World& world) {
+void let_the_stand_in_leave(World& world, bool restarts) {
   OwnerAway store(world);
   store.miss("hinted");
-  const SlotMap map = next_map(store.map(), store.owners(""));
+  SlotMap map = changed(store.map(), {});
+  std::ranges::replace(map.owners, store.stand_in, store.writer);
   store.announce(map, store.nodes());
-  world.run_for(store.settled());
+  world.run_for(100 * store.config().retry_interval);
+  if (restarts) lose_power(world, {store.stand_in});
   store.come_back();
   wait_until_held(store, store.away, "", {"hinted"},
                   "its stand-in has left the map and must still hand over the hint (3f.2)");
@@ -88,7 +89,7 @@ GRADED_TEST(
     simulate({}, give_away_the_slot, to_the_stand_in);
   }
   simulate({}, meet_the_old_owner);
-  simulate({}, let_the_stand_in_leave);
+  for (const bool restarts : {false, true}) simulate({}, let_the_stand_in_leave, restarts);
 }
 
 GRADED_TEST(

@@ -172,15 +172,28 @@ void fill_the_log(World& world, bool with_hints) {
   const NodeId writer = with_hints ? store.writer : store.stand_in;
   const std::string own = with_hints ? own_key("own") : keys[0];
   store.replace(store.stand_in, own, "first");
+  const std::string gone = store.key("gone");
+  store.write(store.writer, gone, "old");
+  world.run_for(store.settled());
   if (with_hints) hint_for_the_second_owner(world, store);
   world.isolate(store.away);
+  store.write(store.writer, "", "for the third");
+  store.replace(store.writer, gone, std::nullopt);
   const Values early = {store.key("a"), store.key("z")};
   for (const std::string& key : early) store.write(store.writer, key, "once");
   for (int i = 0; i < 1'100; ++i) store.replace(writer, keys[i % 20], std::to_string(i));
   for (int i = 0; i < 12; ++i) store.replace(writer, keys[i], std::string(100'000, 'v'));
   for (const std::string& key : keys) store.replace(writer, key, "last");
   const std::string last = with_hints ? "first" : "last";
-  world.run_for(store.settled()).crash(store.stand_in).restart(store.stand_in);
+  const View before = world.run_for(store.settled()).view<View>(store.stand_in);
+  world.isolate(store.stand_in);
+  for (int i = 0; i < 2; ++i) lose_power(world.run_for(20ms), {store.stand_in});
+  View after = store.view(store.stand_in);
+  for (const auto& [slot, hinted] : before.hints) {
+    EXPECT_TRUE(std::ranges::includes(after.hints[slot], hinted))
+        << "the stand-in must keep its hints for slot " << slots::number(slot)
+        << " when it compacts its log and restarts (3f.2)";
+  }
   EXPECT_EQ(held(store, store.stand_in, own), Values{last})
       << "the stand-in must keep its own copies when it compacts its log (3e.3)";
   store.come_back();
@@ -188,6 +201,7 @@ void fill_the_log(World& world, bool with_hints) {
     wait_until_held(store, store.away, key, {"once"},
                     "its stand-in was restarted and must still have the hint (3f.2)");
   }
+  wait_until_held(store, store.away, gone, {}, "a deletion is a hint like any other (3f.2)");
   store.give_all_away();
 }
 
@@ -234,27 +248,33 @@ void crash_the_owner(World& world) {
   store.give_all_away();
 }
 
-/// A second value is hinted while the answer for the first one is in flight.
-void hint_more(World& world) {
+/// A second value is hinted while the answer for the first one is in flight. It may be equal.
+void hint_more(World& world, const std::string& second) {
   OwnerAway store(world);
   store.miss("first");
   store.come_back();
   world.delay(sent_by(store.away), 5s);
   wait_until_held(store, store.away, "", {"first"}, "a stand-in has a hint for it (3f.2)");
   world.cut_one_way(store.stand_in, store.away);
-  store.replace(store.writer, "", "second");
+  store.replace(store.writer, "", second);
   world.run_for(6s);
+  expect_hinted(store, "", "the owner has confirmed only an earlier version");
   store.come_back();
-  wait_until_held(store, store.away, "", {"second"},
+  wait_until_held(store, store.away, "", {second},
                   "that hint was newer than the one it has confirmed (3f.2)");
   store.give_all_away();
 }
 
-/// The stand-in has hints of one key for two owners, and only one of them confirms.
-void confirm_one_of_two(World& world) {
-  OwnerAway store(world);
-  hint_for_the_second_owner(world, store);
+/// The stand-in has hints of one key for two owners, and only one of them confirms. If they miss
+/// the same write, both hints may be equal.
+void confirm_one_of_two(World& world, bool same_write) {
+  OwnerAway store(world,
+                  {.nodes = 4, .partitions = 4, .writes = same_write ? 2U : 3U, .sloppy = true});
+  if (same_write) world.isolate(store.copies[1]);
+  if (!same_write) hint_for_the_second_owner(world, store);
   store.miss("for the third");
+  world.run_for(store.settled());
+  if (same_write && hinted_at(store, store.slot, "").empty()) return;
   expect_hinted(store, "", "the write was Stored while the slot's owner was away");
   world.heal().isolate(store.away).run_for(store.repaired());
   expect_hinted(store, "", "only the owner of another slot has confirmed that key");
@@ -266,8 +286,8 @@ GRADED_TEST(Hints, StayUntilTheOwnerHasThem, 1,
             "disk (3f.2)") {
   for (const Duration interval : {Duration(1s), Duration(1h)}) simulate({}, lose_answers, interval);
   simulate({}, crash_the_owner);
-  simulate({}, hint_more);
-  simulate({}, confirm_one_of_two);
+  for (const char* second : {"second", "first"}) simulate({}, hint_more, second);
+  for (const bool same_write : {false, true}) simulate({}, confirm_one_of_two, same_write);
 }
 
 }  // namespace

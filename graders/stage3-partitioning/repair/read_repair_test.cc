@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "graders/stage3-partitioning/quorums/store_load.h"
 #include "graders/stage3-partitioning/repair/repairs.h"
 
 /// How reads update copies that are behind. Background comparisons are off in these tests.
@@ -72,6 +73,28 @@ void repair_what_looks_equal(World& world, bool deletes) {
                   store.settled());
 }
 
+/// Random writes reach few copies or stand-ins. A read reaches exactly R, so all of them answer it.
+void read_on_islands(World& world, bool sloppy) {
+  Islands store(world, any_setup(world, sloppy));
+  for (int round = 0; round < 12; ++round) {
+    for (int i = 0; i < 2; ++i) {
+      store.wait(store.any_write(store.next_island("x", store.config().writes, sloppy), "x"));
+    }
+    const NodeId node = store.next_island("x", store.config().reads, sloppy);
+    const auto* got = std::get_if<Got>(&store.wait(store.get(node, "x")));
+    world.run_for(store.settled());
+    for (const NodeId owner : store.owners_here("x")) {
+      const Values values = held(store, owner, "x");
+      if (got == nullptr || values == got->values) continue;
+      // The copy may have got a newer value in another way. Then the next read shows that.
+      const auto* next = std::get_if<Got>(&store.wait(store.get(node, "x")));
+      if (next == nullptr || next->values != got->values) break;
+      fail(fmt::format("{} has answered a read that found {}, and must get that, but has {} (3f.6)",
+                       name(owner), text_of(got->values), text_of(values)));
+    }
+  }
+}
+
 GRADED_TEST(ReadRepair, BringsCopiesUpToDate, 1,
             "a read updates every copy that was behind when it answered, with values, siblings and "
             "deletions (3f.6)") {
@@ -96,18 +119,8 @@ GRADED_TEST(ReadRepair, BringsCopiesUpToDate, 1,
     }
   }
   for (const bool deletes : {false, true}) simulate({}, repair_what_looks_equal, deletes);
-  // Two copies answer, and one of them is behind. The third copy is away.
-  simulate({}, [](World& world) {
-    StoreCluster store(world, {.nodes = 4, .repair_interval = 1h});
-    const auto owners = store.owners("x");
-    world.isolate(owners[2]);
-    store.write(owners[0], "x", "new");
-    world.run_for(store.settled());
-    world.heal().isolate(owners[0]);
-    EXPECT_EQ(store.read(store.nodes().back(), "x").values, Values{"new"});
-    wait_until_held(store, owners[2], "x", {"new"},
-                    "a read of two copies has seen that it is behind (3f.6)", store.settled());
-  });
+  for (const bool sloppy : {false, true})
+    simulate({.runs = sloppy ? 40U : 10U}, read_on_islands, sloppy);
 }
 
 /// What the read sends to the last copy arrives after everything else.

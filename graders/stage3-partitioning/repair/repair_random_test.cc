@@ -48,12 +48,55 @@ void repair_after_storms(const Setup& setup) {
   EXPECT_GT(done, runs * 30U) << "too few requests succeeded for the test to mean anything (3e.6)";
 }
 
+/// One of four nodes stays down. Each of the others misses a third of the writes, and keeps hints
+/// for many slots. Clients go on reading a key of the node that is down.
+void repair_without_one(World& world, std::uint32_t copies, std::uint32_t partitions) {
+  StoreCluster store(world, {.nodes = 4,
+                             .partitions = partitions,
+                             .copies = copies,
+                             .reads = 1,
+                             .writes = copies == 1 ? 1U : 2U,
+                             .sloppy = true});
+  const std::vector<NodeId> up = first_of(store.nodes(), 3);
+  world.crash(store.nodes().back());
+  const std::size_t each = 2 * partitions;
+  for (std::size_t away = 0; away < 3; ++away) {
+    world.heal().isolate(up[away]);
+    for (std::size_t i = 0; i < each; ++i) {
+      store.put(up[(away + 1) % 3], std::to_string(store.requests()), "v");
+    }
+    for (std::size_t i = 0; i < each; ++i) store.stored(away * each + i);
+  }
+  std::string unwritten;
+  while (store.owners(unwritten).front() != store.nodes().back()) unwritten += '+';
+  for (Duration at = 0ms; copies == 1 && at < store.repaired(); at += 80ms) {
+    for (const NodeId node : up)
+      world.at(world.now() + at, [&, node] { store.get(node, unwritten); });
+  }
+  // Partners that are chosen at random may be unlucky in one partition.
+  world.heal().run_for((copies == 1 ? 1 : 3) * store.repaired());
+  for (const NodeId node : up) {
+    View view = store.view(node);
+    for (std::size_t put = 0; put < 3 * each; ++put) {
+      const std::string key = std::to_string(put);
+      for (const Slot slot : slots_of(store.map(), key)) {
+        if (owner_of(store.map(), slot) != node || view.slots[slot][key] == Values{"v"}) continue;
+        fail(fmt::format(
+            "{} must get key {} although another node is down, but lacks it (3f.2, 3f.4)",
+            name(node), in_quotes(key)));
+      }
+    }
+  }
+}
+
 GRADED_TEST(AntiEntropy, WhateverIsBroken, 1,
             "after a storm, copies become equal and hold all that was Stored and not replaced "
             "(3f.1 to 3f.4)") {
   for (const bool sloppy : {false, true}) {
     repair_after_storms({.nodes = 5, .partitions = 5, .copies = 3, .sloppy = sloppy});
   }
+  simulate({}, repair_without_one, 1U, 100U);
+  simulate({}, repair_without_one, 3U, 8U);
 }
 
 }  // namespace

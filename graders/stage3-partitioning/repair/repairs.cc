@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <functional>
 #include <map>
 
@@ -57,7 +58,7 @@ std::string hints_left(const StoreCluster& store) {
 std::string wait(World& world, Duration within, const std::function<std::string()>& complaint) {
   std::string last = complaint();
   for (const Duration end = world.now() + within; !last.empty() && world.now() < end;) {
-    world.run_for(step);
+    world.run_for(std::max(step, within / 500));
     if (!world.failure().empty()) return "";
     last = complaint();
   }

@@ -19,29 +19,42 @@ void expect_no_leader(World& world, const Replicas& replicas, Epoch epoch, const
       << "nobody may lead in epoch " << number(epoch) << why;
 }
 
-/// The replica that gets the FailOver lags behind. Once the best replica has promised, the order to
-/// lead is lost; later such messages arrive.
-void lose_what_is_said_last(World& world) {
-  Replicas replicas(world, 3, {.min_copies = 2});
-  const NodeId leader = replicas.elect(replicas.ids().front());
-  const NodeId lags = replicas.others({leader}).front();
-  const NodeId has_it = replicas.others({leader}).back();
+/// The replica that gets the FailOver lags behind. The messages of one replica are lost for a
+/// while, from this time on. All replicas get writes, reads and old epochs more often than they
+/// retry.
+void lose_messages_while_busy(World& world, std::size_t silent, Duration after, bool old_crashes) {
+  Replicas replicas(world, 3);
+  const NodeId old = replicas.begin();
+  const NodeId lags = replicas.others({old}).front();
   world.isolate(lags);
-  const Token token = replicas.put_done(leader);
-  world.crash(leader).heal();
+  replicas.put_done(old);
+  if (old_crashes) world.crash(old);
+  const auto up = old_crashes ? replicas.others({old}) : replicas.ids();
+  for (Duration at = 0ms; at < 4 * replicas.bound(); at += 45ms) {
+    world.at(world.now() + at, [&] {
+      for (const NodeId id : up) {
+        replicas.add(id);
+        replicas.read(id, "x");
+        replicas.fail_over(id, Epoch{1});
+      }
+    });
+  }
+  world.heal();
   const Epoch epoch = replicas.fail_over(lags);
-  world.run_until([&] { return replicas.view(has_it).epoch == epoch; }, replicas.bound());
-  world.cut_one_way(lags, has_it).run_for(500ms).heal();
-  replicas.wait_for_leader(epoch, lags);
-  replicas.wait_until_applied(token, {lags, has_it});
-  world.restart(leader);
-  replicas.expect_agreement();
+  world.run_for(after).drop(sent_by(replicas.ids()[silent])).run_for(150ms).heal();
+  replicas.wait_until_applied(replicas.put_done(replicas.wait_for_leader(epoch, lags)), up);
 }
 
 GRADED_TEST(
     FailOver, WhoHasTheWritesLeads, 1,
     "the next leader has every acknowledged write, whichever replica gets the FailOver (3c.4)") {
-  simulate(once, lose_what_is_said_last);
+  for (const Duration after : {0ms, 1ms, 10ms, 20ms, 30ms, 45ms}) {
+    for (const std::size_t silent : {0U, 1U, 2U}) {
+      for (const bool crashes : {false, true}) {
+        simulate(once, lose_messages_while_busy, silent, after, crashes);
+      }
+    }
+  }
   for (const auto& [size, min_copies] : {Size{3, 2}, Size{4, 2}, Size{5, 3}, Size{7, 4}}) {
     simulate(twice, [=](World& world) {
       Replicas replicas(world, size, {.min_copies = min_copies});
@@ -187,9 +200,27 @@ void hear_of_it_before_the_question(World& world) {
   world.isolate(followers.back()).cut_one_way(asks, old);
   const Epoch epoch = replicas.fail_over(asks);
   world.run_until([&] { return replicas.view(old).epoch == epoch; }, 1s);
+  if (replicas.view(old).epoch == epoch) replicas.fail_over(old, epoch);  // it must ignore that
   world.heal_one_way(asks, old);
   replicas.put_done(replicas.wait_for_leader(epoch, asks));
   world.heal();
+  replicas.expect_agreement();
+}
+
+/// The old leader hears of an epoch from a refusal, promises it, and restarts. Then the third
+/// replica asks it for the same epoch.
+void promise_after_a_refusal(World& world) {
+  Replicas replicas(world, 3);
+  const NodeId old = replicas.begin();
+  const NodeId asks = replicas.others({old}).front();
+  const NodeId third = replicas.others({old}).back();
+  world.run_for(50ms).isolate(third).drop(sent_by(asks));
+  const Epoch epoch = replicas.fail_over(asks);
+  world.run_for(20ms).heal().isolate(third);
+  replicas.wait_for_leader(epoch, asks);
+  world.crash(old).heal().isolate(asks).restart(old);
+  replicas.fail_over(third, epoch);
+  world.run_for(1s).heal();
   replicas.expect_agreement();
 }
 
@@ -202,6 +233,7 @@ GRADED_TEST(FailOver, EnoughAreAsked, 1,
   simulate(once, leave_out_the_one_that_has_it, Size{3, 2}, long_retry);
   simulate(once, let_an_answer_come_late);
   simulate(once, hear_of_it_before_the_question);
+  simulate(twice, promise_after_a_refusal);
   simulate(once, ask_no_more_than_enough, Size{3, 1}, 2U);
   simulate(once, ask_no_more_than_enough, Size{4, 1}, 3U);
   simulate(once, ask_no_more_than_enough, Size{5, 1}, 3U);

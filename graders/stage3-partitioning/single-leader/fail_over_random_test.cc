@@ -64,10 +64,41 @@ void crash_at_a_new_epoch(World& world) {
   }
 }
 
+/// Something happens every few messages: other links break, a replica restarts, the operator hands
+/// out an epoch, or clients write and read. The sizes are random, and the limits are small.
+void change_all_the_time(World& world) {
+  grading::Random random(world.seed(), "changes");
+  const std::size_t size = random.below(3) == 0 ? 4 + random.below(2) : 3;
+  Replicas replicas(world, size,
+                    {.min_copies = 1 + random.below(size - 1),
+                     .retry_interval = 37ms,
+                     .max_entries = 2 + random.below(2),
+                     .max_waiting_reads = random.below(4)});
+  const auto any = [&] { return replicas.ids()[random.below(size)]; };
+  Epoch epoch = replicas.fail_over(any(), Epoch{UINT32_MAX - 3});
+  Session session;
+  for (int step = 0; step < 120; ++step) {
+    const std::uint64_t what = random.below(12);
+    if (what == 0) epoch = replicas.fail_over(any());
+    if (what == 1) replicas.fail_over(any(), epoch);
+    if (what == 2) lose_power(world, {any()});
+    if (what == 3) world.heal().isolate(any());
+    if (what == 4) world.heal().duplicate(sent_by(any()), 150ms);
+    if (const NodeId from = any(), to = any(); what == 5 && from != to) world.cut_one_way(from, to);
+    if (what >= 6 && what < 9) replicas.add(replicas.leader_of(epoch).value_or(any()));
+    if (what == 9) replicas.add(any());
+    if (what > 9) read_on(replicas, any(), session);
+    world.run_for(std::chrono::milliseconds(random.below(20)));
+  }
+  world.heal();
+  replicas.expect_agreement();
+}
+
 GRADED_TEST(FailOver, WhateverIsBroken, 1,
             "while messages are lost, links break and replicas crash, all rules hold, and "
             "afterwards work goes on (3c.1 to 3c.8)") {
   simulate(once, crash_at_a_new_epoch);
+  simulate({.options = limited, .runs = 60}, change_all_the_time);
   struct Group {
     std::size_t replicas;
     std::size_t min_copies;

@@ -69,7 +69,7 @@ void write_everywhere(World& world, std::size_t size, Duration retry) {
 /// A large epoch, a large value, and messages that take longer than a retry interval.
 void write_something_large(World& world) {
   Replicas replicas(world, 3, {.min_copies = 2});
-  const Epoch epoch = replicas.fail_over(replicas.ids().front(), Epoch{std::uint64_t{1} << 40});
+  const Epoch epoch = replicas.fail_over(replicas.ids().front(), Epoch{std::uint64_t{1} << 63});
   const NodeId leader = replicas.wait_for_leader(epoch, replicas.ids().front());
   const std::size_t put = replicas.submit(leader, Put{"x", std::string(1'500'000, 'v')});
   replicas.wait_until_applied(replicas.acknowledged(put), replicas.ids());

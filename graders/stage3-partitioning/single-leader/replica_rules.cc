@@ -111,6 +111,9 @@ void ReplicaRules::take_over(Known& known, const View& view, std::size_t same) {
   known.epoch = view.epoch;
   known.applied = view.applied;
   known.settled = std::min(known.settled, known.applied);
+  for (const Entry& entry : std::span(known.log).subspan(same)) {
+    if (entry.write) known.writes.extract(key_of(*entry.write));
+  }
   known.log.resize(same);
   known.digests.resize(same);
   for (const Entry& entry : view.log.subspan(same)) {
@@ -187,13 +190,11 @@ std::string ReplicaRules::wrong_change(NodeId id, const Known& known, const View
 }
 
 std::string ReplicaRules::wrong_writes(NodeId id, Known& known, std::size_t same) {
-  known.writes.clear();
-  for (std::size_t at = 0; at < known.log.size(); ++at) {
+  for (std::size_t at = same; at < known.log.size(); ++at) {
     const Entry& entry = known.log[at];
     if (!entry.write) continue;
     const std::string key = key_of(*entry.write);
     known.writes.insert(key);
-    if (at < same) continue;
     const auto submitted = submitted_.find(key);
     if (submitted == submitted_.end() || submitted->second == 0) {
       return fmt::format("a log may have only writes that a leader took, but {} has {}, {} (3c.11)",

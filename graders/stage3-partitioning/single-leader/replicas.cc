@@ -100,7 +100,27 @@ std::size_t Replicas::submit(NodeId at, const Write& write) {
 
 std::size_t Replicas::read(NodeId at, const std::string& key, Token seen) {
   const std::uint64_t number = requests_.next_number(at);
-  return ask(at, number, Read{number, key, seen});
+  const bool is_due = world_.is_up(at) && world_.is_durable(at) && has_applied(at, seen);
+  const std::uint64_t handled = world_.handled(at);
+  const std::size_t read = ask(at, number, Read{number, key, seen});
+  const bool is_paused = world_.handled(at) == handled;
+  if (is_due && !is_paused) world_.at(world_.now() + 5ms, [this, read] { expect_value(read); });
+  return read;
+}
+
+void Replicas::expect_value(std::size_t read) {
+  const Request& asked = request(read);
+  const bool is_late = requests_.is_open(read) && world_.is_durable(asked.node);
+  if (!is_late && (!asked.end || answer<Value>(read) != nullptr)) return;
+  world_.fail("reads wait only for their token",
+              fmt::format("{} must get a Value at once, because the replica has applied that "
+                          "token, but it gets {} (3c.7)",
+                          words(asked), asked.end ? kind_of(*asked.end) : "no answer"));
+}
+
+bool Replicas::has_applied(NodeId id, Token token) const {
+  const View now = view(id);
+  return now.applied >= token.index && has(now.log, token);
 }
 
 std::size_t Replicas::ask(NodeId at, std::uint64_t number, const Input& input) {
@@ -224,11 +244,9 @@ void Replicas::fail_with_answer(std::size_t number, const std::string& kind) con
 }
 
 void Replicas::wait_until_applied(Token token, const std::vector<NodeId>& by) {
-  const auto has_applied = [&](NodeId id) {
-    return world_.is_up(id) && view(id).applied >= token.index && has(view(id).log, token);
-  };
-  if (world_.run_until([&] { return std::ranges::all_of(by, has_applied); }, bound())) return;
-  const NodeId behind = *std::ranges::find_if_not(by, has_applied);
+  const auto is_there = [&](NodeId id) { return world_.is_up(id) && has_applied(id, token); };
+  if (world_.run_until([&] { return std::ranges::all_of(by, is_there); }, bound())) return;
+  const NodeId behind = *std::ranges::find_if_not(by, is_there);
   fail(fmt::format(
       "{} must apply {} like its leader, but after {} it has applied only up to index {} (3c.12)",
       name(behind), text_of(token), erase::duration_text(bound()),

@@ -101,6 +101,8 @@ class Replicas {
 
  private:
   std::size_t ask(NodeId at, std::uint64_t number, const Input& input);
+  void expect_value(std::size_t read);
+  bool has_applied(NodeId id, Token token) const;
   void hear(NodeId id, const Output& output);
   std::string wrong(const Request& request, const Acknowledged& answer);
   std::string wrong(const Request& request, const NotLeader& answer);

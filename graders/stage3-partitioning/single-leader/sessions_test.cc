@@ -69,7 +69,7 @@ GRADED_TEST(Sessions, NeverLessThanSeen, 1,
 
 /// In asynchronous mode an isolated leader acknowledges writes, and the others go on without it.
 void lose_what_was_seen(World& world, int newer) {
-  Replicas replicas(world, 3, {.min_copies = 1});
+  Replicas replicas(world, 3, {.min_copies = 1, .max_waiting_reads = 1});
   const NodeId old = replicas.elect(replicas.ids().front());
   const Token kept = replicas.put_done(old);
   replicas.wait_until_applied(kept, replicas.ids());
@@ -86,6 +86,11 @@ void lose_what_was_seen(World& world, int newer) {
   world.heal();
   replicas.put_everywhere(leader);
   replicas.expect<Lost>(replicas.read(old, "x", gone));
+  world.isolate(old);
+  const std::size_t alone = replicas.read(old, "x", gone);
+  replicas.read(old, "x", replicas.put_done(leader));
+  // Only a read that would have to wait gets Busy.
+  if (replicas.request(alone).end) replicas.expect<Lost>(replicas.read(old, "x", gone));
 }
 
 /// The token's entry is lost, and an entry of an earlier epoch is at its index in the new log.
