@@ -34,7 +34,7 @@ class Group {
   void set(NodeId at, const std::string& key);
   void set(NodeId at, const std::string& key, const std::string& value);
   void add(NodeId at, const std::string& counter);
-  /// A write that may equal other ones. A view does not tell them apart, so the test must check
+  /// Takes a write that may equal other ones. They look alike in a view, so the test must check
   /// their result.
   void write_unwatched(NodeId at, const Input& write);
 

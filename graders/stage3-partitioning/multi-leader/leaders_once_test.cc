@@ -136,8 +136,9 @@ void restart_after_much(World& world) {
 void write_the_same_again(World& world, bool causal) {
   grading::Random random(world.seed(), "the same");
   Group group(world, line(3), {.causal = causal});
+  const std::vector<std::string> values = {"", "a", "a", "a", "b", "b"};
   std::int64_t likes = 0;
-  for (int round = 0; round < 40; ++round) {
+  for (int round = 0; round < 60; ++round) {
     const View before = group.view(group[0]);
     world.drop(every_message);
     if (random.below(2) == 0) lose_power(world, group.leaders());
@@ -145,7 +146,7 @@ void write_the_same_again(World& world, bool causal) {
     for (const NodeId id : group.leaders()) {
       ASSERT_EQ(group.view(id), before) << "leader " << id.value << " must keep all writes (3d.5)";
       for (std::uint64_t left = random.below(4); left > 0; --left) {
-        const std::string value(random.below(3), 'a');
+        const std::string& value = values[random.below(values.size())];
         const std::int64_t amount = static_cast<std::int64_t>(random.below(3)) - 1;
         if (left % 2 == 0) group.write_unwatched(id, Add{"likes", amount});
         if (left % 2 == 0) likes += amount;
