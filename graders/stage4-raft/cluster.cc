@@ -20,19 +20,20 @@ Config with_servers(Config config, std::size_t size) {
 }
 
 const std::vector<NodeId>& add_servers(World& world, const std::vector<NodeId>& servers,
-                                       const Config& config) {
-  for (const NodeId id : servers) world.add(id, [config] { return make_server(config); });
+                                       const Config& config, const Cluster::Maker& make) {
+  for (const NodeId id : servers) world.add(id, [=] { return make(config); });
   return servers;
 }
 
 }  // namespace
 
-Cluster::Cluster(World& world, std::size_t size, Config config, std::size_t spares)
+Cluster::Cluster(World& world, std::size_t size, Config config, std::size_t spares,
+                 const Maker& make)
     : world_(world),
       config_(with_servers(std::move(config), size)),
       servers_(servers_of_size(size + spares)),
       members_(config_.servers),
-      figure3_(world, add_servers(world, servers_, config_)) {
+      figure3_(world, add_servers(world, servers_, config_, make)) {
   if (spares > 0) figure3_.let_members_change();
   for (const NodeId id : servers_) {
     world.listen_to_bytes(id, [this, id](const Bytes& output) { hear(id, output); });

@@ -19,8 +19,11 @@ namespace octet::raft::trial {
 /// more often than it was proposed, or when a wait of the test takes too long.
 class Cluster {
  public:
+  using Maker = std::function<NodeWith<View>(const Config&)>;
+
   /// The `spares` are more servers, which are no members yet.
-  Cluster(World& world, std::size_t size, Config config = {}, std::size_t spares = 0);
+  Cluster(World& world, std::size_t size, Config config = {}, std::size_t spares = 0,
+          const Maker& make = make_server);
   Cluster(const Cluster&) = delete;
   Cluster& operator=(const Cluster&) = delete;
   virtual ~Cluster() = default;

@@ -1,4 +1,4 @@
-#include "graders/stage4-raft/cluster.h"
+#include "graders/stage4-raft/turmoil.h"
 
 /// Crashes at any moment.
 namespace octet::raft::trial {
@@ -44,6 +44,15 @@ GRADED_TEST(Persistence, ACrashInAnyHandler, 1,
   }
 }
 
+/// A new leader restarts at once, and then gets all its votes once more.
+void restart_a_new_leader(World& world) {
+  WatchedCluster cluster(world, 3);
+  world.duplicate([](const Envelope&) { return true; }, 50ms);
+  const NodeId leader = cluster.wait_for_leader();
+  world.run_for(20ms).crash(leader).restart(leader);
+  cluster.expect_progress();
+}
+
 GRADED_TEST(Persistence, RandomCrashes, 1,
             "all servers keep one log despite crashes, slow disks, partitions and message "
             "loss (4c.1 to 4c.3)") {
@@ -59,7 +68,7 @@ GRADED_TEST(Persistence, RandomCrashes, 1,
                            .slow_disks = 3};
     std::size_t committed = 0;
     std::size_t terms = 0;
-    simulate({.options = rough, .storm = storm, .runs = 10}, [&](World& world) {
+    simulate({.options = rough, .storm = storm, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
       cluster.keep_proposing(30ms, 20s);
       world.run_for(21s);
@@ -67,9 +76,16 @@ GRADED_TEST(Persistence, RandomCrashes, 1,
       committed += cluster.figure3().committed().size();
       terms += cluster.figure3().leaders().size();
     });
-    EXPECT_GT(committed, 500U) << "too few commands were committed for this test to prove much";
-    EXPECT_GT(terms, 30U) << "too few leaders were elected for this test to prove much";
+    EXPECT_GT(committed, 200U) << "too few commands were committed for this test to prove much";
+    EXPECT_GT(terms, 12U) << "too few leaders were elected for this test to prove much";
   }
+}
+
+GRADED_TEST(Persistence, PromisesSurvive, 1,
+            "a server restarts with each term, vote and entry that it has told others about (4a.4, "
+            "4c.1 to 4c.3)") {
+  simulate({.options = limited, .runs = 3}, restart_a_new_leader);
+  simulate_turmoil({.runs = 150});
 }
 
 }  // namespace

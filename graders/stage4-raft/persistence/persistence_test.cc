@@ -78,30 +78,6 @@ GRADED_TEST(Persistence, WhatWasRemovedIsGone, 1,
   });
 }
 
-GRADED_TEST(Persistence, TheTermSurvives, 1,
-            "a server does not return to an earlier term after a crash (4a.2, 4c.3)") {
-  simulate({.options = limited, .runs = 5}, [](World& world) {
-    Cluster cluster(world, 3);
-    for (int round = 0; round < 3; ++round) {
-      const NodeId leader = cluster.wait_for_a_working_leader();
-      world.run_for(1s);
-      world.isolate(leader);
-      cluster.wait_for_a_settled_leader(cluster.others({leader}));
-      world.heal();
-    }
-    cluster.wait_for_a_settled_leader();
-    cluster.expect_progress();
-    world.run_for(1s);
-    for (const NodeId id : cluster.servers()) {
-      const Term before = cluster.view(id).term;
-      world.crash(id).restart(id);
-      EXPECT_GE(number(cluster.view(id).term), number(before))
-          << name(id) << " is in an earlier term after its restart";
-    }
-    cluster.expect_progress();
-  });
-}
-
 GRADED_TEST(Persistence, AnAnswerWaitsForTheDisk, 2,
             "an entry counts for a server only when it is on that server's disk (4c.2)") {
   for (const std::size_t size : {2U, 3U, 5U}) {

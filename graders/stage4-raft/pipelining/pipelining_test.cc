@@ -1,10 +1,13 @@
 // Part 4h: a leader has several requests in flight to each follower. The first test counts round
 // trips. The last ones lose and reorder these requests.
 
+#include <algorithm>
+#include <deque>
 #include <map>
 #include <string>
 
-#include "graders/stage4-raft/cluster.h"
+#include "graders/stage4-raft/turmoil.h"
+#include "runtime/random.h"
 
 /// Several requests in flight to a follower (dissertation, §10.2.1).
 namespace octet::raft::trial {
@@ -38,9 +41,58 @@ std::string propose_one_by_one(World& world, Cluster& cluster, NodeId leader, Du
   return command;
 }
 
+/// Proposes in bursts, while one follower is down. No request to the other one is lost or
+/// overtaken, so a reply acknowledges all requests up to the one that has just arrived.
+void propose_in_bursts(World& world, std::size_t most, bool loses_replies) {
+  Cluster cluster(world, 3, pipelined(most));
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId follower = cluster.others({leader})[most % 2];
+  world.crash(cluster.others({leader, follower}).front()).run_for(cluster.heartbeats(2));
+  std::deque<Duration> in_flight;  // when each request with entries was sent
+  std::string requests;            // since the last proposal
+  bool is_lost = false;
+  world.drop([&](const Envelope& sent) {
+    if (sent.to == follower && sent.bytes.find("command ") != std::string::npos) {
+      in_flight.push_back(world.now());
+      requests += sent.bytes;
+    }
+    if (sent.from != follower) return false;
+    const Duration asked = world.now() - round_trip / 2;
+    if (is_lost || std::ranges::count(in_flight, asked) == 0) return is_lost;
+    world.at(asked + round_trip, [&in_flight, asked] {
+      std::erase_if(in_flight, [=](auto at) { return at <= asked; });
+    });
+    return false;
+  });
+  Random random(world.seed(), "bursts");
+  for (int i = 0; i < 200; ++i) {
+    if (random.below(12) == 0) world.run_for(std::chrono::milliseconds(random.below(400)));
+    is_lost = loses_replies && random.below(3) == 0;
+    const std::size_t before = in_flight.size();
+    requests.clear();
+    const std::string command = cluster.propose(leader);
+    world.run_for(10ms);
+    if (before >= most) continue;
+    const bool is_sent = requests.find(command) != std::string::npos;
+    ASSERT_TRUE(is_sent) << name(leader) << " must send a command to " << name(follower)
+                         << " at once, because only " << before << " of " << most
+                         << " requests with entries are in flight (4h.1)";
+    if (loses_replies || random.below(8) > 0) continue;
+    cluster.wait_until_committed(command, {leader}, 3 * round_trip / 2 - 10ms);
+  }
+}
+
 GRADED_TEST(Pipelining, ARoundTripEach, 1,
             "a command is committed within one and a half round trips, even while others "
             "are in flight (4h.1)") {
+  sim::WorldOptions exact = far;
+  exact.disk_latency = {};
+  for (const std::size_t most : {2U, 3U, 4U, 7U}) {
+    for (const bool loses_replies : {false, true}) {
+      simulate({.options = exact},
+               [=](World& world) { propose_in_bursts(world, most, loses_replies); });
+    }
+  }
   simulate({.options = far, .runs = 3}, [](World& world) {
     Cluster cluster(world, 3, pipelined(32));
     const NodeId leader = cluster.wait_for_a_settled_leader();
@@ -194,27 +246,8 @@ GRADED_TEST(Pipelining, LostAndOvertaken, 1,
 
 GRADED_TEST(Pipelining, WhateverIsBroken, 1,
             "with many requests in flight, all rules for logs hold despite faults (4h.3)") {
-  for (const std::size_t size : {3U, 5U}) {
-    const sim::Storm storm{.nodes = servers_of_size(size),
-                           .end = 5s,
-                           .longest = 1s,
-                           .crashes = 3,
-                           .torn_handlers = 3,
-                           .pauses = 3,
-                           .cuts = 4,
-                           .partitions = 3};
-    std::size_t committed = 0;
-    simulate({.options = rough, .storm = storm, .runs = 4}, [&](World& world) {
-      Config config = with_max_bytes(60);
-      config.max_in_flight = 8;
-      Cluster cluster(world, size, config);
-      cluster.keep_proposing(20ms, 5s);
-      world.run_for(5s);
-      committed += cluster.figure3().committed().size();
-      cluster.expect_agreement();
-    });
-    EXPECT_GT(committed, 4 * 10U) << "too few commands were committed for this test to prove much";
-  }
+  simulate_turmoil({.config = pipelined(2), .runs = 20});
+  simulate_turmoil({.config = pipelined(8), .runs = 30});
 }
 
 }  // namespace

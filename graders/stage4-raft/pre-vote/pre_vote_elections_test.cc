@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "graders/stage4-raft/pre-vote/asking.h"
+#include "graders/stage4-raft/turmoil.h"
 #include "runtime/random.h"
 
 /// With pre-vote, elections still succeed in time (4a.6).
@@ -126,6 +127,16 @@ GRADED_TEST(PreVote, ThereIsALeader, 1,
   }
   for (const std::size_t size : {4U, 5U, 6U, 7U}) {
     simulate({.options = limited, .runs = 3}, [&](World& world) { reach_one_only(world, size); });
+  }
+}
+
+GRADED_TEST(PreVote, WhateverIsBroken, 1,
+            "with pre-vote, each step follows the rules despite faults, and elections succeed "
+            "afterwards (4f.1 to 4f.4)") {
+  for (const Reads reads : {Reads::log, Reads::index, Reads::lease}) {
+    Config config = that_asks_first();
+    config.reads = reads;
+    simulate_turmoil({.config = config, .runs = reads == Reads::log ? 100U : 25U});
   }
 }
 

@@ -45,16 +45,6 @@ void lose_a_follower(std::size_t size, const std::string& what, const Loss& lose
   });
 }
 
-/// All servers are isolated as soon as one of them has started an election.
-void isolate_a_candidate(World& world) {
-  Cluster cluster(world, 3, that_asks_first());
-  const Standing at_first = standing(cluster);
-  world.run_until([&] { return standing(cluster) != at_first; }, cluster.election_bound());
-  const Standing before = standing(cluster);
-  world.partition({}).run_for(long_time);
-  expect_unchanged(cluster, before, "a candidate was isolated; it must ask before each election");
-}
-
 /// One follower does not hear the leader. The other one hears it with gaps, which are longer than
 /// half of election_timeout and shorter than all of it.
 void hear_the_leader_seldom(World& world) {
@@ -74,7 +64,6 @@ void hear_the_leader_seldom(World& world) {
 GRADED_TEST(PreVote, WhoIsCutOffKeepsItsTerm, 1,
             "an isolated follower keeps its term, persists nothing, and disturbs no leader "
             "when it returns (4f.1, 4f.2)") {
-  simulate({.options = limited, .runs = 2}, isolate_a_candidate);
   simulate({.options = limited}, hear_the_leader_seldom);
   for (const std::size_t size : {3U, 5U}) {
     lose_a_follower(size, "a follower was isolated",

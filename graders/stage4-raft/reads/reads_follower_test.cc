@@ -63,11 +63,31 @@ void ask_a_former_leader(World& world, Reads reads) {
       << name(leader) << " was deposed, although only old messages have arrived (4a.2, 4a.7)";
 }
 
+/// The leader restarts while it holds reads of its followers. No message is lost.
+void restart_with_waiting_reads(World& world) {
+  Cluster cluster(world, 3, that_reads(Reads::index));
+  Reader reader(world, cluster);
+  const NodeId old = cluster.wait_for_a_working_leader();
+  world.delay([=](const Envelope& sent) { return sent.from == old; }, 50ms);
+  std::vector<Reader::Question> questions;
+  for (const NodeId id : cluster.others({old})) {
+    for (int i = 0; i < 2; ++i) questions.push_back(reader.read(id));
+  }
+  world.run_for(20ms).heal().skew_clock(old, -500'000).crash(old).restart(old);
+  for (const Reader::Question& question : questions) {
+    ASSERT_TRUE(
+        world.run_until([&] { return reader.has_ended(question); }, cluster.election_bound()))
+        << name(question.at) << " must answer or refuse each read, because no message was lost; "
+        << "it does neither after its leader has restarted (4e.5)";
+  }
+}
+
 GRADED_TEST(Reads, FollowersKnowNothing, 1,
             "a follower answers a read only with an index that its leader has confirmed, "
             "and only once (4e.1, 4e.5)") {
   const sim::WorldOptions twice = {.network = {.max_latency = 30ms, .duplication = 1'000'000},
                                    .max_events = limited.max_events};
+  simulate({.options = limited, .runs = 3}, restart_with_waiting_reads);
   for (const Reads reads : both_ways) {
     simulate({.options = limited}, [&](World& world) { lag_behind(world, reads); });
     simulate({.options = limited}, [&](World& world) { answer_to_a_former_life(world, reads); });

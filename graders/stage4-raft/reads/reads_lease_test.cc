@@ -9,9 +9,28 @@
 namespace octet::raft::trial {
 namespace {
 
+/// The leader always has entries in flight, so it may never send a request without entries.
+void read_after_steady_writes(World& world) {
+  Cluster cluster(world, 3, that_reads(Reads::lease));
+  Reader reader(world, cluster);
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  for (int round = 0; round < 3; ++round) {
+    for (int i = 0; i < 220; ++i) {
+      cluster.propose(leader);
+      world.run_for(2ms);
+    }
+    const auto question = reader.read(leader);
+    world.isolate(leader).run_for(5ms).heal();
+    if (reader.is_answered(question)) return;
+  }
+  ADD_FAILURE() << name(leader) << " must renew its lease while it replicates commands; it "
+                << "answered no read without a message (4e.4)";
+}
+
 GRADED_TEST(Reads, ALeaseNeedsNoMessage, 1,
             "with Reads::lease, a leader that reaches a majority answers reads without any "
             "message (4e.4)") {
+  simulate({.options = limited}, read_after_steady_writes);
   for (const std::size_t size : {3U, 5U}) {
     simulate({.options = limited}, [&](World& world) {
       Cluster cluster(world, size, that_reads(Reads::lease));

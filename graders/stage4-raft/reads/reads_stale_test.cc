@@ -2,6 +2,7 @@
 #include <vector>
 
 #include "graders/stage4-raft/reads/reads.h"
+#include "graders/stage4-raft/turmoil.h"
 
 /// Servers that must not answer, because their state may be stale (dissertation, §6.4).
 namespace octet::raft::trial {
@@ -173,6 +174,13 @@ GRADED_TEST(Reads, ANewLeaderWaits, 1,
     simulate({.options = limited, .runs = 3},
              [&](World& world) { elect_who_knows_little(world, reads); });
   }
+}
+
+GRADED_TEST(Reads, RandomReads, 1,
+            "a read sees everything committed before it, despite crashes, pauses, "
+            "partitions and clock drift (4e.1 to 4e.5)") {
+  simulate_turmoil({.config = that_reads(Reads::index, 100'000), .runs = 50});
+  simulate_turmoil({.config = that_reads(Reads::lease, 100'000), .runs = 100});
 }
 
 }  // namespace

@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -111,10 +112,31 @@ GRADED_TEST(Replication, AWeakServerIsNotFlooded, 1,
   }
 }
 
+/// Commands of many sizes wait for the same messages. The test counts their letters in each one.
+void mix_long_and_short_commands(World& world) {
+  Cluster cluster(world, 3, with_max_bytes(1'000));
+  const NodeId leader = cluster.wait_for_a_settled_leader();
+  std::ptrdiff_t too_many = 0;
+  world.drop([&](const Envelope& sent) {
+    const std::ptrdiff_t letters = std::ranges::count(sent.bytes, 'x');
+    // Some other bytes of a message may look like this letter.
+    if (letters > 1'030 && (letters < 3'000 || letters > 3'030)) too_many = letters;
+    return false;
+  });
+  for (const std::size_t size :
+       {90U, 3'000U, 90U, 500U, 3'000U, 3'000U, 990U, 90U, 500U, 500U, 90U}) {
+    cluster.propose(leader, std::string(size, 'x'));
+  }
+  cluster.expect_agreement();
+  EXPECT_EQ(too_many, 0) << "expected at most 1000 bytes of commands in a message, or one of 3000 "
+                         << "bytes alone; a message has " << too_many << " (4b.7)";
+}
+
 GRADED_TEST(Replication, MessagesAreNotTooLarge, 1,
             "a message has at most max_bytes of commands, unless a single command is longer "
             "(4b.7)") {
   expect_messages_of_max_bytes();
+  simulate({.options = limited}, mix_long_and_short_commands);
 }
 
 }  // namespace

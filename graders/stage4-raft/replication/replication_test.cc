@@ -18,7 +18,7 @@ std::ptrdiff_t times_committed(const Cluster& cluster, const std::string& comman
   return std::ranges::count(cluster.figure3().committed(), command, &Committed::command);
 }
 
-GRADED_TEST(Replication, AllApplyTheSame, 1,
+GRADED_TEST(Replication, AllApplyTheSame, 2,
             "every server applies every command in the same order, within ten heartbeats "
             "(4b.4, 4b.6)") {
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) {

@@ -44,10 +44,13 @@ std::string how_it_ended(const ClientOutput& output) {
 }  // namespace
 
 KvCluster::KvCluster(sim::World& world, std::size_t servers, std::size_t clients, raft::Config raft,
-                     Duration request_timeout)
+                     Duration request_timeout, const ClientConfig& client)
     : world_(world),
       raft_(std::move(raft)),
-      client_{.servers = servers_of_size(servers), .request_timeout = request_timeout},
+      client_{.servers = servers_of_size(servers),
+              .retry_interval = client.retry_interval,
+              .request_timeout = request_timeout,
+              .max_bytes = client.max_bytes},
       clients_(clients_of_size(clients)),
       calls_(world),
       equal_servers_(world, client_.servers) {
@@ -101,6 +104,15 @@ void KvCluster::hear(NodeId client, const ClientOutput& output) {
 
 void KvCluster::end(std::size_t call, const ClientOutput& how) {
   const Asked& asked = calls_[call];
+  // The output may have waited for the client's disk.
+  if (const Duration took = asked.ended_at - asked.at; took > client_.request_timeout + 5ms) {
+    world_.fail(
+        "a call ends in time",
+        fmt::format(
+            "each call ends within request_timeout, which is {}, but {} of {} took {} (4d.5)",
+            erase::duration_text(client_.request_timeout), text_of(asked.what),
+            client_name(asked.node), erase::duration_text(took)));
+  }
   const auto* done = std::get_if<Done>(&how);
   if (done == nullptr) {
     world_.end(asked.bar, outcome_of(how));

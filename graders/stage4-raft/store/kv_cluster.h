@@ -28,7 +28,7 @@ using Asked = Calls::Call;
 class KvCluster {
  public:
   KvCluster(sim::World& world, std::size_t servers, std::size_t clients, raft::Config raft = {},
-            Duration request_timeout = std::chrono::minutes(1));
+            Duration request_timeout = std::chrono::minutes(1), const ClientConfig& client = {});
   KvCluster(const KvCluster&) = delete;
   KvCluster& operator=(const KvCluster&) = delete;
 

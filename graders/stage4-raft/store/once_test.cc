@@ -226,22 +226,42 @@ GRADED_TEST(Once, AnotherClientWrites, 1,
             "a duplicate of a Put or of a Cas that did not swap changes nothing after another "
             "client's write (4d.2)") {
   for (const Operation& operation : {Operation(Put{"x", "a"}), Operation(Cas{"x", "b", "a"})}) {
-    simulate({.options = limited}, [&](World& world) {
-      KvCluster cluster(world, 3, 2);
-      const NodeId client = cluster.clients().front();
-      cluster.wait_for_leader();
-      world.duplicate([=](const Envelope& message) { return message.from == client; }, 3s);
-      cluster.done(client, operation);
-      cluster.done(cluster.clients().back(), Put{"x", "b"});
-      world.run_for(4s);
-      EXPECT_EQ(cluster.get(cluster.clients().back(), "x"), "b");
-    });
+    for (const bool restarts : {false, true}) {
+      simulate({.options = limited}, [&](World& world) {
+        KvCluster cluster(world, 3, 2);
+        const NodeId client = cluster.clients().front();
+        cluster.wait_for_leader();
+        world.duplicate([=](const Envelope& message) { return message.from == client; }, 3s);
+        cluster.done(client, operation);
+        if (restarts) {
+          cluster.restart(client);
+          cluster.done(client, Put{"y", "."});
+        }
+        cluster.done(cluster.clients().back(), Put{"x", "b"});
+        world.run_for(4s);
+        EXPECT_EQ(cluster.get(cluster.clients().back(), "x"), "b");
+      });
+    }
   }
+}
+
+/// The client retries many calls that have all taken effect.
+void lose_many_answers(World& world) {
+  KvCluster cluster(world, 1, 1);
+  const NodeId client = cluster.clients().front();
+  cluster.done(client, Put{"x", ""});
+  silence_servers(world, cluster);
+  std::vector<std::size_t> calls;
+  for (int i = 0; i < 140; ++i)
+    calls.push_back(cluster.call(client, Cas{std::to_string(i), "", "a"}));
+  world.run_for(100ms).heal();
+  for (const std::size_t call : calls) cluster.wait_until_done(call);
 }
 
 GRADED_TEST(Once, CallsOvertakeEachOther, 1,
             "all calls that a client has in flight take effect, in whatever order they "
             "arrive (4d.2)") {
+  simulate({.options = limited}, lose_many_answers);
   simulate({.options = limited, .runs = 3}, [](World& world) {
     KvCluster cluster(world, 3, 1);
     const NodeId client = cluster.clients().front();

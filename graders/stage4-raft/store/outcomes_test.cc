@@ -2,6 +2,7 @@
 #include <vector>
 
 #include "graders/stage4-raft/store/kv_cluster.h"
+#include "runtime/random.h"
 
 /// Clients report only what they know about the end of a call (4d.5).
 namespace octet::kv::trial {
@@ -43,6 +44,34 @@ void retry_to_the_end(World& world, Duration request_timeout) {
       << request_timeout / 1ms << " ms; it ended after " << took / 1ms << " ms (4d.5)";
 }
 
+/// Most requests to the leader arrive after their calls have ended, and many answers are lost. So
+/// calls end in all three ways. In the end another client looks at what they have done.
+void answer_now_and_then(World& world) {
+  Random random(world.seed(), "answers");
+  const Duration retry_interval = std::chrono::milliseconds(50 + random.below(200));
+  KvCluster cluster(world, 3, 2, {}, 730ms,
+                    {.servers = {}, .retry_interval = retry_interval, .max_bytes = 20});
+  const NodeId client = cluster.clients().front();
+  const NodeId leader = cluster.wait_for_leader();
+  world.drop([&](const Envelope& sent) { return sent.to == client && random.below(3) == 0; });
+  world.delay(
+      [&](const Envelope& sent) {
+        return sent.to == leader && sent.from == client && random.below(5) > 0;
+      },
+      1s);
+  std::vector<std::size_t> calls;
+  for (int i = 0; i < 15; ++i) {
+    calls.push_back(
+        cluster.call(client, Append{std::to_string(i), std::string(i % 5 == 1 ? 20 : 1, 'a')}));
+    world.run_for(std::chrono::milliseconds(random.below(200)));
+  }
+  for (const std::size_t call : calls) cluster.wait_for_end(call);
+  world.run_for(2s);
+  for (int i = 0; i < 15; ++i) {
+    cluster.wait_for_end(cluster.call(cluster.clients().back(), Get{std::to_string(i)}));
+  }
+}
+
 GRADED_TEST(Outcomes, NobodyAnswers, 1,
             "a call ends within request_timeout, and is not Done if no majority of servers "
             "is connected (4d.5)") {
@@ -67,6 +96,7 @@ GRADED_TEST(Outcomes, NobodyAnswers, 1,
     EXPECT_TRUE(value == "a" || value == "ab") << "the value is " << value;
   });
   simulate({.options = limited}, keep_calling_in_vain);
+  simulate({.options = limited, .runs = 8}, answer_now_and_then);
   for (const Duration request_timeout : {3'050ms, 60'050ms}) {
     simulate({.options = limited}, [=](World& world) { retry_to_the_end(world, request_timeout); });
   }

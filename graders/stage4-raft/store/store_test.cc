@@ -43,7 +43,8 @@ GRADED_TEST(Store, LongValues, 1,
             "an operation of max_bytes is done, and a larger one fails without taking "
             "effect (4d.5)") {
   simulate({.options = limited}, [](World& world) {
-    KvCluster cluster(world, 3, 1, with_max_bytes(1'000));
+    KvCluster cluster(world, 3, 1, with_max_bytes(1'000), 1min,
+                      {.servers = {}, .max_bytes = 70'002});
     const NodeId client = cluster.clients().front();
     const std::string longer(5'000, 'l');
     cluster.done(client, Put{"x", longer});

@@ -2,6 +2,7 @@
 #include <string>
 
 #include "graders/stage4-raft/pre-vote/asking.h"
+#include "graders/stage4-raft/referee.h"
 #include "graders/stage4-raft/transfer/transfers.h"
 
 /// Leadership transfers in which the target does not take over (dissertation, §3.10).
@@ -63,9 +64,24 @@ void ask_for_nothing(World& world, Cluster& cluster, NodeId at, NodeId to) {
                                      : " the leader, and does not lead itself"));
 }
 
+/// The target answers all the time, but needs hundreds of round trips to catch up. The referee
+/// knows when the leader must refuse proposals, and when it must accept them again.
+void choose_a_slow_target(World& world) {
+  WatchedCluster cluster(world, 3, with_max_bytes(1));
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  cluster.propose_many(leader, 250);
+  transfer(world, leader, cluster.others({leader}).front());
+  for (const NodeId invalid : {leader, NodeId(1000)}) transfer(world, leader, invalid);
+  for (int i = 0; i < 20; ++i) {
+    cluster.propose(leader);
+    world.run_for(100ms);
+  }
+}
+
 GRADED_TEST(Transfer, TheLeaderGoesOn, 1,
             "if the target does not take over, the leader accepts proposals again in the "
             "same term (4g.2)") {
+  simulate({.options = limited}, choose_a_slow_target);
   for (const std::size_t size : {3U, 5U}) {
     give_up(size, [](World& world, auto&, NodeId target) { world.crash(target); });
     give_up(size, [](World& world, auto&, NodeId target) { world.isolate(target); });

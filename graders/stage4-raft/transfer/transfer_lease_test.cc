@@ -65,25 +65,6 @@ void be_told_much_later(World& world, bool misses_a_command) {
   reader.race(old, 2ms, 500ms);
 }
 
-/// Only the election that the order starts may ignore leases. A server that has taken over before
-/// starts an ordinary election, and asks a voter that still hears the leader.
-void stand_after_a_transfer(World& world) {
-  Cluster cluster(world, 3, that_reads(Reads::lease));
-  Reader reader(world, cluster);
-  const NodeId leader = cluster.wait_for_a_working_leader();
-  const NodeId candidate = cluster.others({leader}).front();
-  const NodeId voter = cluster.others({leader}).back();
-  for (const NodeId to : {candidate, leader}) {
-    expect_transfer(world, cluster, cluster.wait_for_a_working_leader(), to);
-  }
-  cluster.expect_agreement();
-  cluster.connect({{leader, voter}, {voter, candidate}});
-  const Term term = cluster.view(candidate).term;
-  world.run_until([&] { return cluster.view(candidate).term != term; }, 1s);
-  world.isolate(leader);
-  reader.race(leader, 2ms, 400ms);
-}
-
 using Scene = std::function<void(World&, Cluster&, Reader&, Random&)>;
 
 void play(std::size_t size, bool pre_vote, const Scene& scene) {
@@ -126,7 +107,6 @@ GRADED_TEST(Transfer, LeasesEnd, 1,
     simulate({.options = quick},
              [=](World& world) { be_told_much_later(world, misses_a_command); });
   }
-  simulate({.options = quick, .runs = 2}, stand_after_a_transfer);
   for (const std::size_t size : {3U, 5U}) {
     for (const bool pre_vote : {false, true}) {
       play(size, pre_vote, cut_off_in_time);

@@ -5,6 +5,7 @@
 #include "graders/stage4-raft/pre-vote/asking.h"
 #include "graders/stage4-raft/reads/reads.h"
 #include "graders/stage4-raft/transfer/transfers.h"
+#include "graders/stage4-raft/turmoil.h"
 
 /// Successful leadership transfers (dissertation, §3.10).
 namespace octet::raft::trial {
@@ -139,6 +140,14 @@ GRADED_TEST(Transfer, TheTargetIsBroughtUp, 1,
       simulate({.options = {.max_events = 500'000}, .runs = 3},
                [&](World& world) { lag_behind(world, size, pre_vote); });
     }
+  }
+}
+
+GRADED_TEST(Transfer, WhateverIsBroken, 1,
+            "with frequent transfers, each step follows the rules despite faults (4g.1 to 4g.4)") {
+  for (const Config& config : all_ways()) {
+    simulate_turmoil(
+        {.config = config, .transfers = true, .runs = config.reads == Reads::lease ? 45U : 10U});
   }
 }
 
