@@ -134,10 +134,10 @@ bool Referee::must_agree(const Change& step) const {
 void Referee::note_sends(const Change& step) {
   Period& period = step.server.period;
   const bool leads = step.after.role == Role::leader;
-  const bool is_to_all = step.cause == Step::Cause::timer &&
-                         step.after.term == step.server.state.term &&
-                         step.server.state.role != Role::leader && step.receivers > 1 &&
-                         step.receivers + 1 >= config_.servers.size();
+  const bool is_to_all =
+      step.cause == Step::Cause::timer && step.after.term == step.server.state.term &&
+      step.server.state.role != Role::leader && step.after.role == Role::follower &&
+      step.receivers > 1 && step.receivers + 1 >= config_.servers.size();
   bool is_first = true;
   for (const AnyEffect& effect : step.effects) {
     if (effect.kind != AnyEffect::Kind::send) continue;
@@ -149,12 +149,11 @@ void Referee::note_sends(const Change& step) {
     message.is_request |= leads && !goes_back;
     message.is_reply |= goes_back && step.sends == 1 && !step.stands;
     message.is_candidacy |= step.stands;
-    const bool is_question = is_to_all && !message.is_candidacy;
-    message.is_question |= is_question;
+    message.is_question |= is_to_all;
     if (goes_back && step.sends == 1 && (step.votes || must_agree(step))) {
       message.says_yes = step.message;
     }
-    if ((is_question || step.stands) && std::exchange(is_first, false)) {
+    if ((is_to_all || step.stands) && std::exchange(is_first, false)) {
       period = {.heard = period.heard, .asked = step.now};
     }
     if (leads) period.sent[effect.to] = step.server.awake;

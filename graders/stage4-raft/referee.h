@@ -1,12 +1,9 @@
 #pragma once
 
 #include <algorithm>
-#include <map>
 #include <optional>
-#include <set>
 #include <unordered_map>
 #include <utility>
-#include <vector>
 
 #include "graders/stage4-raft/cluster.h"
 #include "graders/stage4-raft/watched_node.h"
@@ -55,7 +52,7 @@ class Referee {
     bool is_request = false;            // of a leader
     bool is_reply = false;              // the only message of a step, to the server that caused it
     bool is_candidacy = false;          // sent at the start of an election
-    bool is_question = false;           // sent to all by a server that does not lead, on a timer
+    bool is_question = false;           // sent to all by a follower, on a timer
     bool may_be_agreed = false;         // the receiver got it when 4f.2 let it agree
     const Message* says_yes = nullptr;  // to this candidacy or question
   };

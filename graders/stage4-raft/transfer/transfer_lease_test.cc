@@ -19,8 +19,11 @@ void cut_off_in_time(World& world, Cluster& cluster, Reader& reader, Random& ran
   const NodeId old = cluster.wait_for_a_settled_leader();
   const NodeId target = cluster.others({old}).front();
   reader.read_for(old, 5ms, 20ms);
+  const bool lags = cluster.servers().size() > 3;  // then the order must wait for a reply
+  if (lags) cluster.propose(old);
   transfer(world, old, target);
-  reader.race(old, 2ms, std::chrono::milliseconds(2 * random.below(3)));
+  if (lags) world.run_until([&] { return cluster.view(target).role != Role::follower; }, 200ms);
+  if (!lags) reader.race(old, 2ms, std::chrono::milliseconds(2 * random.below(3)));
   leave_with(world, old, target);
   reader.race(old, 2ms, 500ms);
 }
