@@ -1,4 +1,6 @@
 #include <cmath>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
@@ -83,14 +85,20 @@ GRADED_TEST(Phi, ANodeThatNeverStarts, 1,
 GRADED_TEST(Phi, RegularHeartbeats, 1,
             "after regular heartbeats, one that is late by `min_deviation` is not suspicious "
             "(5a.6)") {
-  for (const Duration deviation : {10ms, 50ms}) {
-    Watched node({.min_deviation = deviation});
-    node.beat(300, 100ms);
-    EXPECT_LE(node.phi_after(100ms), 0.6) << "the next heartbeat is exactly on time (5a.6)";
-    EXPECT_LE(node.phi_after(101ms), 1) << "the next heartbeat is late by a millisecond (5a.6)";
-    EXPECT_LE(node.phi_after(100ms + deviation), 2)
-        << "the next heartbeat is late by min_deviation, which is "
-        << erase::duration_text(deviation) << " (5a.6)";
+  const std::vector<std::pair<Duration, Duration>> rhythms = {
+      {100ms, 10ms}, {100ms, 50ms}, {2'999us, 1ms}, {7'654'321us, 1'500us}, {1h, 2min}};
+  for (const auto& [interval, deviation] : rhythms) {
+    for (const std::size_t window : {1U, 3U, 100U}) {
+      Watched node({.window = window, .min_deviation = deviation});
+      node.beat(300, interval);
+      const std::string node_is = "a node with intervals of " + erase::duration_text(interval);
+      ASSERT_LE(node.phi_after(interval), 0.6) << node_is << " is exactly on time (5a.6)";
+      ASSERT_LE(node.phi_after(interval + 1ms), 1) << node_is << " is late by a millisecond (5a.6)";
+      ASSERT_LE(node.phi_after(interval + deviation), 2)
+          << node_is << " is late by min_deviation, which is " << erase::duration_text(deviation)
+          << " (5a.6)";
+      expect_growth(node, interval, node_is.c_str());
+    }
   }
 }
 
@@ -110,6 +118,7 @@ void expect_to_count(int older, int window) {
 GRADED_TEST(Phi, OldIntervalsAreForgotten, 1,
             "only the latest `window` intervals count, so phi adapts to a new rhythm (5a.7)") {
   expect_to_count(1, 2);
+  expect_to_count(1, 7);
   expect_to_count(600, 1'000);
   for (const int window : {10, 100}) {
     const auto size = static_cast<std::size_t>(window);

@@ -1,12 +1,12 @@
 // Part 5g: members that may be slow themselves accuse others more carefully. The tests make members
 // slow, or let few or many members suspect another one, and measure what follows.
+// lifeguard_timing_test.cc measures the periods of a slow member.
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <memory>
 #include <ranges>
-#include <set>
 
 #include "graders/stage5-membership/swim/swim_group.h"
 
@@ -71,11 +71,31 @@ void accuse_slowly(World& world) {
   }
 }
 
+/// Both others accuse a member, which refutes. Then one of them is alone, and accuses it again. The
+/// messages of the first suspicion may arrive once more.
+void accuse_again(World& world, bool repeats) {
+  Group group(world, 3, {.suspicion_periods = 20, .lifeguard = true});
+  group.expect_together(group.time_for_news());
+  const NodeId victim = group.ids()[2];
+  if (repeats) world.duplicate([](const sim::Envelope&) { return true; }, 30s);
+  world.drop([=](const sim::Envelope& sent) { return sent.to == victim; });
+  world.run_for(group.periods(12)).heal();
+  group.expect_together(group.time_to_reunite());
+  const Duration crash = world.now();
+  world.crash(group.ids()[1]).crash(victim);
+  group.expect_failed(victim, group.periods(200));
+  world.run_for(10ms);  // outputs may wait for the disk
+  group.expect_patience(victim, crash, 80);
+}
+
 GRADED_TEST(Lifeguard, FewAccusersWait, 1,
             "a suspicion lasts longer while only one or two members have it (5g.2)") {
   let_few_accuse(1, 20);
   let_few_accuse(2, 10);
   simulate({.options = quiet}, accuse_slowly);
+  for (const bool repeats : {false, true}) {
+    simulate({.options = quiet, .runs = 4}, [=](World& world) { accuse_again(world, repeats); });
+  }
 }
 
 /// Three members remain, and one of them crashes. The two others are all who can accuse it.
@@ -86,6 +106,21 @@ void let_the_last_two_accuse(World& world, std::size_t size) {
   group.expect_together(group.periods(200));
   world.run_for(group.periods(60)).crash(group.ids()[2]);
   group.expect_failed(group.ids()[2], group.periods(17));
+}
+
+/// The fourth accuser is paused for half of the shortest time of the suspicion.
+void accuse_late(World& world) {
+  Group group(world, 5, {.suspicion_periods = 100, .lifeguard = true});
+  group.expect_together(group.time_for_news());
+  const NodeId late = group.ids()[3];
+  const NodeId victim = group.ids()[4];
+  const Duration crash = world.now();
+  world.pause(late).crash(victim).run_for(group.periods(50)).resume(late);
+  world.run_for(group.periods(80));
+  EXPECT_TRUE(group.first({victim, Status::failed}))
+      << name(victim) << " must fail 100 periods after the first suspicion, because four members "
+      << "have it by then; it has not failed 130 periods after its crash (5g.2)";
+  group.expect_patience(victim, crash, 100);
 }
 
 GRADED_TEST(Lifeguard, ManyAccusersAreQuick, 1,
@@ -105,6 +140,7 @@ GRADED_TEST(Lifeguard, ManyAccusersAreQuick, 1,
   for (const std::size_t size : {3U, 6U}) {
     simulate({.options = quiet}, [=](World& world) { let_the_last_two_accuse(world, size); });
   }
+  simulate({.options = quiet}, accuse_late);
 }
 
 /// A member is deaf until its suspicion is no news any more. Then it hears again, but the others do
@@ -135,69 +171,6 @@ GRADED_TEST(Lifeguard, TheSuspectHearsOfIt, 1,
     world.heal();
     group.expect_together(group.time_to_reunite());
   });
-}
-
-/// What this member sends in a number of periods. It hears nothing while `is_deaf`.
-std::uint64_t count_probes(World& world, const Group& group, NodeId member, bool is_deaf,
-                           std::size_t periods) {
-  std::uint64_t sent = 0;
-  world.drop([&, member](const sim::Envelope& message) {
-    if (message.from == member) ++sent;
-    return is_deaf && message.to == member;
-  });
-  world.run_for(group.periods(periods));
-  world.heal();
-  return sent;
-}
-
-/// A member that hears nothing reaches the greatest slowness. It may send more than its probes, so
-/// the test looks for any two messages with the right pause.
-void measure_the_slowest(World& world) {
-  // So many members that some are not suspected yet, and can be relays.
-  Group group(world, 18, {.suspicion_periods = 10'000, .lifeguard = true});
-  group.expect_together(group.time_for_news());
-  const NodeId member = group.ids().front();
-  world.drop([=](const sim::Envelope& message) { return message.to == member; });
-  world.run_for(group.periods(45));
-  std::set<Duration> sent;
-  world.drop([&](const sim::Envelope& message) {
-    if (message.from == member) sent.insert(world.now());
-    return false;  // it only watches
-  });
-  world.run_for(group.periods(30));
-  const SwimConfig config;
-  for (const auto& [what, usual] : {std::pair("period", config.protocol_period),
-                                    std::pair("ping_timeout", config.ping_timeout)}) {
-    const Duration pause = 9 * usual;
-    const auto is_followed = [&](Duration at) {
-      return sent.lower_bound(at + pause - 50ms) != sent.upper_bound(at + pause + 50ms);
-    };
-    EXPECT_TRUE(std::ranges::any_of(sent, is_followed))
-        << "with a slowness of 8, the " << what << " of " << name(member) << " must be "
-        << erase::duration_text(pause) << ", but no two of its messages are that far apart (5g.1)";
-  }
-}
-
-GRADED_TEST(Lifeguard, ASlowMemberRecovers, 1,
-            "a member probes less often while nobody answers, and normally 60 periods after that "
-            "(5g.1)") {
-  simulate({.options = quiet}, [](World& world) {
-    Group group(world, 5, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
-    group.expect_together(group.time_for_news());
-    const NodeId member = group.ids().front();
-    count_probes(world, group, member, true, 200);
-    const std::uint64_t deaf = count_probes(world, group, member, true, 90);
-    EXPECT_GE(deaf, 3) << "messages of " << name(member) << " in 90 periods: it must keep probing";
-    EXPECT_LE(deaf, 45) << "messages of " << name(member)
-                        << " in 90 periods: it must probe less often, because nobody answers";
-    world.run_for(group.periods(60));
-    const std::uint64_t well = count_probes(world, group, member, false, 30);
-    EXPECT_GE(well, 45) << "messages of " << name(member)
-                        << " in 30 periods: it must probe normally again, because all answer, and "
-                        << "answer about as many probes";
-    group.expect_together(group.time_to_reunite());
-  });
-  simulate({.options = quiet}, measure_the_slowest);
 }
 
 }  // namespace

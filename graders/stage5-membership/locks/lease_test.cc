@@ -11,9 +11,10 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Expects that the lease ends at this time, or up to a second before, and never later.
-void expect_end(const AnyLease& lease, Duration end, const std::string& why) {
-  const bool is_too_short = !lease.is_valid(Time(end - 1s - 1ns));
+/// Expects that the lease ends at this time, or up to a tenth of `granted` before, and never later.
+void expect_end(const AnyLease& lease, Duration end, const std::string& why,
+                Duration granted = 10s) {
+  const bool is_too_short = !lease.is_valid(Time(end - granted / 10 - 1ns));
   if (!is_too_short && !lease.is_valid(Time(end))) return;
   grading::fail(fmt::format("{}, so the lease must end at {}; it ends {} (5f.8)", why,
                             erase::duration_text(end), is_too_short ? "much earlier" : "later"));
@@ -36,9 +37,18 @@ GRADED_TEST(Lease, CountsFromTheRequest, 2,
   expect_end(*lease, 210s, "the lease was over, and the request of 200 s was answered");
   lease->sent(4, Time(203s));
   lease->answered(4, 2s);
-  expect_end(*lease, 205s, "the request of 203 s was answered, and now the service grants 2 s");
+  expect_end(*lease, 205s, "the request of 203 s was answered, and now the service grants 2 s", 2s);
   lease->answered(3, 10s);
-  expect_end(*lease, 205s, "a duplicate of an older answer came after the shorter lease");
+  expect_end(*lease, 205s, "a duplicate of an older answer came after the shorter lease", 2s);
+  for (const Duration granted : {Duration(1'900us), Duration(250ms), Duration(1'000h)}) {
+    const auto other = make_lease();
+    other->sent(1, Time(3'700us));
+    other->answered(1, granted);
+    expect_end(
+        *other, 3'700us + granted,
+        "a request was sent at 3.7 ms, and the service grants " + erase::duration_text(granted),
+        granted);
+  }
 }
 
 GRADED_TEST(Lease, AnswersAreLostAndLate, 1,
@@ -65,6 +75,13 @@ GRADED_TEST(Lease, AnswersAreLostAndLate, 1,
   lease->sent(6, Time(21s));
   lease->answered(6, 10s);
   expect_end(*lease, 19s, "the request of 9 s was repeated after its own answer");
+  for (std::uint64_t i = 1; i <= 300; ++i) lease->sent(i << 32, Time(30s + i * 2s));
+  for (std::uint64_t i = 1; i <= 300; i += 13) {
+    lease->answered(i << 32, 10s);
+    expect_end(
+        *lease, 40s + i * 2s,
+        fmt::format("300 requests are in flight, and that of {} s was answered", 30 + 2 * i));
+  }
 }
 
 }  // namespace

@@ -37,6 +37,7 @@ class DrawnTurns {
     const std::uint64_t what = random_.below(100);
     if (what < 5) return service_.elect(Time(random_.below(100) * 1h));
     if (what < 40 && lock.turns.size() < lock.over + regulars) return ask(lock);
+    if (what >= 95) return overtake(lock);
     if (lock.turns.empty()) return;
     if (what < 75) return repeat(lock, random_.below(lock.turns.size()));
     if (lock.over == lock.turns.size()) return;
@@ -53,7 +54,9 @@ class DrawnTurns {
   };
 
   SessionId open_session() {
-    service_.run(Open{++last_session_});
+    // The numbers of guests differ only in their upper half.
+    last_session_ += last_session_ < regulars ? 1 : SessionId{1} << 32;
+    service_.run(Open{last_session_});
     return *open_.insert(last_session_).first;
   }
 
@@ -70,7 +73,9 @@ class DrawnTurns {
     std::vector<Event> expected;
     if (number == lock.over) expected = {Granted{session, name, request}};
     if (!open_.contains(session)) expected = {NoSession{session}};
-    if (number < lock.over) service_.run(Release{session, name, request}, expected);
+    if (number < lock.over && random_.below(2) == 0)
+      service_.run(Release{session, name, request}, expected);
+    if (open_.contains(session) && random_.below(3) == 0) service_.run(Open{session});
     service_.run(lock.turns[number], expected);
   }
 
@@ -80,6 +85,12 @@ class DrawnTurns {
     if (random_.below(2) == 0) service_.run(Release{guest, lock.name, last_request_});
     service_.run(Close{guest});
     open_.erase(guest);
+  }
+
+  void overtake(const Lock& lock) {
+    const SessionId guest = open_session();
+    service_.run(Release{guest, lock.name, ++last_request_});
+    service_.run(Acquire{guest, lock.name, last_request_});
   }
 
   void end_turn(Lock& lock) {
@@ -108,8 +119,8 @@ class DrawnTurns {
   grading::Random random_;
   std::set<SessionId> open_;
   SessionId last_session_ = 0;
-  std::uint64_t last_request_ = 0;  // of any session
-  std::vector<Lock> locks_ = {{"a"}, {"b"}};
+  std::uint64_t last_request_ = 0xffff'ffe0;  // of any session; it outgrows 32 bits
+  std::vector<Lock> locks_ = {{"a"}, {"ab"}};
 };
 
 GRADED_TEST(Locks, RandomCommands, 2,

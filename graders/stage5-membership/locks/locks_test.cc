@@ -70,6 +70,25 @@ void expire_before(const LockService::What& what, std::vector<Event> expected) {
   service.run(what, expected);
 }
 
+/// Session 2 gets the lock when the holder does `what`, and repeats its request. That renews
+/// nothing.
+void expire_after_a_grant(const LockService::What& what, Duration holders_lease,
+                          std::vector<Event> expected) {
+  constexpr Duration lease = 7'654'321'001ns;
+  LockService service;
+  service.run(Open{1, holders_lease});
+  service.run(Open{2, lease});
+  service.run(Acquire{1, "a", 1}, {Granted{1, "a", 1}});
+  service.run(Acquire{2, "a", 1});
+  service.pass(3s);
+  expected.emplace_back(Granted{2, "a", 1});
+  service.run(what, expected);
+  service.pass(lease - 3s - 1ns);
+  service.run(Acquire{2, "a", 1}, {Granted{2, "a", 1}});
+  service.pass(1ns);
+  service.run(Tick{}, {Expired{2}});
+}
+
 GRADED_TEST(Locks, SilentSessionsExpire, 2,
             "a session that is not renewed within its lease loses its locks, and no other one does "
             "(5f.3)") {
@@ -101,6 +120,9 @@ GRADED_TEST(Locks, SilentSessionsExpire, 2,
   expire_before(Close{1}, {NoSession{1}});
   expire_before(Acquire{1, "a", 1}, {NoSession{1}});
   expire_before(Acquire{2, "a", 1}, {Granted{2, "a", 1}});
+  expire_after_a_grant(Release{1, "a", 1}, 1'000h, {});
+  expire_after_a_grant(Close{1}, 1'000h, {});
+  expire_after_a_grant(Tick{}, 1ms, {Expired{1}});
 }
 
 /// `Elected` and `Renew` give each session the lease that it has asked for.
@@ -191,6 +213,10 @@ GRADED_TEST(
   service.run(Renew{8}, {NoSession{8}});      // overtakes its Open
   open(service, {9, 8, 0x1'0000'0003});       // numbers need not rise
   service.run(Acquire{8, "c", 1}, {Granted{8, "c", 1}});
+  service.run(Release{8, "c", 1});
+  service.run(Acquire{8, "d", 3}, {Granted{8, "d", 3}});
+  service.run(Release{8, "d", 3});
+  service.run(Acquire{8, "c", 2}, {Granted{8, "c", 2}});  // its first sending was lost
 }
 
 GRADED_TEST(

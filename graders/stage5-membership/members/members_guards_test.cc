@@ -66,20 +66,25 @@ void change_to_three(World& world, const Setup& setup) {
   cluster.expect_progress();
 }
 
-/// A leader is asked for two changes at the same time, and all servers are connected.
-void expect_two_answers(World& world) {
-  SnapshotCluster cluster(world, {.members = 3, .spares = 2});
-  const std::set<NodeId> members = cluster.members();
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+/// A leader is asked for two changes at the same time, and all servers are connected. A change
+/// names servers by their places: 0 is the leader, 1 and 2 are the other members, and 3 to 5 are
+/// new.
+void expect_two_answers(World& world, const std::vector<std::vector<std::size_t>>& places) {
+  SnapshotCluster cluster(world, {.members = 3, .spares = 3});
+  const NodeId leader = cluster.wait_for_a_working_leader();
   const Term term = cluster.view(leader).term;
-  cluster.expect_progress();
+  std::vector<NodeId> servers = cluster.others({leader});
+  servers.insert(servers.begin(), leader);
   std::vector<std::set<NodeId>> changes;
-  for (const NodeId spare : cluster.spares()) {
-    changes.push_back(members);
-    changes.back().insert(spare);
+  for (const std::vector<std::size_t>& change : places) {
+    changes.emplace_back();
+    for (const std::size_t place : change) changes.back().insert(servers[place]);
     cluster.ask_for(changes.back(), leader);
   }
-  world.run_for(2 * cluster.election_bound());
+  const auto is_answered = [&](const auto& change) { return cluster.is_answered(change); };
+  world.run_until([&] { return std::ranges::all_of(changes, is_answered); },
+                  2 * cluster.election_bound());
+  world.run_for(1s);
   if (cluster.view(leader).term != term) return;  // it may have stepped down without an answer
   for (const std::set<NodeId>& change : changes) {
     EXPECT_TRUE(cluster.is_answered(change))
@@ -87,7 +92,8 @@ void expect_two_answers(World& world) {
         << names(change) << " (5d.2)";
   }
   const std::size_t committed = cluster.changes().size();
-  for (const NodeId id : members) {
+  for (const NodeId id : {servers[0], servers[1], servers[2]}) {
+    if (!changes[0].contains(id) || !changes[1].contains(id)) continue;
     const std::vector<AnyOutput> outputs = world.outputs<AnyOutput>(id);
     const auto reports = std::ranges::count_if(outputs, [](const AnyOutput& output) {
       return std::holds_alternative<MembersChanged>(output);
@@ -95,6 +101,7 @@ void expect_two_answers(World& world) {
     EXPECT_GE(static_cast<std::size_t>(reports), committed)
         << "changes that " << name(id) << " reports; " << committed << " are committed (5d.1)";
   }
+  cluster.expect_progress();
 }
 
 GRADED_TEST(Members, OneChangeAtATime, 2,
@@ -105,7 +112,14 @@ GRADED_TEST(Members, OneChangeAtATime, 2,
   for (const auto& setup : {Setup{.members = 5}, Setup{.members = 3, .spares = 1}}) {
     simulate({.options = limited, .runs = 2}, [&](World& world) { change_to_three(world, setup); });
   }
-  simulate({.options = limited, .runs = 2}, expect_two_answers);
+  using Places = std::vector<std::size_t>;
+  for (const Places& first : {Places{0, 1, 2, 3}, Places{0, 1}, Places{0, 3}, Places{0, 3, 4, 5}}) {
+    for (const Places& second : {Places{0, 1, 2, 4}, Places{0, 2}}) {
+      simulate({.options = limited}, [&](World& world) {
+        expect_two_answers(world, {first, second});
+      });
+    }
+  }
 }
 
 /// The scenario of Ongaro's note from 2015. `one` adds a fifth server, and only the two of them

@@ -12,29 +12,30 @@ namespace {
 
 GRADED_TEST(Members, ARemovedServerDisturbsNobody, 1,
             "a server that does not know that it was removed deposes no leader (5d.5)") {
-  simulate({.options = limited, .runs = 2}, [](World& world) {
-    SnapshotCluster cluster(world, {.members = 4});
-    std::set<NodeId> members = cluster.members();
-    const NodeId removed = cluster.others({cluster.wait_for_a_settled_leader()}).front();
-    cluster.expect_progress();
-    const std::vector<NodeId> rest = cluster.others({removed});
-    cluster.connect({rest});
-    members.erase(removed);
-    cluster.change_to(members, rest);
-    cluster.connect_all();
-    world.run_for(2s);
-    const std::size_t before = cluster.figure3().leaders().size();
-    for (int i = 0; i < 20; ++i) {
-      cluster.expect_progress();
-      world.run_for(1s);
-    }
-    EXPECT_LE(cluster.figure3().leaders().size(), before + 1)
-        << "leaders in 20 seconds without faults; " << name(removed)
-        << " was removed while it was isolated, and is back";
-    members.insert(removed);
-    cluster.change_to(members);
-    cluster.expect_progress();
-  });
+  simulate({.options = {.network = {.max_latency = 60ms}, .max_events = 100'000}, .runs = 2},
+           [](World& world) {
+             SnapshotCluster cluster(world, {.members = 4});
+             std::set<NodeId> members = cluster.members();
+             const NodeId removed = cluster.others({cluster.wait_for_a_settled_leader()}).front();
+             cluster.expect_progress();
+             const std::vector<NodeId> rest = cluster.others({removed});
+             cluster.connect({rest});
+             members.erase(removed);
+             cluster.change_to(members, rest);
+             cluster.connect_all();
+             world.run_for(2s);
+             const std::size_t before = cluster.figure3().leaders().size();
+             for (int i = 0; i < 20; ++i) {
+               cluster.expect_progress();
+               world.run_for(1s);
+             }
+             EXPECT_LE(cluster.figure3().leaders().size(), before + 1)
+                 << "leaders in 20 seconds without faults; " << name(removed)
+                 << " was removed while it was isolated, and is back";
+             members.insert(removed);
+             cluster.change_to(members);
+             cluster.expect_progress();
+           });
 }
 
 GRADED_TEST(Members, TheLeaderLeaves, 1,
@@ -59,25 +60,33 @@ GRADED_TEST(Members, TheLeaderLeaves, 1,
   });
 }
 
-/// The leader of two members removes itself and crashes, before the other one has heard of it. The
-/// other one cannot win, because its log is shorter.
-void remove_one_of_two(World& world, Duration alone) {
-  SnapshotCluster cluster(world, {.members = 2});
+/// The leader removes itself and crashes, before another member has heard of it. Then it reaches
+/// just too few of the others. The only other one of two members cannot win, because its log is
+/// shorter. The first member has left, so the leader is not one of `Config::servers`.
+void remove_the_leader(World& world, std::size_t size, Duration alone) {
+  SnapshotCluster cluster(world, {.members = 1, .spares = size});
+  const std::vector<NodeId>& all = cluster.servers();
+  for (auto last = all.begin() + 1; last != all.end(); ++last)
+    cluster.change_to({all.begin(), last + 1});
+  cluster.change_to({all.begin() + 1, all.end()});
+  world.run_for(1s).crash(all.front());
   const NodeId leader = cluster.wait_for_a_working_leader();
-  const NodeId other = cluster.others({leader}).front();
+  const std::vector<NodeId> rest = cluster.others({leader, all.front()});
   cluster.connect({});
-  cluster.ask_for({other}, leader);
+  cluster.ask_for({rest.begin(), rest.end()}, leader);
   world.run_for(100ms);
-  EXPECT_TRUE(cluster.changes().empty())
-      << name(leader) << " has committed its own removal, but " << name(other)
-      << ", the only member left, has no copy of it (5d.3)";
+  EXPECT_TRUE(cluster.members().contains(leader))
+      << name(leader)
+      << " has committed its own removal, but no other member has a copy of it (5d.3)";
   const std::size_t leaders = cluster.figure3().leaders().size();
+  if (size == 4) cluster.connect({{leader, rest.front()}});
   world.crash(leader).restart(leader).run_for(alone);
   EXPECT_EQ(cluster.figure3().leaders().size(), leaders)
-      << "a server was elected without the vote of another one; that of " << name(leader)
+      << "a server was elected without a majority of the members; the vote of " << name(leader)
       << " does not count after its removal (5d.3)";
   cluster.connect_all();
-  cluster.expect_progress({other});
+  if (size == 4) cluster.change_to({rest.begin(), rest.end()});
+  cluster.expect_progress(rest);
 }
 
 GRADED_TEST(Members, TheRemovedOneMayHaveToLead, 1,
@@ -85,8 +94,32 @@ GRADED_TEST(Members, TheRemovedOneMayHaveToLead, 1,
             "(5d.3, 5d.5)") {
   for (const Duration alone : {0s, 2s}) {
     simulate({.options = limited, .runs = 3},
-             [=](World& world) { remove_one_of_two(world, alone); });
+             [=](World& world) { remove_the_leader(world, 2, alone); });
   }
+  simulate({.options = limited}, [](World& world) { remove_the_leader(world, 4, 5s); });
+}
+
+/// The leader adds or removes the server at place `changed`, and then it is isolated. It hears no
+/// reply to this entry, and the server at place `missed` does not get it. Place 0 is the leader,
+/// and with three members, place 3 is a new server.
+void lose_the_leader(World& world, std::size_t size, std::size_t changed, std::size_t missed) {
+  SnapshotCluster cluster(world, {.members = size, .spares = 4 - size});
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  const std::vector<NodeId> rest = cluster.others({leader});
+  std::set<NodeId> members = cluster.members();
+  const NodeId server = changed == 0 ? leader : rest[changed - 1];
+  if (members.erase(server) == 0) members.insert(server);
+  cluster.begin_change(members, leader, leader);
+  for (const NodeId id : rest) world.cut_one_way(id, leader);
+  world.cut_one_way(leader, rest[missed - 1]).run_for(150ms).isolate(leader);
+  const auto is_done = [&] { return cluster.members() == members; };
+  for (int i = 0; i < 12 && !world.run_until(is_done, 2s); ++i) {
+    for (const NodeId id : cluster.leaders(rest)) cluster.ask_for(members, id);
+  }
+  ASSERT_TRUE(is_done()) << "expected a change to " << names(members) << ", because only "
+                         << name(leader) << " is isolated; it is not committed (5d.1)";
+  world.heal().run_for(1s);
+  cluster.expect_progress();
 }
 
 /// Every second, adds or removes a random server. Asks all servers, because only the leader
@@ -107,6 +140,13 @@ void keep_changing(World& world, SnapshotCluster& cluster, Duration until) {
 GRADED_TEST(Members, WhateverIsBroken, 2,
             "servers agree while members come and go, despite crashes, partitions and message "
             "loss (5d.1 to 5d.6)") {
+  for (const std::size_t missed : {1U, 3U}) {
+    simulate({.options = limited}, [=](World& world) { lose_the_leader(world, 3, 3, missed); });
+    for (const std::size_t changed : {0U, 3U}) {
+      simulate({.options = limited},
+               [=](World& world) { lose_the_leader(world, 4, changed, missed); });
+    }
+  }
   const sim::Storm storm{.nodes = servers_of_size(6),
                          .end = 30s,
                          .longest = 3s,

@@ -28,10 +28,38 @@ void send_a_long_snapshot(World& world) {
       << "it has not, although the snapshot has only 40 chunks (5d.1)";
 }
 
+/// A new server is isolated when it has a part of the log, and later it restarts. With two
+/// `first_members`, this part has the change that added the third one.
+void abandon_a_new_server(World& world, std::size_t first_members) {
+  SnapshotCluster cluster(
+      world, {.members = first_members, .spares = 4 - first_members, .max_bytes = 100});
+  cluster.change_to({cluster.servers().begin(), cluster.servers().end() - 1});
+  const NodeId spare = cluster.servers().back();
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  const Index part = cluster.end_of_log(leader);
+  cluster.propose_many(leader, 20, 100);
+  cluster.expect_progress();
+  cluster.ask_for({cluster.servers().begin(), cluster.servers().end()}, leader);
+  world.run_until([&] { return cluster.end_of_log(spare) > part; }, cluster.election_bound());
+  world.isolate(spare);
+  const Term term = cluster.view(spare).term;
+  for (const char* const when : {"while it catches up", "after a restart"}) {
+    world.run_for(1s);
+    ASSERT_TRUE(cluster.view(spare).term == term)
+        << name(spare) << " must start no election, because it was never a member; it starts one "
+        << when << " (5d.1, 5d.5)";
+    world.crash(spare).restart(spare);
+  }
+}
+
 GRADED_TEST(Members, TheClusterGrowsAndShrinks, 1,
             "a cluster grows from one member to five and shrinks again, and always makes "
             "progress (5d.1)") {
   simulate({.options = limited, .runs = 2}, send_a_long_snapshot);
+  for (const std::size_t first_members : {3U, 2U}) {
+    simulate({.options = limited},
+             [=](World& world) { abandon_a_new_server(world, first_members); });
+  }
   simulate({.options = limited, .runs = 2}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 1, .spares = 4, .commands_for_a_snapshot = 10});
     std::set<NodeId> members = cluster.members();
@@ -135,6 +163,8 @@ void take_back(World& world, std::size_t first_members, bool with_snapshot) {
   const NodeId spare = cluster.servers().back();
   const std::vector<NodeId> others = cluster.others({leader, spare});
   cluster.connect({{leader, spare}});
+  cluster.propose_many(leader,
+                       first_members == 2 ? 1 : 0);  // the change need not be the first to go
   cluster.begin_change({cluster.servers().begin(), cluster.servers().end()}, leader, leader);
   if (with_snapshot) cluster.save(leader, cluster.snapshot_of(leader));  // ends before the change
   cluster.connect({others});
@@ -150,9 +180,34 @@ void take_back(World& world, std::size_t first_members, bool with_snapshot) {
   cluster.expect_progress();
 }
 
+/// A follower gets a snapshot that ends before an uncommitted change, and not the change itself.
+void install_before_a_change(World& world) {
+  SnapshotCluster cluster(world, {.members = 3, .spares = 1});
+  const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
+  const std::vector<NodeId> spares = cluster.spares();
+  const std::vector<NodeId> ahead = cluster.others({behind, spares[0]});
+  world.crash(behind);
+  for (int i = 0; i < 2; ++i) {  // a server may keep the entries since its last snapshot
+    cluster.expect_progress(ahead);
+    for (const NodeId id : ahead) cluster.save(id, cluster.snapshot_of(id));
+  }
+  const NodeId leader = cluster.wait_for_leader(ahead);
+  const NodeId other = without(ahead, {leader}).front();
+  cluster.connect({{leader, spares[0]}});
+  cluster.begin_change({cluster.servers().begin(), cluster.servers().end()}, leader, leader);
+  cluster.connect({{leader, behind}});
+  world.restart(behind).run_until([&] { return cluster.view(behind).first > Index{1}; }, 1s);
+  if (cluster.end_of_log(behind) > cluster.end_of_log(other)) return;  // it has the change, too
+  for (const NodeId voter : {other, leader}) {  // the second time, only `behind` can win
+    cluster.connect({{behind, voter}});
+    cluster.expect_progress({behind, voter});
+  }
+}
+
 GRADED_TEST(Members, AChangeIsTakenBack, 1,
             "a server that removes a change of the members from its log returns to the members "
             "before it (5d.3)") {
+  simulate({.options = limited, .runs = 2}, install_before_a_change);
   for (const bool with_snapshot : {false, true}) {
     for (const std::size_t first_members : {3U, 2U}) {
       simulate({.options = limited, .runs = 3},

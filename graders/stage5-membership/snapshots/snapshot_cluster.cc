@@ -16,7 +16,7 @@ namespace {
 std::string write_state(NodeId id, std::size_t commands, std::size_t bytes) {
   std::string state = fmt::format("{} commands, written by {} ", commands, name(id));
   while (state.size() < bytes) {
-    state += static_cast<char>('a' + mix(mix(state.size()) ^ id.value ^ commands << 32) % 26);
+    state += static_cast<char>(mix(mix(state.size()) ^ id.value ^ commands << 32) % 256);
   }
   state.resize(bytes);
   return state;
@@ -97,7 +97,18 @@ void SnapshotCluster::take_snapshot_if_due(NodeId id, Application& application) 
     application.due = executed + setup_.commands_late;
   }
   if (!application.written || executed < application.due) return;
-  save(id, *std::exchange(application.written, std::nullopt));
+  const std::uint64_t handled = world_.handled(id);
+  const SaveSnapshot snapshot = *std::exchange(application.written, std::nullopt);
+  save(id, snapshot);
+  if (!world_.is_up(id) || world_.handled(id) == handled) return;  // it is down, or paused
+  const Index first = view(id).first;
+  const auto kept = std::ranges::count_if(figure3_.committed(), [&](const Committed& command) {
+    return first <= command.index && command.index <= snapshot.index;
+  });
+  if (std::cmp_less_equal(kept, 3 * each)) return;
+  world_.fail("the log stays short",
+              fmt::format("{} may keep {} entries, but it keeps {} of its latest snapshot (5c.1)",
+                          name(id), 3 * each, kept));
 }
 
 /// How many bytes the state shares with one that was saved for the same index.
@@ -113,7 +124,7 @@ std::size_t SnapshotCluster::known_beginning(const Install& install) const {
 
 std::string SnapshotCluster::take(NodeId id, const Install& install) {
   ++installed_;
-  applications_[id].last = install.index;
+  const Index last = std::exchange(applications_[id].last, install.index);
   if (!saved_.contains({install.index, install.state})) {
     return fmt::format(
         "{} tells its application to install {} as the state at index {}, but no application has "
@@ -127,10 +138,10 @@ std::string SnapshotCluster::take(NodeId id, const Install& install) {
     executed_[each.command].insert(id);
     ++executed;
   }
-  if (executed < figure3_.committed_at(id)) {
+  if (install.index <= last) {
     return fmt::format(
         "{} tells its application to install the state after {}, although the application has "
-        "already executed {}",
+        "already executed {} (5c.7)",
         name(id), count_of(executed, "command"), figure3_.committed_at(id));
   }
   figure3_.skip(id, executed);
@@ -156,6 +167,26 @@ std::string SnapshotCluster::take(NodeId id, const ChangeRefused& refused) {
   if (--open_changes_[refused.members] >= 0) return "";
   return fmt::format("{} refuses a change to {}, but no such request is open", name(id),
                      names(refused.members));
+}
+
+void leave_behind(World& world, SnapshotCluster& cluster, NodeId behind) {
+  const std::vector<NodeId> others = cluster.others({behind});
+  cluster.connect({others});
+  for (int i = 0; i < 2; ++i) {
+    for (int j = 0; j < 3; ++j) cluster.expect_progress(others);
+    world.run_for(1s);
+    for (const NodeId id : others) cluster.save(id, cluster.snapshot_of(id));
+  }
+}
+
+void expect_to_catch_up(World& world, SnapshotCluster& cluster, NodeId id) {
+  const auto has_all = [&] {
+    return cluster.figure3().committed_at(id) == cluster.figure3().committed().size();
+  };
+  EXPECT_TRUE(world.run_until(has_all, cluster.election_bound() + cluster.heartbeats(3 * 40)))
+      << name(id)
+      << " is connected, but its application has not caught up; it needs entries that its "
+      << "leader has removed from its log";
 }
 
 }  // namespace octet::raft::trial

@@ -26,8 +26,9 @@ struct Setup {
 
 /// The cluster of stage 4, whose applications save snapshots and change the members.
 ///
-/// The world also fails when a server installs a state that no application has saved, or an older
-/// one than its application has, and when it reports a change that nobody has asked for.
+/// The world also fails when a server installs a state that no application has saved, or no newer
+/// one than its application has, when its log stays long after a snapshot, and when it reports a
+/// change that nobody has asked for.
 class SnapshotCluster : public Cluster {
  public:
   SnapshotCluster(World& world, const Setup& setup);
@@ -86,5 +87,15 @@ class SnapshotCluster : public Cluster {
   std::map<Index, std::set<NodeId>> changes_;
   std::map<std::set<NodeId>, int> open_changes_;  // asked for, neither committed nor refused
 };
+
+/// States of 40 chunks.
+inline const Setup in_chunks = {.state_bytes = 4'000, .max_bytes = 100};
+
+/// Isolates `behind`. Meanwhile all others execute commands, and save snapshots for the same
+/// indices. There are two, because a server may keep the entries since the last one.
+void leave_behind(World& world, SnapshotCluster& cluster, NodeId behind);
+
+/// Runs until the application at this server has the state after all committed commands.
+void expect_to_catch_up(World& world, SnapshotCluster& cluster, NodeId id);
 
 }  // namespace octet::raft::trial

@@ -11,32 +11,6 @@
 namespace octet::raft::trial {
 namespace {
 
-/// States of 40 chunks.
-const Setup in_chunks = {.state_bytes = 4'000, .max_bytes = 100};
-
-/// Isolates `behind`. Meanwhile all others execute commands, and save snapshots for the same
-/// indices. There are two, because a server may keep the entries since the last one.
-void leave_behind(World& world, SnapshotCluster& cluster, NodeId behind) {
-  const std::vector<NodeId> others = cluster.others({behind});
-  cluster.connect({others});
-  for (int i = 0; i < 2; ++i) {
-    for (int j = 0; j < 3; ++j) cluster.expect_progress(others);
-    world.run_for(1s);
-    for (const NodeId id : others) cluster.save(id, cluster.snapshot_of(id));
-  }
-}
-
-/// Runs until the application at this server has the state after all committed commands.
-void expect_to_catch_up(World& world, SnapshotCluster& cluster, NodeId id) {
-  const auto has_all = [&] {
-    return cluster.figure3().committed_at(id) == cluster.figure3().committed().size();
-  };
-  EXPECT_TRUE(world.run_until(has_all, cluster.election_bound() + cluster.heartbeats(3 * 40)))
-      << name(id)
-      << " is connected, but its application has not caught up; it needs entries that its "
-      << "leader has removed from its log";
-}
-
 /// A leader reaches only a server that needs its snapshot. As soon as it commits a new command, it
 /// is isolated.
 void commit_behind_a_snapshot(World& world) {
@@ -90,34 +64,17 @@ GRADED_TEST(Snapshots, AConflictingLogIsRemoved, 1,
 }
 
 GRADED_TEST(Snapshots, ChunksAreSmall, 1, "a message has at most max_bytes of a snapshot (5c.5)") {
-  simulate({.options = limited}, [](World& world) {
-    SnapshotCluster cluster(world, in_chunks);
-    const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
-    leave_behind(world, cluster, behind);
-    const auto traffic = measure(world, cluster.servers());
-    cluster.connect_all();
-    expect_to_catch_up(world, cluster, behind);
-    EXPECT_LE(traffic->largest, 100 + 400U)
-        << "bytes in a message, with max_bytes = 100 and a snapshot of 4000 bytes";
-    cluster.expect_progress();
-  });
-}
-
-GRADED_TEST(Snapshots, ChunksOutOfOrder, 1,
-            "a snapshot arrives complete, although its chunks are lost, duplicated and "
-            "reordered, and the server restarts in between (5c.6, 4b.7)") {
-  const sim::NetworkOptions uneven = {.max_latency = 60ms, .loss = 100'000, .duplication = 500'000};
-  // If each duplicated reply caused another chunk, their number would double again and again.
-  const sim::NetworkOptions twice = {
-      .min_latency = 5ms, .max_latency = 5ms, .duplication = 1'000'000};
-  for (const sim::NetworkOptions& network : {uneven, twice}) {
-    simulate({.options = {.network = network, .max_events = 100'000}, .runs = 3}, [](World& world) {
-      SnapshotCluster cluster(world, in_chunks);
+  for (const Setup& setup : {in_chunks, Setup{.state_bytes = 70'001, .max_bytes = 9'973}}) {
+    simulate({.options = limited}, [&](World& world) {
+      SnapshotCluster cluster(world, setup);
       const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
       leave_behind(world, cluster, behind);
+      const auto traffic = measure(world, cluster.servers());
       cluster.connect_all();
-      world.run_for(1500ms).crash(behind).restart(behind);
       expect_to_catch_up(world, cluster, behind);
+      EXPECT_LE(traffic->largest, setup.max_bytes + 400)
+          << "bytes in a message, with max_bytes = " << setup.max_bytes << " and a snapshot of "
+          << setup.state_bytes << " bytes";
       cluster.expect_progress();
     });
   }
@@ -165,9 +122,29 @@ GRADED_TEST(Snapshots, ACrashWhileInstalling, 1,
   }
 }
 
+/// The leader is isolated while it sends its snapshot. The receiver starts an election for the term
+/// in which another server wins. Then both leaders send chunks, and the old one gets no replies.
+void send_from_two_leaders(World& world) {
+  SnapshotCluster cluster(world, {.members = 5, .state_bytes = 1'000, .max_bytes = 100});
+  const NodeId old = cluster.wait_for_a_settled_leader();
+  const NodeId behind = cluster.others({old}).front();
+  leave_behind(world.crash(behind), cluster, behind);
+  world.skew_clock(behind, -500'000).restart(behind);
+  send_until(world, cluster, is_first_chunk);
+  world.run_for(30ms);
+  const Term term = cluster.view(old).term;
+  cluster.connect({cluster.others({old, behind})});
+  world.run_until([&] { return cluster.view(behind).term > term; }, 2s);
+  cluster.connect({cluster.others({old})});
+  world.heal_one_way(old, behind);
+  world.delay([=](const Envelope& sent) { return sent.from == behind; }, 110ms);
+  cluster.expect_progress(cluster.others({old}));
+}
+
 GRADED_TEST(Snapshots, ChunksOfTwoLeaders, 1,
             "a server never puts chunks of different snapshots together, even if they are for "
             "the same index (5c.6)") {
+  simulate({.options = limited, .runs = 5}, send_from_two_leaders);
   for (const std::size_t chunks : {5U, 15U, 20U, 25U}) {
     simulate({.options = limited}, [=](World& world) {
       SnapshotCluster cluster(world, in_chunks);

@@ -1,5 +1,6 @@
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 
@@ -77,12 +78,44 @@ void install_after_a_restart(World& world, std::size_t copied) {
   cluster.expect_progress();
 }
 
+/// The replies of a follower are lost, so it gets a snapshot of entries that it has. `later`
+/// commands follow the snapshot. After a restart, it does not know that they are committed.
+void send_a_needless_snapshot(World& world, int later, bool restarts) {
+  SnapshotCluster cluster(world, {});
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId follower = cluster.others({leader}).front();
+  world.cut_one_way(follower, leader);
+  std::vector<SaveSnapshot> snapshots;
+  for (int i = 0; i < 2 + later; ++i) {
+    cluster.expect_progress(cluster.others({follower}));
+    if (i < 2) snapshots.push_back(cluster.snapshot_of(leader));
+  }
+  world.run_for(500ms);
+  const Index end = cluster.end_of_log(follower);
+  for (const SaveSnapshot& snapshot : snapshots) cluster.save(leader, snapshot);
+  for (int i = 0; i < 2; ++i) {
+    world.run_for(250ms);
+    if (restarts) world.crash(follower).restart(follower);
+    EXPECT_GE(number(cluster.end_of_log(follower)), number(end))
+        << name(follower) << " must keep the entries after a snapshot whose last entry it has, "
+        << "on its disk, too; but its log has become shorter (5c.3, 5c.7)";
+  }
+  world.heal();
+  cluster.expect_progress();
+}
+
 GRADED_TEST(Snapshots, AcknowledgedEntriesStay, 1,
             "a server that installs a snapshot keeps the entries after it that it has "
             "acknowledged (5c.7)") {
   for (const std::size_t copied : {1U, 2U, 3U, 4U}) {
     simulate({.options = limited},
              steered([=](World& world) { install_after_a_restart(world, copied); }));
+  }
+  for (const int later : {0, 2}) {
+    for (const bool restarts : {false, true}) {
+      simulate({.options = limited},
+               [=](World& world) { send_a_needless_snapshot(world, later, restarts); });
+    }
   }
 }
 

@@ -47,6 +47,20 @@ void change_leaders_often(World& world, std::size_t members) {
   cluster.expect_progress();
 }
 
+/// A follower is down while short commands follow a long one.
+void propose_without_a_follower(World& world) {
+  SnapshotCluster cluster(world, {.max_bytes = 20'000});
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId down = cluster.others({leader}).front();
+  const auto traffic = measure(world.crash(down), {down}, leader);
+  cluster.propose(leader, 20'000);
+  cluster.propose_many(leader, 40);
+  world.run_for(cluster.heartbeats(1));
+  EXPECT_LE(traffic->bytes, 15 * 20'000U)
+      << "bytes for " << name(down) << ", which is down, in one heartbeat_interval; the new "
+      << "commands have little more than 20000 (4b.7)";
+}
+
 GRADED_TEST(Snapshots, TheRulesOfRaftStillHold, 1,
             "a server with snapshots still elects, commits and refuses as in stage 4 (4a.1 to "
             "4c.3, 5c.4)") {
@@ -61,6 +75,7 @@ GRADED_TEST(Snapshots, TheRulesOfRaftStillHold, 1,
   expect_followers_to_refuse_proposals();
   expect_refused_requests_to_be_heartbeats();
   simulate({.options = limited, .runs = 2}, lead_with_old_entries);
+  simulate({.options = limited}, propose_without_a_follower);
   for (const std::size_t members : {3U, 4U, 5U}) {
     simulate({.options = rough, .runs = 10},
              [=](World& world) { change_leaders_often(world, members); });

@@ -1,8 +1,10 @@
 // Part 5c: a snapshot replaces the beginning of the log. In this file servers save snapshots and
-// restart with them. In snapshots_install_test.cc they send them to servers that are far behind,
-// and in snapshots_late_test.cc old ones arrive late. snapshots_raft_test.cc repeats the rules of
-// stage 4. snapshot_cluster.h checks all servers after every event.
+// restart with them. In snapshots_install_test.cc they send them to servers that are far behind.
+// In snapshots_late_test.cc old ones arrive late, and in snapshots_lossy_test.cc chunks are lost.
+// snapshots_raft_test.cc repeats the rules of stage 4. snapshot_cluster.h checks all servers after
+// every event.
 
+#include <algorithm>
 #include <optional>
 #include <string>
 
@@ -64,7 +66,7 @@ GRADED_TEST(Snapshots, TheLogStaysShort, 1,
   grading::simulate_untraced({.keep_outputs = false}, expect_free_memory);
 }
 
-/// Requires that nothing has happened for a while, so that all terms and votes are durable.
+/// Requires that all terms and votes are durable.
 void restart_all_with_their_votes(World& world, const Cluster& cluster) {
   for (const NodeId id : cluster.servers()) {
     const Term term = cluster.view(id).term;
@@ -92,6 +94,12 @@ GRADED_TEST(Snapshots, ARestartBeginsWithTheSnapshot, 1,
         cluster.expect_progress();
       }
       EXPECT_GE(cluster.figure3().committed().size(), 51U);
+      cluster.connect({});  // so that they have votes, but no leader
+      world.run_for(1s);
+      for (const NodeId id : cluster.servers()) cluster.save(id, cluster.snapshot_of(id));
+      const auto is_durable = [&](NodeId id) { return world.is_durable(id); };
+      world.run_until([&] { return std::ranges::all_of(cluster.servers(), is_durable); }, 1s);
+      restart_all_with_their_votes(world, cluster);
     });
   }
 }

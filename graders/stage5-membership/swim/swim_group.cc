@@ -38,6 +38,7 @@ Group::Group(sim::World& world, std::size_t size, SwimConfig config)
     : world_(world), config_(std::move(config)) {
   for (std::size_t i = 0; i < size; ++i) add();
   world.always("views follow the order of news", [this] { return wrong_number(); });
+  world.always("a member reports changes", [this] { return missing_report(); });
 }
 
 NodeId Group::add(std::vector<NodeId> seeds) {
@@ -64,7 +65,7 @@ Duration Group::time_to_reunite() const {
 }
 
 void Group::leave(NodeId id) {
-  left_.insert(id);
+  left_[id] = std::max(highest_[id], own_number(id));
   world_.input(id, SwimInput(Leave{}));
 }
 
@@ -85,6 +86,7 @@ void Group::hear(NodeId by, const Changed& change) {
                             name(by), belief(change.status, change.node)));
   }
   reported[change.node] = change.status;
+  unreported_.erase({by, world_.lives(by), change.node});
 }
 
 std::optional<Group::Report> Group::first(const Changed& change, Duration since) const {
@@ -188,15 +190,38 @@ void Group::expect_no_change(Duration time, const std::string& because) {
 std::string Group::wrong_change(NodeId at, const SwimView& view) {
   const auto before = std::exchange(shown_[{at, world_.lives(at)}], view.members);
   if (before == view.members) return "";
-  for (const auto& [id, was] : before) {
-    const auto is = view.members.find(id);
-    if (id == at || !is_present(was.status) || is == view.members.end()) continue;
-    const auto [status, number] = is->second;
+  const auto& reported = reported_[{at, world_.lives(at)}];
+  for (const auto& [id, is] : view.members) {
+    const auto [status, number] = is;
+    if (id == at || (before.contains(id) && before.at(id) == is)) continue;
+    if (!reported.contains(id) || reported.at(id) != status) {
+      unreported_.try_emplace({at, world_.lives(at), id}, world_.now());
+    }
+    if (is_present(status) && left_.contains(id) && number > left_.at(id)) {
+      return fmt::format("{} has left with number {}, but later {} {}, with number {} (5b.9)",
+                         name(id), left_.at(id), name(at), belief(status, id), number);
+    }
+    if (!before.contains(id)) continue;
+    const Known was = before.at(id);
     if (number > was.incarnation || (number == was.incarnation && status >= was.status)) continue;
+    const auto gone = is_present(was.status) ? std::nullopt : first({id, was.status});
+    if (gone && world_.now() > gone->at + periods(99)) continue;  // it may have forgotten that
     return fmt::format(
         "only newer news may change a view. {} {}, with number {}; but then it {}, with number {} "
         "(5b.4)",
         name(at), belief(was.status, id), was.incarnation, belief(status, id), number);
+  }
+  return "";
+}
+
+std::string Group::missing_report() const {
+  for (const auto& [what, since] : unreported_) {
+    const auto [at, life, about] = what;
+    if (world_.now() < since + 50ms) continue;  // outputs may wait for the disk
+    if (!world_.is_up(at) || world_.lives(at) != life) continue;
+    return fmt::format(
+        "{} must report each change of its view, but it has not reported that it {} (5b.10)",
+        name(at), belief(status(at, about), about));
   }
   return "";
 }

@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -22,10 +23,16 @@ using sim::World;
 
 inline const sim::WorldOptions quiet = {.max_events = 300'000};
 
+inline sim::WorldOptions with_latency(Duration latency) {
+  return {.network = {.min_latency = latency, .max_latency = latency},
+          .max_events = quiet.max_events};
+}
+
 /// The members of one group, and what they report about each other. Fails the world when somebody
 /// knows a higher incarnation number of a member than the member itself has ever shown (5b.4). So
 /// no member may crash in the middle of a handler, where it may have raised its number.
-/// It also fails the world when older news replaces newer news, or a report is no change.
+/// It also fails the world when older news replaces newer news, a report is no change, a change is
+/// not reported, or a member that has left says that it is alive.
 class Group {
  public:
   /// Adds `size` members. The first one is the seed of all.
@@ -83,17 +90,20 @@ class Group {
   std::string wrong_view(NodeId at) const;
   std::string wrong_change(NodeId at, const SwimView& view);
   std::string wrong_number();
+  std::string missing_report() const;
   void hear(NodeId by, const Changed& change);
 
   sim::World& world_;
   SwimConfig config_;
   std::vector<NodeId> ids_;
-  std::set<NodeId> left_;
+  std::map<NodeId, std::uint64_t> left_;  // with its highest number at that time
   std::vector<Report> reports_;
   /// By member and life: the last status of each other member that it has reported.
   std::map<std::pair<NodeId, std::uint64_t>, std::map<NodeId, Status>> reported_;
   /// By member and life: its view at the last look.
   std::map<std::pair<NodeId, std::uint64_t>, std::map<NodeId, Known>> shown_;
+  /// By member, life and other member: since when the view shows another status than the reports.
+  std::map<std::tuple<NodeId, std::uint64_t, NodeId>, Duration> unreported_;
   std::map<NodeId, std::uint64_t> highest_;  // each member's highest number, in its own view
   std::map<NodeId, std::uint64_t> handled_;  // how many handlers had run at the last look
 };

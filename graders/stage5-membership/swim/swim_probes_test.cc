@@ -15,7 +15,6 @@ namespace octet::membership::trial {
 namespace {
 
 using grading::cut;
-using grading::simulate_untraced;
 
 /// Only `way` reaches `target`, and it is one of the relays, because there are no others.
 void leave_one_way(World& world, std::size_t size, std::size_t relays) {
@@ -68,6 +67,16 @@ void leave_one_relay(World& world) {
                          name(group.ids()[0]) + " is the only relay, and reaches all (5b.2)");
 }
 
+/// Messages take nearly half of `ping_timeout`, and the only relay has a slow clock. So it is asked
+/// at all moments of its period, even while it probes the same target.
+void ask_a_busy_relay(World& world) {
+  Group group(world, 3, {.protocol_period = 170ms, .ping_timeout = 50ms});
+  group.expect_together(group.time_for_news());
+  world.skew_clock(group.ids()[0], -30'000);
+  cut(world, {group.ids()[1]}, {group.ids()[2]});
+  group.expect_no_change(group.periods(200), name(group.ids()[0]) + " reaches all (5b.2)");
+}
+
 /// All messages are lost. So each member sends a probe first, and asks its relays later in that
 /// period. A few members may be in the middle of something else.
 void count_relays(World& world, std::size_t relays) {
@@ -112,6 +121,7 @@ GRADED_TEST(Swim, OneBrokenLink, 2,
   simulate({.options = quiet}, [](World& world) { leave_one_way(world, 7, 5); });
   simulate({.options = quiet}, be_slow);
   simulate({.options = quiet}, leave_one_relay);
+  simulate({.options = with_latency(23ms)}, ask_a_busy_relay);
   simulate({.options = quiet, .runs = 3}, share_two_relays);
   for (const std::size_t relays : {1U, 3U}) {
     simulate({.options = quiet}, [=](World& world) { count_relays(world, relays); });
@@ -209,51 +219,33 @@ void probe_the_last_one(World& world, bool have_left) {
                [&] { world.run_for(group.periods(40)); });
 }
 
+/// Most members leave at once. The rounds that have begun spend no periods on them.
+void probe_after_many_have_left(World& world, std::size_t wait) {
+  Group group(world, 18, patient);
+  group.expect_together(group.time_for_news());
+  const NodeId prober = group.ids()[0];
+  const std::vector<NodeId> victims = {group.ids()[1], group.ids()[2]};
+  const std::vector<NodeId> leavers(group.ids().begin() + 3, group.ids().end());
+  world.run_for(group.periods(wait)).crash(victims[0]).crash(victims[1]);
+  for (const NodeId id : leavers) group.leave(id);
+  const auto is_known = [&](NodeId id) { return group.status(prober, id) == Status::left; };
+  const auto knows_all = [&] { return std::ranges::all_of(leavers, is_known); };
+  if (!world.run_until(knows_all, group.time_for_news())) return;  // it may show none of them
+  watch_probes(world, group, 3, {prober}, victims, [&] { world.run_for(group.periods(15)); });
+}
+
 GRADED_TEST(Swim, EveryMemberIsProbed, 2,
             "a member probes each other one at least once in 2 n - 1 periods, even a suspected one "
             "(5b.1)") {
   simulate({.options = quiet}, probe_a_suspect);
   simulate({.options = quiet, .runs = 4}, probe_while_news_comes);
   simulate({.options = quiet, .runs = 5}, probe_while_one_leaves);
+  for (const std::size_t wait : {0U, 3U, 6U, 9U, 12U, 15U}) {
+    simulate({.options = quiet}, [=](World& world) { probe_after_many_have_left(world, wait); });
+  }
   for (const bool have_left : {false, true}) {
     simulate({.options = quiet}, [=](World& world) { probe_the_last_one(world, have_left); });
   }
-}
-
-struct Load {
-  double messages = 0;
-  double bytes = 0;
-};
-
-/// What a member of a quiet group sends in a period, on average.
-Load quiet_load(World& world, std::size_t size) {
-  Group group(world, size, {.relays = 10});
-  group.expect_together(group.time_for_news());
-  world.run_for(group.periods(40));
-  Load load;
-  world.drop([&](const sim::Envelope& message) {
-    load.messages += 1;
-    load.bytes += static_cast<double>(message.bytes.size());
-    return false;  // it only measures
-  });
-  const std::size_t periods = 20;
-  group.expect_no_change(group.periods(periods), "all members are up");
-  world.heal();
-  const auto share = static_cast<double>(periods * size);
-  return {load.messages / share, load.bytes / share};
-}
-
-GRADED_TEST(Swim, ConstantLoad, 2,
-            "in a quiet group of any size, a member sends at most 6 messages and 600 bytes in a "
-            "period (5b.6)") {
-  const auto check = [](World& world, std::size_t size) {
-    const Load load = quiet_load(world, size);
-    EXPECT_GE(load.messages, 1) << "a member must probe another one in each period (5b.1)";
-    EXPECT_LE(load.messages, 6) << "messages of each of " << size << " members in a period";
-    EXPECT_LE(load.bytes, 600) << "bytes of each of " << size << " members in a period";
-  };
-  simulate({.options = quiet}, [&](World& world) { check(world, 5); });
-  simulate_untraced(quiet, [&](World& world) { check(world, 50); });
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 // Part 5b: members find out which others are up, with few messages. Begin with this file. Then read
-// swim_probes_test.cc (who probes whom), swim_news_test.cc (which news counts) and
-// swim_returns_test.cc (members that were away). Group (swim_group.h) is the group.
+// swim_probes_test.cc (who probes whom), swim_news_test.cc (which news counts),
+// swim_returns_test.cc (members that were away) and swim_traffic_test.cc (how much they send).
+// Group (swim_group.h) is the group.
 
 #include "graders/stage5-membership/swim/swim_group.h"
 
@@ -97,24 +98,45 @@ GRADED_TEST(Swim, NewsReachesAll, 2,
   });
 }
 
+/// The goodbye arrives when the member has failed for the others, with the same number.
+void leave_too_slowly(World& world) {
+  Group group(world, 3);
+  group.expect_together(group.time_for_news());
+  const NodeId leaver = group.ids()[1];
+  world.delay([=](const sim::Envelope& sent) { return sent.from == leaver; }, 30s);
+  group.leave(leaver);
+  world.run_for(30s + group.time_for_news());
+  for (const NodeId id : {group.ids()[0], group.ids()[2]}) {
+    EXPECT_TRUE(group.status(id, leaver).value_or(Status::left) == Status::left)
+        << name(id) << " must know that " << name(leaver) << " has left, even if the news is late; "
+        << "it shows another status (5b.4, 5b.9)";
+  }
+}
+
 GRADED_TEST(Swim, WhoLeavesHasNotFailed, 1,
             "all others learn that a member has left, and never take it for failed (5b.9)") {
   for (const std::size_t size : {2U, 5U, 10U}) {
-    simulate({.options = quiet}, [=](World& world) {
-      Group group(world, size);
-      group.expect_together(group.time_for_news());
-      const NodeId leaver = group.ids()[1];
-      group.leave(leaver);
-      group.expect_together(group.time_for_news());
-      world.crash(leaver).run_for(group.time_to_fail());
-      if (const auto failed = group.first({leaver, Status::failed})) {
-        grading::fail(name(leaver) + " has left, but " + name(failed->by) +
-                      " reports that it has failed (5b.9)");
-      }
-      group.restart(leaver);
-      group.expect_together(group.time_to_reunite());
-    });
+    for (const std::size_t place : {1U, 0U}) {  // the first member is the only seed
+      simulate({.options = quiet}, [=](World& world) {
+        Group group(world, size);
+        group.expect_together(group.time_for_news());
+        const NodeId leaver = group.ids()[place];
+        group.leave(leaver);
+        group.expect_together(group.time_for_news());
+        world.crash(leaver).run_for(group.time_to_fail());
+        if (const auto failed = group.first({leaver, Status::failed})) {
+          grading::fail(name(leaver) + " has left, but " + name(failed->by) +
+                        " reports that it has failed (5b.9)");
+        }
+        group.restart(leaver);
+        group.expect_together(group.time_to_reunite());
+        world.crash(leaver).restart(leaver);
+        group.leave(leaver);  // before it has heard of its earlier life
+        world.run_for(group.periods(5));
+      });
+    }
   }
+  simulate({.options = quiet}, leave_too_slowly);
 }
 
 }  // namespace

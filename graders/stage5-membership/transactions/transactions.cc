@@ -37,8 +37,10 @@ std::string name(NodeId id) {
   return fmt::format("participant {}", id.value);
 }
 
-Transactions::Transactions(sim::World& world, std::size_t participants, bool three_phase)
-    : world_(world), config_{.coordinator = coordinator, .three_phase = three_phase} {
+Transactions::Transactions(sim::World& world, std::size_t participants, bool three_phase,
+                           Duration timeout)
+    : world_(world),
+      config_{.coordinator = coordinator, .timeout = timeout, .three_phase = three_phase} {
   const std::vector<NodeId> pool = {41, 4, 9, 22, 35};
   participants_ = {pool.begin(), pool.begin() + static_cast<std::ptrdiff_t>(participants)};
   const Config config = config_;
@@ -84,7 +86,7 @@ std::uint64_t Transactions::write_if(const std::string& key, NodeId where,
 }
 
 std::uint64_t Transactions::begin(const std::string& key, std::vector<Write> writes) {
-  const std::uint64_t number = begun_.size() + 1;
+  const std::uint64_t number = ++last_number_;
   Begun& begun = begun_[number] = {key, {}, world_.lives(coordinator)};
   for (Write& write : writes) {
     write.value = value_of(number);

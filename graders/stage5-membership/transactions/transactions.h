@@ -25,6 +25,13 @@ inline sim::WorldOptions slow_network(Duration min_latency) {
           .max_events = limited.max_events};
 }
 
+/// The same for another `timeout`, and for every message.
+inline sim::WorldOptions slowest_network(Duration timeout) {
+  const Duration latency = timeout * 45 / 100;
+  return {.network = {.min_latency = latency, .max_latency = latency},
+          .max_events = limited.max_events};
+}
+
 inline constexpr NodeId coordinator = 30;
 
 /// The coordinator and its participants in a world, and an application that begins transactions.
@@ -33,7 +40,8 @@ inline constexpr NodeId coordinator = 30;
 /// transaction that has aborted, or when it shows an old value again.
 class Transactions {
  public:
-  Transactions(sim::World& world, std::size_t participants, bool three_phase = false);
+  Transactions(sim::World& world, std::size_t participants, bool three_phase = false,
+               Duration timeout = Config().timeout);
   Transactions(const Transactions&) = delete;
   Transactions& operator=(const Transactions&) = delete;
 
@@ -49,6 +57,8 @@ class Transactions {
   /// The same, but the participant `where` must have the value `expected`.
   std::uint64_t write_if(const std::string& key, NodeId where, const std::string& expected);
   static std::string value_of(std::uint64_t transaction);
+  /// Leaves a gap before the number of the next transaction.
+  void skip_numbers(std::uint64_t count) { last_number_ += count; }
 
   std::string value(NodeId participant, const std::string& key) const;
   bool is_locked(NodeId participant, const std::string& key) const;
@@ -98,6 +108,7 @@ class Transactions {
   sim::World& world_;
   Config config_;
   std::vector<NodeId> participants_;
+  std::uint64_t last_number_ = 0;
   std::map<std::uint64_t, Begun> begun_;
   std::map<std::uint64_t, Decision> decisions_;
   std::set<std::pair<NodeId, std::uint64_t>> told_;  // who has had an output for which transaction

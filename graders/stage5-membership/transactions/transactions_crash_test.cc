@@ -128,6 +128,14 @@ GRADED_TEST(TwoPhase, NobodyWaitsForever, 1,
             "a transaction ends although a participant is down, a message was lost, or the "
             "coordinator has crashed (5e.6)") {
   simulate({.options = limited}, lose_the_decision);
+  simulate({.options = slowest_network(4ms)}, [](World& world) {
+    Transactions transactions(world, 2, false, 4ms);
+    transactions.write("a");
+    transactions.wait_until_locked("a", transactions.participants());
+    world.crash(coordinator).restart(coordinator).crash(transactions.participants()[1]);
+    transactions.write("b");
+    transactions.wait_until_over();
+  });
   simulate({.options = limited}, [](World& world) {
     Transactions transactions(world, 3);
     for (const NodeId down : transactions.participants()) {

@@ -17,7 +17,8 @@ GRADED_TEST(TwoPhase, AllVoteYes, 1,
       Transactions transactions(world, size);
       for (const char* const key : {"a", "b", "a", ""}) transactions.expect_progress(key);
       const std::uint64_t one = transactions.write("a");
-      const std::uint64_t other = transactions.write("b");
+      transactions.skip_numbers(0xffff'ffff);  // both numbers have the same lower half
+      const std::uint64_t other = transactions.write("ab");
       transactions.wait_until_over();
       const std::string why = "the open transactions write different keys";
       transactions.expect_committed(one, why);
@@ -27,10 +28,10 @@ GRADED_TEST(TwoPhase, AllVoteYes, 1,
           << "messages; no node may send more, long after all transactions have ended (5e.6)";
     });
   }
-  simulate({.options = slow_network(90ms)}, [](World& world) {
-    Transactions transactions(world, 3);
-    transactions.expect_progress("a");
-  });
+  for (const Duration timeout : {200ms, 7'000ms}) {
+    simulate({.options = slowest_network(timeout)},
+             [=](World& world) { Transactions(world, 3, false, timeout).expect_progress("a"); });
+  }
 }
 
 GRADED_TEST(TwoPhase, OneVotesNo, 1,
@@ -38,12 +39,16 @@ GRADED_TEST(TwoPhase, OneVotesNo, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Transactions transactions(world, 3);
     for (const NodeId no : transactions.participants()) {
+      const std::uint64_t early = transactions.write_if("new at " + name(no), no, "a value");
+      transactions.wait_until_over();
+      transactions.expect_aborted(early, "the key was never written");
       const std::uint64_t first = transactions.write_if("new at " + name(no), no, "");
       transactions.wait_until_over();
       transactions.expect_committed(first, "a key that was never written has the empty value");
       const std::uint64_t last = transactions.expect_progress("a");
       const std::string why = name(no) + " has another value than expected";
-      for (const std::string& wrong : {std::string(), Transactions::value_of(last + 1)}) {
+      for (const std::string& wrong :
+           {std::string(), std::string("value"), Transactions::value_of(last + 1)}) {
         const std::uint64_t refused = transactions.write_if("a", no, wrong);
         transactions.wait_until_over();
         transactions.expect_aborted(refused, why);

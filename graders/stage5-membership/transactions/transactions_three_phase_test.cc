@@ -16,9 +16,12 @@ void crash_while_sending(World& world, NodeId id, const std::vector<NodeId>& unr
 /// Plays a scenario after the coordinator has crashed, at any moment of a transaction among three
 /// participants, so that any set of them has missed its last messages.
 void after_every_crash(const std::function<void(World&, Transactions&, std::uint64_t)>& play) {
+  // Each message is in flight at one of the moments.
+  const sim::WorldOptions even = {.network = {.min_latency = 5ms, .max_latency = 8ms},
+                                  .max_events = limited.max_events};
   for (Duration moment{}; moment < 50ms; moment += 4ms) {
     for (unsigned unreached = 0; unreached < 8; ++unreached) {
-      simulate({.options = limited}, [&](World& world) {
+      simulate({.options = even}, [&](World& world) {
         Transactions transactions(world, 3, true);
         transactions.expect_progress("a");
         const std::uint64_t transaction = transactions.write("b");
@@ -71,6 +74,18 @@ void crash_between_two_decisions(World& world) {
   transactions.expect_all_or_nothing();
 }
 
+/// Only one of five participants stays up when all have voted.
+void leave_one_participant(World& world, Duration timeout, std::size_t survivor) {
+  Transactions transactions(world, 5, true, timeout);
+  transactions.expect_progress("a");
+  transactions.write("b");
+  transactions.wait_until_locked("b", transactions.participants());
+  for (const NodeId id : transactions.others(transactions.participants()[survivor]))
+    world.crash(id);
+  world.crash(coordinator);
+  transactions.wait_until_over();
+}
+
 GRADED_TEST(ThreePhase, TheyDecideWithoutTheCoordinator, 1,
             "when the coordinator crashes at any moment, the participants decide without it "
             "(5e.8)") {
@@ -81,6 +96,12 @@ GRADED_TEST(ThreePhase, TheyDecideWithoutTheCoordinator, 1,
   simulate({.options = slow_network(1ms), .runs = 80}, crash_among_many);
   simulate({.options = slow_network(90ms), .runs = 10}, crash_among_many);
   simulate({.options = slow_network(90ms)}, crash_between_two_decisions);
+  for (const Duration timeout : {20ms, 7'000ms}) {
+    for (const std::size_t survivor : {0U, 1U}) {
+      simulate({.options = slowest_network(timeout)},
+               [=](World& world) { leave_one_participant(world, timeout, survivor); });
+    }
+  }
 }
 
 GRADED_TEST(ThreePhase, TheFirstToDecideCrashes, 1,
@@ -122,8 +143,8 @@ void crash_at_random(World& world) {
 }
 
 /// After the votes, the coordinator reaches only one participant, and both crash. The others decide
-/// before this one restarts.
-void restart_the_only_one_ahead(World& world, std::size_t which) {
+/// before this one restarts. By then one of them is down, too.
+void restart_the_only_one_ahead(World& world, std::size_t which, std::size_t down) {
   Transactions transactions(world, 3, true);
   const NodeId ahead = transactions.participants()[which];
   transactions.write("a");
@@ -131,8 +152,10 @@ void restart_the_only_one_ahead(World& world, std::size_t which) {
   for (const NodeId id : transactions.others(ahead)) world.cut_one_way(coordinator, id);
   world.run_for(30ms).crash(coordinator).crash(ahead);
   transactions.wait_until_over();
-  world.restart(ahead);
+  const NodeId last = transactions.others(ahead)[down];
+  world.crash(last).restart(ahead);
   transactions.wait_until_over();
+  world.restart(last);
   transactions.expect_all_or_nothing();
 }
 
@@ -147,6 +170,20 @@ void restart_after_the_commit(World& world, std::size_t survivor) {
   for (const NodeId id : transactions.others(all[survivor])) world.crash(id).restart(id);
   transactions.wait_until_over();
   transactions.expect_committed(transaction, "all participants have voted yes");
+}
+
+/// The coordinator restarts when it has committed a transaction, and no participant knows that.
+/// Another one has begun `earlier`, and may have ended in any stage of this one.
+void restart_with_two(World& world, Duration earlier) {
+  Transactions transactions(world, 2, true);
+  transactions.write("a");
+  world.run_for(earlier);
+  const std::uint64_t second = transactions.write("b");
+  world.run_until([&] { return transactions.is_committed(second); }, transactions.enough());
+  crash_while_sending(world, coordinator, transactions.participants());
+  world.run_for(50ms).heal().restart(coordinator);
+  transactions.wait_until_over();
+  transactions.expect_all_or_nothing();
 }
 
 GRADED_TEST(ThreePhase, CrashedNodesFollow, 1,
@@ -171,8 +208,15 @@ GRADED_TEST(ThreePhase, CrashedNodesFollow, 1,
     });
   }
   for (const std::size_t which : {0U, 1U, 2U}) {
-    simulate({.options = limited}, [=](World& world) { restart_the_only_one_ahead(world, which); });
+    for (const std::size_t down : {0U, 1U}) {
+      simulate({.options = limited},
+               [=](World& world) { restart_the_only_one_ahead(world, which, down); });
+    }
     simulate({.options = limited}, [=](World& world) { restart_after_the_commit(world, which); });
+  }
+  for (Duration earlier{}; earlier < 280ms; earlier += 35ms) {
+    simulate({.options = slowest_network(90ms)},
+             [=](World& world) { restart_with_two(world, earlier); });
   }
   simulate({.options = limited, .runs = 50}, crash_at_random);
 }

@@ -40,6 +40,13 @@ bool Raft::is_change_committed() const {
   return log_.last_change(log_.last_index()) <= commit_index_;
 }
 
+/// Requires that the server is no member. An uncommitted change need not be about this server: a
+/// new one gets the changes of others with the log, and a restart forgets that they are committed.
+bool Raft::is_being_removed(NodeId server) const {
+  if (is_change_committed()) return false;
+  return log_.members_at(log_.last_change(log_.last_index()) - 1).contains(server);
+}
+
 /// The new members count from now on, not from the commit on.
 void Raft::change_to(const std::set<NodeId>& members, Context& ctx) {
   std::erase_if(followers_, [&](const auto& each) { return !members.contains(each.first); });

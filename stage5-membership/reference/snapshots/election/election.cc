@@ -6,7 +6,7 @@ namespace octet::raft {
 /// the change that removed it is not committed, nobody else may be able to win (dissertation,
 /// §4.2.2).
 void Raft::on(const ElectionTimeout&, Context& ctx) {
-  if (!members().contains(ctx.id()) && is_change_committed()) return;
+  if (!members().contains(ctx.id()) && !is_being_removed(ctx.id())) return;
   role_ = Role::candidate;
   leader_.reset();
   set_term_and_vote(current_term_ + 1, ctx.id(), ctx);

@@ -95,6 +95,7 @@ class Raft {
   const std::set<NodeId>& members() const { return log_.members_at(log_.last_index()); }
   bool is_majority(const std::set<NodeId>& servers) const;
   bool is_change_committed() const;
+  bool is_being_removed(NodeId server) const;
   bool may_change() const;
   void change_to(const std::set<NodeId>& members, Context& ctx);
   void hear_newcomer(NodeId server, Context& ctx);

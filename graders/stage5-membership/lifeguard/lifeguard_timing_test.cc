@@ -1,0 +1,102 @@
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "graders/stage5-membership/swim/swim_group.h"
+
+/// How the slowness of a member grows and falls.
+namespace octet::membership::trial {
+namespace {
+
+/// What this member sends in a number of periods. It hears nothing while `is_deaf`.
+std::uint64_t count_probes(World& world, const Group& group, NodeId member, bool is_deaf,
+                           std::size_t periods) {
+  std::uint64_t sent = 0;
+  world.drop([&, member](const sim::Envelope& message) {
+    if (message.from == member) ++sent;
+    return is_deaf && message.to == member;
+  });
+  world.run_for(group.periods(periods));
+  world.heal();
+  return sent;
+}
+
+bool has_sent_at(const std::set<Duration>& sent, Duration at) {
+  return sent.lower_bound(at - 50ms) != sent.upper_bound(at + 50ms);
+}
+
+/// A member that hears nothing reaches the greatest slowness. It may send more than its probes, so
+/// the test looks for any two messages with the right pause.
+void measure_the_slowest(World& world) {
+  // So many members that some are not suspected yet, and can be relays.
+  Group group(world, 18, {.suspicion_periods = 10'000, .lifeguard = true});
+  group.expect_together(group.time_for_news());
+  const NodeId member = group.ids().front();
+  world.drop([=](const sim::Envelope& message) { return message.to == member; });
+  world.run_for(group.periods(45));
+  std::set<Duration> sent;
+  world.drop([&](const sim::Envelope& message) {
+    if (message.from == member) sent.insert(world.now());
+    return false;  // it only watches
+  });
+  world.run_for(group.periods(30));
+  const auto is_followed = [&](Duration at) { return has_sent_at(sent, at + 1'800ms); };
+  EXPECT_TRUE(std::ranges::any_of(sent, is_followed))
+      << "with a slowness of 8, the ping_timeout of " << name(member) << " must be 1.8 s, "
+      << "but no two of its messages are that far apart (5g.1)";
+}
+
+/// A member is paused, and gets many copies of one suspicion. Then all of its probes fail.
+void grow_step_by_step(World& world) {
+  Group group(world, 2, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
+  group.expect_together(group.time_for_news());
+  const NodeId member = group.ids().front();
+  world.run_for(group.periods(20)).duplicate([](const sim::Envelope&) { return true; });
+  world.pause(member).run_for(group.periods(15));
+  std::set<Duration> sent;
+  world.drop([&](const sim::Envelope& message) {
+    if (message.from == member) sent.insert(world.now());
+    return true;
+  });
+  world.resume(member).run_for(group.periods(70));
+  const auto begins_the_steps = [&](Duration at) {
+    return std::ranges::all_of(std::array{5U, 6U, 7U, 8U, 9U, 9U}, [&](std::size_t pause) {
+      return has_sent_at(sent, at += group.periods(pause));
+    });
+  };
+  EXPECT_TRUE(std::ranges::any_of(sent, begins_the_steps))
+      << name(member) << " refutes once, and no probe has an answer. So its periods must grow to "
+      << "5, 6, 7, 8, 9 and 9 s, but its messages do not have these pauses (5g.1)";
+}
+
+/// Each answer comes after `ping_timeout`, but within the period.
+void answer_slowly(World& world) {
+  Group group(world, 2, {.lifeguard = true});
+  group.expect_together(group.time_for_news());
+  EXPECT_GE(count_probes(world, group, group.ids().front(), false, 40), 70)
+      << "probes and answers of a member in 40 periods: it must not slow down, because each probe "
+      << "has an answer (5g.1)";
+}
+
+GRADED_TEST(Lifeguard, ASlowMemberRecovers, 1,
+            "a member probes less often while nobody answers, and normally 60 periods after that "
+            "(5g.1)") {
+  simulate({.options = quiet}, [](World& world) {
+    Group group(world, 5, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
+    group.expect_together(group.time_for_news());
+    const NodeId member = group.ids().front();
+    count_probes(world, group, member, true, 200);
+    world.run_for(group.periods(60));
+    const std::uint64_t well = count_probes(world, group, member, false, 30);
+    EXPECT_GE(well, 45) << "messages of " << name(member)
+                        << " in 30 periods: it must probe normally again, because all answer, and "
+                        << "answer about as many probes";
+    group.expect_together(group.time_to_reunite());
+  });
+  simulate({.options = quiet}, measure_the_slowest);
+  simulate({.options = quiet}, grow_step_by_step);
+  simulate({.options = with_latency(400ms)}, answer_slowly);
+}
+
+}  // namespace
+}  // namespace octet::membership::trial

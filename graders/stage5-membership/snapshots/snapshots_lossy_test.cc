@@ -1,0 +1,72 @@
+#include <cstdint>
+#include <memory>
+
+#include "graders/stage5-membership/snapshots/snapshot_cluster.h"
+
+/// Servers that catch up while messages are lost, duplicated and reordered.
+namespace octet::raft::trial {
+namespace {
+
+/// A server needs a request for each of 60 commands.
+void catch_up_with_entries(World& world) {
+  SnapshotCluster cluster(world, {.max_bytes = 100});
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId behind = cluster.others({leader}).front();
+  world.crash(behind);
+  cluster.propose_many(leader, 60, 100);
+  world.run_for(1s).restart(behind);
+  expect_to_catch_up(world, cluster, behind);
+}
+
+enum class Mishap : std::uint8_t { lost, late, repeated, restart };
+
+/// A server needs a snapshot of three chunks, again and again. Each time, the mishap hits another
+/// message from or to this server.
+void disturb_each_step(World& world, Mishap mishap) {
+  SnapshotCluster cluster(world, {.state_bytes = 250, .max_bytes = 100});
+  for (int step = 1; step <= 10; ++step) {
+    const NodeId behind = cluster.others({cluster.wait_for_leader()}).front();
+    leave_behind(world.crash(behind), cluster, behind);
+    const auto sent = std::make_shared<int>(0);
+    const auto is_hit = [=](const Envelope& message) {
+      return (message.from == behind || message.to == behind) && ++*sent == step;
+    };
+    if (mishap == Mishap::late) world.delay(is_hit, 130ms);
+    if (mishap == Mishap::repeated) world.duplicate(is_hit, 15ms);
+    if (mishap == Mishap::lost || mishap == Mishap::restart) world.drop(is_hit);
+    world.restart(behind);
+    cluster.connect_all();
+    world.run_until([&] { return *sent >= step; }, 2s);
+    if (mishap == Mishap::restart) world.run_for(1us).crash(behind).restart(behind);
+    expect_to_catch_up(world, cluster, behind);
+    cluster.expect_progress();
+    world.heal();
+  }
+}
+
+GRADED_TEST(Snapshots, ChunksOutOfOrder, 1,
+            "a snapshot arrives complete, although its chunks are lost, duplicated and "
+            "reordered, and the server restarts in between (5c.6, 4b.7)") {
+  const sim::NetworkOptions uneven = {.max_latency = 60ms, .loss = 100'000, .duplication = 500'000};
+  // If each duplicated reply caused another chunk, their number would double again and again.
+  const sim::NetworkOptions twice = {
+      .min_latency = 5ms, .max_latency = 5ms, .duplication = 1'000'000};
+  for (const sim::NetworkOptions& network : {uneven, twice}) {
+    simulate({.options = {.network = network, .max_events = 100'000}, .runs = 3}, [](World& world) {
+      SnapshotCluster cluster(world, in_chunks);
+      const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
+      leave_behind(world, cluster, behind);
+      cluster.connect_all();
+      world.run_for(1500ms).crash(behind).restart(behind);
+      expect_to_catch_up(world, cluster, behind);
+      cluster.expect_progress();
+    });
+  }
+  simulate({.options = {.network = twice, .max_events = 100'000}}, catch_up_with_entries);
+  for (const Mishap mishap : {Mishap::lost, Mishap::late, Mishap::repeated, Mishap::restart}) {
+    simulate({.options = limited}, [=](World& world) { disturb_each_step(world, mishap); });
+  }
+}
+
+}  // namespace
+}  // namespace octet::raft::trial
