@@ -62,6 +62,8 @@ GRADED_TEST(Heartbeats, ANodeThatNeverStarts, 1,
         << "`timeout` ago (5a.1)";
     world.run_for(3 * config.heartbeat_interval + 1ns);
     nodes.expect_suspected({absent}, why);
+    world.isolate(restarted).run_for(nodes.bound()).heal().run_for(300ms);
+    nodes.expect_suspected({absent}, why);
   });
 }
 
@@ -106,7 +108,7 @@ GRADED_TEST(Heartbeats, TrustReturns, 1,
 GRADED_TEST(Heartbeats, TheLastOneIsLate, 1,
             "a crashed node is suspected again after its last heartbeat arrives late (5a.1)") {
   simulate({.options = few_events}, [](World& world) {
-    const HeartbeatConfig config = {.timeout = 599ms};  // no multiple of the interval
+    const HeartbeatConfig config = {.timeout = 599'900us};  // no multiple of the interval
     HeartbeatNodes nodes(world, 2, config);
     const NodeId crashed = nodes.ids()[1];
     world.run_for(1s);

@@ -118,8 +118,12 @@ void expect_to_count(int older, int window) {
 GRADED_TEST(Phi, OldIntervalsAreForgotten, 1,
             "only the latest `window` intervals count, so phi adapts to a new rhythm (5a.7)") {
   expect_to_count(1, 2);
-  expect_to_count(1, 7);
   expect_to_count(600, 1'000);
+  Watched small({.window = 30, .first_interval = 1s});
+  Watched large({.window = 500, .first_interval = 1s});
+  for (Watched* const node : {&small, &large}) node->beat(20, 100ms);
+  EXPECT_NEAR(small.phi_after(600ms), large.phi_after(600ms), 0.01)
+      << "two nodes must have the same phi, because both windows hold all their intervals (5a.7)";
   for (const int window : {10, 100}) {
     const auto size = static_cast<std::size_t>(window);
     Watched node({.window = size});
@@ -137,19 +141,17 @@ GRADED_TEST(Phi, OldIntervalsAreForgotten, 1,
   }
 }
 
-/// The intervals are even between 50 and 150 ms. A normal distribution with the same deviation has
-/// a tenth of them above 137 ms, and so 13% of the real ones. With 5,000 intervals, the share is
-/// above 20% in less than one of 10^9 runs.
-GRADED_TEST(Phi, ALiveNodeIsRarelySuspected, 2,
-            "phi reaches 1 before at most a fifth of the heartbeats of a live node, and 2 before "
-            "at most one in 20 (5a.8)") {
+/// The intervals are even between 0.5 and 1.5 `mean`. A normal distribution with the same deviation
+/// has a tenth of them above 1.37 `mean`, and so 13% of the real ones. With 5,000 intervals, the
+/// share is above 20% in less than one of 10^9 runs.
+void expect_few_suspicions(Duration mean) {
   grading::Random random(grading::seed(), "intervals");
-  Watched node;
+  Watched node({.first_interval = mean});
   const int beats = 5'000;
   int over_one = 0;
   int over_two = 0;
   for (int i = 0; i < beats; ++i) {
-    const Duration interval = 50ms + Duration(static_cast<std::int64_t>(random.below(100'000'000)));
+    const Duration interval = mean / 2 + mean / 10'000 * random.below(10'000);
     const double phi = node.phi_after(interval);
     over_one += phi >= 1 ? 1 : 0;
     over_two += phi >= 2 ? 1 : 0;
@@ -158,8 +160,14 @@ GRADED_TEST(Phi, ALiveNodeIsRarelySuspected, 2,
   EXPECT_LE(over_one, beats / 5)
       << "phi may reach 1 before at most a fifth of the heartbeats (5a.8)";
   EXPECT_LE(over_two, beats / 20) << "phi may reach 2 before at most one in 20 heartbeats (5a.8)";
-  EXPECT_GE(node.phi_after(2'500ms), 8)
+  EXPECT_GE(node.phi_after(25 * mean), 8)
       << "phi must reach 8 when the node has been silent for 25 usual intervals (5a.5)";
+}
+
+GRADED_TEST(Phi, ALiveNodeIsRarelySuspected, 2,
+            "phi reaches 1 before at most a fifth of the heartbeats of a live node, and 2 before "
+            "at most one in 20 (5a.8)") {
+  for (const Duration mean : {100ms, 10'000ms}) expect_few_suspicions(mean);
 }
 
 }  // namespace

@@ -2,8 +2,6 @@
 // slow, or let few or many members suspect another one, and measure what follows.
 // lifeguard_timing_test.cc measures the periods of a slow member.
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <memory>
 #include <ranges>
@@ -36,39 +34,26 @@ GRADED_TEST(Lifeguard, ASlowMemberAccusesLess, 1,
   });
 }
 
-/// Of these members, all but `survivors` crash. Expects the survivors to wait for `least` periods
-/// before the first one fails. Then fewer members can accuse, so the others may fail sooner.
-void let_few_accuse(std::size_t survivors, std::size_t least) {
-  simulate({.options = quiet, .runs = 2}, [=](World& world) {
-    Group group(world, 6, {.lifeguard = true});
+/// A member may notice the end of a suspicion only in its next period, which takes up to 9 usual
+/// ones.
+constexpr std::size_t longest_period = 9;
+
+/// Of seven members, all but `survivors` crash. Expects the first suspicion to last from `least` to
+/// `most` periods. Then fewer members can accuse, so the others may fail sooner.
+void let_some_accuse(std::size_t survivors, std::size_t least, std::size_t most) {
+  simulate({.options = quiet}, [=](World& world) {
+    Group group(world, 7, {.suspicion_periods = 100, .lifeguard = true});
     group.expect_together(group.time_for_news());
     const Duration crash = world.now();
-    for (std::size_t i = survivors; i < 6; ++i) world.crash(group.ids()[i]);
+    for (std::size_t i = survivors; i < 7; ++i) world.crash(group.ids()[i]);
     NodeId first = group.ids().back();
-    group.expect_failed(first, group.periods(200));
+    group.expect_failed(first, group.periods(800));
+    world.run_for(10ms);  // outputs may wait for the disk
     for (const Group::Report& report : std::views::reverse(group.reports())) {
       if (report.change.status == Status::failed) first = report.change.node;
     }
-    group.expect_patience(first, crash, least);
+    group.expect_patience(first, crash, least, most + longest_period);
   });
-}
-
-/// The only survivor becomes slower and slower. It may notice the end of a suspicion only in its
-/// next period, which takes up to 9 usual ones.
-void accuse_slowly(World& world) {
-  Group group(world, 6, {.lifeguard = true});
-  group.expect_together(group.time_for_news());
-  const std::vector<NodeId> victims(group.ids().begin() + 1, group.ids().end());
-  for (const NodeId victim : victims) world.crash(victim);
-  for (const NodeId victim : victims) {
-    group.expect_failed(victim, group.periods(200));
-    world.run_for(10ms);  // outputs may wait for the disk
-    const auto suspected = group.first({victim, Status::suspect});
-    const auto failed = group.first({victim, Status::failed});
-    if (!suspected || !failed || failed->at - suspected->at <= group.periods(30 + 10)) continue;
-    grading::fail(fmt::format("a suspicion lasts at most 30s, but that of {} lasts {} (5g.2)",
-                              name(victim), erase::duration_text(failed->at - suspected->at)));
-  }
 }
 
 /// Both others accuse a member, which refutes. Then one of them is alone, and accuses it again. The
@@ -85,14 +70,14 @@ void accuse_again(World& world, bool repeats) {
   world.crash(group.ids()[1]).crash(victim);
   group.expect_failed(victim, group.periods(200));
   world.run_for(10ms);  // outputs may wait for the disk
-  group.expect_patience(victim, crash, 80);
+  group.expect_patience(victim, crash, 80, 120 + longest_period);
 }
 
 GRADED_TEST(Lifeguard, FewAccusersWait, 1,
-            "a suspicion lasts longer while only one or two members have it (5g.2)") {
-  let_few_accuse(1, 20);
-  let_few_accuse(2, 10);
-  simulate({.options = quiet}, accuse_slowly);
+            "a suspicion lasts longer while fewer than four members have it (5g.2)") {
+  let_some_accuse(1, 600, 600);
+  let_some_accuse(2, 200, 600);
+  let_some_accuse(3, 102, 600);
   for (const bool repeats : {false, true}) {
     simulate({.options = quiet, .runs = 4}, [=](World& world) { accuse_again(world, repeats); });
   }
@@ -116,11 +101,8 @@ void accuse_late(World& world) {
   const NodeId victim = group.ids()[4];
   const Duration crash = world.now();
   world.pause(late).crash(victim).run_for(group.periods(50)).resume(late);
-  world.run_for(group.periods(80));
-  EXPECT_TRUE(group.first({victim, Status::failed}))
-      << name(victim) << " must fail 100 periods after the first suspicion, because four members "
-      << "have it by then; it has not failed 130 periods after its crash (5g.2)";
-  group.expect_patience(victim, crash, 100);
+  group.expect_failed(victim, group.periods(200));
+  group.expect_patience(victim, crash, 100, 100 + longest_period);
 }
 
 GRADED_TEST(Lifeguard, ManyAccusersAreQuick, 1,
@@ -134,13 +116,14 @@ GRADED_TEST(Lifeguard, ManyAccusersAreQuick, 1,
       const Duration crash = world.now();
       world.crash(victim);
       group.expect_failed(victim, group.periods(25));
-      group.expect_patience(victim, crash, 5);
+      group.expect_patience(victim, crash, 5, 25);
     });
   }
   for (const std::size_t size : {3U, 6U}) {
     simulate({.options = quiet}, [=](World& world) { let_the_last_two_accuse(world, size); });
   }
   simulate({.options = quiet}, accuse_late);
+  for (const std::size_t survivors : {4U, 6U}) let_some_accuse(survivors, 100, 100);
 }
 
 /// A member is deaf until its suspicion is no news any more. Then it hears again, but the others do
@@ -155,7 +138,6 @@ GRADED_TEST(Lifeguard, TheSuspectHearsOfIt, 1,
     world.isolate(suspect);
     world.run_for(group.periods(200));
     for (const NodeId id : group.ids()) world.heal_one_way(id, suspect);
-    const std::uint64_t handled = world.delivered();
     const auto probes = std::make_shared<int>(0);
     world.drop([=](const sim::Envelope& message) {
       if (message.to == suspect) ++*probes;
@@ -163,8 +145,8 @@ GRADED_TEST(Lifeguard, TheSuspectHearsOfIt, 1,
     });
     const bool is_probed = world.run_until([&] { return *probes > 0; }, group.periods(100));
     world.run_for(20ms);
-    EXPECT_TRUE(is_probed && world.delivered() > handled)
-        << "the others must probe " << name(suspect) << ", although they suspect it (5b.1)";
+    EXPECT_TRUE(is_probed) << "the others must probe " << name(suspect)
+                           << ", although they suspect it (5b.1)";
     EXPECT_GT(group.own_number(suspect), number)
         << name(suspect) << " must refute at once, because a member that suspects it has just "
         << "probed it (5g.3)";

@@ -75,7 +75,8 @@ class DrawnTurns {
     if (!open_.contains(session)) expected = {NoSession{session}};
     if (number < lock.over && random_.below(2) == 0)
       service_.run(Release{session, name, request}, expected);
-    if (open_.contains(session) && random_.below(3) == 0) service_.run(Open{session});
+    if (random_.below(3) == 0)
+      service_.run(Open{session}, open_.contains(session) ? std::vector<Event>() : expected);
     service_.run(lock.turns[number], expected);
   }
 

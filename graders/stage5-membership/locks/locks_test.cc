@@ -211,12 +211,17 @@ GRADED_TEST(
   service.run(Close{3});
   service.run(Open{3, 10s}, {NoSession{3}});  // a late duplicate
   service.run(Renew{8}, {NoSession{8}});      // overtakes its Open
-  open(service, {9, 8, 0x1'0000'0003});       // numbers need not rise
+  open(service, {9, 8, 0, 0x1'0000'0003});    // numbers need not rise
   service.run(Acquire{8, "c", 1}, {Granted{8, "c", 1}});
   service.run(Release{8, "c", 1});
   service.run(Acquire{8, "d", 3}, {Granted{8, "d", 3}});
   service.run(Release{8, "d", 3});
   service.run(Acquire{8, "c", 2}, {Granted{8, "c", 2}});  // its first sending was lost
+  for (SessionId session = 10; session < 1'200; ++session) {
+    open(service, {session});
+    service.run(Close{session});
+  }
+  for (const SessionId session : {3U, 10U}) service.run(Open{session}, {NoSession{session}});
 }
 
 GRADED_TEST(
@@ -235,7 +240,7 @@ GRADED_TEST(
   service.run(Close{2});
   service.run(Close{1}, {Granted{3, "a", 1}, Granted{3, "b", 2}, Granted{3, "c", 3}});
   service.run(Acquire{1, "d", 4}, {NoSession{1}});
-  service.run(Close{1}, {NoSession{1}});
+  for (const SessionId session : {1U, 99U}) service.run(Close{session}, {NoSession{session}});
   service.run(Close{3});
   open(service, {4, 5, 6});
   service.run(Acquire{4, "a", 1}, {Granted{4, "a", 1}});

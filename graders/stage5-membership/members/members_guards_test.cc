@@ -51,13 +51,14 @@ void add_two(World& world, bool at_once) {
 
 /// A leader reaches one server, and the two of them would be a majority of the three new members.
 /// The others are a majority of the old ones. So the change removes two of five members, or
-/// replaces one of three.
-void change_to_three(World& world, const Setup& setup) {
+/// replaces one of three, at once or in two steps.
+void change_to_three(World& world, const Setup& setup, bool at_once) {
   SnapshotCluster cluster(world, setup);
   const NodeId leader = cluster.wait_for_a_working_leader();
   const NodeId near = cluster.others({leader}).back();
   const std::vector<NodeId> others = cluster.others({leader, near});
   cluster.connect({{leader, near}, others});
+  if (!at_once) cluster.begin_change({leader, near, others[0], others[1]}, leader, near);
   cluster.begin_change({leader, near, others.front()}, leader, near);
   cluster.propose(leader);
   cluster.expect_progress(others);
@@ -108,9 +109,9 @@ GRADED_TEST(Members, OneChangeAtATime, 2,
             "while a change is not committed, a second one waits or is refused (5d.2)") {
   for (const bool at_once : {false, true}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) { add_two(world, at_once); });
-  }
-  for (const auto& setup : {Setup{.members = 5}, Setup{.members = 3, .spares = 1}}) {
-    simulate({.options = limited, .runs = 2}, [&](World& world) { change_to_three(world, setup); });
+    for (const auto& setup : {Setup{.members = 5}, Setup{.members = 3, .spares = 1}}) {
+      simulate({.options = limited}, [&](World& world) { change_to_three(world, setup, at_once); });
+    }
   }
   using Places = std::vector<std::size_t>;
   for (const Places& first : {Places{0, 1, 2, 3}, Places{0, 1}, Places{0, 3}, Places{0, 3, 4, 5}}) {

@@ -186,11 +186,7 @@ void install_before_a_change(World& world) {
   const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
   const std::vector<NodeId> spares = cluster.spares();
   const std::vector<NodeId> ahead = cluster.others({behind, spares[0]});
-  world.crash(behind);
-  for (int i = 0; i < 2; ++i) {  // a server may keep the entries since its last snapshot
-    cluster.expect_progress(ahead);
-    for (const NodeId id : ahead) cluster.save(id, cluster.snapshot_of(id));
-  }
+  leave_behind(world.crash(behind), cluster, behind);
   const NodeId leader = cluster.wait_for_leader(ahead);
   const NodeId other = without(ahead, {leader}).front();
   cluster.connect({{leader, spares[0]}});
@@ -244,6 +240,8 @@ void add_a_slow_server(World& world) {
   }
   cluster.ask_for({cluster.servers().begin(), cluster.servers().end()}, leader);
   expect_quick_commits(world, cluster, leader, 60, name(spare) + " is to be added, and is slow");
+  EXPECT_TRUE(world.run_until([&] { return cluster.spares().empty(); }, cluster.election_bound()))
+      << name(leader) << " must add " << name(spare) << ", which has caught up; it has not (5d.2)";
 }
 
 GRADED_TEST(Members, ANewServerBlocksNothing, 2,

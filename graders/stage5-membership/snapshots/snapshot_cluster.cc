@@ -149,6 +149,10 @@ std::string SnapshotCluster::take(NodeId id, const Install& install) {
 }
 
 std::string SnapshotCluster::take(NodeId id, const MembersChanged& change) {
+  if (std::ranges::binary_search(figure3_.committed(), change.index, {}, &Committed::index)) {
+    return fmt::format("{} reports a change at index {}, which has a command", name(id),
+                       number(change.index));
+  }
   const auto [agreed, is_new] = changes_.emplace(change.index, change.members);
   if (agreed->second != change.members) {
     return fmt::format("the members from index {} on are {}, but {} reports {}",
@@ -170,7 +174,7 @@ std::string SnapshotCluster::take(NodeId id, const ChangeRefused& refused) {
 }
 
 void leave_behind(World& world, SnapshotCluster& cluster, NodeId behind) {
-  const std::vector<NodeId> others = cluster.others({behind});
+  const std::vector<NodeId> others = without(cluster.others({behind}), cluster.spares());
   cluster.connect({others});
   for (int i = 0; i < 2; ++i) {
     for (int j = 0; j < 3; ++j) cluster.expect_progress(others);

@@ -91,7 +91,7 @@ class SnapshotCluster : public Cluster {
 /// States of 40 chunks.
 inline const Setup in_chunks = {.state_bytes = 4'000, .max_bytes = 100};
 
-/// Isolates `behind`. Meanwhile all others execute commands, and save snapshots for the same
+/// Isolates `behind`. Meanwhile all other members execute commands, and save snapshots for the same
 /// indices. There are two, because a server may keep the entries since the last one.
 void leave_behind(World& world, SnapshotCluster& cluster, NodeId behind);
 

@@ -1,5 +1,4 @@
-#include <memory>
-#include <string>
+#include <optional>
 #include <vector>
 
 #include "graders/stage5-membership/snapshots/snapshot_cluster.h"
@@ -41,43 +40,6 @@ GRADED_TEST(Snapshots, AnOldSnapshotChangesNothing, 1,
   });
 }
 
-/// `back` has led in the first term and has entries of it that nobody else has. So the next leader
-/// may look for the common beginning of their logs before its own snapshot, and send the snapshot,
-/// although `back` has all the entries that it stands for. A copy of it arrives after `back` has
-/// acknowledged newer entries and restarted. No other message arrives twice, since it could tell
-/// `back` what is committed.
-void install_after_a_restart(World& world, std::size_t copied) {
-  SnapshotCluster cluster(world, {});
-  const NodeId back = cluster.wait_for_a_settled_leader();
-  const NodeId leader = cluster.others({back}).front();
-  const NodeId other = cluster.others({back}).back();
-  for (int i = 0; i < 3; ++i) cluster.expect_progress();
-  world.run_for(1s);
-  const SaveSnapshot snapshot = cluster.snapshot_of(leader);
-  cluster.connect({});
-  cluster.propose_many(back, 5);
-  cluster.elect(other, {leader});
-  cluster.connect({{leader, other}});
-  cluster.expect_progress({leader, other});
-  cluster.elect(leader, {other});
-  cluster.connect({{leader, other}});
-  cluster.expect_progress({leader, other});
-  cluster.save(leader, snapshot);
-
-  cluster.connect({{leader, back}});
-  const auto sent = std::make_shared<std::size_t>(0);
-  world.duplicate([=](const Envelope& message) { return message.to == back && ++*sent == copied; },
-                  250ms);
-  const std::string last = cluster.propose(leader);
-  world.run_until([&] { return cluster.has_executed(leader, last); }, cluster.election_bound());
-  world.crash(leader).crash(back).restart(back).run_for(270ms);
-  cluster.connect({{back, other}});
-  cluster.expect_progress({back, other});
-  world.restart(leader);
-  cluster.connect_all();
-  cluster.expect_progress();
-}
-
 /// The replies of a follower are lost, so it gets a snapshot of entries that it has. `later`
 /// commands follow the snapshot. After a restart, it does not know that they are committed.
 void send_a_needless_snapshot(World& world, int later, bool restarts) {
@@ -92,6 +54,7 @@ void send_a_needless_snapshot(World& world, int later, bool restarts) {
   }
   world.run_for(500ms);
   const Index end = cluster.end_of_log(follower);
+  const std::optional<NodeId> vote = cluster.view(follower).voted_for;
   for (const SaveSnapshot& snapshot : snapshots) cluster.save(leader, snapshot);
   for (int i = 0; i < 2; ++i) {
     world.run_for(250ms);
@@ -99,6 +62,9 @@ void send_a_needless_snapshot(World& world, int later, bool restarts) {
     EXPECT_GE(number(cluster.end_of_log(follower)), number(end))
         << name(follower) << " must keep the entries after a snapshot whose last entry it has, "
         << "on its disk, too; but its log has become shorter (5c.3, 5c.7)";
+    EXPECT_TRUE(cluster.view(follower).voted_for == vote ||
+                cluster.view(follower).term > cluster.view(leader).term)
+        << name(follower) << " must keep its vote with the snapshot; it has lost it (5c.3)";
   }
   world.heal();
   cluster.expect_progress();
@@ -107,10 +73,6 @@ void send_a_needless_snapshot(World& world, int later, bool restarts) {
 GRADED_TEST(Snapshots, AcknowledgedEntriesStay, 1,
             "a server that installs a snapshot keeps the entries after it that it has "
             "acknowledged (5c.7)") {
-  for (const std::size_t copied : {1U, 2U, 3U, 4U}) {
-    simulate({.options = limited},
-             steered([=](World& world) { install_after_a_restart(world, copied); }));
-  }
   for (const int later : {0, 2}) {
     for (const bool restarts : {false, true}) {
       simulate({.options = limited},

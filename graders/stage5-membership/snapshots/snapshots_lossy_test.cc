@@ -18,12 +18,13 @@ void catch_up_with_entries(World& world) {
   expect_to_catch_up(world, cluster, behind);
 }
 
-enum class Mishap : std::uint8_t { lost, late, repeated, restart };
+enum class Mishap : std::uint8_t { lost, late, repeated, restart, outage };
 
 /// A server needs a snapshot of three chunks, again and again. Each time, the mishap hits another
 /// message from or to this server.
 void disturb_each_step(World& world, Mishap mishap) {
-  SnapshotCluster cluster(world, {.state_bytes = 250, .max_bytes = 100});
+  SnapshotCluster cluster(world,
+                          {.commands_for_a_snapshot = 2, .state_bytes = 250, .max_bytes = 100});
   for (int step = 1; step <= 10; ++step) {
     const NodeId behind = cluster.others({cluster.wait_for_leader()}).front();
     leave_behind(world.crash(behind), cluster, behind);
@@ -33,11 +34,15 @@ void disturb_each_step(World& world, Mishap mishap) {
     };
     if (mishap == Mishap::late) world.delay(is_hit, 130ms);
     if (mishap == Mishap::repeated) world.duplicate(is_hit, 15ms);
-    if (mishap == Mishap::lost || mishap == Mishap::restart) world.drop(is_hit);
+    if (mishap != Mishap::late && mishap != Mishap::repeated) world.drop(is_hit);
     world.restart(behind);
     cluster.connect_all();
     world.run_until([&] { return *sent >= step; }, 2s);
-    if (mishap == Mishap::restart) world.run_for(1us).crash(behind).restart(behind);
+    if (mishap >= Mishap::restart) world.run_for(1us).crash(behind);
+    for (int i = 0; mishap == Mishap::outage && i < 10; ++i) {
+      cluster.expect_progress(cluster.others({behind}));
+    }
+    world.restart(behind);
     expect_to_catch_up(world, cluster, behind);
     cluster.expect_progress();
     world.heal();
@@ -63,7 +68,8 @@ GRADED_TEST(Snapshots, ChunksOutOfOrder, 1,
     });
   }
   simulate({.options = {.network = twice, .max_events = 100'000}}, catch_up_with_entries);
-  for (const Mishap mishap : {Mishap::lost, Mishap::late, Mishap::repeated, Mishap::restart}) {
+  using enum Mishap;
+  for (const Mishap mishap : {lost, late, repeated, restart, outage}) {
     simulate({.options = limited}, [=](World& world) { disturb_each_step(world, mishap); });
   }
 }

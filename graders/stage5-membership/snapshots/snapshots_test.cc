@@ -137,25 +137,34 @@ GRADED_TEST(Snapshots, TheLogMayBeEmpty, 1,
   });
 }
 
+/// A candidate lacks committed entries. Either its log is empty after an older snapshot, or it has
+/// led before, and has more entries than the voter.
+void ask_a_voter_with_an_empty_log(World& world, bool has_led) {
+  SnapshotCluster cluster(world, {});
+  const NodeId first = cluster.wait_for_a_working_leader();
+  const NodeId old = has_led ? first : cluster.others({first}).back();
+  cluster.connect({cluster.others({old})});
+  if (has_led) cluster.propose_many(old, 10);
+  cluster.expect_progress(cluster.others({old}));
+  world.run_for(1s);
+  const NodeId leader = cluster.wait_for_leader(cluster.others({old}));
+  const NodeId voter = cluster.others({old, leader}).front();
+  for (const NodeId id : {old, voter}) cluster.save(id, cluster.snapshot_of(id));
+  world.crash(leader).skew_clock(voter, -500'000);  // so that the other one is the first candidate
+  if (has_led) world.crash(old).restart(old);
+  cluster.connect_all();
+  cluster.expect_progress({voter, old});
+  world.restart(leader);
+  cluster.expect_progress();
+}
+
 GRADED_TEST(Snapshots, TheEndOfTheSnapshotCounts, 1,
             "a voter whose log is empty after a snapshot refuses candidates with an older log "
             "(5c.4)") {
-  simulate({.options = limited, .runs = 4}, [](World& world) {
-    SnapshotCluster cluster(world, {});
-    const NodeId leader = cluster.wait_for_a_working_leader();
-    const NodeId voter = cluster.others({leader}).front();
-    const NodeId old = cluster.others({leader}).back();
-    cluster.connect({{leader, voter}});
-    cluster.expect_progress({leader, voter});
-    world.run_for(1s);
-    cluster.save(voter, cluster.snapshot_of(voter));
-    world.crash(leader);
-    world.skew_clock(voter, -500'000);  // so that the other one is the first candidate
-    cluster.connect_all();
-    cluster.expect_progress({voter, old});
-    world.restart(leader);
-    cluster.expect_progress();
-  });
+  for (const bool has_led : {false, true}) {
+    simulate({.options = limited, .runs = 4},
+             [=](World& world) { ask_a_voter_with_an_empty_log(world, has_led); });
+  }
 }
 
 /// Writing a snapshot takes time, and the server goes on.

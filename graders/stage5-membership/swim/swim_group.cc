@@ -76,6 +76,9 @@ void Group::restart(NodeId id) {
 
 void Group::hear(NodeId by, const Changed& change) {
   reports_.push_back({world_.now(), by, change});
+  if (change.node == by)
+    world_.fail("a member reports changes",
+                name(by) + " must not report changes of itself (5b.10)");
   auto& reported = reported_[{by, world_.lives(by)}];
   // A member may forget those that are gone, and report them again when it hears of them.
   if (is_present(change.status) && reported.contains(change.node) &&
@@ -160,7 +163,7 @@ void Group::expect_failed(NodeId id, Duration within) {
   wait_until(wrong, within, fmt::format("all others must know that {} has failed", name(id)));
 }
 
-void Group::expect_patience(NodeId id, Duration crash, std::size_t least) const {
+void Group::expect_patience(NodeId id, Duration crash, std::size_t least, std::size_t most) const {
   const auto suspected = first({id, Status::suspect}, crash);
   const auto failed = first({id, Status::failed}, crash);
   if (!suspected || !failed) {
@@ -170,12 +173,13 @@ void Group::expect_patience(NodeId id, Duration crash, std::size_t least) const 
                     name(id)));
   }
   const Duration time = failed->at - suspected->at;
-  if (time > periods(least - 1)) return;  // a member may count its own periods, and begin in one
-  fail(
-      fmt::format("{} must have {} to refute, but {} reports its failure {} after the first "
-                  "suspicion",
-                  name(id), erase::duration_text(periods(least)), name(failed->by),
-                  erase::duration_text(time)));
+  // A member may count its own periods, and begin in one. Its output may wait for the disk.
+  const bool is_early = time <= periods(least - 1);
+  if (!is_early && time <= periods(most + 1) + 10ms) return;
+  fail(fmt::format(
+      "{} must have {}{} to refute, but {} reports its failure {} after the first suspicion",
+      name(id), is_early ? "" : "at most ", erase::duration_text(periods(is_early ? least : most)),
+      name(failed->by), erase::duration_text(time)));
 }
 
 void Group::expect_no_change(Duration time, const std::string& because) {

@@ -63,8 +63,8 @@ class Group {
   /// Runs until all others know that this member has failed.
   void expect_failed(NodeId id, Duration within);
   /// Expects that the others have suspected a member that crashed at this time, and have given it
-  /// about this number of periods to refute, or more.
-  void expect_patience(NodeId id, Duration crash, std::size_t least) const;
+  /// from about `least` to `most` periods to refute.
+  void expect_patience(NodeId id, Duration crash, std::size_t least, std::size_t most) const;
   /// Runs for this time. Nobody may report anything.
   void expect_no_change(Duration time, const std::string& because);
 

@@ -55,9 +55,11 @@ void share_two_relays(World& world) {
       "somebody must suspect " + name(victim) + ", because no relay reaches it (5b.2)");
 }
 
-/// Only one member can be the relay: the target cannot, and the others have failed.
+/// Only one member can be the relay: the target cannot, and the others have failed or left.
 void leave_one_relay(World& world) {
   Group group(world, 6, {.relays = 1});
+  group.expect_together(group.time_for_news());
+  group.leave(group.ids()[5]);
   group.expect_together(group.time_for_news());
   for (std::size_t i = 3; i < 6; ++i) world.crash(group.ids()[i]);
   group.expect_together(group.time_to_fail() + group.periods(2 * 6));

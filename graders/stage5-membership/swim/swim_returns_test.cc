@@ -84,7 +84,7 @@ GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 1,
     world.run_for(group.periods(40));
     EXPECT_FALSE(group.status(second, group.ids()[0]))
         << "the test proves nothing when the groups know each other already";
-    group.add({group.ids()[0], second});
+    group.add({NodeId(1'000), group.ids()[0], second});
     group.expect_together(group.time_to_reunite());
   });
 }

@@ -251,4 +251,10 @@ std::uint64_t Transactions::expect_progress(const std::string& key) {
   return transaction;
 }
 
+void Transactions::expect_silence() {
+  const std::uint64_t messages = world_.run_for(enough()).delivered();
+  EXPECT_EQ(world_.run_for(enough()).delivered(), messages)
+      << "messages; no node may send more, long after all transactions have ended (5e.6)";
+}
+
 }  // namespace octet::transactions::trial

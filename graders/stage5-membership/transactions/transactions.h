@@ -87,6 +87,8 @@ class Transactions {
   /// Expects that a new transaction, which writes this key at all participants, commits. Returns
   /// its number.
   std::uint64_t expect_progress(const std::string& key);
+  /// Expects that the nodes stop sending. Requires that all of them know all decisions.
+  void expect_silence();
 
  private:
   struct Begun {

@@ -68,6 +68,7 @@ GRADED_TEST(TwoPhase, ADecisionSurvivesACrash, 1,
     transactions.wait_until_over();
     expect_both_committed(transactions, both);
     transactions.expect_progress("a");
+    transactions.expect_silence();
   });
 }
 
@@ -88,6 +89,7 @@ GRADED_TEST(TwoPhase, ALateParticipantIsTold, 1,
     transactions.wait_until_over();
     expect_both_committed(transactions, both);
     transactions.expect_progress("a");
+    transactions.expect_silence();
   });
 }
 

@@ -10,8 +10,21 @@ namespace {
 
 using grading::fail;
 
+/// The request for a vote arrives in time, but a later transaction has ended by then.
+void overtake_a_request(World& world) {
+  Transactions transactions(world, 1);
+  const std::string value = Transactions::value_of(1);
+  world.delay(
+      [=](const sim::Envelope& sent) { return sent.bytes.find(value) != std::string::npos; }, 80ms);
+  const std::uint64_t first = transactions.write("a");
+  transactions.write("a");
+  transactions.wait_until_over();
+  transactions.expect_committed(first, "its request has arrived in time, and the key was free");
+}
+
 GRADED_TEST(TwoPhase, AllVoteYes, 1,
             "a transaction commits at all of its participants when they all vote yes (5e.1)") {
+  simulate({.options = limited}, overtake_a_request);
   for (const std::size_t size : {1U, 2U, 5U}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
       Transactions transactions(world, size);
@@ -23,9 +36,7 @@ GRADED_TEST(TwoPhase, AllVoteYes, 1,
       const std::string why = "the open transactions write different keys";
       transactions.expect_committed(one, why);
       transactions.expect_committed(other, why);
-      const std::uint64_t messages = world.run_for(transactions.enough()).delivered();
-      EXPECT_EQ(world.run_for(transactions.enough()).delivered(), messages)
-          << "messages; no node may send more, long after all transactions have ended (5e.6)";
+      transactions.expect_silence();
     });
   }
   for (const Duration timeout : {200ms, 7'000ms}) {
@@ -97,15 +108,15 @@ GRADED_TEST(TwoPhase, NothingShowsBeforeTheDecision, 1,
 }
 
 void repeat_a_refused_request(World& world, bool restarts) {
-  Transactions transactions(world, 2);
+  Transactions transactions(world, restarts ? 2 : 1);
+  const NodeId voter = transactions.participants().front();
   world.duplicate([](const sim::Envelope&) { return true; }, 3s);
   world.delay([](const sim::Envelope& message) { return message.to == coordinator; }, 50ms);
   transactions.write("a");
   transactions.wait_until_locked("a", transactions.participants());
-  const std::uint64_t refused = transactions.write("a");
+  const std::uint64_t refused = transactions.write_if("a", voter, "");
   transactions.wait_until_over();
   transactions.expect_aborted(refused, "another transaction had locked the key");
-  const NodeId voter = transactions.participants().front();
   if (restarts) world.crash(voter).restart(voter);
   if (!world.run_until([&] { return transactions.is_locked(voter, "a"); }, 10s)) return;
   fail(name(voter) + " has voted no, but locks the key when the request comes again (5e.5)");

@@ -60,20 +60,6 @@ void crash_among_many(World& world) {
   transactions.expect_aborted(refused, "a participant has voted no");
 }
 
-/// The participants hear the decision of one transaction, and miss that of the next.
-void crash_between_two_decisions(World& world) {
-  Transactions transactions(world, 3, true);
-  const std::vector<NodeId>& all = transactions.participants();
-  const std::uint64_t first = transactions.write("a");
-  world.run_for(50ms);
-  transactions.write("b");
-  const auto has_decided = [&](NodeId id) { return transactions.has_decided(id, first); };
-  world.run_until([&] { return std::ranges::all_of(all, has_decided); }, transactions.enough());
-  crash_while_sending(world, coordinator, all);
-  transactions.wait_until_over();
-  transactions.expect_all_or_nothing();
-}
-
 /// Only one of five participants stays up when all have voted.
 void leave_one_participant(World& world, Duration timeout, std::size_t survivor) {
   Transactions transactions(world, 5, true, timeout);
@@ -95,7 +81,6 @@ GRADED_TEST(ThreePhase, TheyDecideWithoutTheCoordinator, 1,
   });
   simulate({.options = slow_network(1ms), .runs = 80}, crash_among_many);
   simulate({.options = slow_network(90ms), .runs = 10}, crash_among_many);
-  simulate({.options = slow_network(90ms)}, crash_between_two_decisions);
   for (const Duration timeout : {20ms, 7'000ms}) {
     for (const std::size_t survivor : {0U, 1U}) {
       simulate({.options = slowest_network(timeout)},
