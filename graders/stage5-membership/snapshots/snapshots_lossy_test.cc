@@ -23,8 +23,9 @@ enum class Mishap : std::uint8_t { lost, late, repeated, restart, outage };
 /// A server needs a snapshot of three chunks, again and again. Each time, the mishap hits another
 /// message from or to this server.
 void disturb_each_step(World& world, Mishap mishap) {
+  const std::size_t each = mishap == Mishap::outage ? 2 : 0;  // the others go on saving
   SnapshotCluster cluster(world,
-                          {.commands_for_a_snapshot = 2, .state_bytes = 250, .max_bytes = 100});
+                          {.commands_for_a_snapshot = each, .state_bytes = 250, .max_bytes = 100});
   for (int step = 1; step <= 10; ++step) {
     const NodeId behind = cluster.others({cluster.wait_for_leader()}).front();
     leave_behind(world.crash(behind), cluster, behind);

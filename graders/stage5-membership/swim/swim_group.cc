@@ -76,9 +76,6 @@ void Group::restart(NodeId id) {
 
 void Group::hear(NodeId by, const Changed& change) {
   reports_.push_back({world_.now(), by, change});
-  if (change.node == by)
-    world_.fail("a member reports changes",
-                name(by) + " must not report changes of itself (5b.10)");
   auto& reported = reported_[{by, world_.lives(by)}];
   // A member may forget those that are gone, and report them again when it hears of them.
   if (is_present(change.status) && reported.contains(change.node) &&

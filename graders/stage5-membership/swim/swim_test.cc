@@ -20,6 +20,12 @@ GRADED_TEST(Swim, TheyFindEachOther, 2,
       group.expect_no_change(group.periods(30), "all members are up");
       group.add();
       group.expect_together(group.time_for_news());
+      for (const NodeId id : group.ids()) {
+        for (const SwimOutput& output : world.outputs<SwimOutput>(id)) {
+          EXPECT_FALSE(std::get<Changed>(output).node == id)
+              << name(id) << " must not report changes of itself (5b.10)";
+        }
+      }
     });
   }
 }

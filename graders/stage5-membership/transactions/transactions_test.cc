@@ -114,9 +114,9 @@ void repeat_a_refused_request(World& world, bool restarts) {
   world.delay([](const sim::Envelope& message) { return message.to == coordinator; }, 50ms);
   transactions.write("a");
   transactions.wait_until_locked("a", transactions.participants());
-  const std::uint64_t refused = transactions.write_if("a", voter, "");
+  const auto refused = {transactions.write("a"), transactions.write_if("a", voter, "")};
   transactions.wait_until_over();
-  transactions.expect_aborted(refused, "another transaction had locked the key");
+  for (const std::uint64_t each : refused) transactions.expect_aborted(each, "the key was locked");
   if (restarts) world.crash(voter).restart(voter);
   if (!world.run_until([&] { return transactions.is_locked(voter, "a"); }, 10s)) return;
   fail(name(voter) + " has voted no, but locks the key when the request comes again (5e.5)");

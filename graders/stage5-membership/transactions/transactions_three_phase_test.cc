@@ -157,16 +157,16 @@ void restart_after_the_commit(World& world, std::size_t survivor) {
   transactions.expect_committed(transaction, "all participants have voted yes");
 }
 
-/// The coordinator restarts when it has committed a transaction, and no participant knows that.
+/// The coordinator crashes when it has committed a transaction, and no participant knows that.
 /// Another one has begun `earlier`, and may have ended in any stage of this one.
-void restart_with_two(World& world, Duration earlier) {
+void restart_with_two(World& world, Duration earlier, Duration down) {
   Transactions transactions(world, 2, true);
   transactions.write("a");
   world.run_for(earlier);
   const std::uint64_t second = transactions.write("b");
   world.run_until([&] { return transactions.is_committed(second); }, transactions.enough());
   crash_while_sending(world, coordinator, transactions.participants());
-  world.run_for(50ms).heal().restart(coordinator);
+  world.run_for(down).heal().restart(coordinator);
   transactions.wait_until_over();
   transactions.expect_all_or_nothing();
 }
@@ -200,8 +200,10 @@ GRADED_TEST(ThreePhase, CrashedNodesFollow, 1,
     simulate({.options = limited}, [=](World& world) { restart_after_the_commit(world, which); });
   }
   for (Duration earlier{}; earlier < 280ms; earlier += 35ms) {
-    simulate({.options = slowest_network(90ms)},
-             [=](World& world) { restart_with_two(world, earlier); });
+    for (const Duration down : {50ms, 5'000ms}) {
+      simulate({.options = slowest_network(90ms)},
+               [=](World& world) { restart_with_two(world, earlier, down); });
+    }
   }
   simulate({.options = limited, .runs = 50}, crash_at_random);
 }
