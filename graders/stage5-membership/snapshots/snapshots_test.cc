@@ -146,12 +146,13 @@ void ask_a_voter_with_an_empty_log(World& world, bool has_led) {
   cluster.connect({cluster.others({old})});
   if (has_led) cluster.propose_many(old, 10);
   cluster.expect_progress(cluster.others({old}));
+  if (has_led) world.crash(old).restart(old);  // so that it starts elections
   world.run_for(1s);
   const NodeId leader = cluster.wait_for_leader(cluster.others({old}));
   const NodeId voter = cluster.others({old, leader}).front();
-  for (const NodeId id : {old, voter}) cluster.save(id, cluster.snapshot_of(id));
+  cluster.save(voter, cluster.snapshot_of(voter));
+  if (!has_led) cluster.save(old, cluster.snapshot_of(old));
   world.crash(leader).skew_clock(voter, -500'000);  // so that the other one is the first candidate
-  if (has_led) world.crash(old).restart(old);
   cluster.connect_all();
   cluster.expect_progress({voter, old});
   world.restart(leader);
