@@ -1,4 +1,6 @@
 #include <cmath>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
@@ -83,14 +85,20 @@ GRADED_TEST(Phi, ANodeThatNeverStarts, 1,
 GRADED_TEST(Phi, RegularHeartbeats, 1,
             "after regular heartbeats, one that is late by `min_deviation` is not suspicious "
             "(5a.6)") {
-  for (const Duration deviation : {10ms, 50ms}) {
-    Watched node({.min_deviation = deviation});
-    node.beat(300, 100ms);
-    EXPECT_LE(node.phi_after(100ms), 0.6) << "the next heartbeat is exactly on time (5a.6)";
-    EXPECT_LE(node.phi_after(101ms), 1) << "the next heartbeat is late by a millisecond (5a.6)";
-    EXPECT_LE(node.phi_after(100ms + deviation), 2)
-        << "the next heartbeat is late by min_deviation, which is "
-        << erase::duration_text(deviation) << " (5a.6)";
+  const std::vector<std::pair<Duration, Duration>> rhythms = {
+      {100ms, 10ms}, {100ms, 50ms}, {2'999us, 1ms}, {7'654'321us, 1'500us}, {1h, 2min}};
+  for (const auto& [interval, deviation] : rhythms) {
+    for (const std::size_t window : {1U, 3U, 100U}) {
+      Watched node({.window = window, .min_deviation = deviation});
+      node.beat(300, interval);
+      const std::string node_is = "a node with intervals of " + erase::duration_text(interval);
+      ASSERT_LE(node.phi_after(interval), 0.6) << node_is << " is exactly on time (5a.6)";
+      ASSERT_LE(node.phi_after(interval + 1ms), 1) << node_is << " is late by a millisecond (5a.6)";
+      ASSERT_LE(node.phi_after(interval + deviation), 2)
+          << node_is << " is late by min_deviation, which is " << erase::duration_text(deviation)
+          << " (5a.6)";
+      expect_growth(node, interval, node_is.c_str());
+    }
   }
 }
 
@@ -111,6 +119,11 @@ GRADED_TEST(Phi, OldIntervalsAreForgotten, 1,
             "only the latest `window` intervals count, so phi adapts to a new rhythm (5a.7)") {
   expect_to_count(1, 2);
   expect_to_count(600, 1'000);
+  Watched small({.window = 30, .first_interval = 1s});
+  Watched large({.window = 500, .first_interval = 1s});
+  for (Watched* const node : {&small, &large}) node->beat(20, 100ms);
+  EXPECT_NEAR(small.phi_after(600ms), large.phi_after(600ms), 0.01)
+      << "two nodes must have the same phi, because both windows hold all their intervals (5a.7)";
   for (const int window : {10, 100}) {
     const auto size = static_cast<std::size_t>(window);
     Watched node({.window = size});
@@ -128,19 +141,17 @@ GRADED_TEST(Phi, OldIntervalsAreForgotten, 1,
   }
 }
 
-/// The intervals are even between 50 and 150 ms. A normal distribution with the same deviation has
-/// a tenth of them above 137 ms, and so 13% of the real ones. With 5,000 intervals, the share is
-/// above 20% in less than one of 10^9 runs.
-GRADED_TEST(Phi, ALiveNodeIsRarelySuspected, 2,
-            "phi reaches 1 before at most a fifth of the heartbeats of a live node, and 2 before "
-            "at most one in 20 (5a.8)") {
+/// The intervals are even between 0.5 and 1.5 `mean`. A normal distribution with the same deviation
+/// has a tenth of them above 1.37 `mean`, and so 13% of the real ones. With 5,000 intervals, the
+/// share is above 20% in less than one of 10^9 runs.
+void expect_few_suspicions(Duration mean) {
   grading::Random random(grading::seed(), "intervals");
-  Watched node;
+  Watched node({.first_interval = mean});
   const int beats = 5'000;
   int over_one = 0;
   int over_two = 0;
   for (int i = 0; i < beats; ++i) {
-    const Duration interval = 50ms + Duration(static_cast<std::int64_t>(random.below(100'000'000)));
+    const Duration interval = mean / 2 + mean / 10'000 * random.below(10'000);
     const double phi = node.phi_after(interval);
     over_one += phi >= 1 ? 1 : 0;
     over_two += phi >= 2 ? 1 : 0;
@@ -149,8 +160,14 @@ GRADED_TEST(Phi, ALiveNodeIsRarelySuspected, 2,
   EXPECT_LE(over_one, beats / 5)
       << "phi may reach 1 before at most a fifth of the heartbeats (5a.8)";
   EXPECT_LE(over_two, beats / 20) << "phi may reach 2 before at most one in 20 heartbeats (5a.8)";
-  EXPECT_GE(node.phi_after(2'500ms), 8)
+  EXPECT_GE(node.phi_after(25 * mean), 8)
       << "phi must reach 8 when the node has been silent for 25 usual intervals (5a.5)";
+}
+
+GRADED_TEST(Phi, ALiveNodeIsRarelySuspected, 2,
+            "phi reaches 1 before at most a fifth of the heartbeats of a live node, and 2 before "
+            "at most one in 20 (5a.8)") {
+  for (const Duration mean : {100ms, 10'000ms}) expect_few_suspicions(mean);
 }
 
 }  // namespace

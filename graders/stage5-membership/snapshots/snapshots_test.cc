@@ -1,8 +1,10 @@
 // Part 5c: a snapshot replaces the beginning of the log. In this file servers save snapshots and
-// restart with them. In snapshots_install_test.cc they send them to servers that are far behind,
-// and in snapshots_late_test.cc old ones arrive late. snapshots_raft_test.cc repeats the rules of
-// stage 4. snapshot_cluster.h checks all servers after every event.
+// restart with them. In snapshots_install_test.cc they send them to servers that are far behind.
+// In snapshots_late_test.cc old ones arrive late, and in snapshots_lossy_test.cc chunks are lost.
+// snapshots_raft_test.cc repeats the rules of stage 4. snapshot_cluster.h checks all servers after
+// every event.
 
+#include <algorithm>
 #include <optional>
 #include <string>
 
@@ -64,7 +66,7 @@ GRADED_TEST(Snapshots, TheLogStaysShort, 1,
   grading::simulate_untraced({.keep_outputs = false}, expect_free_memory);
 }
 
-/// Requires that nothing has happened for a while, so that all terms and votes are durable.
+/// Requires that all terms and votes are durable.
 void restart_all_with_their_votes(World& world, const Cluster& cluster) {
   for (const NodeId id : cluster.servers()) {
     const Term term = cluster.view(id).term;
@@ -92,6 +94,12 @@ GRADED_TEST(Snapshots, ARestartBeginsWithTheSnapshot, 1,
         cluster.expect_progress();
       }
       EXPECT_GE(cluster.figure3().committed().size(), 51U);
+      cluster.connect({});  // so that they have votes, but no leader
+      world.run_for(1s);
+      for (const NodeId id : cluster.servers()) cluster.save(id, cluster.snapshot_of(id));
+      const auto is_durable = [&](NodeId id) { return world.is_durable(id); };
+      world.run_until([&] { return std::ranges::all_of(cluster.servers(), is_durable); }, 1s);
+      restart_all_with_their_votes(world, cluster);
     });
   }
 }
@@ -129,25 +137,35 @@ GRADED_TEST(Snapshots, TheLogMayBeEmpty, 1,
   });
 }
 
+/// A candidate lacks committed entries. Either its log is empty after an older snapshot, or it has
+/// led before, and has more entries than the voter.
+void ask_a_voter_with_an_empty_log(World& world, bool has_led) {
+  SnapshotCluster cluster(world, {});
+  const NodeId first = cluster.wait_for_a_working_leader();
+  const NodeId old = has_led ? first : cluster.others({first}).back();
+  cluster.connect({cluster.others({old})});
+  if (has_led) cluster.propose_many(old, 10);
+  cluster.expect_progress(cluster.others({old}));
+  if (has_led) world.crash(old).restart(old);  // so that it starts elections
+  world.run_for(1s);
+  const NodeId leader = cluster.wait_for_leader(cluster.others({old}));
+  const NodeId voter = cluster.others({old, leader}).front();
+  cluster.save(voter, cluster.snapshot_of(voter));
+  if (!has_led) cluster.save(old, cluster.snapshot_of(old));
+  world.crash(leader).skew_clock(voter, -500'000);  // so that the other one is the first candidate
+  cluster.connect_all();
+  cluster.expect_progress({voter, old});
+  world.restart(leader);
+  cluster.expect_progress();
+}
+
 GRADED_TEST(Snapshots, TheEndOfTheSnapshotCounts, 1,
             "a voter whose log is empty after a snapshot refuses candidates with an older log "
             "(5c.4)") {
-  simulate({.options = limited, .runs = 4}, [](World& world) {
-    SnapshotCluster cluster(world, {});
-    const NodeId leader = cluster.wait_for_a_working_leader();
-    const NodeId voter = cluster.others({leader}).front();
-    const NodeId old = cluster.others({leader}).back();
-    cluster.connect({{leader, voter}});
-    cluster.expect_progress({leader, voter});
-    world.run_for(1s);
-    cluster.save(voter, cluster.snapshot_of(voter));
-    world.crash(leader);
-    world.skew_clock(voter, -500'000);  // so that the other one is the first candidate
-    cluster.connect_all();
-    cluster.expect_progress({voter, old});
-    world.restart(leader);
-    cluster.expect_progress();
-  });
+  for (const bool has_led : {false, true}) {
+    simulate({.options = limited, .runs = 4},
+             [=](World& world) { ask_a_voter_with_an_empty_log(world, has_led); });
+  }
 }
 
 /// Writing a snapshot takes time, and the server goes on.

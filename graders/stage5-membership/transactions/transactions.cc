@@ -37,8 +37,10 @@ std::string name(NodeId id) {
   return fmt::format("participant {}", id.value);
 }
 
-Transactions::Transactions(sim::World& world, std::size_t participants, bool three_phase)
-    : world_(world), config_{.coordinator = coordinator, .three_phase = three_phase} {
+Transactions::Transactions(sim::World& world, std::size_t participants, bool three_phase,
+                           Duration timeout)
+    : world_(world),
+      config_{.coordinator = coordinator, .timeout = timeout, .three_phase = three_phase} {
   const std::vector<NodeId> pool = {41, 4, 9, 22, 35};
   participants_ = {pool.begin(), pool.begin() + static_cast<std::ptrdiff_t>(participants)};
   const Config config = config_;
@@ -84,7 +86,7 @@ std::uint64_t Transactions::write_if(const std::string& key, NodeId where,
 }
 
 std::uint64_t Transactions::begin(const std::string& key, std::vector<Write> writes) {
-  const std::uint64_t number = begun_.size() + 1;
+  const std::uint64_t number = ++last_number_;
   Begun& begun = begun_[number] = {key, {}, world_.lives(coordinator)};
   for (Write& write : writes) {
     write.value = value_of(number);
@@ -247,6 +249,12 @@ std::uint64_t Transactions::expect_progress(const std::string& key) {
   wait_until_over();
   expect_committed(transaction, "no fault is left, and no other transaction is open");
   return transaction;
+}
+
+void Transactions::expect_silence() {
+  const std::uint64_t messages = world_.run_for(enough()).delivered();
+  EXPECT_EQ(world_.run_for(enough()).delivered(), messages)
+      << "messages; no node may send more, long after all transactions have ended (5e.6)";
 }
 
 }  // namespace octet::transactions::trial

@@ -10,27 +10,39 @@ namespace {
 
 using grading::fail;
 
+/// The request for a vote arrives in time, but a later transaction has ended by then.
+void overtake_a_request(World& world) {
+  Transactions transactions(world, 1);
+  const std::string value = Transactions::value_of(1);
+  world.delay(
+      [=](const sim::Envelope& sent) { return sent.bytes.find(value) != std::string::npos; }, 80ms);
+  const std::uint64_t first = transactions.write("a");
+  transactions.write("a");
+  transactions.wait_until_over();
+  transactions.expect_committed(first, "its request has arrived in time, and the key was free");
+}
+
 GRADED_TEST(TwoPhase, AllVoteYes, 1,
             "a transaction commits at all of its participants when they all vote yes (5e.1)") {
+  simulate({.options = limited}, overtake_a_request);
   for (const std::size_t size : {1U, 2U, 5U}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
       Transactions transactions(world, size);
       for (const char* const key : {"a", "b", "a", ""}) transactions.expect_progress(key);
       const std::uint64_t one = transactions.write("a");
-      const std::uint64_t other = transactions.write("b");
+      transactions.skip_numbers(0xffff'ffff);  // both numbers have the same lower half
+      const std::uint64_t other = transactions.write("ab");
       transactions.wait_until_over();
       const std::string why = "the open transactions write different keys";
       transactions.expect_committed(one, why);
       transactions.expect_committed(other, why);
-      const std::uint64_t messages = world.run_for(transactions.enough()).delivered();
-      EXPECT_EQ(world.run_for(transactions.enough()).delivered(), messages)
-          << "messages; no node may send more, long after all transactions have ended (5e.6)";
+      transactions.expect_silence();
     });
   }
-  simulate({.options = slow_network(90ms)}, [](World& world) {
-    Transactions transactions(world, 3);
-    transactions.expect_progress("a");
-  });
+  for (const Duration timeout : {200ms, 7'000ms}) {
+    simulate({.options = slowest_network(timeout)},
+             [=](World& world) { Transactions(world, 3, false, timeout).expect_progress("a"); });
+  }
 }
 
 GRADED_TEST(TwoPhase, OneVotesNo, 1,
@@ -38,12 +50,16 @@ GRADED_TEST(TwoPhase, OneVotesNo, 1,
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Transactions transactions(world, 3);
     for (const NodeId no : transactions.participants()) {
+      const std::uint64_t early = transactions.write_if("new at " + name(no), no, "a value");
+      transactions.wait_until_over();
+      transactions.expect_aborted(early, "the key was never written");
       const std::uint64_t first = transactions.write_if("new at " + name(no), no, "");
       transactions.wait_until_over();
       transactions.expect_committed(first, "a key that was never written has the empty value");
       const std::uint64_t last = transactions.expect_progress("a");
       const std::string why = name(no) + " has another value than expected";
-      for (const std::string& wrong : {std::string(), Transactions::value_of(last + 1)}) {
+      for (const std::string& wrong :
+           {std::string(), std::string("value"), Transactions::value_of(last + 1)}) {
         const std::uint64_t refused = transactions.write_if("a", no, wrong);
         transactions.wait_until_over();
         transactions.expect_aborted(refused, why);
@@ -92,15 +108,15 @@ GRADED_TEST(TwoPhase, NothingShowsBeforeTheDecision, 1,
 }
 
 void repeat_a_refused_request(World& world, bool restarts) {
-  Transactions transactions(world, 2);
+  Transactions transactions(world, restarts ? 2 : 1);
+  const NodeId voter = transactions.participants().front();
   world.duplicate([](const sim::Envelope&) { return true; }, 3s);
   world.delay([](const sim::Envelope& message) { return message.to == coordinator; }, 50ms);
   transactions.write("a");
   transactions.wait_until_locked("a", transactions.participants());
-  const std::uint64_t refused = transactions.write("a");
+  const auto refused = {transactions.write("a"), transactions.write_if("a", voter, "")};
   transactions.wait_until_over();
-  transactions.expect_aborted(refused, "another transaction had locked the key");
-  const NodeId voter = transactions.participants().front();
+  for (const std::uint64_t each : refused) transactions.expect_aborted(each, "the key was locked");
   if (restarts) world.crash(voter).restart(voter);
   if (!world.run_until([&] { return transactions.is_locked(voter, "a"); }, 10s)) return;
   fail(name(voter) + " has voted no, but locks the key when the request comes again (5e.5)");
