@@ -12,6 +12,8 @@ namespace octet::mapreduce {
 ///     checksums  For each key, the number of its values and a checksum of them.
 ///     greatest   For each key, its three greatest values. It has a combiner.
 ///     keys       All keys. It reads one value of some keys, and no value of the others.
+///     copies     Each value with its key. Its combiner emits all values, too.
+///     throws     Like checksums, but `reduce` throws at each key that ends with "stop".
 ///     stops      Like checksums, but the process stops itself before each key that ends with
 ///                "stop".
 ///     overtaken  Like checksums, but before such a key another thread executes the same task.

@@ -3,6 +3,7 @@
 #include <new>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/shared_folder.h"
@@ -74,9 +75,15 @@ GRADED_TEST(MapReduce, OneKeyHasMostValues, 1,
             "a single key may have more values than fit in memory (6a.5)") {
   JobRun run{.job = "checksums"};
   add_key(run, "first", {{"value", 3}});
-  add_key(run, "frequent", kilobytes(all_pairs));
+  add_key(run, "frequent", {{std::string(100, 'x'), allowed / 80}});
   add_key(run, "last", {{"value", 3}});
   expect_little_memory(std::move(run));
+
+  const std::string value(10'000, 'x');  // the combiner keeps each, and each becomes a line
+  const std::size_t times = allowed / 9'000;
+  expect_little_memory({.job = "copies",
+                        .input = fmt::format("frequent {} {}\n", value, times),
+                        .output = std::vector(times, "frequent\t" + value)});
 }
 
 }  // namespace

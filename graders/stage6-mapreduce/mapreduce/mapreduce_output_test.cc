@@ -106,6 +106,9 @@ void expect_success(const std::string& who, const Attempt& attempt) {
 GRADED_TEST(MapReduce, ACrashLeavesNoOutput, 1,
             "the output of a reduce task appears when it is complete, and not before (6a.6)") {
   const SlowTask task;
+  const Attempt failing([&] { task.execute("throws"); });
+  task.expect_no_output("when `reduce` has thrown an exception");
+  task.expect_no_other_file();
   {
     Attempt first([&] { task.execute(); });
     task.expect_no_output("after a third of the task");

@@ -106,7 +106,7 @@ GRADED_TEST(MapReduce, AnyBytes, 1,
   JobRun unusual{.job = "checksums", .max_memory = 100'000};
   add_key(unusual, "bytes", {{std::string("a\0b\rc", 5), 2}});  // these are in the input itself
   add_key(unusual, std::string(70'000, 'k'), {{"value", 2}});
-  add_key(unusual, "long", {{std::string(300'000, 'v'), 2}, {"short", 1}});
+  add_key(unusual, "long", {{std::string(2'500'000, 'v'), 2}, {"short", 1}});
   expect_right_outputs(unusual);
 }
 
@@ -116,7 +116,7 @@ GRADED_TEST(MapReduce, UnreadValues, 1,
   JobRun run{.job = "keys"};
   for (std::size_t length = 1; length <= 50; ++length) {
     const std::string key(length, 'k');
-    run.input += key + " value 5\n";
+    run.input += fmt::format("{0}  3\n{0} value 3\n", key);  // three values are empty
     run.output.push_back(key + '\t');
   }
   expect_right_outputs(run);

@@ -41,7 +41,7 @@ GRADED_TEST(Partitions, EqualInEveryProcess, 1,
 
 void expect_even_load(const std::string& prefix, const std::string& suffix,
                       std::size_t partitions) {
-  constexpr std::size_t keys = 20'000;
+  const std::size_t keys = 200 * partitions;
   std::vector<std::size_t> loads(partitions);
   for (std::size_t i = 0; i < keys; ++i) {
     const std::size_t partition = partition_of(prefix + std::to_string(i) + suffix, partitions);
@@ -51,7 +51,7 @@ void expect_even_load(const std::string& prefix, const std::string& suffix,
     ++loads[partition];
   }
   for (std::size_t i = 0; i < partitions; ++i) {
-    // With random partitions, a load of even 1.4 times the mean occurs once in 10^20 cases.
+    // With random partitions, a load of twice the mean occurs less than once in 10^30 cases.
     if (loads[i] * partitions <= 2 * keys) continue;
     fail(fmt::format("partition {} of {} gets {} of {} keys like {} (6a.2)", i, partitions,
                      loads[i], keys, quoted(prefix + "17" + suffix)));
@@ -60,10 +60,11 @@ void expect_even_load(const std::string& prefix, const std::string& suffix,
 
 GRADED_TEST(Partitions, KeysAreSpread, 1,
             "no partition gets more than twice its share of many keys (6a.2)") {
-  for (const std::size_t partitions : {1U, 2U, 3U, 8U, 30U}) {
+  for (const std::size_t partitions : {1U, 2U, 3U, 8U, 30U, 31U, 33U, 64U}) {
     expect_even_load("", "", partitions);
     expect_even_load("https://example.org/page/", "", partitions);
     expect_even_load("", "@example.org", partitions);
+    expect_even_load(std::string(300, '\0'), std::string(300, '\xff'), partitions);
   }
 }
 

@@ -81,7 +81,7 @@ GRADED_TEST(Splits, UnusualFiles, 1,
        {std::string(), std::string("\n"), std::string("x"), std::string("\n\n\n"),
         std::string("first\nlast"), std::string("a\rb\0c\xff\r\nd\r\ne\n", 13), longer,
         "x\n" + longer + "\nx\n" + longer + "\n\nx"}) {
-    for (const std::uint64_t split_bytes : {1U, 3U, 1'000U, 1'000'000'000U}) {
+    for (const std::uint64_t split_bytes : {1ULL, 3ULL, 1'000ULL, 1ULL << 32}) {
       expect_whole_lines(text, split_bytes);
     }
   }

@@ -102,6 +102,9 @@ std::vector<std::vector<std::string>> run_maps(const JobRun& run, const fs::path
 void expect_output(const JobRun& run, std::size_t partition, const fs::path& file) {
   const auto text = grading::read_file(file);
   if (!text) fail("a reduce task has returned, but its output does not exist (6a.6)");
+  if (!text->empty() && !text->ends_with('\n')) {
+    fail("each line of the output must end with a line feed, but the last one does not (6a.4)");
+  }
   std::istringstream output(*text);
   const Lines is = lines_of(output);
   const Lines must_be = lines_of_partition(run, partition);

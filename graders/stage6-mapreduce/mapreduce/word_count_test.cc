@@ -92,6 +92,10 @@ GRADED_TEST(WordCount, FindsWords, 1,
   const std::string longest(100'000, 'x');
   counts.insert({{longest, 1}, {"last", 1}});
   expect_counts(text + longest + " last", counts);
+  for (int byte = 0; byte < 256; ++byte) {
+    const std::string word = fmt::format("a{}b", static_cast<char>(byte));
+    expect_counts(word, byte > 32 ? Counts{{word, 1}} : Counts{{"a", 1}, {"b", 1}});
+  }
   for (const char* const nothing : {"", "\n", " "}) expect_counts(nothing, {});
   for (const char* const small : {"x", " x", "x\n"}) expect_counts(small, {{"x", 1}});
 

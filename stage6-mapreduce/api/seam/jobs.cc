@@ -86,6 +86,15 @@ void write_key(std::string_view key, const Values& values, const Emit& emit) {
   emit(translated(key, meant, written), "");
 }
 
+void copy_values(std::string_view key, const Values& values, const Emit& emit) {
+  while (const auto value = values()) emit(key, *value);
+}
+
+void throw_or_write_checksum(std::string_view key, const Values& values, const Emit& emit) {
+  if (key.ends_with("stop")) throw std::domain_error("the user's function fails");
+  write_checksum(key, values, emit);
+}
+
 void stop_and_write_checksum(std::string_view key, const Values& values, const Emit& emit) {
   if (key.ends_with("stop")) std::raise(SIGSTOP);
   write_checksum(key, values, emit);
@@ -99,6 +108,8 @@ Job job_named(const std::string& name) {
       {"checksums", {.map = map_lines, .reduce = write_checksum}},
       {"greatest", {.map = map_lines, .reduce = write_greatest, .combine = keep_greatest}},
       {"keys", {.map = map_lines, .reduce = write_key}},
+      {"copies", {.map = map_lines, .reduce = copy_values, .combine = copy_values}},
+      {"throws", {.map = map_lines, .reduce = throw_or_write_checksum}},
       {"stops", {.map = map_lines, .reduce = stop_and_write_checksum}},
   };
   const auto job = jobs.find(name);
