@@ -70,6 +70,7 @@ void Cluster::execute(NodeId worker, const Execute& what) {
   const std::uint64_t attempt = ++attempts_;
   running_[worker] = {attempt, world_.lives(worker), what, world_.now()};
   if (what.task.phase == Phase::map && splits_[what.task.number].contains(worker)) ++begun_near_;
+  if (--until_stuck_[what.task] == 0) slow_down(worker, stuck);
 
   grading::Random random(world_.seed() + attempt, "task");
   const std::int64_t factor = slowness_.contains(worker) ? slowness_.at(worker) : 1;
@@ -146,7 +147,7 @@ void Cluster::fetch(NodeId worker, std::uint64_t attempt) {
 
 void Cluster::finish(NodeId worker, std::uint64_t attempt) {
   const Running* now = running(worker);
-  if (now == nullptr || now->attempt != attempt) return;
+  if (now == nullptr || now->attempt != attempt || !may_finish_) return;
   const Task task = now->what.task;
   if (to_fail_[task] > 0) {
     --to_fail_[task];
@@ -189,9 +190,8 @@ std::string Cluster::wrong_end(const JobDone& done) const {
   }
   if (done.records == records) return "";
   return fmt::format(
-      "the tasks have read {} records, each of them counted once; JobDone says {} "
-      "(6b.2)",
-      records, done.records);
+      "the tasks have read {} records, each of them counted once; JobDone says {} (6b.2)", records,
+      done.records);
 }
 
 std::string Cluster::wrong_end(const JobFailed& failed) const {
@@ -255,7 +255,9 @@ void Cluster::expect_done(std::int64_t faults) {
 
 void Cluster::expect_failed(const Task& task) {
   const Duration within = 2 * time_without_faults() + config_.max_failures * delay();
-  world_.run_until([this] { return end_.has_value(); }, within);
+  world_.run_until([&] { return failures(task) >= config_.max_failures; }, within);
+  may_finish_ = false;
+  world_.run_until([this] { return end_.has_value(); }, delay());
   const auto* failed = end_ ? std::get_if<JobFailed>(&*end_) : nullptr;
   if (failed != nullptr && failed->task == task) return;
   fail(

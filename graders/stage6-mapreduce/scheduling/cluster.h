@@ -17,6 +17,9 @@ namespace octet::mapreduce::trial {
 /// About ten times the events of a normal run, so that a run with endless messages ends soon.
 inline const sim::WorldOptions limited = {.max_events = 300'000};
 
+/// A worker that is this many times slower never finishes a task.
+constexpr std::int64_t stuck = 1'000'000;
+
 struct Workload {
   std::size_t workers = 4;
   std::uint32_t maps = 20;
@@ -45,6 +48,8 @@ class Cluster {
 
   /// From now on, tasks take this many times longer at this worker. It still gets messages.
   void slow_down(NodeId worker, std::int64_t factor) { slowness_[worker] = factor; }
+  /// The worker that begins this attempt at the task, counted from 1, will be stuck from then on.
+  void let_stick(const Task& task, std::uint32_t attempt) { until_stuck_[task] = attempt; }
   /// The user's function will fail this many times in this task.
   void let_fail(const Task& task, std::uint32_t times) { to_fail_[task] = times; }
   void let_always_fail(const Task& task) {
@@ -58,6 +63,7 @@ class Cluster {
 
   /// Expects that the job is done in time. Each fault may delay it, by `delay()` at most.
   void expect_done(std::int64_t faults = 0);
+  /// Expects JobFailed. No attempt ends after the failure that is one too many.
   void expect_failed(const Task& task);
   /// From now on, the world fails when a reduce task misses an output.
   void forbid_misses() { may_miss_ = false; }
@@ -108,8 +114,9 @@ class Cluster {
   std::vector<NodeId> workers_;
   std::vector<std::set<NodeId>> splits_;
   std::map<NodeId, std::int64_t> slowness_;
-  std::map<Task, std::uint32_t> to_fail_;   // how many times more
-  std::map<Task, std::uint32_t> failures_;  // so far
+  std::map<Task, std::int64_t> until_stuck_;  // how many attempts more
+  std::map<Task, std::uint32_t> to_fail_;     // how many times more
+  std::map<Task, std::uint32_t> failures_;    // so far
 
   std::map<NodeId, Running> running_;
   std::map<std::pair<NodeId, std::uint32_t>, std::uint64_t> outputs_;  // life of the map's worker
@@ -120,6 +127,7 @@ class Cluster {
   std::size_t attempts_ = 0;
   std::size_t begun_near_ = 0;
   bool may_miss_ = true;
+  bool may_finish_ = true;
 };
 
 }  // namespace octet::mapreduce::trial

@@ -34,6 +34,17 @@ GRADED_TEST(Scheduling, AWorkerCrashes, 2,
         cluster.expect_done(1);
       });
     }
+    for (Duration moment = 50ms; moment < 1500ms; moment += 110ms) {  // a short job, up to its end
+      simulate({.options = limited}, [&](World& world) {
+        Cluster cluster(
+            world,
+            {.workers = 4, .maps = 7, .reduces = 1, .task_time = 500ms, .worker_timeout = 130ms});
+        cluster.start_job();
+        world.run_for(moment);
+        for (const std::size_t i : {1U, 2U}) crash(world, cluster.workers()[i], comes_back);
+        cluster.expect_done(2);
+      });
+    }
   }
 }
 
@@ -75,7 +86,19 @@ GRADED_TEST(Scheduling, NewWorkersTakeOver, 1,
   }
 }
 
-constexpr std::int64_t stuck = 1'000'000;
+/// The task runs again, because its function fails or an output is lost. One attempt is stuck.
+void stick_in_attempt(World& world, const Task& task, std::uint32_t attempt, bool is_lost) {
+  Cluster cluster(world, {.workers = 4, .maps = 8, .reduces = 8, .max_failures = 5});
+  cluster.let_stick(task, attempt);
+  if (!is_lost) cluster.let_fail(task, attempt - 1);
+  cluster.start_job();
+  if (is_lost) {
+    const NodeId worker = cluster.wait_for_attempt({Phase::map, 0});
+    cluster.wait_for_maps();
+    world.crash(worker);
+  }
+  cluster.expect_done(is_lost ? 2 : attempt);
+}
 
 GRADED_TEST(Scheduling, AWorkerIsStuck, 2,
             "when a worker is up but never finishes its task, another one executes the task, too "
@@ -98,6 +121,10 @@ GRADED_TEST(Scheduling, AWorkerIsStuck, 2,
         cluster.expect_released();
       });
     }
+  }
+  for (const Task& task : {Task{Phase::map, 0}, Task{Phase::reduce, 0}}) {
+    simulate({.options = limited}, [=](World& world) { stick_in_attempt(world, task, 2, true); });
+    simulate({.options = limited}, [=](World& world) { stick_in_attempt(world, task, 5, false); });
   }
 }
 

@@ -59,8 +59,17 @@ GRADED_TEST(Scheduling, AFunctionFails, 1,
       const NodeId worker = cluster.wait_for_attempt({Phase::map, 0});
       world.crash(worker).run_for(2s).restart(worker);
     }
-    cluster.expect_done(4);
+    cluster.let_fail({Phase::map, 0}, 3);
+    cluster.expect_done(7);
   });
+  for (const Task& task : {Task{Phase::map, 0}, Task{Phase::reduce, 0}}) {
+    simulate({.options = limited}, [=](World& world) {  // free workers may begin backups
+      Cluster cluster(world, {.workers = 4, .maps = 1, .reduces = 1, .max_failures = 3});
+      cluster.let_always_fail(task);
+      cluster.start_job();
+      cluster.expect_failed(task);
+    });
+  }
   for (const std::uint32_t max_failures : {4U, 1U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.workers = 1, .maps = 1, .reduces = 1, .max_failures = max_failures});
@@ -88,7 +97,8 @@ GRADED_TEST(Scheduling, AllAreReleased, 1,
     cluster.expect_released();
     const NodeId last = cluster.add_worker();
     cluster.expect_released();
-    world.crash(last).run_for(1min);
+    world.crash(last).run_for(2min).restart(last);
+    cluster.expect_released();
   });
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, {.workers = 3, .maps = 6, .reduces = 4});

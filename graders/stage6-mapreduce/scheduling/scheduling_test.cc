@@ -50,13 +50,35 @@ GRADED_TEST(Scheduling, AllWorkersWork, 2,
 
 GRADED_TEST(Scheduling, FewTasksRunTwice, 1,
             "when all workers are equally fast, few tasks are executed more than once (6b.6)") {
-  simulate({.options = limited, .runs = 3}, [](World& world) {
-    Cluster cluster(world, {.workers = 5, .maps = 50, .reduces = 30});
-    cluster.start_job();
-    cluster.expect_done();
-    EXPECT_LE(cluster.attempts(), cluster.tasks() * 3 / 2)
-        << "attempts to execute " << cluster.tasks() << " tasks, without any fault";
-  });
+  for (const Duration task_time : {Duration(4s), Duration(400ms), Duration(25s)}) {
+    simulate({.options = limited}, [=](World& world) {
+      Cluster cluster(world, {.workers = 5, .maps = 50, .reduces = 30, .task_time = task_time});
+      cluster.start_job();
+      cluster.expect_done();
+      EXPECT_LE(cluster.attempts(), cluster.tasks() * 3 / 2)
+          << "attempts to execute " << cluster.tasks() << " tasks, without any fault";
+    });
+  }
+}
+
+/// The workers with the inputs are away, while another one executes some map tasks or all of them.
+/// Then this one crashes, and they return.
+void return_to_the_input(World& world, bool after_all_maps) {
+  const std::uint32_t maps = 36;
+  Cluster cluster(world, {.workers = 4, .maps = maps, .reduces = 1, .task_time = 2s});
+  const std::vector<NodeId> near(cluster.workers().begin() + 1, cluster.workers().end());
+  std::vector<std::set<NodeId>> splits;
+  for (const NodeId worker : near) splits.insert(splits.end(), maps / 3, {worker});
+  cluster.start_job(splits);
+  world.run_for(1s);
+  for (const NodeId worker : near) world.crash(worker);
+  world.run_for(15s);
+  if (after_all_maps) cluster.wait_for_maps();
+  world.crash(cluster.workers()[0]);
+  for (const NodeId worker : near) world.restart(worker);
+  cluster.expect_done(4);
+  EXPECT_GE(cluster.begun_near(), maps * 2 / 3)
+      << "map tasks of " << maps << " ran at the worker that has their input, after crashes (6b.4)";
 }
 
 GRADED_TEST(Scheduling, WorkNearTheInput, 2,
@@ -76,6 +98,8 @@ GRADED_TEST(Scheduling, WorkNearTheInput, 2,
     EXPECT_GE(cluster.begun_near(), maps * 2 / 3)
         << "map tasks of " << maps << " ran at one of the two workers that have their input";
   });
+  simulate({.options = limited}, [](World& world) { return_to_the_input(world, false); });
+  simulate({.options = limited}, [](World& world) { return_to_the_input(world, true); });
 }
 
 GRADED_TEST(Scheduling, NobodyIsNear, 1,
