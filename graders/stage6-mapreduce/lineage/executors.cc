@@ -45,13 +45,23 @@ DatasetId Executors::declare(Declare dataset) {
 
 void Executors::collect(DatasetId dataset) {
   if (!wanted_.insert(dataset).second) return;  // the program still waits for the last answer
+  needs_[dataset].clear();
+  add_needs(dataset);
+  world_.input(driver, Input(Collect{dataset}));
+}
+
+/// Notes which partitions may be missing for this dataset now. The search ends at those that the
+/// driver knows to be there.
+void Executors::add_needs(DatasetId dataset) {
+  std::set<Partition> seen;
   for (std::vector<Partition> open = partitions_of(dataset); !open.empty();) {
     const Partition next = open.back();
     open.pop_back();
-    if (!lineages_[dataset].insert(next).second) continue;
+    if (!seen.insert(next).second) continue;
+    needs_[dataset].insert(next);
+    if (is_known(next)) continue;
     for (const Partition& input : inputs_of(next)) open.push_back(input);
   }
-  world_.input(driver, Input(Collect{dataset}));
 }
 
 /// The longest chain of rounds, if each dataset waits for the one before it.
@@ -85,6 +95,8 @@ void Executors::expect_all_used() const {
 
 void Executors::lose(ExecutorId id, Duration told_after) {
   executors_[id].is_up = false;
+  has_lost_ = true;
+  for (const DatasetId dataset : wanted_) add_needs(dataset);
   world_.at(world_.now() + told_after, [this, id] {
     executors_[id].reported = executors_[id].life;
     world_.input(driver, Input(Lost{id}));
@@ -135,11 +147,12 @@ std::string Executors::wrong_order(const Compute& order) const {
     return fmt::format("the driver computes {} although an input, {}, is not there (6c.2)", what,
                        text_of(input));
   }
-  if (something_varies_) return "";  // it may have to compute more (6c.7)
-  const auto needs_it = [&](DatasetId id) { return lineages_.at(id).contains(order.what); };
+  if (something_varies_ && has_lost_) return "";  // it may have to compute more (6c.7)
+  const auto needs_it = [&](DatasetId id) { return needs_.at(id).contains(order.what); };
   if (std::ranges::none_of(wanted_, needs_it)) {
     return fmt::format(
-        "the driver computes {}, which no dataset that is to be collected needs (6c.1)", what);
+        "the driver computes {}, which no dataset that is to be collected needs (6c.1, 6c.4)",
+        what);
   }
   const auto latest = latest_.find(order.what);
   if (latest == latest_.end()) return "";
@@ -184,6 +197,13 @@ bool Executors::exists(const Partition& partition) const {
                                    is_alive(attempts_.at(copy->second.attempt)));
 }
 
+/// Whether the partition exists, and the driver has heard so in time.
+bool Executors::is_known(const Partition& partition) const {
+  if (!exists(partition)) return false;
+  const Attempt& attempt = attempts_.at(copies_.at(partition).attempt);
+  return attempt.is_settled || (attempt.is_told && is_alive(attempt));
+}
+
 /// Whether the partition exists, or did until a loss that the driver has not heard of.
 bool Executors::can_use(const Partition& partition) const {
   const auto copy = copies_.find(partition);
@@ -221,6 +241,7 @@ void Executors::finish(std::uint64_t number, const Versions& versions) {
 
 void Executors::tell_computed(std::uint64_t number) {
   Attempt& attempt = attempts_.at(number);
+  attempt.is_told = true;
   attempt.is_settled = datasets_.at(attempt.what.dataset).is_checkpointed && is_alive(attempt);
   world_.input(driver, Input(Computed{number}));
 }

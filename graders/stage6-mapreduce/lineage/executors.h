@@ -63,6 +63,7 @@ class Executors {
     ExecutorId executor = 0;
     std::uint64_t life = 0;
     std::size_t order = 0;    // the driver has ordered this many attempts before
+    bool is_told = false;     // the driver has heard of its result
     bool is_settled = false;  // the driver has heard of a result that cannot be lost
     bool has_missed = false;  // the driver has heard that an input was missing
   };
@@ -74,6 +75,7 @@ class Executors {
     bool is_used = false;
   };
 
+  void add_needs(DatasetId dataset);
   void begin(const Compute& order);
   void read_inputs(std::uint64_t attempt, Duration time);
   void finish(std::uint64_t attempt, const Versions& versions);
@@ -86,6 +88,7 @@ class Executors {
   bool is_alive(const Attempt& attempt) const;
   bool is_reported(const Attempt& attempt) const;
   bool exists(const Partition& partition) const;
+  bool is_known(const Partition& partition) const;
   bool can_use(const Partition& partition) const;
   std::vector<Partition> inputs_of(const Partition& partition) const;
   std::vector<Partition> partitions_of(DatasetId dataset) const;
@@ -93,8 +96,9 @@ class Executors {
   sim::World& world_;
   std::map<DatasetId, Declare> datasets_;
   bool something_varies_ = false;
+  bool has_lost_ = false;
   std::set<DatasetId> wanted_;
-  std::map<DatasetId, std::set<Partition>> lineages_;  // its partitions, and all their ancestors
+  std::map<DatasetId, std::set<Partition>> needs_;  // at any time since its last Collect
   std::vector<ExecutorId> ids_;
   std::map<ExecutorId, Executor> executors_;
   Duration result_delay_ = std::chrono::milliseconds(1);

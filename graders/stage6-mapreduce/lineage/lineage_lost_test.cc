@@ -55,6 +55,13 @@ GRADED_TEST(Lineage, CheckpointsSurvive, 1,
     executors.join(executors.ids()[0]);
     executors.expect_collected();
     EXPECT_EQ(executors.attempts(), 4U * 6 + 6) << "partitions were needed in both runs (6c.4)";
+    const DatasetId saved = executors.declare({.is_checkpointed = true});
+    executors.collect(saved);
+    executors.expect_collected();
+    executors.lose(executors.ids()[0]);
+    world.run_for(5s);
+    executors.collect(saved);  // this needs no executor
+    executors.expect_collected();
   });
 }
 
@@ -138,24 +145,33 @@ Declare draw_dataset(grading::Random& random, const std::vector<DatasetId>& earl
   return dataset;
 }
 
+/// The program collects datasets again and again, and each loss takes only a few partitions.
+void collect_between_losses(World& world, bool may_vary) {
+  grading::Random random(world.seed(), "losses");
+  Executors executors(world, 2 + random.below(5));
+  std::vector<DatasetId> datasets;
+  while (datasets.size() < 6) {
+    Declare dataset = draw_dataset(random, datasets);
+    dataset.varies = may_vary && datasets.size() < 3 && random.below(2) == 0;
+    datasets.push_back(executors.declare(dataset));
+  }
+  for (int i = 0; i < 10; ++i) {
+    const ExecutorId lost = executors.ids()[random.below(executors.ids().size())];
+    const Duration told_after = 1ms + random.below(3'000) * 1ms;
+    executors.lose(lost, told_after);
+    world.at(world.now() + told_after + 1ms, [&executors, lost] { executors.join(lost); });
+    for (int wishes = 0; wishes < 3; ++wishes) {
+      world.run_for(1s + random.below(1'000) * 1ms);
+      executors.collect(datasets[random.below(datasets.size())]);
+      if (random.below(2) == 0) executors.expect_collected();
+    }
+    world.run_for(1s);
+  }
+  executors.expect_collected();
+}
+
 GRADED_TEST(Lineage, RandomGraphs, 1,
             "datasets of any form are computed while executors come and go (6c.1 to 6c.7)") {
-  simulate({.options = limited, .runs = 50}, [](World& world) {
-    grading::Random random(world.seed(), "graph");
-    Executors executors(world, 3);
-    std::vector<DatasetId> datasets;
-    while (datasets.size() < 8)
-      datasets.push_back(executors.declare(draw_dataset(random, datasets)));
-    for (int i = 0; i < 5; ++i) {
-      executors.collect(datasets[random.below(datasets.size())]);
-      world.run_for(random.below(5'000) * 1ms);
-      const ExecutorId lost = executors.ids()[random.below(3)];
-      executors.lose(lost, random.below(2'000) * 1ms);
-      world.run_for(2s + random.below(3'000) * 1ms);
-      executors.join(lost);
-    }
-    executors.expect_collected();
-  });
   // The program goes on declaring, results are late, and two executors are lost at a time.
   for (const bool may_vary : {false, true}) {
     simulate({.options = limited, .runs = 100}, [=](World& world) {
@@ -178,6 +194,8 @@ GRADED_TEST(Lineage, RandomGraphs, 1,
       }
       executors.expect_collected();
     });
+    simulate({.options = limited, .runs = may_vary ? 200U : 60U},
+             [=](World& world) { collect_between_losses(world, may_vary); });
   }
 }
 
