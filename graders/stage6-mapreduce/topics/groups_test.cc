@@ -113,7 +113,7 @@ GRADED_TEST(Groups, OldGenerationsCannotCommit, 1,
 
 /// Members join, leave, stand still, wake up, and commit.
 void live_at_random(WatchedGroup& group, grading::Random& random) {
-  const std::array<std::string, 4> names = {"ann", "bob", "cem", "dora"};
+  const std::array<std::string, 4> names = {"ann", "anna", "bob", "cem"};
   std::set<std::string> alive = {names.begin(), names.end()};
   group.live(alive, 3);
   for (int i = 0; i < 100; ++i) {
@@ -125,7 +125,10 @@ void live_at_random(WatchedGroup& group, grading::Random& random) {
     group.pass(random.below(1'500) * 1ms);
     group.live(alive, 1);
     const auto partition = static_cast<std::uint32_t>(random.below(5));
-    group.commit(name, partition, random.below(1'000));
+    const std::uint64_t other = group.generation_of(name) + (what % 2 == 0 ? 1 : -1);
+    if (random.below(4) == 0) group.run(Commit{name, other, partition, 1});
+    group.commit(name, partition, random.below(3) * random.below(10'000'000'000));
+    if (random.below(20) == 0) group.run(Join{name});  // has restarted
   }
   group.expect_shared({names.begin(), names.end()});
 }
@@ -136,7 +139,8 @@ GRADED_TEST(Groups, RandomMembers, 1,
   std::size_t generations = 0;
   for (std::uint64_t run = 0; run < 30; ++run) {
     grading::Random random(grading::seed() + run, "members");
-    WatchedGroup group(5, std::array{10s, 6s, 15s}.at(run % 3));
+    WatchedGroup group(std::array{5U, 2U, 4U, 11U}.at(run % 4),
+                       std::array{10'000ms, 6'500ms, 15'000ms}.at(run % 3));
     live_at_random(group, random);
     group.expect_equal_replica();
     generations += group.count_generations();

@@ -254,6 +254,12 @@ std::string Partition::judge_records(NodeId leader, const Read& read, const Reco
     return fmt::format("a consumer asks for at most {} bytes, and gets {} (6d.3)", read.max_bytes,
                        bytes);
   }
+  const auto more = seen_.batches().find(next);
+  if (more != seen_.batches().end() && next + more->second.count <= records.high_watermark &&
+      bytes + more->second.records.size() <= read.max_bytes) {
+    return fmt::format("a consumer asks for {} bytes, so it must get {}, too; it gets {} (6d.3)",
+                       read.max_bytes, name(more->second), bytes);
+  }
   if (next > records.high_watermark && next != read.offset) {
     return fmt::format(
         "a consumer gets records up to offset {}, but the high watermark is {} "

@@ -235,8 +235,8 @@ GRADED_TEST(
     partition.append_safely(partition.batch());
     world.isolate(second);
     partition.append(partition.batch(), Acks::leader);
-    world.run_for(500ms).heal().run_for(partition.enough());
-    expect_never_removed(partition, second, "which was away for 500ms, and max_lag is 2s");
+    world.run_for(1200ms).heal().run_for(partition.enough());
+    expect_never_removed(partition, second, "which was away for 1.2s, and max_lag is 2s");
   });
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 2, {.max_bytes = 100});
@@ -262,11 +262,14 @@ GRADED_TEST(Replicas, TooFewReplicas, 1,
     EXPECT_EQ(partition.read_now(0).high_watermark, end)
         << "the high watermark must stay at the end of the safe records (6d.4)";
     partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));
-    expect_open(partition, early, "only one replica has it, and min_in_sync is 2 (6d.4)");
-    if (!partition.read_now(end).batches.empty()) {
-      fail("a consumer sees a record that only one replica has, but min_in_sync is 2 (6d.4)");
-    }
+    partition.fall_silent();
     world.heal();
+    world.run_for(partition.enough());  // the leader asks for a larger set, and gets no answer
+    expect_open(partition, early, "only one replica is in sync, and min_in_sync is 2 (6d.4)");
+    if (!partition.read_now(end).batches.empty()) {
+      fail("a consumer sees a new record with one replica in sync, but min_in_sync is 2 (6d.4)");
+    }
+    partition.listen_again();
     partition.wait_for_in_sync(partition.all());
     partition.append_safely(numbered(9, 1));
     partition.expect_log();

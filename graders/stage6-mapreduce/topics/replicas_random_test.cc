@@ -1,9 +1,11 @@
 #include <algorithm>
 #include <deque>
+#include <map>
 #include <optional>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/random.h"
 #include "graders/dsl/world/simulate.h"
 #include "graders/stage6-mapreduce/topics/partition.h"
 
@@ -100,9 +102,146 @@ class Supervisor {
   std::vector<std::uint64_t> lives_;
 };
 
+/// The life of a partition, one random step after another. After each step, all replicas are up and
+/// in sync, so the test knows what the leader must answer.
+class Steps {
+ public:
+  explicit Steps(World& world) : world_(world) { partition_.appoint(first); }
+
+  void take_one() {
+    partition_.expect_log(deleted_);
+    const std::uint64_t what = random_.below(5);
+    if (what == 0) write_alone();
+    if (what == 1) leave_a_follower_behind();
+    if (what == 2) crash_before_writing();
+    if (what >= 3) write();
+    if (what == 4) trim();
+    partition_.wait_for_in_sync(partition_.all());
+    if (random_.below(3) == 0) partition_.restart({any_replica(), any_replica()});
+    expect_answers();
+    for (std::uint64_t left = random_.below(3); left > 0; --left) {
+      partition_.appoint(any_follower());
+      expect_answers();
+    }
+  }
+
+ private:
+  NodeId leader() const { return partition_.decision().leader; }
+  NodeId any_replica() { return partition_.replicas()[random_.below(3)]; }
+  NodeId any_follower() {
+    const NodeId id = any_replica();
+    return id == leader() ? any_follower() : id;
+  }
+  std::uint64_t any_producer() { return 7 + (random_.below(3) << 32); }
+  std::uint64_t next_of(std::uint64_t producer) {
+    const std::vector<Batch>& batches = sent_[producer];
+    return batches.empty() ? 0 : batches.back().sequence + batches.back().count;
+  }
+
+  /// A producer sends some batches at once.
+  void write(Acks acks = Acks::all) {
+    const std::uint64_t producer = any_producer();
+    std::vector<Batch>& batches = sent_[producer];
+    std::map<std::size_t, std::uint64_t> calls;
+    for (std::uint64_t left = 1 + random_.below(5); left > 0; --left) {
+      const auto count = static_cast<std::uint32_t>(1 + random_.below(3));
+      batches.push_back(numbered(producer, next_of(producer), count));
+      calls[batches.size() - 1] = partition_.append(batches.back(), acks);
+    }
+    partition_.wait_for_acknowledgement(partition_.append(batches.back(), acks));
+    for (const auto& [i, call] : calls)
+      batches[i].offset = partition_.wait_for_acknowledgement(call);
+  }
+
+  /// Each replica deletes something, up to all safe records.
+  void trim() {
+    const Offset end = partition_.read_now(deleted_).high_watermark;
+    for (int i = 0; i < 5; ++i) {
+      const NodeId id = any_replica();
+      const Offset offset = end - std::min(end, random_.below(3) * random_.below(20));
+      world_.input(id, Input(Trim{offset}));
+      trimmed_[id] = std::max(trimmed_[id], offset);
+      deleted_ = std::max(deleted_, offset);
+    }
+    world_.run_for(1s);
+  }
+
+  /// An isolated leader appends. Its records become safe later, or another replica replaces them.
+  void write_alone() {
+    const auto safe = sent_;
+    const NodeId isolated = leader();
+    partition_.fall_silent();
+    world_.isolate(isolated);
+    write(Acks::leader);
+    if (random_.below(3) > 0) {
+      partition_.appoint(any_follower());
+      sent_ = safe;
+      write(Acks::leader);
+    }
+    if (random_.below(2) == 0) trim();
+    world_.run_for(100ms).heal();
+    partition_.listen_again();
+    if (random_.below(2) == 0) partition_.restart({isolated});
+    partition_.append_safely(partition_.batch());
+  }
+
+  void leave_a_follower_behind() {
+    world_.isolate(any_follower());
+    write();
+    write();
+    trim();
+    world_.heal();
+  }
+
+  /// The followers may have a batch that the leader loses in its crash.
+  void crash_before_writing() {
+    world_.slow_disk(leader(), 100ms);
+    partition_.append(partition_.batch(2), Acks::all);
+    world_.run_for(50ms).slow_disk(leader(), 1ms);
+    partition_.restart({leader()});
+    write();
+  }
+
+  void expect_answers() {
+    for (const auto& [producer, batches] : sent_) {
+      for (std::size_t age = 1; age <= std::min<std::size_t>(batches.size(), 5); ++age) {
+        expect_answers_about(batches[batches.size() - age]);
+      }
+      if (batches.empty() || batches.back().offset < deleted_) continue;
+      partition_.expect_refusal(
+          partition_.append(numbered(producer, next_of(producer) + 1), Acks::all),
+          Reason::out_of_order, "a record of this producer is missing (6d.8)");
+    }
+  }
+
+  void expect_answers_about(const Batch& batch) {
+    const Offset last = batch.offset + batch.count - 1;
+    if (last < trimmed_[leader()]) {
+      partition_.expect_refusal(partition_.read(last), Reason::out_of_range,
+                                "this record is deleted (6d.9)");
+    }
+    if (last < deleted_) return;
+    EXPECT_EQ(partition_.append_safely(numbered(batch.producer, batch.sequence, batch.count)),
+              batch.offset)
+        << "a retry of " << name(batch) << " must get the offset of the first attempt (6d.8)";
+    partition_.read_now(last, random_.below(200));
+  }
+
+  World& world_;
+  grading::Random random_{world_.seed(), "steps"};
+  Partition partition_{world_, 3, {.max_bytes = 40 + random_.below(200)}};
+  std::map<std::uint64_t, std::vector<Batch>> sent_;  // by producer, with their offsets
+  std::map<NodeId, Offset> trimmed_;                  // the highest Trim of each replica
+  Offset deleted_ = 0;                                // the highest of all
+};
+
 GRADED_TEST(Replicas, RandomFaults, 1,
             "clients can rely on the log despite crashes, partitions and message loss (6d.2 to "
-            "6d.8)") {
+            "6d.9)") {
+  simulate({.options = limited, .runs = 30}, [](World& world) {
+    Steps steps(world);
+    for (int i = 0; i < 20; ++i) steps.take_one();
+  });
   const sim::Storm storm{.nodes = {first, second, third},
                          .end = 15s,
                          .crashes = 8,

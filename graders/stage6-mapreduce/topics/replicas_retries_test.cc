@@ -63,20 +63,6 @@ GRADED_TEST(Replicas, RetriesAndGaps, 1,
     partition.append(numbered(9, 0), Acks::all);  // the leader may refuse a retry that is this old
     partition.expect_log();
   });
-  simulate({.options = limited}, [](World& world) {  // a replica removes the latest batches
-    Partition partition(world, 2);
-    partition.appoint(first);
-    const std::vector<Placed> placed = append_numbered(partition);
-    world.isolate(first);
-    for (const std::uint64_t sequence : {8U, 9U}) {
-      partition.wait_for_acknowledgement(partition.append(numbered(9, sequence), Acks::leader));
-    }
-    partition.appoint(second);
-    world.heal();
-    partition.append_safely(partition.batch());
-    partition.appoint(first);
-    expect_recognised(partition, placed);
-  });
 }
 
 GRADED_TEST(Replicas, ARetryIsNoProof, 1,
@@ -97,13 +83,6 @@ GRADED_TEST(Replicas, ARetryIsNoProof, 1,
     partition.append_safely(numbered(9, 0));
     partition.restart(partition.replicas());  // what the old leader has removed must not return
     partition.expect_log();
-  });
-  simulate({.options = limited}, [](World& world) {  // two attempts wait for the same records
-    Partition partition(world, 2);
-    partition.appoint(first);
-    const std::uint64_t attempt = partition.append(numbered(9, 0), Acks::all);
-    partition.append_safely(numbered(9, 0));
-    partition.wait_for_acknowledgement(attempt);
   });
 }
 

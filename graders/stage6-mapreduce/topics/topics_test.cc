@@ -22,8 +22,9 @@ namespace octet::topics::trial {
 namespace {
 
 using grading::fail;
+using namespace std::string_literals;
 
-std::vector<std::string> some_keys(const char* kind) {
+std::vector<std::string> some_keys(const std::string& kind) {
   grading::Random random(grading::seed(), kind);
   const std::uint64_t lowest = random.below(1'000'000'000);
   std::vector<std::string> keys;
@@ -61,8 +62,8 @@ GRADED_TEST(Topics, EqualKeysMeet, 1,
   }
   EXPECT_LT(partition_of(std::string("\0\xff", 2), 3), 3U) << "keys can be any bytes (6d.1)";
   EXPECT_LT(partition_of("", 3), 3U) << "a key can be empty (6d.1)";
-  for (const char* const kind : {"user ", "", "https://example.org/accounts/users/"}) {
-    for (const std::uint32_t count : {2U, 8U, 10U}) {
+  for (const std::string& kind : {"\0user"s, ""s, "https://example.org/accounts/users/"s}) {
+    for (const std::uint32_t count : {3U, 8U, 10U}) {
       std::map<std::uint32_t, std::size_t> sizes;
       const std::vector<std::string> keys = some_keys(kind);
       for (const std::uint32_t partition : partitions_of(keys, count)) ++sizes[partition];
@@ -79,12 +80,13 @@ GRADED_TEST(Topics, EqualKeysMeet, 1,
   }
 }
 
-/// A consumer that receives records with these keys, from offset 10 on, and starts what it can. No
-/// record has the offset of a blank, and "-" stands for the empty key.
+/// A consumer that receives records with these keys, from offset `first` on, and starts what it
+/// can. No record has the offset of a blank, and "-" stands for the empty key.
 class Consumption {
  public:
-  explicit Consumption(const std::string& keys) : progress_(make_progress(10)) {
-    expect_position(10);
+  explicit Consumption(const std::string& keys, Offset first = 10)
+      : progress_(make_progress(first)), end_(first) {
+    expect_position(first);
     receive(keys);
   }
 
@@ -102,7 +104,7 @@ class Consumption {
     std::vector<Offset> started;
     while (const std::optional<Offset> offset = progress_->next()) {
       started.push_back(*offset);
-      if (started.size() > end_) fail("next() never returns nothing (6d.13)");
+      if (started.size() > 100) fail("next() never returns nothing (6d.13)");
     }
     std::ranges::sort(started);
     if (started == expected) return;
@@ -125,7 +127,7 @@ class Consumption {
 
  private:
   std::unique_ptr<AnyProgress> progress_;
-  Offset end_ = 10;
+  Offset end_;
 };
 
 GRADED_TEST(
@@ -158,11 +160,14 @@ GRADED_TEST(
   consumption.expect_started({18}, "record 16 of key a is processed");
   consumption.expect_position(17);
 
-  Consumption with_gap("a b");
-  with_gap.expect_started({10, 12}, "record 11 does not exist, and all keys are different");
-  with_gap.finish(10);
-  with_gap.finish(12);
-  with_gap.expect_position(13);
+  for (const Offset first : {0ULL, 5'000'000'000ULL}) {
+    Consumption with_gap("a b", first);
+    with_gap.expect_started({first, first + 2}, "a record is left out, and all keys are different");
+    with_gap.finish(first + 2);
+    with_gap.expect_position(first);
+    with_gap.finish(first);
+    with_gap.expect_position(first + 3);
+  }
 
   Consumption("--").expect_started({10}, "the empty key is a key like any other");
 }

@@ -67,6 +67,7 @@ bool WatchedGroup::works(const std::string& member, std::uint64_t generation) co
 
 void WatchedGroup::follow(const Join& join, const std::vector<Event>&) {
   Member& member = members_[join.member];
+  if (!member.is_in && member.last.member == join.member) member.was_out = true;
   member.is_in = true;
   member.is_waiting = true;
   member.must_join = false;
@@ -113,6 +114,10 @@ void WatchedGroup::check(const Assigned& assigned) {
   if (!owners_.empty() && assigned.generation < owners_.rbegin()->first) {
     fail(fmt::format("{} gets partitions with generation {} after generation {} (6d.10)", name,
                      assigned.generation, owners_.rbegin()->first));
+  }
+  if (member->second.was_out && assigned.generation <= generation_of(name)) {
+    fail(fmt::format("{} was out, so it must get a new generation, but it gets {} again (6d.10)",
+                     name, assigned.generation));
   }
   for (const auto& [partition, position] : assigned.partitions) {
     check_owner(assigned, partition);

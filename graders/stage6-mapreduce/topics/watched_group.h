@@ -49,6 +49,7 @@ class WatchedGroup {
     bool is_in = true;       // the group knows it
     bool is_waiting = true;  // it has joined, and owns nothing yet
     bool must_join = false;  // the group has told it to
+    bool was_out = false;    // since its last Assigned
     Time heard{};            // its last sign of life
     Assigned last = {};
   };

@@ -29,6 +29,8 @@ void ReplicaLog::keep(Offset start, Offset end) {
     producers_ = {};
     for (const Entry& entry : entries_) producers_.note(entry.batch);
   }
+  // A producer may have gone on in the records that this log skips.
+  if (start > this->end()) producers_ = {};
   while (!entries_.empty() && end_of(entries_.front()) <= start) entries_.pop_front();
   start_ = entries_.empty() ? std::max(start_, start) : entries_.front().batch.offset;
 }
