@@ -91,6 +91,11 @@ GRADED_TEST(Windows, LateEventsMergeSessions, 1,
   past.receive(0, event(1s, 5), {late(0s, 30s, {1, 2, 3, 4, 5})});
   past.receive(0, watermark(60s));
   past.expect_too_late(event(20s, 6));
+  past.receive(0, event(48s, 7), {late(48s, 58s, {7})});
+  past.receive(0, event(55s, 8));                         // the late session is open again
+  past.receive(0, event(25s, 9), {late(25s, 35s, {9})});  // is older than that one
+  past.receive(0, watermark(65s), {on_time(48s, 65s, {7, 8})});
+  past.receive(0, event(30s, 10), {late(30s, 40s, {10})});  // the session of 25s is over
 }
 
 }  // namespace

@@ -112,7 +112,7 @@ class DrawnStream {
   int overlap_ = has_sessions_ ? 1 : 1 + below(6);
   milliseconds size_ = overlap_ * slide_ + rest_;
   int lateness_ = below(4);
-  std::size_t inputs_ = 1 + random_.below(3);
+  std::size_t inputs_ = below(20) == 0 ? 70 : 1 + random_.below(3);
   WindowsStream stream_{{.windows = has_sessions_ ? decltype(WindowConfig::windows)(Sessions{gap_})
                                                   : Sliding{size_, slide_},
                          .allowed_lateness = lateness_ * slide_,

@@ -60,6 +60,39 @@ void WindowsStream::receive(std::size_t input, const Item& item,
   std::erase_if(outputs, [this](const Output& output) { return is_right_early(output); });
   const std::string problem = grading::mismatch(outputs, expected, output_text);
   if (!problem.empty()) grading::fail(fmt::format("after {}, the operator {}", what, problem));
+  constexpr std::size_t enough = 60;  // restarts take time
+  if (++items_ <= enough) repeat_at_twin(input, item, expected);
+}
+
+/// The twin restarts before each item. It has one more input, which holds it back during each
+/// watermark and each `Idle`, and is idle afterwards. None of this changes the results.
+void WindowsStream::repeat_at_twin(std::size_t input, const Item& item,
+                                   const std::vector<Output>& expected) {
+  WindowConfig config = config_;
+  const std::size_t extra = config.inputs++;
+  const auto twin = make_windows(config);
+  if (items_ > 1) twin->restore(twin_state_);
+  std::vector<Output> outputs;
+  const auto send = [&](std::size_t to, const Item& what) {
+    for (const Output& output : twin->receive(to, what)) {
+      const auto* const result = std::get_if<Result>(&output);
+      if (result == nullptr || result->pane != Pane::early) outputs.push_back(output);
+    }
+  };
+  const bool is_event = std::holds_alternative<Event>(item);
+  if (!is_event) send(extra, watermark(-std::chrono::hours(24)));
+  send(input, item);
+  const bool is_too_soon = !is_event && !outputs.empty();
+  if (!is_event) send(extra, Idle{});
+  twin_state_ = twin->save();
+  const std::string problem = is_too_soon ? "must wait for that Idle, but does not"
+                                          : grading::mismatch(outputs, expected, output_text);
+  if (problem.empty()) return;
+  grading::fail(fmt::format(
+      "a second operator gets the same items, and restarts before each. Its input {} sends the "
+      "watermark -24h before each watermark or Idle, and Idle after it. Now this operator {} "
+      "(6e.3, 6e.8)",
+      extra, problem));
 }
 
 /// Whether this is a window that is not complete, with its events so far.
