@@ -3,8 +3,11 @@
 #include <cstdint>
 #include <set>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/random.h"
 #include "stage6-mapreduce/api/solution.h"
 
 namespace octet::streams::trial {
@@ -53,28 +56,47 @@ GRADED_TEST(Checkpoints, EveryTaskConfirms, 1,
   }
 }
 
+/// In each round, many checkpoints are in flight, and most of them lack one confirmation. The
+/// others arrive in any order, some of them twice.
+void confirm_at_random(std::size_t task_count, grading::Random& random) {
+  std::set<std::string> names;
+  while (names.size() < task_count) names.insert(fmt::format("task {}", names.size()));
+  const auto checkpoints = make_checkpoints(names);
+  std::uint64_t last = 0;
+  std::uint64_t latest = 0;
+  for (int round = 0; round < 3; ++round) {
+    std::vector<std::pair<std::string, std::uint64_t>> sent;
+    std::vector<std::pair<std::string, std::uint64_t>> late;
+    const std::uint64_t count = 1 + random.below(round == 1 ? 150 : 5);
+    for (std::uint64_t i = 0; i < count; ++i) {
+      last = begin_after(*checkpoints, last);
+      const bool completes = random.below(count + 1) == 0;
+      const std::string slow = completes ? "" : fmt::format("task {}", random.below(task_count));
+      for (const std::string& name : names) {
+        auto& list = name == slow ? late : sent;
+        list.insert(list.end(), 1 + random.below(2), {name, last});
+      }
+      if (completes) latest = last;
+    }
+    grading::shuffle(sent, random);
+    for (const auto& [name, checkpoint] : sent) checkpoints->confirmed(name, checkpoint);
+    expect_latest(*checkpoints, latest,
+                  fmt::format("of the checkpoints up to {}, each one after {} lacks one of {} "
+                              "confirmations",
+                              last, latest, task_count));
+    if (random.below(2) == 0) continue;
+    checkpoints->restarted();
+    late.insert(late.end(), sent.begin(), sent.end());
+    for (const auto& [name, checkpoint] : late) checkpoints->confirmed(name, checkpoint);
+    expect_latest(*checkpoints, latest, "a crash has ended all later checkpoints");
+  }
+}
+
 GRADED_TEST(Checkpoints, LateConfirmations, 1,
             "late confirmations complete no checkpoint that is old, or that a crash has ended "
             "(6f.5)") {
-  const auto checkpoints = make_checkpoints(tasks);
-  const std::uint64_t old = begin_after(*checkpoints, 0);
-  const std::uint64_t latest = begin_after(*checkpoints, old);
-  const std::uint64_t lost = begin_after(*checkpoints, latest);
-  const std::uint64_t unknown = begin_after(*checkpoints, lost);
-  for (const std::string& task : tasks) checkpoints->confirmed(task, latest);
-  expect_latest(*checkpoints, latest, "all tasks have confirmed it");
-  for (const std::string& task : tasks) checkpoints->confirmed(task, old);
-  expect_latest(*checkpoints, latest, "only an older checkpoint has been confirmed since");
-  checkpoints->confirmed("sink", lost);
-  checkpoints->restarted();
-  const std::uint64_t next = begin_after(*checkpoints, unknown);
-  for (const std::string& task : tasks) {
-    checkpoints->confirmed(task, lost);
-    checkpoints->confirmed(task, unknown);
-  }
-  expect_latest(*checkpoints, latest, "the job has restarted from it");
-  for (const std::string& task : tasks) checkpoints->confirmed(task, next);
-  expect_latest(*checkpoints, next, "all tasks have confirmed it since the restart");
+  grading::Random random(grading::seed(), "confirmations");
+  for (std::size_t i = 0; i < 60; ++i) confirm_at_random(i == 59 ? 70 : 1 + i % 4, random);
 }
 
 }  // namespace

@@ -49,6 +49,12 @@ GRADED_TEST(Checkpoints, OutputWaits, 1,
   outside.take(sink->completed(5));
   expect_lines(outside, {"", "a", "a", "a", "b", "c", "d2", "d3", "d4"},
                "when checkpoint 5 is complete, which has equal lines and an empty one");
+  sink->write("e");
+  constexpr std::uint64_t far = 5'000'000'000;
+  for (std::uint64_t i = 0; i < 100; ++i) sink->barrier(far + 10 * i);
+  outside.take(sink->completed(far + 990));
+  expect_lines(outside, {"", "a", "a", "a", "b", "c", "d2", "d3", "d4", "e"},
+               "when only the last of 100 more checkpoints is complete, which has no new line");
 }
 
 enum class CrashPoint { before_completion, before_writing, after_writing };

@@ -15,10 +15,10 @@ namespace {
 GRADED_TEST(Checkpoints, ACutThroughAllInputs, 2,
             "a checkpoint has all items that come before its barrier, and no others (6f.1 to "
             "6f.3)") {
-  for (const std::size_t inputs : {2U, 1U, 5U}) {
+  for (const std::size_t inputs : {2U, 1U, 5U, 70U}) {
     TaskTrial trial(inputs);
     for (std::size_t input = 0; input < inputs; ++input) {  // the first input is far ahead
-      trial.send(input, 2 + input);
+      trial.send(input, 2 + input % 5);
       trial.send_barrier(input, 1);
       trial.send(input, 3);
       trial.run();
@@ -36,10 +36,9 @@ GRADED_TEST(Checkpoints, BarriersOverlap, 1,
             "an input may reach the next barriers before another one reaches the first (6f.1)") {
   TaskTrial trial(3);
   for (const std::size_t input : {1U, 0U, 2U}) {
-    trial.send(input, 2);
-    for (const std::uint64_t checkpoint : {3U, 4U, 5U}) {
+    for (const std::uint64_t checkpoint : {3ULL, 4ULL, 5ULL, 6ULL, 5'000'000'000ULL}) {
       trial.send_barrier(input, checkpoint);
-      trial.send(input, input);
+      if (checkpoint != 5) trial.send(input, input);  // no item comes before barriers 3 and 6
       trial.run();
     }
   }

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "graders/dsl/graded_test.h"
 #include "runtime/count_of.h"
 #include "runtime/erase/shown.h"
@@ -12,7 +14,7 @@ namespace {
 using grading::fail;
 
 std::string item_of(std::size_t input, std::size_t number) {
-  return static_cast<char>('a' + input) + std::to_string(number);
+  return std::string(1 + input / 26, static_cast<char>('a' + input % 26)) + std::to_string(number);
 }
 
 /// "a1 to a5", or "nothing".
@@ -24,7 +26,11 @@ std::string items_up_to(std::size_t input, std::size_t number) {
 }  // namespace
 
 TaskTrial::TaskTrial(std::size_t inputs)
-    : task_(make_task(inputs)), channels_(inputs), sent_(inputs), processed_(inputs) {
+    : task_(make_task(inputs)),
+      channels_(inputs),
+      sent_(inputs),
+      processed_(inputs),
+      barriers_(inputs) {
   grading::tell(fmt::format("--- a new task with {}", count_of(inputs, "input")));
 }
 
@@ -43,23 +49,23 @@ void TaskTrial::run() {
     has_read = false;
     for (std::size_t input = 0; input < channels_.size(); ++input) has_read |= read(input);
   }
+  for (std::size_t input = 0; input < channels_.size(); ++input) {
+    if (channels_[input].empty() || barriers_[input] > std::ranges::min(barriers_)) continue;
+    fail(
+        fmt::format("input {} is not ahead of another one, so the task must read it, but it does "
+                    "not (6f.4)",
+                    input));
+  }
 }
 
 void TaskTrial::run_to_the_end() {
   run();
   for (std::size_t input = 0; input < channels_.size(); ++input) {
-    if (!channels_[input].empty()) {
-      fail(
-          fmt::format("the barriers have come from all inputs, so the task must go on, but it does "
-                      "not read input {} (6f.4)",
-                      input));
-    }
     if (processed_[input] != sent_[input]) {
       fail(fmt::format("the task must process all items, but {} is missing (6f.3)",
                        item_of(input, processed_[input] + 1)));
     }
   }
-  for (auto& [number, checkpoint] : checkpoints_) check(number, checkpoint);
 }
 
 void TaskTrial::check(std::uint64_t number, Checkpoint& checkpoint) const {
@@ -100,6 +106,7 @@ bool TaskTrial::read(std::size_t input) {
   } else {
     grading::tell(
         fmt::format("the task receives barrier {} from input {}", std::get<1>(next), input));
+    barriers_[input] = std::get<1>(next);
     steps = task_->barrier(input, std::get<1>(next));
   }
   for (const Step& step : steps) {
@@ -108,7 +115,8 @@ bool TaskTrial::read(std::size_t input) {
     std::visit([this](const auto& what) { perform(what); }, step);
   }
   for (auto& [number, checkpoint] : checkpoints_) {
-    if (checkpoint.is_confirmed && checkpoint.results) check(number, checkpoint);
+    const bool is_due = number <= std::ranges::min(barriers_);
+    if (is_due || (checkpoint.is_confirmed && checkpoint.results)) check(number, checkpoint);
   }
   return true;
 }
@@ -133,6 +141,10 @@ void TaskTrial::perform(const SaveItem& step) {
 }
 
 void TaskTrial::perform(const SendBarrier& step) {
+  if (checkpoints_[step.checkpoint].results) {
+    fail(fmt::format("the task must send barrier {} once, but does it again (6f.4)",
+                     step.checkpoint));
+  }
   checkpoints_[step.checkpoint].results = processed_;
 }
 

@@ -54,6 +54,7 @@ class TaskTrial {
       channels_;  // items and barriers
   Counts sent_;
   Counts processed_;
+  std::vector<std::uint64_t> barriers_;  // the last one that the task has read from each input
   std::map<std::uint64_t, Checkpoint> checkpoints_;
 };
 
