@@ -224,7 +224,7 @@ class Steps {
     EXPECT_EQ(partition_.append_safely(numbered(batch.producer, batch.sequence, batch.count)),
               batch.offset)
         << "a retry of " << name(batch) << " must get the offset of the first attempt (6d.8)";
-    partition_.read_now(last, random_.below(200));
+    partition_.read_now(batch.offset, random_.below(200));
   }
 
   World& world_;
