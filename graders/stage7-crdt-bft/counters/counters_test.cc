@@ -51,6 +51,8 @@ GRADED_TEST(Counters, OldBackups, 1,
   replicas.update(ann, {1'000});
   replicas.exchange();
   replicas.expect(1'111);
+  replicas.update(bob, {std::uint64_t{1} << 63});  // too large for a signed number
+  replicas.restore(ann, replicas.save(bob), 5);
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -10,11 +11,26 @@
 
 namespace octet::crdt::model {
 
-/// The empty word, or one of the first `count - 1` letters.
+/// One of the first `count` words. Some begin like others.
 inline std::string random_word(grading::Random& random, std::uint64_t count) {
-  const std::uint64_t number = random.below(count);
-  return number == 0 ? "" : std::string{static_cast<char>('a' + number - 1)};
+  using namespace std::string_literals;
+  const std::array words = {""s, "a"s, "a\0"s, "b"s, "ab"s, "A"s, " "s, "\xff"s};
+  return words.at(random.below(count));
 }
+
+/// Up to 256 ids of replicas that differ in only one byte. So a solution must keep all 64 bits.
+class RandomIds {
+ public:
+  explicit RandomIds(grading::Random& random)
+      : first_(random.next()), shift_(8 * random.below(8)) {}
+
+  ReplicaId next() { return first_ ^ (count_++ * 101 % 256) << shift_; }
+
+ private:
+  ReplicaId first_;
+  std::uint64_t shift_;
+  std::uint64_t count_ = 0;
+};
 
 struct Bounds {
   std::size_t replicas = 3;
@@ -53,28 +69,30 @@ void play_all_histories(const std::vector<typename Type::What>& updates, const B
 }
 
 /// Plays random histories, in which old states arrive again, and replicas are restored from them.
-/// At the end, all have the same state, and then update it at the same time. `Type::random(random)`
+/// At the end, all have the same state, and then update it at the same time. `type.random(random)`
 /// is a random update.
 template <class Type>
 void play_random_histories(std::size_t runs) {
   for (std::size_t run = 0; run < runs; ++run) {
     grading::Random random(grading::seed() + run, "replicas");
-    Replicas<Type> replicas({random.next(), random.next(), random.next()});
+    RandomIds ids(random);
+    Replicas<Type> replicas({ids.next(), ids.next(), ids.next()});
+    Type type;
     for (std::size_t step = 0; step < 5 + run / 4; ++step) {
       const std::size_t person = random.below(3);
       const std::uint64_t what = random.below(100);
       if (what < 45) {
-        replicas.update(person, Type::random(random));
+        replicas.update(person, type.random(random));
       } else if (what < 65 || replicas.states() == 0) {
         replicas.save(person);
       } else if (what < 96) {
         replicas.merge(person, random.below(replicas.states()));
       } else {
-        replicas.restore(person, random.below(replicas.states()), random.next());
+        replicas.restore(person, random.below(replicas.states()), ids.next());
       }
     }
     replicas.exchange();
-    for (const std::size_t person : {ann, bob, cem}) replicas.update(person, Type::random(random));
+    for (const std::size_t person : {ann, bob, cem}) replicas.update(person, type.random(random));
     replicas.exchange();
   }
 }

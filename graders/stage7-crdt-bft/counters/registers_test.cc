@@ -34,6 +34,19 @@ struct LastWriterWinsType {
   static constexpr const char* rule = "7a.3";
 };
 
+/// Here all clocks are right, and each write is later than the one before it.
+struct RightClocksType : LastWriterWinsType {
+  static std::vector<std::string> after(const std::string&, const std::vector<What>& writes) {
+    return {writes.back().value};
+  }
+  TimedWrite random(grading::Random& random) {
+    now += Duration(1 + random.below(std::uint64_t{1} << 10 * random.below(6)));
+    return {random_word(random, 4), now};
+  }
+  static constexpr bool commutes = true;
+  Duration now = std::chrono::years(56);
+};
+
 struct Write {
   std::string value;
 };
@@ -69,6 +82,7 @@ GRADED_TEST(Registers, TheLatestWriteWins, 1,
       replicas.expect("latest");
     } while (std::ranges::next_permutation(writes, {}, &TimedWrite::time).found);
   }
+  play_random_histories<RightClocksType>(100);
 }
 
 /// Here most writes have the time of another one, or an earlier one.

@@ -49,7 +49,7 @@ struct MapType {
     return {map};
   }
   static What random(grading::Random& random) {
-    const std::string key = random.below(2) == 0 ? "k" : "l";
+    const std::string key = random.below(2) == 0 ? "k" : random_word(random, 3);
     const std::string value = random_word(random, 3);
     const std::uint64_t what = random.below(10);
     if (what < 5) return AddValue{key, value};
@@ -121,7 +121,7 @@ void expect_small(const Bytes& state, std::size_t updates) {
 GRADED_TEST(Maps, NothingIsLeftBehind, 2,
             "the state of a map does not grow with the number of updates (7b.7)") {
   const std::array<std::unique_ptr<AnyMap>, 3> maps = {make_map(1), make_map(2), make_map(3)};
-  for (std::size_t round = 0; round < 1'000; ++round) {
+  for (std::size_t round = 0; round < 3'000; ++round) {
     AnyMap& map = *maps[round % 3];
     const std::string before = std::to_string(round);  // the replica before has added it
     const std::string next = std::to_string(round + 1);
@@ -130,12 +130,13 @@ GRADED_TEST(Maps, NothingIsLeftBehind, 2,
     map.remove("long", next);
     map.add("long", "lived");
     map.write("often", round < 500 ? next : "written");
-    map.add(next, "once");
+    round % 4 < 2 ? map.add(next, "once") : map.write(next, "once");
+    round % 2 == 0 ? map.remove_key("no " + next) : map.remove("no " + next, next);
     maps[(round + 1) % 3]->merge(map.state());
-    expect_small(map.state(), 6 * (round + 1));
+    expect_small(map.state(), 7 * (round + 1));
   }
   const MapType::Contents expected = {
-      {"1000", {"once"}}, {"long", {"lived"}}, {"often", {"written"}}};
+      {"3000", {"once"}}, {"long", {"lived"}}, {"often", {"written"}}};
   EXPECT_EQ(maps.front()->contents(), expected) << "the test means nothing if updates are missing";
 }
 
