@@ -53,6 +53,14 @@ GRADED_TEST(Deltas, TheyPassItOn, 1,
       copies.expect_agreement();
     });
   }
+  for (const Duration interval :
+       {Duration(7ms), Duration(3s)}) {  // the limit of 7d.2 depends on it
+    simulate({.options = limited}, [=](World& world) {
+      Copies copies(world, 12, line(12), interval);
+      for (const NodeId end : {copies[0], copies[11]}) copies.add(end);
+      copies.expect_agreement();
+    });
+  }
 }
 
 /// The first messages are lost, and later ones arrive.
@@ -107,7 +115,7 @@ GRADED_TEST(
       for (int i = 0; i < updates; ++i) copies.update(copies[0], i % 2 == 0 ? 1 : 0);
       copies.expect_agreement({copies[0], copies[1]});
       copies.add(copies[2]);
-      world.run_for(updates == 30 ? 5min : 1s).heal();
+      world.run_for(updates == 30 ? 307s : 1s).heal();
       copies.expect_agreement();
     });
   }
@@ -164,6 +172,13 @@ GRADED_TEST(Deltas, SmallMessages, 1,
     world.restart(copies[2]);
     copies.expect_agreement();
     expect_small_messages(world.run_for(2s), copies, 3, 20);
+  });
+  simulate_untraced(limited, [](World& world) {  // a node misses more than others remember
+    Copies copies(world, 3, mesh(3));
+    world.crash(copies[2]);
+    for (int i = 0; i < 600; ++i) copies.remove(copies[0], copies.add(copies[0]));
+    for (int i = 0; i < 50; ++i) copies.add(copies[0], fmt::format("what it misses {:05}", i));
+    expect_small_messages(world.run_for(2s), copies, 2, 20);
   });
 }
 

@@ -1,6 +1,7 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/simulate.h"
 #include "graders/stage7-crdt-bft/deltas/copies.h"
+#include "graders/stage7-crdt-bft/scenes.h"
 
 /// Nodes that crash and restart.
 namespace octet::deltas::trial {
@@ -9,6 +10,71 @@ namespace {
 using namespace std::chrono_literals;
 using grading::simulate;
 using sim::World;
+
+using Work = void (*)(World&, Copies&, NodeId);
+
+void add_one(World&, Copies& copies, NodeId at) {
+  copies.add(at);
+}
+
+void remove_one(World& world, Copies& copies, NodeId at) {
+  const std::string element = copies.add(at);
+  world.run_for(500ms);
+  copies.remove(at, element);
+}
+
+/// Some of these updates change nothing that a node shows.
+void update_in_vain(World& world, Copies& copies, NodeId at) {
+  const std::string element = copies.add(at);
+  world.run_for(500ms);
+  copies.add(at, element);
+  world.run_for(500ms);
+  for (int i = 0; i < 9; ++i) copies.remove(at, element);
+}
+
+template <int Count>
+void add_many(World&, Copies& copies, NodeId at) {
+  for (int i = 0; i < Count; ++i) {
+    const std::string element = copies.add(at);
+    if (i % 50 > 0) copies.remove(at, element);
+  }
+}
+
+/// One of three nodes in a line works, with or without its links. Then the nodes at these places
+/// restart, and all old messages arrive again.
+void work_and_restart(World& world, Work work, std::size_t author, bool is_isolated,
+                      const std::vector<std::size_t>& restarted) {
+  Copies copies(world, 3, line(3));
+  world.duplicate([](const sim::Envelope&) { return true; }, 2500ms);
+  if (is_isolated) world.isolate(copies[author]);
+  work(world, copies, copies[author]);
+  world.run_for(1100ms).heal();
+  for (const std::size_t place : restarted) world.crash(copies[place]).restart(copies[place]);
+  copies.add(copies[author]);
+  copies.expect_agreement();
+  world.run_for(2500ms);
+  for (const NodeId id : copies.ids()) copies.add(id);
+  copies.expect_agreement();
+}
+
+void restart_after_any_work() {
+  scenes::Scenes all;
+  for (const bool is_isolated : {false, true}) {
+    const auto add = [&](Work work, std::size_t author, const std::vector<std::size_t>& restarted) {
+      all.emplace_back(
+          [=](World& world) { work_and_restart(world, work, author, is_isolated, restarted); });
+    };
+    for (const Work work : {add_one, remove_one, update_in_vain}) {
+      for (const std::size_t author : {0U, 1U}) {
+        for (const std::size_t restarted : {0U, 1U, 2U}) add(work, author, {restarted});
+        add(work, author, {0, 1, 2});
+      }
+    }
+    add(add_many<300>, 0, {});
+    add(add_many<520>, 0, {0});
+  }
+  scenes::simulate_each(limited, all);
+}
 
 /// The disk of the second node is slow, so it often crashes before it has written what it received.
 GRADED_TEST(Deltas, Restarts, 1,
@@ -78,19 +144,7 @@ GRADED_TEST(Deltas, Restarts, 1,
     world.run_for(1s).crash(copies[0]).run_for(1s).heal().isolate(copies[3]).restart(copies[0]);
     copies.expect_agreement({copies[0], copies[1], copies[2]});
   });
-  simulate({.options = limited}, [](World& world) {  // old messages arrive in its next life
-    Copies copies(world, 2, line(2));
-    world.duplicate([](const sim::Envelope&) { return true; }, 5s);
-    for (std::size_t i = 0; i < 20; ++i) {
-      copies.add(copies[i % 2]);
-      world.run_for(usual_interval);
-    }
-    world.run_for(1s).heal().crash(copies[0]).restart(copies[0]).run_for(5s);
-    for (const NodeId id : copies.ids()) {
-      copies.add(id);
-      copies.expect_agreement();
-    }
-  });
+  restart_after_any_work();
 }
 
 GRADED_TEST(Deltas, RandomFaults, 1,
