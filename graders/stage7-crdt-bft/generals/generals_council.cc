@@ -111,7 +111,7 @@ class Rounds {
     auto sent = std::exchange(sent_, {});
     for (const auto& [id, general] : loyal_) {
       send(id, general->receive(sent[id]));
-      if (!council_.traitors.empty() || round_ > council_.max_traitors) continue;
+      if (round_ > council_.max_traitors) continue;
       for (const Message& heard : sent[id]) expect_passed_on(heard);
     }
   }

@@ -110,6 +110,26 @@ void lie_at_random(std::size_t size, std::size_t traitors, int councils) {
   }
 }
 
+/// Traitors who stick to their lies: in each round, they tell a general one thing, or one thing
+/// about each lieutenant.
+Council conspiracy(std::size_t size, std::size_t traitors, grading::Random& random) {
+  Council council{.generals = generals(size), .max_traitors = traitors};
+  if (random.below(8) > 0) council.traitors.insert(council.generals.front());
+  while (council.traitors.size() < traitors) {
+    council.traitors.insert(council.generals[random.below(size)]);
+  }
+  council.order = orders[random.below(2)];
+  const std::uint64_t plan = random.next();
+  council.lies = [plan](const std::vector<GeneralId>& path, GeneralId to) -> std::optional<Order> {
+    const std::uint64_t round = mix(plan + path.size());
+    const GeneralId about = round % 2 == 0 && path.size() > 1 ? path[1] : 0;
+    const std::uint64_t word = mix(mix(round ^ to) ^ about);
+    if (word % 2 == 0) return Order::attack;
+    return word / 2 % 4 < plan % 4 ? std::nullopt : std::optional(Order::retreat);
+  };
+  return council;
+}
+
 GRADED_TEST(Generals, RandomLies, 1,
             "up to three traitors who say anything to anybody do not divide the others (7e.1 to "
             "7e.3)") {
@@ -118,6 +138,9 @@ GRADED_TEST(Generals, RandomLies, 1,
   lie_at_random(8, 2, 50);
   lie_at_random(9, 2, 50);
   lie_at_random(10, 3, 20);
+  grading::Random random(grading::seed(), "conspiracies");
+  for (std::size_t i = 0; i < 600; ++i) hold(conspiracy(7 + i % 2, 2, random));
+  for (std::size_t i = 0; i < 20; ++i) hold(conspiracy(10, 3, random));
 }
 
 GRADED_TEST(Generals, NoNeedlessMessages, 1,
@@ -133,6 +156,8 @@ GRADED_TEST(Generals, NoNeedlessMessages, 1,
   }
   const std::vector<GeneralId> all = generals(7);  // some hear nothing in the first round
   expect_right_messages({all, 2, {all[0], all[1]}, Order::attack, pass_over_one(all, 4, 3)});
+  grading::Random random(grading::seed(), "conspiracies");
+  for (int i = 0; i < 100; ++i) expect_right_messages(conspiracy(7, 2, random));
 }
 
 }  // namespace

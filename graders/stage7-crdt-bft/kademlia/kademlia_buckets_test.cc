@@ -106,6 +106,26 @@ class Tables {
   std::map<NodeId, std::set<NodeId>> contacts_;  // at the last check
 };
 
+/// Each message takes longer than `reply_timeout`. Its sender becomes a contact all the same.
+void answer_too_late(World& world) {
+  std::vector<std::pair<NodeId, NodeId>> links;  // of all messages, in the order of their arrival
+  const auto note = [&](const sim::Envelope& message) {
+    links.emplace_back(message.from, message.to);
+    return true;
+  };
+  Peers peers(world.delay(note, 1337ms));
+  peers.join(random_ids(world, 2));
+  for (int i = 0; i < 20; ++i) {
+    const std::uint64_t next = world.delivered();
+    if (!world.run_until([&] { return world.delivered() > next; }, 10s)) return;
+    const auto [from, at] = links.at(next);
+    const auto has_it = [id = from](const auto& ids) { return std::ranges::count(ids, id) > 0; };
+    if (from == at || std::ranges::any_of(world.view<View>(at).buckets, has_it)) continue;
+    fail(fmt::format("node {} must have the contact {}, whose message has just arrived (7h.3)",
+                     id_text(at), id_text(from)));
+  }
+}
+
 GRADED_TEST(Kademlia, Buckets, 1,
             "a node has room for k contacts at each distance, ordered by their last message "
             "(7h.3)") {
@@ -121,6 +141,10 @@ GRADED_TEST(Kademlia, Buckets, 1,
     }
     for (const int bit : {7, 8, 15, 16, 24, 31}) {
       peers.join({first.value ^ 1U << bit});
+      tables.expect_right();
+    }
+    for (const std::uint32_t distance : {0x7fff'ffffU, 0x7fff'fffeU, 0xffff'ffffU}) {
+      peers.join({first.value ^ distance});  // at the far ends of buckets
       tables.expect_right();
     }
     peers.settle();
@@ -147,6 +171,7 @@ GRADED_TEST(Kademlia, Buckets, 1,
       tables.expect_right();
     }
   });
+  simulate({.options = equal_latencies}, answer_too_late);
 }
 
 GRADED_TEST(

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <string>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage7-crdt-bft/kademlia/peers.h"
@@ -6,6 +7,8 @@
 /// Values, and the nodes that keep them.
 namespace octet::kademlia::trial {
 namespace {
+
+using namespace std::string_literals;
 
 /// A node stores a value, and `survivor` is one of the 3 closest. All others near the key crash.
 /// Both are places in the order of distance, and may be the same.
@@ -203,6 +206,20 @@ GRADED_TEST(Kademlia, TheLatestValueCounts, 1,
       peers.expect_value(key, "latest", "it was stored last (7h.9)");
     }
   });
+  for (const std::size_t size : {1U, 2U, 3U, 6U}) {  // each node stores values, in no order
+    simulate({}, [=](World& world) {
+      Peers peers(world, {.k = (size + 1) / 2, .refresh_interval = 5min});
+      peers.join(random_ids(world, size));
+      peers.settle();
+      for (const NodeId at : peers.up()) {
+        for (const std::string& value : {"b"s, "a\0\xff"s, ""s, "b"s}) {
+          peers.store(at, 0, value);
+          world.run_for(1min);
+          peers.expect_value(0, value, "it was stored last (7h.9)");
+        }
+      }
+    });
+  }
 }
 
 }  // namespace
