@@ -14,6 +14,8 @@
 #include <vector>
 
 #include "graders/dsl/world/simulate.h"
+#include "graders/stage7-crdt-bft/rogue.h"
+#include "graders/stage7-crdt-bft/scenes.h"
 #include "runtime/keys/keys.h"
 
 /// What parts 7f, 7g and 7i have in common.
@@ -21,6 +23,8 @@ namespace octet::byzantine {
 
 using namespace std::chrono_literals;
 using grading::simulate;
+using scenes::Scenes;
+using scenes::simulate_each;
 using sim::World;
 
 // Filters for World::delay() and others.
@@ -72,6 +76,14 @@ class Replicas {
   NodeId add_actor(NodeId liar, NodeId role, Config own) {
     own.keys = keys_.at(liar).posing_as(replicas());
     return add_liar(liar, role, [make = make_, own] { return make(own); });
+  }
+
+  /// Adds a twin of this replica that can damage or repeat messages. Returns its address.
+  NodeId add_rogue(NodeId liar, std::uint64_t pattern, Duration repeat_interval = {}) {
+    const Rogue::Habits habits{liar, pattern, without({liar}), repeat_interval};
+    return add_liar(liar, liar, [make = make_, own = config(liar), habits] {
+      return std::make_unique<Rogue>(make(own), habits);
+    });
   }
 
   /// From now on, the world fails if the view of a correct replica falls without a restart.

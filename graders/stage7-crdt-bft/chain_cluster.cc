@@ -121,4 +121,43 @@ void Cluster::expect_steady_progress() {
   expect_agreement();
 }
 
+void meet_rogues(const Part& part) {
+  Scenes scenes;
+  for (std::size_t liar = 0; liar < 4; ++liar) {
+    for (const char* const order : {Rogue::damage, Rogue::repeat}) {
+      for (const unsigned step : {0U, 1U, 2U, 3U}) {
+        scenes.emplace_back([=](World& world) {
+          Cluster cluster(world, part, 4);
+          const NodeId rogue = cluster.add_rogue(cluster[liar], step, Config().view_timeout / 3);
+          world.crash(cluster[liar]);
+          cluster.submit_to_all();
+          world.run_for(latency / 2 + step * 2 * latency).input_bytes(rogue, order);
+          for (int i = 0; i < 2; ++i) cluster.expect_progress();
+        });
+      }
+    }
+  }
+  simulate_each(even, scenes);
+}
+
+void need_a_late_replica(const Part& part) {
+  Scenes scenes;
+  for (std::size_t late = 0; late < 4; ++late) {
+    for (std::size_t distance = 1; distance < 4; ++distance) {
+      scenes.emplace_back([=](World& world) {
+        Cluster cluster(world, part, 4);
+        world.isolate(cluster[late]);
+        for (int i = 0; i < 3; ++i) {  // in the last round it hears the others, but cannot ask them
+          if (i == 2) world.heal().drop(sent_by(cluster[late]));
+          cluster.submit_to_all();
+          world.run_for(200ms);
+        }
+        world.crash(cluster[(late + distance) % 4]).heal();
+        cluster.expect_agreement();
+      });
+    }
+  }
+  simulate_each(even, scenes);
+}
+
 }  // namespace octet::chain

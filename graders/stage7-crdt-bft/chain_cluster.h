@@ -79,4 +79,10 @@ class Cluster : public Replicas<Config> {
   std::map<NodeId, Progress> progress_;
 };
 
+/// Each replica in turn sends damaged messages, or repeats old ones and does nothing else.
+void meet_rogues(const Part& part);
+
+/// Each replica in turn misses blocks. Then another one crashes, so the others need it.
+void need_a_late_replica(const Part& part);
+
 }  // namespace octet::chain

@@ -6,11 +6,13 @@ namespace octet::hotstuff::trial {
 
 using namespace chain;
 
+inline const Part part = {.id = "7g", .make_replica = make_replica};
+
 /// Replicas whose views say who leads.
 class Cluster : public chain::Cluster {
  public:
   Cluster(sim::World& world, std::size_t size, Duration view_timeout = Config().view_timeout)
-      : chain::Cluster(world, {"7g", make_replica}, size, view_timeout) {
+      : chain::Cluster(world, part, size, view_timeout) {
     watch_views<View>("7g.2");
   }
 

@@ -21,8 +21,9 @@ GRADED_TEST(HotStuff, TwoFacedLeaders, 1,
 }
 
 /// The leader and its twin each have one replica of their own. The third one hears both, the twin a
-/// little later, and restarts after everything that it hears.
-void restart_between_proposals(World& world, Cluster& cluster) {
+/// little later, and restarts after everything that it hears. The leader gets its command in this
+/// step, so its earlier blocks are empty.
+void restart_between_proposals(World& world, Cluster& cluster, int command_step) {
   constexpr Duration disk = 600us;  // enough to write a block and a vote, and to send the vote
   const NodeId leader = cluster.leader();
   const NodeId twin = cluster.add_twin(leader);
@@ -31,8 +32,9 @@ void restart_between_proposals(World& world, Cluster& cluster) {
   grading::cut(world, {leader, others[0]}, {twin, others[1]});
   world.delay(sent_by(twin), 2 * disk).slow_disk(both, disk / 3);
   world.crash(leader).restart(leader);  // so its first proposal has receivers, as that of the twin
-  for (const NodeId id : world.ids()) cluster.submit(id);
+  for (const NodeId id : {twin, others[1]}) cluster.submit(id);
   for (int i = 0; i < 100; ++i) {
+    if (i == command_step) cluster.submit(leader);
     const std::uint64_t handled = world.handled(both);
     world.run_until([&] { return world.handled(both) != handled; }, 10 * latency);
     world.run_for(disk).crash(both).restart(both);
@@ -42,11 +44,13 @@ void restart_between_proposals(World& world, Cluster& cluster) {
 
 GRADED_TEST(HotStuff, BetweenTwoProposals, 1,
             "a replica votes once in a view, even if it restarts between two proposals (7g.2)") {
-  simulate({.options = even}, [=](World& world) {
-    Cluster cluster(world, 4);
-    restart_between_proposals(world, cluster);
-    cluster.expect_progress();
-  });
+  for (const int command_step : {0, 30}) {
+    simulate({.options = even}, [=](World& world) {
+      Cluster cluster(world, 4);
+      restart_between_proposals(world, cluster, command_step);
+      cluster.expect_progress();
+    });
+  }
 }
 
 /// Two liars of seven replicas believe that there are only four. So they make certificates of three
@@ -93,23 +97,25 @@ GRADED_TEST(HotStuff, ForgedCertificates, 1,
   // One replica signs with the key of another one. Its votes are among the first 2f + 1.
   simulate({.options = even}, [](World& world) {
     Cluster cluster(world, 4);
-    const NodeId last = cluster[3];
     Config confused = cluster.config(cluster[0]);
     confused.keys = cluster.config(cluster[1]).keys.posing_as({cluster[0]});
     cluster.add_twin(cluster[0], confused);
-    world.crash(cluster[0]);
-    world.delay(sent_by(last), latency);
+    world.crash(cluster[0]).delay(sent_by(cluster[3]), latency);
     cluster.expect_progress();
   });
-  // One replica wants another leader before the leader can do anything.
-  simulate({.options = even}, [](World& world) {
-    Cluster cluster(world, 4);
-    Config hasty = cluster.config(cluster[3]);
-    hasty.view_timeout = hasty.max_view_timeout = latency / 2;
-    cluster.add_twin(cluster[3], hasty);
-    world.crash(cluster[3]);
-    cluster.expect_progress();
-  });
+  for (const std::size_t size : {4U, 7U}) {  // f replicas want another leader far too early
+    simulate({.options = even}, [=](World& world) {
+      Cluster cluster(world, size);
+      for (std::size_t i = size - cluster.max_faulty(); i < size; ++i) {
+        Config hasty = cluster.config(cluster[i]);
+        hasty.view_timeout = hasty.max_view_timeout = latency / 2;
+        cluster.add_twin(cluster[i], hasty);
+        world.crash(cluster[i]);
+      }
+      cluster.expect_progress();
+    });
+  }
+  meet_rogues(part);
 }
 
 /// The replica that leads after this one, when leaders take turns.
@@ -204,15 +210,18 @@ void build_two_branches(World& world, Cluster& cluster, int before, int after) {
   }
   lead(world, cluster, leader, {all[2]}, 1);
   world.isolate(all[2]);
-  for (const NodeId id : others) world.crash(id).restart(id);
+  for (const NodeId id : others) world.heal_one_way(twin, id);
+  world.crash(twin).restart(twin).run_for(3 * latency / 2);  // so their last block is an old one
+  for (const NodeId id : others) world.cut_one_way(twin, id).crash(id).restart(id);
   lead(world, cluster, twin, others, 4);
   world.crash(leader).crash(twin).heal();
 }
 
 GRADED_TEST(HotStuff, LateProposals, 1,
             "a replica votes for no block that contradicts a committed one (7g.3)") {
+  Scenes scenes;
   for (Duration late = 160ms; late <= 400ms; late += 20ms) {
-    simulate({.options = even}, [=](World& world) {
+    scenes.emplace_back([=](World& world) {
       Cluster cluster(world, 7);
       cluster.expect_progress();
       propose_late(world, cluster, late);
@@ -222,7 +231,7 @@ GRADED_TEST(HotStuff, LateProposals, 1,
   for (const Duration missed : {2 * latency, 4 * latency, 6 * latency}) {
     for (Duration when = 5 * latency; when < 7 * latency; when += latency / 2) {
       for (std::size_t liar = 1; liar < 4; ++liar) {
-        simulate({.options = even}, [=](World& world) {
+        scenes.emplace_back([=](World& world) {
           Cluster cluster(world, 4);
           lead_from_the_past(world, cluster, cluster[liar], when, missed);
           cluster.expect_progress();
@@ -231,7 +240,7 @@ GRADED_TEST(HotStuff, LateProposals, 1,
     }
   }
   for (const int after : {0, 1, 2}) {
-    simulate({.options = even}, [=](World& world) {
+    scenes.emplace_back([=](World& world) {
       Cluster cluster(world, 4);
       build_two_branches(world, cluster, 4 - after, after);
       cluster.expect_progress();
@@ -240,7 +249,7 @@ GRADED_TEST(HotStuff, LateProposals, 1,
   // The first leader is silent. So the twin misses blocks that follow a view without a certificate.
   for (const Duration missed : {9 * latency / 2, 13 * latency / 2}) {
     for (std::size_t liar = 0; liar < 4; ++liar) {
-      simulate({.options = even}, [=](World& world) {
+      scenes.emplace_back([=](World& world) {
         Cluster cluster(world, 4);
         const NodeId silent = cluster.leader();
         world.drop(sent_by(silent));
@@ -251,6 +260,7 @@ GRADED_TEST(HotStuff, LateProposals, 1,
       });
     }
   }
+  simulate_each(even, scenes);
 }
 
 GRADED_TEST(HotStuff, RandomFaults, 1,

@@ -50,9 +50,10 @@ void expect_progress_under_load(World& world, Cluster& cluster) {
 
 GRADED_TEST(HotStuff, SilentLeaders, 1,
             "replicas commit commands although f of them have crashed (7g.4)") {
+  Scenes scenes;
   for (const std::size_t size : {4U, 7U}) {
     for (std::size_t first = 0; first < size; first += 2) {
-      simulate({.options = limited}, [=](World& world) {
+      scenes.emplace_back([=](World& world) {
         Cluster cluster(world, size);
         for (std::size_t i = 0; i < cluster.max_faulty(); ++i) {
           cluster.expect_progress();
@@ -63,16 +64,29 @@ GRADED_TEST(HotStuff, SilentLeaders, 1,
       });
     }
   }
+  simulate_each(limited, scenes);
+  need_a_late_replica(part);
 }
 
 GRADED_TEST(HotStuff, ASlowNetwork, 1,
-            "replicas wait longer for later leaders, until the network is fast enough (7g.4)") {
+            "replicas wait longer for later leaders, up to a limit, and meet again after a long "
+            "partition (7g.4)") {
   const sim::WorldOptions slow{.network = {.min_latency = 250ms, .max_latency = 300ms},
                                .max_events = 1'000'000};
   simulate({.options = slow, .runs = 2}, [](World& world) {
     Cluster cluster(world, 4);
     for (int i = 0; i < 3; ++i) cluster.expect_progress();
   });
+  for (const std::size_t alone : {1U, 4U}) {  // these hear nobody for a long time
+    simulate({.options = even}, [=](World& world) {
+      Cluster cluster(world, 4, 400ms);
+      for (const NodeId id : cluster.replicas()) world.isolate(id);
+      for (std::size_t i = alone; i < 4; ++i) world.crash(cluster[i]);
+      cluster.submit_to_all();
+      world.run_for(300s).heal().crash(cluster[1]).restart(cluster[2]).restart(cluster[3]);
+      cluster.expect_progress();
+    });
+  }
 }
 
 /// Whether this replica leads, and 2f + 1 replicas wait for it. A replica that has voted may
@@ -135,9 +149,10 @@ void interrupt_leaders(World& world, Cluster& cluster, Duration when) {
 GRADED_TEST(HotStuff, InterruptedLeaders, 1,
             "replicas commit the same, and go on, although each leader is isolated after its first "
             "proposal (7g.1, 7g.4)") {
+  Scenes scenes;
   for (Duration when = latency / 2; when < 5 * latency; when += latency / 2) {
     for (const std::size_t crashed : {0U, 1U, 2U, 3U}) {
-      simulate({.options = even}, [=](World& world) {
+      scenes.emplace_back([=](World& world) {
         Cluster cluster(world, 4);
         world.run_for(latency / 4);
         interrupt_leaders(world, cluster, when);
@@ -148,6 +163,7 @@ GRADED_TEST(HotStuff, InterruptedLeaders, 1,
       });
     }
   }
+  simulate_each(even, scenes);
 }
 
 }  // namespace

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage7-crdt-bft/pbft/pbft_impostor.h"
 #include "runtime/erase/json.h"
 
 namespace octet::pbft::trial {
@@ -24,9 +23,10 @@ std::vector<NodeId> client_ids(std::size_t count) {
 }  // namespace
 
 Cluster::Cluster(World& world, const Setup& setup)
-    : Replicas(world, make_replica, {}, setup.replicas, client_ids(setup.clients)),
+    : Replicas(world, make_replica, setup.common, setup.replicas, client_ids(setup.clients)),
       clients_(client_ids(setup.clients)) {
   last_address_ = 1000;  // above those of the clients
+  if (clients_.size() > 2) numbers_[clients_[1]] = std::uint64_t{1000} << 32;
   if (setup.misled) liars_.insert(replicas().at(*setup.misled));
   for (const NodeId id : replicas()) {
     const Config own = liars_.contains(id) ? setup.mislead(*this, id) : config(id);
@@ -55,7 +55,8 @@ NodeId Cluster::primary() const {
 
 NodeId Cluster::add_impostor(NodeId liar, NodeId claimed, std::unique_ptr<AnyNode> node) {
   const std::shared_ptr<AnyNode> first = std::move(node);
-  return add_liar(liar, liar, [=] { return std::make_unique<Impostor>(first->clone(), claimed); });
+  const Rogue::Habits habits{.claimed = claimed};
+  return add_liar(liar, liar, [=] { return std::make_unique<Rogue>(first->clone(), habits); });
 }
 
 void Cluster::contradict(NodeId client) {
@@ -71,7 +72,7 @@ void Cluster::contradict(NodeId client) {
 void Cluster::pay(NodeId client) {
   const std::uint64_t number = numbers_[client] + 1;
   if (number % 4 == 0) return pay(client, {"all", fmt::format("client {}", client.value), 1000});
-  pay(client, {"", "all", 100 * number + client.value});
+  pay(client, {"", "all", 100 * (number % 1000) + client.value});
 }
 
 void Cluster::pay(NodeId client, const Payment& payment) {

@@ -33,6 +33,7 @@ class Cluster : public Replicas<Config> {
   struct Setup {
     std::size_t replicas = 4;
     std::size_t clients = 3;
+    Config common = {};
     /// The replica with this index gets another configuration, so it is a liar.
     std::optional<std::size_t> misled = {};
     std::function<Config(const Cluster&, NodeId)> mislead = {};

@@ -162,8 +162,10 @@ Config with_a_wrong_key(const Cluster& cluster, NodeId liar) {
 GRADED_TEST(Pbft, ForgedVotes, 1,
             "a replica knows who has voted, left a view or signed a proof, whatever a liar says "
             "(7f.2, 7f.3, 7f.7)") {
+  Scenes scenes;
+  Scenes timed;
   for (const std::size_t size : {4U, 7U}) {
-    simulate({.options = limited}, [=](World& world) {
+    scenes.emplace_back([=](World& world) {
       Cluster cluster(world, {.replicas = size, .clients = 4});
       const Liars liars(cluster);
       deceive(world, cluster, cluster.primary(), liars.correct[0]);
@@ -173,45 +175,47 @@ GRADED_TEST(Pbft, ForgedVotes, 1,
       cluster.expect_agreement();
     });
   }
-  simulate({.options = limited}, [](World& world) {
+  scenes.emplace_back([](World& world) {
     Cluster cluster(world, {.clients = 4});
     let_clients_vote(world, cluster);
     cluster.expect_agreement();
   });
   for (std::size_t liar = 0; liar < 4; ++liar) {  // any replica may be the next primary
-    simulate({.options = even}, [=](World& world) {
+    timed.emplace_back([=](World& world) {
       Cluster cluster(world, {});
       invent_view(world, cluster, cluster[liar]);
       cluster.expect_agreement();
     });
   }
-  simulate({.options = even}, [](World& world) {
+  timed.emplace_back([](World& world) {
     Cluster cluster(world, {});
     run_through_views(world, cluster, cluster[2]);
     cluster.expect_agreement();
     interrupt_primary(world, cluster, 1500ms);  // with the liar, f + 1 replicas have left
     cluster.expect_agreement();
   });
-  simulate({.options = even}, [](World& world) {
+  timed.emplace_back([](World& world) {
     Cluster cluster(world, {.replicas = 7});
     begin_view_with_few(world, cluster);
     cluster.expect_agreement();
   });
-  for (const std::size_t ahead : {1U, 10U}) {
-    simulate({.options = even}, [=](World& world) {
+  for (const std::size_t ahead : {1U, 10U, 22U}) {
+    timed.emplace_back([=](World& world) {
       Cluster cluster(world, {.clients = 3 + ahead});
       invent_history(world, cluster, cluster[3], ahead == 1 ? 4 : 0);
       cluster.expect_agreement();
     });
   }
   for (std::size_t misled = 0; misled < 4; ++misled) {
-    simulate({.options = limited}, [=](World& world) {
+    scenes.emplace_back([=](World& world) {
       Cluster cluster(world, {.misled = misled, .mislead = with_a_wrong_key});
       for (int i = 0; i < 3; ++i) cluster.expect_progress();
       interrupt_primary(world, cluster, 2s);
       cluster.expect_agreement();
     });
   }
+  simulate_each(limited, scenes);
+  simulate_each(even, timed);
 }
 
 }  // namespace

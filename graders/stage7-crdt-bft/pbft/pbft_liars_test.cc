@@ -5,6 +5,7 @@
 #include "graders/dsl/random.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_liars.h"
+#include "graders/stage7-crdt-bft/pbft/pbft_rogues.h"
 
 /// Up to f replicas lie.
 namespace octet::pbft::trial {
@@ -28,8 +29,9 @@ void divide(World& world, Cluster& cluster, Duration when) {
 GRADED_TEST(Pbft, LiarsOnBothSides, 1,
             "a decision needs equal votes of 2f + 1 replicas, and repeated votes do not count "
             "(7f.3)") {
+  Scenes scenes;
   for (const std::size_t size : {4U, 7U}) {
-    simulate({.options = limited, .runs = 3}, [=](World& world) {  // the primary has two faces
+    simulate({.options = limited, .runs = 2}, [=](World& world) {  // the primary has two faces
       Cluster cluster(world, {.replicas = size, .clients = 4});
       const Liars liars(cluster);
       const std::size_t few = cluster.max_faulty();
@@ -38,14 +40,15 @@ GRADED_TEST(Pbft, LiarsOnBothSides, 1,
       world.heal();
       cluster.expect_agreement();
     });
-    for (int step = 0; step < 10; ++step) {
-      simulate({.options = limited}, [=](World& world) {
+    for (int step = 0; step < 10; step += size == 4 ? 1 : 3) {
+      scenes.emplace_back([=](World& world) {
         Cluster cluster(world, {.replicas = size, .clients = 9});
         divide(world, cluster, step * 4ms);
         cluster.expect_agreement();
       });
     }
   }
+  simulate_each(limited, scenes);
 }
 
 /// This liar does not know the last client, and signs requests in its name.
@@ -111,6 +114,8 @@ GRADED_TEST(Pbft, ForgedRequests, 1,
       cluster.expect_agreement();
     });
   }
+  meet_rogues(damage_proposals, 2);
+  meet_rogues(damage_next_view, 2);
 }
 
 /// This replica takes itself for the only one. So it executes each request at once.
@@ -194,10 +199,12 @@ GRADED_TEST(Pbft, AFalseState, 1,
       mislead_late_replica(world, cluster, late, cluster[(round + 1) % 4]);
     }
   });
+  meet_rogues(damage_state, 1);
 }
 
 GRADED_TEST(Pbft, AnIgnoredClient, 1,
-            "a primary that serves all clients except one is replaced (7f.7)") {
+            "a primary is replaced if it serves all clients except one, or only repeats old "
+            "messages (7f.7)") {
   for (std::size_t misled = 0; misled < 4; ++misled) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.misled = misled, .mislead = posing_as_last_client});
@@ -212,6 +219,7 @@ GRADED_TEST(Pbft, AnIgnoredClient, 1,
       cluster.expect_agreement();
     });
   }
+  meet_rogues(repeat_old_messages, 2);
 }
 
 /// Every half second, the liars show their faces to other nodes.

@@ -53,6 +53,15 @@ GRADED_TEST(Pbft, RepeatedRequests, 1,
       cluster.expect_agreement();
     });
   }
+  simulate({.options = limited}, [](World& world) {  // every kind of result is repeated
+    Cluster cluster(world, {});
+    cluster.drop_replies();
+    cluster.pay(cluster.clients()[0], {"empty", "refused", 1});
+    cluster.pay(cluster.clients()[1], {"", "empty", 0});
+    cluster.pay(cluster.clients()[2], {"", "rich", std::uint64_t{1} << 63});
+    world.run_for(2s).heal();
+    cluster.expect_agreement();
+  });
 }
 
 GRADED_TEST(
@@ -134,6 +143,20 @@ GRADED_TEST(Pbft, AReplicaCatchesUp, 1,
       world.isolate(cluster[3]);
       for (int i = 0; i < missed; ++i) cluster.expect_progress();
       world.run_for(3s).heal();
+      cluster.expect_same_state();
+    });
+  }
+  for (const std::uint64_t interval : {3U, 17U}) {  // with many clients, so there are batches
+    simulate({.options = limited}, [=](World& world) {
+      Cluster cluster(world,
+                      {.clients = 20, .common = {.checkpoint_interval = interval, .max_batch = 7}});
+      for (int i = 0; i < 3; ++i) cluster.expect_progress();
+      world.isolate(cluster[3]);
+      for (std::uint64_t i = 0; i < 3 * interval; ++i) {
+        cluster.pay(cluster.clients()[0]);
+        cluster.expect_results();
+      }
+      world.heal();
       cluster.expect_same_state();
     });
   }

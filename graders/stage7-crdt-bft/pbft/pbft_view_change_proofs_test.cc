@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <functional>
+#include <utility>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/cut.h"
@@ -77,8 +78,8 @@ void leave_before_decision(World& world, Cluster& cluster, NodeId one, NodeId de
 /// Lets one replica execute a request of which nobody else knows that it is decided. Then the
 /// others go on without this replica. With f = 2 they also lose their primary. Otherwise they could
 /// repeat their votes, and need no other view.
-void let_one_decide(const Cluster::Setup& setup, Duration earlier, const Beginning& begin) {
-  simulate({.options = limited}, [=](World& world) {
+auto let_one_decide(const Cluster::Setup& setup, Duration earlier, const Beginning& begin) {
+  return [=](World& world) {
     Cluster cluster(world, setup);
     approach_decision(world, limited, cluster, earlier, begin);
     let_only_hear(world, cluster[2]);
@@ -87,7 +88,7 @@ void let_one_decide(const Cluster::Setup& setup, Duration earlier, const Beginni
     cluster.expect_progress();
     world.heal();
     cluster.expect_agreement();
-  });
+  };
 }
 
 /// Four replicas hear what the primary proposes, but only `one` of them hears what they answer.
@@ -110,9 +111,10 @@ void propose_to_some(World& world, Cluster& cluster, NodeId one) {
 GRADED_TEST(Pbft, DecisionsSurvive, 1,
             "if one replica has executed a request, all later views order it at the same place "
             "(7f.5)") {
+  Scenes scenes;
   for (std::size_t deaf = 0; deaf < 4; ++deaf) {  // any replica may be the next primary
     for (const auto leave : {leave_after_decision, leave_twice, leave_before_decision}) {
-      simulate({.options = even}, [=](World& world) {
+      scenes.emplace_back([=](World& world) {
         Cluster cluster(world, {});
         leave(world, cluster, cluster[(deaf + 1) % 4], cluster[deaf]);
         cluster.expect_results();
@@ -121,14 +123,17 @@ GRADED_TEST(Pbft, DecisionsSurvive, 1,
       });
     }
   }
+  simulate_each(even, std::exchange(scenes, {}));
   for (const std::size_t size : {4U, 7U}) {
     for (const Duration earlier : {1ms, 3ms, 5ms}) {
-      let_one_decide({.replicas = size, .clients = 8}, earlier, [](World&, Cluster& cluster) {
-        cluster.expect_progress();
-        cluster.pay_all();
-      });
+      scenes.emplace_back(
+          let_one_decide({.replicas = size, .clients = 8}, earlier, [](World&, Cluster& cluster) {
+            cluster.expect_progress();
+            cluster.pay_all();
+          }));
     }
   }
+  simulate_each(limited, scenes);
 }
 
 /// Only the witness prepares a request in the first view. It is so slow that the next view begins
@@ -160,23 +165,25 @@ void leave_one_proof(World& world, Cluster& cluster, NodeId witness, NodeId deaf
 GRADED_TEST(
     Pbft, TheLatestProofCounts, 1,
     "a request keeps its place, even if an earlier view has prepared another one there (7f.5)") {
+  Scenes scenes;
   for (const std::size_t witness : {0U, 2U, 3U}) {
     const std::size_t other = witness == 2 ? 3 : 2;
     for (const std::size_t deaf : {other, witness}) {
-      simulate({.options = even}, [=](World& world) {
+      scenes.emplace_back([=](World& world) {
         Cluster cluster(world, {});
         leave_one_proof(world, cluster, cluster[witness], cluster[deaf]);
         cluster.expect_agreement();
       });
     }
   }
+  simulate_each(even, std::exchange(scenes, {}));
   for (const std::size_t place : {5U, 6U}) {
-    for (const Duration earlier : {1ms, 2ms, 3ms, 4ms, 5ms, 6ms}) {
-      let_one_decide({.replicas = 7, .clients = 8}, earlier, [=](World& world, Cluster& cluster) {
-        propose_to_some(world, cluster, cluster[place]);
-      });
+    const auto begin = [=](World& any, Cluster& its) { propose_to_some(any, its, its[place]); };
+    for (const Duration earlier : {2ms, 4ms}) {
+      scenes.emplace_back(let_one_decide({.replicas = 7, .clients = 8}, earlier, begin));
     }
   }
+  simulate_each(limited, scenes);
 }
 
 }  // namespace

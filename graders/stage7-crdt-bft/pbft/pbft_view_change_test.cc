@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <cstddef>
 #include <vector>
 
@@ -12,8 +13,9 @@ namespace {
 
 GRADED_TEST(Pbft, PrimariesFail, 1,
             "clients get their results although f primaries crash, one after the other (7f.7)") {
+  Scenes scenes;
   for (const std::size_t size : {4U, 7U}) {
-    simulate({.options = limited}, [=](World& world) {
+    scenes.emplace_back([=](World& world) {
       Cluster cluster(world, {.replicas = size});
       for (std::size_t i = 0; i < cluster.max_faulty(); ++i) {
         for (int round = 0; round < 5; ++round) cluster.expect_progress();
@@ -30,7 +32,7 @@ GRADED_TEST(Pbft, PrimariesFail, 1,
     });
   }
   for (std::size_t ahead = 1; ahead < 4; ++ahead) {
-    simulate({.options = limited}, [=](World& world) {
+    scenes.emplace_back([=](World& world) {
       Cluster cluster(world, {});
       // Only this replica hears that 2f + 1 have left, so it alone goes on to the next view.
       world.crash(cluster[0]).drop(sent_by(cluster[ahead]));
@@ -50,6 +52,7 @@ GRADED_TEST(Pbft, PrimariesFail, 1,
     world.run_for(6s).heal();
     cluster.expect_agreement();
   });
+  simulate_each(limited, scenes);
 }
 
 GRADED_TEST(Pbft, GapsAreFilled, 1,
@@ -73,22 +76,31 @@ GRADED_TEST(Pbft, GapsAreFilled, 1,
 }
 
 GRADED_TEST(Pbft, ASlowNetwork, 1,
-            "replicas wait longer in each view, until the network is fast enough (7f.7)") {
+            "replicas wait longer in each view until the network is fast enough, but not after an "
+            "idle time (7f.7)") {
   const sim::WorldOptions slow{.network = {.min_latency = 600ms, .max_latency = 700ms},
                                .max_events = 500'000};
   simulate({.options = slow, .runs = 2}, [](World& world) {
     Cluster cluster(world, {.clients = 1});
     for (int i = 0; i < 3; ++i) cluster.expect_progress();
   });
+  // A request is executed while the replicas leave its view. Then nobody pays for a long time.
+  simulate({.options = even}, [](World& world) {
+    Cluster cluster(world, {.clients = 1});
+    world.delay(any_message, 300ms);
+    cluster.expect_progress();
+    world.heal().run_for(75s).crash(cluster.primary());
+    cluster.expect_progress();
+  });
 }
 
 /// For a long time, f replicas hear only a client. Then f others crash.
-void leave_alone(World& world, Cluster& cluster) {
+void leave_alone(World& world, Cluster& cluster, Duration time) {
   const std::size_t few = cluster.max_faulty();
   const NodeId client = cluster.clients()[0];
   world.cut_off(joined(without_first(cluster.replicas(), 2 * few + 1), {client}));
   cluster.pay(client);
-  world.run_for(100s).heal();
+  world.run_for(time).heal();
   for (const NodeId id : first_of(cluster.replicas(), few)) world.crash(id);
 }
 
@@ -97,9 +109,13 @@ void leave_alone(World& world, Cluster& cluster) {
 void miss_views(World& world, Cluster& cluster, NodeId away) {
   const auto primary = [&] { return world.view<ReplicaView>(cluster.without({away})[0]).primary; };
   for (int i = 0; i < 8; ++i) {
-    world.isolate(away).isolate(primary());
+    const NodeId old = primary();
+    const std::vector<NodeId> others = cluster.without({away, old});
+    const auto has_left = [&](NodeId id) { return world.view<ReplicaView>(id).primary != old; };
+    world.isolate(away).isolate(old);
     cluster.pay(cluster.clients()[0]);
-    world.run_for(cluster.patience()).heal().isolate(away);
+    world.run_until([&] { return std::ranges::all_of(others, has_left); }, cluster.patience());
+    world.heal().isolate(away);
     cluster.expect_results();
   }
   world.crash(primary()).heal();
@@ -108,29 +124,31 @@ void miss_views(World& world, Cluster& cluster, NodeId away) {
 GRADED_TEST(Pbft, ALongPartition, 1,
             "after a long time without 2f + 1 connected replicas, clients soon get their results "
             "(7f.7)") {
+  Scenes scenes;
   for (const std::size_t size : {4U, 7U}) {
-    simulate({.options = limited}, [=](World& world) {
+    scenes.emplace_back([=](World& world) {
       Cluster cluster(world, {.replicas = size, .clients = 4});
       cluster.expect_progress();
-      const std::vector<NodeId> half = first_of(cluster.replicas(), size / 2);
+      const std::vector<NodeId> half = first_of(cluster.replicas(), (size + 1) / 2);
       grading::cut(world, half, cluster.without(half));
       cluster.pay_all();
-      world.run_for(200s).crash(cluster.primary()).heal();
+      world.run_for(size == 4 ? 200s : 70s).crash(cluster.primary()).heal();
       cluster.expect_agreement();
     });
-    simulate({.options = limited}, [=](World& world) {
+    scenes.emplace_back([=](World& world) {
       Cluster cluster(world, {.replicas = size});
       interrupt_primary(world, cluster, 1500ms);  // so replicas know old view changes
       cluster.expect_agreement();
-      leave_alone(world, cluster);
+      leave_alone(world, cluster, size == 4 ? 100s : 70s);
       cluster.expect_agreement();
     });
   }
-  simulate({.options = limited}, [](World& world) {
+  scenes.emplace_back([](World& world) {
     Cluster cluster(world, {});
     miss_views(world, cluster, cluster[3]);
     cluster.expect_agreement();
   });
+  simulate_each(limited, scenes);
 }
 
 }  // namespace

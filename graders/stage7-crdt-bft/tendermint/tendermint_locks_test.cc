@@ -66,16 +66,18 @@ void invent_prevotes(World& world, Cluster& cluster, NodeId one, NodeId liar) {
 /// Plays these rounds with each replica as A. Then C and its twin crash, so the others need each
 /// other.
 void play(const std::vector<Round>& rounds) {
+  Scenes scenes;
   for (std::size_t first = 0; first < 4; ++first) {
-    simulate({.options = even}, [&](World& world) {
+    scenes.emplace_back([&rounds, first](World& world) {
       Cluster cluster(world, part, 4);
       std::vector<NodeId> nodes = rotated(cluster, first);
       nodes.push_back(cluster.add_twin(nodes[2]));
       const Script script(world, cluster, nodes, rounds);
-      world.run_for(1500ms).crash(nodes[2]).crash(nodes[4]).heal();
+      world.run_for(rounds.size() > 3 ? 6s : 1500ms).crash(nodes[2]).crash(nodes[4]).heal();
       cluster.expect_progress();
     });
   }
+  simulate_each(even, scenes);
 }
 
 // In the first round, A proposes x.
@@ -90,20 +92,45 @@ constexpr Round b_commits_y = {"B>ACDc", "BCD>ABC AB>Dc", "ABC>B ADc>ADc"};
 // In the third round, the liar proposes. Only its twin has heard 2f + 1 prevotes for x.
 constexpr Round liar_proposes_z = {"C>AD", "ACD>ACD", "ACD>ACD"};
 constexpr Round twin_proposes_x = {"c>AD", "ADc>ADc", "ADc>ADc", "c>AD"};
+constexpr Round proposal_is_lost = {"", "ABCDc>ABCDc", "ABCDc>ABCDc"};
+
+/// D commits x, and only the lock of A protects it. The second round fails in many ways, and none
+/// of them ends the lock.
+void test_one_lock() {
+  constexpr Round d_commits_x = {"A>Dc", "ADc>ADc ABC>BC", "ADc>D ABC>ABC"};
+  constexpr Round liar_tempts_a = {"C>AB", "ABC>ABC", "ABC>ABC"};
+  for (const char* const proposal : {"", "B>C", "B>AC"}) {
+    for (const char* const precommits : {"ABC>ABC", "ABC>BC"}) {
+      play({d_commits_x, {proposal, "ABC>ABC", precommits}, liar_tempts_a});
+    }
+  }
+}
+
+/// A locks x twice. The twin has the prevotes for y from the round in between.
+void lock_again() {
+  constexpr Round a_locks_x = {"C>AB", "ABC>AC ABD>BDc", "ABD>ABCDc"};
+  constexpr Round twin_locks_y = {"D>Bc", "BDc>c ABD>ABCD", "ABD>ABCDc"};
+  constexpr Round b_commits_x_late = {"A>BC", "ABC>ABC ACD>Dc", "ABC>B ACD>ACDc", "A>B"};
+  constexpr Round b_is_gone = {"", "ACD>ACDc", "ACD>ACDc"};
+  constexpr Round twin_proposes_y = twin_proposes_x;
+  play({proposal_is_lost, proposal_is_lost, a_locks_x, twin_locks_y, b_commits_x_late, b_is_gone,
+        twin_proposes_y});
+}
 
 GRADED_TEST(Tendermint, OnlyOneHasCommitted, 1,
             "a replica that has helped to commit a block votes for no other one (7i.3)") {
+  Scenes scenes;
   for (std::size_t one = 0; one < 4; ++one) {
     for (std::size_t liar = 0; liar < 4; ++liar) {
       if (liar == one) continue;
       for (Duration when = latency / 2; when < 5 * latency; when += latency) {
-        simulate({.options = even}, [=](World& world) {
+        scenes.emplace_back([=](World& world) {
           Cluster cluster(world, part, 4);
           propose_from_elsewhere(world, cluster, cluster[one], cluster[liar], when);
           cluster.expect_progress();
         });
       }
-      simulate({.options = even}, [=](World& world) {
+      scenes.emplace_back([=](World& world) {
         Cluster cluster(world, part, 4);
         invent_prevotes(world, cluster, cluster[one], cluster[liar]);
         cluster.expect_progress();
@@ -113,6 +140,9 @@ GRADED_TEST(Tendermint, OnlyOneHasCommitted, 1,
   play({b_commits_x, nobody_proposes, liar_proposes_z});
   play({a_and_twin_lock_x, b_commits_y, twin_proposes_x});
   play({twin_locks_x, b_commits_y, twin_proposes_x});
+  simulate_each(even, scenes);
+  test_one_lock();
+  lock_again();
 }
 
 /// Only the first replica sees the votes for a block, and only the second one those for a later
@@ -177,15 +207,16 @@ void precommit_in_two_rounds(World& world, Cluster& cluster, const std::vector<N
 
 GRADED_TEST(Tendermint, DifferentLocks, 1,
             "replicas agree again after each has seen the votes for another block (7i.2, 7i.4)") {
+  Scenes scenes;
   for (std::size_t first = 0; first < 4; ++first) {
     for (Duration when = 250ms; when < 330ms; when += latency / 2) {
-      simulate({.options = even}, [=](World& world) {
+      scenes.emplace_back([=](World& world) {
         Cluster cluster(world, part, 4);
         lock_different_blocks(world, cluster, rotated(cluster, first), when);
         cluster.expect_progress();
       });
     }
-    simulate({.options = even}, [=](World& world) {
+    scenes.emplace_back([=](World& world) {
       Cluster cluster(world, part, 4);
       precommit_in_two_rounds(world, cluster, rotated(cluster, first));
       cluster.expect_progress();
@@ -193,6 +224,7 @@ GRADED_TEST(Tendermint, DifferentLocks, 1,
   }
   play({a_and_twin_lock_x, b_locks_y});
   play({a_and_twin_lock_x, a_and_b_lock_y});
+  simulate_each(even, scenes);
 }
 
 }  // namespace

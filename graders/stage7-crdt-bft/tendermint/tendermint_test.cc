@@ -3,6 +3,7 @@
 // replica would forget its lock. ../chain_cluster.h has the replicas and checks their chains.
 
 #include <cstddef>
+#include <ranges>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
@@ -52,6 +53,7 @@ GRADED_TEST(Tendermint, LiarsAndFaults, 1,
       cluster.expect_progress();
     });
   }
+  meet_rogues(part);
 }
 
 /// The proposals of 32 rounds are lost. Then the proposer of the latest round crashes.
@@ -62,17 +64,18 @@ void lose_proposals(World& world, Cluster& cluster, const std::vector<NodeId>& r
   world.run_for(latency).crash(replicas[script.round() % 4]).heal();
 }
 
-/// The liar plays three replicas for itself, which are too hasty to agree. So it is in another
+/// The liar plays 2f + 1 replicas for itself, which are too hasty to agree. So it is in another
 /// round before the correct replicas have heard each other.
-void hurry_through_rounds(World& world, Cluster& cluster) {
-  const NodeId liar = cluster[3];
+void hurry_through_rounds(World& world, Cluster& cluster, NodeId liar) {
+  std::vector<NodeId> roles = cluster.without({liar});
+  roles.push_back(liar);
   std::vector<NodeId> actors;
-  for (const NodeId role : {cluster[1], cluster[2], liar}) {
+  for (const NodeId role : roles | std::views::drop(std::ssize(roles) / 3)) {
     Config hasty = cluster.config(role);
     hasty.view_timeout = hasty.max_view_timeout = latency / 2;
     actors.push_back(cluster.add_actor(liar, role, hasty));
   }
-  world.crash(liar).partition({actors, cluster.replicas()});
+  world.crash(liar).cut_off(actors);
   for (const NodeId actor : actors) cluster.submit(actor);
   for (const NodeId id : cluster.replicas()) {
     world.heal_one_way(actors.back(), id).delay(sent_by(id), 4 * latency);
@@ -82,13 +85,14 @@ void hurry_through_rounds(World& world, Cluster& cluster) {
 GRADED_TEST(Tendermint, ASlowNetwork, 1,
             "replicas wait longer in later rounds, up to a limit, and join f + 1 others that are "
             "ahead (7i.4)") {
-  simulate({.options = even}, [=](World& world) {
+  Scenes scenes;
+  scenes.emplace_back([=](World& world) {
     Cluster cluster(world, part, 4);
     world.delay(any_message, 290ms);
     cluster.expect_progress();
   });
   for (std::size_t late = 0; late < 4; ++late) {
-    simulate({.options = even}, [=](World& world) {
+    scenes.emplace_back([=](World& world) {
       Cluster cluster(world, part, 4, 400ms);
       world.isolate(cluster[late]).delay(any_message, 2s);  // longer than every time-out
       cluster.submit_to_all();
@@ -97,17 +101,30 @@ GRADED_TEST(Tendermint, ASlowNetwork, 1,
     });
   }
   for (std::size_t first = 0; first < 4; ++first) {
-    simulate({.options = even}, [=](World& world) {
+    scenes.emplace_back([=](World& world) {
       Cluster cluster(world, part, 4, Config().max_view_timeout);
       lose_proposals(world, cluster, rotated(cluster, first));
       cluster.expect_progress();
     });
   }
-  simulate({.options = even}, [](World& world) {
-    Cluster cluster(world, part, 4);
-    hurry_through_rounds(world, cluster);
+  for (const std::size_t size : {4U, 7U}) {
+    scenes.emplace_back([=](World& world) {
+      Cluster cluster(world, part, size);
+      for (std::size_t i = size - cluster.max_faulty(); i < size; ++i) {
+        hurry_through_rounds(world, cluster, cluster[i]);
+      }
+      cluster.expect_progress();
+    });
+  }
+  scenes.emplace_back([](World& world) {  // a replica must not run through rounds alone
+    Cluster cluster(world, part, 4, Config().max_view_timeout);
+    world.isolate(cluster[0]);
+    cluster.submit(cluster[0]);
+    world.run_for(300s).crash(cluster[1]).heal();
     cluster.expect_progress();
   });
+  simulate_each(even, scenes);
+  need_a_late_replica(part);
 }
 
 }  // namespace
