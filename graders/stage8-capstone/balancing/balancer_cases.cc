@@ -25,6 +25,11 @@ Client client(std::size_t number) {
   return {fmt::format("10.{}.{}.{}", number >> 16 & 255, number >> 8 & 255, number & 255), 50'000};
 }
 
+std::vector<Host> with_a_drained_host(std::vector<Host> hosts) {
+  hosts.insert(hosts.begin() + 1, {.id = 1'000, .weight = 0});
+  return hosts;
+}
+
 NodeId pick_one(AnyBalancer& balancer, const std::vector<Host>& hosts, const Client& client) {
   const auto host = balancer.pick(client);
   require(host.has_value(),
@@ -45,7 +50,7 @@ Picks pick_many(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size
 Picks pick_in_turn(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size_t count) {
   Picks picks;
   for (std::size_t i = 0; i < count; ++i) {
-    if (i >= count / 2) balancer.set_hosts(hosts);
+    if (i >= count / 2) balancer.set_hosts(with_a_drained_host(hosts));
     const NodeId host = pick_one(balancer, hosts, client(i));
     balancer.finished(host);
     ++picks[host];
@@ -80,6 +85,8 @@ void expect_only_listed_hosts(Algorithm algorithm) {
   balancer->set_hosts(hosts);
   require(pick_many(*balancer, hosts, 200).contains(gone.id),
           "host {} is back in the list, but gets none of 200 requests (8a.1)", gone.id.value);
+  balancer->set_hosts({});
+  require(!balancer->pick(client(0)), "a request got a host although all have left (8a.1)");
   for (Host& host : hosts) host.weight = 0;
   balancer->set_hosts(hosts);
   require(!balancer->pick(client(0)), "a request got a host although none has weight (8a.1)");
@@ -96,7 +103,7 @@ std::vector<Host> Choice::better_hosts() {
   return better;
 }
 
-std::vector<Choice> choices_in_a_busy_tier(Algorithm algorithm) {
+std::vector<Choice> choices_in_a_busy_tier(Algorithm algorithm, std::uint32_t unit) {
   const auto balancer = make_balancer(algorithm, {.seed = grading::seed()});
   Random random(grading::seed(), "requests");
   std::vector<Host> hosts = equal_hosts(5);
@@ -105,12 +112,19 @@ std::vector<Choice> choices_in_a_busy_tier(Algorithm algorithm) {
   std::vector<NodeId> requests;
   std::vector<Choice> choices;
   for (std::size_t step = 0; step < 6'000; ++step) {
-    if (step >= 3'000 && step % 30 == 0) {
+    if (step >= 2'000 && step % 30 == 0) {
       hosts = equal_hosts(5);
       grading::shuffle(hosts, random);
-      hosts.resize(2 + random.below(4));
-      for (Host& host : hosts) host.weight += static_cast<std::uint32_t>(random.below(3));
+      if (random.below(10) == 0) balancer->set_hosts({});
+      const std::size_t working = 2 + random.below(4);
+      hosts.resize(working + random.below(6 - working));
+      for (std::size_t i = 0; i < hosts.size(); ++i) {
+        const std::uint64_t weight = unit * (1 + random.below(3)) + random.below(1 + unit / 10);
+        hosts[i].weight = i < working ? static_cast<std::uint32_t>(weight) : 0;
+      }
+      grading::shuffle(hosts, random);
       balancer->set_hosts(hosts);
+      std::erase_if(hosts, [](const Host& host) { return host.weight == 0; });
     }
     if (!requests.empty() && random.below(100) < 48) {
       std::swap(requests[random.below(requests.size())], requests.back());

@@ -20,6 +20,9 @@ std::vector<Host> equal_hosts(std::size_t count);
 /// A client with an address of its own.
 Client client(std::size_t number);
 
+/// These hosts, and one without weight as the second.
+std::vector<Host> with_a_drained_host(std::vector<Host> hosts);
+
 /// Picks a host. Fails the test unless it is one of these hosts.
 NodeId pick_one(AnyBalancer& balancer, const std::vector<Host>& hosts, const Client& client = {});
 
@@ -27,7 +30,7 @@ NodeId pick_one(AnyBalancer& balancer, const std::vector<Host>& hosts, const Cli
 Picks pick_many(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size_t count);
 
 /// Picks `count` hosts for requests that end before the next one. In the second half, the list is
-/// set again before each request.
+/// set again before each request, with a further host that has no weight.
 Picks pick_in_turn(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size_t count);
 
 /// "host 7: 3, host 12: 1".
@@ -47,6 +50,7 @@ struct Choice {
 };
 
 /// Lets requests begin and end at random, while hosts leave, return and change their weights.
-std::vector<Choice> choices_in_a_busy_tier(Algorithm algorithm);
+/// A weight is 1 to 3 times `unit`, or a little more.
+std::vector<Choice> choices_in_a_busy_tier(Algorithm algorithm, std::uint32_t unit = 1);
 
 }  // namespace octet::service::trial

@@ -1,5 +1,7 @@
-
+#include <algorithm>
+#include <array>
 #include <set>
+#include <string>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
@@ -40,15 +42,16 @@ GRADED_TEST(BoundedHash, AClientKeepsItsHost, 2,
               who.address, chosen.value, next.value);
     }
   }
-  std::set<NodeId> reached;
-  for (std::size_t i = 0; i < 2'000; ++i) {
-    const NodeId chosen = pick_one(*one, hosts, {fmt::format("2001:db8:{:x}::{:x}", i * 31, i)});
-    one->finished(chosen);
-    reached.insert(chosen);
+  for (const std::string first : {"10.0.0.", "2001:db8:1:2:3:4:5:"}) {
+    std::set<NodeId> reached;
+    for (int last = 0; last < 256; ++last) {
+      const NodeId chosen = pick_one(*one, hosts, {first + std::to_string(last)});
+      one->finished(chosen);
+      reached.insert(chosen);
+    }
+    require(reached.size() > 1,
+            "the whole address counts, but {0}0 to {0}255 all reach one host (8a.7)", first);
   }
-  require(
-      reached.size() > 1,
-      "IPv6 addresses must be all around the ring, too, but 2,000 of them reach one host (8a.7)");
 }
 
 GRADED_TEST(BoundedHash, OnlyTheClientsOfAHostMove, 1,
@@ -110,35 +113,42 @@ std::vector<NodeId> order_on_the_ring(std::vector<Host> hosts, const Client& who
   return order;
 }
 
-/// A bound that is a whole number may be one more here, too.
-void expect_the_first_with_room(std::uint32_t percent, const Client& who) {
-  const std::vector<Host> hosts = equal_hosts(10);
-  const std::vector<NodeId> order = order_on_the_ring(hosts, who);
+/// The weights add up to 16. So even a `double` holds a bound exactly if it is a whole number.
+void expect_the_first_with_room(const std::vector<Host>& hosts, std::uint32_t percent) {
+  const std::array orders{order_on_the_ring(hosts, client(0)),
+                          order_on_the_ring(hosts, client(percent))};
   const auto balancer = make_balancer(Algorithm::bounded_hash,
                                       {.seed = grading::seed(), .max_load_percent = percent});
   Picks picks;
-  for (std::size_t i = 1; i <= 200; ++i) {
-    if (i % 10 == 1) balancer->set_hosts(hosts);  // the requests in progress go on
-    const NodeId host = pick_one(*balancer, hosts, who);
-    const double bound = static_cast<double>(i * percent) / 1'000;
-    require(static_cast<double>(picks[host]) <= bound,
-            "with {} requests at 10 hosts, {} % of a share is {}; so host {} is full with {}, but "
-            "it gets the next one (8a.7)",
-            i, percent, bound, host.value, picks[host]);
-    for (std::size_t place = 0; order[place] != host; ++place) {
-      require(static_cast<double>(picks[order[place]]) >= bound,
-              "with {} requests at 10 hosts, {} % of a share is {}; so host {} has room with {}, "
-              "but host {} gets the next one, although it is later on the ring (8a.7)",
-              i, percent, bound, order[place].value, picks[order[place]], host.value);
+  std::vector<NodeId> requests;
+  for (std::size_t i = 0; i < 400; ++i) {
+    if (i % 40 == 0) balancer->set_hosts(with_a_drained_host(hosts));  // the requests go on
+    const bool is_other = i > 200 && i % 2 == 0;
+    requests.push_back(pick_one(*balancer, hosts, client(is_other ? percent : 0)));
+    for (const NodeId host : orders[is_other]) {
+      const std::uint32_t weight = std::ranges::find(hosts, host, &Host::id)->weight;
+      const double bound = static_cast<double>(requests.size() * weight * percent) / 1'600;
+      const auto has = static_cast<double>(picks[host]);
+      const bool is_chosen = host == requests.back();
+      require(is_chosen == (has < bound),
+              "host {} has {} of 16 shares, and {} % of its share of {} requests is {}; it has {} "
+              "and is next on the ring, so it must {}get the new request (8a.7)",
+              host.value, weight, percent, requests.size(), bound, has, is_chosen ? "not " : "");
+      if (is_chosen) break;
     }
-    ++picks[host];
+    ++picks[requests.back()];
+    if (i < 100 || i % 3 != 0) continue;
+    balancer->finished(requests.front());
+    --picks[requests.front()];
+    requests.erase(requests.begin());
   }
 }
 
 GRADED_TEST(BoundedHash, LoadsHaveABound, 1,
             "one busy client overflows to other hosts, and none exceeds its share (8a.7)") {
-  for (const std::uint32_t percent : {100, 110, 125, 200}) {
-    for (std::size_t who = 0; who < 3; ++who) expect_the_first_with_room(percent, client(who));
+  for (const std::uint32_t percent : {100, 113, 125, 300}) {
+    expect_the_first_with_room(equal_hosts(16), percent);
+    expect_the_first_with_room(hosts_of({5, 1, 3, 1, 6}), percent);
   }
   expect_bounds_in_a_busy_tier();
 }

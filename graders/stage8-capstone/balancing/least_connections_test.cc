@@ -8,10 +8,8 @@
 namespace octet::service::trial {
 namespace {
 
-GRADED_TEST(LeastConnections, TheLeastLoadedHostIsNext, 2,
-            "a request goes to a host with the fewest requests in progress (8a.1, 8a.5)") {
-  expect_only_listed_hosts(Algorithm::least_connections);
-  for (Choice& choice : choices_in_a_busy_tier(Algorithm::least_connections)) {
+void expect_the_least_loaded(std::uint32_t unit) {
+  for (Choice& choice : choices_in_a_busy_tier(Algorithm::least_connections, unit)) {
     const Host& chosen = choice.chosen;
     const std::vector<Host> better = choice.better_hosts();
     if (better.empty()) continue;
@@ -21,6 +19,12 @@ GRADED_TEST(LeastConnections, TheLeastLoadedHostIsNext, 2,
                     better[0].id.value, better[0].weight, chosen.id.value, chosen.weight,
                     text_of(choice.in_progress)));
   }
+}
+
+GRADED_TEST(LeastConnections, TheLeastLoadedHostIsNext, 2,
+            "a request goes to a host with the fewest requests in progress (8a.1, 8a.5)") {
+  expect_only_listed_hosts(Algorithm::least_connections);
+  expect_the_least_loaded(1);
 }
 
 GRADED_TEST(LeastConnections, EqualHostsShareTheWork, 1,
@@ -36,27 +40,17 @@ GRADED_TEST(LeastConnections, EqualHostsShareTheWork, 1,
             "each of 4 idle hosts must get about 1,000 of 4,000 requests, but they got {} (8a.5)",
             text_of(picks));
   }
+  pick_many(*balancer, hosts, 10);
+  const Picks busy = pick_in_turn(*balancer, hosts, 200);
+  require(busy.size() == 2,
+          "two hosts have 2 requests in progress and two have 3; the former must share the next "
+          "ones, but they go to {} (8a.5)",
+          text_of(busy));
 }
 
 GRADED_TEST(LeastConnections, WeightsAndReturns, 1,
             "loads are compared with weights, and outlive a change of the list (8a.5)") {
-  const std::vector<Host> hosts = hosts_of({100, 300});
-  const auto balancer = make_balancer(Algorithm::least_connections, {.seed = grading::seed()});
-  balancer->set_hosts(hosts);
-  const Picks picks = pick_many(*balancer, hosts, 200);
-  const std::size_t light = picks.contains(hosts[0].id) ? picks.at(hosts[0].id) : 0;
-  require(light >= 49 && light <= 51,
-          "hosts with the weights 100 and 300 must have about 50 and 150 of 200 requests in "
-          "progress, but they have {} (8a.5)",
-          text_of(picks));
-  balancer->set_hosts({hosts[0]});
-  balancer->set_hosts(hosts);  // host 1 was away for a moment, and its requests go on
-  for (std::size_t i = 0; i < light; ++i) balancer->finished(hosts[0].id);
-  const Picks more = pick_many(*balancer, hosts, 40);
-  require(!more.contains(hosts[1].id),
-          "host {} was away from the list while it had {} requests; the next 40 must go to the "
-          "idle host {}, but they went to {} (8a.5)",
-          hosts[1].id.value, picks.at(hosts[1].id), hosts[0].id.value, text_of(more));
+  for (const std::uint32_t unit : {100, 1'000, 1'000'000'000}) expect_the_least_loaded(unit);
 }
 
 }  // namespace

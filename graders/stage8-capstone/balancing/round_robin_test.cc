@@ -67,15 +67,20 @@ GRADED_TEST(RoundRobin, AnySeedAndAnyChange, 1,
 GRADED_TEST(RoundRobin, AnEqualListChangesNothing, 1,
             "hosts go on taking turns when the same list is set again (8a.2)") {
   const auto balancer = make_balancer(Algorithm::round_robin, {.seed = grading::seed()});
-  const std::vector<Host> hosts = equal_hosts(4);
-  Picks picks;
-  for (int i = 0; i < 40; ++i) {
-    balancer->set_hosts(hosts);
-    ++picks[pick_one(*balancer, hosts)];
-  }
-  for (const Host& host : hosts) {
-    require(picks[host.id] == 10,
-            "each of 4 hosts must get 10 of 40 requests, but they got {} (8a.2)", text_of(picks));
+  std::vector<Host> hosts = equal_hosts(4);
+  for (const std::uint32_t growth : {0, 1}) {
+    Picks picks;
+    for (int i = 0; i < 40; ++i) {
+      hosts[2].weight += growth;  // weights do not count
+      balancer->set_hosts(with_a_drained_host(hosts));
+      ++picks[pick_one(*balancer, hosts)];
+    }
+    for (const Host& host : hosts) {
+      require(picks[host.id] == 10,
+              "the same 4 hosts are set before each request{}; each must get 10 of 40, but they "
+              "got {} (8a.2)",
+              growth > 0 ? ", one with a growing weight" : "", text_of(picks));
+    }
   }
 }
 

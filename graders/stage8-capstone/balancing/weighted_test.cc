@@ -1,3 +1,4 @@
+#include <fmt/ranges.h>
 
 #include <cmath>
 #include <numeric>
@@ -25,18 +26,22 @@ void expect_exact_shares(Picks picks, const std::vector<Host>& hosts, std::size_
   }
 }
 
-/// A host that is back has a small weight at first (8b.4).
+/// Weights change, and hosts join, leave and return, in the middle of a round.
 void expect_new_weights_to_count() {
   const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
-  balancer->set_hosts(equal_hosts(3));
-  pick_many(*balancer, equal_hosts(3), 3'000);
-  const std::vector<Host> hosts = hosts_of({5, 1, 1, 3});
-  balancer->set_hosts(hosts);
-  Picks picks = pick_many(*balancer, hosts, 1'000);
-  require(picks[hosts[0].id] >= 490 && picks[hosts[0].id] <= 510,
-          "the weights were 1, 1 and 1, and are 5, 1, 1 and 3 now; so host {} must get 500 of "
-          "the next 1,000 requests, but they got {} (8a.3)",
-          hosts[0].id.value, text_of(picks));
+  for (const std::vector<std::uint32_t>& weights : std::vector<std::vector<std::uint32_t>>{
+           {1, 1, 1}, {5, 1, 1, 3}, {1, 3, 5, 1}, {1, 0, 5, 1}, {4, 3, 0, 1}, {7}, {2, 3, 4}}) {
+    const std::vector<Host> hosts = hosts_of(weights);
+    balancer->set_hosts(hosts);
+    Picks picks = pick_many(*balancer, hosts, 1'003);
+    for (const Host& host : hosts) {
+      const std::size_t share = 1'003 * host.weight / total(hosts);
+      require(picks[host.id] + 10 >= share && picks[host.id] <= share + 10,
+              "the weights are {} now; so host {} must get about {} of the next 1,003 requests, "
+              "but they got {} (8a.3)",
+              fmt::join(weights, ", "), host.id.value, share, text_of(picks));
+    }
+  }
 }
 
 GRADED_TEST(Weighted, SharesAreExact, 2,
@@ -56,6 +61,10 @@ GRADED_TEST(Weighted, SharesAreExact, 2,
     }
     expect_exact_shares(pick_many(*balancer, hosts, 1000 * total(hosts)), hosts, 1000);
   }
+  const std::vector<Host> heavy = hosts_of({70'001, 300, 1});
+  const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
+  balancer->set_hosts(heavy);
+  expect_exact_shares(pick_many(*balancer, heavy, total(heavy)), heavy, 1);
   expect_new_weights_to_count();
 }
 
@@ -87,8 +96,10 @@ GRADED_TEST(
   const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
   Picks picks;
   for (int i = 0; i < 700; ++i) {
-    balancer->set_hosts(hosts);
-    ++picks[pick_one(*balancer, hosts)];
+    balancer->set_hosts(with_a_drained_host(hosts));
+    const NodeId host = pick_one(*balancer, hosts);
+    ++picks[host];
+    if (host != hosts[1].id) balancer->finished(host);  // it does not matter which requests end
   }
   expect_exact_shares(picks, hosts, 100);
 }

@@ -34,7 +34,9 @@ class CacheRig {
       return "fetch";
     }
     const auto* const hit = std::get_if<Hit>(&decision);
-    return hit != nullptr ? hit->response.body : "wait";
+    if (hit == nullptr) return "wait";
+    served = hit->response;
+    return served.body;
   }
 
   void expect(const CacheRequest& request, const std::string& result, const std::string& why) {
@@ -55,6 +57,7 @@ class CacheRig {
   Clock::time_point now = Clock::time_point(std::chrono::hours(1));
   std::uint64_t caller = 0;
   std::uint64_t latest = 0;  // the fetch that began last
+  CacheResponse served;      // by the last hit
 
  private:
   std::unique_ptr<AnyCache> cache_;

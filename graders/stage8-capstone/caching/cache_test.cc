@@ -1,8 +1,9 @@
 // Part 8f: two classes that keep work away from the upstreams. This file tests the cache: who
-// fetches, what may be stored, and for how long. capacity_test.cc tests how much is stored, and
-// rate_limit_test.cc the limits for clients.
+// fetches, what may be stored, and for how long. changes_test.cc tests invalidate(),
+// capacity_test.cc how much is stored, and rate_limit_test.cc the limits for clients.
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <chrono>
 #include <set>
@@ -39,7 +40,10 @@ GRADED_TEST(Cache, OneFetchForAll, 1,
   rig.expect({.target = "/top"}, "top", "the response may be kept for 60 s (8f.2)");
   rig.expect({.target = "/top", .headers = {{"user-agent", "curl"}}}, "top",
              "the response is for everybody (8f.3)");
-  rig.expect({.target = "/top?page=2"}, "fetch", "only /top and /other are kept (8f.1)");
+  require(rig.served == page("top"), "a kept response must keep its status and headers (8f.2)");
+  for (const char* const target : {"/top?page=2", "/Top", "/top/", "/to"}) {
+    rig.expect({.target = target}, "fetch", "only /top and /other are kept (8f.1)");
+  }
 }
 
 GRADED_TEST(Cache, AFailureIsNobodyElses, 1,
@@ -76,16 +80,18 @@ GRADED_TEST(Cache, ResponsesGrowOld, 1,
   rig.now += 3s;
   rig.expect({.target = "/top"}, is_renewed ? "wait" : "fetch",
              "61 s have passed, and max-age is 60 (8f.2)");
-  for (const int seconds : {0, 5, 100'000}) {
-    const CacheRequest request{.target = fmt::format("/{}", seconds)};
-    const std::string control = fmt::format("public, Max-Age={}, immutable", seconds);
-    rig.ask(request);
-    rig.answer(page("kept", control));
-    rig.now += seconds * 800ms;
-    if (seconds > 0)
-      rig.expect(request, "kept", "the response is young enough for " + control + " (8f.2)");
-    rig.now += seconds * 200ms + 1ms;
-    rig.expect(request, "fetch", "the response is too old for " + control + " (8f.2)");
+  for (const std::int64_t seconds : {0, 1, 5, 100'000, 31'536'000}) {
+    for (const std::string others : {"public, ", "", "stale-if-error=77,must-revalidate,"}) {
+      const std::string control = fmt::format("{}Max-Age={}, immutable", others, seconds);
+      const CacheRequest request{.target = fmt::format("/{}/{}", seconds, others.size())};
+      rig.now += 777'777us;
+      rig.ask(request);
+      rig.answer(page("kept", control));
+      rig.now += seconds * 890ms;
+      if (seconds > 0) rig.expect(request, "kept", "89 % of " + control + " have passed (8f.2)");
+      rig.now += seconds * 110ms + 1us;
+      rig.expect(request, "fetch", "the response is too old for " + control + " (8f.2)");
+    }
   }
 }
 
@@ -119,21 +125,25 @@ GRADED_TEST(Cache, PersonalResponsesStayPersonal, 2,
       {"the response says no-store", page("mine", "max-age=60, no-store")},
       {"the response says no-cache", page("mine", "no-cache, max-age=60")},
       {"the response varies with everything", with_header(page("mine"), "vary", "*")},
+      {"the response has a * in its Vary", with_header(page("mine"), "vary", "Accept, *")},
+      {"the response says public, but also private", page("mine", "public, max-age=60, private")},
+      {"the response says public, but also no-cache", page("mine", "public,No-Cache,max-age=60")},
       {"the response has no max-age", {.body = "mine"}},
       {"the response sets a cookie", with_header(page("mine"), "set-cookie", "id=7")},
       {"the response says public, but sets a cookie",
        with_header(page("mine", "public, max-age=60"), "set-cookie", "id=7")},
       {"the response says public, but also no-store",
        page("mine", "public, NO-STORE , max-age=60")},
-      {"the response says public, but has no max-age", page("mine", "public")},
+      {"the response says public, but has no max-age", page("mine", "public, stale-if-error=60")},
       {"the response is an error", {.status = 500, .headers = page("").headers, .body = "mine"}},
       {"the response has status 206", {.status = 206, .headers = page("").headers, .body = "mine"}},
       {"the response has status 404", {.status = 404, .headers = page("").headers, .body = "mine"}},
-      {"the request is a PUT", page("mine"), {.method = "PUT", .target = "/me"}},
       {"the client has logged in",
        page("mine"),
        {.target = "/me", .headers = {{"authorization", "Basic eDp5"}}}},
-      {"the request is a POST", page("mine"), {.method = "POST", .target = "/me"}}};
+      {"the request is a POST",
+       page("mine", "public, max-age=60"),
+       {.method = "POST", .target = "/me"}}};
   for (const Case& each : cases) {
     CacheRig rig;
     rig.ask(each.request);
@@ -153,9 +163,14 @@ GRADED_TEST(Cache, PersonalResponsesStayPersonal, 2,
   CacheRig rig;
   const CacheRequest logged_in{.target = "/top", .headers = {{"authorization", "Basic eDp5"}}};
   rig.ask(logged_in);
-  rig.answer(page("top", "public, max-age=60"));
-  rig.expect({.target = "/top"}, "top",
-             "a client has logged in, but its response says public (8f.3)");
+  const std::uint64_t fetch = rig.latest;
+  const std::size_t waiting = rig.ask(logged_in) == "wait" ? 1 : 0;
+  const Fetched fetched = rig.cache().fetched(fetch, page("top", "max-age=60, Public"), rig.now);
+  require(fetched.respond.size() == waiting,
+          "a response says public, so the client that waits must get it, but it does not (8f.3)");
+  for (const CacheRequest& request : {{.target = "/top"}, logged_in}) {
+    rig.expect(request, "top", "a client has logged in, but its response says public (8f.3)");
+  }
 }
 
 CacheRequest request_in(const std::string& language) {
@@ -164,6 +179,21 @@ CacheRequest request_in(const std::string& language) {
 
 CacheResponse varying(const std::string& body) {
   return with_header(page(body), "vary", "Accept-Encoding, Accept-Language");
+}
+
+/// The response to `one` must not reach `other`, whether it waits or asks later.
+void expect_to_differ(const Headers& one, const Headers& other) {
+  for (const bool is_early : {false, true}) {
+    CacheRig rig;
+    rig.ask({.target = "/top", .headers = one});
+    const std::uint64_t fetch = rig.latest;
+    if (is_early) rig.ask({.target = "/top", .headers = other});
+    const CacheResponse response = with_header(page("one"), "vary", "A,b , Cookie");
+    const bool is_shared = !rig.cache().fetched(fetch, response, rig.now).respond.empty();
+    require(!is_shared && rig.ask({.target = "/top", .headers = other}) != "one",
+            "with \"Vary: A,b , Cookie\", a request with {} gets the response for {} (8f.3)", other,
+            one);
+  }
 }
 
 GRADED_TEST(Cache, ResponsesVary, 1,
@@ -186,83 +216,23 @@ GRADED_TEST(Cache, ResponsesVary, 1,
   rig.answer(varying("bonjour"));
   rig.expect(request_in("en"), "hello", "the response varies with Accept-Language (8f.3)");
   rig.expect(request_in("fr"), "bonjour", "the response varies with Accept-Language (8f.3)");
-  CacheRequest packed = request_in("en");
-  packed.headers["accept-encoding"] = "gzip";
-  rig.expect(packed, "fetch", "the response varies with Accept-Encoding, too (8f.3)");
-  rig.answer(std::nullopt);
-  rig.expect({.target = "/top"}, "fetch", "this request names no language (8f.3)");
-  rig.answer(std::nullopt);
   rig.expect({.target = "/top", .headers = {{"accept-language", "en"}}}, "hello",
              "only the headers that Vary names count (8f.3)");
-  rig.expect({.target = "/top", .headers = {{"accept-encoding", "en"}}}, "fetch",
-             "this request has its value in another header (8f.3)");
-}
-
-/// Two responses are kept for one target, and the change concerns both.
-void expect_a_change_in_all_languages() {
-  CacheRig rig;
-  for (const char* const language : {"en", "fr"}) {
-    rig.ask(request_in(language));
-    rig.answer(varying("old"));
+  const std::vector<Headers> all{{},
+                                 {{"a", "x"}},
+                                 {{"b", "x"}},
+                                 {{"a", "X"}},
+                                 {{"a", "x,y"}},
+                                 {{"a", "x"}, {"b", "y"}},
+                                 {{"a", "y"}, {"b", "x"}},
+                                 {{"a", "x,y"}, {"b", "z"}},
+                                 {{"a", "x"}, {"b", "y,z"}},
+                                 {{"cookie", "x"}}};
+  for (const Headers& one : all) {
+    for (const Headers& other : all) {
+      if (one != other) expect_to_differ(one, other);
+    }
   }
-  rig.cache().invalidate("/top");
-  for (const char* const language : {"en", "fr"}) {
-    rig.expect(request_in(language), "fetch", "/top has changed in all languages (8f.4)");
-    rig.answer(std::nullopt);
-  }
-}
-
-/// The fetch from before a change ends while a later one is in flight. Both have a client that
-/// waits.
-void expect_nobody_to_be_forgotten() {
-  CacheRig rig;
-  rig.ask({.target = "/topic"});
-  rig.answer(page("topic"));
-  rig.ask({.target = "/top"});
-  const std::uint64_t early = rig.latest;
-  rig.ask({.target = "/top"});
-  const std::vector<std::uint64_t> waiting = {rig.caller};
-  rig.cache().invalidate("/top");
-  rig.expect({.target = "/topic"}, "topic", "only /top has changed (8f.4)");
-  rig.expect({.target = "/top"}, "fetch", "/top has changed (8f.4)");
-  rig.expect({.target = "/top"}, "wait", "a fetch has begun after the change (8f.1)");
-  const Fetched old = rig.cache().fetched(early, page("old"), rig.now);
-  const std::size_t told = old.respond.size() + old.ask_again.size();
-  require(old.respond.empty() || old.respond == waiting,
-          "a client that has asked after the change gets the old response (8f.4)");
-  rig.expect({.target = "/top"}, "wait", "the fetch after the change is still in flight (8f.1)");
-  const Fetched next = rig.answer(page("new"));
-  require(
-      told + next.respond.size() + next.ask_again.size() == 3,
-      "three clients have waited for /top, so each must get a response or ask again, once (8f.1)");
-}
-
-GRADED_TEST(Cache, NothingOldAfterAChange, 2,
-            "after invalidate(), nobody who asks gets an older response (8f.4)") {
-  CacheRig rig;
-  rig.ask({.target = "/top"});
-  rig.answer(page("old"));
-  rig.cache().invalidate("/top");
-  rig.expect({.target = "/top"}, "fetch", "/top has changed (8f.4)");
-  const std::uint64_t early = rig.latest;
-  rig.cache().invalidate("/top");
-  rig.expect({.target = "/top"}, "fetch",
-             "/top has changed after the request that is in flight began (8f.4)");
-  const std::uint64_t late = rig.latest;
-  rig.cache().fetched(late, page("new"), rig.now);
-  rig.cache().fetched(early, page("old"), rig.now);
-  rig.expect({.target = "/top"}, "new", "the older response has come last (8f.4)");
-  CacheRig other;
-  other.ask({.target = "/topic"});
-  for (int change = 0; change < 2; ++change) {
-    other.expect({.target = "/top"}, "fetch", "no fetch has begun since /top changed (8f.4)");
-    other.cache().invalidate("/top");
-  }
-  other.expect({.target = "/topic"}, "wait", "only /top has changed (8f.1)");
-  other.answer(page("old"));
-  other.expect({.target = "/top"}, "fetch", "the only response is older than the change (8f.4)");
-  expect_a_change_in_all_languages();
-  expect_nobody_to_be_forgotten();
 }
 
 }  // namespace

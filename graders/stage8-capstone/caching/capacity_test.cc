@@ -78,6 +78,10 @@ GRADED_TEST(Cache, BytesAreLimited, 1, "all responses together have at most max_
     rig.expect(request, large, "the cache must make room for a new response (8f.5)");
   }
   expect_room_to_return();
+  CacheRig small({.max_bytes = 40});
+  small.ask({.target = "/a"});
+  small.answer(with_header(page("body"), "a-long-name", "1"));
+  small.expect({.target = "/a"}, "fetch", "a response has 41 bytes, and max_bytes is 40 (8f.5)");
 }
 
 }  // namespace

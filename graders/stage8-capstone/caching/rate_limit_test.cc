@@ -46,15 +46,17 @@ void expect_buckets_to_be_remembered() {
       now += 1h;
       limiter->admits("b", now);
       now += random.below(fill_ms) * 1ms;
-      int admitted = admitted_of(*limiter, 1 + random.below(config.burst), now);
+      const auto first = static_cast<std::uint32_t>(1 + random.below(config.burst));
+      int admitted = admitted_of(*limiter, first, now);
       const std::uint64_t rest_ms = random.below(fill_ms);
       now += rest_ms * 1ms;
       for (int i = 0; i < (round == 0 ? 2'000 : 1); ++i) limiter->admits(std::to_string(i), now);
       admitted += admitted_of(*limiter, config.burst, now);
-      const double most = config.burst + static_cast<double>(config.per_second * rest_ms) / 1'000;
-      require(admitted <= most + 1e-3,
+      const double earned = static_cast<double>(config.per_second * rest_ms) / 1'000;
+      const double most = config.burst + std::min<double>(earned, first);
+      require(admitted <= most + 1e-3 && admitted >= most - 1.001,
               "a client asks, rests for {} ms, and asks again; with a burst of {} and {} per "
-              "second it may have {:.1f} requests, but {} are admitted (8f.6)",
+              "second it has earned {:.1f} requests, but {} are admitted (8f.6)",
               rest_ms, config.burst, config.per_second, most, admitted);
     }
   }
@@ -101,9 +103,21 @@ GRADED_TEST(
     const int burst = admitted_of(*limiter, 100, now);
     require(burst == 5, "after an hour of rest, 5 requests at once must pass, but {} do (8f.6)",
             burst);
-    require(limiter->admits("b", now), "another client has requests of its own (8f.6)");
   }
-  for (const std::uint32_t rate : {7, 600, 4'000}) {
+  const auto strict = make_rate_limiter({.burst = 1, .per_second = 1});
+  for (int i = 0; i < 10'000; ++i) {
+    const std::string client = fmt::format("2001:db8:1:2:3:4:5:{}", i % 5'000);
+    require(strict->admits(client, Clock::time_point(1h)) == (i < 5'000),
+            "5,000 clients ask twice, and each has a bucket of its own with a burst of 1; so {} "
+            "must {} (8f.6)",
+            client, i < 5'000 ? "pass once" : "not pass twice");
+  }
+  const auto large = make_rate_limiter({.burst = 5'000, .per_second = 1});
+  for (const Clock::duration time : {3'600'000ms, 3'600'000ms + 4'294'967'296ms}) {
+    const int burst = admitted_of(*large, 5'001, Clock::time_point(time));
+    require(burst == 5'000, "a full bucket has 5,000 requests, but {} pass (8f.6)", burst);
+  }
+  for (const std::uint32_t rate : {7, 600, 4'000, 7'000}) {
     const auto limiter = make_rate_limiter({.burst = 5, .per_second = rate});
     std::uint32_t admitted = 0;
     for (int i = 0; i < 10'000; ++i)

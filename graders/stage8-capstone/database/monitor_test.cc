@@ -32,21 +32,31 @@ class Databases {
   void run(Clock::duration time) {
     for (const Clock::time_point end = now + time; now < end; now += 100ms) {
       for (const NodeId server : config_.servers) {
-        if (is_up[server]) monitor_->heard(server, position[server], now);
+        if (!is_up[server]) continue;
+        monitor_->heard(server, position[server], now);
+        heard_at_[server] = now;
+      }
+      if (latest && now - heard_at_[latest->server] + 100ms >= config_.patience) {  // one tick
+        may_fail_over_ |= is_majority_heard(config_.patience + config_.max_clock_error + 100ms);
       }
       for (const Lease& lease : monitor_->tick(now)) receive(lease);
+      const bool is_served = primary() && is_up[*primary()];
+      if (is_served || !is_majority_heard(0s)) waits_since_ = now;
+      require(config_.patience != 3s || now - waits_since_ <= 10s,
+              "a majority has been heard for 10 s, but none of them has a lease (8g.6)");
     }
   }
 
-  Position acknowledged() const { return monitor_->acknowledged(); }
-
-  void expect_acknowledged(Position last) const {
-    std::vector<Position> counts;
-    for (const auto& [server, count] : position) counts.push_back(count);
-    require(acknowledged() == last,
-            "the servers have {} writes, so a majority has {} and these can be acknowledged, but "
-            "the monitor says {} (8g.7)",
-            fmt::join(counts, ", "), last, acknowledged());
+  /// A majority has the last acknowledged write, but not the next one.
+  void expect_a_majority() const {
+    const Position last = monitor_->acknowledged();
+    const auto has = [&](Position write) {
+      return std::ranges::count_if(position, [&](const auto& one) { return one.second >= write; });
+    };
+    require(
+        2 * has(last) > std::ssize(position) && 2 * has(last + 1) <= std::ssize(position),
+        "the monitor acknowledges {} writes; {} of {} servers have them, and {} have more (8g.7)",
+        last, has(last), position.size(), has(last + 1));
   }
 
   /// The server that can take writes at this moment, by its own clock.
@@ -69,36 +79,77 @@ class Databases {
   int changes = 0;
 
  private:
+  bool is_majority_heard(Clock::duration within) const {
+    const auto heard = std::ranges::count_if(
+        heard_at_, [&](const auto& each) { return now - each.second <= within; });
+    return 2 * heard > std::ssize(config_.servers);
+  }
+
+  void take_over(const Lease& lease) {
+    const Clock::time_point free = latest->until + config_.max_clock_error;
+    require(now >= free,
+            "server {} can still have a lease for {} ms, with a clock that is {} ms late, but "
+            "server {} gets one (8g.5)",
+            latest->server.value, (free - now) / 1ms, config_.max_clock_error / 1ms,
+            lease.server.value);
+    require(lease.epoch > latest->epoch, "another primary needs a later epoch (8g.5)");
+    require(may_fail_over_,
+            "server {} must stay until it is silent for patience while a majority is heard, but "
+            "server {} replaces it (8g.6, 8g.7)",
+            latest->server.value, lease.server.value);
+    const Position last = position[lease.server];
+    for (auto& [server, count] : position) {
+      require(!is_up[server] || count <= last,
+              "server {} is heard with {} writes, but server {} takes over with {} (8g.7)",
+              server.value, count, lease.server.value, last);
+      count = std::min(count, last);  // the others are lost
+    }
+    waits_since_ = now;
+    may_fail_over_ = false;
+    ++changes;
+  }
+
   void receive(const Lease& lease) {
     if (latest && latest->server != lease.server) {
-      const Clock::time_point free = latest->until + config_.max_clock_error;
-      require(now >= free,
-              "server {} can still have a lease for {} ms, with a clock that is {} ms late, but "
-              "server {} gets one (8g.5)",
-              latest->server.value, (free - now) / 1ms, config_.max_clock_error / 1ms,
-              lease.server.value);
-      require(lease.epoch > latest->epoch, "another primary needs a later epoch (8g.5)");
-      ++changes;
+      take_over(lease);
+    } else if (primary()) {
+      require(lease.epoch == latest->epoch,
+              "a lease of epoch {} is renewed, but the epoch becomes {} (8g.5)", latest->epoch,
+              lease.epoch);
     }
+    if (is_up[lease.server]) may_fail_over_ = false;
     const bool is_longer = !latest || lease.server != latest->server || lease.until > latest->until;
     if (is_longer) latest = lease;
   }
 
   MonitorConfig config_;
   std::unique_ptr<AnyMonitor> monitor_;
+  std::map<NodeId, Clock::time_point> heard_at_;
+  bool may_fail_over_ = false;             // at some moment since the last lease
+  Clock::time_point waits_since_ = start;  // a majority, for a primary that works
 };
 
-void stop_and_return(const MonitorConfig& config) {
+/// If there are writes, in steps of `unit`, each fail-over has time to end.
+void stop_and_return(const MonitorConfig& config, Position unit = 0) {
   Databases databases(config);
+  for (auto& [server, count] : databases.position) count = 0;
+  databases.run(1s);
   Random random(grading::seed(), "faults");
-  for (int i = 0; i < 2'000; ++i) {
-    auto server = databases.is_up.begin();
-    std::advance(server, random.below(config.servers.size()));
-    server->second = !server->second || random.below(3) == 0;
-    databases.run(random.below(5'000) * 1ms);
+  for (int i = 0; i < (unit > 0 ? 250 : 700); ++i) {
+    bool& is_up = databases.is_up[config.servers[random.below(config.servers.size())]];
+    is_up = !is_up || random.below(3) == 0;
+    if (const auto primary = databases.primary(); primary && databases.is_up[*primary]) {
+      const Position last = databases.position[*primary] += unit * random.below(3);
+      for (auto& [server, count] : databases.position) {
+        if (databases.is_up[server]) count += random.below(last - count + 1);
+      }
+    }
+    databases.run((unit > 0 ? 10s : 100ms) +
+                  random.below(1 + (i % 3 == 0 ? 50 : 10)) * config.patience / 10);
+    if (unit > 0) databases.expect_a_majority();
   }
-  require(databases.changes >= 20,
-          "servers stopped and returned for an hour, but the primary changed only {} times (8g.6)",
+  require(databases.changes >= 2,
+          "servers stopped and returned often, but the primary changed only {} times (8g.6)",
           databases.changes);
 }
 
@@ -106,23 +157,14 @@ GRADED_TEST(Monitor, OnePrimaryAtATime, 2,
             "two servers never have a lease at the same time, whatever stops and returns (8g.5)") {
   stop_and_return({.servers = {5, 2, 9}});
   stop_and_return({.servers = {5, 2, 9, 7, 1}, .patience = 1s, .max_clock_error = 700ms});
-}
-
-/// Each primary is silent for a little less than `patience`, and later for a long time.
-void expect_patience_with_each_primary() {
-  Databases databases({.servers = {5, 2, 9}, .patience = 20s});
-  databases.run(100s);
-  for (int round = 0; round < 3; ++round) {
-    require(databases.primary().has_value(), "all servers are heard, but none has a lease (8g.6)");
-    const NodeId primary = *databases.primary();
-    for (const Clock::duration silence : {19s, 100s}) {
-      databases.is_up[primary] = false;
-      databases.run(silence);
-      databases.is_up[primary] = true;
-      databases.run(30s);
-      require((databases.primary() == primary) == (silence < 20s),
-              "patience is 20 s, and server {} was silent for {} s, so it must {} (8g.6)",
-              primary.value, silence / 1s, silence < 20s ? "stay the primary" : "be replaced");
+  stop_and_return({.servers = {5, 2, 9, 7, 1}, .patience = 2'500ms, .max_clock_error = 0ms});
+  stop_and_return({.servers = {5, 2, 9}, .patience = 700ms, .max_clock_error = 1'900ms});
+  for (Clock::duration time = 0s; time < 10s; time += 300ms) {  // the best successor stops, too
+    Databases five({.servers = {5, 2, 9, 7, 1}});
+    five.position[5] = five.position[2] = 101;
+    for (const NodeId server : {5, 2, 9}) {
+      five.run(server == NodeId(2) ? time : 15s);
+      five.is_up[server] = false;
     }
   }
 }
@@ -132,19 +174,6 @@ GRADED_TEST(Monitor, OnlyAfterLongSilence, 2,
   Databases databases;
   databases.run(10s);
   databases.expect_primary(NodeId(5), "server 5 is the first primary (8g.6)");
-  const std::uint64_t epoch = databases.latest->epoch;
-  databases.run(10s);
-  require(databases.latest->epoch == epoch,
-          "the primary has stayed, so the epoch must stay {}, but it is {} (8g.5)", epoch,
-          databases.latest->epoch);
-  for (int i = 0; i < 20; ++i) {  // a lossy link
-    databases.is_up[5] = false;
-    databases.run(2700ms);
-    databases.is_up[5] = true;
-    databases.run(1s);
-    databases.expect_primary(NodeId(5),
-                             "server 5 was silent for 2.7 s, and patience is 3 s (8g.6)");
-  }
   databases.is_up[5] = false;
   databases.run(10s);
   require(databases.primary() && databases.primary() != NodeId(5),
@@ -165,88 +194,38 @@ GRADED_TEST(Monitor, OnlyAfterLongSilence, 2,
   headless.run(10s);
   require(headless.primary() && headless.primary() != NodeId(5),
           "server 5 was never heard in 10 s, so another server must have a lease (8g.6)");
-  expect_patience_with_each_primary();
+  stop_and_return({.servers = {5, 2, 9}, .patience = 7s});
 }
 
-/// The new primary uses the numbers of lost writes again.
-void expect_lost_writes_not_to_count() {
-  Databases databases;
-  databases.position = {{5, 110}, {2, 100}, {9, 101}};
-  databases.run(10s);
-  databases.is_up[5] = false;
-  databases.run(15s);
-  databases.expect_primary(NodeId(9), "server 5 has stopped, and server 9 has the most writes");
-  databases.position = {{5, 101}, {2, 100}, {9, 105}};
-  databases.run(1s);
-  require(databases.acknowledged() <= 101,
-          "server 5 had 110 writes when it stopped, and server 9 took over with 101 of them. Now "
-          "server 9 alone has new writes, which must not be acknowledged, but the monitor says {} "
-          "(8g.7)",
-          databases.acknowledged());
-  databases.position[2] = 104;
-  databases.run(1s);
-  databases.expect_acknowledged(104);
-}
-
-/// Of five servers, some join late, and two stay down.
+/// Servers that were never heard count, too.
 void expect_silent_servers_to_count() {
   Databases five({.servers = {5, 2, 9, 7, 1}});
   five.position = {{5, 50}, {2, 0}, {9, 0}, {7, 40}, {1, 0}};
   five.is_up[2] = five.is_up[9] = five.is_up[1] = false;
   five.run(1s);
-  five.expect_acknowledged(0);
-  five.position = {{5, 50}, {2, 10}, {9, 20}, {7, 40}, {1, 30}};
-  five.is_up[2] = five.is_up[9] = five.is_up[1] = true;
-  five.run(10s);
-  five.is_up[7] = false;
-  five.run(10s);
-  five.expect_acknowledged(30);
+  five.expect_a_majority();
   five.is_up[5] = false;
-  five.run(15s);
-  five.expect_primary(
-      NodeId(1),
-      "servers 5 and 7 have stopped, and server 1 has the most writes of the others (8g.7)");
-  five.position[1] = five.position[2] = 45;
-  five.run(1s);
-  require(five.acknowledged() <= 30,
-          "server 1 took over with 30 writes, so the later ones of servers 5 and 7 are lost. Only "
-          "2 of 5 "
-          "servers have new ones, but the monitor acknowledges {} (8g.7)",
-          five.acknowledged());
+  five.is_up[2] = true;
+  five.run(30s);
+  five.expect_primary(std::nullopt, "only 2 of 5 servers are heard, which is no majority (8g.7)");
 }
 
 GRADED_TEST(Monitor, NoAcknowledgedWriteIsLost, 2,
             "the new primary has the most writes of a majority (8g.7)") {
   Databases databases;
   databases.run(10s);
-  databases.expect_acknowledged(100);
   databases.position = {{5, 205}, {2, 201}, {9, 203}};
   databases.run(1s);
-  databases.expect_acknowledged(203);
+  databases.expect_a_majority();
   databases.is_up[5] = false;
   databases.run(15s);
   databases.expect_primary(NodeId(9),
                            "server 5 has stopped, and server 9 has more writes than server 2 "
                            "(8g.7)");
-  databases.is_up[9] = false;
-  databases.run(30s);
-  databases.expect_primary(std::nullopt,
-                           "only server 2 is heard, and others may have acknowledged writes "
-                           "that it lacks (8g.7)");
-  databases.is_up[5] = true;
-  databases.position[5] = 203;  // server 9 lacked the others, so they are lost
-  databases.run(15s);
-  databases.expect_primary(NodeId(5), "server 5 is back, and has more writes than server 2 (8g.7)");
-
-  Databases four({.servers = {5, 2, 9, 7}});
-  four.position = {{5, 14}, {2, 13}, {9, 12}, {7, 11}};
-  four.run(10s);
-  four.expect_acknowledged(12);
-  four.is_up[5] = four.is_up[7] = false;
-  four.run(30s);
-  four.expect_primary(std::nullopt, "only 2 of 4 servers are heard, which is no majority (8g.7)");
-  expect_lost_writes_not_to_count();
   expect_silent_servers_to_count();
+  stop_and_return({.servers = {5, 2, 9}}, 1);
+  stop_and_return({.servers = {5, 2, 9, 7}}, 3);
+  stop_and_return({.servers = {5, 2, 9, 7, 1}}, 1'000'000'007);
 }
 
 }  // namespace

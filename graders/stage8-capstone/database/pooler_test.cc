@@ -35,6 +35,7 @@ void leave(AnyPooler& pooler, SessionId session, std::optional<SessionId> next) 
 void serve_all(AnyPooler& pooler, Random& random) {
   std::vector<SessionId> order(sessions);
   std::iota(order.begin(), order.end(), 1);
+  for (SessionId& session : order) session <<= 30;
   grading::shuffle(order, random);
   std::vector<SessionId> arrivals(order.begin(), order.begin() + patient);
   for (std::size_t i = patient; i < sessions; ++i) {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/random.h"
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
@@ -29,96 +30,106 @@ void expect_route(AnyRouter& router, SessionId session, Statement statement,
           text_of(server), text_of(chosen));
 }
 
+/// A session that has written may read from the primary, but no replica must get all its reads.
+void expect_all_replicas_to_work(Statement statement, Position written) {
+  const auto router = make_router({.primary = 8, .replicas = {3, 21, 5, 6}});
+  for (const NodeId replica : {3, 21, 5, 6}) router->reported(replica, 10 + replica.value);
+  std::map<std::optional<NodeId>, int> reads;
+  for (SessionId session = 0; session < 1'000; ++session) {
+    if (written > 0) router->written(session, written);
+    ++reads[router->route(session, statement)];
+    for (int i = 0; i < 3; ++i) {
+      expect_route(*router, 5'000, Statement::write, NodeId(8),
+                   "only the primary takes writes (8g.1)");
+    }
+  }
+  if (reads[NodeId(8)] == 1'000 && (written > 0 || statement != Statement::read)) return;
+  for (const NodeId replica : {3, 21, 5, 6}) {
+    require(reads[replica] >= 50,
+            "4 replicas have all that 1,000 sessions need, but server {} gets only {} of their "
+            "reads (8g.1)",
+            replica.value, reads[replica]);
+  }
+}
+
+/// Sessions run statements, while replicas change and reports arrive in any order. Sessions and
+/// writes have numbers beyond 32 bits.
+void expect_any_order_to_work(bool has_writes, bool has_fail_overs) {
+  struct Known {
+    Position written = 0;
+    std::optional<NodeId> server = {};  // of the open transaction
+    std::uint64_t epoch = 0;
+  };
+  const auto router = make_router(roles);
+  Random random(grading::seed(), "statements");
+  Roles present = roles;
+  std::map<SessionId, Known> known;
+  std::map<NodeId, Position> reports;
+  std::vector<NodeId> servers{8, 3, 21, 5, 6};
+  for (std::uint64_t step = 0; step < 20'000; ++step) {
+    const SessionId id = random.below(4) << 32;
+    Known& session = known[id];
+    const Position position = (step / 50 + random.below(4)) << 28;
+    const std::uint64_t what = random.below(40);
+    if (what == 0) {
+      const Roles late{.primary = 99, .replicas = {98}, .epoch = present.epoch - 1};
+      grading::shuffle(servers, random);
+      if (has_fail_overs && random.below(3) == 0) {
+        present = {servers[4], {}, present.epoch + 2 - (servers[4] != present.primary)};
+        reports.clear();
+      }
+      present.replicas.assign(servers.begin(), servers.end() - static_cast<int>(random.below(6)));
+      std::erase(present.replicas, present.primary);
+      grading::tell(fmt::format("the roles change; the epoch is {}", present.epoch));
+      for (const Roles& each : {present, late}) router->set_roles(each);
+    } else if (what == 1) {
+      router->left(id);
+      session = {};
+    } else if (what < 5 && has_writes) {
+      grading::tell(fmt::format("session {} has written number {}", id, position));
+      router->written(id, position);
+      session.written = std::max(session.written, position);
+    } else if (what < 15) {
+      const NodeId server = servers[random.below(5)];
+      grading::tell(fmt::format("server {} reports {} writes", server.value, position));
+      router->reported(server, position);
+      reports[server] = std::max(reports[server], position);
+    } else if (session.server) {
+      const bool is_lost = session.epoch != present.epoch;
+      const bool ends = what % 4 == 0;
+      expect_route(*router, id, ends ? Statement::end : Statement::read,
+                   is_lost ? std::nullopt : session.server,
+                   is_lost ? "the transaction began in an earlier epoch (8g.4)"
+                           : "a transaction has one server (8g.3)");
+      if (is_lost || ends) session.server.reset();
+    } else {
+      const auto statement = static_cast<Statement>(what % 4);
+      const auto server = router->route(id, statement);
+      const bool reads = statement == Statement::read || statement == Statement::begin_read_only;
+      const bool can_read = server && std::ranges::count(present.replicas, *server) > 0 &&
+                            reports[*server] >= session.written;
+      require(server == present.primary || (reads && can_read),
+              "session {} needs the primary{}, but its statement goes to {} (8g.1, 8g.2, 8g.4)", id,
+              reads ? " or a present replica that has its writes" : "", text_of(server));
+      if (what % 4 >= 2) session = {session.written, server, present.epoch};
+    }
+  }
+}
+
 GRADED_TEST(Router, ReadsAreSpread, 1,
             "writes go to the primary, and reads to all replicas (8g.1)") {
   const auto router = make_router(roles);
-  std::map<NodeId, int> reads;
-  for (SessionId session = 0; session < 3'000; ++session) {
-    expect_route(*router, session, Statement::write, NodeId(8),
-                 "only the primary takes writes (8g.1)");
-    const auto server = router->route(session + 1'000'000, Statement::read);
-    require(server.has_value(), "a read needs a server (8g.1)");
-    ++reads[*server];
-  }
-  for (const NodeId replica : roles.replicas) {
-    require(reads[replica] >= 500, "of 3,000 reads, server {} gets only {} (8g.1)", replica.value,
-            reads[replica]);
-  }
-  router->set_roles({.primary = 8, .replicas = {5}, .epoch = 4});
-  for (SessionId session = 0; session < 100; ++session) {
-    const auto server = router->route(session + 2'000'000, Statement::read);
-    require(server == NodeId(5) || server == NodeId(8),
-            "server 5 has replaced all replicas, but a read goes to {} (8g.1)", text_of(server));
-  }
   router->set_roles({.primary = 8, .replicas = {}, .epoch = 4});
-  expect_route(*router, 3'000'000, Statement::read, NodeId(8), "there are no replicas (8g.1)");
+  expect_route(*router, 1, Statement::read, NodeId(8), "there are no replicas (8g.1)");
+  for (const Statement statement : {Statement::read, Statement::begin_read_only}) {
+    for (const Position written : {0, 7}) expect_all_replicas_to_work(statement, written);
+  }
 }
 
 GRADED_TEST(Router, SessionsReadTheirWrites, 2,
             "a session reads from a server that has its writes (8g.2)") {
-  const auto router = make_router(roles);
-  router->reported(3, 100);
-  router->reported(21, 100);
-  router->written(7, 101);
-  const auto expect_fresh = [&](std::vector<NodeId> fresh, const std::string& when) {
-    for (int i = 0; i < 50; ++i) {
-      const auto server = router->route(7, Statement::read);
-      require(server && std::ranges::find(fresh, *server) != fresh.end(),
-              "{}; a read of the session that wrote number 101 goes to {}, which does not have it "
-              "(8g.2)",
-              when, text_of(server));
-    }
-  };
-  expect_fresh({8}, "both replicas have 100 writes");
-  for (const Statement statement : {Statement::begin, Statement::end}) router->route(7, statement);
-  expect_fresh({8}, "both replicas have 100 writes, and a transaction has ended");
-  router->reported(21, 101);
-  expect_fresh({8, 21}, "server 21 has 101 writes");
-  for (int i = 0; i < 10; ++i) {
-    const auto server = router->route(7, Statement::begin_read_only);
-    router->route(7, Statement::end);
-    require(server != NodeId(3),
-            "server 3 has 100 writes; a transaction of the session that wrote number 101 begins "
-            "there (8g.2)");
-  }
-  router->reported(21, 90);  // was sent earlier
-  expect_fresh({8, 21}, "server 21 has 101 writes, and an old report arrives late");
-  router->written(7, 50);  // was sent earlier, too
-  expect_fresh({8, 21}, "an older write is acknowledged last");
-  router->written(9, 60);
-  router->set_roles({.primary = 8, .replicas = {3, 21, 5}, .epoch = 4});
-  expect_fresh({8, 21}, "server 5 is new and has not reported, and another session has written");
-  router->reported(8, 103);
-  router->route(7, Statement::begin);
-  router->set_roles({.primary = 21, .replicas = {3, 8}, .epoch = 5});
-  router->route(7, Statement::end);  // this transaction is lost, but not the earlier writes
-  router->reported(3, 100);
-  expect_fresh({8, 21}, "there is a new primary, and server 3 still has 100 writes");
-  router->written(7, 102);
-  expect_fresh({21}, "server 8 has lost its numbers 102 and 103, which are used again");
-  router->reported(3, 104);
-  router->set_roles({.primary = 21, .replicas = {3, 8}, .epoch = 7});
-  router->written(7, 104);
-  expect_fresh({21}, "server 3 has reported 104 writes, but the primary has changed twice since");
-}
-
-/// Several transactions are open while another replica joins.
-void expect_transactions_side_by_side() {
-  const auto router = make_router(roles);
-  std::map<SessionId, std::optional<NodeId>> servers;
-  for (SessionId session = 1; session < 20; ++session) {
-    servers[session] =
-        router->route(session, session % 3 == 0 ? Statement::begin : Statement::begin_read_only);
-  }
-  router->set_roles({.primary = 8, .replicas = {5, 21, 3}, .epoch = 4});
-  router->set_roles({.primary = 3, .replicas = {8}, .epoch = 3});  // arrives late
-  router->written(3, 1);
-  for (const auto& [session, server] : servers) {
-    for (const Statement statement : {Statement::read, Statement::end}) {
-      expect_route(*router, session, statement, server, "a transaction has one server (8g.3)");
-    }
-    expect_route(*router, session, Statement::write, NodeId(8), "the transaction has ended (8g.1)");
-  }
+  expect_any_order_to_work(true, false);
+  expect_any_order_to_work(true, true);
 }
 
 GRADED_TEST(
@@ -131,34 +142,8 @@ GRADED_TEST(
          {Statement::begin, Statement::read, Statement::write, Statement::read, Statement::end}) {
       expect_route(*router, session, statement, NodeId(8), why);
     }
-    const auto server = router->route(session, Statement::begin_read_only);
-    for (const Statement statement : {Statement::read, Statement::read, Statement::end}) {
-      expect_route(*router, session, statement, server, "a transaction has one server (8g.3)");
-    }
-    router->route(session, Statement::begin_read_only);
-    router->left(session);
-    expect_route(*router, session, Statement::write, NodeId(8),
-                 "the session has left, and another one with its number begins (8g.3)");
   }
-  expect_transactions_side_by_side();
-}
-
-/// Transactions of both kinds are open while server 3 becomes the primary, and then this one. The
-/// router may miss the first change.
-void expect_all_transactions_to_be_lost(NodeId primary, bool misses_a_change) {
-  const auto router = make_router(roles);
-  for (SessionId session = 1; session <= 4; ++session) {
-    router->route(session, session % 2 == 0 ? Statement::begin : Statement::begin_read_only);
-  }
-  if (!misses_a_change) router->set_roles({.primary = 3, .replicas = {8, 21}, .epoch = 5});
-  router->set_roles({.primary = primary, .replicas = {3}, .epoch = 6});
-  for (SessionId session = 1; session <= 4; ++session) {
-    expect_route(*router, session, session <= 2 ? Statement::end : Statement::read, std::nullopt,
-                 "the transaction began in an earlier epoch (8g.4)");
-    for (const Statement statement : {Statement::begin, Statement::write, Statement::end}) {
-      expect_route(*router, session, statement, primary, "the session begins anew (8g.4)");
-    }
-  }
+  expect_any_order_to_work(false, false);
 }
 
 GRADED_TEST(
@@ -173,8 +158,7 @@ GRADED_TEST(
   expect_route(*router, 1, Statement::write, std::nullopt,
                "the transaction began at a server that is no longer the primary (8g.4)");
   expect_route(*router, 1, Statement::write, NodeId(21), "the session begins anew (8g.4)");
-  expect_all_transactions_to_be_lost(21, false);
-  for (const bool misses : {false, true}) expect_all_transactions_to_be_lost(8, misses);
+  expect_any_order_to_work(false, true);
 }
 
 }  // namespace

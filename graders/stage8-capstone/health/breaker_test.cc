@@ -1,10 +1,12 @@
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <chrono>
 #include <string>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/random.h"
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
@@ -24,10 +26,10 @@ class Rig {
     for (const char result : results) finish(admitted(), result);
   }
 
-  Ticket admitted(
-      const char* why = "the breaker is closed and must admit the request, but it refuses (8b.5)") {
+  Ticket admitted() {
     const auto ticket = breaker_->admit(now);
-    require(ticket.has_value(), "{}", why);
+    require(ticket.has_value(),
+            "the breaker is closed and must admit the request, but it refuses (8b.5)");
     return *ticket;
   }
 
@@ -48,10 +50,11 @@ class Rig {
     return tickets;
   }
 
-  void expect_admitted(std::size_t count, const std::string& why) {
-    const std::size_t admitted = admit_100().size();
-    require(admitted == count, "{}; of 100 requests {} must be admitted, but {} are", why, count,
-            admitted);
+  std::vector<Ticket> expect_admitted(std::size_t count, const std::string& why) {
+    const std::vector<Ticket> tickets = admit_100();
+    require(tickets.size() == count, "{}; of 100 requests {} must be admitted, but {} are", why,
+            count, tickets.size());
+    return tickets;
   }
 
   static constexpr Clock::time_point begin = Clock::time_point(1h);
@@ -66,18 +69,11 @@ GRADED_TEST(Breaker, OpensWhenManyRequestsFail, 2,
   Rig one;
   one.run("---------");
   one.expect_admitted(100, "9 requests have failed, and min_requests is 10 (8b.5)");
-  Rig rare;
-  for (int i = 0; i < 50; ++i) rare.run("++-");
-  rare.expect_admitted(100,
-                       "a third of 150 requests have failed, and failure_percent is 50 (8b.5)");
   Rig many;
   many.run("+-+-+-+-+-");
   many.expect_admitted(0, "half of 10 requests have failed (8b.5)");
   many.now += 4s;
   many.expect_admitted(0, "open_time is 5 s, and 4 s have passed (8b.6)");
-  Rig strict({.min_requests = 1, .failure_percent = 100});
-  strict.run("-");
-  strict.expect_admitted(0, "one request has failed, and min_requests is 1 (8b.5)");
   Rig nearly;
   nearly.run("++++++----");
   nearly.expect_admitted(100, "4 of 10 requests have failed, and failure_percent is 50 (8b.5)");
@@ -85,33 +81,25 @@ GRADED_TEST(Breaker, OpensWhenManyRequestsFail, 2,
   nearly.expect_admitted(100, "50 of 101 requests have failed, and failure_percent is 50 (8b.5)");
   nearly.run("-");
   nearly.expect_admitted(0, "51 of 102 requests have failed (8b.5)");
-  Rig early;
-  early.run("-----+++++");
-  early.expect_admitted(0,
-                        "half of 10 requests have failed, although the last ones have not (8b.5)");
+}
+
+/// 100 requests end within each window. For a long time all succeed, and then all fail.
+void expect_steady_traffic_to_be_forgotten(Clock::duration window) {
+  Rig rig({.window = window});
+  for (int i = 0; i < 337; ++i, rig.now += window / 100) rig.finish(rig.admitted(), '+');
+  int failures = 0;
+  for (; failures < 100; ++failures, rig.now += window / 100) {
+    const std::vector<Ticket> tickets = rig.admit_100();
+    if (tickets.size() < 100) break;
+    rig.finish(tickets[0], '-');
+  }
+  require(failures >= 44 && failures <= 57,
+          "100 requests end in each window of {} ms. After many successes, about 50 failures must "
+          "open the breaker, but it admits {} (8b.5)",
+          window / 1ms, failures);
 }
 
 GRADED_TEST(Breaker, OldResultsDoNotCount, 1, "results older than the window do not count (8b.5)") {
-  Rig rig;
-  rig.run("---------");
-  rig.now += 12s;
-  rig.run("---------");
-  rig.expect_admitted(100, "9 requests have failed in the last 10 s (8b.5)");
-  Rig other;
-  other.run("+");
-  other.now += 9s;
-  other.run("-----");
-  other.now += 3s;
-  other.run("-----");
-  other.expect_admitted(0, "10 requests have failed within 3 s (8b.5)");
-  Rig patient({.window = 100s});
-  patient.run(std::string(50, '+'));
-  patient.now += 30s;
-  patient.run("-----");
-  patient.now += 85s;
-  patient.run("-----");
-  patient.expect_admitted(0,
-                          "the window has 100 s, and all 10 requests within it have failed (8b.5)");
   Rig idle({.min_requests = 2});
   for (int second = 0; second < 10; ++second, idle.now += 1s) idle.run("+++");
   const Ticket slow = idle.admitted();
@@ -120,6 +108,9 @@ GRADED_TEST(Breaker, OldResultsDoNotCount, 1, "results older than the window do 
   idle.finish(idle.admitted(), '-');
   idle.expect_admitted(0,
                        "min_requests is 2, and both results of the last 20 s are failures (8b.5)");
+  for (const Clock::duration window : {700ms, 10'000ms, 3'600'000ms}) {
+    expect_steady_traffic_to_be_forgotten(window);
+  }
 }
 
 GRADED_TEST(Breaker, ClientsMakeErrors, 1, "errors of clients say nothing about the host (8b.5)") {
@@ -138,39 +129,53 @@ GRADED_TEST(Breaker, ClientsMakeErrors, 1, "errors of clients say nothing about 
     for (const Ticket ticket : trial.admit_100()) trial.finish(ticket, '4');
   }
   trial.expect_admitted(2, "all trial requests were wrong, so the host must be tried again (8b.6)");
-  const char* const trial_is_due = "the breaker must admit another trial, but it refuses (8b.6)";
-  Rig mixed;
-  const Ticket early = mixed.admitted();
-  mixed.run("----------");
-  mixed.now += 6s;
-  for (const char result : {'+', '4'}) mixed.finish(mixed.admitted(trial_is_due), result);
-  const Ticket last = mixed.admitted(trial_is_due);
-  mixed.finish(early, '4');
-  mixed.expect_admitted(0, "one trial has succeeded, and the other one is in flight (8b.6, 8b.7)");
-  mixed.finish(last, '+');
-  mixed.expect_admitted(100, "two trials have succeeded, and one between them was wrong (8b.6)");
 }
 
-/// Clients ask all the time. The breaker opens three times: twice after a failed trial.
-void expect_whole_open_times() {
-  Rig rig({.open_time = 20s, .trial_requests = 1});
-  rig.run("----------");
-  for (const char result : {'-', '-', '+'}) {
-    for (int second = 0; second < 20; ++second, rig.now += 1s) {
-      rig.expect_admitted(0,
-                          "open_time is 20 s, and less has passed since the last failure (8b.6)");
+/// Closes and opens a breaker again and again. Of `min_requests` results, `enough` failures open
+/// it. Before each step, a request of an earlier state ends.
+void expect_rounds(const BreakerConfig& config, std::size_t enough) {
+  Rig rig(config);
+  Random random(grading::seed(), "breaker");
+  std::vector<Ticket> old;
+  const auto expect = [&](std::size_t count, const char* why) {
+    if (!old.empty()) {
+      std::swap(old[random.below(old.size())], old.back());
+      rig.finish(old.back(), "+-4"[random.below(3)]);
+      old.pop_back();
     }
-    rig.now += 1s;
-    const std::vector<Ticket> trials = rig.admit_100();
-    require(trials.size() == 1,
-            "the breaker has refused requests for all of open_time; now 1 of 100 must be admitted "
-            "as a trial, but {} are (8b.6)",
-            trials.size());
-    rig.now += 3s;
-    rig.finish(trials[0], result);
+    return rig.expect_admitted(count, why);
+  };
+  for (int round = 0; round < 20; ++round) {
+    const bool opens = random.below(3) != 0;
+    std::vector<char> results(config.min_requests, '+');
+    std::fill_n(results.begin(), opens ? enough : enough - 1, '-');
+    grading::shuffle(results, random);
+    std::vector<Ticket> slow = expect(100, "the breaker is closed (8b.5 to 8b.7)");
+    rig.run({results.begin(), results.end() - 1});
+    rig.now += config.window * 89 / 100;
+    expect(100, "one result is missing for min_requests (8b.5 to 8b.7)");
+    rig.run({results.back()});
+    if (!opens) rig.now += config.window * 111 / 100;
+    for (bool is_open = opens; is_open;) {
+      slow.resize(std::min<std::size_t>(slow.size(), 20));
+      old.insert(old.end(), slow.begin(), slow.end());
+      expect(0, "enough requests or a trial have failed (8b.5 to 8b.7)");
+      rig.now += config.open_time - 1ms;
+      expect(0, "1 ms of open_time is left (8b.6, 8b.7)");
+      rig.now += 2ms + random.below(2) * 1h;
+      slow = expect(config.trial_requests, "open_time is over (8b.6, 8b.7)");
+      for (is_open = false; !is_open && !slow.empty(); slow.pop_back()) {
+        rig.now += random.below(2) * 1h;
+        expect(0, "the breaker waits for its trials (8b.6, 8b.7)");
+        if (random.below(3) == 0) {
+          rig.finish(slow.back(), '4');
+          slow.back() = expect(1, "a trial has ended with an error of the client (8b.6)")[0];
+        }
+        is_open = random.below(2 * config.trial_requests) == 0;
+        rig.finish(slow.back(), is_open ? '-' : '+');
+      }
+    }
   }
-  rig.run("----------");
-  rig.expect_admitted(0, "10 requests have failed since the breaker closed (8b.5)");
 }
 
 GRADED_TEST(Breaker, AFewTrials, 2,
@@ -178,17 +183,13 @@ GRADED_TEST(Breaker, AFewTrials, 2,
   Rig rig({.trial_requests = 3});
   rig.run("----------");
   rig.now += 6s;
-  std::vector<Ticket> trials = rig.admit_100();
-  require(trials.size() == 3,
-          "after open_time, 3 of 100 requests must be admitted as a trial, but {} are (8b.6)",
-          trials.size());
+  std::vector<Ticket> trials = rig.expect_admitted(3, "open_time is over (8b.6)");
   rig.finish(trials[0], '+');
   rig.finish(trials[1], '-');
   rig.expect_admitted(0, "a trial request has failed, so the breaker is open again (8b.6)");
   rig.now += 6s;
   const Ticket late = trials[2];
-  trials = rig.admit_100();
-  require(trials.size() == 3, "after another open_time, there must be another trial (8b.6)");
+  trials = rig.expect_admitted(3, "another open_time is over (8b.6)");
   rig.finish(late, '-');
   rig.finish(trials[0], '+');
   rig.finish(trials[1], '+');
@@ -199,31 +200,16 @@ GRADED_TEST(Breaker, AFewTrials, 2,
   rig.expect_admitted(100, "all trial requests have succeeded, so the breaker is closed (8b.6)");
   rig.run("---------");
   rig.expect_admitted(100, "9 requests have failed since the breaker closed (8b.6)");
-  expect_whole_open_times();
 }
 
-GRADED_TEST(Breaker, ResultsOfEarlierTimes, 1,
-            "the result of a request from before the breaker opened changes nothing (8b.7)") {
-  Rig rig;
-  const std::vector<Ticket> slow = rig.admit_100();
-  rig.run("----------");
-  for (std::size_t i = 0; i < 30; ++i) rig.finish(slow[i], '+');
-  rig.expect_admitted(0, "requests from before have succeeded, but the breaker is open (8b.7)");
-  rig.now += 4s;
-  rig.finish(slow[30], '-');
-  rig.now += 2s;
-  const std::vector<Ticket> trials = rig.admit_100();
-  require(!trials.empty(), "open_time is over, and a late result must not begin it again (8b.7)");
-  for (std::size_t i = 31; i < 60; ++i) rig.finish(slow[i], '+');
-  require(rig.admit_100().empty(),
-          "the trial requests are still in flight; results from before must not close the breaker "
-          "(8b.7)");
-  for (std::size_t i = 60; i < 80; ++i) rig.finish(slow[i], '-');
-  for (const Ticket ticket : trials) rig.finish(ticket, '+');
-  for (std::size_t i = 80; i < 100; ++i) rig.finish(slow[i], '-');
-  rig.expect_admitted(100, "the trial has succeeded, and only older requests have failed (8b.7)");
-  rig.run("-");
-  rig.expect_admitted(100, "one request has failed since the breaker closed (8b.6)");
+GRADED_TEST(
+    Breaker, ResultsOfEarlierTimes, 1,
+    "in every round, only results of the present state open or close the breaker (8b.5 to 8b.7)") {
+  expect_rounds({}, 5);
+  expect_rounds({7, 30, 700ms, 1'900ms, 3}, 3);
+  expect_rounds({3, 100, 1h, 250ms, 1}, 3);
+  expect_rounds({1, 1, 3s, 2h, 5}, 1);
+  expect_rounds({300, 33, 45s, 7s, 4}, 99);
 }
 
 }  // namespace

@@ -2,13 +2,16 @@
 // the one that gets the results of health checks. breaker_test.cc tests the one that gets the
 // results of requests.
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <array>
 #include <chrono>
-#include <iterator>
-#include <string>
+#include <utility>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/random.h"
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
@@ -19,135 +22,96 @@ using namespace std::chrono_literals;
 
 constexpr Clock::time_point start = Clock::time_point(1h);
 
-/// Ten hosts of weight 2, of which the tests look at one.
-class Tier {
- public:
-  explicit Tier(HealthConfig config = {}) : health_(make_health(config)) {
-    for (std::uint32_t i = 0; i < 10; ++i) hosts_.push_back({.id = 7 + 13 * i, .weight = 2});
-    health_->set_hosts(hosts_);
+/// The weight of a host for the balancer; 0 if it gets no requests.
+std::uint32_t weight_of(const AnyHealth& health, NodeId id, Clock::time_point now = start) {
+  for (const Host& host : health.usable(now)) {
+    if (host.id == id) return host.weight;
+  }
+  return 0;
+}
+
+/// Host 7 goes out and comes back again and again, among events that must not matter.
+struct Rounds {
+  void run(int rounds) {
+    health->set_hosts(hosts);
+    for (int round = 0; round < rounds; ++round) {
+      const bool by_checks = random.below(2) == 0;
+      if (random.below(2) == 0) fail(by_checks, false);
+      fail(by_checks, true);
+      if (random.below(2) == 0) pass(false);
+      if (random.below(5) > 0) {
+        pass(true);
+        continue;
+      }
+      grading::tell("host 7 leaves the list, and joins it again");
+      for (const auto& list : {std::vector<Host>(), hosts}) health->set_hosts(list);
+      is_new = true;
+      expect_healthy(true);
+    }
   }
 
-  NodeId id(std::size_t host) const { return hosts_[host].id; }
-  AnyHealth& health() { return *health_; }
-
-  void check(std::size_t host, const std::string& results) {
-    for (const char result : results) health_->checked(id(host), ++number_, result == '+', now);
+  /// `fall` checks or requests fail, or all but the last one.
+  void fail(bool by_checks, bool goes_out) {
+    for (std::uint32_t i = 1; i <= config.fall; ++i) {
+      if (i > 1 && random.below(2) == 0) {
+        for (const bool is_well : {false, true}) report(!by_checks, is_well);
+      }
+      report(by_checks, i == config.fall && !goes_out);
+      expect_healthy(i < config.fall || !goes_out);
+    }
   }
 
-  /// The weight of a host for the balancer, in percent of its own, rounded up; 0 if it gets no
-  /// requests.
-  std::uint32_t percent(std::size_t host) const {
-    const std::vector<Host> usable = health_->usable(now);
-    const auto found = std::ranges::find(usable, id(host), &Host::id);
-    return found == usable.end() ? 0 : (found->weight + 1) / 2;
+  /// `rise` checks pass, or all but the last one. Earlier requests end between them.
+  void pass(bool returns) {
+    for (std::uint32_t i = 1; i <= config.rise; ++i) {
+      for (const bool is_well : {true, config.fall == 1}) report(false, is_well);
+      report(true, i < config.rise || returns);
+      expect_healthy(i == config.rise && returns);
+    }
   }
 
-  /// How many hosts get requests.
-  std::size_t usable() const {
-    const std::vector<Host> hosts = health_->usable(now);
-    return static_cast<std::size_t>(
-        std::ranges::count_if(hosts, [](const Host& host) { return host.weight > 0; }));
+  void report(bool is_check, bool is_well) {
+    grading::tell(fmt::format("a {} of host 7 {}", is_check ? "check" : "request",
+                              is_well ? "succeeds" : "fails"));
+    if (!is_check) return health->responded(7, is_well ? Outcome::success : Outcome::failure, now);
+    number += has_late_results ? 2 + random.below(2) * 1'000'000'000 : 1;
+    health->checked(7, number, is_well, now);
+    is_new = false;
   }
 
-  /// Sets the list again, with other weights for some hosts.
-  void renew(const std::vector<std::size_t>& without_weight = {}) {
-    std::vector<Host> hosts = hosts_;
-    for (const std::size_t host : without_weight) hosts[host].weight = 0;
-    std::ranges::reverse(hosts);  // their order means nothing
-    health_->set_hosts(hosts);
+  void expect_healthy(bool is_healthy) {
+    grading::tell("time passes, the list is set again, and results arrive that say nothing");
+    now += random.below(2) * 1h;
+    grading::shuffle(hosts, random);
+    for (Host& host : hosts) host.weight = 1 + static_cast<std::uint32_t>(random.below(3));
+    health->set_hosts(hosts);
+    health->responded(7, Outcome::client_error, now);
+    health->responded(2, random.below(2) == 0 ? Outcome::success : Outcome::failure, now);
+    health->checked(2, other_number += 1ULL << 32, random.below(2) == 0, now);
+    if (has_late_results && !is_new) health->checked(7, number - 1, random.below(2) == 0, now);
+    require((weight_of(*health, 7, now) > 0) == is_healthy,
+            "fall is {} and rise is {}, so host 7 must be {} now, but it is not ({})", config.fall,
+            config.rise, is_healthy ? "healthy" : "out", has_late_results ? "8b.2" : "8b.1");
   }
 
-  /// Only the first hosts stay in the list.
-  void shrink(std::size_t count) {
-    hosts_.resize(count);
-    renew();
-  }
-
-  void expect_up(std::size_t host, bool is_up, const std::string& why) const {
-    require((percent(host) != 0) == is_up, "{}, so host {} must {} requests (8b.1)", why,
-            id(host).value, is_up ? "get" : "get no");
-  }
-
+  HealthConfig config;
+  bool has_late_results = false;  // each check overtakes the one before it
+  std::unique_ptr<AnyHealth> health = make_health(config);
+  std::vector<Host> hosts = {{.id = 7}, {.id = 2}, {.id = 263}};
+  Random random = Random(grading::seed(), "rounds");
   Clock::time_point now = start;
-
- private:
-  std::unique_ptr<AnyHealth> health_;
-  std::vector<Host> hosts_;
-  std::uint64_t number_ = 0;
+  std::uint64_t number = 0;
+  std::uint64_t other_number = 0;
+  bool is_new = true;  // no check of host 7 has arrived since it joined
 };
 
 GRADED_TEST(
     Health, FailuresInARow, 2,
     "a host goes out after `fall` failures in a row, and comes back after `rise` passed checks "
     "(8b.1)") {
-  Tier tier({.fall = 3, .rise = 2, .slow_start = 0s});
-  tier.expect_up(0, true, "nothing has failed");
-  tier.check(0, "--+--+--+");
-  tier.expect_up(0, true, "never more than two checks in a row have failed");
-  tier.check(0, "---");
-  tier.expect_up(0, false, "three checks in a row have failed");
-  tier.check(0, "+-+-+-");
-  tier.expect_up(0, false, "never more than one check in a row has passed since");
-  tier.check(0, "++");
-  tier.expect_up(0, true, "two checks in a row have passed");
-  tier.expect_up(1, true, "nothing has failed");
-  tier.check(1, "---");
-  tier.renew();
-  tier.expect_up(1, false, "three checks have failed, and then the same hosts were set again");
-  tier.check(1, "+");
-  tier.renew();
-  tier.check(1, "+");
-  tier.expect_up(1, true, "two checks have passed, and the same hosts were set between them");
-
-  for (int i = 0; i < 2; ++i) tier.health().responded(tier.id(2), Outcome::failure, tier.now);
-  tier.health().responded(tier.id(2), Outcome::success, tier.now);
-  for (int i = 0; i < 2; ++i) tier.health().responded(tier.id(2), Outcome::failure, tier.now);
-  for (int i = 0; i < 9; ++i) tier.health().responded(tier.id(2), Outcome::client_error, tier.now);
-  tier.expect_up(2, true, "never more than two requests in a row have failed");
-  tier.check(3, "--");
-  tier.health().responded(tier.id(3), Outcome::failure, tier.now);
-  tier.expect_up(3, true, "two checks and one request have failed, but never three of a kind");
-  tier.check(2, "++++");
-  tier.renew();
-  tier.health().responded(tier.id(2), Outcome::failure, tier.now);
-  tier.expect_up(2, false, "three requests in a row have failed, although its checks pass");
-  tier.check(2, "+");
-  tier.expect_up(2, false, "only one check has passed since");
-  tier.check(2, "+");
-  tier.expect_up(2, true, "two checks have passed since");
-  tier.check(2, "++");
-  tier.expect_up(2, true, "four checks have passed since");
-  for (int i = 1; i <= 3; ++i) {
-    tier.health().responded(tier.id(2), Outcome::failure, tier.now);
-    tier.expect_up(2, i < 3, fmt::format("{} requests have failed since the host came back", i));
+  for (const auto& [fall, rise] : {std::pair(3U, 2U), {1, 1}, {2, 5}, {4, 1}, {1, 3}, {300, 260}}) {
+    Rounds{{.fall = fall, .rise = rise, .min_healthy_percent = 0}}.run(300 / (fall + rise) + 2);
   }
-  tier.check(4, "--");
-  tier.health().responded(tier.id(4), Outcome::success, tier.now);
-  tier.renew();
-  tier.check(4, "-");
-  tier.expect_up(4, false, "three checks in a row have failed, whatever happened between them");
-  for (int i = 0; i < 9; ++i) tier.health().responded(tier.id(4), Outcome::success, tier.now);
-  tier.expect_up(4, false, "its last requests have succeeded, but no check has passed");
-  tier.check(4, "++--");
-  tier.expect_up(4, true, "only two checks have failed since the host came back");
-}
-
-/// The numbers of this host are lower than those of another one.
-void expect_late_passes_not_to_count() {
-  Tier tier({.fall = 2, .rise = 2, .slow_start = 0s});
-  AnyHealth& health = tier.health();
-  health.checked(tier.id(0), 100, true, tier.now);
-  health.checked(tier.id(1), 5, false, tier.now);
-  health.checked(tier.id(1), 1, true, tier.now);
-  health.checked(tier.id(1), 6, false, tier.now);
-  require(tier.percent(1) == 0,
-          "checks 5 and 6 have failed, and between them it turns out that check 1 has passed; the "
-          "host must get no requests (8b.2)");
-  tier.renew();
-  for (const std::uint64_t number : {2, 3, 4}) health.checked(tier.id(1), number, true, tier.now);
-  require(tier.percent(1) == 0,
-          "checks 5 and 6 have failed; then the results of checks 2 to 4 arrive, which have "
-          "passed. They are older and must not bring the host back (8b.2)");
 }
 
 void expect_unknown_hosts_not_to_count() {
@@ -159,10 +123,10 @@ void expect_unknown_hosts_not_to_count() {
     grading::tell(fmt::format(
         "the list has {} hosts; a check and a request fail at host 5, which is not in it",
         hosts.size()));
-    health->checked(5, ++number, false, start);
+    for (const bool passed : {true, false}) health->checked(5, ++number, passed, start);
     health->responded(5, Outcome::failure, start);
     const auto full = std::ranges::count(health->usable(start), 100U, &Host::weight);
-    require(full == std::ssize(hosts),
+    require(full == std::ssize(hosts) && weight_of(*health, 5) == 0,
             "only a host that is not in the list has failed, so all {} hosts of the list must get "
             "requests, but {} do (8b.2)",
             hosts.size(), full);
@@ -175,103 +139,92 @@ void expect_unknown_hosts_not_to_count() {
 
 GRADED_TEST(Health, LateResults, 1,
             "the result of an older check changes nothing after that of a newer one (8b.2)") {
-  Tier tier({.fall = 2, .rise = 2, .slow_start = 0s});
-  AnyHealth& health = tier.health();
-  health.checked(tier.id(0), 10, true, tier.now);
-  for (std::uint64_t number = 1; number < 10; ++number) {
-    health.checked(tier.id(0), number, false, tier.now);
+  for (const auto& [fall, rise] : {std::pair(2U, 2U), {1, 1}, {3, 4}}) {
+    Rounds{{.fall = fall, .rise = rise, .min_healthy_percent = 0}, true}.run(100);
   }
-  require(tier.percent(0) != 0,
-          "check 10 has passed; then the results of checks 1 to 9 arrive, which have failed. They "
-          "are older and must not take the host out (8b.2)");
-  health.checked(tier.id(0), 11, false, tier.now);
-  health.checked(tier.id(0), 12, false, tier.now);
-  require(tier.percent(0) == 0,
-          "checks 11 and 12 have failed, so the host must get no requests (8b.2)");
-  health.set_hosts({{.id = tier.id(1)}});
-  health.checked(tier.id(0), 13, true, tier.now);
-  health.responded(tier.id(0), Outcome::success, tier.now);
-  require(tier.percent(0) == 0,
-          "the host has left the list, and late results must not bring it back (8b.2)");
-  expect_late_passes_not_to_count();
   expect_unknown_hosts_not_to_count();
 }
 
-/// The share is that of the present list, and it is not rounded.
-void expect_a_smaller_tier_to_work() {
-  Tier tier({.fall = 1, .rise = 1, .min_healthy_percent = 50, .slow_start = 10s});
-  for (const std::size_t host : {0, 5, 6, 7, 8, 9}) tier.check(host, "-");
-  tier.shrink(3);
-  require(tier.usable() == 2,
-          "3 hosts are left, and 2 of them are healthy; these must get requests, but {} do (8b.3)",
-          tier.usable());
-  tier.check(1, "-+");
-  tier.check(2, "-");
-  require(tier.usable() == 3 && tier.percent(1) == 100,
-          "only 1 of 3 hosts is healthy, so all must have their full weights, even one that has "
-          "just come back (8b.3)");
+/// Hosts of unequal weights go out one by one, and come back. `enough` of them are `percent`.
+void expect_hosts_to_be_counted(std::uint32_t size, std::uint32_t percent, std::uint32_t enough) {
+  const auto health = make_health({.fall = 1, .rise = 1, .min_healthy_percent = percent});
+  std::vector<Host> hosts;
+  for (std::uint32_t i = 0; i < size + 5; ++i) hosts.push_back({i, i == 0 ? 50 : i});
+  health->set_hosts(hosts);
+  for (const Host& host : hosts) health->checked(host.id, 1, host.id.value < size, start);
+  hosts.resize(size);  // only the present list counts
+  health->set_hosts(hosts);
+  for (std::uint32_t step = 0; step < 4 * size; ++step) {
+    const std::uint32_t place = step % size;
+    const bool returns = step / size % 2 == 1;
+    health->checked(place, 2 + step, returns, start);
+    const std::uint32_t healthy = returns ? place + 1 : size - place - 1;
+    for (const auto& [id, weight] : hosts) {
+      const std::uint32_t has = weight_of(*health, id);
+      require(
+          healthy < enough ? has == 100 * weight : (has > 0) == (returns == (id.value <= place)),
+          "{} of {} hosts are healthy, and the minimum is {} %; so {}, but host {} has {} "
+          "hundredths of {} (8b.3)",
+          healthy, size, percent,
+          healthy < enough ? "all must have their full weights" : "exactly these must get requests",
+          id.value, has, 100 * weight);
+    }
+  }
 }
 
 GRADED_TEST(Health, SomebodyMustWork, 2,
             "when too few hosts are healthy, all of them get requests (8b.3)") {
-  Tier tier({.fall = 1, .rise = 1, .min_healthy_percent = 50, .slow_start = 0s});
-  for (std::size_t host = 0; host < 5; ++host) tier.check(host, "-");
-  require(tier.usable() == 5,
-          "5 of 10 hosts are healthy, and the minimum is 50 %; these 5 must get requests, but {} "
-          "do (8b.3)",
-          tier.usable());
-  for (std::size_t host = 5; host < 10; ++host) {
-    tier.check(host, "-");
-    require(tier.usable() == 10 && tier.percent(0) == 100,
-            "only {} of 10 hosts are healthy, so all must get requests with their full weights, "
-            "but {} do, and host {} has {} % (8b.3)",
-            9 - host, tier.usable(), tier.id(0).value, tier.percent(0));
+  for (const auto& [size, percent, enough] : {std::array{10U, 50U, 5U},
+                                              {3, 50, 2},
+                                              {1, 1, 1},
+                                              {3, 0, 0},
+                                              {3, 33, 1},
+                                              {3, 67, 3},
+                                              {5, 100, 5}}) {
+    expect_hosts_to_be_counted(size, percent, enough);
   }
-  tier.renew({4});
-  require(tier.percent(4) == 0, "a host without weight must get no requests (8a.1)");
-  tier.renew();
-  tier.check(0, "+");
-  for (std::size_t host = 5; host < 9; ++host) tier.check(host, "+");
-  require(tier.usable() == 5,
-          "5 of 10 hosts are healthy again, so only these must get requests (8b.3)");
-  expect_a_smaller_tier_to_work();
+  const auto health = make_health({.fall = 1, .min_healthy_percent = 100});
+  health->set_hosts({{.id = 7}, {.id = 2, .weight = 0}});
+  health->responded(7, Outcome::failure, start);
+  require(weight_of(*health, 2) == 0, "a host without weight must get no requests (8a.1)");
+}
+
+/// The host goes out again in its first slow start, and after its second one.
+void expect_slow_starts(Clock::duration time, std::uint32_t weight) {
+  const auto health = make_health({.fall = 1, .rise = 1, .slow_start = time});
+  const std::uint32_t full = 100 * weight;
+  Clock::time_point now = start;
+  std::uint64_t number = 0;
+  for (const int steps : {16, 60, 20}) {
+    health->set_hosts({{.id = 7, .weight = weight}, {.id = 2}});
+    health->checked(7, ++number, false, now);
+    now += time / 10;
+    for (int step = 0; step <= steps; ++step, now += time / 20) {
+      health->checked(7, ++number, true, now);
+      health->responded(7, Outcome::success, now);
+      health->set_hosts({{.id = 2}, {.id = 7, .weight = weight}});
+      const std::uint32_t has = weight_of(*health, 7, now);
+      const bool is_over = step >= 20 || time == 0s || weight == 0;
+      const std::uint32_t least = is_over ? full : step >= 10 ? full / 4 : 1;
+      const std::uint32_t most = is_over || step > 10 ? full
+                                 : step > 0           ? full / 4 * 3
+                                                      : full / 3 + 1;
+      require(has >= least && has <= most,
+              "{} ms after its return, with a slow start of {} ms, a host of weight {} must have "
+              "{} to {} hundredths, but it has {} (8b.4)",
+              time / 20 * step / 1ms, time / 1ms, weight, least, most, has);
+      require(weight_of(*health, 2, now) == 100,
+              "a host that was never out must have its full weight (8b.4)");
+    }
+  }
 }
 
 GRADED_TEST(
     Health, AReturningHostStartsSlowly, 2,
     "a host that is back gets more requests step by step, until it has its full weight (8b.4)") {
-  Tier tier({.fall = 1, .rise = 1, .slow_start = 10s});
-  Clock::time_point back = start + 5s;
-  const auto expect = [&](Clock::duration after, std::uint32_t least, std::uint32_t most) {
-    tier.now = back + after;
-    const std::uint32_t percent = tier.percent(0);
-    require(percent >= least && percent <= most,
-            "{} s after its return, with a slow start of 10 s, a host must have {} to {} % of its "
-            "weight, but it has {} % (8b.4)",
-            after / 1s, least, most, percent);
-  };
-  require(tier.percent(0) == 100, "a host that was never out must have its full weight (8b.4)");
-  tier.check(0, "-");
-  tier.now += 5s;
-  tier.check(0, "+");
-  expect(0s, 1, 35);
-  expect(5s, 25, 75);
-  tier.check(0, "+");
-  tier.renew();
-  expect(5s, 25, 75);
-  expect(10s, 100, 100);
-  tier.check(0, "+");
-  expect(11s, 100, 100);
-  tier.check(0, "-+");
-  back = tier.now;
-  expect(0s, 1, 35);
-  require(tier.percent(1) == 100, "the other hosts must keep their weights (8b.4)");
-  tier.check(2, "-+");
-  tier.renew({2});
-  require(tier.percent(2) == 0, "a host without weight must get no requests (8a.1)");
-  Tier quick({.fall = 1, .rise = 1, .slow_start = 0s});
-  quick.check(0, "-+");
-  require(quick.percent(0) == 100, "without slow_start, a host must get its full weight (8b.4)");
+  for (const Clock::duration time : {10'000ms, 0ms, 300ms, 7'200'000ms}) {
+    for (const std::uint32_t weight : {2, 1, 0, 700}) expect_slow_starts(time, weight);
+  }
 }
 
 }  // namespace

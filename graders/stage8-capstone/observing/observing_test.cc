@@ -32,21 +32,34 @@ void expect_little_memory() {
 
 void expect_each_duration_and_rank() {
   for (Clock::duration next = 1us; next < 61min; next += next / 61) {
-    const Clock::duration only = std::min<Clock::duration>(next / 1us * 1us, 1h);
+    const Clock::duration only = std::min<Clock::duration>(next, 1h);
     const auto one = make_histogram();
     one->add(only);
     require(one->percentile(50) >= only && one->percentile(50) <= only * 105 / 100 + 1ns,
             "the only request took {} ns, but the histogram says {} ns (8i.2)", only / 1ns,
             one->percentile(50) / 1ns);
   }
-  const auto four = make_histogram();
-  for (const Clock::duration duration : {1s, 2s, 3s, 4s}) four->add(duration);
-  for (const auto& [percent, rank] : {std::pair(25.0, 1), {25.5, 2}, {50.0, 2}, {80.0, 4}}) {
-    require(four->percentile(percent) / 1s == rank,
-            "four requests took 1, 2, 3 and 4 s, so percentile {} is {} s, but the histogram says "
-            "{} ms (8i.2)",
-            percent, rank, four->percentile(percent) / 1ms);
+  const auto hundred = make_histogram();
+  std::vector<Clock::duration> times{1ms};
+  while (times.size() < 100) times.push_back(times.back() * 11 / 10);
+  for (const Clock::duration duration : times) hundred->add(duration);
+  const auto expect = [&](double percent, std::size_t rank) {
+    const Clock::duration said = hundred->percentile(percent);
+    require(said >= times[rank - 1] && said < times[rank - 1] * 106 / 100,
+            "{} requests took 100 different times equally often, so percentile {} is time number "
+            "{}, {} us; but the histogram says {} us (8i.1, 8i.2)",
+            hundred->count(), percent, rank, times[rank - 1] / 1us, said / 1us);
+  };
+  for (std::size_t rank = 1; rank <= 100; ++rank) {
+    for (const double less : {0.0, 0.25, 0.99}) expect(static_cast<double>(rank) - less, rank);
   }
+  const auto other = make_histogram();
+  for (int round = 0; round < 25; ++round) {  // in the end, the counts need more than 32 bits
+    other->merge(*hundred);
+    hundred->merge(*other);
+    expect(50.5, 51);
+  }
+  EXPECT_EQ(hundred->count(), 2'036'501'107'400U) << "merged histograms add their counts (8i.1)";
 }
 
 GRADED_TEST(Histogram, PercentilesOfAllServers, 2,
@@ -125,21 +138,34 @@ GRADED_TEST(
               "00-" + trace + "-" + span.span_id + (span.is_sampled ? "-01" : "-00"))
         << "the next server must get to know whether the trace is sampled (8i.3)";
   }
-  for (const std::string more : {"", "-new"}) {
-    EXPECT_EQ(call_begin_span("cc-" + trace + "-0000000000000001-01" + more, 1).trace_id, trace)
-        << "a later version may have more fields, or the same ones (8i.3)";
+  for (const std::string version : {"01-", "cc-", "fe-"}) {
+    for (const std::string rest : {"01", "00", "01-new", "01-00", "00-01-X1"}) {
+      const Span span = call_begin_span(version + trace + "-0000000000000001-" + rest, 1);
+      require(span.parent_id == "0000000000000001" &&
+                  call_traceparent(span) ==
+                      "00-" + trace + "-" + span.span_id + "-" + rest.substr(0, 2),
+              "a header of version {} that ends with {} is valid, so its trace, parent and flags "
+              "must go on; but the next header is {} (8i.3)",
+              version.substr(0, 2), rest, call_traceparent(span));
+    }
   }
-  for (const std::string& wrong :
-       {std::string(), "00-" + trace + "-b7ad6b7169203331", "ff-" + trace + "-b7ad6b7169203331-01",
-        "00-" + std::string(32, '0') + "-b7ad6b7169203331-01",
-        "00-" + trace + "-0000000000000000-01", "00-" + trace + "-B7AD6B7169203331-01",
-        "00-" + trace + "-b7ad6b7169203331-0x", "00-" + trace + "-b7ad6b7169203331-01-new",
-        "0x-" + trace + "-b7ad6b7169203331-01", "00-" + trace + "_b7ad6b7169203331-01",
-        "cc-" + trace + "-b7ad6b7169203331-011", "00_" + trace + "-b7ad6b7169203331-01",
-        "00-" + trace + "-b7ad6b7169203331_01", "00-" + trace + "-0000000000000000-00",
-        "00-" + trace + "-b7ad6b7169203331-0B", "00-" + trace + "-g7ad6b7169203331-01",
-        "cc-" + trace + "-b7ad6b7169203331-1",
-        "00-0AF" + trace.substr(3) + "-b7ad6b7169203331-01"}) {
+  const std::string rest = "-" + trace + "-b7ad6b7169203331-00";
+  std::vector<std::string> invalid{"ff" + rest,
+                                   "00" + rest + "-new",
+                                   "00" + rest + "-",
+                                   "cc" + rest + "1",
+                                   "00-" + std::string(32, '0') + "-b7ad6b7169203331-00",
+                                   "00-" + trace + "-0000000000000000-00"};
+  for (const std::string& valid : {"00" + rest, "cc" + rest}) {
+    for (std::size_t i = 0; i < valid.size(); ++i) {
+      invalid.push_back(valid.substr(0, i));
+      invalid.push_back(std::string(valid).erase(i, 1));
+      for (const char other : {'g', 'A', 'x', '+', ' ', valid[i] == '-' ? '0' : '-'}) {
+        invalid.push_back(std::string(valid).replace(i, 1, 1, other));
+      }
+    }
+  }
+  for (const std::string& wrong : invalid) {
     const Span span = call_begin_span(wrong, 1);
     require(span.trace_id != trace && is_id(span.trace_id, 32) && span.parent_id.empty() &&
                 span.is_sampled,

@@ -1,4 +1,7 @@
+#include <fmt/format.h>
+
 #include <chrono>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -35,6 +38,7 @@ std::vector<Attempt> two_attempts(const std::string& lines) {
   ProxyProcess proxy(remote.start({&left, &right}, {}, {.check_interval = 1h}), {&left, &right});
   Wire client(proxy);
   const Request lost = proxy.ask(client, "/", lines);
+  proxy.advance(3s);
   lost.close();
   proxy.advance(1s);  // a retry may wait for a while
   const Request served = proxy.expect_request("/");
@@ -45,6 +49,8 @@ std::vector<Attempt> two_attempts(const std::string& lines) {
           attempts.size());
   EXPECT_EQ(attempts[0].outcome, Outcome::failure) << "an upstream has closed (8i.4)";
   EXPECT_EQ(attempts[1].outcome, Outcome::success) << "an upstream has answered (8i.4)";
+  require(attempts[0].end - attempts[0].begin == 3s && attempts[1].end - attempts[1].begin <= 1s,
+          "the first attempt took 3 s and the second one no time, but they say otherwise (8i.4)");
   require(attempts[0].host == lost.upstream->address.host.id &&
               attempts[1].host == served.upstream->address.host.id,
           "each attempt must name the upstream that it has asked (8i.4)");
@@ -79,7 +85,11 @@ void expect_waiting_to_count() {
   proxy.advance(5s);
   request.reply("done");
   expect_reply(proxy.expect_request("/second"), second);
-  for (const Attempt& attempt : remote.attempts(proxy)) {
+  const std::vector<Attempt> attempts = remote.attempts(proxy);
+  require(attempts.size() == 2,
+          "the proxy must report 2 attempts, sampled or not, but it reports {} (8i.4)",
+          attempts.size());
+  for (const Attempt& attempt : attempts) {
     require(attempt.end - attempt.begin >= 5s,
             "a request has waited for a connection for 5 s, but its attempt says that it took less "
             "(8i.4)");
@@ -87,6 +97,56 @@ void expect_waiting_to_count() {
   const auto next_trace = [&] { return span_of(proxy.expect_served(second, "/")).substr(0, 35); };
   require(next_trace() != next_trace(),
           "two requests without a traceparent must begin two traces, but they share one (8i.3)");
+}
+
+/// However an attempt ends, the proxy reports it once, with the span that its upstream was told.
+void expect_every_end_to_be_reported() {
+  ScriptedUpstream upstream("the upstream");
+  ScriptedUpstream down("the upstream that is down", true);
+  ProxyRemote remote;
+  const ProxyConfig config{.health = {.fall = 100}, .check_interval = 1h, .response_timeout = 5s};
+  ProxyProcess proxy(remote.start({&upstream}, {&down}, config), {&upstream});
+  std::set<std::string> spans;
+  const auto expect_report = [&](const Request& request, const std::string& end,
+                                 std::optional<Outcome> outcome = {}) {
+    const std::vector<Attempt> attempts = remote.attempts(proxy);
+    require(attempts.size() == 1 && call_traceparent(attempts[0].span) == span_of(request) &&
+                spans.insert(attempts[0].span.span_id).second,
+            "{}, so the proxy must report this attempt once, with a span of its own; it has "
+            "reported {} attempts (8i.4)",
+            end, attempts.size());
+    require(!outcome || attempts[0].outcome == outcome, "{}, but the outcome is wrong (8i.4)", end);
+  };
+  Wire client(proxy);
+  for (const auto& [status, outcome] : {std::pair(500, Outcome::failure),
+                                        {400, Outcome::client_error},
+                                        {499, Outcome::client_error},
+                                        {302, Outcome::success}}) {
+    Wire poster(proxy);
+    poster.send(post("/"));
+    const Request request = proxy.expect_request("/");
+    request.send(fmt::format("HTTP/1.1 {} Done\r\nContent-Length: 0\r\n\r\n", status));
+    expect_report(request, fmt::format("the upstream has responded with {}", status), outcome);
+  }
+  proxy.ask(client, "/").close();  // on a used connection, so the same attempt may go on
+  proxy.advance(1s);               // a retry may wait for a while
+  for (const Attempt& attempt : remote.attempts(proxy)) spans.insert(attempt.span.span_id);
+  const Request late = proxy.expect_request("/");
+  proxy.advance(5s);
+  expect_report(late, "the deadline has passed", Outcome::failure);
+  Wire hasty(proxy, {.name = "a client that leaves"});
+  const Request left = proxy.ask(hasty, "/");
+  hasty.reset();
+  proxy.advance(1s);
+  expect_report(left, "the client has left");
+  Wire last(proxy, {.name = "the last client"});
+  const Request old = proxy.ask(last, "/");
+  remote.change(proxy);
+  expect_reply(old, last);
+  expect_report(old, "an upstream has responded after it left the list", Outcome::success);
+  last.send(get("/"));
+  require(!remote.attempts(proxy).empty(),
+          "a connection was refused, but no attempt is reported (8i.4)");
 }
 
 GRADED_TEST(Tracing, AttemptsOfAProxy, 1,
@@ -99,6 +159,7 @@ GRADED_TEST(Tracing, AttemptsOfAProxy, 1,
   }
   for (const char* const lines : {"", "traceparent: invalid\r\n"}) two_attempts(lines);
   expect_waiting_to_count();
+  expect_every_end_to_be_reported();
 }
 
 }  // namespace

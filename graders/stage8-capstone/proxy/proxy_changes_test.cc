@@ -58,24 +58,26 @@ void expect_another_algorithm() {
   expect_turns(proxy, client, {&left, &right}, "round robin is back, so both upstreams take turns");
 }
 
-/// A host that stays in the list still has its request, and its only connection.
-void expect_hosts_to_stay() {
+/// A host that loses its weight still has its request, until the last byte of the response.
+void expect_hosts_to_drain() {
   ScriptedUpstream upstream("the upstream");
   ScriptedUpstream drained("the upstream without weight");
+  drained.address = upstream.address;
   drained.address.host.weight = 0;
   ProxyRemote remote;
-  ProxyProcess proxy(remote.start({&upstream}, {&drained, &upstream}, {.max_connections = 1}),
-                     {&upstream});
+  ProxyProcess proxy(remote.start({&upstream}, {&drained}), {&upstream});
   Wire first(proxy, {.name = "the first client"});
-  proxy.ask(first, "/slow");
+  const Request slow = proxy.ask(first, "/slow");
+  slow.send("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nhalf");
   remote.change(proxy);
-  expect_state(proxy, remote,
-               fmt::format("host {}: usable, 1 in progress; host {}: not usable, 0 in progress",
-                           upstream.address.host.id.value, drained.address.host.id.value),
-               "one host has stayed with its request, and the new one has no weight");
+  const std::string host = fmt::format("host {}: not usable", upstream.address.host.id.value);
+  expect_state(proxy, remote, host + ", 1 in progress",
+               "the host has lost its weight in a response");
   Wire second(proxy, {.name = "the second client"});
   second.send(get("/next"));
-  proxy.expect_no_request("the only connection is in use, so the next request must wait (8d.4)");
+  expect_response(second, 503);
+  slow.send("half");
+  expect_state(proxy, remote, host + ", 0 in progress", "the last response has ended");
 }
 
 /// Both hosts stay in the list, but one loses its weight, and one gets another address.
@@ -83,10 +85,9 @@ void expect_hosts_to_change() {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
   ScriptedUpstream drained("the left upstream without weight");
-  ScriptedUpstream moved("the right upstream at its new address");
+  ScriptedUpstream moved("the right upstream at its new address", right.address);
   drained.address = left.address;
   drained.address.host.weight = 0;
-  moved.address.host = right.address.host;
   ProxyRemote remote;
   ProxyProcess proxy(remote.start({&left, &right}, {&drained, &moved}), {&left, &right, &moved});
   Wire client(proxy);
@@ -119,10 +120,14 @@ GRADED_TEST(Proxy, UpstreamsComeAndGo, 1,
           "the old upstream has left and has no requests, but the proxy keeps {} connections to it "
           "open (8d.8)",
           old.open());
-  proxy.stop();
+  for (Wire* const client : {&first, &second}) {
+    proxy.ask(*client, "/endless");
+    remote.change(proxy);
+  }
+  proxy.stop();  // it also ends the requests at upstreams that have left
   expect_another_algorithm();
   expect_hosts_to_change();
-  expect_hosts_to_stay();
+  expect_hosts_to_drain();
 }
 
 /// Sends a request that ends in each of the ways in which it can fail. Only two of them are
@@ -184,9 +189,33 @@ void expect_checks() {
   pass_time();
   expect_turns(proxy, client, {&well, &ill},
                "the ill upstream passes its checks again, so two are usable");
+  proxy.stop();  // the silent upstream has a check
 }
 
-/// A client that leaves between two failures is no success either.
+/// Checks go on while the only connection is busy and the list is set again. Answers are slow.
+void expect_checks_to_keep_their_interval() {
+  ScriptedUpstream upstream("the upstream");
+  ProxyRemote remote;
+  const ProxyConfig config{.health = {.fall = 1, .rise = 9, .min_healthy_percent = 0},
+                           .check_interval = 4s,
+                           .max_connections = 1,
+                           .response_timeout = 1h};
+  ProxyProcess proxy(remote.start({&upstream}, {&upstream}, config), {&upstream});
+  Wire client(proxy);
+  const Request slow = proxy.ask(client, "/slow");
+  for (int step = 1; step <= 5; ++step) {
+    remote.change(proxy);
+    proxy.advance(3s);
+    if (step % 2 == 1) proxy.requests();
+  }
+  require(upstream.checks >= 2,
+          "check_interval is 4 s, but in 15 s the upstream has had {} checks (8d.8)",
+          upstream.checks);
+  expect_reply(slow, client);
+  proxy.expect_served(client, "/next");
+}
+
+/// A success between two failures counts. A client that leaves or makes an error is no success.
 void expect_clients_that_leave_not_to_count() {
   ScriptedUpstream upstream("the upstream");
   ProxyProcess proxy({&upstream}, {.health = {.fall = 2, .min_healthy_percent = 0},
@@ -197,7 +226,16 @@ void expect_clients_that_leave_not_to_count() {
     proxy.ask(client, "/closed").close();
     expect_response(client, 502);
   };
+  const auto respond = [&](const char* status) {
+    Wire client(proxy);
+    proxy.ask(client, "/")
+        .send(fmt::format("HTTP/1.1 {}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n", status));
+    client.receive_until("\r\n\r\n");
+  };
   fail_once();
+  respond("302 Found");
+  fail_once();
+  respond("400 Bad Request");
   Wire hasty(proxy, {.name = "a client that leaves"});
   proxy.ask(hasty, "/left");
   hasty.reset();
@@ -226,6 +264,8 @@ GRADED_TEST(Proxy, UpstreamsAreKnown, 1,
   ProxyRemote remote;
   ProxyProcess proxy(remote.start({&left}, {&left, &right}, config), {&left, &right});
   fail_in_every_way(proxy, remote);
+  left.look();
+  require(left.checks <= 1, "check_interval is 1 h, but {} checks have come (8d.8)", left.checks);
   remote.change(proxy);
 
   // Requests that have ended must not count for the balancer either.
@@ -251,6 +291,7 @@ GRADED_TEST(Proxy, UpstreamsAreKnown, 1,
       proxy, remote, state("not usable", 0),
       "the left upstream has failed 4 requests, and the other errors are those of clients");
   expect_checks();
+  expect_checks_to_keep_their_interval();
   expect_clients_that_leave_not_to_count();
 }
 

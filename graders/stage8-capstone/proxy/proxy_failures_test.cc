@@ -47,7 +47,12 @@ void expect_failures_to_move_on() {
     const Request failed = proxy.ask(client, "/page");
     failed.close();
     proxy.advance(1s);  // the retry may wait for a while
-    const Request next = proxy.expect_request("/page");
+    Request next = proxy.expect_request("/page");
+    if (round == 1) {  // its connection is a used one
+      next.close();
+      proxy.advance(1s);
+      next = proxy.expect_request("/page");
+    }
     require(next.upstream != failed.upstream,
             "{} has failed this request, so the next attempt must go to another one (8d.9)",
             failed.upstream->name());
@@ -62,9 +67,11 @@ void expect_refused_orders_to_move_on() {
   ProxyProcess proxy({&down, &up}, {.check_interval = 1h});
   Wire client(proxy);
   for (const char* const target : {"/one", "/two"}) {  // one of them goes to the first upstream
-    client.send(post(target));
+    client.send(post(target, 4) + "body");
     proxy.advance(1s);  // the retry may wait for a while
-    expect_reply(proxy.expect_request(target), client);
+    const Request request = proxy.expect_request(target);
+    EXPECT_EQ(request.body(), "body") << "a request that is sent again has its whole body (8d.3)";
+    expect_reply(request, client);
   }
 }
 
@@ -79,7 +86,7 @@ void expect_retries_to_wait() {
                       .check_interval = 100h,
                       .response_timeout = 100h});
   std::vector<Wire> clients;
-  for (int i = 0; i < 20; ++i) clients.emplace_back(proxy).send(get("/"));
+  for (int i = 0; i < 20; ++i) clients.emplace_back(proxy).send(get(i < 10 ? "/stays" : "/leaves"));
   for (const Request& request : proxy.requests()) request.close();
   require(proxy.requests().size() < 20,
           "retries must wait for their delays, but 20 come at once (8c.3)");
@@ -89,6 +96,14 @@ void expect_retries_to_wait() {
           "the only usable upstream must get the retries, but it gets none (8d.9)");
   for (const Request& request : retries) request.close();
   proxy.settle();
+  for (std::size_t i = 10; i < clients.size(); ++i) clients[i].reset();
+  proxy.advance(1s);
+  proxy.requests();
+  proxy.advance(30min);
+  for (const Request& request : proxy.requests()) {
+    require(request.head.starts_with("GET /stays"),
+            "a request is sent again although its client has left (8d.10)");
+  }
   proxy.stop();  // while they wait again
 }
 
@@ -137,8 +152,6 @@ void expect_slow_attempts_to_be_hedged() {
     Wire& client = clients[hedge_wins ? 3 : 4];
     const Request slow = ask_slowly(proxy, client, "Connection: close\r\n");
     const Request hedge = proxy.expect_request("/slow");
-    require(hedge.upstream != slow.upstream,
-            "the second attempt must go to another upstream (8d.9)");
     const Request& loser = hedge_wins ? slow : hedge;
     expect_reply(hedge_wins ? hedge : slow, client, "first");
     proxy.settle();
@@ -161,7 +174,7 @@ void expect_slow_attempts_to_be_hedged() {
 void expect_one_whole_response() {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
-  ProxyProcess proxy({&left, &right}, {.health = {.fall = 100},
+  ProxyProcess proxy({&left, &right}, {.health = {.fall = 1},
                                        .retries = {.max_attempts = 2, .hedge_percentile = 50},
                                        .check_interval = 1h});
   Wire client = std::move(serve_usual_requests(proxy)[0]);
@@ -190,11 +203,13 @@ void expect_one_whole_response() {
   expect_reply(slow, client, "the hedged request has failed, but this one has not");
 }
 
-/// The upstreams keep no connection open, so each failure counts.
+/// The upstreams keep no connection open, so each failure counts. One has nearly all turns.
 void expect_hedged_requests_to_fail() {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
-  ProxyProcess proxy({&left, &right}, {.health = {.fall = 100},
+  left.address.host.weight = 50;
+  ProxyProcess proxy({&left, &right}, {.algorithm = Algorithm::weighted,
+                                       .health = {.fall = 100},
                                        .retries = {.max_attempts = 2, .hedge_percentile = 95},
                                        .check_interval = 1h});
   serve_usual_requests(proxy, "Connection: close\r\n");
@@ -209,6 +224,20 @@ void expect_hedged_requests_to_fail() {
     proxy.expect_no_request("max_attempts is 2, and a hedged request is an attempt, too (8c.6)");
     expect_response(client, 502);
   }
+  for (const bool leaves : {true, false}) {
+    Wire client(proxy);
+    const Request slow = ask_slowly(proxy, client);
+    const Request hedge = proxy.expect_request("/slow");
+    require(hedge.upstream != slow.upstream, "a hedged request must go to another upstream (8d.9)");
+    if (leaves) client.reset();
+    proxy.advance(leaves ? 1s : 30s);
+    require(slow.has_ended() && hedge.has_ended(), "{}, so both attempts must end (8d.10)",
+            leaves ? "the client has left" : "the deadline has passed");
+    if (!leaves) expect_response(client, 504);
+  }
+  Wire client(proxy);
+  ask_slowly(proxy, client);
+  proxy.stop();  // both attempts are in flight
 }
 
 GRADED_TEST(Proxy, AnotherUpstreamHelps, 1,

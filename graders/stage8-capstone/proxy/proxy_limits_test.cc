@@ -1,13 +1,17 @@
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <chrono>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/proxy/proxy_remote.h"
 #include "graders/stage8-capstone/proxy/proxy_rig.h"
 #include "graders/stage8-capstone/require.h"
+#include "runtime/random.h"
 
 /// Limits and large bodies.
 namespace octet::service::trial {
@@ -16,12 +20,6 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr std::size_t megabyte = 1 << 20;
-
-void expect_two_connections(const ScriptedUpstream& upstream) {
-  require(upstream.open() <= 2,
-          "an upstream with max_connections = 2 has {} connections at a time (8d.4)",
-          upstream.open());
-}
 
 void expect_failed_connections_to_count_no_more() {
   ScriptedUpstream upstream("the upstream", true);
@@ -70,53 +68,71 @@ void expect_lines_to_move_on() {
   expect_reply(proxy.expect_request("/next"), next, "at last");
 }
 
-/// Replies until no further request comes.
-void reply_to_all(ProxyProcess& proxy) {
-  for (auto requests = proxy.requests(); !requests.empty(); requests = proxy.requests()) {
-    for (const Request& request : requests) request.reply("done");
+/// Requests of all kinds come and end in any order, while the weight of the upstream changes.
+void expect_any_mix_to_keep_the_limit() {
+  ScriptedUpstream upstream("the upstream");
+  ScriptedUpstream heavier("the upstream with another weight");
+  heavier.address = upstream.address;
+  heavier.address.host.weight = 3;
+  ProxyRemote remote;
+  const ProxyConfig config{.check_interval = 1h, .max_connections = 2, .response_timeout = 1h};
+  ProxyProcess proxy(remote.start({&upstream}, {&heavier}, config), {&upstream});
+  Random random(grading::seed(), "requests");
+  std::map<std::string, Wire> clients;  // by the target of their request
+  std::vector<Request> busy;
+  // G is a GET and P a POST. A request ends with a response (r), a farewell (f), a closed
+  // connection (c), or because its client leaves (l). With w, the weight changes.
+  int made = 0;
+  for (const char step : std::string_view("GGrrPPrPrrGGwGPGlfrwGrlrPPPccrGGGrrrPG")) {
+    if (step == 'G' || step == 'P') {
+      const std::string target = fmt::format("/{}", ++made);
+      clients.try_emplace(target, proxy)
+          .first->second.send(step == 'G' ? get(target) : post(target));
+    } else if (step == 'w') {
+      remote.change(proxy);
+    } else {
+      std::swap(busy[random.below(busy.size())], busy.back());
+      const std::string& head = busy.back().head;
+      const std::string target = head.substr(head.find('/'), head.find(" HTTP") - head.find('/'));
+      Wire& client = clients.at(target);
+      if (step == 'l') {
+        client.reset();
+        proxy.advance(1s);
+      } else if (step == 'c') {
+        busy.back().close();
+        expect_response(client, 502);
+      } else {
+        busy.back().send(fmt::format("HTTP/1.1 200 OK\r\n{}Content-Length: {}\r\n\r\n{}",
+                                     step == 'f' ? "Connection: close\r\n" : "", target.size(),
+                                     target));
+        if (step == 'f') busy.back().close();
+        EXPECT_EQ(expect_response(client, 200), target) << "(8d.1)";
+      }
+      clients.erase(target);
+      busy.pop_back();
+    }
+    for (const Request& request : proxy.requests()) busy.push_back(request);
+    require(upstream.open() <= 2,
+            "an upstream with max_connections = 2 has {} connections at a time (8d.4)",
+            upstream.open());
+    require(busy.size() == std::min<std::size_t>(clients.size(), 2),
+            "{} clients wait, and max_connections is 2, but the upstream has {} requests (8d.4)",
+            clients.size(), busy.size());
   }
+  proxy.stop();  // both connections are busy
 }
 
 GRADED_TEST(Proxy, ConnectionsHaveALimit, 1,
             "no upstream gets more than max_connections, and no request waits forever (8d.4)") {
-  ScriptedUpstream upstream("the upstream");
-  ProxyProcess proxy({&upstream}, {.max_connections = 2});
-  std::vector<Wire> clients;
-  for (int i = 0; i < 6; ++i)
-    clients.emplace_back(proxy, Wire::Options{.name = fmt::format("client {}", i)});
-  for (std::size_t i = 0; i < clients.size(); ++i) clients[i].send(get("/" + std::to_string(i)));
-  for (std::size_t replied = 0; replied < clients.size();) {
-    const std::vector<Request> requests = proxy.requests();
-    expect_two_connections(upstream);
-    require(!requests.empty(),
-            "{} of 6 requests have a response and no connection is in use, but the others still "
-            "wait (8d.4)",
-            replied);
-    if (requests.size() == 2) requests[0].reply(requests[0].head.substr(4, 2));
-    requests.back().close();  // another connection can take its place
-    replied += requests.size();
-  }
-  reply_to_all(proxy);  // some requests may have been sent again at once
-
-  // Idle connections count, too, when others are opened beside them.
-  std::vector<Wire> late;
-  for (int i = 0; i < 2; ++i) late.emplace_back(proxy);
-  for (Wire& client : late) client.send(get("/get"));
-  reply_to_all(proxy);
-  for (Wire& client : late) expect_response(client, 200);
-  for (Wire& client : late) client.send(post("/"));
-  proxy.requests();
-  expect_two_connections(upstream);
-  proxy.stop();  // both connections are busy
+  expect_any_mix_to_keep_the_limit();
   expect_failed_connections_to_count_no_more();
   expect_limits_not_to_be_shared();
   expect_lines_to_move_on();
 }
 
 /// Sends bytes until the proxy takes no more. Returns their number.
-std::size_t send_until_full(ProxyProcess& proxy, const Request& request, std::size_t size) {
-  const std::string all_bytes(size, 'x');
-  std::string_view rest = all_bytes;
+std::size_t send_until_full(ProxyProcess& proxy, const Request& request, std::string_view rest) {
+  const std::size_t size = rest.size();
   for (std::size_t before = 0; before != rest.size() && !rest.empty(); proxy.settle()) {
     before = rest.size();
     for (std::size_t sent = 1; sent > 0 && !rest.empty(); rest.remove_prefix(sent)) {
@@ -150,30 +166,46 @@ GRADED_TEST(Proxy, BodiesFlow, 1,
             "a body of any size flows through the proxy, and takes little memory there (8d.6)") {
   ScriptedUpstream upstream("the upstream");
   ProxyProcess proxy({&upstream});
-  Wire client(proxy, {.receive_buffer = 32 << 10});
-  proxy.expect_served(client, "/first");
   expect_refused_uploads_to_end(proxy);
-  constexpr std::size_t size = 64 * megabyte;
-  client.send(post("/upload", size));
-  const Request upload = proxy.expect_request("/upload");
-  const std::size_t sent = client.send_until_full(std::string(size, 'x'));
-  const std::size_t memory = proxy.memory();
-  require(memory <= 16 * megabyte,
-          "the upstream does not read, so the proxy must stop reading an upload; it has {} MB of "
-          "memory (8d.6)",
-          memory / megabyte);
-  require(sent < size, "the proxy takes a whole upload that nobody reads (8d.6)");
-  // The upstream wants no more of it.
-  upload.send("HTTP/1.1 413 Payload Too Large\r\nContent-Length: 3\r\n\r\nbig");
-  EXPECT_EQ(expect_response(client, 413), "big");
-
-  Wire reader(proxy, {.name = "a client that does not read", .receive_buffer = 32 << 10});
-  const Request download = proxy.ask(reader, "/download");
-  download.send(fmt::format("HTTP/1.1 200 OK\r\nContent-Length: {}\r\n\r\n", size));
-  const std::size_t taken = send_until_full(proxy, download, size);
-  require(taken < size, "the proxy takes a whole download that its client does not read (8d.6)");
-  reader.receive_until("\r\n\r\n");
-  reader.receive(taken);  // the download goes on when its client reads
+  std::string body;
+  for (int i = 0; body.size() < megabyte; ++i) body += std::to_string(i);
+  while (body.size() < 64 * megabyte) body += body;
+  body.resize(64 * megabyte);
+  const std::string length = "Content-Length: 67108864\r\n\r\n";
+  const std::string chunk = "Transfer-Encoding: chunked\r\n\r\n4000000\r\n";
+  for (const std::string& head :
+       {"POST / HTTP/1.1\r\nHost: notes\r\n" + length, "PUT / HTTP/1.1\r\nHost: notes\r\n" + length,
+        "PUT / HTTP/1.1\r\nHost: notes\r\n" + chunk}) {
+    Wire client(proxy, {.receive_buffer = 32 << 10});
+    client.send(head + "first");
+    const Request upload = proxy.expect_request("/");
+    const std::size_t sent = client.send_until_full(std::string_view(body).substr(5));
+    const std::size_t memory = proxy.memory();
+    require(memory <= 16 * megabyte,
+            "the upstream does not read, so the proxy must stop reading an upload; it has {} MB of "
+            "memory (8d.6)",
+            memory / megabyte);
+    require(sent + 5 < body.size(), "the proxy takes a whole upload that nobody reads (8d.6)");
+    // The upstream wants no more of it.
+    upload.send("HTTP/1.1 413 Payload Too Large\r\nContent-Length: 3\r\n\r\nbig");
+    EXPECT_EQ(expect_response(client, 413), "big");
+    upload.close();
+  }
+  for (const std::string& rest : {length, chunk, std::string("\r\n")}) {
+    Wire reader(proxy, {.name = "a client that does not read", .receive_buffer = 32 << 10});
+    const Request download = proxy.ask(reader, "/download");
+    download.send("HTTP/1.1 200 OK\r\n" + rest);
+    const std::size_t taken = send_until_full(proxy, download, body);
+    require(taken < body.size(),
+            "the proxy takes a whole download that its client does not read (8d.6)");
+    if (rest != length) continue;
+    Wire other(proxy, {.name = "another client"});
+    proxy.expect_served(other, "/other");
+    reader.receive_until("\r\n\r\n");
+    require(body.starts_with(reader.receive(taken)),
+            "a download must go on unchanged when its client reads (8d.6)");
+  }
+  proxy.stop();
 }
 
 }  // namespace

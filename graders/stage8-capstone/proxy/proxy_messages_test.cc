@@ -6,57 +6,104 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/proxy/proxy_rig.h"
 #include "graders/stage8-capstone/require.h"
+#include "runtime/http/reader.h"
 
 /// Lengths, headers and invalid requests.
 namespace octet::service::trial {
 namespace {
 
-/// Lets an upstream respond with a head alone, and expects that the client gets it.
-void expect_head(ProxyProcess& proxy, Wire& client, const std::string& request,
-                 const std::string& head) {
-  client.send(request);
-  proxy.expect_request("/page").send(head);
-  client.receive_until("\r\n\r\n");
+/// A request, and its response in the pieces that the upstream sends.
+struct Exchange {
+  std::string method;
+  std::string head;  // without the version
+  std::vector<std::string> body = {};
+};
+
+/// Each piece reaches the client before the next one is sent.
+void expect_to_pass(ProxyProcess& proxy, Wire& client, const Exchange& exchange, bool is_last) {
+  client.send(fmt::format("{} /a%20b?c=D HTTP/1.1\r\nHost: notes\r\n{}\r\n", exchange.method,
+                          is_last ? "connection: X-Hop, Close\r\n" : ""));
+  const Request request = proxy.expect_request("/a%20b?c=D");
+  EXPECT_TRUE(request.head.starts_with(exchange.method)) << "the method must stay (8d.5)";
+  EXPECT_EQ(request.header("Host"), "notes") << "(8d.5)";
+  std::string head;
+  for (const std::string& each : {std::string("103 Hints\r\n"), exchange.head}) {
+    request.send("HTTP/1.1 " + each + "\r\n");
+    head = client.receive_until("\r\n\r\n");
+    EXPECT_EQ(head.substr(9, 3), each.substr(0, 3)) << "the status must stay (8d.5)";
+  }
+  EXPECT_EQ(head.find(": 1000\r\n") != head.npos, exchange.head.find(": 1000\r\n") != head.npos)
+      << "a response without a body keeps its Content-Length (8d.5)";
+  for (const std::string& piece : exchange.body) {
+    request.send(piece);
+    client.receive_until(piece.starts_with("0") ? "\r\n\r\n" : piece.substr(piece.find('x'), 2));
+  }
+  if (is_last) return client.expect_close();
+  proxy.settle();
+  require(exchange.method == "POST" || !request.has_ended(),
+          "a response has ended, so its connection must serve the next request, but the proxy has "
+          "closed it (8d.2)");
 }
 
-void expect_headers_of_one_connection_to_stop(ProxyProcess& proxy) {
+void expect_responses_to_pass(ProxyProcess& proxy) {
+  const std::string chunked = "Transfer-Encoding: chunked\r\n";
   Wire client(proxy);
-  const Request request =
-      proxy.ask(client, "/",
-                "Connection: x-listed , keep-alive\r\nconnection: X-Secret\r\nX-Secret: 1\r\n"
-                "X-Listed: 1\r\nkeep-alive: 5\r\nTE: trailers\r\nUpgrade: h2c\r\nX-List: 1\r\n"
-                "X-Names: X-List\r\ntraceparent: mine\r\n");
-  for (const char* const gone : {"X-Secret", "X-Listed", "Keep-Alive", "TE", "Upgrade"}) {
-    require(!request.header(gone),
-            "{} concerns the client's connection alone, but the upstream gets it (8d.5)", gone);
+  for (const Exchange& exchange : std::vector<Exchange>{
+           {"HEAD", "200 OK\r\nContent-Length: 1000\r\n"},
+           {"HEAD", "404 Not Found\r\n" + chunked},
+           {"DELETE", "204 No Content\r\n"},
+           {"GET", "304 Not Modified\r\nContent-Length: 1000\r\n"},
+           {"GET", "404 Not Found\r\nContent-Length: 4\r\n", {"x1", "x2"}},
+           {"POST", "503 Busy\r\nContent-Length: 2\r\n", {"x1"}},
+           {"GET", "201 Created\r\n" + chunked, {"4\r\nx1", "x2\r\n", "0\r\n\r\n"}}}) {
+    Wire last(proxy, {.name = "a client that wants one response"});
+    expect_to_pass(proxy, last, exchange, true);
+    expect_to_pass(proxy, client, exchange, false);
   }
-  EXPECT_EQ(request.header("X-List"), "1") << "no Connection header names it (8d.5)";
-  EXPECT_EQ(request.header("traceparent"), "mine") << "this proxy traces nothing (8d.5)";
-  expect_reply(request, client);
+  proxy.expect_served(client, "/next");
+}
 
-  const Request back = proxy.ask(client, "/back");
-  back.send(
-      "HTTP/1.1 200 OK\r\nConnection: X-Hop\r\nX-Hop: for the proxy\r\n"
-      "Keep-Alive: for the proxy\r\n"
-      "Set-Cookie: one=1\r\nSet-Cookie: two=2\r\nContent-Length: 0\r\n\r\n");
-  const std::string response = client.receive_until("\r\n\r\n");
-  for (const char* const cookie : {"one=1", "two=2"}) {
-    EXPECT_NE(response.find(cookie), std::string::npos) << "the client needs both cookies (8d.5)";
+/// The same lines pass in both directions. The value of each header says what must happen to it.
+void expect_headers_of_one_connection_to_stop(ProxyProcess& proxy) {
+  const std::string lines =
+      "X-First: stops\r\nConnection: x-listed , X-First,  X-Token-Id,keep-alive\r\n"
+      "connection: X-Secret\r\nX-Secret: stops\r\nX-Listed: stops\r\nX-Listed: stops\r\n"
+      "X-Token-Id: stops\r\nte: stops\r\nUPGRADE: stops\r\nX-Token: stays-0\r\nTest: stays-1\r\n"
+      "X-Secrets: stays-2\r\nUpgrade-Insecure-Requests: stays-3\r\nX-Names: X-Token, stays-4\r\n"
+      "Set-Cookie: stays-5\r\nSet-Cookie: stays-6\r\ntraceparent: stays-7\r\nId: stays-8\r\n";
+  const auto expect = [](const std::string& head, const char* who, int staying) {
+    for (const char* const gone : {"stops", "x-listed ,", ": X-Secret"}) {
+      require(head.find(gone) == head.npos, "{} gets a header of another connection (8d.5):\n{}",
+              who, head);
+    }
+    for (int i = 0; i < staying; ++i) {
+      require(head.find(fmt::format("stays-{}", i)) != head.npos,
+              "{} must get the header with stays-{}, but it does not (8d.5):\n{}", who, i, head);
+    }
+  };
+  Wire client(proxy);
+  for (const auto& [sent, staying] :
+       {std::pair(lines, 9), {"X-Secret: stays-0\r\nKeep-Alive: stops\r\n", 1}}) {
+    const Request request = proxy.ask(client, "/", sent);
+    expect(request.head, "the upstream", staying);
+    for (const char* const status : {"103 Early Hints", "204 No Content"}) {
+      request.send(fmt::format("HTTP/1.1 {}\r\n{}\r\n", status, sent));
+      expect(client.receive_until("\r\n\r\n"), "the client", staying);
+    }
   }
-  require(response.find("for the proxy") == std::string::npos,
-          "X-Hop and Keep-Alive concern the upstream's connection alone, but the client gets one "
-          "(8d.5)");
 }
 
 /// A client claims that the length of its body concerns only its connection. If the proxy left the
 /// length out, the upstream would take the body for another request. The proxy may refuse, too.
 void expect_lengths_to_stay(ProxyProcess& proxy) {
-  for (const std::string name : {"Content-Length", "Transfer-Encoding"}) {
-    const bool is_chunked = name == "Transfer-Encoding";
+  for (const std::string name :
+       {"Content-Length", "Transfer-Encoding", "content-length", "TRANSFER-ENCODING"}) {
+    const bool is_chunked = name.starts_with('T');
     Wire client(proxy, {.name = "a client that hides " + name});
-    client.send(fmt::format(
-        "POST /open HTTP/1.1\r\nHost: notes\r\nConnection: {}\r\n{}: {}\r\n\r\n{}", name, name,
-        is_chunked ? "chunked" : "4", is_chunked ? "4\r\nbody\r\n0\r\n\r\n" : "body"));
+    const std::string rest =
+        fmt::format("Connection: {0}\r\n{0}: {1}", name,
+                    is_chunked ? "chunked\r\n\r\n4\r\nbody\r\n0\r\n\r\n" : "4\r\n\r\nbody");
+    client.send("POST /open HTTP/1.1\r\nHost: notes\r\n" + rest);
     const std::vector<Request> requests = proxy.requests();
     if (requests.empty()) {
       expect_response(client, 400);
@@ -66,7 +113,9 @@ void expect_lengths_to_stay(ProxyProcess& proxy) {
             "the client's Connection header names {}, but the upstream must still get to know "
             "where the body ends (8d.5)",
             name);
-    expect_reply(requests[0], client);
+    requests[0].body().clear();
+    requests[0].send(fmt::format("HTTP/1.1 200 OK\r\n{}", rest));
+    EXPECT_NE(expect_response(client, 200).find("body"), std::string::npos) << "(8d.5)";
   }
 }
 
@@ -88,14 +137,16 @@ void expect_announcements_to_pass(ProxyProcess& proxy) {
 
 /// A response may end with its connection, and a client may want no further one.
 void expect_connections_to_end(ProxyProcess& proxy) {
-  Wire last(proxy, {.name = "a client that wants one response"});
-  expect_reply(proxy.ask(last, "/last", "Connection: close\r\n"), last);
-  last.expect_close();
-
+  for (const char* const line : {"", "Connection: keep-alive\r\n"}) {
+    Wire old(proxy, {.name = "a client of HTTP/1.0"});
+    old.send(fmt::format("GET / HTTP/1.0\r\nHost: notes\r\n{}\r\n", line));
+    for (const Request& request : proxy.requests()) request.reply("done");
+    http::Reader reader(http::Kind::responses);
+    reader.feed(old.receive_until("done"));
+    const std::string_view* const said = reader.head().find("Connection");
+    if (*line == '\0' || said == nullptr || !http::is_same(*said, "keep-alive")) old.expect_close();
+  }
   Wire client(proxy);
-  const Request chunks = proxy.ask(client, "/chunks");
-  chunks.send("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n4\r\ndone\r\n0\r\n\r\n");
-  EXPECT_NE(expect_response(client, 200).find("done"), std::string::npos) << "(8d.5)";
   const Request endless = proxy.ask(client, "/endless");
   endless.send("HTTP/1.1 200 OK\r\n\r\nall of it");
   proxy.settle();
@@ -106,16 +157,17 @@ void expect_connections_to_end(ProxyProcess& proxy) {
 
 /// An upstream says that it will close its connection, but has not done so yet.
 void expect_no_request_after_a_farewell(ProxyProcess& proxy) {
-  Wire client(proxy);
-  const Request last = proxy.ask(client, "/last");
-  last.send("HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 4\r\n\r\ndone");
-  EXPECT_EQ(expect_response(client, 200), "done");
-  Wire next(proxy);
-  const Request request = proxy.ask(next, "/next");
-  require(request.connection != last.connection,
-          "the upstream has said \"Connection: close\", but the proxy sends the next request on "
-          "that connection (8d.2)");
-  expect_reply(request, next);
+  for (const char* const farewell : {"Connection: close", "connection: X-Hop, Close"}) {
+    Wire client(proxy);
+    const Request last = proxy.ask(client, "/last");
+    last.send(fmt::format("HTTP/1.1 200 OK\r\n{}\r\nContent-Length: 4\r\n\r\ndone", farewell));
+    EXPECT_EQ(expect_response(client, 200), "done");
+    Wire next(proxy);
+    require(proxy.expect_served(next, "/next").connection != last.connection,
+            "the upstream has said \"{}\", but the proxy sends the next request on that connection "
+            "(8d.2)",
+            farewell);
+  }
 }
 
 GRADED_TEST(
@@ -123,13 +175,7 @@ GRADED_TEST(
     "a response without body ends with its head, and headers of one connection stop (8d.5)") {
   ScriptedUpstream upstream("the upstream");
   ProxyProcess proxy({&upstream});
-  Wire client(proxy);
-  expect_head(proxy, client, "HEAD /page HTTP/1.1\r\nHost: notes\r\n\r\n",
-              "HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\n");
-  expect_head(proxy, client, get("/page"), "HTTP/1.1 204 No Content\r\n\r\n");
-  expect_head(proxy, client, get("/page"),
-              "HTTP/1.1 304 Not Modified\r\nContent-Length: 1000\r\n\r\n");
-  proxy.expect_served(client, "/next");
+  expect_responses_to_pass(proxy);
   expect_headers_of_one_connection_to_stop(proxy);
   expect_lengths_to_stay(proxy);
   expect_announcements_to_pass(proxy);
@@ -149,7 +195,8 @@ GRADED_TEST(
         "Content-Length: 4\r\nContent-Length: 5\r\n", "Transfer-Encoding: chunked, identity\r\n",
         "Content-Length: -4\r\n", "Content-Length : 4\r\n", "Host: another\r\n"}) {
     Wire client(proxy, {.name = "a client that sends " + lines.substr(0, lines.find('\r'))});
-    client.send("POST /hidden HTTP/1.1\r\nHost: notes\r\n" + lines + "\r\n0\r\n\r\n");
+    client.send("POST /hidden HTTP/1.1\r\nHost: notes\r\n" + lines + "\r\n0\r\n\r\n" +
+                get("/behind"));
     expect_response(client, 400);
     proxy.expect_no_request("an invalid request must not reach an upstream (8d.11)");
     proxy.expect_served(honest, "/other");
@@ -162,8 +209,8 @@ GRADED_TEST(
   proxy.settle();
   require(request.has_ended(),
           "a request has turned out invalid, so its connection to the upstream must end (8d.11)");
-  proxy.expect_served(honest, "/other");
-  honest.send("no request\r\n\r\n");
+  honest.send(get("/valid") + "no request\r\n\r\n");
+  expect_reply(proxy.expect_request("/valid"), honest);
   expect_response(honest, 400);
 
   Wire last(proxy, {.name = "a client whose response has begun"});

@@ -44,7 +44,9 @@ class Commands {
     answer("ready");
   }
 
-  void answer(const std::string& text) { packets_.send(asio::buffer(text)); }
+  void answer(const std::string& text) {
+    if (packets_.is_open()) packets_.send(asio::buffer(text));
+  }
 
   /// Obeys from now on.
   void serve(std::shared_ptr<AnyProxy> proxy, const ProxyConfig& first, const ProxyConfig& later) {

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <asio/buffer.hpp>
 #include <chrono>
 #include <string>
 #include <vector>
@@ -76,10 +77,47 @@ GRADED_TEST(Proxy, PipelinedRequestsKeepTheirOrder, 1,
   EXPECT_EQ(expect_response(client, 200), "halfhalf") << "(8d.1)";
 }
 
+/// The upstream closes in the middle of a response. It is too late for another attempt, or for 502.
+void expect_half_responses_to_end(ProxyProcess& proxy) {
+  for (const char* const rest :
+       {"Content-Length: 9\r\n\r\nhalf", "Transfer-Encoding: chunked\r\n\r\n9\r\nhalf"}) {
+    Wire client(proxy, {.name = "a client whose upstream closes"});
+    const Request broken = proxy.ask(client, "/long");
+    broken.send(fmt::format("HTTP/1.1 200 OK\r\n{}", rest));
+    client.receive_until("half");
+    broken.close();
+    proxy.advance(1s);
+    proxy.expect_no_request("a response has begun, so its request must not be sent again (8d.1)");
+    require(client.receive_all().size() <= 2,  // the proxy may have chunks of its own
+            "half a response must end the client's connection, but more bytes come (8d.1)");
+  }
+}
+
+/// A response without a length ends where its connection does. So only a reset can tell the client
+/// that something is missing.
+void expect_a_reset_to_pass(ProxyProcess& proxy) {
+  asio::io_context io;
+  asio::ip::tcp::socket client(io);
+  client.connect({asio::ip::address_v4::loopback(), proxy.port()});
+  client.non_blocking(true);
+  client.send(asio::buffer(get("/endless")));
+  const Request request = proxy.expect_request("/endless");
+  request.send("HTTP/1.1 200 OK\r\n\r\nhalf");
+  proxy.settle();
+  request.reset();
+  proxy.settle();
+  asio::error_code end;
+  for (char byte = 0; !end;) client.read_some(asio::buffer(&byte, 1), end);
+  require(end == asio::error::connection_reset,
+          "the upstream has reset its connection in a response without a length, so the proxy must "
+          "reset that of the client; but the client reads \"{}\" (8d.1)",
+          end.message());
+}
+
 GRADED_TEST(Proxy, ExtraBytesReachNobody, 1,
-            "bytes behind a response do not reach the next client (8d.1)") {
+            "bytes behind a response reach nobody, and half a response is noticed (8d.1)") {
   ScriptedUpstream upstream("the upstream");
-  ProxyProcess proxy({&upstream});
+  ProxyProcess proxy({&upstream}, {.check_interval = 1h});
   for (int round = 0; round < 2; ++round) {
     Wire client(proxy, {.name = fmt::format("client {}", round + 1)});
     const Request first = proxy.ask(client, "/first");
@@ -91,8 +129,12 @@ GRADED_TEST(Proxy, ExtraBytesReachNobody, 1,
     // An upstream may say goodbye before it closes an idle connection.
     second.send("HTTP/1.1 408 Request Timeout\r\nContent-Length: 0\r\n\r\n");
     proxy.settle();
-    proxy.expect_served(client, "/third");
+    proxy.ask(client, "/third").send("HTTP/1.1 304 Not Modified\r\nContent-Length: 5\r\n\r\nwrong");
+    client.receive_until("\r\n\r\n");
+    proxy.expect_served(client, "/fourth");
   }
+  expect_half_responses_to_end(proxy);
+  expect_a_reset_to_pass(proxy);
 }
 
 GRADED_TEST(Proxy, ConnectionsAreUsedAgain, 1,
@@ -101,7 +143,7 @@ GRADED_TEST(Proxy, ConnectionsAreUsedAgain, 1,
   ProxyProcess proxy({&upstream});
   for (int i = 0; i < 20; ++i) {
     Wire client(proxy);
-    proxy.expect_served(client, fmt::format("/{}", i));
+    expect_reply(proxy.ask(client, "/", i % 2 == 0 ? "" : "Connection: close\r\n"), client);
     client.close();
   }
   require(upstream.accepted() <= 4,
@@ -193,7 +235,7 @@ GRADED_TEST(Proxy, AnOrderIsNotRepeated, 1,
             "a POST that an upstream may have carried out is not sent again (8d.3)") {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
-  ProxyProcess proxy({&left, &right}, {.check_interval = 1h});
+  ProxyProcess proxy({&left, &right}, {.health = {.fall = 100}, .check_interval = 1h});
   Wire client(proxy);
   proxy.expect_served(client, "/one");  // so there are idle connections
   proxy.expect_served(client, "/two");
@@ -205,6 +247,12 @@ GRADED_TEST(Proxy, AnOrderIsNotRepeated, 1,
       "send it again (8d.3)");
   expect_response(client, 502);
   expect_no_half_request(proxy);
+  Wire hinted(proxy, {.name = "a client that gets no real response"});
+  hinted.send(post("/hints"));
+  const Request hints = proxy.expect_request("/hints");
+  hints.send("HTTP/1.1 103 Early Hints\r\n\r\n");
+  hints.close();
+  expect_response(hinted, 502);
   Wire uploader(proxy, {.name = "a client in the middle of an upload"});
   uploader.send(post("/upload", 8) + "half");
   const Request upload = proxy.expect_request("/upload");

@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/proxy/proxy_rig.h"
@@ -30,10 +31,11 @@ void expect_lines_to_end() {
                      {.check_interval = 1h, .max_connections = 1, .response_timeout = 10s});
   Wire busy(proxy, {.name = "the first client"});
   const Request first = proxy.ask(busy, "/busy");
-  Wire hurried(proxy, {.name = "a client with little time"});
-  hurried.send(get("/hurried", fmt::format("{}: 1000\r\n", time_left_header)));
   Wire patient(proxy, {.name = "a client with more time"});
   patient.send(get("/patient"));
+  proxy.settle();
+  Wire hurried(proxy, {.name = "a client with little time"});
+  hurried.send(get("/hurried", fmt::format("{}: 1000\r\n", time_left_header)));
   proxy.advance(2s);
   expect_response(hurried, 504);
   expect_reply(first, busy);
@@ -58,6 +60,43 @@ void expect_used_connections_to_have_deadlines() {
   next.send(get("/next"));
   proxy.expect_no_request(
       "the upstream has failed by being late, so it must get no request (8b.1)");
+}
+
+/// The time counts from the head of each request to that of its real response, whatever happens
+/// between them.
+void expect_exact_deadlines() {
+  ScriptedUpstream upstream("the upstream");
+  ProxyProcess proxy({&upstream},
+                     {.health = {.fall = 100}, .check_interval = 1h, .response_timeout = 2'300ms});
+  for (const bool uploads : {false, true}) {
+    Wire client(proxy);
+    proxy.expect_served(client, "/first");
+    proxy.advance(50s);
+    client.send(uploads ? post("/slow", 8) : get("/slow"));
+    const Request request = proxy.expect_request("/slow");
+    proxy.advance(2'290ms);
+    client.expect_silence();
+    uploads ? client.send("half") : request.send("HTTP/1.1 103 Early Hints\r\n\r\n");
+    proxy.advance(110ms);
+    expect_response(client, 504);
+  }
+  Wire client(proxy, {.name = "a client without time"});
+  client.send(get("/", fmt::format("{}: 0\r\n", time_left_header)));
+  expect_response(client, 504);
+}
+
+/// The upstream accepts nothing, so the later connections to it hang.
+void expect_hanging_connections_to_end() {
+  ScriptedUpstream upstream("the upstream", true);
+  upstream.listen(0);
+  ProxyProcess proxy({&upstream}, {.health = {.fall = 100}, .check_interval = 1h});
+  std::vector<Wire> clients;
+  for (int i = 0; i < 6; ++i) {
+    clients.emplace_back(proxy).send(get("/", i < 4 ? "Time-Left-Ms: 50\r\n" : ""));
+  }
+  proxy.advance(150ms);
+  for (int i = 0; i < 4; ++i) expect_response(clients[i], 504);
+  proxy.stop();
 }
 
 GRADED_TEST(Proxy, NobodyWaitsInVain, 1,
@@ -117,6 +156,8 @@ GRADED_TEST(Proxy, NobodyWaitsInVain, 1,
   proxy.expect_no_request("nobody waits for this request any more (8d.10)");
   expect_lines_to_end();
   expect_used_connections_to_have_deadlines();
+  expect_exact_deadlines();
+  expect_hanging_connections_to_end();
 }
 
 }  // namespace

@@ -55,6 +55,13 @@ void ScriptedUpstream::Request::close() const {
   upstream->connections_.at(connection).socket.close();
 }
 
+void ScriptedUpstream::Request::reset() const {
+  const linger at_once{.l_onoff = 1, .l_linger = 0};
+  const int socket = upstream->connections_.at(connection).socket.number();
+  check_call(setsockopt(socket, SOL_SOCKET, SO_LINGER, &at_once, sizeof at_once), "setsockopt");
+  close();
+}
+
 bool ScriptedUpstream::Request::has_ended() const {
   upstream->look();
   return upstream->connections_.at(connection).has_ended;
@@ -71,8 +78,17 @@ ScriptedUpstream::ScriptedUpstream(std::string name, bool is_down)
   if (!is_down) listen();
 }
 
-void ScriptedUpstream::listen() {
-  check_call(::listen(listener_.number(), 128), "listen");
+ScriptedUpstream::ScriptedUpstream(std::string name, const Upstream& before)
+    : address(before),
+      name_(std::move(name)),
+      listener_(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)) {
+  address.endpoint.address(asio::ip::make_address("127.0.0.2"));
+  check_call(bind(listener_.number(), address.endpoint.data(), sizeof(sockaddr_in)), "bind");
+  listen();
+}
+
+void ScriptedUpstream::listen(int backlog) {
+  check_call(::listen(listener_.number(), backlog), "listen");
 }
 
 void ScriptedUpstream::Connection::receive() {

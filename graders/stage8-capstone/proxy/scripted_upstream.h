@@ -36,14 +36,18 @@ class ScriptedUpstream {
     void reply(std::string_view content) const;
 
     void close() const;
+    void reset() const;
     /// Whether the proxy has closed the connection.
     bool has_ended() const;
   };
 
   /// Refuses connections until listen() is called, if it `is_down`.
   explicit ScriptedUpstream(std::string name, bool is_down = false);
+  /// The same host as `before`, with the same port at another address.
+  ScriptedUpstream(std::string name, const Upstream& before);
 
-  void listen();
+  /// The system lets `backlog` + 1 connections wait for look(). Further ones hang.
+  void listen(int backlog = 128);
 
   /// Accepts connections, reads what has come, and answers checks. Returns the other requests that
   /// are complete since the last call.

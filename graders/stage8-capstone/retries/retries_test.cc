@@ -22,11 +22,11 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr Clock::time_point now = Clock::time_point(1h);
-constexpr Clock::time_point later = now + 10min;
+constexpr Clock::time_point later = now + 100h;
 
 GRADED_TEST(Retries, OnlyWhatIsSafe, 2,
             "a request is repeated only if it is idempotent or no host has received it (8c.1)") {
-  const auto policy = make_retry_policy({.max_attempts = 3}, grading::seed());
+  auto policy = make_retry_policy({.max_attempts = 3}, grading::seed());
   const auto expect = [&](FailedAttempt attempt, bool is_repeated, const std::string& why) {
     policy->begin(now);
     attempt.deadline = later;
@@ -37,44 +37,53 @@ GRADED_TEST(Retries, OnlyWhatIsSafe, 2,
   expect({.is_idempotent = false, .was_sent = false}, true, "no host has received the request");
   expect({.is_idempotent = false, .was_sent = true}, false,
          "a host may have carried out the request, which is not idempotent");
-  expect({.number = 2, .is_idempotent = true, .was_sent = true}, true,
-         "2 of 3 attempts have failed");
-  expect({.number = 3, .is_idempotent = true, .was_sent = true}, false,
-         "all 3 attempts have failed");
-  expect({.number = 3, .was_sent = false}, false, "all 3 attempts have failed to reach a host");
+  for (const std::uint32_t most : {3, 1, 2, 300}) {
+    policy = make_retry_policy({.max_attempts = most, .budget_percent = 200}, grading::seed());
+    for (std::uint32_t number = 1; number <= most + 1; ++number) {
+      const std::string why = fmt::format("{} of {} attempts have failed", number, most);
+      for (const bool was_sent : {false, true})
+        expect({number, was_sent, was_sent}, number < most, why);
+      expect({.number = number, .was_sent = true}, false,
+             "a host may have carried out the request");
+    }
+  }
 }
 
-/// How many attempts these requests cause if every attempt fails. Every other one reaches no host.
-std::uint32_t attempts_of(const RetryConfig& config, std::uint32_t requests) {
-  const auto policy = make_retry_policy(config, grading::seed());
-  std::uint32_t attempts = 0;
-  for (std::uint32_t i = 1; i <= requests; ++i) {
-    policy->begin(now);
-    FailedAttempt attempt{.is_idempotent = i % 2 == 0, .was_sent = i % 2 == 0, .deadline = later};
-    for (++attempts; policy->retry(attempt, now); ++attempts) ++attempt.number;
+/// A request comes every second, and all attempts fail. Those of every other request reach no host.
+void expect_budget(std::uint32_t percent, std::uint32_t least) {
+  const auto policy = make_retry_policy(
+      {.max_attempts = 5, .budget_percent = percent, .min_budget = least}, grading::seed());
+  std::uint32_t retries = 0;
+  std::uint32_t budget = 0;
+  for (std::uint32_t i = 1; i <= 2'000; ++i) {
+    policy->begin(now + i * 1s);
+    FailedAttempt attempt{1, i % 2 == 0, i % 2 == 0, later + i * 1s};
+    for (; policy->retry(attempt, now + i * 1s); ++retries) {
+      require(++attempt.number <= 5, "a request has more than max_attempts = 5 attempts (8c.1)");
+    }
+    budget = least + percent * i / 100;
+    require(retries <= budget, "{} requests may have {} retries, but they have {} (8c.2)", i,
+            budget, retries);
   }
-  return attempts;
+  require(retries >= budget * 9 / 10,
+          "2,000 requests have a budget of {} retries, but they have only {} (8c.2)", budget,
+          retries);
 }
 
 GRADED_TEST(
     Retries, RetriesHaveABudget, 3,
     "when everything fails, there are few retries; when little fails, each has its retry (8c.2)") {
-  const RetryConfig config{.max_attempts = 5, .budget_percent = 20, .min_budget = 10};
-  const std::uint32_t attempts = attempts_of(config, 2'000);
-  require(attempts <= 2'000 + 400 + 10,
-          "2,000 requests may have 410 retries, but they have {} (8c.2)", attempts - 2'000);
-  require(attempts >= 2'000 + 200,
-          "2,000 requests have a budget of 410 retries, but they have only {} (8c.2)",
-          attempts - 2'000);
-  const std::uint32_t odd = attempts_of({.budget_percent = 35}, 1'000) - 1'000;
-  require(odd <= 360, "with 35 %, 1,000 requests may have 360 retries, not {} (8c.2)", odd);
-  const std::uint32_t first = attempts_of(config, 10) - 10;
-  require(first <= 12, "the first 10 requests may have 12 retries, but they have {} (8c.2)", first);
-  const std::uint32_t twice = attempts_of({.budget_percent = 200, .min_budget = 2}, 50) - 50;
-  require(twice == 100,
-          "with a budget of 200 %, 50 requests must have 100 retries, but they have {} (8c.2)",
-          twice);
-  const auto calm = make_retry_policy(config, grading::seed());
+  for (const std::uint32_t percent : {20, 0, 1, 35, 150, 200}) {
+    for (const std::uint32_t least : {10, 3, 500}) expect_budget(percent, least);
+  }
+  const auto generous =
+      make_retry_policy({.budget_percent = 200, .min_budget = 2}, grading::seed());
+  for (std::uint32_t i = 0; i < 100; ++i) {
+    if (i % 2 == 0) generous->begin(now);
+    require(generous->retry({.number = 1 + i % 2, .deadline = later}, now).has_value(),
+            "with a budget of 200 %, each request must have two retries, but one has not (8c.2)");
+  }
+  const auto calm = make_retry_policy({.max_attempts = 5, .min_budget = 150}, grading::seed());
   for (int i = 0; i < 2'000; ++i) {
     calm->begin(now);
     // None of these can be sent again.
@@ -86,10 +95,10 @@ GRADED_TEST(
             "one of 20 requests can be sent again, and the budget is 20 %, so it must have its "
             "retry; refused retries cost nothing (8c.2)");
   }
-  for (int i = 1; i <= 10; ++i) {
+  for (int i = 1; i <= 150; ++i) {
     calm->begin(now);
     require(calm->retry({.is_idempotent = true, .deadline = later}, now).has_value(),
-            "after a calm time, min_budget = 10 requests in a row must have a retry, but only {} "
+            "after a calm time, min_budget = 150 requests in a row must have a retry, but only {} "
             "have one (8c.2)",
             i - 1);
   }
@@ -115,13 +124,12 @@ void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
                            .max_delay = max_delay};
   const auto policy = make_retry_policy(config, grading::seed());
   Clock::duration most = std::min(first_delay, max_delay);
-  for (std::uint32_t number = 1; number <= 90; ++number) {
+  for (std::uint32_t number = 1; number <= 70; ++number) {
     std::vector<Clock::duration> delays;
     Clock::duration sum = {};
     for (int i = 0; i < 1'000; ++i) {
       policy->begin(now);
-      const auto delay =
-          policy->retry({.number = number, .is_idempotent = true, .deadline = later}, now);
+      const auto delay = policy->retry({number, number % 2 == 0, number % 2 == 0, later}, now);
       require(delay.has_value(), "the budget is large, so the request must be sent again (8c.2)");
       delays.push_back(*delay);
       sum += *delay;
@@ -149,6 +157,7 @@ GRADED_TEST(Retries, DelaysGrowAndDiffer, 2,
   expect_delays(25ms, 1s);
   expect_delays(700ms, 1min);
   expect_delays(3s, 2s);
+  expect_delays(30ms, 10min);
   expect_proxies_to_differ();
 }
 
@@ -166,38 +175,33 @@ void expect_no_retry_at_the_deadline() {
           "the deadline has passed, so the request must be given up, but it is sent again (8c.4)");
 }
 
+/// A deadline must refuse the delays that are too long, and change nothing else.
+void expect_delays_to_stay(std::uint32_t number, Clock::duration left) {
+  const auto policy = make_retry_policy(
+      {.max_attempts = 10, .min_budget = 10'000, .first_delay = 100ms}, grading::seed());
+  int short_enough = 0;
+  int repeated = 0;
+  for (int i = 0; i < 2'000; ++i) {
+    policy->begin(now);
+    short_enough += policy->retry({number, i % 2 == 0, i % 2 == 0, later}, now) < left;
+    const auto delay = policy->retry({number, i % 2 == 0, i % 2 == 0, now + left}, now);
+    require(!delay || *delay < left,
+            "a request has {} ms left, so it must not be sent again after {} ms (8c.4)", left / 1ms,
+            delay.value_or(0s) / 1ms);
+    repeated += delay.has_value();
+  }
+  // They differ by more with a probability below 2 * exp(-250^2 / 2000) = 1e-13 (Hoeffding).
+  require(std::abs(repeated - short_enough) <= 250,
+          "{} of 2,000 delays are shorter than {} ms. So of 2,000 requests with this time left, "
+          "about as many must be sent again, but {} are (8c.4)",
+          short_enough, left / 1ms, repeated);
+}
+
 GRADED_TEST(Retries, NothingAfterTheDeadline, 2,
             "no attempt begins after the deadline of its request (8c.4)") {
-  const RetryConfig config{.max_attempts = 10, .min_budget = 10'000, .first_delay = 100ms};
-  const auto policy = make_retry_policy(config, grading::seed());
-  Clock::duration least_left = 1s;
-  for (int i = 0; i < 1'000; ++i) {
-    const Clock::duration left = i * 1ms;
-    policy->begin(now);
-    const auto delay = policy->retry(
-        {.number = 4, .is_idempotent = true, .was_sent = true, .deadline = now + left}, now);
-    if (!delay) continue;
-    least_left = std::min(least_left, left);
-    require(*delay < left,
-            "a request has {} ms left, so it must not be sent again after {} ms (8c.4)", left / 1ms,
-            *delay / 1ms);
+  for (const Clock::duration left : {1ms, 30ms, 70ms, 101ms, 400ms, 600ms, 801ms}) {
+    for (const std::uint32_t number : {1, 4}) expect_delays_to_stay(number, left);
   }
-  require(least_left < 800ms,
-          "delays go up to 800 ms, and a request whose delay ends in time must be sent again; but "
-          "none with less than 800 ms left is (8c.4)");
-  // Delays are at most 800 ms, and at least a third of that on average (8c.3). So at most two
-  // thirds of them are below 1 ms.
-  int repeated = 0;
-  for (int i = 0; i < 1'000; ++i) {
-    policy->begin(now);
-    const FailedAttempt last{
-        .number = 4, .is_idempotent = true, .was_sent = true, .deadline = now + 1ms};
-    if (policy->retry(last, now)) ++repeated;
-  }
-  require(repeated <= 900,
-          "1,000 requests have 1 ms left, and delays go up to 800 ms, so most of these must be "
-          "given up; but {} are sent again (8c.4)",
-          repeated);
   expect_no_retry_at_the_deadline();
 }
 

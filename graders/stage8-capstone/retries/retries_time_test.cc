@@ -13,13 +13,28 @@ namespace {
 
 using namespace std::chrono_literals;
 
-void expect_hedge_after(const AnyRetryPolicy& policy, Clock::duration usual) {
-  const auto after = policy.hedge_after();
-  require(after && *after >= usual * 90 / 100 && *after <= usual,
-          "the last responses took 1 to {} ms, evenly, and hedge_percentile is 95; an attempt must "
-          "be hedged after {} to {} ms, but it is {} (8c.6)",
-          usual / 1ms, usual * 90 / 100 / 1ms, usual / 1ms,
-          after ? fmt::format("after {} ms", *after / 1ms) : "never");
+void expect_hedge_after(const AnyRetryPolicy& policy, int percentile, Clock::duration unit) {
+  const Clock::duration after = policy.hedge_after().value_or(0s);
+  require(
+      after >= (percentile - 5) * unit && after <= (percentile + 5) * unit,
+      "the last responses took up to {} us, evenly, and hedge_percentile is {}; an attempt must "
+      "be hedged after about {} us, not {} (8c.6)",
+      100 * unit / 1us, percentile, percentile * unit / 1us, after / 1us);
+}
+
+/// Among the last 100 to 1,000 responses, 60 are more than 5 %, and 3 are not.
+void expect_the_latest_times_to_count() {
+  const auto policy = make_retry_policy({.hedge_percentile = 95}, grading::seed());
+  for (int round = 0; round < 10; ++round) {
+    for (int i = 0; i < 1'013; ++i) policy->responded(10ms);
+    for (const int slow : {3, 57}) {
+      for (int i = 0; i < slow; ++i) policy->responded(500ms);
+      require((policy->hedge_after() > 400ms) == (slow > 3),
+              "after 1,013 responses of 10 ms, the last {} took 500 ms; so percentile 95 is {} ms, "
+              "but hedge_after() says otherwise (8c.6)",
+              slow > 3 ? 60 : 3, slow > 3 ? 500 : 10);
+    }
+  }
 }
 
 /// Of each 100 responses, the first 5 are slow.
@@ -54,17 +69,12 @@ GRADED_TEST(Retries, SlowAttemptsAreHedged, 1,
   respond(1, 1ms);
   require(policy->hedge_after().has_value(),
           "100 responses are known, which is enough to hedge (8c.6)");
-  respond(10'000, 1ms);
-  const Clock::duration half = median->hedge_after().value_or(0s);
-  require(half >= 45ms && half <= 55ms,
-          "the last responses took 1 to 100 ms, evenly, and hedge_percentile is 50; an attempt "
-          "must be hedged after about 50 ms, not {} (8c.6)",
-          half / 1ms);
-  expect_hedge_after(*policy, 100ms);
-  respond(1'000, 10ms);
-  expect_hedge_after(*policy, 1s);
-  respond(1'000, 1ms);
-  expect_hedge_after(*policy, 100ms);
+  for (const Clock::duration unit : {1'000us, 10'000us, 1'000us, 7us, 300'000us}) {
+    respond(1'000, unit);
+    expect_hedge_after(*policy, 95, unit);
+    expect_hedge_after(*median, 50, unit);
+  }
+  expect_the_latest_times_to_count();
   expect_rare_times_to_count(99);
   expect_rare_times_to_count(100);
   require(!never->hedge_after(), "hedge_percentile is 0, so no attempt must be hedged (8c.6)");
@@ -72,7 +82,7 @@ GRADED_TEST(Retries, SlowAttemptsAreHedged, 1,
 
 GRADED_TEST(Deadlines, TravelAsTheTimeThatIsLeft, 2,
             "each tier tells the next how much time is left, and gives nobody more time (8c.5)") {
-  static constexpr Clock::time_point start = Clock::time_point(1h);
+  static constexpr Clock::time_point start = Clock::time_point(1h + 900us);
   const auto expect = [](const std::optional<std::string>& header, Clock::duration left) {
     const Clock::time_point deadline = call_deadline_of(header, 2s, start);
     require(deadline == start + left,
@@ -86,7 +96,7 @@ GRADED_TEST(Deadlines, TravelAsTheTimeThatIsLeft, 2,
   expect(std::nullopt, 2s);
   expect("2001", 2s);
   for (const char* const wrong : {"", "soon", "12x", "-5", "+5", "99999999999999999999999",
-                                  "4294968296", "1.5", " 7", "7 "}) {
+                                  "4294968296", "1.5", " 7", "7 ", "0x10", "1e3", "-0", "5,5"}) {
     expect(wrong, 2s);
   }
   const auto expect_header = [](Clock::duration left, const std::string& header) {
@@ -97,9 +107,15 @@ GRADED_TEST(Deadlines, TravelAsTheTimeThatIsLeft, 2,
   expect_header(1ms, "1");
   expect_header(1250ms, "1250");
   expect_header(1250ms + 999us, "1250");
+  expect_header(4'000'000'001ms, "4000000001");
   for (const Clock::duration none :
        {Clock::duration(0), Clock::duration(999us), Clock::duration(-5s)}) {
     expect_header(none, "missing");
+  }
+  for (const char* const header : {"2", "soon"}) {
+    require(call_deadline_of(header, 1'500us, start) == start + 1'500us,
+            "with the header \"{}\", a request must have a max_time of 1.5 ms exactly (8c.5)",
+            header);
   }
   require(call_deadline_of("4294967295", 2'000h, start) == start + 4'294'967'295ms,
           "the header may say up to 4294967295 ms, if max_time is long enough (8c.5)");

@@ -14,7 +14,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// A tier whose servers need two minutes to start. `load` is the work in servers that are fully
+/// A tier whose servers need some time to start. `load` is the work in servers that are fully
 /// busy.
 struct Tier {
   explicit Tier(const ScalingConfig& config) : scaler(make_autoscaler(config)) {}
@@ -40,7 +40,7 @@ struct Tier {
           {.running = running, .starting = present - running, .busy_percent = reports}, now);
       changes += wanted != present;
       most = std::max(most, wanted);
-      for (std::uint32_t i = present; i < wanted; ++i) starting.push_back(now + 2min);
+      for (std::uint32_t i = present; i < wanted; ++i) starting.push_back(now + start_time);
       if (wanted < present && !starting.empty()) starting.clear();
       running = std::min(running, wanted);
     }
@@ -49,6 +49,7 @@ struct Tier {
   std::unique_ptr<AnyAutoscaler> scaler;
   Clock::time_point begin = Clock::time_point(1h);
   Clock::time_point now = begin;
+  Clock::duration start_time = 2min;
   std::uint32_t running = 4;
   std::vector<Clock::time_point> starting;
   std::uint32_t changes = 0;
@@ -56,6 +57,33 @@ struct Tier {
   bool silent = false;  // no server reports
   bool lossy = false;   // half of the servers report
 };
+
+/// A load stays for a long time.
+void expect_to_settle(std::uint32_t from, double load, std::uint32_t target, std::uint32_t needed) {
+  for (const bool lossy : {false, true}) {
+    Tier tier({.min_servers = 1, .max_servers = 300, .target_percent = target, .patience = 90s});
+    tier.running = from;
+    tier.lossy = lossy;
+    tier.run(2h, [&](auto) { return load; });
+    require(tier.running == needed,
+            "a load of {} needs {} servers that are {} % busy, but there are {} (8h.2)", load,
+            needed, target, tier.running);
+  }
+}
+
+/// The load rises and falls while servers are starting, which takes an hour.
+void expect_starting_servers_to_count() {
+  Tier tier({.target_percent = 25, .patience = 40min});
+  tier.start_time = 1h;
+  for (const auto& [load, needed] : {std::pair(1.4, 6U), {2.9, 12}, {0.1, 12}}) {
+    tier.run(15min, [load = load](auto) { return load; });
+    const std::size_t present = tier.running + tier.starting.size();
+    require(
+        present + 1 >= needed && present <= needed + 1,
+        "the load has needed up to {} servers within patience, but {} run or start (8h.2, 8h.4)",
+        needed, present);
+  }
+}
 
 GRADED_TEST(
     Autoscaler, EnoughAndNotMore, 2,
@@ -94,10 +122,14 @@ GRADED_TEST(
   require(growing.changes == 0,
           "no server reports its load, so the number must stay, even while servers are starting "
           "(8h.3)");
-  growing.silent = false;
-  growing.run(1h, [](auto) { return 2.0; });
-  require(growing.running >= 7 && growing.running <= 10,
-          "the load needs 8 servers that are 25 % busy, but there are {} (8h.2)", growing.running);
+  expect_to_settle(4, 1.9, 25, 8);
+  expect_to_settle(2, 1.48, 60, 3);
+  expect_to_settle(4, 2.4, 60, 4);
+  expect_to_settle(19, 3.1, 60, 6);
+  expect_to_settle(4, 2.0, 75, 3);
+  expect_to_settle(9, 0, 90, 1);
+  expect_to_settle(2, 16.4, 70, 24);
+  expect_starting_servers_to_count();
 }
 
 /// The time of a low load begins anew after a high load, and after servers were removed.
@@ -117,18 +149,23 @@ void expect_patience_each_time() {
   require(
       tier.running > 4 && tier.most <= 15,
       "the load has needed 38 servers for 15 minutes, and max_servers is 15; so there must be 5 to "
-      "15, but there are {} (8h.2, 8h.4)",
-      tier.most);
+      "15, but there are {}, and there were up to {} (8h.2, 8h.4)",
+      tier.running, tier.most);
   expect_to_stay("after servers were added");
   tier.run(2h, [](auto) { return 19.0; });
-  for (int i = 0; i < 400 && tier.running == 15; ++i) tier.run(15s, [](auto) { return 3.9; });
-  const std::uint32_t left = tier.running;
-  tier.run(15min, [](auto) { return 0.1; });
-  require(
-      tier.running >= std::min(left, 7U),
-      "the load needed 8 servers 15 minutes ago, and patience is 20 minutes; so about as many must "
-      "stay, but {} do (8h.4)",
-      tier.running);
+  tier.silent = true;
+  tier.run(1h, [](auto) { return 19.0; });
+  tier.silent = false;
+  expect_to_stay("after an hour without reports");
+  for (const Clock::duration time : {10min, 21min}) {
+    tier.run(2h, [](auto) { return 19.0; });
+    tier.run(time, [](auto) { return 3.9; });
+    tier.run(15min, [](auto) { return 0.1; });
+    require(tier.running >= 8,
+            "the load needed 8 servers 15 minutes ago, and patience is 20 minutes; so these must "
+            "stay, but {} do (8h.4)",
+            tier.running);
+  }
   tier.run(8h, [](auto) { return 0.1; });
   require(tier.running == 3, "min_servers = 3 must be left, but {} are (8h.2)", tier.running);
 }

@@ -4,12 +4,14 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <string>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/require.h"
+#include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"
 
 namespace octet::service::trial {
@@ -44,43 +46,37 @@ GRADED_TEST(
   now += 2s;
   expect(old, true, "after 31 of 30 s");
   expect(old, false, "while the name server is being asked again");
-  now += 3s;
-  resolver->answered(name, std::nullopt, now);
-  expect(old, false, "right after the name server has failed");
-  now += 4s;
-  expect(old, false, "4 s after the name server has failed");
-  now += 2s;
-  expect(old, true, "6 s after the name server has failed");
-  resolver->answered(name, DnsAnswer{{}, 30s}, now);
-  expect(old, false, "right after an answer without addresses");
-  now += 6s;
-  expect(old, true, "6 s after an answer without addresses");
-  resolver->answered(name, DnsAnswer{fresh, 2s}, now);
-  expect(fresh, false, "after the new answer");
-  now += 3s;
-  expect(fresh, true, "after 3 of 2 s");
 
-  const Resolved other = resolver->resolve("another.notes.example", now);
-  require(other.addresses.empty() && other.ask,
-          "another name has no addresses yet, so the proxy must ask the name server for it (8h.1)");
-  resolver->answered("another.notes.example", DnsAnswer{old, 30s}, now);
-  expect(fresh, false, "after the answer for another name");
-
-  resolver = make_resolver(20s);
-  expect({}, true, "at first");
-  resolver->answered(name, std::nullopt, now);
-  now += 19s;
-  expect({}, false, "19 s after the first question has failed, with a retry_interval of 20 s");
-  now += 2s;
-  expect({}, true, "21 s after the first question has failed");
-  resolver->answered(name, DnsAnswer{old, 0s}, now);
-  now += 1ms;
-  expect(old, true, "after an answer with a TTL of 0");
-  resolver->answered(name, DnsAnswer{old, 30s}, now);
-  now += 29s;
-  expect(old, false, "29 of 30 s after an answer with the same addresses");
-  now += 24h;
-  expect(old, true, "a day later");
+  // Questions fail or succeed at random, and so do those for another name.
+  Random random(grading::seed(), "answers");
+  for (const Clock::duration retry_interval : {20'000ms, 350ms}) {
+    resolver = make_resolver(retry_interval);
+    std::vector<std::string> known;
+    for (int round = 0; round < 200; ++round) {
+      expect(known, true, round == 0 ? "at first" : "when this time is over");
+      now += random.below(300) * 1ms;
+      expect(known, false, "while the name server is being asked");
+      const Clock::duration ttl =
+          std::array{0ms, 2ms, 1'900ms, 60'000ms, 5'000'000'000ms}[random.below(5)];
+      const std::vector<std::optional<DnsAnswer>> answers{
+          DnsAnswer{old, ttl}, DnsAnswer{fresh, ttl}, DnsAnswer{{old[0]}, ttl}, DnsAnswer{{}, ttl},
+          std::nullopt};
+      const auto& answer = answers[round == 0 ? 4 : random.below(5)];
+      const bool is_news = answer && !answer->addresses.empty();
+      if (is_news) known = answer->addresses;
+      const Clock::duration time = is_news ? ttl : retry_interval;
+      grading::tell(fmt::format(
+          "a question {} {} ms",
+          is_news ? "is answered with a TTL of" : "fails, and retry_interval is", time / 1ms));
+      resolver->answered(name, answer, now);
+      if (resolver->resolve("notes.example", now).ask) {
+        resolver->answered("notes.example", answers[random.below(5)], now);
+      }
+      now += std::max<Clock::duration>(time - 1ms, 0ms);
+      if (time > 0ms) expect(known, false, "1 ms before the end of this time");
+      now += 2ms + random.below(2) * 24h;
+    }
+  }
 }
 
 }  // namespace

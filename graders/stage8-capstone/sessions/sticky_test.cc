@@ -36,7 +36,6 @@ void expect_host(const AnySessions& sessions, const std::string& cookie, std::op
 GRADED_TEST(Sticky, SessionsStay, 2,
             "a session stays with its host while others come and go, at every balancer (8e.1)") {
   const auto one = make_sessions(config);
-  const auto other = make_sessions(config);
   one->set_hosts(hosts(3, 6));
   const std::string cookie = one->cookie_for(5);
   expect_host(*one, cookie, NodeId(5), "at once", "8e.1");
@@ -44,15 +43,14 @@ GRADED_TEST(Sticky, SessionsStay, 2,
   expect_host(*one, cookie, NodeId(5), "after 36 hosts have come", "8e.1");
   one->set_hosts({{.id = 5, .weight = 0}, {.id = 9}});
   expect_host(*one, cookie, NodeId(5), "while its host gets no new clients", "8e.1");
-  std::vector<Host> turned = hosts(2, 9);
-  std::ranges::reverse(turned);
-  other->set_hosts(turned);
-  expect_host(*other, cookie, NodeId(5), "at another balancer of the tier", "8e.1");
   const std::vector<Host> similar = {
-      {.id = 0}, {.id = 5}, {.id = 55}, {.id = 261}, {.id = 4'000'000'005}};
-  for (AnySessions* const each : {one.get(), other.get()}) each->set_hosts(similar);
+      {.id = 0}, {.id = 5, .weight = 0}, {.id = 55}, {.id = 261}, {.id = 4'000'000'005}};
+  const auto young = make_sessions(config);
+  one->set_hosts({similar.rbegin(), similar.rend()});
+  young->set_hosts(similar);
+  expect_host(*young, cookie, NodeId(5), "at a new balancer, while its host has no weight", "8e.1");
   for (const Host& host : similar) {
-    expect_host(*other, one->cookie_for(host.id), host.id, "with hosts of similar numbers", "8e.1");
+    expect_host(*young, one->cookie_for(host.id), host.id, "with hosts of similar numbers", "8e.1");
   }
 }
 
@@ -68,6 +66,13 @@ GRADED_TEST(Sticky, ASessionMovesOnce, 2,
   expect_host(*sessions, moved, NodeId(6), "after it has moved to host 6", "8e.2");
   sessions->set_hosts(hosts(3, 6));
   expect_host(*sessions, moved, NodeId(6), "after host 5 has come back", "8e.2");
+  for (const std::vector<Host>& others : {hosts(7, 10), hosts(7, 30), std::vector<Host>()}) {
+    sessions->set_hosts(hosts(3, 6));
+    const std::string cookie = sessions->cookie_for(6);
+    sessions->set_hosts(others);
+    expect_host(*sessions, cookie, std::nullopt,
+                fmt::format("after {} other hosts have replaced all", others.size()), "8e.2");
+  }
 }
 
 GRADED_TEST(Sticky, NobodyMakesUpACookie, 2,
@@ -75,6 +80,7 @@ GRADED_TEST(Sticky, NobodyMakesUpACookie, 2,
   const auto sessions = make_sessions(config);
   sessions->set_hosts(hosts(1, 9));
   const std::string cookie = sessions->cookie_for(5);
+  expect_host(*sessions, cookie, NodeId(5), "as it was made", "8e.1");
   const bool is_text = std::ranges::all_of(cookie, [](char c) {
     return c > ' ' && c < 127 && c != '"' && c != ',' && c != ';' && c != '\\';
   });
@@ -94,20 +100,28 @@ GRADED_TEST(Sticky, NobodyMakesUpACookie, 2,
       refuse(changed, fmt::format("when somebody has changed character {}", i + 1));
     }
     refuse(cookie.substr(0, i), fmt::format("when only {} characters are left", i));
+    refuse(std::string(cookie).erase(i, 1), fmt::format("without character {}", i + 1));
     for (const char* const more : {"0", "+", " ", "99999999999999999999"}) {
       refuse(std::string(cookie).insert(i, more),
              fmt::format("when somebody has put \"{}\" before character {}", more, i + 1));
     }
   }
-  for (const char more : {'0', '.', ':', '-', '|', ' '}) {
+  for (const char more : {'0', '.', ':', '-', '|', ' ', '=', '\n', '\0'}) {
     refuse(cookie + more, "when somebody has added a character");
+    refuse(cookie + more + cookie, "when somebody has added a second cookie");
   }
   for (const char* const guess : {"5", "6", "host=5", "127.0.0.1:8080", "5."}) {
     refuse(guess, fmt::format("when somebody sends \"{}\"", guess));
   }
-  const auto stranger = make_sessions({.secret = "a guess"});
-  stranger->set_hosts(hosts(1, 9));
-  refuse(stranger->cookie_for(5), "when it was signed with another secret");
+  const std::string secret = std::string("\xff;\0", 3) + std::string(97, 's');
+  const auto own = make_sessions({.secret = secret});
+  own->set_hosts(hosts(1, 9));
+  for (std::size_t i = 0; i < secret.size(); ++i) {
+    const auto similar = make_sessions({.secret = std::string(secret).replace(i, 1, "S")});
+    similar->set_hosts(hosts(1, 9));
+    expect_host(*own, similar->cookie_for(5), std::nullopt,
+                fmt::format("when its secret differs in byte {} of 100", i + 1), "8e.3");
+  }
 }
 
 }  // namespace

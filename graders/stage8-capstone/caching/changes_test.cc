@@ -1,0 +1,114 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <string>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/caching/cache_rig.h"
+#include "graders/stage8-capstone/require.h"
+#include "runtime/random.h"
+
+namespace octet::service::trial {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Clients ask for two targets in two languages, while the targets change and fetches end in any
+/// order. The body of a response names its target, its version and its language.
+struct Site {
+  struct Asker {
+    std::string target;
+    std::string page;  // the body that was current when it asked
+  };
+
+  void ask(const std::string& target, const std::string& language) {
+    const Asker asker{target, fmt::format("{} {:04} {}", target, versions[target], language)};
+    const bool is_in_flight = is_fetched(asker.page);
+    const std::string got = rig.ask({.target = target, .headers = {{"language", language}}});
+    grading::tell(fmt::format("client {} asks for {}: {}", rig.caller, asker.page, got));
+    const Clock::duration age = rig.now - came_at[asker.page];
+    const bool is_hit = got != "fetch" && got != "wait";
+    require(is_hit ? got == asker.page && age <= 60s : age > 53s,
+            "a client must get \"{}\" if it is kept, and nothing else; but the cache says \"{}\" "
+            "(8f.2 to 8f.4)",
+            asker.page, got);
+    require(got != "fetch" || !is_in_flight, "\"{}\" is fetched twice at a time (8f.1)",
+            asker.page);
+    if (got == "fetch") fetches[rig.latest] = asker;
+    if (got == "wait") waiting[rig.caller] = asker;
+    require(got != "wait" || is_fetched(asker.page.substr(0, asker.page.rfind(' '))),
+            "no fetch of {} has begun since it changed, but a client waits (8f.4)", target);
+  }
+
+  /// Whether a fetch is in flight whose body begins like this.
+  bool is_fetched(const std::string& begin) const {
+    return std::ranges::any_of(
+        fetches, [&](const auto& fetch) { return fetch.second.page.starts_with(begin); });
+  }
+
+  void end_fetch(std::size_t place, bool fails) {
+    const auto node = fetches.extract(std::next(fetches.begin(), static_cast<int>(place)));
+    const std::string& body = node.mapped().page;
+    grading::tell(fmt::format("the fetch of {} {}", body, fails ? "fails" : "succeeds"));
+    const std::optional response = with_header(page(body), "vary", "Language");
+    const Fetched told = rig.cache().fetched(node.key(), fails ? std::nullopt : response, rig.now);
+    if (!fails) came_at[body] = rig.now;
+    for (const std::uint64_t caller : told.respond) {
+      const Asker& asker = waiting[caller];
+      const bool fits = !fails && asker.target == node.mapped().target && body >= asker.page &&
+                        body.back() == asker.page.back();
+      require(fits, "client {} waits for \"{}\", but gets \"{}\" (8f.3, 8f.4)", caller, asker.page,
+              body);
+      waiting.erase(caller);
+    }
+    for (const std::uint64_t caller : told.ask_again) {
+      require(waiting.erase(caller) == 1, "client {} does not wait, but must ask again (8f.1)",
+              caller);
+    }
+    for (const auto& [caller, asker] : waiting) {
+      require(is_fetched(asker.target + " "),
+              "no fetch of {} is in flight, but client {} still waits (8f.1)", asker.target,
+              caller);
+    }
+  }
+
+  CacheRig rig;
+  std::map<std::string, int> versions;
+  std::map<std::uint64_t, Asker> fetches;
+  std::map<std::uint64_t, Asker> waiting;
+  std::map<std::string, Clock::time_point> came_at;
+};
+
+void expect_any_order_to_work() {
+  Site site;
+  Random random(grading::seed(), "site");
+  for (int step = 0; step < 10'000; ++step) {
+    const std::string target = random.below(2) == 0 ? "/top" : "/topic";
+    const std::uint64_t what = random.below(11);
+    if (what < 6) site.ask(target, what % 2 == 0 ? "en" : "fr");
+    if (what == 6) site.rig.now += random.below(50) * 1s;
+    if (what == 7) {
+      grading::tell(target + " changes");
+      site.rig.cache().invalidate(target);
+      ++site.versions[target];
+    }
+    if (what > 7 && !site.fetches.empty()) {
+      site.end_fetch(random.below(site.fetches.size()), random.below(4) == 0);
+    }
+  }
+}
+
+GRADED_TEST(Cache, NothingOldAfterAChange, 2,
+            "after invalidate(), nobody who asks gets an older response (8f.4)") {
+  CacheRig rig;
+  rig.ask({.target = "/top"});
+  rig.answer(page("old"));
+  rig.cache().invalidate("/top");
+  rig.expect({.target = "/top"}, "fetch", "/top has changed (8f.4)");
+  expect_any_order_to_work();
+}
+
+}  // namespace
+}  // namespace octet::service::trial
