@@ -4,7 +4,6 @@
 #include <chrono>
 #include <map>
 #include <string>
-#include <vector>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage8-capstone/require.h"
@@ -159,13 +158,14 @@ GRADED_TEST(Monitor, OnePrimaryAtATime, 2,
   stop_and_return({.servers = {5, 2, 9, 7, 1}, .patience = 1s, .max_clock_error = 700ms});
   stop_and_return({.servers = {5, 2, 9, 7, 1}, .patience = 2'500ms, .max_clock_error = 0ms});
   stop_and_return({.servers = {5, 2, 9}, .patience = 700ms, .max_clock_error = 1'900ms});
-  for (Clock::duration time = 0s; time < 10s; time += 300ms) {  // the best successor stops, too
+  for (Clock::duration time = 0s; time < 10s; time += 100ms) {  // the best successor stops, too
     Databases five({.servers = {5, 2, 9, 7, 1}});
     five.position[5] = five.position[2] = 101;
-    for (const NodeId server : {5, 2, 9}) {
-      five.run(server == NodeId(2) ? time : 15s);
-      five.is_up[server] = false;
-    }
+    five.run(1s);
+    five.is_up[5] = false;
+    five.run(time);
+    five.is_up[2] = false;
+    five.run(10s);
   }
 }
 
@@ -197,7 +197,7 @@ GRADED_TEST(Monitor, OnlyAfterLongSilence, 2,
   stop_and_return({.servers = {5, 2, 9}, .patience = 7s});
 }
 
-/// Servers that were never heard count, too.
+/// Of five servers, some join late, and two stay down.
 void expect_silent_servers_to_count() {
   Databases five({.servers = {5, 2, 9, 7, 1}});
   five.position = {{5, 50}, {2, 0}, {9, 0}, {7, 40}, {1, 0}};
@@ -208,20 +208,18 @@ void expect_silent_servers_to_count() {
   five.is_up[2] = true;
   five.run(30s);
   five.expect_primary(std::nullopt, "only 2 of 5 servers are heard, which is no majority (8g.7)");
+  five.position[2] = 30;
+  five.is_up[7] = false;
+  five.run(10s);
+  five.is_up[9] = five.is_up[1] = true;
+  five.run(15s);  // server 2 takes over, so servers 5 and 7 lose writes
+  five.position[2] = five.position[9] = 45;
+  five.run(1s);
+  five.expect_a_majority();
 }
 
 GRADED_TEST(Monitor, NoAcknowledgedWriteIsLost, 2,
             "the new primary has the most writes of a majority (8g.7)") {
-  Databases databases;
-  databases.run(10s);
-  databases.position = {{5, 205}, {2, 201}, {9, 203}};
-  databases.run(1s);
-  databases.expect_a_majority();
-  databases.is_up[5] = false;
-  databases.run(15s);
-  databases.expect_primary(NodeId(9),
-                           "server 5 has stopped, and server 9 has more writes than server 2 "
-                           "(8g.7)");
   expect_silent_servers_to_count();
   stop_and_return({.servers = {5, 2, 9}}, 1);
   stop_and_return({.servers = {5, 2, 9, 7}}, 3);

@@ -207,7 +207,7 @@ GRADED_TEST(
     "in every round, only results of the present state open or close the breaker (8b.5 to 8b.7)") {
   expect_rounds({}, 5);
   expect_rounds({7, 30, 700ms, 1'900ms, 3}, 3);
-  expect_rounds({3, 100, 1h, 250ms, 1}, 3);
+  expect_rounds({3, 100, 100h, 250ms, 1}, 3);
   expect_rounds({1, 1, 3s, 2h, 5}, 1);
   expect_rounds({300, 33, 45s, 7s, 4}, 99);
 }

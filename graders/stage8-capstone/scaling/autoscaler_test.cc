@@ -40,6 +40,7 @@ struct Tier {
           {.running = running, .starting = present - running, .busy_percent = reports}, now);
       changes += wanted != present;
       most = std::max(most, wanted);
+      fewest = std::min(fewest, wanted);
       for (std::uint32_t i = present; i < wanted; ++i) starting.push_back(now + start_time);
       if (wanted < present && !starting.empty()) starting.clear();
       running = std::min(running, wanted);
@@ -54,6 +55,7 @@ struct Tier {
   std::vector<Clock::time_point> starting;
   std::uint32_t changes = 0;
   std::uint32_t most = 0;
+  std::uint32_t fewest = 0;
   bool silent = false;  // no server reports
   bool lossy = false;   // half of the servers report
 };
@@ -159,12 +161,13 @@ void expect_patience_each_time() {
   expect_to_stay("after an hour without reports");
   for (const Clock::duration time : {10min, 21min}) {
     tier.run(2h, [](auto) { return 19.0; });
+    tier.fewest = tier.running;
     tier.run(time, [](auto) { return 3.9; });
     tier.run(15min, [](auto) { return 0.1; });
-    require(tier.running >= 8,
+    require(tier.fewest >= 8,
             "the load needed 8 servers 15 minutes ago, and patience is 20 minutes; so these must "
-            "stay, but {} do (8h.4)",
-            tier.running);
+            "stay, but only {} did (8h.4)",
+            tier.fewest);
   }
   tier.run(8h, [](auto) { return 0.1; });
   require(tier.running == 3, "min_servers = 3 must be left, but {} are (8h.2)", tier.running);

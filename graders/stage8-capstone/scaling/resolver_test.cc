@@ -41,9 +41,9 @@ GRADED_TEST(
   expect({}, false, "while the name server is being asked");
   resolver->answered(name, DnsAnswer{old, 30s}, now);
   expect(old, false, "after the answer");
-  now += 29s;
-  expect(old, false, "after 29 of 30 s");
-  now += 2s;
+  const Resolved other = resolver->resolve("notes.example", now);
+  require(other.addresses.empty() && other.ask, "another name needs a question of its own (8h.1)");
+  now += 31s;
   expect(old, true, "after 31 of 30 s");
   expect(old, false, "while the name server is being asked again");
 
