@@ -3,6 +3,8 @@
 #include <asio/ip/address_v4.hpp>
 #include <utility>
 
+#include "graders/dsl/graded_test.h"
+#include "graders/dsl/net/bytes.h"
 #include "graders/dsl/net/wire.h"
 #include "graders/stage1-sockets/echo/frames.h"
 
@@ -36,6 +38,35 @@ grading::StartServer kv_server(KvConfig config) {
 grading::StartServer chat_server(ChatConfig config) {
   return start(
       [config](asio::io_context& io, Endpoint at) { return make_chat_server(io, at, config); });
+}
+
+void expect_pauses_to_be_allowed(grading::ServerProcess& server, const std::string& request,
+                                 const std::string& reply) {
+  grading::Wire wire(server, {.name = "client that pauses three times"});
+  for (const std::string& piece : {request.substr(0, 4), request.substr(4, 1), request.substr(5)}) {
+    server.advance(almost_a_minute);
+    wire.send(piece);
+  }
+  wire.expect(reply);
+}
+
+void expect_replies_to_outlast_the_close(grading::ServerProcess& server,
+                                         const std::string& requests, const std::string& replies) {
+  server.settle();
+  const std::size_t descriptors = server.open_descriptors();
+  grading::Wire slow(server, {.name = "slow client that goes on later", .receive_buffer = 4096});
+  slow.send(requests);
+  server.settle();
+  slow.send_until_full(std::string(8 * megabyte, 'x'));
+  server.settle();
+  const std::string came = slow.receive_all().substr(0, replies.size());
+  if (came != replies) {
+    grading::fail("expected all replies before the server closes (1a.2): " +
+                  grading::difference(came, replies));
+  }
+  server.advance(std::chrono::seconds(10));
+  EXPECT_LE(server.open_descriptors(), descriptors)
+      << "the server must close at most 10 seconds after its last reply (1a.2)";
 }
 
 void expect_served(grading::ServerProcess& server, const std::string& name) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -17,6 +18,19 @@ grading::StartServer chat_server(ChatConfig config = {});
 /// In most tests a server must have less memory than this, whatever its clients do. What it takes
 /// at its start counts, too.
 inline constexpr std::size_t modest_memory = 16 << 20;
+
+/// A client that pauses for this long must stay connected (rule 1a.6).
+inline constexpr std::chrono::seconds almost_a_minute{59};
+
+/// A new client sends `request` in pieces, and pauses before each. It must get `reply` (1a.6).
+void expect_pauses_to_be_allowed(grading::ServerProcess& server, const std::string& request,
+                                 const std::string& reply);
+
+/// The last of `requests` makes the server close. A slow client sends more bytes afterwards, and
+/// never ends its side. It must get `replies`, and the server must close within 10 seconds (1a.2).
+/// Use about 20 KB of replies: they fit into the server's socket, but not into the client's.
+void expect_replies_to_outlast_the_close(grading::ServerProcess& server,
+                                         const std::string& requests, const std::string& replies);
 
 /// Fails the test unless the echo server answers a new client, and not before its frame is
 /// complete.

@@ -51,15 +51,21 @@ std::vector<Answer> answers_to_script(RegisterPair::Options options, std::uint64
   return answers;
 }
 
-/// Two writes at one replica. The peer may get the newer version first, and then the older one.
-void expect_both_writes_to_be_answered(Random& random) {
-  RegisterPair pair(RegisterPair::Options{});
-  const Request first = pair.begin(left, "first");
-  const Request second = pair.begin(left, "second");
+/// Concurrent requests, whose messages are reordered and duplicated, but not lost.
+void expect_all_to_succeed(RegisterPair::Options options, Random& random) {
+  RegisterPair pair(options);
+  for (int i = 0; i < 5; ++i) {
+    const Side at = random.below(2) == 0 ? left : right;
+    pair.begin(at, random.below(3) > 0 ? std::optional(std::to_string(i)) : std::nullopt);
+    for (std::uint64_t more = random.below(3); more > 0 && pair.in_flight() > 0; --more) {
+      pair.deliver(random.below(pair.in_flight()));
+    }
+  }
   pair.deliver_shuffled(random);
-  for (const Request write : {first, second}) {
-    EXPECT_EQ(pair.answer(write), done)
-        << "every message was delivered, so request " << write.number << " must be answered (1e.4)";
+  for (const Operation& each : pair.history()) {
+    EXPECT_TRUE(each.has_succeeded())
+        << "every message was delivered, so request " << each.request.number << " at the "
+        << name(each.request.at) << " must succeed (1e.4)";
   }
 }
 
@@ -73,9 +79,11 @@ GRADED_TEST(Cap, OnlyAPartitionMakesTheChoicesDiffer, 1,
   EXPECT_EQ(answers_to_script(consistent_with_majority(right), grading::seed()), expected);
   EXPECT_EQ(answers_to_script({.choice = Choice::availability, .left_votes = 2}, grading::seed()),
             expected);
-  Random random(grading::seed(), "two writes");
+  Random random(grading::seed(), "concurrent requests");
   for (int run = 0; run < 100 && !testing::Test::HasFailure(); ++run) {
-    expect_both_writes_to_be_answered(random);
+    for (const auto& options : {available, {}, consistent_with_majority(left)}) {
+      expect_all_to_succeed(options, random);
+    }
   }
 
   for (const Side side : {left, right}) {
@@ -154,7 +162,9 @@ Versioned write_on_both_sides(RegisterPair& pair, Random& random, int round) {
     const std::uint64_t writes = round == 1 ? 1 : 1 + random.below(3);
     for (std::uint64_t i = 0; i < writes; ++i) {
       const Version before = pair.held(side).version;
-      const std::string value = std::string(name(side)) + " " + std::to_string(round * 10 + int(i));
+      // A write gets a new version even if the replica holds its value already.
+      const std::string value =
+          round > 5 ? "the same" : name(side) + (" " + std::to_string(round * 10 + int(i)));
       EXPECT_EQ(pair.write(side, value), done) << "with availability both sides must accept writes";
       EXPECT_EQ(pair.read(side), reads(value)) << "a replica must return its own last write";
       EXPECT_LT(before, pair.held(side).version)
@@ -179,9 +189,10 @@ GRADED_TEST(Cap, BothSidesGoOnAndAgreeAfterwards, 1,
     RegisterPair pair({.choice = Choice::availability,
                        .left_id = left_is_higher ? 9u : 2u,
                        .right_id = left_is_higher ? 4u : 5u});
-    for (int round = 1; round <= 5; ++round) {
+    for (int round = 1; round <= 7; ++round) {
       pair.cut();
       const Versioned newest = write_on_both_sides(pair, random, round);
+      if (round % 2 == 0) pair.exchange();  // too early: its messages are lost
       pair.heal();
       pair.exchange();
       pair.deliver_shuffled(random);
@@ -218,6 +229,17 @@ void expect_the_newer_write_to_stay(Random& random) {
   pair.deliver_all();
   EXPECT_EQ(pair.read(left), reads("newer"))
       << "late messages of the older write must not undo the newer one";
+}
+
+/// The first read still waits for its Tell when the second one begins.
+void expect_a_tell_to_answer_only_its_own_read(bool numbers_fall) {
+  RegisterPair pair({.left_votes = 2, .numbers_fall = numbers_fall});
+  pair.begin(right);
+  if (pair.in_flight() > 0) pair.deliver(0);
+  pair.cut();
+  EXPECT_EQ(pair.write(left, "new"), done);
+  pair.heal();
+  EXPECT_EQ(pair.read(right), reads("new")) << "the first Tell is older than this read";
 }
 
 GRADED_TEST(Cap, LateMessagesAnswerNothing, 1,
@@ -260,6 +282,7 @@ GRADED_TEST(Cap, LateMessagesAnswerNothing, 1,
   for (int run = 0; run < 100 && !testing::Test::HasFailure(); ++run) {
     expect_the_newer_write_to_stay(random);
   }
+  for (const bool fall : {false, true}) expect_a_tell_to_answer_only_its_own_read(fall);
   expect_random_runs_to_hold(Choice::consistency);
 }
 

@@ -29,11 +29,12 @@ void disturb(RegisterPair& pair, Random& random) {
 }
 
 /// Makes six requests. All of them have their answers at the end, and messages may be in flight.
-void make_requests(RegisterPair& pair, Random& random) {
+void make_requests(RegisterPair& pair, Choice choice, Random& random) {
   for (int i = 1; i <= 6; ++i) {
     const Side at = any_side(random);
     pair.begin(at, random.below(2) == 0 ? std::optional(fmt::format("w{}", i)) : std::nullopt);
     for (std::uint64_t events = random.below(8); events > 0; --events) disturb(pair, random);
+    if (choice == Choice::availability && random.below(8) == 0) pair.exchange();
   }
   for (const Operation& each : pair.history()) {
     if (!each.answer) pair.report_silence(each.request);
@@ -86,8 +87,13 @@ void expect_random_runs_to_hold(Choice choice) {
   for (int run = 0; run < 1000; ++run) {
     grading::tell(fmt::format("random run {} begins", run));
     const auto votes = static_cast<std::uint32_t>(1 + run % 3);
-    RegisterPair pair({.choice = choice, .left_votes = votes, .right_votes = 2});
-    make_requests(pair, random);
+    RegisterPair pair({.choice = choice,
+                       .left_votes = votes,
+                       .right_votes = 2,
+                       .left_id = run % 5 == 0 ? 1u << 31 : 3,
+                       .right_id = run % 5 == 0 ? 0u : 7,
+                       .numbers_fall = run % 2 == 1});
+    make_requests(pair, choice, random);
     for (const Operation& each : pair.history()) {
       const bool is_majority = each.request.at == left ? votes > 2 : votes < 2;
       if (each.has_succeeded() || (choice == Choice::consistency && !is_majority)) continue;

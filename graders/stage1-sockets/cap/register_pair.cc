@@ -70,7 +70,8 @@ bool has_an_order(const std::vector<const Operation*>& open, const std::string& 
 
 }  // namespace
 
-RegisterPair::RegisterPair(Options options) : told_(options.told) {
+RegisterPair::RegisterPair(Options options)
+    : numbers_fall_(options.numbers_fall), told_(options.told) {
   replicas_[left] = make_register({.id = options.left_id,
                                    .choice = options.choice,
                                    .votes = options.left_votes,
@@ -86,7 +87,8 @@ RegisterPair::RegisterPair(Options options) : told_(options.told) {
 }
 
 Request RegisterPair::begin(Side at, std::optional<std::string> value) {
-  const Request request{at, ++last_request_[at]};
+  const RequestId count = ++last_request_[at];
+  const Request request{at, numbers_fall_ ? (100 - count) << 32 : count};
   history_.push_back({.request = request, .written = value, .began = ++step_});
   if (told_) tell(text(request) + (value ? ": write \"" + *value + '"' : ": read"));
   RegisterEffects effects;

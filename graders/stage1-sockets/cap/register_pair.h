@@ -33,7 +33,7 @@ constexpr const char* name(Side side) {
   return side == left ? "left" : "right";
 }
 
-/// A client's request. Both replicas number their requests from 1.
+/// A client's request. Both replicas use the same numbers.
 struct Request {
   Side at;
   RequestId number;
@@ -62,7 +62,8 @@ class RegisterPair {
     std::uint32_t right_votes = 1;
     std::uint32_t left_id = 3;
     std::uint32_t right_id = 7;
-    bool told = true;  // in the story; false for thousands of runs
+    bool numbers_fall = false;  // the numbers of requests; then they differ only above 32 bits
+    bool told = true;           // in the story; false for thousands of runs
   };
 
   explicit RegisterPair(Options options);
@@ -116,6 +117,7 @@ class RegisterPair {
   void note(const Versioned& sent);
   void record(Request request, const Answer& answer);
 
+  bool numbers_fall_;
   bool told_;
   bool cut_ = false;
   int step_ = 0;

@@ -155,19 +155,36 @@ GRADED_TEST(Chat, ANameHasOneOwner, 2,
   }
 }
 
-/// A guest enters 10,000 rooms, one after the other, and leaves.
+/// A guest enters and leaves 80,000 rooms. Then it names each in commands that create no room.
 void walk_through_many_rooms(ServerProcess& server) {
   Guest guest(server, "walker");
   for (int batch = 0; batch < 320; ++batch) {
     std::string said;
     std::string heard;
+    std::string afterwards;
     for (int i = 0; i < 250; ++i) {
       const std::string room = "room-with-a-long-name-" + std::to_string(batch * 250 + i);
       said += "JOIN " + room + "\nLEAVE " + room + "\n";
       heard += "JOINED " + room + " walker\nLEFT " + room + " walker\n";
+      afterwards += "WHO " + room + "\nSAY " + room + " x\n";
     }
-    guest.wire().send(said);
+    guest.wire().send(said + afterwards + "WHO none\n");
     guest.wire().expect(heard);
+    guest.wire().receive_until("MEMBERS none\n");
+  }
+}
+
+void expect_the_server_to_close_in_time() {
+  ServerProcess server(chat_server(), {.name = "a server whose clients never end their side"});
+  Guest first(server, "first");  // a server may open descriptors for its first client
+  std::string said = "NAME cat\n";
+  std::string heard = "WELCOME cat\n";
+  for (int i = 0; i < 1500; ++i) {
+    said += "WHO none\n";
+    heard += "MEMBERS none\n";
+  }
+  for (const std::string& last : {std::string("QUIT\n"), std::string(5000, 'x')}) {
+    expect_replies_to_outlast_the_close(server, said + last, heard);
   }
 }
 
@@ -218,6 +235,7 @@ GRADED_TEST(Chat, NothingStaysBehind, 1,
   Wire outside(full, {.name = "client that was not accepted"});
   full.settle();
   full.stop();
+  expect_the_server_to_close_in_time();
 }
 
 }  // namespace

@@ -14,8 +14,12 @@ namespace {
 
 using grading::Random;
 
-const std::vector<std::string> all_names = {"ann", "bob", "cat", "dan", "eve"};
-const std::vector<std::string> all_rooms = {"attic", "cellar", "garden"};
+// Some words begin with others, and some are commands, too. The byte order of the names is neither
+// that of a dictionary nor that of their lengths or numbers.
+const std::vector<std::string> all_names = {"a", "a10", "a9", "QUIT", std::string(32, '_')};
+const std::vector<std::string> all_rooms = {"a", "A", "a-" + std::string(30, '0')};
+const std::vector<std::string> all_texts = {"",   " ",  "QUIT ",   "a a ",
+                                            "\t", "\r", "%s\\n{}", "\xc3"};
 
 /// Guests, and the lines that each should receive. After each action all members read its line
 /// before the next action, so the order of all lines is known.
@@ -107,7 +111,8 @@ GRADED_TEST(
     Chat, RandomPartiesFollowTheModel, 1,
     "in random runs each member gets exactly the lines that it should get (1c.2, 1c.5, 1c.6)") {
   Random random(grading::seed(), "party");
-  ServerProcess server(chat_server());
+  // max_line does not limit the lines of the server, and some of them are longer.
+  ServerProcess server(chat_server({.max_line = 48, .max_rooms = all_rooms.size()}));
   Party party(server);
   for (int step = 0; step < 400; ++step) {
     const std::string& name = all_names[random.below(all_names.size())];
@@ -118,7 +123,7 @@ GRADED_TEST(
     } else if (choice < 6) {
       party.join(name, room);
     } else if (choice < 15) {
-      party.talk(name, room, "line " + std::to_string(step));
+      party.talk(name, room, all_texts[random.below(all_texts.size())] + std::to_string(step));
     } else if (choice < 18) {
       party.leave(name, room);
     } else {
@@ -128,6 +133,7 @@ GRADED_TEST(
   }
   for (const std::string& name : all_names) {
     if (!party.is_there(name)) party.arrive(name);
+    for (const std::string& room : all_rooms) party.join(name, room);
   }
   party.check();
 }

@@ -48,9 +48,10 @@ void expect_all_of(const Flood& flood, Guest& guest) {
 /// may be cut.
 void expect_prefix(const Flood& flood, Guest& guest) {
   std::string came = guest.wire().receive_all();
-  // A reset drops the bytes that the system holds for the server. The guest's own buffer is small.
-  EXPECT_LT(came.size(), 128u << 10) << "the server must reset the connection of " << guest.name()
-                                     << "; it has closed it in the ordinary way";
+  // After a reset, only the guest's own buffer is left, which has at most 8 KB. After an ordinary
+  // close, the server's buffer follows. Its size varies, but it has more than 16 KB.
+  EXPECT_LT(came.size(), 16u << 10) << "the server must reset the connection of " << guest.name()
+                                    << "; it has closed it in the ordinary way";
   came.erase(came.rfind('\n') + 1);
   flood.numbers_of(guest, came);
 }
@@ -175,6 +176,7 @@ GRADED_TEST(Chat, SlowWithinTheLimitLosesNothing, 1,
   flood.leave_behind(server, bob, limit * 6 / 10, {&ann});
   EXPECT_EQ(flood.leaves(), std::vector<std::string>())
       << "at most max_queued_bytes wait for bob, so he must stay";
+  server.advance(almost_a_minute);
   expect_all_of(flood, bob);
   bob.expect_only("den", "ann bob");
   ann.expect_only("den", "ann bob");
@@ -217,6 +219,7 @@ GRADED_TEST(
     tell("bob ends by " + ending.name + " before he reads the lines that wait for him");
     ending.happen(bob);
     ann.expect("LEFT den bob");
+    server.advance(almost_a_minute);
     ann.expect_only("den", "ann");
     expect_all_of(flood, bob);
     bob.expect("MSG den bob I do not read");

@@ -51,7 +51,7 @@ GRADED_TEST(Chat, TalkReachesEveryMember, 2,
   cat.say("SAY den still here");
   for (Guest* member : {&cat, &bob}) member->expect("MSG den cat still here");
   ann.expect_only("7", "ann cat");
-  cat.wire().send("QUIT\nNAME cat\n");
+  cat.wire().send("QUIT\nNAME cat\n" + std::string(5000, 'x'));
   cat.wire().expect_close_after("BYE\n");
   bob.expect("LEFT den cat");
   ann.expect("LEFT 7 cat");
@@ -65,8 +65,11 @@ GRADED_TEST(Chat, LinesDoNotDependOnReads, 2,
   Guest ann = Guest::without_name(server, "ann");
   ann.wire().send_in_pieces("NAME ann\r\nJOIN den\n", 1);
   ann.expect({"WELCOME ann", "JOINED den ann"});
-  ann.wire().send_cut("SAY den a\rb\r\nSAY den c\nSAY den d\r\r\n", {3, 9, 12});
-  ann.expect({"MSG den ann a\rb", "MSG den ann c", "MSG den ann d\r"});
+  const std::string three = "SAY den a\rb\r\nSAY den c\nSAY den d\r\r\n";
+  for (std::size_t size = 1; size <= three.size(); ++size) {
+    ann.wire().send_in_pieces(three, size);
+    ann.expect({"MSG den ann a\rb", "MSG den ann c", "MSG den ann d\r"});
+  }
 
   tell("ann sends 500 lines and the beginning of another in one write");
   std::string many;
@@ -93,6 +96,7 @@ GRADED_TEST(Chat, LinesDoNotDependOnReads, 2,
   ann.expect("MEMBERS den ann");
   ann.expect_error("a line of 102 bytes");
   ann.wire().expect_close();
+  expect_pauses_to_be_allowed(server, "NAME bob\n", "WELCOME bob\n");
 }
 
 /// These bytes are the neighbours of letters, digits, '-' and '_' in ASCII, and a few others.
@@ -183,7 +187,7 @@ GRADED_TEST(Chat, AnEndlessLineEndsItsSender, 2,
   const std::string start = "SAY den ";
   const std::string too_long = start + std::string(4097 - start.size(), 'x');
   for (const std::string& line :
-       {std::string(4097, 'x'), too_long, too_long + "\n", too_long + "\r\n"}) {
+       {std::string(4097, 'x'), too_long, too_long + "\n", too_long + "\r\nSAY den after\n"}) {
     Guest bob(server, "bob");
     bob.join("den", {&ann});
     bob.wire().send("SAY den before\n" + line);

@@ -37,9 +37,11 @@ std::vector<Clock::duration> first_delays(BackoffConfig config, std::uint64_t se
 
 /// Fails the test unless the range is valid. Every formula has to satisfy this.
 void expect_sound(DelayRange range, BackoffConfig config, std::uint64_t attempt) {
-  if (zero <= range.min && range.min <= range.max && range.max <= config.cap) return;
-  grading::fail("expected 0 <= min <= max <= cap; range(" + std::to_string(attempt) + ") is " +
-                text(range) + " with base " + in_ms(config.base) + " and cap " + in_ms(config.cap));
+  const bool is_ordered = zero <= range.min && range.min < range.max && range.max <= config.cap;
+  if (is_ordered && range.max - range.min >= range.max / 11) return;  // a tenth, but for rounding
+  grading::fail("expected 0 <= min < max <= cap, and a tenth of max between min and max; range(" +
+                std::to_string(attempt) + ") is " + text(range) + " with base " +
+                in_ms(config.base) + " and cap " + in_ms(config.cap));
 }
 
 /// Lets attempts fail, and compares each delay with the range of its attempt, from the first on.
@@ -47,6 +49,11 @@ void expect_delays_in_range(AnyBackoff& backoff, BackoffConfig config, std::uint
   for (std::uint64_t attempt = 1; attempt <= attempts; ++attempt) {
     const DelayRange range = backoff.range(attempt);
     expect_sound(range, config, attempt);
+    const Clock::duration next_max = backoff.range(attempt + 1).max;
+    if (next_max != config.cap && next_max / 2 < range.max) {
+      grading::fail(fmt::format("expected range({}).max to be the cap, or twice {}; it is {}",
+                                attempt + 1, in_ms(range.max), in_ms(next_max)));
+    }
     const Clock::duration delay = backoff.next_delay();
     if (range.min <= delay && delay <= range.max) continue;
     grading::fail(fmt::format(
@@ -57,33 +64,29 @@ void expect_delays_in_range(AnyBackoff& backoff, BackoffConfig config, std::uint
 
 GRADED_TEST(Backoff, DelaysGrowTowardsTheCap, 1,
             "delays start small, grow to the cap, and start small again after reset() (1d.4)") {
-  for (const BackoffConfig config : {BackoffConfig{}, BackoffConfig{milliseconds(1), seconds(1)},
-                                     BackoffConfig{seconds(2), seconds(3)}}) {
+  const std::vector<BackoffConfig> configs = {{},
+                                              {milliseconds(1), seconds(1)},
+                                              {seconds(2), seconds(3)},
+                                              {milliseconds(100), milliseconds(801)},
+                                              {std::chrono::microseconds(333), hours(7)}};
+  for (const BackoffConfig config : configs) {
     tell("base " + in_ms(config.base) + ", cap " + in_ms(config.cap));
     const auto backoff = make_backoff(config, 1);
     EXPECT_GE(backoff->range(1).max, config.base) << "range(1).max must be at least the base";
     EXPECT_LE(backoff->range(1).max, 4 * config.base)
         << "the first delay must be at most four times the base";
-    for (std::uint64_t attempt = 1; attempt <= 100; ++attempt) {
-      const DelayRange range = backoff->range(attempt);
-      expect_sound(range, config, attempt);
-      ASSERT_GE(backoff->range(attempt + 1).max, std::min(2 * range.max, config.cap))
-          << "range(" << attempt + 1 << ").max must be the cap, or twice the one before";
-      if (attempt < 20) continue;
-      ASSERT_GE(range.max, config.cap / 2)
-          << "after 20 failures the delay must be near the cap; range(" << attempt << ") is "
-          << text(range);
-    }
+    expect_delays_in_range(*backoff, config, 100);
   }
   Random random(grading::seed(), "backoff seeds");
   tell("40 clients with different seeds fail 200 times each");
   for (int i = 0; i < 40; ++i) expect_delays_in_range(*make_backoff({}, random.next()), {}, 200);
-  tell("20 clients with different seeds fail 15 times, call reset(), and fail 3 times");
+  tell("20 clients with different seeds fail 15, 3, 1, 0, 9 and 2 times, with reset() in between");
   for (int i = 0; i < 20; ++i) {
     const auto backoff = make_backoff({}, random.next());
-    expect_delays_in_range(*backoff, {}, 15);
-    backoff->reset();
-    expect_delays_in_range(*backoff, {}, 3);
+    for (const std::uint64_t failures : {15, 3, 1, 0, 9, 2}) {
+      expect_delays_in_range(*backoff, {}, failures);
+      backoff->reset();
+    }
   }
   tell("one client fails 70000 times");
   expect_delays_in_range(*make_backoff({}, random.next()), {}, 70'000);

@@ -10,9 +10,6 @@
 namespace octet::sockets::trial {
 namespace {
 
-using grading::tell;
-using std::chrono::hours;
-using std::chrono::seconds;
 using End = ClientRig::End;
 
 /// The bodies of all requests that the server has received and the test has not taken yet.

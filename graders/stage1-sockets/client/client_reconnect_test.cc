@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -9,12 +10,6 @@
 
 namespace octet::sockets::trial {
 namespace {
-
-using grading::tell;
-using std::chrono::hours;
-using std::chrono::milliseconds;
-using std::chrono::nanoseconds;
-using std::chrono::seconds;
 
 /// The connection ends while one request is half sent. Another one waits behind it.
 void expect_an_unsent_request_to_wait() {
@@ -113,6 +108,51 @@ void expect_a_broken_write_to_count_once(ClientConfig config) {
   ASSERT_EQ(rig.peer.accepted(), 1u);
   for (std::uint64_t attempt = 1; attempt <= 4; ++attempt) {
     expect_delay_in_range(rig, declared->range(attempt), attempt, more_than_buffers_hold());
+  }
+}
+
+/// Something that happens after the second failure, and does not reset k.
+struct Interlude {
+  std::string name;
+  std::function<void(ClientRig&)> happen;
+  std::uint64_t next_failure = 3;
+};
+
+std::vector<Interlude> interludes() {
+  return {
+      {"the server sends an empty frame, which is no reply",
+       [](ClientRig& rig) { rig.peer.send(rig.peer.newest(), std::string(4, '\0')); }},
+      {"the connection lasts for a while", [](ClientRig& rig) { rig.advance(seconds(50)); }},
+      {"two requests time out",
+       [](ClientRig& rig) {
+         for (const char* body : {"hasty", "hasty, too"}) rig.request(body, seconds(1));
+         rig.settle();
+         rig.advance(seconds(1));
+       }},
+      {"the client refuses a request that is too long",
+       [](ClientRig& rig) { rig.request(std::string(default_max_payload - 7, 'x'), hours(1)); }},
+      {"the connection ends, and the client has no request for an hour",
+       [](ClientRig& rig) {
+         rig.peer.close(rig.peer.newest());
+         rig.settle();
+         rig.advance(hours(1));
+         rig.request("after an hour", hours(1));
+         rig.settle();
+         rig.advance(rig.longest_pause());
+       },
+       4}};
+}
+
+void expect_k_to_stay(const ClientConfig& config, const Interlude& interlude) {
+  const auto declared = make_backoff(config.backoff, config.seed);
+  ClientRig rig(config);
+  rig.request("the first", hours(1000));
+  rig.await_request();
+  for (const std::uint64_t k : {1, 2}) expect_delay_in_range(rig, declared->range(k), k);
+  tell(interlude.name);
+  interlude.happen(rig);
+  for (const std::uint64_t k : {interlude.next_failure, interlude.next_failure + 1}) {
+    expect_delay_in_range(rig, declared->range(k), k);
   }
 }
 
@@ -216,9 +256,6 @@ GRADED_TEST(Client, AttemptsKeepTheirDistance, 1,
     ASSERT_EQ(rig.peer.accepted(), 1u);
     for (std::uint64_t attempt = 1; attempt <= 6; ++attempt) {
       expect_delay_in_range(rig, declared->range(attempt), attempt);
-      if (attempt != 3) continue;
-      tell("the server sends an empty frame, which is no reply");
-      rig.peer.send(rig.peer.newest(), std::string(4, '\0'));
     }
     tell("at least 60 more attempts fail");
     refuse_attempts(rig, 60);
@@ -234,6 +271,7 @@ GRADED_TEST(Client, AttemptsKeepTheirDistance, 1,
       expect_delay_in_range(rig, declared->range(attempt), attempt);
     }
   }
+  for (const Interlude& interlude : interludes()) expect_k_to_stay(config, interlude);
   expect_a_broken_write_to_count_once(config);
   expect_a_pause_after_a_timeout(config);
   for (const std::uint64_t failures : {1, 2, 4}) expect_refusals_to_count(failures, config.seed);

@@ -9,7 +9,6 @@ namespace octet::sockets::trial {
 namespace {
 
 using grading::fail;
-using grading::tell;
 
 // How many handlers run before the server reads again.
 constexpr int one_turn = 1000;
@@ -35,6 +34,7 @@ std::size_t ClientRig::request(std::string body, Clock::duration timeout,
                                std::function<void()> then) {
   const std::size_t place = outcomes_.size();
   outcomes_.emplace_back();
+  time_left_.push_back(timeout);
   tell("the test makes request " + std::to_string(place) + " with a timeout of " +
        std::to_string(std::chrono::duration<double, std::milli>(timeout).count()) + " ms");
   peer.expect(body);
@@ -54,6 +54,8 @@ void ClientRig::record(std::size_t request, Reply reply) {
                                << " must not run inside a call of the client";
   EXPECT_FALSE(outcomes_[request])
       << what << " must end once; it has ended a second time: " << reply;
+  EXPECT_FALSE(reply == timed_out && time_left_[request] > Clock::duration::zero())
+      << what << " must not time out before its deadline (1d.2)";
   outcomes_[request] = std::move(reply);
 }
 
@@ -89,8 +91,14 @@ void ClientRig::settle() {
 }
 
 void ClientRig::advance(Clock::duration by) {
+  for (Clock::duration& left : time_left_) left -= by;
   loop.advance(by);
   if (peer.look()) settle();
+  for (std::size_t place = 0; place < outcomes_.size(); ++place) {
+    if (has_ended(place) || time_left_[place] > Clock::duration::zero()) continue;
+    fail("expected request " + std::to_string(place) +
+         " to end at its deadline; it is open (1d.2)");
+  }
 }
 
 ScriptedPeer::Request ClientRig::await_request() {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <functional>
 #include <memory>
@@ -8,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "graders/dsl/graded_test.h"
 #include "graders/dsl/net/event_loop.h"
 #include "graders/stage1-sockets/client/scripted_peer.h"
 #include "stage1-sockets/api/solution.h"
@@ -26,6 +28,12 @@ inline std::ostream& operator<<(std::ostream& out, const Reply& reply) {
 
 namespace octet::sockets::trial {
 
+using grading::tell;
+using std::chrono::hours;
+using std::chrono::milliseconds;
+using std::chrono::nanoseconds;
+using std::chrono::seconds;
+
 /// The outcomes of a request.
 inline const Reply lost = {Reply::Status::lost};
 inline const Reply timed_out = {Reply::Status::timed_out};
@@ -38,7 +46,7 @@ inline constexpr std::uint32_t any_payload = 64 << 20;
 /// A solution's client, its server, and the clock. The test controls all of them.
 ///
 /// It records every outcome. A handler that runs twice, or inside a call of the client, fails the
-/// test.
+/// test. So does a request that times out before its deadline, or that is still open after it.
 class ClientRig {
  public:
   explicit ClientRig(ClientConfig config = {}, int backlog = 16);
@@ -94,6 +102,7 @@ class ClientRig {
 
   ClientConfig config_;
   std::vector<std::optional<Reply>> outcomes_;
+  std::vector<Clock::duration> time_left_;  // until the deadline of each request
   bool inside_client_ = false;
   std::unique_ptr<AnyClient> client_;
 };

@@ -7,11 +7,6 @@
 namespace octet::sockets::trial {
 namespace {
 
-using grading::tell;
-using std::chrono::hours;
-using std::chrono::nanoseconds;
-using std::chrono::seconds;
-
 void expect_no_connection_without_a_request() {
   ClientRig rig;
   rig.advance(rig.longest_pause());

@@ -10,14 +10,10 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage1-sockets/client/client_rig.h"
+#include "graders/stage1-sockets/client/random_requests.h"
 
 namespace octet::sockets::trial {
 namespace {
-
-using grading::tell;
-using std::chrono::hours;
-using std::chrono::nanoseconds;
-using std::chrono::seconds;
 
 std::string body(std::size_t request) {
   return "request " + std::to_string(request);
@@ -272,6 +268,7 @@ GRADED_TEST(
   rig.peer.reply(rig.await_request(), std::string(1000 - 7, 'z'));
   rig.settle();
   EXPECT_EQ(rig.outcome(flooded), lost) << "a reply above max_payload ends its connection (1d.7)";
+  expect_random_requests_to_end_correctly();
 }
 
 }  // namespace

@@ -24,9 +24,6 @@ constexpr std::size_t big = 256 * kilobyte;  // a payload larger than any socket
 /// The longest pause that a server may make after a failure (rules 1a.2, 1a.8).
 constexpr auto a_while = 10s;
 
-/// A client that pauses for this long must stay connected (rule 1a.6).
-constexpr auto almost_a_minute = 59s;
-
 void expect_descriptors(ServerProcess& server, std::size_t at_most) {
   server.advance(a_while);
   if (server.open_descriptors() <= at_most) return;
@@ -188,9 +185,12 @@ GRADED_TEST(Echo, OthersDoNotWait, 1,
   silent.expect(frame("at last"));
   expect_same(deaf.send_and_receive(frames.substr(sent), frames.size()), frames);
   tell("each pause counts by itself");
+  const std::size_t sent_again = deaf.send_until_full(frames);
   server.advance(almost_a_minute);
   silent.send(frame("once more"));
   silent.expect(frame("once more"));
+  expect_same(deaf.send_and_receive(frames.substr(sent_again), frames.size()), frames);
+  expect_pauses_to_be_allowed(server, frame("in pieces"), frame("in pieces"));
 }
 
 void expect_reading_to_stop(std::size_t payload) {

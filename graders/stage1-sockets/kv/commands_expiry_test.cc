@@ -59,9 +59,9 @@ void expect_each_command_to_notice_expiry(int others) {
 /// No command looks at these keys before DBSIZE counts them.
 void expect_many_keys_to_expire_at_once() {
   Keys keys;
-  for (int i = 0; i < 1500; ++i)
+  for (int i = 0; i < 12'000; ++i)
     keys.expect({"SET", std::to_string(i), "v", "EX", std::to_string(1 + i % 3)}, ok());
-  for (const int left : {1000, 500, 0}) {
+  for (const int left : {8000, 4000, 0}) {
     keys.pass(1s);
     keys.expect("DBSIZE", integer(left));
   }
@@ -163,9 +163,13 @@ GRADED_TEST(Commands, ExpireReplacesAnExpiry, 1,
   keys.pass(49999ms);
   keys.expect("DBSIZE", integer(1));
   keys.expect("GET k", bulk("v"));
-  keys.expect("EXPIRE k 1000000000", integer(1));
-  keys.expect("TTL k", integer(1000000000));
-  keys.expect("PTTL k", integer(1000000000000));
+  for (const char* command : {"EXPIRE k 1000000000", "PEXPIRE k 1000000000000",
+                              "SET k v EX 1000000000", "SET k v PX 1000000000000"}) {
+    keys.expect("SET k v", ok());
+    keys.run(command);
+    keys.expect("TTL k", integer(1000000000));
+    keys.expect("PTTL k", integer(1000000000000));
+  }
   for (const char* command : {"EXPIRE k 0", "EXPIRE k -1", "EXPIRE k -1000000000", "PEXPIRE k 0",
                               "PEXPIRE k -1000000000000"}) {
     keys.expect("SET k v", ok());

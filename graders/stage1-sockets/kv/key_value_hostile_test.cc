@@ -60,6 +60,9 @@ void expect_all_replies_before_the_close(ServerProcess& server, const std::strin
     slow.receive_error();
   }
   slow.wire().expect_close();
+  const std::string few(20'000, 'v');
+  sockets::trial::expect_replies_to_outlast_the_close(server, wire_form(Words{"ECHO", few}) + last,
+                                                      bulk_form(few));
 }
 
 GRADED_TEST(KeyValue, MalformedBytesEndTheirConnection, 1,
@@ -98,6 +101,9 @@ GRADED_TEST(KeyValue, MalformedBytesEndTheirConnection, 1,
   std::string too_large = "*2000\r\n";
   for (int i = 0; i < 1500; ++i) too_large += "$10\r\n0123456789\r\n";
   expect_error_then_close(strict, too_large);
+  KeyValueClient patient(strict, {.name = "client whose pieces are each within the limits"});
+  patient.wire().send_in_pieces(too_large.substr(0, 12'000), 500);
+  patient.receive_error();
   expect_error_then_close(strict, "*" + std::string(200, '0'));
   expect_error(strict, std::string(200, 'x'));
   KeyValueClient modest(strict, {.name = "client with many commands within the limits"});
@@ -147,7 +153,7 @@ void expect_waiting_commands_to_run(ServerProcess& server, KeyValueClient& clien
   server.settle();
   client.send("GET n");
   const bool has_run = client.wire().receive(7) == "$1\r\n5\r\n";
-  server.advance(std::chrono::seconds(1));
+  server.advance(sockets::trial::almost_a_minute);
   for (int i = 0; i < count; ++i) receive_large(slow, value);
   slow.wire().expect_close_after(has_run ? ":5\r\n" : ":1\r\n");
 }

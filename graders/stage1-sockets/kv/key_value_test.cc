@@ -157,8 +157,13 @@ GRADED_TEST(KeyValue, APartialCommandDelaysNobody, 1,
   other.expect("GET k", "$1\r\n2\r\n");
   EXPECT_LT(server.largest_allocation(), 8'000'000u)
       << "two of 8000000 bytes have come, and the server requested memory for all of them";
+  Wire wordy(server, {.name = "client that announces a million words"});
+  wordy.send("*1000000\r\n$3\r\nDEL\r\n");
+  wordy.expect_silence();
+  EXPECT_LT(server.largest_allocation(), 8'000'000u) << "only one of these words has come";
   half.wire().reset();
   other.expect("GET k", "$1\r\n2\r\n");
+  sockets::trial::expect_pauses_to_be_allowed(server, wire_form(Words("PING")), "+PONG\r\n");
 }
 
 GRADED_TEST(KeyValue, ConnectionsCountTogether, 1,
@@ -217,6 +222,12 @@ GRADED_TEST(KeyValue, QuitIsAnsweredThenCloses, 1,
   hasty.wire().send(pipeline({"PING", "QUIT", "SET k 2"}) + "*abc\r\n");
   hasty.wire().expect_close_after("+PONG\r\n+OK\r\n");
   other.expect("GET k", "$1\r\n1\r\n");
+  tell("QUIT as a key or a text ends nothing");
+  other.expect("SET QUIT QUIT", "+OK\r\n");
+  other.expect("ECHO QUIT", "$4\r\nQUIT\r\n");
+  other.send("QUITE");
+  other.receive_error();
+  other.expect("PING", "+PONG\r\n");
 }
 
 }  // namespace

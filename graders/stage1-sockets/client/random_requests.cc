@@ -1,0 +1,59 @@
+#include "graders/stage1-sockets/client/random_requests.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "graders/dsl/random.h"
+#include "graders/stage1-sockets/client/client_rig.h"
+
+namespace octet::sockets::trial {
+
+void expect_random_requests_to_end_correctly() {
+  constexpr std::size_t max_waiting = 4;
+  tell("a client with a max_waiting of 4 meets random events");
+  grading::Random random(grading::seed(), "random requests");
+  const auto time_up_to = [&](nanoseconds most) { return most * (1 + random.below(997)) / 997; };
+  ClientRig rig({.backoff = {milliseconds(3), milliseconds(31)}, .max_waiting = max_waiting});
+  std::size_t made = 0;  // the body of a request is its index
+  std::set<std::size_t> open;
+  std::vector<ScriptedPeer::Request> unanswered;
+  for (int step = 0; step < 600; ++step) {
+    std::map<std::size_t, std::optional<Reply>> due;
+    const std::uint64_t event = random.below(20);
+    if (event < 8) {
+      if (open.size() == max_waiting) due[made] = lost;
+      open.insert(rig.request(std::to_string(made++), time_up_to(milliseconds(100))));
+    } else if (event < 13 && !unanswered.empty()) {
+      grading::shuffle(unanswered, random);
+      const ScriptedPeer::Request& chosen = unanswered.back();
+      rig.peer.reply(chosen, "answer to " + chosen.body);
+      due[std::stoul(chosen.body)] = ok("answer to " + chosen.body);
+      unanswered.pop_back();
+    } else if (event == 13 && rig.peer.accepted() > 0) {
+      rig.peer.close(rig.peer.newest());
+    } else {
+      rig.advance(time_up_to(milliseconds(30)));
+    }
+    rig.settle();
+    for (const auto& request : rig.peer.take_requests()) unanswered.push_back(request);
+    for (const auto& request : unanswered) {
+      if (!rig.peer.is_open(request.connection)) due.emplace(std::stoul(request.body), lost);
+    }
+    // The rig checks the deadlines. After a timeout, the client may end the connection, even with
+    // requests that the server has not received yet.
+    const auto is_late = [&](std::size_t place) { return rig.outcome(place) == timed_out; };
+    const bool may_lose = std::ranges::any_of(open, is_late);
+    for (const std::size_t place : open) {
+      if (is_late(place) || (may_lose && rig.outcome(place) == lost)) continue;
+      ASSERT_EQ(rig.outcome(place), due[place])
+          << "the outcome of request " << place << " after the last event (1d.1, 1d.3, 1d.7)";
+    }
+    std::erase_if(open, [&](std::size_t place) { return rig.has_ended(place); });
+  }
+  rig.advance(seconds(1));
+  rig.peer.take_requests();
+  rig.expect_that_it_still_works("after random events");
+}
+
+}  // namespace octet::sockets::trial
