@@ -1,6 +1,7 @@
 #include "weighted.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include "loads.h"
 
@@ -17,6 +18,9 @@ void Weighted::set_hosts(const std::vector<Host>& hosts) {
         std::ranges::find(turns_, host.id, [](const Turn& turn) { return turn.host.id; });
     turns.push_back({host, known == turns_.end() ? 0 : known->credit});
   }
+  // The sum of the weights is the price of a turn, and credits follow that price.
+  const double scale = turns_.empty() ? 1 : sum_of_weights(turns) / sum_of_weights(turns_);
+  for (Turn& turn : turns) turn.credit = std::llround(static_cast<double>(turn.credit) * scale);
   turns_ = std::move(turns);
 }
 
@@ -34,5 +38,11 @@ std::optional<NodeId> Weighted::pick(const Client&) {
 }
 
 void Weighted::finished(NodeId) {}
+
+double Weighted::sum_of_weights(const std::vector<Turn>& turns) {
+  double sum = 0;
+  for (const Turn& turn : turns) sum += turn.host.weight;
+  return sum;
+}
 
 }  // namespace octet::service

@@ -24,6 +24,8 @@ class Weighted {
     std::int64_t credit = 0;  // what the host is owed, in shares of one request
   };
 
+  static double sum_of_weights(const std::vector<Turn>& turns);
+
   std::vector<Turn> turns_;
 };
 
