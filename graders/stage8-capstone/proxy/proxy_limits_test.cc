@@ -162,8 +162,30 @@ void expect_refused_uploads_to_end(ProxyProcess& proxy) {
   }
 }
 
-GRADED_TEST(Proxy, BodiesFlow, 1,
-            "a body of any size flows through the proxy, and takes little memory there (8d.6)") {
+/// A client asks for 30 MB of responses without a body, and reads none of them.
+void expect_heads_to_wait() {
+  ScriptedUpstream upstream("the upstream");
+  ProxyProcess proxy({&upstream});
+  Wire client(proxy, {.name = "a client that does not read", .receive_buffer = 32 << 10});
+  std::string requests;
+  for (int i = 0; i < 500; ++i) requests += "HEAD / HTTP/1.1\r\nHost: notes\r\n\r\n";
+  client.send_until_full(requests);
+  const std::string head = fmt::format("HTTP/1.1 200 OK\r\nContent-Length: 0\r\nFiller: {}\r\n\r\n",
+                                       std::string(60'000, 'x'));
+  for (auto asked = proxy.requests(); !asked.empty(); asked = proxy.requests()) {
+    for (const Request& request : asked) send_until_full(proxy, request, head);
+    const std::size_t memory = proxy.memory();
+    require(memory <= 16 * megabyte,
+            "the client does not read its responses, so the proxy must stop serving it; it has {} "
+            "MB of memory (8d.7)",
+            memory / megabyte);
+  }
+}
+
+GRADED_TEST(
+    Proxy, BodiesFlow, 1,
+    "a body of any size flows through the proxy, and takes little memory there (8d.6, 8d.7)") {
+  expect_heads_to_wait();
   ScriptedUpstream upstream("the upstream");
   ProxyProcess proxy({&upstream});
   expect_refused_uploads_to_end(proxy);

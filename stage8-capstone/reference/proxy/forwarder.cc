@@ -62,6 +62,7 @@ asio::awaitable<void> Forwarder::serve(std::shared_ptr<Connection> client) {
     has_response = job.has_response;
     if (result != Result::answered) break;
     has_response = false;
+    co_await client->drain(Connection::enough_queued);  // responses without a body add up, too
   }
   if (requests.is_broken() && !has_response) {
     client->send(own_response(400, "this is no HTTP/1.1 request", true));
