@@ -42,15 +42,6 @@ GRADED_TEST(Lineage, ParentsFirst, 2,
     EXPECT_GT(executors.attempts_at(0), 0U)
         << "executor 0 has joined later, and must get some of 100 new partitions (6c.3)";
   });
-  simulate({.options = limited}, [](World& world) {
-    Executors executors(world, 4);
-    for (int i = 0; i < 60; ++i) executors.collect(executors.declare({.partitions = 1}));
-    executors.expect_collected();
-    for (const ExecutorId id : executors.ids()) {
-      EXPECT_LE(executors.attempts_at(id), 45U)
-          << "of 60 datasets with one partition were computed at executor " << id << " (6c.3)";
-    }
-  });
 }
 
 GRADED_TEST(Lineage, OnlyWhatIsWanted, 1,

@@ -77,7 +77,8 @@ void return_to_the_input(World& world, bool after_all_maps) {
   world.crash(cluster.workers()[0]);
   for (const NodeId worker : near) world.restart(worker);
   cluster.expect_done(4);
-  EXPECT_GE(cluster.begun_near(), maps * 2 / 3)
+  // Outputs that are missed only later leave less choice, because their inputs are at one worker.
+  EXPECT_GE(cluster.begun_near(), after_all_maps ? maps * 2 / 3 : maps / 2)
       << "map tasks of " << maps << " ran at the worker that has their input, after crashes (6b.4)";
 }
 

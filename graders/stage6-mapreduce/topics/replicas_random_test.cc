@@ -153,14 +153,15 @@ class Steps {
       batches[i].offset = partition_.wait_for_acknowledgement(call);
   }
 
-  /// Each replica deletes something, up to all safe records.
-  void trim() {
+  /// Each replica deletes something, up to all safe records. An isolated one may lack these
+  /// records, and may copy them later.
+  void trim(std::optional<NodeId> isolated = {}) {
     const Offset end = partition_.read_now(deleted_).high_watermark;
     for (int i = 0; i < 5; ++i) {
       const NodeId id = any_replica();
       const Offset offset = end - std::min(end, random_.below(3) * random_.below(20));
       world_.input(id, Input(Trim{offset}));
-      trimmed_[id] = std::max(trimmed_[id], offset);
+      if (id != isolated) trimmed_[id] = std::max(trimmed_[id], offset);
       deleted_ = std::max(deleted_, offset);
     }
     world_.run_for(1s);
@@ -178,7 +179,7 @@ class Steps {
       sent_ = safe;
       write(Acks::leader);
     }
-    if (random_.below(2) == 0) trim();
+    if (random_.below(2) == 0) trim(isolated);
     world_.run_for(100ms).heal();
     partition_.listen_again();
     if (random_.below(2) == 0) partition_.restart({isolated});
@@ -186,10 +187,11 @@ class Steps {
   }
 
   void leave_a_follower_behind() {
-    world_.isolate(any_follower());
+    const NodeId isolated = any_follower();
+    world_.isolate(isolated);
     write();
     write();
-    trim();
+    trim(isolated);
     world_.heal();
   }
 
