@@ -71,6 +71,10 @@ Referee::Change Referee::change_of(const Step& seen) {
   Server& server = servers_[seen.id];
   Change step{seen, server, {view.role, view.term, view.voted_for, {last_term, view.log.size()}}};
   server.awake += std::min(step.now - server.last, config_.heartbeat_interval);
+  // An overdue timer shows a pause. A server that measures silence by timers has missed that time.
+  for (const auto& [bytes, timer] : server.timers) {
+    if (step.now > timer.set + timer.longest + 1ms) server.led = server.quiet_since = step.now;
+  }
   step.kept = std::min(server.log.size(), view.log.size());
   while (step.kept > 0 && server.log[step.kept - 1] != view.log[step.kept - 1].term) --step.kept;
   step.committed = std::min(std::max(view.commit_index + 1, view.first) - view.first,
@@ -109,7 +113,10 @@ void Referee::note_message(const Change& step) {
     message.may_be_agreed = true;
   }
   if (step.after.term != server.state.term) period.heard.reset();
-  if (step.is_from_leader() || step.votes) period.asked.reset();
+  // An asker may give up when it votes, even if it repeats its vote or does not show it.
+  const bool may_vote = server.state.role == Role::follower &&
+                        message.sender.role == Role::candidate && !message.is_reply;
+  if (step.is_from_leader() || step.votes || may_vote) period.asked.reset();
   const bool is_heartbeat = message.is_request && (only_replicates_ || step.sends > 0);
   if (!is_heartbeat || message.sender.term != step.after.term) return;
   period.heard = step.now;
@@ -146,9 +153,9 @@ void Referee::note_sends(const Change& step) {
     message.sent = {steps_, step.now};
     message.answers = std::max(message.answers, step.server.received[effect.to]);
     const bool goes_back = step.message && effect.to == step.from;
-    message.is_request |= leads && !goes_back;
+    message.is_request |= leads && !goes_back && effect.to != step.id;
     message.is_reply |= goes_back && step.sends == 1 && !step.stands;
-    message.is_candidacy |= step.stands;
+    message.is_candidacy |= step.stands && !step.is_from_leader();  // a target may also reply
     message.is_question |= is_to_all;
     if (goes_back && step.sends == 1 && (step.votes || must_agree(step))) {
       message.says_yes = step.message;
@@ -205,7 +212,7 @@ void Referee::note_state(const Change& step) {
   for (const AnyEffect& effect : step.effects) {
     if (effect.kind == AnyEffect::Kind::cancel_timer) server.timers.erase(effect.bytes);
     if (effect.kind == AnyEffect::Kind::set_timer) {
-      server.timers[effect.bytes] = std::max(effect.min, effect.max);
+      server.timers[effect.bytes] = {step.now, std::max(effect.min, effect.max)};
     }
   }
 }

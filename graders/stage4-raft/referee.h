@@ -77,6 +77,11 @@ class Referee {
     Time refuses_until = {};                   // leader: because of a transfer
   };
 
+  struct Timer {
+    Time set = {};
+    Duration longest{};
+  };
+
   struct Server {
     State state = {};
     std::vector<Term> log = {};
@@ -90,7 +95,7 @@ class Referee {
     Promise given = {};
     Promise durable = {};
     Period period = {};
-    std::map<Bytes, Duration> timers = {};
+    std::map<Bytes, Timer> timers = {};
     std::map<NodeId, Moment> received = {};
     std::map<std::uint64_t, std::pair<Moment, Term>> reads =
         {};  // with the latest leader's term then

@@ -200,7 +200,7 @@ void Referee::check_timers(const Change& step) {
     expect(server.reads.empty(), step, "a leader that steps down refuses all waiting reads (4e.5)",
            "keeps one");
     const auto is_in_time = [&](const auto& timer) {
-      return timer.second <= 2 * config_.election_timeout + slack();
+      return timer.second.longest <= 2 * config_.election_timeout + slack();
     };
     return expect(std::ranges::any_of(server.timers, is_in_time), step,
                   "a server starts an election within twice election_timeout (4a.6)",
