@@ -73,6 +73,7 @@ void Cluster::divide() {
 std::string Cluster::submit(NodeId at) {
   const std::string command = fmt::format("command {}", submitted_.size() + 1);
   submitted_.insert(command);
+  if (has_committed(command)) return submit(at);  // a liar has made it up, so it is not new
   if (world_.is_up(at)) open_.emplace(command, Submitted{at, world_.lives(at)});
   world_.input(at, hotstuff::Input(hotstuff::Submit{command}));
   return command;
