@@ -118,9 +118,9 @@ GRADED_TEST(Tendermint, ASlowNetwork, 1,
   }
   scenes.emplace_back([](World& world) {  // a replica must not run through rounds alone
     Cluster cluster(world, part, 4, Config().max_view_timeout);
-    world.isolate(cluster[0]);
+    world.isolate(cluster[0]).crash(cluster[1]);
     cluster.submit(cluster[0]);
-    world.run_for(300s).crash(cluster[1]).heal();
+    world.run_for(300s).heal();
     cluster.expect_progress();
   });
   simulate_each(even, scenes);
