@@ -175,10 +175,12 @@ void fill_the_log(World& world, bool with_hints) {
   const std::string gone = store.key("gone");
   store.write(store.writer, gone, "old");
   world.run_for(store.settled());
+  // Later a stand-in that knows nothing of the key may answer this read (3e.7).
+  const std::string context = store.read(store.writer, gone).context;
   if (with_hints) hint_for_the_second_owner(world, store);
   world.isolate(store.away);
   store.write(store.writer, "", "for the third");
-  store.replace(store.writer, gone, std::nullopt);
+  store.remove(store.writer, gone, context);
   const Values early = {store.key("a"), store.key("z")};
   for (const std::string& key : early) store.write(store.writer, key, "once");
   for (int i = 0; i < 1'100; ++i) store.replace(writer, keys[i % 20], std::to_string(i));

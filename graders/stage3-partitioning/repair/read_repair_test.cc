@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "graders/stage3-partitioning/quorums/store_load.h"
 #include "graders/stage3-partitioning/repair/repairs.h"
 
@@ -86,6 +88,9 @@ void read_on_islands(World& world, bool sloppy) {
     for (const NodeId owner : store.owners_here("x")) {
       const Values values = held(store, owner, "x");
       if (got == nullptr || values == got->values) continue;
+      // A former stand-in may have answered with its hints, too. Then it did not look behind.
+      const auto has_it = [](const auto& slot) { return slot.second.contains("x"); };
+      if (std::ranges::any_of(store.view(owner).hints, has_it)) continue;
       // The copy may have got a newer value in another way. Then the next read shows that.
       const auto* next = std::get_if<Got>(&store.wait(store.get(node, "x")));
       if (next == nullptr || next->values != got->values) break;
