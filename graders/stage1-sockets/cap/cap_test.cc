@@ -162,9 +162,9 @@ Versioned write_on_both_sides(RegisterPair& pair, Random& random, int round) {
     const std::uint64_t writes = round == 1 ? 1 : 1 + random.below(3);
     for (std::uint64_t i = 0; i < writes; ++i) {
       const Version before = pair.held(side).version;
-      // A write gets a new version even if the replica holds its value already.
+      // A write gets a new version even if the replica holds its value already, or if it is empty.
       const std::string value =
-          round > 5 ? "the same" : name(side) + (" " + std::to_string(round * 10 + int(i)));
+          round > 5 ? "" : name(side) + (" " + std::to_string(round * 10 + int(i)));
       EXPECT_EQ(pair.write(side, value), done) << "with availability both sides must accept writes";
       EXPECT_EQ(pair.read(side), reads(value)) << "a replica must return its own last write";
       EXPECT_LT(before, pair.held(side).version)

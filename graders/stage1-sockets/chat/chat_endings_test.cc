@@ -156,6 +156,7 @@ GRADED_TEST(Chat, ANameHasOneOwner, 2,
 }
 
 /// A guest enters and leaves 80,000 rooms. Then it names each in commands that create no room.
+/// `max_rooms` must be 1.
 void walk_through_many_rooms(ServerProcess& server) {
   Guest guest(server, "walker");
   for (int batch = 0; batch < 320; ++batch) {
@@ -166,9 +167,9 @@ void walk_through_many_rooms(ServerProcess& server) {
       const std::string room = "room-with-a-long-name-" + std::to_string(batch * 250 + i);
       said += "JOIN " + room + "\nLEAVE " + room + "\n";
       heard += "JOINED " + room + " walker\nLEFT " + room + " walker\n";
-      afterwards += "WHO " + room + "\nSAY " + room + " x\n";
+      afterwards += "WHO " + room + "\nSAY " + room + " x\nJOIN " + room + "\nLEAVE " + room + "\n";
     }
-    guest.wire().send(said + afterwards + "WHO none\n");
+    guest.wire().send(said + "JOIN only\n" + afterwards + "LEAVE only\nWHO none\n");
     guest.wire().expect(heard);
     guest.wire().receive_until("MEMBERS none\n");
   }
@@ -190,7 +191,8 @@ void expect_the_server_to_close_in_time() {
 
 GRADED_TEST(Chat, NothingStaysBehind, 1,
             "connections that ended leave no descriptors and no memory behind (1a.7)") {
-  ServerProcess server(chat_server({.max_line = 250'000, .max_queued_bytes = 4 << 20}));
+  ServerProcess server(
+      chat_server({.max_line = 250'000, .max_rooms = 1, .max_queued_bytes = 4 << 20}));
   const std::string text(200'000, 'x');
   const auto visit = [&](int visitors) {
     Guests guests;

@@ -274,6 +274,8 @@ GRADED_TEST(Client, AttemptsKeepTheirDistance, 1,
   for (const Interlude& interlude : interludes()) expect_k_to_stay(config, interlude);
   expect_a_broken_write_to_count_once(config);
   expect_a_pause_after_a_timeout(config);
+  tell("the delays are no whole milliseconds");
+  expect_a_pause_after_a_timeout({.backoff = {.base = nanoseconds(222'222)}, .seed = config.seed});
   for (const std::uint64_t failures : {1, 2, 4}) expect_refusals_to_count(failures, config.seed);
   expect_a_crowd_to_spread();
 }

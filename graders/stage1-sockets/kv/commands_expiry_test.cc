@@ -59,9 +59,11 @@ void expect_each_command_to_notice_expiry(int others) {
 /// No command looks at these keys before DBSIZE counts them.
 void expect_many_keys_to_expire_at_once() {
   Keys keys;
-  for (int i = 0; i < 12'000; ++i)
-    keys.expect({"SET", std::to_string(i), "v", "EX", std::to_string(1 + i % 3)}, ok());
-  for (const int left : {8000, 4000, 0}) {
+  for (int i = 0; i < 4400; ++i) {  // few enough for a keyspace that each command searches through
+    const char* seconds = i % 40 == 0 ? "3" : i % 40 == 1 ? "2" : "1";
+    keys.expect({"SET", std::to_string(i), "v", "EX", seconds}, ok());
+  }
+  for (const int left : {220, 110, 0}) {
     keys.pass(1s);
     keys.expect("DBSIZE", integer(left));
   }
@@ -72,6 +74,7 @@ GRADED_TEST(Commands, KeysExpireAtTheInstant, 1,
   for (const char* command : {"SET k v EX 2", "SET k v PX 2000", "EXPIRE k 2", "PEXPIRE k 2000"}) {
     for (const std::chrono::milliseconds wait : {2000ms, 2001ms, 3600000ms}) {
       Keys keys;
+      keys.pass(700us);  // the clock need not show a whole millisecond
       keys.expect("SET k v", ok());
       keys.run(command);
       keys.expect("PTTL k", integer(2000));
@@ -79,8 +82,9 @@ GRADED_TEST(Commands, KeysExpireAtTheInstant, 1,
       keys.expect("GET k", bulk("v"));
       keys.expect("EXISTS k", integer(1));
       keys.expect("PTTL k", integer(1));
+      keys.pass(999us);
       keys.expect("DBSIZE", integer(1));
-      keys.pass(wait - 1999ms);
+      keys.pass(wait - 1999ms - 999us);
       expect_gone(keys, "k");
     }
   }

@@ -44,6 +44,32 @@ void receive_large(KeyValueClient& client, const std::string& value) {
   if (came != expected) fail("expected the value unchanged: " + difference(came, expected));
 }
 
+/// Fails the test unless the reply to `last` comes, and then the end of the connection.
+void expect_the_last_reply(KeyValueClient& client, const std::string& last) {
+  if (last == wire_form(Words("QUIT"))) {
+    client.receive("+OK\r\n");
+  } else {
+    client.receive_error();
+  }
+  client.wire().expect_close();
+}
+
+/// `last` comes while earlier replies wait in the server, because the system takes no more.
+void expect_the_last_reply_to_queue(ServerProcess& server, const std::string& last) {
+  KeyValueClient slow(server, {.name = "client that reads late", .receive_buffer = 32 * kibibyte});
+  const std::string value(100'000, 'v');
+  std::size_t count = 0;
+  do {
+    slow.send({"ECHO", value});
+    ++count;
+    server.settle();
+  } while (count < 600 && slow.wire().written_by_server() >= count * value.size());
+  slow.wire().send(last);
+  server.settle();
+  for (; count > 0; --count) receive_large(slow, value);
+  expect_the_last_reply(slow, last);
+}
+
 /// A server that closes a socket with unread bytes resets it. Then a client that has not read its
 /// replies yet loses them (1a.2).
 void expect_all_replies_before_the_close(ServerProcess& server, const std::string& last) {
@@ -54,12 +80,7 @@ void expect_all_replies_before_the_close(ServerProcess& server, const std::strin
   slow.wire().send_until_full(wire_form(Words{"ECHO", value}) + last + ignored);
   server.settle();
   receive_large(slow, value);
-  if (last == wire_form(Words("QUIT"))) {
-    slow.receive("+OK\r\n");
-  } else {
-    slow.receive_error();
-  }
-  slow.wire().expect_close();
+  expect_the_last_reply(slow, last);
   const std::string few(20'000, 'v');
   sockets::trial::expect_replies_to_outlast_the_close(server, wire_form(Words{"ECHO", few}) + last,
                                                       bulk_form(few));
@@ -89,6 +110,7 @@ GRADED_TEST(KeyValue, MalformedBytesEndTheirConnection, 1,
   other.expect("GET k", "$1\r\n1\r\n");
   for (const std::string& last : {std::string("*abc\r\n"), wire_form(Words("QUIT"))}) {
     expect_all_replies_before_the_close(server, last);
+    expect_the_last_reply_to_queue(server, last);
   }
 
   ServerProcess strict(
