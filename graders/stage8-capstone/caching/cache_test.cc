@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <chrono>
 #include <set>
 #include <string>
@@ -40,7 +41,9 @@ GRADED_TEST(Cache, OneFetchForAll, 1,
   rig.expect({.target = "/top"}, "top", "the response may be kept for 60 s (8f.2)");
   rig.expect({.target = "/top", .headers = {{"user-agent", "curl"}}}, "top",
              "the response is for everybody (8f.3)");
-  require(rig.served == page("top"), "a kept response must keep its status and headers (8f.2)");
+  const Headers kept = page("top").headers;  // the cache may add others, such as Age
+  require(rig.served.status == 200 && std::ranges::includes(rig.served.headers, kept),
+          "a kept response must keep its status and headers (8f.2)");
   for (const char* const target : {"/top?page=2", "/Top", "/top/", "/to"}) {
     rig.expect({.target = target}, "fetch", "only /top and /other are kept (8f.1)");
   }

@@ -21,16 +21,20 @@ struct Site {
   struct Asker {
     std::string target;
     std::string page;  // the body that was current when it asked
+    Clock::time_point at;
   };
 
   void ask(const std::string& target, const std::string& language) {
-    const Asker asker{target, fmt::format("{} {:04} {}", target, versions[target], language)};
+    const Asker asker{target, fmt::format("{} {:04} {}", target, versions[target], language),
+                      rig.now};
     const bool is_in_flight = is_fetched(asker.page);
     const std::string got = rig.ask({.target = target, .headers = {{"language", language}}});
     grading::tell(fmt::format("client {} asks for {}: {}", rig.caller, asker.page, got));
-    const Clock::duration age = rig.now - came_at[asker.page];
+    // The age may count from the beginning of the fetch, or from its end.
+    const bool may_be_kept = rig.now - came_at[asker.page] <= 60s;
+    const bool may_be_old = rig.now - began_at[asker.page] > 53s;
     const bool is_hit = got != "fetch" && got != "wait";
-    require(is_hit ? got == asker.page && age <= 60s : age > 53s,
+    require(is_hit ? got == asker.page && may_be_kept : may_be_old,
             "a client must get \"{}\" if it is kept, and nothing else; but the cache says \"{}\" "
             "(8f.2 to 8f.4)",
             asker.page, got);
@@ -54,7 +58,10 @@ struct Site {
     grading::tell(fmt::format("the fetch of {} {}", body, fails ? "fails" : "succeeds"));
     const std::optional response = with_header(page(body), "vary", "Language");
     const Fetched told = rig.cache().fetched(node.key(), fails ? std::nullopt : response, rig.now);
-    if (!fails) came_at[body] = rig.now;
+    if (!fails) {
+      began_at[body] = node.mapped().at;
+      came_at[body] = rig.now;
+    }
     for (const std::uint64_t caller : told.respond) {
       const Asker& asker = waiting[caller];
       const bool fits = !fails && asker.target == node.mapped().target && body >= asker.page &&
@@ -78,6 +85,7 @@ struct Site {
   std::map<std::string, int> versions;
   std::map<std::uint64_t, Asker> fetches;
   std::map<std::uint64_t, Asker> waiting;
+  std::map<std::string, Clock::time_point> began_at;
   std::map<std::string, Clock::time_point> came_at;
 };
 

@@ -205,8 +205,8 @@ void expect_checks_to_keep_their_interval() {
   const Request slow = proxy.ask(client, "/slow");
   for (int step = 1; step <= 5; ++step) {
     remote.change(proxy);
-    proxy.advance(3s);
-    if (step % 2 == 1) proxy.requests();
+    for (int second = 0; second < 3; ++second) proxy.advance(1s);  // so no check begins late
+    proxy.requests();
   }
   require(upstream.checks >= 2,
           "check_interval is 4 s, but in 15 s the upstream has had {} checks (8d.8)",

@@ -71,7 +71,7 @@ void expect_exact_deadlines() {
   for (const bool uploads : {false, true}) {
     Wire client(proxy);
     proxy.expect_served(client, "/first");
-    proxy.advance(50s);
+    proxy.advance(3s);
     client.send(uploads ? post("/slow", 8) : get("/slow"));
     const Request request = proxy.expect_request("/slow");
     proxy.advance(2'290ms);

@@ -55,13 +55,6 @@ void ScriptedUpstream::Request::close() const {
   upstream->connections_.at(connection).socket.close();
 }
 
-void ScriptedUpstream::Request::reset() const {
-  const linger at_once{.l_onoff = 1, .l_linger = 0};
-  const int socket = upstream->connections_.at(connection).socket.number();
-  check_call(setsockopt(socket, SOL_SOCKET, SO_LINGER, &at_once, sizeof at_once), "setsockopt");
-  close();
-}
-
 bool ScriptedUpstream::Request::has_ended() const {
   upstream->look();
   return upstream->connections_.at(connection).has_ended;

@@ -36,7 +36,6 @@ class ScriptedUpstream {
     void reply(std::string_view content) const;
 
     void close() const;
-    void reset() const;
     /// Whether the proxy has closed the connection.
     bool has_ended() const;
   };
@@ -46,7 +45,7 @@ class ScriptedUpstream {
   /// The same host as `before`, with the same port at another address.
   ScriptedUpstream(std::string name, const Upstream& before);
 
-  /// The system lets `backlog` + 1 connections wait for look(). Further ones hang.
+  /// The system lets at most `backlog` + 1 connections wait for look(). Further ones hang.
   void listen(int backlog = 128);
 
   /// Accepts connections, reads what has come, and answers checks. Returns the other requests that

@@ -126,7 +126,7 @@ GRADED_TEST(
           "(8h.3)");
   expect_to_settle(4, 1.9, 25, 8);
   expect_to_settle(2, 1.48, 60, 3);
-  expect_to_settle(4, 2.4, 60, 4);
+  expect_to_settle(4, 2.36, 60, 4);
   expect_to_settle(19, 3.1, 60, 6);
   expect_to_settle(4, 2.0, 75, 3);
   expect_to_settle(9, 0, 90, 1);
