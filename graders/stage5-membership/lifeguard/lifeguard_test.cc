@@ -102,6 +102,7 @@ void accuse_late(World& world) {
   const Duration crash = world.now();
   world.pause(late).crash(victim).run_for(group.periods(50)).resume(late);
   group.expect_failed(victim, group.periods(200));
+  world.run_for(10ms);  // outputs may wait for the disk
   group.expect_patience(victim, crash, 100, 100 + longest_period);
 }
 

@@ -218,8 +218,9 @@ std::string Group::wrong_change(NodeId at, const SwimView& view) {
 std::string Group::missing_report() const {
   for (const auto& [what, since] : unreported_) {
     const auto [at, life, about] = what;
-    if (world_.now() < since + 50ms) continue;  // outputs may wait for the disk
     if (!world_.is_up(at) || world_.lives(at) != life) continue;
+    // Outputs may wait for the disk, and then for the end of a pause.
+    if (active_.at(at) < since + 50ms || active_.at(at) == world_.now()) continue;
     return fmt::format(
         "{} must report each change of its view, but it has not reported that it {} (5b.10)",
         name(at), belief(status(at, about), about));
@@ -234,6 +235,7 @@ std::string Group::wrong_number() {
         std::exchange(handled_[id], world_.handled(id)) == world_.handled(id)) {
       continue;
     }
+    active_[id] = world_.now();
     changed.emplace_back(id, world_.view<SwimView>(id));
     const auto& members = changed.back().second.members;
     if (!members.contains(id)) return name(id) + " must show itself in its view (5b.10)";

@@ -106,6 +106,7 @@ class Group {
   std::map<std::tuple<NodeId, std::uint64_t, NodeId>, Duration> unreported_;
   std::map<NodeId, std::uint64_t> highest_;  // each member's highest number, in its own view
   std::map<NodeId, std::uint64_t> handled_;  // how many handlers had run at the last look
+  std::map<NodeId, Duration> active_;        // when the last one ran
 };
 
 std::string name(NodeId id);

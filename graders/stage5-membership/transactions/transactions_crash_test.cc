@@ -130,8 +130,8 @@ GRADED_TEST(TwoPhase, NobodyWaitsForever, 1,
             "a transaction ends although a participant is down, a message was lost, or the "
             "coordinator has crashed (5e.6)") {
   simulate({.options = limited}, lose_the_decision);
-  simulate({.options = slowest_network(4ms)}, [](World& world) {
-    Transactions transactions(world, 2, false, 4ms);
+  simulate({.options = slowest_network(2ms)}, [](World& world) {
+    Transactions transactions(world, 2, false, 4ms);  // half of it is for the disks
     transactions.write("a");
     transactions.wait_until_locked("a", transactions.participants());
     world.crash(coordinator).restart(coordinator).crash(transactions.participants()[1]);

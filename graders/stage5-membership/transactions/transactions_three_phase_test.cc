@@ -141,6 +141,7 @@ void restart_the_only_one_ahead(World& world, std::size_t which, std::size_t dow
   world.crash(last).restart(ahead);
   transactions.wait_until_over();
   world.restart(last);
+  transactions.wait_until_over();
   transactions.expect_all_or_nothing();
 }
 
