@@ -29,8 +29,16 @@ void expect_exact_shares(Picks picks, const std::vector<Host>& hosts, std::size_
 /// Weights change, and hosts join, leave and return, in the middle of a round.
 void expect_new_weights_to_count() {
   const auto balancer = make_balancer(Algorithm::weighted, {.seed = grading::seed()});
-  for (const std::vector<std::uint32_t>& weights : std::vector<std::vector<std::uint32_t>>{
-           {5, 900, 900}, {5, 1, 1, 3}, {1, 3, 5, 1}, {1, 0, 5, 1}, {4, 3, 0, 1}, {7}, {2, 3, 4}}) {
+  for (const std::vector<std::uint32_t>& weights :
+       std::vector<std::vector<std::uint32_t>>{{900, 900, 900},
+                                               {5, 1, 1, 3},
+                                               {5, 900, 900},
+                                               {5, 1, 1, 3},
+                                               {1, 3, 5, 1},
+                                               {1, 0, 5, 1},
+                                               {4, 3, 0, 1},
+                                               {7},
+                                               {2, 3, 4}}) {
     const std::vector<Host> hosts = hosts_of(weights);
     balancer->set_hosts(hosts);
     Picks picks = pick_many(*balancer, hosts, 1'003);
