@@ -18,7 +18,7 @@ void Referee::check_restart(const Change& step) {
   Server& server = step.server;
   const Promise promised = server.durable;
   const State& now = step.after;
-  const auto rule = "a server restarts with all that it has told others (4c.1 to 4c.3)";
+  const auto rule = "a server keeps its promises after a restart (4c.1 to 4c.3)";
   expect(now.term >= promised.term, step, rule, "has sent a message in a later term before");
   expect(now.term != promised.term || !promised.vote || now.vote == promised.vote, step, rule,
          "has lost its vote");

@@ -34,8 +34,8 @@ class Group {
   void set(NodeId at, const std::string& key);
   void set(NodeId at, const std::string& key, const std::string& value);
   void add(NodeId at, const std::string& counter);
-  /// Takes a write that may equal other ones. They look alike in a view, so the test must check
-  /// their result.
+  /// Starts a write that may equal another write. A view cannot tell them apart, so the test must
+  /// check their result.
   void write_unwatched(NodeId at, const Input& write);
 
   /// The time limit of 3d.1.

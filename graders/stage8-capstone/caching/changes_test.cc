@@ -109,7 +109,7 @@ void expect_any_order_to_work() {
 }
 
 GRADED_TEST(Cache, NothingOldAfterAChange, 2,
-            "after invalidate(), nobody who asks gets an older response (8f.4)") {
+            "after invalidate(), no new request gets an older response (8f.4)") {
   CacheRig rig;
   rig.ask({.target = "/top"});
   rig.answer(page("old"));
