@@ -31,6 +31,7 @@ include(grpc)
 enable_testing()
 include(GoogleTest)
 add_subdirectory(runtime)
+add_subdirectory(checker)
 add_subdirectory(graders)
 # An instructor releases a stage by copying its folder.
 find_files(stages RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/stage*/CMakeLists.txt)

@@ -38,7 +38,6 @@ endforeach()
 target_compile_definitions(octet_grading PRIVATE OCTET_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 set_target_properties(octet_grading PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 
-add_subdirectory(history)
 add_subdirectory(net)
 add_subdirectory(processes)
 add_subdirectory(sealed)

@@ -2,9 +2,9 @@
 
 #include <stdexcept>
 
+#include "checker/linearizability/explain/report.h"
+#include "checker/linearizability/linearizability.h"
 #include "graders/dsl/graded_test.h"
-#include "graders/dsl/history/explain/report.h"
-#include "graders/dsl/history/linearizability.h"
 #include "graders/dsl/world/search.h"
 
 namespace octet::partitioning::trial {

@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <string>
 
-#include "graders/dsl/history/history.h"
+#include "checker/linearizability/history.h"
 #include "runtime/search/search.h"
 
 /// Verdicts on histories and searches, which several parts need.

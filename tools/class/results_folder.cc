@@ -98,8 +98,9 @@ std::string ResultsFolder::name_of(const Attempt& attempt, const Seeds& seeds) c
 
 std::string grader_version(const lab::Project& project, const lab::StageFolder& stage) {
   const fs::path graders = project.root() / "graders";
-  std::set<fs::path> folders = {project.root() / "runtime", graders / "dsl",
-                                graders / stage.folder.filename(), stage.folder / "api"};
+  std::set<fs::path> folders = {project.root() / "runtime", project.root() / "checker",
+                                graders / "dsl", graders / stage.folder.filename(),
+                                stage.folder / "api"};
   for (const lab::StageFolder& earlier : project.stages()) {
     for (const lab::Part& part : earlier.parts) {
       if (std::ranges::count(stage.uses, part.id) == 0) continue;

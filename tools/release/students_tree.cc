@@ -39,12 +39,26 @@ void check_committed(const Git& git) {
 
 /// Staff may have committed more than the course, even submissions and grades.
 bool belongs_to_course(const std::string& name, const std::vector<lab::StageFolder>& stages) {
-  static const std::set<std::string> others = {
-      ".clang-format",     ".clang-tidy",    ".clangd",    ".devcontainer",
-      ".dockerignore",     ".gitattributes", ".gitignore", "CMakeLists.txt",
-      "CMakePresets.json", "LICENSE",        "README.md",  "bench",
-      "compose.yaml",      "docs",           "graders",    "lab",
-      "runtime",           "tools",          "vcpkg.json"};
+  static const std::set<std::string> others = {".clang-format",
+                                               ".clang-tidy",
+                                               ".clangd",
+                                               ".devcontainer",
+                                               ".dockerignore",
+                                               ".gitattributes",
+                                               ".gitignore",
+                                               "CMakeLists.txt",
+                                               "CMakePresets.json",
+                                               "LICENSE",
+                                               "README.md",
+                                               "bench",
+                                               "checker",
+                                               "compose.yaml",
+                                               "docs",
+                                               "graders",
+                                               "lab",
+                                               "runtime",
+                                               "tools",
+                                               "vcpkg.json"};
   return others.contains(name) || std::ranges::any_of(stages, [&](const lab::StageFolder& stage) {
            return stage.folder.filename() == name;
          });

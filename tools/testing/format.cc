@@ -43,15 +43,17 @@ Check check_names(const fs::path& root, const std::vector<fs::path>& files) {
   return {"no class takes the name of a student's", problems};
 }
 
-/// Nothing outside of bench/ and tools/ includes their files. The runtime knows no grader, and
-/// neither it nor the graders' common code knows a stage.
+/// Nothing outside of bench/ and tools/ includes their files. The runtime does not know the
+/// checker, and neither knows a grader. The graders' common code knows no stage.
 bool runs_up(const std::string& file, const std::string& included) {
   for (const char* top : {"bench/", "tools/"}) {
     if (included.starts_with(top)) return !file.starts_with(top);
   }
-  if (included.starts_with("graders/dsl/")) return file.starts_with("runtime/");
+  if (included.starts_with("checker/")) return file.starts_with("runtime/");
+  const bool is_below_graders = file.starts_with("runtime/") || file.starts_with("checker/");
+  if (included.starts_with("graders/dsl/")) return is_below_graders;
   const bool is_of_stage = included.starts_with("stage") || included.starts_with("graders/");
-  return is_of_stage && (file.starts_with("runtime/") || file.starts_with("graders/dsl/"));
+  return is_of_stage && (is_below_graders || file.starts_with("graders/dsl/"));
 }
 
 Check check_includes(const fs::path& root, const std::vector<fs::path>& files) {

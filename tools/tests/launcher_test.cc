@@ -89,7 +89,7 @@ TEST(Launcher, OnlyBuildingInsistsOnEveryPackage) {
 TEST(FirstVerdict, WaitsForNoOtherVerbAndNoBench) {
   const Captured needed = capture({"ninja", "-C", OCTET_BUILD, "-t", "commands", "lab_grade"});
   ASSERT_EQ(needed.status, 0) << needed.output;
-  for (const char* const folder : {"bench/", "graders/", "tools/chaos/", "tools/class/",
+  for (const char* const folder : {"bench/", "checker/", "graders/", "tools/chaos/", "tools/class/",
                                    "tools/release/", "tools/testing/", "tools/view/"}) {
     EXPECT_EQ(needed.output.find(fmt::format(" -o {}", folder)), std::string::npos) << folder;
   }

@@ -9,9 +9,9 @@
 #include <ranges>
 #include <sstream>
 
-#include "graders/dsl/history/check_history.h"
-#include "graders/dsl/history/explain/report.h"
-#include "graders/dsl/history/formats/json_history.h"
+#include "checker/linearizability/check_history.h"
+#include "checker/linearizability/explain/report.h"
+#include "checker/linearizability/formats/json_history.h"
 #include "runtime/count_of.h"
 #include "tools/verbs/verb.h"
 #include "tools/view/checked_run.h"

@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "graders/dsl/history/models/sequential.h"
+#include "checker/linearizability/models/sequential.h"
 #include "runtime/erase/json.h"
 
 namespace octet::view {

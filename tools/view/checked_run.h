@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "graders/dsl/history/explain/violation.h"
+#include "checker/linearizability/explain/violation.h"
 #include "runtime/trace/trace.h"
 #include "tools/view/run_data.h"
 

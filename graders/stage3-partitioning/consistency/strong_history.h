@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-#include "graders/dsl/history/operation.h"
+#include "checker/linearizability/operation.h"
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
 
 namespace octet::store::trial {

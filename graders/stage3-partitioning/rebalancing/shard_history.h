@@ -6,7 +6,7 @@
 #include <ostream>
 #include <string>
 
-#include "graders/dsl/history/operation.h"
+#include "checker/linearizability/operation.h"
 #include "stage3-partitioning/api/rebalancing.h"
 
 namespace octet::rebalancing::trial {

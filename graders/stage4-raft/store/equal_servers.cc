@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "graders/dsl/history/explain/value_text.h"
+#include "checker/linearizability/explain/value_text.h"
 #include "graders/stage4-raft/text.h"
 #include "runtime/untrusted_text.h"
 

@@ -4,9 +4,9 @@
 
 #include <utility>
 
-#include "graders/dsl/history/check_history.h"
-#include "graders/dsl/history/explain/report.h"
-#include "graders/dsl/history/explain/shrink.h"
+#include "checker/linearizability/check_history.h"
+#include "checker/linearizability/explain/report.h"
+#include "checker/linearizability/explain/shrink.h"
 
 namespace octet::kv::trial {
 namespace {

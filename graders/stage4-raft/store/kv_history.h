@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "graders/dsl/history/history.h"
+#include "checker/linearizability/history.h"
 #include "stage4-raft/api/kv.h"
 
 namespace octet::kv::trial {

@@ -1,0 +1,34 @@
+# The checker of histories.
+add_library(octet_history STATIC
+  edn.cc
+  linearizability/check_history.cc
+  linearizability/history.cc
+  linearizability/linearizability.cc
+  linearizability/explain/removals.cc
+  linearizability/explain/report.cc
+  linearizability/explain/shrink.cc
+  linearizability/explain/timeline.cc
+  linearizability/explain/unique_pieces.cc
+  linearizability/explain/value_text.cc
+  linearizability/explain/violation.cc
+  linearizability/formats/json_history.cc
+  linearizability/formats/text_history.cc
+  linearizability/formats/vocabulary.cc
+  linearizability/models/value_model.cc
+  linearizability/models/lock_model.cc
+  linearizability/models/queue_model.cc
+  linearizability/models/sequential.cc
+  linearizability/models/value_trie.cc)
+target_link_libraries(octet_history
+  PUBLIC octet_worlds
+  PRIVATE octet_strict fmt::fmt nlohmann_json::nlohmann_json)
+target_compile_options(octet_history PRIVATE ${optimised})  # fast enough for long histories in everyday work
+
+add_unit_tests(history_test
+  linearizability/tests/brute_force.cc
+  linearizability/tests/linearizability_test.cc
+  linearizability/tests/made_history.cc
+  linearizability/tests/read_test.cc
+  linearizability/tests/report_test.cc
+  linearizability/tests/shrink_test.cc
+  LIBRARIES octet_history)

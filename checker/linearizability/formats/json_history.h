@@ -1,0 +1,41 @@
+#pragma once
+
+#include <string_view>
+
+#include "checker/linearizability/history.h"
+#include "runtime/trace/trace.h"
+
+/// Histories in the format of runtime/trace/history.h, with these operations:
+///
+///     of         op       arguments                     result if "ok"
+///     a key      Get      {"key":"x"}                   {"value":"ab"}; null if there is no value
+///                Put      {"key":"x","value":"a"}
+///                Append   {"key":"x","value":"b"}
+///                Cas      {"key":"x","expected":"a",    {"swapped":true}
+///                          "value":"b"}
+///     register   Read     {}                            {"value":7}; null before the first write
+///                Write    {"value":7}
+///     queue      Enqueue  {"value":"a"}
+///                Dequeue  {}                            {"value":"a"}; null if the queue was empty
+///     lock       Acquire  {}                            {"acquired":false} if a client has it
+///                Release  {}
+///
+/// "key" names the object. Without it there is a single object with an empty name. Other arguments
+/// and results are ignored. A value that is no string counts as its JSON text, so 7 and 7.0 are
+/// "7".
+///
+/// - A failed operation is left out. An unknown one, or one without a return, may take effect at
+///   any time after its call, or never.
+/// - The numbers in "events" give the order if all operations have them. Otherwise the times do,
+///   and operations overlap if they happen at the same time.
+/// - A client has one operation at a time. After an operation without a return it may start
+///   another.
+namespace octet::grading {
+
+/// Throws Unreadable.
+History read_json_history(std::string_view text);
+
+/// Takes the history of a run's clients from its trace. Operation::line is the number of an event.
+History history_of(const trace::Trace& trace);
+
+}  // namespace octet::grading

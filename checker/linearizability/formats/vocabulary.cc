@@ -1,0 +1,79 @@
+#include "checker/linearizability/formats/vocabulary.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <nlohmann/json.hpp>
+
+#include "checker/linearizability/history.h"
+
+namespace octet::grading {
+namespace {
+
+using nlohmann::json;
+using Kind = Operation::Kind;
+
+/// In the order of Operation::Kind.
+constexpr std::array<std::string_view, 10> names = {
+    "Get", "Put", "Append", "Cas", "Read", "Write", "Enqueue", "Dequeue", "Acquire", "Release"};
+
+Kind kind_of(std::string_view name) {
+  const auto found = std::ranges::find(names, name);
+  if (found != names.end()) return static_cast<Kind>(found - names.begin());
+  throw Unreadable(
+      fmt::format("\"{}\" cannot be checked; there are Get, Put, Append and Cas, Read and Write, "
+                  "Enqueue and Dequeue, Acquire and Release",
+                  name));
+}
+
+}  // namespace
+
+std::string text_of(const json& value) {
+  if (value.is_null()) return "";
+  if (value.is_string()) return value.get<std::string>();
+  if (value.is_number_float()) {
+    const auto number = value.get<double>();
+    const bool is_whole = std::trunc(number) == number && std::abs(number) < 1e18;
+    return is_whole ? std::to_string(static_cast<std::int64_t>(number)) : value.dump();
+  }
+  if (value.is_primitive()) return value.dump();
+  throw Unreadable("a key or value is a string, a number, true, false or null");
+}
+
+Named understand(std::string_view name, const json& arguments, const json* result,
+                 std::deque<std::string>& texts) {
+  const auto argument = [&](const char* field) -> std::string_view {
+    if (arguments.contains(field)) return texts.emplace_back(text_of(arguments[field]));
+    throw Unreadable(fmt::format("{} needs \"{}\" in its arguments", name, field));
+  };
+  const auto returned = [&](const char* field) -> const json& {
+    if (result->contains(field)) return (*result)[field];
+    throw Unreadable(fmt::format("{} is ok and needs \"{}\" in its result", name, field));
+  };
+  const auto is_true = [&](const char* field) {
+    if (returned(field).is_boolean()) return returned(field).get<bool>();
+    throw Unreadable(fmt::format("\"{}\" of {} is true or false", field, name));
+  };
+
+  const Kind kind = kind_of(name);
+  if (!arguments.is_object()) throw Unreadable("\"arguments\" is no object");
+  const std::string key = arguments.contains("key") ? text_of(arguments["key"]) : "";
+  Operation operation{.kind = kind};
+  if (kind == Kind::cas) operation.expected = argument("expected");
+  if (kind == Kind::cas || operation.only_stores()) operation.argument = argument("value");
+  if (result == nullptr) return {key, operation};
+
+  if (operation.only_reads() || kind == Kind::dequeue) {
+    operation.succeeded = kind != Kind::dequeue || !returned("value").is_null();
+    operation.result = texts.emplace_back(text_of(returned("value")));
+  } else if (kind == Kind::cas) {
+    operation.succeeded = is_true("swapped");
+  } else if (kind == Kind::acquire && result->contains("acquired")) {
+    operation.succeeded = is_true("acquired");
+  }
+  return {key, operation};
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,26 @@
+#pragma once
+
+#include <deque>
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+#include <string_view>
+
+#include "checker/linearizability/operation.h"
+
+namespace octet::grading {
+
+/// A key or value as a text. 1 and 1.0 are the same number. Throws Unreadable for a list or an
+/// object.
+std::string text_of(const nlohmann::json& value);
+
+/// The operation with this name, and the key of its object (json_history.h lists the names).
+/// `result` is null if the outcome is unknown. Stores new texts in `texts`. Throws Unreadable with
+/// the reason: "Put needs a value".
+struct Named {
+  std::string key;
+  Operation operation;
+};
+Named understand(std::string_view name, const nlohmann::json& arguments,
+                 const nlohmann::json* result, std::deque<std::string>& texts);
+
+}  // namespace octet::grading

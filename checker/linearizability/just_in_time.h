@@ -1,0 +1,231 @@
+#pragma once
+
+#include <algorithm>
+#include <concepts>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "checker/linearizability/linearizability.h"
+#include "checker/linearizability/possibility.h"
+
+namespace octet::grading {
+
+/// A model: how an object behaves without concurrency. It is built from all operations and refers
+/// to them by their places. So it knows which parts of a state will be seen later, and can treat
+/// states as equal if no later operation can tell them apart.
+template <class M>
+concept SequentialModel = requires(const M& model, const typename M::State& state, std::size_t i) {
+  typename M::State;  // State{} is the state at the beginning
+  { M::hash(state) } -> std::convertible_to<std::size_t>;
+  /// False if operation i may as well take effect as late as possible, or never if its outcome is
+  /// unknown, because no other operation needs it.
+  { model.helps(i) } -> std::same_as<bool>;
+  /// Whether operation i may take effect in this state with its result, without changing the state.
+  /// The search then lets it take effect at once, because later is never better.
+  { model.changes_nothing(state, i) } -> std::same_as<bool>;
+  /// The state after operation i, at the time of the last argument. Nothing if it cannot take
+  /// effect, if it changes nothing, or if a later operation could no longer get its result.
+  { model.after(state, i, i) } -> std::same_as<std::optional<typename M::State>>;
+  /// An equivalent state for the operations that return at this time or later.
+  { model.seen_from(state, i) } -> std::same_as<typename M::State>;
+  /// Whether the state after operation i does not depend on the state before it.
+  { model.overwrites(i) } -> std::same_as<bool>;
+  /// Whether operation i can take effect in every state, and perhaps nobody sees its effect.
+  { model.may_be_overwritten(i) } -> std::same_as<bool>;
+};
+
+/// The search. It goes through the history once, and decides at each return which operations must
+/// have taken effect by then (Lowe 2017, "Testing for linearizability", section 6: just in time).
+/// It keeps the possibilities that no other one covers: a state, and the operations that are open.
+template <SequentialModel M, class Slots>
+class JustInTime {
+ public:
+  /// Follows at most about `width` possibilities, and visits at most `budget` states.
+  JustInTime(const Operations& operations, const M& model, std::size_t width, std::uint64_t budget)
+      : operations_(operations), model_(model), width_(width), budget_(budget) {}
+
+  Linearizability run() {
+    possible_.add(One());
+    for (const auto& [when, operation] : events()) {
+      result_.visited += possible_.size();
+      const bool is_call = operations_[operation].called == when;
+      if (!(is_call ? call(operation) : give_back(operation, when))) return std::move(result_);
+    }
+    result_.explanations.push_back(explanation(*possible_.begin()));
+    return std::move(result_);
+  }
+
+  /// Whether the search has left out possibilities. Then only the verdict `yes` is certain.
+  bool is_incomplete() const { return is_incomplete_; }
+
+ private:
+  using One = Possibility<typename M::State, Slots>;
+
+  std::vector<std::pair<std::size_t, std::size_t>> events() const {
+    std::vector<std::pair<std::size_t, std::size_t>> events;
+    for (std::size_t i = 0; i < operations_.size(); ++i) {
+      const Operation& each = operations_[i];
+      if (!each.is_known() && !model_.helps(i)) continue;
+      events.emplace_back(each.called, i);
+      if (each.is_known()) events.emplace_back(each.returned, i);
+    }
+    std::ranges::sort(events);
+    return events;
+  }
+
+  bool call(std::size_t operation) {
+    const std::size_t slot = used_.first_free();
+    if (slot == Slots::room) return give_up();
+    used_.insert(slot);
+    in_slot_[slot] = operation;
+    slot_of_[operation] = slot;
+    set(helpful_, slot, model_.helps(operation));
+    set(hideable_, slot, model_.may_be_overwritten(operation));
+    find_equal(slot);
+    for (One& each : possible_) {
+      each.open.insert(slot);
+      if (operations_[operation].is_known()) each.due.insert(slot);
+      take_for_granted(each);
+    }
+    return true;
+  }
+
+  static void set(Slots& slots, std::size_t slot, bool is_in) {
+    is_in ? slots.insert(slot) : slots.erase(slot);
+  }
+
+  /// Of equal operations, the one that returns first should take effect first.
+  void find_equal(std::size_t slot) {
+    const Operation& one = operations_[in_slot_[slot]];
+    first_[slot] = Slots();
+    used_.for_each([&](std::size_t other) {
+      first_[other].erase(slot);
+      const Operation& rival = operations_[in_slot_[other]];
+      if (other == slot || !are_equal(one, rival)) return;
+      rival.returned <= one.returned ? first_[slot].insert(other) : first_[other].insert(slot);
+    });
+  }
+
+  /// Keeps only possibilities in which this operation has taken effect or need not.
+  bool give_back(std::size_t operation, std::size_t now) {
+    const std::size_t slot = slot_of_[operation];
+    Possibilities<M, Slots> next;
+    Possibilities<M, Slots> known;
+    std::vector<One> todo;
+    const auto reach = [&](One one) {
+      const bool is_new = candidates(one, slot).contains(slot) && known.add(one);
+      if (is_new) todo.push_back(one);
+      if (one.due.contains(slot)) return is_new;
+      one.open.erase(slot);
+      one.state = model_.seen_from(std::move(one.state), now + 1);
+      return next.add(std::move(one)) || is_new;
+    };
+    for (const One& each : possible_) reach(each);
+    for (std::size_t i = 0; i < todo.size(); ++i) {
+      if (next.size() >= width_) {
+        is_incomplete_ = true;
+        break;
+      }
+      if (++result_.visited > budget_) return give_up();
+      const One from = todo[i];
+      candidates(from, slot).for_each([&](std::size_t other) {
+        const std::uint32_t steps = steps_.count();
+        auto after = take(from, other, slot, now);
+        if (!after || !reach(std::move(*after))) steps_.keep(steps);
+      });
+    }
+    if (next.size() == 0) return explain(operation);
+    used_.erase(slot);
+    possible_ = std::move(next);
+    return true;
+  }
+
+  /// The operations that may take effect next. One that helps no other waits until it returns.
+  Slots candidates(const One& one, std::size_t returning) const {
+    Slots slots = one.open & helpful_;
+    if (one.due.contains(returning)) slots.insert(returning);
+    return slots;
+  }
+
+  /// Lets the operation in this slot take effect next, if it can.
+  std::optional<One> take(const One& from, std::size_t slot, std::size_t returning,
+                          std::size_t now) {
+    const bool is_due = from.due.contains(slot);
+    if (first_[slot].meets(is_due ? from.due : from.open)) return std::nullopt;
+    auto state = model_.after(from.state, in_slot_[slot], now);
+    if (!state) return std::nullopt;
+    One after{from.open, from.due, std::move(*state), from.last_step};
+    after.open.erase(slot);
+    after.due.erase(slot);
+    if (model_.overwrites(in_slot_[slot])) overwrite(after, returning);
+    after.last_step = steps_.add(after.last_step, in_slot_[slot]);
+    take_for_granted(after);
+    return after;
+  }
+
+  /// Other writes may have taken effect just before one that overwrites them. So they need not take
+  /// effect any more. They still may, instead.
+  void overwrite(One& one, std::size_t returning) {
+    (one.due & hideable_).for_each([&](std::size_t slot) {
+      if (slot != returning) settle(one, slot);
+    });
+  }
+
+  void take_for_granted(One& one) {
+    one.due.for_each([&](std::size_t slot) {
+      if (model_.changes_nothing(one.state, in_slot_[slot])) settle(one, slot);
+    });
+  }
+
+  void settle(One& one, std::size_t slot) {
+    one.due.erase(slot);
+    one.last_step = steps_.add(one.last_step, in_slot_[slot]);
+  }
+
+  bool give_up() {
+    result_.verdict = Linearizability::Verdict::undecided;
+    return false;
+  }
+
+  bool explain(std::size_t operation) {
+    constexpr std::size_t most = 5;
+    result_.verdict = Linearizability::Verdict::no;
+    result_.unexplained = operation;
+    std::vector<typename M::State> told;
+    for (const One& each : possible_) {
+      if (told.size() == most) break;
+      if (std::ranges::find(told, each.state) != told.end()) continue;
+      told.push_back(each.state);
+      result_.explanations.push_back(explanation(each));
+    }
+    return false;
+  }
+
+  Explanation explanation(const One& one) const {
+    Explanation explanation{.order = steps_.list(one.last_step), .pending = {}};
+    one.open.for_each([&](std::size_t slot) {
+      const bool is_done =
+          std::ranges::find(explanation.order, in_slot_[slot]) != explanation.order.end();
+      if (!is_done) explanation.pending.push_back(in_slot_[slot]);
+    });
+    return explanation;
+  }
+
+  const Operations& operations_;
+  const M& model_;
+  std::size_t width_;
+  std::uint64_t budget_;
+  bool is_incomplete_ = false;
+  Slots used_;
+  Slots helpful_;   // the operations that may help others
+  Slots hideable_;  // the writes that may be overwritten unseen
+  std::vector<std::size_t> in_slot_ = std::vector<std::size_t>(Slots::room);
+  std::vector<Slots> first_ = std::vector<Slots>(Slots::room);  // equal ones that return first
+  std::vector<std::size_t> slot_of_ = std::vector<std::size_t>(operations_.size());
+  Possibilities<M, Slots> possible_;
+  Steps steps_;
+  Linearizability result_;
+};
+
+}  // namespace octet::grading

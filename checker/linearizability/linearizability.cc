@@ -1,0 +1,64 @@
+#include "checker/linearizability/linearizability.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/linearizability/just_in_time.h"
+#include "checker/linearizability/models/lock_model.h"
+#include "checker/linearizability/models/queue_model.h"
+#include "checker/linearizability/models/value_model.h"
+#include "checker/linearizability/slot_set.h"
+
+namespace octet::grading {
+
+namespace {
+
+/// Follows a few possibilities first, because one of them is usually enough to find an order. If
+/// none is, follows more and more, until it has left out none.
+template <class Slots, class M>
+Linearizability search(const Operations& operations, const M& model, std::uint64_t budget) {
+  std::uint64_t visited = 0;
+  for (std::size_t width = 16;; width *= 8) {
+    JustInTime<M, Slots> search(operations, model, width, budget - std::min(budget, visited));
+    Linearizability found = search.run();
+    visited += std::exchange(found.visited, visited + found.visited);
+    if (found.verdict != Linearizability::Verdict::no || !search.is_incomplete()) return found;
+  }
+}
+
+/// The largest number of operations that are open at a time.
+std::size_t most_open(const Operations& operations) {
+  std::vector<std::pair<std::size_t, int>> changes;
+  for (const Operation& each : operations) {
+    changes.emplace_back(each.called, 1);
+    if (each.is_known()) changes.emplace_back(each.returned, -1);
+  }
+  std::ranges::sort(changes);
+  int open = 0;
+  int most = 0;
+  for (const auto& [when, change] : changes) most = std::max(most, open += change);
+  return static_cast<std::size_t>(most);
+}
+
+}  // namespace
+
+Linearizability check_linearizability(const Operations& operations, std::uint64_t budget) {
+  if (operations.empty()) return {};
+  const auto check = [&](const auto& model) {
+    const std::size_t open = most_open(operations);
+    if (open <= 64) return search<SlotSet<1>>(operations, model, budget);
+    if (open <= 512) return search<SlotSet<8>>(operations, model, budget);
+    return search<SlotSet<64>>(operations, model, budget);
+  };
+  switch (model_of(operations.front().kind)) {
+    case Model::value:
+      return check(ValueModel(operations));
+    case Model::queue:
+      return check(QueueModel(operations));
+    case Model::lock:
+      return check(LockModel(operations));
+  }
+  return {};
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,35 @@
+#pragma once
+
+#include <optional>
+#include <unordered_map>
+
+#include "checker/linearizability/operation.h"
+
+namespace octet::grading {
+
+/// The model of a lock (SequentialModel). The state is the client that has the lock. All clients
+/// that never release it count as one.
+class LockModel {
+ public:
+  using State = std::uint64_t;
+
+  explicit LockModel(const Operations& operations);
+
+  static std::size_t hash(State state) { return state * 0xbf58476d1ce4e5b9; }
+  bool helps(std::size_t operation) const;
+  bool changes_nothing(State state, std::size_t operation) const;
+  std::optional<State> after(State state, std::size_t operation, std::size_t now) const;
+  State seen_from(State state, std::size_t now) const;
+  bool overwrites(std::size_t) const { return false; }
+  bool may_be_overwritten(std::size_t) const { return false; }
+
+ private:
+  static constexpr State free = 0;
+  static constexpr State kept = ~State{0};
+  static State held_by(std::uint64_t client) { return client + 1; }
+
+  const Operations& operations_;
+  std::unordered_map<State, std::size_t> last_release_;  // time of its return, for each client
+};
+
+}  // namespace octet::grading

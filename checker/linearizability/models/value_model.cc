@@ -1,0 +1,98 @@
+#include "checker/linearizability/models/value_model.h"
+
+#include <algorithm>
+
+#include "checker/linearizability/explain/unique_pieces.h"
+
+namespace octet::grading {
+
+using Kind = Operation::Kind;
+
+ValueModel::ValueModel(const Operations& operations) : operations_(operations) {
+  const std::size_t last = last_to_return(operations_);
+  for (std::size_t i = 0; i < operations_.size(); ++i) {
+    const Operation& each = operations_[i];
+    if (each.only_reads() && !each.is_known()) continue;  // its result is unknown
+    if (each.only_reads() || each.kind == Kind::cas) {
+      trie_.add(seen(each), each.returned, shows(each) && i != last);
+    }
+  }
+  find_what_is_shown(last);
+  for (const Operation& each : operations_) seen_.push_back(trie_.walk(0, seen(each)));
+}
+
+/// Whether the operation changes the value, or may do so.
+bool ValueModel::writes(const Operation& operation) {
+  if (operation.kind == Kind::cas) return operation.may_succeed();
+  return !operation.only_reads();
+}
+
+/// Whether the operation proves what the value was.
+bool ValueModel::shows(const Operation& operation) {
+  if (!operation.is_known()) return false;
+  return operation.only_reads() || (operation.kind == Kind::cas && operation.succeeded);
+}
+
+/// The value that the operation shows, or compares with.
+std::string_view ValueModel::seen(const Operation& operation) {
+  return operation.only_reads() ? operation.result : operation.expected;
+}
+
+void ValueModel::find_what_is_shown(std::size_t last) {
+  shown_.resize(operations_.size(), Shown::maybe);
+  has_other_cas_ = std::ranges::any_of(
+      operations_, [](const Operation& each) { return each.kind == Kind::cas && !shows(each); });
+  const Writers writers = writers_of_unique_pieces(operations_);
+  if (writers.empty()) return;
+  for (const auto& [text, writer] : writers) shown_[writer] = Shown::never;
+  const auto raise = [&](std::string_view piece, Shown shown) {
+    const auto writer = writers.find(piece);
+    if (writer != writers.end()) shown_[writer->second] = std::max(shown_[writer->second], shown);
+  };
+  const char end = writers.begin()->first.back();
+  trie_.for_each_shown_piece(end, [&](std::string_view piece) { raise(piece, Shown::surely); });
+  if (last == operations_.size() || !shows(operations_[last])) return;
+  for_each_piece(seen(operations_[last]), end,
+                 [&](std::string_view piece) { raise(piece, Shown::maybe); });
+}
+
+/// Whether an operation makes no difference: no other one sees its text. If a cas did not swap or
+/// is unknown, every write can make a difference to it.
+bool ValueModel::is_idle(std::size_t operation) const {
+  return shown_[operation] == Shown::never && !has_other_cas_;
+}
+
+bool ValueModel::helps(std::size_t operation) const {
+  const Operation& each = operations_[operation];
+  const bool needs_a_value = each.kind == Kind::cas && each.is_known();
+  return writes(each) && (needs_a_value || !is_idle(operation));
+}
+
+bool ValueModel::may_be_overwritten(std::size_t operation) const {
+  const Operation& each = operations_[operation];
+  return (each.only_writes() || each.kind == Kind::append) && shown_[operation] != Shown::surely;
+}
+
+bool ValueModel::changes_nothing(State state, std::size_t index) const {
+  const Operation& operation = operations_[index];
+  if (operation.only_reads()) return state == seen_[index];
+  if (!writes(operation)) return state != seen_[index];
+  if (!is_idle(index) || state != ValueTrie::unseen) return false;
+  if (operation.kind == Kind::append) return true;
+  return operation.only_writes() &&
+         trie_.walk(ValueTrie::empty, operation.argument) == ValueTrie::unseen;
+}
+
+std::optional<ValueModel::State> ValueModel::after(State state, std::size_t index,
+                                                   std::size_t now) const {
+  const Operation& operation = operations_[index];
+  if (!writes(operation)) return std::nullopt;
+  if (operation.kind == Kind::cas && state != seen_[index]) return std::nullopt;
+  const State base = operation.kind == Kind::append ? state : ValueTrie::empty;
+  const State next = trie_.at(trie_.walk(base, operation.argument), now);
+  // An operation sees this write, and after this step it could not.
+  if (shown_[index] == Shown::surely && next == ValueTrie::unseen) return std::nullopt;
+  return next;
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,146 @@
+#include "checker/linearizability/linearizability.h"
+
+#include <gtest/gtest.h>
+
+#include "checker/linearizability/tests/brute_force.h"
+#include "checker/linearizability/tests/made_history.h"
+
+namespace octet::grading {
+namespace {
+
+using Kind = Operation::Kind;
+using Verdict = Linearizability::Verdict;
+
+/// Checks that some histories of each model are not linearizable, and most are.
+void expect_the_verdicts_of_brute_force(Model model) {
+  for (const bool unique : {false, true}) {
+    int bad = 0;
+    constexpr int histories = 5'000;
+    for (int seed = 0; seed < histories; ++seed) {
+      const MadeHistory made(model, static_cast<std::uint64_t>(seed), unique);
+      const bool expected = is_linearizable_by_brute_force(made.operations());
+      const Linearizability found = check_linearizability(made.operations());
+      ASSERT_EQ(found.verdict, expected ? Verdict::yes : Verdict::no)
+          << "seed " << seed << ", unique " << unique;
+      ASSERT_TRUE(!expected || made.operations().empty() ||
+                  is_linearization(made.operations(), found.explanations.at(0).order))
+          << "seed " << seed << ", unique " << unique;
+      bad += expected ? 0 : 1;
+    }
+    EXPECT_GT(bad, histories / 20);
+    EXPECT_LT(bad, histories / 2);
+  }
+}
+
+TEST(Linearizability, OfAValueAgreesWithBruteForce) {
+  expect_the_verdicts_of_brute_force(Model::value);
+}
+
+TEST(Linearizability, OfAQueueAgreesWithBruteForce) {
+  expect_the_verdicts_of_brute_force(Model::queue);
+}
+
+TEST(Linearizability, OfALockAgreesWithBruteForce) {
+  expect_the_verdicts_of_brute_force(Model::lock);
+}
+
+TEST(Linearizability, NamesTheFirstThatCannotBeExplained) {
+  const Operations operations = {
+      {.client = 1, .kind = Kind::put, .called = 1, .returned = 2, .argument = "a"},
+      {.client = 1, .kind = Kind::put, .called = 3, .returned = 4, .argument = "b"},
+      {.client = 2, .kind = Kind::get, .called = 5, .returned = 6, .result = "a"},
+      {.client = 2, .kind = Kind::get, .called = 7, .returned = 8, .result = "b"}};
+  const Linearizability found = check_linearizability(operations);
+  EXPECT_EQ(found.verdict, Verdict::no);
+  EXPECT_EQ(found.unexplained, 2U);
+  ASSERT_EQ(found.explanations.size(), 1U);
+  EXPECT_EQ(found.explanations[0].order, (std::vector<std::size_t>{0, 1}));
+  EXPECT_EQ(found.explanations[0].pending, std::vector<std::size_t>{2});
+}
+
+TEST(Linearizability, WithoutBudgetItIsUndecided) {
+  Operations operations;
+  for (std::size_t i = 0; i < 12; ++i) {
+    operations.push_back({.kind = Kind::append, .called = i, .returned = 100 + i, .argument = "a"});
+  }
+  operations.push_back({.kind = Kind::get, .called = 50, .returned = 200, .result = "aaaab"});
+  EXPECT_EQ(check_linearizability(operations, 10).verdict, Verdict::undecided);
+  EXPECT_EQ(check_linearizability(operations).verdict, Verdict::no);
+}
+
+TEST(Linearizability, WithTooManyUnderWayItIsUndecided) {
+  Operations operations;
+  for (std::size_t i = 0; i < 5'000; ++i) {
+    operations.push_back(
+        {.kind = Kind::write, .called = i, .returned = 10'000 + i, .argument = "a"});
+  }
+  EXPECT_EQ(check_linearizability(operations).verdict, Verdict::undecided);
+  operations.resize(600);
+  EXPECT_EQ(check_linearizability(operations).verdict, Verdict::yes);
+}
+
+TEST(Linearizability, ManyThatMakeNoDifferenceCostLittle) {
+  Operations operations;
+  for (std::size_t i = 0; i < 100; ++i) {
+    operations.push_back({.kind = Kind::enqueue,
+                          .called = i,
+                          .returned = 1000 + i,
+                          .argument = i == 40 ? "seen" : "never seen"});
+  }
+  operations.push_back({.kind = Kind::dequeue, .called = 500, .returned = 2000, .result = "seen"});
+  const Linearizability found = check_linearizability(operations);
+  EXPECT_EQ(found.verdict, Verdict::yes);
+  EXPECT_LT(found.visited, 10'000U);
+}
+
+/// Writes of these values whose outcome is unknown, and then a read of each result.
+Operations after_timeouts(const std::vector<std::string_view>& values, std::size_t writes,
+                          const std::vector<std::string_view>& results) {
+  Operations operations;
+  std::size_t place = 0;
+  for (std::size_t i = 0; i < writes; ++i) {
+    operations.push_back(
+        {.kind = Kind::write, .called = ++place, .argument = values[i % values.size()]});
+  }
+  for (const std::string_view result : results) {
+    operations.push_back({.kind = Kind::read, .called = ++place, .result = result});
+    operations.back().returned = ++place;
+  }
+  return operations;
+}
+
+TEST(Linearizability, EqualWritesOfUnknownOutcomeCostLittle) {
+  std::vector<std::string_view> results;
+  for (int i = 0; i < 10; ++i) results.insert(results.end(), {"a", "b"});
+  const Linearizability enough = check_linearizability(after_timeouts({"a", "b"}, 20, results));
+  EXPECT_EQ(enough.verdict, Verdict::yes);
+  EXPECT_LT(enough.visited, 1'000U);
+  results.push_back("a");
+  const Linearizability lacking = check_linearizability(after_timeouts({"a", "b"}, 20, results));
+  EXPECT_EQ(lacking.verdict, Verdict::no);
+  EXPECT_LT(lacking.visited, 1'000U);
+}
+
+TEST(Linearizability, DifferentWritesOfUnknownOutcomeCostLittle) {
+  const std::vector<std::string_view> values = {"1", "2", "3", "4", "5"};
+  std::vector<std::string_view> results = {"2", "5", "5", "2", "3", "5", "4", "5", "1", "5"};
+  EXPECT_EQ(check_linearizability(after_timeouts(values, 20, results)).verdict, Verdict::yes);
+  results.insert(results.end(), {"1", "4", "3", "5"});
+  const Linearizability found = check_linearizability(after_timeouts(values, 20, results));
+  EXPECT_EQ(found.verdict, Verdict::no) << "5 was written four times and appears five times";
+  EXPECT_LT(found.visited, 1'000U);
+}
+
+TEST(Linearizability, OfLongHistoriesWithManyUnknownOutcomesCostsLittle) {
+  for (const Model model : {Model::value, Model::lock}) {
+    for (std::uint64_t seed = 0; seed < 13; ++seed) {
+      const MadeHistory made(model, seed, false, 300);
+      const Linearizability found = check_linearizability(made.operations(), 200'000);
+      ASSERT_EQ(found.verdict, Verdict::yes) << "seed " << seed;
+      ASSERT_TRUE(is_linearization(made.operations(), found.explanations.at(0).order));
+    }
+  }
+}
+
+}  // namespace
+}  // namespace octet::grading
