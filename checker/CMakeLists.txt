@@ -18,7 +18,15 @@ add_library(octet_history STATIC
   linearizability/models/lock_model.cc
   linearizability/models/queue_model.cc
   linearizability/models/sequential.cc
-  linearizability/models/value_trie.cc)
+  linearizability/models/value_trie.cc
+  transactions/accesses.cc
+  transactions/dependencies.cc
+  transactions/graph.cc
+  transactions/isolation.cc
+  transactions/order_search.cc
+  transactions/proof.cc
+  transactions/replay_search.cc
+  transactions/versions.cc)
 target_link_libraries(octet_history
   PUBLIC octet_worlds
   PRIVATE octet_strict fmt::fmt nlohmann_json::nlohmann_json)
@@ -31,4 +39,6 @@ add_unit_tests(history_test
   linearizability/tests/read_test.cc
   linearizability/tests/report_test.cc
   linearizability/tests/shrink_test.cc
+  transactions/tests/all_orders_test.cc
+  transactions/tests/database.cc
   LIBRARIES octet_history)

@@ -1,0 +1,130 @@
+#include "checker/transactions/graph.h"
+
+#include <algorithm>
+#include <ranges>
+#include <utility>
+
+namespace octet::checker {
+
+Graph::Node Graph::add_nodes(std::size_t count) {
+  const Node first = node_count();
+  out_.resize(first + count);
+  in_.resize(first + count);
+  return first;
+}
+
+void Graph::add(Edge edge) {
+  out_[edge.from].push_back(edge_count());
+  in_[edge.to].push_back(edge_count());
+  edges_.push_back(edge);
+}
+
+void Graph::remove_last_edge() {
+  out_[edges_.back().from].pop_back();
+  in_[edges_.back().to].pop_back();
+  edges_.pop_back();
+}
+
+std::vector<std::uint32_t> Graph::ranks(std::vector<Node> preferred) const {
+  std::vector<std::uint32_t> ranks(node_count());
+  std::uint32_t rank = 0;
+  for (const Node node : postorder(std::move(preferred))) ranks[node] = rank++;
+  return ranks;
+}
+
+Graph::Path Graph::shortest_cycle() const {
+  constexpr std::uint64_t max_effort = 20'000'000;
+  const std::vector<Node> component = components();
+  Walk walk(*this);
+  Path best;
+  std::uint32_t length = UINT32_MAX;
+  for (Node start = 0; start < node_count(); ++start) {
+    // The walks from smaller nodes have seen all cycles through them.
+    walk.from(start, Walk::Direction::forward, [&](Node node, std::uint32_t distance) {
+      return node > start && component[node] == component[start] && distance < length;
+    });
+    for (const std::uint32_t last : in_[start]) {
+      const Edge& edge = edges_[last];
+      if (!walk.has_reached(edge.from) || walk.distance(edge.from) + edge.length >= length)
+        continue;
+      length = walk.distance(edge.from) + edge.length;
+      best = walk.path_to(edge.from);
+      best.push_back(last);
+    }
+    if (!best.empty() && (length <= 2 || walk.effort() > max_effort)) break;
+  }
+  return best;
+}
+
+/// A depth-first search against the edges, first from `roots` and then from all other nodes.
+std::vector<Graph::Node> Graph::postorder(std::vector<Node> roots) const {
+  for (Node node = 0; node < node_count(); ++node) roots.push_back(node);
+  std::vector<Node> order;
+  std::vector<bool> is_visited(node_count());
+  std::vector<std::pair<Node, std::size_t>> stack;  // with the number of edges that are done
+  const auto visit = [&](Node node) {
+    if (!is_visited[node]) stack.emplace_back(node, 0);
+    is_visited[node] = true;
+  };
+  for (const Node root : roots) {
+    for (visit(root); !stack.empty();) {
+      auto& [node, done] = stack.back();
+      if (done < in_[node].size()) {
+        visit(edges_[in_[node][done++]].from);
+      } else {
+        order.push_back(node);
+        stack.pop_back();
+      }
+    }
+  }
+  return order;
+}
+
+/// For each node, one node of its strongly connected component (Kosaraju; Sharir 1981).
+std::vector<Graph::Node> Graph::components() const {
+  constexpr Node none = UINT32_MAX;
+  std::vector<Node> component(node_count(), none);
+  const Walk::Filter is_new = [&](Node node, std::uint32_t) { return component[node] == none; };
+  const std::vector<Node> order = postorder({});
+  Walk walk(*this);
+  for (const Node root : order | std::views::reverse) {
+    if (component[root] != none) continue;
+    for (const Node node : walk.from(root, Walk::Direction::forward, is_new))
+      component[node] = root;
+  }
+  return component;
+}
+
+const std::vector<Graph::Node>& Walk::from(Graph::Node start, Direction direction,
+                                           const Filter& accepts) {
+  const bool is_forward = direction == Direction::forward;
+  for (const Graph::Node node : reached_) marks_[node] = {};
+  reached_ = {start};
+  marks_[start].distance = 0;
+  for (waiting_.push_back(start); !waiting_.empty();) {
+    const Graph::Node node = waiting_.front();
+    waiting_.pop_front();
+    for (const std::uint32_t index : is_forward ? graph_.out(node) : graph_.in(node)) {
+      ++effort_;
+      const Graph::Edge& edge = graph_.edges()[index];
+      const Graph::Node next = is_forward ? edge.to : edge.from;
+      const std::uint32_t length = distance(node) + edge.length;
+      if (length >= distance(next) || !accepts(next, length)) continue;
+      if (!has_reached(next)) reached_.push_back(next);
+      marks_[next] = {length, index};
+      edge.length == 0 ? waiting_.push_front(next) : waiting_.push_back(next);
+    }
+  }
+  return reached_;
+}
+
+Graph::Path Walk::path_to(Graph::Node node) const {
+  Graph::Path path;
+  for (; node != reached_.front(); node = graph_.edges()[path.back()].from) {
+    path.push_back(marks_[node].edge);
+  }
+  std::ranges::reverse(path);
+  return path;
+}
+
+}  // namespace octet::checker

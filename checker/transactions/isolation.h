@@ -1,0 +1,51 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/transactions/transaction.h"
+
+namespace octet::checker {
+
+enum class Level : std::uint8_t { snapshot_isolation, serializable, strict_serializable };
+
+/// The reason why one transaction comes before another (Adya 1999, "direct dependencies").
+struct Dependency {
+  enum class Kind : std::uint8_t {
+    write_write,  // `to` writes a later version than `from`
+    write_read,   // `to` reads the version that `from` writes
+    read_write,   // `to` writes a later version than `from` reads: an anti-dependency
+    real_time,    // `from` returned before the call of `to`; their steps do not matter
+  };
+  Kind kind = Kind::write_write;
+  Place from = {};
+  Place to = {};
+  std::optional<Place> witness = {};  // of `write_write`: a read that shows the order
+  bool is_supposed = false;           // whether the search chose the order of the two versions
+};
+
+/// Each dependency begins at the transaction at which the one before it ends.
+using Cycle = std::vector<Dependency>;
+
+struct Isolation {
+  enum class Verdict : std::uint8_t { yes, no, undecided };
+  Verdict verdict = Verdict::yes;
+  std::string anomaly;             // if `no`: its name, such as "write skew"
+  std::vector<std::string> proof;  // if `no`: a few sentences; if `undecided`: the reason
+  std::string phenomenon = {};     // the anomaly's short name, such as "G2-item", if it has one
+  Cycle cycle = {};                // the first cycle of the proof, if it has one
+  std::vector<Place> steps = {};   // otherwise, the steps that the proof names
+};
+
+/// The steps that a search may take. They last a few seconds.
+constexpr std::uint64_t default_search_budget = 200'000'000;
+
+/// Checks whether the committed transactions, and some of the unknown ones, have this level of
+/// isolation (Adya 1999). Both kinds of serializability need no search, and are never undecided,
+/// if all keys are lists and no value is appended twice to the same list.
+Isolation check_isolation(const Transactions& history, Level level,
+                          std::uint64_t budget = default_search_budget);
+
+}  // namespace octet::checker

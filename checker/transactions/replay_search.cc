@@ -1,0 +1,129 @@
+#include "checker/transactions/replay_search.h"
+
+#include <algorithm>
+#include <string>
+#include <unordered_set>
+
+#include "checker/transactions/proof.h"
+
+namespace octet::checker {
+namespace {
+
+class Replay {
+ public:
+  Replay(const Transactions& history, const std::vector<Accesses>& keys, Level level)
+      : history_(history), keys_(keys), level_(level), runs_(history.size()), store_(keys.size()) {
+    for (std::size_t key = 0; key < keys.size(); ++key) {
+      for (const auto& [place, values] : keys[key].reads) {
+        runs_[place.transaction].reads.emplace_back(key, values);
+      }
+      for (const Accesses::Write& write : keys[key].writes) {
+        runs_[write.place.transaction].writes.emplace_back(key, write.value);
+      }
+      cost_ += keys[key].reads.size() + keys[key].writes.size();
+    }
+  }
+
+  Isolation run(std::uint64_t budget) {
+    budget_ = budget;
+    if (can_finish()) return {};
+    return effort_ > budget ? out_of_budget(budget) : anomaly(history_, no_valid_order, {});
+  }
+
+ private:
+  enum class Phase : char { waiting, started, done };
+  struct Run {
+    Phase phase = Phase::waiting;
+    std::vector<std::pair<std::size_t, Values>> reads;          // with their keys
+    std::vector<std::pair<std::size_t, std::uint64_t>> writes;  // with their keys
+  };
+
+  bool can_finish() {
+    std::size_t first_return = SIZE_MAX;  // of the transactions that must still commit
+    for (std::size_t i = 0; i < runs_.size(); ++i) {
+      if (runs_[i].phase == Phase::done || history_[i].outcome != Transaction::Outcome::committed)
+        continue;
+      first_return = std::min(first_return, history_[i].returned);
+    }
+    if (first_return == SIZE_MAX) return true;
+    if (!is_worth_trying()) return false;
+    for (std::size_t i = 0; i < runs_.size() && effort_ <= budget_; ++i) {
+      if (history_[i].outcome == Transaction::Outcome::aborted) continue;
+      if (level_ == Level::strict_serializable && history_[i].called > first_return) continue;
+      if (advance(runs_[i])) return true;
+    }
+    return false;
+  }
+
+  /// Whether the history can finish after the next step of this transaction.
+  bool advance(Run& run) {
+    const Phase before = run.phase;
+    if (before == Phase::done || (before == Phase::waiting && !can_start(run))) return false;
+    const bool only_starts = level_ == Level::snapshot_isolation && before == Phase::waiting &&
+                             !run.reads.empty() && !run.writes.empty();
+    const auto store = store_;
+    run.phase = only_starts ? Phase::started : Phase::done;
+    for (const auto& [key, value] : run.writes) {
+      if (only_starts) break;
+      if (!keys_[key].is_list) store_[key].clear();
+      store_[key].push_back(value);
+    }
+    if (can_finish()) return true;
+    run.phase = before;
+    store_ = store;
+    return false;
+  }
+
+  /// A transaction reads at its start. Two writers of a key do not run at the same time.
+  bool can_start(const Run& run) const {
+    const auto fits = [&](const auto& read) {
+      return std::ranges::equal(store_[read.first], read.second);
+    };
+    const auto is_taken = [&](const auto& own) {
+      return level_ == Level::snapshot_isolation &&
+             std::ranges::any_of(keys_[own.first].writes, [&](const Accesses::Write& write) {
+               return runs_[write.place.transaction].phase == Phase::started;
+             });
+    };
+    return std::ranges::all_of(run.reads, fits) && std::ranges::none_of(run.writes, is_taken);
+  }
+
+  /// False if this state has been tried, or if a list has grown past a read that is still to come.
+  bool is_worth_trying() {
+    effort_ += cost_;
+    std::string state;
+    for (const Run& run : runs_) state += static_cast<char>(run.phase);
+    for (std::size_t key = 0; key < keys_.size(); ++key) {
+      bool will_be_read = false;
+      for (const auto& [place, values] : keys_[key].reads) {
+        if (runs_[place.transaction].phase != Phase::waiting) continue;
+        if (keys_[key].is_list && !starts_with(values, store_[key])) return false;
+        will_be_read = true;
+      }
+      if (!will_be_read) continue;
+      for (const std::uint64_t value : store_[key]) state += std::to_string(value) + ' ';
+      state += ';';
+    }
+    effort_ += state.size();
+    return tried_.insert(std::move(state)).second;
+  }
+
+  const Transactions& history_;
+  const std::vector<Accesses>& keys_;
+  Level level_;
+  std::vector<Run> runs_;                          // by transaction
+  std::vector<std::vector<std::uint64_t>> store_;  // by key
+  std::unordered_set<std::string> tried_;
+  std::uint64_t cost_ = 64 + runs_.size() + 24 * store_.size();  // of a state: also limits memory
+  std::uint64_t effort_ = 0;
+  std::uint64_t budget_ = 0;
+};
+
+}  // namespace
+
+Isolation search_by_replay(const Transactions& history, const std::vector<Accesses>& keys,
+                           Level level, std::uint64_t budget) {
+  return Replay(history, keys, level).run(budget);
+}
+
+}  // namespace octet::checker

@@ -1,0 +1,115 @@
+#include "checker/transactions/tests/database.h"
+
+#include <algorithm>
+#include <map>
+#include <random>
+
+namespace octet::checker {
+namespace {
+
+class Database {
+ public:
+  Database(const Workload& workload, std::uint64_t seed) : workload_(workload), random_(seed) {}
+
+  Transactions run() {
+    std::vector<std::size_t> phases(workload_.client_count);
+    std::vector<std::size_t> running(workload_.client_count);
+    for (std::size_t returns = 0; returns < workload_.transaction_count; ++now_) {
+      const std::size_t client = below(workload_.client_count);
+      std::size_t& phase = phases[client];
+      if (phase == 0 && history_.size() == workload_.transaction_count) continue;
+      if (phase == 0) running[client] = call(client);
+      if (phase == 1) execute(history_[running[client]]);
+      if (phase == 2) history_[running[client]].returned = now_;
+      if (phase == 2) ++returns;
+      phase = (phase + 1) % 3;
+    }
+    return std::move(history_);
+  }
+
+ private:
+  struct Key {
+    std::shared_ptr<std::vector<std::uint64_t>> values =
+        std::make_shared<std::vector<std::uint64_t>>();
+    std::vector<std::size_t> times;  // at which each value was committed
+    std::uint64_t last_value = 0;
+  };
+
+  std::size_t below(std::size_t count) { return random_() % count; }
+  bool has_fault() { return below(100) < workload_.fault_percent; }
+
+  std::size_t call(std::size_t client) {
+    Transaction made{client, Transaction::Outcome::committed, now_, 0, {}, history_.size()};
+    for (std::size_t count = 1 + below(workload_.max_steps); count > 0; --count) {
+      Step& step = made.steps.emplace_back();
+      step.key = std::to_string(below(workload_.key_count));
+      if (below(2) == 0) continue;
+      const std::uint64_t repeats = workload_.value_count;
+      step.kind = workload_.writes;
+      step.values = {repeats > 0 ? below(repeats) : ++keys_[step.key].last_value};
+    }
+    history_.push_back(made);
+    return made.number;
+  }
+
+  /// Only snapshot isolation lets a writer read the past. Serializability lets a reader do it.
+  std::size_t snapshot_of(const Transaction& transaction) {
+    if (workload_.level == Level::strict_serializable) return now_;
+    const bool only_reads = std::ranges::all_of(
+        transaction.steps, [](const Step& step) { return step.kind == Step::Kind::read; });
+    if (workload_.level == Level::serializable && !only_reads) return now_;
+    return now_ - below(std::min(now_, 6 * workload_.client_count));
+  }
+
+  void execute(Transaction& transaction) {
+    const std::size_t snapshot = snapshot_of(transaction);
+    std::map<std::string, std::vector<std::uint64_t>> written;
+    bool commits = below(10) > 0;
+    for (Step& step : transaction.steps) {
+      const Key& key = keys_[step.key];
+      if (step.kind == Step::Kind::read) {
+        read(step, has_fault() ? below(now_) : snapshot, written[step.key]);
+        continue;
+      }
+      written[step.key].push_back(step.values.front());
+      if (!key.times.empty() && key.times.back() > snapshot && !has_fault()) commits = false;
+    }
+    if (!commits) transaction.outcome = Transaction::Outcome::aborted;
+    if (below(10) == 0) transaction.outcome = Transaction::Outcome::unknown;
+    for (const auto& [name, values] : written) {
+      for (const std::uint64_t value : values) {
+        if (commits == (has_fault() && has_fault())) continue;
+        Key& key = keys_[name];
+        key.values->push_back(value);
+        key.times.push_back(now_);
+      }
+    }
+  }
+
+  void read(Step& step, std::size_t time, const std::vector<std::uint64_t>& own) {
+    const Key& key = keys_[step.key];
+    step.shared = key.values;
+    step.shared_count = std::ranges::upper_bound(key.times, time) - key.times.begin();
+    const bool is_list = workload_.writes == Step::Kind::append;
+    if (is_list && own.empty() && workload_.fault_percent == 0) return;
+    std::vector<std::uint64_t> values(step.seen().begin(), step.seen().end());
+    values.insert(values.end(), own.begin(), own.end());
+    if (!values.empty() && has_fault() && has_fault()) values[below(values.size())] = below(4);
+    if (!is_list && !values.empty()) values = {values.back()};
+    step = {step.kind, step.key, values};
+  }
+
+  Workload workload_;
+  std::mt19937_64 random_;
+  std::size_t now_ = 1;
+  std::map<std::string, Key> keys_;
+  Transactions history_;
+};
+
+}  // namespace
+
+Transactions run_database(const Workload& workload, std::uint64_t seed) {
+  return Database(workload, seed).run();
+}
+
+}  // namespace octet::checker
