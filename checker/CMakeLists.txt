@@ -23,6 +23,8 @@ add_library(octet_history STATIC
   transactions/dependencies.cc
   transactions/graph.cc
   transactions/isolation.cc
+  transactions/jepsen_history.cc
+  transactions/jepsen_steps.cc
   transactions/order_search.cc
   transactions/proof.cc
   transactions/replay_search.cc

@@ -46,6 +46,14 @@ std::string_view FormReader::line() {
   return all_.substr(begin, place_ - begin);
 }
 
+std::string_view FormReader::until(char character) {
+  const std::size_t begin = place_;
+  const std::size_t end = all_.find(character, begin);
+  if (end == std::string_view::npos) throw Unreadable("a bracket has no end");
+  place_ = end + 1;
+  return all_.substr(begin, end - begin);
+}
+
 Form FormReader::next() {
   if (!has_next()) throw Unreadable("the text ends too early");
   switch (all_[place_]) {

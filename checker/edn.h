@@ -41,6 +41,14 @@ class FormReader {
   /// Continues behind this character, and returns true, if it is the next one.
   bool skip(char character);
 
+  /// Continue behind the bracket that opens or closes a list, and return true, if it is next.
+  bool enter_list() { return skip('[') || skip('('); }
+  bool leave_list() { return skip(']') || skip(')'); }
+
+  /// The text before this character, behind which the reader continues. This is much faster than
+  /// next() for a long list without inner lists. Throws Unreadable if there is no such character.
+  std::string_view until(char character);
+
   /// The place of the next form in the text.
   std::size_t place() const { return place_; }
 

@@ -66,8 +66,18 @@ int bench_runtime(const Project& project, const Options& options) {
   return run({build_folder(project, options.preset()) / "bench/runtime/bench_runtime"});
 }
 
+/// Measures this very program, in which the checker is always optimised.
+int bench_histories(const Project& project) {
+  build(
+      project,
+      {.preset = "dev", .target = "bench_histories", .folder = "bench/", .whose = "the benchmark"});
+  return run({build_folder(project, "dev") / "bench/histories/bench_histories",
+              fs::read_symlink("/proc/self/exe")});
+}
+
 int run_bench(const Project& project, const Options& options) {
   if (options.stage == "runtime") return bench_runtime(project, options);
+  if (options.stage == "histories") return bench_histories(project);
   const StageFolder stage = project.stage(options.stage);
   Command command = {build_bench(project, stage, options)};
   const auto add = [&](const Command& words) {

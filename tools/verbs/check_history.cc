@@ -1,21 +1,29 @@
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <sys/resource.h>
 
 #include <algorithm>
+#include <array>
 #include <ctime>
 #include <fstream>
 #include <iostream>
+#include <map>
 #include <optional>
 #include <ranges>
 #include <sstream>
+#include <utility>
 
 #include "checker/linearizability/check_history.h"
 #include "checker/linearizability/explain/report.h"
 #include "checker/linearizability/formats/json_history.h"
+#include "checker/transactions/isolation.h"
+#include "checker/transactions/jepsen_history.h"
 #include "runtime/count_of.h"
+#include "tools/project/files.h"
 #include "tools/verbs/verb.h"
 #include "tools/view/checked_run.h"
 #include "tools/view/page.h"
+#include "tools/view/picture/cycle.h"
 
 namespace octet::lab {
 namespace {
@@ -23,17 +31,29 @@ namespace {
 namespace fs = std::filesystem;
 using Verdict = grading::Linearizability::Verdict;
 
+constexpr const char* nothing_to_draw = "No page was written: there is no violation to draw.\n";
+
+/// By their names in --level, with the words of a verdict.
+const std::map<std::string, std::pair<checker::Level, std::string>> levels = {
+    {"strict-serializable", {checker::Level::strict_serializable, "strictly serializable"}},
+    {"serializable", {checker::Level::serializable, "serializable"}},
+    {"snapshot-isolation", {checker::Level::snapshot_isolation, "snapshot-isolated"}}};
+
 struct Options {
   std::string file;
   std::string view;
-  std::uint64_t budget = grading::default_budget;
+  std::string level;
+  std::optional<std::uint64_t> budget;
   std::uint64_t shrink_budget = grading::default_budget;
 };
 
-std::string contents_of(std::istream& in) {
-  std::ostringstream text;
-  text << in.rdbuf();
-  return std::move(text).str();
+/// Takes memory for `expected_bytes` at once, because a growing text needs twice its size.
+std::string contents_of(std::istream& in, std::size_t expected_bytes = 0) {
+  std::string text;
+  text.reserve(expected_bytes);
+  std::array<char, 1 << 16> piece{};
+  while (in.read(piece.data(), piece.size()).gcount() > 0) text.append(piece.data(), in.gcount());
+  return text;
 }
 
 std::string unpacked(const std::string& file) {
@@ -54,8 +74,9 @@ std::string read(const std::string& file) {
   if (fs::is_directory(file)) throw UsageError(fmt::format("{} is a folder, not a history", file));
   std::ifstream in(file, std::ios::binary);
   if (!in) throw UsageError(fmt::format("cannot read {}: does the file exist?", file));
-  std::string text = contents_of(in);
-  return is_packed(text) ? unpacked(file) : text;
+  std::string text = contents_of(in, fs::is_regular_file(file) ? fs::file_size(file) : 0);
+  if (is_packed(text)) return unpacked(file);
+  return text;
 }
 
 /// The contents of the file: a history, and the whole run if the file is a trace.
@@ -64,16 +85,11 @@ struct Held {
   std::optional<trace::Trace> run;
 };
 
-Held contents_of_file(const std::string& file) {
-  try {
-    std::string text = read(file);
-    if (!grading::is_trace(text)) return {grading::read_history(std::move(text)), std::nullopt};
-    std::istringstream in(std::move(text));
-    trace::Trace run = trace::read_json_lines(in);
-    return {grading::history_of(run), std::move(run)};
-  } catch (const grading::Unreadable& problem) {
-    throw UsageError(fmt::format("{}: {}", file, problem.what()));
-  }
+Held held_in(std::string text) {
+  if (!grading::is_trace(text)) return {grading::read_history(std::move(text)), std::nullopt};
+  std::istringstream in(std::move(text));
+  trace::Trace run = trace::read_json_lines(in);
+  return {grading::history_of(run), std::move(run)};
 }
 
 /// Processor time, because it does not depend on the load of the machine.
@@ -122,10 +138,10 @@ void report(const Options& options, const Held& held, const grading::CheckedHist
        grading::sentence_of(shrunk.violation, history, checked.object));
 }
 
-int check(const Options& options) {
-  const Held held = contents_of_file(options.file);
+int check_objects(const Options& options, const Held& held) {
+  const std::uint64_t budget = options.budget.value_or(grading::default_budget);
   const std::clock_t begin = std::clock();
-  const grading::CheckedHistory checked = grading::check_history(held.history, options.budget);
+  const grading::CheckedHistory checked = grading::check_history(held.history, budget);
   fmt::print("{}: {}, {}, {}, {}, {}\n", name_of(checked.verdict),
              count_of(held.history.objects.size(), "object"),
              count_of(held.history.count(), "operation"), count_of(checked.visited, "state"),
@@ -137,15 +153,64 @@ int check(const Options& options) {
   if (says_little) fmt::print("No operation has returned, so this says nothing.\n");
   if (checked.verdict == Verdict::no) report(options, held, checked);
   if (checked.verdict != Verdict::no && !options.view.empty()) {
-    fmt::print("No page was written: there is no violation to draw.\n");
+    fmt::print(nothing_to_draw);
   }
   if (checked.verdict == Verdict::undecided) {
     fmt::print(
         "The operations on \"{}\" need more than {} states (--budget), or more than 4096 of them "
         "overlap.\n",
-        checked.object, options.budget);
+        checked.object, budget);
   }
   return checked.verdict == Verdict::yes ? 0 : checked.verdict == Verdict::no ? 1 : 3;
+}
+
+void explain(const Options& options, const checker::Transactions& history,
+             const checker::Isolation& found, const std::string& verdict) {
+  const std::string anomaly =
+      found.anomaly + (found.phenomenon.empty() ? "" : " (" + found.phenomenon + ")");
+  fmt::print("\n{}:\n    {}\n", anomaly, fmt::join(found.proof, "\n    "));
+  if (options.view.empty()) return;
+  const std::string picture = view::picture_of_anomaly(history, found, verdict + ": " + anomaly);
+  if (options.view.ends_with(".svg")) {
+    write_file(options.view, picture);
+  } else {
+    view::write_page(options.view, view::page_of_picture(picture));
+  }
+  fmt::print("{}\n", options.view);
+}
+
+int check_transactions(const Options& options, const checker::Transactions& history) {
+  using enum checker::Isolation::Verdict;
+  const auto& [level, name] =
+      levels.at(options.level.empty() ? "strict-serializable" : options.level);
+  const checker::Isolation found =
+      check_isolation(history, level, options.budget.value_or(checker::default_search_budget));
+  const std::string verdict = found.verdict == yes  ? name
+                              : found.verdict == no ? "NOT " + name
+                                                    : "undecided";
+  fmt::print("{}: {}, {}, {}\n", verdict, count_of(history.size(), "transaction"), seconds_since(0),
+             memory());
+  if (std::ranges::count(history, checker::Transaction::Outcome::committed,
+                         &checker::Transaction::outcome) == 0) {
+    fmt::print("No transaction has committed, so this says nothing.\n");
+  }
+  if (found.verdict == no) explain(options, history, found, verdict);
+  if (found.verdict != no && !options.view.empty()) fmt::print(nothing_to_draw);
+  if (found.verdict == undecided) fmt::print("{} Try a larger --budget.\n", found.proof.front());
+  return found.verdict == yes ? 0 : found.verdict == no ? 1 : 3;
+}
+
+int check(const Options& options) {
+  try {
+    std::string text = read(options.file);
+    if (options.level.empty() && !checker::has_transactions(text)) {
+      return check_objects(options, held_in(std::move(text)));
+    }
+    const checker::Transactions history = checker::read_transactions(std::exchange(text, {}));
+    return check_transactions(options, history);
+  } catch (const grading::Unreadable& problem) {
+    throw UsageError(fmt::format("{}: {}", options.file, problem.what()));
+  }
 }
 
 }  // namespace
@@ -153,6 +218,7 @@ int check(const Options& options) {
 Action check_history_verb(CLI::App& app, const Project&) {
   const auto options = std::make_shared<Options>();
   app.add_option("FILE", options->file)->required();
+  app.add_option("--level", options->level)->check(CLI::IsMember(levels));
   app.add_option("--view", options->view);
   app.add_option("--budget", options->budget);
   app.add_option("--shrink", options->shrink_budget);

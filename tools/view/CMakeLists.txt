@@ -8,6 +8,7 @@ add_library(octet_view STATIC
   checked_run.cc
   outages.cc
   page.cc
+  picture/cycle.cc
   picture/glyphs.cc
   picture/label.cc
   picture/layout.cc

@@ -44,6 +44,13 @@ std::string page(const trace::Trace& trace, const trace::Trace* other, const Mar
       first_line, page_text, glyphs_for_page(), runs);
 }
 
+std::string page_of_picture(const std::string& picture) {
+  return fmt::format(
+      "{}\n<html lang='en'><meta charset='utf-8'><title>Octet</title>\n"
+      "<style>svg {{ display: block; margin: auto; max-width: 100%; height: auto }}</style>\n{}",
+      first_line, picture);
+}
+
 void write_page(const std::filesystem::path& file, const std::string& page) {
   std::string beginning(first_line.size(), '\0');
   if (std::filesystem::is_regular_file(file)) {

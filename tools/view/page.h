@@ -18,6 +18,9 @@ extern const std::string_view page_text;
 std::string page(const trace::Trace& trace, const trace::Trace* other = nullptr,
                  const Marks& marks = {});
 
+/// A page that shows only this SVG picture.
+std::string page_of_picture(const std::string& picture);
+
 /// Writes a page, and replaces an older one. Throws lab::Failure if the file is anything else.
 void write_page(const std::filesystem::path& file, const std::string& page);
 

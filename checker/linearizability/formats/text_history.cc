@@ -89,10 +89,10 @@ class TextReader {
 
   History read() {
     FormReader entries(text_);
-    const bool is_in_brackets = entries.skip('[') || entries.skip('(');
+    const bool is_in_brackets = entries.enter_list();
     while (entries.has_next()) {
       begin(entries.place());
-      const bool is_end = is_in_brackets && (entries.skip(']') || entries.skip(')'));
+      const bool is_end = is_in_brackets && entries.leave_list();
       if (!is_end) {
         take(next(entries));
       } else if (entries.has_next()) {

@@ -115,7 +115,7 @@ TEST(AllOrders, AgreeOnRegistersWithRepeatedValues) {
 }
 
 TEST(Isolation, AcceptsLongHistoriesOfACorrectDatabase) {
-  for (const Step::Kind writes : {Step::Kind::append}) {
+  for (const Step::Kind writes : {Step::Kind::append, Step::Kind::write}) {
     for (const Level level : all_levels) {
       const Transactions history = run_database({level, writes, 2000, 10, 20}, 1);
       EXPECT_EQ(check_isolation(history, level).verdict, Isolation::Verdict::yes);

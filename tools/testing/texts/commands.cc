@@ -65,7 +65,8 @@ bool lacks_rights(const std::string& output) {
 /// Some commands fail because they find what the page wants to show.
 bool is_news(const std::string& output) {
   static const std::regex news(
-      "NOT linearizable|undecided|its trace is in|your solution passes none of these tests yet|"
+      "NOT (linearizable|(strictly )?serializable|snapshot-isolated)|undecided|its trace is "
+      "in|your solution passes none of these tests yet|"
       "Nothing is written yet|jail: the program tried");
   return std::regex_search(output, news);
 }

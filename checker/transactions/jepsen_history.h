@@ -1,0 +1,26 @@
+#pragma once
+
+#include <string_view>
+
+#include "checker/transactions/transaction.h"
+
+namespace octet::checker {
+
+/// Reads transactions as Jepsen writes them for Elle: a map for each call and each return, in
+/// their order. The maps are in EDN or JSON, and may be in brackets.
+///
+///     {:index 4, :process 1, :type :invoke, :f :txn, :value [[:append :x 3] [:r :x nil]]}
+///     {"index":5, "process":1, "type":"ok", "value":[["append","x",3], ["r","x",[1,3]]]}
+///
+/// :type is invoke, ok (committed), fail (aborted) or info (unknown). A call without a return is
+/// unknown. A return without a call was called after the previous return of its process. A
+/// transaction's number is the :index of its first map, or else the number of maps before that one.
+/// Other fields, and processes such as :nemesis, are ignored.
+///
+/// Throws Unreadable with a sentence that names the line.
+Transactions read_transactions(std::string_view text);
+
+/// Whether the first operation of a client in the text is a transaction.
+bool has_transactions(std::string_view text);
+
+}  // namespace octet::checker
