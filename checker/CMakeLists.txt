@@ -28,6 +28,7 @@ add_library(octet_history STATIC
   transactions/order_search.cc
   transactions/proof.cc
   transactions/replay_search.cc
+  transactions/topological_order.cc
   transactions/versions.cc)
 target_link_libraries(octet_history
   PUBLIC octet_worlds
@@ -42,5 +43,8 @@ add_unit_tests(history_test
   linearizability/tests/report_test.cc
   linearizability/tests/shrink_test.cc
   transactions/tests/all_orders_test.cc
+  transactions/tests/anomalies_test.cc
   transactions/tests/database.cc
+  transactions/tests/jepsen_history_test.cc
   LIBRARIES octet_history)
+target_compile_options(history_test PRIVATE -O1)  # it tries all orders of thousands of histories

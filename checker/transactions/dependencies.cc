@@ -27,10 +27,6 @@ Graph::Edge Dependencies::edge_of(const Dependency& dependency) const {
   return {commit(from), start(to)};
 }
 
-void Dependencies::truncate(std::size_t count) {
-  for (; reasons_.size() > count; reasons_.pop_back()) graph_.remove_last_edge();
-}
-
 Cycle Dependencies::cycle_of(Graph::Path path) const {
   const auto leaves_transaction = [&](std::uint32_t edge) {
     return graph_.edges()[edge].from < first_junction_;

@@ -32,9 +32,7 @@ class Dependencies {
   Graph::Edge edge_of(const Dependency& dependency) const;
 
   void add(const Dependency& dependency) { add(edge_of(dependency), dependency); }
-
-  /// Keeps only the first `count` edges.
-  void truncate(std::size_t count);
+  void remove(std::uint32_t edge) { graph_.remove(edge); }
 
   /// The dependencies along a cycle of the graph.
   Cycle cycle_of(Graph::Path path) const;

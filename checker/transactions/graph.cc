@@ -19,10 +19,9 @@ void Graph::add(Edge edge) {
   edges_.push_back(edge);
 }
 
-void Graph::remove_last_edge() {
-  out_[edges_.back().from].pop_back();
-  in_[edges_.back().to].pop_back();
-  edges_.pop_back();
+void Graph::remove(std::uint32_t edge) {
+  std::erase(out_[edges_[edge].from], edge);
+  std::erase(in_[edges_[edge].to], edge);
 }
 
 std::vector<std::uint32_t> Graph::ranks(std::vector<Node> preferred) const {

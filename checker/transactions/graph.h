@@ -20,7 +20,7 @@ class Graph {
 
   Node add_nodes(std::size_t count);  // returns the first
   void add(Edge edge);
-  void remove_last_edge();
+  void remove(std::uint32_t edge);  // edges() keeps it, so that no number changes
 
   Node node_count() const { return static_cast<Node>(out_.size()); }
   std::uint32_t edge_count() const { return static_cast<std::uint32_t>(edges_.size()); }

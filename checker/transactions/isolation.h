@@ -40,7 +40,7 @@ struct Isolation {
 };
 
 /// The steps that a search may take. They last a few seconds.
-constexpr std::uint64_t default_search_budget = 200'000'000;
+constexpr std::uint64_t default_search_budget = 100'000'000;
 
 /// Checks whether the committed transactions, and some of the unknown ones, have this level of
 /// isolation (Adya 1999). Both kinds of serializability need no search, and are never undecided,

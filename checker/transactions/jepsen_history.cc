@@ -45,6 +45,11 @@ Entry read_entry(FormReader& forms, StepReader& steps) {
   return entry;
 }
 
+bool is_same_request(const Step& one, const Step& other) {
+  return one.kind == other.kind && one.key == other.key &&
+         (one.kind == Step::Kind::read || one.values == other.values);
+}
+
 /// Joins each call with its return.
 class Pairing {
  public:
@@ -58,15 +63,12 @@ class Pairing {
       throw Unreadable(fmt::format("{:?} is no :type; there are invoke, ok, fail and info", type));
     }
     Client& client = clients_[*process];
-    if (type == "invoke" && client.open) {
-      throw Unreadable(
-          fmt::format("process {} calls before its last transaction has ended", *process));
-    }
-    if (entry.has_other_value() && (type == "ok" || !client.open)) {
+    const bool is_new = type == "invoke" || client.open.empty();
+    if (entry.has_other_value() && (type == "ok" || is_new)) {
       throw Unreadable("a :value must be a list of steps, such as [[:append :x 1] [:r :y nil]]");
     }
-    if (!client.open) {
-      client.open = history_.size();
+    if (is_new) {
+      client.open.push_back(history_.size());
       history_.push_back(
           {.client = static_cast<std::uint64_t>(*process),
            .called = type == "invoke" ? now_ : client.last_return + 1,
@@ -83,13 +85,19 @@ class Pairing {
 
  private:
   struct Client {
-    std::optional<std::size_t> open;
+    std::vector<std::size_t> open;  // its transactions without a return
     std::size_t last_return = 0;
   };
 
   void end(Client& client, Entry entry) {
-    Transaction& transaction = history_[*client.open];
-    client = {std::nullopt, now_};
+    const auto call = std::ranges::find_if(client.open, [&](std::size_t index) {
+      return client.open.size() == 1 ||
+             std::ranges::equal(history_[index].steps, entry.steps, is_same_request);
+    });
+    if (call == client.open.end()) throw Unreadable("this return fits no open call of its process");
+    Transaction& transaction = history_[*call];
+    client.open.erase(call);
+    client.last_return = now_;
     transaction.returned = now_;
     if (entry.type.text == "fail") transaction.outcome = Transaction::Outcome::aborted;
     if (entry.type.text != "ok") return;
@@ -133,7 +141,9 @@ Transactions read_transactions(std::string_view text) {
     const auto line = std::ranges::count(text.substr(0, begin), '\n') + 1;
     throw Unreadable(fmt::format("line {}: {}", line, problem.what()));
   }
-  return std::move(pairing).history();
+  Transactions history = std::move(pairing).history();
+  steps.describe(history);
+  return history;
 }
 
 bool has_transactions(std::string_view text) {

@@ -13,9 +13,10 @@ namespace octet::checker {
 ///     {"index":5, "process":1, "type":"ok", "value":[["append","x",3], ["r","x",[1,3]]]}
 ///
 /// :type is invoke, ok (committed), fail (aborted) or info (unknown). A call without a return is
-/// unknown. A return without a call was called after the previous return of its process. A
-/// transaction's number is the :index of its first map, or else the number of maps before that one.
-/// Other fields, and processes such as :nemesis, are ignored.
+/// unknown. A return without a call was called after the previous return of its process. If a
+/// process has several open calls, a return ends the first with the same steps. A transaction's
+/// number is the :index of its first map, or else the number of maps before that one. Other fields,
+/// and processes such as :nemesis, are ignored.
 ///
 /// Throws Unreadable with a sentence that names the line.
 Transactions read_transactions(std::string_view text);

@@ -16,11 +16,6 @@ std::optional<Step::Kind> kind_of(std::string_view name) {
   return name == "append" ? std::optional(Step::Kind::append) : std::nullopt;
 }
 
-std::uint64_t value_of(const Form& form) {
-  if (const auto integer = integer_of(form)) return *integer;
-  throw Unreadable("a value must be an integer of at most 64 bits");
-}
-
 }  // namespace
 
 bool StepReader::is_next(FormReader forms) {
@@ -34,6 +29,18 @@ std::vector<Step> StepReader::read(FormReader& forms) {
   forms.enter_list();
   while (!forms.leave_list()) steps.push_back(read_step(forms));
   return steps;
+}
+
+void StepReader::describe(Transactions& history) const {
+  const auto names = std::make_shared<std::map<std::uint64_t, std::string>>();
+  for (const auto& [name, number] : numbers_) names->emplace(number, name);
+  for (Transaction& transaction : history) {
+    for (Step& step : transaction.steps) {
+      const auto key = keys_.find(step.key);
+      step.is_of_register = key != keys_.end() && key->second.is_list == false;
+      step.names = names;
+    }
+  }
 }
 
 Step StepReader::read_step(FormReader& forms) {
@@ -65,8 +72,7 @@ Step StepReader::read_step(FormReader& forms) {
     return step;
   }
   const std::string_view text = value.text.substr(0, value.text.find_last_not_of(" ,\t\r\n") + 1);
-  if (!key.longest.agrees_with(text)) key.longest = {};
-  key.longest.share(text, step);
+  share(key.longest, text, step);
   return step;
 }
 
@@ -75,16 +81,29 @@ bool StepReader::List::agrees_with(std::string_view other) const {
   return other.starts_with(text) && (other[text.size()] == ' ' || other[text.size()] == ',');
 }
 
-void StepReader::List::share(std::string_view other, Step& step) {
-  if (other.size() > text.size()) {
-    for (FormReader rest(other.substr(text.size())); rest.has_next();) {
-      values->push_back(value_of(rest.next()));
-      ends.push_back(text.size() + rest.place());
+void StepReader::share(List& list, std::string_view text, Step& step) {
+  if (!list.agrees_with(text)) list = {};
+  if (text.size() > list.text.size()) {
+    for (FormReader rest(text.substr(list.text.size())); rest.has_next();) {
+      list.values->push_back(value_of(rest.next()));
+      list.ends.push_back(list.text.size() + rest.place());
     }
-    text = other.substr(0, ends.back());
+    list.text = text.substr(0, list.ends.back());
   }
-  step.shared = values;
-  step.shared_count = std::ranges::upper_bound(ends, other.size()) - ends.begin() - 1;
+  step.shared = list.values;
+  step.shared_count = std::ranges::upper_bound(list.ends, text.size()) - list.ends.begin() - 1;
+}
+
+std::uint64_t StepReader::value_of(const Form& form) {
+  constexpr std::uint64_t first_named = 1ULL << 63;
+  if (const auto integer = integer_of(form); integer >= 0) return *integer;
+  if (is_nil(form) || form.kind == Form::Kind::list || form.kind == Form::Kind::map) {
+    throw Unreadable("a value must be a number, a string or a keyword");
+  }
+  const char* const quote = form.kind == Form::Kind::text ? "\"" : "";
+  return numbers_
+      .try_emplace(fmt::format("{0}{1}{0}", quote, form.text), first_named + numbers_.size())
+      .first->second;
 }
 
 bool is_nil(const Form& form) {

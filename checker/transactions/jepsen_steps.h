@@ -19,6 +19,9 @@ class StepReader {
   /// Requires is_next(forms). Throws Unreadable.
   std::vector<Step> read(FormReader& forms);
 
+  /// Sets the fields that explanations use. They depend on all steps that have been read.
+  void describe(Transactions& history) const;
+
   bool has_begun() const { return has_begun_; }
 
  private:
@@ -31,7 +34,6 @@ class StepReader {
         std::make_shared<std::vector<std::uint64_t>>();
 
     bool agrees_with(std::string_view other) const;
-    void share(std::string_view other, Step& step);
   };
   struct Key {
     std::optional<bool> is_list;
@@ -39,8 +41,11 @@ class StepReader {
   };
 
   Step read_step(FormReader& forms);
+  void share(List& list, std::string_view text, Step& step);
+  std::uint64_t value_of(const Form& form);
 
   std::unordered_map<std::string_view, Key> keys_;
+  std::unordered_map<std::string, std::uint64_t> numbers_;  // of values that are no small integers
   bool has_begun_ = false;
 };
 

@@ -1,10 +1,13 @@
 #include "checker/transactions/order_search.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "checker/transactions/proof.h"
+#include "checker/transactions/topological_order.h"
 
 namespace octet::checker {
 namespace {
@@ -15,6 +18,7 @@ struct Before {
   Chain earlier;
   Chain later;
 
+  auto id() const { return std::tuple(key, earlier.first, later.first); }
   Before reversed() const { return {key, later, earlier}; }
 
   std::vector<Dependency> consequences() const {
@@ -28,52 +32,81 @@ struct Before {
   }
 };
 
+/// A claim that the search supposes. Its name is the number of its first edge, so a later choice
+/// has a larger name.
 struct Choice {
   Before claim;
-  std::size_t first_edge = 0;         // its consequences are the edges from here on
-  bool is_second = false;             // whether the reversed claim has failed
-  std::vector<Cycle> cases = {};      // the first few cycles by which it has failed
-  std::set<std::size_t> blamed = {};  // the earlier choices that these failures depend on
+  std::uint32_t end = 0;  // behind its last edge
 };
+
+/// Why a claim is false. This holds until the search takes back a blamed choice.
+struct Refutation {
+  std::set<std::uint32_t> blamed;
+  std::vector<Graph::Path> cases;  // the first few cycles
+
+  void add(const Refutation& other) {
+    blamed.insert(other.blamed.begin(), other.blamed.end());
+    cases.insert(cases.end(), other.cases.begin(), other.cases.end());
+    cases.resize(std::min(cases.size(), max_cases + 1));
+  }
+};
+
+/// Most databases commit in about the order of the returns.
+std::vector<Graph::Node> likely_commits(const Transactions& history,
+                                        const Dependencies& dependencies) {
+  std::vector<Graph::Node> commits = by_return(history);
+  for (Graph::Node& node : commits) node = dependencies.commit(node);
+  return commits;
+}
 
 class OrderSearch {
  public:
   OrderSearch(const Transactions& history, Dependencies& dependencies)
-      : history_(history), dependencies_(dependencies), walk_(dependencies.graph()) {
-    // Most databases commit in about the order of the returns.
-    std::vector<Graph::Node> commits = by_return(history);
-    for (Graph::Node& node : commits) node = dependencies.commit(node);
-    ranks_ = dependencies.graph().ranks(commits);
-  }
+      : history_(history),
+        dependencies_(dependencies),
+        order_(dependencies.graph(), likely_commits(history, dependencies)) {}
 
   Isolation run(const Versions& versions, std::uint64_t budget) {
     for (auto found = conflicts(versions); !found.empty(); found = conflicts(versions)) {
       for (const Before& claim : found) {
-        if (holds(claim) || holds(claim.reversed())) continue;
-        choices_.push_back({claim, edge_count()});
-        do {
-          if (effort_ + walk_.effort() > budget) return out_of_budget(budget);
-          if (suppose(choices_.back())) break;
-          if (!go_back()) return anomaly(history_, choices_.back().cases);
-        } while (true);
+        if (!holds(claim) && !holds(claim.reversed())) pending_ = {claim};
+        for (std::size_t tries = 0; !pending_.empty(); ++tries) {
+          if (effort_ + order_.effort() > budget) return out_of_budget(budget);
+          if (auto refuted = decide(pending_.back())) return *refuted;
+          if (tries > max_tries_) restart();
+        }
       }
     }
     return {};
   }
 
  private:
-  std::uint32_t edge_count() const { return dependencies_.graph().edge_count(); }
-
   std::uint32_t rank_of(const VersionOrder& key, Chain chain) const {
-    return ranks_[dependencies_.commit(key.versions[chain.first].write->transaction)];
+    return order_.ranks()[dependencies_.commit(key.versions[chain.first].write->transaction)];
   }
 
   bool holds(const Before& claim) {
     return std::ranges::all_of(claim.consequences(), [&](const Dependency& dependency) {
       ++effort_;
       const Graph::Edge edge = dependencies_.edge_of(dependency);
-      return ranks_[edge.from] < ranks_[edge.to];
+      return order_.ranks()[edge.from] < order_.ranks()[edge.to];
     });
+  }
+
+  /// How unlikely the claim is: whether its write-write and its read-write dependencies run against
+  /// real time, and how far they run against the first order.
+  std::tuple<bool, bool, std::int64_t> doubt(const Before& claim) const {
+    std::tuple<bool, bool, std::int64_t> all;
+    auto& [of_writes, of_reads, distance] = all;
+    for (const Dependency& dependency : claim.consequences()) {
+      const Transaction& to = history_[dependency.to.transaction];
+      (dependency.kind == Dependency::Kind::write_write ? of_writes : of_reads) |=
+          to.outcome == Transaction::Outcome::committed &&
+          to.returned < history_[dependency.from.transaction].called;
+      const Graph::Edge edge = dependencies_.edge_of(dependency);
+      distance = std::max(distance, std::int64_t{first_ranks_[edge.from]} - first_ranks_[edge.to]);
+    }
+    return all;
   }
 
   /// The neighbouring chains that overlap in the current order. If there are none, the order
@@ -88,79 +121,86 @@ class OrderSearch {
         if (!holds(claim)) found.push_back(claim);
       }
     }
-    // Choices that affect each other are then close together, so going back undoes few others.
-    std::ranges::sort(found, {}, [&](const Before& one) { return rank_of(*one.key, one.later); });
     return found;
   }
 
-  /// Adds the consequences of the last choice. Returns false if they close a cycle.
-  bool suppose(Choice& choice) {
-    for (const Dependency& dependency : choice.claim.consequences()) {
-      dependencies_.add(dependency);
-      const Graph::Path cycle = restore_order();
-      if (cycle.empty()) continue;
-      if (choice.cases.size() <= max_cases) choice.cases.push_back(dependencies_.cycle_of(cycle));
-      for (const std::uint32_t edge : cycle) {
-        const auto behind = std::ranges::upper_bound(choices_, edge, {}, &Choice::first_edge);
-        if (behind == choices_.begin() || behind == choices_.end()) continue;
-        choice.blamed.insert(behind - choices_.begin() - 1);
+  /// Tries the likelier order of two chains that is not refuted. If both are refuted, it takes back
+  /// the last choice that is to blame. If no choice is to blame, it returns the anomaly.
+  std::optional<Isolation> decide(Before claim) {
+    if (doubt(claim.reversed()) < doubt(claim)) claim = claim.reversed();
+    Refutation both;
+    for (const Before& one : {claim, claim.reversed()}) {
+      if (!is_refuted(one) && suppose(one)) {
+        pending_.pop_back();
+        return std::nullopt;
       }
+      both.add(refutations_.at(one.id()));
+    }
+    if (both.blamed.empty()) {
+      std::vector<Cycle> cases;
+      for (const Graph::Path& path : both.cases) cases.push_back(dependencies_.cycle_of(path));
+      return anomaly(history_, cases);
+    }
+    const std::uint32_t culprit = both.blamed.extract(std::prev(both.blamed.end())).value();
+    pending_.push_back(choices_.at(culprit).claim);
+    take_back(culprit, std::move(both));
+    return std::nullopt;
+  }
+
+  bool is_refuted(const Before& claim) const {
+    const auto found = refutations_.find(claim.id());
+    const auto stands = [&](std::uint32_t choice) { return choices_.contains(choice); };
+    return found != refutations_.end() && std::ranges::all_of(found->second.blamed, stands);
+  }
+
+  /// Adds the consequences of the claim. If they close a cycle, it refutes the claim instead.
+  bool suppose(const Before& claim) {
+    const std::uint32_t name = dependencies_.graph().edge_count();
+    Choice& choice = choices_[name] = {claim, name};
+    for (const Dependency& dependency : claim.consequences()) {
+      effort_ += effort_of_memory;
+      ++choice.end;
+      dependencies_.add(dependency);
+      const Graph::Path cycle = order_.admit_newest_edge();
+      if (cycle.empty()) continue;
+      Refutation refutation{{}, {cycle}};
+      for (const std::uint32_t edge : cycle) {
+        if (edge < choices_.begin()->first || edge >= name) continue;
+        refutation.blamed.insert(std::prev(choices_.upper_bound(edge))->first);
+      }
+      take_back(name, std::move(refutation));
       return false;
     }
     return true;
   }
 
-  /// Reverses the last choice that can help. Returns false if there is none.
-  bool go_back() {
-    while (choices_.back().is_second) {
-      if (choices_.back().blamed.empty()) return false;
-      Choice failed = std::move(choices_.back());
-      choices_.resize(failed.blamed.extract(std::prev(failed.blamed.end())).value() + 1);
-      Choice& cause = choices_.back();
-      effort_ += failed.blamed.size();
-      cause.blamed.merge(failed.blamed);
-      for (Cycle& cycle : failed.cases) {
-        if (cause.cases.size() <= max_cases) cause.cases.push_back(std::move(cycle));
-      }
-    }
-    Choice& choice = choices_.back();
-    dependencies_.truncate(choice.first_edge);
-    choice.claim = choice.claim.reversed();
-    choice.is_second = true;
-    return true;
+  void take_back(std::uint32_t name, Refutation refutation) {
+    const Choice choice = choices_.extract(name).mapped();
+    for (std::uint32_t edge = name; edge < choice.end; ++edge) dependencies_.remove(edge);
+    effort_ += effort_of_memory * refutation.blamed.size();
+    refutations_[choice.claim.id()] = std::move(refutation);
   }
 
-  /// Makes the newest edge point forward, by moving only nodes between its ends (Pearce and Kelly
-  /// 2006). Returns the cycle that prevents this, if there is one.
-  Graph::Path restore_order() {
-    const Graph::Edge edge = dependencies_.graph().edges().back();
-    if (ranks_[edge.from] < ranks_[edge.to]) return {};
-    const Walk::Filter is_between = [&](Graph::Node node, std::uint32_t) {
-      return ranks_[edge.to] <= ranks_[node] && ranks_[node] <= ranks_[edge.from];
-    };
-    std::vector<Graph::Node> later = walk_.from(edge.to, Walk::Direction::forward, is_between);
-    if (walk_.has_reached(edge.from)) {
-      Graph::Path cycle = walk_.path_to(edge.from);
-      cycle.push_back(edge_count() - 1);
-      return cycle;
+  /// One early mistake can hide behind many later choices. So the search forgets all choices, and
+  /// keeps only the order. Each time it is more patient, so that it can finish any proof.
+  void restart() {
+    for (const auto& [name, choice] : std::exchange(choices_, {})) {
+      for (std::uint32_t edge = name; edge < choice.end; ++edge) dependencies_.remove(edge);
     }
-    std::vector<Graph::Node> moved = walk_.from(edge.from, Walk::Direction::backward, is_between);
-    const auto rank = [&](Graph::Node node) { return ranks_[node]; };
-    std::ranges::sort(moved, {}, rank);
-    std::ranges::sort(later, {}, rank);
-    moved.insert(moved.end(), later.begin(), later.end());
-    std::vector<std::uint32_t> places(moved.size());
-    std::ranges::transform(moved, places.begin(), rank);
-    std::ranges::sort(places);
-    for (std::size_t i = 0; i < moved.size(); ++i) ranks_[moved[i]] = places[i];
-    return {};
+    pending_.clear();
+    max_tries_ += 2;
   }
+
+  static constexpr std::uint64_t effort_of_memory = 20;  // so that the budget limits memory, too
 
   const Transactions& history_;
   Dependencies& dependencies_;
-  Walk walk_;
-  std::vector<std::uint32_t> ranks_;  // by node: its place in the topological order
-  std::vector<Choice> choices_;
+  TopologicalOrder order_;
+  const std::vector<std::uint32_t> first_ranks_ = order_.ranks();
+  std::map<std::uint32_t, Choice> choices_;  // by name
+  std::map<decltype(Before().id()), Refutation> refutations_;
+  std::vector<Before> pending_;  // pairs of chains that wait for a choice
+  std::size_t max_tries_ = 20;   // for one conflict
   std::uint64_t effort_ = 0;
 };
 

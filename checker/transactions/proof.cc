@@ -1,10 +1,11 @@
 #include "checker/transactions/proof.h"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
+
+#include "runtime/untrusted_text.h"
 
 namespace octet::checker {
 namespace {
@@ -13,26 +14,18 @@ std::string name_of(const Transactions& history, Place place) {
   return fmt::format("T{}", history[place.transaction].number);
 }
 
-bool is_register(const Transactions& history, const std::string& key) {
-  for (const Transaction& transaction : history) {
-    for (const Step& step : transaction.steps) {
-      if (step.kind != Step::Kind::read && step.key == key) return step.kind == Step::Kind::write;
-    }
-  }
-  return false;
-}
-
 /// `appended 2`
 std::string action_of(const Transactions& history, Place place) {
   constexpr std::size_t max_shown = 6;
   const Step& step = place.in(history);
   const Values all = step.seen();
-  const Values end = all.last(std::min(all.size(), max_shown));
-  const std::vector<std::int64_t> shown(end.begin(), end.end());  // files may have negative values
-  const std::string text = fmt::format("{}", fmt::join(shown, " "));
+  std::string text;
+  for (const std::uint64_t value : all.last(std::min(all.size(), max_shown))) {
+    text += (text.empty() ? "" : " ") + text_of(step, value);
+  }
   if (step.kind == Step::Kind::append) return "appended " + text;
   if (step.kind == Step::Kind::write) return "wrote " + text;
-  if (is_register(history, step.key)) return all.empty() ? "read nothing" : "read " + text;
+  if (step.is_of_register) return all.empty() ? "read nothing" : "read " + text;
   return fmt::format("read [{}{}]", all.size() > max_shown ? "... " : "", text);
 }
 
@@ -84,20 +77,23 @@ std::string reason_of(const Transactions& history, const Dependency& dependency)
 }  // namespace
 
 Isolation anomaly(const Transactions& history, const Pattern& pattern, std::vector<Place> steps,
-                  std::uint64_t number) {
+                  const std::string& detail) {
   std::array<std::string, 3> did;
   for (std::size_t i = 0; i < steps.size(); ++i) {
     did.at(i) = name_of(history, steps[i]) + " " + text_of(history, steps[i]);
   }
   return {.verdict = Isolation::Verdict::no,
           .anomaly = std::string(pattern.name),
-          .proof = {fmt::format(fmt::runtime(pattern.sentence), did[0], did[1], did[2],
-                                static_cast<std::int64_t>(number))},
+          .proof = {fmt::format(fmt::runtime(pattern.sentence), did[0], did[1], did[2], detail)},
           .phenomenon = std::string(pattern.phenomenon),
           .steps = std::move(steps)};
 }
 
-Isolation anomaly(const Transactions& history, const std::vector<Cycle>& cases) {
+Isolation anomaly(const Transactions& history, std::vector<Cycle> cases) {
+  // A cycle of supposed writes alone only shows that the supposition is wrong.
+  std::ranges::stable_partition(cases, [](const Cycle& cycle) {
+    return std::ranges::count(cycle, Dependency::Kind::read_write, &Dependency::kind) > 0;
+  });
   Isolation found = classify(history, cases.front());
   std::vector<std::string>& proof = found.proof;
   if (cases.size() > 1)
@@ -130,6 +126,11 @@ Isolation out_of_budget(std::uint64_t budget) {
 std::string sentence_of(const Transactions& history, const Dependency& dependency) {
   return fmt::format("{0} comes before {1}: {0} {2}.", name_of(history, dependency.from),
                      name_of(history, dependency.to), reason_of(history, dependency));
+}
+
+std::string text_of(const Step& step, std::uint64_t value) {
+  const bool has_name = step.names && step.names->contains(value);
+  return has_name ? printable_line(step.names->at(value)) : std::to_string(value);
 }
 
 std::string text_of(const Transactions& history, Place place) {

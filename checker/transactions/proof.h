@@ -9,7 +9,7 @@
 /// The names of anomalies, and the sentences that prove them.
 namespace octet::checker {
 
-/// An anomaly that needs no cycle. In `sentence`, {0} to {2} are steps, and {3} is a number.
+/// An anomaly that needs no cycle. In `sentence`, {0} to {2} are steps, and {3} is a detail.
 struct Pattern {
   std::string_view name;
   std::string_view phenomenon;
@@ -35,13 +35,13 @@ constexpr Pattern no_valid_order{"no valid order", "",
                                  "value only once to a key to see a cycle."};
 
 Isolation anomaly(const Transactions& history, const Pattern& pattern, std::vector<Place> steps,
-                  std::uint64_t number = 0);
+                  const std::string& detail = "");
 
 /// A proof shows at most this many cycles.
 constexpr std::size_t max_cases = 4;
 
-/// The anomaly of the first cycle. Several cycles belong to different orders of the versions.
-Isolation anomaly(const Transactions& history, const std::vector<Cycle>& cases);
+/// The anomaly of a cycle, or of several cycles that belong to different orders of the versions.
+Isolation anomaly(const Transactions& history, std::vector<Cycle> cases);
 
 /// `steps` are the read and the write of one transaction, and then those of the other.
 Isolation lost_update(const Transactions& history, const std::vector<Place>& steps);
@@ -50,6 +50,8 @@ Isolation out_of_budget(std::uint64_t budget);
 
 /// `T1 comes before T2: T1 appended 2 to "x", and T2 read [1 2].`
 std::string sentence_of(const Transactions& history, const Dependency& dependency);
+
+std::string text_of(const Step& step, std::uint64_t value);
 
 /// `appended 2 to "x"`. Of a long list, it shows only the end.
 std::string text_of(const Transactions& history, Place place);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <string>
+#include <tuple>
 #include <unordered_set>
 
 #include "checker/transactions/proof.h"
@@ -61,16 +62,17 @@ class Replay {
     if (before == Phase::done || (before == Phase::waiting && !can_start(run))) return false;
     const bool only_starts = level_ == Level::snapshot_isolation && before == Phase::waiting &&
                              !run.reads.empty() && !run.writes.empty();
-    const auto store = store_;
+    const auto saved = std::pair(store_, is_locked_);
     run.phase = only_starts ? Phase::started : Phase::done;
     for (const auto& [key, value] : run.writes) {
-      if (only_starts) break;
+      is_locked_[key] = only_starts;
+      if (only_starts) continue;
       if (!keys_[key].is_list) store_[key].clear();
       store_[key].push_back(value);
     }
     if (can_finish()) return true;
     run.phase = before;
-    store_ = store;
+    std::tie(store_, is_locked_) = saved;
     return false;
   }
 
@@ -79,12 +81,7 @@ class Replay {
     const auto fits = [&](const auto& read) {
       return std::ranges::equal(store_[read.first], read.second);
     };
-    const auto is_taken = [&](const auto& own) {
-      return level_ == Level::snapshot_isolation &&
-             std::ranges::any_of(keys_[own.first].writes, [&](const Accesses::Write& write) {
-               return runs_[write.place.transaction].phase == Phase::started;
-             });
-    };
+    const auto is_taken = [&](const auto& write) -> bool { return is_locked_[write.first]; };
     return std::ranges::all_of(run.reads, fits) && std::ranges::none_of(run.writes, is_taken);
   }
 
@@ -111,8 +108,9 @@ class Replay {
   const Transactions& history_;
   const std::vector<Accesses>& keys_;
   Level level_;
-  std::vector<Run> runs_;                          // by transaction
-  std::vector<std::vector<std::uint64_t>> store_;  // by key
+  std::vector<Run> runs_;                                           // by transaction
+  std::vector<std::vector<std::uint64_t>> store_;                   // by key
+  std::vector<bool> is_locked_ = std::vector<bool>(store_.size());  // by a writer that has started
   std::unordered_set<std::string> tried_;
   std::uint64_t cost_ = 64 + runs_.size() + 24 * store_.size();  // of a state: also limits memory
   std::uint64_t effort_ = 0;
@@ -123,6 +121,10 @@ class Replay {
 
 Isolation search_by_replay(const Transactions& history, const std::vector<Accesses>& keys,
                            Level level, std::uint64_t budget) {
+  // Real time leaves few orders to try, and each of them is allowed at every level.
+  const Isolation strict = Replay(history, keys, Level::strict_serializable).run(budget);
+  if (level == Level::strict_serializable || strict.verdict == Isolation::Verdict::yes)
+    return strict;
   return Replay(history, keys, level).run(budget);
 }
 

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <span>
 #include <string>
@@ -29,6 +30,10 @@ struct Step {
   std::shared_ptr<const std::vector<std::uint64_t>> shared = {};
   std::size_t shared_count = 0;
 
+  /// Only explanations use these two.
+  bool is_of_register = false;
+  std::shared_ptr<const std::map<std::uint64_t, std::string>> names = {};  // of values, if any
+
   Values seen() const { return shared ? Values(*shared).first(shared_count) : Values(values); }
 };
 
@@ -55,7 +60,7 @@ struct Place {
   std::uint32_t step = 0;
 
   const Step& in(const Transactions& history) const { return history[transaction].steps[step]; }
-  bool operator==(const Place&) const = default;
+  auto operator<=>(const Place&) const = default;
 };
 
 }  // namespace octet::checker

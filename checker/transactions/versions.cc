@@ -51,7 +51,8 @@ class Inference {
 
   std::optional<Isolation> check_value(std::uint64_t value, Place read) {
     const auto writers = writers_.find(value);
-    if (writers == writers_.end()) return anomaly(history_, garbage_read, {read}, value);
+    if (writers == writers_.end())
+      return anomaly(history_, garbage_read, {read}, text_of(read.in(history_), value));
     const auto [version, count, listed] = writers->second;
     is_ambiguous_ |= count > 1;
     if (!is_aborted(version)) return std::nullopt;
@@ -75,12 +76,12 @@ class Inference {
       if (auto found = check_value(value, longest)) return found;
       Writers& writers = writers_.at(value);
       if (++writers.listed <= writers.count) continue;
-      return anomaly(history_, duplicated_element, {longest}, value);
+      return anomaly(history_, duplicated_element, {longest}, text_of(longest.in(history_), value));
     }
     for (const auto& [place, values] : key_.reads) {
       if (starts_with(list, values)) continue;
       const auto differs = std::ranges::mismatch(values, list).in1 - values.begin();
-      return anomaly(history_, incompatible_orders, {place, longest}, differs + 1);
+      return anomaly(history_, incompatible_orders, {place, longest}, std::to_string(differs + 1));
     }
     return is_ambiguous_ ? std::nullopt : link_elements(list, longest);
   }

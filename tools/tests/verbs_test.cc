@@ -85,6 +85,16 @@ TEST(CheckHistoryVerb, AHistoryWithoutSuccessIsNamed) {
   EXPECT_TRUE(has(terminal.lab({"check-history", "history"}), "No operation has returned"));
 }
 
+TEST(CheckHistoryVerb, TransactionsAreCheckedAtALevelAndDrawn) {
+  const Terminal terminal;
+  const std::string history = OCTET_ROOT "/docs/histories/write_skew.edn";
+  EXPECT_TRUE(has(terminal.lab({"check-history", history, "--level", "snapshot-isolation"}),
+                  "0 snapshot-isolated: 2 transactions"));
+  EXPECT_TRUE(has(terminal.lab({"check-history", history, "--view", "why.svg"}),
+                  "1 NOT strictly serializable: "));
+  EXPECT_TRUE(has(terminal.read("why.svg"), "T0 comes before T1"));
+}
+
 TEST(Verbs, SayInALineWhatCannotBeDone) {
   const Terminal terminal;
   terminal.write("new", "{\"octet_trace\":9}\n");

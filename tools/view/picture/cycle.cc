@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "checker/transactions/proof.h"
 #include "runtime/untrusted_text.h"
@@ -17,9 +18,9 @@ namespace {
 class AnomalyPicture {
  public:
   AnomalyPicture(const checker::Transactions& history, const checker::Isolation& found)
-      : history_(history), found_(found), marked_(found.steps) {
+      : history_(history), found_(found), marked_(found.steps.begin(), found.steps.end()) {
     for (const checker::Dependency& edge : found.cycle) {
-      if (edge.kind != Kind::real_time) marked_.insert(marked_.end(), {edge.from, edge.to});
+      if (edge.kind != Kind::real_time) marked_.insert({edge.from, edge.to});
     }
   }
 
@@ -102,7 +103,7 @@ class AnomalyPicture {
           "font-weight='bold'");
     std::size_t left_out = 0;
     for (checker::Place place{index}; place.step < transaction.steps.size(); ++place.step) {
-      const bool is_marked = std::ranges::count(marked_, place) > 0;
+      const bool is_marked = marked_.contains(place);
       if (!is_marked && transaction.steps.size() > max_steps) {
         ++left_out;
         continue;
@@ -121,7 +122,7 @@ class AnomalyPicture {
 
   const checker::Transactions& history_;
   const checker::Isolation& found_;
-  std::vector<checker::Place> marked_;  // the steps that prove the anomaly
+  std::set<checker::Place> marked_;  // the steps that prove the anomaly
   std::string svg_;
   double y_ = 14;  // how far down the picture is drawn
 };

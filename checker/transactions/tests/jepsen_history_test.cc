@@ -1,0 +1,67 @@
+#include "checker/transactions/jepsen_history.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <gtest/gtest.h>
+
+#include "checker/edn.h"
+
+namespace octet::checker {
+namespace {
+
+/// "T0 committed 1-2 x[1, 2]; " for each transaction, or the reason why the text is unreadable.
+std::string summary_of(std::string_view text) try {
+  constexpr const char* outcomes[] = {"committed", "aborted", "unknown"};
+  std::string all;
+  for (const Transaction& one : read_transactions(text)) {
+    all += fmt::format("T{} {} {}-{}", one.number, outcomes[static_cast<int>(one.outcome)],
+                       one.called, one.returned);
+    for (const Step& step : one.steps) all += fmt::format(" {}{}", step.key, step.seen());
+    all += "; ";
+  }
+  return all;
+} catch (const Unreadable& problem) {
+  return problem.what();
+}
+
+TEST(ReadTransactions, OfEdnAndJsonAlike) {
+  for (const char* text : {R"({:process :nemesis, :type :info, :value [:cut {"n1" #{"n2"}}]}
+           #jepsen.history.Op{:index 7, :process 1, :type :invoke, :value [[:w :x 1] [:r 5]]}
+           {:process 2, :type :invoke, :f :txn, :value [[:w :x 2]]}
+           {:process 1, :type :fail, :value nil})",
+                           R"([{"value": "cut", "process": "nemesis", "type": "info"},
+           {"index":7,"process":1,"type":"invoke","value":[["w","x",1],["r",5,null]]},
+           {"process" : 2, "type" : "invoke", "value" : [ [ "w", "x", 2 ] ]},
+           {"process":1,"type":"fail"}])"}) {
+    EXPECT_TRUE(has_transactions(text));
+    EXPECT_EQ(summary_of(text), "T7 aborted 2-4 x[1] 5[]; T2 unknown 3-0 x[2]; ");
+  }
+  EXPECT_FALSE(has_transactions("{:process 1, :type :invoke, :f :write, :value [:r 1]}"));
+}
+
+TEST(ReadTransactions, ListsWithTheSameFirstDigitsDiffer) {
+  EXPECT_EQ(summary_of("{:type :ok :value [[:r x [1 2]] [:r x [1 23]] [:r x [1 2]] [:r x [1 2 3 ]] "
+                       "[:r x [1]] [:r x []]]}"),
+            "T0 committed 1-1 x[1, 2] x[1, 23] x[1, 2] x[1, 2, 3] x[1] x[]; ");
+}
+
+TEST(ReadTransactions, AReturnEndsTheCallWithTheSameSteps) {
+  EXPECT_EQ(summary_of("{:type :invoke :value [[:w x 1]]} {:type :invoke :value [[:w x 2]]} {:type "
+                       ":ok :value [[:w x 2]]}"),
+            "T0 unknown 1-0 x[1]; T1 committed 2-3 x[2]; ");
+}
+
+TEST(ReadTransactions, ABadLineIsNamed) {
+  const std::pair<std::string, std::string> cases[] = {
+      {"{:type :ok :value [[:w x", "the text ends too early"},
+      {"{:type :done}", "\"done\" is no :type; there are invoke, ok, fail and info"},
+      {"{:type :ok :value [[:w x nil]]}", "a value must be a number, a string or a keyword"},
+      {"{:type :ok :value [[:r x [1]]]}",
+       "the key \"x\" is used both as a list and as a register"}};
+  for (const auto& [line, problem] : cases) {
+    EXPECT_EQ(summary_of("{:type :invoke :value [[:w x 1]]}\n" + line), "line 2: " + problem);
+  }
+}
+
+}  // namespace
+}  // namespace octet::checker

@@ -1,0 +1,31 @@
+#include "checker/transactions/topological_order.h"
+
+#include <algorithm>
+
+namespace octet::checker {
+
+Graph::Path TopologicalOrder::admit_newest_edge() {
+  const Graph::Edge edge = graph_.edges().back();
+  if (ranks_[edge.from] < ranks_[edge.to]) return {};
+  const Walk::Filter is_between = [&](Graph::Node node, std::uint32_t) {
+    return ranks_[edge.to] <= ranks_[node] && ranks_[node] <= ranks_[edge.from];
+  };
+  std::vector<Graph::Node> later = walk_.from(edge.to, Walk::Direction::forward, is_between);
+  if (walk_.has_reached(edge.from)) {
+    Graph::Path cycle = walk_.path_to(edge.from);
+    cycle.push_back(graph_.edge_count() - 1);
+    return cycle;
+  }
+  std::vector<Graph::Node> moved = walk_.from(edge.from, Walk::Direction::backward, is_between);
+  const auto rank = [&](Graph::Node node) { return ranks_[node]; };
+  std::ranges::sort(moved, {}, rank);
+  std::ranges::sort(later, {}, rank);
+  moved.insert(moved.end(), later.begin(), later.end());
+  std::vector<std::uint32_t> places(moved.size());
+  std::ranges::transform(moved, places.begin(), rank);
+  std::ranges::sort(places);
+  for (std::size_t i = 0; i < moved.size(); ++i) ranks_[moved[i]] = places[i];
+  return {};
+}
+
+}  // namespace octet::checker
