@@ -11,7 +11,7 @@ namespace octet::checker {
 struct Accesses {
   struct Read {
     Place place;
-    Values values;  // what other transactions wrote: a list has none of the reader's own appends
+    Values values;  // what other transactions wrote: a list without the reader's own appends
   };
   struct Write {
     Place place;

@@ -31,8 +31,16 @@ std::vector<std::uint32_t> Graph::ranks(std::vector<Node> preferred) const {
   return ranks;
 }
 
+bool Graph::has_cycle() const {
+  const std::vector<std::uint32_t> rank = ranks();
+  const auto leads_back = [&](std::uint32_t edge) {
+    return rank[edges_[edge].from] >= rank[edges_[edge].to];
+  };
+  return std::ranges::any_of(out_ | std::views::join, leads_back);
+}
+
 Graph::Path Graph::shortest_cycle() const {
-  constexpr std::uint64_t max_effort = 20'000'000;
+  constexpr std::uint64_t max_effort = 10'000'000;
   const std::vector<Node> component = components();
   Walk walk(*this);
   Path best;

@@ -32,8 +32,10 @@ class Graph {
   /// nodes keep their order where they can, and every other node comes as late as it can.
   std::vector<std::uint32_t> ranks(std::vector<Node> preferred = {}) const;
 
-  /// A shortest cycle, or nothing if there is none. In a huge tangle of cycles, this is the
-  /// shortest one that a limited search finds.
+  bool has_cycle() const;
+
+  /// Requires has_cycle(). In a huge tangle of cycles, this is the shortest one that a limited
+  /// search finds.
   Path shortest_cycle() const;
 
  private:

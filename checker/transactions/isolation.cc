@@ -3,6 +3,7 @@
 #include "checker/transactions/order_search.h"
 #include "checker/transactions/proof.h"
 #include "checker/transactions/replay_search.h"
+#include "runtime/check.h"
 
 namespace octet::checker {
 namespace {
@@ -13,17 +14,14 @@ Scope scope_of(Level level) {
 }
 
 /// A cycle of the narrowest scope that has one, because it names the worst anomaly. A write skew
-/// often is a stale read, too. `cycle` is one of the scope `widest`.
-Cycle worst_cycle(const Transactions& history, const Versions& versions, Scope widest,
-                  Cycle cycle) {
-  for (const Scope scope : {Scope::serial, Scope::snapshots, Scope::information, Scope::writes}) {
-    if (scope >= widest) continue;
+/// often is a stale read, too.
+Cycle worst_cycle(const Transactions& history, const Versions& versions) {
+  for (Scope scope = Scope::writes;; scope = static_cast<Scope>(static_cast<int>(scope) + 1)) {
     const Dependencies dependencies(history, versions, scope);
-    const Graph::Path path = dependencies.graph().shortest_cycle();
-    if (path.empty()) break;
-    cycle = dependencies.cycle_of(path);
+    if (dependencies.graph().has_cycle())
+      return dependencies.cycle_of(dependencies.graph().shortest_cycle());
+    OCTET_CHECK(scope != Scope::real_time, "the widest scope has the cycles of all others");
   }
-  return cycle;
 }
 
 }  // namespace
@@ -34,11 +32,8 @@ Isolation check_isolation(const Transactions& history, Level level, std::uint64_
   Versions versions;
   if (auto found = infer_versions(history, keys, versions)) return *found;
 
-  const Scope scope = scope_of(level);
-  Dependencies dependencies(history, versions, scope);
-  if (const Graph::Path path = dependencies.graph().shortest_cycle(); !path.empty()) {
-    return anomaly(history, {worst_cycle(history, versions, scope, dependencies.cycle_of(path))});
-  }
+  Dependencies dependencies(history, versions, scope_of(level));
+  if (dependencies.graph().has_cycle()) return anomaly(history, {worst_cycle(history, versions)});
   const Isolation searched = search_version_order(history, versions, dependencies, budget);
   if (searched.verdict == Isolation::Verdict::no || !versions.is_ambiguous) return searched;
   return search_by_replay(history, keys, level, budget);

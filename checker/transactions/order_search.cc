@@ -109,7 +109,7 @@ class OrderSearch {
     return all;
   }
 
-  /// The neighbouring chains that overlap in the current order. If there are none, the order
+  /// The neighbouring chains that overlap in the current order. Without them, the order
   /// explains every read.
   std::vector<Before> conflicts(const Versions& versions) {
     std::vector<Before> found;

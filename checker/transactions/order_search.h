@@ -5,7 +5,7 @@
 namespace octet::checker {
 
 /// Searches for an order of the open chains of all keys that adds no cycle to `dependencies`,
-/// which must have none. Takes about `budget` steps at most.
+/// which must be acyclic. Takes about `budget` steps at most.
 ///
 /// The search keeps the transactions in a topological order. Where two chains get in each other's
 /// way in that order, it supposes that one comes first. If both ways close a cycle, it takes back
