@@ -29,6 +29,7 @@ add_library(octet_history STATIC
   transactions/proof.cc
   transactions/replay_search.cc
   transactions/topological_order.cc
+  transactions/trace_history.cc
   transactions/versions.cc)
 target_link_libraries(octet_history
   PUBLIC octet_worlds
@@ -46,5 +47,6 @@ add_unit_tests(history_test
   transactions/tests/anomalies_test.cc
   transactions/tests/database.cc
   transactions/tests/jepsen_history_test.cc
+  transactions/tests/trace_history_test.cc
   LIBRARIES octet_history)
 target_compile_options(history_test PRIVATE -O1)  # it tries all orders of thousands of histories

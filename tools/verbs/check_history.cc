@@ -18,6 +18,7 @@
 #include "checker/linearizability/formats/json_history.h"
 #include "checker/transactions/isolation.h"
 #include "checker/transactions/jepsen_history.h"
+#include "checker/transactions/trace_history.h"
 #include "runtime/count_of.h"
 #include "tools/project/files.h"
 #include "tools/verbs/verb.h"
@@ -84,13 +85,6 @@ struct Held {
   grading::History history;
   std::optional<trace::Trace> run;
 };
-
-Held held_in(std::string text) {
-  if (!grading::is_trace(text)) return {grading::read_history(std::move(text)), std::nullopt};
-  std::istringstream in(std::move(text));
-  trace::Trace run = trace::read_json_lines(in);
-  return {grading::history_of(run), std::move(run)};
-}
 
 /// Processor time, because it does not depend on the load of the machine.
 std::string seconds_since(std::clock_t begin) {
@@ -200,11 +194,21 @@ int check_transactions(const Options& options, const checker::Transactions& hist
   return found.verdict == yes ? 0 : found.verdict == no ? 1 : 3;
 }
 
+int check_run(const Options& options, std::string text) {
+  std::istringstream in(std::move(text));
+  trace::Trace run = trace::read_json_lines(in);
+  if (options.level.empty() && !checker::has_transactions(run)) {
+    return check_objects(options, {grading::history_of(run), std::move(run)});
+  }
+  return check_transactions(options, checker::transactions_of(run));
+}
+
 int check(const Options& options) {
   try {
     std::string text = read(options.file);
+    if (grading::is_trace(text)) return check_run(options, std::move(text));
     if (options.level.empty() && !checker::has_transactions(text)) {
-      return check_objects(options, held_in(std::move(text)));
+      return check_objects(options, {grading::read_history(std::move(text)), std::nullopt});
     }
     const checker::Transactions history = checker::read_transactions(std::exchange(text, {}));
     return check_transactions(options, history);

@@ -1,0 +1,107 @@
+#include "checker/transactions/trace_history.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <nlohmann/json.hpp>
+
+#include "runtime/trace/history.h"
+#include "runtime/trace/json_lines.h"
+
+namespace octet::checker {
+namespace {
+
+using nlohmann::json;
+
+Step step_on_list(Step::Kind kind, const json& key, const json& value) {
+  return {kind, key.get<std::string>(), list_of(value.get<std::string>())};
+}
+
+/// A trace shows a variant as {"Name": content}.
+std::pair<std::string, json> content_of(const json& variant) {
+  if (!variant.is_object() || variant.size() != 1) throw trace::Unreadable("a step has no name");
+  return {variant.begin().key(), variant.front()};
+}
+
+/// Adds an operation on one key. `result` is null if it is not known.
+void add_operation(const std::string& name, const json& fields, const json& result,
+                   std::vector<Step>& steps) {
+  const bool keeps_value = name == "Cas" && fields.at("expected") == fields.at("value");
+  if (name == "Append") {
+    steps.push_back(step_on_list(Step::Kind::append, fields.at("key"), fields.at("value")));
+    if (steps.back().values.size() != 1) throw trace::Unreadable("it must append one number");
+  } else if (name != "Get" && !keeps_value) {
+    throw trace::Unreadable(fmt::format("beside transactions, {} cannot be checked", name));
+  } else if (!result.is_null() && result.value("swapped", true)) {
+    const json& value = (keeps_value ? fields : result).at("value");
+    steps.push_back(step_on_list(Step::Kind::read, fields.at("key"), value));
+  }
+}
+
+std::vector<Step> steps_of_call(const std::string& name, const json& fields, const json& result) {
+  std::vector<Step> steps;
+  if (name != "Transaction") {
+    add_operation(name, fields, result, steps);
+    return steps;
+  }
+  if (result.contains("key")) {  // it was rejected
+    return {step_on_list(Step::Kind::read, result.at("key"), result.at("value"))};
+  }
+  for (const auto& condition : fields.at("expected").items()) {
+    if (result.is_null()) break;
+    steps.push_back(step_on_list(Step::Kind::read, condition.key(), condition.value()));
+  }
+  for (std::size_t i = 0; i < fields.at("steps").size(); ++i) {
+    const auto [kind, step] = content_of(fields.at("steps").at(i));
+    add_operation(kind, step,
+                  result.is_null() ? json() : content_of(result.at("results").at(i)).second, steps);
+  }
+  return steps;
+}
+
+}  // namespace
+
+std::vector<std::uint64_t> list_of(std::string_view value) {
+  std::vector<std::uint64_t> numbers;
+  while (!value.empty()) {
+    std::uint64_t& number = numbers.emplace_back();
+    std::from_chars(value.data(), value.data() + value.size(), number);
+    const std::string piece = fmt::format("{},", number);
+    if (!value.starts_with(piece)) return {0};
+    value.remove_prefix(piece.size());
+  }
+  return numbers;
+}
+
+bool has_transactions(const trace::Trace& run) {
+  return std::ranges::any_of(run.events, [](const trace::Event& event) {
+    return event.kind == trace::Event::Kind::call && event.name == "Transaction";
+  });
+}
+
+Transactions transactions_of(const trace::Trace& run) {
+  Transactions history;
+  for (const auto [called, returned] : trace::operations(run)) {
+    const trace::Event& call = run.events[called - 1];
+    const bool is_done =
+        returned != 0 && trace::outcome_of(run.events[returned - 1].name) == trace::Outcome::ok;
+    try {
+      const json result = is_done ? json::parse(run.events[returned - 1].json) : json();
+      history.push_back(
+          {.client = call.node.value,
+           .outcome = is_done ? Transaction::Outcome::committed : Transaction::Outcome::unknown,
+           .called = called,
+           .returned = returned,
+           .steps = steps_of_call(call.name, json::parse(call.json), result),
+           .number = history.size() + 1});
+    } catch (const json::exception&) {
+      throw trace::Unreadable(fmt::format("event {}: its fields do not fit its name", called));
+    } catch (const trace::Unreadable& problem) {
+      throw trace::Unreadable(fmt::format("event {}: {}", called, problem.what()));
+    }
+  }
+  return history;
+}
+
+}  // namespace octet::checker
