@@ -5,9 +5,13 @@ add_part(5d members "Changing the members" POINTS 16 HOURS 7 SUITES Members)
 add_part(5e transactions "Transactions" POINTS 14 HOURS 7 SUITES TwoPhase ThreePhase)
 add_part(5f locks "Locks" POINTS 18 HOURS 7 SUITES Locks Lease Fence)
 add_part(5g lifeguard "Lifeguard" POINTS 5 HOURS 3 CHALLENGE SUITES Lifeguard)
-add_stage(NUMBER 5 NAME membership NODES)
-# The tests of 5c and 5d go on with the cluster of stage 4.
-foreach(name IN ITEMS basic_elections basic_replication cluster figure3 servers steering text)
+add_part(5h shards "Shards" POINTS 10 HOURS 16 CHALLENGE USES 3b SUITES Groups Moves Operators)
+add_part(5i cross-shard "Transactions across groups" POINTS 10 HOURS 14 CHALLENGE
+         SUITES Atomic Isolated Resilient)
+add_stage(NUMBER 5 NAME membership NODES GRADED_WITH octet_history)
+# The tests of 5c and 5d go on with the cluster of stage 4, and those of 5h with its histories.
+foreach(name IN ITEMS basic_elections basic_replication cluster figure3 servers steering text
+                      store/kv_history)
   find_files(file ${CMAKE_SOURCE_DIR}/graders/stage4-raft/${name}.cc)
   target_sources(grader5 PRIVATE ${file})
   group_by_folder(grader5 ${file})

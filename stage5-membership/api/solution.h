@@ -9,6 +9,7 @@
 #include "stage5-membership/api/detectors.h"
 #include "stage5-membership/api/locks.h"
 #include "stage5-membership/api/raft.h"
+#include "stage5-membership/api/shards.h"
 #include "stage5-membership/api/swim.h"
 #include "stage5-membership/api/transactions.h"
 
@@ -71,3 +72,12 @@ class AnyFence {
 };
 std::unique_ptr<AnyFence> make_fence();
 }  // namespace octet::locks
+
+namespace octet::shards {
+/// A Replica with a GroupState (starter/shards/).
+NodeWith<shards::View> make_group_server(const Config& config, Group group);
+/// A Replica with an OperatorState.
+NodeWith<shards::View> make_operator(const Config& config);
+/// A Client. Its inputs are a ClientInput, its outputs a ClientOutput.
+std::unique_ptr<AnyNode> make_store_client(const Config& config);
+}  // namespace octet::shards

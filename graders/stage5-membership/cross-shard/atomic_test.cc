@@ -1,0 +1,105 @@
+#include "graders/stage5-membership/cross-shard/judge.h"
+
+/// The tests of part 5i begin here, with one transaction at a time. Then transactions meet each
+/// other (isolated_test.cc), and faults and moves (resilient_test.cc). The Judge checks all
+/// results.
+namespace octet::shards::trial {
+namespace {
+
+void expect_result(Store& store, const Transaction& transaction, const Result& expected) {
+  const Result result = store.done(ann, transaction);
+  if (result == expected) return;
+  fail("expected " + text_of(expected) + " for " + text_of(Operation(transaction)) + ", but got " +
+       text_of(result) + " (5i.1)");
+}
+
+/// The shards of three keys: one shard, one group, two groups, and three groups.
+const std::vector<std::array<std::uint32_t, 3>> spreads = {
+    {0, 0, 0}, {3, 0, 3}, {1, 0, 1}, {2, 1, 0}};
+const Layout three_groups = {.owners = {one, three, four, one}, .others = {}};
+
+GRADED_TEST(Atomic, StepsHappenInTheirOrder, 1,
+            "each step sees the steps before it, and has its own result (5i.1)") {
+  using namespace kv;
+  for (const auto& shards : spreads) {
+    simulate({}, [&](World& world) {
+      Store store(world, three_groups);
+      const std::string x = store.key(shards[0], 0);
+      const std::string y = store.key(shards[1], 1);
+      const std::string z = store.key(shards[2], 2);
+      expect_result(store, {.steps = {Put{x, "1"}, Put{y, "2"}}}, Committed{{Stored{}, Stored{}}});
+      expect_result(store, {.steps = {Get{y}, Get{x}, Get{z}}},
+                    Committed{{Value{"2"}, Value{"1"}, Value{""}}});
+      expect_result(store,
+                    {.steps = {Get{x}, Append{y, "3"}, Append{x, "4"}, Get{y}, Append{x, "5"},
+                               Cas{z, "none", "6"}, Cas{y, "23", ""}, Get{x}, Get{y}}},
+                    Committed{{Value{"1"}, Stored{}, Stored{}, Value{"23"}, Stored{},
+                               Swapped{false}, Swapped{true}, Value{"145"}, Value{""}}});
+      expect_result(store, {.steps = {Get{x}}}, Committed{{Value{"145"}}});
+      EXPECT_EQ(store.get(bob, y) + store.get(bob, z), "") << "the last steps have emptied these";
+    });
+  }
+}
+
+GRADED_TEST(Atomic, AllOrNothing, 1,
+            "if a key does not have the expected value, no step takes effect anywhere (5i.1)") {
+  using namespace kv;
+  for (const auto& shards : spreads) {
+    simulate({}, [&](World& world) {
+      Store store(world, three_groups);
+      const std::string x = store.key(shards[0], 0);
+      const std::string y = store.key(shards[1], 1);
+      const std::string z = store.key(shards[2], 2);
+      const std::vector<kv::Operation> steps = {Append{x, "+"}, Append{y, "+"}};
+      store.done(bob, Put{z, "1"});
+      expect_result(store, {{{x, "2"}, {z, "1"}}, steps}, Rejected{x, ""});
+      expect_result(store, {{{x, ""}, {y, "+"}}, steps}, Rejected{y, ""});
+      expect_result(store, {{{x, ""}, {z, ""}}, steps}, Rejected{z, "1"});
+      expect_result(store, {{{x, ""}, {y, ""}, {z, "1"}}, steps}, Committed{{Stored{}, Stored{}}});
+      expect_result(store, {{{y, "+"}, {z, "1"}}, {}}, Committed{});
+      expect_result(store, {{{z, "2"}}, {}}, Rejected{z, "1"});
+      expect_result(store, {.steps = {Get{x}, Get{y}}}, Committed{{Value{"+"}, Value{"+"}}});
+    });
+  }
+}
+
+GRADED_TEST(Atomic, RetriesTakeEffectOnce, 1,
+            "a transaction whose answer was lost takes effect once, even after its shards have "
+            "moved (5i.3)") {
+  for (const Change& change : {Change(Move{Shard{3}, one}), Change(Move{Shard{0}, four}),
+                               Change(Move{Shard{1}, four}), Change(SetGroups{{four}})}) {
+    simulate({}, [&](World& world) {
+      Store store(world);
+      Judge judge(store);
+      const std::string x = store.key(0);
+      const std::string y = store.key(1);
+      const std::string z = store.key(1, 1);
+      store.done(ann, Transaction{.steps = {kv::Get{x}, kv::Get{y}}});
+      deafen(world, ann);
+      store.call(ann, Transaction{.steps = {judge.append(x), judge.append(y), kv::Get{x}}});
+      store.call(ann, Transaction{{{z, ""}}, {judge.append(x), judge.append(z)}});
+      world.run_for(1s).heal().isolate(ann);
+      store.done(admin, change);
+      world.run_for(1s);
+      store.restart(all_servers(store.config()));
+      store.call(bob, Transaction{.steps = {judge.append(y), judge.append(x)}});
+      judge.finish();
+    });
+  }
+  simulate({}, [](World& world) {
+    Store store(world);
+    Judge judge(store);
+    const std::string x = store.key(0);
+    const std::string y = store.key(1);
+    tell("a copy of a rejected transaction arrives when its condition holds");
+    echo(world, 2s);
+    const kv::Operation awaited = judge.append(y);
+    store.done(ann, Transaction{{{y, std::get<kv::Append>(awaited).value}}, {judge.append(x)}});
+    store.done(bob, awaited);
+    world.heal().run_for(3s);
+    judge.finish();
+  });
+}
+
+}  // namespace
+}  // namespace octet::shards::trial

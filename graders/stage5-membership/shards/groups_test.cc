@@ -1,0 +1,90 @@
+#include "graders/dsl/world/cut.h"
+#include "graders/stage5-membership/shards/scenes.h"
+
+/// The tests of part 5h begin here, with groups whose shards stay where they are. Then shards move
+/// (moves_test.cc), with faults (moves_faults_test.cc), and the operators fail (operators_test.cc).
+/// In all of them, the Store checks each result and each view.
+namespace octet::shards::trial {
+namespace {
+
+GRADED_TEST(Groups, EachServesItsOwnShards, 1,
+            "each group executes the calls for its shards, and needs nobody else for that (5h.1, "
+            "5h.7)") {
+  simulate({}, [](World& world) {
+    Store store(world);
+    const std::vector<std::string> keys = {store.key(0), store.key(1), store.key(2),
+                                           store.key(3), "",           std::string("\0\xff", 2)};
+    for (const std::string& key : keys) {
+      store.done(ann, kv::Put{key, "1"});
+      store.call(bob, kv::Append{key, std::string("2\0", 2)});
+      store.call(bob, kv::Cas{key, "1", "3"});
+      store.call(ann, kv::Cas{key, "none", "4"});
+      store.call(ann, kv::Get{key});
+      store.wait_for_all();
+    }
+    store.wait_for_moves();
+
+    tell("group 3 and the operators crash");
+    store.crash(servers_of(three));
+    store.crash(operators);
+    store.call(ann, kv::Append{store.key(1), "5"});
+    store.wait_for(store.call(ann, kv::Append{store.key(0), "6"}), "its group is up (5h.7)");
+    store.restart(servers_of(one));
+    store.wait_for(store.call(bob, kv::Get{store.key(0)}), "its group is up again (5h.7)");
+    store.finish();
+  });
+}
+
+GRADED_TEST(Groups, ACallTakesEffectOnce, 1,
+            "retries, restarts and old leaders make no call take effect twice, or return an old "
+            "value (5h.1, 5h.2)") {
+  simulate({}, [](World& world) {
+    Store store(world, {.request_timeout = 10050ms});
+    const std::string key = store.key(0);
+    echo(world, 2s);
+    for (const char* value : {"1,", "2,", "3,"}) {
+      store.done(ann, kv::Append{key, value});
+      store.done(ann, kv::Get{key});
+      store.restart({ann});
+    }
+    tell("an answer for the client's former life arrives in its next one");
+    world.delay([](const Envelope& message) { return message.to == ann; }, 300ms);
+    store.call(ann, kv::Get{key});
+    world.run_for(200ms);
+    store.restart({ann});
+    store.done(bob, kv::Append{key, "4,"});
+    store.done(ann, kv::Get{key});
+
+    tell("a later call overtakes an earlier one");
+    world.heal().isolate(ann);
+    store.call(ann, kv::Append{key, "5,"});
+    world.run_for(20ms).heal();
+    store.call(ann, kv::Append{key, "6,"});
+    store.wait_for_all();
+
+    deafen(world, bob);
+    const std::size_t unanswered = store.call(bob, kv::Append{key, "7,"});
+    world.run_for(10100ms);
+    ASSERT_TRUE(store.has_ended(unanswered)) << "a call ends within request_timeout (5h.2)";
+    store.finish();
+  });
+  for (const bool writes_too : {false, true}) {
+    simulate({}, [&](World& world) {
+      Store store(world);
+      const std::string key = store.key(0);
+      store.done(ann, kv::Put{key, "old"});
+      const NodeId leader = store.leader_of(servers_of(one));
+      Nodes others = world.ids();
+      std::erase_if(others, [&](NodeId id) { return id == leader || id == ann; });
+      grading::cut(world.run_for(300ms), {leader, ann}, others);
+      if (writes_too) store.call(ann, kv::Append{key, ", late"});
+      store.done(bob, kv::Put{key, "new"});
+      store.call(ann, kv::Get{key});
+      world.run_for(1s);
+      store.finish();
+    });
+  }
+}
+
+}  // namespace
+}  // namespace octet::shards::trial

@@ -1,0 +1,68 @@
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/dsl/world/simulate.h"
+#include "stage5-membership/api/solution.h"
+
+/// The names of groups, nodes and keys in the tests of parts 5h and 5i.
+namespace octet::shards::trial {
+
+using namespace std::chrono_literals;
+using grading::fail;
+using grading::simulate;
+using grading::tell;
+using sim::Envelope;
+using sim::World;
+using Nodes = std::vector<NodeId>;
+
+// Group 3 has the servers 31, 32 and 33, and so on.
+constexpr Group one = 1;
+constexpr Group three = 3;
+constexpr Group four = 4;
+constexpr Group seven = 7;
+inline const Nodes operators = {91, 92, 93};
+
+// Clients.
+constexpr NodeId ann = 201;
+constexpr NodeId bob = 205;
+constexpr NodeId cem = 203;
+constexpr NodeId admin = 200;  // only changes the map
+
+/// The time for calls and moves, once all faults are over (5h.9).
+constexpr Duration bound = 30s;
+
+struct Layout {
+  std::vector<Group> owners = {one, three, one, three};  // in the founding map
+  std::vector<Group> others = {four};                    // groups that begin without a shard
+  Duration request_timeout = 2min;
+};
+
+Config config_of(const Layout& layout);
+
+Nodes servers_of(Group group);
+
+/// The servers of all groups, and the operators.
+Nodes all_servers(const Config& config);
+
+/// The group of a server. The operators count as group 9, and all clients as group 20.
+constexpr Group group_of(NodeId id) {
+  return id.value / 10;
+}
+
+bool is_client(NodeId id);
+
+/// Whether a message leaves its client or its group. All others belong to Raft.
+bool is_abroad(const Envelope& message);
+
+/// Different keys of a shard: "a0", "a1", ... for nth = 0, and "b0", "b1", ... for nth = 1.
+std::string key_in(const Map& map, Shard shard, std::size_t nth = 0);
+
+/// Put{"key":"x","value":"1"}.
+std::string text_of(const Operation& operation);
+std::string text_of(const Result& result);
+
+}  // namespace octet::shards::trial

@@ -1,0 +1,53 @@
+#include "graders/stage5-membership/shards/maps.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace octet::shards::trial {
+namespace {
+
+std::size_t share_of(const Map& map, Group group) {
+  return static_cast<std::size_t>(std::ranges::count(map.owners, group));
+}
+
+std::string broken_by(const Move& move, Map expected, const Map& after) {
+  expected.owners.at(slots::number(move.shard)) = move.to;
+  return after.owners == expected.owners ? "" : "this shard, and no other, must get a new owner";
+}
+
+std::string broken_by(const SetGroups& wish, const Map& before, const Map& after) {
+  const std::size_t fewest = after.owners.size() / wish.groups.size();
+  for (const Group group : wish.groups) {
+    const std::size_t share = share_of(after, group);
+    if (share < fewest || share > fewest + 1) return "shares must differ by at most one shard";
+  }
+  for (std::size_t shard = 0; shard < after.owners.size(); ++shard) {
+    const Group from = before.owners[shard];
+    const Group to = after.owners[shard];
+    if (!wish.groups.contains(to)) return "only these groups may own shards";
+    if (from == to || !wish.groups.contains(from)) continue;
+    if (share_of(after, from) >= share_of(before, from)) {
+      return fmt::format("group {} has no reason to give shard {} away", from.value, shard);
+    }
+  }
+  return "";
+}
+
+}  // namespace
+
+std::string problem_of(const Change& change, const Map& before, const Map& after) {
+  std::string rule;
+  if (static_cast<std::uint64_t>(after.epoch) != static_cast<std::uint64_t>(before.epoch) + 1) {
+    rule = "each change must raise the epoch by one, and only once";
+  } else if (after.owners.size() != before.owners.size() || after.copies != 1) {
+    rule = "the number of shards must stay the same";
+  } else {
+    rule = std::visit([&](const auto& wish) { return broken_by(wish, before, after); }, change);
+  }
+  if (rule.empty()) return "";
+  return fmt::format("after {}, {} returns {}, but {}", text_of(Result(before)),
+                     text_of(Operation(change)), text_of(Result(after)), rule);
+}
+
+}  // namespace octet::shards::trial

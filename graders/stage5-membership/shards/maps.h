@@ -1,0 +1,12 @@
+#pragma once
+
+#include <string>
+
+#include "graders/stage5-membership/shards/layout.h"
+
+namespace octet::shards::trial {
+
+/// Says why this change cannot make `after` out of `before`, or nothing (5h.3).
+std::string problem_of(const Change& change, const Map& before, const Map& after);
+
+}  // namespace octet::shards::trial

@@ -1,0 +1,147 @@
+#include <fmt/format.h>
+
+#include "graders/dsl/world/cut.h"
+#include "graders/stage5-membership/shards/scenes.h"
+
+/// Shards move while servers crash and the network misbehaves.
+namespace octet::shards::trial {
+namespace {
+
+const Layout two_shards = {.owners = {one, three}};
+
+void lose_all(World& world, Group from, const Nodes& to) {
+  for (const NodeId sender : servers_of(from)) {
+    for (const NodeId receiver : to) world.cut_one_way(sender, receiver);
+  }
+}
+
+GRADED_TEST(Moves, AFaultAtEachStep, 1,
+            "a move goes on after a crash or a partition at any of its steps, and loses no write "
+            "(5h.4 to 5h.6)") {
+  const std::vector<std::function<void(Store&)>> faults = {
+      [](Store& store) { store.restart(servers_of(one)); },
+      [](Store& store) { store.restart(servers_of(three)); },
+      [](Store& store) { store.world().isolate(store.leader_of(servers_of(one))); },
+      [](Store& store) { store.world().isolate(store.leader_of(servers_of(three))); },
+      [](Store& store) { lose_all(store.world(), one, servers_of(three)); },
+      [](Store& store) { lose_all(store.world(), three, servers_of(one)); },
+      // The leader of the new owner hears everybody except its own group.
+      [](Store& store) {
+        grading::cut(store.world(), {store.leader_of(servers_of(three))}, servers_of(three));
+      }};
+  for (const auto& fault : faults) {
+    at_each_step(6, two_shards, [&](Store& store, const auto& reach_step) {
+      store.done(ann, kv::Append{store.key(0), "1,"});
+      store.call(admin, Move{Shard{0}, three});
+      reach_step();
+      fault(store);
+      store.call(ann, kv::Append{store.key(0), "2,"});
+      store.world().run_for(300ms);
+      tell("the map changes again before the fault is over");
+      store.call(admin, Move{Shard{0}, four});
+      store.call(bob, kv::Append{store.key(0), "3,"});
+      store.world().run_for(700ms);
+      store.finish();
+    });
+  }
+  simulate({}, [](World& world) {
+    Store store(world, two_shards);
+    tell("the old owner's log is slow, so calls enter it while it gives the shard away");
+    store.done(ann, kv::Append{store.key(0), "0,"});
+    for (const NodeId server : servers_of(one)) world.slow_disk(server, 40ms);
+    keep_calling(store, 15ms, 900ms, [&store, count = 0](grading::Random&) mutable {
+      return Operation(kv::Append{store.key(0), fmt::format("{},", ++count)});
+    });
+    store.call(admin, Move{Shard{0}, three});
+    world.run_for(900ms);
+    store.finish();
+  });
+}
+
+/// Moves both shards along this way. When everything is over, all messages arrive again.
+void play_twice(World& world, const std::vector<Group>& way, bool is_backwards) {
+  Store store(world, {.owners = {one, one}, .others = {three, four}});
+  Duration again = 7s;
+  const auto done = [&](NodeId client, const Operation& operation) {
+    echo_at(world, again += is_backwards ? -50ms : 50ms);
+    store.done(client, operation);
+  };
+  const std::string x = store.key(0);
+  const std::string y = store.key(1);  // its shard stays empty while it moves
+  done(ann, kv::Append{x, "1,"});
+  done(ann, kv::Append{x, "2,"});
+  done(cem, kv::Cas{y, "later", "too late"});
+  for (const Group group : way) {
+    done(admin, SetGroups{{group}});
+    store.wait_for_moves();
+    done(bob, kv::Append{x, fmt::format("{},", store.calls().size())});
+    store.restart({admin, bob});
+  }
+  done(admin, SetGroups{{way.back()}});
+  world.heal();
+  for (int put = 0; put < 5; ++put) store.done(bob, kv::Put{y, "later"});  // up to a snapshot
+  store.restart(all_servers(store.config()));
+  world.run_for(std::max(Duration(8s) - world.now(), Duration::zero()));
+  store.done(admin, SetGroups{{way.back()}});
+  store.finish();
+}
+
+GRADED_TEST(Moves, OldMessagesChangeNothing, 1,
+            "late messages bring no old content back, and delete no shard that has come back "
+            "(5h.4, 5h.6)") {
+  for (const std::vector<Group>& way : std::vector<std::vector<Group>>{
+           {three}, {three, one}, {three, four}, {three, one, three}, {three, four, one}}) {
+    for (const bool is_backwards : {false, true}) {
+      simulate({}, [&](World& world) { play_twice(world, way, is_backwards); });
+    }
+  }
+  simulate({}, [](World& world) {
+    Store store(world, two_shards);
+    echo(world, 4s);
+    store.move(0, three);
+    store.move(0, one);
+    store.done(ann, kv::Append{store.key(0), "1,"});
+    tell("the answers of the first move arrive while the same move waits again");
+    world.heal();
+    lose_all(world, one, servers_of(three));
+    store.call(admin, Move{Shard{0}, three});
+    world.run_for(4s);
+    store.finish();
+  });
+  simulate({}, [](World& world) {
+    Store store(world, two_shards);
+    store.done(ann, kv::Append{store.key(0), "1,"});
+    tell("the new owner hears of the map late, and a server of the old one much later");
+    grading::cut(world, servers_of(three), operators);
+    world.isolate(servers_of(one).front());
+    store.call(admin, Move{Shard{0}, three});
+    world.run_for(1500ms);
+    for (const char* value : {"2,", "3,", "4,"}) store.call(bob, kv::Append{store.key(0), value});
+    world.run_for(500ms);
+    store.finish();
+  });
+}
+
+GRADED_TEST(Moves, WhateverIsBroken, 1,
+            "results are linearizable while shards move, servers crash and messages are lost "
+            "(5h.1 to 5h.9)") {
+  const auto play = [](Store& store, Duration between_changes, Duration time) {
+    keep_calling(store, 70ms, time, [&store, count = 0](grading::Random& random) mutable {
+      const std::string key =
+          store.key(static_cast<std::uint32_t>(random.below(store.map().owners.size())));
+      const std::string value = fmt::format("{},", ++count);
+      const std::uint64_t kind = random.below(8);
+      if (kind == 0) return Operation(kv::Put{key, value});
+      return kind < 4 ? Operation(kv::Get{key}) : Operation(kv::Append{key, value});
+    });
+    keep_changing(store, between_changes, time);
+    store.world().run_for(time);
+    store.finish();
+  };
+  in_bad_weather(24, {.owners = {one, three, one}},
+                 [&](Store& store) { play(store, 450ms, weather_time); });
+  in_storms(6, [&](Store& store) { play(store, 900ms, storm_time); });
+}
+
+}  // namespace
+}  // namespace octet::shards::trial

@@ -1,0 +1,225 @@
+#include "graders/stage5-membership/shards/store.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "graders/dsl/world/steps.h"
+#include "graders/stage5-membership/shards/maps.h"
+
+namespace octet::shards::trial {
+namespace {
+
+bool is_of_its_kind(const Operation& operation, const Result& result) {
+  if (std::holds_alternative<Change>(operation)) return std::holds_alternative<Map>(result);
+  if (const auto* single = std::get_if<kv::Operation>(&operation)) {
+    return std::holds_alternative<kv::Result>(result) &&
+           kv::trial::fits(*single, std::get<kv::Result>(result));
+  }
+  const auto& [expected, steps] = std::get<Transaction>(operation);
+  if (const auto* rejected = std::get_if<Rejected>(&result)) {
+    return expected.contains(rejected->key) && expected.at(rejected->key) != rejected->value;
+  }
+  const auto* committed = std::get_if<Committed>(&result);
+  return committed != nullptr && std::ranges::equal(steps, committed->results, kv::trial::fits);
+}
+
+}  // namespace
+
+Store::Store(World& world, const Layout& layout)
+    : world_(world),
+      config_(config_of(layout)),
+      holders_(world, config_),
+      calls_(world),
+      maps_{config_.founding} {
+  for (const NodeId id : operators) {
+    world.add(id, [config = config_] { return make_operator(config); });
+  }
+  for (const auto& [group, servers] : config_.groups) {
+    for (const NodeId id : servers) {
+      world.add(id, [config = config_, group = group] { return make_group_server(config, group); });
+    }
+  }
+  for (const NodeId id : {admin, ann, bob, cem}) {
+    world.add(id, [config = config_] { return make_store_client(config); });
+    world.listen<ClientOutput>(id, [this, id](const ClientOutput& told) { hear(id, told); });
+  }
+  world.run_for(700ms);
+}
+
+NodeId Store::leader_of(const Nodes& servers) const {
+  return *std::ranges::max_element(servers, {}, [this](NodeId id) {
+    const View view = world_.is_up(id) ? world_.view<View>(id) : View();
+    return view.leads ? view.applied + 1 : raft::Index{0};
+  });
+}
+
+void Store::crash(const Nodes& nodes) {
+  for (const NodeId id : nodes) world_.crash(id);
+}
+
+void Store::restart(const Nodes& nodes) {
+  for (const NodeId id : nodes) world_.crash(id).restart(id);
+}
+
+std::size_t Store::call(NodeId client, const Operation& operation) {
+  const std::size_t call = calls_.size();
+  const std::uint32_t lane = free_lane(client);
+  const std::uint64_t number = calls_.next_number(client);
+  const ClientInput input = Call{number, operation};
+  std::uint64_t bar = 0;
+  if (std::holds_alternative<Change>(operation)) {
+    changes_.push_back(call);
+    world_.input(client, input);
+  } else {
+    bar = world_.call(trace::ClientId(lane), client, input, operation);
+  }
+  if (std::holds_alternative<Transaction>(operation)) history_.reset();
+  if (const auto* single = std::get_if<kv::Operation>(&operation); single != nullptr && history_) {
+    in_history_[call] = history_->begin(lane, *single);
+  }
+  lanes_[lane] = calls_.begin(client, number, operation, bar);
+  listener_(call);
+  return call;
+}
+
+/// A trace shows calls that overlap in different lanes.
+std::uint32_t Store::free_lane(NodeId client) const {
+  std::uint32_t lane = client.value;
+  while (lanes_.contains(lane) && !has_ended(lanes_.at(lane))) {
+    lane = lane == client.value ? lane * 100 + 1 : lane + 1;
+  }
+  return lane;
+}
+
+const Result* Store::result_of(std::size_t call) const {
+  const auto* done = has_ended(call) ? std::get_if<Done>(&*calls_[call].end) : nullptr;
+  return done == nullptr ? nullptr : &done->result;
+}
+
+void Store::hear(NodeId client, const ClientOutput& output) {
+  const std::uint64_t number = std::visit([](const auto& how) { return how.number; }, output);
+  if (const auto call = calls_.end(client, number, output)) return end(*call, output);
+  world_.fail("a call ends once (5h.2)",
+              fmt::format("client {} ends call {}, which is not in flight", client.value, number));
+}
+
+void Store::end(std::size_t call, const ClientOutput& how) {
+  const Calls::Call& asked = calls_[call];
+  const auto* done = std::get_if<Done>(&how);
+  if (asked.bar != 0 && done == nullptr) world_.end(asked.bar, trace::Outcome::unknown);
+  if (asked.bar != 0 && done != nullptr) {
+    const auto show = [&](const auto& got) { world_.end(asked.bar, trace::Outcome::ok, got); };
+    const auto* single = std::get_if<kv::Result>(&done->result);
+    single != nullptr ? std::visit(show, *single) : std::visit(show, done->result);
+  }
+  const Duration took = asked.ended_at - asked.at;
+  // The output may have waited for the client's disk.
+  if (took > config_.request_timeout + 5ms || (done == nullptr && took < config_.request_timeout)) {
+    world_.fail("a client retries until request_timeout (5h.2)",
+                fmt::format("request_timeout is {}, but {} ends after {}",
+                            erase::duration_text(config_.request_timeout), text_of(asked.what),
+                            erase::duration_text(took)));
+  }
+  if (done != nullptr) check_result(call, done->result);
+  if (world_.failure().empty()) listener_(call);
+}
+
+void Store::check_result(std::size_t call, const Result& result) {
+  const Operation& operation = calls_[call].what;
+  if (!is_of_its_kind(operation, result)) {
+    world_.fail("a result fits its call",
+                fmt::format("{} returns {}", text_of(operation), text_of(result)));
+  } else if (std::holds_alternative<Change>(operation)) {
+    check_changes();
+  } else if (history_) {
+    history_->done(in_history_.at(call), std::get<kv::Result>(result));
+    const std::string problem = history_->problem(in_history_.at(call));
+    if (problem.empty()) return;
+    world_.fail("linearizability (5h.1)",
+                problem.substr(0, problem.find_last_not_of('\n') + 1) + story_of(operation));
+  }
+}
+
+/// Changes that overlap may take effect in any order, so this waits until all of them are done.
+void Store::check_changes() {
+  if (!std::ranges::all_of(changes_, [this](std::size_t call) { return result_of(call); })) return;
+  const auto map_of = [this](std::size_t call) { return std::get<Map>(*result_of(call)); };
+  std::ranges::stable_sort(changes_, {}, [&](std::size_t call) { return map_of(call).epoch; });
+  for (const std::size_t call : std::exchange(changes_, {})) {
+    const std::string problem =
+        problem_of(std::get<Change>(calls_[call].what), map(), map_of(call));
+    if (!problem.empty()) return (void)world_.fail("a change makes the next map (5h.3)", problem);
+    maps_.push_back(map_of(call));
+  }
+  const std::string detour = holders_.detour(maps_);
+  if (!detour.empty()) world_.fail("shards follow the maps (5h.4)", detour);
+}
+
+Result Store::wait_for(std::size_t call, std::string_view why) {
+  world_.run_until([&] { return has_ended(call); }, bound);
+  if (result_of(call) != nullptr && world_.failure().empty()) return *result_of(call);
+  fail(fmt::format("{} of client {} is not done within {}, although {}{}",
+                   text_of(calls_[call].what), calls_[call].node.value, erase::duration_text(bound),
+                   why, story_of(calls_[call].what)));
+}
+
+std::string Store::story_of(const Operation& operation) const {
+  const std::vector<std::string> keys = keys_of(operation);
+  return keys.size() == 1 ? holders_.story_of(shard_of(map(), keys.front())) : "";
+}
+
+void Store::wait_for_all() {
+  for (const std::size_t call : calls_.open()) {
+    const bool may_give_up = calls_[call].at + config_.request_timeout < world_.now() + bound;
+    if (may_give_up && world_.run_until([&] { return has_ended(call); }, bound)) continue;
+    wait_for(call);
+  }
+}
+
+std::string Store::get(NodeId client, const std::string& key) {
+  return std::get<kv::Value>(std::get<kv::Result>(done(client, kv::Get{key}))).value;
+}
+
+void Store::wait_for_moves() {
+  const auto are_over = [this] { return holders_.difference(map()).empty(); };
+  const bool in_time = grading::run_in_steps(world_, are_over, bound, 50ms);
+  const std::string detour = holders_.detour(maps_);
+  if (!detour.empty()) fail(detour + " (5h.4)");
+  if (in_time) return;
+  fail(fmt::format("{} after the last fault, {} (5h.6, 5h.9)", erase::duration_text(bound),
+                   holders_.difference(map())));
+}
+
+void Store::move(std::uint32_t shard, Group to) {
+  done(admin, Move{Shard{shard}, to});
+  wait_for_moves();
+}
+
+void Store::finish() {
+  world_.heal();
+  for (const NodeId id : world_.ids()) world_.resume(id).restart(id);
+  wait_for_all();
+  wait_for_moves();
+  std::set<std::string> keys;
+  for (const Calls::Call& asked : calls_.all()) {
+    for (const std::string& key : keys_of(asked.what)) keys.insert(key);
+  }
+  std::vector<std::size_t> reads;
+  for (const std::string& key : keys) reads.push_back(call(cem, kv::Get{key}));
+  for (const std::size_t read : reads) wait_for(read);
+}
+
+std::vector<std::string> keys_of(const Operation& operation) {
+  std::vector<std::string> keys;
+  const auto add = [&](const auto& step) { keys.push_back(step.key); };
+  if (const auto* single = std::get_if<kv::Operation>(&operation)) std::visit(add, *single);
+  if (const auto* all = std::get_if<Transaction>(&operation)) {
+    for (const auto& condition : all->expected) keys.push_back(condition.first);
+    for (const kv::Operation& step : all->steps) std::visit(add, step);
+  }
+  return keys;
+}
+
+}  // namespace octet::shards::trial

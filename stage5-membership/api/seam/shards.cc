@@ -1,0 +1,28 @@
+#include <type_traits>
+
+#include "runtime/erase/erased_node.h"
+#include "shards/client.h"
+#include "shards/group_state.h"
+#include "shards/operator_state.h"
+#include "shards/replica.h"
+#include "stage5-membership/api/solution.h"
+
+namespace octet::shards {
+
+static_assert(std::is_same_v<Client::Protocol::Input, ClientInput> &&
+                  std::is_same_v<Client::Protocol::Output, ClientOutput>,
+              "the Input and Output of client.h must be those of api/shards.h");
+
+std::unique_ptr<AnyNode> make_group_server(const Config& config, Group group) {
+  return make_node(Replica(config, config.groups.at(group), GroupState(config, group)));
+}
+
+std::unique_ptr<AnyNode> make_operator(const Config& config) {
+  return make_node(Replica(config, config.operators, OperatorState(config)));
+}
+
+std::unique_ptr<AnyNode> make_store_client(const Config& config) {
+  return make_node(Client(config));
+}
+
+}  // namespace octet::shards

@@ -1,0 +1,36 @@
+#include "piece.h"
+
+#include <algorithm>
+
+namespace octet::shards {
+namespace {
+
+bool disturbs(const Transaction& writer, const Transaction& other) {
+  return std::ranges::any_of(writer.steps, [&](const kv::Operation& step) {
+    return !std::holds_alternative<kv::Get>(step) && uses(other, key_of(step));
+  });
+}
+
+}  // namespace
+
+bool uses(const Transaction& piece, const std::string& key) {
+  const auto is_of_key = [&](const kv::Operation& step) { return key_of(step) == key; };
+  return piece.expected.contains(key) || std::ranges::any_of(piece.steps, is_of_key);
+}
+
+bool are_in_conflict(const Transaction& one, const Transaction& other) {
+  return disturbs(one, other) || disturbs(other, one);
+}
+
+Vote try_out(const Transaction& piece, const Values& values) {
+  for (const auto& [key, expected] : piece.expected) {
+    if (values.get(key) != expected) return {Rejected{key, values.get(key)}};
+  }
+  Values draft;
+  for (const kv::Operation& step : piece.steps) draft.put(key_of(step), values.get(key_of(step)));
+  Committed committed;
+  for (const kv::Operation& step : piece.steps) committed.results.push_back(draft.execute(step));
+  return {committed};
+}
+
+}  // namespace octet::shards

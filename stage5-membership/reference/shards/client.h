@@ -1,0 +1,73 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <span>
+#include <variant>
+#include <vector>
+
+#include "messages.h"
+
+namespace octet::shards {
+
+/// A call has had no answer for retry_interval.
+struct RetryDue {
+  std::uint64_t number = 0;
+};
+
+/// How many times the client has started.
+struct Life {
+  std::uint64_t number = 0;
+};
+
+struct ClientProtocol : ProtocolDefaults {
+  using Message = std::variant<shards::Message>;
+  using Timer = std::variant<RetryDue>;
+  using Input = ClientInput;
+  using Output = ClientOutput;
+  using Record = std::variant<Life>;
+};
+
+/// A client of the store. It sends a call to the group that owns its shard in the latest map that
+/// it knows, and retries with the same id until it gets an answer.
+class Client {
+ public:
+  using Protocol = ClientProtocol;
+  using Context = octet::Context<Protocol>;
+  struct View {};
+
+  explicit Client(const Config& config) : config_(config), map_(config.founding) {}
+
+  void start(std::span<const Protocol::Record> recovered, Context& ctx);
+
+  void on(const Call& call, Context& ctx);
+  void on(const RetryDue& timer, Context& ctx);
+  void on(const Message& message, NodeId from, Context& ctx);
+
+  View view() const { return {}; }
+  bool operator==(const Client&) const = default;
+  template <class Archive>
+  void serialize(Archive& archive) {
+    archive(life_, map_, calls_);
+  }
+
+ private:
+  struct OpenCall {
+    Operation operation = {};
+    Time until = {};  // the call ends by then, with an answer or as Unknown
+    bool operator==(const OpenCall&) const = default;
+  };
+
+  void ask(std::uint64_t number, Context& ctx);
+  void hear(const Reply& reply, Context& ctx);
+  void hear(const NewMap& news, Context& ctx);
+  void end(std::uint64_t number, ClientOutput how, Context& ctx);
+  const std::vector<NodeId>& servers_for(const Operation& operation, const Map& map) const;
+
+  Config config_;
+  std::uint64_t life_ = 0;
+  Map map_;
+  std::map<std::uint64_t, OpenCall> calls_;  // calls without an answer, by number
+};
+
+}  // namespace octet::shards

@@ -1,0 +1,51 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "cross-shard/commit_messages.h"
+#include "request.h"
+
+/// The messages between clients, groups and operators. A message for a group goes to all its
+/// servers, so nobody needs to know who leads. The leader puts it into the log.
+namespace octet::shards {
+
+/// Asks for the latest map, if it is later than this epoch.
+struct AskMap {
+  Epoch known{};
+};
+
+/// Answers an AskMap, or a Request for a shard that the group does not serve.
+struct NewMap {
+  Map map;
+};
+
+/// A group has stopped serving a shard, and gives it to its owner in `map`. Each handover of a
+/// shard has a later map than the one before, so the epoch identifies it.
+struct Handover {
+  Shard shard{};
+  Group from;
+  Map map;
+  std::uint64_t keys = 0;  // for View::Held
+  std::string content;     // an encoded ShardState
+  bool operator==(const Handover&) const = default;
+};
+
+/// The handover with this epoch is in the log of the new owner. The old owner may delete its copy.
+struct Received {
+  Shard shard{};
+  Epoch epoch{};
+};
+
+using Message = std::variant<Request, Reply, AskMap, NewMap, Handover, Received, BetweenShards>;
+
+/// A message that a group wants to send, with its receivers.
+struct Letter {
+  std::vector<NodeId> to;
+  Message message;
+};
+using Letters = std::vector<Letter>;
+
+}  // namespace octet::shards

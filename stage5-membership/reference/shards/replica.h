@@ -1,0 +1,131 @@
+#pragma once
+
+#include <span>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "election/raft.h"
+#include "messages.h"
+#include "runtime/erase/bytes.h"
+#include "runtime/inside.h"
+
+namespace octet::shards {
+
+/// The leader repeats everything that has had no answer.
+struct RepeatDue {};
+
+struct ReplicaProtocol : ProtocolDefaults {
+  using Message = std::variant<shards::Message, raft::Raft::Protocol::Message>;
+  using Timer = std::variant<RepeatDue, raft::Raft::Protocol::Timer>;
+  using Record = std::variant<raft::Raft::Protocol::Record>;
+};
+
+/// One server of a group. Together, the servers act like a single `State` that never crashes
+/// (Schneider 1990). The leader puts each message into the log, all servers apply it, and the
+/// leader sends what follows from it. A `State` has these functions:
+///
+///     Letters apply(const Message& message);  // depends only on the state and the message
+///     Letters unanswered() const;             // what to repeat, even if another leader sent it
+///     const Map& map() const;                 // the latest that it knows
+///     std::map<Shard, View::Held> held() const;
+template <class State>
+class Replica {
+ public:
+  using Protocol = ReplicaProtocol;
+  using Context = octet::Context<Protocol>;
+  using View = shards::View;
+
+  Replica(const Config& config, const std::vector<NodeId>& servers, State state)
+      : retry_interval_(config.retry_interval),
+        snapshot_interval_(config.snapshot_interval),
+        raft_(among(servers, config.raft)),
+        state_(std::move(state)) {}
+
+  void start(std::span<const Protocol::Record> recovered, Context& ctx) {
+    act_upon(octet::start_inside(raft_, ctx, recovered), ctx);
+    ctx.set_timer(RepeatDue{}, retry_interval_);
+  }
+
+  void on(const Message& message, NodeId from, Context& ctx) {
+    if (const auto* ask = std::get_if<AskMap>(&message)) {
+      // This needs no log entry: an old map does no harm, because groups refuse what they lack.
+      if (state_.map().epoch > ask->known) ctx.send(from, Message(NewMap{state_.map()}));
+      return;
+    }
+    if (leads()) tell_raft(raft::Propose{encode(message)}, ctx);
+  }
+
+  void on(const RepeatDue&, Context& ctx) {
+    if (leads()) send(state_.unanswered(), ctx);
+    ctx.set_timer(RepeatDue{}, retry_interval_);
+  }
+
+  void on(const raft::Protocol::Message& message, NodeId from, Context& ctx) {
+    act_upon(octet::inside(raft_, ctx, message, from), ctx);
+  }
+
+  void on(const raft::Protocol::Timer& timer, Context& ctx) {
+    act_upon(octet::inside(raft_, ctx, timer), ctx);
+  }
+
+  View view() const {
+    return {.leads = leads(), .applied = raft_.view().commit_index, .held = state_.held()};
+  }
+  bool operator==(const Replica&) const = default;
+  template <class Archive>
+  void serialize(Archive& archive) {
+    archive(raft_, state_, applied_, saved_);
+  }
+
+ private:
+  static raft::Config among(const std::vector<NodeId>& servers, raft::Config config) {
+    config.servers = servers;
+    return config;
+  }
+
+  bool leads() const { return raft_.view().role == raft::Role::leader; }
+
+  void tell_raft(const raft::Protocol::Input& input, Context& ctx) {
+    act_upon(octet::inside(raft_, ctx, input), ctx);
+  }
+
+  void act_upon(const std::vector<raft::Protocol::Output>& told, Context& ctx) {
+    for (const auto& output : told) {
+      if (const auto* entry = std::get_if<raft::Committed>(&output)) apply(*entry, ctx);
+      if (const auto* snapshot = std::get_if<raft::Install>(&output)) install(*snapshot);
+    }
+    if (applied_ - saved_ < snapshot_interval_) return;
+    saved_ = applied_;
+    tell_raft(raft::SaveSnapshot{saved_, encode(state_)}, ctx);
+  }
+
+  void apply(const raft::Committed& entry, Context& ctx) {
+    Message message;
+    decode(entry.command, message);
+    const Letters letters = state_.apply(message);
+    applied_ = entry.index;
+    // A leader that has just restarted applies its whole log again, and need not answer all of it.
+    if (leads() && entry.term == raft_.view().term) send(letters, ctx);
+  }
+
+  void install(const raft::Install& snapshot) {
+    decode(snapshot.state, state_);
+    applied_ = saved_ = snapshot.index;
+  }
+
+  static void send(const Letters& letters, Context& ctx) {
+    for (const Letter& letter : letters) {
+      for (const NodeId to : letter.to) ctx.send(to, letter.message);
+    }
+  }
+
+  Duration retry_interval_;
+  std::uint64_t snapshot_interval_;
+  raft::Raft raft_;
+  State state_;
+  raft::Index applied_{};  // the last command that `state_` reflects
+  raft::Index saved_{};    // the last command in the snapshot
+};
+
+}  // namespace octet::shards

@@ -1,0 +1,47 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+
+#include "cross-shard/coordinator.h"
+#include "cross-shard/participant.h"
+#include "sessions.h"
+#include "values.h"
+
+namespace octet::shards {
+
+/// Everything that belongs to one shard. It moves from group to group as a whole, so no move can
+/// leave a session, a lock or a transaction behind.
+class ShardState {
+ public:
+  explicit ShardState(Shard shard = {}) : coordinator_(shard), participant_(shard) {}
+
+  /// Executes a call whose home this shard is, unless it has done so before.
+  Said apply(const Request& request, const Map& map);
+
+  /// Takes a step of a transaction (part 5i).
+  Said apply(const BetweenShards& message);
+
+  /// What this shard has told other shards without an answer.
+  Said unanswered() const;
+
+  std::size_t keys() const { return values_.size(); }
+
+  bool operator==(const ShardState&) const = default;
+  template <class Archive>
+  void serialize(Archive& archive) {
+    archive(values_, sessions_, coordinator_, participant_, clock_);
+  }
+
+ private:
+  Said remembered(Said said);
+  Said stamped(Said said) const;
+
+  Values values_;
+  Sessions sessions_;
+  Coordinator coordinator_;
+  Participant participant_;
+  std::uint64_t clock_ = 0;  // a Lamport clock: no shard's transactions are always the youngest
+};
+
+}  // namespace octet::shards

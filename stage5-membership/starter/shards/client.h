@@ -1,0 +1,51 @@
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <variant>
+
+#include "messages.h"
+
+namespace octet::shards {
+
+/// A call has had no answer for retry_interval.
+struct RetryDue {
+  std::uint64_t number = 0;
+};
+
+/// You may change these lists, except Input and Output.
+struct ClientProtocol : ProtocolDefaults {
+  using Message = std::variant<shards::Message>;
+  using Timer = std::variant<RetryDue>;
+  using Input = ClientInput;
+  using Output = ClientOutput;
+};
+
+/// A client of the store. It is like your KvClient of 4d, but must first find the right group.
+class Client {
+ public:
+  using Protocol = ClientProtocol;
+  using Context = octet::Context<Protocol>;
+  struct View {};
+
+  explicit Client(const Config& config) : config_(config) {}
+
+  void start(std::span<const Protocol::Record> recovered, Context& ctx);
+
+  void on(const Call& call, Context& ctx);
+  void on(const RetryDue& timer, Context& ctx);
+  void on(const Message& message, NodeId from, Context& ctx);
+
+  View view() const { return {}; }
+  bool operator==(const Client&) const = default;
+  template <class Archive>
+  void serialize(Archive& archive) {
+    archive();  // add your members
+  }
+
+ private:
+  Config config_;
+  // Your members.
+};
+
+}  // namespace octet::shards

@@ -1,0 +1,19 @@
+#include "group_state.h"
+
+#include "runtime/check.h"
+
+namespace octet::shards {
+
+Letters GroupState::apply(const Message& message) {
+  YOUR_CODE_HERE;
+}
+
+Letters GroupState::unanswered() const {
+  YOUR_CODE_HERE;
+}
+
+std::map<Shard, View::Held> GroupState::held() const {
+  return {};  // which shards are here?
+}
+
+}  // namespace octet::shards
