@@ -4,6 +4,7 @@ add_library(bench_5_parts OBJECT EXCLUDE_FROM_ALL
   locks.cc
   main.cc
   serf.cc
+  shards.cc
   simulated.cc
   simulated_group.cc
   snapshots.cc)

@@ -1,4 +1,4 @@
-// Measures stage 5: SWIM in the simulator and as processes, locks, and a store with snapshots.
+// Measures stage 5: SWIM in the simulator and as processes, locks, snapshots and shards.
 #include <CLI/CLI.hpp>
 
 #include "bench/stage5/table.h"
@@ -17,5 +17,6 @@ int main(int argc, char** argv) {
                     {{"swim", [&] { return simulate_swim(options); }},
                      {"serf", [&] { return compare_serf(options); }},
                      {"locks", [&] { return measure_locks(options); }},
-                     {"snapshots", [&] { return measure_snapshots(options); }}});
+                     {"snapshots", [&] { return measure_snapshots(options); }},
+                     {"shards", [&] { return measure_shards(options); }}});
 }

@@ -41,4 +41,8 @@ std::string measure_locks(const Stage5& options);
 /// A store that saves snapshots, beside one that keeps its whole log.
 std::string measure_snapshots(const Stage5& options);
 
+/// The store of parts 5h and 5i in the simulator: its throughput with up to 16 groups, the pause of
+/// a shard that moves, and the price of a transaction.
+std::string measure_shards(const Stage5& options);
+
 }  // namespace octet::bench

@@ -1,0 +1,266 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <initializer_list>
+#include <map>
+#include <stdexcept>
+#include <string>
+#include <utility>
+
+#include "bench/interrupt.h"
+#include "bench/stage5/table.h"
+#include "runtime/sim/work.h"
+#include "runtime/sim/world.h"
+#include "stage5-membership/api/solution.h"
+
+namespace octet::bench {
+namespace {
+
+using namespace std::chrono_literals;
+using shards::Shard;
+using Milliseconds = std::chrono::duration<double, std::milli>;
+
+constexpr std::uint32_t shard_count = 64;
+constexpr Duration latency = 1ms;
+constexpr Milliseconds round_trip = 2 * latency;
+constexpr Duration flush_time = 500us;
+constexpr sim::NetworkOptions steady = {.min_latency = latency, .max_latency = latency};
+constexpr sim::NetworkOptions uneven = {.min_latency = 100us, .max_latency = 1900us};
+
+/// Groups 1 to `groups` own the shards in turn.
+shards::Config config_with(std::uint32_t groups) {
+  shards::Config config{.operators = {1, 2, 3}, .groups = {}, .founding = {}};
+  for (std::uint32_t id = 1; id <= groups; ++id) {
+    config.groups[id] = {10 * id + 1, 10 * id + 2, 10 * id + 3};
+  }
+  config.founding.epoch = shards::Epoch{1};
+  for (std::uint32_t i = 0; i < shard_count; ++i) config.founding.owners.push_back(1 + i % groups);
+  return config;
+}
+
+kv::Operation put(std::uint64_t key) {
+  return kv::Put{fmt::format("{:06}", key), std::string(100, 'x')};
+}
+
+kv::Operation put_into(Shard shard) {
+  const shards::Map map = config_with(1).founding;
+  std::uint64_t key = 0;
+  while (shards::shard_of(map, std::get<kv::Put>(put(key)).key) != shard) ++key;
+  return put(key);
+}
+
+/// The solution's store in the simulator. Throws std::runtime_error when it does not work, and
+/// Interrupted.
+class ShardedStore {
+ public:
+  /// Each client has at most one call in flight.
+  struct Client {
+    NodeId id;
+    std::function<shards::Operation()> next = {};  // if set, each result starts the next call
+    std::uint64_t calls = 0;
+    Duration called = {};   // when the latest call began
+    Duration took = {};     // the latest call that has ended
+    Duration longest = {};  // of all calls that have ended
+  };
+
+  ShardedStore(const shards::Config& config, const sim::NetworkOptions& network, Duration flush)
+      : config_(config),
+        world_(1, {.network = network, .disk_latency = flush, .keep_outputs = false}) {
+    for (const NodeId id : config_.operators) {
+      world_.add(id, [this] { return shards::make_operator(config_); });
+    }
+    for (const auto& [group, servers] : config_.groups) {
+      for (const NodeId id : servers) {
+        world_.add(id, [this, group = group] { return shards::make_group_server(config_, group); });
+      }
+    }
+    run_for(3010ms);  // all groups have leaders, and timers with round periods have just fired
+  }
+
+  Client& add_client() {
+    const NodeId id = 1000 + static_cast<std::uint32_t>(clients_.size());
+    Client& client = clients_.emplace(id, Client{id}).first->second;
+    world_.add(id, [this] { return shards::make_store_client(config_); });
+    world_.listen<shards::ClientOutput>(id, [this, &client](const shards::ClientOutput& output) {
+      if (std::holds_alternative<shards::Unknown>(output)) world_.fail("ends", "a call timed out");
+      ++results_;
+      client.took = world_.now() - client.called;
+      client.longest = std::max(client.longest, client.took);
+      if (client.next) call(client, client.next());
+    });
+    return client;
+  }
+
+  Client& add_busy_client(std::function<shards::Operation()> next) {
+    Client& client = add_client();
+    client.next = std::move(next);
+    call(client, client.next());
+    return client;
+  }
+
+  void call(Client& client, const shards::Operation& operation) {
+    client.called = world_.now();
+    world_.input(client.id, shards::ClientInput(shards::Call{++client.calls, operation}));
+  }
+
+  void run_for(Duration time) {
+    world_.run_for(time);
+    check(true);
+  }
+
+  /// Runs until `count` more calls have ended, and returns how long that took.
+  Duration await_results(std::uint64_t count) {
+    const Duration begin = world_.now();
+    const std::uint64_t goal = results_ + count;
+    check(world_.run_until([&] { return results_ >= goal; }, 10min));
+    return world_.now() - begin;
+  }
+
+  void await_arrival(const shards::Move& move) {
+    const auto serves = [&](NodeId id) {
+      return world_.view<shards::View>(id).held[move.shard].serves;
+    };
+    const auto& servers = config_.groups.at(move.to);
+    check(world_.run_until([&] { return std::ranges::any_of(servers, serves); }, 30s));
+  }
+
+ private:
+  void check(bool in_time) const {
+    stop_if_interrupted();
+    if (in_time && world_.failure().empty()) return;
+    throw std::runtime_error("the store does not work; ./lab grade 5 says why, in 5h or 5i");
+  }
+
+  shards::Config config_;
+  sim::World world_;
+  std::map<NodeId, Client> clients_;
+  std::uint64_t results_ = 0;
+};
+
+/// The simulator has no cost for processors or bytes. So a small batch gives each group a capacity,
+/// and the same clients load stores of all sizes. `hot_percent` of their Puts write the same key.
+double puts_per_second(std::uint32_t groups, std::uint64_t hot_percent) {
+  constexpr std::uint64_t measured = 8'000;
+  shards::Config config = config_with(groups);
+  config.raft.max_bytes = 1024;
+  config.retry_interval = 1s;  // longer than any queue, or retries would fill the logs
+  Random random(1, "keys");
+  // A batch would wait for the flush of later requests, so capacity would depend on their timing.
+  ShardedStore store(config, steady, 0ms);
+  for (int i = 0; i < 500; ++i) {
+    store.add_busy_client(
+        [&] { return put(random.below(100) < hot_percent ? 0 : random.below(1'000'000)); });
+  }
+  store.await_results(measured / 2);  // at first, all queues are about equally long
+  return measured / in_seconds(store.await_results(measured));
+}
+
+void print_throughput() {
+  fmt::print(
+      "\n500 clients write values of 100 bytes. A batch has at most 1 KB, and flushes take no "
+      "time.\n"
+      "{:>6} {:>28} {:>28}\n{:>6} {:>11} {:>16} {:>11} {:>16}\n",
+      "", "random keys", "20% of Puts to one key", "groups", "Puts/s", "of proportional", "Puts/s",
+      "of proportional");
+  std::map<std::uint64_t, double> of_one_group;
+  for (const std::uint32_t groups : {1U, 2U, 4U, 8U, 16U}) {
+    fmt::print("{:>6}", groups);
+    for (const std::uint64_t hot_percent : {0U, 20U}) {
+      const double speed = puts_per_second(groups, hot_percent);
+      if (groups == 1) of_one_group[hot_percent] = speed;
+      fmt::print(" {:>11.0f} {:>16.2f}", speed, speed / (groups * of_one_group[hot_percent]));
+    }
+    fmt::print("\n");
+  }
+}
+
+/// Shard 0 moves back and forth between two groups. Shard 2 stays in one of them.
+void print_pauses(const char* label, const sim::NetworkOptions& network, std::uint32_t moves) {
+  ShardedStore store(config_with(2), network, flush_time);
+  auto& admin = store.add_client();
+  auto& moving = store.add_busy_client([write = put_into(Shard{0})] { return write; });
+  auto& staying = store.add_busy_client([write = put_into(Shard{2})] { return write; });
+  store.run_for(1s);  // the clients may have to find the leader
+  moving.longest = staying.longest = {};
+  store.run_for(5s);
+  const Duration usual = std::max(moving.longest, staying.longest);
+  moving.longest = staying.longest = {};
+  for (std::uint32_t i = 0; i < moves; ++i) {
+    const shards::Move move{Shard{0}, 2 - i % 2};
+    store.call(admin, shards::Change(move));
+    store.await_arrival(move);
+    store.run_for(250ms);
+  }
+  fmt::print("{:<14} {:>5}", label, moves);
+  for (const Milliseconds pause : {usual, staying.longest, moving.longest}) {
+    fmt::print(" {:>16}", fmt::format("{:.1f} ms ({:.1f})", pause.count(), pause / round_trip));
+  }
+  fmt::print("\n");
+}
+
+struct Price {
+  Milliseconds time;  // until the result
+  double flushes;     // of all nodes, even after the result
+  double messages;    // likewise
+};
+
+/// The price of one call in an idle store, without the heartbeats that the store sends anyway.
+Price price_of(const shards::Operation& operation, Duration flush) {
+  ShardedStore store(config_with(4), steady, flush);
+  auto& client = store.add_client();
+  store.call(client, operation);  // the first call may have to find the leaders
+  store.run_for(5s);
+  sim::work_so_far() = {};
+  store.run_for(5s);
+  const sim::Work idle = std::exchange(sim::work_so_far(), {});
+  store.call(client, operation);
+  store.run_for(5s);
+  const sim::Work busy = sim::work_so_far();
+  store.run_for(shards::Config{}.request_timeout);  // a call without a result fails the run
+  return {client.took,
+          static_cast<double>(busy.disk_writes) - static_cast<double>(idle.disk_writes),
+          static_cast<double>(busy.messages) - static_cast<double>(idle.messages)};
+}
+
+/// With disks that take no time, a call waits only for messages. The rest is its wait for flushes.
+void print_price(const char* label, const shards::Operation& operation) {
+  const Price price = price_of(operation, flush_time);
+  const Milliseconds on_the_network = price_of(operation, 0ms).time;
+  fmt::print("{:<25} {:>5.1f} {:>12.1f} {:>8.0f} {:>10.0f} {:>9.0f}\n", label, price.time.count(),
+             on_the_network / round_trip, (price.time - on_the_network) / flush_time, price.flushes,
+             price.messages);
+}
+
+shards::Transaction puts_into(std::initializer_list<std::uint32_t> shard_numbers) {
+  shards::Transaction all;
+  for (const std::uint32_t number : shard_numbers) all.steps.push_back(put_into(Shard{number}));
+  return all;
+}
+
+}  // namespace
+
+std::string measure_shards(const Stage5&) {
+  fmt::print("\nA store has {} shards. A round trip takes {} ms, and a flush {} ms.\n", shard_count,
+             round_trip.count(), Milliseconds(flush_time).count());
+  print_throughput();
+
+  fmt::print("\nThe longest Put (and that time in round trips)\n");
+  fmt::print("{:<14} {:>5} {:>16} {:>16} {:>16}\n", "latency", "moves", "before them",
+             "shard stays", "shard moves");
+  print_pauses("1 ms", steady, 30);
+  print_pauses("0.1 to 1.9 ms", uneven, 150);  // enough to see a rare order of messages
+
+  fmt::print("\n{:<25} {:>27} {:>20}\n", "One call in an idle store", "until the result", "in all");
+  fmt::print("{:<25} {:>5} {:>12} {:>8} {:>10} {:>9}\n", "", "ms", "round trips", "flushes",
+             "flushes", "messages");
+  print_price("Put", put_into(Shard{0}));
+  print_price("2 Puts in 1 group", puts_into({0, 4}));
+  print_price("2 Puts in 2 groups", puts_into({0, 1}));
+  print_price("4 Puts in 4 groups", puts_into({0, 1, 2, 3}));
+  return {};
+}
+
+}  // namespace octet::bench
