@@ -91,16 +91,16 @@ void expect_retries_to_wait() {
   require(proxy.requests().size() < 20,
           "retries must wait for their delays, but 20 come at once (8c.3)");
   proxy.advance(1h);
-  const std::vector<Request> retries = proxy.requests();
+  const std::vector<Request> retries = proxy.requests(1);
   require(!retries.empty(),
           "the only usable upstream must get the retries, but it gets none (8d.9)");
   for (const Request& request : retries) request.close();
   proxy.settle();
   for (std::size_t i = 10; i < clients.size(); ++i) clients[i].reset();
   proxy.advance(1s);
-  proxy.requests();
+  proxy.requests(0);
   proxy.advance(30min);
-  for (const Request& request : proxy.requests()) {
+  for (const Request& request : proxy.requests(0)) {
     require(request.head.starts_with("GET /stays"),
             "a request is sent again although its client has left (8d.10)");
   }
@@ -110,9 +110,6 @@ void expect_retries_to_wait() {
 /// Lets a request become slow. Returns its first attempt.
 Request ask_slowly(ProxyProcess& proxy, Wire& client, std::string_view lines = "") {
   const Request slow = proxy.ask(client, "/slow", lines);
-  proxy.advance(10ms);
-  proxy.expect_no_request(
-      "an attempt has taken 10 ms, and 20 ms are usual, so no other one must begin (8c.6)");
   proxy.advance(100ms);  // now it is slow,
   proxy.advance(100ms);  // and retry() may ask for a delay
   return slow;
@@ -124,7 +121,7 @@ std::vector<Wire> serve_usual_requests(ProxyProcess& proxy, const std::string& l
   for (int i = 0; i < 120; ++i) clients.emplace_back(proxy);
   for (Wire& client : clients) client.send(get("/usual"));
   proxy.advance(20ms);
-  for (const Request& request : proxy.requests()) {
+  for (const Request& request : proxy.requests(clients.size())) {
     request.send("HTTP/1.1 200 OK\r\n" + lines + "Content-Length: 4\r\n\r\ndone");
   }
   for (Wire& client : clients) expect_response(client, 200);
@@ -135,12 +132,20 @@ std::vector<Wire> serve_usual_requests(ProxyProcess& proxy, const std::string& l
 void expect_slow_attempts_to_be_hedged() {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
-  ProxyProcess proxy(
-      {&left, &right},
-      {.health = {.fall = 1},
-       .retries = {.max_attempts = 2, .budget_percent = 0, .min_budget = 2, .hedge_percentile = 95},
-       .check_interval = 1h});
+  ProxyProcess proxy({&left, &right}, {.health = {.fall = 1},
+                                       .retries = {.max_attempts = 2,
+                                                   .budget_percent = 0,
+                                                   .min_budget = 2,
+                                                   .first_delay = 1ms,
+                                                   .hedge_percentile = 95},
+                                       .check_interval = 1h});
   std::vector<Wire> clients = serve_usual_requests(proxy);
+
+  const Request quick = proxy.ask(clients[1], "/quick");
+  for (int i = 0; i < 2; ++i) proxy.advance(5ms);
+  proxy.expect_no_request(
+      "an attempt has taken 10 ms, and 20 ms are usual, so no other one must begin (8c.6)");
+  expect_reply(quick, clients[1]);
 
   clients[1].send(post("/order"));
   const Request order = proxy.expect_request("/order");
@@ -198,7 +203,7 @@ void expect_one_whole_response() {
   const Request slow = ask_slowly(proxy, client);
   proxy.expect_request("/slow").close();
   proxy.advance(100ms);
-  for (const Request& again : proxy.requests()) again.close();  // the connection was an idle one
+  for (const Request& again : proxy.requests(0)) again.close();  // the connection was an idle one
   proxy.advance(100ms);
   expect_reply(slow, client, "the hedged request has failed, but this one has not");
 }
@@ -218,8 +223,10 @@ void expect_hedged_requests_to_fail() {
     const Request first = is_hedged ? ask_slowly(proxy, client) : proxy.ask(client, "/slow");
     if (is_hedged) proxy.expect_request("/slow").close();
     first.close();
-    for (int i = 0; i < 2; ++i) proxy.advance(100ms);
-    if (!is_hedged) proxy.expect_request("/slow").close();
+    if (!is_hedged) {
+      for (int i = 0; i < 2; ++i) proxy.advance(100ms);
+      proxy.expect_request("/slow").close();
+    }
     for (int i = 0; i < 3; ++i) proxy.advance(100ms);
     proxy.expect_no_request("max_attempts is 2, and a hedged request is an attempt, too (8c.6)");
     expect_response(client, 502);
@@ -236,6 +243,14 @@ void expect_hedged_requests_to_fail() {
     if (!leaves) expect_response(client, 504);
   }
   Wire client(proxy);
+  const Request slow = ask_slowly(proxy, client);
+  const Request hedge = proxy.expect_request("/slow");
+  slow.close();
+  proxy.settle();
+  require(!hedge.has_ended(),
+          "the slow attempt has failed, so the hedged request must go on, but the proxy has ended "
+          "it (8d.9)");
+  expect_reply(hedge, client);
   ask_slowly(proxy, client);
   proxy.stop();  // both attempts are in flight
 }

@@ -42,7 +42,7 @@ void expect_limits_not_to_be_shared() {
   Wire one(proxy, {.name = "the first client"});
   Wire other(proxy, {.name = "the second client"});
   for (Wire* const client : {&one, &other}) client->send(get("/"));
-  const std::size_t busy = proxy.requests().size();
+  const std::size_t busy = proxy.requests(2).size();
   require(busy == 2,
           "two upstreams can have a connection each, so both must get a request at the same time, "
           "but only {} does (8d.4)",
@@ -50,10 +50,11 @@ void expect_limits_not_to_be_shared() {
   proxy.stop();  // both upstreams are busy
 }
 
-/// A client that leaves the line must not get its turn.
+/// The request of a client that leaves the line ends, and does not get its turn.
 void expect_lines_to_move_on() {
   ScriptedUpstream upstream("the upstream");
-  ProxyProcess proxy({&upstream}, {.max_connections = 1});
+  ProxyRemote remote;
+  ProxyProcess proxy(remote.start({&upstream}, {}, {.max_connections = 1}), {&upstream});
   Wire busy(proxy, {.name = "the first client"});
   const Request request = proxy.ask(busy, "/busy");
   Wire hasty(proxy, {.name = "a client that leaves while it waits"});
@@ -64,6 +65,11 @@ void expect_lines_to_move_on() {
   proxy.settle();
   hasty.reset();
   proxy.advance(1s);
+  const std::string state = remote.state(proxy);  // requests that wait need not count
+  require(!state.ends_with(" 3 in progress"),
+          "one of three clients has left, so its request must end, but upstreams() says \"{}\" "
+          "(8d.10)",
+          state);
   expect_reply(request, busy);
   expect_reply(proxy.expect_request("/next"), next, "at last");
 }
@@ -111,11 +117,13 @@ void expect_any_mix_to_keep_the_limit() {
       clients.erase(target);
       busy.pop_back();
     }
-    for (const Request& request : proxy.requests()) busy.push_back(request);
+    const std::size_t due = std::min<std::size_t>(clients.size(), 2);
+    for (const Request& request : proxy.requests(due - busy.size())) busy.push_back(request);
+    if (upstream.open() > 2) proxy.requests();  // the end of a connection may be in flight
     require(upstream.open() <= 2,
             "an upstream with max_connections = 2 has {} connections at a time (8d.4)",
             upstream.open());
-    require(busy.size() == std::min<std::size_t>(clients.size(), 2),
+    require(busy.size() == due,
             "{} clients wait, and max_connections is 2, but the upstream has {} requests (8d.4)",
             clients.size(), busy.size());
   }
@@ -172,7 +180,7 @@ void expect_heads_to_wait() {
   client.send_until_full(requests);
   const std::string head = fmt::format("HTTP/1.1 200 OK\r\nContent-Length: 0\r\nFiller: {}\r\n\r\n",
                                        std::string(60'000, 'x'));
-  for (auto asked = proxy.requests(); !asked.empty(); asked = proxy.requests()) {
+  for (auto asked = proxy.requests(); !asked.empty(); asked = proxy.requests(0)) {
     for (const Request& request : asked) send_until_full(proxy, request, head);
     const std::size_t memory = proxy.memory();
     require(memory <= 16 * megabyte,

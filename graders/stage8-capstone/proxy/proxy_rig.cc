@@ -2,10 +2,14 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <chrono>
 #include <memory>
 #include <utility>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/net/idle.h"
+#include "graders/dsl/net/patience.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/http/reader.h"
 
@@ -19,6 +23,12 @@ grading::StartServer proxy_with(const ProxyConfig& config) {
     return grading::HostedServer{
         .server = proxy, .port = proxy->port(), .stop = [raw = proxy.get()] { raw->stop(); }};
   };
+}
+
+bool is_whole(const Request& request) {
+  http::Reader reader(http::Kind::requests);
+  reader.feed(request.head + request.body());
+  return reader.is_complete();
 }
 
 }  // namespace
@@ -37,14 +47,34 @@ ProxyProcess::ProxyProcess(const grading::StartServer& make, const Upstreams& up
 std::vector<Request> ProxyProcess::requests() {
   settle();
   std::vector<Request> all;
+  look(all);
+  return all;
+}
+
+void ProxyProcess::look(std::vector<Request>& all) {
   for (ScriptedUpstream* const upstream : upstreams_) {
     for (Request& request : upstream->look()) all.push_back(std::move(request));
   }
+}
+
+std::vector<Request> ProxyProcess::requests(std::size_t expected) {
+  std::vector<Request> all;
+  grading::Patience patience(*this);
+  grading::IdleWatch watch(pid(), 0, std::chrono::milliseconds(0));
+  do {
+    watch.sample();
+    look(all);
+    const bool has_slept = watch.sample();  // so the look has seen all that the proxy has sent
+    if (!std::ranges::all_of(all, is_whole)) break;
+    if (has_slept && all.size() >= expected) return all;
+  } while (!patience.server_is_ticking() && !patience.wait(-1, 0));
+  settle();
+  look(all);
   return all;
 }
 
 Request ProxyProcess::expect_request(std::string_view target) {
-  const std::vector<Request> all = requests();
+  const std::vector<Request> all = requests(1);
   std::string came;
   for (const Request& request : all) {
     came += fmt::format(" \"{}\"", request.head.substr(0, request.head.find('\r')));
@@ -62,7 +92,7 @@ Request ProxyProcess::ask(Wire& client, std::string_view target, std::string_vie
 }
 
 void ProxyProcess::expect_no_request(std::string_view why) {
-  for (const Request& request : requests()) {
+  for (const Request& request : requests(0)) {
     grading::fail(fmt::format("{}, but {} gets it", why, request.upstream->name()));
   }
 }

@@ -29,7 +29,13 @@ class ProxyProcess : public grading::ServerProcess {
   /// since the last call.
   std::vector<Request> requests();
 
-  /// The only one of requests(). Fails the test if there is none, or if it has another target.
+  /// The same, for a test that knows how many requests must come. When these have come as a whole,
+  /// it is enough that all threads of the proxy sleep. That is much quicker than settle(), which
+  /// watches them for 50 ms. To end too early can only miss a request that is one too many.
+  std::vector<Request> requests(std::size_t expected);
+
+  /// Waits for the next request. Fails the test if there is none, if there are several, or if it
+  /// has another target.
   Request expect_request(std::string_view target);
 
   /// Lets a client send a GET with these further lines, and expects that it reaches an upstream.
@@ -42,6 +48,9 @@ class ProxyProcess : public grading::ServerProcess {
   Request expect_served(Wire& client, const std::string& target);
 
  private:
+  /// Adds the requests that the upstreams have got since the last look.
+  void look(std::vector<Request>& all);
+
   Upstreams upstreams_;
 };
 

@@ -35,9 +35,10 @@ void expect_lines_to_end() {
   patient.send(get("/patient"));
   proxy.settle();
   Wire hurried(proxy, {.name = "a client with little time"});
-  hurried.send(get("/hurried", fmt::format("{}: 1000\r\n", time_left_header)));
-  proxy.advance(2s);
+  hurried.send(get("/hurried", fmt::format("{}: 100\r\n", time_left_header)));
+  proxy.advance(500ms);
   expect_response(hurried, 504);
+  proxy.advance(1'500ms);
   expect_reply(first, busy);
   expect_time_left(proxy.expect_request("/patient"), 8'000);
   busy.send(get("/late"));
@@ -48,12 +49,13 @@ void expect_lines_to_end() {
 /// The connection has served other requests before. A response that does not come is a failure.
 void expect_used_connections_to_have_deadlines() {
   ScriptedUpstream upstream("the upstream");
-  ProxyProcess proxy({&upstream},
-                     {.health = {.fall = 1, .min_healthy_percent = 0}, .check_interval = 1h});
+  ProxyProcess proxy({&upstream}, {.health = {.fall = 1, .min_healthy_percent = 0},
+                                   .check_interval = 1h,
+                                   .response_timeout = 3s});
   Wire client(proxy);
   proxy.expect_served(client, "/first");
   proxy.ask(client, "/slow");
-  for (int second = 0; second < 31; ++second) proxy.advance(1s);
+  for (int second = 0; second < 4; ++second) proxy.advance(1s);
   expect_response(client, 504);
   Wire next(proxy, {.name = "the next client"});
   proxy.settle();

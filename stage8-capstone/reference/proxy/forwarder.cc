@@ -115,31 +115,36 @@ asio::awaitable<Result> Forwarder::race(Job& job, NodeId host) {
 }
 
 asio::awaitable<Result> Forwarder::hedge(Job& job, NodeId host, Clock::duration patience) {
-  const auto ended = co_await (first(job, host) || second(job, patience));
+  int in_flight = 0;
+  const auto ended = co_await (compete(job, host, in_flight) || second(job, patience, in_flight));
   co_return ended.index() == 0 ? std::get<0>(ended) : std::get<1>(ended);
 }
 
-/// Decides what comes next, unless the second attempt has a response.
-asio::awaitable<Result> Forwarder::first(Job& job, NodeId host) {
+/// Makes one of the two attempts. Its end cancels the other one. So if it fails, it ends only if
+/// the other one is not in flight.
+asio::awaitable<Result> Forwarder::compete(Job& job, NodeId host, int& in_flight) {
+  ++in_flight;
   const Result result = co_await attempt(job, host);
-  if (result == Result::failed && job.has_response) co_await until_cancelled();
+  --in_flight;
+  const bool has_failed = result == Result::failed || result == Result::stale;
+  if (has_failed && in_flight > 0) co_await until_cancelled();
   co_return result;
 }
 
-/// Asks another upstream after this time. Ends only with a response.
-asio::awaitable<Result> Forwarder::second(Job& job, Clock::duration patience) {
+/// Asks another upstream after this time.
+asio::awaitable<Result> Forwarder::second(Job& job, Clock::duration patience, int& in_flight) {
   const Clock::time_point begin = Clock::now();
   co_await pause(patience);
   if (job.has_response || tier_.others(job.tried).empty()) co_await until_cancelled();
   const auto delay = retries_->retry(job.attempt, Clock::now());
   if (!delay) co_await until_cancelled();
-  ++job.attempt.number;
   co_await pause(*delay);
   const auto host = tier_.pick(job.who, job.tried);
-  Result result = Result::failed;
-  if (host) result = co_await attempt(job, *host);
-  if (result != Result::answered && result != Result::closing) co_await until_cancelled();
-  retries_->responded(Clock::now() - begin);  // the first attempt needs even longer
+  if (!host) co_await until_cancelled();
+  ++job.attempt.number;  // not earlier, because the first attempt may fail during the delay
+  const Result result = co_await compete(job, *host, in_flight);
+  // The first attempt needs even longer.
+  if (job.has_response) retries_->responded(Clock::now() - begin);
   co_return result;
 }
 
@@ -154,7 +159,7 @@ asio::awaitable<Result> Forwarder::attempt(Job& job, NodeId host) {
 
   Tier::Visit visit(tier_, host, span);
   const Pool::Loan upstream =
-      co_await pool_.borrow(host, job.needs_new_connection, job.attempt.deadline);
+      co_await pool_.borrow(host, job.client, job.needs_new_connection, job.attempt.deadline);
   const auto left = call_time_left(job.attempt.deadline, Clock::now());
   if (!left) co_return Result::failed;
   own.push_back({.name = time_left_header, .value = *left});

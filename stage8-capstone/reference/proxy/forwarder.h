@@ -30,8 +30,8 @@ class Forwarder {
   asio::awaitable<Result> respond(Job& job);
   asio::awaitable<Result> race(Job& job, NodeId host);
   asio::awaitable<Result> hedge(Job& job, NodeId host, Clock::duration patience);
-  asio::awaitable<Result> first(Job& job, NodeId host);
-  asio::awaitable<Result> second(Job& job, Clock::duration patience);
+  asio::awaitable<Result> compete(Job& job, NodeId host, int& in_flight);
+  asio::awaitable<Result> second(Job& job, Clock::duration patience, int& in_flight);
   asio::awaitable<Result> attempt(Job& job, NodeId host);
   asio::awaitable<void> pause(Clock::duration time);
   asio::awaitable<void> pause_or_stop(Clock::duration time);

@@ -70,10 +70,12 @@ void Pool::Place::leave() {
   freed.cancel();
 }
 
-asio::awaitable<Pool::Loan> Pool::borrow(NodeId host, bool is_new, Clock::time_point deadline) {
+asio::awaitable<Pool::Loan> Pool::borrow(NodeId host, const Connection& client, bool is_new,
+                                         Clock::time_point deadline) {
   const std::shared_ptr<Place> place = places_.at(host);
-  if (place->lent >= max_connections_) co_await wait_for_turn(place, deadline);
+  if (place->lent >= max_connections_) co_await wait_for_turn(place, client, deadline);
   Loan loan(place);
+  if (place->lent > max_connections_) co_return loan;  // it has given up before its turn
   if (place->is_gone || Clock::now() >= deadline) co_return loan;
   if (!is_new) loan.lent_ = place->take_idle();
   if (loan) co_return loan;
@@ -87,8 +89,9 @@ asio::awaitable<Pool::Loan> Pool::borrow(NodeId host, bool is_new, Clock::time_p
   co_return loan;
 }
 
-/// The deadline wakes all requests that wait, and those that have time left wait again.
-asio::awaitable<void> Pool::wait_for_turn(std::shared_ptr<Place> place,
+/// The deadline wakes all requests that wait, and those that have time left wait again. They also
+/// wake every second, to see whether their clients have left.
+asio::awaitable<void> Pool::wait_for_turn(std::shared_ptr<Place> place, const Connection& client,
                                           Clock::time_point deadline) {
   Timer late(io_, deadline);
   late.async_wait([place](asio::error_code cancelled) {
@@ -96,6 +99,8 @@ asio::awaitable<void> Pool::wait_for_turn(std::shared_ptr<Place> place,
   });
   asio::error_code error;
   while (!place->is_gone && place->lent >= max_connections_ && Clock::now() < deadline) {
+    if (is_gone(client)) co_return;
+    if (place->freed.expiry() <= Clock::now()) place->freed.expires_after(std::chrono::seconds(1));
     co_await place->freed.async_wait(asio::redirect_error(asio::use_awaitable, error));
   }
 }

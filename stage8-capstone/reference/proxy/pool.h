@@ -48,8 +48,9 @@ class Pool {
 
   /// Lends an idle connection, or a new one if there is none or if `is_new`. Waits while all
   /// `max_connections` are lent. The loan is empty if the upstream cannot be reached or has gone,
-  /// and after the deadline.
-  asio::awaitable<Loan> borrow(NodeId host, bool is_new, Clock::time_point deadline);
+  /// after the deadline, and if the client leaves while it waits.
+  asio::awaitable<Loan> borrow(NodeId host, const Connection& client, bool is_new,
+                               Clock::time_point deadline);
 
   /// Closes all connections. Loans that begin afterwards are empty.
   void close();
@@ -57,9 +58,7 @@ class Pool {
  private:
   /// What the pool has of one upstream.
   struct Place {
-    Place(asio::io_context& io, asio::ip::tcp::endpoint at) : endpoint(at), freed(io) {
-      freed.expires_at(Clock::time_point::max());
-    }
+    Place(asio::io_context& io, asio::ip::tcp::endpoint at) : endpoint(at), freed(io) {}
     void drop_oldest();  // of the idle connections
     /// Returns the connection that was used last, so that the others can grow old. Null if no
     /// connection is idle.
@@ -72,10 +71,11 @@ class Pool {
     std::vector<std::unique_ptr<UpstreamConnection>> idle;
     std::set<std::shared_ptr<Connection>> open;  // idle or lent
     std::size_t lent = 0;
-    Timer freed;  // never expires; cancelling it wakes requests that wait
+    Timer freed;  // cancelling it wakes requests that wait; it also wakes them every second
   };
 
-  asio::awaitable<void> wait_for_turn(std::shared_ptr<Place> place, Clock::time_point deadline);
+  asio::awaitable<void> wait_for_turn(std::shared_ptr<Place> place, const Connection& client,
+                                      Clock::time_point deadline);
   asio::awaitable<bool> connect(std::shared_ptr<asio::ip::tcp::socket> socket, Place& place,
                                 Clock::time_point latest);
 
