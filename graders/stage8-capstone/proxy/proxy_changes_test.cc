@@ -25,9 +25,10 @@ void expect_state(ProxyProcess& proxy, ProxyRemote& remote, const std::string& e
           expected, state);
 }
 
-/// Expects that these upstreams take turns, and that no other one gets a request.
+/// Expects that these upstreams take turns, and that no other one gets a request. With
+/// least_connections, the next request must not come before the last one has ended.
 void expect_turns(ProxyProcess& proxy, Wire& client, const std::set<ScriptedUpstream*>& usable,
-                  const std::string& why) {
+                  const std::string& why, Algorithm algorithm = Algorithm::round_robin) {
   std::set<ScriptedUpstream*> used;
   for (int i = 0; i < 3; ++i) {
     const Request request = proxy.ask(client, "/turn");
@@ -35,7 +36,7 @@ void expect_turns(ProxyProcess& proxy, Wire& client, const std::set<ScriptedUpst
             request.upstream->name());
     used.insert(request.upstream);
     expect_reply(request, client);
-    proxy.settle();
+    if (algorithm == Algorithm::least_connections) proxy.settle();
   }
   require(used == usable, "{}, but one of them gets no requests (8d.8)", why);
 }
@@ -53,7 +54,8 @@ void expect_another_algorithm() {
   Wire client(proxy, {.name = "the next client"});
   expect_turns(
       proxy, client, {slow.upstream == &left ? &right : &left},
-      "set_upstreams() has chosen least_connections, so requests must go to the idle upstream");
+      "set_upstreams() has chosen least_connections, so requests must go to the idle upstream",
+      Algorithm::least_connections);
   remote.change(proxy);
   expect_turns(proxy, client, {&left, &right}, "round robin is back, so both upstreams take turns");
 }
@@ -116,6 +118,7 @@ GRADED_TEST(Proxy, UpstreamsComeAndGo, 1,
   expect_turns(proxy, second, {&next}, "only the new upstream is in the list");
   expect_reply(slow, first, "for /slow");
   expect_turns(proxy, first, {&next}, "only the new upstream is in the list");
+  proxy.requests();
   require(old.open() == 0,
           "the old upstream has left and has no requests, but the proxy keeps {} connections to it "
           "open (8d.8)",
@@ -203,13 +206,13 @@ void expect_checks_to_keep_their_interval() {
   ProxyProcess proxy(remote.start({&upstream}, {&upstream}, config), {&upstream});
   Wire client(proxy);
   const Request slow = proxy.ask(client, "/slow");
-  for (int step = 1; step <= 5; ++step) {
+  for (int step = 1; step <= 4; ++step) {
     remote.change(proxy);
     for (int second = 0; second < 3; ++second) proxy.advance(1s);  // so no check begins late
-    proxy.requests();
+    proxy.requests(0);
   }
   require(upstream.checks >= 2,
-          "check_interval is 4 s, but in 15 s the upstream has had {} checks (8d.8)",
+          "check_interval is 4 s, but in 12 s the upstream has had {} checks (8d.8)",
           upstream.checks);
   expect_reply(slow, client);
   proxy.expect_served(client, "/next");
@@ -272,7 +275,7 @@ GRADED_TEST(Proxy, UpstreamsAreKnown, 1,
   std::vector<Wire> clients;
   for (int i = 0; i < 8; ++i) clients.emplace_back(proxy);
   for (Wire& client : clients) client.send(get("/"));
-  const std::vector<Request> requests = proxy.requests();
+  const std::vector<Request> requests = proxy.requests(8);
   const auto at_left = std::ranges::count(requests, &left, &Request::upstream);
   require(at_left == 4,
           "two idle upstreams get 8 requests, so each must have 4 with the algorithm "

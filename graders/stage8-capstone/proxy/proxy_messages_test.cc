@@ -39,7 +39,7 @@ void expect_to_pass(ProxyProcess& proxy, Wire& client, const Exchange& exchange,
     client.receive_until(piece.starts_with("0") ? "\r\n\r\n" : piece.substr(piece.find('x'), 2));
   }
   if (is_last) return client.expect_close();
-  proxy.settle();
+  proxy.expect_no_request("the request has its response (8d.1)");
   require(exchange.method == "POST" || !request.has_ended(),
           "a response has ended, so its connection must serve the next request, but the proxy has "
           "closed it (8d.2)");
@@ -140,7 +140,7 @@ void expect_connections_to_end(ProxyProcess& proxy) {
   for (const char* const line : {"", "Connection: keep-alive\r\n"}) {
     Wire old(proxy, {.name = "a client of HTTP/1.0"});
     old.send(fmt::format("GET / HTTP/1.0\r\nHost: notes\r\n{}\r\n", line));
-    for (const Request& request : proxy.requests()) request.reply("done");
+    for (const Request& request : proxy.requests(1)) request.reply("done");
     http::Reader reader(http::Kind::responses);
     reader.feed(old.receive_until("done"));
     const std::string_view* const said = reader.head().find("Connection");

@@ -179,7 +179,7 @@ void expect_no_half_request(ProxyProcess& proxy) {
   expect_long_body(proxy, first);
   first.close();
   proxy.advance(1s);  // a retry may wait for a while
-  for (const Request& second : proxy.requests()) {
+  for (const Request& second : proxy.requests(0)) {
     expect_long_body(proxy, second);
     return expect_reply(second, client, "stored");
   }
@@ -199,7 +199,7 @@ void expect_other_methods_to_be_known() {
   };
   for (const char* const method : {"HEAD", "OPTIONS", "PUT", "DELETE", "TRACE"}) {
     fail_once(method);
-    const std::vector<Request> again = proxy.requests();
+    const std::vector<Request> again = proxy.requests(1);
     require(again.size() == 1, "{} is idempotent, so the proxy must send it again (8d.3)", method);
     expect_reply(again[0], client, "");
   }
