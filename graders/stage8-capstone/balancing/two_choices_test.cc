@@ -20,14 +20,17 @@ GRADED_TEST(TwoChoices, TheBusierOneIsNeverChosen, 2,
   }
 }
 
-/// Host number i has 2 * i requests for each unit of its weight.
-void expect_all_pairs(const std::vector<Host>& hosts) {
+/// Host number i has 2 * i requests for each unit of its weight. With `swaps`, the second and the
+/// third host of the list change their numbers, so that the loads do not rise along the list.
+void expect_all_pairs(const std::vector<Host>& list, bool swaps = false) {
+  std::vector<Host> hosts = list;
+  if (swaps) std::swap(hosts[1], hosts[2]);
   const auto balancer = make_balancer(Algorithm::two_choices, {.seed = grading::seed()});
   for (std::size_t i = 1; i < hosts.size(); ++i) {
     balancer->set_hosts({hosts[i]});
     pick_many(*balancer, hosts, 2 * i * hosts[i].weight);
   }
-  balancer->set_hosts(hosts);
+  balancer->set_hosts(list);
   Picks picks = pick_in_turn(*balancer, hosts, 10'000);
   const auto pairs = static_cast<double>(hosts.size() * (hosts.size() - 1) / 2);
   for (std::size_t i = 0; i < hosts.size(); ++i) {
@@ -45,6 +48,7 @@ void expect_all_pairs(const std::vector<Host>& hosts) {
 GRADED_TEST(TwoChoices, ThereAreOnlyTwo, 1,
             "the candidates are random, so others than the idlest host get requests, too (8a.6)") {
   expect_all_pairs(equal_hosts(10));
+  expect_all_pairs(equal_hosts(4), true);
   expect_all_pairs(hosts_of({1, 9, 4}));
   expect_all_pairs(hosts_of({5, 1, 1, 2, 9, 3}));
 }
