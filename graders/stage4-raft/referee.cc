@@ -126,7 +126,7 @@ void Referee::note_message(const Change& step) {
 }
 
 bool Referee::is_asked_without_a_leader(const Change& step) const {
-  return config_.pre_vote && step.message && step.message->is_question &&
+  return config_.pre_vote && step.message && step.message->is_question && step.from != step.id &&
          step.server.state.role != Role::leader &&
          step.now > step.server.quiet_since + config_.election_timeout + slack();
 }
@@ -199,6 +199,7 @@ void Referee::note_state(const Change& step) {
   Server& server = step.server;
   if (step.is_from_leader() || step.after != server.state) server.quiet_since = step.now;
   if (step.is_from_leader() || server.state.role == Role::leader) server.led = step.now;
+  if (server.state.role == Role::leader) server.awake_as_leader = server.awake;
   server.state = step.after;
   server.last = step.now;
   server.committed = step.committed;

@@ -85,12 +85,13 @@ class Referee {
   struct Server {
     State state = {};
     std::vector<Term> log = {};
-    std::size_t committed = 0;  // entries
-    Time last = {};             // of its last step
-    Duration awake{};           // a clock on which a pause takes at most a heartbeat interval
-    Time led = {};              // its start, the last message of a leader, or its last step as one
-    Time quiet_since = {};      // no message of a leader, and no change of its state
-    Time bound_until = {};      // by 4e.4, to the leader of this term
+    std::size_t committed = 0;   // entries
+    Time last = {};              // of its last step
+    Duration awake{};            // a clock on which a pause takes at most a heartbeat interval
+    Duration awake_as_leader{};  // `awake` at its last step as a leader
+    Time led = {};               // its start, the last message of a leader, or its last step as one
+    Time quiet_since = {};       // no message of a leader, and no change of its state
+    Time bound_until = {};       // by 4e.4, to the leader of this term
     Term bound_in{};
     Promise given = {};
     Promise durable = {};

@@ -96,9 +96,13 @@ void Referee::check_election(const Change& step) {
   }
   const auto yes = std::ranges::count_if(period.answers, [](auto each) { return each.second; });
   const bool is_asking = period.asked && step.now < *period.asked + patience();
-  expect(!is_asking || !is_majority(static_cast<std::size_t>(yes)) || leads ||
-             step.after.term > before.term,
-         step, "a majority elects a candidate (4a.4), or lets an asker start an election (4f.2)",
+  // A server that sends its own vote over the network may still wait for it.
+  const bool asks_itself = std::ranges::any_of(
+      period.questions, [&](const Message* each) { return each->to == step.id; });
+  const bool has_enough =
+      2 * (static_cast<std::size_t>(yes) + (asks_itself ? 0 : 1)) > config_.servers.size();
+  expect(!is_asking || !has_enough || leads || step.after.term > before.term, step,
+         "a majority elects a candidate (4a.4), or lets an asker start an election (4f.2)",
          "goes no further after the answers of a majority that had to say yes");
   if (!step.stands) return;
   if (transfers_.contains(before.term)) {
@@ -197,7 +201,10 @@ void Referee::check_output(const Change& step, const Output& output) {
 void Referee::check_timers(const Change& step) {
   Server& server = step.server;
   if (step.after.role != Role::leader) {
-    expect(server.reads.empty(), step, "a leader that steps down refuses all waiting reads (4e.5)",
+    const bool has_time =
+        server.awake <= server.awake_as_leader + config_.election_timeout + slack();
+    expect(server.reads.empty() || has_time, step,
+           "a leader that steps down refuses all waiting reads within election_timeout (4e.5)",
            "keeps one");
     const auto is_in_time = [&](const auto& timer) {
       return timer.second.longest <= 2 * config_.election_timeout + slack();

@@ -26,6 +26,20 @@ void search_two_leaders() {
   search_to_all_goals(model, 100'000);
 }
 
+/// Whether the third and the fourth server follow in this term, in which only `candidate` stands.
+/// This goal is halfway to its election. Some designs have too many states for the whole way.
+Script::IsSo is_heard(NodeId candidate, std::uint64_t term) {
+  return [=, servers = servers_of_size(5)](const Snapshot& at) {
+    const auto is_in_term = [&](NodeId id) {
+      const View* const view = at.view<View>(id);
+      return view != nullptr && number(view->term) == term;
+    };
+    const auto is_rival = [&](NodeId id) { return id != candidate && stands_in(at, id, term); };
+    return is_in_term(servers[2]) && is_in_term(servers[3]) &&
+           std::ranges::none_of(servers, is_rival);
+  };
+}
+
 /// `one` leads in term 1, and `two` has all of its entries. `five` leads in term 2 and overwrites
 /// these entries in the log of `one`. Then `one` leads again, with fewer entries than before. `two`
 /// and `five` are down, and the reply of `two` from term 1 is still in flight.
@@ -50,6 +64,7 @@ Script lead_twice() {
       .lose_all_but(two, one)
       .crash(two)
       .until("five is a candidate", 2, [=](const Snapshot& at) { return stands_in(at, five, 2); })
+      .until("two servers have its request", 2, is_heard(five, 2))
       .until("five leads", 2, [=](const Snapshot& at) { return leads_in(at, five, 2); })
       .lose_all_but(two, one)
       .until("one has the entry of five", 2,
@@ -58,6 +73,7 @@ Script lead_twice() {
       .crash(five)
       .until("one is a candidate again", 3,
              [=](const Snapshot& at) { return stands_in(at, one, 3); })
+      .until("two servers have its new request", 3, is_heard(one, 3))
       .until("one leads again", 3, [=](const Snapshot& at) { return leads_in(at, one, 3); })
       .lose_all_but(two, one)
       .until("it accepts a command", 3, [=](const Snapshot& at) {
