@@ -130,6 +130,23 @@ GRADED_TEST(PreVote, ThereIsALeader, 1,
   }
 }
 
+/// An isolated leader accepts commands until it steps down in its own term. Its log is the longer
+/// one, so it is elected again, and commits them. They must be on its disk then (4c.2).
+void step_down_with_new_entries(World& world) {
+  Cluster cluster(world, 2, that_asks_first());
+  const NodeId old = cluster.wait_for_a_working_leader();
+  world.isolate(old);
+  const Duration pause = cluster.config().heartbeat_interval / 4;
+  for (Duration time{}; time < 3 * cluster.config().election_timeout; time += pause) {
+    if (cluster.view(old).role == Role::leader) cluster.propose(old);
+    world.run_for(pause);
+  }
+  world.heal();
+  cluster.expect_progress();
+  world.crash(old).restart(old);
+  cluster.expect_progress();
+}
+
 GRADED_TEST(PreVote, WhateverIsBroken, 1,
             "with pre-vote, each step follows the rules despite faults, and elections succeed "
             "afterwards (4f.1 to 4f.4)") {
@@ -138,6 +155,7 @@ GRADED_TEST(PreVote, WhateverIsBroken, 1,
     config.reads = reads;
     simulate_turmoil({.config = config, .runs = reads == Reads::log ? 100U : 25U});
   }
+  simulate({.options = limited, .runs = 2}, step_down_with_new_entries);
 }
 
 }  // namespace
