@@ -87,6 +87,24 @@ GRADED_TEST(Replicas, AcknowledgedRecordsSurvive, 1,
     world.run_for(25s);
     expect_open(partition, call, "an in-sync replica does not have it (6d.4)");
   });
+  // The confirmation arrives at once. It is just as worthless when the first leader leads again.
+  simulate({.options = limited}, [](World& world) {
+    Partition partition(world, 3);
+    partition.appoint(first);
+    partition.append_safely(partition.batch());
+    partition.fall_silent();
+    world.isolate(third);
+    partition.append(partition.batch(10), Acks::all);
+    world.run_for(partition.enough());
+    partition.appoint(third);
+    world.heal();
+    partition.append_safely(partition.batch());
+    world.isolate(second);
+    partition.appoint(first, {first, second});
+    const std::uint64_t call = partition.append(partition.batch(), Acks::all);
+    world.run_for(partition.enough());
+    expect_open(partition, call, "an in-sync replica does not have it (6d.4)");
+  });
 }
 
 GRADED_TEST(Replicas, ConsumersSeeOnlySafeRecords, 1,
