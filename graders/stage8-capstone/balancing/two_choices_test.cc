@@ -31,7 +31,7 @@ void expect_all_pairs(const std::vector<Host>& list, bool swaps = false) {
     pick_many(*balancer, hosts, 2 * i * hosts[i].weight);
   }
   balancer->set_hosts(list);
-  Picks picks = pick_in_turn(*balancer, hosts, 10'000);
+  Picks picks = pick_in_turn(*balancer, list, 10'000);
   const auto pairs = static_cast<double>(hosts.size() * (hosts.size() - 1) / 2);
   for (std::size_t i = 0; i < hosts.size(); ++i) {
     // The host wins against those behind it.
@@ -48,7 +48,7 @@ void expect_all_pairs(const std::vector<Host>& list, bool swaps = false) {
 GRADED_TEST(TwoChoices, ThereAreOnlyTwo, 1,
             "the candidates are random, so others than the idlest host get requests, too (8a.6)") {
   expect_all_pairs(equal_hosts(10));
-  expect_all_pairs(equal_hosts(4), true);
+  expect_all_pairs({{.id = 3}, {.id = 8}, {.id = 20}, {.id = 41}}, true);
   expect_all_pairs(hosts_of({1, 9, 4}));
   expect_all_pairs(hosts_of({5, 1, 1, 2, 9, 3}));
 }
