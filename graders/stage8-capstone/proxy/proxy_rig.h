@@ -34,8 +34,7 @@ class ProxyProcess : public grading::ServerProcess {
   /// watches them for 50 ms. To end too early can only miss a request that is one too many.
   std::vector<Request> requests(std::size_t expected);
 
-  /// Waits for the next request. Fails the test if there is none, if there are several, or if it
-  /// has another target.
+  /// Waits for the next request. Fails the test unless exactly one request comes, with this target.
   Request expect_request(std::string_view target);
 
   /// Lets a client send a GET with these further lines, and expects that it reaches an upstream.
