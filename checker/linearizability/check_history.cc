@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace octet::grading {
+namespace octet::checker {
 
 CheckedHistory check_history(const History& history, std::uint64_t budget) {
   using Verdict = Linearizability::Verdict;
@@ -21,4 +21,4 @@ CheckedHistory check_history(const History& history, std::uint64_t budget) {
   return all;
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

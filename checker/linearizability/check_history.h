@@ -3,7 +3,7 @@
 #include "checker/linearizability/history.h"
 #include "checker/linearizability/linearizability.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 struct CheckedHistory {
   Linearizability::Verdict verdict = Linearizability::Verdict::yes;
@@ -16,4 +16,4 @@ struct CheckedHistory {
 /// is none, a single undecided object makes the result undecided.
 CheckedHistory check_history(const History& history, std::uint64_t budget = default_budget);
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -7,7 +7,7 @@
 #include "checker/linearizability/formats/json_history.h"
 #include "checker/linearizability/formats/text_history.h"
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 std::string_view name_of(Model model) {
@@ -56,4 +56,4 @@ History read_history(std::string text) {
       "{:process");
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

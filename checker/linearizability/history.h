@@ -8,7 +8,7 @@
 #include "checker/linearizability/operation.h"
 #include "runtime/trace/json_lines.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 using trace::Unreadable;
 
@@ -38,4 +38,4 @@ History read_history(std::string text);
 /// Whether the first line is that of a trace.
 bool is_trace(std::string_view text);
 
-}  // namespace octet::grading
+}  // namespace octet::checker

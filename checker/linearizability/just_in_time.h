@@ -9,7 +9,7 @@
 #include "checker/linearizability/linearizability.h"
 #include "checker/linearizability/possibility.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 /// A model: how an object behaves without concurrency. It is built from all operations and refers
 /// to them by their places. So it knows which parts of a state will be seen later, and can treat
@@ -228,4 +228,4 @@ class JustInTime {
   Linearizability result_;
 };
 
-}  // namespace octet::grading
+}  // namespace octet::checker

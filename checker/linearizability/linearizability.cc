@@ -9,7 +9,7 @@
 #include "checker/linearizability/models/value_model.h"
 #include "checker/linearizability/slot_set.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 namespace {
 
@@ -61,4 +61,4 @@ Linearizability check_linearizability(const Operations& operations, std::uint64_
   return {};
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

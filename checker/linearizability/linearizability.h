@@ -6,7 +6,7 @@
 
 #include "checker/linearizability/operation.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 /// One possible order of the operations up to some moment. An operation in neither list has not
 /// been called yet, or makes no difference.
@@ -36,4 +36,4 @@ constexpr std::uint64_t default_budget = 10'000'000;
 Linearizability check_linearizability(const Operations& operations,
                                       std::uint64_t budget = default_budget);
 
-}  // namespace octet::grading
+}  // namespace octet::checker

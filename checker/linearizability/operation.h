@@ -7,7 +7,7 @@
 #include <vector>
 
 /// The operations of clients on an object: the input of the checker.
-namespace octet::grading {
+namespace octet::checker {
 
 /// The kinds of objects, with their operations.
 enum class Model : std::uint8_t {
@@ -85,4 +85,4 @@ constexpr Model model_of(Operation::Kind kind) {
   return kind <= Kind::dequeue ? Model::queue : Model::lock;
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-namespace octet::grading {
+namespace octet::checker {
 
 /// One possible situation at some moment.
 template <class State, class Slots>
@@ -98,4 +98,4 @@ class Steps {
   std::vector<Step> all_;
 };
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace octet::grading {
+namespace octet::checker {
 
 /// A set of slots, which is small and fast to combine with others.
 template <std::size_t words>
@@ -64,4 +64,4 @@ class SlotSet {
   std::array<std::uint64_t, words> words_{};
 };
 
-}  // namespace octet::grading
+}  // namespace octet::checker

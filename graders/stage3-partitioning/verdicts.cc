@@ -9,18 +9,18 @@
 
 namespace octet::partitioning::trial {
 
-std::string why_not_linearizable(const std::string& key, const grading::Operations& operations) {
-  const grading::Linearizability found = grading::check_linearizability(operations);
-  if (found.verdict == grading::Linearizability::Verdict::yes) return "";
-  if (found.verdict == grading::Linearizability::Verdict::undecided) {
+std::string why_not_linearizable(const std::string& key, const checker::Operations& operations) {
+  const checker::Linearizability found = checker::check_linearizability(operations);
+  if (found.verdict == checker::Linearizability::Verdict::yes) return "";
+  if (found.verdict == checker::Linearizability::Verdict::undecided) {
     throw std::logic_error("a history of this test is too long for the checker");
   }
-  grading::History history;
+  checker::History history;
   history.places = "request";
   history.objects[key] = operations;
-  const grading::Violation whole = grading::first_violation(operations, found);
-  return grading::sentence_of(whole, history, key) + ".\n" +
-         grading::events_of(grading::shrink(whole), whole, history);
+  const checker::Violation whole = checker::first_violation(operations, found);
+  return checker::sentence_of(whole, history, key) + ".\n" +
+         checker::events_of(checker::shrink(whole), whole, history);
 }
 
 void search_to_all_goals(const search::Model& model, std::uint64_t max_states) {

@@ -10,7 +10,7 @@
 namespace octet::partitioning::trial {
 
 /// Explains why the operations on this key are not linearizable. Returns "" if they are.
-std::string why_not_linearizable(const std::string& key, const grading::Operations& operations);
+std::string why_not_linearizable(const std::string& key, const checker::Operations& operations);
 
 /// A goal that was not reached fails the test only if the search has seen all states. A design with
 /// more states may need longer.

@@ -30,7 +30,7 @@ namespace octet::lab {
 namespace {
 
 namespace fs = std::filesystem;
-using Verdict = grading::Linearizability::Verdict;
+using Verdict = checker::Linearizability::Verdict;
 
 constexpr const char* nothing_to_draw = "No page was written: there is no violation to draw.\n";
 
@@ -45,7 +45,7 @@ struct Options {
   std::string view;
   std::string level;
   std::optional<std::uint64_t> budget;
-  std::uint64_t shrink_budget = grading::default_budget;
+  std::uint64_t shrink_budget = checker::default_budget;
 };
 
 /// Takes memory for `expected_bytes` at once, because a growing text needs twice its size.
@@ -82,7 +82,7 @@ std::string read(const std::string& file) {
 
 /// The contents of the file: a history, and the whole run if the file is a trace.
 struct Held {
-  grading::History history;
+  checker::History history;
   std::optional<trace::Trace> run;
 };
 
@@ -109,8 +109,8 @@ void draw(const fs::path& out, const view::CheckedRun& run) {
 }
 
 /// Writes run.html with the small part. For a trace, writes run-whole.html with the whole run, too.
-void draw(const Options& options, const Held& held, const grading::Violation& whole,
-          const grading::Violation& small, const std::string& sentence) {
+void draw(const Options& options, const Held& held, const checker::Violation& whole,
+          const checker::Violation& small, const std::string& sentence) {
   fs::path out = options.view;
   draw(out, view::run_of_clients(small, sentence));
   if (!held.run) return;
@@ -118,31 +118,31 @@ void draw(const Options& options, const Held& held, const grading::Violation& wh
   draw(out, view::run_with_marks(*held.run, whole, sentence));
 }
 
-void report(const Options& options, const Held& held, const grading::CheckedHistory& checked) {
-  const grading::History& history = held.history;
-  const grading::Violation violation =
-      grading::first_violation(history.objects.at(checked.object), checked.found);
-  const std::string sentence = grading::sentence_of(violation, history, checked.object);
+void report(const Options& options, const Held& held, const checker::CheckedHistory& checked) {
+  const checker::History& history = held.history;
+  const checker::Violation violation =
+      checker::first_violation(history.objects.at(checked.object), checked.found);
+  const std::string sentence = checker::sentence_of(violation, history, checked.object);
   fmt::print("\n{}.\n\nEverything else can have happened in this order:\n{}", sentence,
-             grading::ways_of(violation, history));
-  const grading::Shrunk shrunk = grading::shrink(violation, options.shrink_budget);
-  fmt::print("\n{}", grading::events_of(shrunk, violation, history));
+             checker::ways_of(violation, history));
+  const checker::Shrunk shrunk = checker::shrink(violation, options.shrink_budget);
+  fmt::print("\n{}", checker::events_of(shrunk, violation, history));
   if (options.view.empty()) return;
   draw(options, held, violation, shrunk.violation,
-       grading::sentence_of(shrunk.violation, history, checked.object));
+       checker::sentence_of(shrunk.violation, history, checked.object));
 }
 
 int check_objects(const Options& options, const Held& held) {
-  const std::uint64_t budget = options.budget.value_or(grading::default_budget);
+  const std::uint64_t budget = options.budget.value_or(checker::default_budget);
   const std::clock_t begin = std::clock();
-  const grading::CheckedHistory checked = grading::check_history(held.history, budget);
+  const checker::CheckedHistory checked = checker::check_history(held.history, budget);
   fmt::print("{}: {}, {}, {}, {}, {}\n", name_of(checked.verdict),
              count_of(held.history.objects.size(), "object"),
              count_of(held.history.count(), "operation"), count_of(checked.visited, "state"),
              seconds_since(begin), memory());
   const bool says_little =
       std::ranges::all_of(held.history.objects | std::views::values, [](const auto& operations) {
-        return std::ranges::none_of(operations, &grading::Operation::is_known);
+        return std::ranges::none_of(operations, &checker::Operation::is_known);
       });
   if (says_little) fmt::print("No operation has returned, so this says nothing.\n");
   if (checked.verdict == Verdict::no) report(options, held, checked);
@@ -198,7 +198,7 @@ int check_run(const Options& options, std::string text) {
   std::istringstream in(std::move(text));
   trace::Trace run = trace::read_json_lines(in);
   if (options.level.empty() && !checker::has_transactions(run)) {
-    return check_objects(options, {grading::history_of(run), std::move(run)});
+    return check_objects(options, {checker::history_of(run), std::move(run)});
   }
   return check_transactions(options, checker::transactions_of(run));
 }
@@ -206,13 +206,13 @@ int check_run(const Options& options, std::string text) {
 int check(const Options& options) {
   try {
     std::string text = read(options.file);
-    if (grading::is_trace(text)) return check_run(options, std::move(text));
+    if (checker::is_trace(text)) return check_run(options, std::move(text));
     if (options.level.empty() && !checker::has_transactions(text)) {
-      return check_objects(options, {grading::read_history(std::move(text)), std::nullopt});
+      return check_objects(options, {checker::read_history(std::move(text)), std::nullopt});
     }
     const checker::Transactions history = checker::read_transactions(std::exchange(text, {}));
     return check_transactions(options, history);
-  } catch (const grading::Unreadable& problem) {
+  } catch (const checker::Unreadable& problem) {
     throw UsageError(fmt::format("{}: {}", options.file, problem.what()));
   }
 }

@@ -12,8 +12,8 @@
 namespace octet::view {
 namespace {
 
-using grading::Operation;
-using grading::Violation;
+using checker::Operation;
+using checker::Violation;
 using Asked = Operation::Kind;
 using trace::Event;
 
@@ -44,7 +44,7 @@ std::map<std::size_t, Event> events_of(const Violation& violation) {
     events[each.called] = {.kind = Event::Kind::call,
                            .node = client,
                            .id = ++id,
-                           .name = std::string(grading::name_of(each.kind)),
+                           .name = std::string(checker::name_of(each.kind)),
                            .json = arguments_of(each)};
     if (!each.is_known()) continue;
     events[each.returned] = {.kind = Event::Kind::result,
@@ -60,20 +60,20 @@ std::map<std::size_t, Event> events_of(const Violation& violation) {
 template <class Number>
 Marks marks_of(const Violation& violation, const Number& number) {
   const Operation& last = violation.operations[violation.found.unexplained];
-  const grading::Model model = grading::model_of(last.kind);
-  grading::Contents contents = grading::contents_at_first(model);
+  const checker::Model model = checker::model_of(last.kind);
+  checker::Contents contents = checker::contents_at_first(model);
   Marks marks;
   std::size_t place = 0;  // each operation takes effect as early as this order allows
   for (const std::size_t i : violation.found.explanations.at(0).order) {
     const Operation& each = violation.operations[i];
-    grading::take_effect(each, contents);
+    checker::take_effect(each, contents);
     place = std::max(place, each.called);
     marks.effects.push_back({.call = number(each.called),
                              .after = number(place),
-                             .then = grading::contents_text(model, contents)});
+                             .then = checker::contents_text(model, contents)});
   }
   marks.unexplained = number(last.called);
-  marks.why = grading::why_not(last, contents);
+  marks.why = checker::why_not(last, contents);
   if (marks.why.empty()) marks.why = "nothing explains what it got";
   return marks;
 }

@@ -16,11 +16,11 @@ struct CheckedRun {
 
 /// A run with the clients alone, in which each call or return is a step. `sentence` describes the
 /// violation.
-CheckedRun run_of_clients(const grading::Violation& violation, const std::string& sentence);
+CheckedRun run_of_clients(const checker::Violation& violation, const std::string& sentence);
 
 /// The whole run from which the history was read. The places of its operations are numbers of
 /// events.
-CheckedRun run_with_marks(trace::Trace run, const grading::Violation& violation,
+CheckedRun run_with_marks(trace::Trace run, const checker::Violation& violation,
                           const std::string& sentence);
 
 }  // namespace octet::view

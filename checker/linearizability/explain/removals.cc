@@ -6,7 +6,7 @@
 
 #include "checker/linearizability/explain/unique_pieces.h"
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 using Kind = Operation::Kind;
@@ -142,4 +142,4 @@ Operations erased(const Operations& operations, const Group& appends,
   return remaining;
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

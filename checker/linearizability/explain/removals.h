@@ -9,7 +9,7 @@
 
 /// Finds operations that can be removed from a history so that a linearizable one stays
 /// linearizable.
-namespace octet::grading {
+namespace octet::checker {
 
 /// Operations that can only be removed together, by their places.
 using Group = std::vector<std::size_t>;
@@ -33,4 +33,4 @@ std::vector<Group> erasable(const Operations& operations);
 Operations erased(const Operations& operations, const Group& appends,
                   std::deque<std::string>& texts);
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -7,7 +7,7 @@
 
 #include "checker/linearizability/models/sequential.h"
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 constexpr std::size_t most_steps = 5;
@@ -126,4 +126,4 @@ std::string events_of(const Shrunk& shrunk, const Violation& whole, const Histor
                      whole.operations.size(), text);
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -6,7 +6,7 @@
 #include "checker/linearizability/history.h"
 
 /// Describes a violation in words.
-namespace octet::grading {
+namespace octet::checker {
 
 /// One sentence about the operation whose return no order explains.
 std::string sentence_of(const Violation& violation, const History& history,
@@ -18,4 +18,4 @@ std::string ways_of(const Violation& violation, const History& history);
 /// The operations of a small violation as a list of calls and returns.
 std::string events_of(const Shrunk& shrunk, const Violation& whole, const History& history);
 
-}  // namespace octet::grading
+}  // namespace octet::checker

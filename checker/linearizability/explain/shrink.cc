@@ -8,7 +8,7 @@
 #include "checker/linearizability/explain/removals.h"
 #include "runtime/minimize/ddmin.h"
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 using Verdict = Linearizability::Verdict;
@@ -108,4 +108,4 @@ Shrunk shrink(const Violation& violation, std::uint64_t budget) {
   return Shrinking(violation, budget).run();
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -6,7 +6,7 @@
 
 #include "checker/linearizability/explain/violation.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 /// A small part of a violation that is still a violation, to show to people.
 struct Shrunk {
@@ -22,4 +22,4 @@ struct Shrunk {
 /// linearizable history linearizable (removals.h), so no step can create a violation.
 Shrunk shrink(const Violation& violation, std::uint64_t budget = default_budget);
 
-}  // namespace octet::grading
+}  // namespace octet::checker

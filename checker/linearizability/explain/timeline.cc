@@ -7,7 +7,7 @@
 #include <tuple>
 #include <utility>
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 /// A call or a return, and the field for its place.
@@ -82,4 +82,4 @@ void add_in_order(std::vector<Told> all, History& history) {
   for (const Told& each : all) history.add(each.named.key, each.named.operation);
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -7,7 +7,7 @@
 #include "checker/linearizability/formats/vocabulary.h"
 #include "checker/linearizability/history.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 /// A time, and the number of the event if there is one.
 struct Moment {
@@ -29,4 +29,4 @@ struct Told {
 /// a time, or an event occurs twice.
 void add_in_order(std::vector<Told> all, History& history);
 
-}  // namespace octet::grading
+}  // namespace octet::checker

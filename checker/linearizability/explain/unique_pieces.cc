@@ -1,6 +1,6 @@
 #include "checker/linearizability/explain/unique_pieces.h"
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 bool is_framed(std::string_view text, char first, char last) {
@@ -23,4 +23,4 @@ Writers writers_of_unique_pieces(const Operations& operations) {
   return writers;
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

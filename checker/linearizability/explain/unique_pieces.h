@@ -6,7 +6,7 @@
 
 #include "checker/linearizability/operation.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 /// Finds the write of each text, if every value shows the writes that made it. That is so if each
 /// text is written to this key only once, begins with one character and ends with another, and
@@ -25,4 +25,4 @@ void for_each_piece(std::string_view value, char end, const Take& take) {
   }
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -6,7 +6,7 @@
 
 #include "runtime/erase/json.h"
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 constexpr std::size_t longest = 60;
@@ -49,4 +49,4 @@ std::pair<std::string, std::string> short_where_they_differ(std::string_view one
   return {around(one, place), around(other, place)};
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -5,7 +5,7 @@
 #include <utility>
 
 /// Shows values to people: in quotes, on one line, and short.
-namespace octet::grading {
+namespace octet::checker {
 
 /// "abc"; a long value is shown without its middle: "abc" ... "xyz" (1200 bytes).
 std::string short_text(std::string_view value);
@@ -14,4 +14,4 @@ std::string short_text(std::string_view value);
 std::pair<std::string, std::string> short_where_they_differ(std::string_view one,
                                                             std::string_view other);
 
-}  // namespace octet::grading
+}  // namespace octet::checker

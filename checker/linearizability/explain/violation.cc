@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 using Verdict = Linearizability::Verdict;
@@ -58,4 +58,4 @@ Violation first_violation(const Operations& operations, const Linearizability& f
   return best;
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

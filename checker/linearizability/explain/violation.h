@@ -4,7 +4,7 @@
 
 #include "checker/linearizability/linearizability.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 /// The beginning of a history that is not linearizable, up to the first return that the operations
 /// before it do not explain. Operations that return later have an unknown outcome in it.
@@ -19,4 +19,4 @@ struct Violation {
 Violation first_violation(const Operations& operations, const Linearizability& found,
                           std::uint64_t budget = default_budget);
 
-}  // namespace octet::grading
+}  // namespace octet::checker

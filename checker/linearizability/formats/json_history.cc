@@ -9,7 +9,7 @@
 #include "checker/linearizability/formats/vocabulary.h"
 #include "runtime/trace/history.h"
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 using nlohmann::json;
@@ -178,4 +178,4 @@ History history_of(const trace::Trace& trace) {
   return history;
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -30,7 +30,7 @@
 ///   and operations overlap if they happen at the same time.
 /// - A client has one operation at a time. After an operation without a return it may start
 ///   another.
-namespace octet::grading {
+namespace octet::checker {
 
 /// Throws Unreadable.
 History read_json_history(std::string_view text);
@@ -38,4 +38,4 @@ History read_json_history(std::string_view text);
 /// Takes the history of a run's clients from its trace. Operation::line is the number of an event.
 History history_of(const trace::Trace& trace);
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -11,7 +11,7 @@
 #include "checker/linearizability/formats/vocabulary.h"
 #include "checker/linearizability/models/sequential.h"
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 using checker::Form;
@@ -233,4 +233,4 @@ History read_text_history(std::string text) {
   return TextReader(std::move(text)).read();
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

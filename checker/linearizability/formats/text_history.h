@@ -4,7 +4,7 @@
 
 #include "checker/linearizability/history.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 /// Reads a history in EDN, as Jepsen writes it: a map for each call and each return, in order.
 ///
@@ -22,4 +22,4 @@ namespace octet::grading {
 /// the beginning of a line of a log, are read, too. Throws Unreadable.
 History read_text_history(std::string text);
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -9,7 +9,7 @@
 
 #include "checker/linearizability/history.h"
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 using nlohmann::json;
@@ -76,4 +76,4 @@ Named understand(std::string_view name, const json& arguments, const json* resul
   return {key, operation};
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -7,7 +7,7 @@
 
 #include "checker/linearizability/operation.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 /// A key or value as a text. 1 and 1.0 are the same number. Throws Unreadable for a list or an
 /// object.
@@ -23,4 +23,4 @@ struct Named {
 Named understand(std::string_view name, const nlohmann::json& arguments,
                  const nlohmann::json* result, std::deque<std::string>& texts);
 
-}  // namespace octet::grading
+}  // namespace octet::checker

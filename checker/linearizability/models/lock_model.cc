@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace octet::grading {
+namespace octet::checker {
 
 using Kind = Operation::Kind;
 
@@ -38,4 +38,4 @@ LockModel::State LockModel::seen_from(State state, std::size_t now) const {
   return last == last_release_.end() || last->second < now ? kept : state;
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -5,7 +5,7 @@
 
 #include "checker/linearizability/operation.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 /// The model of a lock (SequentialModel). The state is the client that has the lock. All clients
 /// that never release it count as one.
@@ -32,4 +32,4 @@ class LockModel {
   std::unordered_map<State, std::size_t> last_release_;  // time of its return, for each client
 };
 
-}  // namespace octet::grading
+}  // namespace octet::checker

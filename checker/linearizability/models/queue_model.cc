@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <unordered_map>
 
-namespace octet::grading {
+namespace octet::checker {
 
 using Kind = Operation::Kind;
 
@@ -105,4 +105,4 @@ QueueModel::State QueueModel::seen_from(State state, std::size_t now) const {
   return state;
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -7,7 +7,7 @@
 
 #include "checker/linearizability/operation.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 /// The model of a queue (SequentialModel). The state is the list of its values as numbers, the
 /// first value in front. A value that no later dequeue returns is 0. The values behind a 0 are left
@@ -51,4 +51,4 @@ class QueueModel {
   bool has_open_dequeue_ = false;  // whether the outcome of a dequeue is unknown
 };
 
-}  // namespace octet::grading
+}  // namespace octet::checker

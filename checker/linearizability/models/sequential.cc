@@ -4,7 +4,7 @@
 
 #include "checker/linearizability/explain/value_text.h"
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 using Kind = Operation::Kind;
@@ -142,4 +142,4 @@ std::string contents_text(Model model, const Contents& contents) {
                                  : fmt::format("{} and {} more", text, contents.size() - most);
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -7,7 +7,7 @@
 
 /// Defines the behaviour of each kind of object in the simplest way. Reports use these functions,
 /// and tests compare the search with them. The search has its own, faster models.
-namespace octet::grading {
+namespace octet::checker {
 
 /// The contents of an object: the value of a key or a register, the values of a queue in order, or
 /// the client that has the lock.
@@ -34,4 +34,4 @@ std::string outcome_text(const Operation& operation);
 /// The contents in words: the value is "a", in the queue: "a", "b", the lock is free.
 std::string contents_text(Model model, const Contents& contents);
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -4,7 +4,7 @@
 
 #include "checker/linearizability/explain/unique_pieces.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 using Kind = Operation::Kind;
 
@@ -95,4 +95,4 @@ std::optional<ValueModel::State> ValueModel::after(State state, std::size_t inde
   return next;
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

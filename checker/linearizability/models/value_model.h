@@ -6,7 +6,7 @@
 #include "checker/linearizability/models/value_trie.h"
 #include "checker/linearizability/operation.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 /// The model of a key in a store, or of a register (SequentialModel). The state is a place in the
 /// trie of all values that operations see. So a state is one number, however long the value is, and
@@ -43,4 +43,4 @@ class ValueModel {
   bool has_other_cas_ = false;  // whether a cas did not swap or is unknown
 };
 
-}  // namespace octet::grading
+}  // namespace octet::checker

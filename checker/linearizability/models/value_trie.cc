@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 // A place is a node, and a position on the edge that leads to it.
@@ -95,4 +95,4 @@ ValueTrie::Place ValueTrie::at(Place place, std::size_t now) const {
   return nodes_[node_of(place)].last_returned < now ? unseen : place;
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

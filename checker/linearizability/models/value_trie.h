@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-namespace octet::grading {
+namespace octet::checker {
 
 /// A radix tree of all values that operations see. Each value of a store is a *place* in the tree,
 /// as long as a later return shows this value, or a longer one that begins with it. All other
@@ -69,4 +69,4 @@ void ValueTrie::for_each_shown_piece(char end, const Take& take) const {
   }
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -2,7 +2,7 @@
 
 #include "checker/linearizability/models/sequential.h"
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 struct Attempt {
@@ -61,4 +61,4 @@ bool is_linearization(const Operations& operations, const std::vector<std::size_
   return attempt.all_known_are_done();
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

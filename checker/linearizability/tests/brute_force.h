@@ -2,7 +2,7 @@
 
 #include "checker/linearizability/operation.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 /// Tries every order of at most a dozen operations. Shares no code with the search. It uses the
 /// definition of objects in sequential.h, which the search does not.
@@ -12,4 +12,4 @@ bool is_linearizable_by_brute_force(const Operations& operations);
 /// contains all operations that returned.
 bool is_linearization(const Operations& operations, const std::vector<std::size_t>& order);
 
-}  // namespace octet::grading
+}  // namespace octet::checker

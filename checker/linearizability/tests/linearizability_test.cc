@@ -5,7 +5,7 @@
 #include "checker/linearizability/tests/brute_force.h"
 #include "checker/linearizability/tests/made_history.h"
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 using Kind = Operation::Kind;
@@ -143,4 +143,4 @@ TEST(Linearizability, OfLongHistoriesWithManyUnknownOutcomesCostsLittle) {
 }
 
 }  // namespace
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 using Kind = Operation::Kind;
@@ -123,4 +123,4 @@ void MadeHistory::settle() {
   for (std::size_t i = 0; i < times.size(); ++i) *times[i] = i + 1;
 }
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -9,7 +9,7 @@
 #include "checker/linearizability/operation.h"
 #include "runtime/random.h"
 
-namespace octet::grading {
+namespace octet::checker {
 
 /// Makes a small history of a real object from a seed. Some histories have one wrong result.
 /// Operations return, fail (and are left out), or have an unknown outcome, with or without an
@@ -39,4 +39,4 @@ class MadeHistory {
   std::deque<std::string> texts_;
 };
 
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -3,7 +3,7 @@
 #include "checker/linearizability/formats/json_history.h"
 #include "checker/linearizability/history.h"
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 using Kind = Operation::Kind;
@@ -297,4 +297,4 @@ TEST(ReadHistory, OfATrace) {
 }
 
 }  // namespace
-}  // namespace octet::grading
+}  // namespace octet::checker

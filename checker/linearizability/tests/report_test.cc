@@ -5,7 +5,7 @@
 #include "checker/linearizability/check_history.h"
 #include "checker/linearizability/explain/value_text.h"
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 using Kind = Operation::Kind;
@@ -100,4 +100,4 @@ TEST(ValueText, CharactersStayWhole) {
 }
 
 }  // namespace
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -8,7 +8,7 @@
 #include "checker/linearizability/tests/brute_force.h"
 #include "checker/linearizability/tests/made_history.h"
 
-namespace octet::grading {
+namespace octet::checker {
 namespace {
 
 using Kind = Operation::Kind;
@@ -150,4 +150,4 @@ TEST(Shrink, SaysWhenItsBudgetHasEnded) {
 }
 
 }  // namespace
-}  // namespace octet::grading
+}  // namespace octet::checker

@@ -9,7 +9,7 @@
 namespace octet::store::trial {
 namespace {
 
-using Kind = grading::Operation::Kind;
+using Kind = checker::Operation::Kind;
 
 /// The checker shows a missing key as an empty value, so each real value begins with "=".
 std::string described(const std::string& value) {
@@ -65,12 +65,12 @@ std::string StrongHistory::end(std::size_t request) {
 
 /// Leaves out requests that changed nothing visible: reads without an end, and unknown writes whose
 /// value nobody has read. They would cost the checker much time.
-grading::Operations StrongHistory::of_key(const std::string& key) const {
+checker::Operations StrongHistory::of_key(const std::string& key) const {
   std::set<std::string_view> read;
   for (const auto& [request, called] : calls_) {
     if (called.key == key && called.operation.is_known()) read.insert(called.operation.result);
   }
-  grading::Operations operations;
+  checker::Operations operations;
   for (const auto& [request, called] : calls_) {
     const auto& [of, operation] = called;
     const bool left_a_trace =

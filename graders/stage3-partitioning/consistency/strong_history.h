@@ -23,12 +23,12 @@ class StrongHistory {
  private:
   struct Called {
     std::string key;
-    grading::Operation operation;
+    checker::Operation operation;
   };
 
   void see_calls();
   std::string end(std::size_t request);
-  grading::Operations of_key(const std::string& key) const;
+  checker::Operations of_key(const std::string& key) const;
   std::string_view keep(std::string text) { return texts_.emplace_back(std::move(text)); }
 
   const StoreCluster& store_;

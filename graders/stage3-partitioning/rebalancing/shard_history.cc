@@ -12,7 +12,7 @@
 namespace octet::rebalancing::trial {
 namespace {
 
-using Kind = grading::Operation::Kind;
+using Kind = checker::Operation::Kind;
 
 std::uint64_t version_of(const Result& result) {
   return std::visit([](const auto& content) { return content.version; }, result);
@@ -71,7 +71,7 @@ std::string ShardHistory::problem(std::size_t call) const {
   const Called& called = calls_[call];
   if (std::string text = problem_of_versions(called); !text.empty()) return text;
   if (std::string text = problem_of_value(called); !text.empty()) return text;
-  grading::Operations operations;
+  checker::Operations operations;
   for (const Called& other : calls_) {
     if (other.key == called.key) operations.push_back(other.operation);
   }

@@ -29,7 +29,7 @@ class ShardHistory {
   struct Called {
     Operation what;
     std::string key;
-    grading::Operation operation;
+    checker::Operation operation;
     std::optional<Result> result = {};
   };
 

@@ -69,7 +69,7 @@ std::string EqualServers::compare(NodeId server, View now) {
   if (values == now.values) return "";
   const std::string key = key_that_differs(values, now.values);
   const auto [there, here] =
-      grading::short_where_they_differ(value_of(values, key), value_of(now.values, key));
+      checker::short_where_they_differ(value_of(values, key), value_of(now.values, key));
   return fmt::format(
       "servers that have applied the log up to index {} differ: the value of \"{}\" is {} at {} "
       "but "

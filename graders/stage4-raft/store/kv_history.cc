@@ -11,7 +11,7 @@
 namespace octet::kv::trial {
 namespace {
 
-using Kind = grading::Operation::Kind;
+using Kind = checker::Operation::Kind;
 
 /// An operation in the terms of the history checker.
 struct Described {
@@ -51,7 +51,7 @@ std::size_t KvHistory::begin(std::uint64_t client, const Operation& operation) {
 }
 
 void KvHistory::done(std::size_t call, const Result& result) {
-  grading::Operation& operation = calls_[call].operation;
+  checker::Operation& operation = calls_[call].operation;
   operation.returned = ++last_place_;
   if (const auto* got = std::get_if<Value>(&result)) operation.result = keep(got->value);
   if (const auto* cas = std::get_if<Swapped>(&result)) operation.succeeded = cas->swapped;
@@ -61,8 +61,8 @@ void KvHistory::failed(std::size_t call) {
   calls_[call].has_failed = true;
 }
 
-grading::History KvHistory::of_key(const std::string& key) const {
-  grading::History history;
+checker::History KvHistory::of_key(const std::string& key) const {
+  checker::History history;
   history.places = "call";
   for (const Called& call : calls_) {
     if (call.key == key && !call.has_failed) history.add(key, call.operation);
@@ -72,16 +72,16 @@ grading::History KvHistory::of_key(const std::string& key) const {
 
 std::string KvHistory::problem(std::size_t call) const {
   const std::string& key = calls_[call].key;
-  const grading::History history = of_key(key);
-  const grading::CheckedHistory checked = grading::check_history(history);
-  if (checked.verdict == grading::Linearizability::Verdict::yes) return "";
-  if (checked.verdict == grading::Linearizability::Verdict::undecided) {
+  const checker::History history = of_key(key);
+  const checker::CheckedHistory checked = checker::check_history(history);
+  if (checked.verdict == checker::Linearizability::Verdict::yes) return "";
+  if (checked.verdict == checker::Linearizability::Verdict::undecided) {
     throw std::logic_error("a history of this test is too long to be decided");
   }
-  const grading::Violation whole = grading::first_violation(history.objects.at(key), checked.found);
-  const grading::Shrunk small = grading::shrink(whole);
-  return fmt::format("{}.\n{}", grading::sentence_of(whole, history, key),
-                     grading::events_of(small, whole, history));
+  const checker::Violation whole = checker::first_violation(history.objects.at(key), checked.found);
+  const checker::Shrunk small = checker::shrink(whole);
+  return fmt::format("{}.\n{}", checker::sentence_of(whole, history, key),
+                     checker::events_of(small, whole, history));
 }
 
 bool fits(const Operation& operation, const Result& result) {

@@ -27,11 +27,11 @@ class KvHistory {
  private:
   struct Called {
     std::string key;
-    grading::Operation operation;
+    checker::Operation operation;
     bool has_failed = false;
   };
 
-  grading::History of_key(const std::string& key) const;
+  checker::History of_key(const std::string& key) const;
   std::string_view keep(std::string text) { return texts_.emplace_back(std::move(text)); }
 
   std::deque<Called> calls_;

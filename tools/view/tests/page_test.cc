@@ -12,7 +12,7 @@ namespace octet::view {
 namespace {
 
 using nlohmann::json;
-using Asked = grading::Operation::Kind;
+using Asked = checker::Operation::Kind;
 using Kind = trace::Event::Kind;
 
 TEST(Page, TheSameTraceHasTheSameBytes) {
@@ -55,12 +55,12 @@ TEST(RunData, BytesThatAreNoTextDoNotStopIt) {
 }
 
 /// Client 2 does not see what client 1 has put, while another put is in flight.
-grading::Violation stale_get() {
-  const grading::Operations operations = {
+checker::Violation stale_get() {
+  const checker::Operations operations = {
       {.client = 1, .kind = Asked::put, .called = 10, .returned = 20, .argument = "a"},
       {.client = 3, .kind = Asked::put, .called = 25, .argument = "b"},
       {.client = 2, .kind = Asked::get, .called = 30, .returned = 40, .result = ""}};
-  return {operations, grading::check_linearizability(operations)};
+  return {operations, checker::check_linearizability(operations)};
 }
 
 TEST(CheckedRun, HasAnEventForEachCallAndReturn) {
