@@ -26,13 +26,9 @@ std::vector<std::string> replies_to(const std::vector<std::int64_t>& numbers, st
 
 }  // namespace
 
-Gateway::Gateway(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tcp::Runner& runner,
-                 Duration longest_call)
-    : calls_(io, runner, longest_call),
-      additions_(io, [this](std::string key,
-                            Numbers numbers) { return add(std::move(key), std::move(numbers)); }),
-      server_(io, listen, [this] {
-        return [this](const resp::Request& request) { return answer_to(request); };
+Gateway::Gateway(asio::io_context& io, CallStore call)
+    : call_(std::move(call)), additions_(io, [this](std::string key, Numbers numbers) {
+        return add(std::move(key), std::move(numbers));
       }) {}
 
 asio::awaitable<std::string> Gateway::answer_to(const resp::Request& request) {
@@ -42,12 +38,7 @@ asio::awaitable<std::string> Gateway::answer_to(const resp::Request& request) {
   if (const auto* add = std::get_if<Add>(&action)) {
     co_return co_await additions_.reply_to(add->key, add->number);
   }
-  co_return answer(co_await call(std::get<Operation>(action)));
-}
-
-asio::awaitable<ClientOutput> Gateway::call(const Operation& operation) {
-  const auto input_of = [&](std::uint64_t number) { return ClientInput(Call{number, operation}); };
-  co_return (co_await calls_.call(input_of)).value_or(Unknown{});
+  co_return answer(co_await call_(std::get<Operation>(action)));
 }
 
 /// Swaps the old value for the sum, and begins again if another gateway has changed the value in
@@ -56,7 +47,7 @@ asio::awaitable<std::vector<std::string>> Gateway::add(std::string key, Numbers 
   const auto all = [&](const std::string& reply) { return std::vector(numbers.size(), reply); };
   const Operation get = Get{key};
   while (true) {
-    const ClientOutput read = co_await call(get);
+    const ClientOutput read = co_await call_(get);
     const auto* found = std::get_if<Done>(&read);
     if (found == nullptr) {
       co_return all(resp::error("FAILED nothing was written, because the read before it failed"));
@@ -67,7 +58,7 @@ asio::awaitable<std::vector<std::string>> Gateway::add(std::string key, Numbers 
     std::int64_t sum = *number;
     std::vector<std::string> replies = replies_to(numbers, sum);
     const Operation cas = Cas{key, old, std::to_string(sum)};
-    const ClientOutput end = co_await call(cas);
+    const ClientOutput end = co_await call_(cas);
     const auto* swap = std::get_if<Done>(&end);
     if (swap == nullptr) co_return all(answer(end));
     if (std::get<Swapped>(swap->result).swapped) co_return replies;

@@ -2,38 +2,37 @@
 
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
-#include <asio/ip/tcp.hpp>
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
 #include "runtime/resp/batches.h"
-#include "runtime/resp/calls.h"
-#include "runtime/resp/server.h"
+#include "runtime/resp/request_reader.h"
 #include "stage4-raft/api/kv.h"
 
 namespace octet::kv::demo {
 
-/// A port through which Redis clients use the store. A client node of the store finds the leader
+/// Executes the commands of Redis clients in a store. A client node of the store finds the leader
 /// and retries for them. So Redis clients need not know about leaders, and each call takes one more
 /// hop.
 class Gateway {
  public:
-  /// Requires that the runner's node is a client of the store. A call without an end after
-  /// longest_call ends as Unknown.
-  Gateway(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tcp::Runner& runner,
-          Duration longest_call);
+  /// Hands an operation to the client node, and returns how the call has ended.
+  using CallStore = std::function<asio::awaitable<ClientOutput>(const Operation&)>;
+
+  Gateway(asio::io_context& io, CallStore call);
+
+  /// The reply to a command of commands.h.
+  asio::awaitable<std::string> answer_to(const resp::Request& request);
 
  private:
   using Numbers = std::vector<std::int64_t>;
 
-  asio::awaitable<std::string> answer_to(const resp::Request& request);
-  asio::awaitable<ClientOutput> call(const Operation& operation);
   asio::awaitable<std::vector<std::string>> add(std::string key, Numbers numbers);
 
-  resp::Calls<ClientOutput> calls_;
+  CallStore call_;
   resp::Batches<std::int64_t> additions_;
-  resp::Server server_;
 };
 
 }  // namespace octet::kv::demo
