@@ -67,7 +67,7 @@ bool has(const std::vector<std::string>& names, const std::string& name) {
   return std::ranges::find(names, name) != names.end();
 }
 
-/// The name of the requested node, or of the stage's only one.
+/// The name of the requested node, or of the stage's usual one.
 std::string node_of(const StageFolder& stage, const Options& options) {
   std::vector<std::string> nodes;
   for (const std::string& demo : demos_of(stage)) {
@@ -75,6 +75,7 @@ std::string node_of(const StageFolder& stage, const Options& options) {
   }
   if (nodes.empty()) throw Failure(fmt::format("stage {} has no nodes to run", stage.number));
   if (options.node.empty() && nodes.size() == 1) return nodes.front();
+  if (options.node.empty() && has(nodes, "swim")) return "swim";
   if (has(nodes, options.node)) return options.node;
   throw UsageError(
       fmt::format("choose one of the nodes of stage {}: {}", stage.number, fmt::join(nodes, ", ")));
@@ -111,6 +112,7 @@ bool serves(const std::filesystem::path& program) {
 
 /// The number of nodes. The default is higher if nodes can leave the cluster, or lie.
 int size_of(const Nodes& nodes, const Options& options) {
+  if (nodes.name == "shards") return most_nodes;
   const bool has_clients = nodes.has_gateway || nodes.has_controller;
   const int usual = has_clients ? (nodes.has_operator ? 4 : 3) : (nodes.has_operator ? 6 : 2);
   return options.nodes.value_or(usual);
@@ -132,6 +134,9 @@ void check_usage(const Nodes& nodes, const Options& options) {
   if (options.resp && !nodes.has_gateway && !nodes.has_operator) throw UsageError(no_resp);
   if (options.kafka && !nodes.has_controller) {
     throw UsageError("--kafka works only for nodes with ports for Kafka clients: ./lab cluster 6");
+  }
+  if (nodes.name == "shards" && options.nodes.value_or(most_nodes) != most_nodes) {
+    throw UsageError("the sharded store has three operators and two groups; leave out --nodes");
   }
   const int spares = options.spares.value_or(0);
   if (spares > 0 && (!nodes.has_operator || nodes.has_gateway)) {
