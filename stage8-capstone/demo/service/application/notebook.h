@@ -36,7 +36,7 @@ class Notebook {
   virtual asio::awaitable<Summary> summarise() = 0;
 };
 
-/// Keeps the notes in the replicated store of stage 4, which speaks Redis' protocol at its
+/// Keeps the notes in the store of stage 4 or of part 5h, which speaks Redis' protocol at its
 /// gateways. The first one that works is used. The store cannot search, so searches and summaries
 /// read the latest 500 notes.
 std::unique_ptr<Notebook> store_notebook(asio::io_context& io,

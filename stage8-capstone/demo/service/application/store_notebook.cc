@@ -1,20 +1,8 @@
-#include <fmt/format.h>
-#include <hiredis/hiredis.h>
-
 #include <algorithm>
-#include <array>
-#include <asio/buffer.hpp>
-#include <asio/connect.hpp>
-#include <asio/error.hpp>
-#include <asio/use_awaitable.hpp>
-#include <asio/write.hpp>
-#include <iterator>
-#include <optional>
-#include <stdexcept>
-#include <system_error>
 #include <utility>
 
 #include "stage8-capstone/demo/service/application/notebook.h"
+#include "stage8-capstone/demo/service/application/store_client.h"
 
 namespace octet::service::demo {
 namespace {
@@ -22,102 +10,8 @@ namespace {
 constexpr std::uint64_t max_shown = 20;
 constexpr std::uint64_t max_read = 500;
 
-using Command = std::vector<std::string>;   // {"GET", "note:7"}
-using Answer = std::optional<std::string>;  // nothing if there is no such key
-
-std::string encoded(const std::vector<Command>& commands) {
-  std::string bytes;
-  const auto out = std::back_inserter(bytes);
-  for (const Command& command : commands) {
-    fmt::format_to(out, "*{}\r\n", command.size());
-    for (const std::string& word : command) fmt::format_to(out, "${}\r\n{}\r\n", word.size(), word);
-  }
-  return bytes;
-}
-
-using Reader = std::unique_ptr<redisReader, decltype(&redisReaderFree)>;
-
-/// The next answer among the bytes that were fed. Nothing if it has not come as a whole.
-std::optional<Answer> next(const Reader& reader) {
-  void* found = nullptr;
-  if (redisReaderGetReply(reader.get(), &found) != REDIS_OK) {
-    throw std::runtime_error("the database answers in another protocol");
-  }
-  if (found == nullptr) return std::nullopt;
-  const std::unique_ptr<void, decltype(&freeReplyObject)> owner(found, freeReplyObject);
-  const auto& reply = *static_cast<const redisReply*>(found);
-  if (reply.type == REDIS_REPLY_ERROR) throw std::runtime_error(std::string(reply.str, reply.len));
-  if (reply.type == REDIS_REPLY_NIL) return Answer();
-  if (reply.type == REDIS_REPLY_INTEGER) return std::to_string(reply.integer);
-  return std::string(reply.str, reply.len);
-}
-
-/// A client of the replicated store, through its gateways, which speak Redis' protocol. Each call
-/// uses a connection of its own, and idle connections are used again.
-class StoreClient {
- public:
-  using Gateways = std::vector<asio::ip::tcp::endpoint>;
-
-  /// Uses the first gateway that accepts a connection.
-  StoreClient(asio::io_context& io, Gateways gateways) : io_(io), gateways_(std::move(gateways)) {}
-
-  /// Sends all commands at once and returns their answers. If the gateway ends meanwhile, sends
-  /// them again, so they must be harmless if they take effect twice. Throws std::runtime_error if
-  /// the store cannot be reached or refuses a command.
-  asio::awaitable<std::vector<Answer>> ask(const std::vector<Command>& commands);
-
- private:
-  using Socket = std::unique_ptr<asio::ip::tcp::socket>;
-  asio::awaitable<std::vector<Answer>> ask_once(const std::vector<Command>& commands);
-  asio::awaitable<Socket> connect();
-
-  asio::io_context& io_;
-  Gateways gateways_;
-  std::vector<Socket> idle_;
-};
-
-asio::awaitable<StoreClient::Socket> StoreClient::connect() {
-  if (!idle_.empty()) {
-    Socket socket = std::move(idle_.back());
-    idle_.pop_back();
-    co_return socket;
-  }
-  auto socket = std::make_unique<asio::ip::tcp::socket>(io_);
-  co_await asio::async_connect(*socket, gateways_, asio::use_awaitable);
-  socket->set_option(asio::ip::tcp::no_delay(true));
-  co_return socket;
-}
-
-asio::awaitable<std::vector<Answer>> StoreClient::ask(const std::vector<Command>& commands) {
-  // A gateway that is being killed may still accept a connection, so one more try may not be
-  // enough.
-  for (std::size_t tries = 0; tries < gateways_.size(); ++tries) {
-    try {
-      co_return co_await ask_once(commands);
-    } catch (const std::system_error& error) {
-      if (error.code() == asio::error::operation_aborted) throw;  // the caller wants no answer
-      idle_.clear();  // these connections have ended with their gateway, too
-    }
-  }
-  co_return co_await ask_once(commands);
-}
-
-asio::awaitable<std::vector<Answer>> StoreClient::ask_once(const std::vector<Command>& commands) {
-  const std::string bytes = encoded(commands);
-  Socket socket = co_await connect();
-  co_await asio::async_write(*socket, asio::buffer(bytes), asio::use_awaitable);
-  const Reader reader(redisReaderCreate(), redisReaderFree);
-  std::vector<Answer> answers;
-  std::array<char, 16 << 10> buffer;
-  while (answers.size() < commands.size()) {
-    const std::size_t size =
-        co_await socket->async_read_some(asio::buffer(buffer), asio::use_awaitable);
-    redisReaderFeed(reader.get(), buffer.data(), size);
-    while (auto answer = next(reader)) answers.push_back(std::move(*answer));
-  }
-  idle_.push_back(std::move(socket));
-  co_return answers;
-}
+using Command = StoreClient::Command;
+using Answer = StoreClient::Answer;
 
 std::string key_of(std::uint64_t id) {
   return "note:" + std::to_string(id);
