@@ -130,7 +130,8 @@ int main(int argc, char** argv) try {
   app.add_option("--max-rate", options.max_rate,
                  "requests per second that a frontend accepts from one client; 0: any")
       ->envname("OCTET_MAX_RATE");
-  app.add_option("--kv-node", options.fleet.kv_node, "a server of stage 4's store");
+  app.add_option("--kv-node", options.fleet.kv_node,
+                 "a server of the store of stage 4, or of part 5h");
   app.add_option("--kv-gateway", options.fleet.kv_gateway, "its port for programs");
   app.add_option("--data", options.fleet.data, "the folder of the database");
   app.add_option("--algorithm", options.fleet.algorithm, "how the balancers choose a server")
@@ -138,7 +139,7 @@ int main(int argc, char** argv) try {
       ->capture_default_str();
   CLI::Option* const database =
       app.add_option("--database", options.fleet.database, "what stores the notes")
-          ->check(CLI::IsMember({"store", "postgres"}))
+          ->check(CLI::IsMember({"store", "shards", "postgres"}))
           ->capture_default_str();
   const auto run_postgres = postgres::add_commands(app);
   for (const char* const role : {"frontend", "backend"}) {
@@ -166,7 +167,7 @@ int main(int argc, char** argv) try {
   if (app.got_subcommand("frontend")) {
     serve(io, options, Frontend(io, next.front(), options.max_rate));
   } else if (app.got_subcommand("backend")) {
-    const bool is_store = options.fleet.database == "store";
+    const bool is_store = options.fleet.database != "postgres";
     serve(io, options,
           Backend(is_store ? store_notebook(io, next) : sql_notebook(io, next.front())));
   } else if (app.got_subcommand("proxy")) {

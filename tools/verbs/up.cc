@@ -25,20 +25,23 @@ int up(const Project& project, const Options& options) {
     throw UsageError(fmt::format("stage {} has no service; ./lab run {} lists its demos",
                                  stage.number, stage.number));
   }
-  const StageFolder store = project.stage("4");
+  const bool is_sharded = options.database == "shards";
+  const StageFolder store = project.stage(is_sharded ? "5" : "4");
   const Whose whose = options.reference ? Whose::reference : Whose::starter;
   const Whose stored = options.on_reference ? Whose::reference : whose;
   Command command = {build_demo(project, stage, whose, "service")};
   const auto add = [&](const Command& words) {
     command.insert(command.end(), words.begin(), words.end());
   };
-  add({"--data", project.state() / "service" / name_of(stored)});
+  const std::filesystem::path data = project.state() / "service" / name_of(stored);
+  add({"--data", is_sharded ? data / "shards" : data});
   add({"--port", std::to_string(options.port), "--dashboard", std::to_string(options.port + 1)});
   add({"--algorithm", options.algorithm, "--database", options.database});
   add(options.choices);
-  if (options.database == "store") {
-    add({"--kv-node", build_demo(project, store, stored, "kv_node")});
-    add({"--kv-gateway", build_demo(project, store, stored, "kv_gateway")});
+  if (options.database != "postgres") {
+    const std::string nodes = is_sharded ? "shards" : "kv";
+    add({"--kv-node", build_demo(project, store, stored, nodes + "_node")});
+    add({"--kv-gateway", build_demo(project, store, stored, nodes + "_gateway")});
   }
   become(command);
 }
@@ -54,7 +57,8 @@ Action up_verb(CLI::App& app, const Project& project) {
   app.add_option("--algorithm", options->algorithm)
       ->check(CLI::IsMember(
           {"round-robin", "weighted", "least-connections", "two-choices", "bounded-hash"}));
-  app.add_option("--database", options->database)->check(CLI::IsMember({"store", "postgres"}));
+  app.add_option("--database", options->database)
+      ->check(CLI::IsMember({"store", "shards", "postgres"}));
   pass_on(app, "--max-rate", options->choices)->check(CLI::Range(0, 1'000'000'000));
   pass_on(app, "--traces", options->choices);
   return [options, project] { return up(project, *options); };

@@ -30,6 +30,11 @@ std::uint16_t control_of(int tier, int server) {
   return port_of(10 + tier, server);
 }
 
+/// "group-2a" for the first server of group 2.
+std::string server_name(std::uint32_t group, int server) {
+  return group_name(group) + static_cast<char>('a' + server - 1);
+}
+
 }  // namespace
 
 Fleet::Fleet(asio::io_context& io, const FleetConfig& config) : io_(io), config_(config) {
@@ -44,32 +49,66 @@ Fleet::Fleet(asio::io_context& io, const FleetConfig& config) : io_(io), config_
   add_balancer("balancer-1", config.port, "frontends");
 }
 
-/// Three servers of the store, and a client of it for each backend. The client finds the leader.
+/// Three servers or operators of the store, and a client of it for each backend. The client finds
+/// the leader.
 void Fleet::add_database() {
-  Words nodes = {"--nodes"};
-  Words clients = {"--clients"};
   for (int i = 1; i <= copies; ++i) {
-    nodes.push_back(fmt::format("{}={}", i, port_of(5, i)));
-    clients.push_back(fmt::format("{}={}", 100 + i, port_of(6, i)));
-  }
-  const auto start = [&](const std::filesystem::path& program, int id, std::uint16_t control,
-                         const std::string& name, const std::string& tier, std::uint16_t port) {
-    const std::filesystem::path folder = config_.data / name;
-    Words command = {program,  "--id", std::to_string(id), "--control", std::to_string(control),
-                     "--data", folder};
-    command.insert(command.end(), nodes.begin(), nodes.end());
-    command.insert(command.end(), clients.begin(), clients.end());
-    if (tier == "gateways") command.insert(command.end(), {"--serve", std::to_string(port)});
-    add({.name = name, .tier = tier, .port = port, .command = std::move(command)});
-  };
-  for (int i = 1; i <= copies; ++i) {
-    start(config_.kv_node, i, port_of(7, i), fmt::format("database-{}", i), "database",
-          port_of(5, i));
+    if (is_sharded()) {
+      add_node(i, fmt::format("operator-{}", i), "operators");
+    } else {
+      add_node(i, fmt::format("database-{}", i), "database");
+    }
   }
   for (int i = 1; i <= copies; ++i) {
-    start(config_.kv_gateway, 100 + i, port_of(8, i), fmt::format("gateway-{}", i), "gateways",
-          port_of(4, i));
+    const std::string name = fmt::format("gateway-{}", i);
+    Words command = node_command(config_.kv_gateway, 100 + i, port_of(8, i), name);
+    command.insert(command.end(), {"--serve", std::to_string(port_of(4, i))});
+    add({.name = name, .tier = "gateways", .port = port_of(4, i), .command = std::move(command)});
   }
+}
+
+void Fleet::start_group(std::uint32_t group) {
+  for (int i = 1; i <= copies; ++i) {
+    add_node(copies * static_cast<int>(group) + i, server_name(group, i), group_name(group));
+  }
+}
+
+/// A group gets shards only when a majority has run, and each majority has one of these servers.
+bool Fleet::has_run(std::uint32_t group) const {
+  return exists(config_.data / server_name(group, 1)) ||
+         exists(config_.data / server_name(group, 2));
+}
+
+void Fleet::add_node(int id, const std::string& name, const std::string& tier) {
+  const std::uint16_t control = node_port(20 + id);
+  add({.name = name,
+       .tier = tier,
+       .port = node_port(id),
+       .view = control,
+       .command = node_command(config_.kv_node, id, control, name)});
+}
+
+/// Each node knows the ports of all others, even of groups that have never run.
+Words Fleet::node_command(const std::filesystem::path& program, int id, std::uint16_t control,
+                          const std::string& name) const {
+  Words command = {program,
+                   "--id",
+                   std::to_string(id),
+                   "--control",
+                   std::to_string(control),
+                   "--data",
+                   config_.data / name,
+                   "--nodes"};
+  const int node_count = copies * (is_sharded() ? 1 + static_cast<int>(max_groups) : 1);
+  for (int i = 1; i <= node_count; ++i) command.push_back(fmt::format("{}={}", i, node_port(i)));
+  command.emplace_back("--clients");
+  for (int i = 1; i <= copies; ++i) command.push_back(fmt::format("{}={}", 100 + i, port_of(6, i)));
+  return command;
+}
+
+/// The sharded store has more nodes than fit between the ports of two tiers.
+std::uint16_t Fleet::node_port(int id) const {
+  return port_of(is_sharded() ? 14 : 5, id);
 }
 
 /// Three PostgreSQL servers, and a balancer for all backends.
@@ -177,10 +216,10 @@ std::string Fleet::name_at(const std::string& port) const {
   return port;
 }
 
-Fleet::Servers Fleet::behind(const Server& balancer) const {
+Fleet::Servers Fleet::tier(const std::string& name) const {
   Servers all;
   std::ranges::copy_if(servers_, std::back_inserter(all),
-                       [&](const auto& server) { return server->tier == balancer.balances; });
+                       [&](const auto& server) { return server->tier == name; });
   return all;
 }
 

@@ -16,14 +16,22 @@ namespace octet::service::demo {
 /// No server listens here. The program that starts them does, so that it runs only once.
 constexpr std::uint16_t fleet_port = 18'000;
 
+/// The most groups of the sharded store. More do not fit on the dashboard.
+constexpr std::uint32_t max_groups = 4;
+
+/// "group-2", which is the tier of that group's servers.
+inline std::string group_name(std::uint32_t group) {
+  return "group-" + std::to_string(group);
+}
+
 /// What the service is made of.
 struct FleetConfig {
-  std::filesystem::path kv_node;     // a server of the replicated store of stage 4
+  std::filesystem::path kv_node;     // a server of the store of stage 4, or of part 5h
   std::filesystem::path kv_gateway;  // its port for programs
   std::filesystem::path data;        // the folder of the store's records
   std::uint16_t port = 8080;         // for browsers; 18,001 to 18,199 are for the servers
   std::string algorithm = "least-connections";
-  std::string database = "store";  // or "postgres", which needs no kv_node and kv_gateway
+  std::string database = "store";  // "shards", or "postgres", which needs no kv_node and kv_gateway
   bool starts_servers = true;      // false if another program does, such as Docker
 };
 
@@ -32,18 +40,20 @@ class Fleet {
  public:
   using Servers = std::vector<std::shared_ptr<Server>>;
 
-  /// Starts everything, unless another program does.
+  /// Starts everything but the groups of the sharded store, unless another program does.
   Fleet(asio::io_context& io, const FleetConfig& config);
 
   const Servers& servers() const { return servers_; }
   std::uint16_t port() const { return config_.port; }  // for browsers
   bool starts_servers() const { return config_.starts_servers; }
+  bool is_sharded() const { return config_.database == "shards"; }
 
   /// The name of the server with this port, or the port if there is none.
   std::string name_at(const std::string& port) const;
 
-  /// The servers behind a balancer.
-  Servers behind(const Server& balancer) const;
+  /// The servers of a tier, and those behind a balancer.
+  Servers tier(const std::string& name) const;
+  Servers behind(const Server& balancer) const { return tier(balancer.balances); }
 
   /// "start", or an action of Server::act(). False if there is no such server or action. If another
   /// program starts the servers, it also ends them, and only their settings can change here.
@@ -54,6 +64,12 @@ class Fleet {
 
   /// Starts one more server of a tier. False if the tier cannot grow.
   bool grow(const std::string& tier);
+
+  /// Starts the servers of a group of the sharded store, with the records that they have.
+  void start_group(std::uint32_t group);
+
+  /// Whether the group may have shards from an earlier run of the service.
+  bool has_run(std::uint32_t group) const;
 
   /// Stops a server for good.
   void remove(const std::shared_ptr<Server>& server);
@@ -66,6 +82,10 @@ class Fleet {
   using Ports = std::vector<std::uint16_t>;
 
   void add_database();
+  void add_node(int id, const std::string& name, const std::string& tier);
+  std::vector<std::string> node_command(const std::filesystem::path& program, int id,
+                                        std::uint16_t control, const std::string& name) const;
+  std::uint16_t node_port(int id) const;
   void add_postgres();
   Ports databases_of(int backend) const;
   bool add_copy(const std::string& tier);

@@ -18,6 +18,7 @@ struct Server {
   std::uint16_t port = 0;
   std::uint16_t control = 0;  // its port for settings; 0 if it has none
   std::uint16_t metrics = 0;  // where it tells about itself, or about the database servers
+  std::uint16_t view = 0;     // the control port of a node of the store, which shows its view
   std::vector<std::string> command;
   std::string balances = {};   // the tier behind a balancer
   std::string algorithm = {};  // of a balancer

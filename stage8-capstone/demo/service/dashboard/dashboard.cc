@@ -35,6 +35,7 @@ asio::awaitable<std::optional<http::Response>> ask(asio::io_context& io, const S
 }  // namespace
 
 Dashboard::Dashboard(asio::io_context& io, Fleet& fleet) : io_(io), fleet_(fleet) {
+  if (fleet.is_sharded()) groups_.emplace(io, fleet);
   asio::co_spawn(io, watch(), asio::detached);
 }
 
@@ -64,6 +65,7 @@ std::string Dashboard::state() const {
         {{"name", server->name},
          {"tier", server->tier},
          {"condition", condition},
+         {"role", groups_ ? groups_->role_of(server->name) : ""},
          {"problem", server->problem()},
          {"balances", server->balances},
          {"algorithm", server->algorithm},
@@ -85,7 +87,7 @@ std::string Dashboard::state() const {
       {"port", fleet_.port()},    {"servers", servers},
       {"history", history},       {"algorithms", names},
       {"isScaling", is_scaling_}, {"startsServers", fleet_.starts_servers()},
-      {"problem", problem_}};
+      {"problem", problem_},      {"store", groups_ ? groups_->state() : nlohmann::json()}};
   return state.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
@@ -99,6 +101,15 @@ bool Dashboard::act(const std::string& target) {
     is_scaling_ = what == "on";
     scaler_.reset();
     problem_.clear();
+    return true;
+  }
+  if (groups_ && target == "/add/groups") {
+    if (!groups_->add()) return false;
+    mark_ = "add " + fleet_.servers().back()->tier;
+    return true;
+  }
+  if (groups_ && action == "remove" && groups_->remove(what)) {
+    mark_ = "remove " + what;
     return true;
   }
   const bool is_done = action == "add"         ? fleet_.grow(what)

@@ -3,10 +3,12 @@
 #include <asio/awaitable.hpp>
 #include <asio/io_context.hpp>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "runtime/http/message.h"
 #include "stage8-capstone/api/solution.h"
+#include "stage8-capstone/demo/service/dashboard/groups.h"
 #include "stage8-capstone/demo/service/dashboard/monitor.h"
 #include "stage8-capstone/demo/service/fleet.h"
 #include "stage8-capstone/demo/service/observing/metrics.h"
@@ -19,6 +21,8 @@ namespace octet::service::demo {
 ///     GET /state                                what the page shows
 ///     POST /kill/backend-2                      and all other actions of Fleet::act()
 ///     POST /add/backends                        starts one more
+///     POST /add/groups                          lets a group join the sharded store
+///     POST /remove/group-2                      lets it leave
 ///     POST /algorithm/balancer-1/two-choices
 ///     POST /scale/on                            lets part 8h decide how many frontends there are
 class Dashboard {
@@ -40,6 +44,7 @@ class Dashboard {
 
   asio::io_context& io_;
   Fleet& fleet_;
+  std::optional<Groups> groups_;  // of the sharded store
   Monitor monitor_;
   Gauges gauges_;
   std::string mark_;  // what the operator did in this second

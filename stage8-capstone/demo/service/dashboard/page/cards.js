@@ -11,6 +11,10 @@ const buttons = [
   server => server.isBalanced && ['remove', '×'],
 ];
 
+function copyOf(template) {
+  return document.getElementById(template).content.firstElementChild.cloneNode(true);
+}
+
 function milliseconds(value) {
   return value < 1000 ? value.toFixed(value < 10 ? 1 : 0) + ' ms' : (value / 1000).toFixed(1) + ' s';
 }
@@ -34,6 +38,7 @@ function conditionOf(server) {
   const stopped = stoppedBy(server.gauges);
   if (server.condition === 'down') return ['bad', 'down' + hasNoticed + lag];
   if (server.condition === 'paused') return ['warn', 'paused' + hasNoticed + lag];
+  if (server.role) return [server.role === 'leader' ? 'leads' : '', server.role];
   if (server.gauges.octet_primary) return ['', 'primary'];
   if (lag) return ['', 'replica' + lag];
   if (server.isNew) return ['idle', 'starting'];
@@ -45,7 +50,7 @@ function conditionOf(server) {
 }
 
 function makeCard(server, algorithms) {
-  const card = document.getElementById('card').content.firstElementChild.cloneNode(true);
+  const card = copyOf('card');
   card.id = server.name;
   const select = card.querySelector('select');
   select.append(...algorithms.map(name => new Option(name)));
@@ -67,7 +72,7 @@ function updateCard(card, server) {
     waits: p99 === undefined ? '' : `p50 ${milliseconds(p50)} · p99 ${milliseconds(p99)}`,
     counts: `${inProgress} in progress · ${failures} failed`,
   };
-  card.classList.remove('bad', 'warn', 'idle');
+  card.classList.remove('bad', 'warn', 'idle', 'leads');
   if (style) card.classList.add(style);
   for (const place of card.querySelectorAll('[data-is]')) place.textContent = texts[place.dataset.is];
   for (const place of card.querySelectorAll('.numbers')) place.hidden = rate === undefined;

@@ -37,6 +37,7 @@ async function show() {
   document.getElementById('notebook').href = `http://${location.hostname}:${state.port}/`;
   scaling.checked = state.isScaling;
   document.body.classList.toggle('watching', !state.startsServers);
+  if (state.store) showShards(state.store);
   showCards(state.servers, state.algorithms);
   drawLines(state.servers);
   drawHistory(state.history);
