@@ -15,3 +15,12 @@ set_tests_properties(Databases PROPERTIES LABELS reference SKIP_RETURN_CODE 77)
 # ./lab test service builds it. It needs a browser.
 add_executable(visit_service EXCLUDE_FROM_ALL visit.cc)
 target_link_libraries(visit_service PRIVATE octet_http octet_process octet_strict fmt::fmt)
+
+# ./lab test service builds this one, too. It needs the ports of the service for itself.
+add_executable(shards_trial EXCLUDE_FROM_ALL shards_trial.cc $<TARGET_OBJECTS:stage8_reference>)
+target_link_libraries(shards_trial PRIVATE octet_service_demo octet_strict fmt::fmt nlohmann_json::nlohmann_json)
+add_dependencies(shards_trial demo_8_service_reference demo_5_shards_node_reference demo_5_shards_gateway_reference)
+target_compile_definitions(shards_trial PRIVATE
+  OCTET_SERVICE="$<TARGET_FILE:demo_8_service_reference>"
+  OCTET_SHARDS_NODE="$<TARGET_FILE:demo_5_shards_node_reference>"
+  OCTET_SHARDS_GATEWAY="$<TARGET_FILE:demo_5_shards_gateway_reference>")

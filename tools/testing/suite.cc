@@ -74,7 +74,7 @@ std::span<const Suite> suites() {
        .runs = Runs::on_request,
        .run = check_view},
       {.name = "service",
-       .summary = "the dashboard of stage 8 works in a browser; needs chromium",
+       .summary = "the dashboard and the sharded store of stage 8 work; needs chromium",
        .runs = Runs::on_request,
        .needs_reference = true,
        .run = check_service},

@@ -9,8 +9,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Builds a program that uses pages in a browser, and runs it with these arguments. Each line that
-/// it prints is a check.
+/// Builds a program that uses pages as a person would, and runs it with these arguments. Each line
+/// that it prints is a check.
 Checks visit(const Request& request, const std::string& target, const fs::path& folder,
              const lab::Command& arguments) {
   lab::build(request.project, {.target = target, .folder = "", .whose = "the tree"});
@@ -36,9 +36,12 @@ Checks visit(const Request& request, const std::string& target, const fs::path& 
 }  // namespace
 
 Checks check_service(const Request& request) {
-  return visit(request, "visit_service", "stage8-capstone/tests",
-               {lab::build_folder(request.project, "dev") / "tools/lab", find_browser(),
-                request.project.stage("8").folder / "tests/dashboard.js"});
+  Checks checks = visit(request, "visit_service", "stage8-capstone/tests",
+                        {lab::build_folder(request.project, "dev") / "tools/lab", find_browser(),
+                         request.project.stage("8").folder / "tests/dashboard.js"});
+  const Checks sharded = visit(request, "shards_trial", "stage8-capstone/tests", {});
+  checks.insert(checks.end(), sharded.begin(), sharded.end());
+  return checks;
 }
 
 Checks check_editor(const Request& request) {
