@@ -1,6 +1,8 @@
 #pragma once
 
+#include <algorithm>
 #include <span>
+#include <string>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -53,7 +55,7 @@ class Replica {
       if (state_.map().epoch > ask->known) ctx.send(from, Message(NewMap{state_.map()}));
       return;
     }
-    if (leads()) tell_raft(raft::Propose{encode(message)}, ctx);
+    if (leads()) propose(encode(message), ctx);
   }
 
   void on(const RepeatDue&, Context& ctx) {
@@ -85,6 +87,14 @@ class Replica {
   }
 
   bool leads() const { return raft_.view().role == raft::Role::leader; }
+
+  /// Skips a message that already waits in the log. Otherwise retries would make a slow log slower.
+  void propose(std::string command, Context& ctx) {
+    const raft::View raft = raft_.view();
+    const auto waiting = raft.log.subspan(raft.commit_index + 1 - raft.first);
+    if (std::ranges::count(waiting, command, &raft::Entry::command) > 0) return;
+    tell_raft(raft::Propose{std::move(command)}, ctx);
+  }
 
   void tell_raft(const raft::Protocol::Input& input, Context& ctx) {
     act_upon(octet::inside(raft_, ctx, input), ctx);
