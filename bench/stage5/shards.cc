@@ -146,7 +146,7 @@ double puts_per_second(std::uint32_t groups, std::uint64_t hot_percent) {
   constexpr std::uint64_t measured = 8'000;
   shards::Config config = config_with(groups);
   config.raft.max_bytes = 1024;
-  config.retry_interval = 1s;  // longer than any queue, or retries would fill the logs
+  config.retry_interval = 1s;  // longer than any queue, so that nobody retries
   Random random(1, "keys");
   // A batch would wait for the flush of later requests, so capacity would depend on their timing.
   ShardedStore store(config, steady, 0ms);

@@ -7,6 +7,7 @@ namespace octet::shards::trial {
 namespace {
 
 const Layout one_shard_each = {.owners = {one, three, four}, .others = {}};
+const Layout four_groups = {.owners = {one, three, four, seven}, .others = {}};
 
 /// For three seconds, these messages between groups take longer.
 void slow_down(World& world, Duration by, std::optional<Group> to = {}) {
@@ -64,6 +65,25 @@ GRADED_TEST(Isolated, NobodySeesHalfOfIt, 1,
   });
 }
 
+/// A vote is on its way while another transaction wants the same keys.
+void vote_late(World& world, NodeId early, NodeId late) {
+  Store store(world, four_groups);
+  Judge judge(store);
+  const std::string x = store.key(1);
+  const std::string y = store.key(2);
+  world.delay(
+      [](const Envelope& message) {
+        return group_of(message.from) == three && group_of(message.to) == one;
+      },
+      500ms);
+  store.call(early, Transaction{.steps = {kv::Get{store.key(0)}, kv::Get{x}, judge.append(x),
+                                          judge.append(y)}});
+  world.run_for(100ms);
+  store.call(late, Transaction{.steps = {kv::Get{store.key(3)}, judge.append(x), judge.append(y)}});
+  world.run_for(1s);
+  judge.finish();
+}
+
 GRADED_TEST(Isolated, WhatItReadsStaysTrue, 1,
             "no call changes a key between a transaction's read, or its check, and its writes "
             "(5i.2)") {
@@ -104,6 +124,9 @@ GRADED_TEST(Isolated, WhatItReadsStaysTrue, 1,
       });
     }
   }
+  for (const NodeId early : {ann, bob}) {
+    simulate({}, [&](World& world) { vote_late(world, early, early == ann ? bob : ann); });
+  }
 }
 
 GRADED_TEST(Isolated, NoDeadlock, 1,
@@ -129,7 +152,6 @@ GRADED_TEST(Isolated, NoDeadlock, 1,
     }
     judge.finish();
   });
-  const Layout four_groups = {.owners = {one, three, four, seven}, .others = {}};
   in_bad_weather(40, four_groups, [](Store& store) {
     tell("each transaction begins with a key of its own, and all want the same two others");
     Judge judge(store);

@@ -20,7 +20,14 @@ GRADED_TEST(Resilient, NoCrashBlocksIt, 1,
         store.crash({store.leader_of(servers_of(one)), store.leader_of(servers_of(three))});
       },
       [](Store& store) { store.restart(servers_of(one)); },
-      [](Store& store) { store.restart(servers_of(three)); }};
+      [](Store& store) { store.restart(servers_of(three)); },
+      // It restarts from a snapshot, if it saves any.
+      [](Store& store) {
+        grading::cut(store.world(), servers_of(one), servers_of(three));
+        for (int call = 0; call < 6; ++call) store.call(cem, kv::Get{store.key(1, 1)});
+        store.world().run_for(300ms).heal();
+        store.restart(servers_of(three));
+      }};
   for (const auto& fault : faults) {
     judged_at_each_step(6, a_spare_group, [&](Store& store, Judge& judge, const auto& reach) {
       store.call(ann, append_to_two(store, judge));

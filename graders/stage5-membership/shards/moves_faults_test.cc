@@ -15,6 +15,36 @@ void lose_all(World& world, Group from, const Nodes& to) {
   }
 }
 
+/// The shard comes back to a group that has never heard of its arrival.
+void move_back_unconfirmed(World& world) {
+  Store store(world, two_shards);
+  store.done(ann, kv::Append{store.key(0), "1,"});
+  lose_all(world, three, servers_of(one));
+  store.call(admin, Move{Shard{0}, three});
+  store.call(bob, kv::Append{store.key(0), "2,"});
+  world.run_for(700ms);
+  store.call(bob, kv::Append{store.key(0), "3,"});
+  lose_all(world, one, servers_of(three));
+  lose_all(world.run_for(300ms).heal(), one, servers_of(three));
+  store.call(admin, Move{Shard{0}, one});
+  world.run_for(700ms);
+  store.finish();
+}
+
+/// The shard reaches a group that must already pass it on, to a group that is down.
+void pass_on_to_nobody(World& world) {
+  Store store(world, two_shards);
+  store.done(ann, kv::Append{store.key(0), "1,"});
+  lose_all(world, one, servers_of(three));
+  store.crash(servers_of(four));
+  for (const Group to : {three, four}) {
+    store.call(admin, Move{Shard{0}, to});
+    world.run_for(500ms);
+  }
+  world.heal().run_for(700ms);
+  store.finish();
+}
+
 GRADED_TEST(Moves, AFaultAtEachStep, 1,
             "a move goes on after a crash or a partition at any of its steps, and loses no write "
             "(5h.4 to 5h.6)") {
@@ -44,6 +74,8 @@ GRADED_TEST(Moves, AFaultAtEachStep, 1,
       store.finish();
     });
   }
+  simulate({}, move_back_unconfirmed);
+  simulate({}, pass_on_to_nobody);
   simulate({}, [](World& world) {
     Store store(world, two_shards);
     tell("the old owner's log is slow, so calls enter it while it gives the shard away");
