@@ -6,6 +6,15 @@ namespace octet::checker {
 
 using enum Dependency::Kind;
 
+namespace {
+
+/// Whether overwriting() has let the dependency begin at a read.
+bool begins_at_read(const Dependency& dependency) {
+  return dependency.witness == dependency.from;
+}
+
+}  // namespace
+
 Dependencies::Dependencies(const Transactions& history, const Versions& versions, Scope scope)
     : scope_(scope), nodes_each_(scope == Scope::snapshots ? 2 : 1) {
   graph_.add_nodes(history.size() * nodes_each_);
@@ -38,6 +47,7 @@ Cycle Dependencies::cycle_of(Graph::Path path) const {
       cycle.back().to = reasons_[edge].to;
     } else if (graph_.edges()[edge].length > 0) {
       cycle.push_back(reasons_[edge]);
+      if (begins_at_read(cycle.back())) cycle.back().kind = read_write;
     }
   }
   const auto source = [](const Dependency& dependency) { return dependency.from.transaction; };
@@ -84,7 +94,9 @@ void Dependencies::add_open(const VersionOrder& key) {
   for (const Chain& chain : key.open) {
     const Place write = *key.versions[chain.first].write;
     add({junction, commit(write.transaction), 0}, {.to = write});
-    if (last.write) add({write_write, *last.write, write, last.witness});
+    if (!last.write) continue;
+    const Dependency dependency = overwriting(last, write);
+    if (scope_ >= Scope::snapshots || !begins_at_read(dependency)) add(dependency);
   }
 }
 
@@ -104,6 +116,12 @@ void Dependencies::add_real_time(const Transactions& history) {
                                                 returns.begin());
     if (count > 0) add({first + count - 1, start(i), 0}, {.to = {i}});
   }
+}
+
+Dependency overwriting(const Version& earlier, Place write) {
+  const bool is_update =
+      earlier.witness && earlier.witness->transaction == earlier.write->transaction;
+  return {write_write, is_update ? *earlier.witness : *earlier.write, write, earlier.witness};
 }
 
 std::vector<std::uint32_t> by_return(const Transactions& history) {

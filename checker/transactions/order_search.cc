@@ -24,7 +24,8 @@ struct Before {
   std::vector<Dependency> consequences() const {
     const Version& last = key->versions[earlier.last];
     const Place next = *key->versions[later.first].write;
-    std::vector<Dependency> all = {{Dependency::Kind::write_write, *last.write, next, {}, true}};
+    std::vector<Dependency> all = {overwriting(last, next)};
+    all.front().is_supposed = true;
     for (const Place read : last.readers) {
       all.push_back({Dependency::Kind::read_write, read, next, {}, true});
     }
@@ -42,12 +43,12 @@ struct Choice {
 /// Why a claim is false. This holds until the search takes back a blamed choice.
 struct Refutation {
   std::set<std::uint32_t> blamed;
-  std::vector<Graph::Path> cases;  // the first few cycles
+  std::multimap<int, Graph::Path, std::greater<>> cases;  // the mildest few, by their mildness
 
   void add(const Refutation& other) {
     blamed.insert(other.blamed.begin(), other.blamed.end());
-    cases.insert(cases.end(), other.cases.begin(), other.cases.end());
-    cases.resize(std::min(cases.size(), max_cases + 1));
+    cases.insert(other.cases.begin(), other.cases.end());
+    while (cases.size() > max_cases + 1) cases.erase(std::prev(cases.end()));
   }
 };
 
@@ -138,7 +139,7 @@ class OrderSearch {
     }
     if (both.blamed.empty()) {
       std::vector<Cycle> cases;
-      for (const Graph::Path& path : both.cases) cases.push_back(dependencies_.cycle_of(path));
+      for (const auto& [rank, path] : both.cases) cases.push_back(dependencies_.cycle_of(path));
       return anomaly(history_, cases);
     }
     const std::uint32_t culprit = both.blamed.extract(std::prev(both.blamed.end())).value();
@@ -163,7 +164,8 @@ class OrderSearch {
       dependencies_.add(dependency);
       const Graph::Path cycle = order_.admit_newest_edge();
       if (cycle.empty()) continue;
-      Refutation refutation{{}, {cycle}};
+      Refutation refutation;
+      refutation.cases.emplace(mildness_of(history_, dependencies_.cycle_of(cycle)), cycle);
       for (const std::uint32_t edge : cycle) {
         if (edge < choices_.begin()->first || edge >= name) continue;
         refutation.blamed.insert(std::prev(choices_.upper_bound(edge))->first);

@@ -29,34 +29,67 @@ std::string action_of(const Transactions& history, Place place) {
   return fmt::format("read [{}{}]", all.size() > max_shown ? "... " : "", text);
 }
 
-/// The names follow Adya 1999, Cerone and Gotsman 2016, and Kingsbury and Alvaro 2020.
-Isolation classify(const Transactions& history, const Cycle& cycle) {
-  using enum Dependency::Kind;
-  const auto count = [&](Dependency::Kind kind) {
-    return std::ranges::count(cycle, kind, &Dependency::kind);
-  };
-  const auto named = [&](std::string name, std::string phenomenon, std::string in_real_time) {
-    if (count(real_time) == 0)
-      return Isolation{Isolation::Verdict::no, name, {}, phenomenon, cycle};
-    return Isolation{Isolation::Verdict::no, in_real_time, {}, phenomenon + "-realtime", cycle};
-  };
-  if (count(read_write) == 0) {
-    if (count(write_read) == 0) return named("dirty write", "G0", "reordered writes");
-    return named("circular information flow", "G1c", "read from the future");
-  }
-  if (count(read_write) == 1) {
-    const auto is_on_first_key = [&](const Dependency& one) {
-      return one.from.in(history).key == cycle.front().from.in(history).key;
-    };
-    const bool is_lost = count(real_time) == 0 && count(write_read) == 0 &&
-                         std::ranges::all_of(cycle, is_on_first_key);
-    return named(is_lost ? "lost update" : "read skew", "G-single", "stale read");
-  }
+/// The anomalies of cycles, from the worst to the mildest.
+enum class Shape : std::uint8_t {
+  writes,
+  information,
+  lost_update,
+  read_skew,
+  long_fork,
+  write_skew
+};
+
+struct Names {
+  const char* anomaly;
+  const char* phenomenon;
+  const char* in_real_time;
+};
+
+/// By shape. They follow Adya 1999, Cerone and Gotsman 2016, and Kingsbury and Alvaro 2020.
+constexpr std::array<Names, 6> names = {
+    {{"dirty write", "G0", "reordered writes"},
+     {"circular information flow", "G1c", "read from the future"},
+     {"lost update", "G-single", "stale read"},
+     {"read skew", "G-single", "stale read"},
+     {"long fork", "G-nonadjacent", "stale read"},
+     {"write skew", "G2-item", "stale read"}}};
+
+bool has(const Cycle& cycle, Dependency::Kind kind) {
+  return std::ranges::count(cycle, kind, &Dependency::kind) > 0;
+}
+
+/// Whether this is an anti-dependency whose reader does not write the key. Otherwise, the two
+/// transactions also have a write-write dependency, or an update is lost.
+bool only_misses(const Transactions& history, const Dependency& dependency) {
+  if (dependency.kind != Dependency::Kind::read_write) return false;
+  return std::ranges::none_of(history[dependency.from.transaction].steps, [&](const Step& step) {
+    return step.kind != Step::Kind::read && step.key == dependency.from.in(history).key;
+  });
+}
+
+Shape shape_of(const Transactions& history, const Cycle& cycle) {
+  const bool has_flow = has(cycle, Dependency::Kind::write_read);
+  if (!has(cycle, Dependency::Kind::read_write))
+    return has_flow ? Shape::information : Shape::writes;
+  std::size_t miss_count = 0;
   for (std::size_t i = 0; i < cycle.size(); ++i) {
-    if (cycle[i].kind != read_write || cycle[(i + 1) % cycle.size()].kind != read_write) continue;
-    return named("write skew", "G2-item", "stale read");
+    if (!only_misses(history, cycle[i])) continue;
+    if (only_misses(history, cycle[(i + 1) % cycle.size()])) return Shape::write_skew;
+    ++miss_count;
   }
-  return named("long fork", "G-nonadjacent", "stale read");
+  if (miss_count > 1) return Shape::long_fork;
+  return miss_count == 0 && !has_flow ? Shape::lost_update : Shape::read_skew;
+}
+
+Isolation classify(const Transactions& history, const Cycle& cycle) {
+  const Names& name = names.at(static_cast<std::size_t>(shape_of(history, cycle)));
+  if (!has(cycle, Dependency::Kind::real_time))
+    return {Isolation::Verdict::no, name.anomaly, {}, name.phenomenon, cycle};
+  return {Isolation::Verdict::no,
+          name.in_real_time,
+          {},
+          fmt::format("{}-realtime", name.phenomenon),
+          cycle};
 }
 
 std::string reason_of(const Transactions& history, const Dependency& dependency) {
@@ -89,11 +122,12 @@ Isolation anomaly(const Transactions& history, const Pattern& pattern, std::vect
           .steps = std::move(steps)};
 }
 
-Isolation anomaly(const Transactions& history, std::vector<Cycle> cases) {
-  // A cycle of supposed writes alone only shows that the supposition is wrong.
-  std::ranges::stable_partition(cases, [](const Cycle& cycle) {
-    return std::ranges::count(cycle, Dependency::Kind::read_write, &Dependency::kind) > 0;
-  });
+int mildness_of(const Transactions& history, const Cycle& cycle) {
+  const int shape = static_cast<int>(shape_of(history, cycle));
+  return has(cycle, Dependency::Kind::real_time) ? shape + static_cast<int>(names.size()) : shape;
+}
+
+Isolation anomaly(const Transactions& history, const std::vector<Cycle>& cases) {
   Isolation found = classify(history, cases.front());
   std::vector<std::string>& proof = found.proof;
   if (cases.size() > 1)
@@ -107,11 +141,8 @@ Isolation anomaly(const Transactions& history, std::vector<Cycle> cases) {
 }
 
 Isolation lost_update(const Transactions& history, const std::vector<Place>& steps) {
-  Isolation found = anomaly(history, {Cycle{{Dependency::Kind::read_write, steps[0], steps[3]},
-                                            {Dependency::Kind::read_write, steps[2], steps[1]}}});
-  found.anomaly = "lost update";
-  found.phenomenon = "G-single";  // in either order of the two writes
-  return found;
+  return anomaly(history, {Cycle{{Dependency::Kind::read_write, steps[0], steps[3]},
+                                 {Dependency::Kind::read_write, steps[2], steps[1]}}});
 }
 
 Isolation out_of_budget(std::uint64_t budget) {

@@ -40,8 +40,12 @@ Isolation anomaly(const Transactions& history, const Pattern& pattern, std::vect
 /// A proof shows at most this many cycles.
 constexpr std::size_t max_cases = 4;
 
+/// This number is larger if fewer levels forbid the cycle.
+int mildness_of(const Transactions& history, const Cycle& cycle);
+
 /// The anomaly of a cycle, or of several cycles that belong to different orders of the versions.
-Isolation anomaly(const Transactions& history, std::vector<Cycle> cases);
+/// The first one gives the name. It must be the mildest, because its order may be the true one.
+Isolation anomaly(const Transactions& history, const std::vector<Cycle>& cases);
 
 /// `steps` are the read and the write of one transaction, and then those of the other.
 Isolation lost_update(const Transactions& history, const std::vector<Place>& steps);

@@ -91,6 +91,12 @@ void expect_the_verdicts_of_all_orders(Workload workload) {
         ASSERT_EQ(found.cycle[i].to.transaction,
                   found.cycle[(i + 1) % found.cycle.size()].from.transaction);
       }
+      if (!found.cycle.empty() && !found.phenomenon.ends_with("-realtime")) {
+        const Level weakest =
+            found.phenomenon == "G2-item" ? Level::serializable : Level::snapshot_isolation;
+        ASSERT_TRUE(level >= weakest && !(AllOrders{history, weakest}.exists()))
+            << "seed " << seed << ": the history has no " << found.anomaly;
+      }
       valid[level] += exists;
     }
   }
