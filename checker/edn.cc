@@ -21,13 +21,20 @@ bool ends_a_word(char character) {
 }  // namespace
 
 bool FormReader::has_next() {
-  for (;;) {
+  for (std::size_t discard_count = 0;;) {
     while (place_ < all_.size() && is_space(all_[place_])) ++place_;
-    if (place_ == all_.size()) return false;
-    if (all_[place_] == ';') {
-      place_ = std::min(all_.find('\n', place_), all_.size());
-    } else if (all_[place_] == '#') {
+    const std::string_view rest = all_.substr(place_);
+    if (rest.empty()) return false;
+    if (rest.front() == ';') {
+      line();
+    } else if (rest.starts_with("#_")) {
+      place_ += 2;
+      ++discard_count;
+    } else if (rest.front() == '#' && !rest.starts_with("##")) {  // ##NaN is a number
       while (place_ < all_.size() && !ends_a_word(all_[place_])) ++place_;
+    } else if (discard_count > 0) {
+      form();
+      --discard_count;
     } else {
       return true;
     }
@@ -46,16 +53,22 @@ std::string_view FormReader::line() {
   return all_.substr(begin, place_ - begin);
 }
 
-std::string_view FormReader::until(char character) {
-  const std::size_t begin = place_;
-  const std::size_t end = all_.find(character, begin);
-  if (end == std::string_view::npos) throw Unreadable("a bracket has no end");
-  place_ = end + 1;
-  return all_.substr(begin, end - begin);
-}
-
 Form FormReader::next() {
   if (!has_next()) throw Unreadable("the text ends too early");
+  return form();
+}
+
+Form FormReader::next_long() {
+  if (!has_next() || all_[place_] != '[') return next();
+  const std::size_t end = all_.find(']', place_);
+  const std::string_view text = all_.substr(place_ + 1, end - place_ - 1);
+  const auto has = [&](char character) { return text.find(character) != std::string_view::npos; };
+  if (end == std::string_view::npos || has('[') || has('"') || has(';') || has('\\')) return next();
+  place_ = end + 1;
+  return {Form::Kind::list, text};
+}
+
+Form FormReader::form() {
   switch (all_[place_]) {
     case '"':
       return {Form::Kind::text, quoted()};
@@ -90,6 +103,8 @@ std::string_view FormReader::in_brackets() {
       continue;
     }
     ++place_;
+    if (found == ';') line();
+    if (found == '\\') ++place_;  // a character such as \]
     if (!is_bracket(found)) continue;
     const bool opens = found == '(' || found == '[' || found == '{';
     depth = opens ? depth + 1 : depth - 1;
@@ -100,6 +115,7 @@ std::string_view FormReader::in_brackets() {
 
 Form FormReader::word() {
   const std::size_t begin = place_;
+  if (all_[place_] == '\\') place_ = std::min(place_ + 2, all_.size());
   while (place_ < all_.size() && !ends_a_word(all_[place_])) ++place_;
   if (place_ == begin) throw Unreadable("a bracket has no beginning");
   std::string_view text = all_.substr(begin, place_ - begin);

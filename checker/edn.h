@@ -23,8 +23,8 @@ struct Form {
   std::string_view text = {};
 };
 
-/// Takes one form after the other from a text. Ignores commas, comments and tags such as
-/// #jepsen.history.Op.
+/// Takes one form after the other from a text. Ignores commas, comments, the form behind
+/// #_, and tags such as #jepsen.history.Op.
 class FormReader {
  public:
   explicit FormReader(std::string_view text) : all_(text) {}
@@ -45,14 +45,14 @@ class FormReader {
   bool enter_list() { return skip('[') || skip('('); }
   bool leave_list() { return skip(']') || skip(')'); }
 
-  /// The text before this character, behind which the reader continues. This is much faster than
-  /// next() for a long list without inner lists. Throws Unreadable if there is no such character.
-  std::string_view until(char character);
+  /// The same as next(), but much faster for a long list of words in square brackets.
+  Form next_long();
 
   /// The place of the next form in the text.
   std::size_t place() const { return place_; }
 
  private:
+  Form form();
   std::string_view quoted();
   std::string_view in_brackets();
   Form word();

@@ -21,18 +21,46 @@ struct Entry {
   bool has_other_value() const {
     return !is_nil(value) && (value.kind != Form::Kind::list || FormReader(value.text).has_next());
   }
+
+  bool has_known_type() const {
+    return type.text == "invoke" || type.text == "ok" || type.text == "fail" || type.text == "info";
+  }
+
+  /// Whether it injects a fault, or prepares a client without data.
+  bool is_ignored() const {
+    const bool has_no_data = steps.empty() && (is_nil(value) || value.kind == Form::Kind::word);
+    return process.text == "nemesis" || (function.text == "init" && has_no_data);
+  }
 };
 
-Entry read_entry(FormReader& forms, StepReader& steps) {
-  if (!forms.skip('{'))
+void read_value(FormReader& forms, StepReader& steps, Entry& entry) {
+  if (entry.process.text != "nemesis" && StepReader::is_next(forms)) {
+    entry.steps = steps.read(forms);
+  } else {
+    entry.value = forms.next();
+  }
+}
+
+/// Reads a line of history.txt, such as "1 :invoke :txn [[:r :x nil]]". An error may follow.
+Entry read_columns(FormReader columns, StepReader& steps) {
+  const auto column = [&] { return columns.has_next() ? columns.next() : Form(); };
+  Entry entry{.process = column(), .type = column(), .function = column()};
+  if (!entry.has_known_type())
     throw Unreadable("expected a map such as {:process 1, :type :invoke, :value [[:r :x nil]]}");
+  if (entry.process.text != "nemesis") read_value(columns, steps, entry);
+  return entry;
+}
+
+Entry read_entry(FormReader& forms, StepReader& steps) {
+  if (!forms.skip('{')) return read_columns(FormReader(forms.line()), steps);
   Entry entry;
   while (!forms.skip('}')) {
     const Form field = forms.next();
     if (field.kind == Form::Kind::text) forms.skip(':');  // of JSON
-    const std::string_view name = field.text.substr(field.text.rfind('/') + 1);
-    if (name == "value" && StepReader::is_next(forms)) {
-      entry.steps = steps.read(forms);
+    std::string_view name = field.text;
+    if (name.starts_with("jepsen")) name.remove_prefix(name.rfind('/') + 1);  // :jepsen.op/type
+    if (name == "value") {
+      read_value(forms, steps, entry);
       continue;
     }
     const Form value = forms.next();
@@ -40,7 +68,6 @@ Entry read_entry(FormReader& forms, StepReader& steps) {
     if (name == "index") entry.index = value;
     if (name == "type") entry.type = value;
     if (name == "f") entry.function = value;
-    if (name == "value") entry.value = value;
   }
   return entry;
 }
@@ -56,13 +83,15 @@ class Pairing {
   void take(Entry entry) {
     ++now_;
     const std::optional<std::int64_t> process = integer_of(entry.process);
-    if (!process && entry.steps.empty()) return;  // such as :nemesis
-    if (!process) throw Unreadable("the :process of a transaction must be an integer");
+    const bool is_client = process || !entry.steps.empty() || entry.function.text == "txn" ||
+                           clients_.contains(entry.process.text);
+    if (!is_client || entry.is_ignored()) return;
     const std::string_view type = entry.type.text;
-    if (type != "invoke" && type != "ok" && type != "fail" && type != "info") {
+    if (!entry.has_known_type()) {
       throw Unreadable(fmt::format("{:?} is no :type; there are invoke, ok, fail and info", type));
     }
-    Client& client = clients_[*process];
+    const std::uint64_t id = process.value_or(first_named_id + clients_.size());
+    Client& client = clients_.try_emplace(entry.process.text, Client{id}).first->second;
     const bool is_new = type == "invoke" || client.open.empty();
     if (entry.has_other_value() && (type == "ok" || is_new)) {
       throw Unreadable("a :value must be a list of steps, such as [[:append :x 1] [:r :y nil]]");
@@ -70,7 +99,7 @@ class Pairing {
     if (is_new) {
       client.open.push_back(history_.size());
       history_.push_back(
-          {.client = static_cast<std::uint64_t>(*process),
+          {.client = client.id,
            .called = type == "invoke" ? now_ : client.last_return + 1,
            .steps = entry.steps,
            .number = static_cast<std::size_t>(integer_of(entry.index).value_or(now_ - 1))});
@@ -84,8 +113,11 @@ class Pairing {
   }
 
  private:
+  static constexpr std::uint64_t first_named_id = 1000;  // of a :process that is no integer
+
   struct Client {
-    std::vector<std::size_t> open;  // its transactions without a return
+    std::uint64_t id = 0;
+    std::vector<std::size_t> open = {};  // its transactions without a return
     std::size_t last_return = 0;
   };
 
@@ -96,6 +128,11 @@ class Pairing {
     });
     if (call == client.open.end()) throw Unreadable("this return fits no open call of its process");
     Transaction& transaction = history_[*call];
+    if (transaction.steps.empty()) transaction.steps = entry.steps;
+    if (!entry.steps.empty() &&
+        !std::ranges::equal(transaction.steps, entry.steps, is_same_request)) {
+      throw Unreadable("a return must have the same steps as its call, except for the results");
+    }
     client.open.erase(call);
     client.last_return = now_;
     transaction.returned = now_;
@@ -109,7 +146,7 @@ class Pairing {
   }
 
   Transactions history_;
-  std::unordered_map<std::int64_t, Client> clients_;
+  std::unordered_map<std::string_view, Client> clients_;
   std::size_t now_ = 0;
 };
 
@@ -153,6 +190,7 @@ bool has_transactions(std::string_view text) {
   try {
     for (;;) {
       const Entry entry = read_entry(forms, steps);
+      if (entry.is_ignored()) continue;
       if (!entry.steps.empty() || entry.function.text == "txn") return true;
       if (integer_of(entry.process) && (entry.has_other_value() || is_nil(entry.type)))
         return false;

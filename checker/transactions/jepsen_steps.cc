@@ -4,16 +4,56 @@
 
 #include <algorithm>
 #include <charconv>
+#include <nlohmann/json.hpp>
 
 namespace octet::checker {
 namespace {
 
 constexpr const char* no_step = "a step looks like [:append key 1], [:w key 1] or [:r key result]";
+constexpr const char* no_value = "a key or value must be a number, a string or a keyword";
 
 std::optional<Step::Kind> kind_of(std::string_view name) {
-  if (name == "r") return Step::Kind::read;
-  if (name == "w") return Step::Kind::write;
+  if (name == "r" || name == "read") return Step::Kind::read;
+  if (name == "w" || name == "write") return Step::Kind::write;
   return name == "append" ? std::optional(Step::Kind::append) : std::nullopt;
+}
+
+/// Gives equal numbers the same text: 1N, +1 and 1.0 are 1.
+std::string plain_word(std::string_view word) {
+  if (word.find_first_not_of("+-0123456789.eEN") != std::string_view::npos ||
+      word.find_first_of("0123456789") > 1) {
+    return std::string(word);
+  }
+  if (word.starts_with('+')) word.remove_prefix(1);
+  if (word.ends_with('N')) word.remove_suffix(1);
+  if (word.find_first_of(".eE") == std::string_view::npos) return std::string(word);
+  const auto number = nlohmann::json::parse(word, nullptr, false);
+  return number.is_number() ? fmt::format("{}", number.get<double>()) : std::string(word);
+}
+
+/// The same text for all spellings of a value. A string has no quotes and no escapes.
+std::string plain_text(const Form& form) {
+  if (form.kind == Form::Kind::word) return plain_word(form.text);
+  if (form.kind != Form::Kind::text) throw Unreadable(no_value);
+  if (form.text.find('\\') == std::string_view::npos) return std::string(form.text);
+  const auto text = nlohmann::json::parse(fmt::format("\"{}\"", form.text), nullptr, false);
+  if (!text.is_string()) throw Unreadable("a string may only have the escapes of JSON");
+  return text.get<std::string>();
+}
+
+std::string quoted_text(const Form& form) {
+  return form.kind == Form::Kind::text ? fmt::format("{:?}", plain_text(form)) : plain_text(form);
+}
+
+/// A key is a value or a list of values.
+std::string key_of(const Form& form) {
+  if (form.kind != Form::Kind::list) return plain_text(form);
+  std::string all;
+  for (FormReader parts(form.text); parts.has_next();) {
+    all += all.empty() ? "" : " ";
+    all += quoted_text(parts.next());
+  }
+  return "[" + all + "]";
 }
 
 }  // namespace
@@ -52,19 +92,25 @@ Step StepReader::read_step(FormReader& forms) {
   const std::optional<Step::Kind> kind = kind_of(part().text);
   const Form name = part();
   if (!kind) throw Unreadable(no_step);
-  Step step{*kind, std::string(name.text), {}};
+  Step step{*kind, key_of(name), {}};
+  Key& key = keys_[step.key];
+  if (key.kind == Form::Kind::nil) key.kind = name.kind;
+  if (key.kind != name.kind) {
+    throw Unreadable(
+        fmt::format("the key {:?} occurs with and without quotes; rename one of them", step.key));
+  }
   const bool reads = kind == Step::Kind::read;
   if (reads && forms.leave_list()) return step;  // a call may leave out the result
-  const Form value = forms.skip('[') ? Form{Form::Kind::list, forms.until(']')} : part();
+  if (forms.leave_list()) throw Unreadable(no_step);
+  const Form value = forms.next_long();
   if (!forms.leave_list()) throw Unreadable(forms.has_next() ? no_step : "the text ends too early");
   if (reads && is_nil(value)) return step;
 
-  Key& key = keys_[name.text];
   const bool reads_list = reads && value.kind == Form::Kind::list;
   const bool is_list = reads_list || kind == Step::Kind::append;
   if (key.is_list == !is_list) {
     throw Unreadable(
-        fmt::format("the key {:?} is used both as a list and as a register", name.text));
+        fmt::format("the key {:?} is used both as a list and as a register", step.key));
   }
   key.is_list = is_list;
   if (!reads_list) {
@@ -97,13 +143,10 @@ void StepReader::share(List& list, std::string_view text, Step& step) {
 std::uint64_t StepReader::value_of(const Form& form) {
   constexpr std::uint64_t first_named = 1ULL << 63;
   if (const auto integer = integer_of(form); integer >= 0) return *integer;
-  if (is_nil(form) || form.kind == Form::Kind::list || form.kind == Form::Kind::map) {
-    throw Unreadable("a value must be a number, a string or a keyword");
-  }
-  const char* const quote = form.kind == Form::Kind::text ? "\"" : "";
-  return numbers_
-      .try_emplace(fmt::format("{0}{1}{0}", quote, form.text), first_named + numbers_.size())
-      .first->second;
+  if (is_nil(form)) throw Unreadable(no_value);
+  const std::string text = quoted_text(form);
+  if (const auto integer = integer_of({form.kind, text}); integer >= 0) return *integer;
+  return numbers_.try_emplace(text, first_named + numbers_.size()).first->second;
 }
 
 bool is_nil(const Form& form) {

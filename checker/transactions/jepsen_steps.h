@@ -36,6 +36,7 @@ class StepReader {
     bool agrees_with(std::string_view other) const;
   };
   struct Key {
+    Form::Kind kind = Form::Kind::nil;  // of its name
     std::optional<bool> is_list;
     List longest;
   };
@@ -44,7 +45,7 @@ class StepReader {
   void share(List& list, std::string_view text, Step& step);
   std::uint64_t value_of(const Form& form);
 
-  std::unordered_map<std::string_view, Key> keys_;
+  std::unordered_map<std::string, Key> keys_;
   std::unordered_map<std::string, std::uint64_t> numbers_;  // of values that are no small integers
   bool has_begun_ = false;
 };

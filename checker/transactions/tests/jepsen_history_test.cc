@@ -51,11 +51,38 @@ TEST(ReadTransactions, AReturnEndsTheCallWithTheSameSteps) {
             "T0 unknown 1-0 x[1]; T1 committed 2-3 x[2]; ");
 }
 
+TEST(ReadTransactions, SpellingDoesNotMatter) {
+  EXPECT_EQ(summary_of(R"({:type :ok :value [[:write 1N +2] [:read 1 2.0] [:r [1, "\u0061"]]]})"),
+            R"(T0 committed 1-1 1[2] 1[2] [1 "a"][]; )");
+  const auto steps =
+      read_transactions(R"({:type :ok :value [[:append x "a]"] [:r x ["\u0061]"]]]})")[0].steps;
+  EXPECT_EQ(steps[0].seen()[0], steps[1].seen()[0]);
+}
+
+TEST(ReadTransactions, SkipsWhatIsNoTransaction) {
+  for (const char* text :
+       {"{:type :ok :value [[:r x [1 #_[2] ; not [3]\n]]]} #_ #_ {:type :ok} {:type :ok}",
+        "{:type :ok :db/type :primary :lag ##NaN :value [[:r x [1]]] :error [\\] ; :)\n] :at \\\"}",
+        R"({:type :ok :process "a" :value [[:r x [1]]]} {:value [["r" 1]] :process :nemesis})",
+        "0\t:ok\t:txn\t[[:r x [1]]]\n:nemesis\t:info\t:kill\t(\n1\t:ok\t:init\t:done"}) {
+    EXPECT_TRUE(has_transactions(text));
+    EXPECT_EQ(summary_of(text), "T0 committed 1-1 x[1]; ") << text;
+  }
+}
+
+TEST(ReadTransactions, ACallMayLeaveTheStepsToItsReturn) {
+  EXPECT_EQ(summary_of("{:type :invoke} {:type :info :value [[:w x 1]]}"), "T0 unknown 1-2 x[1]; ");
+}
+
 TEST(ReadTransactions, ABadLineIsNamed) {
   const std::pair<std::string, std::string> cases[] = {
       {"{:type :ok :value [[:w x", "the text ends too early"},
       {"{:type :done}", "\"done\" is no :type; there are invoke, ok, fail and info"},
-      {"{:type :ok :value [[:w x nil]]}", "a value must be a number, a string or a keyword"},
+      {"{:type :ok :value [[:w x nil]]}", "a key or value must be a number, a string or a keyword"},
+      {"{:type :ok :value [[:w x 2]]}",
+       "a return must have the same steps as its call, except for the results"},
+      {R"({:type :ok :value [[:r "x"]]})",
+       "the key \"x\" occurs with and without quotes; rename one of them"},
       {"{:type :ok :value [[:r x [1]]]}",
        "the key \"x\" is used both as a list and as a register"}};
   for (const auto& [line, problem] : cases) {
