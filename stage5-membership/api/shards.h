@@ -122,7 +122,7 @@ struct View {
   };
   bool leads = false;     // whether it takes itself for the leader of its group
   raft::Index applied{};  // `held` reflects the group's log up to this index
-  /// The shards that are here, even those without keys. An operator has none.
+  /// The shards that are here, even those without keys. Empty for an operator.
   std::map<Shard, Held> held = {};
 };
 

@@ -153,7 +153,7 @@ GRADED_TEST(Isolated, NoDeadlock, 1,
     judge.finish();
   });
   in_bad_weather(40, four_groups, [](Store& store) {
-    tell("each transaction begins with a key of its own, and all want the same two others");
+    tell("three transactions begin in two groups, and all want the same two keys");
     Judge judge(store);
     for (const std::uint32_t own : {0U, 1U, 0U}) {
       Transaction transaction = {.steps = {kv::Get{store.key(own)}}};

@@ -9,7 +9,7 @@
 namespace octet::shards {
 
 /// The results that clients may still ask for. With them, a call takes effect once, however often
-/// it is in a log (Ongaro 2014, §6.3). Each shard has sessions of its own, which move with it.
+/// it is in a log (Ongaro 2014, §6.3). The sessions belong to a shard, and move with it.
 class Sessions {
  public:
   /// Forgets the results that the client of this request no longer needs.
