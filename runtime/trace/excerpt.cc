@@ -1,7 +1,6 @@
 #include "runtime/trace/excerpt.h"
 
 #include <map>
-#include <set>
 
 #include "runtime/trace/clues.h"
 
@@ -18,28 +17,40 @@ bool matters(const Event& event, const std::string* before) {
 
 }  // namespace
 
-Trace excerpt(const Trace& trace, std::uint64_t first) {
+std::set<std::uint64_t> what_matters(const Trace& trace) {
   const std::vector<const std::string*> before = states_before(trace);
-  std::set<std::uint64_t> kept;
-  std::set<std::uint64_t> messages;  // whose arrival is kept
+  std::set<std::uint64_t> numbers;
+  for (std::size_t i = 0; i < trace.events.size(); ++i) {
+    if (matters(trace.events[i], before[i])) numbers.insert(i + 1);
+  }
+  return numbers;
+}
+
+Trace excerpt(const Trace& trace, std::uint64_t first, std::set<std::uint64_t> wanted) {
+  std::set<std::uint64_t> messages;  // whose arrival is wanted
   for (std::uint64_t number = trace.events.size(); number >= first && number > 0; --number) {
     const Event& event = trace.events[number - 1];
-    const bool is_cause =
-        kept.contains(number) || (event.kind == Kind::send && messages.contains(event.id));
-    if (!is_cause && !matters(event, before[number - 1])) continue;
-    kept.insert({number, event.cause});
+    if (event.kind == Kind::send && messages.contains(event.id)) wanted.insert(number);
+    if (!wanted.contains(number)) continue;
+    if (event.cause >= first && event.cause > 0) wanted.insert(event.cause);
     if (event.kind == Kind::deliver) messages.insert(event.id);
   }
   Trace part = trace;
   part.events.clear();
-  part.witnesses.clear();
   std::map<std::uint64_t, std::uint64_t> numbers;  // the new ones; 0 for an event that is left out
-  for (auto number = kept.lower_bound(first); number != kept.end(); ++number) {
-    Event& event = part.events.emplace_back(trace.events[*number - 1]);
+  for (const std::uint64_t number : wanted) {
+    Event& event = part.events.emplace_back(trace.events[number - 1]);
     event.cause = numbers[event.cause];
-    numbers[*number] = part.events.size();
+    numbers[number] = part.events.size();
   }
+  for (std::uint64_t& witness : part.witnesses) witness = numbers[witness];
   return part;
+}
+
+Trace excerpt(const Trace& trace, std::uint64_t first) {
+  std::set<std::uint64_t> wanted = what_matters(trace);
+  wanted.erase(wanted.begin(), wanted.lower_bound(first));
+  return excerpt(trace, first, wanted);
 }
 
 }  // namespace octet::trace

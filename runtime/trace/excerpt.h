@@ -1,14 +1,21 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 
 #include "runtime/trace/trace.h"
 
 namespace octet::trace {
 
-/// What matters in a run from the event with the number `first` on, renumbered: crashes, outputs,
-/// writes, changes of a node's state, and the events that led to these. Heartbeats that change
-/// nothing are left out. For pictures of correct runs, which have no violation to explain.
+/// The numbers of the events that change something: crashes, outputs, writes, and changes of a
+/// node's state. A heartbeat is none of them.
+std::set<std::uint64_t> what_matters(const Trace& trace);
+
+/// The wanted events, with those from the number `first` on that led to them, renumbered. For
+/// pictures of correct runs, which have no violation to explain. Witnesses must be wanted.
+Trace excerpt(const Trace& trace, std::uint64_t first, std::set<std::uint64_t> wanted);
+
+/// The excerpt with all that matters from `first` on.
 Trace excerpt(const Trace& trace, std::uint64_t first);
 
 }  // namespace octet::trace

@@ -33,8 +33,13 @@ add_library(octet_testing STATIC
   texts/docs.cc
   texts/shown_commands.cc
   texts/terminals.cc
-  texts/texts.cc)
-target_link_libraries(octet_testing PUBLIC octet_lab PRIVATE octet_jailed octet_variants octet_strict)
+  texts/texts.cc
+  tours/cut.cc
+  tours/tour.cc
+  tours/tours.cc)
+target_link_libraries(octet_testing
+  PUBLIC octet_lab octet_worlds
+  PRIVATE octet_jailed octet_replay octet_variants octet_view octet_strict)
 add_dependencies(octet_testing octet_jail)
 
 add_unit_tests(testing_tests
@@ -45,5 +50,6 @@ add_unit_tests(testing_tests
   tests/table_test.cc
   tests/terminals_test.cc
   tests/texts_test.cc
+  tests/tour_test.cc
   tests/verdict_test.cc
   LIBRARIES octet_testing)

@@ -48,6 +48,7 @@ std::span<const Suite> suites();
 Checks check_units(const Request& request);
 Checks check_grades(const Request& request);
 Checks check_repeats(const Request& request);
+Checks check_tours(const Request& request);
 Checks check_mutants(const Request& request);
 Checks check_designs(const Request& request);
 Checks check_holes(const Request& request);

@@ -6,6 +6,7 @@
 #include <fstream>
 #include <string>
 
+#include "runtime/content_of.h"
 #include "runtime/temporary_folder.h"
 #include "tools/project/files.h"
 #include "tools/project/subprocess.h"
@@ -34,6 +35,19 @@ class FreshTree {
   void needs_package(const std::string& purpose) const {
     std::ofstream(tree_ / "tools/packages" / (purpose + ".txt")) << "octet-no-such-package\n";
   }
+
+  /// Copies a file or a folder from our tree.
+  void copy(const fs::path& path) const {
+    fs::create_directories((tree_ / path).parent_path());
+    fs::copy(OCTET_ROOT / path, tree_ / path, fs::copy_options::recursive);
+  }
+
+  void write(const fs::path& path, const std::string& text) const {
+    fs::create_directories((tree_ / path).parent_path());
+    write_file(tree_ / path, text);
+  }
+
+  std::string read(const fs::path& path) const { return content_of(tree_ / path); }
 
   Captured lab(Command arguments) const {
     const std::string path = fmt::format("PATH={}:{}", programs_.string(), std::getenv("PATH"));
@@ -73,6 +87,21 @@ TEST(Launcher, SaysWhereToBeginWithoutABuild) {
       "stage 1  sockets        ....................  not graded yet\n\n"
       "Next: read stage1-sockets/README.md, edit stage1-sockets/starter/, then: ./lab grade 1\n"
       "All commands: ./lab --help\n");
+}
+
+TEST(Launcher, ShowsATourWithoutABuild) {
+  const FreshTree tree;
+  tree.copy("tools/view");
+  tree.write("stage1-sockets/1a-echo.md", "# 1a\n## What you build\na picture\n## Files\nmore\n");
+  EXPECT_TRUE(tree.lab({"view", "1a"}).output.starts_with("# 1a\na picture\nPart 1a has no run"));
+  EXPECT_EQ(tree.lab({"view", "1z"}).status, 2);
+
+  tree.write("stage1-sockets/tours/1a.txt", "title An echo\nmark gets\nsay It is\nsay back.\n");
+  tree.write("stage1-sockets/tours/1a.js", "start(['the run']);");
+  EXPECT_TRUE(tree.lab({"view", "1a"}).output.starts_with("An echo\n\n1. It is back.\n"));
+  const std::string page = tree.read(".lab/1a.html");
+  EXPECT_NE(page.find(tree.read("tools/view/page/main.js")), std::string::npos);
+  EXPECT_NE(page.find("start(['the run']);"), std::string::npos);
 }
 
 TEST(Launcher, OnlyBuildingInsistsOnEveryPackage) {

@@ -2,7 +2,7 @@ find_package(ZLIB REQUIRED)
 
 embed_page(.
   json data causality words layout cuts glyphs arrows operations draw pane minimap panel states header filter compare
-  keys main)
+  tour keys main)
 
 add_library(octet_view STATIC
   checked_run.cc

@@ -36,12 +36,16 @@ std::string packed(const std::string& text) {
 }  // namespace
 
 std::string page(const trace::Trace& trace, const trace::Trace* other, const Marks& marks) {
+  return fmt::format("{}\n{}<script>\n{}</script>\n", first_line, page_text,
+                     script_of(trace, other, marks));
+}
+
+std::string script_of(const trace::Trace& trace, const trace::Trace* other, const Marks& marks) {
   std::string runs = '"' + packed(run_data(trace, marks)) + '"';
   if (other != nullptr) runs += ", \"" + packed(run_data(*other)) + '"';
   return fmt::format(
-      "{}\n{}<script>\nconst glyphs = {{\n{}}};\n"
-      "const ready = start([{}]);\nready.catch(showError);\n</script>\n",
-      first_line, page_text, glyphs_for_page(), runs);
+      "const glyphs = {{\n{}}};\nconst ready = start([{}]);\nready.catch(showError);\n",
+      glyphs_for_page(), runs);
 }
 
 std::string page_of_picture(const std::string& picture) {

@@ -18,6 +18,9 @@ extern const std::string_view page_text;
 std::string page(const trace::Trace& trace, const trace::Trace* other = nullptr,
                  const Marks& marks = {});
 
+/// The part of that page that depends on the runs, as JavaScript.
+std::string script_of(const trace::Trace& trace, const trace::Trace* other, const Marks& marks);
+
 /// A page that shows only this SVG picture.
 std::string page_of_picture(const std::string& picture);
 

@@ -18,10 +18,12 @@ using Kind = trace::Event::Kind;
 
 constexpr std::size_t most_for_shiviz = 20'000;  // it draws all events at once
 
-ordered_json exports_of(const trace::Trace& trace) {
+/// A tour is stored in the tree, so it has only the two formats that the page itself reads.
+ordered_json exports_of(const trace::Trace& trace, bool is_tour) {
   ordered_json exports;
   for (const Format& format : formats) {
     if (format.name == "shiviz" && trace.events.size() > most_for_shiviz) continue;
+    if (is_tour && format.name != "jsonl" && format.name != "history") continue;
     std::ostringstream text;
     format.write(text, trace);
     exports[std::string(format.name)] = {{"ending", format.ending}, {"text", text.str()}};
@@ -50,7 +52,10 @@ ordered_json marks_of(const Marks& marks) {
   for (const Effect& each : marks.effects) {
     effects.push_back({each.call, each.after, each.then});
   }
-  return {{"effects", effects}, {"unexplained", marks.unexplained}, {"why", marks.why}};
+  return {{"effects", effects},
+          {"unexplained", marks.unexplained},
+          {"why", marks.why},
+          {"tour", marks.tour}};
 }
 
 }  // namespace
@@ -62,7 +67,7 @@ std::string run_data(const trace::Trace& trace, const Marks& marks) {
     words.push_back(trace::place_of(event) + ' ' + trace::in_words(event));
     labels.push_back(label_in_page(event));
   }
-  const ordered_json data = {{"exports", exports_of(trace)},
+  const ordered_json data = {{"exports", exports_of(trace, !marks.tour.empty())},
                              {"words", words},
                              {"labels", labels},
                              {"clocks", trace::vector_clocks(trace)},

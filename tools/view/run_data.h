@@ -18,9 +18,10 @@ struct Effect {
 /// The results of a checker for the operations of a run. The page draws them on the bars. Events
 /// have their numbers in the trace, from 1.
 struct Marks {
-  std::vector<Effect> effects = {};  // in the order in which they take effect
-  std::uint64_t unexplained = 0;     // the call of the operation that no order explains; 0: none
-  std::string why = {};              // why it cannot take effect next
+  std::vector<Effect> effects = {};    // in the order in which they take effect
+  std::uint64_t unexplained = 0;       // the call of the operation that no order explains; 0: none
+  std::string why = {};                // why it cannot take effect next
+  std::vector<std::string> tour = {};  // in a correct run, what to see at each of its witnesses
 };
 
 /// Everything that a page knows about a run, as one JSON object. page/data.js reads it.
@@ -32,7 +33,7 @@ struct Marks {
 ///     clocks   its vector clock
 ///     outages  when nodes were down or paused (outages.h)
 ///     marks    of a checker: for each effect the call, the event before it and the words; the
-///              unexplained call, and the reason
+///              unexplained call, and the reason. Also the words of a tour
 std::string run_data(const trace::Trace& trace, const Marks& marks = {});
 
 }  // namespace octet::view

@@ -29,6 +29,7 @@ class Run {
     this.joinMessages();
     this.joinOperations();
     this.joinMarks(marks);
+    this.tour = marks.tour;  // if it has words, the witnesses are its marks
     this.joinTimers();
     this.joinWrites();
     // For each node, the events with its states.

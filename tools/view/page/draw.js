@@ -114,7 +114,7 @@ function drawAxis({c, pane, layout, top, bottom}) {
   c.textAlign = 'left';
   for (const gap of layout.breaks) {
     if (gap.y > bottom || gap.y + breakHeight < top) continue;
-    c.fillText(spanText(gap.length) + ' idle', 8, gap.y + breakHeight / 2);
+    c.fillText(spanText(gap.length) + (pane.run.tour.length ? '' : ' idle'), 8, gap.y + breakHeight / 2);
   }
   const [first, last] = layout.instantsBetween(top, bottom);
   c.textAlign = 'right';
@@ -181,6 +181,10 @@ function fitted(c, text, room) {
   return length < text.length ? text.slice(0, length) + '…' : text;
 }
 
+function colourOfWitnesses(run) {
+  return run.tour.length ? colours.purple : colours.red;
+}
+
 function drawRings(c, pane, i, x, y) {
   const ring = (radius, colour, width) => {
     c.strokeStyle = colour;
@@ -190,7 +194,11 @@ function drawRings(c, pane, i, x, y) {
     c.stroke();
   };
   if (pane.onlyHere && pane.onlyHere[i]) ring(8, colours.yellow, 2.5);
-  if (pane.run.witnesses.includes(i)) { c.globalAlpha = 1; ring(10, colours.red, 3); }
+  if (pane.run.witnesses.includes(i)) {
+    c.globalAlpha = 1;
+    ring(10, colourOfWitnesses(pane.run), 3);
+    if (pane.run.tour.length) drawMark(c, pane.run.witnesses.indexOf(i) + 1, x, y);
+  }
   if (pane.matches && pane.matches[i]) ring(8, colours.purple, 2);
   if (pane.chosen === i) { ring(12, colours.ink, 2); }
 }

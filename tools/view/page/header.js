@@ -1,6 +1,6 @@
 // The top of the page: the violation, the plan, and the command to repeat the run.
 
-function showHead(panes, jump) {
+function showHead(panes, jump, tour) {
   const head = document.getElementById('head');
   const {run} = panes[0];
   const isAlone = panes.length === 1;
@@ -8,13 +8,13 @@ function showHead(panes, jump) {
   head.append(element('h1', {}, run.title || 'a run', ' ', element('small', {}, isAlone ? factsOfRun(run).join(' · ') : '')));
   for (const pane of panes) {
     if (!isAlone) pane.caption.append(nameOfOne(pane.run, panes));
-    (isAlone ? head : pane.caption).append(verdict(pane, jump));
+    (isAlone ? head : pane.caption).append(tour?.box ?? verdict(pane, jump));
   }
   if (run.plan.length) {
     head.append(element('p', {class: 'plan'}, element('b', {}, 'The plan: '), run.plan.join('; ')));
   }
   if (run.replay) {
-    head.append(element('p', {class: 'replay'}, element('b', {}, 'Run it again: '),
+    head.append(element('p', {class: 'replay'}, element('b', {}, tour ? 'The whole run, with your solution: ' : 'Run it again: '),
       element('code', {}, run.replay), ' ', copyButton(run.replay)));
   }
 }

@@ -27,6 +27,7 @@ function listenToKeys(app) {
     '?': () => showHelp(),
   };
   if (app.panes.length > 1) actions.o = () => app.swap();
+  if (app.tour) actions.t = () => app.tour.next();
   document.addEventListener('keydown', event => {
     const isTyping = event.target.tagName === 'INPUT' && event.target.type === 'search';
     if (isTyping || event.ctrlKey || event.metaKey || event.altKey || !actions[event.key]) return;

@@ -24,13 +24,14 @@ async function start(texts) {
   };
   const into = document.getElementById('panes');
   for (const run of runs) app.panes.push(new Pane(run, into, options));
-  showHead(app.panes, app.choose);
+  app.tour = runs[0].tour.length ? new Tour(app.panes[0], app.choose) : null;
+  showHead(app.panes, app.choose, app.tour);
   app.search = new Search(app.panes, app);
   const tools = document.getElementById('tools');
   const toFailure = () => app.choose(app.active(), failureOf(app.active().run));
   filter.show(tools, () => rearrange(app));
   tools.append(app.search.field, app.search.count, exportMenu(() => app.active().run),
-    ...(runs.some(run => run.violation || run.witnesses.length) ? [element('button', {onclick: toFailure}, 'go to the failure')] : []),
+    ...(!app.tour && runs.some(run => run.violation || run.witnesses.length) ? [element('button', {onclick: toFailure}, 'go to the failure')] : []),
     element('button', {onclick: showHelp}, 'help ( ? )'));
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => {
     readColours();
@@ -47,7 +48,7 @@ function showError(error) {
   document.getElementById('head').append('This page cannot show the run: ' + error.message);
 }
 
-// Begins at the first difference of two runs, at the failure, or at the start if nothing failed.
+// Begins at the first difference of two runs, at the first mark of a tour, at the failure, or at the start.
 function open(app) {
   for (const pane of app.panes) pane.resize();
   markActive(app);
@@ -60,6 +61,8 @@ function open(app) {
       : 'Both runs scroll together, by time.';
     document.getElementById('tools').append(element('output', {}, note));
     for (const each of app.panes) each.reveal(match.areAlike ? Math.min(match.first, each.run.count - 1) : 0, true);
+  } else if (app.tour) {
+    app.tour.go(0);
   } else if (pane.run.violation || pane.run.witnesses.length) {
     pane.reveal(failureOf(pane.run), true);
   }

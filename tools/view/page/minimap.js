@@ -18,7 +18,7 @@ function drawMinimap(pane) {
   });
   const scale = height / layout.height;
   for (const i of pane.run.witnesses) {
-    c.fillStyle = colours.red;
+    c.fillStyle = colourOfWitnesses(pane.run);
     c.fillRect(0, layout.yNear(i) * scale - 1, width, 3);
   }
   if (pane.matches) {

@@ -86,7 +86,7 @@ function factsOf(pane, i, choose) {
   } else if (write) {
     facts.push(['written', link(write.from)]);
   }
-  if (run.witnesses.includes(i)) facts.push(['witness', 'this event shows the violation']);
+  if (run.witnesses.includes(i) && !run.tour.length) facts.push(['witness', 'this event shows the violation']);
   if (run.lane[i] >= 0 && run.kind[i] !== 'lose') {
     const clock = run.lanes.map(({id, isClient}, lane) => (isClient ? 'client ' : '') + id + ':' + run.clocks[i][lane]).join('  ');
     facts.push(['vector clock', clock], ['Lamport time', String(run.lamport[i])]);

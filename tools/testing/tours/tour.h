@@ -1,0 +1,41 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "runtime/trace/trace.h"
+
+/// A tour is a short piece of a correct run, with a few marks that say what to look at.
+/// docs/VIEW.md explains the text that describes one.
+namespace octet::tour {
+
+/// Pieces of an event's line in `./lab replay`, in their order, with " ... " between them. The
+/// changes of the node's state belong to that line.
+using Pattern = std::string;
+
+struct Mark {
+  Pattern event;  // the first one after the previous mark that fits
+  std::string words;
+};
+
+struct Tour {
+  std::string title = {};
+  std::string test = {};  // the graded test whose first run is shown
+  std::uint64_t seed = 1;
+  Duration from = {};
+  Duration to = Duration::max();
+  std::vector<Pattern> hidden = {};
+  std::vector<Mark> marks = {};
+};
+
+/// Throws lab::Failure, which names the line.
+Tour tour_of(const std::string& text);
+
+/// What the tour shows of a run: all between `from` and `to`, without idle timers and without
+/// hidden events. The effects of a hidden event are hidden too, unless they change something. Then
+/// the events that led to this change stay. The witnesses of the result are the marked events.
+/// Throws lab::Failure if a pattern fits no event.
+trace::Trace cut(trace::Trace run, const Tour& tour);
+
+}  // namespace octet::tour

@@ -1,0 +1,77 @@
+#include <fmt/format.h>
+
+#include <sstream>
+
+#include "runtime/content_of.h"
+#include "runtime/temporary_folder.h"
+#include "tools/project/build.h"
+#include "tools/project/errors.h"
+#include "tools/project/files.h"
+#include "tools/replay/record.h"
+#include "tools/replay/steps.h"
+#include "tools/testing/suite.h"
+#include "tools/testing/tours/tour.h"
+#include "tools/view/page.h"
+
+namespace octet::selftest {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t max_recording_bytes = 30'000;
+
+/// Records a tour from the reference, as `out`. A file beside it lists the events for people.
+void record_tour(const tour::Tour& tour, char stage, const fs::path& grader, fs::path out) {
+  const TemporaryFolder folder;
+  trace::Trace run = replay::record({grader, "reference", tour.test, tour.seed, folder.path()});
+  if (!run.violation.empty()) throw lab::Failure("this run is not correct: " + run.violation);
+  run = cut(std::move(run), tour);
+  run.replay = fmt::format("./lab replay {} {} --seed {}", stage, tour.test, tour.seed);
+  view::Marks marks;
+  for (const tour::Mark& mark : tour.marks) marks.tour.push_back(mark.words);
+  lab::write_file(out, view::script_of(run, nullptr, marks));
+  std::ostringstream steps;
+  replay::write_steps(steps, run, {});
+  lab::write_file(out.replace_extension(".log"), steps.str());
+}
+
+/// What is wrong with the recording beside the text of a tour.
+std::string problem_of(const lab::Project& project, const fs::path& grader, fs::path file) try {
+  const fs::path fresh = lab::build_folder(project, "dev") / "tours" / (file.stem() += ".js");
+  fs::create_directories(fresh.parent_path());
+  record_tour(tour::tour_of(content_of(file)), file.stem().string().front(), grader, fresh);
+  if (const auto size = fs::file_size(fresh); size > max_recording_bytes) {
+    return fmt::format("it has {} bytes, and may have {}; show less", size, max_recording_bytes);
+  }
+  file.replace_extension(".js");
+  if (fs::exists(file) && content_of(file) == content_of(fresh)) return "";
+  return fmt::format("the run has changed. See whether the marks are still true, after: cp {} {}",
+                     fs::proximate(fresh).string(), fs::proximate(file).string());
+} catch (const lab::Failure& failure) {
+  return failure.what();
+}
+
+}  // namespace
+
+Checks check_tours(const Request& request) {
+  Checks checks;
+  for (const lab::StageFolder& stage : request.stages) {
+    if (!fs::exists(stage.folder / "tours")) continue;
+    const fs::path grader =
+        lab::build_stage_program(request.project, stage, lab::Whose::reference,
+                                 lab::grader_target(stage, lab::Whose::reference, ""));
+    for (const lab::Part& part : stage.parts) {
+      const fs::path text = stage.folder / "tours" / (part.id + ".txt");
+      if (!request.has_part(part.id) || !fs::exists(text)) continue;
+      checks.push_back({fmt::format("the tour of {} shows a run of the reference", part.id),
+                        problem_of(request.project, grader, text)});
+      const bool is_linked =
+          content_of(stage.folder / part.page()).find("./lab view " + part.id) != std::string::npos;
+      checks.push_back({fmt::format("the page of {} names its tour", part.id),
+                        is_linked ? "" : "it lacks ./lab view " + part.id});
+    }
+  }
+  return checks;
+}
+
+}  // namespace octet::selftest
