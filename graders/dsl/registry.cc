@@ -77,7 +77,7 @@ std::string flaw_of(const Stage& stage, const std::vector<GradedTest>& tests) {
                          part.points);
     }
   }
-  const int core = core_points(stage) + kept_back(stage);
+  const int core = core_points(stage) + kept_back(stage) + stage.left_out;
   if (core == full_core) return {};
   return fmt::format("the core parts add up to {} points instead of {}", core, full_core);
 }

@@ -20,6 +20,7 @@ struct Stage {
   int number = 0;
   std::string name;  // "sockets", as in the folder's name
   std::vector<Part> parts;
+  int left_out = 0;  // core points of further parts, which the course skips
 };
 
 /// The core points of every complete stage.

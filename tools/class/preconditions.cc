@@ -39,6 +39,7 @@ std::ptrdiff_t count_common(const Names& one, const Names& other) {
 }  // namespace
 
 void check_tree(const lab::Project& project, const lab::StageFolder& stage) {
+  lab::check_has_parts(stage);
   if (!stage.uses.empty()) lab::check_earlier_references(project, stage);
   const fs::path starter = stage.folder.filename() / "starter";
   const lab::Captured changes =

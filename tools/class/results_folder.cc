@@ -102,7 +102,7 @@ std::string grader_version(const lab::Project& project, const lab::StageFolder& 
                                 graders / "dsl", graders / stage.folder.filename(),
                                 stage.folder / "api"};
   for (const lab::StageFolder& earlier : project.stages()) {
-    for (const lab::Part& part : earlier.parts) {
+    for (const lab::Part& part : earlier.compiled_parts()) {
       if (std::ranges::count(stage.uses, part.id) == 0) continue;
       folders.insert(earlier.folder / "api");
       folders.insert(earlier.folder / "reference");

@@ -14,7 +14,8 @@
 #
 # SUITES lists its test suites in the order in which a student meets them. CHALLENGE makes the points
 # a bonus. KEPT_BACK 5 says that 5 of its points are graded by tests that this tree does not have; ./lab
-# release writes it. USES 2a lets the part include what part 2a of an earlier stage holds: "clocks/lamport_clock.h".
+# release writes it. It also writes LEFT_OUT: the course skips the part, so its files are compiled but not graded.
+# USES 2a lets the part include what part 2a of an earlier stage holds: "clocks/lamport_clock.h".
 # NEEDS 4c names further parts that a student must have done first, for ./lab plan.
 # HAS_FOLDERS says that the part's folder holds folders, whose files include each other by names like "election/raft.h".
 # NODES says that the stage's solutions are nodes, for the simulator and the other worlds. LIBRARIES lists
@@ -44,7 +45,7 @@
 include(GoogleTest)
 
 function(add_part id folder title)
-  cmake_parse_arguments(PART "CHALLENGE;HAS_FOLDERS" "POINTS;KEPT_BACK;HOURS" "SUITES;USES;NEEDS" ${ARGN})
+  cmake_parse_arguments(PART "CHALLENGE;HAS_FOLDERS;LEFT_OUT" "POINTS;KEPT_BACK;HOURS" "SUITES;USES;NEEDS" ${ARGN})
   foreach(needed POINTS HOURS SUITES)
     if(NOT PART_${needed})
       message(FATAL_ERROR "part ${id} lacks ${needed}")
@@ -70,20 +71,28 @@ function(add_part id folder title)
     set(has_folders true)
     set(part_roots ${part_roots} ${folder} PARENT_SCOPE)
   endif()
+  set(left_out false)
+  if(PART_LEFT_OUT)
+    set(left_out true)
+  endif()
   list(JOIN PART_SUITES "\", \"" suites)
   set(needs ${PART_USES} ${PART_NEEDS})
   list(TRANSFORM needs REPLACE "(.+)" "\"\\1\"")
   list(JOIN needs ", " needs)
   string(CONCAT json "{\"id\": \"${id}\", \"folder\": \"${folder}\", \"title\": \"${title}\", "
                      "\"points\": ${points_here}, \"hours\": ${PART_HOURS}, \"challenge\": ${challenge}, "
-                     "\"has_folders\": ${has_folders}, \"needs\": [${needs}], "
+                     "\"has_folders\": ${has_folders}, \"left_out\": ${left_out}, \"needs\": [${needs}], "
                      "\"suites\": [\"${suites}\"]}")
   string(CONCAT code "{.id = \"${id}\", .title = \"${title}\", .points = ${PART_POINTS}, "
                      ".suites = {\"${suites}\"}, .challenge = ${challenge}, "
                      ".page = \"${id}-${folder}.md\", .kept_back = ${PART_KEPT_BACK}}")
   set(part_folders ${part_folders} ${folder} PARENT_SCOPE)
   set(parts_json ${parts_json} ${json} PARENT_SCOPE)
-  set(parts_code ${parts_code} ${code} PARENT_SCOPE)
+  if(NOT PART_LEFT_OUT)
+    set(parts_code ${parts_code} ${code} PARENT_SCOPE)
+  elseif(NOT PART_CHALLENGE)
+    set(points_left_out "${points_left_out} + ${PART_POINTS}" PARENT_SCOPE)
+  endif()
 endfunction()
 
 function(add_stage)
@@ -176,7 +185,8 @@ int main(int argc, char** argv) {
   const octet::grading::Stage stage{
       .number = @n@,
       .name = "@STAGE_NAME@",
-      .parts = {@code@}};
+      .parts = {@code@},
+      .left_out = 0@points_left_out@};
   return octet::grading::grade(stage, argc, argv);
 }
 ]] @ONLY)
@@ -366,7 +376,7 @@ macro(add_woven_grader what catalogue)
 endmacro()
 
 # Writes build/PRESET/stages.json: [{"number", "name", "nodes", "files", "sockets", "uses", "parts": [{"id", "folder", "title",
-# "points", "hours", "challenge", "has_folders", "needs", "suites"}]}]. Called once, after all stages.
+# "points", "hours", "challenge", "has_folders", "left_out", "needs", "suites"}]}]. Called once, after all stages.
 function(describe_stages)
   get_property(stages GLOBAL PROPERTY OCTET_STAGES)
   list(JOIN stages ",\n " text)

@@ -34,7 +34,8 @@ void release_measurements(const lab::Project& project, const lab::StageFolder& s
   const fs::path program =
       build_stage_program(project, stage, ours, lab::grader_target(stage, ours));
   fmt::print(stderr, "measuring our solution of stage {}\n", stage.number);
-  const Measurements measured = measure(program, stage, ours, {.seed = released_seed});
+  const Measurements measured =
+      measure(program, stage, ours, {.parts = lab::ids_of(stage.parts), .seed = released_seed});
   json tests = json::array();
   for (const PassedTest& test : measured.tests) {
     if (is_kept_back(test, kept_back)) continue;

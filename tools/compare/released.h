@@ -13,8 +13,8 @@ namespace octet::compare {
 /// The seed of these measurements.
 inline constexpr std::uint64_t released_seed = 1;
 
-/// Measures our solution of a stage, and writes the results into the students' tree. Leaves out the
-/// parts and tests that are kept back.
+/// Measures our solution of the stage's parts, and writes the results into the students' tree.
+/// Leaves out the parts and tests that are kept back.
 void release_measurements(const lab::Project& project, const lab::StageFolder& stage,
                           const std::vector<std::string>& kept_back,
                           const std::filesystem::path& tree);

@@ -14,6 +14,24 @@ namespace octet::lab {
 
 namespace fs = std::filesystem;
 
+std::vector<Part> StageFolder::compiled_parts() const {
+  std::vector<Part> all = parts;
+  all.insert(all.end(), left_out.begin(), left_out.end());
+  return all;
+}
+
+int StageFolder::points() const {
+  int sum = 0;
+  for (const Part& part : parts) sum += part.challenge ? 0 : part.points;
+  return sum;
+}
+
+std::vector<std::string> ids_of(const std::vector<Part>& parts) {
+  std::vector<std::string> ids;
+  for (const Part& part : parts) ids.push_back(part.id);
+  return ids;
+}
+
 std::vector<StageFolder> Project::stages() const {
   const fs::path file = root_ / "build/dev/stages.json";
   std::ifstream in(file);
@@ -32,15 +50,16 @@ std::vector<StageFolder> Project::stages() const {
     stage.sockets = each.value("sockets", false);
     stage.uses = each.at("uses");
     for (const auto& part : each.at("parts")) {
-      stage.parts.push_back({.id = part.at("id"),
-                             .folder = part.at("folder"),
-                             .title = part.at("title"),
-                             .points = part.at("points"),
-                             .hours = part.at("hours"),
-                             .challenge = part.at("challenge"),
-                             .has_folders = part.value("has_folders", false),
-                             .suites = part.at("suites"),
-                             .needs = part.value("needs", std::vector<std::string>())});
+      auto& parts = part.value("left_out", false) ? stage.left_out : stage.parts;
+      parts.push_back({.id = part.at("id"),
+                       .folder = part.at("folder"),
+                       .title = part.at("title"),
+                       .points = part.at("points"),
+                       .hours = part.at("hours"),
+                       .challenge = part.at("challenge"),
+                       .has_folders = part.value("has_folders", false),
+                       .suites = part.at("suites"),
+                       .needs = part.value("needs", std::vector<std::string>())});
     }
   }
   return stages;
@@ -67,6 +86,13 @@ Project find_project() {
   const char* root = std::getenv("LAB_ROOT");
   if (root == nullptr) throw Failure("start this program with the script ./lab");
   return Project(root);
+}
+
+void check_has_parts(const StageFolder& stage) {
+  if (!stage.parts.empty()) return;
+  throw UsageError(
+      fmt::format("your course leaves out stage {}; its code is here because later stages need it",
+                  stage.number));
 }
 
 void check_earlier_references(const Project& project, const StageFolder& stage) {

@@ -30,9 +30,18 @@ struct StageFolder {
   bool nodes = false;            // its solutions are nodes: they live in the worlds of runtime/
   bool files = false;            // tests give its solutions files
   bool sockets = false;          // its solutions may open sockets
-  std::vector<Part> parts = {};
+  std::vector<Part> parts = {};  // none if the tree has only code of the stage, for later stages
   std::vector<std::string> uses = {};  // parts of earlier stages that its solutions include: "2a"
+  std::vector<Part> left_out = {};     // parts that the course skips: they are only compiled
+
+  /// `parts` and `left_out`.
+  std::vector<Part> compiled_parts() const;
+
+  /// The points of all `parts` that are no challenges.
+  int points() const;
 };
+
+std::vector<std::string> ids_of(const std::vector<Part>& parts);
 
 /// The solutions of a stage.
 enum class Whose { starter, reference };
@@ -68,6 +77,9 @@ class Project {
 /// The tree that the launcher names. Throws Failure if the program was started without the
 /// launcher.
 Project find_project();
+
+/// Throws UsageError if the course leaves out all parts of the stage.
+void check_has_parts(const StageFolder& stage);
 
 /// For --on-reference: throws UsageError if the stage uses no solution of an earlier stage, and
 /// Failure if this tree lacks the reference of one that it uses.

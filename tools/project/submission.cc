@@ -124,7 +124,7 @@ class Places {
 
  private:
   bool is_part(const fs::path& folder) const {
-    return std::ranges::find(stage_.parts, folder.string(), &Part::folder) != stage_.parts.end();
+    return std::ranges::count(stage_.compiled_parts(), folder.string(), &Part::folder) > 0;
   }
 
   /// A program that a student has written to try something is not compiled.
@@ -201,8 +201,10 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
          fmt::format("is not used, because {} is", printable_line(first->second.string()))});
   }
   std::ranges::sort(submission.taken, {}, &Submission::File::to);
-  std::ranges::copy_if(known, std::back_inserter(submission.missing),
-                       [&](const fs::path& file) { return !taken.contains(file); });
+  std::ranges::copy_if(known, std::back_inserter(submission.missing), [&](const fs::path& file) {
+    const std::string part = *file.begin();
+    return !taken.contains(file) && std::ranges::count(stage.left_out, part, &Part::folder) == 0;
+  });
   std::ranges::sort(submission.missing);
   return submission;
 }

@@ -79,7 +79,7 @@ std::vector<std::string> given_folders(const Project& project, const StageFolder
       project.root() / "runtime", build_folder(project, "dev") / stage.folder.filename() / "seam"};
   for (const StageFolder& other : project.stages()) {
     folders.push_back(other.folder / "api");
-    for (const Part& part : other.parts) {
+    for (const Part& part : other.compiled_parts()) {
       if (std::ranges::count(stage.uses, part.id) == 0) continue;
       folders.push_back(other.folder / name_of(whose) / part.folder);
     }
@@ -252,7 +252,7 @@ std::vector<SubmissionCompiler::Source> SubmissionCompiler::sources_of(
   for (const auto& [name, text] : files) {
     const fs::path file = name;
     const fs::path folder = file.parent_path();
-    const bool is_of_part = std::ranges::any_of(stage_.parts, [&](const Part& part) {
+    const bool is_of_part = std::ranges::any_of(stage_.compiled_parts(), [&](const Part& part) {
       return folder == part.folder || (part.has_folders && folder.parent_path() == part.folder);
     });
     if (is_of_part && file.extension() == ".cc") sources.push_back({solution / file, options_});
@@ -347,7 +347,7 @@ std::string SubmissionCompiler::run(const Command& command, const fs::path& solu
     throw Failure("the compiler was stopped");
   }
   const CompilerError& first = errors.all().front();
-  for (const Part& part : stage_.parts) {
+  for (const Part& part : stage_.compiled_parts()) {
     const auto place = errors.first_place(part.folder + "/");
     if (place) return printable_line(fmt::format("{}: {}", *place, first.message));
   }

@@ -6,7 +6,9 @@ add_library(octet_release STATIC
   hidden_tests.cc
   history.cc
   leaks.cc
+  left_out.cc
   students_tree.cc
+  syllabus.cc
   texts.cc)
 target_link_libraries(octet_release PUBLIC octet_lab PRIVATE octet_source octet_testing octet_strict)
 set_target_properties(octet_release PROPERTIES UNITY_BUILD_BATCH_SIZE 0)  # students compile it, too

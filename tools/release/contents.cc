@@ -5,6 +5,8 @@
 
 #include <sstream>
 
+#include "tools/project/files.h"
+
 namespace octet::release {
 namespace {
 
@@ -26,6 +28,9 @@ std::string described(const Contents& contents) {
 std::string message_of(const Contents& contents) {
   std::string message = fmt::format("Hand out {}\n\nOctet-stages: {}\nOctet-solutions: {}\n",
                                     described(contents), contents.through, contents.solutions);
+  if (!contents.left_out.empty()) {
+    message += fmt::format("Octet-left-out: {}\n", fmt::join(contents.left_out, " "));
+  }
   if (!contents.kept_back.empty()) {
     message += fmt::format("Octet-kept-back: {}\n", fmt::join(contents.kept_back, " "));
   }
@@ -33,13 +38,17 @@ std::string message_of(const Contents& contents) {
 }
 
 Contents contents_of(const std::string& message) {
-  std::istringstream words(message);
   Contents contents;
-  for (std::string word; words >> word;) {
-    if (word == "Octet-stages:") words >> contents.through;
-    if (word == "Octet-solutions:") words >> contents.solutions;
-    if (word != "Octet-kept-back:") continue;
-    while (words >> word) contents.kept_back.push_back(word);
+  for (const std::string& line : lab::lines_of(message)) {
+    std::istringstream words(line);
+    std::string key;
+    words >> key;
+    if (key == "Octet-stages:") words >> contents.through;
+    if (key == "Octet-solutions:") words >> contents.solutions;
+    for (std::string word; words >> word;) {
+      if (key == "Octet-left-out:") contents.left_out.push_back(word);
+      if (key == "Octet-kept-back:") contents.kept_back.push_back(word);
+    }
   }
   return contents;
 }

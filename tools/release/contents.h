@@ -9,7 +9,8 @@ namespace octet::release {
 struct Contents {
   int through = 0;                          // the last stage
   int solutions = 0;                        // the last stage whose solution they get
-  std::vector<std::string> kept_back = {};  // parts and tests that they do not get: "4e", "Reads.*"
+  std::vector<std::string> kept_back = {};  // tests that they do not get: "4e", "Reads.*"
+  std::vector<std::string> left_out = {};   // stages and parts that the course skips: "3", "1e"
 };
 
 /// "stages 1 to 3, with our solutions of stages 1 to 2".

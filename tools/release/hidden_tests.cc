@@ -36,10 +36,10 @@ std::optional<Test> test_in(const Definition& definition) {
 }
 
 std::string part_of(const lab::StageFolder& stage, const Test& test) {
-  const auto part = std::ranges::find_if(stage.parts, [&](const lab::Part& each) {
-    return std::ranges::count(each.suites, test.suite) > 0;
-  });
-  return part == stage.parts.end() ? "" : part->id;
+  for (const lab::Part& part : stage.compiled_parts()) {
+    if (std::ranges::count(part.suites, test.suite) > 0) return part.id;
+  }
+  return "";
 }
 
 /// The words that mean tests, and those that were used.
@@ -101,27 +101,43 @@ void cut(const fs::path& file, const lab::StageFolder& stage, Selection& selecti
 
 /// Removes the headers of a stage's graders that nothing includes any more, with their sources.
 void remove_unused_headers(const fs::path& tree, const fs::path& graders) {
+  std::map<fs::path, std::string> texts;
+  for (const fs::path& file : tree_files(tree / "graders", {".cc", ".h"})) {
+    texts[file] = content_of(file);
+  }
+  bool has_removed = false;
   for (const fs::path& header : tree_files(graders, {".h"})) {
     fs::path source = header;
     source.replace_extension(".cc");
     const std::string include = fmt::format("\"{}\"", header.lexically_relative(tree).string());
-    const auto files = tree_files(tree / "graders", {".cc", ".h"});
-    const bool is_used = std::ranges::any_of(files, [&](const fs::path& file) {
-      return file != source && content_of(file).find(include) != std::string::npos;
+    const bool is_used = std::ranges::any_of(texts, [&](const auto& file) {
+      return file.second.find(include) != std::string::npos && file.first != source;
     });
     if (is_used) continue;
     fs::remove(header);
     fs::remove(source);
-    return remove_unused_headers(tree, graders);  // they may have been the last to use others
+    has_removed = true;
   }
+  if (has_removed) remove_unused_headers(tree, graders);  // they may have used others
 }
 
-/// Declares how many points of a part are missing.
-void declare(const fs::path& stage, const std::string& part, int points) {
+/// Takes the selected tests out of a stage's graders. Returns their points for each part.
+std::map<std::string, int> cut_stage(const fs::path& tree, const lab::StageFolder& stage,
+                                     Selection& selection) {
+  const fs::path graders = tree / "graders" / stage.folder.filename();
+  std::map<std::string, int> points;
+  if (!fs::exists(graders)) return points;
+  for (const fs::path& file : tree_files(graders, {".cc"})) cut(file, stage, selection, points);
+  if (!points.empty()) remove_unused_headers(tree, graders);
+  return points;
+}
+
+/// Adds an option to the declaration of a part.
+void declare(const fs::path& stage, const std::string& part, const std::string& option) {
   const fs::path file = stage / "CMakeLists.txt";
   std::string text = content_of(file);
   const std::size_t begin = text.find("POINTS", text.find("add_part(" + part + " "));
-  lab::write_file(file, text.insert(begin, fmt::format("KEPT_BACK {} ", points)));
+  lab::write_file(file, text.insert(begin, option + " "));
 }
 
 /// The names of the graded tests in a commit.
@@ -144,18 +160,22 @@ void keep_back(const fs::path& tree, const std::vector<lab::StageFolder>& stages
   if (words.empty()) return;
   Selection selection(words);
   for (const lab::StageFolder& stage : stages) {
-    const fs::path name = stage.folder.filename();
-    const fs::path graders = tree / "graders" / name;
-    if (!fs::exists(graders)) continue;
-    std::map<std::string, int> points;
-    for (const fs::path& file : tree_files(graders, {".cc"})) cut(file, stage, selection, points);
-    for (const auto& [part, missing] : points) declare(tree / name, part, missing);
-    if (!points.empty()) remove_unused_headers(tree, graders);
+    for (const auto& [part, points] : cut_stage(tree, stage, selection)) {
+      declare(tree / stage.folder.filename(), part, fmt::format("KEPT_BACK {}", points));
+    }
   }
   if (selection.unused().empty()) return;
   throw lab::UsageError(fmt::format(
       "--keep-back {}: the students' tree has no such part or test; ./lab grade N --list shows all",
       *selection.unused().begin()));
+}
+
+void remove_tests_of_left_out(const fs::path& tree, const lab::StageFolder& stage) {
+  Selection selection(lab::ids_of(stage.left_out));
+  cut_stage(tree, stage, selection);
+  for (const lab::Part& part : stage.left_out) {
+    declare(tree / stage.folder.filename(), part.id, "LEFT_OUT");
+  }
 }
 
 std::vector<std::string> hidden_too_late(const lab::Project& project, const fs::path& course,

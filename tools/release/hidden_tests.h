@@ -15,6 +15,9 @@ namespace octet::release {
 void keep_back(const std::filesystem::path& tree, const std::vector<lab::StageFolder>& stages,
                const std::vector<std::string>& words);
 
+/// The same for all tests of the stage's left-out parts. Their declarations then say LEFT_OUT.
+void remove_tests_of_left_out(const std::filesystem::path& tree, const lab::StageFolder& stage);
+
 /// The names of the tests that the commit `release` of the course's repository lacks, but an
 /// earlier commit has. So students can find them in the history.
 std::vector<std::string> hidden_too_late(const lab::Project& project,

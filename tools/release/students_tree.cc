@@ -14,6 +14,7 @@
 #include "tools/project/files.h"
 #include "tools/release/git.h"
 #include "tools/release/hidden_tests.h"
+#include "tools/release/left_out.h"
 #include "tools/release/texts.h"
 
 namespace octet::release {
@@ -82,13 +83,13 @@ void copy_last_commit(const Git& git, const std::vector<lab::StageFolder>& stage
 
 /// Removes what would answer a graded test: tests of our own that contain a protocol, and the
 /// server of Redis's protocol until students have written one.
-void hold_back_answers(const fs::path& tree, const Contents& contents) {
+void hold_back_answers(const fs::path& tree, const Stages& stages) {
   for (const char* folder : {"runtime/tests", "graders/dsl/tests", "graders/dsl/net/tests",
                              "graders/dsl/world/tests", "bench/runtime"}) {
     fs::remove_all(tree / folder);
   }
   constexpr int first_store = 3;
-  if (contents.through >= first_store) return;
+  if (last_stage(stages) >= first_store) return;
   const std::set<std::string> given = {"usual.h", "words.h", "words.cc"};
   std::error_code is_missing;
   for (const auto& entry : fs::directory_iterator(tree / "runtime/resp", is_missing)) {
@@ -100,9 +101,7 @@ void hold_back_answers(const fs::path& tree, const Contents& contents) {
 void hold_back(const fs::path& tree, const lab::StageFolder& stage, const Contents& contents) {
   const std::string name = stage.folder.filename();
   if (stage.number > contents.through) {
-    fs::remove_all(tree / name);
-    fs::remove_all(tree / "graders" / name);
-    fs::remove_all(tree / fmt::format("bench/stage{}", stage.number));
+    remove_stage(tree, stage);
     return;
   }
   for (const char* folder : {"mutants", "alternatives", "tests", "fuzz"}) {
@@ -115,12 +114,14 @@ void hold_back(const fs::path& tree, const lab::StageFolder& stage, const Conten
 
 void write_students_tree(const lab::Project& project, const Contents& contents,
                          const fs::path& tree) {
+  const Stages stages = syllabus(project.stages(), contents);
   const Git git(project.root());
   check_committed(git);
   copy_last_commit(git, project.stages(), tree);
   for (const lab::StageFolder& stage : project.stages()) hold_back(tree, stage, contents);
-  hold_back_answers(tree, contents);
+  hold_back_answers(tree, stages);
   keep_back(tree, project.stages(), contents.kept_back);
+  leave_out(tree, stages);
   for (const char* file : {"docs/INSTRUCTORS.md", "docs/GRADING.md", "docs/MUTANTS.md",
                            "docs/SEALED.md", "graders/attacks"}) {
     fs::remove_all(tree / file);
@@ -131,10 +132,16 @@ void write_students_tree(const lab::Project& project, const Contents& contents,
 }
 
 void write_autograder(const lab::Project& project, const lab::StageFolder& stage,
-                      const fs::path& zip) {
+                      const std::vector<std::string>& left_out, const fs::path& zip) {
+  const Contents contents{
+      .through = stage.number, .solutions = stage.number - 1, .left_out = left_out};
+  if (syllabus(project.stages(), contents).back().parts.empty()) {
+    throw lab::UsageError(
+        fmt::format("stage {} is left out, so it has no autograder", stage.number));
+  }
   const TemporaryFolder folder;
   const fs::path tree = folder.path() / "octet";
-  write_students_tree(project, {.through = stage.number, .solutions = stage.number - 1}, tree);
+  write_students_tree(project, contents, tree);
   for (const fs::path script : {"setup.sh", "run_autograder"}) {
     const fs::path file = folder.path() / script;
     fs::copy_file(tree / "tools/release/gradescope" / script, file);

@@ -13,7 +13,7 @@ namespace {
 namespace fs = std::filesystem;
 
 std::string without_dead_links(std::string line, const fs::path& folder) {
-  static const std::regex link(R"(\[([^\]]+)\]\(([\w./-]+)(#[\w-]*)?\))");
+  static const std::regex link(R"(!?\[([^\]]+)\]\(([\w./-]+)(#[\w-]*)?\))");
   std::smatch found;
   std::string text;
   while (std::regex_search(line, found, link)) {
@@ -45,10 +45,13 @@ std::string page_for_students(const std::vector<std::string>& lines, const fs::p
 
 void write_for_students(const fs::path& tree, const std::vector<lab::StageFolder>& stages) {
   const auto names_missing = [&](const std::string& line) {
-    return std::ranges::any_of(stages, [&](const lab::StageFolder& stage) {
-      const std::string name = stage.folder.filename();
-      return line.find(name) != std::string::npos && !fs::exists(tree / name);
-    });
+    // A sentence stays, because it may take several lines.
+    const bool is_item =
+        line.starts_with("- ") || line.starts_with("| ") || line.starts_with("    stage");
+    return is_item && std::ranges::any_of(stages, [&](const lab::StageFolder& stage) {
+             const std::string name = stage.folder.filename();
+             return line.find(name) != std::string::npos && !fs::exists(tree / name / "README.md");
+           });
   };
   for (const fs::path& file : selftest::tree_files(tree, {".md"})) {
     std::vector<std::string> lines = lab::lines_of(content_of(file));

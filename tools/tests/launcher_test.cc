@@ -25,6 +25,8 @@ class FreshTree {
     fs::copy_file(root / "lab", tree_ / "lab");
     fs::copy(root / "tools/help", tree_ / "tools/help");
     fs::create_directories(tree_ / "stage1-sockets");
+    std::ofstream(tree_ / "stage1-sockets/README.md") << "# Sockets\n";
+    fs::create_directories(tree_ / "stage2-left-out");
     fs::create_directories(programs_);
     for (const char* const program : {"apt-get", "apt-cache"}) {
       std::ofstream(programs_ / program) << "#!/bin/sh\nexit 1\n";

@@ -12,6 +12,7 @@
 #include "tools/release/history.h"
 #include "tools/release/leaks.h"
 #include "tools/release/students_tree.h"
+#include "tools/release/syllabus.h"
 
 namespace octet::release {
 namespace {
@@ -48,6 +49,8 @@ GRADED_TEST(
 }  // namespace
 )source";
 
+using Words = std::vector<std::string>;
+
 /// A project with two small stages, and a folder for its course.
 class Department {
  public:
@@ -55,11 +58,15 @@ class Department {
     write("build/dev/stages.json",
           R"([{"number": 1, "name": "first", "nodes": false, "uses": [],
         "parts": [{"id": "1a", "folder": "sums", "title": "Sums", "points": 100, "hours": 1,
-        "challenge": false, "suites": ["Sums"]}]}, {"number": 2, "name": "second", "nodes": false, "uses": [],
-        "parts": []}])");
+        "challenge": false, "suites": ["Sums"]}, {"id": "1b", "folder": "products", "title": "Products",
+        "points": 5, "hours": 1, "challenge": true, "suites": ["Products"]}]},
+        {"number": 2, "name": "second", "nodes": false, "uses": [],
+        "parts": [{"id": "2a", "folder": "powers", "title": "Powers", "points": 100, "hours": 1,
+        "challenge": false, "suites": ["Powers"]}]}])");
     write(".gitignore", "/build/\n");
     write("README.md",
-          "[one](stage1-first/README.md)\n[two](stage2-second/README.md)\n<!-- staff -->\nsecret\n"
+          "- [one](stage1-first/README.md)\n- [two](stage2-second/README.md)\n<!-- staff "
+          "-->\nsecret\n"
           "<!-- /staff -->\n<!-- students\nhello\nstudents -->\n");
     write("docs/MUTANTS.md", "");
     write("tools/release/github/grade.yml", "");
@@ -81,6 +88,20 @@ class Department {
   void write(const fs::path& file, const std::string& text) const {
     write_with_folders(project_ / file, text);
   }
+  /// Gives part 1b its files.
+  void add_products() const {
+    write("stage1-first/CMakeLists.txt",
+          "add_part(1a sums POINTS 100)\nadd_part(1b products POINTS 5)\n");
+    write("stage1-first/README.md",
+          "| [1a](1a-sums.md) |\n| [1b](1b-products.md) |\n\nSee [1b](1b-products.md).\n");
+    for (const char* file : {"1a-sums.md", "1b-products.md", "runs/1a.html", "runs/1b.html",
+                             "starter/products/times.h"}) {
+      write(fs::path("stage1-first") / file, "");
+    }
+    write("graders/stage1-first/products/products_test.cc",
+          "GRADED_TEST(Products, Easy, 5, \"\") {}\n");
+    commit(project_);
+  }
   static void commit(const fs::path& tree) {
     const Git git(tree);
     git({"add", "--all"});
@@ -97,6 +118,7 @@ class Department {
     return draft_release(course(), folder.path() / "tree", contents, correct_starters);
   }
 
+  bool has(const fs::path& file) const { return fs::exists(course() / file); }
   std::string text(const fs::path& file) const { return content_of(course() / file); }
 
  private:
@@ -111,7 +133,7 @@ TEST(Release, StudentsGetNoSolutionsAndNoLaterStage) {
   EXPECT_FALSE(fs::exists(department.course() / "stage1-first/reference"));
   EXPECT_FALSE(fs::exists(department.course() / "stage1-first/mutants"));
   EXPECT_FALSE(fs::exists(department.course() / "stage2-second"));
-  EXPECT_EQ(department.text("README.md"), "[one](stage1-first/README.md)\nhello\n");
+  EXPECT_EQ(department.text("README.md"), "- [one](stage1-first/README.md)\nhello\n");
   EXPECT_EQ(department.text("stage1-first/README.md"), "See mistakes.\n");
 }
 
@@ -256,6 +278,93 @@ TEST(Release, AConflictIsToldBeforeAnythingIsWritten) {
   EXPECT_TRUE(committed.ends_with(": README.md")) << committed;
   EXPECT_EQ(department.text("README.md"), "theirs\n");
   EXPECT_FALSE(fs::exists(department.course() / "stage2-second"));
+}
+
+TEST(LeftOut, APartKeepsOnlyItsCodeUntilAnUpdateBringsIt) {
+  const Department department;
+  department.add_products();
+  department.release({.through = 1, .kept_back = {"Sums.Hard"}, .left_out = {"1b", "2"}});
+  const auto count_files = [&] {
+    return std::ranges::count_if(Words{"stage1-first/1b-products.md", "stage1-first/runs/1b.html",
+                                       "graders/stage1-first/products/products_test.cc"},
+                                 [&](const std::string& file) { return department.has(file); });
+  };
+  EXPECT_EQ(count_files(), 0);
+  EXPECT_TRUE(department.has("stage1-first/starter/products/times.h"));
+  EXPECT_TRUE(department.has("stage1-first/runs/1a.html"));
+  EXPECT_EQ(department.text("stage1-first/CMakeLists.txt"),
+            "add_part(1a sums KEPT_BACK 40 POINTS 100)\nadd_part(1b products LEFT_OUT POINTS 5)\n");
+  const std::string readme = department.text("stage1-first/README.md");
+  EXPECT_TRUE(readme.starts_with("| [1a](1a-sums.md) |\n\nYour course leaves out 1b,")) << readme;
+  EXPECT_TRUE(readme.ends_with("\n\nSee 1b.\n")) << readme;
+  EXPECT_EQ(last_contents(department.course()).left_out, (Words{"1b", "2"}));
+  EXPECT_EQ(last_contents(department.course()).kept_back, Words{"Sums.Hard"});
+
+  merge(department.course(), department.draft({.through = 1}));
+  EXPECT_EQ(count_files(), 3);
+}
+
+TEST(LeftOut, AStageStaysOnlyAsCodeThatALaterOneNeeds) {
+  const Department department;
+  department.add_products();
+  department.release({.through = 2, .left_out = {"1"}});
+  EXPECT_FALSE(department.has("stage1-first"));
+  EXPECT_FALSE(department.has("graders/stage1-first"));
+
+  department.write("stage2-second/api/powers.h", "#include \"stage1-first/api/sums.h\"\n");
+  Department::commit(department.project().root());
+  merge(department.course(), department.draft({.through = 2, .left_out = {"1"}}));
+  EXPECT_TRUE(department.has("stage1-first/starter"));
+  for (const char* file :
+       {"stage1-first/README.md", "stage1-first/reference", "graders/stage1-first"}) {
+    EXPECT_FALSE(department.has(file)) << file;
+  }
+  EXPECT_EQ(department.text("README.md"), "- [two](stage2-second/README.md)\nhello\n");
+}
+
+Stages stages_with_needs() {
+  const auto part = [](const char* id, const Words& needs) {
+    return lab::Part{.id = id, .folder = "", .title = "", .needs = needs};
+  };
+  Stages stages = {
+      {.number = 1,
+       .name = "",
+       .folder = "",
+       .parts = {part("1a", {}), part("1b", {"1a"}), part("1c", {})}},
+      {.number = 2, .name = "", .folder = "", .parts = {part("2a", {"1b"}), part("2b", {})}}};
+  stages[1].parts[1].challenge = true;
+  return stages;
+}
+
+TEST(Syllabus, RefusesWhatStudentsCouldNotDo) {
+  const auto problem = [](const Contents& contents) -> std::string {
+    try {
+      syllabus(stages_with_needs(), contents);
+    } catch (const lab::UsageError& error) {
+      return error.what();
+    }
+    return "";
+  };
+  EXPECT_EQ(problem({.through = 2, .left_out = {"1z"}}), "this tree has no stage or part \"1z\"");
+  EXPECT_EQ(problem({.through = 2, .left_out = {"1a"}}), "part 1b needs 1a; add --leave-out 1b,2a");
+  EXPECT_EQ(problem({.through = 2, .solutions = 1, .left_out = {"1a"}}),
+            "part 1b needs 1a; add --leave-out 1b");
+  EXPECT_EQ(problem({.through = 2, .left_out = {"1"}}),
+            "part 2a needs 1b; hand out ours with --solutions 1, or add --leave-out 2a");
+  EXPECT_EQ(problem({.through = 2, .solutions = 1, .left_out = {"1"}}), "");
+  EXPECT_EQ(problem({.through = 1, .left_out = {"1b", "2"}}), "");
+  EXPECT_TRUE(problem({.through = 2, .left_out = {"2a"}}).starts_with("stage 2 would have only"));
+  EXPECT_TRUE(problem({.through = 1, .left_out = {"1"}}).starts_with("all parts"));
+}
+
+TEST(Syllabus, ComparesPlansAndReleases) {
+  const Stages stages = stages_with_needs();
+  EXPECT_EQ(all_but(stages, {"1b"}), (Words{"1c", "2"}));
+  EXPECT_EQ(all_but(stages, {"1", "2"}), Words{"2b"});
+  const Contents first{.through = 1, .left_out = {"1c"}};
+  const Contents second{.through = 2, .left_out = {"1b", "2b"}};
+  EXPECT_EQ(parts_only_in(stages, first, second), Words{"1b"});
+  EXPECT_EQ(parts_only_in(stages, second, first), (Words{"1c", "2a"}));
 }
 
 TEST(Leaks, AreFoundInTextsAndPicturesAndInTheHistory) {

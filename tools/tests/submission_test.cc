@@ -195,5 +195,16 @@ TEST(Submission, TheStarterCompletesIt) {
   EXPECT_EQ(files.size(), 4u);
 }
 
+TEST(Submission, NobodyMissesAPartThatIsLeftOut) {
+  const Classroom classroom;
+  classroom.submit("echo/frame_codec.h");
+  StageFolder stage = classroom.stage();
+  stage.left_out = {stage.parts.back()};
+  stage.parts.pop_back();
+  const Submission submission = read_submission(classroom.submitted(), stage);
+  EXPECT_EQ(remarks(submission), "echo/frame_codec.cc was not handed in\n");
+  EXPECT_TRUE(completed(submission, stage).contains("kv/commands.cc"));
+}
+
 }  // namespace
 }  // namespace octet::lab

@@ -1,4 +1,5 @@
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -30,8 +31,8 @@ struct Options {
 
 void check_part(const StageFolder& stage, const std::string& id) {
   if (std::ranges::count(stage.parts, id, &Part::id) > 0) return;
-  throw UsageError(fmt::format("stage {} has no part {}; it has {} to {}", stage.number, id,
-                               stage.parts.front().id, stage.parts.back().id));
+  throw UsageError(fmt::format("stage {} has no part {}; it has {}", stage.number, id,
+                               fmt::join(ids_of(stage.parts), ", ")));
 }
 
 /// The programs that run the graded tests with both solutions.
@@ -142,6 +143,7 @@ int compare_solutions(const Project& project, const StageFolder& stage, const Op
 
 int run_compare(const Project& project, const Options& options) {
   const StageFolder stage = project.stage(options.stage);
+  check_has_parts(stage);
   for (const std::string& part : options.selection.parts) check_part(stage, part);
   if (options.on_reference) check_earlier_references(project, stage);
   if (!options.diff && options.file.empty()) return compare_solutions(project, stage, options);

@@ -190,6 +190,7 @@ int grade_submission(const Project& project, const StageFolder& stage, const Opt
 
 int grade(const Project& project, const Options& options) {
   const StageFolder stage = project.stage(options.stage);
+  check_has_parts(stage);
   for (const auto* file : {&options.json, &options.junit, &options.gradescope}) {
     check_writable(*file);
   }

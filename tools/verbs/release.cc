@@ -13,6 +13,7 @@
 #include "tools/release/history.h"
 #include "tools/release/leaks.h"
 #include "tools/release/students_tree.h"
+#include "tools/release/syllabus.h"
 #include "tools/verbs/verb.h"
 
 namespace octet::lab {
@@ -24,6 +25,8 @@ struct Options {
   std::string through;
   std::string solutions;
   std::vector<std::string> keep_back;
+  std::vector<std::string> leave_out;
+  std::vector<std::string> only;
   std::string out;
   bool update = false;
   bool correct_starters = false;
@@ -31,19 +34,50 @@ struct Options {
   std::string gradescope;
 };
 
+/// Adds the words of an option to those of the last release. "none" removes all before it.
+std::vector<std::string> with_words(std::vector<std::string> words,
+                                    const std::vector<std::string>& more) {
+  for (const std::string& word : more) {
+    if (word == "none") {
+      words.clear();
+    } else if (std::ranges::count(words, word) == 0) {
+      words.push_back(word);
+    }
+  }
+  return words;
+}
+
+std::vector<std::string> left_out_of(const Project& project, const Options& options,
+                                     const release::Contents& last) {
+  return with_words(
+      options.only.empty() ? last.left_out : release::all_but(project.stages(), options.only),
+      options.leave_out);
+}
+
+/// An update takes no part away, and adds none together with its solution unless somebody asks.
+void check_parts(const Project& project, const Options& options, const release::Contents& last,
+                 const release::Contents& next) {
+  const auto lost = release::parts_only_in(project.stages(), last, next);
+  if (!lost.empty()) {
+    throw UsageError(fmt::format("students already have {}, and an update cannot take parts away",
+                                 fmt::join(lost, ", ")));
+  }
+  const auto added = release::parts_only_in(project.stages(), next, last);
+  if (added.empty() || std::stoi(added.front()) > last.solutions || !options.solutions.empty())
+    return;
+  throw UsageError(
+      fmt::format("part {} would come with our solution; if you want that, add --solutions {}",
+                  added.front(), last.solutions));
+}
+
 /// What an update does not mention stays as it was in the last release.
 release::Contents contents_of(const Project& project, const Options& options,
                               const release::Contents& last) {
   release::Contents contents = last;
   if (!options.through.empty()) contents.through = project.stage(options.through).number;
   if (!options.solutions.empty()) contents.solutions = project.stage(options.solutions).number;
-  for (const std::string& tests : options.keep_back) {
-    if (tests == "none") {
-      contents.kept_back.clear();
-    } else if (std::ranges::count(contents.kept_back, tests) == 0) {
-      contents.kept_back.push_back(tests);
-    }
-  }
+  contents.kept_back = with_words(last.kept_back, options.keep_back);
+  contents.left_out = left_out_of(project, options, last);
   if (contents.through == 0) throw UsageError("say which stage is the last one: --through 1");
   if (contents.solutions > contents.through) {
     throw UsageError(fmt::format(
@@ -52,6 +86,7 @@ release::Contents contents_of(const Project& project, const Options& options,
   if (contents.through < last.through || contents.solutions < last.solutions) {
     throw UsageError(fmt::format("students already have {}", described(last)));
   }
+  check_parts(project, options, last, contents);
   return contents;
 }
 
@@ -61,8 +96,15 @@ void expect_no_leaks(const std::vector<std::string>& leaks) {
   throw Failure("nothing was written, because these places give solutions away; change them first");
 }
 
-void print_result(const fs::path& out, const release::Contents& contents) {
+void print_result(const Project& project, const fs::path& out, const release::Contents& contents) {
   fmt::print("{} has {}\n", out.string(), described(contents));
+  if (!contents.left_out.empty()) fmt::print("Left out: {}\n", fmt::join(contents.left_out, ", "));
+  for (const StageFolder& stage : release::syllabus(project.stages(), contents)) {
+    if (stage.left_out.empty() || !fs::exists(out / stage.folder.filename() / "reference"))
+      continue;
+    fmt::print("Our solution of stage {} also solves {}\n", stage.number,
+               fmt::join(ids_of(stage.left_out), ", "));
+  }
   if (contents.kept_back.empty()) return;
   fmt::print("Kept back: the tests of {}\n", fmt::join(contents.kept_back, ", "));
 }
@@ -88,9 +130,10 @@ std::string write_tree(const Project& project, const release::Contents& contents
                        const fs::path& tree) {
   write_students_tree(project, contents, tree);
   std::string doubts;
-  for (const StageFolder& stage : project.stages()) {
-    if (stage.number <= contents.solutions || stage.number > contents.through) continue;
+  for (const StageFolder& stage : release::syllabus(project.stages(), contents)) {
+    if (stage.number <= contents.solutions || !fs::exists(tree / stage.folder.filename())) continue;
     doubts += doubts_about_starter(project, stage, tree);
+    if (stage.parts.empty()) continue;
     compare::release_measurements(project, stage, contents.kept_back, tree);
   }
   return doubts;
@@ -118,8 +161,9 @@ int make_tree(const Project& project, const Options& options, const fs::path& ou
   begin_history(tree, contents);
   expect_no_leaks(release::find_leaks(project, tree, "HEAD"));
   fs::rename(tree, out);
-  print_result(out, contents);
-  fmt::print("Try it: cd {} && ./lab grade {}\n{}", out.string(), contents.through, doubts);
+  print_result(project, out, contents);
+  const int last = release::last_stage(release::syllabus(project.stages(), contents));
+  fmt::print("Try it: cd {} && ./lab grade {}\n{}", out.string(), last, doubts);
   return 0;
 }
 
@@ -165,7 +209,7 @@ int update(const Project& project, const Options& options, const fs::path& out) 
   merge(out, draft);
   print_changes(draft);
   fmt::print("\n");
-  print_result(out, contents);
+  print_result(project, out, contents);
   warn_of_history(release::hidden_too_late(project, out, draft.commit));
   fmt::print("Hand it out: git -C {} push\n{}", out.string(), doubts);
   return 0;
@@ -182,7 +226,7 @@ int check(const Project& project, const fs::path& tree) {
 int make_autograder(const Project& project, const Options& options, const fs::path& out) {
   const StageFolder stage = project.stage(options.gradescope);
   if (fs::exists(out)) throw Failure(fmt::format("{} exists; choose a new file", out.string()));
-  release::write_autograder(project, stage, out);
+  release::write_autograder(project, stage, left_out_of(project, options, {}), out);
   fmt::print("{} is the autograder of stage {}\n", out.string(), stage.number);
   return 0;
 }
@@ -210,6 +254,8 @@ Action release_verb(CLI::App& app, const Project& project) {
   app.add_option("--through", options->through);
   app.add_option("--solutions", options->solutions);
   app.add_option("--keep-back", options->keep_back)->allow_extra_args(false);
+  app.add_option("--leave-out", options->leave_out)->delimiter(',')->allow_extra_args(false);
+  app.add_option("--only", options->only)->delimiter(',')->allow_extra_args(false);
   app.add_option("--out", options->out);
   app.add_flag("--update", options->update);
   app.add_flag("--correct-starters", options->correct_starters)->needs("--update");

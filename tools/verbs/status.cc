@@ -18,17 +18,13 @@ void show(const StageFolder& stage, const std::optional<Grade>& grade) {
     return;
   }
   const double score = grade->value("score", 0.0);
-  const double full = full_marks(*grade);
+  const int full = stage.points();  // an update may have added parts since the grade
   fmt::print("stage {}  {:<14} {} {:>4} of {}\n", stage.number, stage.name, bar(score, full), score,
              full);
   for (const PartScore& part : part_scores(*grade)) {
     fmt::print("           part {:<9} {} {:>4} of {}\n", part.id, bar(part.score, part.max_score),
                part.score, part.max_score);
   }
-}
-
-bool is_complete(const Grade& grade) {
-  return grade.value("score", 0.0) >= full_marks(grade);
 }
 
 /// Whether a file of the starter was written after it was graded.
@@ -71,7 +67,8 @@ std::vector<StageFolder> from_current(std::vector<StageFolder> stages, const Gra
 
 int show_status(const Project& project) {
   const Gradebook gradebook(project);
-  const std::vector<StageFolder> stages = project.stages();
+  std::vector<StageFolder> stages = project.stages();
+  std::erase_if(stages, [](const StageFolder& stage) { return stage.parts.empty(); });
   for (const StageFolder& stage : stages) {
     show(stage, gradebook.last(stage.number));
     if (is_outdated(stage, gradebook)) fmt::print("           (your files have changed since)\n");
@@ -79,7 +76,7 @@ int show_status(const Project& project) {
   std::string next = "nothing; every stage here has full marks";
   for (const StageFolder& stage : from_current(stages, gradebook)) {
     const auto grade = gradebook.last(stage.number);
-    if (grade && is_complete(*grade)) continue;
+    if (grade && grade->value("score", 0.0) >= stage.points()) continue;
     next = next_step(stage, grade);
     break;
   }

@@ -83,5 +83,13 @@ TEST(Registry, TestsMayBeKeptBack) {
   EXPECT_EQ(core_points(stage), 85);
 }
 
+TEST(Registry, PartsMayBeLeftOut) {
+  Stage stage = sound_stage();
+  stage.parts[1].challenge = true;
+  stage.left_out = 60;
+  EXPECT_EQ(flaw_of(stage, sound_tests()), "");
+  EXPECT_EQ(core_points(stage), 40);
+}
+
 }  // namespace
 }  // namespace octet::grading
