@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <regex>
+#include <utility>
 
 #include "runtime/content_of.h"
 #include "tools/project/files.h"
@@ -12,32 +13,38 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string without_dead_links(std::string line, const fs::path& folder) {
+std::string without_dead_links(std::string rest, const fs::path& folder) {
   static const std::regex link(R"(!?\[([^\]]+)\]\(([\w./-]+)(#[\w-]*)?\))");
   std::smatch found;
   std::string text;
-  while (std::regex_search(line, found, link)) {
+  while (std::regex_search(rest, found, link)) {
     text += found.prefix();
     text += fs::exists(folder / found.str(2)) ? found.str(0) : found.str(1);
-    line = found.suffix();
+    rest = found.suffix();
   }
-  return text + line;
+  return text + rest;
 }
 
 std::string page_for_students(const std::vector<std::string>& lines, const fs::path& folder) {
   std::string text;
+  std::string paragraph;  // a link may take two lines
+  const auto end_paragraph = [&] {
+    text += without_dead_links(std::exchange(paragraph, ""), folder);
+  };
   bool is_for_staff = false;
   bool is_code = false;
   for (const std::string& line : lines) {
     if (line == "<!-- staff -->") is_for_staff = true;
     if (line.starts_with("```")) is_code = !is_code;
     const bool is_mark = line == "<!-- students" || line == "students -->";
+    if (is_code || line.empty()) end_paragraph();
     const bool is_second_gap = line.empty() && text.ends_with("\n\n") && !is_code;
     if (!is_for_staff && !is_mark && !is_second_gap) {
-      text += (is_code ? line : without_dead_links(line, folder)) + '\n';
+      (is_code || line.empty() ? text : paragraph) += line + '\n';
     }
     if (line == "<!-- /staff -->") is_for_staff = false;
   }
+  end_paragraph();
   return text;
 }
 

@@ -93,7 +93,7 @@ class Department {
     write("stage1-first/CMakeLists.txt",
           "add_part(1a sums POINTS 100)\nadd_part(1b products POINTS 5)\n");
     write("stage1-first/README.md",
-          "| [1a](1a-sums.md) |\n| [1b](1b-products.md) |\n\nSee [1b](1b-products.md).\n");
+          "| [1a](1a-sums.md) |\n| [1b](1b-products.md) |\n\nSee [part\n1b](1b-products.md).\n");
     for (const char* file : {"1a-sums.md", "1b-products.md", "runs/1a.html", "runs/1b.html",
                              "starter/products/times.h"}) {
       write(fs::path("stage1-first") / file, "");
@@ -296,7 +296,7 @@ TEST(LeftOut, APartKeepsOnlyItsCodeUntilAnUpdateBringsIt) {
             "add_part(1a sums KEPT_BACK 40 POINTS 100)\nadd_part(1b products LEFT_OUT POINTS 5)\n");
   const std::string readme = department.text("stage1-first/README.md");
   EXPECT_TRUE(readme.starts_with("| [1a](1a-sums.md) |\n\nYour course leaves out 1b,")) << readme;
-  EXPECT_TRUE(readme.ends_with("\n\nSee 1b.\n")) << readme;
+  EXPECT_TRUE(readme.ends_with("\n\nSee part\n1b.\n")) << readme;
   EXPECT_EQ(last_contents(department.course()).left_out, (Words{"1b", "2"}));
   EXPECT_EQ(last_contents(department.course()).kept_back, Words{"Sums.Hard"});
 
