@@ -63,6 +63,7 @@ struct Nodes {
   bool has_gateway = false;     // kv_gateway.cc, through which other programs use the nodes
   bool has_operator = false;    // store_operator.cc, which understands the nodes' commands
   bool has_controller = false;  // kafka_controller.cc, which tells the nodes who leads
+  bool stands_alone = false;    // each node serves Redis clients without such a program
 };
 
 bool has(const std::vector<std::string>& names, const std::string& name) {
@@ -95,7 +96,8 @@ Nodes find_nodes(const Project& project, const Options& options) {
           .stage = stage,
           .has_gateway = has(demos, name + "_gateway"),
           .has_operator = has(demos, name + "_operator"),
-          .has_controller = has(demos, name + "_controller")};
+          .has_controller = has(demos, name + "_controller"),
+          .stands_alone = name == "snapshots"};
 }
 
 /// Builds a program of the nodes. `role` is "node", "gateway", "operator" or "controller".
@@ -115,7 +117,7 @@ bool serves(const std::filesystem::path& program) {
 /// The number of nodes. The default is higher if nodes can leave the cluster, or lie.
 int size_of(const Nodes& nodes, const Options& options) {
   if (nodes.name == "shards") return most_nodes;
-  const bool has_clients = nodes.has_gateway || nodes.has_controller;
+  const bool has_clients = nodes.has_gateway || nodes.has_controller || nodes.stands_alone;
   const int usual = has_clients ? (nodes.has_operator ? 4 : 3) : (nodes.has_operator ? 6 : 2);
   return options.nodes.value_or(usual);
 }
@@ -134,7 +136,8 @@ std::vector<std::string> node_options(const Options& options) {
 }
 
 void check_usage(const Nodes& nodes, const Options& options) {
-  if (options.resp && !nodes.has_gateway && !nodes.has_operator) throw UsageError(no_resp);
+  const bool may_serve = nodes.has_gateway || nodes.has_operator || nodes.stands_alone;
+  if (options.resp && !may_serve) throw UsageError(no_resp);
   if (options.kafka && !nodes.has_controller) {
     throw UsageError("--kafka works only for nodes with ports for Kafka clients: ./lab cluster 6");
   }
@@ -200,6 +203,7 @@ cluster::Setup setup_of(const Project& project, const Options& options) {
     const bool joins_by_starting = !nodes.has_gateway && !setup.serve;
     if (joins_by_starting && size < most_nodes) setup.spares = options.spares.value_or(1);
   }
+  if (nodes.stands_alone) setup.serve = resp;
   if (options.resp && !has_redis_port(setup)) throw UsageError(no_resp);
   if (nodes.has_controller) {
     setup.serve = options.kafka.value_or(usual_kafka);

@@ -25,7 +25,7 @@ std::string adapted(std::string command) {
   static const std::pair<std::regex, const char*> rules[] = {
       {std::regex(R"(\./lab grade 1(?= --(reference|gradescope|seeds)|$))"), "$& --part 1e"},
       {std::regex(R"(\./lab (grade|run|cluster|up|replay) )"), "./lab $1 --reference "},
-      {std::regex(R"(\./lab cluster )"), "./lab cluster --data $$(mktemp -d -p ..) "},
+      {std::regex(R"(\./lab cluster (?!.*--data))"), "./lab cluster --data $$(mktemp -d -p ..) "},
       {std::regex(R"(\./lab bench )"), "./lab bench --quick "},
       {std::regex(" --starter"), ""},
       {std::regex(R"(\./lab compare [^4]$)"), "$& --diff"},  // each would compile a starter again

@@ -1,0 +1,57 @@
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <string>
+#include <system_error>
+
+#include "runtime/content_of.h"
+#include "runtime/erase/bytes.h"
+#include "runtime/storage/crc32c.h"
+#include "stage5-membership/api/raft.h"
+
+/// Not inside octet::raft, where any name of a student could hide one of ours.
+namespace octet::backup::demo {
+
+using raft::Index;
+
+/// A snapshot without the term, the members and the sessions, which belong to the old cluster.
+struct Backup {
+  Index index{};  // `values` reflects the old log up to here
+  std::map<std::string, std::string> values = {};
+  std::uint64_t cluster = 0;  // the id of a restored cluster; 0 in a backup
+};
+
+/// The folder of a restored cluster has a Backup with this name: the state before the first entry.
+constexpr char origin_name[] = "origin";
+constexpr char backup_header[] = "octet backup 1\n";
+constexpr std::size_t max_backup_bytes = 32U << 20;  // it must fit into one message
+
+/// The header, a checksum, and the backup.
+inline Bytes bytes_of(const Backup& backup) {
+  const Bytes body = encode(backup);
+  return backup_header + encode(crc32c(body)) + body;
+}
+
+/// Throws if bytes_of() has not made these bytes. The error calls them `name`.
+inline Backup backup_in(const Bytes& bytes, const std::string& name) {
+  if (!bytes.starts_with(backup_header)) throw Undecodable(name + " is not a backup of this store");
+  const std::size_t head = sizeof(backup_header) - 1 + sizeof(std::uint32_t);
+  const Bytes body = bytes.substr(std::min(head, bytes.size()));
+  if (!bytes.starts_with(backup_header + encode(crc32c(body))) || body.empty()) {
+    throw Undecodable(name + " is damaged or truncated; use another backup");
+  }
+  Backup backup;
+  decode(body, backup);
+  return backup;
+}
+
+inline Backup read_backup(const std::filesystem::path& file) {
+  if (!std::ifstream(file)) throw std::system_error(errno, std::generic_category(), file);
+  const bool may_be_one = is_regular_file(file) && file_size(file) <= max_backup_bytes;
+  return backup_in(may_be_one ? content_of(file) : "", file);
+}
+
+}  // namespace octet::backup::demo

@@ -1,0 +1,57 @@
+// A store as processes is saved, and another cluster begins with the backup.
+#include <gtest/gtest.h>
+
+#include <fstream>
+
+#include "runtime/cluster/setup.h"
+#include "runtime/content_of.h"
+#include "runtime/resp/redis_client.h"
+#include "runtime/temporary_folder.h"
+
+namespace octet::cluster {
+namespace {
+
+/// Starts a store in this folder, and returns the port of node 1. The fleet ends with kill -9.
+std::uint16_t start_store(Fleet& fleet, const std::string& data, int nodes) {
+  Setup setup{.program = OCTET_SNAPSHOTS_NODE, .data = data, .nodes = nodes, .serve = 1};
+  choose_ports(setup);
+  start(fleet, setup);
+  return *setup.serve;
+}
+
+std::string ask_in_new_life(const std::string& data, const std::string& command) {
+  Fleet fleet;
+  return resp::RedisClient(start_store(fleet, data, 2)).ask(command);
+}
+
+bool backup_works(std::vector<std::string> words) {
+  words.insert(words.begin(), OCTET_BACKUP);
+  return ChildProcess({.command = words}).wait() == Ending{};
+}
+
+TEST(Backup, ANewClusterBeginsWithItAndNothingIsOverwritten) {
+  const TemporaryFolder folder;
+  const std::string file = folder.path() / "file";
+  const std::string restored = folder.path() / "restored";
+  Fleet old;
+  const std::uint16_t port = start_store(old, folder.path() / "old", 3);
+  EXPECT_EQ(resp::RedisClient(port).ask("SET n 41"), "OK");
+  ASSERT_TRUE(backup_works({"save", file, "--port", std::to_string(port + 1)}));
+  EXPECT_EQ(resp::RedisClient(port).ask("DEL n"), "1");
+  EXPECT_FALSE(backup_works({"save", file, "--port", std::to_string(port)}));
+
+  std::string damaged = content_of(file);
+  damaged.back() ^= 1;
+  std::ofstream(file + ".damaged") << damaged;
+  EXPECT_FALSE(backup_works({"restore", file + ".damaged", restored}));
+  EXPECT_FALSE(backup_works({"restore", file, folder.path() / "old"}));
+  ASSERT_TRUE(backup_works({"restore", file, restored}));
+  EXPECT_EQ(ask_in_new_life(restored, "INCR n"), "42");
+  EXPECT_EQ(ask_in_new_life(restored, "GET n"), "42");
+
+  std::filesystem::remove(restored + "/origin");  // so the records are those of another cluster
+  EXPECT_THROW(ask_in_new_life(restored, "GET n"), std::runtime_error);
+}
+
+}  // namespace
+}  // namespace octet::cluster
