@@ -27,8 +27,8 @@ int main(int argc, char** argv) {
   CLI::App app(
       "Counts the lines of each minute while they arrive, and while you kill brokers and workers.");
   app.add_option("--input", options.input, "A CSV file with times and places; default: taxis");
-  app.add_option("--rate", options.rate, "Lines per second")
-      ->check(CLI::Range(1.0, 2'000.0))
+  app.add_option("--rate", options.rate, "Lines per second, until you change it on the page")
+      ->check(CLI::Range(1.0, double{max_rate}))
       ->capture_default_str();
   app.add_option("--minutes", options.minutes, "How long the taxis drive, in their time")
       ->check(CLI::Range(1, 1'000))
@@ -36,9 +36,9 @@ int main(int argc, char** argv) {
   app.add_option("--speed", options.speed, "How much faster their time passes")
       ->check(CLI::Range(1.0, 1'000.0))
       ->capture_default_str();
-  app.add_option("--workers", options.workers, "The number of worker processes")
-      ->check(CLI::Range(1, 4))
-      ->capture_default_str();
+  app.add_option("--workers", options.workers,
+                 "A fixed number of workers; default: the load decides")
+      ->check(CLI::Range(1, 4));
   app.add_option("--port", options.port, "The port of the page; the next ten are for the brokers")
       ->check(CLI::Range(1'024, 65'000))
       ->capture_default_str();

@@ -5,7 +5,7 @@ mark_as_advanced(RDKAFKA_LIBRARY)
 if(NOT RDKAFKA_LIBRARY OR NOT TARGET octet_connect)
   return()
 endif()
-embed_page(. flow chart main)
+embed_page(. flow chart load main)
 add_library(octet_live STATIC
   arrivals.cc counts.cc item.cc job.cc live.cc source.cc state.cc topic.cc
   worker.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc)

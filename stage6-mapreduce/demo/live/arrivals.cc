@@ -44,7 +44,7 @@ class CsvLines {
     if (next_ == piece_.records.size()) throw std::runtime_error(file_.string() + " has no lines");
   }
 
-  std::optional<Line> operator()() {
+  std::optional<Line> operator()(double /*rate*/) {
     if (next_ == piece_.records.size()) read();
     if (piece_.records.empty()) return std::nullopt;
     return line_of(file_, piece_.records[next_++]);
@@ -63,16 +63,17 @@ class CsvLines {
 
 }  // namespace
 
-Arrivals taxis(std::uint32_t minutes, double lines_per_minute) {
+Arrivals taxis(std::uint32_t minutes, double speed) {
   static constexpr std::array places = {"airport", "castle",  "church", "hall",
                                         "harbour", "library", "market", "station"};
   const Instant begin =
       std::chrono::sys_days(std::chrono::year(2026) / 5 / 4) + std::chrono::hours(8);
   const duration<double> end = std::chrono::minutes(minutes);
-  return [=, random = std::mt19937(1), now = duration<double>(0)]() mutable -> std::optional<Line> {
+  return [=, random = std::mt19937(1),
+          now = duration<double>(0)](double rate) mutable -> std::optional<Line> {
     if (now >= end) return std::nullopt;
     const double quiet = 1 + 0.4 * std::sin(now / seconds(50));  // some minutes have fewer lines
-    now += std::chrono::minutes(1) / lines_per_minute * quiet;
+    now += duration<double>(speed / rate * quiet);
     const auto left = std::chrono::floor<seconds>(std::min(now, end)) - seconds(1) - delay(random);
     return Line{begin + std::max(left, seconds(0)), places[random() % places.size()]};
   };

@@ -12,29 +12,27 @@
 
 namespace octet::live {
 
-/// What a worker's task does with lines: your Windows (part 6e) count them, and your Sink (part 6f)
-/// holds the results back until a checkpoint has them.
+/// The state of one partition: your Windows (part 6e) count its lines, and your Sink (part 6f)
+/// holds the results back until a checkpoint has them. Nobody else can split or merge what these
+/// classes save. So each partition has its own, and moves to another worker as a whole.
 class Counter {
  public:
   static constexpr std::chrono::minutes window_size{1};
 
-  /// Counts the lines of these partitions.
-  explicit Counter(const std::vector<std::uint32_t>& partitions)
-      : partitions_(partitions),
-        windows_(streams::make_windows({.windows = streams::Sliding{window_size, window_size},
-                                        .allowed_lateness = window_size,
-                                        .inputs = partitions.size()})),
+  Counter()
+      : windows_(streams::make_windows({.windows = streams::Sliding{window_size, window_size},
+                                        .allowed_lateness = window_size})),
         sink_(streams::make_sink()) {}
 
-  /// Takes a line or a watermark. `input` is an index of `partitions`.
-  void process(std::size_t input, const std::string& text) {
+  /// Takes a line or a watermark.
+  void process(const std::string& text) {
     const streams::Item item = item_of(text);
     if (const auto* const event = std::get_if<streams::Event>(&item)) {
       ++progress_.minutes[minute_of(event->time)];
     } else if (const auto* const watermark = std::get_if<streams::Watermark>(&item)) {
-      progress_.watermarks[partitions_.at(input)] = watermark->time;
+      progress_.watermark = watermark->time;
     }
-    for (const streams::Output& result : windows_->receive(input, item)) {
+    for (const streams::Output& result : windows_->receive(0, item)) {
       sink_->write(encode(result));
     }
   }
@@ -66,7 +64,6 @@ class Counter {
     Progress progress;
   };
 
-  std::vector<std::uint32_t> partitions_;
   std::unique_ptr<streams::AnyWindows> windows_;
   std::unique_ptr<streams::AnySink> sink_;
   Progress progress_;

@@ -7,8 +7,8 @@
 
 namespace octet::live {
 
-void Counts::take(std::uint32_t worker, const streams::Batch& batch) {
-  if (!batches_.emplace(worker, batch.number).second) return;
+void Counts::take(std::uint32_t partition, const streams::Batch& batch) {
+  if (!batches_.emplace(partition, batch.number).second) return;
   for (const std::string& line : batch.lines) {
     streams::Output output;
     decode(line, output);

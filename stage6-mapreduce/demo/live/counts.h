@@ -18,7 +18,7 @@ struct Verdict {
   std::string text;
 };
 
-/// The outside of part 6f: it has the results that the sinks of all workers have written.
+/// The outside of part 6f: it has the results that the sinks of all partitions have written.
 class Counts {
  public:
   /// The lines of a minute.
@@ -29,8 +29,8 @@ class Counts {
     std::uint64_t all() const { return on_time + late + too_late; }
   };
 
-  /// Ignores a batch of a worker that it has already.
-  void take(std::uint32_t worker, const streams::Batch& batch);
+  /// Ignores a batch of a partition that it has already.
+  void take(std::uint32_t partition, const streams::Batch& batch);
 
   const std::map<Instant, Minute>& minutes() const { return minutes_; }
 

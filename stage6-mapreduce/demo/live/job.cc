@@ -4,35 +4,40 @@
 #include <set>
 #include <string>
 
+#include "stage6-mapreduce/demo/live/topic.h"
+
 namespace octet::live {
 namespace {
 
-std::string task_of(std::uint32_t worker) {
-  return "worker " + std::to_string(worker);
+std::string task_of(std::uint32_t partition) {
+  return "partition " + std::to_string(partition);
 }
 
 }  // namespace
 
-Job::Job(std::uint32_t workers) {
+Job::Job(std::uint32_t workers) : workers_(workers) {
   std::set<std::string> tasks;
-  for (std::uint32_t worker = 1; worker <= workers; ++worker) {
-    tasks.insert(task_of(worker));
-    reports_[worker].worker = worker;
+  for (std::uint32_t partition = 0; partition < partition_count; ++partition) {
+    tasks.insert(task_of(partition));
+    reports_[partition].partition = partition;
   }
   checkpoints_ = streams::make_checkpoints(tasks);
 }
 
-Orders Job::hear(const Report& report) {
-  for (const std::uint64_t checkpoint : report.confirmed) {
-    checkpoints_->confirmed(task_of(report.worker), checkpoint);
-    latest_ = checkpoints_->latest();
+Orders Job::hear(const std::vector<Report>& reports) {
+  for (const Report& report : reports) {
+    for (const std::uint64_t checkpoint : report.confirmed) {
+      checkpoints_->confirmed(task_of(report.partition), checkpoint);
+      latest_ = checkpoints_->latest();
+    }
+    for (const streams::Batch& batch : report.batches) counts_.take(report.partition, batch);
+    if (report.start == start_) reports_.at(report.partition) = report;
   }
-  for (const streams::Batch& batch : report.batches) counts_.take(report.worker, batch);
-  if (report.start > 0) reports_.at(report.worker) = report;
-  return {start_, latest_};
+  return {start_, latest_, workers_};
 }
 
-void Job::restart() {
+void Job::restart(std::uint32_t workers) {
+  workers_ = workers;
   checkpoints_->restarted();
   ++start_;
 }

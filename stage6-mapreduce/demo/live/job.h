@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <vector>
 
 #include "stage6-mapreduce/api/solution.h"
 #include "stage6-mapreduce/demo/live/counts.h"
@@ -11,15 +12,17 @@
 
 namespace octet::live {
 
-/// Coordinates the workers with your Checkpoints (part 6f).
+/// Coordinates the workers with your Checkpoints (part 6f). Its tasks are the partitions, so a
+/// checkpoint fits any number of workers.
 class Job {
  public:
   explicit Job(std::uint32_t workers);
 
-  Orders hear(const Report& report);
+  Orders hear(const std::vector<Report>& reports);
 
-  /// A worker has crashed. So all of them begin anew from the latest complete checkpoint.
-  void restart();
+  /// This many workers begin anew from the latest complete checkpoint, after a crash or to rescale.
+  void restart(std::uint32_t workers);
+  std::uint32_t workers() const { return workers_; }
 
   /// Nothing while a worker has not begun yet.
   std::optional<Barrier> begin_checkpoint();
@@ -30,15 +33,18 @@ class Job {
   /// Whether the outside has all results up to this checkpoint.
   bool has_written(std::uint64_t checkpoint) const;
 
-  /// How far a worker has come.
-  const Progress& progress(std::uint32_t worker) const { return reports_.at(worker).progress; }
+  /// How far the worker of a partition has come.
+  const Progress& progress(std::uint32_t partition) const {
+    return reports_.at(partition).progress;
+  }
   const Counts& counts() const { return counts_; }
 
  private:
   std::unique_ptr<streams::AnyCheckpoints> checkpoints_;
+  std::uint32_t workers_;
   std::uint64_t latest_ = 0;
   std::uint64_t start_ = 1;                  // counts the starts of all workers
-  std::map<std::uint32_t, Report> reports_;  // the last one of each worker
+  std::map<std::uint32_t, Report> reports_;  // the last one of each partition
   Counts counts_;
 };
 

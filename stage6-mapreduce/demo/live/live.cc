@@ -8,9 +8,11 @@
 #include <asio/signal_set.hpp>
 #include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
+#include <charconv>
 #include <chrono>
 #include <csignal>
 #include <cstdio>
+#include <functional>
 #include <optional>
 #include <stdexcept>
 #include <utility>
@@ -81,13 +83,16 @@ tcp::Runner controller_of(asio::io_context& io, const Options& options) {
 
 Arrivals arrivals_of(const Options& options) {
   if (!options.input.empty()) return lines_of(options.input);
-  return taxis(options.minutes, 60 * options.rate / options.speed);
+  return taxis(options.minutes, options.speed);
+}
+
+std::string worker_name(std::uint32_t number) {
+  return fmt::format("worker-{}", number);
 }
 
 std::vector<std::string> worker_command(const Options& options, std::uint32_t number) {
   return {"/proc/self/exe", fmt::format("--worker={}", number),
-          fmt::format("--workers={}", options.workers), fmt::format("--port={}", options.port),
-          fmt::format("--folder={}", options.folder)};
+          fmt::format("--port={}", options.port), fmt::format("--folder={}", options.folder)};
 }
 
 class Live {
@@ -96,16 +101,18 @@ class Live {
       : options_(options),
         controller_(controller_of(io_, options)),
         source_(servers_of(options), arrivals_of(options), options.rate),
-        job_(options.workers),
+        job_(std::max(options.workers, 1U)),
         server_(io_, {asio::ip::address_v4::loopback(), options.port},
                 [this](const http::Request& request) { return answer(request); }) {
     controller_.start();
     for (std::uint32_t broker = 1; broker <= broker_count; ++broker) {
       keep_up(fmt::format("broker-{}", broker),
-              cluster::command_of(setup_of(options), static_cast<int>(broker)));
+              cluster::command_of(setup_of(options), static_cast<int>(broker)),
+              [] { return true; });
     }
-    for (std::uint32_t worker = 1; worker <= options.workers; ++worker) {
-      keep_up(fmt::format("worker-{}", worker), worker_command(options, worker));
+    for (std::uint32_t worker = 1; worker <= partition_count; ++worker) {
+      keep_up(worker_name(worker), worker_command(options, worker),
+              [this, worker] { return worker <= job_.workers(); });
     }
   }
 
@@ -116,15 +123,19 @@ class Live {
   }
 
  private:
-  void keep_up(const std::string& name, const std::vector<std::string>& command) {
-    asio::co_spawn(io_, restart_when_killed(name, command), tcp::rethrow);
+  void keep_up(const std::string& name, const Fleet::Command& command,
+               const std::function<bool()>& is_needed) {
+    asio::co_spawn(io_, restart_when_killed(name, command, is_needed), tcp::rethrow);
   }
 
-  asio::awaitable<void> restart_when_killed(std::string name, std::vector<std::string> command) {
+  asio::awaitable<void> restart_when_killed(std::string name, Fleet::Command command,
+                                            std::function<bool()> is_needed) {
     while (true) {
+      while (!is_needed()) co_await wait(source_interval);
       processes_.start(name, command);
       while (processes_.is_up(name)) co_await wait(source_interval);
       processes_.check();  // throws if nobody has killed it
+      if (!is_needed()) continue;
       lose(name);
       co_await wait(pause_after_kill);
     }
@@ -137,23 +148,25 @@ class Live {
     source_.begin();
     asio::co_spawn(io_, send_lines(), tcp::rethrow);
     asio::co_spawn(io_, begin_checkpoints(), tcp::rethrow);
+    asio::co_spawn(io_, watch_load(), tcp::rethrow);
   }
 
   asio::awaitable<http::Response> answer(const http::Request& request) {
     http::Response response;
     if (request.target == "/report") {
-      Report report;
-      decode(request.body, report);
-      response.body = encode(job_.hear(report));
+      std::vector<Report> reports;
+      decode(request.body, reports);
+      response.body = encode(job_.hear(reports));
     } else if (request.target == "/state") {
       if (!is_watched_) begin();
       response.headers.emplace_back("Content-Type", "application/json");
       const auto brokers = std::any_cast<kafka::ClusterMap>(controller_.node().view());
-      response.body =
-          json_of({source_, job_, processes_, brokers, options_.workers, news_, verdict_});
+      response.body = json_of({source_, job_, processes_, brokers, meter_, news_, verdict_});
     } else if (request.target == "/") {
       response.headers.emplace_back("Content-Type", "text/html; charset=utf-8");
       response.body = live_page;
+    } else if (request.method == "POST" && request.target.starts_with("/rate/")) {
+      response = set_rate(std::string_view(request.target).substr(sizeof "/rate"));
     } else {
       const std::string kill = "/kill/";
       const bool is_kill = request.method == "POST" && request.target.starts_with(kill);
@@ -161,6 +174,17 @@ class Live {
       response.status = is_done ? 200 : 404;
     }
     co_return response;
+  }
+
+  http::Response set_rate(std::string_view text) {
+    int rate = 0;
+    const char* const end = text.data() + text.size();
+    if (std::from_chars(text.data(), end, rate).ptr != end || rate < 1 || rate > max_rate) {
+      return {.status = 400, .body = fmt::format("choose a rate from 1 to {}\n", max_rate)};
+    }
+    source_.set_rate(rate);
+    say(fmt::format("the source sends {} lines per second", rate));
+    return {};
   }
 
   asio::awaitable<void> send_lines() {
@@ -183,6 +207,26 @@ class Live {
     print(verdict_->text);
   }
 
+  asio::awaitable<void> watch_load() {
+    Scaler scaler;
+    while (true) {
+      co_await wait(1s);
+      if (verdict_) co_return;
+      const std::uint32_t workers = scaler.decide(meter_.measure(source_, job_, now()));
+      if (options_.workers == 0 && workers != job_.workers()) rescale(workers);
+    }
+  }
+
+  /// Spare workers end first. Otherwise one could overwrite a file of a partition's new owner.
+  void rescale(std::uint32_t workers) {
+    const std::uint32_t before = job_.workers();
+    for (std::uint32_t spare = before; spare > workers; --spare)
+      processes_.kill(worker_name(spare));
+    job_.restart(workers);
+    say(fmt::format("the number of workers goes from {} to {}, at checkpoint {}", before, workers,
+                    job_.latest()));
+  }
+
   asio::awaitable<void> wait(std::chrono::milliseconds time) {
     asio::steady_timer timer(io_, time);
     co_await timer.async_wait(asio::use_awaitable);
@@ -193,7 +237,7 @@ class Live {
     std::ranges::replace(name, '-', ' ');
     say(name + " was killed");
     if (!is_worker) return;
-    job_.restart();
+    job_.restart(job_.workers());
     say(fmt::format("all workers continue from checkpoint {}", job_.latest()));
   }
 
@@ -218,6 +262,7 @@ class Live {
   tcp::Runner controller_;
   Source source_;
   Job job_;
+  Meter meter_;
   std::vector<News> news_;
   bool is_watched_ = false;
   std::optional<Verdict> verdict_;

@@ -15,20 +15,18 @@ constexpr std::size_t most_waiting = 50'000;  // records
 
 }  // namespace
 
-Source::Source(const std::string& servers, Arrivals arrivals, double lines_per_second)
-    : topic_(servers),
-      arrivals_(std::move(arrivals)),
-      interval_(1 / lines_per_second),
-      next_(arrivals_()) {}
+Source::Source(const std::string& servers, Arrivals arrivals, double rate)
+    : topic_(servers), arrivals_(std::move(arrivals)), rate_(rate), next_(arrivals_(rate)) {}
 
 void Source::send_due() {
   topic_.hear();
   if (is_done()) return;
   const Instant before = newest_;
-  const auto due = static_cast<std::uint64_t>((Clock::now() - begin_) / interval_);
-  for (; next_ && sent_ < due && topic_.waiting() < most_waiting; next_ = arrivals_()) {
+  const auto now = Clock::now();
+  due_ += rate_ * std::chrono::duration<double>(now - std::exchange(looked_at_, now)).count();
+  for (; next_ && due_ >= 1 && topic_.waiting() < most_waiting; next_ = arrivals_(rate_)) {
     send(*next_);
-    ++sent_;
+    --due_;
   }
   if (newest_ > before) send_to_all(text_of(streams::Watermark{newest_ - disorder}));
   if (is_done()) send_to_all(text_of(streams::Watermark{newest_ + std::chrono::days(1)}));

@@ -24,10 +24,14 @@ class Source {
     std::string last;  // the text of the last one
   };
 
-  Source(const std::string& servers, Arrivals arrivals, double lines_per_second);
+  Source(const std::string& servers, Arrivals arrivals, double rate);
 
   /// Lets the first line leave now.
-  void begin() { begin_ = Clock::now(); }
+  void begin() { looked_at_ = Clock::now(); }
+
+  /// Lines per second.
+  double rate() const { return rate_; }
+  void set_rate(double rate) { rate_ = rate; }
 
   /// Sends the lines that are due.
   void send_due();
@@ -48,9 +52,9 @@ class Source {
 
   TopicWriter topic_;
   Arrivals arrivals_;
-  std::chrono::duration<double> interval_;  // between two lines
-  Clock::time_point begin_;
-  std::uint64_t sent_ = 0;
+  double rate_;
+  Clock::time_point looked_at_;
+  double due_ = 0;  // lines that should have left by then, and have not
   std::optional<Line> next_;
   Instant newest_ = Instant::min();
   std::map<Instant, std::uint64_t> minutes_;  // the number of lines

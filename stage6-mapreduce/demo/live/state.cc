@@ -33,8 +33,8 @@ json counts_json(std::uint64_t sent, std::uint64_t seen, const Counts::Minute& c
 /// The lines of each minute that all workers have counted.
 std::map<Instant, std::uint64_t> seen_minutes(const State& state) {
   std::map<Instant, std::uint64_t> sums;
-  for (std::uint32_t worker = 1; worker <= state.workers; ++worker) {
-    for (const auto& [minute, lines] : state.job.progress(worker).minutes) sums[minute] += lines;
+  for (std::uint32_t number = 0; number < partition_count; ++number) {
+    for (const auto& [minute, lines] : state.job.progress(number).minutes) sums[minute] += lines;
   }
   return sums;
 }
@@ -42,14 +42,10 @@ std::map<Instant, std::uint64_t> seen_minutes(const State& state) {
 /// No worker expects lines from before this time. 1970 while a partition has no watermark.
 Instant watermark_of(const State& state) {
   Instant smallest = Instant::max();
-  std::size_t known = 0;
-  for (std::uint32_t worker = 1; worker <= state.workers; ++worker) {
-    for (const auto& [partition, time] : state.job.progress(worker).watermarks) {
-      smallest = std::min(smallest, time);
-      ++known;
-    }
+  for (std::uint32_t number = 0; number < partition_count; ++number) {
+    smallest = std::min(smallest, state.job.progress(number).watermark);
   }
-  return known < partition_count ? Instant() : smallest;
+  return smallest;
 }
 
 /// Adds the last minutes, and the totals of all.
@@ -76,24 +72,16 @@ void add_counts(json& all, const State& state) {
   all["watermark"] = short_name(watermark, 8);
 }
 
-std::uint64_t behind(const State& state, std::uint32_t worker, std::uint32_t partition) {
-  const auto& offsets = state.job.progress(worker).offsets;
-  const auto next = offsets.find(partition);
-  const std::uint64_t read = next == offsets.end() ? 0 : next->second;
-  return std::max(state.source.topic().acknowledged(partition), read) - read;
-}
-
 json partition_json(const State& state, std::uint32_t number) {
   const Source::Partition& partition = state.source.partition(number);
   const TopicWriter& topic = state.source.topic();
-  const std::uint32_t worker = worker_of(number, state.workers);
   json all = {{"lines", partition.lines},
               {"last", partition.last},
               {"waiting", topic.sent(number) - topic.acknowledged(number)},
-              {"behind", behind(state, worker, number)},
+              {"behind", lag_of(state.source, state.job, number)},
               {"leader", 0},
               {"inSync", json::array()},
-              {"worker", worker}};
+              {"worker", worker_of(number, state.job.workers())}};
   const auto known = state.brokers.topics.find(topic_name);
   if (known == state.brokers.topics.end()) return all;
   const topics::Appointed& decision = state.brokers.partitions.at(known->second.at(number));
@@ -126,9 +114,16 @@ std::string json_of(const State& state) {
   }
   json news = json::array();
   for (const News& each : state.news) news.push_back({{"at", each.at}, {"text", each.text}});
+  json samples = json::array();
+  for (const auto& [load, workers] : state.meter.samples()) {
+    samples.push_back({{"load", load.rate}, {"lag", load.lag}, {"workers", workers}});
+  }
   json all = {{"partitions", partitions},
               {"brokers", processes_json(state, "broker", broker_count)},
-              {"workers", processes_json(state, "worker", state.workers)},
+              {"workers", processes_json(state, "worker", state.job.workers())},
+              {"rate", state.source.rate()},
+              {"capacity", worker_capacity},
+              {"samples", samples},
               {"checkpoint", state.job.latest()},
               {"news", news}};
   if (state.verdict) {

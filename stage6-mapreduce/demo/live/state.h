@@ -8,6 +8,7 @@
 #include "runtime/process/fleet.h"
 #include "stage6-mapreduce/demo/kafka/cluster_map.h"
 #include "stage6-mapreduce/demo/live/job.h"
+#include "stage6-mapreduce/demo/live/meter.h"
 #include "stage6-mapreduce/demo/live/source.h"
 
 namespace octet::live {
@@ -24,7 +25,7 @@ struct State {
   const Job& job;
   const Fleet& processes;  // "broker-1", "worker-1" and so on
   kafka::ClusterMap brokers;
-  std::uint32_t workers = 0;
+  const Meter& meter;
   const std::vector<News>& news;
   const std::optional<Verdict>& verdict;  // at the end
 };
@@ -39,6 +40,8 @@ struct State {
 ///                      "behind": 2, "leader": 2, "inSync": [1, 2, 3], "worker": 1}],
 ///      "brokers": [{"isUp": true}],
 ///      "workers": [{"isUp": true}],
+///      "rate": 200, "capacity": 1000,
+///      "samples": [{"load": 199.6, "lag": 21, "workers": 1}],
 ///      "checkpoint": 41,
 ///      "news": [{"at": 12.3, "text": "broker 2 was killed"}],
 ///      "verdict": {"isRight": true, "text": "..."}}
@@ -46,6 +49,7 @@ struct State {
 /// - `passed` is the part of the minute that is before the watermark.
 /// - Workers have read the lines that are `seen`. Their results follow when the minute is complete.
 /// - `waiting` records are not acknowledged, and no worker has read those that are `behind`.
+/// - There is a sample for each second, the newest last.
 /// - The leader is 0 while the partition has no leader.
 /// - There is no verdict before the end.
 std::string json_of(const State& state);

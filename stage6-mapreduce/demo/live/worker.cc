@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <asio/co_spawn.hpp>
 #include <asio/io_context.hpp>
 #include <asio/use_future.hpp>
@@ -16,6 +17,7 @@
 #include "runtime/http/client.h"
 #include "stage6-mapreduce/demo/live/counter.h"
 #include "stage6-mapreduce/demo/live/live.h"
+#include "stage6-mapreduce/demo/live/scaler.h"
 #include "stage6-mapreduce/demo/live/topic.h"
 
 namespace octet::live {
@@ -25,19 +27,12 @@ using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
 constexpr milliseconds report_interval(100);
+constexpr std::chrono::microseconds time_per_record(static_cast<int>(1e6 / worker_capacity));
 
-std::vector<std::uint32_t> partitions_of(std::uint32_t worker, std::uint32_t workers) {
-  std::vector<std::uint32_t> partitions;
-  for (std::uint32_t partition = 0; partition < partition_count; ++partition) {
-    if (worker_of(partition, workers) == worker) partitions.push_back(partition);
-  }
-  return partitions;
-}
-
-Orders ask(std::uint16_t port, const Report& report) {
+Orders ask(std::uint16_t port, const std::vector<Report>& reports) {
   asio::io_context io(1);
   http::Client client(io, {asio::ip::address_v4::loopback(), port});
-  const http::Request request{.method = "POST", .target = "/report", .body = encode(report)};
+  const http::Request request{.method = "POST", .target = "/report", .body = encode(reports)};
   auto answer = asio::co_spawn(io, client.ask(request, std::chrono::minutes(1)), asio::use_future);
   io.run();
   const auto response = answer.get();
@@ -51,95 +46,109 @@ Orders ask(std::uint16_t port, const Report& report) {
 }
 
 /// Runs your Task (part 6f) from one start of the job to the next. Each partition of the worker is
-/// an input, and the Counter is the operator.
+/// an input, and their Counters are the operator.
 class Worker {
  public:
   Worker(const Options& options, std::uint32_t number, const Orders& orders)
-      : options_(options),
-        report_{.worker = number, .start = orders.start},
-        partitions_(partitions_of(number, options.workers)),
-        task_(streams::make_task(partitions_.size())),
-        counter_(partitions_),
-        items_(partitions_.size()) {
-    for (const std::uint32_t partition : partitions_) counter_.progress().offsets[partition] = 0;
-    if (orders.checkpoint > 0) restore(orders.checkpoint);
-    topic_ = std::make_unique<TopicReader>(servers_of(options), counter_.progress().offsets);
+      : options_(options), start_(orders.start) {
+    std::map<std::uint32_t, std::uint64_t> offsets;
+    for (std::uint32_t partition = 0; partition < partition_count; ++partition) {
+      if (worker_of(partition, orders.workers) != number) continue;
+      Input& input = inputs_.emplace_back();
+      input.report = {.partition = partition, .start = start_};
+      if (orders.checkpoint > 0) restore(input, orders.checkpoint);
+      offsets[partition] = input.counter.progress().offset;
+    }
+    task_ = streams::make_task(inputs_.size());
+    topic_ = std::make_unique<TopicReader>(servers_of(options), offsets);
   }
 
-  /// Works until a worker has crashed, and returns the orders for the next start. The outside gets
+  /// Works until the job restarts, and returns the orders for the next start. The outside gets
   /// the batches of a checkpoint before the worker does anything else.
   Orders run() {
     while (true) {
       const Orders orders = tell();
-      if (orders.start != report_.start) return orders;
-      if (orders.checkpoint == report_.written) {
+      if (orders.start != start_) return orders;
+      if (orders.checkpoint == inputs_.front().report.written) {
         work();
       } else {
-        report_.written = orders.checkpoint;
-        report_.batches = counter_.completed(orders.checkpoint);
+        for (Input& input : inputs_) complete(input, orders.checkpoint);
       }
     }
   }
 
  private:
-  /// What a checkpoint has of this worker.
+  /// What a checkpoint has of a partition. Any worker can continue from it.
   struct Saved {
-    std::string state;                                      // of the operator
-    std::map<std::size_t, std::uint64_t> offsets;           // of each input, behind the barrier
-    std::map<std::size_t, std::vector<std::string>> items;  // of each input, with SaveItem
+    std::string state;               // of the Counter
+    std::uint64_t offset = 0;        // behind the barrier
+    std::vector<std::string> items;  // with SaveItem
   };
 
-  void restore(std::uint64_t checkpoint) {
+  struct Input {
+    Report report;
+    Counter counter;
+    std::deque<std::string> items;         // from the checkpoint
+    std::map<std::uint64_t, Saved> saved;  // checkpoints that are not confirmed
+  };
+
+  void restore(Input& input, std::uint64_t checkpoint) const {
     Saved saved;
-    decode(content_of(file_of(checkpoint)), saved);
-    counter_.restore(saved.state);
-    for (const auto& [input, offset] : saved.offsets) {
-      counter_.progress().offsets[partitions_.at(input)] = offset;
-    }
-    for (const auto& [input, items] : saved.items)
-      items_.at(input).assign(items.begin(), items.end());
-    report_.written = checkpoint;
-    report_.batches = counter_.completed(checkpoint);
+    decode(content_of(file_of(input, checkpoint)), saved);
+    input.counter.restore(saved.state);
+    input.counter.progress().offset = saved.offset;
+    input.items.assign(saved.items.begin(), saved.items.end());
+    complete(input, checkpoint);
+  }
+
+  static void complete(Input& input, std::uint64_t checkpoint) {
+    input.report.written = checkpoint;
+    input.report.batches = input.counter.completed(checkpoint);
   }
 
   Orders tell() {
-    report_.progress = counter_.progress();
-    const Orders orders = ask(options_.port, report_);
-    report_.batches.clear();
-    report_.confirmed.clear();
-    return orders;
+    std::vector<Report> reports;
+    for (Input& input : inputs_) {
+      input.report.progress = input.counter.progress();
+      reports.push_back(input.report);
+      input.report.batches.clear();
+      input.report.confirmed.clear();
+    }
+    return ask(options_.port, reports);
   }
 
-  /// Reads from all inputs in turn until the next report is due.
+  /// Reads from all inputs in turn until the next report is due, but no faster than the capacity.
   void work() {
     const auto end = steady_clock::now() + report_interval;
+    // A worker that had nothing to do saves up only a little capacity.
+    busy_until_ = std::max(busy_until_, steady_clock::now() - report_interval);
     while (steady_clock::now() < end) {
-      bool has_read = false;
-      for (std::size_t input = 0; input < partitions_.size(); ++input) {
-        if (read(input)) has_read = true;
+      const auto before = busy_until_;
+      for (std::size_t i = 0; i < inputs_.size() && before < steady_clock::now(); ++i) {
+        if (read(i)) busy_until_ += time_per_record;
       }
-      if (!has_read) std::this_thread::sleep_for(milliseconds(5));
+      if (busy_until_ == before) std::this_thread::sleep_for(milliseconds(5));
     }
   }
 
   /// False if the task does not want this input now, or if there is nothing.
-  bool read(std::size_t input) {
-    if (!task_->reads(input)) return false;
-    if (!items_[input].empty()) {
-      const std::string item = std::move(items_[input].front());
-      items_[input].pop_front();
-      perform(task_->receive(input, item));
+  bool read(std::size_t index) {
+    if (!task_->reads(index)) return false;
+    Input& input = inputs_[index];
+    if (!input.items.empty()) {
+      const std::string item = std::move(input.items.front());
+      input.items.pop_front();
+      perform(task_->receive(index, item));
       return true;
     }
-    const auto record = topic_->next(partitions_[input]);
+    const auto record = topic_->next(input.report.partition);
     if (!record) return false;
-    std::uint64_t& next = counter_.progress().offsets[partitions_[input]];
-    next = record->offset + 1;
+    input.counter.progress().offset = record->offset + 1;
     if (const auto barrier = barrier_of(record->text)) {
-      saved_[barrier->checkpoint].offsets[input] = next;
-      perform(task_->barrier(input, barrier->checkpoint));
+      input.saved[barrier->checkpoint].offset = record->offset + 1;
+      perform(task_->barrier(index, barrier->checkpoint));
     } else {
-      perform(task_->receive(input, record->text));
+      perform(task_->receive(index, record->text));
     }
     return true;
   }
@@ -150,14 +159,16 @@ class Worker {
     }
   }
 
-  void perform(const streams::Process& step) { counter_.process(step.input, step.item); }
+  void perform(const streams::Process& step) { inputs_.at(step.input).counter.process(step.item); }
 
   void perform(const streams::SaveState& step) {
-    saved_[step.checkpoint].state = counter_.save(step.checkpoint);
+    for (Input& input : inputs_) {
+      input.saved[step.checkpoint].state = input.counter.save(step.checkpoint);
+    }
   }
 
   void perform(const streams::SaveItem& step) {
-    saved_[step.checkpoint].items[step.input].push_back(step.item);
+    inputs_.at(step.input).saved[step.checkpoint].items.push_back(step.item);
   }
 
   void perform(const streams::SendBarrier&) {}  // there is no next task
@@ -165,33 +176,33 @@ class Worker {
   /// Nobody reads the file before the checkpoint is confirmed, so it may be incomplete after a
   /// crash.
   void perform(const streams::Confirm& step) {
-    std::ofstream file(file_of(step.checkpoint), std::ios::binary);
-    file << encode(saved_[step.checkpoint]);
-    if (!file.flush())
-      throw std::runtime_error("cannot write " + file_of(step.checkpoint).string());
-    saved_.erase(step.checkpoint);
-    report_.confirmed.push_back(step.checkpoint);
+    for (Input& input : inputs_) {
+      const std::filesystem::path path = file_of(input, step.checkpoint);
+      std::ofstream file(path, std::ios::binary);
+      file << encode(input.saved[step.checkpoint]);
+      if (!file.flush()) throw std::runtime_error("cannot write " + path.string());
+      input.saved.erase(step.checkpoint);
+      input.report.confirmed.push_back(step.checkpoint);
+    }
   }
 
-  std::filesystem::path file_of(std::uint64_t checkpoint) const {
+  std::filesystem::path file_of(const Input& input, std::uint64_t checkpoint) const {
     return std::filesystem::path(options_.folder) /
-           fmt::format("checkpoint-{}-worker-{}", checkpoint, report_.worker);
+           fmt::format("checkpoint-{}-partition-{}", checkpoint, input.report.partition);
   }
 
   Options options_;
-  Report report_;
-  std::vector<std::uint32_t> partitions_;  // the inputs
+  std::uint64_t start_;
+  std::deque<Input> inputs_;
+  steady_clock::time_point busy_until_;  // with the records that it has read
   std::unique_ptr<streams::AnyTask> task_;
-  Counter counter_;
-  std::vector<std::deque<std::string>> items_;  // of each input, from the checkpoint
-  std::map<std::uint64_t, Saved> saved_;        // checkpoints that are not confirmed
   std::unique_ptr<TopicReader> topic_;
 };
 
 }  // namespace
 
 void run_worker(const Options& options, std::uint32_t number) {
-  Orders orders = ask(options.port, {.worker = number});
+  Orders orders = ask(options.port, {});
   while (true) orders = Worker(options, number, orders).run();
 }
 

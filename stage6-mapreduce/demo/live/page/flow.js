@@ -40,6 +40,7 @@ function showBrokers({brokers, partitions}) {
 }
 
 function showWorkers({workers, partitions}) {
+  [...document.querySelectorAll('#workers article')].slice(workers.length).forEach(card => card.remove());
   workers.forEach(({isUp}, i) => {
     const numbers = partitions.flatMap(({worker}, number) => worker === i + 1 ? [number] : []);
     showProcess(`worker-${i + 1}`, 'workers', isUp, 'reads ' + listOf(numbers));

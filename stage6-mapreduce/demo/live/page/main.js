@@ -24,6 +24,7 @@ async function show() {
     showPartitions(state);
     showWorkers(state);
     drawLinks(state);
+    showLoad(state);
     showChart(state);
     showVerdict(state);
     showNews(state);
