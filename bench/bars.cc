@@ -10,7 +10,7 @@ namespace octet::bench {
 namespace {
 
 constexpr double width = 480;
-constexpr double left = 64;
+constexpr double left = 88;
 constexpr double right = width - 104;
 constexpr double pitch = 34;  // from one bar to the next
 constexpr double thickness = 20;

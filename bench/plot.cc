@@ -171,20 +171,39 @@ std::string names(const Plot& plot, const Scale& x, const Scale& y) {
   return drawn;
 }
 
-}  // namespace
-
-std::string svg(const Plot& plot) {
+std::string drawn(const Plot& plot) {
   const Scale x = scale_of(plot.x, plot.series, &Series::Point::x, left, right);
   const Scale y = scale_of(plot.y, plot.series, &Series::Point::y, bottom, top);
-  std::string all = fmt::format(
-      "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {} {}\" role=\"img\" "
-      "aria-label=\"{}\">\n",
-      width, height, plot.title);
-  all += axes(plot, x, y);
+  std::string all = axes(plot, x, y);
   for (std::size_t i = 0; i < plot.series.size(); ++i) {
     all += drawn(plot.series[i], i, plot, x, y);
   }
-  return all + names(plot, x, y) + "</svg>\n";
+  return all + names(plot, x, y);
+}
+
+}  // namespace
+
+std::string svg(const Plot& plot) {
+  return fmt::format(
+      "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {} {}\" role=\"img\" "
+      "aria-label=\"{}\">\n{}</svg>\n",
+      width, height, plot.title, drawn(plot));
+}
+
+std::string picture(const std::vector<Plot>& plots) {
+  constexpr double heading = 36;
+  std::string all;
+  double x = 0;
+  for (const Plot& plot : plots) {
+    all += fmt::format(
+        "<g transform=\"translate({} {})\">\n<g class=\"name\" font-size=\"15\">{}</g>\n{}</g>\n",
+        x, heading, text_at(left - 8, -10, "start", plot.title), drawn(plot));
+    x += width;
+  }
+  return fmt::format(
+      "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {} {}\" role=\"img\">\n"
+      "<style>\n{}svg {{ background: var(--paper); color: var(--ink); }}\n</style>\n{}</svg>\n",
+      x, heading + height + 8, plot_style(), all);
 }
 
 std::string plot_style() {

@@ -33,6 +33,9 @@ struct Plot {
 /// each mark shows its value under the pointer.
 std::string svg(const Plot& plot);
 
+/// A whole SVG file, with the plots side by side below their titles.
+std::string picture(const std::vector<Plot>& plots);
+
 /// The rules of CSS for plots, for light and dark pages. They define --paper, --ink, --faint and
 /// --grid, which the page can use as well.
 std::string plot_style();

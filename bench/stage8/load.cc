@@ -75,7 +75,8 @@ asio::awaitable<void> Load::ask(std::size_t number, Clock::time_point due) {
                    .end = Clock::now(),
                    .is_write = is_write,
                    .problem = problem_of(response),
-                   .servers = response ? servers_of(*response) : ""});
+                   .servers = response ? servers_of(*response) : "",
+                   .bytes = response ? response->body.size() : 0});
 }
 
 void print_problems(const std::vector<Sent>& sent) {

@@ -20,6 +20,7 @@ struct Sent {
   std::string problem =
       {};  // no response, or one with a status of 400 or more; empty if it is well
   std::string servers = {};  // that it has passed, as in "frontend-1, backend-3"
+  std::size_t bytes = 0;     // in the body of its response
 
   bool has_failed() const { return !problem.empty(); }
 };

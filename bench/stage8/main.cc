@@ -4,6 +4,22 @@
 #include "bench/stage8/table.h"
 #include "bench/tables.h"
 
+namespace octet::bench {
+namespace {
+
+/// The tiers have defaults of their own: they need a case with few clients, and have many cases.
+Stage8 for_tiers(Stage8 options, const CLI::App& app) {
+  const auto has = [&](const char* option) { return app.count(option) > 0; };
+  if (!has("--clients"))
+    options.clients = has("--quick") ? std::vector{50} : std::vector{5, 50, 500};
+  if (!has("--seconds")) options.seconds = has("--quick") ? 0.5 : 3;
+  if (!has("--rounds") && has("--quick")) options.rounds = 1;
+  return options;
+}
+
+}  // namespace
+}  // namespace octet::bench
+
 int main(int argc, char** argv) {
   using namespace octet::bench;
   Stage8 options;
@@ -16,9 +32,10 @@ int main(int argc, char** argv) {
   app.add_option("--rounds", options.rounds, "How often each case is measured");
   app.add_option("--seconds", options.seconds, "Length of each measurement");
   app.add_option("--clients", options.clients, "The numbers of concurrent clients");
+  app.add_flag("--quick")->description("Measure the tiers only for a moment");
   return run_tables(app, argc, argv, "A service that stays up, measured",
                     {{"balancers", [&] { return compare_balancers(options); }},
-                     {"tiers", [&] { return compare_tiers(options); }},
+                     {"tiers", [&] { return compare_tiers(for_tiers(options, app)); }},
                      {"breaking", [&] { return break_servers(options); }},
                      {"postgres", [&] { return compare_poolers(options); }},
                      {"analysis", [&] { return analyse_in_parallel(options); }}});

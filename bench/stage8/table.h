@@ -13,9 +13,9 @@ struct Stage8 {
   std::string service;                 // stage8-capstone/demo/service.cc
   std::string kv_node;                 // stage4-raft/demo/kv_node.cc, which the service needs
   std::string kv_gateway;              // stage4-raft/demo/kv_gateway.cc
-  std::filesystem::path folder = ".";  // for temporary files
+  std::filesystem::path folder = ".";  // for temporary files, and a picture
   int rounds = 3;
-  std::vector<int> clients = {50, 500};  // for compare_balancers() and compare_poolers()
+  std::vector<int> clients = {50, 500};
   double seconds = 4;  // of one measurement; for break_servers(), how long a server is down
 };
 
@@ -25,7 +25,8 @@ struct Stage8 {
 /// servers of nginx. wrk sends requests on open connections, and everything shares the machine.
 std::string compare_balancers(const Stage8& options);
 
-/// The service with one server in each tier, beside three behind balancers.
+/// The service with one server in each tier, beside three behind balancers. Its frontends and
+/// backends first wait for each request, and then only compute. Writes tiers.svg into the folder.
 std::string compare_tiers(const Stage8& options);
 
 /// What clients notice while servers of the service are killed and restarted.

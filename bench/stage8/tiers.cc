@@ -1,16 +1,23 @@
 #include <fmt/format.h>
 #include <sys/resource.h>
+#include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <chrono>
-#include <cmath>
+#include <fstream>
 #include <iterator>
+#include <limits>
+#include <set>
+#include <span>
 #include <stdexcept>
 #include <vector>
 
+#include "bench/foreign.h"
+#include "bench/leader.h"
 #include "bench/stage8/load.h"
 #include "bench/stage8/table.h"
+#include "bench/stage8/tiers_report.h"
+#include "graders/dsl/net/proc.h"
 #include "runtime/process/fleet.h"
 #include "runtime/process/ports.h"
 #include "runtime/temporary_folder.h"
@@ -18,25 +25,28 @@
 namespace octet::bench {
 namespace {
 
-constexpr int service_time_ms = 30;
+using Seconds = std::chrono::duration<double>;
 
-struct Case {
-  std::size_t requests = 0;
-  std::size_t clients = 0;
+constexpr int service_time_ms = 50;  // with less, three servers may need all processors
+
+struct Process {
+  std::string name;
+  pid_t pid = 0;
+  std::uint16_t port = 0;
 };
-constexpr std::array<Case, 4> cases = {
-    {{1'000, 100}, {5'000, 200}, {10'000, 500}, {15'000, 1'000}}};
 
 /// The service of stage 8 with any number of servers in each tier. Several servers of a tier have a
 /// balancer, as in the service that `./lab up 8` starts. A single server has none.
 class Notebook {
  public:
-  /// Starts the service with an empty database. A frontend or backend serves 8 requests at a time,
-  /// and needs `service_time_ms` for each.
-  Notebook(const Stage8& programs, std::size_t servers);
+  /// Starts the service with an empty database, and returns when it has a page full of notes.
+  Notebook(const Stage8& programs, const Setup& setup);
 
   /// Where clients find it.
   std::uint16_t port() const { return port_; }
+
+  /// From the database to the first balancer.
+  const std::vector<Process>& processes() const { return processes_; }
 
  private:
   using Ports = std::vector<std::uint16_t>;
@@ -44,21 +54,30 @@ class Notebook {
 
   Ports start_store(std::size_t servers);
   std::uint16_t start_tier(const std::string& role, const Ports& next);
-  void start(const Words& command, std::uint16_t port);
+  void start(const std::string& name, const Words& command, std::uint16_t port);
   std::uint16_t new_port();
+  void warm_up() const;
+  void name_leader(std::size_t servers);
 
   const Stage8& programs_;
+  const int service_time_ms_;
   const TemporaryFolder data_;
   Ports free_;
   Fleet servers_;
+  std::vector<Process> processes_;
   std::uint16_t port_ = 0;
 };
 
-Notebook::Notebook(const Stage8& programs, std::size_t servers)
-    : programs_(programs), data_(programs.folder), free_(free_ports(10 * servers)) {
-  const Ports gateways = start_store(servers);
+Notebook::Notebook(const Stage8& programs, const Setup& setup)
+    : programs_(programs),
+      service_time_ms_(setup.service_time_ms),
+      data_(programs.folder),
+      free_(free_ports(10 * setup.servers)) {
+  const Ports gateways = start_store(setup.servers);
   const std::uint16_t backends = start_tier("backend", gateways);
-  port_ = start_tier("frontend", Ports(servers, backends));
+  port_ = start_tier("frontend", Ports(setup.servers, backends));
+  warm_up();
+  name_leader(setup.servers);
 }
 
 /// Starts the servers of the store, and a gateway for each backend. Returns the gateways' ports.
@@ -69,7 +88,8 @@ Notebook::Ports Notebook::start_store(std::size_t servers) {
     nodes.push_back(fmt::format("{}={}", i, new_port()));
     clients.push_back(fmt::format("{}={}", 100 + i, new_port()));
   }
-  const auto start_node = [&](const std::string& program, std::size_t id, const Words& more) {
+  const auto start_node = [&](const std::string& name, const std::string& program, std::size_t id,
+                              const Words& more) {
     const std::uint16_t control = new_port();
     Words command = {program, "--control", std::to_string(control)};
     command.insert(command.end(), {"--id", std::to_string(id)});
@@ -77,13 +97,16 @@ Notebook::Ports Notebook::start_store(std::size_t servers) {
     for (const Words& words : {nodes, clients, more}) {
       command.insert(command.end(), words.begin(), words.end());
     }
-    start(command, control);
+    start(name, command, control);
   };
-  for (std::size_t i = 1; i <= servers; ++i) start_node(programs_.kv_node, i, {});
+  for (std::size_t i = 1; i <= servers; ++i) {
+    start_node(fmt::format("database-{}", i), programs_.kv_node, i, {});
+  }
   Ports gateways;
   for (std::size_t i = 1; i <= servers; ++i) {
     gateways.push_back(new_port());
-    start_node(programs_.kv_gateway, 100 + i, {"--serve", std::to_string(gateways.back())});
+    start_node(fmt::format("gateway-{}", i), programs_.kv_gateway, 100 + i,
+               {"--serve", std::to_string(gateways.back())});
   }
   return gateways;
 }
@@ -92,23 +115,25 @@ Notebook::Ports Notebook::start_store(std::size_t servers) {
 std::uint16_t Notebook::start_tier(const std::string& role, const Ports& next) {
   Words balancer = {programs_.balancer, "--algorithm", "least-connections"};
   std::uint16_t port = 0;
-  for (const std::uint16_t behind : next) {
+  for (std::size_t i = 0; i < next.size(); ++i) {
     port = new_port();
-    start({programs_.service, role, "--port", std::to_string(port), "--next",
-           std::to_string(behind), "--service-time", std::to_string(service_time_ms)},
+    start(fmt::format("{}-{}", role, i + 1),
+          {programs_.service, role, "--port", std::to_string(port), "--next",
+           std::to_string(next[i]), "--service-time", std::to_string(service_time_ms_)},
           port);
     balancer.insert(balancer.end(), {"--upstream", std::to_string(port)});
   }
   if (next.size() == 1) return port;
   port = new_port();
   balancer.insert(balancer.end(), {"--port", std::to_string(port)});
-  start(balancer, port);
+  start(role == "frontend" ? "balancer-1" : "balancer-2", balancer, port);
   return port;
 }
 
-void Notebook::start(const Words& command, std::uint16_t port) {
-  servers_.start(fmt::format("the server at port {}", port), command);
+void Notebook::start(const std::string& name, const Words& command, std::uint16_t port) {
+  servers_.start(name, command);
   servers_.wait_for(port);
+  processes_.push_back({name, servers_.pid(name), port});
 }
 
 std::uint16_t Notebook::new_port() {
@@ -117,23 +142,25 @@ std::uint16_t Notebook::new_port() {
   return port;
 }
 
-/// What several runs of one case gave.
-struct Result {
-  std::vector<double> per_second;
-  std::vector<Sent> failed;
+void Notebook::warm_up() const {
+  asio::io_context io(1);
+  Load load(io, port_);
+  load.send(100, 10);
+  io.run();
+  if (std::ranges::all_of(load.sent(), &Sent::has_failed)) {
+    throw std::runtime_error("the service does not work: " + load.sent()[0].problem);
+  }
+}
 
-  double mean() const {
-    double sum = 0;
-    for (const double value : per_second) sum += value;
-    return sum / static_cast<double>(per_second.size());
-  }
-  double deviation() const {
-    double squares = 0;
-    for (const double value : per_second) squares += (value - mean()) * (value - mean());
-    return std::sqrt(squares / static_cast<double>(per_second.size()));
-  }
-  std::string text() const { return fmt::format("{:.0f} ± {:.0f}", mean(), deviation()); }
-};
+/// Names the servers of the store after their roles, because each run elects another one.
+void Notebook::name_leader(std::size_t servers) {
+  const std::span store(processes_.data(), servers);
+  const auto leader = std::ranges::find_if(store, is_leader, &Process::port);
+  if (leader == store.end()) throw std::runtime_error("no server of the database leads");
+  std::swap(*leader, store[0]);
+  store[0].name = "leader";
+  for (std::size_t i = 1; i < servers; ++i) store[i].name = fmt::format("follower-{}", i);
+}
 
 /// A thousand clients need more connections than some systems allow at first.
 void allow_connections() {
@@ -143,54 +170,78 @@ void allow_connections() {
   setrlimit(RLIMIT_NOFILE, &limit);
 }
 
-void measure(const Stage8& options, std::size_t servers, const Case& each, Result& result) {
-  const Notebook notebook(options, servers);
-  asio::io_context io(1);
-  Load warm_up(io, notebook.port());
-  warm_up.send(100, 10);
-  io.run();
-  if (std::ranges::all_of(warm_up.sent(), &Sent::has_failed)) {
-    throw std::runtime_error("the service does not work: " + warm_up.sent()[0].problem);
-  }
-  io.restart();
-  Load load(io, notebook.port());
+/// Runs the load until this many more requests have ended.
+void run_requests(asio::io_context& io, const Load& load, std::size_t count) {
+  const std::size_t goal = load.sent().size() + count;
+  while (load.sent().size() < goal) io.run_one();
+}
+
+double processor_seconds(const Process& process) {
+  return Seconds(grading::cpu_time_of(process.pid)).count();
+}
+
+/// Looks at a running load for a while, and at the processes that serve it.
+Run observe(asio::io_context& io, const Load& load, const std::vector<Process>& processes,
+            Seconds length) {
+  std::vector<double> before;
+  std::ranges::transform(processes, std::back_inserter(before), processor_seconds);
+  const std::size_t first = load.sent().size();
   const Clock::time_point begin = Clock::now();
-  load.send(each.requests, each.clients);
-  io.run();
-  const std::chrono::duration<double> taken = Clock::now() - begin;
-  result.per_second.push_back(static_cast<double>(each.requests) / taken.count());
-  std::ranges::copy_if(load.sent(), std::back_inserter(result.failed), &Sent::has_failed);
-  fmt::print(stderr, "  {} clients, tiers of {}: {:.0f} requests/s\n", each.clients, servers,
-             result.per_second.back());
+  io.run_for(std::chrono::duration_cast<Clock::duration>(length));
+  run_requests(io, load, 1);  // even the shortest time needs a result
+  const double seconds = Seconds(Clock::now() - begin).count();
+  Run run;
+  for (std::size_t i = 0; i < processes.size(); ++i) {
+    const std::size_t bytes = grading::bytes_of(processes[i].pid, "status", "VmRSS");
+    run.uses.push_back({.name = processes[i].name,
+                        .processors = (processor_seconds(processes[i]) - before[i]) / seconds,
+                        .megabytes = static_cast<double>(bytes) / 1e6});
+  }
+  run.served = served(std::span(load.sent()).subspan(first), seconds);
+  return run;
+}
+
+/// Adds one run for each number of clients. More and more clients join the same service.
+void measure(const Stage8& options, Setup& setup) {
+  const Notebook notebook(options, setup);
+  std::vector<Process> processes = notebook.processes();
+  processes.push_back({.name = "clients", .pid = getpid()});
+  asio::io_context io(1);
+  Load load(io, notebook.port());
+  int joined = 0;
+  for (const int clients : std::set(options.clients.begin(), options.clients.end())) {
+    load.send(std::numeric_limits<std::size_t>::max(), static_cast<std::size_t>(clients - joined));
+    joined = clients;
+    run_requests(io, load, static_cast<std::size_t>(clients));  // the queues fill meanwhile
+    const Run run = observe(io, load, processes, Seconds(options.seconds));
+    fmt::print(stderr, "  {}, {} clients: {:.0f} requests/s\n", setup.name(), clients,
+               run.served.per_second);
+    setup.runs[clients].push_back(run);
+  }
+}
+
+void write_picture(const std::filesystem::path& file, const std::string& picture) {
+  if (!(std::ofstream(file) << picture << std::flush)) {
+    throw std::runtime_error("cannot write " + file.string());
+  }
+  fmt::print("\npicture: {}", file.string());
 }
 
 }  // namespace
 
 std::string compare_tiers(const Stage8& options) {
   allow_connections();
-  std::array<Result, cases.size()> alone;
-  std::array<Result, cases.size()> balanced;
+  const ForeignWork foreign;
+  Setups setups = {{{service_time_ms, 1}, {service_time_ms, 3}, {0, 1}, {0, 3}}};
   for (int round = 1; round <= options.rounds; ++round) {
     fmt::print(stderr, "round {} of {}\n", round, options.rounds);
-    for (std::size_t i = 0; i < cases.size(); ++i) {
-      measure(options, 1, cases[i], alone[i]);
-      measure(options, 3, cases[i], balanced[i]);
-    }
+    for (Setup& setup : setups) measure(options, setup);
   }
-  fmt::print(
-      "\nOne server in each tier, and three behind balancers. Four of five requests read. All "
-      "servers\nshare this machine. So each frontend and backend serves 8 requests at a time and "
-      "waits {} ms\nfor each, as if for a disk.\n\n{:>8} {:>8} {:>16} {:>16} {:>8} {:>7}\n",
-      service_time_ms, "requests", "clients", "one: requests/s", "three", "gain", "failed");
-  for (std::size_t i = 0; i < cases.size(); ++i) {
-    fmt::print("{:>8} {:>8} {:>16} {:>16} {:>+7.1f}% {:>7}\n", cases[i].requests, cases[i].clients,
-               alone[i].text(), balanced[i].text(),
-               100 * (balanced[i].mean() / alone[i].mean() - 1),
-               alone[i].failed.size() + balanced[i].failed.size());
-    print_problems(alone[i].failed);
-    print_problems(balanced[i].failed);
-  }
-  return {};
+  print_tables(setups);
+  fmt::print("\nMeanwhile others kept {:.1f} of {:.0f} processors busy.\n", foreign.processors(),
+             ForeignWork::all_processors());
+  write_picture(options.folder / "tiers.svg", tiers_picture(setups));
+  return tiers_section(setups);
 }
 
 }  // namespace octet::bench

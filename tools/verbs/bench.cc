@@ -85,6 +85,7 @@ int run_bench(const Project& project, const Options& options) {
   };
   add(options.choices);
   add(subjects(project, stage, options));
+  if (stage.number == 8 && options.quick) add({"--quick"});
   if (stage.number <= 2) return run(command);  // they need no files
   add({"--folder", project.state()});
   const fs::path page = project.state() / fmt::format("bench-{}.html", stage.number);

@@ -1,0 +1,29 @@
+#include "bench/stage8/served.h"
+
+#include <algorithm>
+#include <chrono>
+#include <numeric>
+#include <stdexcept>
+
+namespace octet::bench {
+
+Served served(std::span<const Sent> ended, double seconds) {
+  Served all;
+  std::vector<double>& latencies = all.latencies_ms;
+  for (const Sent& sent : ended) {
+    if (sent.has_failed()) {
+      all.failed.push_back(sent);
+      continue;
+    }
+    latencies.push_back(std::chrono::duration<double, std::milli>(sent.end - sent.due).count());
+    all.kilobytes_per_second += static_cast<double>(sent.bytes) / 1000 / seconds;
+  }
+  if (latencies.empty()) throw std::runtime_error("all requests have failed: " + ended[0].problem);
+  std::ranges::sort(latencies);
+  const auto count = static_cast<double>(latencies.size());
+  all.per_second = count / seconds;
+  all.mean_ms = std::reduce(latencies.begin(), latencies.end()) / count;
+  return all;
+}
+
+}  // namespace octet::bench
