@@ -11,8 +11,9 @@ ARG SERVICE=reference
 RUN --mount=type=cache,target=/root/.cache/ccache \
     cmake --preset dev \
  && cmake --build build/dev --parallel "$(tools/build-jobs)" \
-    --target "demo_8_service_$SERVICE" demo_4_kv_node_reference demo_4_kv_gateway_reference \
+    --target "demo_8_service_$SERVICE" demo_1_kv_server_reference demo_4_kv_node_reference demo_4_kv_gateway_reference \
  && cp "build/dev/stage8-capstone/demo_8_service_$SERVICE" /usr/local/bin/octet_service \
+ && cp build/dev/stage1-sockets/demo_1_kv_server_reference /usr/local/bin/kv_server \
  && cp build/dev/stage4-raft/demo_4_kv_node_reference /usr/local/bin/kv_node \
  && cp build/dev/stage4-raft/demo_4_kv_gateway_reference /usr/local/bin/kv_gateway \
  && rm -r build

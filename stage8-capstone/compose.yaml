@@ -16,7 +16,11 @@ x-server: &server
   depends_on: [network]
 
 x-balancer: &balancer {<<: *server, entrypoint: octet_service proxy}
-x-frontend: &frontend {<<: *server, entrypoint: octet_service frontend --next 18020}
+x-frontend: &frontend
+  <<: *server
+  entrypoint: octet_service frontend --next 18020
+  environment: {OCTET_SECRET: "${SECRET:-only for this machine}"}
+x-cache: &cache {<<: *server, entrypoint: kv_server}
 x-backend: &backend {<<: *server, entrypoint: octet_service backend}
 x-gateway: &gateway
   <<: *server
@@ -59,6 +63,14 @@ services:
     <<: *frontend
     command: --name frontend-3 --port 18013 --control 18113
     healthcheck: {<<: *check, test: curl -fs 127.0.0.1:18013/health}
+  cache-1:
+    <<: *cache
+    command: --port 18091
+    healthcheck: {<<: *check, test: socat -u OPEN:/dev/null TCP:127.0.0.1:18091}
+  cache-2:
+    <<: *cache
+    command: --port 18092
+    healthcheck: {<<: *check, test: socat -u OPEN:/dev/null TCP:127.0.0.1:18092}
 
   balancer-2:
     <<: *balancer

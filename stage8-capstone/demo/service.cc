@@ -34,6 +34,7 @@ struct Options {
   std::uint16_t dashboard = 8081;
   std::string traces;                     // another collector, as HOST:PORT
   std::uint32_t max_rate = 0;             // of a client at a frontend, in requests per second
+  std::string secret;                     // of all frontends
   std::vector<std::uint16_t> next = {0};  // the ports of the next tier
   unsigned service_time_ms = 0;
   std::string upstreams;
@@ -111,6 +112,7 @@ void start_all(asio::io_context& io, const Options& options) {
   // All servers run this program, and find these options in their environment.
   setenv("OCTET_DASHBOARD", std::to_string(options.dashboard).c_str(), 1);
   setenv("OCTET_MAX_RATE", std::to_string(options.max_rate).c_str(), 1);
+  if (!options.fleet.kv_server.empty()) setenv("OCTET_SECRET", random_id().c_str(), 1);
   watch(io, options);
 }
 
@@ -133,6 +135,9 @@ int main(int argc, char** argv) try {
   app.add_option("--kv-node", options.fleet.kv_node,
                  "a server of the store of stage 4, or of part 5h");
   app.add_option("--kv-gateway", options.fleet.kv_gateway, "its port for programs");
+  app.add_option("--kv-server", options.fleet.kv_server, "a cache: the server of part 1b");
+  app.add_option("--secret", options.secret, "of all frontends; without it, they use no caches")
+      ->envname("OCTET_SECRET");
   app.add_option("--data", options.fleet.data, "the folder of the database");
   app.add_option("--algorithm", options.fleet.algorithm, "how the balancers choose a server")
       ->check(CLI::IsMember(algorithms()))
@@ -165,7 +170,8 @@ int main(int argc, char** argv) try {
   std::vector<tcp::endpoint> next;
   for (const std::uint16_t port : options.next) next.push_back(loopback(port));
   if (app.got_subcommand("frontend")) {
-    serve(io, options, Frontend(io, next.front(), options.max_rate));
+    Caches caches(io, loopback(options.dashboard), options.secret);
+    serve(io, options, Frontend(io, next.front(), caches, options.max_rate));
   } else if (app.got_subcommand("backend")) {
     const bool is_store = options.fleet.database != "postgres";
     serve(io, options,

@@ -4,7 +4,7 @@ add_executable(stage8_service_test
   $<TARGET_OBJECTS:stage8_reference>)
 target_include_directories(stage8_service_test PRIVATE ../reference)
 target_link_libraries(stage8_service_test
-  PRIVATE octet_service_demo octet_strict EXPAT::EXPAT fmt::fmt nlohmann_json::nlohmann_json GTest::gtest_main)
+  PRIVATE octet_service_demo octet_resp octet_strict EXPAT::EXPAT fmt::fmt nlohmann_json::nlohmann_json GTest::gtest_main)
 gtest_discover_tests(stage8_service_test PROPERTIES LABELS reference)
 
 add_executable(databases_test databases_test.cc ../demo/service/postgres/layout.cc)

@@ -18,7 +18,7 @@ struct Options {
   Command choices;  // that only the service reads
 };
 
-/// Builds the service of a stage and the store that it runs on, and starts them.
+/// Builds the service of a stage and the store and caches that it runs on, and starts them.
 int up(const Project& project, const Options& options) {
   const StageFolder stage = project.stage(options.stage);
   if (!std::filesystem::exists(stage.folder / "demo" / "service.cc")) {
@@ -38,6 +38,7 @@ int up(const Project& project, const Options& options) {
   add({"--port", std::to_string(options.port), "--dashboard", std::to_string(options.port + 1)});
   add({"--algorithm", options.algorithm, "--database", options.database});
   add(options.choices);
+  add({"--kv-server", build_demo(project, project.stage("1"), stored, "kv_server")});
   if (options.database != "postgres") {
     const std::string nodes = is_sharded ? "shards" : "kv";
     add({"--kv-node", build_demo(project, store, stored, nodes + "_node")});

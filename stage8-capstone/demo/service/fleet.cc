@@ -45,6 +45,7 @@ Fleet::Fleet(asio::io_context& io, const FleetConfig& config) : io_(io), config_
   }
   for (int i = 1; i <= copies; ++i) add_copy("backends");
   add_balancer("balancer-2", port_of(2, 0), "backends");
+  if (!config_.kv_server.empty() || !config_.starts_servers) add_caches();
   for (int i = 1; i <= copies; ++i) add_copy("frontends");
   add_balancer("balancer-1", config.port, "frontends");
 }
@@ -117,6 +118,17 @@ void Fleet::add_postgres() {
   layout.port = port_of(4, 0);
   layout.prepare(config_.data);
   for (const Server& server : postgres::members(layout)) add(server);
+}
+
+/// Two servers of part 1b, for the sessions and the notes that all frontends share.
+void Fleet::add_caches() {
+  for (int i = 1; i <= 2; ++i) {
+    add({.name = fmt::format("cache-{}", i),
+         .tier = "caches",
+         .port = port_of(9, i),
+         .command = {config_.kv_server, "--port", std::to_string(port_of(9, i))},
+         .without = "; without part 1b, frontends share no notes and keep no sessions"});
+  }
 }
 
 /// The ports at which a backend finds the database. Its own gateway to the store comes first.
@@ -199,6 +211,7 @@ void Fleet::start(const std::shared_ptr<Server>& server) {
 /// place, and one line about it is enough.
 void Fleet::hear(Server& server, const std::string& line) {
   server.last_line = shortened(line);
+  if (line != server.last_line) server.last_line += server.without;
   const bool is_news = line == server.last_line || missing_.insert(server.last_line).second;
   if (is_news) fmt::print(stderr, "{}: {}\n", server.name, server.last_line);
 }

@@ -28,6 +28,7 @@ inline std::string group_name(std::uint32_t group) {
 struct FleetConfig {
   std::filesystem::path kv_node;     // a server of the store of stage 4, or of part 5h
   std::filesystem::path kv_gateway;  // its port for programs
+  std::filesystem::path kv_server;   // a cache: the server of part 1b; empty for no caches
   std::filesystem::path data;        // the folder of the store's records
   std::uint16_t port = 8080;         // for browsers; 18,001 to 18,199 are for the servers
   std::string algorithm = "least-connections";
@@ -87,6 +88,7 @@ class Fleet {
                                         std::uint16_t control, const std::string& name) const;
   std::uint16_t node_port(int id) const;
   void add_postgres();
+  void add_caches();
   Ports databases_of(int backend) const;
   bool add_copy(const std::string& tier);
   void add_balancer(const std::string& name, std::uint16_t port, const std::string& tier);

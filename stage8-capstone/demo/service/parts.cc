@@ -30,7 +30,13 @@ const Part deadline_part{"8c", "the next tier does not know how much time is lef
                            call_deadline_of(std::nullopt, 1s, {});
                          }};
 
-const Part cache_part{"8f", "frontends ask the backends for every page", [] {
+const Part sessions_part{"8e", "visitors have no sessions", [] {
+                           const auto sessions = make_sessions({.secret = "secret"});
+                           sessions->set_hosts({{.id = 1}});
+                           sessions->host_of(sessions->cookie_for(1));
+                         }};
+
+const Part cache_part{"8f", "frontends have no cache of their own", [] {
                         const auto cache = make_cache({});
                         const Decision decision = cache->look_up({.target = "/"}, 1, {});
                         const auto* const fetch = std::get_if<Fetch>(&decision);
@@ -40,6 +46,13 @@ const Part cache_part{"8f", "frontends ask the backends for every page", [] {
 
 const Part limiter_part{"8f", "no client is ever refused",
                         [] { make_rate_limiter({})->admits("client", {}); }};
+
+const Part resolver_part{"8h", "frontends do not find the shared caches", [] {
+                           const auto resolver = make_resolver(1s);
+                           resolver->resolve("name", {});
+                           resolver->answered("name",
+                                              DnsAnswer{.addresses = {"address"}, .ttl = 1s}, {});
+                         }};
 
 const Part histogram_part{"8i", "servers do not know how long their requests take", [] {
                             const auto histogram = make_histogram();
@@ -60,8 +73,9 @@ bool Part::is_written() const {
 }
 
 void print_missing_parts() {
-  for (const Part* const part : {&proxy_part, &breaker_part, &deadline_part, &cache_part,
-                                 &limiter_part, &histogram_part, &tracing_part}) {
+  for (const Part* const part :
+       {&proxy_part, &breaker_part, &deadline_part, &sessions_part, &cache_part, &limiter_part,
+        &resolver_part, &histogram_part, &tracing_part}) {
     if (part->is_written()) continue;
     fmt::print("part {} is not finished, so {}\n", part->id, part->without);
   }

@@ -16,8 +16,10 @@ struct Part {
 extern const Part proxy_part;
 extern const Part breaker_part;
 extern const Part deadline_part;
+extern const Part sessions_part;
 extern const Part cache_part;
 extern const Part limiter_part;
+extern const Part resolver_part;
 extern const Part histogram_part;
 extern const Part tracing_part;
 

@@ -22,6 +22,7 @@ struct Server {
   std::vector<std::string> command;
   std::string balances = {};   // the tier behind a balancer
   std::string algorithm = {};  // of a balancer
+  std::string without = {};    // what the service lacks if its code is not written
 
   bool is_new = false;  // it was added, and gets no requests before it answers
   bool is_paused = false;

@@ -38,6 +38,15 @@ std::optional<std::string> find_header(
   return found->second;
 }
 
+std::string cookie_value(const std::vector<std::pair<std::string, std::string>>& headers,
+                         const std::string& name) {
+  const std::string cookies = "; " + find_header(headers, "Cookie").value_or("");
+  const std::size_t found = cookies.find("; " + name + "=");
+  if (found == std::string::npos) return {};
+  const std::size_t begin = cookies.find('=', found) + 1;
+  return cookies.substr(begin, cookies.find(';', begin) - begin);
+}
+
 std::string form_value(std::string_view form, std::string_view field) {
   while (!form.empty()) {
     const std::string_view pair = form.substr(0, form.find('&'));

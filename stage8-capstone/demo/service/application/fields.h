@@ -14,6 +14,10 @@ namespace octet::service::demo {
 std::optional<std::string> find_header(
     const std::vector<std::pair<std::string, std::string>>& headers, std::string_view name);
 
+/// The value of a cookie in the headers of a request, or an empty text.
+std::string cookie_value(const std::vector<std::pair<std::string, std::string>>& headers,
+                         const std::string& name);
+
 /// The value of a field in a form or in the query of a target, or an empty text. In
 /// "text=two+words%21&x=1", the value of "text" is "two words!".
 std::string form_value(std::string_view form, std::string_view field);

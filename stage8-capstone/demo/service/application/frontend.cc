@@ -1,4 +1,5 @@
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -9,6 +10,7 @@
 #include "stage8-capstone/demo/service/application/application_server.h"
 #include "stage8-capstone/demo/service/application/fields.h"
 #include "stage8-capstone/demo/service/application/notes.h"
+#include "stage8-capstone/demo/service/application/shared_notes.h"
 #include "stage8-capstone/demo/service/parts.h"
 
 namespace octet::service::demo {
@@ -29,11 +31,21 @@ constexpr std::string_view page = R"(<!doctype html>
 <button>Add</button></form>
 <form action="/"><input name="search" type="search" value="{}" aria-label="A word"><button>Search</button></form>
 <ol>{}</ol>
+<p>{}</p>
 <footer>This page came through {}. {}</footer>
 )";
 
+std::string searches_of(const Visitor& visitor) {
+  if (visitor.is_cache_silent)
+    return "Your last searches are missing: " + visitor.cache + " does not answer.";
+  if (visitor.searches.empty()) return "";
+  return xml_escaped(fmt::format("Your last searches, kept in {}: {}", visitor.cache,
+                                 fmt::join(visitor.searches, ", ")));
+}
+
 /// The page with the notes that a backend has listed.
-http::Response page_of(const http::Response& answer, const std::string& word, const Task& task) {
+http::Response page_of(const http::Response& answer, const std::string& word,
+                       const Visitor& visitor, const Task& task) {
   std::string items;
   for (const nlohmann::json& note : nlohmann::json::parse(answer.body)) {
     items +=
@@ -44,7 +56,8 @@ http::Response page_of(const http::Response& answer, const std::string& word, co
   const std::string trace = task.tracer.page_of(task.span);
   const std::string link = trace.empty() ? "" : fmt::format("<a href=\"{}\">Its way</a>", trace);
   return {.headers = {{"Content-Type", "text/html; charset=utf-8"}, {"Passed", passed(answer)}},
-          .body = fmt::format(fmt::runtime(page), xml_escaped(word), items, servers, link)};
+          .body = fmt::format(fmt::runtime(page), xml_escaped(word), items, searches_of(visitor),
+                              servers, link)};
 }
 
 /// The response of a backend, without the headers that concern only its connection.
@@ -66,8 +79,12 @@ http::Response too_many_requests() {
 }  // namespace
 
 Frontend::Frontend(asio::io_context& io, const asio::ip::tcp::endpoint& backends,
-                   std::uint32_t max_rate)
-    : balancer_(backends), backends_(io, backends), latest_(io) {
+                   const Caches& caches, std::uint32_t max_rate)
+    : balancer_(backends),
+      backends_(io, backends),
+      caches_(caches),
+      latest_(io),
+      visitors_(caches) {
   if (max_rate == 0 || !limiter_part.is_written()) return;
   limiter_ = make_rate_limiter({.burst = max_rate, .per_second = max_rate});
 }
@@ -81,26 +98,31 @@ bool Frontend::admits(const http::Request& request) {
 
 asio::awaitable<http::Response> Frontend::answer(const http::Request& request, const Task& task) {
   if (!admits(request)) co_return too_many_requests();
-  const auto [path, query] = split_target(request.target);
-  if (path != "/") co_return co_await ask_backend(request, task);
+  if (split_target(request.target).first != "/") co_return co_await ask_backend(request, task);
   if (request.method == "POST") co_return co_await add_note(request, task);
-  co_return co_await show_page(query, task);
+  co_return co_await show_page(request, task);
 }
 
 /// Only the page without a query is equal for everybody.
-asio::awaitable<http::Response> Frontend::show_page(std::string_view query, const Task& task) {
+asio::awaitable<http::Response> Frontend::show_page(const http::Request& request,
+                                                    const Task& task) {
+  const std::string_view query = split_target(request.target).second;
   const std::string word = form_value(query, "search");
   http::Request question{.target = "/notes"};
   if (!word.empty()) question.target += "?search=" + form_text(word);
   const ResponseCache::Question ask = [&] { return ask_backend(question, task); };
+  const ResponseCache::Question ask_shared = [&] { return shared_notes(caches_, task, ask); };
   http::Response answer;
   if (query.empty()) {
-    answer = co_await latest_.get(question.target, task.deadline, ask);
+    answer = co_await latest_.get(question.target, task.deadline, ask_shared);
   } else {
     answer = co_await ask();
   }
   if (answer.status != 200) co_return answer;
-  co_return page_of(answer, word, task);
+  const Visitor visitor = co_await visitors_.visit(request, word, task);
+  http::Response response = page_of(answer, word, visitor, task);
+  if (!visitor.set_cookie.empty()) response.headers.emplace_back("Set-Cookie", visitor.set_cookie);
+  co_return response;
 }
 
 /// Leads the browser to a page that no cache has. Otherwise another frontend could show the notes
@@ -125,7 +147,10 @@ asio::awaitable<http::Response> Frontend::ask_backend(const http::Request& reque
     answer = co_await backends_.ask(question, task.deadline - Clock::now());
   }
   task.tracer.finish(span, !answer || answer->status >= 400);
-  if (request.method != "GET") latest_.invalidate("/notes");
+  if (request.method != "GET") {
+    co_await forget_shared_notes(caches_, task);  // first, because it fills the own cache
+    latest_.invalidate("/notes");
+  }
   co_return passed_on(answer);
 }
 

@@ -6,7 +6,6 @@
 #include <cstdint>
 #include <memory>
 #include <string>
-#include <string_view>
 #include <utility>
 
 #include "runtime/http/client.h"
@@ -15,6 +14,7 @@
 #include "stage8-capstone/demo/service/application/notebook.h"
 #include "stage8-capstone/demo/service/application/response_cache.h"
 #include "stage8-capstone/demo/service/application/task.h"
+#include "stage8-capstone/demo/service/application/visitors.h"
 #include "stage8-capstone/demo/service/observing/metrics.h"
 
 /// The application that the balancers serve: a notebook. An ApplicationServer runs each of these.
@@ -44,15 +44,16 @@ class Backend {
 /// A frontend makes pages for browsers. It asks the backends for the notes, through their balancer,
 /// and passes requests of programs on:
 ///
-///     GET /                   the page; may be a second old
-///     GET /?search=milk       with the notes that contain the word
+///     GET /                   the page; may be two seconds old (shared_notes.h)
+///     GET /?search=milk       with the notes that contain the word; begins a session (visitors.h)
 ///     POST /                  adds the note of the page's form
 ///     /notes, /summary        as at a backend
 class Frontend {
  public:
   /// Accepts `max_rate` requests per second from each client, and as many at once (part 8f). 0: any
   /// number.
-  Frontend(asio::io_context& io, const asio::ip::tcp::endpoint& backends, std::uint32_t max_rate);
+  Frontend(asio::io_context& io, const asio::ip::tcp::endpoint& backends, const Caches& caches,
+           std::uint32_t max_rate);
 
   asio::awaitable<http::Response> answer(const http::Request& request, const Task& task);
 
@@ -61,13 +62,15 @@ class Frontend {
 
  private:
   bool admits(const http::Request& request);
-  asio::awaitable<http::Response> show_page(std::string_view query, const Task& task);
+  asio::awaitable<http::Response> show_page(const http::Request& request, const Task& task);
   asio::awaitable<http::Response> add_note(const http::Request& request, const Task& task);
   asio::awaitable<http::Response> ask_backend(const http::Request& request, const Task& task);
 
   asio::ip::tcp::endpoint balancer_;
   http::Client backends_;
+  const Caches& caches_;
   ResponseCache latest_;
+  Visitors visitors_;
   std::unique_ptr<AnyRateLimiter> limiter_;  // nothing without a limit
 };
 

@@ -42,6 +42,8 @@ std::optional<StoreClient::Answer> next(const Reader& reader) {
   if (reply.type == REDIS_REPLY_ERROR) throw std::runtime_error(std::string(reply.str, reply.len));
   if (reply.type == REDIS_REPLY_NIL) return StoreClient::Answer();
   if (reply.type == REDIS_REPLY_INTEGER) return std::to_string(reply.integer);
+  if (reply.type == REDIS_REPLY_ARRAY)
+    throw std::runtime_error("the database answers with an array");
   return std::string(reply.str, reply.len);
 }
 
@@ -88,6 +90,7 @@ asio::awaitable<std::vector<StoreClient::Answer>> StoreClient::ask_once(
     redisReaderFeed(reader.get(), buffer.data(), size);
     while (auto answer = next(reader)) answers.push_back(std::move(*answer));
   }
+  if (answers.size() > commands.size()) throw std::runtime_error("the database answers too often");
   idle_.push_back(std::move(socket));
   co_return answers;
 }

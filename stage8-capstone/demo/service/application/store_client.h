@@ -11,8 +11,8 @@
 
 namespace octet::service::demo {
 
-/// A client of the replicated store, through its gateways, which speak Redis' protocol. Calls never
-/// share a connection, but a later call reuses an idle one.
+/// A client of the replicated store through its gateways, or of a cache. Both speak Redis'
+/// protocol. Calls never share a connection, but a later call reuses an idle one.
 class StoreClient {
  public:
   using Gateways = std::vector<asio::ip::tcp::endpoint>;

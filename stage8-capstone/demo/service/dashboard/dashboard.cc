@@ -12,6 +12,7 @@
 #include "runtime/http/client.h"
 #include "stage8-capstone/demo/algorithms.h"
 #include "stage8-capstone/demo/event_loop.h"
+#include "stage8-capstone/demo/service/dashboard/name_server.h"
 #include "stage8-capstone/demo/service/dashboard/page.h"
 
 namespace octet::service::demo {
@@ -47,6 +48,8 @@ asio::awaitable<http::Response> Dashboard::answer(const http::Request& request) 
   } else if (request.target == "/state") {
     response.headers.emplace_back("Content-Type", "application/json");
     response.body = state();
+  } else if (request.target == "/names/caches") {
+    response = addresses_of(fleet_.tier("caches"));
   } else if (request.target == "/") {
     response.headers.emplace_back("Content-Type", "text/html; charset=utf-8");
     response.body = dashboard_page;

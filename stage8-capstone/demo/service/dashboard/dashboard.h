@@ -19,6 +19,7 @@ namespace octet::service::demo {
 ///
 ///     GET /                                     the page
 ///     GET /state                                what the page shows
+///     GET /names/caches                         where frontends find the caches (name_server.h)
 ///     POST /kill/backend-2                      and all other actions of Fleet::act()
 ///     POST /add/backends                        starts one more
 ///     POST /add/groups                          lets a group join the sharded store

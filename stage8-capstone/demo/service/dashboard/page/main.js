@@ -21,7 +21,7 @@ function problems({servers, problem}) {
   names.delete('');
   const lines = [...names].map(([text, who]) => `${text} (${who.join(', ')})`);
   if (lines.some(line => line.includes('not written yet'))) {
-    lines.push('Write this code first, or run ours: ./lab up 8 --reference. With --on-reference, only the database is ours.');
+    lines.push('Write this code first, or run ours: ./lab up 8 --reference. With --on-reference, only the database and the caches are ours.');
   }
   return lines.join('\n');
 }

@@ -1,0 +1,49 @@
+#pragma once
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+
+#include "runtime/process/ports.h"
+#include "runtime/resp/answers.h"
+#include "runtime/resp/server.h"
+#include "stage8-capstone/demo/event_loop.h"
+
+namespace octet::service::demo {
+
+/// As much of a server of part 1b as frontends need. Its keys never expire.
+class FakeCache {
+ public:
+  explicit FakeCache(asio::io_context& io)
+      : server_(io, loopback(port), [this] { return std::bind_front(&FakeCache::answer, this); }) {}
+
+  const std::uint16_t port = free_port();
+  std::map<std::string, std::string> values;
+  int commands = 0;
+  bool is_listed = true;    // by the name server
+  bool is_paused = false;   // it answers nothing
+  std::string wrong_reply;  // to every command, unless it is empty
+
+ private:
+  asio::awaitable<std::string> answer(const resp::Request& words) {
+    ++commands;
+    if (is_paused) co_await wait_for(std::chrono::hours(1));
+    co_return wrong_reply.empty() ? execute(words) : wrong_reply;
+  }
+
+  std::string execute(const resp::Request& words) {
+    const std::string& key = words.at(1);
+    if (words[0] == "DEL") return resp::integer(static_cast<std::int64_t>(values.erase(key)));
+    if (words[0] == "GET") return values.contains(key) ? resp::bulk(values[key]) : resp::nil();
+    if (std::ranges::count(words, values.contains(key) ? "NX" : "XX") > 0) return resp::nil();
+    values[key] = words.at(2);
+    return resp::simple("OK");
+  }
+
+  resp::Server server_;
+};
+
+}  // namespace octet::service::demo
