@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "stage8-capstone/demo/algorithms.h"
+#include "stage8-capstone/demo/service/parts.h"
 #include "stage8-capstone/demo/service/postgres/tier.h"
 
 namespace octet::service::demo {
@@ -28,6 +29,11 @@ std::uint16_t port_of(int tier, int server) {
 /// The ports for their settings: 18,110 and so on for tier 1.
 std::uint16_t control_of(int tier, int server) {
   return port_of(10 + tier, server);
+}
+
+/// The port at which a frontend finds the backends. Without part 8d, it asks one of them directly.
+std::uint16_t backends_of(int frontend) {
+  return proxy_part.is_written() ? port_of(2, 0) : port_of(3, 1 + (frontend - 1) % copies);
 }
 
 /// "group-2a" for the first server of group 2.
@@ -154,7 +160,7 @@ bool Fleet::add_copy(const std::string& tier) {
                      "--name",         name,
                      "--port",         std::to_string(port_of(number, i)),
                      "--control",      std::to_string(control_of(number, i))};
-    for (const std::uint16_t next : is_front ? Ports{port_of(2, 0)} : databases_of(i)) {
+    for (const std::uint16_t next : is_front ? Ports{backends_of(i)} : databases_of(i)) {
       command.insert(command.end(), {"--next", std::to_string(next)});
     }
     add({.name = name,
