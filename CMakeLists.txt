@@ -25,6 +25,7 @@ find_package(Sodium REQUIRED)
 if(EXISTS ${CMAKE_SOURCE_DIR}/stage8-capstone)
   find_package(prometheus-cpp REQUIRED)
   find_package(PostgreSQL REQUIRED)
+  find_package(OpenSSL 3 REQUIRED)
 endif()
 include(grpc)
 

@@ -5,6 +5,7 @@
 #include <charconv>
 #include <chrono>
 #include <cstdlib>
+#include <ctime>
 #include <memory>
 #include <string>
 
@@ -19,6 +20,7 @@
 #include "service/observing/collector.h"
 #include "service/parts.h"
 #include "service/postgres/tier.h"
+#include "service/tls/terminator.h"
 #include "stage8-capstone/demo/algorithms.h"
 #include "stage8-capstone/demo/event_loop.h"
 
@@ -102,6 +104,14 @@ void watch(asio::io_context& io, const Options& options) {
   run_until_stopped(io);
 }
 
+void prepare_https(asio::io_context& io, const Options& options) {
+  take(io, https_port(options.port), "choose another one with --port");
+  const Certificate certificate{options.fleet.tls};
+  certificate.provide(std::time(nullptr));
+  fmt::print("with TLS         https://127.0.0.1:{}\nits certificate  {}\n",
+             https_port(options.port), proximate(certificate.file()).string());
+}
+
 void start_all(asio::io_context& io, const Options& options) {
   if (options.fleet.data.empty()) throw std::runtime_error("start the service with: ./lab up 8");
   print_missing_parts();
@@ -109,6 +119,7 @@ void start_all(asio::io_context& io, const Options& options) {
   for (const std::uint16_t port : {options.port, options.dashboard}) {
     take(io, port, "choose another one with --port");
   }
+  if (!options.fleet.tls.empty()) prepare_https(io, options);
   // All servers run this program, and find these options in their environment.
   setenv("OCTET_DASHBOARD", std::to_string(options.dashboard).c_str(), 1);
   setenv("OCTET_MAX_RATE", std::to_string(options.max_rate).c_str(), 1);
@@ -139,6 +150,7 @@ int main(int argc, char** argv) try {
   app.add_option("--secret", options.secret, "of all frontends; without it, they use no caches")
       ->envname("OCTET_SECRET");
   app.add_option("--data", options.fleet.data, "the folder of the database");
+  app.add_option("--tls", options.fleet.tls, "serve HTTPS too, with a certificate in this folder");
   app.add_option("--algorithm", options.fleet.algorithm, "how the balancers choose a server")
       ->check(CLI::IsMember(algorithms()))
       ->capture_default_str();
@@ -161,6 +173,7 @@ int main(int argc, char** argv) try {
   proxy->add_option("--name", options.name, "its name");
   proxy->add_option("--port", options.port, "its port");
   proxy->add_option("--control", options.control, "the port of its operator");
+  proxy->add_option("--tls", options.fleet.tls, "the folder of its certificate, for HTTPS");
   proxy->add_option("--upstreams", options.upstreams, "its servers, as in POST /upstreams");
   app.add_subcommand("dashboard", "the dashboard alone, for servers that run already")
       ->excludes(database);
@@ -181,6 +194,7 @@ int main(int argc, char** argv) try {
                   .collector = loopback(options.dashboard),
                   .port = options.port,
                   .control = options.control,
+                  .tls = options.fleet.tls,
                   .upstreams = options.upstreams});
   } else if (app.got_subcommand("dashboard")) {
     options.fleet.starts_servers = false;

@@ -1,7 +1,7 @@
 # The service's application with the reference, in one process.
 add_executable(stage8_service_test
   fleet_test.cc metrics_test.cc otlp_test.cc postgres_test.cc proxy_test.cc request_picture_test.cc service_test.cc
-  $<TARGET_OBJECTS:stage8_reference>)
+  alerts_test.cc tls_test.cc $<TARGET_OBJECTS:stage8_reference>)
 target_include_directories(stage8_service_test PRIVATE ../reference)
 target_link_libraries(stage8_service_test
   PRIVATE octet_service_demo octet_resp octet_strict EXPAT::EXPAT fmt::fmt nlohmann_json::nlohmann_json GTest::gtest_main)

@@ -32,9 +32,12 @@ const visit = async () => {
   const before = await answered();
   await until(async () => await answered() > before + 100);
 
-  await next('a server that was restarted serves requests again');
+  await next('an alert fires');
+  await until(() => text('alerts').includes('ServerIsDown frontend-2'));
+
+  await next('a server that was restarted serves requests again, and its alert resolves');
   click('frontend-2', 'start');
-  await until(() => frontends.every(serves));
+  await until(() => frontends.every(serves) && !text('alerts').includes('ServerIsDown'));
 
   await next('round robin gives a slow server as many requests as the others');
   choose('balancer-1', 'round-robin');

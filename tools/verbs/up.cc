@@ -12,6 +12,7 @@ struct Options {
   std::string stage;
   bool reference = false;
   bool on_reference = false;
+  bool https = false;
   std::uint16_t port = 8080;
   std::string algorithm = "least-connections";
   std::string database = "store";
@@ -39,6 +40,7 @@ int up(const Project& project, const Options& options) {
   add({"--algorithm", options.algorithm, "--database", options.database});
   add(options.choices);
   add({"--kv-server", build_demo(project, project.stage("1"), stored, "kv_server")});
+  if (options.https) add({"--tls", data / "tls"});
   if (options.database != "postgres") {
     const std::string nodes = is_sharded ? "shards" : "kv";
     add({"--kv-node", build_demo(project, store, stored, nodes + "_node")});
@@ -55,6 +57,7 @@ Action up_verb(CLI::App& app, const Project& project) {
   app.add_flag("--reference", options->reference);
   app.add_flag("--on-reference", options->on_reference);
   app.add_option("--port", options->port)->check(CLI::Range(1024, 17'000));
+  app.add_flag("--https", options->https);
   app.add_option("--algorithm", options->algorithm)
       ->check(CLI::IsMember(
           {"round-robin", "weighted", "least-connections", "two-choices", "bounded-hash"}));

@@ -8,9 +8,11 @@
 #include "stage8-capstone/api/solution.h"
 #include "stage8-capstone/demo/algorithms.h"
 #include "stage8-capstone/demo/event_loop.h"
+#include "stage8-capstone/demo/service/observing/request_counter.h"
 #include "stage8-capstone/demo/service/observing/tracer.h"
 #include "stage8-capstone/demo/service/observing/traffic.h"
 #include "stage8-capstone/demo/service/parts.h"
+#include "stage8-capstone/demo/service/tls/terminator.h"
 
 namespace octet::service::demo {
 namespace {
@@ -31,14 +33,15 @@ ProxyConfig config_of(const std::string& text) {
 }
 
 /// The id of an upstream is its port.
-http::Response page_of(const AnyProxy& proxy, std::map<NodeId, Traffic> traffic) {
+http::Response page_of(const AnyProxy& proxy, std::map<NodeId, Traffic> traffic, Metrics all) {
   std::map<std::uint16_t, Traffic> upstreams;
   for (const UpstreamState& state : proxy.upstreams()) {
     traffic[state.host].is_usable = state.is_usable;
     traffic[state.host].in_progress = state.in_progress;
     upstreams.emplace(static_cast<std::uint16_t>(state.host.value), traffic[state.host]);
   }
-  return metrics_page(metrics_of(upstreams));
+  for (const auto& family : metrics_of(upstreams)) all.push_back(family);
+  return metrics_page(all);
 }
 
 }  // namespace
@@ -47,18 +50,26 @@ void run_balancer(const BalancerOptions& options) {
   asio::io_context io(1);
   Tracer tracer(io, options.name, options.collector);
   std::map<NodeId, Traffic> traffic;
+  RequestCounter requests;
   ProxyConfig config = config_of(options.upstreams);
   if (tracing_part.is_written()) {
     config.on_attempt = [&](const Attempt& attempt) {
       traffic[attempt.host].add(attempt.end - attempt.begin, attempt.outcome == Outcome::failure);
+      requests.add(attempt.span.trace_id, attempt.outcome == Outcome::failure, attempt.end);
       tracer.finish(attempt, std::to_string(attempt.host.value));
     };
   }
   const auto proxy = make_proxy(io, loopback(options.port), config);
+  if (!options.tls.empty()) {
+    terminate_tls({io, loopback(https_port(options.port))},
+                  {.certificate = {options.tls}, .server = loopback(options.port)});
+  }
 
   // If something throws, http::Server puts the reason into the response.
   const auto answer = [&](const http::Request& request) -> asio::awaitable<http::Response> {
-    if (request.target == "/metrics") co_return page_of(*proxy, traffic);
+    if (request.target == "/metrics") {
+      co_return page_of(*proxy, traffic, requests.metrics(options.name, Clock::now()));
+    }
     if (request.target != "/upstreams" || request.method != "POST") {
       co_return http::Response{.status = 404};
     }

@@ -194,6 +194,9 @@ void Fleet::add(Server server) {
 /// A balancer knows its upstreams from the start.
 void Fleet::start(const std::shared_ptr<Server>& server) {
   Words command = server->command;
+  if (server->name == "balancer-1" && !config_.tls.empty()) {
+    command.insert(command.end(), {"--tls", config_.tls});
+  }
   server->settings.clear();
   if (!server->balances.empty()) {
     server->settings = settings_for(*server);

@@ -30,6 +30,7 @@ struct FleetConfig {
   std::filesystem::path kv_gateway;  // its port for programs
   std::filesystem::path kv_server;   // a cache: the server of part 1b; empty for no caches
   std::filesystem::path data;        // the folder of the store's records
+  std::filesystem::path tls;         // the folder of the certificate; empty: no HTTPS
   std::uint16_t port = 8080;         // for browsers; 18,001 to 18,199 are for the servers
   std::string algorithm = "least-connections";
   std::string database = "store";  // "shards", or "postgres", which needs no kv_node and kv_gateway

@@ -34,6 +34,10 @@ std::string adapted(std::string command) {
       {std::regex("^cmake --preset"), "cmake -S $$(dirname $$(readlink lab)) --preset"},
       // The reader has opened the page of ./lab run 6 live, and has seen the first lines.
       {std::regex("^kcat .*:8601 .*"), "curl 127.0.0.1:8600/state; until $&; do sleep 1; done"},
+      // The reader has waited for the balancer, and has .lab/ in the current folder.
+      {std::regex("^curl --cacert "),
+       "curl --fail --retry 60 --retry-delay 1 --retry-all-errors --cacert $$(dirname $$(readlink "
+       "lab))/"},
       {std::regex(R"(\./lab plan (?!.*--format))"),
        "$&--format csv "},  // keeps the reader's own plan
       {std::regex(R"(--soak \d+)"), "--soak 0.01"}};

@@ -50,6 +50,8 @@ asio::awaitable<http::Response> Dashboard::answer(const http::Request& request) 
     response.body = state();
   } else if (request.target == "/names/caches") {
     response = addresses_of(fleet_.tier("caches"));
+  } else if (request.target == "/metrics") {
+    response = metrics_page(lookout_.metrics());
   } else if (request.target == "/") {
     response.headers.emplace_back("Content-Type", "text/html; charset=utf-8");
     response.body = dashboard_page;
@@ -86,11 +88,12 @@ std::string Dashboard::state() const {
   }
   nlohmann::json names = nlohmann::json::array();
   for (const auto& [name, algorithm] : algorithms()) names.push_back(name);
-  const nlohmann::json state = {
+  nlohmann::json state = {
       {"port", fleet_.port()},    {"servers", servers},
       {"history", history},       {"algorithms", names},
       {"isScaling", is_scaling_}, {"startsServers", fleet_.starts_servers()},
       {"problem", problem_},      {"store", groups_ ? groups_->state() : nlohmann::json()}};
+  state["alerts"] = lookout_.firing();
   return state.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 

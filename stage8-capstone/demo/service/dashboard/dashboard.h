@@ -9,6 +9,7 @@
 #include "runtime/http/message.h"
 #include "stage8-capstone/api/solution.h"
 #include "stage8-capstone/demo/service/dashboard/groups.h"
+#include "stage8-capstone/demo/service/dashboard/lookout.h"
 #include "stage8-capstone/demo/service/dashboard/monitor.h"
 #include "stage8-capstone/demo/service/fleet.h"
 #include "stage8-capstone/demo/service/observing/metrics.h"
@@ -20,6 +21,7 @@ namespace octet::service::demo {
 ///     GET /                                     the page
 ///     GET /state                                what the page shows
 ///     GET /names/caches                         where frontends find the caches (name_server.h)
+///     GET /metrics                              which servers run, for Prometheus
 ///     POST /kill/backend-2                      and all other actions of Fleet::act()
 ///     POST /add/backends                        starts one more
 ///     POST /add/groups                          lets a group join the sharded store
@@ -47,6 +49,7 @@ class Dashboard {
   Fleet& fleet_;
   std::optional<Groups> groups_;  // of the sharded store
   Monitor monitor_;
+  Lookout lookout_{io_, fleet_};
   Gauges gauges_;
   std::string mark_;  // what the operator did in this second
   bool is_scaling_ = false;

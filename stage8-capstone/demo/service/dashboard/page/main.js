@@ -26,6 +26,14 @@ function problems({servers, problem}) {
   return lines.join('\n');
 }
 
+function showAlerts(alerts) {
+  const strip = document.getElementById('alerts');
+  const text = alerts.length ? `${alerts.length} firing: ${alerts.join(' · ')}` : 'No alert fires.';
+  if (strip.textContent !== text) strip.textContent = text;  // a screen reader would repeat it
+  strip.title = alerts.join('\n');
+  strip.classList.toggle('firing', alerts.length > 0);
+}
+
 async function show() {
   let state = null;
   try {
@@ -34,6 +42,7 @@ async function show() {
     return complain('The service has ended. Start it again and reload this page.');
   }
   complain(problems(state));
+  showAlerts(state.alerts);
   document.getElementById('notebook').href = `http://${location.hostname}:${state.port}/`;
   scaling.checked = state.isScaling;
   document.body.classList.toggle('watching', !state.startsServers);

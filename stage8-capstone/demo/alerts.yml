@@ -1,0 +1,22 @@
+# The rules of service/observing/alerts.h, for Prometheus.
+groups:
+  - name: service
+    rules:
+      # A balancer counts no errors while it is dead or has no upstreams. count() makes one alert of the three cases.
+      - alert: ClientsSeeErrors
+        expr: |
+          count(
+            rate(octet_client_errors_total{job="balancer-1"}[5s])
+              / rate(octet_client_requests_total{job="balancer-1"}[5s]) > 0.05
+            or up{job="balancer-1"} == 0
+            or sum(octet_upstream_usable{job="balancer-1"}) == 0
+          )
+        for: 10s
+
+      - alert: ClientsWait
+        expr: histogram_quantile(0.99, sum by (le) (rate(octet_upstream_seconds_bucket{job="balancer-1"}[5s]))) > 0.15
+        for: 10s
+
+      - alert: ServerIsDown
+        expr: octet_server_up == 0
+        for: 10s
