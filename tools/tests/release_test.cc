@@ -94,7 +94,7 @@ class Department {
           "add_part(1a sums POINTS 100)\nadd_part(1b products POINTS 5)\n");
     write("stage1-first/README.md",
           "| [1a](1a-sums.md) |\n| [1b](1b-products.md) |\n\nSee [part\n1b](1b-products.md).\n");
-    for (const char* file : {"1a-sums.md", "1b-products.md", "runs/1a.html", "runs/1b.html",
+    for (const char* file : {"1a-sums.md", "1b-products.md", "tours/1a.js", "tours/1b.js",
                              "starter/products/times.h"}) {
       write(fs::path("stage1-first") / file, "");
     }
@@ -285,13 +285,13 @@ TEST(LeftOut, APartKeepsOnlyItsCodeUntilAnUpdateBringsIt) {
   department.add_products();
   department.release({.through = 1, .kept_back = {"Sums.Hard"}, .left_out = {"1b", "2"}});
   const auto count_files = [&] {
-    return std::ranges::count_if(Words{"stage1-first/1b-products.md", "stage1-first/runs/1b.html",
+    return std::ranges::count_if(Words{"stage1-first/1b-products.md", "stage1-first/tours/1b.js",
                                        "graders/stage1-first/products/products_test.cc"},
                                  [&](const std::string& file) { return department.has(file); });
   };
   EXPECT_EQ(count_files(), 0);
   EXPECT_TRUE(department.has("stage1-first/starter/products/times.h"));
-  EXPECT_TRUE(department.has("stage1-first/runs/1a.html"));
+  EXPECT_TRUE(department.has("stage1-first/tours/1a.js"));
   EXPECT_EQ(department.text("stage1-first/CMakeLists.txt"),
             "add_part(1a sums KEPT_BACK 40 POINTS 100)\nadd_part(1b products LEFT_OUT POINTS 5)\n");
   const std::string readme = department.text("stage1-first/README.md");
