@@ -72,7 +72,7 @@ ServerProcess::ServerProcess(StartServer start, Options options)
   this->start(start);
   Patience patience(*this);
   while (!answered(ready)) patience.wait_or_give_up(control_, POLLIN, name_ + " did not start");
-  port_ = state_->port;
+  if (!sealed_) port_ = state_->port;
   expect_own_port();
   tell(fmt::format("{} starts", name_));
 }
@@ -105,7 +105,7 @@ void ServerProcess::start(const StartServer& start) {
     if (pid_ == 0) host(start, *state_, ends[1], memory_limit_);
   }
   close(ends[1]);
-  if (sealed_) state_->port = sealed_->start(start);
+  if (sealed_) port_ = sealed_->start(start);
 }
 
 ServerProcess::~ServerProcess() {

@@ -29,7 +29,7 @@ asio::io_context* loop_of_server = nullptr;
     serve();
     return grading::HostedServer{
         .server = std::shared_ptr<void>(nullptr, [](void*) { objects().clear(); }),
-        .port = state.port,
+        .port = 0,  // the judge has asked the server itself
         .stop = serve,
         .serve_judge = serve};
   };
