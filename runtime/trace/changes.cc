@@ -25,15 +25,22 @@ std::uint64_t first_number(const Json& owner) {
                                                             : 1;
 }
 
+/// A list whose entries have numbers.
+struct List {
+  const Json& entries;
+  std::uint64_t first = 1;
+
+  bool has(std::uint64_t number) const { return number - first < entries.size(); }
+  const Json& operator[](std::uint64_t number) const { return entries[number - first]; }
+};
+
 /// Collects the differences between two values, part by part.
 class Comparison {
  public:
-  /// `first` is the number of the first entry, if these are lists.
-  void compare(const std::string& name, const Json& before, const Json& after,
-               std::uint64_t first) {
+  void compare(const std::string& name, const Json& before, const Json& after) {
     if (before == after) return;
     if (before.is_object() && after.is_object()) return compare_objects(name, before, after);
-    if (before.is_array() && after.is_array()) return compare_lists(name, before, after, first);
+    if (before.is_array() && after.is_array()) return compare_lists(name, {before}, {after});
     found_.push_back({name, before.dump(), after.dump()});
   }
 
@@ -48,8 +55,10 @@ class Comparison {
       const auto now = after.find(key);
       if (now == after.end()) {
         found_.push_back({name_of(key), old.dump(), ""});
+      } else if (key == "log" && old.is_array() && now->is_array()) {
+        compare_lists(name_of(key), {old, first_number(before)}, {*now, first_number(after)});
       } else {
-        compare(name_of(key), old, *now, first_number(after));
+        compare(name_of(key), old, *now);
       }
     }
     for (const auto& [key, now] : after.items()) {
@@ -57,17 +66,18 @@ class Comparison {
     }
   }
 
-  void compare_lists(const std::string& name, const Json& before, const Json& after,
-                     std::uint64_t first) {
-    for (std::size_t i = 0; i < std::max(before.size(), after.size()); ++i) {
-      const std::string entry = fmt::format("{}[{}]", name, first + i);
-      if (i >= before.size()) {
-        found_.push_back({entry, "", after[i].dump()});
-      } else if (i >= after.size()) {
-        found_.push_back({entry, before[i].dump(), ""});
+  /// Compares entries with the same number, so a snapshot changes only those that it removes.
+  void compare_lists(const std::string& name, const List& before, const List& after) {
+    const auto entry = [&](std::uint64_t number) { return fmt::format("{}[{}]", name, number); };
+    for (std::uint64_t number = before.first; before.has(number); ++number) {
+      if (after.has(number)) {
+        compare(entry(number), before[number], after[number]);
       } else {
-        compare(entry, before[i], after[i], 1);
+        found_.push_back({entry(number), before[number].dump(), ""});
       }
+    }
+    for (std::uint64_t number = after.first; after.has(number); ++number) {
+      if (!before.has(number)) found_.push_back({entry(number), "", after[number].dump()});
     }
   }
 
@@ -91,7 +101,7 @@ std::string shorter_log(const Json& before, const Json& after) {
 
 std::vector<Change> changes(std::string_view before, std::string_view after) {
   Comparison comparison;
-  comparison.compare("", parse(before), parse(after), 1);
+  comparison.compare("", parse(before), parse(after));
   return comparison.take();
 }
 

@@ -9,8 +9,8 @@ namespace octet::trace {
 
 /// A part of a state that differs.
 struct Change {
-  /// "term", "values.x", "log[3]". The first entry of a list has the number 1, or the number in the
-  /// field `first` beside the list.
+  /// "term", "values.x", "log[3]". The first entry of a list has the number 1. That of a `log` has
+  /// the number in the field `first` beside it, if there is one.
   std::string field;
   std::string before;  // JSON; empty if the part is new
   std::string after;   // JSON; empty if it is gone

@@ -23,6 +23,8 @@ TEST(Changes, CountEntriesAsTheirListDoes) {
   EXPECT_EQ(text(R"({"log":["a","b"]})", R"({"log":["a"]})"), "log[2]: \"b\", gone\n");
   EXPECT_EQ(text(R"({"first":5,"log":["a"]})", R"({"first":5,"log":["b","c"]})"),
             "log[5]: \"a\", now \"b\"\nlog[6]: \"c\"\n");
+  EXPECT_EQ(text(R"({"first":5,"log":["a","b"]})", R"({"first":6,"log":["b"]})"),
+            "first: 5, now 6\nlog[5]: \"a\", gone\n");
 }
 
 TEST(Changes, ArePrintable) {

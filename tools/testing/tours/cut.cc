@@ -165,6 +165,10 @@ Trace cut(Trace run, const Tour& tour) {
     run.witnesses.push_back(*find_all(lines, mark.event, previous).begin());
     wanted.insert(run.witnesses.back());
   }
+  for (const auto& [end, begin] : beginnings_of(run)) {
+    if (end > 0 && wanted.contains(begin))
+      wanted.insert(end);  // otherwise it would seem unfinished
+  }
   drop_absent(run, excerpt(run, first, wanted).events);
   wanted.merge(note_states(run, first, run.nodes));
   run.title = tour.title;

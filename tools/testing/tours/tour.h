@@ -21,7 +21,7 @@ struct Mark {
 
 struct Tour {
   std::string title = {};
-  std::string test = {};  // the graded test whose first run is shown
+  std::string test = {};  // the graded test whose run ./lab replay prints
   std::uint64_t seed = 1;
   Duration from = {};
   Duration to = Duration::max();
