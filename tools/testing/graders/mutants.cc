@@ -126,6 +126,16 @@ std::vector<Graded> grade_stage(const Request& request, const lab::StageFolder& 
   return all;
 }
 
+/// One build for all stages, because a core has nothing to do at the end of each build.
+void build_all_variants(const Request& request) {
+  lab::BuildRequest all{.target = "weave_variants", .whose = "our code"};
+  for (const lab::StageFolder& stage : request.stages) {
+    if (find_trials(request, stage, Kinds::all).empty()) continue;
+    all.files.push_back(fmt::format("grade_{}_variants", stage.number));
+  }
+  lab::build(request.project, all);
+}
+
 /// Two people who write a mutant at the same time may take the same number.
 Check check_numbers(const lab::StageFolder& stage) {
   Check check{fmt::format("each mutant of stage {} has a number of its own", stage.number), ""};
@@ -144,6 +154,7 @@ Check check_numbers(const lab::StageFolder& stage) {
 Checks check_mutants(const Request& request) {
   Checks checks;
   nlohmann::json json = nlohmann::json::array();
+  build_all_variants(request);
   for (const lab::StageFolder& stage : request.stages) {
     checks.push_back(check_numbers(stage));
     const std::vector<Graded> all = grade_stage(request, stage, Kinds::all);

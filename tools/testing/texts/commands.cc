@@ -2,6 +2,8 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
+#include <iterator>
 #include <optional>
 #include <regex>
 #include <utility>
@@ -9,6 +11,7 @@
 #include "runtime/content_of.h"
 #include "runtime/temporary_folder.h"
 #include "tools/project/errors.h"
+#include "tools/project/parallel.h"
 #include "tools/project/subprocess.h"
 #include "tools/testing/suite.h"
 #include "tools/testing/texts/shown_commands.h"
@@ -29,11 +32,15 @@ std::string adapted(std::string command) {
       {std::regex(R"(\./lab bench )"), "./lab bench --quick "},
       {std::regex(" --starter"), ""},
       {std::regex(R"(\./lab compare [^4]$)"), "$& --diff"},  // each would compile a starter again
+      // Other pages make releases that compile a starter and measure our solution.
+      {std::regex(R"(--through 1 (?=--only|--leave-out 1e,))"), "$&--solutions 1 "},
       {std::regex(R"(\./lab test\b)"), "./lab test --list"},
       {std::regex(R"(--(again|seeds) \d+)"), "--$1 2"},
       {std::regex("^cmake --preset"), "cmake -S $$(dirname $$(readlink lab)) --preset"},
+      {std::regex("^cmake "), "flock $$(dirname $$(readlink lab))/.lab/lock $&"},  // as ./lab does
       // The reader has opened the page of ./lab run 6 live, and has seen the first lines.
-      {std::regex("^kcat .*:8601 .*"), "curl 127.0.0.1:8600/state; until $&; do sleep 1; done"},
+      {std::regex("^kcat .*:8601 .*"),
+       "curl 127.0.0.1:8600/state; until $& -c 5; do sleep 1; done"},
       // The reader has waited for the balancer, and has .lab/ in the current folder.
       {std::regex("^curl --cacert "),
        "curl --fail --retry 60 --retry-delay 1 --retry-all-errors --cacert $$(dirname $$(readlink "
@@ -119,33 +126,61 @@ class Visitor {
   Terminals terminals_;
 };
 
-}  // namespace
+struct Page {
+  std::string name;
+  std::vector<ShownCommand> commands;
+};
 
-Checks check_commands(const Request& request) {
-  const fs::path& root = request.project.root();
-  std::vector<fs::path> pages = tree_files(root, {".md"});
-  for (const fs::path& help : tree_files(root / "tools/help", {".txt"})) pages.push_back(help);
-  const bool is_changed = has_changes(root);
-  if (is_changed) fmt::print("  left out: ./lab release, until you commit your changes\n");
+/// Such a page grades classes or makes releases, in folders of its own, and needs no port.
+bool is_for_instructors(const Page& page) {
+  const auto has = [&](const char* verbs) {
+    const std::regex command(fmt::format(R"(\./lab ({})\b)", verbs));
+    return std::ranges::any_of(
+        page.commands, [&](const ShownCommand& each) { return regex_search(each.text, command); });
+  };
+  return has("grade-class|release") && !has("run|cluster|up|chaos|bench|compare|replay");
+}
+
+Checks try_page(const fs::path& root, const Page& page, bool is_changed) {
   Checks checks;
-  for (const fs::path& page : pages) {
-    const std::vector<ShownCommand> commands = shown_commands(content_of(page));
-    if (commands.empty() || page.string().find(request.only) == std::string::npos) continue;
-    Visitor visitor(root);
-    for (const auto& [line, text] : commands) {
-      if (is_for_elsewhere(text) || (is_changed && needs_commit(text))) continue;
-      const std::string name =
-          fmt::format("{}:{} {}", fs::relative(page, root).string(), line, text);
-      fmt::print(stderr, "{}\n", name);
-      const std::optional<std::string> problem = visitor.try_out(adapted(text));
-      if (!problem) {
-        fmt::print("  left out: the rest of this page, because packages are missing\n");
-        break;
-      }
-      checks.push_back({name, *problem});
+  Visitor visitor(root);
+  for (const auto& [line, text] : page.commands) {
+    if (is_for_elsewhere(text) || (is_changed && needs_commit(text))) continue;
+    const std::string name = fmt::format("{}:{} {}", page.name, line, text);
+    fmt::print(stderr, "{}\n", name);
+    const std::optional<std::string> problem = visitor.try_out(adapted(text));
+    if (!problem) {
+      fmt::print("  left out: the rest of {}, because packages are missing\n", page.name);
+      break;
     }
+    checks.push_back({name, *problem});
   }
   return checks;
+}
+
+}  // namespace
+
+/// A student and an instructor read at the same time, because a command seldom uses both cores.
+Checks check_commands(const Request& request) {
+  const fs::path& root = request.project.root();
+  std::vector<fs::path> files = tree_files(root, {".md"});
+  for (const fs::path& help : tree_files(root / "tools/help", {".txt"})) files.push_back(help);
+  std::array<std::vector<Page>, 2> pages;
+  for (const fs::path& file : files) {
+    const Page page{fs::relative(file, root), shown_commands(content_of(file))};
+    if (page.commands.empty() || file.string().find(request.only) == std::string::npos) continue;
+    pages[is_for_instructors(page) ? 1 : 0].push_back(page);
+  }
+  const bool is_changed = has_changes(root);
+  if (is_changed) fmt::print("  left out: ./lab release, until you commit your changes\n");
+  std::array<Checks, 2> checks;
+  lab::on_all_cores(pages.size(), [&](std::size_t visitor) {
+    for (const Page& page : pages[visitor]) {
+      std::ranges::move(try_page(root, page, is_changed), std::back_inserter(checks[visitor]));
+    }
+  });
+  std::ranges::move(checks[1], std::back_inserter(checks[0]));
+  return checks[0];
 }
 
 }  // namespace octet::selftest
