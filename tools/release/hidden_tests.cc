@@ -59,14 +59,17 @@ class Selection {
       unused_.erase(word);
       is_meant = true;
     }
+    if (is_meant) meant_.insert(test.name);
     return is_meant;
   }
 
   const std::set<std::string>& unused() const { return unused_; }
+  const std::set<std::string>& meant() const { return meant_; }  // the names of tests
 
  private:
   std::vector<std::pair<std::string, std::regex>> patterns_;
   std::set<std::string> unused_;
+  std::set<std::string> meant_;
 };
 
 /// Takes the selected tests out of a file, which is removed if it has no others. Adds their points
@@ -121,6 +124,20 @@ void remove_unused_headers(const fs::path& tree, const fs::path& graders) {
   if (has_removed) remove_unused_headers(tree, graders);  // they may have used others
 }
 
+/// Removes the tours that show a run of one of these tests.
+void remove_tours(const fs::path& folder, const std::set<std::string>& tests) {
+  if (!fs::exists(folder)) return;
+  for (fs::path tour : tree_files(folder, {".txt"})) {
+    const std::string text = content_of(tour);
+    const auto is_shown = [&](const std::string& test) {
+      return text.find(" " + test + "\n") != std::string::npos;
+    };
+    if (std::ranges::none_of(tests, is_shown)) continue;
+    fs::remove(tour);
+    fs::remove(tour.replace_extension(".js"));
+  }
+}
+
 /// Takes the selected tests out of a stage's graders. Returns their points for each part.
 std::map<std::string, int> cut_stage(const fs::path& tree, const lab::StageFolder& stage,
                                      Selection& selection) {
@@ -129,6 +146,7 @@ std::map<std::string, int> cut_stage(const fs::path& tree, const lab::StageFolde
   if (!fs::exists(graders)) return points;
   for (const fs::path& file : tree_files(graders, {".cc"})) cut(file, stage, selection, points);
   if (!points.empty()) remove_unused_headers(tree, graders);
+  remove_tours(tree / stage.folder.filename() / "tours", selection.meant());
   return points;
 }
 

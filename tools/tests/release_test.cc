@@ -98,6 +98,7 @@ class Department {
                              "starter/products/times.h"}) {
       write(fs::path("stage1-first") / file, "");
     }
+    write("stage1-first/tours/1a.txt", "test Sums.Easy\n");
     write("graders/stage1-first/products/products_test.cc",
           "GRADED_TEST(Products, Easy, 5, \"\") {}\n");
     commit(project_);
@@ -209,6 +210,15 @@ TEST(Release, HiddenTestsLeaveNothingBehind) {
   EXPECT_EQ(department.text("stage1-first/CMakeLists.txt"),
             "add_part(1a sums \"Sums\" KEPT_BACK 40 POINTS 100 HOURS 1)\n");
   EXPECT_THROW(department.draft({.through = 1, .kept_back = {"Sums.Harder"}}), lab::UsageError);
+}
+
+TEST(Release, NoTourShowsAHiddenTest) {
+  const Department department;
+  department.add_products();
+  department.release({.through = 1, .kept_back = {"Sums.Easy"}});
+  EXPECT_FALSE(department.has("stage1-first/tours/1a.txt"));
+  EXPECT_FALSE(department.has("stage1-first/tours/1a.js"));
+  EXPECT_TRUE(department.has("stage1-first/tours/1b.js"));
 }
 
 TEST(Release, TestsThatAreHiddenTooLateAreNamed) {

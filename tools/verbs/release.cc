@@ -49,9 +49,9 @@ std::vector<std::string> with_words(std::vector<std::string> words,
 
 std::vector<std::string> left_out_of(const Project& project, const Options& options,
                                      const release::Contents& last) {
-  return with_words(
-      options.only.empty() ? last.left_out : release::all_but(project.stages(), options.only),
-      options.leave_out);
+  if (options.only.empty()) return with_words(last.left_out, options.leave_out);
+  return with_words(release::all_but(project.stages(), options.only),
+                    with_words({}, options.leave_out));
 }
 
 /// An update takes no part away, and adds none together with its solution unless somebody asks.
