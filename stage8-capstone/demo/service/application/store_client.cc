@@ -42,8 +42,7 @@ std::optional<StoreClient::Answer> next(const Reader& reader) {
   if (reply.type == REDIS_REPLY_ERROR) throw std::runtime_error(std::string(reply.str, reply.len));
   if (reply.type == REDIS_REPLY_NIL) return StoreClient::Answer();
   if (reply.type == REDIS_REPLY_INTEGER) return std::to_string(reply.integer);
-  if (reply.type == REDIS_REPLY_ARRAY)
-    throw std::runtime_error("the database answers with an array");
+  if (reply.type == REDIS_REPLY_ARRAY) return std::string();  // no caller reads its elements
   return std::string(reply.str, reply.len);
 }
 
