@@ -8,7 +8,7 @@
 namespace octet::trace {
 
 /// The numbers of the events that change something: crashes, outputs, writes, and changes of a
-/// node's state. A heartbeat is none of them.
+/// node's state. An idle heartbeat does not count.
 std::set<std::uint64_t> what_matters(const Trace& trace);
 
 /// The wanted events, with those from the number `first` on that led to them, renumbered. For

@@ -131,7 +131,7 @@ struct Page {
   std::vector<ShownCommand> commands;
 };
 
-/// Such a page grades classes or makes releases, in folders of its own, and needs no port.
+/// Whether the page grades classes or makes releases, and starts no server.
 bool is_for_instructors(const Page& page) {
   const auto has = [&](const char* verbs) {
     const std::regex command(fmt::format(R"(\./lab ({})\b)", verbs));
