@@ -34,6 +34,12 @@ TEST(Terminals, LetAServerGoOnUntilCtrlC) {
   EXPECT_EQ(terminals.type("cat log").output, "stopped\n");
 }
 
+TEST(Terminals, StopWhatCtrlCHasMissed) {
+  Terminals terminals("");
+  terminals.type("trap '' INT; sleep 1000 & echo 'Ctrl-C stops'");
+  EXPECT_TRUE(terminals.stop_last());
+}
+
 TEST(Terminals, StopABenchWhenItBeginsToMeasure) {
   Terminals terminals("");
   EXPECT_EQ(terminals.type("echo 'measuring; Ctrl-C stops'; while sleep 0.1; do :; done").status,

@@ -24,8 +24,12 @@ Launch in_bash(const std::string& script) {
 
 Terminals::Waiting::~Waiting() {
   process.signal(SIGINT);
-  if (reader.joinable()) reader.join();
   process.wait();
+  if (!reader.joinable()) return;
+  // If Ctrl-C comes before `timeout` has returned from its fork(), it ends alone. Its process group
+  // would keep the pipe open forever.
+  kill(-process.pid(), SIGTERM);
+  reader.join();
 }
 
 Terminals::Outcome Terminals::type(const std::string& command) {
