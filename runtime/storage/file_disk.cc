@@ -5,6 +5,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <system_error>
 #include <utility>
@@ -17,6 +18,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
+constexpr std::size_t block_size = 4096;
+
 std::system_error system_error(const std::string& attempt) {
   return {errno, std::generic_category(), attempt};
 }
@@ -27,7 +30,7 @@ Descriptor open_or_throw(const fs::path& path, int flags) {
   return file;
 }
 
-void append(const Descriptor& file, std::string_view bytes, const fs::path& path) {
+void write_all(const Descriptor& file, std::string_view bytes, const fs::path& path) {
   if (!file.write_all(bytes)) throw system_error("write to " + path.string());
 }
 
@@ -80,9 +83,10 @@ void FileDisk::open_file() {
     throw DiskError(fmt::format("record {} in {} was damaged, at byte {}; nothing was changed",
                                 scanned.records.size() + 1, path_.string(), sound));
   }
-  if (!file_.is_open()) file_ = open_or_throw(path_, O_WRONLY | O_APPEND);
-  torn_bytes_ = content.size() - sound;
-  if (torn_bytes_ == 0) return;
+  if (!file_.is_open()) file_ = open_or_throw(path_, O_WRONLY);
+  end_ = sound;
+  torn_bytes_ = std::max(content.find_last_not_of('\0') + 1, sound) - sound;
+  if (content.size() == sound) return;
   if (ftruncate(file_.number(), static_cast<off_t>(sound)) != 0) {
     throw system_error("truncate " + path_.string());
   }
@@ -106,13 +110,26 @@ void FileDisk::write(std::span<const AnyEffect> writes) {
       continue;
     }
     // The compact replaces the earlier writes of this batch, too.
-    append(file_, std::exchange(batch, {}), path_);
+    append(std::exchange(batch, {}));
     std::vector<StoredRecord> records = stored();
     apply(write, records);
     replace(records);
   }
-  append(file_, batch, path_);
+  append(std::move(batch));
   flush(file_, path_);
+}
+
+/// A flush must also write the length of the file if that has changed. So zeros fill the last
+/// block, and the next records replace them. More zeros would save more writes. But a power failure
+/// could then keep a later block and lose an earlier one, and open_file() would refuse the file as
+/// damaged. This relies on a disk that writes a block as a whole, or from its beginning.
+void FileDisk::append(std::string records) {
+  const std::size_t begin = std::exchange(end_, end_ + records.size());
+  records.append(block_size - end_ % block_size, '\0');
+  if (lseek(file_.number(), static_cast<off_t>(begin), SEEK_SET) < 0) {
+    throw system_error("seek in " + path_.string());
+  }
+  write_all(file_, records, path_);
 }
 
 /// After a crash, either the old file or the new one is there, complete.
@@ -120,11 +137,12 @@ void FileDisk::replace(const std::vector<StoredRecord>& records) {
   std::string content = header_;
   for (const StoredRecord& record : records) record_file::append(content, record);
   const fs::path next = folder_ / "records.new";
-  Descriptor file = open_or_throw(next, O_WRONLY | O_CREAT | O_TRUNC | O_APPEND);
-  append(file, content, next);
+  Descriptor file = open_or_throw(next, O_WRONLY | O_CREAT | O_TRUNC);
+  write_all(file, content, next);
   flush(file, next);
   fs::rename(next, path_);
   file_ = std::move(file);
+  end_ = content.size();
   sync_folder(folder_);
 }
 

@@ -17,7 +17,7 @@ namespace octet {
 ///
 ///     records     a line with the name of the protocol, and then for each record its length, the
 ///                 length's CRC-32C and the record's CRC-32C (4 bytes each), its owner and its
-///                 bytes
+///                 bytes. Zeros may fill the last block.
 class FileDisk final : public Disk {
  public:
   /// Creates the folder if necessary. Throws DiskError if the folder belongs to another protocol,
@@ -37,6 +37,7 @@ class FileDisk final : public Disk {
   void lock();
   void open_file();
   std::vector<StoredRecord> stored() const;
+  void append(std::string records);
   void replace(const std::vector<StoredRecord>& records);
 
   std::filesystem::path folder_;
@@ -44,6 +45,7 @@ class FileDisk final : public Disk {
   std::string header_;
   Descriptor lock_;
   Descriptor file_;
+  std::size_t end_ = 0;  // of the last record in the file
   std::size_t torn_bytes_ = 0;
 };
 

@@ -51,6 +51,12 @@ void write_three(const fs::path& folder) {
   disk.write(std::vector{persist(three[0]), persist(three[1]), persist(three[2])});
 }
 
+/// The file without the zeros that fill its last block.
+std::string written_to(const Folder& folder) {
+  const std::string content = content_of(folder.records());
+  return content.substr(0, content.find_last_not_of('\0') + 1);
+}
+
 TEST(FileDisk, ACompactReplacesTheRecordsOfItsOwner) {
   const Folder folder;
   FileDisk disk(folder.path(), "test");
@@ -67,25 +73,33 @@ TEST(FileDisk, ACompactReplacesTheRecordsOfItsOwner) {
 TEST(FileDisk, ATornLastRecordIsCutOff) {
   const Folder folder;
   write_three(folder.path());
-  const std::string whole = content_of(folder.records());
+  const std::string whole = written_to(folder);
   const std::size_t last = 20 + three[2].size();
   for (std::size_t torn = 1; torn < last; ++torn) {
-    overwrite(folder.records(), whole.substr(0, whole.size() - torn));
-    FileDisk disk(folder.path(), "test");
-    EXPECT_EQ(disk.read(), (std::vector<Bytes>{three[0], three[1]}));
-    EXPECT_EQ(disk.torn_bytes(), last - torn);
-    disk.write(std::vector{persist("next")});
-    EXPECT_EQ(disk.read().back(), "next");
+    // The length of the file may have become durable before its bytes.
+    for (const std::size_t zeros : {0U, 100U}) {
+      overwrite(folder.records(), whole.substr(0, whole.size() - torn) + std::string(zeros, '\0'));
+      const std::size_t left = written_to(folder).size() - (whole.size() - last);
+      FileDisk disk(folder.path(), "test");
+      EXPECT_EQ(disk.read(), (std::vector<Bytes>{three[0], three[1]}));
+      EXPECT_EQ(disk.torn_bytes(), left);
+      disk.write(std::vector{persist("next")});
+      EXPECT_EQ(disk.read(), (std::vector<Bytes>{three[0], three[1], "next"}));
+    }
   }
 }
 
-TEST(FileDisk, ALengthThatWasDurableBeforeItsBytesIsTornToo) {
+TEST(FileDisk, TheFileGrowsByWholeBlocks) {
   const Folder folder;
-  write_three(folder.path());
-  overwrite(folder.records(), content_of(folder.records()) + std::string(100, '\0'));
-  FileDisk disk(folder.path(), "test");
-  EXPECT_EQ(disk.read(), three);
-  EXPECT_EQ(disk.torn_bytes(), 100U);
+  std::vector<Bytes> records;
+  for (std::size_t length = 0; length < 150; ++length) {
+    FileDisk disk(folder.path(), "test");
+    EXPECT_EQ(disk.torn_bytes(), 0U) << "the zeros are no incomplete record";
+    records.emplace_back(length, '\0');  // a record may end with zeros, too
+    disk.write(std::vector{persist(records.back())});
+    EXPECT_EQ(fs::file_size(folder.records()) % 4096, 0U);
+  }
+  EXPECT_EQ(FileDisk(folder.path(), "test").read(), records);
 }
 
 TEST(FileDisk, DamageInTheMiddleIsRefusedAndNothingIsLost) {
