@@ -39,9 +39,9 @@ class OctetClient : public Client {
     }
     const tcp::endpoint own = nodes.extract(id).mapped();
     runner_ = std::make_unique<octet::tcp::Runner>(
-        io_, octet::tcp::RunnerOptions{id, "octet store", own, std::move(nodes)},
+        io_, octet::tcp::RunnerOptions{id, "octet store on a log", own, std::move(nodes)},
         kv::make_kv_client(config),
-        std::make_unique<FileDisk>(folder / std::to_string(id.value), "octet store"));
+        std::make_unique<FileDisk>(folder / std::to_string(id.value), "octet store on a log"));
     runner_->on_output = [this](const Bytes& bytes) { hear(bytes); };
     runner_->start();
   }

@@ -47,5 +47,5 @@ int main(int argc, char** argv) {
     std::printf("for Redis clients: redis-cli -p %u\n", listen.port());
     return port;
   };
-  return tcp::run_process(argc, argv, {"octet store", make, parse, serve});
+  return tcp::run_process(argc, argv, {"octet store on a log", make, parse, serve});
 }

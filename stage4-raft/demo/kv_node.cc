@@ -18,5 +18,5 @@ int main(int argc, char** argv) {
     return kv::make_kv_server({.servers = servers}, algorithms.at(protocol));
   };
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
-  return tcp::run_process(argc, argv, {"octet store", make, parse, {}, add_options});
+  return tcp::run_process(argc, argv, {"octet store on a log", make, parse, {}, add_options});
 }

@@ -15,7 +15,7 @@ struct CallId {
   bool operator==(const CallId&) const = default;
 };
 
-/// A client asks for an operation. Requests are also the commands in the log.
+/// A client asks for an operation. The commands in the log consist of requests, too.
 struct Request {
   CallId id;
   std::uint64_t first_open = 0;  // earlier calls have ended: servers can forget their results

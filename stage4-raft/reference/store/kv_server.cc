@@ -1,9 +1,24 @@
 #include "kv_server.h"
 
-#include "runtime/erase/bytes.h"
+#include <cstddef>
+#include <utility>
+
 #include "runtime/inside.h"
 
 namespace octet::kv {
+namespace {
+
+// A command must fit into a message. So its batch ends after many requests, or after a long one.
+constexpr std::size_t max_batch = 100;
+constexpr std::size_t long_request = 1'000;  // bytes
+
+std::vector<Bytes> requests_in(const Bytes& command) {
+  std::vector<Bytes> requests;
+  decode(command, requests);
+  return requests;
+}
+
+}  // namespace
 
 void KvServer::start(std::span<const Protocol::Record> recovered, ServerContext& ctx) {
   act_upon(octet::start_inside(log_, ctx, recovered), ctx);
@@ -18,8 +33,18 @@ void KvServer::on(const Request& request, NodeId client, ServerContext& ctx) {
   read(request.id, get->key, ctx);
 }
 
+/// Requests that arrive together share a command. Otherwise the first one would leave alone, and
+/// the others would wait for its round trip. A timer without a delay adds no time to wait.
 void KvServer::propose(const Request& request, ServerContext& ctx) {
-  act_upon(octet::inside(log_, ctx, raft::Input(raft::Propose{encode(request)})), ctx);
+  if (batch_.empty()) ctx.set_timer(BatchDue{}, Duration(0));
+  batch_.push_back(encode(request));
+  if (batch_.size() == max_batch || batch_.back().size() > long_request) on(BatchDue{}, ctx);
+}
+
+void KvServer::on(const BatchDue&, ServerContext& ctx) {
+  if (batch_.empty()) return;
+  const raft::Input proposal = raft::Propose{encode(std::exchange(batch_, {}))};
+  act_upon(octet::inside(log_, ctx, proposal), ctx);
 }
 
 void KvServer::on(const AnyLog::Protocol::Message& message, NodeId server, ServerContext& ctx) {
@@ -37,11 +62,15 @@ void KvServer::act_upon(const std::vector<raft::Output>& told, ServerContext& ct
   answer_reads(ctx);
 }
 
-/// Applies a command. The leader that took the request answers the client. If another server leads
-/// by now, the client retries there.
 void KvServer::act_upon(const raft::Committed& committed, ServerContext& ctx) {
+  for (const Bytes& bytes : requests_in(committed.command)) apply(bytes, committed, ctx);
+}
+
+/// Applies a request. The leader that took it answers the client. If another server leads by now,
+/// the client retries there.
+void KvServer::apply(const Bytes& bytes, const raft::Committed& committed, ServerContext& ctx) {
   Request request;
-  decode(committed.command, request);
+  decode(bytes, request);
   const auto result = store_.apply(request);
   const consensus::Status log = log_.status();
   const bool is_ours = log.role == raft::Role::leader && log.term == committed.term;
@@ -49,9 +78,11 @@ void KvServer::act_upon(const raft::Committed& committed, ServerContext& ctx) {
 }
 
 void KvServer::act_upon(const raft::NotLeader& refused, ServerContext& ctx) {
-  Request request;
-  decode(refused.command, request);
-  ctx.send(request.id.client, Redirect{request.id, refused.leader});
+  for (const Bytes& refused_request : requests_in(refused.command)) {
+    Request request;
+    decode(refused_request, request);
+    ctx.send(request.id.client, Redirect{request.id, refused.leader});
+  }
 }
 
 View KvServer::view() const {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "kv_messages.h"
+#include "runtime/erase/bytes.h"
 #include "stage4-raft/api/any_log.h"
 #include "store.h"
 
@@ -15,9 +16,12 @@ namespace octet::kv {
 
 using consensus::AnyLog;
 
+/// The server has read all requests that arrived together.
+struct BatchDue {};
+
 struct ServerProtocol : ProtocolDefaults {
   using Message = std::variant<Request, Reply, Redirect, AnyLog::Protocol::Message>;
-  using Timer = std::variant<AnyLog::Protocol::Timer>;
+  using Timer = std::variant<AnyLog::Protocol::Timer, BatchDue>;
   using Record = std::variant<AnyLog::Protocol::Record>;
 };
 using ServerContext = octet::Context<ServerProtocol>;
@@ -35,6 +39,7 @@ class KvServer {
   void start(std::span<const Protocol::Record> recovered, ServerContext& ctx);
 
   void on(const Request& request, NodeId client, ServerContext& ctx);
+  void on(const BatchDue& timer, ServerContext& ctx);
   void on(const AnyLog::Protocol::Message& message, NodeId server, ServerContext& ctx);
   void on(const AnyLog::Protocol::Timer& timer, ServerContext& ctx);
 
@@ -47,6 +52,7 @@ class KvServer {
   template <class Archive>
   void serialize(Archive& archive) {
     archive(log_, store_, last_read_, asked_, to_be_applied_);
+    archive(batch_);
   }
 
  private:
@@ -64,11 +70,13 @@ class KvServer {
   void act_upon(const raft::NotLeader& refused, ServerContext& ctx);
   void act_upon(const raft::ReadAt& read, ServerContext& ctx);
   void act_upon(const raft::NoRead& refused, ServerContext& ctx);
+  void apply(const Bytes& bytes, const raft::Committed& committed, ServerContext& ctx);
   void answer_reads(ServerContext& ctx);
 
   raft::Reads how_to_read_;
   AnyLog log_;
   Store store_;
+  std::vector<Bytes> batch_;  // the requests of the next command
   std::uint64_t last_read_ = 0;
   std::map<std::uint64_t, PendingRead> asked_;       // reads that wait for an index from Raft
   std::multimap<Index, PendingRead> to_be_applied_;  // reads that wait until it is applied
