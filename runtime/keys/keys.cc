@@ -1,7 +1,9 @@
 #include "runtime/keys/keys.h"
 
+#include <sodium/crypto_generichash.h>
 #include <sodium/crypto_sign_ed25519.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "runtime/random.h"
@@ -33,15 +35,31 @@ unsigned char* bytes_of(std::string& text) {
   return reinterpret_cast<unsigned char*>(text.data());
 }
 
+/// A hash of a secret and a text is a MAC, if the hash is BLAKE2 (RFC 7693).
+std::string code_of(std::string_view secret, std::string_view text) {
+  if (is_simulated(secret)) return simulated_signature(secret, text);
+  std::string code(crypto_generichash_BYTES_MIN, '\0');
+  crypto_generichash(bytes_of(code), code.size(), bytes_of(text), text.size(), bytes_of(secret),
+                     secret.size());
+  return code;
+}
+
+std::string make_secret(Signing signing, Random& random) {
+  const std::size_t size =
+      signing == Signing::simulated ? simulated_bytes : crypto_sign_ed25519_SEEDBYTES;
+  std::string secret;
+  while (secret.size() < size) secret += text_of(random.next());
+  return secret;
+}
+
 struct Pair {
   std::string secret;
   std::string open;
 };
 
 Pair make_pair(Signing signing, Random& random) {
-  std::string seed = text_of(random.next());
+  const std::string seed = make_secret(signing, random);
   if (signing == Signing::simulated) return {seed, seed};
-  while (seed.size() < crypto_sign_ed25519_SEEDBYTES) seed += text_of(random.next());
   Pair keys{std::string(crypto_sign_ed25519_SECRETKEYBYTES, '\0'),
             std::string(crypto_sign_ed25519_PUBLICKEYBYTES, '\0')};
   crypto_sign_ed25519_seed_keypair(bytes_of(keys.open), bytes_of(keys.secret), bytes_of(seed));
@@ -68,14 +86,36 @@ bool Keys::is_signed_text(std::string_view text, NodeId by, const Signature& sig
                                              bytes_of(std::string_view(key->second))) == 0;
 }
 
+Authenticator Keys::authenticate_text(std::string_view text,
+                                      const std::vector<NodeId>& readers) const {
+  Authenticator codes;
+  for (const NodeId reader : readers) {
+    const auto shared = shared_.find(reader);
+    if (shared != shared_.end()) codes.bytes += code_of(shared->second.writing, text);
+  }
+  return codes;
+}
+
+bool Keys::is_authentic_text(std::string_view text, NodeId by, const Authenticator& codes) const {
+  const auto shared = shared_.find(by);
+  return shared != shared_.end() &&
+         codes.bytes.find(code_of(shared->second.reading, text)) != std::string::npos;
+}
+
 Keys Keys::posing_as(const std::vector<NodeId>& others) const {
   std::string open = secret_;
   if (!is_simulated(secret_)) {
     open.resize(crypto_sign_ed25519_PUBLICKEYBYTES);
     crypto_sign_ed25519_sk_to_pk(bytes_of(open), bytes_of(std::string_view(secret_)));
   }
+  // Only the secret that a node shares with itself is the same in both directions.
+  const auto own = std::ranges::find_if(
+      shared_, [](const auto& entry) { return entry.second.writing == entry.second.reading; });
   Keys keys = *this;
-  for (const NodeId other : others) keys.open_[other] = open;
+  for (const NodeId other : others) {
+    keys.open_[other] = open;
+    if (own != shared_.end()) keys.shared_[other].reading = own->second.writing;
+  }
   return keys;
 }
 
@@ -89,8 +129,17 @@ std::map<NodeId, Keys> make_keys(const std::vector<NodeId>& nodes, Signing signi
     secret[node] = std::move(keys.secret);
     open[node] = std::move(keys.open);
   }
+  std::map<NodeId, std::map<NodeId, Keys::Shared>> shared;
+  for (const NodeId writer : nodes) {
+    for (const NodeId reader : nodes) {
+      shared[writer][reader].writing = shared[reader][writer].reading =
+          make_secret(signing, random);
+    }
+  }
   std::map<NodeId, Keys> all;
-  for (const NodeId node : nodes) all.emplace(node, Keys(secret[node], open));
+  for (const NodeId node : nodes) {
+    all.emplace(node, Keys(secret[node], open, std::move(shared[node])));
+  }
   return all;
 }
 

@@ -18,13 +18,29 @@ struct Signature {
   bool operator==(const Signature&) const = default;
 };
 
+/// A message authentication code (MAC) for each of some readers (Castro and Liskov 1999, §5.2). It
+/// is a hundred times as fast as a signature, but proves less: a reader can check only its own
+/// code, and a liar can make one code right and another one wrong.
+struct Authenticator {
+  std::string bytes = {};
+  bool operator==(const Authenticator&) const = default;
+};
+
 /// What a node needs to sign messages and to check the signatures of all nodes: its own secret key
-/// and everybody's public keys. Made by make_keys().
+/// and everybody's public keys. For authenticators, it shares secrets with each node. Made by
+/// make_keys().
 class Keys {
  public:
+  /// The secrets for the codes that this node writes for another one, and reads from it.
+  struct Shared {
+    std::string writing;
+    std::string reading;
+    bool operator==(const Shared&) const = default;
+  };
+
   Keys() = default;
-  Keys(std::string secret, std::map<NodeId, std::string> open)
-      : secret_(std::move(secret)), open_(std::move(open)) {}
+  Keys(std::string secret, std::map<NodeId, std::string> open, std::map<NodeId, Shared> shared)
+      : secret_(std::move(secret)), open_(std::move(open)), shared_(std::move(shared)) {}
 
   /// Signs any struct that could be a message. The signature covers its type and all its fields.
   template <class Value>
@@ -38,15 +54,27 @@ class Keys {
     return is_signed_text(text_of(value), by, signature);
   }
 
-  /// The keys of a liar, for tests: a node with them takes its own signatures for those of these
-  /// nodes, too. Nobody else does.
+  /// Shows each of these readers that this node has written the value. Unknown readers get no code.
+  template <class Value>
+  Authenticator authenticate(const Value& value, const std::vector<NodeId>& readers) const {
+    return authenticate_text(text_of(value), readers);
+  }
+
+  /// Whether node `by` has authenticated an equal value for this node.
+  template <class Value>
+  bool is_authentic(const Value& value, NodeId by, const Authenticator& authenticator) const {
+    return is_authentic_text(text_of(value), by, authenticator);
+  }
+
+  /// The keys of a liar, for tests: a node with them takes its own signatures and authenticators
+  /// for those of these nodes, too. Nobody else does.
   Keys posing_as(const std::vector<NodeId>& others) const;
 
   bool operator==(const Keys&) const = default;
 
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(secret_, open_);
+    archive(secret_, open_, shared_);
   }
 
  private:
@@ -56,13 +84,16 @@ class Keys {
   }
   Signature sign_text(std::string_view text) const;
   bool is_signed_text(std::string_view text, NodeId by, const Signature& signature) const;
+  Authenticator authenticate_text(std::string_view text, const std::vector<NodeId>& readers) const;
+  bool is_authentic_text(std::string_view text, NodeId by, const Authenticator& codes) const;
 
   std::string secret_;
   std::map<NodeId, std::string> open_;
+  std::map<NodeId, Shared> shared_;
 };
 
 enum class Signing : std::uint8_t {
-  ed25519,    // of libsodium: about 50 us for a signature
+  ed25519,    // of libsodium: about 25 us to sign, and 70 us to check a signature
   simulated,  // about 1 us; only as safe as nodes are honest about their keys
 };
 

@@ -141,9 +141,12 @@ void invent_history(World& world, Cluster& cluster, NodeId liar, int rounds) {
   for (const NodeId client : cluster.clients()) {
     for (const NodeId actor : actors) world.heal_one_way(client, actor);
   }
-  cluster.pay_all(hidden);
-  for (const NodeId client : hidden) cluster.give_up(client);
-  world.run_for(100ms).join(joined(cluster.replicas(), {actors[0]})).run_for(1s);
+  for (const NodeId client : hidden) {  // one after the other, so that they share no batch
+    cluster.pay(client);
+    cluster.give_up(client);
+    world.run_for(100ms);
+  }
+  world.join(joined(cluster.replicas(), {actors[0]})).run_for(1s);
   for (int i = 0; i < rounds; ++i) cluster.expect_progress();
   world.isolate(cluster[0]).isolate(actors[1]);
   cluster.pay_all();

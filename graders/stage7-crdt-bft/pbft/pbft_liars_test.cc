@@ -114,6 +114,13 @@ GRADED_TEST(Pbft, ForgedRequests, 1,
       cluster.expect_agreement();
     });
   }
+  // A client forges the request. This primary has no backups that would notice.
+  simulate({.options = even}, [](World& world) {
+    Cluster cluster(world, {.replicas = 1});
+    forge_request(world, cluster, cluster.clients()[0]);
+    world.run_for(2s);
+    cluster.expect_agreement();
+  });
   meet_rogues(damage_proposals, 2);
   meet_rogues(damage_next_view, 2);
 }

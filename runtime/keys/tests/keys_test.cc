@@ -37,6 +37,24 @@ TEST_P(Signatures, OfALiarConvinceOnlyTheLiar) {
   EXPECT_TRUE(liar.is_signed(Vote{5}, 3, keys.at(3).sign(Vote{5})));
   EXPECT_FALSE(liar.is_signed(Vote{5}, 2, keys.at(2).sign(Vote{5})));
   EXPECT_FALSE(keys.at(3).is_signed(Vote{5}, 2, signature));
+  const Authenticator codes = liar.authenticate(Vote{5}, {1, 2, 3});
+  EXPECT_TRUE(liar.is_authentic(Vote{5}, 2, codes));
+  EXPECT_TRUE(keys.at(2).is_authentic(Vote{5}, 1, codes));
+  EXPECT_FALSE(keys.at(3).is_authentic(Vote{5}, 2, codes));
+}
+
+TEST_P(Signatures, AnAuthenticatorConvincesOnlyItsReaders) {
+  const auto keys = make_keys({1, 2, 3, 4}, GetParam(), 7);
+  const Authenticator codes = keys.at(1).authenticate(Vote{5}, {2, 3, 9});
+  EXPECT_TRUE(keys.at(2).is_authentic(Vote{5}, 1, codes));
+  EXPECT_TRUE(keys.at(3).is_authentic(Vote{5}, 1, codes));
+  EXPECT_FALSE(keys.at(4).is_authentic(Vote{5}, 1, codes)) << "another reader";
+  EXPECT_FALSE(keys.at(2).is_authentic(Vote{6}, 1, codes)) << "another view";
+  EXPECT_FALSE(keys.at(2).is_authentic(Promise{5}, 1, codes)) << "another type";
+  EXPECT_FALSE(keys.at(2).is_authentic(Vote{5}, 3, codes)) << "another writer";
+  EXPECT_FALSE(keys.at(1).is_authentic(Vote{5}, 2, codes)) << "sent back to the writer";
+  EXPECT_FALSE(keys.at(2).is_authentic(Vote{5}, 9, codes)) << "a node that nobody knows";
+  EXPECT_FALSE(keys.at(2).is_authentic(Vote{5}, 1, {})) << "no code";
 }
 
 TEST_P(Signatures, AreTheSameForTheSameSeed) {

@@ -55,8 +55,9 @@ class Branch {
   struct View {};
 
   explicit Branch(const Setup& setup) {
+    const std::map<NodeId, pbft::Config> configs = setup.configs();
     for (std::uint32_t id = first_client; id < first_client + setup.clients; ++id) {
-      clients_.emplace(id, Client{Contained(pbft::make_client(setup.config_of(id)))});
+      clients_.emplace(id, Client{Contained(pbft::make_client(configs.at(id)))});
     }
   }
 

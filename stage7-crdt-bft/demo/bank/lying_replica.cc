@@ -32,7 +32,7 @@ class LyingReplica {
   using View = pbft::ReplicaView;
 
   LyingReplica(NodeId id, const Setup& setup) : replicas_(setup.common.replicas) {
-    stories_.emplace_back(pbft::make_replica(setup.config_of(id)));
+    stories_.emplace_back(pbft::make_replica(setup.configs().at(id)));
   }
 
   void start(std::span<const Protocol::Record>, Context& ctx) {

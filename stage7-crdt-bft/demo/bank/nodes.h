@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -14,13 +15,15 @@ struct Setup {
   pbft::Config common;  // without keys
   std::uint32_t clients = 4;
 
-  /// The configuration of a replica or a client. All processes make all keys from the same number,
-  /// so nobody has to hand them out. Real replicas would keep their secrets.
-  pbft::Config config_of(NodeId id) const {
+  /// The configuration of each replica and client. All processes make all keys from the same
+  /// number, so nobody has to hand them out. Real replicas would keep their secrets.
+  std::map<NodeId, pbft::Config> configs() const {
     std::vector<NodeId> all = common.replicas;
     for (std::uint32_t i = 0; i < clients; ++i) all.emplace_back(first_client + i);
-    pbft::Config own = common;
-    own.keys = make_keys(all, Signing::ed25519, 1).at(id);
+    std::map<NodeId, pbft::Config> own;
+    for (const auto& [id, keys] : make_keys(all, Signing::ed25519, 1)) {
+      own.emplace(id, common).first->second.keys = keys;
+    }
     return own;
   }
 };

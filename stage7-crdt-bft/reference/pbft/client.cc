@@ -6,7 +6,8 @@ namespace octet::pbft {
 
 void Client::on(const Invoke& invoke, ClientContext& ctx) {
   const Request request{invoke.number, invoke.payment};
-  request_ = {ctx.id(), request, config_.keys.sign(request)};
+  const Authenticator codes = config_.keys.authenticate(request, config_.replicas);
+  request_ = {ctx.id(), request, config_.keys.sign(AuthenticatedRequest{request, codes}), codes};
   answers_.clear();
   ctx.send(config_.replicas[view_ % config_.replicas.size()], *request_);
   ctx.set_timer(RetryDue{}, config_.request_timeout);

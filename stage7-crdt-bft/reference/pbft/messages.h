@@ -23,10 +23,20 @@ struct Request {
   bool operator==(const Request&) const = default;
 };
 
+/// What a client signs. So nobody else can change its authenticator.
+struct AuthenticatedRequest {
+  Request request;
+  Authenticator authenticator;
+};
+
+/// The primary checks the signature. Its backups check the authenticator, which is much faster
+/// (§5.2). If a lying client has spoiled that, the signature still convinces them. Otherwise such a
+/// client could make every primary look like a liar (Clement et al. 2009).
 struct SignedRequest {
   NodeId client;
   Request request;
   Signature signature;
+  Authenticator authenticator;
   bool operator==(const SignedRequest&) const = default;
 };
 

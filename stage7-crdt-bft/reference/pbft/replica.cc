@@ -8,59 +8,9 @@ void Replica::start(std::span<const Protocol::Record>, ReplicaContext& ctx) {
   ctx.set_timer(ProgressDue{}, config_.request_timeout / 2);
 }
 
-void Replica::on(const SignedRequest& request, NodeId from, ReplicaContext& ctx) {
-  if (!are_signed({request})) return;
-  const NodeId client = request.client;
-  if (service_.has_executed(client, request.request.number)) {
-    return ctx.send(client, Reply{view_, service_.answers.at(client)});  // it may have been lost
-  }
-  wait_for(request, ctx);
-  propose(ctx);
-  const NodeId primary = primary_of(view_);
-  if (from == client && primary != ctx.id()) ctx.send(primary, request);
-}
-
-/// Whether clients have signed these requests. This replica has checked those that are waiting.
-bool Replica::are_signed(const Batch& batch) const {
-  return std::ranges::all_of(batch, [this](const SignedRequest& request) {
-    const auto& [client, content, signature] = request;
-    return std::ranges::find(waiting_, request) != waiting_.end() ||
-           config_.keys.is_signed(content, client, signature);
-  });
-}
-
-/// A client has one request at a time. So when it sends the next one, others have executed the one
-/// before, or it lies.
-void Replica::wait_for(const SignedRequest& request, ReplicaContext& ctx) {
-  const auto& [client, content, signature] = request;
-  const auto known = std::ranges::find(waiting_, client, &SignedRequest::client);
-  const bool is_old = known != waiting_.end() && known->request.number >= content.number;
-  if (is_old || service_.has_executed(client, content.number)) return;
-  if (known != waiting_.end()) waiting_.erase(known);
-  waiting_.push_back(request);
-  watch_primary(ctx);
-}
-
-/// The primary proposes what it has not yet proposed in this view.
-void Replica::propose(ReplicaContext& ctx) {
-  if (primary_of(view_) != ctx.id() || is_changing_) return;
-  // The others may know only the checkpoint before the stable one.
-  while (is_near(next_ + config_.checkpoint_interval)) {
-    Batch batch;
-    for (const SignedRequest& request : waiting_) {
-      const bool is_new = proposed_[request.client] < request.request.number;
-      if (is_new && batch.size() < config_.max_batch) batch.push_back(request);
-    }
-    if (batch.empty()) return;
-    const std::uint64_t sequence = next_++;
-    tell_others(Proposal{view_, sequence, batch}, ctx);
-    accept(sequence, batch, ctx);
-  }
-}
-
 void Replica::on(const Proposal& proposal, NodeId from, ReplicaContext& ctx) {
   const bool is_expected = from == primary_of(view_) && proposal.view == view_ && !is_changing_;
-  if (!is_expected || !are_signed(proposal.batch)) return;
+  if (!is_expected || !are_authentic(proposal.batch)) return;
   accept(proposal.sequence, proposal.batch, ctx);
 }
 
@@ -90,12 +40,14 @@ void Replica::accept(std::uint64_t sequence, const Batch& batch, ReplicaContext&
 void Replica::cast(const Vote& vote, ReplicaContext& ctx) {
   const SignedVote message{vote, config_.keys.sign(vote)};
   tell_others(message, ctx);
-  on(message, ctx.id(), ctx);
+  log_[vote.sequence].add(ctx.id(), message);
+  count_votes(vote.sequence, ctx);
 }
 
 void Replica::on(const SignedVote& message, NodeId from, ReplicaContext& ctx) {
   const Vote& vote = message.vote;
   if (!is_near(vote.sequence) || !is_replica(from)) return;
+  if (log_[vote.sequence].has_proof_of(vote)) return;  // to check a signature takes long
   if (!config_.keys.is_signed(vote, from, message.signature)) return;
   log_[vote.sequence].add(from, message);
   count_votes(vote.sequence, ctx);
@@ -126,7 +78,7 @@ void Replica::execute(ReplicaContext& ctx) {
   for (auto next = log_.find(executed_ + 1); next != log_.end() && next->second.committed;
        next = log_.find(executed_ + 1)) {
     ++executed_;
-    for (const auto& [client, request, signature] : next->second.committed->batch) {
+    for (const auto& [client, request, signature, authenticator] : next->second.committed->batch) {
       if (service_.has_executed(client, request.number)) continue;
       ctx.emit(service_.execute(client, request.number, request.payment));
       ctx.send(client, Reply{view_, service_.answers.at(client)});
@@ -142,6 +94,7 @@ void Replica::finish_requests(ReplicaContext& ctx) {
   });
   if (finished > 0 && !is_changing_) busy_view_ = view_;
   watch_primary(ctx);
+  propose(ctx);
 }
 
 bool Replica::is_replica(NodeId id) const {

@@ -37,9 +37,10 @@ class Replica {
 
   void start(std::span<const Protocol::Record> recovered, ReplicaContext& ctx);
 
-  // The normal case.
-  bool are_signed(const Batch& batch) const;
+  // requests.cc: what clients want.
   void on(const SignedRequest& request, NodeId from, ReplicaContext& ctx);
+
+  // The normal case.
   void on(const Proposal& proposal, NodeId from, ReplicaContext& ctx);
   void on(const SignedVote& vote, NodeId from, ReplicaContext& ctx);
 
@@ -90,9 +91,13 @@ class Replica {
   bool is_valid(const StableCheckpoint& stable) const;
   bool is_valid(const SignedViewChange& change, NodeId from) const;
 
-  // The normal case.
+  // Requests.
+  bool is_signed(const SignedRequest& request) const;
+  bool are_authentic(const Batch& batch) const;
   void wait_for(const SignedRequest& request, ReplicaContext& ctx);
   void propose(ReplicaContext& ctx);
+
+  // The normal case.
   bool is_near(std::uint64_t sequence) const;
   void accept(std::uint64_t sequence, const Batch& batch, ReplicaContext& ctx);
   void cast(const Vote& vote, ReplicaContext& ctx);

@@ -7,6 +7,11 @@ void Slot::add(NodeId replica, const SignedVote& vote) {
   if (latest.vote.view <= vote.vote.view) latest = vote;
 }
 
+bool Slot::has_proof_of(const Vote& vote) const {
+  const std::optional<Certificate>& proof = vote.phase == Phase::prepare ? prepared : committed;
+  return proof && proof->vote == vote;
+}
+
 Signatures Slot::signatures_of(const Vote& vote) const {
   Signatures signatures;
   for (const auto& [replica, latest] : vote.phase == Phase::prepare ? prepares : commits) {

@@ -20,6 +20,9 @@ struct Slot {
   /// Notes a vote, unless this replica has voted in a later view since.
   void add(NodeId replica, const SignedVote& vote);
 
+  /// Whether one of its certificates is for this vote.
+  bool has_proof_of(const Vote& vote) const;
+
   /// The signatures of all replicas that have cast exactly this vote.
   Signatures signatures_of(const Vote& vote) const;
 };

@@ -115,6 +115,8 @@ void Replica::enter(const NewView& next, ReplicaContext& ctx) {
   for (std::uint64_t sequence = first; sequence < next_; ++sequence) {
     accept(sequence, latest[sequence].batch, ctx);  // an empty batch fills a gap
   }
+  // A lying primary may have proposed requests whose authenticators convince only this replica.
+  std::erase_if(waiting_, [this](const SignedRequest& request) { return !is_signed(request); });
   watch_primary(ctx);
   propose(ctx);
 }

@@ -1,0 +1,69 @@
+#include <algorithm>
+
+#include "replica.h"
+
+/// From the requests of clients to the proposals of the primary (§4.1).
+namespace octet::pbft {
+namespace {
+
+constexpr std::uint64_t max_in_flight = 2;  // batches, unless the next one is full
+
+}  // namespace
+
+void Replica::on(const SignedRequest& request, NodeId from, ReplicaContext& ctx) {
+  if (!is_signed(request)) return;
+  const NodeId client = request.client;
+  if (service_.has_executed(client, request.request.number)) {
+    return ctx.send(client, Reply{view_, service_.answers.at(client)});  // it may have been lost
+  }
+  wait_for(request, ctx);
+  propose(ctx);
+  const NodeId primary = primary_of(view_);
+  if (from == client && primary != ctx.id()) ctx.send(primary, request);
+}
+
+bool Replica::is_signed(const SignedRequest& request) const {
+  const AuthenticatedRequest content{request.request, request.authenticator};
+  return config_.keys.is_signed(content, request.client, request.signature);
+}
+
+/// Whether these requests come from their clients.
+bool Replica::are_authentic(const Batch& batch) const {
+  return std::ranges::all_of(batch, [this](const SignedRequest& request) {
+    return config_.keys.is_authentic(request.request, request.client, request.authenticator) ||
+           is_signed(request);
+  });
+}
+
+/// A client has one request at a time. So when it sends the next one, others have executed the one
+/// before, or it lies.
+void Replica::wait_for(const SignedRequest& request, ReplicaContext& ctx) {
+  const auto& [client, content, signature, authenticator] = request;
+  const auto known = std::ranges::find(waiting_, client, &SignedRequest::client);
+  const bool is_old = known != waiting_.end() && known->request.number >= content.number;
+  if (is_old || service_.has_executed(client, content.number)) return;
+  if (known != waiting_.end()) waiting_.erase(known);
+  waiting_.push_back(request);
+  watch_primary(ctx);
+}
+
+/// The primary proposes what it has not yet proposed in this view. The votes for a batch cost the
+/// same for any size. So requests collect while enough batches are in flight.
+void Replica::propose(ReplicaContext& ctx) {
+  if (primary_of(view_) != ctx.id() || is_changing_) return;
+  // The others may know only the checkpoint before the stable one.
+  while (is_near(next_ + config_.checkpoint_interval)) {
+    Batch batch;
+    for (const SignedRequest& request : waiting_) {
+      const bool is_new = proposed_[request.client] < request.request.number;
+      if (is_new && batch.size() < config_.max_batch) batch.push_back(request);
+    }
+    const bool can_grow = batch.size() < config_.max_batch && next_ > executed_ + max_in_flight;
+    if (batch.empty() || can_grow) return;
+    const std::uint64_t sequence = next_++;
+    tell_others(Proposal{view_, sequence, batch}, ctx);
+    accept(sequence, batch, ctx);
+  }
+}
+
+}  // namespace octet::pbft
