@@ -9,6 +9,11 @@ constexpr std::size_t taken_along = 4;
 
 }  // namespace
 
+/// Most of a command's time goes into cache misses, and each other key in its bucket is one more.
+Keyspace::Keyspace() {
+  entries_.max_load_factor(0.5);
+}
+
 std::string* Keyspace::find(std::string_view key, Time now) {
   const auto found = entries_.find(key);
   if (found == entries_.end() || found->second.expiry <= now) return nullptr;
@@ -25,7 +30,8 @@ void Keyspace::set(std::string_view key, std::string_view value, Time expiry, Ti
   reclaim(now, taken_along);
   auto found = entries_.find(key);
   if (found == entries_.end()) found = entries_.try_emplace(std::string(key)).first;
-  found->second.value = std::string(value);  // assign() would keep the memory of a longer old value
+  // A value of the old length stays where it is, near its key. A shorter one frees memory.
+  found->second.value.assign(value).shrink_to_fit();
   schedule(*found, expiry);
 }
 

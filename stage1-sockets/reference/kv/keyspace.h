@@ -19,6 +19,8 @@ class Keyspace {
   using Time = Clock::time_point;
   static constexpr Time never = Time::max();
 
+  Keyspace();
+
   /// Returns the value of a key, or nullptr if there is no such key. The caller may change the
   /// value in place; its expiry time stays. The pointer is valid until the next call that changes
   /// keys.
