@@ -9,3 +9,6 @@ foreach(program IN ITEMS node gateway)
     OCTET_KV_${name}="$<TARGET_FILE:demo_4_kv_${program}_reference>")
 endforeach()
 gtest_discover_tests(stage4_cluster_test PROPERTIES LABELS reference TIMEOUT 300)
+
+add_unit_tests(stage4_batch_test batch_test.cc $<TARGET_OBJECTS:stage4_reference>
+               LIBRARIES octet_worlds LABELS reference)
