@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <asio/redirect_error.hpp>
+#include <iterator>
 #include <utility>
 
 #include "runtime/check.h"
@@ -43,20 +44,21 @@ bool Pool::begin_keeping() {
 }
 
 /// Takes the connection of another session only if no further one may be opened. So sessions that
-/// are few enough do without resets.
+/// are few enough do without resets. Of equal connections it takes the one that was used last: each
+/// has a process at the server, and few processes fit better into the processor's caches.
 std::shared_ptr<Link> Pool::idle(NodeId server, const std::string& startup, SessionId session) {
   enum Choice { own, clean, foreign, unusable };
   auto& [idle, all] = places_[server];
   const auto choice = [&](const std::shared_ptr<Link>& link) {
     if (link->startup() != startup) return unusable;
-    return link->user == session ? own : link->needs_reset ? foreign : clean;
+    return !link->needs_reset ? clean : link->user == session ? own : foreign;
   };
-  const auto best = std::ranges::min_element(idle, {}, choice);
-  if (best == idle.end() || choice(*best) == unusable) return nullptr;
+  const auto best = std::ranges::min_element(idle.rbegin(), idle.rend(), {}, choice);
+  if (best == idle.rend() || choice(*best) == unusable) return nullptr;
   forget_closed(all);
   if (choice(*best) == foreign && all.size() < max_connections_) return nullptr;
   auto link = std::move(*best);
-  idle.erase(best);
+  idle.erase(std::next(best).base());
   return link;
 }
 
@@ -78,8 +80,9 @@ void Pool::give_back(NodeId server, std::shared_ptr<Link> link) {
 
 Task<void> Pool::clean(SessionId session) {
   for (auto& [server, place] : places_) {
-    const auto last = std::ranges::find(place.idle, session, &Link::user);
-    if (last == place.idle.end() || !(*last)->needs_reset) continue;
+    const auto last = std::ranges::find_if(
+        place.idle, [&](const auto& link) { return link->user == session && link->needs_reset; });
+    if (last == place.idle.end()) continue;
     const auto link = std::move(*last);
     place.idle.erase(last);
     co_await link->reset();

@@ -32,8 +32,8 @@ class Pool {
   bool begin_keeping();
   void end_keeping() { --keeping_; }
 
-  /// An idle connection, if possible the one that this session had last. Any other may need a
-  /// reset. Null if all are in use: then co_await open(server, startup).
+  /// An idle connection. It may need a reset if another session had it last. Null if all are in
+  /// use: then co_await open(server, startup).
   std::shared_ptr<Link> idle(NodeId server, const std::string& startup, SessionId session);
 
   /// Throws what Link::open() throws.
