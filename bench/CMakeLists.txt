@@ -1,6 +1,7 @@
 set(CMAKE_UNITY_BUILD OFF)  # what is measured is compiled as it is elsewhere: each file by itself
 
 add_library(octet_bench STATIC
+  ../graders/dsl/net/proc.cc
   bars.cc
   flushes.cc
   foreign.cc
@@ -8,6 +9,7 @@ add_library(octet_bench STATIC
   page.cc
   plot.cc
   process.cc
+  processor_time.cc
   program.cc
   samples.cc
   tables.cc)

@@ -18,6 +18,7 @@
 
 #include "bench/interrupt.h"
 #include "bench/process.h"
+#include "bench/processor_time.h"
 #include "bench/program.h"
 #include "bench/samples.h"
 #include "runtime/process/fleet.h"
@@ -89,9 +90,16 @@ class Servers {
   Fleet processes_;
 };
 
-/// Requests per second of one operation, from the second line of: "test","rps",...
-double requests_per_second(const Subject& subject, const std::string& operation, int pipeline,
-                           std::size_t requests) {
+/// What a server has achieved in each round.
+struct Speed {
+  std::vector<double> per_second;
+  std::vector<double> processor_us;  // for each request
+};
+
+/// Takes the requests per second from the second line of: "test","rps",...
+void measure(const Subject& subject, const std::string& operation, int pipeline, Speed& speed) {
+  const std::size_t requests = pipeline == 1 ? few_requests : few_requests * 8;
+  const ProcessorTime used(subject.process);
   const std::string csv =
       output_of({"redis-benchmark", "-h", "127.0.0.1", "-p", std::to_string(subject.port), "-t",
                  operation, "-c", "50", "-n", std::to_string(requests), "-P",
@@ -100,26 +108,37 @@ double requests_per_second(const Subject& subject, const std::string& operation,
   const std::size_t found = csv.find(start);
   if (found == std::string::npos)
     throw std::runtime_error("redis-benchmark printed no " + operation);
-  return std::stod(csv.substr(found + start.size()));
+  speed.per_second.push_back(std::stod(csv.substr(found + start.size())));
+  speed.processor_us.push_back(used.us_for_each(static_cast<double>(requests)));
 }
 
 using Case = std::pair<int, std::string>;  // pipeline, operation
 
 struct Measured {
-  std::vector<double> redis;
-  std::vector<double> ours;
+  Speed redis;
+  Speed ours;
 };
 
+/// Requests per second, the processor time for each, and how busy that keeps the server.
+std::string columns_of(const Speed& speed) {
+  const double per_second = summarise(speed.per_second).median;
+  const double processor_us = summarise(speed.processor_us).median;
+  return fmt::format("{:>10.0f} {:>5.2f} {:>3.0f} %", per_second, processor_us,
+                     per_second * processor_us / 1e4);
+}
+
 void print_throughput(const std::map<Case, Measured>& all) {
-  fmt::print("\n{:<22} {:>14} {:>14}   {}\n", "50 clients, 64 bytes", "redis /s", "octet /s",
-             "octet / redis, median (min to max)");
+  fmt::print("\nµs is the processor time of the server for one request.\n");
+  fmt::print("{0:<20} {1:>10} {3:>5} {4:>5} {2:>10} {3:>5} {4:>5}   {5}\n", "50 clients, 64 bytes",
+             "redis /s", "octet /s", "µs", "busy", "octet / redis, median (min to max)");
   for (const auto& [which, measured] : all) {
-    const Summary times = ratio(measured.ours, measured.redis);
-    fmt::print("{:<22} {:>14.0f} {:>14.0f}   {:.2f} ({:.2f} to {:.2f}) {}\n",
+    const Summary times = ratio(measured.ours.per_second, measured.redis.per_second);
+    fmt::print("{:<20} {} {}   {:.2f} ({:.2f} to {:.2f}) {}\n",
                fmt::format("{}, pipeline of {}", which.second, which.first),
-               summarise(measured.redis).median, summarise(measured.ours).median, times.median,
-               times.min, times.max, bar(times.median, 2.0, 20));
+               columns_of(measured.redis), columns_of(measured.ours), times.median, times.min,
+               times.max, bar(times.median, 2.0, 20));
   }
+  point_to_limits("stage1-sockets");
 }
 
 void bench_throughput(const Options& options) {
@@ -127,13 +146,13 @@ void bench_throughput(const Options& options) {
   std::map<Case, Measured> all;
   for (int round = 1; round <= options.rounds; ++round) {
     for (const int pipeline : pipelines) {
-      const std::size_t requests = pipeline == 1 ? few_requests : few_requests * 8;
       for (const std::string operation : operations) {
         Measured& measured = all[{pipeline, operation}];
-        measured.redis.push_back(requests_per_second(servers.redis, operation, pipeline, requests));
-        measured.ours.push_back(requests_per_second(servers.ours, operation, pipeline, requests));
+        measure(servers.redis, operation, pipeline, measured.redis);
+        measure(servers.ours, operation, pipeline, measured.ours);
         fmt::print(stderr, "round {} of {}: {}, pipeline of {}: {:.2f}\n", round, options.rounds,
-                   operation, pipeline, measured.ours.back() / measured.redis.back());
+                   operation, pipeline,
+                   measured.ours.per_second.back() / measured.redis.per_second.back());
       }
     }
   }

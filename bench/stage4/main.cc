@@ -10,6 +10,7 @@
 #include "bench/flushes.h"
 #include "bench/foreign.h"
 #include "bench/interrupt.h"
+#include "bench/program.h"
 #include "bench/samples.h"
 #include "bench/stage4/load.h"
 #include "bench/stage4/tables.h"
@@ -122,6 +123,7 @@ std::string measure_puts(Options options) {
   const auto results =
       Bench(options, {{"etcd", start_etcd}, octet_on("octet", "raft", options)}).run();
   print_tables(results);
+  point_to_limits("stage4-raft");
   return plots("The store and etcd", results);
 }
 

@@ -1,7 +1,9 @@
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
+#include <asio/executor_work_guard.hpp>
 #include <chrono>
 #include <functional>
 #include <map>
@@ -13,6 +15,8 @@
 #include "bench/foreign.h"
 #include "bench/interrupt.h"
 #include "bench/process.h"
+#include "bench/processor_time.h"
+#include "bench/program.h"
 #include "bench/samples.h"
 #include "bench/stage7/service.h"
 #include "bench/stage7/table.h"
@@ -38,6 +42,7 @@ const std::vector<System> systems = {
 struct Speed {
   std::vector<double> per_second;
   std::vector<double> p99_ms;
+  std::vector<double> processor_us;  // of all nodes, for each request
 };
 
 /// Each client sends its next request when it has the result of the last one.
@@ -61,6 +66,7 @@ class ClosedLoop {
     run_until(Clock::now() + warm_up, [] { return false; });
     times_ms_.clear();
     const auto begin = Clock::now();
+    const ProcessorTime used(getpid());
     const std::chrono::duration<double> length(seconds);
     run_until(begin + std::chrono::duration_cast<Clock::duration>(length), [] { return false; });
     run_until(Clock::now() + 30s, [this] { return !times_ms_.empty(); });
@@ -69,6 +75,7 @@ class ClosedLoop {
     std::ranges::sort(times_ms_);
     speed.per_second.push_back(static_cast<double>(times_ms_.size()) / measured.count());
     speed.p99_ms.push_back(percentile(times_ms_, 0.99));
+    speed.processor_us.push_back(used.us_for_each(static_cast<double>(times_ms_.size())));
   }
 
  private:
@@ -76,7 +83,6 @@ class ClosedLoop {
     while (Clock::now() < end && !is_enough()) {
       stop_if_interrupted();
       service_->check();
-      io_.restart();
       io_.run_one_until(std::min(end, Clock::now() + 100ms));
     }
   }
@@ -95,6 +101,8 @@ class ClosedLoop {
 
   Scratch scratch_;
   asio::io_context io_{1};
+  /// Without work, the io_context would not sleep, and this thread would keep a processor busy.
+  asio::executor_work_guard<asio::io_context::executor_type> waits_{io_.get_executor()};
   std::vector<Clock::time_point> sent_;
   std::vector<double> times_ms_;
   std::size_t finished_ = 0;
@@ -112,7 +120,10 @@ void print(std::size_t max_faulty, const std::map<Case, Speed>& speeds) {
       fmt::print("{:>12.0f}{:>12.1f}", summarise(speed.per_second).median,
                  summarise(speed.p99_ms).median);
     }
-    fmt::print("\n");
+    const Summary beside = ratio(speeds.at({i, client_counts.back()}).per_second,
+                                 speeds.at({0, client_counts.back()}).per_second);
+    fmt::print("{:>10.2f}{:>8.0f}\n", beside.median,
+               summarise(speeds.at({i, client_counts.back()}).processor_us).median);
   }
   std::fflush(stdout);
 }
@@ -125,10 +136,11 @@ std::string compare_agreement(const Stage7& options) {
   fmt::print(
       "Requests over TCP, with all replicas on this machine. Replicas of PBFT and HotStuff\n"
       "sign with Ed25519, and so do clients of PBFT. Raft and HotStuff flush records to the disk.\n"
-      "Of 100 requests at a time, many share a batch.\n\n"
-      "{:<19}{:>24}{:>24}\n{:<19}{:>12}{:>12}{:>12}{:>12}\n",
+      "Of 100 requests at a time, many share a batch. µs is the processor time of all nodes for "
+      "one.\n\n"
+      "{:<19}{:>24}{:>24}\n{:<19}{:>12}{:>12}{:>12}{:>12}{:>10}{:>8}\n",
       "", "1 at a time", "100 at a time", "          may fail", "requests/s", "p99 ms",
-      "requests/s", "p99 ms");
+      "requests/s", "p99 ms", "/ raft", "µs");
   for (const std::size_t max_faulty : faulty_counts) {
     std::map<Case, Speed> speeds;
     for (int round = 1; round <= options.rounds; ++round) {
@@ -146,6 +158,7 @@ std::string compare_agreement(const Stage7& options) {
   }
   fmt::print("\nMeanwhile others kept {:.1f} of {:.0f} processors busy.\n", foreign.processors(),
              ForeignWork::all_processors());
+  point_to_limits("stage7-crdt-bft");
   return "";
 }
 

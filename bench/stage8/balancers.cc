@@ -7,6 +7,8 @@
 
 #include "bench/interrupt.h"
 #include "bench/process.h"
+#include "bench/processor_time.h"
+#include "bench/program.h"
 #include "bench/samples.h"
 #include "bench/stage8/table.h"
 #include "runtime/process/fleet.h"
@@ -32,8 +34,9 @@ std::string nginx_config(const Scratch& scratch, const std::string& name, int wo
 }
 
 struct Figures {
-  std::vector<double> requests;  // per second
-  std::vector<double> p99;       // in milliseconds
+  std::vector<double> requests;      // per second
+  std::vector<double> p99;           // in milliseconds
+  std::vector<double> processor_us;  // of the balancer, for each request
   std::size_t errors = 0;
 };
 
@@ -44,7 +47,8 @@ double milliseconds(const std::string& text) {
   return text.ends_with("ms") ? value : 1000 * value;
 }
 
-void measure(std::uint16_t port, int clients, double seconds, Figures& figures) {
+void measure(pid_t balancer, std::uint16_t port, int clients, double seconds, Figures& figures) {
+  const ProcessorTime used(balancer);
   const std::string said =
       output_of({"wrk", "-t1", fmt::format("-c{}", clients), fmt::format("-d{:.0f}s", seconds),
                  "--latency", fmt::format("http://127.0.0.1:{}/", port)});
@@ -53,6 +57,9 @@ void measure(std::uint16_t port, int clients, double seconds, Figures& figures) 
     throw std::runtime_error("wrk printed no result");
   }
   figures.requests.push_back(std::stod(found[1]));
+  if (std::regex_search(said, found, std::regex("([0-9]+) requests in"))) {
+    figures.processor_us.push_back(used.us_for_each(std::stod(found[1])));
+  }
   if (std::regex_search(said, found, std::regex("99% +([0-9.]+[mu]?s)"))) {
     figures.p99.push_back(milliseconds(found[1]));
   }
@@ -129,23 +136,26 @@ std::string compare_balancers(const Stage8& options) {
       for (const auto& [name, port] : balancers) {
         stop_if_interrupted();
         Figures& figures = all[{clients, name}];
-        measure(port, clients, options.seconds, figures);
+        measure(fleet.pid(name), port, clients, options.seconds, figures);
         fmt::print(stderr, "round {} of {}, {} clients, {}: {:.0f} requests/s\n", round,
                    options.rounds, clients, name, figures.requests.back());
       }
     }
   }
-  fmt::print("\n{:<8} {:<8} {:>11} {:>9} {:>7}   {}\n", "clients", "", "requests/s", "p99 ms",
-             "errors", "requests / haproxy, median (min to max)");
+  fmt::print("\nµs is the processor time of the balancer for one request.\n");
+  fmt::print("{:<8} {:<8} {:>11} {:>9} {:>6} {:>7}   {}\n", "clients", "", "requests/s", "p99 ms",
+             "µs", "errors", "requests / haproxy, median (min to max)");
   for (const int clients : options.clients) {
     for (const auto& [name, port] : balancers) {
       const Figures& figures = all.at({clients, name});
       const Summary beside = ratio(figures.requests, all.at({clients, "haproxy"}).requests);
-      fmt::print("{:<8} {:<8} {:>11.0f} {:>9.1f} {:>7}   {:.2f} ({:.2f} to {:.2f})\n", clients,
-                 name, summarise(figures.requests).median, summarise(figures.p99).median,
-                 figures.errors, beside.median, beside.min, beside.max);
+      fmt::print("{:<8} {:<8} {:>11.0f} {:>9.1f} {:>6.1f} {:>7}   {:.2f} ({:.2f} to {:.2f})\n",
+                 clients, name, summarise(figures.requests).median, summarise(figures.p99).median,
+                 summarise(figures.processor_us).median, figures.errors, beside.median, beside.min,
+                 beside.max);
     }
   }
+  point_to_limits("stage8-capstone");
   return {};
 }
 

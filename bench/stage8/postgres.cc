@@ -15,6 +15,7 @@
 
 #include "bench/interrupt.h"
 #include "bench/process.h"
+#include "bench/program.h"
 #include "bench/samples.h"
 #include "bench/stage8/table.h"
 #include "runtime/process/child_process.h"
@@ -195,6 +196,7 @@ std::string compare_poolers(const Stage8& options) {
       print(clients, system.name, all[{clients, system.name}], all[{clients, "pgbouncer"}]);
     }
   }
+  point_to_limits("stage8-capstone");
   return {};
 }
 
