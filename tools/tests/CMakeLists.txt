@@ -9,6 +9,7 @@ add_executable(tools_test
   release_test.cc
   steps_test.cc
   submission_test.cc
+  syllabus_test.cc
   verbs_test.cc)
 target_link_libraries(tools_test
   PRIVATE octet_lab octet_chaos octet_plan_formats octet_release octet_replay octet_strict GTest::gtest_main)

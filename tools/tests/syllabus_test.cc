@@ -1,0 +1,101 @@
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <string>
+
+#include "tools/project/errors.h"
+#include "tools/release/syllabus.h"
+#include "tools/tests/department.h"
+
+namespace octet::release {
+namespace {
+
+TEST(LeftOut, APartKeepsOnlyItsCodeUntilAnUpdateBringsIt) {
+  const Department department;
+  department.add_products();
+  department.release({.through = 1, .kept_back = {"Sums.Hard"}, .left_out = {"1b", "2"}});
+  const auto count_files = [&] {
+    return std::ranges::count_if(Words{"stage1-first/1b-products.md", "stage1-first/tours/1b.js",
+                                       "graders/stage1-first/products/products_test.cc"},
+                                 [&](const std::string& file) { return department.has(file); });
+  };
+  EXPECT_EQ(count_files(), 0);
+  EXPECT_TRUE(department.has("stage1-first/starter/products/times.h"));
+  EXPECT_TRUE(department.has("stage1-first/tours/1a.js"));
+  EXPECT_EQ(department.text("stage1-first/CMakeLists.txt"),
+            "add_part(1a sums KEPT_BACK 40 POINTS 100)\nadd_part(1b products LEFT_OUT POINTS 5)\n");
+  const std::string readme = department.text("stage1-first/README.md");
+  EXPECT_TRUE(readme.starts_with("| [1a](1a-sums.md) |\n\nYour course leaves out 1b,")) << readme;
+  EXPECT_TRUE(readme.ends_with("\n\nSee part\n1b.\n")) << readme;
+  EXPECT_EQ(last_contents(department.course()).left_out, (Words{"1b", "2"}));
+  EXPECT_EQ(last_contents(department.course()).kept_back, Words{"Sums.Hard"});
+
+  merge(department.course(), department.draft({.through = 1}));
+  EXPECT_EQ(count_files(), 3);
+}
+
+TEST(LeftOut, AStageStaysOnlyAsCodeThatALaterOneNeeds) {
+  const Department department;
+  department.add_products();
+  department.release({.through = 2, .left_out = {"1"}});
+  EXPECT_FALSE(department.has("stage1-first"));
+  EXPECT_FALSE(department.has("graders/stage1-first"));
+
+  department.write("stage2-second/api/powers.h", "#include \"stage1-first/api/sums.h\"\n");
+  Department::commit(department.project().root());
+  merge(department.course(), department.draft({.through = 2, .left_out = {"1"}}));
+  EXPECT_TRUE(department.has("stage1-first/starter"));
+  for (const char* file :
+       {"stage1-first/README.md", "stage1-first/reference", "graders/stage1-first"}) {
+    EXPECT_FALSE(department.has(file)) << file;
+  }
+  EXPECT_EQ(department.text("README.md"), "- [two](stage2-second/README.md)\nhello\n");
+}
+
+Stages stages_with_needs() {
+  const auto part = [](const char* id, const Words& needs) {
+    return lab::Part{.id = id, .folder = "", .title = "", .needs = needs};
+  };
+  Stages stages = {
+      {.number = 1,
+       .name = "",
+       .folder = "",
+       .parts = {part("1a", {}), part("1b", {"1a"}), part("1c", {})}},
+      {.number = 2, .name = "", .folder = "", .parts = {part("2a", {"1b"}), part("2b", {})}}};
+  stages[1].parts[1].challenge = true;
+  return stages;
+}
+
+TEST(Syllabus, RefusesWhatStudentsCouldNotDo) {
+  const auto problem = [](const Contents& contents) -> std::string {
+    try {
+      syllabus(stages_with_needs(), contents);
+    } catch (const lab::UsageError& error) {
+      return error.what();
+    }
+    return "";
+  };
+  EXPECT_EQ(problem({.through = 2, .left_out = {"1z"}}), "this tree has no stage or part \"1z\"");
+  EXPECT_EQ(problem({.through = 2, .left_out = {"1a"}}), "part 1b needs 1a; add --leave-out 1b,2a");
+  EXPECT_EQ(problem({.through = 2, .solutions = 1, .left_out = {"1a"}}),
+            "part 1b needs 1a; add --leave-out 1b");
+  EXPECT_EQ(problem({.through = 2, .left_out = {"1"}}),
+            "part 2a needs 1b; hand out ours with --solutions 1, or add --leave-out 2a");
+  EXPECT_EQ(problem({.through = 2, .solutions = 1, .left_out = {"1"}}), "");
+  EXPECT_EQ(problem({.through = 1, .left_out = {"1b", "2"}}), "");
+  EXPECT_TRUE(problem({.through = 2, .left_out = {"2a"}}).starts_with("stage 2 would have only"));
+  EXPECT_TRUE(problem({.through = 1, .left_out = {"1"}}).starts_with("all parts"));
+}
+
+TEST(Syllabus, ComparesPlansAndReleases) {
+  const Stages stages = stages_with_needs();
+  EXPECT_EQ(all_but(stages, {"1b"}), (Words{"1c", "2"}));
+  EXPECT_EQ(all_but(stages, {"1", "2"}), Words{"2b"});
+  const Contents first{.through = 1, .left_out = {"1c"}};
+  const Contents second{.through = 2, .left_out = {"1b", "2b"}};
+  EXPECT_EQ(parts_only_in(stages, first, second), Words{"1b"});
+  EXPECT_EQ(parts_only_in(stages, second, first), (Words{"1c", "2a"}));
+}
+
+}  // namespace
+}  // namespace octet::release
