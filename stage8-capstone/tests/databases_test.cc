@@ -119,6 +119,27 @@ TEST(Databases, OnlyOneSessionHasALock) {
       << "the lock is free when its owner leaves";
 }
 
+/// The balancer cannot see this lock, so its owner keeps no connection. The second owner begins on
+/// one connection, and takes the lock on the one that the first owner has left.
+TEST(Databases, AHiddenLockEndsWithItsSession) {
+  Session primary(fmt::format("port={} options='-c lock_timeout=30s'", port + 11));
+  const auto lock = [&](Session& owner) {
+    EXPECT_EQ(owner.ask("do $$ begin execute 'select pg_advisory' || '_lock(2)'; end $$"), "");
+    EXPECT_EQ(primary.ask("select pg_try_advisory_xact_lock(2)"), "f");
+  };
+  const auto becomes_free = [&] { return primary.ask("select pg_advisory_xact_lock(2)").empty(); };
+  for (int i = 0; i < 5; ++i) {
+    auto first = std::make_unique<Session>();
+    lock(*first);
+    auto second = std::make_unique<Session>();
+    first.reset();
+    ASSERT_TRUE(becomes_free());
+    lock(*second);
+    second.reset();
+    ASSERT_TRUE(becomes_free());
+  }
+}
+
 /// Waits until one of the servers runs this statement.
 void wait_for(const std::string& sql) {
   const std::string question = fmt::format(
