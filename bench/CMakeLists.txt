@@ -2,6 +2,7 @@ set(CMAKE_UNITY_BUILD OFF)  # what is measured is compiled as it is elsewhere: e
 
 add_library(octet_bench STATIC
   ../graders/dsl/net/proc.cc
+  ../graders/dsl/sandbox/process_tree.cc
   bars.cc
   flushes.cc
   foreign.cc

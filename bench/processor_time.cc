@@ -1,10 +1,7 @@
 #include "bench/processor_time.h"
 
-#include <fmt/core.h>
-
-#include <fstream>
-
 #include "graders/dsl/net/proc.h"
+#include "graders/dsl/sandbox/process_tree.h"
 
 namespace octet::bench {
 
@@ -14,8 +11,7 @@ double ProcessorTime::us_for_each(double requests) const {
 
 std::chrono::nanoseconds ProcessorTime::so_far() const {
   std::chrono::nanoseconds used = grading::cpu_time_of(process_);
-  std::ifstream children(fmt::format("/proc/{0}/task/{0}/children", process_));
-  for (pid_t child = 0; children >> child;) used += grading::cpu_time_of(child);
+  for (const pid_t child : grading::living_children(process_)) used += grading::cpu_time_of(child);
   return used;
 }
 
