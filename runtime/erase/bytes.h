@@ -84,7 +84,7 @@ class Writer : public cereal::OutputArchive<Writer, cereal::AllowEmptyClassElisi
     } else if constexpr (SerializesItself<T, Writer>) {
       const_cast<T&>(value).serialize(*this);  // it reads here, but serialize() has no const
     } else if constexpr (EncodedByFields<T>) {
-      with_fields(value, [this](const auto&... fields) { add_fields(fields...); });
+      with_fields(value, [this](const auto&... fields) { this->add_fields(fields...); });
     } else if constexpr (Packed<T>) {
       write_size(value.size());
       write(value.data(), value.size() * sizeof(typename T::value_type));
@@ -147,7 +147,7 @@ class Reader : public cereal::InputArchive<Reader, cereal::AllowEmptyClassElisio
     } else if constexpr (SerializesItself<T, Reader>) {
       value.serialize(*this);
     } else if constexpr (EncodedByFields<T>) {
-      with_fields(value, [this](auto&... fields) { take_fields(fields...); });
+      with_fields(value, [this](auto&... fields) { this->take_fields(fields...); });
     } else if constexpr (Packed<T>) {
       value.resize(read_size());
       read(value.data(), value.size() * sizeof(typename T::value_type));
