@@ -142,6 +142,28 @@ void lag_with_another_log(World& world) {
   replicas.value(read);
 }
 
+/// A leader lacks an entry, but reaches nobody. The next leader has the entry, and a client sees it
+/// at a follower that has nothing after it. Then the client reads at the isolated leader.
+void lag_in_a_later_epoch(World& world) {
+  Replicas replicas(world, 5, {.min_copies = 3, .max_entries = 1});
+  const NodeId first = replicas.begin();
+  const Index shared = replicas.view(first).applied;
+  world.isolate(first);
+  replicas.put(first);
+  replicas.submit(first, Put{"y", "LATE"});
+  const NodeId second = replicas.elect(replicas.others({first}).front());
+  const NodeId lags = replicas.others({first, second}).back();
+  world.heal().isolate(second).isolate(lags);
+  replicas.put(second);
+  replicas.put_done(replicas.elect(first));
+  world.heal().isolate(second).drop(containing("LATE"));
+  world.run_until([&] { return replicas.view(lags).applied > shared; }, replicas.bound());
+  const Token seen = replicas.value(replicas.read(lags, "x")).token;
+  const std::size_t read = replicas.read(second, "x", seen);
+  world.heal();
+  replicas.value(read);
+}
+
 /// A replica that lags behind gets three times as many reads as may wait.
 void read_too_often(World& world) {
   constexpr std::size_t most = 5;
@@ -174,6 +196,7 @@ GRADED_TEST(Sessions, LostOrLate, 1,
             "its token has seen (3c.7)") {
   for (const int newer : {0, 3}) simulate(once, lose_what_was_seen, newer);
   simulate(once, lag_with_another_log);
+  simulate(once, lag_in_a_later_epoch);
   simulate(once, lose_it_to_an_older_entry);
   simulate(once, wait_for_different_entries);
   simulate(once, read_too_often);
