@@ -53,9 +53,9 @@ class EventQueue {
     std::push_heap(heap_.begin(), heap_.end(), later);
   }
 
-  static bool later(const Entry& one, const Entry& other) {
+  static constexpr auto later = [](const Entry& one, const Entry& other) {
     return one.at != other.at ? one.at > other.at : one.order > other.order;
-  }
+  };
 
   std::vector<Entry> heap_;  // small entries, because they are moved often
   std::vector<Event> events_;

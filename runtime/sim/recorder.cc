@@ -117,6 +117,7 @@ void Recorder::duplicate(const Envelope& message, std::uint64_t id) {
 
 /// Leaves out the message's content, which is in its send event.
 void Recorder::loss(const Envelope& message, std::uint64_t id, std::string_view why) {
+  if (!is_on_) return;
   add({.kind = Kind::lose,
        .node = message.from,
        .peer = message.to,

@@ -26,15 +26,15 @@ World& World::add(NodeId id, Factory make) {
 }
 
 World& World::add_twin(NodeId twin, NodeId id, Factory make) {
-  OCTET_CHECK(index_.contains(id), "a twin has the id of another node");
+  OCTET_CHECK(has_host(id), "a twin has the id of another node");
   twins_.emplace(id, twin);
   return add_host(twin, id, std::move(make));
 }
 
 World& World::add_host(NodeId address, NodeId id, Factory make) {
-  OCTET_CHECK(!index_.contains(address), "two nodes cannot have the same id");
-  index_.emplace(address, static_cast<std::uint32_t>(hosts_.size()));
+  OCTET_CHECK(!has_host(address), "two nodes cannot have the same id");
   hosts_.push_back(std::make_unique<Host>(address, id, std::move(make), seed_, now_));
+  by_address_.emplace(address.value, hosts_.back().get());
   hosts_.back()->disk_latency = options_.disk_latency;
   start(*hosts_.back());
   return *this;
@@ -119,7 +119,8 @@ World& World::always(std::string property, std::function<std::string()> holds) {
 
 std::vector<NodeId> World::ids() const {
   std::vector<NodeId> ids;
-  for (const auto& [id, index] : index_) ids.push_back(id);
+  for (const auto& host : hosts_) ids.push_back(host->address());
+  std::ranges::sort(ids);
   return ids;
 }
 
@@ -128,18 +129,10 @@ const AnyNode& World::node(NodeId id) const {
   return *host(id).node;
 }
 
-Host& World::host(NodeId id) {
-  return *hosts_[index_of(id)];
-}
-
-const Host& World::host(NodeId id) const {
-  return *hosts_[index_of(id)];
-}
-
-std::uint32_t World::index_of(NodeId id) const {
-  const auto found = index_.find(id);
-  OCTET_CHECK(found != index_.end(), "no node has this id");
-  return found->second;
+Host& World::host(NodeId address) const {
+  const auto found = by_address_.find(address.value);
+  OCTET_CHECK(found != by_address_.end(), "no node has this id");
+  return *found->second;
 }
 
 void World::happen(Pending event) {
@@ -152,7 +145,7 @@ void World::happen(Pending event) {
     const auto action = actions_.extract(event.id);
     action.mapped()();
   } else {
-    happen_to(*hosts_[event.host], event);
+    happen_to(*event.host, event);
   }
   check_properties();
 }

@@ -9,6 +9,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <vector>
 
 #include "runtime/erase/any_node.h"
@@ -32,6 +33,7 @@ struct WorldOptions {
   Duration disk_latency = std::chrono::microseconds(500);  // from persist to durable
   bool trace = false;                                      // makes a run about ten times slower
   bool keep_outputs = true;  // for outputs(), which returns nothing otherwise; listeners hear all
+  bool keep_fingerprint = true;  // for fingerprint(); hashes every effect
   /// A run with more events fails. Otherwise nodes that never come to rest would make it endless.
   std::uint64_t max_events = std::numeric_limits<std::uint64_t>::max();
   Progress* progress = nullptr;  // updated during the run, if not null
@@ -233,7 +235,7 @@ class World {
   std::uint64_t undecodable() const { return undecodable_; }
 
   /// A hash of all effects of the nodes, their times, and the nodes' views now. Two different runs
-  /// have the same one with a chance of 1 in 2^64. Unlike a trace it costs almost no time.
+  /// have the same one with a chance of 1 in 2^64. Needs WorldOptions::keep_fingerprint.
   std::uint64_t fingerprint() const;
 
   const trace::Events& trace() const { return trace_.events(); }
@@ -248,7 +250,7 @@ class World {
 
   struct Pending {
     enum class What : std::uint8_t { message, timer, write, action } what;
-    std::uint32_t host = 0;
+    Host* host = nullptr;  // null for an action
     NodeId from = {};
     std::uint64_t id = 0;           // of the message, timer or action
     std::uint64_t incarnation = 0;  // of the host, for timers and writes
@@ -257,9 +259,8 @@ class World {
   };
 
   World& add_host(NodeId address, NodeId id, Factory make);
-  Host& host(NodeId id);
-  const Host& host(NodeId id) const;
-  std::uint32_t index_of(NodeId id) const;
+  bool has_host(NodeId address) const { return by_address_.contains(address.value); }
+  Host& host(NodeId address) const;
 
   std::uint64_t call_bytes(trace::ClientId client, NodeId asks, Bytes input, Shown what);
   World& end_call(std::uint64_t operation, trace::Outcome outcome, std::string result);
@@ -302,8 +303,8 @@ class World {
   Duration now_{};
   EventQueue<Pending> queue_;
   std::vector<std::unique_ptr<Host>> hosts_;
-  std::map<NodeId, std::uint32_t> index_;  // by address
-  std::multimap<NodeId, NodeId> twins_;    // their addresses, by the id that they share
+  std::unordered_map<std::uint32_t, Host*> by_address_;  // oracles look up each host at each event
+  std::multimap<NodeId, NodeId> twins_;                  // their addresses, by their common id
   Network network_;
   Draws timer_draws_;
   Occurrences set_timers_;

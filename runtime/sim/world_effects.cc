@@ -3,6 +3,7 @@
 #include <chrono>
 #include <utility>
 
+#include "runtime/check.h"
 #include "runtime/sim/work.h"
 #include "runtime/sim/world.h"
 
@@ -31,7 +32,7 @@ std::uint64_t possible(Duration after) {
 }  // namespace
 
 void World::perform(Host& host, AnyEffect effect) {
-  add_to_fingerprint(host, effect);
+  if (options_.keep_fingerprint) add_to_fingerprint(host, effect);
   switch (effect.kind) {
     case AnyEffect::Kind::set_timer:
       return set_timer(host, effect);
@@ -63,6 +64,7 @@ void World::add_to_fingerprint(const Host& host, const AnyEffect& effect) {
 }
 
 std::uint64_t World::fingerprint() const {
+  OCTET_CHECK(options_.keep_fingerprint, "the effects of this run were not hashed");
   std::uint64_t all = mix(effects_hash_ ^ hash_of(failure_));
   for (const auto& host : hosts_) {
     if (host->is_up()) all = mix(all ^ hash_of(host->node->view_json()));
@@ -77,7 +79,7 @@ void World::set_timer(Host& host, const AnyEffect& effect) {
       timer_draws_.between(possible(effect.min), possible(std::max(effect.min, effect.max)), key));
   const Time due = host.now() + Duration(after);
   queue_.add(host.clock.when(due, now_), {.what = Pending::What::timer,
-                                          .host = index_of(host.address()),
+                                          .host = &host,
                                           .id = number,
                                           .incarnation = host.incarnation,
                                           .due = due,
@@ -102,9 +104,8 @@ void World::write(Host& host, AnyEffect effect) {
 void World::write_batch(Host& host) {
   host.batch_upto = host.disk.issued();
   ++work_so_far().disk_writes;
-  queue_.add(now_ + host.disk_latency, {.what = Pending::What::write,
-                                        .host = index_of(host.address()),
-                                        .incarnation = host.incarnation});
+  queue_.add(now_ + host.disk_latency,
+             {.what = Pending::What::write, .host = &host, .incarnation = host.incarnation});
 }
 
 void World::arrive(Host& host) {
@@ -163,12 +164,12 @@ void World::send_to(NodeId to, const Host& host, Bytes bytes) {
     work_so_far().bytes += bytes.size();
   }
   trace_.send(host, message, id);
-  if (!index_.contains(to)) return trace_.loss(message, id, "no such node");
+  if (!has_host(to)) return trace_.loss(message, id, "no such node");
 
   const Network::Fate fate = network_.decide(message, now_);
   if (fate.lost != nullptr) return trace_.loss(message, id, fate.lost);
   Pending arrival{.what = Pending::What::message,
-                  .host = index_of(fate.redirected.value_or(to)),
+                  .host = &this->host(fate.redirected.value_or(to)),
                   .from = host.address(),
                   .id = id};
   if (fate.twice) {

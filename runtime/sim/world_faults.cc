@@ -171,7 +171,7 @@ World& World::corrupt(Filter filter) {
 }
 
 World& World::redirect(Filter filter, NodeId to) {
-  OCTET_CHECK(index_.contains(to), "a message can only arrive at a node");
+  OCTET_CHECK(has_host(to), "a message can only arrive at a node");
   network_.redirect(std::move(filter), to);
   return *this;
 }

@@ -24,7 +24,7 @@ Plan World::faults() const {
 
 /// Ignores faults of nodes that the test has not added.
 void World::begin(const Fault& fault) {
-  if (fault.kind != Fault::Kind::partition && !index_.contains(fault.node)) return;
+  if (fault.kind != Fault::Kind::partition && !has_host(fault.node)) return;
   begun_.push_back(fault);
   switch (fault.kind) {
     case Fault::Kind::crash:
@@ -57,7 +57,7 @@ void World::begin(const Fault& fault) {
 }
 
 void World::end(const Fault& fault) {
-  if (fault.kind != Fault::Kind::partition && !index_.contains(fault.node)) return;
+  if (fault.kind != Fault::Kind::partition && !has_host(fault.node)) return;
   switch (fault.kind) {
     case Fault::Kind::crash:
       restart(fault.node);

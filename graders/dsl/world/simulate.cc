@@ -60,6 +60,7 @@ void simulate(const Trial& trial, const std::function<void(sim::World&)>& play) 
   const auto experiment_of = [&](std::uint64_t run) {
     Experiment experiment{.seed = seed_of(run), .options = trial.options, .play = guarded(play)};
     if (report() != nullptr) experiment.options.progress = &report()->progress;
+    experiment.options.keep_fingerprint = run == 0;
     return experiment;
   };
   for (std::uint64_t run = 0; run < trial.runs; ++run) {
