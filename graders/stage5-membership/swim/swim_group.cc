@@ -190,7 +190,6 @@ void Group::expect_no_change(Duration time, const std::string& because) {
 /// Compares the view of a member with its last one.
 std::string Group::wrong_change(NodeId at, const SwimView& view) {
   const auto before = std::exchange(shown_[{at, world_.lives(at)}], view.members);
-  if (before == view.members) return "";
   const auto& reported = reported_[{at, world_.lives(at)}];
   for (const auto& [id, is] : view.members) {
     const auto [status, number] = is;
@@ -236,10 +235,11 @@ std::string Group::wrong_number() {
       continue;
     }
     active_[id] = world_.now();
-    changed.emplace_back(id, world_.view<SwimView>(id));
-    const auto& members = changed.back().second.members;
-    if (!members.contains(id)) return name(id) + " must show itself in its view (5b.10)";
-    highest_[id] = std::max(highest_[id], members.at(id).incarnation);
+    SwimView view = world_.view<SwimView>(id);
+    if (!view.members.contains(id)) return name(id) + " must show itself in its view (5b.10)";
+    if (view.members == shown_[{id, world_.lives(id)}]) continue;
+    highest_[id] = std::max(highest_[id], view.members.at(id).incarnation);
+    changed.emplace_back(id, std::move(view));
   }
   for (const auto& [at, view] : changed) {
     if (std::string what = wrong_change(at, view); !what.empty()) return what;

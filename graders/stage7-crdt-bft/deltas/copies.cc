@@ -13,6 +13,13 @@ namespace {
 
 constexpr const char* disputed = "disputed";
 
+std::vector<std::string> without(const std::set<std::string>& all,
+                                 const std::set<std::string>& some) {
+  std::vector<std::string> rest;
+  std::ranges::set_difference(all, some, std::back_inserter(rest));
+  return rest;
+}
+
 }  // namespace
 
 std::string name(NodeId id) {
@@ -146,19 +153,17 @@ std::string Copies::look() {
 }
 
 std::string Copies::look_at(NodeId id, Copy& copy) {
-  const Elements shown = elements(id);
-  for (const std::string& element : shown) {
-    if (copy.shown.contains(element)) continue;
+  Elements shown = elements(id);
+  for (const std::string& element : without(shown, copy.shown)) {
     if (std::string wrong = wrong_addition(element, copy, shown); !wrong.empty()) return wrong;
   }
-  for (const std::string& element : copy.shown) {
-    if (shown.contains(element)) continue;
+  for (const std::string& element : without(copy.shown, shown)) {
     if (present_.contains(element)) {
       return fmt::format("no longer shows \"{}\", which nobody has removed (7d.3)", element);
     }
     copy.gone.insert(element);
   }
-  copy.shown = shown;
+  copy.shown = std::move(shown);
   return "";
 }
 
@@ -182,13 +187,10 @@ std::string Copies::wrong_addition(const std::string& element, const Copy& copy,
 /// How this copy differs from what it must show.
 std::string Copies::difference(NodeId id) const {
   const Elements shown = elements(id);
-  for (const std::string& element : present_) {
-    if (!shown.contains(element)) return fmt::format("{} lacks \"{}\"", name(id), element);
-  }
-  for (const std::string& element : shown) {
-    if (!present_.contains(element)) return fmt::format("{} still has \"{}\"", name(id), element);
-  }
-  return "";
+  if (shown == present_) return "";
+  const std::vector<std::string> missing = without(present_, shown);
+  if (!missing.empty()) return fmt::format("{} lacks \"{}\"", name(id), missing.front());
+  return fmt::format("{} still has \"{}\"", name(id), without(shown, present_).front());
 }
 
 void Copies::expect_agreement(const std::vector<NodeId>& nodes, int patience) {
