@@ -16,11 +16,13 @@ add_library(octet_testing STATIC
   debian/debian.cc
   debian/release.cc
   graders/changed_grader.cc
+  graders/designs.cc
   graders/explained.cc
   graders/grader.cc
   graders/grades.cc
   graders/holes.cc
   graders/mutants.cc
+  graders/passed.cc
   graders/repeats.cc
   graders/table.cc
   graders/trial.cc
@@ -46,6 +48,7 @@ add_unit_tests(testing_tests
   tests/ctest_log_test.cc
   tests/explained_test.cc
   tests/namespaces_test.cc
+  tests/passed_test.cc
   tests/shown_commands_test.cc
   tests/table_test.cc
   tests/terminals_test.cc

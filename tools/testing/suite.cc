@@ -60,7 +60,8 @@ std::span<const Suite> suites() {
        .needs_reference = true,
        .run = check_tsan},
       {.name = "designs",
-       .summary = "every correct design gets its points on 200 seeds; takes minutes for a stage",
+       .summary =
+           "every correct design gets its points on 200 seeds; takes up to an hour for a part",
        .runs = Runs::on_request,
        .needs_reference = true,
        .run = check_designs},

@@ -60,7 +60,8 @@ struct Round {
 /// Runs the grader, and adds its results to `graded`, or the reason why there are none.
 void run_round(const fs::path& program, const GraderOptions& options, const Round& round,
                Graded& graded) {
-  const fs::path results = fmt::format("{}-{}.json", program.string(), options.variant);
+  const fs::path results =
+      fmt::format("{}-{}-{}.json", program.string(), graded.part, options.variant);
   fs::remove(results);
   lab::Command command = {"env",
                           fmt::format("OCTET_VARIANT={}", options.variant),

@@ -20,32 +20,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-using variants::Variant;
-
-std::vector<Variant> variants_of(const lab::StageFolder& stage) {
-  try {
-    return variants::read_catalogues(stage.folder);
-  } catch (const std::runtime_error& problem) {
-    throw lab::Failure(fmt::format("{}/{}", stage.folder.filename().string(), problem.what()));
-  }
-}
-
-enum class Kinds { all, alternatives };
-
-std::vector<Trial> find_trials(const Request& request, const lab::StageFolder& stage, Kinds kinds) {
-  std::vector<Trial> trials;
-  for (Variant& variant : variants_of(stage)) {
-    if (variant.name.find(request.only) == std::string::npos) continue;
-    if (kinds == Kinds::alternatives && !variant.is_alternative) continue;
-    Graded graded;
-    graded.kind = variant.is_alternative ? Graded::Kind::alternative : Graded::Kind::mutant;
-    graded.name = variant.name;
-    const auto part = std::ranges::find(stage.parts, variant.part, &lab::Part::folder);
-    if (part != stage.parts.end()) graded.part = part->id;
-    if (!request.has_part(graded.part)) continue;
-    graded.must_fail = variant.must_fail;
-    trials.push_back({std::move(variant), std::move(graded)});
-  }
+std::vector<Trial> find_trials(const Request& request, const lab::StageFolder& stage) {
+  std::vector<Trial> trials = catalogued(stage);
+  std::erase_if(trials, [&](const Trial& trial) { return !is_selected(request, trial); });
   return trials;
 }
 
@@ -100,12 +77,10 @@ void write_json(const std::string& file, const nlohmann::json& json) {
   if (!out.flush()) throw lab::Failure(fmt::format("cannot write {}", file));
 }
 
-std::vector<Graded> grade_stage(const Request& request, const lab::StageFolder& stage,
-                                Kinds kinds) {
-  std::vector<Trial> trials = find_trials(request, stage, kinds);
-  if (trials.empty() && request.only != "reference") return {};
-  const fs::path program = lab::build_stage_program(request.project, stage, lab::Whose::reference,
-                                                    fmt::format("grade_{}_variants", stage.number));
+std::vector<Graded> grade_stage(const Request& request, const lab::StageFolder& stage) {
+  std::vector<Trial> trials = find_trials(request, stage);
+  if (trials.empty()) return {};
+  const fs::path program = build_catalogued(request, stage);
   Graded reference;
   reference.kind = Graded::Kind::reference;
   reference.name = "reference";
@@ -130,7 +105,7 @@ std::vector<Graded> grade_stage(const Request& request, const lab::StageFolder& 
 void build_all_variants(const Request& request) {
   lab::BuildRequest all{.target = "weave_variants", .whose = "our code"};
   for (const lab::StageFolder& stage : request.stages) {
-    if (find_trials(request, stage, Kinds::all).empty()) continue;
+    if (find_trials(request, stage).empty()) continue;
     all.files.push_back(fmt::format("grade_{}_variants", stage.number));
   }
   lab::build(request.project, all);
@@ -140,7 +115,8 @@ void build_all_variants(const Request& request) {
 Check check_numbers(const lab::StageFolder& stage) {
   Check check{fmt::format("each mutant of stage {} has a number of its own", stage.number), ""};
   std::map<std::pair<bool, std::string>, std::string> names;
-  for (const Variant& variant : variants_of(stage)) {
+  for (const Trial& trial : catalogued(stage)) {
+    const variants::Variant& variant = trial.variant;
     const std::string number = variant.name.substr(0, variant.name.find('_'));
     const auto [first, is_new] = names.try_emplace({variant.is_alternative, number}, variant.name);
     if (is_new) continue;
@@ -157,7 +133,7 @@ Checks check_mutants(const Request& request) {
   build_all_variants(request);
   for (const lab::StageFolder& stage : request.stages) {
     checks.push_back(check_numbers(stage));
-    const std::vector<Graded> all = grade_stage(request, stage, Kinds::all);
+    const std::vector<Graded> all = grade_stage(request, stage);
     for (const Graded& graded : all) checks.push_back(judge(graded));
     if (!request.quick) fmt::print("{}\n", table(all));
     const bool has_all =
@@ -168,18 +144,6 @@ Checks check_mutants(const Request& request) {
     json.push_back(to_json(stage, all));
   }
   if (!request.json.empty()) write_json(request.json, json);
-  return checks;
-}
-
-Checks check_designs(const Request& request) {
-  Request thorough = request;
-  if (thorough.seeds == 0) thorough.seeds = 200;
-  Checks checks;
-  for (const lab::StageFolder& stage : request.stages) {
-    for (const Graded& graded : grade_stage(thorough, stage, Kinds::alternatives)) {
-      checks.push_back(judge(graded));
-    }
-  }
   return checks;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -18,8 +19,19 @@ struct Trial {
   bool one_failure_is_enough = false;   // the tests run in their order, until one fails
 };
 
-/// Grades all trials with a program that holds their variants.
-void grade(const Request& request, const std::filesystem::path& program,
-           std::vector<Trial>& trials);
+/// A trial for each mutant and alternative of a stage, with no tests chosen yet. Throws
+/// lab::Failure if a catalogue is malformed.
+std::vector<Trial> catalogued(const lab::StageFolder& stage);
+
+/// Builds the program that holds these variants, and returns its path.
+std::filesystem::path build_catalogued(const Request& request, const lab::StageFolder& stage);
+
+/// Whether the command line selects the trial's part and name.
+bool is_selected(const Request& request, const Trial& trial);
+
+/// Grades all trials with a program that holds their variants. Calls `on_graded` for each trial
+/// that ends, one call at a time.
+void grade(const Request& request, const std::filesystem::path& program, std::vector<Trial>& trials,
+           const std::function<void(const Trial&)>& on_graded = {});
 
 }  // namespace octet::selftest

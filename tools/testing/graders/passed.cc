@@ -1,0 +1,26 @@
+#include "tools/testing/graders/passed.h"
+
+#include <fmt/format.h>
+
+#include "runtime/content_of.h"
+#include "runtime/random.h"
+#include "tools/project/files.h"
+
+namespace octet::selftest {
+
+Passed::Passed(const std::filesystem::path& program)
+    : file_(program.string() + ".passed"), lines_(content_of(file_)) {
+  const std::string hash = fmt::format("{:016x}\n", hash_of(content_of(program)));
+  if (!lines_.starts_with(hash)) lines_ = hash;
+}
+
+bool Passed::contains(const std::string& check) const {
+  return lines_.find('\n' + check + '\n') != std::string::npos;
+}
+
+void Passed::add(const std::string& check) {
+  lines_ += check + '\n';
+  lab::write_file(file_, lines_);
+}
+
+}  // namespace octet::selftest
