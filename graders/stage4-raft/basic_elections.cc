@@ -140,15 +140,19 @@ void expect_candidates_to_follow() {
       return has_just_stood && cluster.view(leader).role == Role::leader &&
              cluster.view(leader).term == now.term;
     };
-    if (world.run_until(stands_too, 1s)) {
-      const Term term = cluster.view(leader).term;
-      world.heal().run_for(250ms);
+    const bool has_rivals = world.run_until(stands_too, 1s);
+    const Term term = cluster.view(leader).term;
+    // The voter's timer may fire before the first heartbeat arrives, and that ends the term.
+    const NodeId voter = cluster.others({alone, leader}).front();
+    const auto voter_stands = [&] { return cluster.view(voter).role == Role::candidate; };
+    world.heal();
+    if (has_rivals && !world.run_until(voter_stands, 250ms)) {
       EXPECT_EQ(cluster.view(alone).role, Role::follower)
           << name(alone) << " was a candidate in term " << number(term) << ", in which "
           << name(leader) << " leads, and has received its heartbeats since";
-      EXPECT_EQ(number(cluster.view(leader).term), number(term));
+      EXPECT_EQ(number(cluster.view(leader).term), number(term))
+          << name(leader) << " must keep its term, because it reaches all servers (4a.7)";
     }
-    world.heal();
     cluster.wait_for_a_settled_leader();
   });
 }
