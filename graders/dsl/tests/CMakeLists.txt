@@ -18,7 +18,7 @@ target_compile_definitions(dsl_test PRIVATE
   GRADER_UNDER_TEST="$<TARGET_FILE:evil_grader>" GRADER_IS_SANITIZED=false
   SEALED_JUDGE="$<TARGET_FILE:sealed_judge>" SEALED_WORKER="$<TARGET_FILE:sealed_worker>")
 add_dependencies(dsl_test evil_grader sealed_judge sealed_worker)
-add_test(NAME dsl COMMAND dsl_test)
+add_test(NAME dsl COMMAND dsl_test --gtest_brief=1)
 set_tests_properties(dsl PROPERTIES LABELS dsl)
 
 # The same solutions, watched by a sanitizer.
