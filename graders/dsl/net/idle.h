@@ -33,6 +33,9 @@ class IdleWatch {
   /// while waiting. After it returns true, look for the expected bytes once more.
   bool sample();
 
+  /// Begins a new window with the next sample.
+  void restart() { threads_.clear(); }
+
   /// True if all threads were asleep in nearly all of many samples: the server wakes now and then
   /// and rests otherwise. A server that is only waiting for a processor is not asleep.
   bool is_ticking() const { return is_ticking_; }

@@ -43,6 +43,7 @@ void Patience::wait_or_give_up(int socket, short events, const std::string& what
 
 void Patience::progress() {
   over_.reset();
+  watch_.restart();
   cpu_ = cpu_time_of(server_->pid());
   looks_ = 0;
 }

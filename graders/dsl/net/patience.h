@@ -39,7 +39,7 @@ class Patience {
   /// True if the server was asleep at nearly every look of about the last second.
   bool server_is_ticking() const { return watch_.is_ticking(); }
 
-  /// Notes that something happened, so the processor time until now does not count.
+  /// Notes that something happened, so the work and the sleep of the server until now do not count.
   void progress();
 
  private:

@@ -53,6 +53,7 @@ void Wire::send(std::string_view bytes) {
 
 std::size_t Wire::send_until_full(std::string_view bytes) {
   Patience patience(*server_);
+  std::optional<Patience::Over> over;  // what the last wait has found
   std::size_t sent = 0;
   while (sent < bytes.size()) {
     const ssize_t size =
@@ -60,12 +61,13 @@ std::size_t Wire::send_until_full(std::string_view bytes) {
     if (size >= 0) {
       sent += static_cast<std::size_t>(size);
       patience.progress();
+      over.reset();
       continue;
     }
     if (errno != EAGAIN && errno != EINTR) break;  // the server ended the connection
-    const auto over = patience.wait(socket_.number(), POLLOUT);
     if (over == Patience::Over::idle) break;
     if (over) server_->give_up(*over, fmt::format("{} had sent {}", name_, sent));
+    over = patience.wait(socket_.number(), POLLOUT);
   }
   sent_ += sent;
   tell(fmt::format("{} sends as much as it can: {} of {} bytes", name_, sent, bytes.size()));

@@ -105,6 +105,14 @@ TEST(ServerProcess, RestIsToldFromABusyLoop) {
   expect_contains(failure_of([&] { restless.expect_at_rest(); }), "keeps the processor busy");
 }
 
+TEST(ServerProcess, SleepBeforeProgressDoesNotCount) {
+  ServerProcess server(echoes());
+  Patience patience(server);
+  while (!patience.wait(-1, 0)) continue;
+  patience.progress();
+  EXPECT_EQ(patience.wait(-1, 0), std::nullopt);
+}
+
 TEST(ServerProcess, DescriptorsRunOut) {
   ServerProcess server(echoes());
   const std::size_t before = server.open_descriptors();
