@@ -47,6 +47,7 @@ add_dependencies(octet_testing octet_jail)
 add_unit_tests(testing_tests
   tests/ctest_log_test.cc
   tests/explained_test.cc
+  tests/grader_test.cc
   tests/namespaces_test.cc
   tests/passed_test.cc
   tests/shown_commands_test.cc

@@ -2,11 +2,11 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <chrono>
 #include <map>
 #include <optional>
 #include <set>
-#include <utility>
 
 #include "tools/project/grades.h"
 #include "tools/project/last_line.h"
@@ -17,7 +17,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t seeds_of_all_tests = 3;
+constexpr std::uint64_t seeds_of_all_tests = 3;
 
 std::vector<TestScore> scores(const lab::Grade& grade) {
   std::vector<TestScore> tests;
@@ -48,6 +48,10 @@ std::vector<std::string> failing_tests(const Graded::Run& run) {
     if (!test.full()) failing.push_back(test.name);
   }
   return failing;
+}
+
+bool is_flawless(const Graded::Run& run) {
+  return failing_tests(run).empty();
 }
 
 /// One run of the grader, with some seeds.
@@ -89,29 +93,39 @@ void run_round(const fs::path& program, const GraderOptions& options, const Roun
   fs::remove(results);
 }
 
+/// Runs the grader once for each seed of the round.
+void run_each_seed(const fs::path& program, const GraderOptions& options, const Round& round,
+                   Graded& graded) {
+  for (std::uint64_t i = 0; i < round.seeds && graded.broken.empty(); ++i) {
+    run_round(program, options, {round.first_seed + i, 1, round.tests}, graded);
+  }
+}
+
+/// Runs all seeds in one process. After a failure, one seed after the other shows which one fails.
+void run_together(const fs::path& program, const GraderOptions& options, Round round,
+                  Graded& graded) {
+  run_round(program, options, round, graded);
+  if (!graded.broken.empty() || is_flawless(graded.runs.back())) return;
+  const Graded::Run together = graded.runs.back();
+  graded.runs.pop_back();
+  round.tests = failing_tests(together);
+  run_each_seed(program, options, round, graded);
+  if (!graded.broken.empty() || !std::ranges::all_of(graded.runs, is_flawless)) return;
+  const TestScore& flaky = *std::ranges::find_if_not(together.tests, &TestScore::full);
+  graded.broken = fmt::format("fails {} with all seeds in one process, but with no seed alone:\n{}",
+                              flaky.name, flaky.output);
+}
+
 }  // namespace
 
 void run_grader(const fs::path& program, const GraderOptions& options, Graded& graded) {
   const auto begin = std::chrono::steady_clock::now();
-  Round round{.first_seed = options.first_seed, .tests = options.tests};
-  const std::uint64_t end = options.first_seed + static_cast<std::uint64_t>(options.seeds);
-  bool is_thorough = options.randomised;
-  while (round.first_seed < end && graded.broken.empty()) {
-    if (is_thorough && graded.runs.size() == seeds_of_all_tests) {
-      is_thorough = false;
-      round.tests = randomised_tests(graded.runs);
-      if (round.tests.empty()) break;
-      round.seeds = end - round.first_seed;
-    }
-    run_round(program, options, round, graded);
-    const bool were_together = std::exchange(round.seeds, 1) > 1;
-    if (!were_together) {
-      ++round.first_seed;
-      continue;
-    }
-    round.tests = failing_tests(graded.runs.back());
-    if (round.tests.empty()) break;
-    graded.runs.pop_back();  // one seed after the other shows which one fails
+  const auto seeds = static_cast<std::uint64_t>(options.seeds);
+  const std::uint64_t alone = options.randomised ? std::min(seeds, seeds_of_all_tests) : seeds;
+  run_each_seed(program, options, {options.first_seed, alone, options.tests}, graded);
+  if (alone < seeds && graded.broken.empty()) {
+    const Round rest{options.first_seed + alone, seeds - alone, randomised_tests(graded.runs)};
+    if (!rest.tests.empty()) run_together(program, options, rest, graded);
   }
   graded.seconds += std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
 }
