@@ -50,8 +50,10 @@ std::vector<std::string> failing_tests(const Graded::Run& run) {
   return failing;
 }
 
-bool is_flawless(const Graded::Run& run) {
-  return failing_tests(run).empty();
+bool has_failed(const Graded& graded, const std::string& test) {
+  return std::ranges::any_of(graded.runs, [&](const Graded::Run& run) {
+    return std::ranges::count(failing_tests(run), test) > 0;
+  });
 }
 
 /// One run of the grader, with some seeds.
@@ -105,15 +107,17 @@ void run_each_seed(const fs::path& program, const GraderOptions& options, const 
 void run_together(const fs::path& program, const GraderOptions& options, Round round,
                   Graded& graded) {
   run_round(program, options, round, graded);
-  if (!graded.broken.empty() || is_flawless(graded.runs.back())) return;
+  if (!graded.broken.empty() || failing_tests(graded.runs.back()).empty()) return;
   const Graded::Run together = graded.runs.back();
   graded.runs.pop_back();
   round.tests = failing_tests(together);
   run_each_seed(program, options, round, graded);
-  if (!graded.broken.empty() || !std::ranges::all_of(graded.runs, is_flawless)) return;
-  const TestScore& flaky = *std::ranges::find_if_not(together.tests, &TestScore::full);
+  const auto flaky = std::ranges::find_if(together.tests, [&](const TestScore& test) {
+    return !test.full() && !has_failed(graded, test.name);
+  });
+  if (!graded.broken.empty() || flaky == together.tests.end()) return;
   graded.broken = fmt::format("fails {} with all seeds in one process, but with no seed alone:\n{}",
-                              flaky.name, flaky.output);
+                              flaky->name, flaky->output);
 }
 
 }  // namespace
