@@ -41,7 +41,8 @@ void wait_for_a_majority(World& world, std::size_t size, int messages) {
   group.wait_until_learned(group.bound());
 }
 
-/// In each of the first ballots, another acceptor is the only one that gets phase 2.
+/// In each of the first ballots, another acceptor is the only one that gets phase 2. The proposer
+/// hears of each vote again during a later ballot.
 void scatter_the_votes(World& world) {
   Group group(world, 3);
   const Config& config = group.config();
@@ -51,6 +52,8 @@ void scatter_the_votes(World& world) {
     const std::size_t earlier = sent[each.to]++;
     return earlier < 6 && earlier % 2 == 1 && each.to != config.acceptors[earlier / 2];
   });
+  world.duplicate([&](const Envelope& each) { return contains(config.proposers, each.to); },
+                  2 * config.retry_timeout);
   group.propose(config.proposers.front());
   world.run_for(6 * config.retry_timeout).heal();
   group.wait_until_learned(group.bound());
@@ -59,7 +62,7 @@ void scatter_the_votes(World& world) {
 GRADED_TEST(Paxos, OneProposer, 1,
             "all learners report the proposer's value as soon as it reaches a majority of the "
             "acceptors (4i.4, 4i.5)") {
-  simulate({.options = limited}, scatter_the_votes);
+  simulate({.options = limited, .runs = 10}, scatter_the_votes);
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) {
     simulate({.options = limited}, [=](World& world) { choose_with_a_bare_majority(world, size); });
     for (const int messages : {0, 1}) {
