@@ -244,9 +244,41 @@ void add_a_slow_server(World& world) {
       << name(leader) << " must add " << name(spare) << ", which has caught up; it has not (5d.2)";
 }
 
+/// The leader of this term was asked to add the last server, which works well by now.
+void expect_to_be_added_at_last(World& world, SnapshotCluster& cluster, NodeId leader, Term term) {
+  const std::set<NodeId> all(cluster.servers().begin(), cluster.servers().end());
+  const auto is_over = [&] {
+    return cluster.is_answered(all) || cluster.view(leader).term != term;
+  };
+  EXPECT_TRUE(world.run_until(is_over, 2 * cluster.election_bound()))
+      << name(leader) << " must commit or refuse the change, because "
+      << name(cluster.servers().back()) << " answers by now; it does neither (5d.2)";
+  cluster.change_to(all);
+  cluster.expect_progress();
+}
+
+/// For a long time, the new server stays more than an election timeout behind. The leader may give
+/// up, but then it must say so.
+void add_a_distant_server(World& world) {
+  SnapshotCluster cluster(world, {.members = 3, .spares = 1});
+  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId spare = cluster.servers().back();
+  cluster.expect_progress();
+  const Term term = cluster.view(leader).term;
+  world.delay([=](const Envelope& sent) { return sent.from == spare; },
+              7 * cluster.election_timeout() / 4);
+  cluster.ask_for({cluster.servers().begin(), cluster.servers().end()}, leader);
+  for (int i = 0; i < 150; ++i) {
+    cluster.propose(leader);
+    world.run_for(cluster.election_timeout() / 3);
+  }
+  expect_to_be_added_at_last(world.heal(), cluster, leader, term);
+}
+
 GRADED_TEST(Members, ANewServerBlocksNothing, 2,
             "commits do not wait for a new server that is down or lacks most of the log (5d.6)") {
   simulate({.options = limited}, add_a_slow_server);
+  simulate({.options = limited}, add_a_distant_server);
   for (const bool is_dead : {true, false}) {
     simulate({.options = limited, .runs = 2}, [=](World& world) {
       SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
@@ -268,14 +300,7 @@ GRADED_TEST(Members, ANewServerBlocksNothing, 2,
                            fmt::format("{} is to be added, and {}", name(spare),
                                        is_dead ? "is down" : "has an empty log"));
       world.restart(down).restart(spare);
-      const auto is_over = [&] {
-        return cluster.is_answered(members) || cluster.view(leader).term != term;
-      };
-      EXPECT_TRUE(world.run_until(is_over, 2 * cluster.election_bound()))
-          << name(leader) << " must commit or refuse the change, because " << name(spare)
-          << " answers by now; it does neither (5d.2)";
-      cluster.change_to(members);
-      cluster.expect_progress();
+      expect_to_be_added_at_last(world, cluster, leader, term);
     });
   }
 }
