@@ -1,3 +1,5 @@
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstddef>
 #include <vector>
@@ -48,6 +50,29 @@ void let_clients_vote(World& world, Cluster& cluster) {
   world.run_for(400ms);
   for (const NodeId id : joined(actors, {primary})) world.crash(id);
   world.heal();
+}
+
+/// The primary is isolated, and a backup proposes a request in its place. With the votes of this
+/// liar, the two correct backups would be enough.
+void usurp_the_primary(World& world, Cluster& cluster) {
+  const NodeId primary = cluster.primary();
+  const NodeId liar = cluster.without({primary}).back();
+  const NodeId usurper =
+      cluster.add_impostor(liar, primary, make_replica(posing_as({primary}, cluster, liar)));
+  world.crash(liar).drop(sent_by(primary));
+  world.redirect([=](const sim::Envelope& message) { return message.to == primary; }, usurper);
+  cluster.pay(cluster.clients()[0]);
+  const auto has_left = [&](NodeId id) { return world.view<ReplicaView>(id).primary != primary; };
+  const std::vector<NodeId> backups = cluster.without({primary, liar});
+  world.run_until([&] { return cluster.executed() > 0 || std::ranges::any_of(backups, has_left); },
+                  Config().request_timeout / 2);
+  if (cluster.executed() > 0) {
+    grading::fail(
+        fmt::format("expected the backups to wait for a proposal of their primary, replica {}; "
+                    "they execute a request that replica {} has proposed (7f.2)",
+                    primary.value, liar.value));
+  }
+  world.crash(usurper).heal();
 }
 
 /// Runs until this replica has executed a request, because it hears everything before all others.
@@ -162,9 +187,10 @@ Config with_a_wrong_key(const Cluster& cluster, NodeId liar) {
   return config;
 }
 
-GRADED_TEST(Pbft, ForgedVotes, 1,
-            "a replica knows who has voted, left a view or signed a proof, whatever a liar says "
-            "(7f.2, 7f.3, 7f.7)") {
+GRADED_TEST(
+    Pbft, ForgedVotes, 1,
+    "a replica knows who has proposed, voted, left a view or signed a proof, whatever a liar says "
+    "(7f.2, 7f.3, 7f.7)") {
   Scenes scenes;
   Scenes timed;
   for (const std::size_t size : {4U, 7U}) {
@@ -181,6 +207,11 @@ GRADED_TEST(Pbft, ForgedVotes, 1,
   scenes.emplace_back([](World& world) {
     Cluster cluster(world, {.clients = 4});
     let_clients_vote(world, cluster);
+    cluster.expect_agreement();
+  });
+  timed.emplace_back([](World& world) {
+    Cluster cluster(world, {});
+    usurp_the_primary(world, cluster);
     cluster.expect_agreement();
   });
   for (std::size_t liar = 0; liar < 4; ++liar) {  // any replica may be the next primary
