@@ -5,6 +5,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/net/bytes.h"
+#include "graders/dsl/net/leaks.h"
 #include "graders/dsl/net/wire.h"
 #include "graders/stage1-sockets/echo/frames.h"
 
@@ -67,6 +68,22 @@ void expect_replies_to_outlast_the_close(grading::ServerProcess& server,
   server.advance(std::chrono::seconds(10));
   EXPECT_LE(server.open_descriptors(), descriptors)
       << "the server must close at most 10 seconds after its last reply (1a.2)";
+}
+
+void expect_clients_to_be_forgotten(const grading::StartServer& start_server,
+                                    const std::string& request, const std::string& reply) {
+  grading::ServerProcess server(start_server, {.name = "a server with many clients"});
+  grading::expect_no_leak(server, "ended connections (1a.7)", [&] {
+    grading::Wire rude(server, {.name = "client that resets"});
+    grading::Wire polite(server, {.name = "client that ends its side"});
+    for (grading::Wire* const client : {&rude, &polite}) {
+      client->send(request);
+      client->expect(reply);
+    }
+    rude.reset();
+    polite.shut_down_sending();
+    polite.expect_close();
+  });
 }
 
 void expect_served(grading::ServerProcess& server, const std::string& name) {

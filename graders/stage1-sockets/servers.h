@@ -32,6 +32,11 @@ void expect_pauses_to_be_allowed(grading::ServerProcess& server, const std::stri
 void expect_replies_to_outlast_the_close(grading::ServerProcess& server,
                                          const std::string& requests, const std::string& replies);
 
+/// Many clients send `request`, get `reply`, and end in each way that TCP has. The server must keep
+/// no memory for them (1a.7).
+void expect_clients_to_be_forgotten(const grading::StartServer& start_server,
+                                    const std::string& request, const std::string& reply);
+
 /// Fails the test unless the echo server answers a new client, and not before its frame is
 /// complete.
 void expect_served(grading::ServerProcess& server, const std::string& name);

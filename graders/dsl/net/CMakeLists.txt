@@ -4,6 +4,7 @@ target_sources(octet_grading PRIVATE
   hosted.cc
   idle.cc
   interleave.cc
+  leaks.cc
   loop.cc
   own_network.cc
   patience.cc

@@ -132,6 +132,7 @@ class Control {
     kick(io_, [this] {
       malloc_trim(0);  // otherwise freed memory could count as the server's
       hosted->largest_allocation = allocations_.largest();
+      hosted->live_allocations = allocations_.live();
       answer(look_at_clock);
       listen();
     });

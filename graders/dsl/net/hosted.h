@@ -18,6 +18,7 @@ struct HostedState {
   std::atomic<std::int64_t> clock = first_time;     // the time of the server's Clock
   std::atomic<std::uint16_t> port = 0;              // 0 until the server listens
   std::atomic<std::size_t> largest_allocation = 0;  // updated by look_at_clock
+  std::atomic<std::int64_t> live_allocations = 0;   // updated by look_at_clock
   std::atomic<bool> not_written = false;            // `message` names the place of YOUR_CODE_HERE
   std::atomic<bool> exited = false;                 // the solution called exit()
   std::atomic<bool> finished = false;               // the process ended as it should

@@ -257,6 +257,11 @@ std::size_t ServerProcess::largest_allocation() {
   return state_->largest_allocation;
 }
 
+std::int64_t ServerProcess::live_allocations() {
+  look_at_clock();
+  return state_->live_allocations;
+}
+
 void ServerProcess::give_up(Patience::Over why, const std::string& what) {
   if (state_->not_written) fail(said_by(*state_));
   if (why == Patience::Over::ended) fail(fmt::format("{}: {}", what, *ended()));

@@ -91,6 +91,9 @@ class ServerProcess {
   /// The largest single allocation so far, used or not.
   std::size_t largest_allocation();
 
+  /// The server's calls of operator new minus those of operator delete, since it began to listen.
+  std::int64_t live_allocations();
+
   /// Sends a command to the process (hosted.h).
   void command(char request);
 

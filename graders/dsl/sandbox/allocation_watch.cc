@@ -30,6 +30,7 @@ void note_allocations_in(Allocations& place) {
 
 AllocationWatch::AllocationWatch() : allocations_(of_the_solution()) {
   allocations_.largest = 0;
+  allocations_.live = 0;
   allocations_.are_watched = true;
 }
 
@@ -39,6 +40,10 @@ AllocationWatch::~AllocationWatch() {
 
 std::size_t AllocationWatch::largest() const {
   return allocations_.largest;
+}
+
+std::int64_t AllocationWatch::live() const {
+  return allocations_.live;
 }
 
 OnAllocation::OnAllocation(std::function<void()> then) : then_(std::move(then)) {
@@ -60,11 +65,13 @@ void note_allocation(std::size_t size) {
   while (size > largest && !noted->largest.compare_exchange_weak(largest, size)) {
   }
   if (size > refused_above) throw std::bad_alloc();
+  ++noted->live;
 }
 
-void spoil(void* memory) {
+void note_deallocation(void* memory) {
   constexpr int nonsense = 0xdd;
   if (!memory || !noted->are_watched.load(std::memory_order_relaxed)) return;
+  --noted->live;
   std::memset(memory, nonsense, malloc_usable_size(memory));
 }
 

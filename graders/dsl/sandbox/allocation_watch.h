@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 
 namespace octet::grading {
@@ -10,6 +11,7 @@ namespace octet::grading {
 struct Allocations {
   std::atomic<bool> are_watched = false;
   std::atomic<std::size_t> largest = 0;
+  std::atomic<std::int64_t> live = 0;
 };
 
 /// While it lives, records the largest single allocation of any thread of this process, or of the
@@ -26,6 +28,8 @@ class AllocationWatch {
 
   /// 0 with a sanitizer, which has its own operator new.
   std::size_t largest() const;
+  /// The calls of operator new minus those of operator delete. 0 with a sanitizer, too.
+  std::int64_t live() const;
 
  private:
   Allocations& allocations_;
@@ -51,7 +55,7 @@ class OnAllocation {
 /// refuses.
 void note_allocation(std::size_t size);
 
-/// For operator delete: overwrites the memory if there is an AllocationWatch.
-void spoil(void* memory);
+/// For operator delete: tells the AllocationWatch, if there is one, which overwrites the memory.
+void note_deallocation(void* memory);
 
 }  // namespace octet::grading

@@ -12,11 +12,11 @@ void* operator new(std::size_t size) {
 }
 
 void operator delete(void* memory) noexcept {
-  octet::grading::spoil(memory);
+  octet::grading::note_deallocation(memory);
   std::free(memory);
 }
 
 void operator delete(void* memory, std::size_t) noexcept {
-  octet::grading::spoil(memory);
+  octet::grading::note_deallocation(memory);
   std::free(memory);
 }

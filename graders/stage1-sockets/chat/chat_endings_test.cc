@@ -1,10 +1,12 @@
 #include <algorithm>
 #include <functional>
 #include <memory>
+#include <ranges>
 #include <string>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/net/leaks.h"
 #include "graders/stage1-sockets/chat/chat_guest.h"
 #include "graders/stage1-sockets/servers.h"
 
@@ -155,24 +157,20 @@ GRADED_TEST(Chat, ANameHasOneOwner, 2,
   }
 }
 
-/// A guest enters and leaves 80,000 rooms. Then it names each in commands that create no room.
-/// `max_rooms` must be 1.
-void walk_through_many_rooms(ServerProcess& server) {
+/// A guest enters and leaves one room after the other. Then it names each in commands that create
+/// no room.
+void expect_rooms_to_be_forgotten() {
+  ServerProcess server(chat_server({.max_rooms = 1}), {.name = "a server with many rooms"});
   Guest guest(server, "walker");
-  for (int batch = 0; batch < 320; ++batch) {
-    std::string said;
-    std::string heard;
-    std::string afterwards;
-    for (int i = 0; i < 250; ++i) {
-      const std::string room = "room-with-a-long-name-" + std::to_string(batch * 250 + i);
-      said += "JOIN " + room + "\nLEAVE " + room + "\n";
-      heard += "JOINED " + room + " walker\nLEFT " + room + " walker\n";
-      afterwards += "WHO " + room + "\nSAY " + room + " x\nJOIN " + room + "\nLEAVE " + room + "\n";
-    }
-    guest.wire().send(said + "JOIN only\n" + afterwards + "LEAVE only\nWHO none\n");
-    guest.wire().expect(heard);
+  int rooms = 0;
+  grading::expect_no_leak(server, "empty rooms (1a.7)", [&] {
+    const std::string room = "room-with-a-long-name-" + std::to_string(++rooms);
+    const std::string in_and_out = "JOIN " + room + "\nLEAVE " + room + "\n";
+    guest.wire().send(in_and_out + "JOIN only\nWHO " + room + "\nSAY " + room + " x\n" +
+                      in_and_out + "LEAVE only\nWHO none\n");
+    guest.expect({"JOINED " + room + " walker", "LEFT " + room + " walker"});
     guest.wire().receive_until("MEMBERS none\n");
-  }
+  });
 }
 
 void expect_the_server_to_close_in_time() {
@@ -189,10 +187,23 @@ void expect_the_server_to_close_in_time() {
   }
 }
 
+/// Each guest has a new name and a room of its own. It quits, closes or resets.
+void expect_guests_to_be_forgotten() {
+  ServerProcess server(chat_server(), {.name = "a server with many guests"});
+  const std::vector<Ending> all = endings();
+  int guests = 0;
+  grading::expect_no_leak(server, "ended connections (1a.7)", [&] {
+    for (const Ending& ending : all | std::views::take(3)) {
+      Guest guest(server, "guest" + std::to_string(++guests));
+      guest.join("room" + std::to_string(guests));
+      ending.happen(guest);
+    }
+  });
+}
+
 GRADED_TEST(Chat, NothingStaysBehind, 1,
             "connections that ended leave no descriptors and no memory behind (1a.7)") {
-  ServerProcess server(
-      chat_server({.max_line = 250'000, .max_rooms = 1, .max_queued_bytes = 4 << 20}));
+  ServerProcess server(chat_server({.max_line = 250'000, .max_queued_bytes = 4 << 20}));
   const std::string text(200'000, 'x');
   const auto visit = [&](int visitors) {
     Guests guests;
@@ -213,12 +224,11 @@ GRADED_TEST(Chat, NothingStaysBehind, 1,
   };
   visit(20);
   const std::size_t descriptors = server.open_descriptors();
-  walk_through_many_rooms(server);
   for (int batch = 0; batch < 3; ++batch) visit(20);
   EXPECT_EQ(server.open_descriptors(), descriptors)
       << "the server must close connections that have ended";
   EXPECT_LT(server.memory(), modest_memory / 2)
-      << "the server must keep neither the lines of 80 clients nor 80000 empty rooms";
+      << "the server must not keep the lines of 80 clients";
   server.expect_at_rest();
 
   tell("the server is stopped while clients are connected; bob does not read");
@@ -238,6 +248,8 @@ GRADED_TEST(Chat, NothingStaysBehind, 1,
   full.settle();
   full.stop();
   expect_the_server_to_close_in_time();
+  expect_guests_to_be_forgotten();
+  expect_rooms_to_be_forgotten();
 }
 
 }  // namespace

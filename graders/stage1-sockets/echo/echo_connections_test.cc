@@ -222,7 +222,8 @@ GRADED_TEST(Echo, MemoryDoesNotGrowForWhoNeverReads, 1,
 }
 
 GRADED_TEST(Echo, Resets, 1,
-            "a reset at any moment ends that connection and nothing else (1a.7, 1a.8)") {
+            "a reset at any moment ends only that connection, and no connection leaves memory "
+            "behind (1a.7, 1a.8)") {
   ServerProcess server(echo_server());
   Wire bystander(server, {.name = "bystander"});
   bystander.send(frame("here"));
@@ -252,6 +253,7 @@ GRADED_TEST(Echo, Resets, 1,
   bystander.expect(frame("still here"));
   expect_descriptors(server, at_start);
   server.expect_at_rest();
+  expect_clients_to_be_forgotten(echo_server(), frame("hello"), frame("hello"));
 }
 
 GRADED_TEST(Echo, StopWithOperationsPending, 1,

@@ -211,7 +211,8 @@ GRADED_TEST(KeyValue, ExpiryNeedsNoTimer, 1,
 }
 
 GRADED_TEST(KeyValue, QuitIsAnsweredThenCloses, 1,
-            "the server answers QUIT with OK and then closes only that connection (1b.6)") {
+            "the server answers QUIT with OK, closes only that connection, and forgets clients "
+            "that have left (1b.6, 1a.7)") {
   ServerProcess server(sockets::trial::kv_server());
   KeyValueClient other(server, {.name = "other client"});
   other.expect("SET k 1", "+OK\r\n");
@@ -228,6 +229,8 @@ GRADED_TEST(KeyValue, QuitIsAnsweredThenCloses, 1,
   other.send("QUITE");
   other.receive_error();
   other.expect("PING", "+PONG\r\n");
+  sockets::trial::expect_clients_to_be_forgotten(sockets::trial::kv_server(), wire_form("PING"),
+                                                 "+PONG\r\n");
 }
 
 }  // namespace

@@ -85,6 +85,7 @@ void ScriptedUpstream::listen(int backlog) {
 }
 
 void ScriptedUpstream::Connection::receive() {
+  if (has_ended) return;
   std::array<char, 16 << 10> buffer;
   ssize_t count = 0;
   while ((count = recv(socket.number(), buffer.data(), buffer.size(), 0)) > 0) {

@@ -1,5 +1,6 @@
 add_executable(net_test
   event_loop_test.cc
+  leaks_test.cc
   own_network_test.cc
   server_process_test.cc
   tcp_table_test.cc
