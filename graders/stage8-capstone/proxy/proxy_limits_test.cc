@@ -131,31 +131,12 @@ void expect_any_mix_to_keep_the_limit() {
   proxy.stop();  // both connections are busy
 }
 
-/// The POST uses the connection of the GET, or replaces it. So none is left after each client.
-void expect_closed_connections_to_be_forgotten() {
-  ScriptedUpstream upstream("the upstream");
-  ProxyProcess proxy({&upstream}, {.check_interval = 1h, .max_connections = 1});
-  grading::expect_no_leak(proxy, "ended connections (8d.7)", [&] {
-    Wire client(proxy);
-    const Request first = proxy.expect_served(client, "/first");
-    client.send(post("/last"));
-    const Request last = proxy.expect_request("/last");
-    last.send("HTTP/1.1 200 OK\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
-    expect_response(client, 200);
-    first.close();
-    last.close();
-    client.reset();  // so its port is free at once
-  });
-}
-
 GRADED_TEST(Proxy, ConnectionsHaveALimit, 1,
-            "no upstream gets more than max_connections, no request waits forever, and closed "
-            "connections leave no memory behind (8d.4, 8d.7)") {
+            "no upstream gets more than max_connections, and no request waits forever (8d.4)") {
   expect_any_mix_to_keep_the_limit();
   expect_failed_connections_to_count_no_more();
   expect_limits_not_to_be_shared();
   expect_lines_to_move_on();
-  expect_closed_connections_to_be_forgotten();
 }
 
 /// Sends bytes until the proxy takes no more. Returns their number.
@@ -210,9 +191,26 @@ void expect_heads_to_wait() {
   }
 }
 
-GRADED_TEST(
-    Proxy, BodiesFlow, 1,
-    "a body of any size flows through the proxy, and takes little memory there (8d.6, 8d.7)") {
+/// The POST uses the connection of the GET, or replaces it. So none is left after each client.
+void expect_closed_connections_to_be_forgotten() {
+  ScriptedUpstream upstream("the upstream");
+  ProxyProcess proxy({&upstream}, {.check_interval = 1h, .max_connections = 1});
+  grading::expect_no_leak(proxy, "ended connections (8d.7)", [&] {
+    Wire client(proxy);
+    const Request first = proxy.expect_served(client, "/first");
+    client.send(post("/last"));
+    const Request last = proxy.expect_request("/last");
+    last.send("HTTP/1.1 200 OK\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
+    expect_response(client, 200);
+    first.close();
+    last.close();
+    client.reset();  // so its port is free at once
+  });
+}
+
+GRADED_TEST(Proxy, BodiesFlow, 1,
+            "a body of any size takes little memory in the proxy, and an ended connection leaves "
+            "none behind (8d.6, 8d.7)") {
   expect_heads_to_wait();
   ScriptedUpstream upstream("the upstream");
   ProxyProcess proxy({&upstream});
@@ -256,6 +254,7 @@ GRADED_TEST(
             "a download must go on unchanged when its client reads (8d.6)");
   }
   proxy.stop();
+  expect_closed_connections_to_be_forgotten();
 }
 
 }  // namespace
