@@ -37,7 +37,7 @@ std::string shortened(std::string_view text, std::size_t most) {
   return is_shorter ? std::string(text.substr(0, most)) + note : std::string(text);
 }
 
-std::string plain_variants(std::string message) {
+std::string plain_message(std::string message) {
   constexpr std::string_view label = "Which is: ";
   constexpr std::string_view value_begins = ")' with value ";
   for (std::size_t at = message.find(label); at != std::string::npos;
@@ -49,6 +49,7 @@ std::string plain_variants(std::string message) {
     message.erase(end - 1, 1);
     message.erase(at, value + value_begins.size() - at);
   }
+  while (message.ends_with('\n')) message.pop_back();
   return message;
 }
 

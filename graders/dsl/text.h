@@ -16,9 +16,9 @@ std::string_view last_lines(std::string_view text, std::size_t lines);
 /// longer. Cuts UTF-8 between characters.
 std::string shortened(std::string_view text, std::size_t most);
 
-/// Simplifies how a message of GoogleTest shows a variant: "2" instead of "('Name(index = 1)' with
-/// value 2)".
-std::string plain_variants(std::string message);
+/// Simplifies a message of GoogleTest. Shows a variant as "2" instead of "('Name(index = 1)' with
+/// value 2)". Drops the line feeds at the end, whose number depends on GoogleTest's version.
+std::string plain_message(std::string message);
 
 /// Keeps the beginning and the end of a stream of any length.
 class CappedText {

@@ -45,7 +45,7 @@ class Recorder : public testing::EmptyTestEventListener {
   void OnTestPartResult(const testing::TestPartResult& result) override {
     if (result.passed()) return;
     std::string text = result.skipped() ? "the test was skipped: " : "";
-    text += plain_variants(result.message());
+    text += plain_message(result.message());
     if (result.file_name() && *result.file_name() != '\0') {
       text +=
           "\nat " + std::string(result.file_name()) + ":" + std::to_string(result.line_number());

@@ -43,13 +43,18 @@ TEST(Text, VariantsArePlain) {
         testing::ScopedFakeTestPartResultReporter::INTERCEPT_ONLY_CURRENT_THREAD, &results);
     EXPECT_EQ(Either("a)"), Either(12)) << "Which is: ('what the test adds";
   }
-  EXPECT_EQ(plain_variants(results.GetTestPartResult(0).message()),
+  EXPECT_EQ(plain_message(results.GetTestPartResult(0).message()),
             "Expected equality of these values:\n"
             "  Either(\"a)\")\n"
             "    Which is: \"a)\"\n"
             "  Either(12)\n"
             "    Which is: 12\n"
             "Which is: ('what the test adds");
+}
+
+TEST(Text, MessagesEndWithoutALineFeed) {
+  EXPECT_EQ(plain_message("Failed\nno leader\n\n"), "Failed\nno leader");
+  EXPECT_EQ(plain_message("\n"), "");
 }
 
 TEST(Text, CappedTextKeepsBothEndsAndCountsTheRest) {

@@ -29,7 +29,7 @@ void take_over(const testing::TestPartResultArray& results, sim::World& world) {
     if (result.passed()) continue;
     const std::string place = std::string(result.file_name() != nullptr ? result.file_name() : "") +
                               ":" + std::to_string(result.line_number());
-    world.fail(place, plain_variants(result.message()) + "\nat " + place);
+    world.fail(place, plain_message(result.message()) + "\nat " + place);
   }
 }
 
