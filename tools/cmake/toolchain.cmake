@@ -24,6 +24,8 @@ endif()
 # An object can also hold code for the compiler. The linker would then start a compiler, outside of the jail
 # of submissions (tools/project/submission_compiler.h).
 add_link_options(-fno-lto)
+# CMake 3.27 and later would make the linker write a list of its inputs into the build. That jail forbids it.
+set(CMAKE_LINK_DEPENDS_USE_LINKER OFF)
 
 # parse_once(TARGET HEADERS...), or parse_once(TARGET REUSE_FROM OTHER)
 #
