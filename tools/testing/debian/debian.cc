@@ -20,12 +20,13 @@ std::string other_release() {
   return is_trixie ? "bookworm" : "trixie";
 }
 
-/// Grades a reference as its first user does, and prints the mark, the stage and the last line.
+/// Grades a reference as its first user does, and then as a submission, which is compiled in a
+/// jail. Prints the mark, the stage and the last line.
 std::string grade(const lab::StageFolder& stage) {
   return fmt::format(
-      "chroot \"$1\" sh -c 'cd /octet; ./lab grade {1} --reference >log 2>&1; echo \"{0}{1}: "
-      "$(tail -n 1 log)\"'",
-      mark, stage.number);
+      "chroot \"$1\" sh -c 'cd /octet; ./lab grade {1} --reference >log 2>&1 && "
+      "./lab grade {1} --submission {2}/reference >log 2>&1; echo \"{0}{1}: $(tail -n 1 log)\"'",
+      mark, stage.number, stage.folder.filename().string());
 }
 
 }  // namespace
