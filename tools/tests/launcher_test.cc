@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <fstream>
 #include <string>
+#include <thread>
 
 #include "runtime/content_of.h"
 #include "runtime/temporary_folder.h"
@@ -48,6 +49,8 @@ class FreshTree {
     fs::create_directories((tree_ / path).parent_path());
     write_file(tree_ / path, text);
   }
+
+  void remove(const fs::path& path) const { fs::remove(tree_ / path); }
 
   std::string read(const fs::path& path) const { return content_of(tree_ / path); }
 
@@ -104,6 +107,22 @@ TEST(Launcher, ShowsATourWithoutABuild) {
   const std::string page = tree.read(".lab/1a.html");
   EXPECT_NE(page.find(tree.read("tools/view/page/main.js")), std::string::npos);
   EXPECT_NE(page.find("start(['the run']);"), std::string::npos);
+}
+
+TEST(Launcher, IgnoresFilesThatAnotherBuildRemoves) {
+  const FreshTree tree;
+  tree.copy("tools/view");
+  tree.write("stage1-sockets/1a-echo.md", "# 1a\n");
+  const std::jthread other_build([&](const std::stop_token& stop) {
+    for (int i = 0; !stop.stop_requested(); ++i) {
+      tree.write(fmt::format("build/{}", i), "");
+      tree.remove(fmt::format("build/{}", i - 200));
+    }
+  });
+  for (int i = 0; i < 50; ++i) {
+    const Captured answer = tree.lab({"view", "1a"});
+    ASSERT_EQ(answer.status, 0) << answer.output;
+  }
 }
 
 TEST(Launcher, OnlyBuildingInsistsOnEveryPackage) {
