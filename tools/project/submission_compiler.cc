@@ -129,6 +129,7 @@ SubmissionCompiler::SubmissionCompiler(const Project& project, const StageFolder
   read_link();
   build_what_is_given(project);
   parse_headers_once();
+  check_machine();
 }
 
 /// Ninja prints the commands that make a target. The last one links it.
@@ -194,6 +195,22 @@ void SubmissionCompiler::parse_headers_once() {
   if (!said.empty()) throw Failure("cannot compile the given headers: " + said);
 }
 
+/// Compiles and links an empty solution. Otherwise a compiler or a linker that does not work in the
+/// jail would look like a mistake of every student.
+void SubmissionCompiler::check_machine() const {
+  const TemporaryFolder folder;
+  const std::string object = shell_word(folder.path() / "empty.o");
+  const Command steps[] = {in_jail(fmt::format("{} -o {} -x c++ -c /dev/null", options_, object),
+                                   folder.path(), readable_),
+                           linker(object + " -Wl,--unresolved-symbols=ignore-all", folder.path())};
+  for (const Command& step : steps) {
+    const Captured ran = capture(step);
+    if (ran.status == 0) continue;
+    throw Failure("this machine cannot build even an empty submission: " +
+                  printable_line(ran.output.substr(0, ran.output.find('\n'))));
+  }
+}
+
 Command SubmissionCompiler::compile(const SolutionFiles& files,
                                     const std::set<std::string>& perhaps_replaced,
                                     const fs::path& folder) const {
@@ -223,12 +240,17 @@ Command SubmissionCompiler::compile(const SolutionFiles& files, const fs::path& 
   return judge_.empty() ? Command{program} : sealed_grader(stage_, judge_, program);
 }
 
-/// Links the objects in the folder in place of the starter's.
 void SubmissionCompiler::link(const fs::path& folder) const {
   std::string objects;
   for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
     if (entry.path().extension() == ".o") objects += entry.path().string() + " ";
   }
+  const std::string problem = run(linker(objects, folder), folder / "solution");
+  if (!problem.empty()) throw DoesNotCompile("does not compile: " + problem);
+}
+
+/// The command that links a program in the folder, with `objects` in place of the starter's.
+Command SubmissionCompiler::linker(std::string objects, const fs::path& folder) const {
   std::istringstream words(link_);
   std::string command;
   for (std::string word; words >> word;) {
@@ -241,8 +263,7 @@ void SubmissionCompiler::link(const fs::path& folder) const {
   // it shows to every user.
   std::vector<std::string> readable;
   for (const std::string& file : linked_) readable.push_back(build_ / file);
-  const std::string problem = run(in_jail(command, folder, readable), folder / "solution");
-  if (!problem.empty()) throw DoesNotCompile("does not compile: " + problem);
+  return in_jail(command, folder, readable);
 }
 
 /// The build compiles the files in the folders of the parts.

@@ -26,7 +26,8 @@ class TooExpensive : public DoesNotCompile {
 /// needs one more compiler run and a link, both in a jail.
 class SubmissionCompiler {
  public:
-  /// With `is_sealed`, solutions run in a process of their own.
+  /// With `is_sealed`, solutions run in a process of their own. Throws Failure if this machine
+  /// cannot compile and link in a jail.
   SubmissionCompiler(const Project& project, const StageFolder& stage, bool is_sealed);
 
   /// Compiles a solution in `folder`, which is empty, and returns the command that grades it. If it
@@ -45,6 +46,7 @@ class SubmissionCompiler {
   void read_link();
   void build_what_is_given(const Project& project) const;
   void parse_headers_once();
+  void check_machine() const;
   Command compile(const SolutionFiles& files, const std::filesystem::path& folder) const;
   std::vector<Source> sources_of(const SolutionFiles& files,
                                  const std::filesystem::path& solution) const;
@@ -53,6 +55,7 @@ class SubmissionCompiler {
   void compile_one_by_one(const std::vector<Source>& sources,
                           const std::filesystem::path& folder) const;
   void link(const std::filesystem::path& folder) const;
+  Command linker(std::string objects, const std::filesystem::path& folder) const;
   Command in_build(const std::string& command) const;
   Command in_jail(const std::string& command, const std::filesystem::path& folder,
                   const std::vector<std::string>& readable) const;

@@ -8,6 +8,7 @@
 #include "runtime/content_of.h"
 #include "tools/project/build.h"
 #include "tools/project/errors.h"
+#include "tools/project/files.h"
 #include "tools/project/subprocess.h"
 #include "tools/testing/submissions/attack.h"
 #include "tools/testing/suite.h"
@@ -77,6 +78,18 @@ class SampleClass {
     fs::copy(submissions() / student, folder_ / "again" / student, fs::copy_options::recursive);
     return lab::capture({program_, "grade-class", "2", folder_ / "again", "--out",
                          folder_ / "results", "--regrade"});
+  }
+
+  /// Grades everybody again with a linker that always fails.
+  lab::Captured regrade_with_broken_linker() const {
+    const fs::path ninja = folder_ / "bin/ninja";
+    lab::write_with_folders(ninja, R"(#!/bin/sh
+PATH=${PATH#*:} ninja "$@" | sed 's| -fno-lto | -Wl,--broken |'
+)");
+    fs::permissions(ninja, fs::perms::owner_all);
+    return lab::capture({"sh", "-c", R"(PATH="$0:$PATH" "$@")", ninja.parent_path(), program_,
+                         "grade-class", "2", submissions(), "--out", folder_ / "results",
+                         "--regrade"});
   }
 
   /// The student's row in results.csv.
@@ -162,6 +175,7 @@ Checks check_class(const Request& request) {
   if (first.status != 0) return {{"a class is graded", first.output}};
   const lab::Captured second = sample.grade();
   const lab::Captured third = sample.regrade("cem");
+  const lab::Captured broken = sample.regrade_with_broken_linker();
   Checks checks = {
       check_text("a correct solution gets all points", sample.row_of("ann"), "ann,100,0,22,8,"),
       check_text("a nested archive is graded", sample.row_of("gül"), "gül,100,0,22,8,"),
@@ -175,6 +189,8 @@ Checks check_class(const Request& request) {
       check_text("a student's page tells the failure", sample.page("students/bob.html"),
                  "Lamport.TheOrderIsStrictAndTotal"),
       check_text("one student can be graded again", third.output, "[1/1] cem: does not compile"),
+      check_text("a broken linker is not a student's mistake", broken.output,
+                 "this machine cannot build even an empty submission"),
       {"nobody is graded twice",
        second.output.find("[1/") == std::string::npos ? "" : second.output}};
   if (lab::is_installed("sim_c++")) {
