@@ -198,16 +198,18 @@ void SubmissionCompiler::parse_headers_once() {
 /// Compiles and links an empty solution. Otherwise a compiler or a linker that does not work in the
 /// jail would look like a mistake of every student.
 void SubmissionCompiler::check_machine() const {
-  const TemporaryFolder folder;
-  const std::string object = shell_word(folder.path() / "empty.o");
-  const Command steps[] = {in_jail(fmt::format("{} -o {} -x c++ -c /dev/null", options_, object),
-                                   folder.path(), readable_),
-                           linker(object + " -Wl,--unresolved-symbols=ignore-all", folder.path())};
+  const TemporaryFolder around;  // a jail may open the folder around its own
+  const fs::path folder = around.path() / "empty";
+  fs::create_directory(folder);
+  const std::string object = shell_word(folder / "empty.o");
+  const Command steps[] = {
+      in_jail(fmt::format("{} -o {} -x c++ -c /dev/null", options_, object), folder, readable_),
+      linker(object + " -Wl,--unresolved-symbols=ignore-all", folder)};
   for (const Command& step : steps) {
     const Captured ran = capture(step);
     if (ran.status == 0) continue;
-    throw Failure("this machine cannot build even an empty submission: " +
-                  printable_line(ran.output.substr(0, ran.output.find('\n'))));
+    throw Failure(fmt::format("this machine cannot build even an empty submission (status {}): {}",
+                              ran.status, printable(ran.output.substr(0, 500))));
   }
 }
 
