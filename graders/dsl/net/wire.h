@@ -68,6 +68,9 @@ class Wire {
   /// Receives everything until the server closes or resets the connection.
   std::string receive_all();
 
+  /// Whether receiving has ended with a reset.
+  bool was_reset() const { return was_reset_; }
+
   /// Ends sending. The other direction stays open.
   void shut_down_sending();
 
@@ -106,6 +109,7 @@ class Wire {
   std::uint64_t sent_ = 0;   // number of bytes; the end of sending counts as one
   std::uint64_t taken_ = 0;  // number of bytes received
   std::string buffer_;       // received and not returned yet
+  bool was_reset_ = false;
 };
 
 }  // namespace octet::grading

@@ -30,6 +30,7 @@ Wire::Input Wire::take(std::size_t most) {
   }
   if (size == 0) return Input::end;
   if (errno == EAGAIN || errno == EINTR) return Input::nothing;
+  was_reset_ = true;
   return Input::reset;
 }
 

@@ -92,6 +92,20 @@ void expect_half_responses_to_end(ProxyProcess& proxy) {
   }
 }
 
+/// Without a length or chunks, only a reset tells half a body from a whole one (RFC 9112, §8).
+void expect_a_reset_to_be_noticed(ProxyProcess& proxy) {
+  Wire client(proxy, {.name = "a client whose upstream resets"});
+  const Request broken = proxy.ask(client, "/endless");
+  broken.send("HTTP/1.1 200 OK\r\n\r\nhalf");
+  const bool has_chunks = !client.receive_until("half").ends_with("\r\n\r\nhalf");
+  broken.reset();
+  proxy.advance(1s);
+  const std::string rest = client.receive_all();
+  require(has_chunks ? rest.size() <= 2 : client.was_reset(),
+          "the client must notice that the upstream has reset its connection, but half a response "
+          "ends like a whole one (8d.1)");
+}
+
 GRADED_TEST(Proxy, ExtraBytesReachNobody, 1,
             "bytes behind a response reach nobody, and half a response is noticed (8d.1)") {
   ScriptedUpstream upstream("the upstream");
@@ -112,6 +126,7 @@ GRADED_TEST(Proxy, ExtraBytesReachNobody, 1,
     proxy.expect_served(client, "/fourth");
   }
   expect_half_responses_to_end(proxy);
+  expect_a_reset_to_be_noticed(proxy);
 }
 
 GRADED_TEST(Proxy, ConnectionsAreUsedAgain, 1,

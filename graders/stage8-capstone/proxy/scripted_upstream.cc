@@ -55,6 +55,14 @@ void ScriptedUpstream::Request::close() const {
   upstream->connections_.at(connection).socket.close();
 }
 
+void ScriptedUpstream::Request::reset() const {
+  grading::tell(fmt::format("{} resets a connection", upstream->name_));
+  Descriptor& socket = upstream->connections_.at(connection).socket;
+  const linger at_once{.l_onoff = 1, .l_linger = 0};
+  setsockopt(socket.number(), SOL_SOCKET, SO_LINGER, &at_once, sizeof at_once);
+  socket.close();
+}
+
 bool ScriptedUpstream::Request::has_ended() const {
   upstream->look();
   return upstream->connections_.at(connection).has_ended;

@@ -36,6 +36,7 @@ class ScriptedUpstream {
     void reply(std::string_view content) const;
 
     void close() const;
+    void reset() const;
     /// Whether the proxy has closed the connection.
     bool has_ended() const;
   };

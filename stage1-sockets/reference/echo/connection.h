@@ -26,7 +26,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
 
   explicit Connection(asio::ip::tcp::socket socket);
 
-  /// The address of the peer; empty if the connection has ended.
+  /// The address of the peer. It is empty once the connection is reset or closed, but not when the
+  /// peer has only ended its side.
   asio::ip::tcp::endpoint peer() const;
 
   /// Waits for the next bytes of the peer and returns them. They are valid until the next co_await.

@@ -32,4 +32,8 @@ void Connection::abort() {
   YOUR_CODE_HERE;
 }
 
+asio::ip::tcp::endpoint Connection::peer() const {
+  YOUR_CODE_HERE;
+}
+
 }  // namespace octet::sockets

@@ -48,6 +48,10 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// drain() resume, but not inside this call.
   void abort();
 
+  /// The address of the peer. It is empty once the connection is reset or closed, but not when the
+  /// peer has only ended its side. You can leave this function for part 8d.
+  asio::ip::tcp::endpoint peer() const;
+
  private:
   // Your members: the socket, the queue, the bytes in flight.
 };
