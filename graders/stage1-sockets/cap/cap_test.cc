@@ -177,12 +177,26 @@ Versioned write_on_both_sides(RegisterPair& pair, Random& random, int round) {
   return one.version < another.version ? another : one;
 }
 
+/// The partition ends while a read waits on each side.
+void expect_an_exchange_while_requests_wait(Side newer) {
+  RegisterPair pair({.choice = Choice::availability});
+  pair.cut();
+  EXPECT_EQ(pair.write(newer, "new"), done);
+  for (const Side side : {left, right}) pair.begin(side);
+  pair.heal();
+  pair.exchange();
+  pair.deliver_all();
+  EXPECT_EQ(pair.held(other(newer)).value, "new")
+      << "after exchange() both must hold the newest version, even while requests wait (1e.2)";
+}
+
 GRADED_TEST(Cap, BothSidesGoOnAndAgreeAfterwards, 1,
             "with availability, both sides answer, and after exchange() both hold the newest "
             "version (1e.2)") {
   for (const Side side : {left, right}) {
     for (const int messages : {0, 1, 2, 3, 4, 100})
       expect_a_write_to_outlast_a_partition(side, messages);
+    expect_an_exchange_while_requests_wait(side);
   }
   Random random(grading::seed(), "partitions");
   for (const bool left_is_higher : {false, true}) {
@@ -242,6 +256,20 @@ void expect_a_tell_to_answer_only_its_own_read(bool numbers_fall) {
   EXPECT_EQ(pair.read(right), reads("new")) << "the first Tell is older than this read";
 }
 
+/// A write loses all but its first messages. So the peer may hold it, and its own replica may not.
+void expect_a_write_to_replace_half_a_write(Side side, int messages) {
+  RegisterPair pair({});
+  const Request half = pair.begin(other(side), "half");
+  for (int i = 0; i < messages && pair.in_flight() > 0; ++i) pair.deliver(0);
+  pair.drop_all();
+  pair.report_silence(half);
+  pair.read(side);
+  EXPECT_EQ(pair.write(side, "whole"), done);
+  pair.read(side);
+  EXPECT_TRUE(pair.is_linearizable())
+      << "a write must replace the value that a client has read before it (1e.1, 1e.4)";
+}
+
 GRADED_TEST(Cap, LateMessagesAnswerNothing, 1,
             "late messages answer no other request and undo no newer write (1e.1, 1e.5)") {
   const Side majority = right;
@@ -283,6 +311,9 @@ GRADED_TEST(Cap, LateMessagesAnswerNothing, 1,
     expect_the_newer_write_to_stay(random);
   }
   for (const bool fall : {false, true}) expect_a_tell_to_answer_only_its_own_read(fall);
+  for (const Side side : {left, right}) {
+    for (const int messages : {1, 2, 3, 4}) expect_a_write_to_replace_half_a_write(side, messages);
+  }
   expect_random_runs_to_hold(Choice::consistency);
 }
 

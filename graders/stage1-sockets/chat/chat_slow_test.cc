@@ -98,6 +98,29 @@ void expect_several_to_be_disconnected_at_once() {
   ann.expect_only("den", "ann");
 }
 
+/// A line is too much for bob, and his many LEFT lines are too much for cat. A server that writes
+/// at once may keep both.
+void expect_a_chain_of_leaves_to_be_announced() {
+  ServerProcess server(chat_server({.max_queued_bytes = 500}),
+                       {.name = "a server with short queues"});
+  Guest ann(server, "ann");
+  Guest bob(server, "bob");
+  Guest cat(server, "cat");
+  ann.join("den");
+  cat.join("den", {&ann});
+  for (char letter = 'a'; letter <= 'z'; ++letter) {
+    bob.join(std::string(32, letter));
+    cat.join(std::string(32, letter), {&bob});
+  }
+  bob.join("alone");
+  bob.say("SAY alone " + std::string(1000, 'x'));
+  server.settle();
+  ann.say("WHO den");
+  const std::string heard = ann.hear();
+  if (heard == "LEFT den cat" || heard == "MEMBERS den ann cat") return;
+  fail("cat must stay, or ann must receive its LEFT; she receives \"" + heard + "\" (1c.5)");
+}
+
 GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
             "a member that does not read costs bounded memory and is handled by the declared "
             "policy (1c.3)") {
@@ -140,6 +163,7 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
     Guest next(server, "bob");
     next.join("den", {&ann});
     expect_several_to_be_disconnected_at_once();
+    expect_a_chain_of_leaves_to_be_announced();
   } else {
     ann.expect_only("den", "ann bob cat dan");
     for (Guest* slow : {&bob, &cat}) {
