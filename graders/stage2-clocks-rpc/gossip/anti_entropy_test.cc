@@ -187,9 +187,9 @@ GRADED_TEST(AntiEntropy, TheIsolatedCatchUp, 1,
     all.expect_value("mine", "yes");
     all.expect_value("yours", "yes");
   });
-  simulate({}, [](World& world) {
+  simulate_each<std::size_t>({}, {0, 1, 2, 3, 4}, [](World& world, std::size_t place) {
     Replicas all(world, 5);
-    const NodeId hub = all.id(2);
+    const NodeId hub = all.id(place);
     tell("only the links of one process work: process " + std::to_string(hub.value));
     for (std::size_t i = 0; i < all.size(); ++i) {
       for (std::size_t j = 0; j < all.size(); ++j) {

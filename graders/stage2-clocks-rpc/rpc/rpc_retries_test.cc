@@ -98,6 +98,21 @@ void play_ten_calls(World& world) {
   run.run_to_the_end(10s);
 }
 
+/// The replies to many calls are lost. A client may hold calls back, so only executed ones count.
+void play_many_calls(World& world) {
+  RpcRun run(world, {});
+  run.call(7, "the first one");
+  run.run_to_the_end(10s);
+  world.drop(from(server));
+  for (int i = 0; i < 200; ++i) run.call(7, fmt::format("call {}", i));
+  world.run_for(300ms).heal();
+  const std::size_t executed = run.executions();
+  world.run_for(1100ms);
+  EXPECT_GE(run.returned(), executed)
+      << "calls have returned 1.1 s after their replies were lost; each retry is due within 1 s, "
+         "however many calls are open (2c.1)";
+}
+
 GRADED_TEST(Rpc, RetriesAreBounded, 1,
             "without a reply, the next request follows after 1 to 10 times retry_interval (2c.1)") {
   simulate({}, play_ten_calls);
@@ -105,6 +120,7 @@ GRADED_TEST(Rpc, RetriesAreBounded, 1,
     simulate({}, [&](World& world) { play_one_call(world, retry_interval); });
   }
   simulate({}, play_busy_client);
+  simulate({}, play_many_calls);
 }
 
 /// Ten calls are slow while eighty others return. Their replies must not repeat the slow calls.
