@@ -45,6 +45,36 @@ void leave_a_hole(World& world, std::size_t missed) {
   cluster->expect_agreement();
 }
 
+/// The leader is isolated as soon as it has learned a slot. Its successor then reaches only this
+/// server, and must finish the slot with it. Returns the successor.
+NodeId finish_a_learned_slot(LogCluster& cluster) {
+  const NodeId leader = cluster.wait_for_a_working_leader();
+  const std::vector<NodeId> rest = cluster.others({leader});
+  cluster.wait_until_committed(cluster.propose(leader), {leader}, cluster.election_bound());
+  cluster.connect({rest});
+  const NodeId next = cluster.wait_for_leader(rest);
+  cluster.connect({{leader, next}});
+  cluster.expect_progress({leader, next});
+  cluster.connect_all();
+  return next;
+}
+
+/// An isolated leader takes more commands than it may have open slots. Later it leads again,
+/// without a restart.
+void lead_again(World& world) {
+  const auto cluster = slots(world, 3, {});
+  const NodeId first = cluster->wait_for_a_working_leader();
+  cluster->connect({cluster->others({first})});
+  cluster->propose_many(first, 300);
+  cluster->expect_progress(cluster->others({first}));
+  cluster->connect_all();
+  cluster->expect_agreement();
+  for (int round = 0; round < 20; ++round) {
+    if (finish_a_learned_slot(*cluster) == first) break;
+  }
+  cluster->expect_agreement();
+}
+
 GRADED_TEST(MultiPaxos, ANewLeader, 1,
             "a new leader finishes the slots of its predecessor and fills the holes between them "
             "(L4, 4j.2, 4j.4)") {
@@ -52,6 +82,7 @@ GRADED_TEST(MultiPaxos, ANewLeader, 1,
   for (const std::size_t missed : {1U, 3U}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) { leave_a_hole(world, missed); });
   }
+  simulate({.options = limited, .runs = 2}, lead_again);
   expect_stragglers_to_catch_up(slots);
   expect_old_replies_to_count_for_nothing(slots);
 }
