@@ -214,13 +214,13 @@ GRADED_TEST(Members, AChangeIsTakenBack, 1,
 
 /// Proposes `count` commands, about ten in a second. Each must be committed within 10 heartbeats.
 void expect_quick_commits(World& world, SnapshotCluster& cluster, NodeId leader, int count,
-                          const std::string& why) {
+                          const std::string& why, std::size_t bytes = 0) {
   for (int i = 0; i < count; ++i) {
-    const std::string command = cluster.propose(leader);
+    const std::string command = cluster.propose(leader, bytes);
     EXPECT_TRUE(
         world.run_until([&] { return cluster.is_committed(command); }, cluster.heartbeats(10)))
-        << "\"" << command
-        << "\" is not committed within 10 heartbeats, although two of three members "
+        << in_quotes(command)
+        << " is not committed within 10 heartbeats, although two of three members "
         << "are connected; " << why;
     world.run_for(100ms);
   }
@@ -275,10 +275,31 @@ void add_a_distant_server(World& world) {
   expect_to_be_added_at_last(world.heal(), cluster, leader, term);
 }
 
+/// The log grows by one entry in each round trip to the new server. So that server stays far
+/// behind, unless the leader has several messages in flight.
+void add_a_server_that_stays_behind(World& world) {
+  SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
+  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId spare = cluster.servers().back();
+  cluster.propose_many(leader, 40, 100);
+  cluster.expect_progress();
+  world.crash(cluster.others({leader}).front());
+  world.delay([=](const Envelope& sent) { return sent.to == spare; }, 100ms);
+  cluster.ask_for({cluster.servers().begin(), cluster.servers().end()}, leader);
+  const auto is_far_behind = [&] {
+    return cluster.status(spare).last_index + 20 < cluster.status(leader).last_index;
+  };
+  for (int i = 0; i < 600 && is_far_behind(); ++i) {
+    expect_quick_commits(world, cluster, leader, 1,
+                         name(spare) + " is to be added, and stays far behind", 100);
+  }
+}
+
 GRADED_TEST(Members, ANewServerBlocksNothing, 2,
             "commits do not wait for a new server that is down or lacks most of the log (5d.6)") {
   simulate({.options = limited}, add_a_slow_server);
   simulate({.options = limited}, add_a_distant_server);
+  simulate({.options = limited}, add_a_server_that_stays_behind);
   for (const bool is_dead : {true, false}) {
     simulate({.options = limited, .runs = 2}, [=](World& world) {
       SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
