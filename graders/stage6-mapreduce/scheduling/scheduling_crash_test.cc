@@ -62,13 +62,17 @@ GRADED_TEST(Scheduling, OutputsAreLost, 2,
       cluster.expect_done(3);
     });
   }
-  simulate({.options = limited},
-           [](World& world) {  // there is no time to execute all of them again
-             Cluster cluster(world, {.workers = 10, .maps = 200, .reduces = 10});
-             cluster.start_job();
-             world.at(75s, [&] { world.crash(cluster.workers()[1]); });
-             cluster.expect_done(1);
-           });
+  // There is no time to execute all map tasks again, or the lost ones one after the other.
+  for (const std::uint32_t reduces : {10U, 1U}) {
+    for (const auto& comes_back : returns) {
+      simulate({.options = limited}, [&](World& world) {
+        Cluster cluster(world, {.workers = 10, .maps = 200, .reduces = reduces});
+        cluster.start_job();
+        world.at(75s, [&] { crash(world, cluster.workers()[1], comes_back); });
+        cluster.expect_done(1);
+      });
+    }
+  }
 }
 
 GRADED_TEST(Scheduling, NewWorkersTakeOver, 1,
