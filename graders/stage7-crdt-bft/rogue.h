@@ -16,7 +16,7 @@
 namespace octet::byzantine {
 
 /// A liar that has a correct node inside, and understands none of its messages. The node may take
-/// itself for another one, but all others know from whom its messages come. Two inputs make it
+/// itself for another one, but all others know from whom its messages come. Three inputs make it
 /// worse.
 class Rogue final : public AnyNode {
   using Effects = std::vector<AnyEffect>;
@@ -24,6 +24,9 @@ class Rogue final : public AnyNode {
  public:
   /// It sends damaged copies ahead of its next messages. All receivers get the same ones.
   static constexpr const char* damage = "DamageMessages";
+  /// The same, with a copy for each of the first bytes. A view usually stands there, and chance
+  /// seldom hits it in a long message.
+  static constexpr const char* damage_heads = "DamageHeads";
   /// It stops working, and forever repeats the latest messages that it has sent or heard.
   static constexpr const char* repeat = "RepeatMessages";
 
@@ -54,7 +57,8 @@ class Rogue final : public AnyNode {
   }
   bool input(std::string_view input, Environment& real, Effects& effects) override {
     if (input == repeat) return repeat_all(effects);
-    if (input == damage) {
+    if (input == damage || input == damage_heads) {
+      aims_at_heads_ = input == damage_heads;
       to_damage_ = max_damaged;
       return true;
     }
@@ -66,7 +70,7 @@ class Rogue final : public AnyNode {
   std::string view_json() const override { return node_->view_json(); }
   std::string_view class_name() const override { return node_->class_name(); }
   Shown show(List list, std::string_view bytes) const override {
-    if (bytes == damage || bytes == repeat) return {Bytes(bytes), "{}"};
+    if (bytes == damage || bytes == damage_heads || bytes == repeat) return {Bytes(bytes), "{}"};
     try {
       return node_->show(list, bytes);
     } catch (const Undecodable&) {
@@ -136,7 +140,9 @@ class Rogue final : public AnyNode {
     if (to_damage_ == 0 || message.empty() || ++sizes_[message.size()] > 2) return copies_;
     Random random(habits_.pattern * max_damaged + --to_damage_, "damage");
     while (copies_.size() < copy_count) {
-      char& byte = copies_.emplace_back(message)[random.below(message.size())];
+      const std::size_t place =
+          aims_at_heads_ ? copies_.size() % message.size() : random.below(message.size());
+      char& byte = copies_.emplace_back(message)[place];
       byte = static_cast<char>(byte ^ 1 << random.below(3));
     }
     return copies_;
@@ -145,6 +151,7 @@ class Rogue final : public AnyNode {
   std::unique_ptr<AnyNode> node_;
   Habits habits_;
   bool is_repeating_ = false;
+  bool aims_at_heads_ = false;
   std::deque<Bytes> latest_;
   std::size_t to_damage_ = 0;
   std::map<std::size_t, int> sizes_;  // how many messages have had this size

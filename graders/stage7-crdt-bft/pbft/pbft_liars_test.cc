@@ -123,6 +123,7 @@ GRADED_TEST(Pbft, ForgedRequests, 1,
   });
   meet_rogues(damage_proposals, 2);
   meet_rogues(damage_next_view, 2);
+  meet_rogues(name_other_views, 1);
 }
 
 /// This replica takes itself for the only one. So it executes each request at once.

@@ -46,6 +46,16 @@ inline void damage_next_view(World& world, Cluster& cluster, RogueScene scene) {
   cluster.expect_results();
 }
 
+/// The replicas leave a view in which nothing is prepared. The liar names other views than the
+/// next.
+inline void name_other_views(World& world, Cluster& cluster, RogueScene scene) {
+  world.isolate(cluster.primary() == scene.liar ? scene.rogue : cluster.primary());
+  cluster.pay_all();
+  world.run_for(2 * Config().request_timeout + 5ms).heal();
+  world.input_bytes(scene.rogue, Rogue::damage_heads);
+  cluster.expect_results();
+}
+
 /// A replica misses checkpoints, and then hears only the liar.
 inline void damage_state(World& world, Cluster& cluster, RogueScene scene) {
   const NodeId late = cluster.without({scene.liar}).back();
