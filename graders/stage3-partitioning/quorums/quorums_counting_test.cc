@@ -160,20 +160,15 @@ void read_two_stand_ins(World& world) {
   EXPECT_EQ(store.read(two[1], "k").values, Values()) << "a stand-in has the deletion (3e.7)";
 }
 
-/// The first messages to the owners are lost, and no stand-in can be reached.
-void return_to_the_owners(World& world) {
-  StoreCluster store(world, {.nodes = 6,
-                             .partitions = 6,
-                             .reads = 3,
-                             .writes = 3,
-                             .sloppy = true,
-                             .request_timeout = 10s});
+/// The first messages of a coordinator are lost. Then it reaches one other owner, and no stand-in.
+void return_to_an_owner(World& world, std::size_t other) {
+  StoreCluster store(world, {.nodes = 6, .partitions = 6, .sloppy = true, .request_timeout = 10s});
   const std::vector<NodeId> owners = store.owners("k");
   world.partition({});
   const std::size_t put = store.put(owners.front(), "k", "a");
   const std::size_t get = store.get(owners.front(), "k");
-  world.run_for(350ms).heal().partition({owners});
-  grading::tell("only the owners can be reached, so the coordinator must ask them again (3e.7)");
+  world.run_for(350ms).heal().partition({{owners.front(), owners[other]}});
+  grading::tell("no stand-in can be reached, so the coordinator must ask the owners again (3e.7)");
   store.stored(put);
   store.got(get);
 }
@@ -190,7 +185,7 @@ GRADED_TEST(Quorums, OthersStandIn, 1,
   for (const std::size_t first : {0U, 1U, 2U}) simulate({}, stand_in_for_each_owner, first);
   simulate({}, stand_in_after_joining);
   simulate({}, read_two_stand_ins);
-  simulate({}, return_to_the_owners);
+  for (const std::size_t other : {1U, 2U}) simulate({}, return_to_an_owner, other);
   for (const SloppyCase& asks : {SloppyCase{2, 1, 1}, SloppyCase{2, 0, 2}, SloppyCase{2, 0, 1},
                                  SloppyCase{2, 1, 0}, SloppyCase{1, 0, 1}, SloppyCase{3, 1, 2},
                                  SloppyCase{3, 1, 1}, SloppyCase{3, 2, 1}, SloppyCase{3, 0, 3}}) {
