@@ -187,7 +187,7 @@ GRADED_TEST(AntiEntropy, TheIsolatedCatchUp, 1,
     all.expect_value("mine", "yes");
     all.expect_value("yours", "yes");
   });
-  simulate_each<std::size_t>({}, {0, 1, 2, 3, 4}, [](World& world, std::size_t place) {
+  simulate_each<std::size_t>({}, {2, 0, 1, 3, 4}, [](World& world, std::size_t place) {
     Replicas all(world, 5);
     const NodeId hub = all.id(place);
     tell("only the links of one process work: process " + std::to_string(hub.value));
