@@ -99,7 +99,7 @@ class Writer : public cereal::OutputArchive<Writer, cereal::AllowEmptyClassElisi
       if (value.has_value()) add(*value);
     } else if constexpr (is_a<T, std::variant>) {
       add(static_cast<std::uint8_t>(value.index()));
-      visit_one(value, [this](const auto& content) { add(content); });
+      visit_one(value, [this](const auto& content) { this->add(content); });
     } else {
       OutputArchive::operator()(value);
     }

@@ -31,7 +31,7 @@ Shown show(std::string_view bytes) {
 
 /// Turns a node's class into an AnyNode.
 template <class Node>
-class ErasedNode final : public AnyNode {
+class ErasedNode : public AnyNode {
  public:
   using Protocol = typename Node::Protocol;
 
@@ -106,6 +106,9 @@ class ErasedNode final : public AnyNode {
   }
 
   std::string_view class_name() const override { return type_name<Node>(); }
+
+ protected:
+  const Node& node() const { return node_; }
 
  private:
   using Of = Effects<Protocol>;

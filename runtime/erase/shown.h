@@ -14,6 +14,8 @@ template <class T>
 void show(const T& value, Shown& into) {
   if constexpr (is_a<T, std::variant>) {
     visit_one(value, [&](const auto& content) { show(content, into); });
+  } else if constexpr (requires { into = value.shown(); }) {
+    into = value.shown();
   } else {
     into.name = type_name<T>();
     write_json(into.json, value);
@@ -23,7 +25,7 @@ void show(const T& value, Shown& into) {
 }  // namespace detail
 
 /// A value as people see it: the name of its type, and its content in JSON. Of a variant, what is
-/// in it.
+/// in it. A type that wraps encoded bytes can have its own `Shown shown() const`.
 template <class T>
 Shown shown(const T& value) {
   Shown result;

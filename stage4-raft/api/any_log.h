@@ -1,13 +1,10 @@
 #pragma once
 
 #include <span>
-#include <type_traits>
 #include <variant>
 
 #include "election/raft.h"
-#include "multi-paxos/multi_paxos.h"
-#include "viewstamped/viewstamped.h"
-#include "zab/zab.h"
+#include "stage4-raft/api/challenge.h"
 
 namespace octet::consensus {
 
@@ -18,22 +15,12 @@ namespace octet::consensus {
 /// Transfer.
 class AnyLog {
  public:
-  template <template <class> class List>
-  using OfAll = std::variant<List<raft::Raft>, List<multi_paxos::MultiPaxos>, List<vr::Viewstamped>,
-                             List<zab::Zab>>;
-  template <class Server>
-  using MessageOf = typename Server::Protocol::Message;
-  template <class Server>
-  using TimerOf = typename Server::Protocol::Timer;
-  template <class Server>
-  using RecordOf = typename Server::Protocol::Record;
-
   struct Protocol : ProtocolDefaults {
-    using Message = OfAll<MessageOf>;
-    using Timer = OfAll<TimerOf>;
+    using Message = std::variant<raft::Raft::Protocol::Message, Encoded<List::message>>;
+    using Timer = std::variant<raft::Raft::Protocol::Timer, Encoded<List::timer>>;
     using Input = raft::Input;
     using Output = raft::Output;
-    using Record = OfAll<RecordOf>;
+    using Record = std::variant<raft::Raft::Protocol::Record, Encoded<List::record>>;
   };
   using Context = octet::Context<Protocol>;
 
@@ -48,11 +35,11 @@ class AnyLog {
   void on(const raft::Read& read, Context& ctx);
   void on(const raft::Transfer& wish, Context& ctx);
 
-  /// `List` is that of one protocol. Messages and timers of the other protocols are ignored.
-  template <class List>
-  void on(const List& message, NodeId from, Context& ctx);
-  template <class List>
-  void on(const List& timer, Context& ctx);
+  // A server ignores the messages and timers of the other protocols.
+  void on(const raft::Raft::Protocol::Message& message, NodeId from, Context& ctx);
+  void on(const raft::Raft::Protocol::Timer& timer, Context& ctx);
+  void on(const Encoded<List::message>& message, NodeId from, Context& ctx);
+  void on(const Encoded<List::timer>& timer, Context& ctx);
 
   bool operator==(const AnyLog&) const = default;
   template <class Archive>
@@ -61,7 +48,7 @@ class AnyLog {
   }
 
  private:
-  OfAll<std::type_identity_t> server_;
+  std::variant<raft::Raft, Challenge> server_;
 };
 
 }  // namespace octet::consensus
