@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <regex>
+#include <utility>
 
 namespace octet::lab {
 namespace {
@@ -17,6 +18,7 @@ bool says_machine_is_full(std::string_view line) {
                                         "[Killed]",
                                         "command: Killed",
                                         "out of memory allocating",
+                                        "LLVM ERROR: out of memory",
                                         "memory exhausted",
                                         "Cannot allocate memory",
                                         "No space left on device",
@@ -39,6 +41,14 @@ std::string normal(const std::string& path) {
   return place.starts_with("../../") ? place.substr(6) : place;
 }
 
+/// Shortens the names of types, and leaves only the text of a static_assert.
+std::string readable(const std::string& message) {
+  static const std::regex string_type(
+      R"(std::__cxx11::basic_string<char, std::char_traits<char>, std::allocator<char> >)");
+  static const std::regex assertion("^static assertion failed(?: due to requirement '[^']*')?: ");
+  return std::regex_replace(std::regex_replace(message, string_type, "std::string"), assertion, "");
+}
+
 }  // namespace
 
 void CompilerErrors::read(std::string_view full_line) {
@@ -54,8 +64,6 @@ void CompilerErrors::read(std::string_view full_line) {
       R"((?:(?:^|\s)([^\s:]+:[0-9]+))?: ((?:undefined reference to|multiple definition of) .*)$)");
   // mold: error: undefined symbol: NAME; or mold: fatal: FILE.o: MESSAGE
   static const std::regex mold(R"(^mold: (?:error: |fatal: .*\.o: )(.*)$)");
-  // GCC: In instantiation of 'struct octet::erase::HandlerOfMessage<octet::NODE, octet::MESSAGE>'
-  static const std::regex about(R"(octet::erase::\w+<(?:\w+::)*(\w+)(?:, (?:\w+::)*(\w+))?>)");
   if (full_line.starts_with(' ')) return;  // a line of code
   const std::string text = in_tree(full_line.substr(0, max_line));
   const std::string_view line = text;
@@ -64,21 +72,24 @@ void CompilerErrors::read(std::string_view full_line) {
     const std::string file = match.prefix();
     const std::string place = normal(file.substr(file.rfind(' ') + 1) + match[1].str());
     places_.push_back(place);
+    if (match[3].str().starts_with("in instantiation of template class ")) {
+      read_instantiation(match[3]);
+      if (!errors_.empty()) name_handler(errors_.back().message);
+    }
     if (!match[2].str().ends_with("error")) return;
     if (match[3].str().starts_with("error writing to ")) {
       machine_is_full_ = true;
       return;
     }
-    const std::string message = readable(match[3]);
+    std::string message = readable(match[3]);
+    name_handler(message);
     if (errors_.empty() || !is_consequence(message)) errors_.push_back({place, message});
   } else if (std::regex_search(line.begin(), line.end(), match, undefined)) {
     const std::string place = match[1].matched ? normal(match[1]) : "";
     if (!place.empty()) places_.push_back(place);
     errors_.push_back({place, readable(match[2])});
-  } else if (line.find("In instantiation of ") != std::string_view::npos &&
-             std::regex_search(line.begin(), line.end(), match, about)) {
-    node_ = match[1];
-    content_ = match[2];
+  } else if (line.find("In instantiation of ") != std::string_view::npos) {
+    read_instantiation(text);
   } else if (says_machine_is_full(line)) {
     machine_is_full_ = true;
   } else if (line.starts_with("packages are missing: ")) {
@@ -94,16 +105,20 @@ std::optional<std::string> CompilerErrors::first_place(std::string_view folder) 
   return inside == places_.end() ? std::nullopt : std::optional(*inside);
 }
 
-/// Shortens the names of types, and names the message, timer or input that lacks a handler.
-std::string CompilerErrors::readable(std::string message) const {
-  static const std::regex string_type(
-      R"(std::__cxx11::basic_string<char, std::char_traits<char>, std::allocator<char> >)");
-  static const std::regex assertion("^static assertion failed: ");
+/// GCC names the template before its error, and Clang in a note after it.
+void CompilerErrors::read_instantiation(const std::string& line) {
+  static const std::regex about(R"(octet::erase::HandlerOf\w+<(?:\w+::)*(\w+), (?:\w+::)*(\w+)>)");
+  std::smatch match;
+  if (!std::regex_search(line, match, about)) return;
+  node_ = match[1];
+  content_ = match[2];
+}
+
+/// Names the message, timer or input that lacks a handler.
+void CompilerErrors::name_handler(std::string& message) {
   static const std::regex content("THE_(?:MESSAGE|TIMER)");
-  message = std::regex_replace(message, string_type, "std::string");
-  message = std::regex_replace(message, assertion, "");
-  if (!std::regex_search(message, content)) return message;
-  return node_ + ": " + std::regex_replace(message, content, content_);
+  if (node_.empty() || !std::regex_search(message, content)) return;
+  message = std::exchange(node_, "") + ": " + std::regex_replace(message, content, content_);
 }
 
 /// The line with paths relative to the tree, whose own path may contain spaces.

@@ -34,10 +34,11 @@ class CompilerErrors {
 
  private:
   std::string in_tree(std::string_view line) const;
-  std::string readable(std::string message) const;
+  void read_instantiation(const std::string& line);
+  void name_handler(std::string& message);
 
   std::string root_;
-  std::string node_;  // the class and the struct that the next message of handlers.h is about
+  std::string node_;  // the class and the struct that a message of handlers.h is about
   std::string content_;
   bool machine_is_full_ = false;
   std::string missing_packages_;

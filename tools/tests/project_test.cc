@@ -93,12 +93,32 @@ TEST(CompilerErrors, NamesTheMessageThatLacksAHandler) {
             "from, Context& ctx)");
 }
 
+TEST(CompilerErrors, NamesEachMissingHandlerFromClangsNotes) {
+  CompilerErrors errors("/octet");
+  for (const std::string message : {"Ping", "Pong"}) {
+    errors.read(
+        "/octet/runtime/erase/handlers.h:19:17: error: static assertion failed due to requirement "
+        "'exists': write void on(const THE_MESSAGE&)");
+    errors.read(
+        "/octet/runtime/erase/handlers.h:48:6: note: in instantiation of template class "
+        "'octet::erase::HandlerOfMessage<octet::ping::Pinger, octet::ping::" +
+        message + ">' requested here");
+  }
+  errors.read("/octet/stage1-sockets/starter/x.h:2:72: note: 'on' declared here");
+  ASSERT_EQ(errors.all().size(), 2u);
+  EXPECT_EQ(errors.all()[0].message, "Pinger: write void on(const Ping&)");
+  EXPECT_EQ(errors.all()[1].message, "Pinger: write void on(const Pong&)");
+  EXPECT_EQ(errors.first_place(starter), "stage1-sockets/starter/x.h:2");
+}
+
 TEST(CompilerErrors, AKilledCompilerIsNoMistakeInTheCode) {
   for (const char* line :
        {"c++: fatal error: Killed signal terminated program cc1plus",
         "g++: internal compiler error: Killed (program cc1plus)",
         "cc1plus: out of memory allocating 65536 bytes after a total of 811008 bytes",
         "collect2: fatal error: ld terminated with signal 9 [Killed]",
+        "clang++-19: error: unable to execute command: Killed", "LLVM ERROR: out of memory",
+        "fatal error: error in backend: IO failure on output stream: No space left on device",
         "virtual memory exhausted: Cannot allocate memory", "Killed",
         "/octet/x.cc:9:1: fatal error: error writing to /tmp/c.s: No space left on device"}) {
     CompilerErrors errors("/octet");
