@@ -1,4 +1,6 @@
-set(CMAKE_UNITY_BUILD OFF)  # what is measured is compiled as it is elsewhere: each file by itself
+if(CMAKE_BUILD_TYPE STREQUAL "Release")
+  set(CMAKE_UNITY_BUILD OFF)  # measured code is compiled as it is elsewhere: each file by itself
+endif()
 
 add_library(octet_bench STATIC
   ../graders/dsl/net/proc.cc

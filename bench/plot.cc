@@ -75,7 +75,7 @@ class Scale {
   double high_ = 1;
 };
 
-Scale scale_of(const Axis& axis, const std::vector<Series>& all, double Series::Point::*value,
+Scale scale_of(const Axis& axis, const std::vector<Series>& all, double Series::Point::* value,
                double from, double to) {
   double least = std::numeric_limits<double>::infinity();
   double greatest = -least;

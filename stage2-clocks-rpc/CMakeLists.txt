@@ -9,6 +9,8 @@ add_part(2g gossip "Gossip" POINTS 8 HOURS 4 SUITES Rumour AntiEntropy)
 add_part(2h queue "A message queue" POINTS 6 HOURS 3 SUITES Queue)
 add_stage(NUMBER 2 NAME clocks-rpc NODES)
 
+add_app(queue USES 2c 2h)
+
 # About the reference; a released tree has none.
 if(TARGET stage2_reference AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz)
   add_subdirectory(fuzz)

@@ -1,15 +1,14 @@
 # All programs of the service. compose.yaml starts them.
 FROM debian:12
 WORKDIR /octet
-COPY tools/packages/ tools/packages/
+COPY tools/packages/build.txt stage8-capstone/apps/service/packages.txt /packages/
 RUN apt-get update \
- && sort -u tools/packages/build*.txt | xargs apt-get install -y --no-install-recommends curl socat \
+ && sort -u /packages/*.txt | xargs apt-get install -y --no-install-recommends curl socat \
  && rm -rf /var/lib/apt/lists/*
 
 COPY . .
 ARG SERVICE=reference
-RUN --mount=type=cache,target=/root/.cache/ccache \
-    cmake --preset dev \
+RUN cmake --preset dev \
  && cmake --build build/dev --parallel "$(tools/build-jobs)" \
     --target "demo_8_service_$SERVICE" demo_1_kv_server_reference demo_4_kv_node_reference demo_4_kv_gateway_reference \
  && cp "build/dev/stage8-capstone/demo_8_service_$SERVICE" /usr/local/bin/octet_service \

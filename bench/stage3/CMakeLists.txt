@@ -16,13 +16,8 @@ foreach(solution starter reference)
   if(NOT TARGET stage3_${solution})
     continue()
   endif()
-  add_executable(bench_3_${solution} EXCLUDE_FROM_ALL
-    $<TARGET_OBJECTS:bench_3_parts>
-    $<TARGET_OBJECTS:stage3_${solution}>
-    placement_contestants.cc)
-  target_include_directories(bench_3_${solution} PRIVATE
-    ${CMAKE_SOURCE_DIR}/stage3-partitioning/${solution})
-  target_link_libraries(bench_3_${solution} PRIVATE bench_3_parts)
+  add_executable(bench_3_${solution} EXCLUDE_FROM_ALL placement_contestants.cc)
+  target_link_libraries(bench_3_${solution} PRIVATE bench_3_parts stage3_${solution})
 endforeach()
 
 # A released tree has no reference.

@@ -62,7 +62,7 @@ struct Figure {
   std::string title;
   std::string about;
   Axis y;
-  double PlacementResult::*value;
+  double PlacementResult::* value;
   std::string bound_name = {};
   double (*bound)(std::uint32_t nodes) = nullptr;
 };

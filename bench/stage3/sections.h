@@ -12,7 +12,7 @@ struct Options {
   std::size_t keys = 500'000;
   std::size_t trials = 5'000;
   std::string folder = ".";  // where servers keep their data: on a disk, not in memory
-  std::string node;          // the program of one node, built from demo/store_node.cc
+  std::string node;          // the program of one node, built from store_node.cc
   std::string page = "bench-3.html";
 };
 

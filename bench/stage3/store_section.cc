@@ -79,7 +79,7 @@ std::string missed(const StoreReport& report) {
 }
 
 std::string waiting(const StoreReport& report, const std::string& title,
-                    Latency Staleness::*latency) {
+                    Latency Staleness::* latency) {
   Bars bars{.title = title, .bars = {}};
   for (const Staleness& each : report.simulated) {
     const auto& [median, p99] = each.*latency;
@@ -91,7 +91,7 @@ std::string waiting(const StoreReport& report, const std::string& title,
   return figure(title, "Simulated: the median, and a line to the 99th percentile.", svg(bars));
 }
 
-std::string rates(const StoreReport& report, const std::string& title, Rates StoreResult::*of) {
+std::string rates(const StoreReport& report, const std::string& title, Rates StoreResult::* of) {
   Bars bars{.title = title, .bars = {}};
   for (const StoreResult& result : report.measured.results) {
     const Summary rate = summarise((result.*of).per_second);

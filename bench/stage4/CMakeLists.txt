@@ -1,8 +1,7 @@
 # Compares replicated key-value stores.
 add_grpc_interface(bench_4_generated etcd.proto)
 if(NOT TARGET bench_4_generated)
-  lacks_packages(bench_4_starter bench-4)
-  lacks_packages(bench_4_reference bench-4)
+  lacks_packages(${CMAKE_SOURCE_DIR}/tools/packages/bench-4.txt bench_4_starter bench_4_reference)
   return()
 endif()
 
@@ -21,7 +20,6 @@ foreach(solution starter reference)
   if(NOT TARGET stage4_${solution})
     continue()
   endif()
-  add_executable(bench_4_${solution} EXCLUDE_FROM_ALL
-    $<TARGET_OBJECTS:bench_4_parts> $<TARGET_OBJECTS:stage4_${solution}>)
-  target_link_libraries(bench_4_${solution} PRIVATE bench_4_parts)
+  add_executable(bench_4_${solution} EXCLUDE_FROM_ALL $<TARGET_OBJECTS:bench_4_parts>)
+  target_link_libraries(bench_4_${solution} PRIVATE bench_4_parts stage4_${solution})
 endforeach()

@@ -72,13 +72,13 @@ void print_across(const std::string& label, const std::vector<Results>& stores, 
 }
 
 void print_protocols_with(int clients, const std::vector<Results>& stores, const AllCosts& costs) {
-  const auto counted = [&](const char* label, double Costs::*what, int decimals) {
+  const auto counted = [&](const char* label, double Costs::* what, int decimals) {
     print_across(label, stores, [&](const Results& store) {
       const auto known = costs.find({store.name, clients});
       return known == costs.end() ? "" : fmt::format("{:.{}f}", known->second.*what, decimals);
     });
   };
-  const auto measured = [&](const char* label, std::vector<double> Results::Loads::*what,
+  const auto measured = [&](const char* label, std::vector<double> Results::Loads::* what,
                             int decimals) {
     print_across(label, stores, [&](const Results& store) {
       return fmt::format("{:.{}f}", summarise(store.loads.at(clients).*what).median, decimals);

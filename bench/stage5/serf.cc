@@ -61,7 +61,7 @@ struct Result {
   double messages = 0;  // that a member sends in a second
   std::vector<Detection> detections;
 
-  Summary of(double Detection::*time) const {
+  Summary of(double Detection::* time) const {
     std::vector<double> times;
     for (const Detection& each : detections) times.push_back(each.*time);
     return summarise(times);

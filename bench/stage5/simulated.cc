@@ -43,7 +43,7 @@ double suspicions_in_an_hour() {
 }
 
 Detection mean(const std::vector<Detection>& all) {
-  const auto mean_of = [&](double Detection::*time) {
+  const auto mean_of = [&](double Detection::* time) {
     double sum = 0;
     for (const Detection& each : all) sum += each.*time;
     return sum / static_cast<double>(all.size());
@@ -89,7 +89,7 @@ void print(const Row& row) {
 }
 
 std::string section(const std::vector<Row>& rows) {
-  const auto line = [&](const std::string& name, double Detection::*time) {
+  const auto line = [&](const std::string& name, double Detection::* time) {
     Series series{.name = name, .points = {}};
     for (const Row& row : rows) {
       series.points.push_back({static_cast<double>(row.members), row.detection.*time});

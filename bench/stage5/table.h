@@ -8,8 +8,8 @@ namespace octet::bench {
 
 /// What the tables of `./lab bench 5` can use.
 struct Stage5 {
-  std::string swim_node;               // stage5-membership/demo/swim_node.cc, in the release build
-  std::string locks;                   // stage5-membership/demo/locks.cc
+  std::string swim_node;  // stage5-membership/apps/swim/programs/swim_node.cc, in the release build
+  std::string locks;      // stage5-membership/apps/locks/programs/locks.cc
   std::filesystem::path folder = ".";  // for temporary files
   int rounds = 3;       // how many members are killed, and how often a store restarts
   double seconds = 10;  // how long the messages of processes are counted

@@ -4,16 +4,17 @@ add_library(bench_6_parts OBJECT EXCLUDE_FROM_ALL
   main.cc
   scheduling.cc
   text.cc
-  tuned_loop.cc
   wordcount.cc)
-set_source_files_properties(tuned_loop.cc PROPERTIES COMPILE_OPTIONS "-O3;-march=native")
+add_library(bench_6_tuned STATIC EXCLUDE_FROM_ALL tuned_loop.cc)
+compile_alone(bench_6_tuned)
+target_compile_options(bench_6_tuned PRIVATE -O3 -march=native)
+target_link_libraries(bench_6_tuned PRIVATE octet_runtime octet_strict)
 target_link_libraries(bench_6_parts
   PUBLIC octet_bench octet_cluster octet_worlds CLI11::CLI11 fmt::fmt
-  PRIVATE octet_strict)
+  PRIVATE bench_6_tuned octet_strict)
 foreach(solution starter reference)
   if(TARGET stage6_${solution})
-    add_executable(bench_6_${solution} EXCLUDE_FROM_ALL
-      $<TARGET_OBJECTS:bench_6_parts> $<TARGET_OBJECTS:stage6_${solution}>)
-    target_link_libraries(bench_6_${solution} PRIVATE bench_6_parts)
+    add_executable(bench_6_${solution} EXCLUDE_FROM_ALL $<TARGET_OBJECTS:bench_6_parts>)
+    target_link_libraries(bench_6_${solution} PRIVATE bench_6_parts stage6_${solution})
   endif()
 endforeach()

@@ -9,9 +9,10 @@ namespace octet::bench {
 
 /// What the tables of `./lab bench 6` can use.
 struct Stage6 {
-  std::string wordcount;               // stage6-mapreduce/demo/wordcount.cc, in the release build
-  std::string broker;                  // stage6-mapreduce/demo/kafka_node.cc
-  std::string controller;              // stage6-mapreduce/demo/kafka_controller.cc
+  std::string
+      wordcount;  // stage6-mapreduce/apps/wordcount/programs/wordcount.cc, in the release build
+  std::string broker;                  // stage6-mapreduce/apps/kafka/programs/kafka_node.cc
+  std::string controller;              // stage6-mapreduce/apps/kafka/programs/kafka_controller.cc
   std::filesystem::path folder = ".";  // for temporary files
   std::uint64_t size = 1 << 30;        // bytes of the longest text
   int rounds = 3;

@@ -12,7 +12,7 @@
 #include "bench/page.h"
 #include "bench/plot.h"
 #include "bench/stage7/table.h"
-#include "stage7-crdt-bft/demo/overlay/overlay.h"
+#include "stage7-crdt-bft/apps/overlay/overlay.h"
 
 namespace octet::bench {
 namespace {
@@ -45,7 +45,7 @@ using Row = std::map<double, Mean>;  // by the share of nodes that have left
 
 /// A plot with a line for each share of nodes that have left.
 Plot plot_of(const std::map<std::uint32_t, Row>& rows, const std::string& title,
-             const std::string& unit, double Mean::*value) {
+             const std::string& unit, double Mean::* value) {
   const auto text = [](double number) { return fmt::format("{:g}", number); };
   Plot plot{.title = title,
             .x = {.label = "nodes", .is_logarithmic = true, .text = text},

@@ -14,7 +14,7 @@
 #include "runtime/tcp/runner.h"
 #include "stage4-raft/api/solution.h"
 #include "stage7-crdt-bft/api/solution.h"
-#include "stage7-crdt-bft/demo/bank/nodes.h"
+#include "stage7-crdt-bft/apps/bank/nodes.h"
 
 namespace octet::bench {
 namespace {

@@ -30,7 +30,7 @@ std::string tick(double value) {
 }
 
 /// The requests that were due or ended in this time.
-std::vector<Sent> within(const BreakingReport& report, Time Sent::*due_or_end, Time begin,
+std::vector<Sent> within(const BreakingReport& report, Time Sent::* due_or_end, Time begin,
                          Time end) {
   std::vector<Sent> all;
   std::ranges::copy_if(report.sent, std::back_inserter(all), [&](const Sent& sent) {

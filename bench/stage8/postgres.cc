@@ -55,7 +55,7 @@ struct System {
 /// 100,000 accounts. Everything ends and its files are removed with the object.
 class PostgresSystems {
  public:
-  /// `service` is the program demo/service.cc of stage 8. Throws std::runtime_error if a program is
+  /// `service` is the program service.cc of stage 8. Throws std::runtime_error if a program is
   /// missing or fails.
   explicit PostgresSystems(const std::string& service);
   ~PostgresSystems() { processes_.stop("PostgreSQL"); }

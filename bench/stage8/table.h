@@ -9,10 +9,10 @@ namespace octet::bench {
 /// What the tables of `./lab bench 8` can use.
 struct Stage8 {
   // Programs, in the release build.
-  std::string balancer;                // stage8-capstone/demo/balancer.cc
-  std::string service;                 // stage8-capstone/demo/service.cc
-  std::string kv_node;                 // stage4-raft/demo/kv_node.cc, which the service needs
-  std::string kv_gateway;              // stage4-raft/demo/kv_gateway.cc
+  std::string balancer;    // stage8-capstone/demo/balancer.cc
+  std::string service;     // stage8-capstone/apps/service/programs/service.cc
+  std::string kv_node;     // stage4-raft/apps/kv/programs/kv_node.cc, which the service needs
+  std::string kv_gateway;  // stage4-raft/apps/kv/programs/kv_gateway.cc
   std::filesystem::path folder = ".";  // for temporary files, and a picture
   int rounds = 3;
   std::vector<int> clients = {50, 500};

@@ -1,8 +1,11 @@
 # gRPC, for clients of etcd. The project builds without it, too. Its packages are
 # libgrpc++-dev libprotobuf-dev protobuf-compiler protobuf-compiler-grpc
-find_package(Protobuf QUIET)
 find_program(GRPC_CPP_PLUGIN grpc_cpp_plugin)
-if(Protobuf_FOUND AND Protobuf_PROTOC_EXECUTABLE AND GRPC_CPP_PLUGIN)
+find_program(Protobuf_PROTOC_EXECUTABLE protoc)
+if(Protobuf_PROTOC_EXECUTABLE)
+  find_package(Protobuf QUIET)
+endif()
+if(Protobuf_FOUND AND GRPC_CPP_PLUGIN)
   find_package(gRPC CONFIG QUIET)  # ends the configuration where there is no plugin
 endif()
 
@@ -17,21 +20,24 @@ function(add_grpc_interface target)
     get_filename_component(path ${file} ABSOLUTE)
     get_filename_component(folder ${path} DIRECTORY)
     get_filename_component(name ${path} NAME_WE)
-    # Runs at configure time, so that editors and linters find the generated headers.
-    execute_process(
-      COMMAND ${Protobuf_PROTOC_EXECUTABLE}
-        --proto_path=${folder}
-        --cpp_out=${CMAKE_CURRENT_BINARY_DIR}
-        --grpc_out=${CMAKE_CURRENT_BINARY_DIR}
-        --plugin=protoc-gen-grpc=${GRPC_CPP_PLUGIN}
-        ${path}
-      COMMAND_ERROR_IS_FATAL ANY)
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${path})
-    list(APPEND sources ${CMAKE_CURRENT_BINARY_DIR}/${name}.grpc.pb.cc ${CMAKE_CURRENT_BINARY_DIR}/${name}.pb.cc)
+    set(generated ${name}.grpc.pb.cc ${name}.grpc.pb.h ${name}.pb.cc ${name}.pb.h)
+    list(TRANSFORM generated PREPEND ${CMAKE_CURRENT_BINARY_DIR}/)
+    set(protoc ${Protobuf_PROTOC_EXECUTABLE}
+      --proto_path=${folder}
+      --cpp_out=${CMAKE_CURRENT_BINARY_DIR}
+      --grpc_out=${CMAKE_CURRENT_BINARY_DIR}
+      --plugin=protoc-gen-grpc=${GRPC_CPP_PLUGIN}
+      ${path})
+    add_custom_command(OUTPUT ${generated} COMMAND ${protoc} DEPENDS ${path} VERBATIM)
+    if(NOT OCTET_GROUPS)  # clang-tidy needs the headers without a build
+      execute_process(COMMAND ${protoc} COMMAND_ERROR_IS_FATAL ANY)
+    endif()
+    list(APPEND sources ${generated})
   endforeach()
   # Generated code has warnings, so it is compiled without ours. Its files use the same names.
   add_library(${target} STATIC EXCLUDE_FROM_ALL ${sources})
   set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
+  compile_alone(${target})
   target_include_directories(${target} SYSTEM PUBLIC ${CMAKE_CURRENT_BINARY_DIR})
   target_link_libraries(${target} PUBLIC gRPC::grpc++_unsecure protobuf::libprotobuf)
 endfunction()

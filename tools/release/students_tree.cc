@@ -97,6 +97,18 @@ void hold_back_answers(const fs::path& tree, const Stages& stages) {
   }
 }
 
+/// Of an application's tests, students get only tests/public/.
+void hold_back_tests_of_apps(const fs::path& stage) {
+  std::error_code is_missing;
+  for (const auto& app : fs::directory_iterator(stage / "apps", is_missing)) {
+    const fs::path tests = app.path() / "tests";
+    for (const auto& entry : fs::directory_iterator(tests, is_missing)) {
+      if (entry.path().filename() != "public") fs::remove_all(entry.path());
+    }
+    if (fs::is_empty(tests, is_missing)) fs::remove(tests);
+  }
+}
+
 /// Removes what students must not have, or have no use for.
 void hold_back(const fs::path& tree, const lab::StageFolder& stage, const Contents& contents) {
   const std::string name = stage.folder.filename();
@@ -107,6 +119,7 @@ void hold_back(const fs::path& tree, const lab::StageFolder& stage, const Conten
   for (const char* folder : {"mutants", "alternatives", "tests", "fuzz"}) {
     fs::remove_all(tree / name / folder);
   }
+  hold_back_tests_of_apps(tree / name);
   if (stage.number > contents.solutions) fs::remove_all(tree / name / "reference");
 }
 

@@ -75,7 +75,14 @@ int bench_histories(const Project& project) {
               fs::read_symlink("/proc/self/exe")});
 }
 
+int bench_build(const Project& project, const Options& options) {
+  Command command = {project.root() / "bench/build-time"};
+  command.insert(command.end(), options.choices.begin(), options.choices.end());
+  become(command);
+}
+
 int run_bench(const Project& project, const Options& options) {
+  if (options.stage == "build") return bench_build(project, options);
   if (options.stage == "runtime") return bench_runtime(project, options);
   if (options.stage == "histories") return bench_histories(project);
   const StageFolder stage = project.stage(options.stage);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "runtime/content_of.h"
 #include "tools/project/build.h"
 #include "tools/verbs/verb.h"
 
@@ -22,9 +23,16 @@ bool is_of_cluster(const std::string& demo) {
   return std::ranges::any_of(roles, [&](std::string_view role) { return demo.ends_with(role); });
 }
 
-int list(const StageFolder& stage, const std::vector<std::string>& names) {
+int list(const Project& project, const StageFolder& stage, const std::vector<std::string>& names) {
   fmt::print("the demos of stage {}:\n", stage.number);
-  for (const std::string& name : names) fmt::print("  ./lab run {} {}\n", stage.number, name);
+  const auto uses = build_folder(project, "dev") / stage.folder.filename() / "uses";  // add_app()
+  for (const std::string& name : names) {
+    if (std::filesystem::exists(uses / name)) {
+      fmt::print("  ./lab run {} {:<14} uses {}", stage.number, name, content_of(uses / name));
+    } else {
+      fmt::print("  ./lab run {} {}\n", stage.number, name);
+    }
+  }
   return 0;
 }
 
@@ -33,7 +41,7 @@ int run_demo(const Project& project, const Options& options) {
   std::vector<std::string> names = demos_of(stage);
   std::erase_if(names, is_of_cluster);
   if (names.empty()) throw Failure(fmt::format("stage {} has no demos", stage.number));
-  if (options.demo.empty()) return list(stage, names);
+  if (options.demo.empty()) return list(project, stage, names);
   if (std::ranges::find(names, options.demo) == names.end()) {
     throw UsageError(fmt::format("stage {} has no demo \"{}\"; it has {}", stage.number,
                                  options.demo, fmt::join(names, ", ")));

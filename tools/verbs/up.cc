@@ -22,7 +22,7 @@ struct Options {
 /// Builds the service of a stage and the store and caches that it runs on, and starts them.
 int up(const Project& project, const Options& options) {
   const StageFolder stage = project.stage(options.stage);
-  if (!std::filesystem::exists(stage.folder / "demo" / "service.cc")) {
+  if (!std::filesystem::exists(stage.folder / "apps/service")) {
     throw UsageError(fmt::format("stage {} has no service; ./lab run {} lists its demos",
                                  stage.number, stage.number));
   }

@@ -1,0 +1,51 @@
+#pragma once
+
+#include <asio/awaitable.hpp>
+#include <asio/io_context.hpp>
+#include <asio/ip/tcp.hpp>
+#include <string>
+#include <vector>
+
+#include "runtime/resp/batches.h"
+#include "runtime/resp/calls.h"
+#include "runtime/resp/server.h"
+#include "stage3-partitioning/apps/store/commands.h"
+
+namespace octet::store::demo {
+
+/// A node's port for Redis clients. The node coordinates their requests.
+///
+/// SET reads the key before it writes. If several clients of this port set one key at the same
+/// time, they share that read and one write of the last value. Otherwise each of them would leave a
+/// sibling that the others had not seen. Clients of different nodes still leave siblings.
+class Gateway {
+ public:
+  /// `longest_call`: a request that takes longer ends as unknown.
+  Gateway(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tcp::Runner& runner,
+          Duration longest_call);
+
+ private:
+  /// A connection.
+  struct Talk {
+    Level level = Level::eventual;
+    std::string session = {};
+  };
+
+  asio::awaitable<std::string> answer_to(const resp::Request& request, Talk& talk);
+  asio::awaitable<std::string> act(const Read& read, Talk& talk);
+  asio::awaitable<std::string> act(const Overwrite& overwrite, Talk& talk);
+  asio::awaitable<std::string> act(const Replace& replace, Talk& talk);
+  asio::awaitable<std::string> act(const UseLevel& use, Talk& talk);
+  asio::awaitable<std::string> act(const TellLevel&, Talk& talk);
+
+  asio::awaitable<std::string> overwrite(const Overwrite& what, Talk& talk);
+  asio::awaitable<std::vector<std::string>> set(std::string key, std::vector<std::string> values);
+  asio::awaitable<Output> read(const std::string& key, Talk& talk);
+  asio::awaitable<std::string> write(const Overwrite& what, const std::string& context, Talk& talk);
+
+  resp::Calls<Output> calls_;
+  resp::Batches<std::string> values_;
+  resp::Server server_;
+};
+
+}  // namespace octet::store::demo

@@ -1,0 +1,67 @@
+#pragma once
+
+#include <asio/awaitable.hpp>
+#include <asio/io_context.hpp>
+#include <asio/ip/tcp.hpp>
+#include <filesystem>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "runtime/tcp/node_line.h"
+#include "stage3-partitioning/apps/store/map_file.h"
+#include "stage3-partitioning/apps/store/report.h"
+
+namespace octet::store::demo {
+
+struct OperatorOptions {
+  std::map<NodeId, asio::ip::tcp::endpoint> controls;  // of all nodes, members or not
+  std::vector<NodeId> founders;                        // the owners in the first map
+  std::filesystem::path data;
+  bool on_terminal = false;  // use colours, and redraw pages in place
+  /// Makes the next map, for these members.
+  std::function<SlotMap(const SlotMap& now, const std::vector<NodeId>& members)> plan;
+  std::function<void(const std::string&)> print;
+};
+
+/// Makes the maps of a store, one at a time, and hands each to all nodes that are up, and later to
+/// each node that starts. Reports the state of the store from the views of its nodes.
+class Operator {
+ public:
+  Operator(asio::io_context& io, OperatorOptions options);
+
+  /// Carries out one line. Prints what is wrong with it.
+  void obey(std::string_view line);
+
+  static constexpr std::string_view help =
+      "join N     leave N       status        watch (until you press Enter)";
+
+ private:
+  enum class Change { join, leave };
+
+  // operator.cc
+  void change(Change how, NodeId node);
+  void hand_out(NodeId node);
+  bool says_what_is_wrong(Change how, NodeId node);
+
+  // operator_views.cc
+  asio::awaitable<void> follow(std::string what);
+  asio::awaitable<void> tell_status();
+  asio::awaitable<void> watch(std::uint64_t which);
+  asio::awaitable<States> look();
+  asio::awaitable<void> wait(Duration time);
+
+  const Maps& maps() const { return file_.maps(); }
+
+  asio::io_context& io_;
+  OperatorOptions options_;
+  MapFile file_;
+  std::map<NodeId, std::unique_ptr<tcp::NodeLine>> lines_;
+  std::uint64_t watches_ = 0;  // numbers the watches; the last one runs while is_watching_
+  bool is_watching_ = false;
+};
+
+}  // namespace octet::store::demo

@@ -1,0 +1,65 @@
+// A node of the store as a process: your StoreNode, with its records in a file and a port for Redis
+// clients.
+#include <CLI/CLI.hpp>
+#include <cstdio>
+
+#include "runtime/tcp/process.h"
+#include "stage3-partitioning/api/solution.h"
+#include "stage3-partitioning/apps/store/gateway.h"
+#include "stage3-partitioning/apps/store/maps.h"
+
+namespace {
+
+using namespace octet;
+
+struct Settings {
+  std::size_t reads = 2;
+  std::size_t writes = 2;
+  bool sloppy = false;
+  int request_timeout = 1;  // seconds
+};
+
+/// R and W cannot be more than the number of members.
+store::Config config_of(const Settings& settings, const std::vector<NodeId>& members) {
+  return {.founding = slots::demo::founding_map(members),
+          .reads = std::min(settings.reads, members.size()),
+          .writes = std::min(settings.writes, members.size()),
+          .sloppy = settings.sloppy,
+          .request_timeout = std::chrono::seconds(settings.request_timeout)};
+}
+
+/// Reads a map as the operator sends it: "map 2 3 1 2 3 ...".
+std::optional<Bytes> parse_input(std::string_view line) {
+  const auto map = slots::demo::map_of(line);
+  if (!map) return std::nullopt;
+  return encode(store::Input(store::NewMap{*map}));
+}
+
+std::shared_ptr<void> serve(asio::io_context& io, const asio::ip::tcp::endpoint& listen,
+                            tcp::Runner& runner, Duration request_timeout) {
+  auto gateway = std::make_shared<store::demo::Gateway>(io, listen, runner, 2 * request_timeout);
+  std::printf("for Redis clients: redis-cli -p %u\n", listen.port());
+  return gateway;
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  Settings settings;
+  const auto make = [&](NodeId, const std::vector<NodeId>& members) {
+    return store::make_store_node(config_of(settings, members));
+  };
+  const auto open = [&](asio::io_context& io, const asio::ip::tcp::endpoint& listen,
+                        tcp::Runner& runner) {
+    return serve(io, listen, runner, std::chrono::seconds(settings.request_timeout));
+  };
+  const auto add_options = [&](CLI::App& app) {
+    const CLI::Range copies(std::size_t{1}, std::size_t{slots::demo::most_copies_in_demo});
+    app.add_option("--reads", settings.reads, "How many copies must answer a read")->check(copies);
+    app.add_option("--writes", settings.writes, "How many copies must have a write")->check(copies);
+    app.add_flag("--sloppy", settings.sloppy, "Let other nodes stand in for owners");
+    app.add_option("--timeout", settings.request_timeout, "Seconds after which a request ends")
+        ->check(CLI::Range(1, 600));
+  };
+  return tcp::run_process(argc, argv, {"octet store", make, parse_input, open, add_options});
+}

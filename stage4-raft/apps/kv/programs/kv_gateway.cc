@@ -1,0 +1,51 @@
+// A client of the store as a process, with a port for Redis clients. It finds the leader for them.
+#include <cstdio>
+
+#include "runtime/resp/calls.h"
+#include "runtime/resp/server.h"
+#include "runtime/tcp/process.h"
+#include "stage4-raft/api/solution.h"
+#include "stage4-raft/apps/kv/gateway.h"
+
+namespace octet::kv::demo {
+namespace {
+
+class Port {
+ public:
+  Port(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tcp::Runner& runner)
+      : calls_(io, runner, 2 * ClientConfig().request_timeout),
+        gateway_(io, [this](const Operation& operation) { return call(operation); }),
+        server_(io, listen, [this] {
+          return [this](const resp::Request& request) { return gateway_.answer_to(request); };
+        }) {}
+
+ private:
+  asio::awaitable<ClientOutput> call(const Operation& operation) {
+    const auto input_of = [&](std::uint64_t number) {
+      return ClientInput(Call{number, operation});
+    };
+    co_return (co_await calls_.call(input_of)).value_or(Unknown{});
+  }
+
+  resp::Calls<ClientOutput> calls_;
+  Gateway gateway_;
+  resp::Server server_;
+};
+
+}  // namespace
+}  // namespace octet::kv::demo
+
+int main(int argc, char** argv) {
+  using namespace octet;
+  const auto make = [](NodeId, const std::vector<NodeId>& servers) {
+    return kv::make_kv_client({.servers = servers});
+  };
+  const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
+  const auto serve = [](asio::io_context& io, const asio::ip::tcp::endpoint& listen,
+                        tcp::Runner& runner) {
+    auto port = std::make_shared<kv::demo::Port>(io, listen, runner);
+    std::printf("for Redis clients: redis-cli -p %u\n", listen.port());
+    return port;
+  };
+  return tcp::run_process(argc, argv, {"octet store on a log", make, parse, serve});
+}

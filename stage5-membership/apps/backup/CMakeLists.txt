@@ -1,0 +1,2 @@
+add_library(app_backup INTERFACE)
+target_link_libraries(app_backup INTERFACE app_kv octet_redis_client)

@@ -1,0 +1,87 @@
+// Saves the store of snapshots_node.cc in a file, and makes a new cluster of such a file.
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <sys/stat.h>
+
+#include <CLI/CLI.hpp>
+#include <random>
+
+#include "runtime/count_of.h"
+#include "runtime/descriptor.h"
+#include "runtime/resp/redis_client.h"
+#include "runtime/temporary_folder.h"
+#include "stage5-membership/apps/backup/backup_file.h"
+
+namespace octet::backup::demo {
+namespace {
+
+namespace fs = std::filesystem;
+
+void check(bool has_worked, const fs::path& path) {
+  if (has_worked) return;
+  if (errno == EEXIST) throw std::runtime_error(path.string() + " exists; choose a new name");
+  throw std::system_error(errno, std::generic_category(), "cannot write " + path.string());
+}
+
+/// Makes the name of a file or a folder durable.
+void flush_name(const fs::path& path) {
+  const Descriptor folder(open(canonical(path).parent_path().c_str(), O_RDONLY));
+  check(folder.is_open() && fsync(folder.number()) == 0, path);
+}
+
+/// The file gets its name when it is complete. Unlike rename(), link() replaces no file.
+void write_new(const fs::path& file, const Backup& backup) {
+  const TemporaryFolder drafts(absolute(file).parent_path());
+  const fs::path draft = drafts.path() / "draft";
+  const Descriptor out(creat(draft.c_str(), 0600));
+  check(out.is_open() && out.write_all(bytes_of(backup)) && fsync(out.number()) == 0, file);
+  check(link(draft.c_str(), file.c_str()) == 0, file);
+  flush_name(file);
+  fmt::print("{} has {}, as of entry {}\n", file.string(), count_of(backup.values.size(), "key"),
+             backup.index - Index{0});
+}
+
+void save(std::uint16_t port, const fs::path& file) {
+  const std::string reply = resp::RedisClient(port, std::chrono::minutes(1)).ask("BACKUP");
+  if (!reply.starts_with(backup_header)) {
+    throw std::runtime_error(fmt::format("port {} gives no backup: {:.100}", port, reply));
+  }
+  write_new(file, backup_in(reply, "the reply"));
+}
+
+void restore(const fs::path& file, const fs::path& folder) {
+  Backup backup = read_backup(file);
+  std::random_device random;
+  backup.cluster = std::uniform_int_distribution<std::uint64_t>()(random);
+  check(mkdir(folder.c_str(), 0777) == 0, folder);
+  flush_name(folder);
+  write_new(folder / origin_name, backup);
+}
+
+}  // namespace
+}  // namespace octet::backup::demo
+
+int main(int argc, char** argv) try {
+  CLI::App app("Saves and restores the store of ./lab cluster 5 snapshots.");
+  std::string file;
+  std::string folder;
+  std::uint16_t port = 7500;
+  CLI::App* const save = app.add_subcommand("save", "Write the running store into a new file");
+  save->add_option("FILE", file)->required();
+  save->add_option("--port", port, "Any server's port for Redis clients; default: 7500");
+  CLI::App* const restore = app.add_subcommand("restore", "Make the folder of a new cluster");
+  restore->add_option("FILE", file)->required();
+  restore->add_option("FOLDER", folder)->required();
+  try {
+    app.require_subcommand(1)->parse(argc, argv);
+  } catch (const CLI::Success& help) {
+    return app.exit(help);
+  }
+  *save ? octet::backup::demo::save(port, file) : octet::backup::demo::restore(file, folder);
+} catch (const CLI::ParseError& error) {
+  fmt::print(stderr, "{}; say save FILE, or restore FILE FOLDER\n", error.what());
+  return 2;
+} catch (const std::exception& error) {
+  fmt::print(stderr, "{}\n", error.what());
+  return 1;
+}

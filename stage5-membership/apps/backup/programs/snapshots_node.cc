@@ -1,0 +1,61 @@
+// A server of a small store on your Raft of part 5c, with a port for Redis clients. backup.cc saves
+// and restores this store.
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+
+#include "runtime/erase/erased_node.h"
+#include "runtime/resp/calls.h"
+#include "runtime/resp/server.h"
+#include "runtime/tcp/process.h"
+#include "snapshots/election/raft.h"
+#include "stage5-membership/apps/backup/server.h"
+
+namespace octet::backup::demo {
+namespace {
+
+/// A template, so that this program compiles before a Raft has snapshots.
+template <class Log>
+std::unique_ptr<AnyNode> server_on(const std::vector<NodeId>& servers, const Backup& origin) {
+  if constexpr (std::is_constructible_v<typename Log::Protocol::Input, raft::SaveSnapshot>) {
+    return make_node(Server<Log>(servers, {origin.values}));
+  }
+  throw std::runtime_error("your Raft has no SaveSnapshot yet; 5c-snapshots.md says how to begin");
+}
+
+std::shared_ptr<void> serve(asio::io_context& io, const asio::ip::tcp::endpoint& listen,
+                            tcp::Runner& runner) {
+  using Output = std::variant<Answer>;
+  const auto calls = std::make_shared<resp::Calls<Output>>(io, runner, std::chrono::seconds(30));
+  const auto session = [calls](const resp::Request& words) -> asio::awaitable<std::string> {
+    const auto input_of = [&](std::uint64_t n) { return std::variant<Command>(Command{n, words}); };
+    const std::optional<Output> end = co_await calls->call(input_of);
+    if (end) co_return std::get<Answer>(*end).reply;
+    co_return resp::error("UNKNOWN no leader answers: is a majority up, and does 5c pass?");
+  };
+  fmt::print("for Redis clients: redis-cli -p {}\n", listen.port());
+  return std::make_shared<resp::Server>(io, listen, [session] { return session; });
+}
+
+}  // namespace
+}  // namespace octet::backup::demo
+
+int main(int argc, char** argv) try {
+  using namespace octet;
+  using namespace octet::backup::demo;
+  Backup origin;
+  const auto make = [&](NodeId, const auto& all) { return server_on<raft::Raft>(all, origin); };
+  const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
+  tcp::Program program{"octet snapshots", make, parse, serve};
+  const auto read_origin = [&](const std::filesystem::path& data) {
+    if (!exists(data.parent_path() / origin_name)) return;
+    origin = read_backup(data.parent_path() / origin_name);
+    // A node refuses the peers and the records of other protocols, and so those of other clusters.
+    program.protocol += fmt::format(" {:x}", origin.cluster);
+  };
+  program.add_options = [&](CLI::App& app) { app.get_option("--data")->each(read_origin); };
+  return tcp::run_process(argc, argv, program);
+} catch (const std::exception& error) {
+  fmt::print(stderr, "{}\n", error.what());
+  return 1;
+}

@@ -1,0 +1,58 @@
+#pragma once
+
+#include "runtime/resp/answers.h"
+#include "runtime/resp/commands.h"
+#include "stage4-raft/apps/kv/commands.h"
+#include "stage5-membership/apps/backup/backup_file.h"
+
+namespace octet::backup::demo {
+
+/// A command of a Redis client, as it stands in the log.
+struct Command {
+  std::uint64_t number = 0;  // rises within a session, which has one command in flight
+  resp::Request words;
+  std::uint64_t session = 0;  // one life of the server that has the client
+  NodeId server = {};
+  bool operator==(const Command&) const = default;
+};
+
+/// The state machine. A snapshot is this struct, encoded.
+struct Store {
+  std::map<std::string, std::string> values;
+  /// The number and the reply of each session's last command.
+  std::map<std::uint64_t, std::pair<std::uint64_t, std::string>> sessions = {};
+  bool operator==(const Store&) const = default;
+
+  /// Returns the reply. BACKUP is an entry, too, so it sees exactly the entries before it.
+  std::string apply(const Command& command, Index index) {
+    if (is(command.words, "BACKUP", 1)) {
+      const Bytes file = bytes_of({index, values});
+      return file.size() <= max_backup_bytes ? resp::bulk(file) : resp::error("ERR too much data");
+    }
+    auto& last = sessions[command.session];
+    if (command.number > last.first) last = {command.number, execute(command.words)};
+    return last.second;
+  }
+
+  std::string execute(const resp::Request& words) {
+    if (is(words, "GET", 2)) {
+      return values.contains(words[1]) ? resp::bulk(values[words[1]]) : resp::nil();
+    }
+    if (is(words, "SET", 3)) {
+      values[words[1]] = words[2];
+      return resp::simple("OK");
+    }
+    if (is(words, "DEL", 2)) return resp::integer(values.erase(words[1]) > 0 ? 1 : 0);
+    if (!is(words, "INCR", 2)) return resp::error("ERR say GET, DEL or INCR key, or SET key value");
+    const auto old = kv::demo::number_of(values[words[1]]);
+    if (!old || *old == INT64_MAX) return resp::error("ERR value is not an integer, or too large");
+    values[words[1]] = std::to_string(*old + 1);
+    return resp::integer(*old + 1);
+  }
+
+  static bool is(const resp::Request& words, std::string_view name, std::size_t size) {
+    return words.size() == size && resp::in_capitals(words[0]) == name;
+  }
+};
+
+}  // namespace octet::backup::demo

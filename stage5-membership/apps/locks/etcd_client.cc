@@ -1,0 +1,131 @@
+#include <grpcpp/grpcpp.h>
+
+#include <map>
+#include <optional>
+
+#include "keys.grpc.pb.h"
+#include "lock.grpc.pb.h"
+#include "stage5-membership/apps/locks/lock_service.h"
+#include "stage5-membership/apps/locks/renewals.h"
+
+/// A client of etcd. etcd stores keys, which can belong to a lease: when the lease ends, etcd
+/// removes them. A lock is a queue of such keys, in the order of their creation. etcd itself
+/// manages it.
+namespace octet::locks::demo {
+namespace {
+
+using etcdserverpb::KV;
+using etcdserverpb::Lease;
+using v3lockpb::Lock;
+
+/// gRPC tries the servers in turn until one accepts a connection.
+std::shared_ptr<grpc::Channel> channel_to(const Ports& servers) {
+  std::string target;
+  for (const std::uint16_t port : servers) {
+    target += (target.empty() ? "ipv4:127.0.0.1:" : ",127.0.0.1:") + std::to_string(port);
+  }
+  grpc::ChannelArguments arguments;
+  arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);  // or clients share one connection
+  arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);          // no proxy leads to this machine
+  arguments.SetInt(GRPC_ARG_MAX_RECONNECT_BACKOFF_MS, 100);
+  // It leaves a server that no longer answers. etcd accepts a ping every 5 s.
+  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, 6000);
+  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, 1000);
+  arguments.SetInt(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);
+  return grpc::CreateCustomChannel(target, grpc::InsecureChannelCredentials(), arguments);
+}
+
+class EtcdClient final : public LockService {
+ public:
+  EtcdClient(const Ports& servers, Duration lease) : channel_(channel_to(servers)) {
+    etcdserverpb::LeaseGrantRequest request;
+    request.set_ttl(std::chrono::ceil<std::chrono::seconds>(lease).count());
+    lease_ = call(leases_, &Lease::Stub::LeaseGrant, request).id();
+    renewing_.emplace(lease, [this] { renew(); });
+  }
+
+  ~EtcdClient() override {
+    renewing_.reset();
+    etcdserverpb::LeaseRevokeRequest request;
+    request.set_id(lease_);
+    try {
+      call(leases_, &Lease::Stub::LeaseRevoke, request);
+    } catch (const std::exception&) {
+      return;  // it is over already
+    }
+  }
+
+  /// The token is the revision at which etcd created this client's key. An expired lease takes the
+  /// key along, but version 3.4 may still say that a client has the lock, if its lease has ended
+  /// while it waited. So this looks for the key.
+  std::uint64_t acquire(const std::string& lock) override {
+    v3lockpb::LockRequest request;
+    request.set_name(lock);
+    request.set_lease(lease_);
+    const std::string key = call(locks_, &Lock::Stub::Lock, request).key();
+    etcdserverpb::RangeRequest own;
+    own.set_key(key);
+    const auto found = call(keys_, &KV::Stub::Range, own);
+    if (found.kvs().empty()) throw SessionOver("the lease has ended");
+    held_[lock] = key;
+    return static_cast<std::uint64_t>(found.kvs(0).create_revision());
+  }
+
+  void release(const std::string& lock) override {
+    v3lockpb::UnlockRequest request;
+    request.set_key(held_.at(lock));
+    call(locks_, &Lock::Stub::Unlock, request);
+  }
+
+  bool is_valid() const override { return renewing_->are_valid(); }
+
+ private:
+  /// Repeats a request until a server has executed it.
+  template <class Stub, class Request, class Response>
+  Response call(Stub& stub,
+                grpc::Status (Stub::*method)(grpc::ClientContext*, const Request&, Response*),
+                const Request& request) {
+    for (int attempt = 0;; ++attempt) {
+      grpc::ClientContext context;
+      Response response;
+      const grpc::Status status = (stub.*method)(&context, request, &response);
+      if (status.ok()) return response;
+      if (status.error_code() != grpc::StatusCode::UNAVAILABLE) {
+        throw SessionOver(status.error_message());
+      }
+      wait_before_retry(attempt);
+    }
+  }
+
+  /// etcd has no single request for this, but a stream of them.
+  void renew() {
+    etcdserverpb::LeaseKeepAliveRequest request;
+    request.set_id(lease_);
+    for (int attempt = 0;; ++attempt) {
+      grpc::ClientContext context;
+      etcdserverpb::LeaseKeepAliveResponse response;
+      const auto stream = leases_.LeaseKeepAlive(&context);
+      const bool is_answered = stream->Write(request) && stream->Read(&response);
+      context.TryCancel();
+      if (is_answered && response.ttl() > 0) return;
+      if (is_answered) throw SessionOver("the lease has ended");
+      wait_before_retry(attempt);
+    }
+  }
+
+  std::shared_ptr<grpc::Channel> channel_;
+  KV::Stub keys_{channel_};
+  Lease::Stub leases_{channel_};
+  Lock::Stub locks_{channel_};
+  std::int64_t lease_ = 0;
+  std::map<std::string, std::string> held_;  // the key for each lock
+  std::optional<Renewals> renewing_;
+};
+
+}  // namespace
+
+std::unique_ptr<LockService> connect_etcd(const Ports& servers, Duration lease) {
+  return std::make_unique<EtcdClient>(servers, lease);
+}
+
+}  // namespace octet::locks::demo

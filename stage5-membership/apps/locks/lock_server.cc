@@ -1,0 +1,203 @@
+#include "stage5-membership/apps/locks/lock_server.h"
+
+#include <algorithm>
+#include <asio/co_spawn.hpp>
+#include <asio/post.hpp>
+#include <asio/redirect_error.hpp>
+#include <asio/use_awaitable.hpp>
+#include <charconv>
+#include <chrono>
+#include <stdexcept>
+#include <utility>
+#include <variant>
+
+#include "runtime/resp/answers.h"
+#include "runtime/resp/commands.h"
+#include "runtime/tcp/spawn.h"
+
+namespace octet::locks::demo {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr Duration tick = 100ms;          // how late the table may notice the end of a lease
+constexpr Duration longest_wait = 500ms;  // a client gets an answer within this time
+constexpr int commands_per_snapshot = 10'000;
+constexpr std::uint64_t max_lease_ms = 3'600'000;
+
+const std::string not_leader = resp::error("NOTLEADER ask another server");
+const std::string no_session = resp::error("NOSESSION the session is over");
+const std::string not_yet = resp::error("WAITING repeat the command");
+
+std::uint64_t number_in(const std::string& word) {
+  std::uint64_t number = 0;
+  const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), number);
+  if (error != std::errc() || end != word.data() + word.size()) {
+    throw std::invalid_argument("a session, a lease and a request are numbers");
+  }
+  return number;
+}
+
+What open(const resp::Request& command) {
+  const std::uint64_t lease_ms = std::min(number_in(command[2]), max_lease_ms);
+  return Open{number_in(command[1]), std::chrono::milliseconds(lease_ms)};
+}
+
+template <class OfSession>
+What of_session(const resp::Request& command) {
+  return OfSession{number_in(command[1])};
+}
+
+template <class OfLock>
+What of_lock(const resp::Request& command) {
+  return OfLock{number_in(command[1]), command[2], number_in(command[3])};
+}
+
+/// Returns what a command asks of the lock table, or an error for the client. Knows all but ROLE.
+resp::Wanted<What> wanted(const resp::Request& command) try {
+  static const resp::Commands<What> all("OPEN, RENEW, ACQUIRE, RELEASE, CLOSE and ROLE",
+                                        {{"OPEN", {3, 3, open}},
+                                         {"RENEW", {2, 2, of_session<Renew>}},
+                                         {"ACQUIRE", {4, 4, of_lock<Acquire>}},
+                                         {"RELEASE", {4, 4, of_lock<Release>}},
+                                         {"CLOSE", {2, 2, of_session<Close>}}});
+  return all.wanted(command);
+} catch (const std::invalid_argument& error) {
+  return resp::error(std::string("ERR ") + error.what());
+}
+
+SessionId session_of(const What& what) {
+  const auto session = [](const auto& command) -> SessionId {
+    if constexpr (requires { command.session; }) return command.session;
+    return 0;  // a Tick or Elected, which no client sends
+  };
+  return std::visit(session, what);
+}
+
+}  // namespace
+
+LockServer::LockServer(asio::io_context& io, const asio::ip::tcp::endpoint& listen,
+                       tcp::Runner& runner, std::unique_ptr<SavedTable> table)
+    : io_(io), runner_(runner), table_(std::move(table)), server_(io, listen, [this] {
+        return [this](const resp::Request& request) { return answer_to(request); };
+      }) {
+  runner_.on_output = [this](const Bytes& bytes) {
+    raft::AnyOutput output;
+    decode(bytes, output);
+    std::visit([this](const auto& content) { hear(content); }, output);
+  };
+  asio::co_spawn(io_, [this] { return let_time_pass(); }, tcp::rethrow);
+}
+
+asio::awaitable<std::string> LockServer::answer_to(const resp::Request& request) {
+  if (resp::in_capitals(request[0]) == "ROLE") {
+    co_return resp::simple(leads() ? "leader" : "follower");
+  }
+  const auto what = wanted(request);
+  if (const auto* refusal = std::get_if<std::string>(&what)) co_return *refusal;
+  co_return co_await execute(std::get<What>(what));
+}
+
+/// Proposes the command, and waits until the table has executed it, or has granted the lock. If
+/// that takes long, the client must repeat the command. So it notices when this server is paused.
+asio::awaitable<std::string> LockServer::execute(What what) {
+  co_await runner_.room();
+  if (!leads()) co_return not_leader;
+  const auto call = calls_.insert(
+      calls_.end(), Call{what, entry_of(what), asio::steady_timer(io_, longest_wait)});
+  propose(call->entry);
+  asio::error_code is_over;  // cancelling the timer wakes this coroutine
+  if (call->reply.empty()) {
+    co_await call->ended.async_wait(asio::redirect_error(asio::use_awaitable, is_over));
+  }
+  const std::string reply = call->reply.empty() ? not_yet : call->reply;
+  calls_.erase(call);
+  co_return reply;
+}
+
+/// The table looks for expired sessions when it executes a command. So somebody who waits for a
+/// lock needs commands.
+asio::awaitable<void> LockServer::let_time_pass() {
+  asio::steady_timer pause(io_);
+  while (true) {
+    pause.expires_after(tick);
+    co_await pause.async_wait(asio::use_awaitable);
+    co_await runner_.room();
+    if (leads() && !calls_.empty()) propose(entry_of(Tick{}));
+  }
+}
+
+/// Whether this server leads. In a new term, it first tells all tables that their time comes from
+/// another clock (5f.4). Calls of earlier terms end, because their entries may be lost.
+bool LockServer::leads() {
+  const auto view = std::any_cast<raft::View>(runner_.node().view());
+  const bool is_leader = view.role == raft::Role::leader;
+  if (is_leader && view.term == term_) return true;
+  end([](const Call&) { return true; }, not_leader);
+  if (!is_leader) return false;
+  term_ = view.term;
+  propose(entry_of(Elected{}));
+  return true;
+}
+
+/// No two entries of a leader are equal, because its time always passes.
+Bytes LockServer::entry_of(const What& what) {
+  latest_ = std::max(runner_.now(), latest_ + 1ns);
+  return encode(Command{latest_, what});
+}
+
+void LockServer::propose(const Bytes& entry) {
+  runner_.input(encode(raft::AnyInput(raft::Propose{entry})));
+}
+
+void LockServer::hear(const raft::Committed& entry) {
+  Command command;
+  decode(entry.command, command);
+  for (const Event& event : table_->apply(command)) tell(event);
+  const auto is_executed = [&](const Call& call) {
+    return call.entry == entry.command && !std::holds_alternative<Acquire>(call.what);
+  };
+  end(is_executed, resp::simple("OK"));
+  if (++since_snapshot_ >= commands_per_snapshot) save_snapshot(entry.index);
+}
+
+void LockServer::hear(const raft::NotLeader& refusal) {
+  end([&](const Call& call) { return call.entry == refusal.command; }, not_leader);
+}
+
+/// Tells the clients of this server. The other servers have the same events, and no such clients.
+void LockServer::tell(const Event& event) {
+  if (const auto* granted = std::get_if<Granted>(&event)) {
+    const auto is_waiting = [&](const Call& call) {
+      const auto* asked = std::get_if<Acquire>(&call.what);
+      return asked != nullptr && asked->session == granted->session &&
+             asked->lock == granted->lock && asked->request == granted->request;
+    };
+    return end(is_waiting, resp::integer(static_cast<std::int64_t>(granted->token)));
+  }
+  const SessionId over = std::holds_alternative<Expired>(event)
+                             ? std::get<Expired>(event).session
+                             : std::get<NoSession>(event).session;
+  end([&](const Call& call) { return session_of(call.what) == over; }, no_session);
+}
+
+/// This happens during an output of the node, so the node's next input must wait.
+void LockServer::save_snapshot(raft::Index index) {
+  since_snapshot_ = 0;
+  const auto state = table_->save();
+  if (!state) return;
+  asio::post(io_, [this, save = raft::SaveSnapshot{index, *state}] {
+    runner_.input(encode(raft::AnyInput(save)));
+  });
+}
+
+template <class Which>
+void LockServer::end(Which which, const std::string& reply) {
+  for (Call& call : calls_) {
+    if (!call.reply.empty() || !which(call)) continue;
+    call.reply = reply;
+    call.ended.cancel();
+  }
+}
+
+}  // namespace octet::locks::demo

@@ -1,0 +1,90 @@
+#include <cctype>
+#include <map>
+#include <optional>
+#include <random>
+
+#include "runtime/resp/redis_client.h"
+#include "stage5-membership/apps/locks/lock_service.h"
+#include "stage5-membership/apps/locks/renewals.h"
+
+/// A client of your lock service. lock_server.h lists the commands.
+namespace octet::locks::demo {
+namespace {
+
+/// A server answers within half a second. After this time, the client takes it for paused or dead.
+constexpr auto max_silence = std::chrono::seconds(1);
+
+/// A connection to the server that leads.
+class Leader {
+ public:
+  explicit Leader(const Ports& servers)
+      : servers_(servers), connection_(servers.front(), max_silence) {}
+
+  /// Sends a command until a leader has executed it. The lock table recognises retries (5f.6).
+  std::string ask(const std::vector<std::string>& command) {
+    for (int attempt = 0;; ++attempt) {
+      const std::string answer = connection_.ask(command);
+      if (answer == "OK" || std::isdigit(answer[0]) != 0) return answer;
+      if (answer.starts_with("NOSESSION")) throw SessionOver(answer);
+      if (answer.starts_with("WAITING")) attempt = 0;  // the lock may be taken for long
+      wait_before_retry(attempt);
+      connection_ = resp::RedisClient(servers_[++tried_ % servers_.size()], max_silence);
+    }
+  }
+
+ private:
+  Ports servers_;
+  std::size_t tried_ = 0;
+  resp::RedisClient connection_;
+};
+
+std::string new_session() {
+  std::random_device random;
+  return std::to_string(std::uniform_int_distribution<std::uint64_t>()(random));
+}
+
+class OctetClient final : public LockService {
+ public:
+  OctetClient(const Ports& servers, Duration lease) : locks_(servers), renewals_(servers) {
+    const auto lease_ms = std::chrono::duration_cast<std::chrono::milliseconds>(lease).count();
+    locks_.ask({"OPEN", session_, std::to_string(lease_ms)});
+    renewing_.emplace(lease, [this] { renewals_.ask({"RENEW", session_}); });
+  }
+
+  ~OctetClient() override {
+    renewing_.reset();
+    try {
+      locks_.ask({"CLOSE", session_});
+    } catch (const std::exception&) {
+      return;  // it is over already
+    }
+  }
+
+  std::uint64_t acquire(const std::string& lock) override {
+    const std::string request = std::to_string(++last_request_);
+    held_[lock] = request;
+    return std::stoull(locks_.ask({"ACQUIRE", session_, lock, request}));
+  }
+
+  void release(const std::string& lock) override {
+    locks_.ask({"RELEASE", session_, lock, held_.at(lock)});
+  }
+
+  bool is_valid() const override { return renewing_->are_valid(); }
+
+ private:
+  const std::string session_ = new_session();
+  std::uint64_t last_request_ = 0;
+  std::map<std::string, std::string> held_;  // the request for each lock
+  Leader locks_;
+  Leader renewals_;  // a connection of its own, because an ACQUIRE may wait for long
+  std::optional<Renewals> renewing_;
+};
+
+}  // namespace
+
+std::unique_ptr<LockService> connect_octet(const Ports& servers, Duration lease) {
+  return std::make_unique<OctetClient>(servers, lease);
+}
+
+}  // namespace octet::locks::demo

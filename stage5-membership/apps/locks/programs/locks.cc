@@ -1,0 +1,130 @@
+// Workers append to one file, and take turns by a lock. The service for the locks is yours,
+// ZooKeeper or etcd. This program starts everything, and it is also each worker and each server of
+// your service.
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <CLI/CLI.hpp>
+#include <asio/co_spawn.hpp>
+#include <asio/signal_set.hpp>
+#include <csignal>
+#include <string>
+#include <string_view>
+#include <thread>
+
+#include "locks/lock_table.h"
+#include "runtime/resp/redis_client.h"
+#include "runtime/tcp/process.h"
+#include "runtime/tcp/spawn.h"
+#include "stage5-membership/apps/locks/lock_server.h"
+#include "stage5-membership/apps/locks/story.h"
+
+namespace {
+
+using namespace octet;
+using namespace octet::locks;
+using namespace octet::locks::demo;
+
+/// A server of your service: a Raft of part 5c with a lock table of part 5f.
+int serve(int argc, char** argv) {
+  const auto make = [](NodeId, const std::vector<NodeId>& servers) {
+    return raft::make_server({.servers = servers});
+  };
+  const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
+  const auto open_port = [](asio::io_context& io, const asio::ip::tcp::endpoint& listen,
+                            tcp::Runner& runner) {
+    return std::make_shared<LockServer>(io, listen, runner,
+                                        std::make_unique<SavedTableOf<LockTable>>());
+  };
+  return tcp::run_process(argc, argv, {"octet locks", make, parse, open_port});
+}
+
+struct WorkerOptions {
+  std::string name;
+  std::string service;
+  Ports servers;
+  std::uint16_t file = 0;  // the port of the SharedFile
+};
+
+void take_turns(LockService& locks, resp::RedisClient& file, const std::string& name) {
+  while (true) {
+    const std::string token = std::to_string(locks.acquire(the_lock));
+    std::this_thread::sleep_for(std::chrono::milliseconds(200));  // its work takes a moment
+    if (!locks.is_valid()) throw SessionOver("the lease is over");
+    const std::string last = file.ask({"LAST", name, token});
+    if (last.starts_with("REFUSED")) throw SessionOver(last);
+    file.ask({"APPEND", std::to_string(std::stoi(last) + 1), name, token});
+    locks.release(the_lock);
+  }
+}
+
+/// Appends lines to the file until somebody ends the process.
+[[noreturn]] void work(const WorkerOptions& options) {
+  resp::RedisClient file(options.file);
+  while (true) {
+    try {
+      const auto locks = connect(options.service, options.servers);
+      take_turns(*locks, file, options.name);
+    } catch (const SessionOver&) {
+      continue;  // another worker may have the lock, and this one begins a new session
+    }
+  }
+}
+
+/// Takes the lock and keeps it until somebody kills this process. `./lab bench 5` does.
+void hold(const WorkerOptions& options) {
+  const auto locks = connect(options.service, options.servers);
+  locks->acquire(the_lock);
+  fmt::print("holds the lock\n");
+  std::fflush(stdout);
+  pause();
+}
+
+/// Returns whether the file is as it should be: right with a fence, and wrong without one.
+bool tell(const std::string& service, bool has_fence) {
+  asio::io_context io(1);
+  asio::signal_set stop(io, SIGINT, SIGTERM);
+  stop.async_wait([&](asio::error_code, int) { io.stop(); });
+  Story story(io, service, std::filesystem::read_symlink("/proc/self/exe"), has_fence);
+  bool is_over = false;
+  const auto end = [&](std::exception_ptr error) {
+    tcp::rethrow(error);
+    is_over = true;
+    io.stop();
+  };
+  asio::co_spawn(io, [&] { return story.tell(); }, end);
+  io.run();
+  return !is_over || story.judge() == has_fence;
+}
+
+}  // namespace
+
+int main(int argc, char** argv) try {
+  if (argc > 1 && std::string_view(argv[1]) == "server") return serve(argc - 1, argv + 1);
+  CLI::App app("Workers take turns by a lock. A lock server is killed, and a worker is paused.");
+  WorkerOptions worker;
+  bool has_no_fence = false;
+  app.add_option("--service", worker.service, "octet (yours), zookeeper or etcd")
+      ->default_val("octet")
+      ->check(CLI::IsMember({"octet", "zookeeper", "etcd"}));
+  app.add_flag("--no-fence", has_no_fence, "The file accepts every write");
+  // What this program starts. An empty group is not in the help.
+  for (const char* const role : {"worker", "hold"}) {
+    CLI::App* const process = app.add_subcommand(role)->group("");
+    process->add_option("--name", worker.name);
+    process->add_option("--service", worker.service);
+    process->add_option("--servers", worker.servers);
+    process->add_option("--file", worker.file);
+  }
+  CLI11_PARSE(app, argc, argv);
+  std::signal(SIGPIPE, SIG_IGN);  // a broken connection is an error of one call
+  if (app.got_subcommand("worker")) work(worker);
+  if (app.got_subcommand("hold")) {
+    hold(worker);
+    return 0;
+  }
+  return tell(worker.service, !has_no_fence) ? 0 : 1;
+} catch (const std::exception& error) {
+  fmt::print(stderr, "{}\n", error.what());
+  return 1;
+}

@@ -1,0 +1,61 @@
+#include "stage5-membership/apps/locks/shared_file.h"
+
+#include <fstream>
+#include <stdexcept>
+#include <utility>
+
+#include "runtime/resp/answers.h"
+
+namespace octet::locks::demo {
+namespace {
+
+const std::string refusal = resp::error("REFUSED another client has had the lock since");
+const std::string usage = resp::error("ERR say LAST worker token, or APPEND number worker token");
+
+}  // namespace
+
+SharedFile::SharedFile(asio::io_context& io, const asio::ip::tcp::endpoint& listen,
+                       std::filesystem::path path, bool has_fence)
+    : path_(std::move(path)), has_fence_(has_fence), server_(io, listen, [this] {
+        return [this](const resp::Request& request) -> asio::awaitable<std::string> {
+          co_return answer_to(request);
+        };
+      }) {}
+
+std::vector<Line> SharedFile::lines() const {
+  std::ifstream file(path_);
+  std::vector<Line> all;
+  for (Line line; file >> line.number >> line.worker >> line.token;) all.push_back(line);
+  return all;
+}
+
+std::string SharedFile::answer_to(const resp::Request& request) try {
+  if (request.size() == 3 && request[0] == "LAST") {
+    if (!admits(std::stoull(request[2]))) return refusal;
+    on_look(request[1]);
+    const auto all = lines();
+    return resp::integer(all.empty() ? 0 : all.back().number);
+  }
+  if (request.size() == 4 && request[0] == "APPEND") {
+    return append({std::stoi(request[1]), request[2], std::stoull(request[3])});
+  }
+  return usage;
+} catch (const std::logic_error&) {  // something is no number
+  return usage;
+}
+
+std::string SharedFile::append(const Line& line) {
+  const bool is_written = admits(line.token);
+  if (is_written) {
+    std::ofstream(path_, std::ios::app)
+        << line.number << ' ' << line.worker << ' ' << line.token << '\n';
+  }
+  on_append(line, is_written);
+  return is_written ? resp::simple("OK") : refusal;
+}
+
+bool SharedFile::admits(std::uint64_t token) {
+  return !has_fence_ || fence_->admits("the file", token);
+}
+
+}  // namespace octet::locks::demo

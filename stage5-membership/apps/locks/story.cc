@@ -1,0 +1,113 @@
+#include "stage5-membership/apps/locks/story.h"
+
+#include <fmt/format.h>
+
+#include <asio/steady_timer.hpp>
+#include <asio/use_awaitable.hpp>
+
+#include "runtime/process/ports.h"
+
+namespace octet::locks::demo {
+namespace {
+
+using namespace std::chrono_literals;
+using Clock = std::chrono::steady_clock;
+
+constexpr auto patience = 60s;  // for each event of the story
+
+}  // namespace
+
+Story::Story(asio::io_context& io, const std::string& service, const std::string& program,
+             bool has_fence)
+    : io_(io),
+      service_(service),
+      program_(program),
+      servers_(service, program),
+      port_(free_port()),
+      file_(io, {asio::ip::address_v4::loopback(), port_}, folder_.path() / "file", has_fence) {
+  file_.on_look = [this](const std::string& worker) { look(worker); };
+  file_.on_append = [this](const Line& line, bool is_written) { hear(line, is_written); };
+}
+
+asio::awaitable<void> Story::tell() {
+  co_await leader();
+  say(fmt::format("three servers of {} are ready", service_));
+  for (const char* const worker : {"Ann", "Bob", "Cem"}) start(worker);
+  co_await more_lines(4);
+  const std::size_t leading = co_await leader();
+  servers_.kill(leading);
+  say(fmt::format("server {}, the leader, is killed", leading));
+  co_await more_lines(4);
+  to_pause_ = "Bob";
+  co_await until([this] { return to_pause_.empty(); }, "Bob does not get the lock");
+  co_await more_lines(2);  // so Bob's lease is over, and others have had the lock
+  say("Bob continues");
+  workers_.resume("Bob");
+  co_await until([this] { return writer_ == "Bob"; }, "Bob does not write his line");
+}
+
+asio::awaitable<std::size_t> Story::leader() {
+  std::optional<std::size_t> found;
+  co_await until([&] { return (found = servers_.leader()).has_value(); }, "no lock server leads");
+  co_return *found;
+}
+
+void Story::start(const std::string& worker) {
+  std::vector<std::string> command = {program_,    "worker", "--name",
+                                      worker,      "--file", std::to_string(port_),
+                                      "--service", service_, "--servers"};
+  for (const std::uint16_t port : servers_.ports()) command.push_back(std::to_string(port));
+  workers_.start(worker, command);
+}
+
+/// The worker is paused before it gets the number. So it cannot write before it continues.
+void Story::look(const std::string& worker) {
+  if (worker != to_pause_) return;
+  to_pause_.clear();
+  workers_.pause(worker);
+  say(fmt::format("{} reads the last number, and is paused", worker));
+}
+
+void Story::hear(const Line& line, bool is_written) {
+  writer_ = line.worker;
+  say(fmt::format("{} writes line {} with token {}{}", line.worker, line.number, line.token,
+                  is_written ? "" : ": refused"));
+}
+
+void Story::say(const std::string& what) const {
+  fmt::print("{:5.1f} s  {}\n", std::chrono::duration<double>(Clock::now() - begin_).count(), what);
+  std::fflush(stdout);
+}
+
+asio::awaitable<void> Story::more_lines(std::size_t count) {
+  const std::size_t enough = file_.lines().size() + count;
+  co_await until([&] { return file_.lines().size() >= enough; }, "nobody gets the lock");
+}
+
+asio::awaitable<void> Story::until(std::function<bool()> is_so, const char* otherwise) {
+  const auto give_up = Clock::now() + patience;
+  asio::steady_timer pause(io_);
+  while (!is_so()) {
+    servers_.check();
+    workers_.check();
+    if (Clock::now() > give_up) throw std::runtime_error(otherwise);
+    pause.expires_after(10ms);
+    co_await pause.async_wait(asio::use_awaitable);
+  }
+}
+
+bool Story::judge() const {
+  fmt::print("\nThe file:\n");
+  int last = 0;
+  for (const Line& line : file_.lines()) {
+    const bool is_right = line.number == last + 1;
+    fmt::print("{:>4}  {}{}\n", line.number, line.worker,
+               is_right ? "" : "    <- written without the lock");
+    if (!is_right) return false;
+    last = line.number;
+  }
+  fmt::print("It is correct: its lines are numbered from 1 to {}.\n", last);
+  return true;
+}
+
+}  // namespace octet::locks::demo

@@ -1,0 +1,142 @@
+#define THREADED  // without this, the header has only functions that do not wait
+#include <zookeeper/zookeeper.h>
+
+#include <algorithm>
+#include <array>
+#include <condition_variable>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <utility>
+
+#include "stage5-membership/apps/locks/lock_service.h"
+
+/// A client of ZooKeeper. ZooKeeper has no locks, but a tree of small files, which it calls nodes.
+/// An *ephemeral* node disappears with the session that has created it, and ZooKeeper numbers
+/// *sequential* nodes. So the children of the node /LOCK are a queue, and the first one holds the
+/// lock (Hunt et al. 2010, §2.4).
+namespace octet::locks::demo {
+namespace {
+
+/// "/file/0000000007" has the number 7.
+std::uint64_t number_of(const std::string& place) {
+  return std::stoull(place.substr(place.rfind('/') + 1));
+}
+
+class ZooKeeperClient final : public LockService {
+ public:
+  ZooKeeperClient(const Ports& servers, Duration lease) {
+    std::string hosts;
+    for (const std::uint16_t port : servers) {
+      hosts += (hosts.empty() ? "127.0.0.1:" : ",127.0.0.1:") + std::to_string(port);
+    }
+    zoo_set_debug_level(ZooLogLevel());  // it says nothing; the functions below return errors
+    const auto lease_ms = std::chrono::duration_cast<std::chrono::milliseconds>(lease).count();
+    session_ = zookeeper_init(hosts.c_str(), hear, static_cast<int>(lease_ms), nullptr, this, 0);
+    if (session_ == nullptr) throw std::runtime_error("cannot begin a session with ZooKeeper");
+  }
+
+  ~ZooKeeperClient() override { zookeeper_close(session_); }
+
+  std::uint64_t acquire(const std::string& lock) override {
+    const std::string mine = join("/" + lock);
+    while (const auto before = place_before(mine)) wait_until_gone(*before);
+    held_[lock] = mine;
+    return number_of(mine) + 1;  // 0 is no token
+  }
+
+  void release(const std::string& lock) override {
+    call([&] { return zoo_delete(session_, held_.at(lock).c_str(), -1); });
+  }
+
+  /// The library sends heartbeats. Without a connection, it cannot know whether the session has
+  /// ended.
+  bool is_valid() const override { return zoo_state(session_) == ZOO_CONNECTED_STATE; }
+
+ private:
+  /// Repeats a call while the connection is broken. A session survives that, because any server can
+  /// continue it.
+  template <class Request>
+  int call(Request request) {
+    for (int attempt = 0;; ++attempt) {
+      const int result = request();
+      if (result == ZOK || result == ZNONODE || result == ZNODEEXISTS) return result;
+      const bool is_broken = result == ZCONNECTIONLOSS || result == ZOPERATIONTIMEOUT;
+      if (!is_broken) throw SessionOver(zerror(result));
+      wait_before_retry(attempt);
+    }
+  }
+
+  /// Creates this client's place in the queue. If the answer is lost, nobody knows whether the node
+  /// exists. So the client must begin a new session, because ZooKeeper removes the old one's nodes.
+  std::string join(const std::string& queue) {
+    const auto [result, place] = create(queue + "/", ZOO_EPHEMERAL_SEQUENTIAL);
+    if (result == ZNONODE) {  // nobody has ever asked for this lock
+      call([&] { return create(queue, ZOO_PERSISTENT).first; });
+      return join(queue);
+    }
+    if (result != ZOK) throw SessionOver(zerror(result));
+    return place;
+  }
+
+  std::pair<int, std::string> create(const std::string& path, int mode) {
+    std::array<char, 1024> created{};
+    const int result = zoo_create(session_, path.c_str(), nullptr, -1, &ZOO_OPEN_ACL_UNSAFE, mode,
+                                  created.data(), created.size());
+    return {result, created.data()};
+  }
+
+  /// The place before this one in its queue. Nothing if this is the first one.
+  std::optional<std::string> place_before(const std::string& mine) {
+    const std::string queue = mine.substr(0, mine.rfind('/'));
+    String_vector names{};
+    call([&] { return zoo_get_children(session_, queue.c_str(), 0, &names); });
+    std::vector<std::string> places;
+    for (int i = 0; i < names.count; ++i) places.push_back(queue + "/" + names.data[i]);
+    deallocate_String_vector(&names);
+    std::ranges::sort(places);
+    const auto found = std::ranges::find(places, mine);
+    if (found == places.end()) throw SessionOver("the place in the queue is gone");
+    if (found == places.begin()) return std::nullopt;
+    return *std::prev(found);
+  }
+
+  /// Watches only one place. If each client watched the lock itself, a release would wake all of
+  /// them, and all but one in vain.
+  void wait_until_gone(const std::string& place) {
+    std::unique_lock lock(mutex_);
+    has_news_ = false;
+    lock.unlock();
+    const auto watch = [&] {
+      int size = 0;
+      return zoo_wget(session_, place.c_str(), hear, this, nullptr, &size, nullptr);
+    };
+    if (call(watch) == ZNONODE) return;
+    lock.lock();
+    news_.wait(lock, [this] { return has_news_; });
+  }
+
+  /// The library calls this in a thread of its own, when a watched node or the session has changed.
+  static void hear(zhandle_t*, int, int, const char*, void* context) {
+    auto* const client = static_cast<ZooKeeperClient*>(context);
+    const std::lock_guard guard(client->mutex_);
+    client->has_news_ = true;
+    client->news_.notify_one();
+  }
+
+  zhandle_t* session_ = nullptr;
+  std::map<std::string, std::string> held_;  // the place for each lock
+  std::mutex mutex_;
+  bool has_news_ = false;
+  std::condition_variable news_;
+};
+
+}  // namespace
+
+std::unique_ptr<LockService> connect_zookeeper(const Ports& servers, Duration lease) {
+  auto client = std::make_unique<ZooKeeperClient>(servers, lease);
+  for (int attempt = 0; !client->is_valid(); ++attempt) wait_before_retry(attempt);
+  return client;
+}
+
+}  // namespace octet::locks::demo

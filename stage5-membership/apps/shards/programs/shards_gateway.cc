@@ -1,0 +1,113 @@
+// A client of the sharded store as a process, with a port for Redis clients. It has the commands of
+// stage 4's gateway, and one more:
+//
+//     GROUPS 1 3      gives all shards to these groups, and returns the shards of each
+#include <fmt/format.h>
+
+#include <cstdio>
+
+#include "runtime/resp/answers.h"
+#include "runtime/resp/calls.h"
+#include "runtime/resp/server.h"
+#include "runtime/tcp/process.h"
+#include "stage4-raft/apps/kv/commands.h"
+#include "stage4-raft/apps/kv/gateway.h"
+#include "stage5-membership/api/solution.h"
+#include "stage5-membership/apps/shards/layout.h"
+
+namespace octet::shards::demo {
+namespace {
+
+/// The groups behind the name of the command. Nothing if one of them does not exist.
+std::optional<SetGroups> groups_in(const resp::Request& command, const Config& config) {
+  SetGroups change;
+  for (std::size_t i = 1; i < command.size(); ++i) {
+    const std::int64_t number = kv::demo::number_of(command[i]).value_or(0);
+    if (number < 1 || number > std::ssize(config.groups)) return std::nullopt;
+    change.groups.insert(group_named(static_cast<std::uint32_t>(number)));
+  }
+  return change;
+}
+
+/// A line for each group: "group 2: shards 8 9 10".
+std::vector<std::string> lines_of(const Map& map, const Config& config) {
+  std::vector<std::string> lines;
+  for (std::uint32_t group = 1; group <= config.groups.size(); ++group) {
+    std::string shards;
+    for (std::uint32_t shard = 0; shard < map.owners.size(); ++shard) {
+      if (map.owners[shard] == group_named(group)) shards += fmt::format(" {}", shard);
+    }
+    if (!shards.empty()) lines.push_back(fmt::format("group {}: shards{}", group, shards));
+  }
+  return lines;
+}
+
+class Port {
+ public:
+  Port(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tcp::Runner& runner,
+       const Config& config)
+      : config_(config),
+        calls_(io, runner, 2 * config.request_timeout),
+        gateway_(io, [this](const kv::Operation& operation) { return execute(operation); }),
+        server_(io, listen, [this] {
+          return [this](const resp::Request& request) {
+            const bool is_change = resp::in_capitals(request[0]) == "GROUPS";
+            return is_change ? set_groups(request) : gateway_.answer_to(request);
+          };
+        }) {}
+
+ private:
+  asio::awaitable<kv::ClientOutput> execute(const kv::Operation& operation) {
+    const Operation single = operation;
+    const std::optional<Result> result = co_await call(single);
+    if (!result) co_return Unknown{};
+    co_return kv::Done{.result = std::get<kv::Result>(*result)};
+  }
+
+  asio::awaitable<std::string> set_groups(const resp::Request& command) {
+    const std::optional<SetGroups> wish = groups_in(command, config_);
+    if (!wish || wish->groups.empty()) {
+      co_return resp::error(
+          fmt::format("ERR GROUPS needs numbers from 1 to {}", config_.groups.size()));
+    }
+    const Operation change = Change(*wish);
+    const std::optional<Result> result = co_await call(change);
+    if (!result) co_return kv::demo::answer(Unknown{});
+    co_return resp::array(lines_of(std::get<Map>(*result), config_));
+  }
+
+  /// Nothing if the outcome is unknown.
+  asio::awaitable<std::optional<Result>> call(const Operation& operation) {
+    const auto input_of = [&](std::uint64_t number) {
+      return ClientInput(Call{number, operation});
+    };
+    const std::optional<ClientOutput> end = co_await calls_.call(input_of);
+    if (!end || !std::holds_alternative<Done>(*end)) co_return std::nullopt;
+    co_return std::get<Done>(*end).result;
+  }
+
+  Config config_;
+  resp::Calls<ClientOutput> calls_;
+  kv::demo::Gateway gateway_;
+  resp::Server server_;
+};
+
+}  // namespace
+}  // namespace octet::shards::demo
+
+int main(int argc, char** argv) {
+  using namespace octet;
+  shards::Config config;
+  const auto make = [&](NodeId, const std::vector<NodeId>& nodes) {
+    config = shards::demo::config_of(nodes);
+    return shards::make_store_client(config);
+  };
+  const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
+  const auto serve = [&](asio::io_context& io, const asio::ip::tcp::endpoint& listen,
+                         tcp::Runner& runner) {
+    auto port = std::make_shared<shards::demo::Port>(io, listen, runner, config);
+    std::printf("for Redis clients: redis-cli -p %u\n", listen.port());
+    return port;
+  };
+  return tcp::run_process(argc, argv, {"octet shards", make, parse, serve});
+}

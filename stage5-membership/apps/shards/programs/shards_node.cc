@@ -1,0 +1,17 @@
+// An operator or a server of the sharded store as a process. Its id decides which
+// (../layout.h). People and programs use the store through the gateway (shards_gateway.cc).
+#include "runtime/tcp/process.h"
+#include "stage5-membership/api/solution.h"
+#include "stage5-membership/apps/shards/layout.h"
+
+int main(int argc, char** argv) {
+  using namespace octet;
+  using namespace octet::shards::demo;
+  const auto make = [](NodeId id, const std::vector<NodeId>& nodes) {
+    const std::uint32_t group = group_of(id.value);
+    if (group == 0) return shards::make_operator(config_of(nodes));
+    return shards::make_group_server(config_of(nodes), group_named(group));
+  };
+  const auto parse = [](std::string_view) { return std::optional<Bytes>(); };
+  return tcp::run_process(argc, argv, {"octet shards", make, parse});
+}

@@ -1,0 +1,140 @@
+// Shows who believes what of whom, while people kill, pause and cut members.
+#include <asio/co_spawn.hpp>
+#include <asio/steady_timer.hpp>
+#include <asio/use_awaitable.hpp>
+#include <chrono>
+#include <fstream>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <sstream>
+
+#include "runtime/tcp/node_line.h"
+#include "runtime/tcp/operator.h"
+#include "runtime/tcp/spawn.h"
+#include "stage5-membership/apps/swim/beliefs.h"
+
+namespace {
+
+using namespace octet;
+using namespace octet::membership;
+using namespace octet::membership::demo;
+
+constexpr auto between_looks = std::chrono::milliseconds(200);
+constexpr int max_unanswered = 5;  // looks; then a member is silent
+
+constexpr std::string_view help = "join N     leave N       watch (until you press Enter)";
+
+Beliefs beliefs_in(std::string_view view) {
+  const auto json = nlohmann::json::parse(view);
+  const auto list = [&](const char* name) {
+    std::vector<NodeId> members;
+    for (const std::uint32_t id : json.at(name)) members.emplace_back(id);
+    return members;
+  };
+  return {list("alive"), list("suspect"), list("failed"), list("left")};
+}
+
+class Operator {
+ public:
+  Operator(asio::io_context& io, const tcp::Operated& cluster)
+      : io_(io), on_terminal_(cluster.on_terminal) {
+    for (const auto& [id, at] : cluster.controls) {
+      members_[id].line = std::make_unique<tcp::NodeLine>(io, at, [] {});
+    }
+    asio::co_spawn(io, [this] { return watch(); }, tcp::rethrow);
+  }
+
+  void obey(std::string_view line) {
+    std::istringstream words{std::string(line)};
+    std::string command;
+    std::uint32_t id = 0;
+    words >> command >> id;
+    if (command.empty()) {
+      is_watching_ = false;
+    } else if (command == "watch") {
+      begin_watch();
+    } else if (command == "leave" && members_.contains(id)) {
+      members_.at(id).line->ask("input leave");
+    } else if (command != "join") {  // the node has started, and joins by itself
+      tcp::print(std::string(help));
+    }
+  }
+
+ private:
+  struct Member {
+    std::unique_ptr<tcp::NodeLine> line;
+    std::optional<Beliefs> beliefs = Beliefs();
+    int unanswered = 0;  // how many looks ago it was asked
+  };
+
+  void begin_watch() {
+    is_watching_ = true;
+    shown_.clear();
+    // Clears the screen, and continues below the table.
+    if (on_terminal_) terminal_ << fmt::format("\x1b[2J\x1b[{};1H", members_.size() + 4);
+  }
+
+  asio::awaitable<void> watch() {
+    asio::steady_timer timer(io_);
+    while (true) {
+      if (is_watching_) {
+        for (auto& [id, member] : members_) look_at(member);
+        show();
+      }
+      timer.expires_after(between_looks);
+      co_await timer.async_wait(asio::use_awaitable);
+    }
+  }
+
+  void look_at(Member& member) {
+    if (!member.line->is_up()) member.beliefs = Beliefs();  // it will know nobody at first
+    if (member.line->is_waiting()) {
+      if (++member.unanswered == max_unanswered) member.beliefs.reset();
+      return;
+    }
+    member.unanswered = 0;
+    member.line->ask("view",
+                     [&member](std::string_view view) { member.beliefs = beliefs_in(view); });
+  }
+
+  void show() {
+    std::map<NodeId, Watched> watched;
+    for (const auto& [id, member] : members_) watched[id] = {member.line->is_up(), member.beliefs};
+    const std::string table = table_of(watched, on_terminal_);
+    if (on_terminal_) return draw(table);
+    if (table != shown_) tcp::print(table);
+    shown_ = table;
+  }
+
+  /// Draws the table at the top, and puts the cursor back to where somebody may be typing.
+  void draw(const std::string& table) {
+    std::string page =
+        "\x1b"
+        "7\x1b[H";
+    std::istringstream lines(table);
+    for (std::string line; std::getline(lines, line);) page += line + "\x1b[K\r\n";
+    terminal_ << page
+              << "\x1b[K\x1b"
+                 "8"
+              << std::flush;
+  }
+
+  asio::io_context& io_;
+  bool on_terminal_;
+  /// ./lab cluster passes on what an operator prints, line by line. A table that stays in its place
+  /// goes to the terminal itself.
+  std::ofstream terminal_{"/dev/tty"};
+  std::map<NodeId, Member> members_;
+  bool is_watching_ = false;
+  std::string shown_;
+};
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  return tcp::run_operator(argc, argv, help,
+                           [](asio::io_context& io, const tcp::Operated& cluster) {
+                             const auto told = std::make_shared<Operator>(io, cluster);
+                             return [told](std::string_view line) { told->obey(line); };
+                           });
+}

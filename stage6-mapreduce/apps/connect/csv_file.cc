@@ -1,0 +1,159 @@
+#include "stage6-mapreduce/apps/connect/csv_file.h"
+
+#include <csv.h>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <fstream>
+#include <stdexcept>
+#include <string_view>
+#include <utility>
+
+namespace octet::connect {
+namespace {
+
+/// Finds records in lines. libcsv knows the rules about quotes.
+class Parser {
+ public:
+  enum class State { between, inside, complete, invalid };
+
+  Parser() { csv_init(&parser_, CSV_STRICT); }
+  ~Parser() { csv_free(&parser_); }
+  Parser(const Parser&) = delete;
+  Parser& operator=(const Parser&) = delete;
+
+  /// Takes a line with its line break.
+  State add(std::string_view line) {
+    const bool was_inside = !record_.text.empty();
+    record_.text += line;
+    is_complete_ = false;
+    const std::size_t parsed = csv_parse(
+        &parser_, line.data(), line.size(),
+        [](void* text, std::size_t size, void* self) {
+          static_cast<Parser*>(self)->record_.columns.emplace_back(static_cast<char*>(text), size);
+        },
+        [](int, void* self) { static_cast<Parser*>(self)->is_complete_ = true; }, this);
+    if (parsed < line.size()) return State::invalid;
+    if (is_complete_) return State::complete;
+    const bool is_blank = !was_inside && line.find_first_not_of(" \t\r\n") == line.npos;
+    if (!is_blank) return State::inside;
+    record_ = {};
+    return State::between;
+  }
+
+  CsvRecord take() {
+    std::string& text = record_.text;
+    if (text.ends_with('\n')) text.pop_back();
+    if (text.ends_with('\r')) text.pop_back();
+    return std::exchange(record_, {});
+  }
+
+ private:
+  csv_parser parser_;
+  CsvRecord record_;
+  bool is_complete_ = false;
+};
+
+std::runtime_error wrong(const std::filesystem::path& file, std::uint64_t line,
+                         std::string_view what) {
+  return std::runtime_error(fmt::format("{}:{}: {}", file.string(), line, what));
+}
+
+/// Reads what follows a place. An editor may be saving the file: then it is missing or too short
+/// for a moment.
+std::string read_bytes(const std::filesystem::path& file, const Place& from, std::size_t most) {
+  std::ifstream in(file, std::ios::binary | std::ios::ate);
+  if (!in) throw Incomplete("cannot read " + file.string());
+  const auto size = static_cast<std::uint64_t>(in.tellg());
+  if (size < from.byte) throw Incomplete(file.string() + " is shorter than before");
+  const std::size_t known = from.before.size();
+  std::string bytes(known + std::min<std::uint64_t>(size - from.byte, most), '\0');
+  in.seekg(static_cast<std::streamoff>(from.byte - known));
+  in.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
+  if (!in) throw Incomplete("cannot read " + file.string());
+  if (!bytes.starts_with(from.before)) {
+    throw wrong(file, from.line, "the lines before this one have changed; a source may only grow");
+  }
+  return bytes.substr(known);
+}
+
+/// Returns the place of the first record.
+Place skip_mark(const std::filesystem::path& file, const Place& from, std::string& bytes) {
+  if (from.byte > 0) return from;
+  constexpr std::string_view only_in_utf16("\xff\xfe\0", 3);
+  if (bytes.find_first_of(only_in_utf16) < 2) {
+    throw wrong(file, 1, "this is UTF-16; save the file as UTF-8");
+  }
+  if (!bytes.starts_with(byte_order_mark)) return from;
+  bytes.erase(0, byte_order_mark.size());
+  return {byte_order_mark.size(), 1, std::string(byte_order_mark)};
+}
+
+/// The place behind the next line.
+Place behind(const Place& place, std::string_view line) {
+  constexpr std::size_t most_known = 100;
+  std::string before = place.before + std::string(line);
+  if (before.size() > most_known) before.erase(0, before.size() - most_known);
+  return {place.byte + line.size(), place.line + 1, std::move(before)};
+}
+
+/// Finds the records in complete lines. `end` is the end of the file, if the last line break is not
+/// in the file.
+Piece parse(const std::filesystem::path& file, std::string_view lines, const Place& from,
+            std::size_t most_records, std::uint64_t end) {
+  Parser parser;
+  Piece piece{.records = {}, .end = from, .is_open = false};
+  Place next = from;
+  while (piece.records.size() < most_records) {
+    const std::size_t size = lines.find('\n') + 1;
+    if (size == 0) break;
+    next = behind(next, lines.substr(0, std::min<std::uint64_t>(size, end - next.byte)));
+    const auto state = parser.add(lines.substr(0, size));
+    if (state == Parser::State::invalid) {
+      if (!piece.records.empty()) return piece;  // these are sent first
+      throw wrong(file, piece.end.line,
+                  "a quote is in the wrong place; write \"\" for a quote inside quotes");
+    }
+    if (state == Parser::State::complete) piece.records.push_back(parser.take());
+    if (state != Parser::State::inside) piece.end = next;
+    lines.remove_prefix(size);
+  }
+  piece.is_open = next != piece.end;
+  return piece;
+}
+
+void complete_last_line(std::string& bytes) {
+  if (!bytes.empty() && bytes.back() != '\n') bytes += '\n';
+}
+
+}  // namespace
+
+Piece read_csv(const std::filesystem::path& file, const Place& from, const PieceLimits& limits,
+               bool is_whole) {
+  std::string bytes = read_bytes(file, from, limits.bytes);
+  const std::uint64_t end = from.byte + bytes.size();
+  const bool is_cut = bytes.size() == limits.bytes;  // the last line goes on
+  const Place first = skip_mark(file, from, bytes);
+  if (is_whole && !is_cut) complete_last_line(bytes);
+  Piece piece = parse(file, bytes, first, limits.records, end);
+  if (is_cut && piece.end == first) {
+    throw wrong(
+        file, from.line,
+        fmt::format("a record has more than {} bytes; maybe a quote is not closed", limits.bytes));
+  }
+  if (piece.records.empty() && piece.is_open) {
+    throw Incomplete(wrong(file, piece.end.line, "a quote is not closed").what());
+  }
+  return piece;
+}
+
+Piece read_csv_between(const std::filesystem::path& file, const Place& from, const Place& to) {
+  std::string bytes = read_bytes(file, from, to.byte - from.byte);
+  const Place first = skip_mark(file, from, bytes);
+  complete_last_line(bytes);
+  Piece piece = parse(file, bytes, first, bytes.size(), to.byte);
+  if (piece.end != to) throw wrong(file, from.line, "this line or a later one has changed");
+  return piece;
+}
+
+}  // namespace octet::connect

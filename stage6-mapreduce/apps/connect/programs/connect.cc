@@ -1,0 +1,85 @@
+// Sends the lines of a CSV file to a topic, as a file source of Kafka Connect does:
+// ./lab run 6 connect -- source.properties
+#include <fmt/core.h>
+#include <sys/inotify.h>
+#include <unistd.h>
+
+#include <CLI/CLI.hpp>
+#include <array>
+#include <cerrno>
+#include <cstdint>
+#include <cstdio>
+#include <exception>
+#include <string>
+#include <system_error>
+#include <thread>
+#include <utility>
+
+#include "runtime/descriptor.h"
+#include "stage6-mapreduce/apps/connect/source.h"
+
+namespace octet::connect {
+namespace {
+
+/// Waits until a file may have grown: for the next event of the kernel (inotify), or for a fixed
+/// time. It watches the folder, because many editors replace a file when they save it.
+class FileWatch {
+ public:
+  FileWatch(const std::filesystem::path& file,
+            std::optional<std::chrono::milliseconds> poll_interval)
+      : poll_interval_(poll_interval) {
+    if (poll_interval_) return;
+    events_ = Descriptor(inotify_init1(IN_CLOEXEC));
+    const auto folder =
+        std::filesystem::weakly_canonical(std::filesystem::absolute(file)).parent_path();
+    constexpr int changes = IN_MODIFY | IN_CREATE | IN_MOVED_TO;
+    if (inotify_add_watch(events_.number(), folder.c_str(), changes) < 0) {
+      throw std::system_error(errno, std::generic_category(), "watch " + folder.string());
+    }
+  }
+
+  /// Events that came since the last call are still there, so none is missed.
+  void wait() {
+    if (poll_interval_) return std::this_thread::sleep_for(*poll_interval_);
+    alignas(inotify_event) std::array<char, 4096> events;
+    if (read(events_.number(), events.data(), events.size()) < 0 && errno != EINTR) {
+      throw std::system_error(errno, std::generic_category(), "wait for a change of the file");
+    }
+  }
+
+ private:
+  std::optional<std::chrono::milliseconds> poll_interval_;
+  Descriptor events_;
+};
+
+}  // namespace
+}  // namespace octet::connect
+
+int main(int argc, char** argv) {
+  using namespace octet;
+  CLI::App app("Sends the records of a CSV file to a topic, each of them once.");
+  std::string file;
+  bool ends = false;
+  app.add_option("PROPERTIES", file, "The file that describes the source")->required();
+  app.add_flag("--once", ends, "End at the end of the file, and do not wait until it grows");
+  CLI11_PARSE(app, argc, argv);
+  try {
+    const connect::Settings settings = connect::read_settings(file);
+    connect::FileWatch watch(settings.file, settings.poll_interval);
+    const auto say = [](const std::string& what) { fmt::print(stderr, "{}\n", what); };
+    connect::Source source(settings, say);
+    for (std::uint64_t line = 0; true;) {
+      source.send_all(ends);
+      if (std::exchange(line, source.last_line()) != source.last_line()) {
+        fmt::print("the topic {} has {} up to line {}{}\n", settings.topic, settings.file.string(),
+                   line, ends ? "" : "; Ctrl-C stops");
+      }
+      std::fflush(stdout);
+      if (ends) return 0;
+      watch.wait();
+    }
+  } catch (const std::exception& error) {
+    fmt::print(stderr, "{}\n", error.what());
+    return 1;
+  }
+}

@@ -1,0 +1,53 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "stage6-mapreduce/apps/connect/csv_file.h"
+#include "stage6-mapreduce/apps/connect/settings.h"
+#include "stage6-mapreduce/apps/kafka/client.h"
+
+namespace octet::connect {
+
+/// What a source is about to send: the records between two places of its file, with these numbers.
+struct Round {
+  std::int64_t producer = 0;
+  std::vector<std::int32_t> sequences;  // of the next record, by partition
+  Place begin;
+  Place end;
+  std::optional<std::size_t> key_column;
+};
+
+/// Sends the records of a CSV file to a topic, each of them once, even if this process is killed at
+/// any time.
+///
+/// Before it sends something, it notes what that is, and with which numbers. After a crash, it
+/// sends the same records with the same numbers again. The leaders recognise those that they have.
+class Source {
+ public:
+  using Say = std::function<void(const std::string&)>;
+
+  Source(const Settings& settings, Say say);
+
+  /// Sends what is in the file. With `is_whole`, a last line without a line break is complete.
+  void send_all(bool is_whole);
+
+  /// The last line that is in the topic, or 0.
+  std::uint64_t last_line() const { return round_.begin.line - 1; }
+
+ private:
+  Round first_round();
+  bool send_next(bool is_whole);
+  void send(const Piece& piece);
+
+  Settings settings_;
+  Say say_;
+  kafka::Producer producer_;
+  Round round_;          // its end is its beginning when all of it is in the topic
+  std::string problem_;  // the last one that it said
+};
+
+}  // namespace octet::connect

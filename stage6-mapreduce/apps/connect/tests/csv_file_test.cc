@@ -1,0 +1,131 @@
+#include "stage6-mapreduce/apps/connect/csv_file.h"
+
+#include <gtest/gtest.h>
+
+#include <fstream>
+#include <stdexcept>
+
+#include "runtime/temporary_folder.h"
+
+namespace octet::connect {
+namespace {
+
+using Texts = std::vector<std::string>;
+
+class CsvFile {
+ public:
+  explicit CsvFile(const std::string& text) { save(text); }
+
+  /// As an editor does that keeps the file.
+  void save(const std::string& text) const { std::ofstream(path) << text; }
+
+  Piece read(const PieceLimits& limits = {}, bool is_whole = false) const {
+    return read_csv(path, {}, limits, is_whole);
+  }
+
+  /// Without the path of the file.
+  std::string problem(const PieceLimits& limits = {}) const {
+    try {
+      read(limits, true);
+      return "";
+    } catch (const std::runtime_error& error) {
+      return std::string(error.what()).substr(path.string().size());
+    }
+  }
+
+  TemporaryFolder folder;
+  std::filesystem::path path = folder.path() / "data.csv";
+};
+
+Texts texts_of(const Piece& piece) {
+  Texts texts;
+  for (const CsvRecord& record : piece.records) texts.push_back(record.text);
+  return texts;
+}
+
+TEST(CsvFile, ALineBreakInQuotesBelongsToTheRecord) {
+  const CsvFile file("1,\"a\nb\"\r\n\n2,\"say \"\"no\"\"\"\n");
+  const Piece piece = file.read();
+  EXPECT_EQ(texts_of(piece), Texts({"1,\"a\nb\"", "2,\"say \"\"no\"\"\""}));
+  EXPECT_EQ(piece.records[0].columns, Texts({"1", "a\nb"}));
+  EXPECT_EQ(piece.records[1].columns, Texts({"2", "say \"no\""}));
+  EXPECT_EQ(piece.end.line, 5);
+}
+
+TEST(CsvFile, ALineWithoutItsEndWaits) {
+  const CsvFile file("1\n2");
+  EXPECT_EQ(texts_of(file.read()), Texts({"1"}));
+  const Piece whole = file.read({}, true);
+  EXPECT_EQ(texts_of(whole), Texts({"1", "2"}));
+  EXPECT_EQ(whole.end.byte, 3);
+  EXPECT_TRUE(read_csv(file.path, whole.end, {}, true).records.empty());
+}
+
+TEST(CsvFile, RecordsBetweenTwoPlacesStayTheSame) {
+  const CsvFile file("1\n2");
+  const Piece whole = file.read({}, true);
+  std::ofstream(file.path, std::ios::app) << "3\n4\n";
+  EXPECT_EQ(texts_of(read_csv_between(file.path, {}, whole.end)), Texts({"1", "2"}));
+}
+
+TEST(CsvFile, AnOpenQuoteIsNamed) {
+  const CsvFile file("1\n2,\"a\nb\n");
+  EXPECT_EQ(texts_of(file.read()), Texts({"1"}));
+  EXPECT_THROW(read_csv(file.path, file.read().end, {}, false), Incomplete);
+  EXPECT_EQ(CsvFile("\"a\nb\n").problem(), ":1: a quote is not closed");
+  EXPECT_EQ(CsvFile("\"a\nb\n").problem({.bytes = 4}),
+            ":1: a record has more than 4 bytes; maybe a quote is not closed");
+}
+
+TEST(CsvFile, ABrokenQuoteIsNamed) {
+  const CsvFile file("1\n2\n\"a\"b\n");
+  const Piece piece = file.read();
+  EXPECT_EQ(texts_of(piece), Texts({"1", "2"}));
+  EXPECT_THROW(read_csv(file.path, piece.end, {}, false), std::runtime_error);
+  EXPECT_EQ(CsvFile("a\"b\n").problem(),
+            ":1: a quote is in the wrong place; write \"\" for a quote inside quotes");
+}
+
+TEST(CsvFile, AByteOrderMarkIsNoText) {
+  const CsvFile file("\xef\xbb\xbf\"x\",y\n2\n");
+  const Piece piece = file.read({.records = 1});
+  EXPECT_EQ(texts_of(piece), Texts({"\"x\",y"}));
+  EXPECT_EQ(piece.records[0].columns, Texts({"x", "y"}));
+  EXPECT_EQ(texts_of(read_csv(file.path, piece.end, {}, false)), Texts({"2"}));
+  EXPECT_EQ(texts_of(read_csv_between(file.path, {}, piece.end)), texts_of(piece));
+}
+
+TEST(CsvFile, Utf16IsNamed) {
+  using namespace std::string_literals;
+  for (const std::string& text : {"\xff\xfe\x31\0\n\0"s, "\xfe\xff\0\x31\0\n"s, "1\0\n\0"s}) {
+    EXPECT_EQ(CsvFile(text).problem(), ":1: this is UTF-16; save the file as UTF-8");
+  }
+}
+
+TEST(CsvFile, AFileThatIsBeingSavedWaits) {
+  const CsvFile file("1\n");
+  const Place end = file.read().end;
+  file.save("");
+  EXPECT_THROW(read_csv(file.path, end, {}, false), Incomplete);
+  std::filesystem::remove(file.path);
+  EXPECT_THROW(read_csv(file.path, end, {}, false), Incomplete);
+  file.save("1\n2\n");
+  EXPECT_EQ(texts_of(read_csv(file.path, end, {}, false)), Texts({"2"}));
+}
+
+TEST(CsvFile, ChangesBeforeThePlaceAreRefused) {
+  const CsvFile file("one\ntwo\n");
+  const Piece piece = file.read();
+  file.save("one\n2\nthree\n");
+  try {
+    read_csv(file.path, piece.end, {}, false);
+    ADD_FAILURE() << "the change is not noticed";
+  } catch (const Incomplete& problem) {
+    ADD_FAILURE() << problem.what();
+  } catch (const std::runtime_error&) {
+  }
+  EXPECT_THROW(read_csv_between(file.path, {}, piece.end), std::runtime_error);
+}
+
+}  // namespace
+}  // namespace octet::connect

@@ -1,0 +1,107 @@
+// The source as a process, with the reference's brokers.
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+#include <sys/inotify.h>
+#include <unistd.h>
+
+#include <array>
+#include <cerrno>
+#include <deque>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <system_error>
+
+#include "runtime/descriptor.h"
+#include "stage6-mapreduce/apps/kafka/tests/brokers.h"
+
+namespace octet::cluster {
+namespace {
+
+/// Sees which files of a folder are written or get their names.
+class FolderWatch {
+ public:
+  explicit FolderWatch(const std::filesystem::path& folder) : events_(inotify_init1(IN_CLOEXEC)) {
+    if (inotify_add_watch(events_.number(), folder.c_str(), IN_MODIFY | IN_MOVED_TO) >= 0) return;
+    throw std::system_error(errno, std::generic_category(), "watch " + folder.string());
+  }
+
+  /// Waits until this happens to a file with this name. Earlier events are dropped.
+  void wait_for(const std::string& name) {
+    while (true) {
+      while (names_.empty()) hear();
+      const std::string next = names_.front();
+      names_.pop_front();
+      if (next == name) return;
+    }
+  }
+
+ private:
+  void hear() {
+    alignas(inotify_event) std::array<char, 4096> events;
+    const ssize_t size = read(events_.number(), events.data(), events.size());
+    for (ssize_t at = 0; at < size;) {
+      const auto* const event = reinterpret_cast<const inotify_event*>(&events.at(at));
+      names_.emplace_back(event->name);
+      at += static_cast<ssize_t>(sizeof(inotify_event) + event->len);
+    }
+  }
+
+  Descriptor events_;
+  std::deque<std::string> names_;
+};
+
+/// Waits until a source says that it has sent this line.
+void wait_for_line(ChildProcess& source, int line) {
+  std::optional<std::string> said;
+  do {
+    said = source.read_line();
+    ASSERT_TRUE(said) << "the source has ended before line " << line;
+  } while (said->find(fmt::format("up to line {};", line)) == std::string::npos);
+}
+
+TEST(Kafka, ASourceHearsOfEachWayToSaveAFile) {
+  Brokers brokers;
+  brokers.write("data.csv", "1\n");
+  brokers.write("source.properties",
+                "\xef\xbb\xbfname=test\nfile=data.csv\ntopic=data\nbootstrap.servers=" +
+                    brokers.servers() + "\n");
+  ChildProcess source = brokers.start("exec " + std::string(OCTET_CONNECT) + " source.properties");
+  wait_for_line(source, 1);
+  brokers.run("echo 2 >> data.csv");
+  wait_for_line(source, 2);
+  brokers.run("{ cat data.csv; echo 3; } > new; mv new data.csv");
+  wait_for_line(source, 3);
+  brokers.run("{ cat data.csv; echo 4; } > new; cat new > data.csv");
+  wait_for_line(source, 4);
+  source.kill();
+  EXPECT_EQ(brokers.records("data"), numbers(4));
+}
+
+TEST(Kafka, ASourceSendsEachLineOnceThoughItIsKilled) {
+  Brokers brokers;
+  std::string file;
+  for (int i = 1; i <= 50'000; ++i) file += fmt::format("{},\"two\nlines\"\n", i);
+  brokers.write("data.csv", file);
+  brokers.write("source.properties",
+                "name=test\nfile=data.csv\ntopic=data\nbatch.records=100\nbootstrap.servers=" +
+                    brokers.servers() + "\n");
+  const std::string connect = "exec " + std::string(OCTET_CONNECT) + " source.properties --once";
+  // The source notes what it sends next, and then sends it. The kills come after each of both, and
+  // all of them before the end of the file.
+  for (int kill = 0; kill < 10; ++kill) {
+    FolderWatch watch(brokers.path());
+    ChildProcess source = brokers.start(connect);
+    for (int notes = 0; notes <= kill; ++notes) watch.wait_for("test.offsets");
+    if (kill % 2 == 1) watch.wait_for("test.offsets.new");
+    source.kill();
+  }
+  brokers.run(connect);
+  const std::string records =
+      "kcat -C -b $B -t data -e -q -f '%s;' | tr -d '\\n' | tr ';' '\\n' | "
+      "sed 's/,.*//' | sort -n";
+  EXPECT_EQ(brokers.run(records), numbers(50'000));
+}
+
+}  // namespace
+}  // namespace octet::cluster

@@ -1,0 +1,79 @@
+#include "stage6-mapreduce/apps/kafka/batch_writer.h"
+
+#include <lz4frame.h>
+#include <zstd.h>
+
+#include <chrono>
+#include <stdexcept>
+
+#include "runtime/storage/crc32c.h"
+#include "stage6-mapreduce/apps/kafka/record_batch.h"
+#include "stage6-mapreduce/apps/kafka/wire.h"
+
+namespace octet::kafka {
+namespace {
+
+/// A VARINT: seven bits in each byte, the least significant first. Negative numbers take turns with
+/// the others, so small ones are short (zigzag).
+void write_varint(std::string& out, std::int64_t number) {
+  auto left = static_cast<std::uint64_t>(number) << 1 ^ static_cast<std::uint64_t>(number >> 63);
+  for (; left >= 0x80; left >>= 7) out += static_cast<char>(left | 0x80);
+  out += static_cast<char>(left);
+}
+
+void write_text(std::string& out, const std::string& text) {
+  write_varint(out, static_cast<std::int64_t>(text.size()));
+  out += text;
+}
+
+std::string compress(const std::string& records, Compression compression) {
+  if (compression == Compression::none) return records;
+  const bool is_zstd = compression == Compression::zstd;
+  std::string out(is_zstd ? ZSTD_compressBound(records.size())
+                          : LZ4F_compressFrameBound(records.size(), nullptr),
+                  '\0');
+  const std::size_t size =
+      is_zstd ? ZSTD_compress(out.data(), out.size(), records.data(), records.size(), 3)
+              : LZ4F_compressFrame(out.data(), out.size(), records.data(), records.size(), nullptr);
+  if (is_zstd ? ZSTD_isError(size) != 0 : LZ4F_isError(size) != 0) {
+    throw std::runtime_error("cannot compress a batch");
+  }
+  out.resize(size);
+  return out;
+}
+
+}  // namespace
+
+void BatchWriter::add(const std::optional<std::string>& key, const std::string& value) {
+  std::string record(1, '\0');     // attributes
+  write_varint(record, 0);         // time, relative to the first one
+  write_varint(record, count_++);  // offset, relative to the first one
+  if (key) {
+    write_text(record, *key);
+  } else {
+    write_varint(record, -1);
+  }
+  write_text(record, value);
+  write_varint(record, 0);  // headers
+  write_text(records_, record);
+}
+
+std::string BatchWriter::finish(const Numbering& numbering, Compression compression) const {
+  using namespace std::chrono;
+  const auto now = duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count();
+  BatchSummary summary{.attributes = static_cast<std::int16_t>(compression),
+                       .last_offset = count_ - 1,
+                       .first_time = now,
+                       .last_time = now,
+                       .producer = numbering.producer,
+                       .sequence = numbering.sequence,
+                       .count = count_};
+  if (numbering.producer >= 0) summary.epoch = 0;
+  const std::string body = write(summary) + compress(records_, compression);
+  const BatchStart start{
+      .size = static_cast<std::int32_t>(start_bytes - uncounted_bytes + body.size()),
+      .checksum = crc32c(body)};
+  return write(start) + body;
+}
+
+}  // namespace octet::kafka

@@ -1,0 +1,113 @@
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "runtime/erase/any_node.h"
+#include "stage6-mapreduce/apps/kafka/cluster_map.h"
+
+namespace octet::kafka {
+
+/// Records and timers of one replica.
+struct ReplicaRecord {
+  PartitionId partition = 0;
+  Bytes record;
+};
+struct ReplicaTimer {
+  PartitionId partition = 0;
+  Bytes timer;
+};
+
+/// A request to this broker's replica of a partition, and what the replica says.
+struct Ask {
+  PartitionId partition = 0;
+  topics::Input what;
+};
+struct Told {
+  PartitionId partition = 0;
+  topics::Output what;
+};
+
+/// A node that can be copied and compared like a value.
+class ReplicaNode {
+ public:
+  explicit ReplicaNode(std::unique_ptr<AnyNode> node) : node_(std::move(node)) {}
+  ReplicaNode(const ReplicaNode& other) : node_(other.node_->clone()) {}
+  ReplicaNode(ReplicaNode&&) = default;
+  ReplicaNode& operator=(ReplicaNode other) {
+    node_ = std::move(other.node_);
+    return *this;
+  }
+  bool operator==(const ReplicaNode& other) const { return node_->equals(*other.node_); }
+  template <class Archive>
+  void serialize(Archive& archive) {
+    archive(node_->state());
+  }
+
+  AnyNode& operator*() const { return *node_; }
+  AnyNode* operator->() const { return node_.get(); }
+
+ private:
+  std::unique_ptr<AnyNode> node_;
+};
+
+/// A node that holds many others: one replica for each of its partitions.
+class Broker {
+ public:
+  struct Protocol : ProtocolDefaults {
+    using Message = kafka::Message;
+    using Timer = std::variant<ReplicaTimer>;
+    using Input = std::variant<Ask, CreateTopic>;
+    using Output = std::variant<Told, ClusterMap>;  // the map, when it has changed
+    using Record = std::variant<ReplicaRecord>;
+  };
+  using Context = octet::Context<Protocol>;
+  using View = std::map<std::string, topics::ReplicaView>;  // by partition: "orders-0"
+  using MakeReplica = std::function<std::unique_ptr<AnyNode>()>;
+
+  explicit Broker(MakeReplica make_replica) : make_replica_(std::move(make_replica)) {}
+
+  void start(std::span<const Protocol::Record> recovered, Context& ctx);
+  void on(const ClusterMap& map, NodeId from, Context& ctx);
+  void on(const ForReplica& message, NodeId from, Context& ctx);
+  void on(const ReplicaTimer& timer, Context& ctx);
+  void on(const Ask& ask, Context& ctx);
+  void on(const CreateTopic& topic, Context& ctx);
+  void on(const Alive&, NodeId, Context&) {}        // only for the controller
+  void on(const CreateTopic&, NodeId, Context&) {}  // the same
+  void on(const Propose&, NodeId, Context&) {}      // the same
+
+  View view() const;
+  bool operator==(const Broker& other) const {
+    return start_ == other.start_ && map_ == other.map_ && replicas_ == other.replicas_;
+  }
+  template <class Archive>
+  void serialize(Archive& archive) {
+    archive(start_, map_, replicas_);
+  }
+
+ private:
+  using Effects = std::vector<AnyEffect>;
+
+  AnyNode& replica(PartitionId id, Context& ctx);
+  void add_replica(PartitionId id, const std::vector<Bytes>& records, Context& ctx);
+  void perform(PartitionId id, Effects effects, Context& ctx);
+  void tell(PartitionId id, std::string_view output, Context& ctx);
+
+  MakeReplica make_replica_;
+  StartId start_ = 0;
+  NodeId controller_;
+  ClusterMap map_;
+  std::map<PartitionId, ReplicaNode> replicas_;
+};
+
+/// "orders-0", as Kafka writes it.
+std::string name_of(const std::string& topic, std::size_t partition);
+
+}  // namespace octet::kafka

@@ -1,0 +1,151 @@
+#include "stage6-mapreduce/apps/kafka/client.h"
+
+#include <fmt/format.h>
+
+#include <array>
+#include <asio/buffer.hpp>
+#include <asio/connect.hpp>
+#include <asio/read.hpp>
+#include <asio/write.hpp>
+#include <sstream>
+#include <thread>
+#include <utility>
+
+namespace octet::kafka {
+namespace {
+
+constexpr auto pause_between_tries = std::chrono::milliseconds(200);
+
+std::string place_of(const Metadata::Broker& broker) {
+  return fmt::format("{}:{}", broker.host, broker.port);
+}
+
+std::unique_ptr<Connection> connect(const std::string& place) {
+  const std::size_t colon = place.rfind(':');
+  if (colon == std::string::npos) {
+    throw std::runtime_error("\"" + place + "\" is no server; write HOST:PORT");
+  }
+  return std::make_unique<Connection>(place.substr(0, colon), place.substr(colon + 1));
+}
+
+}  // namespace
+
+Connection::Connection(const std::string& host, const std::string& port) {
+  asio::error_code error;
+  asio::ip::tcp::resolver resolver(io_);
+  const auto places = resolver.resolve(host, port, error);
+  if (error) throw NoAnswer(fmt::format("there is no host {}", host));
+  asio::async_connect(socket_, places, [&](asio::error_code end, const auto&) { error = end; });
+  run("connect");
+  if (error) throw NoAnswer(fmt::format("nothing listens at {}:{}", host, port));
+  socket_.set_option(asio::ip::tcp::no_delay(true), error);
+}
+
+/// Waits for the end of an operation.
+void Connection::run(const char* what) {
+  io_.restart();
+  io_.run_for(longest_wait);
+  if (io_.stopped()) return;
+  socket_.close();
+  io_.run();
+  throw NoAnswer(fmt::format("a broker takes too long to {}", what));
+}
+
+std::string Connection::exchange(const std::string& request) {
+  asio::error_code error;
+  const auto note = [&](asio::error_code end, std::size_t) { error = end; };
+  const std::string size = write(static_cast<std::uint32_t>(request.size()));
+  asio::async_write(socket_, std::array{asio::buffer(size), asio::buffer(request)}, note);
+  run("read");
+  std::string head(2 * sizeof(std::uint32_t), '\0');  // the size, and the number of the request
+  if (!error) asio::async_read(socket_, asio::buffer(head), note);
+  run("answer");
+  if (error) throw NoAnswer("a broker closes the connection");
+  const auto left = read<std::uint32_t>(head) - sizeof(std::uint32_t);
+  if (left > 100U << 20) throw NoAnswer("a server is no Kafka broker");
+  std::string reply(left, '\0');
+  asio::async_read(socket_, asio::buffer(reply), note);
+  run("answer");
+  if (error) throw NoAnswer("a broker closes the connection");
+  return reply;
+}
+
+Producer::Producer(std::string servers, std::string topic,
+                   std::function<void(const std::string&)> say)
+    : servers_(std::move(servers)), topic_(std::move(topic)), say_(std::move(say)) {}
+
+std::size_t Producer::partitions() {
+  while (leaders_.empty()) find_leaders();
+  return leaders_.size();
+}
+
+void Producer::find_leaders() {
+  const Metadata::Reply cluster = look_up();
+  const Metadata::Topic& topic = cluster.topics.at(0);
+  if (topic.error == Error::invalid_topic) {
+    throw std::runtime_error(fmt::format("\"{}\" cannot be the name of a topic", topic_));
+  }
+  leaders_.assign(topic.partitions.size(), "");
+  for (const Metadata::Partition& partition : topic.partitions) {
+    for (const Metadata::Broker& broker : cluster.brokers) {
+      if (broker.id != partition.leader) continue;
+      leaders_.at(static_cast<std::size_t>(partition.number)) = place_of(broker);
+    }
+  }
+  if (leaders_.empty()) std::this_thread::sleep_for(pause_between_tries);
+}
+
+/// Asks any broker that answers.
+Metadata::Reply Producer::look_up() {
+  Metadata request;
+  request.topics.emplace().push_back(topic_);
+  request.may_create.value = true;
+  while (true) {
+    std::string problem;
+    std::istringstream servers(servers_);
+    for (std::string place; std::getline(servers, place, ',');) {
+      try {
+        return connect(place)->ask(request);
+      } catch (const NoAnswer& error) {
+        problem = error.what();
+      }
+    }
+    say_(problem + "; trying again");
+    std::this_thread::sleep_for(pause_between_tries);
+  }
+}
+
+void Producer::send(std::int32_t partition, const std::string& batch) {
+  while (!try_to_send(partition, batch)) {
+    std::this_thread::sleep_for(pause_between_tries);
+    find_leaders();
+  }
+}
+
+/// False if another attempt may succeed. A second attempt does no harm, because the batch has a
+/// number.
+bool Producer::try_to_send(std::int32_t partition, const std::string& batch) {
+  partitions();
+  const std::string leader = leaders_.at(static_cast<std::size_t>(partition));
+  Produce request;
+  request.timeout_ms = 5'000;
+  request.topics.push_back({topic_, {}});
+  request.topics.back().partitions.push_back({partition, {batch}});
+  try {
+    if (leader.empty()) return false;
+    auto& broker = brokers_[leader];
+    if (!broker) broker = connect(leader);
+    const Error error = broker->ask(request).topics.at(0).partitions.at(0).error;
+    if (error == Error::none) return true;
+    if (error == Error::out_of_order_sequence_number || error == Error::corrupt_message) {
+      throw std::runtime_error(
+          fmt::format("{} refuses a batch with error {}", leader, static_cast<int>(error)));
+    }
+  } catch (const NoAnswer& error) {
+    say_(fmt::format("{} is gone: {}", leader, error.what()));
+    brokers_.erase(leader);
+  }
+  return false;
+}
+
+}  // namespace octet::kafka

@@ -1,0 +1,73 @@
+#pragma once
+
+#include <asio/io_context.hpp>
+#include <asio/ip/tcp.hpp>
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <stdexcept>
+#include <string>
+#include <vector>
+
+#include "stage6-mapreduce/apps/kafka/messages.h"
+
+namespace octet::kafka {
+
+/// A broker does not answer, or not in time.
+struct NoAnswer : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
+/// A connection to a broker, which waits for each reply.
+class Connection {
+ public:
+  static constexpr std::chrono::seconds longest_wait{10};
+
+  /// Throws NoAnswer, as ask() does.
+  Connection(const std::string& host, const std::string& port);
+
+  template <class Request>
+  typename Request::Reply ask(const Request& request) {
+    const RequestHeader header{Request::api.key, Request::api.last, ++requests_, "octet"};
+    const std::string reply = exchange(write(header) + write(request, Request::api.last));
+    return read<typename Request::Reply>(reply, Request::api.last);
+  }
+
+ private:
+  std::string exchange(const std::string& request);
+  void run(const char* what);
+
+  asio::io_context io_{1};
+  asio::ip::tcp::socket socket_{io_};
+  std::int32_t requests_ = 0;
+};
+
+/// Sends batches to a topic. It finds the leaders, and retries until they have the records.
+class Producer {
+ public:
+  /// `servers` is a list such as "127.0.0.1:9092,127.0.0.1:9093". `say` gets a sentence when
+  /// something takes longer than usual.
+  Producer(std::string servers, std::string topic, std::function<void(const std::string&)> say);
+
+  /// Returns the number of partitions. Creates the topic if it does not exist.
+  std::size_t partitions();
+
+  /// Returns when all in-sync replicas have the batch. Throws std::runtime_error if they never
+  /// will.
+  void send(std::int32_t partition, const std::string& batch);
+
+ private:
+  void find_leaders();
+  Metadata::Reply look_up();
+  bool try_to_send(std::int32_t partition, const std::string& batch);
+
+  std::string servers_;
+  std::string topic_;
+  std::function<void(const std::string&)> say_;
+  std::vector<std::string> leaders_;                            // by partition: HOST:PORT, or ""
+  std::map<std::string, std::unique_ptr<Connection>> brokers_;  // by HOST:PORT
+};
+
+}  // namespace octet::kafka

@@ -1,0 +1,73 @@
+#pragma once
+
+#include <map>
+#include <set>
+#include <span>
+#include <variant>
+#include <vector>
+
+#include "stage6-mapreduce/apps/kafka/cluster_map.h"
+
+namespace octet::kafka {
+
+struct ReviewDue {};
+
+/// Decides who leads each partition. It is one process. If it is down, the brokers go on with its
+/// last decisions, but nobody replaces a leader that crashes. Kafka has several controllers, which
+/// agree with Raft.
+class Controller {
+ public:
+  struct Protocol : ProtocolDefaults {
+    using Message = kafka::Message;
+    using Timer = std::variant<ReviewDue>;
+    using Record = std::variant<ClusterMap>;  // the disk holds only the latest one
+  };
+  using Context = octet::Context<Protocol>;
+  using View = ClusterMap;
+
+  static constexpr Duration review_interval = std::chrono::milliseconds(200);
+  static constexpr Duration broker_timeout = std::chrono::seconds(2);
+  static constexpr Duration return_timeout = std::chrono::seconds(10);
+  static constexpr std::size_t most_replicas = 3;  // of a partition
+  static constexpr std::size_t most_partitions = 1'000;
+
+  explicit Controller(const std::vector<NodeId>& brokers) : brokers_(brokers) {}
+
+  void start(std::span<const Protocol::Record> recovered, Context& ctx);
+  void on(const ReviewDue&, Context& ctx);
+  void on(const Alive& alive, NodeId from, Context& ctx);
+  void on(const CreateTopic& topic, NodeId from, Context& ctx);
+  void on(const Propose& proposal, NodeId from, Context& ctx);
+  void on(const ClusterMap&, NodeId, Context&) {}  // only for brokers
+  void on(const ForReplica&, NodeId, Context&) {}  // the same
+
+  View view() const { return map_; }
+  bool operator==(const Controller&) const = default;
+  template <class Archive>
+  void serialize(Archive& archive) {
+    archive(map_, heard_, started_at_);
+  }
+
+ private:
+  struct Heard {
+    Time at{};
+    Alive alive;
+    bool operator==(const Heard&) const = default;
+  };
+
+  std::map<NodeId, StartId> find_brokers(Time now) const;
+  bool review(const std::map<NodeId, StartId>& found, Time now);
+  topics::Appointed successor(PartitionId id, const std::set<NodeId>& steady, Time now) const;
+  bool may_return(NodeId broker, Time now) const;
+  std::set<NodeId> with_longest_log(PartitionId id, const std::set<NodeId>& among) const;
+  topics::Appointed first_decision(PartitionId id) const;
+  std::set<NodeId> up_among(const std::set<NodeId>& brokers) const;
+  void publish(Context& ctx);
+
+  std::vector<NodeId> brokers_;
+  ClusterMap map_;
+  std::map<NodeId, Heard> heard_;  // the last answer of each broker
+  Time started_at_{};
+};
+
+}  // namespace octet::kafka

@@ -1,0 +1,268 @@
+#include "stage6-mapreduce/apps/kafka/coordinator.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <asio/co_spawn.hpp>
+#include <chrono>
+#include <random>
+#include <stdexcept>
+#include <utility>
+
+#include "runtime/tcp/spawn.h"
+
+namespace octet::kafka {
+namespace {
+
+using std::chrono::seconds;
+using std::chrono::steady_clock;
+
+constexpr seconds longest_command(10);
+
+std::uint64_t random_number() {
+  std::random_device random;
+  return static_cast<std::uint64_t>(random()) << 32 | random();
+}
+
+/// Other groups than those of consumers share no partitions.
+bool is_of_consumers(const JoinGroup& request) {
+  return request.protocol_type == "consumer" && !request.protocols.empty();
+}
+
+/// The topics that a consumer asks for.
+TopicSizes topics_of(const JoinGroup& request) {
+  TopicSizes wanted;
+  const auto subscription = read<Subscription>(request.protocols.front().subscription.bytes);
+  for (const std::string& topic : subscription.topics) wanted[topic] = 0;
+  return wanted;
+}
+
+GroupCommand command_of(const topics::Batch& batch) try {
+  GroupCommand command;
+  decode(batch.records, command);
+  return command;
+} catch (const Undecodable&) {
+  throw std::runtime_error(
+      "the consumer groups are those of an older version; choose another folder with --data");
+}
+
+bool tells_to_rejoin(const std::vector<topics::Event>& events, const std::string& member) {
+  return std::ranges::find(events, topics::Event(topics::Rejoin{member})) != events.end();
+}
+
+}  // namespace
+
+Coordinator::Coordinator(asio::io_context& io, Partitions& partitions)
+    : partitions_(partitions), calls_(random_number()), executed_(io) {
+  asio::co_spawn(io, follow_log(), tcp::rethrow);
+}
+
+asio::awaitable<void> Coordinator::follow_log() {
+  while (true) {
+    const std::uint64_t seen = partitions_.changes().count();
+    const auto log = partitions_.find(topic, 0);
+    const auto* const id = std::get_if<PartitionId>(&log);
+    bool has_more = false;
+    if (id != nullptr) has_more = co_await read_log(*id);
+    if (!has_more) co_await partitions_.changes().wait(seen, steady_clock::now() + seconds(1));
+  }
+}
+
+/// Executes the next commands. Returns false at the end of the log.
+asio::awaitable<bool> Coordinator::read_log(PartitionId log) {
+  const topics::Epoch epoch = partitions_.map().partitions.at(log).epoch;
+  const auto end = co_await partitions_.read(log, next_, 1 << 20);
+  const auto* const records = std::get_if<topics::Records>(&end);
+  if (records == nullptr) co_return false;
+  for (const topics::Batch& batch : records->batches) {
+    const GroupCommand command = command_of(batch);
+    const auto call = results_.find(command.call);
+    Events events = groups_.apply(command);
+    if (call != results_.end()) call->second = std::move(events);
+    next_ = batch.offset + batch.count;
+  }
+  if (records->batches.empty() && std::exchange(ready_epoch_, epoch) != epoch) {
+    clock_ahead_ = groups_.now() - Time(steady_clock::now().time_since_epoch());
+  }
+  executed_.raise();
+  co_return !records->batches.empty();
+}
+
+/// The time goes on where the last coordinator was. So a member has its whole session to find the
+/// new one.
+Time Coordinator::now() const {
+  return Time(steady_clock::now().time_since_epoch()) + clock_ahead_;
+}
+
+/// Says why this broker cannot serve groups now.
+Error Coordinator::problem() const {
+  const auto log = partitions_.find(topic, 0);
+  const auto* const id = std::get_if<PartitionId>(&log);
+  if (id == nullptr) return Error::not_coordinator;
+  const bool is_ready = partitions_.map().partitions.at(*id).epoch == ready_epoch_;
+  return is_ready ? Error::none : Error::coordinator_load_in_progress;
+}
+
+Error Coordinator::problem(const Groups::Member* member, std::int32_t generation) const {
+  if (const Error error = problem(); error != Error::none) return error;
+  if (member == nullptr) return Error::unknown_member;
+  if (member->is_waiting()) return Error::rebalance_in_progress;
+  return generation == member->joins ? Error::none : Error::illegal_generation;
+}
+
+TopicSizes Coordinator::sizes_now(TopicSizes sizes) const {
+  const auto& known = partitions_.map().topics;
+  for (auto& [name, partitions] : sizes) {
+    const auto found = known.find(name);
+    partitions = found == known.end() ? 0 : static_cast<std::uint32_t>(found->second.size());
+  }
+  return sizes;
+}
+
+/// Returns nothing if this broker is no longer the coordinator. The command may be executed all the
+/// same.
+asio::awaitable<std::optional<Coordinator::Events>> Coordinator::execute(std::string group,
+                                                                         TopicSizes about,
+                                                                         What what) {
+  const auto log = partitions_.find(topic, 0);
+  if (problem() != Error::none) co_return std::nullopt;
+  const std::uint64_t call = ++calls_;
+  const GroupCommand command{call, std::move(group), std::move(about), {now(), std::move(what)}};
+  results_[call];
+  topics::Batch batch{.records = encode(command)};
+  const auto end = co_await partitions_.append(std::get<PartitionId>(log), std::move(batch),
+                                               topics::Acks::all, longest_command);
+  const auto latest = steady_clock::now() + longest_command;
+  while (std::holds_alternative<topics::Offset>(end) && !results_[call]) {
+    if (steady_clock::now() >= latest || problem() == Error::not_coordinator) break;
+    const std::uint64_t seen = executed_.count();
+    co_await executed_.wait(seen, steady_clock::now() + seconds(1));
+  }
+  co_return std::move(results_.extract(call).mapped());
+}
+
+/// Returns when the member has partitions. Until then, others may have to give up theirs, or their
+/// sessions must end. Nobody may say anything meanwhile, so time passes with ticks.
+asio::awaitable<JoinGroup::Reply> Coordinator::join(JoinGroup request) {
+  JoinGroup::Reply reply;
+  reply.member = request.member;
+  reply.error = is_of_consumers(request) ? problem() : Error::inconsistent_group_protocol;
+  if (reply.error != Error::none) co_return reply;
+  const TopicSizes wanted = sizes_now(topics_of(request));
+  if (reply.member.empty()) reply.member = fmt::format("consumer-{:016x}", random_number());
+  What what = topics::Join{reply.member};
+  auto events = co_await execute(request.group, wanted, std::move(what));
+  while (events) {
+    const Groups::Member* const member = groups_.find(request.group, reply.member);
+    if (member == nullptr) break;
+    if (!member->is_waiting()) {
+      reply.generation = member->joins;
+      reply.protocol = request.protocols.front().name;
+      co_return reply;
+    }
+    const std::uint64_t seen = executed_.count();
+    co_await executed_.wait(seen, steady_clock::now() + seconds(1));
+    if (executed_.count() != seen) continue;
+    What tick = topics::Tick{};
+    events = co_await execute(request.group, wanted, std::move(tick));
+  }
+  reply.error = events ? Error::unknown_member : Error::not_coordinator;
+  co_return reply;
+}
+
+/// Kafka's consumers share the partitions themselves: the first member does it for all. Here the
+/// group has done it already.
+asio::awaitable<SyncGroup::Reply> Coordinator::sync(SyncGroup request) {
+  SyncGroup::Reply reply;
+  const Groups::Member* const member = groups_.find(request.group, request.member);
+  reply.error = problem(member, request.generation);
+  if (reply.error != Error::none) co_return reply;
+  Assignment assignment;
+  for (const auto& [of, assigned] : member->assigned) {
+    assignment.topics.push_back({of, {}});
+    for (const auto& [partition, position] : assigned.partitions) {
+      assignment.topics.back().partitions.push_back(static_cast<std::int32_t>(partition));
+    }
+  }
+  reply.assignment.bytes = write(assignment);
+  co_return reply;
+}
+
+/// A member also has to join again when a topic that it waits for has been created.
+asio::awaitable<Heartbeat::Reply> Coordinator::heartbeat(Heartbeat request) {
+  const Groups::Member* const member = groups_.find(request.group, request.member);
+  Heartbeat::Reply reply;
+  reply.error = problem(member, request.generation);
+  if (reply.error != Error::none) co_return reply;
+  if (member->must_join || sizes_now(member->wanted) != member->wanted) {
+    reply.error = Error::rebalance_in_progress;
+    co_return reply;
+  }
+  What what = topics::Heartbeat{request.member};
+  const auto events = co_await execute(request.group, member->wanted, std::move(what));
+  if (!events) reply.error = Error::not_coordinator;
+  if (events && tells_to_rejoin(*events, request.member)) {
+    reply.error = Error::rebalance_in_progress;
+  }
+  co_return reply;
+}
+
+asio::awaitable<LeaveGroup::Reply> Coordinator::leave(LeaveGroup request) {
+  const Groups::Member* const member = groups_.find(request.group, request.member);
+  LeaveGroup::Reply reply;
+  reply.error = problem();
+  if (reply.error == Error::none && member == nullptr) reply.error = Error::unknown_member;
+  if (reply.error != Error::none) co_return reply;
+  What what = topics::Leave{request.member};
+  const auto events = co_await execute(request.group, member->wanted, std::move(what));
+  if (!events) reply.error = Error::not_coordinator;
+  co_return reply;
+}
+
+asio::awaitable<OffsetCommit::Reply> Coordinator::commit(OffsetCommit request) {
+  OffsetCommit::Reply reply;
+  for (const auto& [of, partitions] : request.topics) {
+    reply.topics.push_back({of, {}});
+    for (const OffsetCommit::Partition& what : partitions) {
+      const Error error = co_await commit_one(request, of, what);
+      reply.topics.back().partitions.push_back({what.number, error});
+    }
+  }
+  co_return reply;
+}
+
+/// A client that chooses its partitions itself is no member.
+asio::awaitable<Error> Coordinator::commit_one(const OffsetCommit& request, std::string of,
+                                               OffsetCommit::Partition position) {
+  const bool is_member = !request.member.empty();
+  const Error error = is_member
+                          ? problem(groups_.find(request.group, request.member), request.generation)
+                          : problem();
+  if (error != Error::none) co_return error;
+  const TopicSizes sizes = sizes_now({{of, 0}});
+  const auto number = static_cast<std::uint32_t>(position.number);
+  if (number >= sizes.at(of)) co_return Error::unknown_topic_or_partition;
+  What what =
+      topics::Commit{request.member, 0, number, static_cast<topics::Offset>(position.offset)};
+  const auto events = co_await execute(request.group, sizes, std::move(what));
+  if (!events) co_return Error::not_coordinator;
+  const auto counts = [](const topics::Event& event) {
+    return std::holds_alternative<topics::Committed>(event);
+  };
+  if (std::ranges::any_of(*events, counts)) co_return Error::none;
+  co_return is_member ? Error::rebalance_in_progress : Error::unknown_member;
+}
+
+asio::awaitable<OffsetFetch::Reply> Coordinator::fetch_offsets(OffsetFetch request) {
+  OffsetFetch::Reply reply;
+  for (const auto& [of, partitions] : request.topics) {
+    reply.topics.push_back({of, {}});
+    for (const std::int32_t number : partitions) {
+      const auto position = groups_.position(request.group, of, static_cast<std::uint32_t>(number));
+      reply.topics.back().partitions.push_back({number, position, "", problem()});
+    }
+  }
+  co_return reply;
+}
+
+}  // namespace octet::kafka

@@ -1,0 +1,58 @@
+#pragma once
+
+#include <asio/awaitable.hpp>
+#include <asio/io_context.hpp>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "stage6-mapreduce/apps/kafka/groups.h"
+#include "stage6-mapreduce/apps/kafka/messages.h"
+#include "stage6-mapreduce/apps/kafka/partitions.h"
+
+namespace octet::kafka {
+
+/// Serves the members of consumer groups. The commands of all groups are records of an internal
+/// topic. The broker that leads its only partition is the coordinator. It writes commands there,
+/// and executes them in the order of the log. So when it dies, the next leader has the same groups.
+class Coordinator {
+ public:
+  static inline const std::string topic = "__consumer_offsets";  // Kafka's name
+
+  Coordinator(asio::io_context& io, Partitions& partitions);
+
+  asio::awaitable<JoinGroup::Reply> join(JoinGroup request);
+  asio::awaitable<SyncGroup::Reply> sync(SyncGroup request);
+  asio::awaitable<Heartbeat::Reply> heartbeat(Heartbeat request);
+  asio::awaitable<LeaveGroup::Reply> leave(LeaveGroup request);
+  asio::awaitable<OffsetCommit::Reply> commit(OffsetCommit request);
+  asio::awaitable<OffsetFetch::Reply> fetch_offsets(OffsetFetch request);
+
+ private:
+  using What = decltype(topics::Command::what);
+  using Events = std::vector<topics::Event>;
+
+  asio::awaitable<void> follow_log();
+  asio::awaitable<bool> read_log(PartitionId log);
+  asio::awaitable<std::optional<Events>> execute(std::string group, TopicSizes about, What what);
+  asio::awaitable<Error> commit_one(const OffsetCommit& request, std::string topic,
+                                    OffsetCommit::Partition what);
+  Error problem() const;
+  Error problem(const Groups::Member* member, std::int32_t generation) const;
+  TopicSizes sizes_now(TopicSizes sizes) const;
+  Time now() const;
+
+  Partitions& partitions_;
+  Groups groups_;
+  topics::Offset next_ = 0;  // the first command that is not executed yet
+  /// In this epoch, this broker has executed all commands of earlier leaders.
+  topics::Epoch ready_epoch_ = 0;
+  Duration clock_ahead_{};  // the groups' time minus this machine's
+  std::uint64_t calls_;
+  std::map<std::uint64_t, std::optional<Events>> results_;  // of calls that wait
+  Signal executed_;
+};
+
+}  // namespace octet::kafka

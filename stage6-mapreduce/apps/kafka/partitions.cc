@@ -1,0 +1,142 @@
+#include "stage6-mapreduce/apps/kafka/partitions.h"
+
+#include <any>
+#include <asio/redirect_error.hpp>
+#include <asio/use_awaitable.hpp>
+#include <chrono>
+#include <utility>
+
+namespace octet::kafka {
+namespace {
+
+Error error_of(topics::Reason reason) {
+  switch (reason) {
+    case topics::Reason::not_leader:
+      return Error::not_leader;
+    case topics::Reason::too_few_replicas:
+      return Error::not_enough_replicas;
+    case topics::Reason::out_of_order:
+      return Error::out_of_order_sequence_number;
+    case topics::Reason::out_of_range:
+      return Error::offset_out_of_range;
+  }
+  return Error::corrupt_message;
+}
+
+/// The call that an output answers, or 0.
+std::uint64_t call_of(const topics::Output& output) {
+  const auto call = [](const auto& answer) -> std::uint64_t {
+    if constexpr (requires { answer.call; }) return answer.call;
+    return 0;
+  };
+  return std::visit(call, output);
+}
+
+}  // namespace
+
+Partitions::Partitions(asio::io_context& io, tcp::Runner& runner)
+    : io_(io), runner_(runner), changes_(io) {
+  runner_.on_output = [this](const Bytes& bytes) {
+    Broker::Protocol::Output output;
+    decode(bytes, output);
+    std::visit([this](auto& news) { hear(std::move(news)); }, output);
+  };
+}
+
+void Partitions::create(const std::string& topic, std::uint32_t partitions) {
+  runner_.input(encode(Broker::Protocol::Input(CreateTopic{topic, partitions})));
+}
+
+bool Partitions::leads(PartitionId id) const {
+  return map_.partitions.at(id).leader == runner_.id();
+}
+
+Result<PartitionId> Partitions::find(const std::string& topic, std::int32_t number) const {
+  const auto found = map_.topics.find(topic);
+  if (found == map_.topics.end() || number < 0 ||
+      static_cast<std::size_t>(number) >= found->second.size()) {
+    return Error::unknown_topic_or_partition;
+  }
+  const PartitionId id = found->second[static_cast<std::size_t>(number)];
+  if (!leads(id)) return Error::not_leader;
+  if (unsure_.contains(id)) return Error::leader_not_available;
+  return id;
+}
+
+topics::ReplicaView Partitions::view(const std::string& topic, std::int32_t number) const {
+  const auto views = std::any_cast<Broker::View>(runner_.node().view());
+  return views.at(name_of(topic, static_cast<std::size_t>(number)));
+}
+
+asio::awaitable<Result<topics::Output>> Partitions::ask(PartitionId id, std::uint64_t call,
+                                                        topics::Input what, Duration longest) {
+  co_await runner_.room();
+  Open& open = open_.try_emplace(call, Open{id, asio::steady_timer(io_, longest)}).first->second;
+  runner_.input(encode(Broker::Protocol::Input(Ask{id, std::move(what)})));
+  if (!open.answer) {
+    asio::error_code is_over;  // cancelling the timer wakes this coroutine
+    co_await open.ended.async_wait(asio::redirect_error(asio::use_awaitable, is_over));
+  }
+  std::optional<topics::Output> answer = std::move(open.answer);
+  open_.erase(call);
+  if (!answer) co_return leads(id) ? Error::request_timed_out : Error::not_leader;
+  if (const auto* const refused = std::get_if<topics::Refused>(&*answer)) {
+    co_return error_of(refused->reason);
+  }
+  co_return std::move(*answer);
+}
+
+asio::awaitable<Result<topics::Offset>> Partitions::append(PartitionId id, topics::Batch batch,
+                                                           topics::Acks acks, Duration longest) {
+  const std::uint64_t call = ++calls_;
+  topics::Input what = topics::Append{call, acks, std::move(batch)};
+  const auto answer = co_await ask(id, call, std::move(what), longest);
+  if (const auto* const error = std::get_if<Error>(&answer)) co_return *error;
+  co_return std::get<topics::Appended>(std::get<topics::Output>(answer)).offset;
+}
+
+asio::awaitable<Result<topics::Records>> Partitions::read(PartitionId id, topics::Offset offset,
+                                                          std::size_t max_bytes) {
+  const std::uint64_t call = ++calls_;
+  topics::Input what = topics::Read{call, offset, max_bytes};
+  auto answer = co_await ask(id, call, std::move(what), std::chrono::seconds(10));
+  if (const auto* const error = std::get_if<Error>(&answer)) co_return *error;
+  co_return std::get<topics::Records>(std::get<topics::Output>(std::move(answer)));
+}
+
+/// A replica may leave calls open when it stops to lead, so they end here.
+void Partitions::hear(ClusterMap map) {
+  const ClusterMap last = std::exchange(map_, std::move(map));
+  const auto views = std::any_cast<Broker::View>(runner_.node().view());
+  for (const auto& [topic, ids] : map_.topics) {
+    for (std::size_t number = 0; number < ids.size(); ++number) {
+      const PartitionId id = ids[number];
+      const auto before = last.partitions.find(id);
+      const bool has_led = before != last.partitions.end() && before->second.leader == runner_.id();
+      if (!leads(id)) unsure_.erase(id);
+      if (!leads(id) || has_led) continue;
+      const topics::ReplicaView& view = views.at(name_of(topic, number));
+      if (view.high_watermark < view.end) unsure_[id] = view.end;
+    }
+  }
+  for (auto& [call, open] : open_) {
+    if (!leads(open.partition)) open.ended.cancel();
+  }
+  changes_.raise();
+}
+
+void Partitions::hear(Told told) {
+  if (const auto* const advanced = std::get_if<topics::Advanced>(&told.what)) {
+    const auto unsure = unsure_.find(told.partition);
+    if (unsure != unsure_.end() && advanced->high_watermark >= unsure->second) {
+      unsure_.erase(unsure);
+    }
+    return changes_.raise();
+  }
+  const auto open = open_.find(call_of(told.what));
+  if (open == open_.end() || open->second.answer) return;
+  open->second.answer = std::move(told.what);
+  open->second.ended.cancel();
+}
+
+}  // namespace octet::kafka

@@ -1,0 +1,72 @@
+#pragma once
+
+#include <asio/awaitable.hpp>
+#include <asio/io_context.hpp>
+#include <asio/steady_timer.hpp>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <variant>
+
+#include "runtime/tcp/runner.h"
+#include "stage6-mapreduce/apps/kafka/broker.h"
+#include "stage6-mapreduce/apps/kafka/messages.h"
+#include "stage6-mapreduce/apps/kafka/signal.h"
+
+namespace octet::kafka {
+
+template <class T>
+using Result = std::variant<T, Error>;
+
+/// The partitions of this process's broker, for the coroutines that answer clients.
+class Partitions {
+ public:
+  /// Takes over the outputs of the runner, whose node is a Broker.
+  Partitions(asio::io_context& io, tcp::Runner& runner);
+  Partitions(const Partitions&) = delete;
+  Partitions& operator=(const Partitions&) = delete;
+
+  const ClusterMap& map() const { return map_; }
+
+  /// Asks for a new topic, which is in the map some time later.
+  void create(const std::string& topic, std::uint32_t partitions);
+
+  /// Finds a partition that this broker leads.
+  Result<PartitionId> find(const std::string& topic, std::int32_t number) const;
+  topics::ReplicaView view(const std::string& topic, std::int32_t number) const;
+
+  /// Returns the offset of the first record.
+  asio::awaitable<Result<topics::Offset>> append(PartitionId id, topics::Batch batch,
+                                                 topics::Acks acks, Duration longest);
+  asio::awaitable<Result<topics::Records>> read(PartitionId id, topics::Offset offset,
+                                                std::size_t max_bytes);
+
+  /// Raised when the map has changed, and when consumers can read new records.
+  Signal& changes() { return changes_; }
+
+ private:
+  struct Open {
+    PartitionId partition;
+    asio::steady_timer ended;  // cancelled by the answer; expires when the call takes too long
+    std::optional<topics::Output> answer = {};
+  };
+
+  asio::awaitable<Result<topics::Output>> ask(PartitionId id, std::uint64_t call,
+                                              topics::Input what, Duration longest);
+  bool leads(PartitionId id) const;
+  void hear(ClusterMap map);
+  void hear(Told told);
+
+  asio::io_context& io_;
+  tcp::Runner& runner_;
+  ClusterMap map_;
+  Signal changes_;
+  std::uint64_t calls_ = 0;
+  std::map<std::uint64_t, Open> open_;
+  /// For partitions that this broker has begun to lead: the end of the log at that time. Clients
+  /// may know all records below, so they wait until the new leader knows that these are safe.
+  std::map<PartitionId, topics::Offset> unsure_;
+};
+
+}  // namespace octet::kafka

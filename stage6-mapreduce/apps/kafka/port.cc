@@ -1,0 +1,210 @@
+#include "stage6-mapreduce/apps/kafka/port.h"
+
+#include <algorithm>
+#include <chrono>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "stage6-mapreduce/apps/kafka/coordinator.h"
+#include "stage6-mapreduce/apps/kafka/records.h"
+#include "stage6-mapreduce/apps/kafka/server.h"
+
+namespace octet::kafka {
+namespace {
+
+constexpr char host[] = "127.0.0.1";
+
+/// Clients do not see the topic of the groups. The rule about names is Kafka's.
+bool is_for_clients(const std::string& name) {
+  constexpr std::string_view others = "._-";
+  const auto is_allowed = [&](char letter) {
+    const bool is_letter = (letter >= 'a' && letter <= 'z') || (letter >= 'A' && letter <= 'Z');
+    return is_letter || (letter >= '0' && letter <= '9') || others.find(letter) != others.npos;
+  };
+  return !name.empty() && name.size() <= 249 && name != "." && name != ".." &&
+         name != Coordinator::topic && std::ranges::all_of(name, is_allowed);
+}
+
+std::vector<std::int32_t> numbers_of(const std::set<NodeId>& brokers) {
+  std::vector<std::int32_t> numbers;
+  for (const NodeId id : brokers) numbers.push_back(static_cast<std::int32_t>(id.value));
+  return numbers;
+}
+
+Metadata::Partition describe_partition(const ClusterMap& map, PartitionId id, std::size_t number) {
+  const topics::Appointed& decision = map.partitions.at(id);
+  Metadata::Partition partition;
+  partition.number = static_cast<std::int32_t>(number);
+  partition.replicas = numbers_of(decision.replicas);
+  partition.in_sync = numbers_of(decision.in_sync);
+  if (map.brokers.contains(decision.leader)) {
+    partition.leader = static_cast<std::int32_t>(decision.leader.value);
+  } else {
+    partition.error = Error::leader_not_available;
+  }
+  return partition;
+}
+
+class Port {
+ public:
+  Port(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tcp::Runner& runner,
+       std::uint32_t partitions_of_topics)
+      : runner_(runner),
+        port_(listen.port()),
+        partitions_of_topics_(partitions_of_topics),
+        partitions_(io, runner),
+        coordinator_(io, partitions_),
+        server_(io, listen, [&runner](const std::string& why) { runner.on_refusal(why); }) {
+    const auto own = [this](auto function) {
+      return [this, function](auto request) { return (this->*function)(std::move(request)); };
+    };
+    const auto of_group = [this](auto function) {
+      return
+          [this, function](auto request) { return (coordinator_.*function)(std::move(request)); };
+    };
+    const auto of_records = [this](auto function) {
+      return [this, function](auto request) { return function(partitions_, std::move(request)); };
+    };
+    server_.add<Metadata>(own(&Port::describe));
+    server_.add<CreateTopics>(own(&Port::create));
+    server_.add<FindCoordinator>(own(&Port::find_coordinator));
+    server_.add<InitProducerId>(own(&Port::name_producer));
+    server_.add<Produce>(of_records(produce));
+    server_.add<Fetch>(of_records(fetch));
+    server_.add<ListOffsets>(of_records(list_offsets));
+    server_.add<JoinGroup>(of_group(&Coordinator::join));
+    server_.add<SyncGroup>(of_group(&Coordinator::sync));
+    server_.add<Heartbeat>(of_group(&Coordinator::heartbeat));
+    server_.add<LeaveGroup>(of_group(&Coordinator::leave));
+    server_.add<OffsetCommit>(of_group(&Coordinator::commit));
+    server_.add<OffsetFetch>(of_group(&Coordinator::fetch_offsets));
+  }
+
+ private:
+  std::int32_t port_of(NodeId broker) const {
+    return static_cast<std::int32_t>(port_ + broker.value - runner_.id().value);
+  }
+
+  asio::awaitable<Metadata::Reply> describe(Metadata request) {
+    const ClusterMap& map = partitions_.map();
+    Metadata::Reply reply;
+    reply.cluster.value = "octet";
+    // Any broker will do, but clients look for it among the others.
+    if (!map.brokers.empty()) {
+      reply.controller.value = static_cast<std::int32_t>(map.brokers.begin()->first.value);
+    }
+    for (const auto& [id, start] : map.brokers) {
+      reply.brokers.push_back({static_cast<std::int32_t>(id.value), host, port_of(id), {}});
+    }
+    const bool wants_all = request.version.number == 0 && request.topics && request.topics->empty();
+    if (!request.topics || wants_all) {
+      request.topics.emplace();
+      for (const auto& [name, ids] : map.topics) request.topics->push_back(name);
+      std::erase(*request.topics, Coordinator::topic);  // its records are not for consumers
+    }
+    for (const std::string& name : *request.topics) {
+      reply.topics.push_back(describe_topic(name, request.may_create.value));
+    }
+    co_return reply;
+  }
+
+  /// A new topic is there when the client asks again.
+  Metadata::Topic describe_topic(const std::string& name, bool may_create) {
+    const ClusterMap& map = partitions_.map();
+    Metadata::Topic topic;
+    topic.name = name;
+    if (!is_for_clients(name)) {
+      topic.error = Error::invalid_topic;
+      return topic;
+    }
+    const auto found = map.topics.find(name);
+    if (found == map.topics.end()) {
+      topic.error = may_create ? Error::leader_not_available : Error::unknown_topic_or_partition;
+      if (may_create) partitions_.create(name, partitions_of_topics_);
+      return topic;
+    }
+    for (std::size_t number = 0; number < found->second.size(); ++number) {
+      topic.partitions.push_back(describe_partition(map, found->second[number], number));
+    }
+    return topic;
+  }
+
+  asio::awaitable<CreateTopics::Reply> create(CreateTopics request) {
+    const std::chrono::milliseconds longest(std::clamp(request.timeout_ms, 0, 60'000));
+    const auto latest = std::chrono::steady_clock::now() + longest;
+    CreateTopics::Reply reply;
+    for (const CreateTopics::Topic& topic : request.topics) {
+      Error error = Error::none;
+      if (!is_for_clients(topic.name)) {
+        error = Error::invalid_topic;
+      } else if (partitions_.map().topics.contains(topic.name)) {
+        error = Error::topic_already_exists;
+      } else if (!request.only_checks.value) {
+        error = co_await create_topic(topic, latest);
+      }
+      reply.topics.push_back({topic.name, error, {}});
+    }
+    co_return reply;
+  }
+
+  /// Returns when the topic is there.
+  asio::awaitable<Error> create_topic(CreateTopics::Topic topic, Signal::TimePoint latest) {
+    partitions_.create(topic.name, topic.partitions > 0
+                                       ? static_cast<std::uint32_t>(topic.partitions)
+                                       : partitions_of_topics_);
+    while (!partitions_.map().topics.contains(topic.name)) {
+      if (std::chrono::steady_clock::now() >= latest) co_return Error::request_timed_out;
+      const std::uint64_t seen = partitions_.changes().count();
+      co_await partitions_.changes().wait(seen, latest);
+    }
+    co_return Error::none;
+  }
+
+  asio::awaitable<FindCoordinator::Reply> find_coordinator(FindCoordinator request) {
+    const ClusterMap& map = partitions_.map();
+    FindCoordinator::Reply reply;
+    reply.error = request.kind.value == 0 ? Error::coordinator_not_available
+                                          : Error::transactions_not_supported;
+    if (reply.error == Error::transactions_not_supported) co_return reply;
+    const auto found = map.topics.find(Coordinator::topic);
+    if (found == map.topics.end()) {
+      partitions_.create(Coordinator::topic, 1);
+      co_return reply;
+    }
+    const NodeId leader = map.partitions.at(found->second.front()).leader;
+    if (!map.brokers.contains(leader)) co_return reply;
+    reply.error = Error::none;
+    reply.id = static_cast<std::int32_t>(leader.value);
+    reply.host = host;
+    reply.port = port_of(leader);
+    co_return reply;
+  }
+
+  /// A random number of 46 bits: Kafka's controller counts instead.
+  asio::awaitable<InitProducerId::Reply> name_producer(InitProducerId request) {
+    InitProducerId::Reply reply;
+    if (request.transaction) {
+      reply.error = Error::transactions_not_supported;
+    } else {
+      reply.producer = static_cast<std::int64_t>(runner_.choose(std::uint64_t{1} << 46));
+    }
+    co_return reply;
+  }
+
+  tcp::Runner& runner_;
+  std::uint16_t port_;
+  std::uint32_t partitions_of_topics_;
+  Partitions partitions_;
+  Coordinator coordinator_;
+  Server server_;
+};
+
+}  // namespace
+
+std::shared_ptr<void> open_port(asio::io_context& io, const asio::ip::tcp::endpoint& listen,
+                                tcp::Runner& runner, std::uint32_t partitions_of_topics) {
+  return std::make_shared<Port>(io, listen, runner, partitions_of_topics);
+}
+
+}  // namespace octet::kafka

@@ -1,0 +1,56 @@
+#include "stage6-mapreduce/apps/kafka/record_batch.h"
+
+#include <limits>
+#include <string_view>
+#include <utility>
+
+#include "runtime/storage/crc32c.h"
+#include "stage6-mapreduce/apps/kafka/wire.h"
+
+namespace octet::kafka {
+namespace {
+
+bool is_sound(const BatchStart& start, std::string_view batch) {
+  return start.format == 2 && batch.size() <= std::numeric_limits<std::int32_t>::max() &&
+         start.size == static_cast<std::int32_t>(batch.size() - uncounted_bytes) &&
+         start.checksum == crc32c(batch.substr(start_bytes));
+}
+
+/// The number by which replicas know a producer. After a restart, Kafka's producers have a new
+/// epoch, and number their records from 0 again.
+std::uint64_t producer_number(std::int64_t producer, std::int16_t epoch) {
+  return (static_cast<std::uint64_t>(producer) << 16 | static_cast<std::uint16_t>(epoch)) + 1;
+}
+
+}  // namespace
+
+std::optional<topics::Batch> batch_of(std::string records) try {
+  Reader reader(records, 0);
+  BatchStart start;
+  reader.read(start);
+  BatchSummary summary;
+  reader.read(summary);
+  const bool is_plain = (summary.attributes & transaction_bits) == 0;
+  const bool is_counted = summary.count > 0 && summary.last_offset == summary.count - 1;
+  const bool is_numbered = summary.producer >= 0;
+  if (!is_sound(start, records) || !is_plain || !is_counted) return std::nullopt;
+  if (is_numbered && (summary.epoch < 0 || summary.sequence < 0)) return std::nullopt;
+  topics::Batch batch;
+  batch.count = static_cast<std::uint32_t>(summary.count);
+  if (is_numbered) {
+    batch.producer = producer_number(summary.producer, summary.epoch);
+    batch.sequence = static_cast<std::uint64_t>(summary.sequence);
+  }
+  batch.records = std::move(records);
+  return batch;
+} catch (const Undecodable&) {
+  return std::nullopt;
+}
+
+std::string placed(topics::Batch batch) {
+  const std::string offset = write(static_cast<std::int64_t>(batch.offset));
+  batch.records.replace(0, offset.size(), offset);
+  return std::move(batch.records);
+}
+
+}  // namespace octet::kafka

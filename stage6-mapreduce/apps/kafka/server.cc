@@ -1,0 +1,110 @@
+#include "stage6-mapreduce/apps/kafka/server.h"
+
+#include <fmt/format.h>
+
+#include <array>
+#include <asio/buffer.hpp>
+#include <asio/co_spawn.hpp>
+#include <asio/completion_condition.hpp>
+#include <asio/read.hpp>
+#include <asio/redirect_error.hpp>
+#include <asio/steady_timer.hpp>
+#include <asio/use_awaitable.hpp>
+#include <asio/write.hpp>
+#include <chrono>
+#include <cstdint>
+#include <utility>
+
+#include "runtime/tcp/spawn.h"
+
+namespace octet::kafka {
+
+Server::Server(asio::io_context& io, const asio::ip::tcp::endpoint& listen, Refused refused)
+    : io_(io), acceptor_(io, listen), refused_(std::move(refused)) {
+  asio::co_spawn(io_, accept(), tcp::rethrow);
+}
+
+asio::awaitable<void> Server::accept() {
+  while (true) {
+    asio::error_code error;
+    auto socket = co_await acceptor_.async_accept(asio::redirect_error(asio::use_awaitable, error));
+    if (!error) {
+      asio::co_spawn(io_, serve(std::move(socket)), tcp::rethrow);
+      continue;
+    }
+    asio::steady_timer pause(io_, std::chrono::milliseconds(100));  // no descriptor is left
+    co_await pause.async_wait(asio::use_awaitable);
+  }
+}
+
+asio::awaitable<void> Server::serve(asio::ip::tcp::socket socket) {
+  if (connections_ == most_connections) {
+    refused_(fmt::format("refused a Kafka client: {} others are connected", connections_));
+    co_return;
+  }
+  ++connections_;
+  try {
+    co_await converse(socket);
+  } catch (const Undecodable& error) {
+    refused_(fmt::format("refused a Kafka client: {}", error.what()));
+  }
+  --connections_;
+}
+
+/// Takes memory for bytes that have arrived, not for announced ones.
+asio::awaitable<void> Server::converse(asio::ip::tcp::socket& socket) {
+  asio::error_code error;
+  socket.set_option(asio::ip::tcp::no_delay(true), error);
+  while (true) {
+    std::string head(sizeof(std::uint32_t), '\0');
+    co_await asio::async_read(socket, asio::buffer(head),
+                              asio::redirect_error(asio::use_awaitable, error));
+    if (error) co_return;
+    const std::size_t size = read<std::uint32_t>(head);
+    if (size > longest_request) throw Undecodable("the request is too long");
+    std::string request;
+    co_await asio::async_read(socket, asio::dynamic_buffer(request, size),
+                              asio::transfer_exactly(size),
+                              asio::redirect_error(asio::use_awaitable, error));
+    if (error) co_return;
+    const std::string reply = co_await answer(request);
+    if (reply.empty()) continue;
+    head = write(static_cast<std::uint32_t>(reply.size()));
+    const std::array<asio::const_buffer, 2> both = {asio::buffer(head), asio::buffer(reply)};
+    co_await asio::async_write(socket, both, asio::redirect_error(asio::use_awaitable, error));
+    if (error) co_return;
+  }
+}
+
+/// Returns the reply with its header, or an empty one if the client wants none. Throws Undecodable
+/// if the request is invalid.
+asio::awaitable<std::string> Server::answer(std::string_view request) const {
+  Reader reader(request, 0);
+  RequestHeader header;
+  reader.read(header);
+  std::string reply = write(header.correlation);
+  if (header.key == ApiVersions::api.key) co_return reply + versions(header.version);
+  const auto found = table_.find(header.key);
+  if (found == table_.end() || header.version < found->second.api.first ||
+      header.version > found->second.api.last) {
+    throw Undecodable(
+        fmt::format("\"{}\" sends request {} in version {}, which this broker does not know; "
+                    "kafka.apache.org/protocol names the requests",
+                    header.client.value_or(""), header.key, header.version));
+  }
+  const std::string body = co_await found->second.answer(reader.left(), header.version);
+  if (body.empty()) co_return body;
+  co_return reply + body;
+}
+
+/// A client that uses a newer version of this request gets an error in version 0, and asks again.
+std::string Server::versions(int version) const {
+  ApiVersions::Reply reply;
+  reply.apis.push_back(ApiVersions::api);
+  for (const auto& [key, entry] : table_) reply.apis.push_back(entry.api);
+  if (version <= ApiVersions::api.last) return write(reply, version);
+  reply.error = Error::unsupported_version;
+  return write(reply);
+}
+
+}  // namespace octet::kafka

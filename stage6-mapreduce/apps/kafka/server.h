@@ -1,0 +1,67 @@
+#pragma once
+
+#include <asio/awaitable.hpp>
+#include <asio/io_context.hpp>
+#include <asio/ip/tcp.hpp>
+#include <cstddef>
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "stage6-mapreduce/apps/kafka/messages.h"
+
+namespace octet::kafka {
+
+/// A port for Kafka clients. As in Kafka, each connection has one request in flight at a time. An
+/// invalid request closes its connection, and somebody is told why.
+class Server {
+ public:
+  static constexpr std::size_t most_connections = 500;
+  static constexpr std::size_t longest_request = 16U << 20;  // bytes
+
+  using Refused = std::function<void(const std::string& why)>;
+
+  Server(asio::io_context& io, const asio::ip::tcp::endpoint& listen, Refused refused);
+
+  /// From now on, the server understands this request. `handler` takes one and returns a reply.
+  template <class Request, class Handler>
+  void add(Handler handler) {
+    const auto call = [handler](std::string_view body,
+                                int version) -> asio::awaitable<std::string> {
+      auto request = read<Request>(body, version);
+      const bool wants_reply = wants_one(request);
+      const typename Request::Reply reply = co_await handler(std::move(request));
+      if (!wants_reply) co_return std::string();
+      co_return write(reply, version);
+    };
+    table_[Request::api.key] = {Request::api, call};
+  }
+
+ private:
+  struct Entry {
+    Api api;
+    std::function<asio::awaitable<std::string>(std::string_view body, int version)> answer;
+  };
+
+  template <class Request>
+  static bool wants_one(const Request&) {
+    return true;
+  }
+  static bool wants_one(const Produce& request) { return request.acks != 0; }
+
+  asio::awaitable<void> accept();
+  asio::awaitable<void> serve(asio::ip::tcp::socket socket);
+  asio::awaitable<void> converse(asio::ip::tcp::socket& socket);
+  asio::awaitable<std::string> answer(std::string_view request) const;
+  std::string versions(int version) const;
+
+  asio::io_context& io_;
+  asio::ip::tcp::acceptor acceptor_;
+  std::map<std::int16_t, Entry> table_;  // by the key of the request
+  Refused refused_;
+  std::size_t connections_ = 0;
+};
+
+}  // namespace octet::kafka

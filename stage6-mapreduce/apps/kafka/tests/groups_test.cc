@@ -1,0 +1,84 @@
+// Consumer groups as the brokers keep them, with the reference's group.
+#include "stage6-mapreduce/apps/kafka/groups.h"
+
+#include <gtest/gtest.h>
+
+#include <chrono>
+
+namespace octet::kafka {
+namespace {
+
+using What = decltype(topics::Command::what);
+
+class Log {
+ public:
+  void run(const TopicSizes& about, const What& what) {
+    now += std::chrono::seconds(1);
+    groups.apply({0, "readers", about, {now, what}});
+  }
+
+  /// How many partitions a member has of a topic.
+  std::size_t share(const std::string& member, const std::string& topic) const {
+    return groups.find("readers", member)->assigned.at(topic).partitions.size();
+  }
+
+  Time now{};
+  Groups groups;
+};
+
+const TopicSizes orders = {{"orders", 4}};
+const TopicSizes payments = {{"payments", 4}};
+const TopicSizes both = {{"orders", 4}, {"payments", 4}};
+
+TEST(KafkaGroups, ReadersOfDifferentTopicsShareNothing) {
+  Log log;
+  log.run(orders, topics::Join{"ann"});
+  log.run(payments, topics::Join{"bob"});
+  EXPECT_EQ(log.share("ann", "orders"), 4);
+  EXPECT_EQ(log.share("bob", "payments"), 4);
+}
+
+TEST(KafkaGroups, AMemberMayReadSeveralTopics) {
+  Log log;
+  log.run(both, topics::Join{"ann"});
+  log.run(payments, topics::Join{"bob"});
+  EXPECT_TRUE(log.groups.find("readers", "bob")->is_waiting());
+  log.run(both, topics::Join{"ann"});
+  EXPECT_FALSE(log.groups.find("readers", "ann")->is_waiting());
+  EXPECT_EQ(log.share("ann", "orders"), 4);
+  EXPECT_EQ(log.share("ann", "payments"), 2);
+  EXPECT_EQ(log.share("bob", "payments"), 2);
+  log.run(payments, topics::Commit{"ann", 0, 0, 7});
+  log.run(orders, topics::Commit{"ann", 0, 0, 8});
+  EXPECT_EQ(log.groups.position("readers", "payments", 0), 7);
+  EXPECT_EQ(log.groups.position("readers", "orders", 0), 8);
+}
+
+TEST(KafkaGroups, AMemberCanWaitForATopic) {
+  Log log;
+  log.run({{"orders", 0}}, topics::Join{"ann"});
+  const Groups::Member* const ann = log.groups.find("readers", "ann");
+  ASSERT_TRUE(ann);
+  EXPECT_FALSE(ann->is_waiting());
+  EXPECT_TRUE(ann->assigned.empty());
+}
+
+TEST(KafkaGroups, AnEmptyGroupTakesPositionsOfOthers) {
+  Log log;
+  log.run(orders, topics::Commit{"", 0, 3, 17});
+  EXPECT_EQ(log.groups.position("readers", "orders", 3), 17);
+  EXPECT_EQ(log.groups.position("readers", "orders", 2), -1);
+  EXPECT_EQ(log.groups.position("others", "orders", 3), -1);
+  log.run(orders, topics::Join{"ann"});
+  EXPECT_EQ(log.groups.position("readers", "orders", 3), 17);
+  log.run(orders, topics::Commit{"", 0, 3, 5});
+  EXPECT_EQ(log.groups.position("readers", "orders", 3), 17);
+  EXPECT_EQ(log.share("ann", "orders"), 4);
+  log.now += topics::GroupConfig().session_timeout;
+  log.run(orders, topics::Commit{"", 0, 3, 5});
+  EXPECT_EQ(log.groups.position("readers", "orders", 3), 5);
+  EXPECT_EQ(log.groups.find("readers", "ann"), nullptr);
+}
+
+}  // namespace
+}  // namespace octet::kafka

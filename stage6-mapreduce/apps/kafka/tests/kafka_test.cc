@@ -1,0 +1,83 @@
+// Brokers as processes with the reference's replicas, and real Kafka clients under kill -9.
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "stage6-mapreduce/apps/kafka/tests/brokers.h"
+
+namespace octet::cluster {
+namespace {
+
+TEST(Kafka, RecordsArriveOnceThroughTheKillOfEachBroker) {
+  Brokers brokers;
+  for (int broker = 1; broker <= 3; ++broker) {
+    const std::string topic = fmt::format("numbers-{}", broker);
+    ChildProcess producer = brokers.start(
+        "rm -f killed; { seq 1 10000; while [ ! -e killed ]; do sleep 0.1; done; seq 10001 20000; }"
+        " | kcat -P -b $B -t " +
+        topic + " -X enable.idempotence=true");
+    brokers.run("while [ $(kcat -C -b $B -t " + topic +
+                " -e -q | wc -l) = 0 ]; do sleep 0.1; done");
+    brokers.type(fmt::format("kill {}", broker));
+    brokers.write("killed", "");
+    EXPECT_EQ(producer.wait().exit_code, 0);
+    EXPECT_EQ(brokers.records(topic), numbers(20'000));
+    brokers.restart(std::to_string(broker));
+  }
+}
+
+TEST(Kafka, AGroupOutlivesItsCoordinator) {
+  Brokers brokers;
+  brokers.run("seq 1 1000 | kcat -P -b $B -t numbers");
+  // With -E, kcat goes on when the first broker that it asks is down.
+  const std::string consume = "timeout 60 kcat -E -G readers numbers -b $B -q -c 1000 | sort -n";
+  EXPECT_EQ(brokers.run(consume), numbers(1'000));
+  for (int broker = 1; broker <= 3; ++broker) {
+    brokers.type(fmt::format("kill {}", broker));
+    brokers.run("seq 1 1000 | kcat -P -b $B -t numbers");
+    EXPECT_EQ(brokers.run(consume), numbers(1'000));  // and nothing that was read before
+    brokers.restart(std::to_string(broker));
+  }
+}
+
+TEST(Kafka, AMemberReadsSeveralTopics) {
+  Brokers brokers;
+  brokers.run("for topic in sun moon; do echo $topic | kcat -P -b $B -t $topic; done");
+  const std::string consume = "timeout 60 kcat -E -G sky sun moon -b $B -q -c 2 | sort";
+  EXPECT_EQ(brokers.run(consume), "moon\nsun\n");
+}
+
+/// Its requests are older than those of kcat.
+TEST(Kafka, ClientsInPythonWork) {
+  Brokers brokers;
+  brokers.write("client.py", R"(
+import os
+from kafka import KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartition
+from kafka.admin import KafkaAdminClient, NewTopic
+servers = os.environ['B'].split(',')
+KafkaAdminClient(bootstrap_servers=servers).create_topics([NewTopic('numbers', 2, 3)])
+producer = KafkaProducer(bootstrap_servers=servers)
+print(producer.partitions_for('numbers'))
+for text in [b'one', b'two']: producer.send('numbers', text, partition=0).get(30)
+alone = KafkaConsumer(bootstrap_servers=servers, group_id='readers', enable_auto_commit=False)
+place = TopicPartition('numbers', 0)
+alone.assign([place])
+alone.commit({place: OffsetAndMetadata(1, None)})
+member = KafkaConsumer('numbers', bootstrap_servers=servers, group_id='readers')
+print(next(member).value.decode())
+member.close()
+)");
+  EXPECT_EQ(brokers.run("timeout 60 /usr/bin/python3 client.py"), "{0, 1}\ntwo\n");
+}
+
+TEST(Kafka, ARefusedClientIsNamed) {
+  Brokers brokers;
+  const std::string request = R"(\0\0\0\015\0\077\0\011\0\0\0\001\0\003new)";
+  brokers.run(fmt::format("exec 3<>/dev/tcp/127.0.0.1/{}; printf '{}' >&3; cat <&3",
+                          *brokers.setup().serve, request));
+  EXPECT_TRUE(brokers.hear_of("\"new\" sends request 63 in version 9"));
+}
+
+}  // namespace
+}  // namespace octet::cluster

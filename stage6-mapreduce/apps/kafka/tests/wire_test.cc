@@ -1,0 +1,101 @@
+// A request that kcat 1.7.1 has sent, and damaged ones.
+#include "stage6-mapreduce/apps/kafka/wire.h"
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <string_view>
+
+#include "stage6-mapreduce/apps/kafka/batch_writer.h"
+#include "stage6-mapreduce/apps/kafka/messages.h"
+#include "stage6-mapreduce/apps/kafka/record_batch.h"
+
+namespace octet::kafka {
+namespace {
+
+std::string bytes_of(std::string_view hex) {
+  std::string bytes;
+  for (std::size_t i = 0; i + 1 < hex.size(); i += 2) {
+    bytes += static_cast<char>(std::stoi(std::string(hex.substr(i, 2)), nullptr, 16));
+  }
+  return bytes;
+}
+
+// kcat -P -K : -X enable.idempotence=true, with the line "key:one"
+const std::string produced = bytes_of(
+    "0000000700000006000772646b61666b61ffffffff000075300000000100017400000001000000000000004a000000"
+    "00000000000000003e000000000246816a71000000000000000001a296ac0f74000001a296ac0f74000016334203a2"
+    "f80000000000000000000118000000066b6579066f6e6500");
+
+/// A request with its header.
+template <class Request>
+struct Read {
+  explicit Read(const std::string& bytes) {
+    Reader header_reader(bytes, 0);
+    header_reader.read(header);
+    request = read<Request>(header_reader.left(), header.version);
+  }
+  std::string again() const { return write(header) + write(request, header.version); }
+
+  RequestHeader header;
+  Request request;
+};
+
+TEST(KafkaWire, Produce) {
+  const Read<Produce> read(produced);
+  EXPECT_EQ(read.header.client, "rdkafka");
+  EXPECT_EQ(read.request.acks, -1);
+  EXPECT_EQ(read.again(), produced);
+  const auto batch = batch_of(read.request.topics.at(0).partitions.at(0).records.bytes);
+  ASSERT_TRUE(batch);
+  EXPECT_EQ(batch->count, 1);
+  EXPECT_EQ(batch->sequence, 0);
+  EXPECT_GT(batch->producer, 0);
+}
+
+// kafka-python 2.0.2 asks for these versions without a look at ApiVersions.
+TEST(KafkaWire, OlderVersionsLackFields) {
+  const auto all = read<Metadata>(bytes_of("ffffffff"), 1);
+  EXPECT_FALSE(all.topics);
+  EXPECT_TRUE(all.may_create.value);
+  const auto none = read<Metadata>(bytes_of("0000000000"), 4);
+  EXPECT_EQ(none.topics, std::vector<std::string>());
+  EXPECT_FALSE(none.may_create.value);
+  Metadata::Reply reply;
+  reply.brokers.push_back({1, "a", 9092, {}});
+  EXPECT_EQ(write(reply, 0), bytes_of("00000001000000010001610000238400000000"));
+  EXPECT_EQ(write(reply, 1), bytes_of("000000010000000100016100002384ffffffffffff00000000"));
+}
+
+TEST(KafkaWire, ARequestThatEndsTooEarlyIsRefused) {
+  for (std::size_t size = 0; size < produced.size(); ++size) {
+    EXPECT_THROW(Read<Produce>(produced.substr(0, size)), Undecodable) << size;
+  }
+}
+
+TEST(KafkaWire, WrongSizesAreRefused) {
+  EXPECT_THROW(read<std::string>(bytes_of("fff0")), Undecodable);
+  EXPECT_THROW(read<Blob>(bytes_of("7fffffff00")), Undecodable);
+  EXPECT_THROW(read<std::vector<std::string>>(bytes_of("7fffffff0000")), Undecodable);
+}
+
+TEST(KafkaBatch, ADamagedByteIsNoticed) {
+  BatchWriter writer;
+  writer.add("key", "one");
+  writer.add({}, "two");
+  for (const auto compression : {Compression::none, Compression::lz4, Compression::zstd}) {
+    const std::string bytes = writer.finish({7, 40}, compression);
+    ASSERT_TRUE(batch_of(bytes));
+    EXPECT_EQ(batch_of(bytes)->count, 2);
+    EXPECT_EQ(batch_of(bytes)->sequence, 40);
+    for (std::size_t i = 0; i < bytes.size(); ++i) {
+      const bool is_checked = (i >= 8 && i < 12) || i >= 16;  // the broker sets the others
+      std::string damaged = bytes;
+      damaged[i] = static_cast<char>(damaged[i] ^ 1);
+      EXPECT_EQ(batch_of(damaged).has_value(), !is_checked) << i;
+    }
+  }
+}
+
+}  // namespace
+}  // namespace octet::kafka

@@ -1,0 +1,86 @@
+#include "stage6-mapreduce/apps/live/arrivals.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <cmath>
+#include <cstddef>
+#include <random>
+#include <stdexcept>
+#include <utility>
+
+#include "stage6-mapreduce/apps/connect/csv_file.h"
+
+namespace octet::live {
+namespace {
+
+using std::chrono::duration;
+using std::chrono::seconds;
+
+/// How long a line is on its way. One in 12 takes longer than usual, and one in 200 takes minutes.
+seconds delay(std::mt19937& random) {
+  if (random() % 200 == 0) return seconds(120 + random() % 120);
+  if (random() % 12 == 0) return seconds(5 + random() % 55);
+  return seconds(random() % 4);
+}
+
+Line line_of(const std::filesystem::path& file, const connect::CsvRecord& record) {
+  const auto time = time_of(record.columns.at(0));
+  if (time && record.columns.size() > 1) return {*time, record.columns[1]};
+  throw std::runtime_error(fmt::format(
+      "{}: \"{}\" must begin with a time and a place, such as 2026-05-04 08:03:12,harbour",
+      file.string(), record.text.substr(0, 100)));
+}
+
+/// Reads a piece of the file at a time.
+class CsvLines {
+ public:
+  explicit CsvLines(std::filesystem::path file) : file_(std::move(file)) {
+    read();
+    const bool has_names = !piece_.records.empty() && !time_of(piece_.records[0].columns.at(0));
+    if (has_names) ++next_;
+    if (next_ == piece_.records.size()) throw std::runtime_error(file_.string() + " has no lines");
+  }
+
+  std::optional<Line> operator()(double /*rate*/) {
+    if (next_ == piece_.records.size()) read();
+    if (piece_.records.empty()) return std::nullopt;
+    return line_of(file_, piece_.records[next_++]);
+  }
+
+ private:
+  void read() {
+    piece_ = connect::read_csv(file_, piece_.end, {}, true);
+    next_ = 0;
+  }
+
+  std::filesystem::path file_;
+  connect::Piece piece_ = {};
+  std::size_t next_ = 0;  // of the piece's records
+};
+
+}  // namespace
+
+Arrivals taxis(std::uint32_t minutes, double speed) {
+  static constexpr std::array places = {"airport", "castle",  "church", "hall",
+                                        "harbour", "library", "market", "station"};
+  const Instant begin =
+      std::chrono::sys_days(std::chrono::year(2026) / 5 / 4) + std::chrono::hours(8);
+  const duration<double> end = std::chrono::minutes(minutes);
+  return [=, random = std::mt19937(1),
+          now = duration<double>(0)](double rate) mutable -> std::optional<Line> {
+    if (now >= end) return std::nullopt;
+    const double quiet = 1 + 0.4 * std::sin(now / seconds(50));  // some minutes have fewer lines
+    now += duration<double>(speed / rate * quiet);
+    const auto left = std::chrono::floor<seconds>(std::min(now, end)) - seconds(1) - delay(random);
+    return Line{begin + std::max(left, seconds(0)), places[random() % places.size()]};
+  };
+}
+
+Arrivals lines_of(const std::filesystem::path& file) {
+  return CsvLines(file);
+}
+
+}  // namespace octet::live

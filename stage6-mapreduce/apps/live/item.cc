@@ -1,0 +1,63 @@
+#include "stage6-mapreduce/apps/live/item.h"
+
+#include <fmt/chrono.h>
+
+#include <chrono>
+#include <ctime>
+#include <stdexcept>
+#include <string_view>
+
+namespace octet::live {
+namespace {
+
+constexpr std::string_view watermark_word = "watermark ";
+constexpr std::string_view barrier_word = "barrier ";
+
+}  // namespace
+
+std::string text_of(Instant time) {
+  const auto since_1970 = std::chrono::floor<std::chrono::seconds>(time).time_since_epoch();
+  return fmt::format("{:%Y-%m-%d %H:%M:%S}", fmt::gmtime(std::time_t{since_1970.count()}));
+}
+
+std::string text_of(const Line& line) {
+  return text_of(line.time) + "," + line.place;
+}
+
+std::string text_of(const streams::Watermark& watermark) {
+  return std::string(watermark_word) + text_of(watermark.time);
+}
+
+std::string text_of(const Barrier& barrier) {
+  return std::string(barrier_word) + std::to_string(barrier.checkpoint);
+}
+
+std::optional<Instant> time_of(const std::string& text) {
+  std::tm time{};
+  const char* const end = strptime(text.c_str(), "%Y-%m-%d %H:%M:%S", &time);
+  if (end == nullptr || *end != '\0') return std::nullopt;
+  return Instant(std::chrono::seconds(timegm(&time)));
+}
+
+std::optional<Barrier> barrier_of(const std::string& text) {
+  if (!text.starts_with(barrier_word)) return std::nullopt;
+  return Barrier{std::stoull(text.substr(barrier_word.size()))};
+}
+
+streams::Item item_of(const std::string& text) {
+  const bool is_watermark = text.starts_with(watermark_word);
+  const std::size_t comma = text.find(',');
+  const auto time =
+      time_of(is_watermark ? text.substr(watermark_word.size()) : text.substr(0, comma));
+  if (!time || (!is_watermark && comma == text.npos)) {
+    throw std::runtime_error("somebody else has written to the topic: " + text);
+  }
+  if (is_watermark) return streams::Watermark{*time};
+  return streams::Event{text.substr(comma + 1), 1, *time};
+}
+
+Instant minute_of(Instant time) {
+  return std::chrono::floor<std::chrono::minutes>(time);
+}
+
+}  // namespace octet::live

@@ -1,0 +1,58 @@
+#include "stage6-mapreduce/apps/live/job.h"
+
+#include <algorithm>
+#include <set>
+#include <string>
+
+#include "stage6-mapreduce/apps/live/topic.h"
+
+namespace octet::live {
+namespace {
+
+std::string task_of(std::uint32_t partition) {
+  return "partition " + std::to_string(partition);
+}
+
+}  // namespace
+
+Job::Job(std::uint32_t workers) : workers_(workers) {
+  std::set<std::string> tasks;
+  for (std::uint32_t partition = 0; partition < partition_count; ++partition) {
+    tasks.insert(task_of(partition));
+    reports_[partition].partition = partition;
+  }
+  checkpoints_ = streams::make_checkpoints(tasks);
+}
+
+Orders Job::hear(const std::vector<Report>& reports) {
+  for (const Report& report : reports) {
+    for (const std::uint64_t checkpoint : report.confirmed) {
+      checkpoints_->confirmed(task_of(report.partition), checkpoint);
+      latest_ = checkpoints_->latest();
+    }
+    for (const streams::Batch& batch : report.batches) counts_.take(report.partition, batch);
+    if (report.start == start_) reports_.at(report.partition) = report;
+  }
+  return {start_, latest_, workers_};
+}
+
+void Job::restart(std::uint32_t workers) {
+  workers_ = workers;
+  checkpoints_->restarted();
+  ++start_;
+}
+
+/// Confirmations from before the last start can still arrive, but none for a new checkpoint.
+std::optional<Barrier> Job::begin_checkpoint() {
+  const bool all_work = std::ranges::all_of(
+      reports_, [this](const auto& report) { return report.second.start == start_; });
+  if (!all_work) return std::nullopt;
+  return Barrier{checkpoints_->begin()};
+}
+
+bool Job::has_written(std::uint64_t checkpoint) const {
+  return std::ranges::all_of(
+      reports_, [checkpoint](const auto& report) { return report.second.written >= checkpoint; });
+}
+
+}  // namespace octet::live

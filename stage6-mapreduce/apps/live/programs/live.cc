@@ -1,0 +1,65 @@
+// Counts the lines of each minute while they arrive: your brokers (part 6d) keep them, and your
+// windows (6e) count them in workers with your checkpoints (6f). Kill what you like on the page.
+#include "stage6-mapreduce/apps/live/live.h"
+
+#include <fmt/core.h>
+
+#include <CLI/CLI.hpp>
+#include <exception>
+#include <string>
+
+namespace {
+
+/// Leaves the place of "not written yet: windows.cc:8 (octet::...)", and all of any other problem.
+std::string explained(const std::string& problem) {
+  const std::size_t begin = problem.find("not written yet: ");
+  if (begin == std::string::npos) return problem;
+  return problem.substr(begin, problem.find(" (", begin) - begin) +
+         "\nWrite this code first, or run ours: ./lab run 6 live --reference";
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  using namespace octet::live;
+  Options options;
+  options.broker = OCTET_KAFKA_NODE;
+  CLI::App app(
+      "Counts the lines of each minute while they arrive, and while you kill brokers and workers.");
+  app.add_option("--input", options.input, "A CSV file with times and places; default: taxis");
+  app.add_option("--rate", options.rate, "Lines per second, until you change it on the page")
+      ->check(CLI::Range(1.0, double{max_rate}))
+      ->capture_default_str();
+  app.add_option("--minutes", options.minutes, "How long the taxis drive, in their time")
+      ->check(CLI::Range(1, 1'000))
+      ->capture_default_str();
+  app.add_option("--speed", options.speed, "How much faster their time passes")
+      ->check(CLI::Range(1.0, 1'000.0))
+      ->capture_default_str();
+  app.add_option("--workers", options.workers,
+                 "A fixed number of workers; default: the load decides")
+      ->check(CLI::Range(1, 4));
+  app.add_option("--port", options.port, "The port of the page; the next ten are for the brokers")
+      ->check(CLI::Range(1'024, 65'000))
+      ->capture_default_str();
+
+  // How this program starts its workers. Help does not mention it.
+  std::uint32_t worker = 0;
+  app.add_option("--worker", worker)->group("");
+  app.add_option("--folder", options.folder)->group("");
+  try {
+    app.parse(argc, argv);
+  } catch (const CLI::ParseError& error) {
+    return app.exit(error) == 0 ? 0 : 2;
+  }
+  try {
+    if (worker == 0) {
+      run_live(options);
+    } else {
+      run_worker(options, worker);
+    }
+  } catch (const std::exception& error) {
+    fmt::print(stderr, "{}\n", worker == 0 ? explained(error.what()) : error.what());
+    return 1;
+  }
+}

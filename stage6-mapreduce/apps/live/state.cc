@@ -1,0 +1,136 @@
+#include "stage6-mapreduce/apps/live/state.h"
+#include "stage6-mapreduce/apps/live/live.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <utility>
+#include <vector>
+
+namespace octet::live {
+namespace {
+
+using nlohmann::json;
+
+constexpr std::size_t most_minutes = 30;
+
+/// The time of the day.
+std::string short_name(Instant time, std::size_t length) {
+  return text_of(time).substr(11, length);
+}
+
+json counts_json(std::uint64_t sent, std::uint64_t seen, const Counts::Minute& counts) {
+  return {{"sent", sent},
+          {"seen", seen},
+          {"onTime", counts.on_time},
+          {"late", counts.late},
+          {"tooLate", counts.too_late}};
+}
+
+/// The lines of each minute that all workers have counted.
+std::map<Instant, std::uint64_t> seen_minutes(const State& state) {
+  std::map<Instant, std::uint64_t> sums;
+  for (std::uint32_t number = 0; number < partition_count; ++number) {
+    for (const auto& [minute, lines] : state.job.progress(number).minutes) sums[minute] += lines;
+  }
+  return sums;
+}
+
+/// No worker expects lines from before this time. 1970 while a partition has no watermark.
+Instant watermark_of(const State& state) {
+  Instant smallest = Instant::max();
+  for (std::uint32_t number = 0; number < partition_count; ++number) {
+    smallest = std::min(smallest, state.job.progress(number).watermark);
+  }
+  return smallest;
+}
+
+/// Adds the last minutes, and the totals of all.
+void add_counts(json& all, const State& state) {
+  const Instant watermark = watermark_of(state);
+  auto seen = seen_minutes(state);
+  auto results = state.job.counts().minutes();
+  std::uint64_t all_sent = 0;
+  std::uint64_t all_seen = 0;
+  std::vector<json> minutes;
+  for (const auto& [minute, sent] : state.source.minutes()) {
+    const std::chrono::duration<double, std::ratio<60>> passed = watermark - minute;
+    all_sent += sent;
+    all_seen += seen[minute];
+    json counts = counts_json(sent, seen[minute], results[minute]);
+    counts["name"] = short_name(minute, 5);
+    counts["passed"] = std::clamp(passed.count(), 0.0, 1.0);
+    minutes.push_back(std::move(counts));
+  }
+  const std::size_t dropped = minutes.size() - std::min(minutes.size(), most_minutes);
+  minutes.erase(minutes.begin(), minutes.begin() + static_cast<std::ptrdiff_t>(dropped));
+  all["minutes"] = std::move(minutes);
+  all["totals"] = counts_json(all_sent, all_seen, state.job.counts().sum());
+  all["watermark"] = short_name(watermark, 8);
+}
+
+json partition_json(const State& state, std::uint32_t number) {
+  const Source::Partition& partition = state.source.partition(number);
+  const TopicWriter& topic = state.source.topic();
+  json all = {{"lines", partition.lines},
+              {"last", partition.last},
+              {"waiting", topic.sent(number) - topic.acknowledged(number)},
+              {"behind", lag_of(state.source, state.job, number)},
+              {"leader", 0},
+              {"inSync", json::array()},
+              {"worker", worker_of(number, state.job.workers())}};
+  const auto known = state.brokers.topics.find(topic_name);
+  if (known == state.brokers.topics.end()) return all;
+  const topics::Appointed& decision = state.brokers.partitions.at(known->second.at(number));
+  // The controller notices only after a while that a broker is down.
+  const auto is_up = [&](NodeId broker) {
+    return state.brokers.brokers.contains(broker) &&
+           state.processes.is_up(fmt::format("broker-{}", broker.value));
+  };
+  if (is_up(decision.leader)) all["leader"] = decision.leader.value;
+  for (const NodeId broker : decision.in_sync) {
+    if (is_up(broker)) all["inSync"].push_back(broker.value);
+  }
+  return all;
+}
+
+json processes_json(const State& state, const std::string& kind, std::uint32_t count) {
+  json all = json::array();
+  for (std::uint32_t number = 1; number <= count; ++number) {
+    all.push_back({{"isUp", state.processes.is_up(fmt::format("{}-{}", kind, number))}});
+  }
+  return all;
+}
+
+}  // namespace
+
+std::string json_of(const State& state) {
+  json partitions = json::array();
+  for (std::uint32_t partition = 0; partition < partition_count; ++partition) {
+    partitions.push_back(partition_json(state, partition));
+  }
+  json news = json::array();
+  for (const News& each : state.news) news.push_back({{"at", each.at}, {"text", each.text}});
+  json samples = json::array();
+  for (const auto& [load, workers] : state.meter.samples()) {
+    samples.push_back({{"load", load.rate}, {"lag", load.lag}, {"workers", workers}});
+  }
+  json all = {{"partitions", partitions},
+              {"brokers", processes_json(state, "broker", broker_count)},
+              {"workers", processes_json(state, "worker", state.job.workers())},
+              {"rate", state.source.rate()},
+              {"capacity", worker_capacity},
+              {"samples", samples},
+              {"checkpoint", state.job.latest()},
+              {"news", news}};
+  if (state.verdict) {
+    all["verdict"] = {{"isRight", state.verdict->is_right}, {"text", state.verdict->text}};
+  }
+  add_counts(all, state);
+  return all.dump(-1, ' ', false, json::error_handler_t::replace);
+}
+
+}  // namespace octet::live

@@ -1,0 +1,241 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <asio/co_spawn.hpp>
+#include <asio/posix/stream_descriptor.hpp>
+#include <asio/signal_set.hpp>
+#include <asio/steady_timer.hpp>
+#include <asio/use_awaitable.hpp>
+#include <cerrno>
+#include <chrono>
+#include <csignal>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <set>
+#include <sstream>
+#include <stdexcept>
+#include <system_error>
+#include <variant>
+#include <vector>
+
+#include "runtime/lines.h"
+#include "runtime/process/child_process.h"
+#include "runtime/process/ports.h"
+#include "runtime/tcp/spawn.h"
+#include "runtime/temporary_folder.h"
+#include "stage6-mapreduce/apps/wordcount/nodes.h"
+#include "stage6-mapreduce/apps/wordcount/timeline.h"
+
+namespace octet::wordcount {
+
+using mapreduce::JobDone;
+using mapreduce::JobFailed;
+using mapreduce::Phase;
+namespace fs = std::filesystem;
+
+namespace {
+
+/// Finds a free port for each node.
+std::vector<std::string> free_places(std::uint32_t workers) {
+  const std::vector<std::uint16_t> ports = free_ports(workers + 1);
+  std::vector<std::string> places = {fmt::format("{}={}", coordinator.value, ports[0])};
+  for (std::uint32_t id = 1; id <= workers; ++id)
+    places.push_back(fmt::format("{}={}", id, ports[id]));
+  return places;
+}
+
+/// A worker runs this program, too.
+Launch launch_of(const Job& job, NodeId worker) {
+  std::vector<std::string> command = {"/proc/self/exe",
+                                      "--worker=" + std::to_string(worker.value),
+                                      "--input=" + job.input,
+                                      "--split-size=" + std::to_string(job.split_bytes),
+                                      "--reduce-tasks=" + std::to_string(job.reduce_tasks),
+                                      "--folder=" + job.folder,
+                                      "--nodes"};
+  command.insert(command.end(), job.places.begin(), job.places.end());
+  return {.command = std::move(command), .output = Launch::Output::pipe, .own_group = true};
+}
+
+/// The coordinator's node and the worker processes.
+class Cluster {
+ public:
+  /// Starts the workers, and waits until all are ready.
+  explicit Cluster(const Options& options)
+      : job_(options.job),
+        splits_(mapreduce::make_splits(job_.input, job_.split_bytes).size()),
+        node_(connect(io_, job_, coordinator, mapreduce::make_coordinator(cluster_config))) {
+    for (std::uint32_t id = 1; id <= options.workers; ++id)
+      workers_.try_emplace(id, launch_of(job_, id));
+    for (auto& [worker, process] : workers_) {
+      process.read_line();  // "ready"
+      asio::co_spawn(io_, listen(worker), tcp::rethrow);
+    }
+    node_.on_output = [this](const Bytes& output) {
+      decode(output, outcome_.emplace());
+      kill_all();
+    };
+    if (!options.kill_after) return;
+    victim_due_.expires_after(std::chrono::duration_cast<std::chrono::nanoseconds>(
+        std::chrono::duration<double>(*options.kill_after)));
+    victim_due_.async_wait([this](asio::error_code) {
+      if (workers_.contains(1)) workers_.at(1).signal(SIGKILL);
+    });
+  }
+
+  /// Returns when the last worker has ended.
+  void run() {
+    say(fmt::format("{} map tasks and {} reduce tasks", splits_, job_.reduce_tasks));
+    std::set<NodeId> everybody;  // all workers have the input on their disk
+    for (const auto& [worker, process] : workers_) {
+      say(fmt::format("worker {} is process {}", worker.value, process.pid()));
+      everybody.insert(worker);
+    }
+    asio::signal_set interrupts(io_, SIGINT, SIGTERM);
+    interrupts.async_wait([this](asio::error_code, int) { kill_all(); });
+    asio::co_spawn(io_, show_progress(), tcp::rethrow);
+    node_.start();
+    node_.input(encode(mapreduce::CoordinatorInput(
+        mapreduce::StartJob{std::vector(splits_, everybody), job_.reduce_tasks})));
+    io_.run();
+  }
+
+  const Timeline& timeline() const { return timeline_; }
+
+  /// Throws an exception if the job has failed.
+  JobDone result() const {
+    if (!outcome_) throw std::runtime_error("all workers have ended before the job was done");
+    if (const auto* failed = std::get_if<JobFailed>(&*outcome_)) {
+      const bool is_map = failed->task.phase == Phase::map;
+      throw std::runtime_error(fmt::format("{} task {} fails: {}", is_map ? "map" : "reduce",
+                                           failed->task.number, problem_));
+    }
+    return std::get<JobDone>(*outcome_);
+  }
+
+ private:
+  double now() const {
+    return std::chrono::duration<double>(std::chrono::steady_clock::now() - start_).count();
+  }
+
+  void kill_all() {
+    for (auto& [worker, process] : workers_) process.signal(SIGKILL);
+  }
+
+  asio::awaitable<void> listen(NodeId worker) {
+    asio::posix::stream_descriptor output(io_, workers_.at(worker).take_output().release());
+    const auto on_line = [&](const std::string& line) { hear(worker, line); };
+    co_await each_line(output, on_line);
+    lose(worker);
+  }
+
+  /// A worker tells what it does (worker.cc).
+  void hear(NodeId worker, const std::string& line) {
+    std::istringstream words(line);
+    std::string verb;
+    std::string phase;
+    std::uint32_t number = 0;
+    words >> verb >> phase >> number;
+    if (verb == "begin") {
+      timeline_.begin(worker, {phase == "map" ? Phase::map : Phase::reduce, number}, now());
+    } else if (verb == "done") {
+      timeline_.succeed(worker, now());
+    } else if (verb == "failed") {
+      timeline_.end(worker, Attempt::Fate::failed, now());
+      problem_ = line.substr(verb.size() + 1);
+    } else {
+      timeline_.end(worker, Attempt::Fate::wasted, now());
+    }
+  }
+
+  void lose(NodeId worker) {
+    workers_.erase(worker);
+    fs::remove_all(disk_of(job_, worker));
+    if (workers_.empty()) io_.stop();
+    if (outcome_) return timeline_.end(worker, Attempt::Fate::wasted, now());
+    timeline_.crash(worker, now());
+    say(fmt::format("worker {} has ended, and its files are gone", worker.value));
+  }
+
+  asio::awaitable<void> show_progress() {
+    asio::steady_timer second(io_);
+    while (true) {
+      second.expires_after(std::chrono::seconds(1));
+      co_await second.async_wait(asio::use_awaitable);
+      say(fmt::format("{} of {} map tasks and {} of {} reduce tasks are done",
+                      timeline_.finished(Phase::map), splits_, timeline_.finished(Phase::reduce),
+                      job_.reduce_tasks));
+    }
+  }
+
+  void say(const std::string& news) const {
+    fmt::print("{:5.1f} s  {}\n", now(), news);
+    std::fflush(stdout);
+  }
+
+  const std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
+  Job job_;
+  std::size_t splits_;
+  asio::io_context io_{1};
+  asio::steady_timer victim_due_{io_};
+  tcp::Runner node_;
+  std::map<NodeId, ChildProcess> workers_;  // those that have not ended
+  Timeline timeline_;
+  std::string problem_;  // the latest one of a task
+  std::optional<mapreduce::CoordinatorOutput> outcome_;
+};
+
+/// Like other programs, this takes a file for a text if its beginning has no zero byte.
+void refuse_bad_input(const std::string& path) {
+  std::string begin(1 << 16, ' ');
+  std::ifstream file(path, std::ios::binary);
+  file.read(begin.data(), static_cast<std::streamsize>(begin.size()));
+  if (!file.is_open() || file.bad()) {
+    throw std::system_error(errno, std::generic_category(), "cannot read " + path);
+  }
+  const std::size_t zero = begin.find('\0');
+  if (zero == std::string::npos) return;
+  throw std::runtime_error(fmt::format("{} is no text: its byte {} is zero", path, zero));
+}
+
+/// Results of another job could have more files, so nobody could tell which ones belong together.
+void refuse_old_results(const std::string& folder) {
+  if (!fs::exists(fs::path(folder) / result_name(0))) return;
+  throw std::runtime_error(folder + " has results already; remove it, or name another --output");
+}
+
+/// Large splits are efficient: each of them has most words, and each word costs something in each
+/// split. But a worker that has crashed or is slow should not take too much work with it.
+std::uint64_t usual_split(const Options& options) {
+  const std::uint64_t all = fs::file_size(options.job.input);
+  return std::clamp<std::uint64_t>(all / (2 * options.workers) + 1, 1 << 20, 256 << 20);
+}
+
+void write_file(const fs::path& path, const std::string& content) {
+  std::ofstream file(path);
+  file << content;
+  if (!file.flush()) throw std::runtime_error("cannot write " + path.string());
+}
+
+}  // namespace
+
+void run_job(Options options) {
+  refuse_bad_input(options.job.input);
+  refuse_old_results(options.output);
+  fs::create_directories(options.output);
+  const TemporaryFolder folder(options.output);
+  options.job.folder = folder.path();
+  if (options.job.split_bytes == 0) options.job.split_bytes = usual_split(options);
+  options.job.places = free_places(options.workers);
+  Cluster cluster(options);
+  cluster.run();
+  const std::uint64_t bytes = cluster.result().records;
+  for (std::uint32_t task = 0; task < options.job.reduce_tasks; ++task) {
+    fs::rename(folder.path() / result_name(task), fs::path(options.output) / result_name(task));
+  }
+  write_file(fs::path(options.output) / "timeline.svg", picture_of(cluster.timeline()));
+  fmt::print("counted the words of {} bytes; see {}/\n", bytes, options.output);
+}
+
+}  // namespace octet::wordcount

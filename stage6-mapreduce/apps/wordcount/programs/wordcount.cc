@@ -1,0 +1,52 @@
+// Counts the words of a file with MapReduce: your coordinator and workers (part 6b) are processes,
+// and your functions of part 6a execute the tasks.
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <string>
+#include <thread>
+
+#include "stage6-mapreduce/apps/wordcount/wordcount.h"
+
+int main(int argc, char** argv) {
+  using namespace octet::wordcount;
+  Options options;
+  options.workers = std::clamp(std::thread::hardware_concurrency(), 1U, 64U);
+  CLI::App app("Counts the words of a file with many processes, which you may kill.");
+  app.add_option("--input", options.job.input, "A text file")->required();
+  app.add_option("--output", options.output, "The folder for the results")->capture_default_str();
+  app.add_option("--workers", options.workers, "The number of worker processes")
+      ->check(CLI::Range(1, 64))
+      ->capture_default_str();
+  app.add_option("--reduce-tasks", options.job.reduce_tasks, "Default: one for each worker")
+      ->check(CLI::Range(1, 10'000));
+  app.add_option(
+         "--split-size", options.job.split_bytes,
+         "The input of a map task, such as 16MB; default: half of a worker's share, up to 256 MB")
+      ->transform(CLI::AsSizeValue(false));
+  app.add_option("--kill-after", options.kill_after, "Kill a worker after so many seconds")
+      ->check(CLI::NonNegativeNumber);
+
+  // How the coordinator starts this program again. Help does not mention it.
+  std::uint32_t worker = 0;
+  app.add_option("--worker", worker)->group("");
+  app.add_option("--nodes", options.job.places)->group("");
+  app.add_option("--folder", options.job.folder)->group("");
+  try {
+    app.parse(argc, argv);
+  } catch (const CLI::ParseError& error) {
+    return app.exit(error) == 0 ? 0 : 2;
+  }
+  if (options.job.reduce_tasks == 0) options.job.reduce_tasks = options.workers;
+  try {
+    if (worker == 0) {
+      run_job(options);
+    } else {
+      run_worker(options.job, worker);
+    }
+  } catch (const std::exception& error) {
+    fmt::print(stderr, "{}\n", error.what());
+    return 1;
+  }
+}

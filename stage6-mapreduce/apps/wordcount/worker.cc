@@ -1,0 +1,121 @@
+#include <fmt/format.h>
+
+#include <asio/post.hpp>
+#include <asio/thread_pool.hpp>
+#include <cstdio>
+#include <exception>
+#include <filesystem>
+#include <variant>
+
+#include "runtime/temporary_folder.h"
+#include "stage6-mapreduce/apps/wordcount/nodes.h"
+
+namespace octet::wordcount {
+namespace {
+
+void say(const std::string& line) {
+  fmt::print("{}\n", line);
+  std::fflush(stdout);
+}
+
+/// The map tasks whose outputs have disappeared, because their workers have ended.
+mapreduce::Unreachable missing(const std::vector<std::string>& map_outputs) {
+  mapreduce::Unreachable tasks;
+  for (std::uint32_t task = 0; task < map_outputs.size(); ++task) {
+    if (!std::filesystem::exists(map_outputs[task])) tasks.map_tasks.push_back(task);
+  }
+  return tasks;
+}
+
+/// Executes the tasks of a worker with the functions of part 6a. It tells on stdout what it does:
+///
+///     begin map 3
+///     done
+///
+/// The last line can also be "unreachable", or "failed" with the reason.
+class Executor {
+ public:
+  Executor(const Job& job, NodeId worker)
+      : job_(job), worker_(worker), splits_(mapreduce::make_splits(job.input, job.split_bytes)) {
+    std::filesystem::create_directory(disk_of(job, worker));
+  }
+
+  /// Returns when the attempt has ended.
+  mapreduce::WorkerInput execute(const mapreduce::Execute& what) const try {
+    const bool is_map = what.task.phase == mapreduce::Phase::map;
+    say(fmt::format("begin {} {}", is_map ? "map" : "reduce", what.task.number));
+    const mapreduce::WorkerInput result = is_map ? map(what.task.number) : reduce(what);
+    say(std::holds_alternative<mapreduce::Executed>(result) ? "done" : "unreachable");
+    return result;
+  } catch (const std::exception& error) {
+    say(fmt::format("failed {}", error.what()));
+    return mapreduce::Failed();
+  }
+
+ private:
+  mapreduce::WorkerInput map(std::uint32_t task) const {
+    const mapreduce::Split& split = splits_.at(task);
+    const TemporaryFolder folder(disk_of(job_, worker_));
+    const std::vector<std::string> files = mapreduce::run_map(
+        mapreduce::word_count(), split, {.folder = folder.path(), .partitions = job_.reduce_tasks});
+    for (std::uint32_t reduce = 0; reduce < job_.reduce_tasks; ++reduce) {
+      std::filesystem::rename(files.at(reduce), map_output(worker_, task, reduce));
+    }
+    return mapreduce::Executed{split.end - split.begin};
+  }
+
+  mapreduce::WorkerInput reduce(const mapreduce::Execute& what) const {
+    std::vector<std::string> files;
+    for (const NodeId source : what.sources) {
+      const auto map = static_cast<std::uint32_t>(files.size());
+      files.push_back(map_output(source, map, what.task.number));
+    }
+    try {
+      mapreduce::run_reduce(mapreduce::word_count(), files,
+                            job_.folder + "/" + result_name(what.task.number));
+      return mapreduce::Executed();
+    } catch (const std::exception&) {
+      mapreduce::Unreachable lost = missing(files);
+      if (lost.map_tasks.empty()) throw;
+      return lost;
+    }
+  }
+
+  /// What a map task has written for a reduce task, on the disk of a worker.
+  ///
+  /// A reduce task reads it there, without asking that worker. This works because all processes
+  /// share one machine. On several machines, the worker would have to send it.
+  std::string map_output(NodeId worker, std::uint32_t map, std::uint32_t reduce) const {
+    return fmt::format("{}/map-{}-for-{}", disk_of(job_, worker), map, reduce);
+  }
+
+  Job job_;
+  NodeId worker_;
+  std::vector<mapreduce::Split> splits_;
+};
+
+}  // namespace
+
+/// The node gets messages while a second thread executes its task.
+void run_worker(const Job& job, std::uint32_t number) {
+  const Executor executor(job, number);
+  asio::io_context io(1);
+  asio::thread_pool second_thread(1);
+  tcp::Runner node = connect(io, job, number, mapreduce::make_worker(cluster_config));
+  const auto execute = [&](const mapreduce::Execute& what) {
+    const mapreduce::WorkerInput result = executor.execute(what);
+    asio::post(io, [&node, result] { node.input(encode(result)); });
+  };
+  node.on_output = [&](const Bytes& bytes) {
+    mapreduce::WorkerOutput output;
+    decode(bytes, output);
+    if (std::holds_alternative<mapreduce::Released>(output)) return io.stop();
+    asio::post(second_thread,
+               [&execute, what = std::get<mapreduce::Execute>(output)] { execute(what); });
+  };
+  say("ready");
+  node.start();
+  io.run();
+}
+
+}  // namespace octet::wordcount

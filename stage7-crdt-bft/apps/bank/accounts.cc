@@ -1,0 +1,61 @@
+#include "stage7-crdt-bft/apps/bank/accounts.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <set>
+
+namespace octet::bank {
+namespace {
+
+std::set<std::string> accounts_in(const std::map<NodeId, Seen>& replicas) {
+  std::set<std::string> names;
+  for (const auto& [id, seen] : replicas) {
+    if (!seen.view) continue;
+    for (const auto& [name, balance] : seen.view->bank.accounts) names.insert(name);
+  }
+  return names;
+}
+
+bool agree(const std::map<NodeId, Seen>& replicas) {
+  std::map<std::uint64_t, pbft::Bank> states;  // by the number of executed payments
+  return std::ranges::all_of(replicas, [&](const auto& replica) {
+    const Seen& seen = replica.second;
+    if (!seen.lie.empty() || !seen.view) return true;
+    return states.emplace(seen.view->executed, seen.view->bank).first->second == seen.view->bank;
+  });
+}
+
+}  // namespace
+
+std::string table_of(const std::map<NodeId, Seen>& replicas) {
+  const std::set<std::string> names = accounts_in(replicas);
+  std::string table = fmt::format("{:<26}{:>8}{:>10}", "", "primary", "payments");
+  for (const std::string& name : names) table += fmt::format(" {:>9}", name);
+  for (const auto& [id, seen] : replicas) {
+    table += fmt::format("\nreplica {:<3}{:<15}", id.value, seen.lie);
+    if (!seen.view) {
+      table += "  does not answer";
+      continue;
+    }
+    table += fmt::format("{:>8}{:>10}", seen.view->primary.value, seen.view->executed);
+    for (const std::string& name : names) {
+      const auto account = seen.view->bank.accounts.find(name);
+      const bool has_account = account != seen.view->bank.accounts.end();
+      table += fmt::format(" {:>9}", has_account ? std::to_string(account->second) : "");
+    }
+  }
+  return table + (agree(replicas) ? "\nthe correct replicas agree"
+                                  : "\nTHE CORRECT REPLICAS HAVE DIFFERENT ACCOUNTS");
+}
+
+ReplicaView view_in(std::string_view json) {
+  const auto view = nlohmann::json::parse(json);
+  return {.view = view.at("view"),
+          .primary = view.at("primary").get<std::uint32_t>(),
+          .executed = view.at("executed"),
+          .bank = {view.at("bank").at("accounts")}};
+}
+
+}  // namespace octet::bank

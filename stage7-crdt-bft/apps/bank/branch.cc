@@ -1,0 +1,150 @@
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <utility>
+
+#include "runtime/erase/erased_node.h"
+#include "stage7-crdt-bft/api/solution.h"
+#include "stage7-crdt-bft/apps/bank/contained.h"
+#include "stage7-crdt-bft/apps/bank/nodes.h"
+
+namespace octet::bank {
+
+/// A timer of this client.
+struct ClientTimer {
+  NodeId client;
+  Bytes timer;
+};
+
+struct BranchProtocol : ProtocolDefaults {
+  using Message = std::variant<Envelope>;
+  using Timer = std::variant<ClientTimer>;
+  using Input = BranchInput;
+  using Output = BranchOutput;
+};
+
+/// What a client sees. It has an id of its own, and shares the rest with the branch.
+class OwnId final : public Environment {
+ public:
+  OwnId(Environment& shared, NodeId id) : shared_(shared), id_(id) {}
+  NodeId id() const override { return id_; }
+  Time now() const override { return shared_.now(); }
+  WallTime wall_clock() const override { return shared_.wall_clock(); }
+  std::uint64_t choose(std::uint64_t options) override { return shared_.choose(options); }
+
+ private:
+  Environment& shared_;
+  NodeId id_;
+};
+
+/// The message as people read it. A liar may have sent anything.
+static std::string text_of(const AnyNode& client, const Bytes& message) {
+  try {
+    const Shown shown = client.show(List::message, message);
+    return shown.name + " " + shown.json;
+  } catch (const Undecodable&) {
+    return "something that is no message";
+  }
+}
+
+/// The clients of the bank, in one process.
+class Branch {
+ public:
+  using Protocol = BranchProtocol;
+  using Context = octet::Context<Protocol>;
+  struct View {};
+
+  explicit Branch(const Setup& setup) {
+    const std::map<NodeId, pbft::Config> configs = setup.configs();
+    for (std::uint32_t id = first_client; id < first_client + setup.clients; ++id) {
+      clients_.emplace(id, Client{Contained(pbft::make_client(configs.at(id)))});
+    }
+  }
+
+  void start(std::span<const Protocol::Record>, Context& ctx) {
+    for (const auto& [id, client] : clients_) run(id, ctx, &AnyNode::start, std::span<Bytes>());
+  }
+
+  void on(const Pay& pay, Context& ctx) {
+    for (const Payment& payment : pay.payments) {
+      const auto free = std::ranges::find_if(
+          clients_, [](const auto& client) { return !client.second.waits_for.has_value(); });
+      if (free == clients_.end()) {
+        ctx.emit(Refused{payment});
+        continue;
+      }
+      Client& client = free->second;
+      client.waits_for = payment;
+      const Bytes input = encode(pbft::ClientInput(pbft::Invoke{++client.number, payment}));
+      run(free->first, ctx, &AnyNode::input, input);
+    }
+  }
+
+  void on(const Envelope& envelope, NodeId from, Context& ctx) {
+    const auto client = clients_.find(envelope.client);
+    if (client == clients_.end()) return;
+    ctx.emit(Heard{envelope.client, from, text_of(*client->second.node, envelope.message)});
+    run(envelope.client, ctx, &AnyNode::deliver, envelope.message, from);
+  }
+
+  void on(const ClientTimer& timer, Context& ctx) {
+    run(timer.client, ctx, &AnyNode::fire, timer.timer);
+  }
+
+  View view() const { return {}; }
+  bool operator==(const Branch&) const = default;
+  template <class Archive>
+  void serialize(Archive& archive) {
+    archive(clients_);
+  }
+
+ private:
+  struct Client {
+    Contained node;
+    std::uint64_t number = 0;               // of its latest payment
+    std::optional<Payment> waits_for = {};  // the result of this one
+    bool operator==(const Client&) const = default;
+    template <class Archive>
+    void serialize(Archive& archive) {
+      archive(node, number, waits_for);
+    }
+  };
+
+  /// Calls a handler of this client with these arguments, and performs its effects.
+  template <class Handler, class... Arguments>
+  void run(NodeId id, Context& ctx, Handler handler, const Arguments&... arguments) {
+    OwnId environment(ctx.environment(), id);
+    std::vector<AnyEffect> effects;
+    std::invoke(handler, *clients_.at(id).node, arguments..., environment, effects);
+    for (const AnyEffect& effect : effects) perform(id, effect, ctx);
+  }
+
+  /// A client keeps no records.
+  void perform(NodeId id, const AnyEffect& effect, Context& ctx) {
+    if (effect.kind == AnyEffect::Kind::send) {
+      ctx.send(effect.to, Envelope{id, 0, effect.bytes});
+    } else if (effect.kind == AnyEffect::Kind::set_timer) {
+      ctx.set_timer(ClientTimer{id, effect.bytes}, effect.min, effect.max);
+    } else if (effect.kind == AnyEffect::Kind::cancel_timer) {
+      ctx.cancel_timer(ClientTimer{id, effect.bytes});
+    } else if (effect.kind == AnyEffect::Kind::emit) {
+      pbft::ClientOutput output;
+      decode(effect.bytes, output);
+      finish(id, std::get<pbft::Result>(output), ctx);
+    }
+  }
+
+  void finish(NodeId id, const pbft::Result& result, Context& ctx) {
+    Client& client = clients_.at(id);
+    if (!client.waits_for || result.number != client.number) return;
+    ctx.emit(Paid{id, *std::exchange(client.waits_for, std::nullopt), result.balance});
+  }
+
+  std::map<NodeId, Client> clients_;
+};
+
+std::unique_ptr<AnyNode> make_branch(const Setup& setup) {
+  return make_node(Branch(setup));
+}
+
+}  // namespace octet::bank

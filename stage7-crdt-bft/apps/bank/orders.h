@@ -1,0 +1,28 @@
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "stage7-crdt-bft/apps/bank/messages.h"
+
+/// The bank as people type it.
+namespace octet::bank {
+
+/// "silent", "wrong-replies", "honest", or "equivocate" with all replicas that do so: "equivocate 1
+/// 2".
+std::optional<Lie> lie_in(std::string_view text);
+std::string text_of(const Lie& lie);
+
+/// "pay till 100" pays new money in, and "pay till bob 100" moves it. "and" separates payments at
+/// the same time: "pay till bob 100 and till dan 100".
+std::optional<Pay> payments_in(std::string_view text);
+
+/// What a client has heard or knows, in a sentence. `enough` equal replies decide.
+std::string text_of(const Heard& heard, std::size_t enough);
+std::string text_of(const Paid& paid, std::size_t enough);
+std::string text_of(const Refused& refused, std::size_t enough);
+
+}  // namespace octet::bank

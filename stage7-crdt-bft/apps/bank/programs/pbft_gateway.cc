@@ -1,0 +1,30 @@
+// The clients of the bank as a process: several of your Clients. It prints what they hear from each
+// replica, and what they believe.
+#include <fmt/format.h>
+
+#include "runtime/tcp/process.h"
+#include "stage7-crdt-bft/apps/bank/nodes.h"
+#include "stage7-crdt-bft/apps/bank/orders.h"
+
+int main(int argc, char** argv) {
+  using namespace octet;
+  using namespace octet::bank;
+  std::size_t enough = 0;  // f + 1
+  const auto make = [&](NodeId, const std::vector<NodeId>& replicas) {
+    enough = (replicas.size() - 1) / 3 + 1;
+    return make_branch({.common = {.replicas = replicas}});
+  };
+  const auto parse = [](std::string_view line) -> std::optional<Bytes> {
+    const auto pay = payments_in(line);
+    if (!pay) return std::nullopt;
+    return encode(BranchInput(*pay));
+  };
+  const auto tell = [&](const Bytes& bytes) {
+    BranchOutput output;
+    decode(bytes, output);
+    fmt::print("{}\n", std::visit([&](const auto& news) { return text_of(news, enough); }, output));
+    std::fflush(stdout);
+  };
+  return tcp::run_process(
+      argc, argv, {.protocol = "octet bank", .make = make, .parse_input = parse, .tell = tell});
+}

@@ -1,0 +1,18 @@
+// A replica of the bank as a process: your Replica, which lies when somebody tells it to.
+#include "runtime/tcp/process.h"
+#include "stage7-crdt-bft/apps/bank/nodes.h"
+#include "stage7-crdt-bft/apps/bank/orders.h"
+
+int main(int argc, char** argv) {
+  using namespace octet;
+  using namespace octet::bank;
+  const auto make = [](NodeId id, const std::vector<NodeId>& replicas) {
+    return make_lying_replica(id, {.common = {.replicas = replicas}});
+  };
+  const auto parse = [](std::string_view line) -> std::optional<Bytes> {
+    const auto lie = lie_in(line);
+    if (!lie) return std::nullopt;
+    return encode(ReplicaInput(*lie));
+  };
+  return tcp::run_process(argc, argv, {"octet bank", make, parse});
+}

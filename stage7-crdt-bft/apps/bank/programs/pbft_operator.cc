@@ -1,0 +1,109 @@
+// Lets people use the bank, choose which replicas lie, and look at the accounts.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <asio/co_spawn.hpp>
+#include <asio/steady_timer.hpp>
+#include <asio/use_awaitable.hpp>
+#include <chrono>
+#include <memory>
+#include <sstream>
+
+#include "runtime/tcp/node_line.h"
+#include "runtime/tcp/operator.h"
+#include "runtime/tcp/spawn.h"
+#include "stage7-crdt-bft/apps/bank/accounts.h"
+#include "stage7-crdt-bft/apps/bank/messages.h"
+#include "stage7-crdt-bft/apps/bank/orders.h"
+
+namespace {
+
+using namespace octet;
+using namespace octet::bank;
+
+constexpr auto patience = std::chrono::milliseconds(300);  // for views
+
+constexpr std::string_view help =
+    "pay till 100                         new money for an account\n"
+    "pay till bob 100 and till dan 100    two payments at the same time\n"
+    "lie N HOW                            HOW is silent, wrong-replies, equivocate or honest\n"
+    "accounts                             as each replica has them";
+
+class Operator {
+ public:
+  Operator(asio::io_context& io, const tcp::Operated& cluster)
+      : io_(io), replicas_(cluster.members) {
+    for (const auto& [id, at] : cluster.controls) {
+      // A replica that has restarted is honest, and must hear again how to lie.
+      lines_[id] = std::make_unique<tcp::NodeLine>(io, at, [this, id = id] { tell(id); });
+    }
+  }
+
+  void obey(std::string_view line) {
+    std::istringstream words{std::string(line)};
+    std::string command;
+    std::uint32_t id = 0;
+    std::string how;
+    words >> command >> id >> how;
+    if (payments_in(line)) {
+      lines_.at(branch)->ask("input " + std::string(line));
+    } else if (command == "accounts") {
+      asio::co_spawn(io_, [this] { return show_accounts(); }, tcp::rethrow);
+    } else if (command == "lie" && std::ranges::count(replicas_, NodeId(id)) > 0 && lie_in(how)) {
+      lies_[id] = *lie_in(how);
+      find_accomplices();
+    } else if (!command.empty()) {
+      tcp::print(std::string(help));
+    }
+  }
+
+ private:
+  /// All replicas that equivocate tell the same two stories.
+  void find_accomplices() {
+    std::vector<NodeId> accomplices;
+    for (const auto& [id, lie] : lies_) {
+      if (lie.kind == Lie::Kind::equivocate) accomplices.push_back(id);
+    }
+    for (auto& [id, lie] : lies_) {
+      if (lie.kind == Lie::Kind::equivocate) lie.accomplices = accomplices;
+      tell(id);
+    }
+    const auto liars = std::ranges::count_if(
+        lies_, [](const auto& lie) { return lie.second.kind != Lie::Kind::honest; });
+    tcp::print(fmt::format("liars: {}; {} replicas work correctly with up to {}", liars,
+                           replicas_.size(), (replicas_.size() - 1) / 3));
+  }
+
+  void tell(NodeId id) {
+    const auto lie = lies_.find(id);
+    if (lie != lies_.end()) lines_.at(id)->ask("input " + text_of(lie->second));
+  }
+
+  asio::awaitable<void> show_accounts() {
+    const auto seen = std::make_shared<std::map<NodeId, Seen>>();  // late answers find it, too
+    for (const NodeId id : replicas_) {
+      const auto lie = lies_.find(id);
+      const bool is_liar = lie != lies_.end() && lie->second.kind != Lie::Kind::honest;
+      (*seen)[id].lie = is_liar ? text_of(Lie{lie->second.kind, {}}) : "";
+      lines_.at(id)->ask("view", [=](std::string_view view) { (*seen)[id].view = view_in(view); });
+    }
+    asio::steady_timer timer(io_, patience);
+    co_await timer.async_wait(asio::use_awaitable);
+    tcp::print(table_of(*seen));
+  }
+
+  asio::io_context& io_;
+  std::vector<NodeId> replicas_;
+  std::map<NodeId, std::unique_ptr<tcp::NodeLine>> lines_;
+  std::map<NodeId, Lie> lies_;
+};
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  return tcp::run_operator(argc, argv, help,
+                           [](asio::io_context& io, const tcp::Operated& cluster) {
+                             const auto told = std::make_shared<Operator>(io, cluster);
+                             return [told](std::string_view line) { told->obey(line); };
+                           });
+}

@@ -1,0 +1,43 @@
+#include "stage7-crdt-bft/apps/bank/orders.h"
+
+#include <gtest/gtest.h>
+
+#include "stage7-crdt-bft/apps/bank/accounts.h"
+
+namespace octet::bank {
+namespace {
+
+TEST(BankOrders, PaymentsAreReadAndMistakesRefused) {
+  const auto pay = payments_in("pay till 100 and till bob 30");
+  ASSERT_TRUE(pay.has_value());
+  const std::vector<Payment> expected = {{"", "till", 100}, {"till", "bob", 30}};
+  EXPECT_EQ(pay->payments, expected);
+  for (const char* wrong : {"", "pay", "pay 100", "pay till", "pay till bob", "pay till 1 and",
+                            "pay till -1", "pay till 1e3", "pay a b c 1", "steal till 100"}) {
+    EXPECT_FALSE(payments_in(wrong).has_value()) << wrong;
+  }
+}
+
+TEST(BankOrders, LiesAreReadAsTheyAreWritten) {
+  for (const char* lie : {"honest", "silent", "wrong-replies", "equivocate 1 3"}) {
+    ASSERT_TRUE(lie_in(lie).has_value()) << lie;
+    EXPECT_EQ(text_of(*lie_in(lie)), lie);
+  }
+  for (const char* wrong : {"", "lie", "equivocate one"}) {
+    EXPECT_FALSE(lie_in(wrong).has_value()) << wrong;
+  }
+}
+
+TEST(BankOrders, TheTableShowsWhetherCorrectReplicasAgree) {
+  const auto view = [](std::uint64_t bob) {
+    return ReplicaView{.view = 0, .primary = 1, .executed = 2, .bank = {{{"bob", bob}}}};
+  };
+  const std::string same = table_of({{1, {"silent", view(5)}}, {2, {"", view(7)}}, {3, {}}});
+  EXPECT_NE(same.find("the correct replicas agree"), std::string::npos) << same;
+  EXPECT_NE(same.find("does not answer"), std::string::npos) << same;
+  const std::string different = table_of({{1, {"", view(5)}}, {2, {"", view(7)}}});
+  EXPECT_NE(different.find("DIFFERENT ACCOUNTS"), std::string::npos) << different;
+}
+
+}  // namespace
+}  // namespace octet::bank

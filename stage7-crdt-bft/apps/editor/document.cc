@@ -1,0 +1,154 @@
+#include "stage7-crdt-bft/apps/editor/document.h"
+
+#include <algorithm>
+#include <functional>
+#include <stdexcept>
+#include <utility>
+
+namespace octet::editor {
+namespace {
+
+constexpr std::size_t max_piece = 500;  // letters of one change
+
+bool includes(const Known& more, const Known& less) {
+  return std::ranges::equal(more, less, std::ranges::greater_equal());
+}
+
+}  // namespace
+
+Document::Document(Author self) : self_(self), newest_replica_(self), replica_(replay({})) {}
+
+/// A long text becomes several changes, so that each fits into a message.
+Letters Document::insert(std::size_t index, std::u32string_view typed) {
+  if (typed.size() > max_letters - letters_) {
+    throw std::runtime_error("the editor has run out of stamps for you; start it again");
+  }
+  Letters inserted;
+  while (!typed.empty()) {
+    Letters piece;
+    for (const char32_t code : typed.substr(0, max_piece)) {
+      piece.push_back({is_stamp(code) ? U'\ufffd' : code, stamp_of(self_, letters_++)});
+    }
+    typed.remove_prefix(piece.size());
+    replica_->insert(offset(index + inserted.size()), with_stamps(piece));
+    inserted.insert(inserted.end(), piece.begin(), piece.end());
+    publish();
+  }
+  return inserted;
+}
+
+void Document::erase(std::span<const Letter> letters) {
+  while (!letters.empty()) {
+    const auto begin = std::ranges::find(text_, letters.front());
+    const auto end = std::mismatch(begin, text_.end(), letters.begin(), letters.end()).first;
+    const auto count = static_cast<std::size_t>(end - begin);
+    letters = letters.subspan(std::max<std::size_t>(count, 1));
+    if (count == 0) continue;  // somebody else has erased it
+    const std::size_t index = offset(static_cast<std::size_t>(begin - text_.begin()));
+    replica_->erase(index, with_stamps({begin, end}).size());
+    publish();
+  }
+}
+
+/// The index in bytes, as a Text counts.
+std::size_t Document::offset(std::size_t index) const {
+  return with_stamps({text_.begin(), text_.begin() + static_cast<std::ptrdiff_t>(index)}).size();
+}
+
+/// Makes a change of what was edited here.
+void Document::publish() {
+  ++known_[self_];
+  remember({self_, known_, letters_, replica_->take_changes()});
+}
+
+void Document::receive(const Message& message) {
+  const Known ours = known_;
+  Known theirs = ours;
+  for (const Change& change : message.changes) {
+    if (change.author != message.from || change.author == self_ || change.author >= people.size()) {
+      throw std::runtime_error("a server sends only its own changes");
+    }
+    theirs = change.known;
+    const std::uint32_t number = theirs[change.author];
+    if (number <= known_[change.author]) continue;  // a duplicate
+    if (number != known_[change.author] + 1) throw std::runtime_error("a change is missing");
+    take(change);
+  }
+  if (message.was_delayed && known_ != ours && !includes(theirs, ours)) {
+    merges_.push_back({message.from, ours, theirs});
+  }
+  if (!message.cursor || message.from >= people.size()) return;
+  const auto left = std::ranges::find(text_, *message.cursor, &Letter::stamp);
+  if (*message.cursor == 0) cursors_[message.from] = 0;
+  if (left != text_.end()) {
+    cursors_[message.from] = static_cast<std::size_t>(left - text_.begin()) + 1;
+  }
+}
+
+/// A forged change may have damaged the replica before it is refused. Then a new one gets all
+/// earlier changes.
+void Document::take(const Change& change) {
+  try {
+    replica_->receive(change.bytes);
+    read_letters(replica_->text());
+  } catch (const std::exception&) {
+    replica_ = replay(known_);
+    throw;
+  }
+  ++known_[change.author];
+  remember(change);
+}
+
+void Document::remember(const Change& change) {
+  const Letters before = std::exchange(text_, read_letters(replica_->text()));
+  changes_.push_back(change);
+  std::vector<Edit> edits = difference(before, text_);
+  if (edits.empty()) return;  // it waits for a change that it builds on, or had no effect
+  history_.push_back({change.author, std::move(edits)});
+  for (auto& cursor : cursors_) {
+    if (cursor) cursor = moved(*cursor, before, text_);
+  }
+}
+
+std::optional<Stamp> Document::own_cursor() const {
+  const auto& place = cursors_[self_];
+  if (!place) return std::nullopt;
+  return *place == 0 ? 0 : text_[*place - 1].stamp;
+}
+
+/// A new replica that has received these changes.
+Document::Replica Document::replay(const Known& known) {
+  Replica replica = crdt::make_text(newest_replica_ += people.size());
+  for (const Change& change : changes_) {
+    if (change.known[change.author] <= known[change.author]) replica->receive(change.bytes);
+  }
+  return replica;
+}
+
+/// Leaves out the changes that waited for others, because no text shows them.
+Known Document::shown(Known known) const {
+  const auto waits = [&](const Change& change) {
+    return change.known[change.author] <= known[change.author] && !includes(known, change.known);
+  };
+  for (;;) {
+    const auto waiting = std::ranges::find_if(changes_, waits);
+    if (waiting == changes_.end()) return known;
+    known[waiting->author] = waiting->known[waiting->author] - 1;
+  }
+}
+
+/// Each side had its own changes and those that it had received. So the same replica type can show
+/// what each side has seen.
+Explanation Document::explain(const Merge& merge) {
+  const Known ours = shown(merge.ours);
+  Known both = {};
+  Known all = {};
+  for (Author author = 0; author < people.size(); ++author) {
+    both[author] = std::min(ours[author], merge.theirs[author]);
+    all[author] = std::max(ours[author], merge.theirs[author]);
+  }
+  const auto text_with = [&](const Known& known) { return read_letters(replay(known)->text()); };
+  return {text_with(both), text_with(ours), text_with(merge.theirs), text_with(all)};
+}
+
+}  // namespace octet::editor

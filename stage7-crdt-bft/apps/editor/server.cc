@@ -1,0 +1,205 @@
+#include "stage7-crdt-bft/apps/editor/server.h"
+
+#include <algorithm>
+#include <charconv>
+#include <nlohmann/json.hpp>
+#include <stdexcept>
+#include <string_view>
+
+#include "runtime/erase/bytes.h"
+#include "stage7-crdt-bft/apps/editor/page.h"
+
+namespace octet::editor {
+namespace {
+
+using nlohmann::json;
+
+constexpr std::size_t max_pages = 100;
+
+std::size_t number_in(std::string_view text) {
+  std::size_t number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (error != std::errc() || end != text.data() + text.size()) {
+    throw std::runtime_error("the address needs a number");
+  }
+  return number;
+}
+
+/// A text as a page gets it, without stamps: [[author, "what they wrote"], ...]
+json runs_of(const Letters& letters) {
+  json runs = json::array();
+  for (auto begin = letters.begin(); begin != letters.end();) {
+    const Author author = author_of(begin->stamp);
+    const auto is_same = [&](const Letter& letter) { return author_of(letter.stamp) == author; };
+    const auto end = std::find_if_not(begin, letters.end(), is_same);
+    std::u32string codes;
+    for (; begin != end; ++begin) codes += begin->code;
+    runs.push_back(json::array({author, utf8(codes)}));
+  }
+  return runs;
+}
+
+/// [[index, how many letters are erased, runs], ...]
+json json_of(const std::vector<Edit>& edits) {
+  json list = json::array();
+  for (const Edit& edit : edits) {
+    list.push_back(json::array({edit.at, edit.erased, runs_of(edit.inserted)}));
+  }
+  return list;
+}
+
+}  // namespace
+
+Server::Server(asio::io_context& io, Author self, std::uint16_t port)
+    : io_(io),
+      document_(self),
+      listener_(io, {asio::ip::address_v4::loopback(), port},
+                [this](const http::Request& request) -> asio::awaitable<http::Response> {
+                  co_return answer(request);
+                }) {}
+
+void Server::connect(std::span<const Server> all) {
+  for (const Server& peer : all) {
+    if (&peer == this) continue;
+    const asio::ip::tcp::endpoint endpoint(asio::ip::address_v4::loopback(), peer.port());
+    links_.try_emplace(peer.document_.self(), io_, document_, endpoint);
+  }
+}
+
+/// An exception becomes a response with status 500 and its text, which the page shows.
+http::Response Server::answer(const http::Request& request) {
+  const std::string_view target = request.target;
+  const std::string_view argument = target.substr(target.rfind('/') + 1);
+  json result;
+  if (target == "/") return html(editor_page);
+  if (request.method == "POST" && target == "/changes") {
+    if (is_cut_) return http::Response{.status = 503, .body = "this server is cut off\n"};
+    receive(request.body);
+  } else if (request.method == "POST" && target == "/exchange") {
+    result = exchange(json::parse(request.body));
+  } else if (request.method == "POST" && target == "/cut") {
+    cut(request.body == "true");
+  } else if (target.starts_with("/history/")) {
+    result = history(number_in(argument));
+  } else if (target.starts_with("/merges/")) {
+    result = merge(number_in(argument));
+  } else {
+    return http::Response{.status = 404, .body = "this address does not exist\n"};
+  }
+  return {.headers = {{"Content-Type", "application/json"}}, .body = result.dump()};
+}
+
+json Server::exchange(const json& request) {
+  BrowserPage& page = this->page(request.at("page"));
+  page.accept(request.at("offer"));
+  std::vector<Typed> edits;
+  for (const json& edit : request.at("edits")) {
+    edits.push_back({edit.at(0), edit.at(1), code_points(edit.at(2).get<std::string>())});
+  }
+  page.edit(request.at("first"), edits, document_);
+  if (request.at("cursor").is_number()) page.move_cursor(request.at("cursor"), document_);
+  for (auto& [author, link] : links_) link.wake();
+  const BrowserPage::Offer offer = page.make_offer(document_);
+  json reply = state();
+  reply["offer"] = offer.number;
+  reply["news"] = json_of(offer.news);
+  return reply;
+}
+
+json Server::state() const {
+  json cursors = json::array();
+  for (Author author = 0; author < people.size(); ++author) {
+    const auto& cursor = document_.cursors()[author];
+    if (cursor && author != document_.self()) cursors.push_back(json::array({author, *cursor}));
+  }
+  json waiting = json::array();
+  std::string problem;
+  for (const auto& [author, link] : links_) {
+    if (link.waiting() > 0) waiting.push_back(json::array({author, link.waiting()}));
+    if (!link.refusal().empty())
+      problem = people[author] + (" refuses a change: " + link.refusal());
+  }
+  json merges = json::array();
+  for (const Merge& merge : document_.merges()) merges.push_back(merge.from);
+  return {{"self", document_.self()},
+          {"people", people},
+          {"cursors", cursors},
+          {"isCut", is_cut_},
+          {"waiting", waiting},
+          {"unsent", unsent_letters()},
+          {"steps", document_.history().size()},
+          {"merges", merges},
+          {"problem", problem}};
+}
+
+/// [[begin, end], ...] of the letters that another server lacks because the two are not connected.
+json Server::unsent_letters() const {
+  std::uint32_t received = max_letters;  // by all other servers
+  for (const auto& [author, link] : links_) {
+    if (link.waiting() > 0) received = std::min(received, link.letters());
+  }
+  const auto is_unsent = [&](const Letter& letter) {
+    return author_of(letter.stamp) == document_.self() && number_of(letter.stamp) >= received;
+  };
+  json ranges = json::array();
+  const Letters& text = document_.text();
+  for (auto end = text.begin(); end != text.end();) {
+    const auto begin = std::find_if(end, text.end(), is_unsent);
+    end = std::find_if_not(begin, text.end(), is_unsent);
+    if (begin != end) ranges.push_back(json::array({begin - text.begin(), end - text.begin()}));
+  }
+  return ranges;
+}
+
+json Server::history(std::size_t first) const {
+  json steps = json::array();
+  for (std::size_t i = first; i < document_.history().size(); ++i) {
+    const Step& step = document_.history()[i];
+    steps.push_back(json::array({step.author, json_of(step.edits)}));
+  }
+  return steps;
+}
+
+json Server::merge(std::size_t number) {
+  if (number >= document_.merges().size()) throw std::runtime_error("this merge does not exist");
+  const Merge& merge = document_.merges()[number];
+  const Explanation texts = document_.explain(merge);
+  const json rows = json::array({json::array({"before", runs_of(texts.before)}),
+                                 json::array({people[document_.self()], runs_of(texts.ours)}),
+                                 json::array({people[merge.from], runs_of(texts.theirs)}),
+                                 json::array({"merged", runs_of(texts.together)})});
+  return {{"texts", rows}, {"order", order_of(texts)}};
+}
+
+/// A new name is a page that was just opened. Those that nobody uses any more make room.
+BrowserPage& Server::page(const std::string& name) {
+  BrowserPage& page = pages_[name];
+  page.last_used = Clock::now();
+  if (pages_.size() > max_pages) {
+    pages_.erase(std::ranges::min_element(pages_, {},
+                                          [](const auto& each) { return each.second.last_used; }));
+  }
+  return page;
+}
+
+void Server::receive(const std::string& message) {
+  Message received;
+  decode(message, received);
+  document_.receive(received);
+}
+
+void Server::cut(bool is_cut) {
+  is_cut_ = is_cut;
+  for (auto& [author, link] : links_) link.cut(is_cut);
+}
+
+Servers::Servers(asio::io_context& io, const std::array<std::uint16_t, people.size()>& ports)
+    : all{Server(io, 0, ports[0]), Server(io, 1, ports[1]), Server(io, 2, ports[2])} {
+  for (Server& server : all) server.connect(all);
+}
+
+http::Response html(std::string_view page) {
+  return {.headers = {{"Content-Type", "text/html; charset=utf-8"}}, .body = std::string(page)};
+}
+
+}  // namespace octet::editor

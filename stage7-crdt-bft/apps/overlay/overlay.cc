@@ -1,0 +1,212 @@
+#include "stage7-crdt-bft/apps/overlay/overlay.h"
+
+#include <algorithm>
+#include <functional>
+#include <limits>
+#include <optional>
+#include <set>
+#include <stdexcept>
+#include <utility>
+
+#include "stage7-crdt-bft/api/solution.h"
+
+namespace octet::overlay {
+namespace {
+
+using kademlia::Config;
+using kademlia::make_peer;
+
+constexpr Duration latency = std::chrono::milliseconds(50);
+constexpr int max_events = 100'000;
+
+/// What a simulated peer sees of its machine.
+class Machine final : public Environment {
+ public:
+  Machine(NodeId id, Duration now, Random& random) : id_(id), now_(now), random_(random) {}
+  NodeId id() const override { return id_; }
+  Time now() const override { return Time(now_); }
+  WallTime wall_clock() const override { return WallTime(now_); }
+  std::uint64_t choose(std::uint64_t options) override { return random_.below(options); }
+
+ private:
+  NodeId id_;
+  Duration now_;
+  Random& random_;
+};
+
+/// Runs one peer, in virtual time, until its lookup ends. All others only answer it.
+class Search {
+ public:
+  Search(NodeId asks, AnyNode& peer, Random& random) : asks_(asks), peer_(peer), random_(random) {}
+
+  /// What a node does when this message arrives. A node that has left does nothing.
+  using Answer =
+      std::function<std::vector<AnyEffect>(NodeId node, const Bytes& question, NodeId from)>;
+
+  Lookup run(const kademlia::Find& find, const Answer& answer) {
+    std::vector<AnyEffect> effects;
+    Machine machine(asks_, now_, random_);
+    peer_.input(encode(kademlia::Input(find)), machine, effects);
+    for (int i = 0; i < max_events; ++i) {
+      for (const AnyEffect& effect : std::exchange(effects, {})) perform(effect, answer);
+      if (is_over_ && !lookup_.found.empty()) return std::move(lookup_);
+      if (is_over_ || events_.empty()) break;
+      const auto next = events_.extract(events_.begin());
+      now_ = next.key();
+      happen(next.mapped(), effects);
+    }
+    throw std::runtime_error("a lookup does not end, or finds nobody");
+  }
+
+ private:
+  struct Event {
+    std::optional<NodeId> from;  // nothing if this is a timer
+    Bytes bytes;
+  };
+
+  void happen(const Event& event, std::vector<AnyEffect>& effects) {
+    Machine machine(asks_, now_, random_);
+    if (event.from) {
+      peer_.deliver(event.bytes, *event.from, machine, effects);
+      return;
+    }
+    const auto timer = timers_.find(event.bytes);
+    if (timer == timers_.end() || timer->second != now_) return;  // cancelled, or set again
+    timers_.erase(timer);
+    peer_.fire(event.bytes, machine, effects);
+  }
+
+  void perform(const AnyEffect& effect, const Answer& answer) {
+    if (effect.kind == AnyEffect::Kind::send) {
+      send(effect, answer);
+    } else if (effect.kind == AnyEffect::Kind::set_timer) {
+      timers_[effect.bytes] = now_ + effect.max;
+      events_.emplace(now_ + effect.max, Event{std::nullopt, effect.bytes});
+    } else if (effect.kind == AnyEffect::Kind::cancel_timer) {
+      timers_.erase(effect.bytes);
+    } else if (effect.kind == AnyEffect::Kind::emit) {
+      kademlia::Output output;
+      decode(effect.bytes, output);
+      lookup_.found = std::get<kademlia::Found>(output).nodes;
+      lookup_.took = now_;
+      is_over_ = true;
+    }
+  }
+
+  /// The first message of a lookup is a question. Others, such as pings, have another name.
+  void send(const AnyEffect& message, const Answer& answer) {
+    const std::string name = peer_.show(List::message, message.bytes).name;
+    if (question_.empty()) question_ = name;
+    if (name == question_) {
+      if (std::exchange(last_question_, now_) != now_) ++round_;
+      lookup_.questions.push_back({message.to, round_});
+    }
+    for (AnyEffect& effect : answer(message.to, message.bytes, asks_)) {
+      if (effect.kind != AnyEffect::Kind::send || effect.to != asks_) continue;
+      events_.emplace(now_ + 2 * latency, Event{message.to, std::move(effect.bytes)});
+    }
+  }
+
+  NodeId asks_;
+  AnyNode& peer_;
+  Random& random_;
+  Duration now_{};
+  std::multimap<Duration, Event> events_;
+  std::map<Bytes, Duration> timers_;  // when they fire
+  std::string question_;              // the name of the messages that belong to the lookup
+  Duration last_question_{-1};
+  int round_ = 0;
+  Lookup lookup_;
+  bool is_over_ = false;
+};
+
+}  // namespace
+
+int Lookup::hops() const {
+  const auto closest = std::ranges::find(questions, found.front(), &Question::node);
+  return closest == questions.end() ? 0 : closest->round;  // 0 if it was known from the start
+}
+
+Overlay::Overlay(const Options& options)
+    : options_(options), random_(options.seed, "overlay"), leavers_(options.seed, "leavers") {
+  std::set<NodeId> ids;
+  while (ids.size() < options.nodes) ids.insert(static_cast<std::uint32_t>(random_.next()));
+  nodes_.assign(ids.begin(), ids.end());
+}
+
+bool Overlay::is_gone(NodeId id) const {
+  return leavers_.happens(static_cast<std::uint32_t>(options_.gone * 1e6), id.value);
+}
+
+NodeId Overlay::any_node() {
+  while (true) {
+    const NodeId id = nodes_[random_.below(nodes_.size())];
+    if (!is_gone(id)) return id;
+  }
+}
+
+std::vector<std::vector<NodeId>> Overlay::buckets(NodeId id) {
+  return std::any_cast<kademlia::View>(peer(id).view()).buckets;
+}
+
+Lookup Overlay::look_up(NodeId asks, Key key) {
+  Search search(asks, peer(asks), random_);
+  const auto answer = [this](NodeId node, const Bytes& question, NodeId from) {
+    std::vector<AnyEffect> effects;
+    if (is_gone(node)) return effects;
+    AnyNode& asked = peer(node);
+    Machine machine(node, {}, random_);
+    asked.deliver(question, from, machine, effects);
+    return effects;
+  };
+  return search.run(kademlia::Find{++lookups_, key}, answer);
+}
+
+/// Makes the peer and lets its contacts introduce themselves. What it sends at that time is lost.
+AnyNode& Overlay::peer(NodeId id) {
+  std::unique_ptr<AnyNode>& peer = peers_[id];
+  if (peer) return *peer;
+  peer = make_peer(Config());
+  Machine machine(id, {}, random_);
+  std::vector<AnyEffect> lost;
+  peer->start({}, machine, lost);
+  for (const NodeId contact : contacts_of(id)) introduce(contact, id, *peer);
+  return *peer;
+}
+
+/// Some nodes of each region: those whose ids first differ from this one in bit i.
+std::vector<NodeId> Overlay::contacts_of(NodeId id) {
+  std::vector<NodeId> contacts;
+  for (int i = 0; i < std::numeric_limits<std::uint32_t>::digits; ++i) {
+    const std::uint32_t size = std::uint32_t{1} << i;
+    const std::uint32_t first = (id.value ^ size) & ~(size - 1);
+    const auto begin = std::ranges::lower_bound(nodes_, NodeId(first));
+    const auto end = std::ranges::upper_bound(nodes_, NodeId(first + (size - 1)));
+    const auto count = static_cast<std::size_t>(end - begin);
+    std::set<std::size_t> chosen;
+    while (chosen.size() < std::min(count, Config().k)) chosen.insert(random_.below(count));
+    for (const std::size_t place : chosen) {
+      contacts.push_back(begin[static_cast<std::ptrdiff_t>(place)]);
+    }
+  }
+  return contacts;
+}
+
+/// Nobody here knows the messages of peers. But a new peer sends one to its seed, and whoever gets
+/// a message knows its sender.
+void Overlay::introduce(NodeId contact, NodeId to, AnyNode& peer) {
+  const auto newcomer = make_peer({.seeds = {to}});
+  Machine machine(contact, {}, random_);
+  std::vector<AnyEffect> effects;
+  newcomer->start({}, machine, effects);
+  const auto is_greeting = [&](const AnyEffect& effect) {
+    return effect.kind == AnyEffect::Kind::send && effect.to == to;
+  };
+  const auto greeting = std::ranges::find_if(effects, is_greeting);
+  if (greeting == effects.end()) return;
+  Machine receiver(to, {}, random_);
+  std::vector<AnyEffect> lost;
+  peer.deliver(greeting->bytes, contact, receiver, lost);
+}
+
+}  // namespace octet::overlay

@@ -1,0 +1,18 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "stage7-crdt-bft/apps/overlay/overlay.h"
+
+namespace octet::overlay {
+
+/// The beginning of every picture, by which a program recognises them.
+inline constexpr std::string_view first_line =
+    "<!-- a Kademlia lookup, by ./lab run 7 lookup -->\n";
+
+/// Draws a lookup as an SVG. The first line shows all nodes, and the buckets of the one that asks.
+/// Below it, each round has a line that magnifies the surroundings of the key.
+std::string picture_of(Overlay& overlay, NodeId asks, Key key, const Lookup& lookup);
+
+}  // namespace octet::overlay

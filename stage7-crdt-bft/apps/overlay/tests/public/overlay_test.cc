@@ -1,0 +1,43 @@
+#include "stage7-crdt-bft/apps/overlay/overlay.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "stage7-crdt-bft/apps/overlay/picture.h"
+
+namespace octet::overlay {
+namespace {
+
+/// The closest node that has not left, apart from the one that asks.
+NodeId closest(const Overlay& overlay, NodeId asks, Key key) {
+  std::vector<NodeId> nodes = overlay.nodes();
+  std::erase_if(nodes, [&](NodeId id) { return id == asks || overlay.is_gone(id); });
+  return std::ranges::min(nodes, {}, [=](NodeId id) { return id.value ^ key.value; });
+}
+
+TEST(Overlay, LookupsFindTheClosestNodeAlthoughManyHaveLeft) {
+  for (const double gone : {0.0, 0.5}) {
+    Overlay overlay({.nodes = 500, .gone = gone});
+    for (int i = 0; i < 5; ++i) {
+      const NodeId asks = overlay.any_node();
+      const Key key = overlay.any_key();
+      const Lookup lookup = overlay.look_up(asks, key);
+      EXPECT_EQ(lookup.found.front(), closest(overlay, asks, key));
+      EXPECT_GE(lookup.hops(), 1);
+      EXPECT_LE(lookup.hops(), lookup.questions.back().round);
+    }
+  }
+}
+
+TEST(Overlay, APictureSaysHowTheIdsNearTheKeyBegin) {
+  Overlay overlay({.nodes = 50});
+  const Lookup lookup{.questions = {{0b1000U << 28}}, .found = {0b1000U << 28}};
+  const auto near =
+      std::ranges::count(overlay.nodes(), 0b10U, [](NodeId id) { return id.value >> 30; });
+  const std::string picture = picture_of(overlay, overlay.any_node(), 0b1011U << 28, lookup);
+  EXPECT_NE(picture.find(std::to_string(near) + " nodes whose ids begin with 10,"), picture.npos);
+}
+
+}  // namespace
+}  // namespace octet::overlay

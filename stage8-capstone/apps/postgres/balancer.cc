@@ -1,0 +1,132 @@
+#include <sys/resource.h>
+
+#include <asio/co_spawn.hpp>
+#include <asio/detached.hpp>
+#include <asio/redirect_error.hpp>
+#include <chrono>
+#include <cstdlib>
+#include <exception>
+#include <map>
+#include <random>
+#include <utility>
+
+#include "runtime/http/server.h"
+#include "stage8-capstone/apps/postgres/processes.h"
+#include "stage8-capstone/apps/postgres/session.h"
+#include "stage8-capstone/demo/event_loop.h"
+
+namespace octet::service::demo::postgres {
+namespace {
+
+using asio::ip::tcp;
+
+/// How many sessions can have a connection at a time. More are no faster, because a server works on
+/// as many statements at a time as it has processors.
+constexpr std::size_t pool_size = 20;
+
+void allow_many_clients() {
+  rlimit files{};
+  getrlimit(RLIMIT_NOFILE, &files);
+  files.rlim_cur = files.rlim_max;
+  setrlimit(RLIMIT_NOFILE, &files);
+}
+
+/// All clients of the balancer. A client cancels a statement on another connection, with a key of
+/// its session.
+class Clients {
+ public:
+  Clients(asio::io_context& io, Pool& pool, Watch& watch) : io_(io), pool_(pool), watch_(watch) {
+    asio::co_spawn(io, look(), asio::detached);
+  }
+
+  /// Returns when the client has left.
+  Task<void> serve(Stream::Socket socket);
+
+ private:
+  std::string new_key();
+  Task<void> look();
+
+  asio::io_context& io_;
+  Pool& pool_;
+  Watch& watch_;
+  SessionId last_ = 0;
+  std::map<std::string, Session*> sessions_;  // by key
+  std::random_device random_;
+};
+
+Task<void> Clients::serve(Stream::Socket socket) {
+  Peer client(std::move(socket));
+  const std::string greeting = co_await client.greet();
+  if (greeting.empty()) co_return;
+  if (code_of(greeting) == cancel_request) {
+    const auto found = sessions_.find(greeting.substr(8));
+    const std::shared_ptr<Link> link = found == sessions_.end() ? nullptr : found->second->link();
+    if (link) co_await link->cancel();
+    co_return;
+  }
+  const SessionId id = ++last_;
+  const std::string key = new_key();
+  {
+    Session session(pool_, watch_, id, std::move(client), greeting);
+    sessions_[key] = &session;
+    try {
+      co_await session.run(key);
+    } catch (const std::exception&) {  // the client breaks the protocol
+    }
+    sessions_.erase(key);
+  }
+  co_await pool_.clean(id);
+}
+
+/// Eight bytes that nobody can guess.
+std::string Clients::new_key() {
+  std::string key;
+  while (key.size() < 8) key += static_cast<char>(random_());
+  return key;
+}
+
+/// A session that waits for its server does not read from its client. So this notices which clients
+/// have left.
+Task<void> Clients::look() {
+  for (;;) {
+    co_await pause(io_, std::chrono::milliseconds(100));
+    for (const auto& [key, session] : sessions_) session->look();
+  }
+}
+
+/// Clients that come before the primary is up wait.
+Task<void> accept(asio::io_context& io, tcp::acceptor& acceptor, const Watch& watch,
+                  Clients& clients) {
+  while (!watch.takes_writes()) co_await pause(io, std::chrono::milliseconds(100));
+  for (;;) {
+    asio::error_code error;
+    Stream::Socket client(io);
+    co_await acceptor.async_accept(client, asio::redirect_error(use_task, error));
+    if (error) {
+      co_await pause(io, std::chrono::milliseconds(20));  // no descriptor is left
+    } else {
+      asio::co_spawn(io, clients.serve(std::move(client)), asio::detached);
+    }
+  }
+}
+
+}  // namespace
+
+void run_balancer(const Layout& layout, const MetricsPage& page) {
+  leave_root();
+  allow_many_clients();
+  asio::io_context io(ASIO_CONCURRENCY_HINT_UNSAFE);  // one thread needs no locks
+  Pool pool(io, layout, pool_size);
+  Watch watch(io, layout, pool);
+  Clients clients(io, pool, watch);
+  tcp::acceptor acceptor(io, loopback(layout.port));
+  asio::co_spawn(io, accept(io, acceptor, watch, clients), asio::detached);
+  const http::Server metrics(io, loopback(layout.metrics_port()),
+                             [&](const http::Request&) -> asio::awaitable<http::Response> {
+                               co_return page(watch.statuses());
+                             });
+  run_until_stopped(io);
+  std::quick_exit(0);  // sessions refer to each other, and nobody needs to take them apart
+}
+
+}  // namespace octet::service::demo::postgres

@@ -1,0 +1,123 @@
+#include "stage8-capstone/apps/postgres/layout.h"
+
+#include <grp.h>
+#include <pwd.h>
+#include <sys/prctl.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <csignal>
+#include <cstdlib>
+#include <fstream>
+#include <random>
+#include <stdexcept>
+#include <system_error>
+
+namespace octet::service::demo::postgres {
+namespace {
+
+namespace fs = std::filesystem;
+
+const passwd& postgres_user() {
+  const passwd* const user = getpwnam("postgres");
+  if (user == nullptr) throw std::runtime_error("there is no user \"postgres\"");
+  return *user;
+}
+
+void check(int result, const char* attempt) {
+  if (result != 0) throw std::system_error(errno, std::generic_category(), attempt);
+}
+
+bool can_everybody_enter(fs::path folder) {
+  for (; folder.has_relative_path(); folder = folder.parent_path()) {
+    if ((fs::status(folder).permissions() & fs::perms::others_exec) == fs::perms::none) {
+      return false;
+    }
+  }
+  return true;
+}
+
+/// Replaces the file at once, so that nobody reads a half of it.
+void write(const fs::path& file, const std::string& text) {
+  const fs::path draft = file.string() + ".new";
+  std::ofstream(draft) << text << "\n";
+  fs::permissions(draft, fs::perms::owner_read | fs::perms::owner_write);
+  fs::rename(draft, file);
+}
+
+std::string read(const fs::path& file) {
+  std::string text;
+  std::ifstream(file) >> text;
+  return text;
+}
+
+std::string random_text() {
+  std::random_device random;
+  std::string text;
+  for (int i = 0; i < 4; ++i) text += std::to_string(random());
+  return text;
+}
+
+}  // namespace
+
+void Layout::prepare(const fs::path& data) {
+  if (program("postgres").empty()) {
+    throw std::runtime_error("PostgreSQL is missing; install it: sudo apt-get install postgresql");
+  }
+  const bool is_root = geteuid() == 0;
+  fs::create_directories(data);
+  folder = fs::absolute(data) / "postgres";
+  if (is_root && !can_everybody_enter(fs::absolute(data))) {
+    folder = fs::path(postgres_user().pw_dir) / "octet";
+  }
+  fs::create_directories(folder);
+  fs::permissions(folder, fs::perms::owner_all);
+  if (!fs::exists(folder / "password")) {
+    write(folder / "password", random_text());
+    set_primary(1);
+  }
+  if (!is_root) return;
+  const auto give = [&](const fs::path& file) {
+    check(lchown(file.c_str(), postgres_user().pw_uid, postgres_user().pw_gid), "change an owner");
+  };
+  give(folder);
+  for (const auto& entry : fs::recursive_directory_iterator(folder)) give(entry.path());
+}
+
+std::string Layout::password() const {
+  return read(folder / "password");
+}
+
+NodeId Layout::primary() const {
+  return static_cast<std::uint32_t>(std::stoul(read(folder / "primary")));
+}
+
+void Layout::set_primary(NodeId server) const {
+  write(folder / "primary", std::to_string(server.value));
+}
+
+void leave_root() {
+  if (geteuid() == 0) {
+    const passwd& user = postgres_user();
+    check(initgroups(user.pw_name, user.pw_gid), "change the groups");
+    check(setgid(user.pw_gid), "change the group");
+    check(setuid(user.pw_uid), "change the user");
+  }
+  prctl(PR_SET_PDEATHSIG, SIGINT);  // the change of the user has reset it
+}
+
+fs::path program(const std::string& name, const fs::path& versions) {
+  fs::path newest;
+  int newest_version = 0;
+  std::error_code missing;
+  for (const fs::directory_entry& entry : fs::directory_iterator(versions, missing)) {
+    const int version = std::atoi(entry.path().filename().c_str());
+    const fs::path file = entry.path() / "bin" / name;
+    if (version <= newest_version || !fs::exists(file)) continue;
+    newest_version = version;
+    newest = file;
+  }
+  return newest;
+}
+
+}  // namespace octet::service::demo::postgres

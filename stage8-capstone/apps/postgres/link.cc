@@ -1,0 +1,90 @@
+#include "stage8-capstone/apps/postgres/link.h"
+
+#include <array>
+#include <asio/buffer.hpp>
+#include <asio/redirect_error.hpp>
+#include <asio/write.hpp>
+
+#include "stage8-capstone/apps/postgres/wire.h"
+
+namespace octet::service::demo::postgres {
+namespace {
+
+using namespace std::string_view_literals;
+
+/// An error is no mistake of the client if the server starts, stops, or has too many clients.
+[[noreturn]] void refuse(const std::string& error) {
+  const std::string_view code = error_field(error, 'C');
+  if (!code.starts_with("57") && !code.starts_with("53")) throw Refusal(error);
+  throw std::runtime_error(std::string(error_field(error, 'M')));
+}
+
+}  // namespace
+
+Refusal::Refusal(std::string server_error)
+    : std::runtime_error(std::string(error_field(server_error, 'M'))),
+      error(std::move(server_error)) {}
+
+Task<std::string> Link::next_message() {
+  while (whole_messages(received(), "").bytes.empty()) {
+    if (!co_await receive()) throw std::runtime_error("the server has closed the connection");
+  }
+  const std::string next(first_message(received()));
+  take(next.size());
+  co_return next;
+}
+
+Task<void> Link::open(const asio::ip::tcp::endpoint& server) {
+  server_ = server;
+  co_await socket().async_connect(server, use_task);
+  socket().set_option(asio::ip::tcp::no_delay(true));
+  socket().non_blocking(true);
+  co_await send(startup_);
+  std::string next;
+  while (!next.starts_with('Z')) {
+    next = co_await next_message();
+    const bool wants_password = next.starts_with('R') && number_in(content_of(next)) != 0;
+    if (wants_password) next = error_message("28000", "only users without a password can log in");
+    if (next.starts_with('E')) refuse(next);
+    if (next.starts_with('K')) key_ = content_of(next);
+    if (!next.starts_with('K') && !next.starts_with('Z')) greeting_ += next;
+  }
+}
+
+Task<void> Link::run(std::string_view messages) {
+  const std::string all = std::string(messages) + message('S', "");
+  co_await send(all);
+  while (whole_messages(received(), "Z").last != 'Z') {
+    if (!co_await receive()) co_return;
+  }
+  take(received().size());
+}
+
+Task<void> Link::reset() {
+  statements.clear();
+  user = 0;
+  needs_reset = false;
+  const std::string request = message('Q', "discard all\0"sv);
+  co_await send(request);
+  Answer answer;
+  while (!answer.is_complete()) {
+    if (!co_await receive()) co_return;
+    answer.feed(received());
+    take(received().size());
+  }
+  if (answer.has_error()) close();
+}
+
+/// The server closes this other connection after it has told the right process.
+Task<void> Link::cancel() {
+  is_cancelled = true;
+  const std::string request = cancel_message(key_);
+  Socket other(socket().get_executor());
+  asio::error_code error;
+  co_await other.async_connect(server_, asio::redirect_error(use_task, error));
+  co_await asio::async_write(other, asio::buffer(request), asio::redirect_error(use_task, error));
+  std::array<char, 1> nothing;
+  co_await other.async_read_some(asio::buffer(nothing), asio::redirect_error(use_task, error));
+}
+
+}  // namespace octet::service::demo::postgres

@@ -1,0 +1,68 @@
+#pragma once
+
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "stage8-capstone/api/database.h"
+#include "stage8-capstone/apps/postgres/prepared.h"
+#include "stage8-capstone/apps/postgres/stream.h"
+
+namespace octet::service::demo::postgres {
+
+/// A server does not accept a client. It knows no such database, for example.
+struct Refusal : std::runtime_error {
+  explicit Refusal(std::string server_error);
+
+  std::string error;  // the server's message for the client
+};
+
+/// A connection to a database server. Several clients use it, one after the other.
+class Link : public Stream {
+ public:
+  /// `startup` is the message with which its clients begin their sessions: the user, the database
+  /// and settings.
+  Link(asio::io_context& io, std::string startup)
+      : Stream(Socket(io)), startup_(std::move(startup)) {}
+
+  /// Throws Refusal, or another std::exception if the server cannot take any client now.
+  Task<void> open(const asio::ip::tcp::endpoint& server);
+
+  const std::string& startup() const { return startup_; }
+
+  /// What the server says about itself at the beginning, as messages for a client.
+  const std::string& greeting() const { return greeting_; }
+
+  /// Sends messages of the extended protocol whose answers nobody needs.
+  Task<void> run(std::string_view messages);
+
+  /// Makes the connection as it was at the beginning: without settings, locks, temporary tables and
+  /// prepared statements of its last user. Closes it if that fails.
+  Task<void> reset();
+
+  /// Asks the server to end the statement that this connection runs.
+  Task<void> cancel();
+
+  /// The prepared statements that this connection surely has.
+  Statements statements;
+
+  /// The session that has used it last. 0: none since the last reset.
+  SessionId user = 0;
+
+  /// Its users may have left something here, such as a setting.
+  bool needs_reset = false;
+
+  /// The server may still get a request to end a statement here.
+  bool is_cancelled = false;
+
+ private:
+  Task<std::string> next_message();
+
+  std::string startup_;
+  std::string greeting_;
+  std::string key_;  // with which a statement can be cancelled
+  asio::ip::tcp::endpoint server_;
+};
+
+}  // namespace octet::service::demo::postgres

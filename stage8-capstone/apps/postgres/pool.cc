@@ -1,0 +1,102 @@
+#include "stage8-capstone/apps/postgres/pool.h"
+
+#include <algorithm>
+#include <asio/redirect_error.hpp>
+#include <iterator>
+#include <utility>
+
+#include "runtime/check.h"
+
+namespace octet::service::demo::postgres {
+namespace {
+
+void forget_closed(std::vector<std::weak_ptr<Link>>& links) {
+  std::erase_if(links, [](const std::weak_ptr<Link>& link) { return link.expired(); });
+}
+
+}  // namespace
+
+Pool::Pool(asio::io_context& io, Layout layout, std::size_t max_connections)
+    : io_(io),
+      layout_(std::move(layout)),
+      max_connections_(max_connections),
+      pooler_(make_pooler(max_connections)) {}
+
+Task<void> Pool::turn(SessionId session) {
+  Timer called(io_, Clock::time_point::max());
+  waiting_[session] = &called;
+  asio::error_code cancelled;
+  co_await called.async_wait(asio::redirect_error(use_task, cancelled));
+}
+
+void Pool::end_turn(SessionId session) {
+  const auto next = pooler_->release(session);
+  if (!next) return;
+  const auto called = waiting_.extract(*next);
+  OCTET_CHECK(!called.empty(), "the pooler gives a connection to a session that waits for one");
+  called.mapped()->cancel();
+}
+
+bool Pool::begin_keeping() {
+  if (keeping_ >= max_connections_ / 2) return false;
+  ++keeping_;
+  return true;
+}
+
+/// Takes the connection of another session only if no further one may be opened. So sessions that
+/// are few enough do without resets. Of equal connections it takes the one that was used last: each
+/// has a process at the server, and few processes fit better into the processor's caches.
+std::shared_ptr<Link> Pool::idle(NodeId server, const std::string& startup, SessionId session) {
+  enum Choice { own, clean, foreign, unusable };
+  auto& [idle, all] = places_[server];
+  const auto choice = [&](const std::shared_ptr<Link>& link) {
+    if (link->startup() != startup) return unusable;
+    return !link->needs_reset ? clean : link->user == session ? own : foreign;
+  };
+  const auto best = std::ranges::min_element(idle.rbegin(), idle.rend(), {}, choice);
+  if (best == idle.rend() || choice(*best) == unusable) return nullptr;
+  forget_closed(all);
+  if (choice(*best) == foreign && all.size() < max_connections_) return nullptr;
+  auto link = std::move(*best);
+  idle.erase(std::next(best).base());
+  return link;
+}
+
+Task<std::shared_ptr<Link>> Pool::open(NodeId server, const std::string& startup) {
+  auto& all = places_[server].all;
+  forget_closed(all);
+  auto link = std::make_shared<Link>(io_, startup);
+  all.push_back(link);
+  co_await link->open(layout_.endpoint_of(server));
+  co_return link;
+}
+
+void Pool::give_back(NodeId server, std::shared_ptr<Link> link) {
+  if (!link->is_open() || link->is_cancelled) return;
+  auto& idle = places_[server].idle;
+  idle.push_back(std::move(link));
+  if (idle.size() > max_connections_) idle.erase(idle.begin());
+}
+
+Task<void> Pool::clean(SessionId session) {
+  for (auto& [server, place] : places_) {
+    const auto last = std::ranges::find_if(
+        place.idle, [&](const auto& link) { return link->user == session && link->needs_reset; });
+    if (last == place.idle.end()) continue;
+    const auto link = std::move(*last);
+    place.idle.erase(last);
+    co_await link->reset();
+    give_back(server, link);
+  }
+}
+
+void Pool::cut(NodeId server) {
+  Place& place = places_[server];
+  place.idle.clear();
+  for (const std::weak_ptr<Link>& link : place.all) {
+    if (const auto open = link.lock()) open->close();
+  }
+  place.all.clear();
+}
+
+}  // namespace octet::service::demo::postgres

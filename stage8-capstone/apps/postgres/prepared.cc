@@ -1,0 +1,62 @@
+#include "stage8-capstone/apps/postgres/prepared.h"
+
+#include <stdexcept>
+
+#include "stage8-capstone/apps/postgres/wire.h"
+
+namespace octet::service::demo::postgres {
+namespace {
+
+constexpr std::size_t max_statements = 10'000;
+
+/// The name of the statement that a message is about. Bind names a portal first. Describe and Close
+/// begin with the letter of what they name.
+std::string_view name_in(char type, std::string_view content) {
+  const std::string_view first = text_in(content);
+  if (type == 'B') return text_in(content.substr(first.size() + 1));
+  return type == 'P' ? first : first.substr(1);
+}
+
+bool is_about_statement(char type, std::string_view content) {
+  return type == 'P' || type == 'B' || ((type == 'D' || type == 'C') && content.starts_with('S'));
+}
+
+/// Closing a statement that does not exist is no error.
+std::string close(std::string_view name) {
+  return name.empty() ? "" : message('C', "S" + std::string(name) + '\0');
+}
+
+}  // namespace
+
+std::string_view Prepared::sql_of(std::string_view request) const {
+  if (!request.starts_with('B')) return sql_in(request);
+  const auto statement = statements_.find(name_in('B', content_of(first_message(request))));
+  return statement == statements_.end() ? "" : sql_in(statement->second);
+}
+
+std::string Prepared::missing(std::string_view request, Statements& known) {
+  std::string messages;
+  known.erase("");  // any request may have replaced the statement without a name
+  while (!request.empty()) {
+    const std::string_view next = first_message(request);
+    request.remove_prefix(next.size());
+    const char type = next.front();
+    if (!is_about_statement(type, content_of(next))) continue;
+    const std::string name(name_in(type, content_of(next)));
+    if (type == 'C') {
+      statements_.erase(name);
+      known.erase(name);
+    } else if (type == 'P') {
+      messages += close(name);
+      known[name] = statements_[name] = next;
+    } else if (const auto own = statements_.find(name);
+               own != statements_.end() && known[name] != own->second) {
+      messages += close(name) + own->second;
+      known[name] = own->second;
+    }
+  }
+  if (statements_.size() > max_statements) throw std::runtime_error("too many statements");
+  return messages;
+}
+
+}  // namespace octet::service::demo::postgres

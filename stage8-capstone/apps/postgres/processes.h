@@ -1,0 +1,24 @@
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "runtime/http/message.h"
+#include "stage8-capstone/apps/postgres/layout.h"
+#include "stage8-capstone/apps/postgres/server_status.h"
+
+namespace octet::service::demo::postgres {
+
+/// Makes the response to GET /metrics.
+using MetricsPage = std::function<http::Response(const std::vector<ServerStatus>&)>;
+
+/// Turns this process into a PostgreSQL server. The primary keeps its data, or makes new data. Any
+/// other server first copies the primary's data, because its own can have writes that the primary
+/// has never had. What the server says is in the file NAME.log in the layout's folder.
+[[noreturn]] void become_server(const Layout& layout, NodeId server);
+
+/// Runs the balancer before the database servers. PostgreSQL's clients connect to it as to a
+/// server, as users without a password. Returns when a signal ends it.
+void run_balancer(const Layout& layout, const MetricsPage& page);
+
+}  // namespace octet::service::demo::postgres

@@ -1,0 +1,89 @@
+#include "stage8-capstone/apps/postgres/relay.h"
+
+#include <asio/experimental/awaitable_operators.hpp>
+#include <string_view>
+
+namespace octet::service::demo::postgres {
+namespace {
+
+using namespace std::string_view_literals;
+
+struct Exchange {
+  Peer& client;
+  Batch& request;
+  Link& server;
+  bool may_refuse;
+  Answer answer = {};
+  bool has_begun = false;  // the client has a part of the answer
+};
+
+/// After "copy ... from stdin" the client sends rows until it says that they end. False if it has
+/// left.
+Task<bool> pass_rows(Exchange& exchange) {
+  const std::string_view ends = exchange.request.last == 'S' ? "S"sv : "cf"sv;
+  exchange.client.take(exchange.request.bytes.size());
+  exchange.request.bytes = {};
+  for (;;) {
+    const Batch rows = whole_messages(exchange.client.received(), ends);
+    co_await exchange.server.send(rows.bytes);
+    exchange.client.take(rows.bytes.size());
+    if (ends.find(rows.last) != ends.npos) co_return true;
+    if (!co_await exchange.client.receive()) co_return false;
+  }
+}
+
+/// Passes the answer on, unless it is refused. False if the client has left.
+Task<bool> pass_answer(Exchange& exchange) {
+  while (!exchange.answer.is_complete()) {
+    if (!co_await exchange.server.receive()) break;
+    std::string_view bytes = exchange.server.received();
+    exchange.answer.feed(bytes);
+    const bool may_refuse = exchange.may_refuse && !exchange.server.is_cancelled;
+    const bool is_refused = may_refuse && !exchange.has_begun && exchange.answer.has_error();
+    if (!is_refused) {
+      exchange.has_begun = true;
+      bool is_there = exchange.client.try_send(bytes) || co_await exchange.client.send(bytes);
+      if (is_there && exchange.answer.wants_rows()) is_there = co_await pass_rows(exchange);
+      if (!is_there) co_return false;
+    }
+    exchange.server.take(exchange.server.received().size());
+  }
+  co_return true;
+}
+
+/// The server answers the first statements of a long request before it has read the others. So
+/// nobody may wait until everything is sent.
+Task<bool> pass_both(Exchange& exchange, std::string_view rest) {
+  using asio::experimental::awaitable_operators::operator&&;
+  const auto ended = co_await (exchange.server.send(rest) && pass_answer(exchange));
+  co_return std::get<1>(ended);
+}
+
+}  // namespace
+
+Task<End> relay(Peer& client, Batch& request, Link& server, bool may_refuse) {
+  Exchange exchange{
+      .client = client, .request = request, .server = server, .may_refuse = may_refuse};
+  std::string_view rest = request.bytes;
+  bool is_client_there = false;
+  if (server.try_send(rest)) {
+    is_client_there = co_await pass_answer(exchange);
+  } else {
+    is_client_there = co_await pass_both(exchange, rest);
+  }
+  const Answer& answer = exchange.answer;
+  if (answer.has_error()) server.statements.clear();  // it may have failed to prepare one
+  if (!answer.is_complete()) server.close();
+  if (!is_client_there || !client.is_open()) co_return End::over;
+  if (may_refuse && !exchange.has_begun) {
+    co_return answer.is_complete() ? End::refused : End::gone;
+  }
+  if (answer.is_complete()) {
+    co_return answer.is_in_transaction() ? End::in_transaction : End::complete;
+  }
+  if (!answer.is_between_messages()) co_return End::over;
+  const bool is_told = co_await client.fail("08007", "the server has left; it may have done this");
+  co_return is_told ? End::complete : End::over;
+}
+
+}  // namespace octet::service::demo::postgres

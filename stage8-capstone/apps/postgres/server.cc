@@ -1,0 +1,96 @@
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <chrono>
+#include <cstdlib>
+#include <fstream>
+#include <system_error>
+#include <thread>
+#include <vector>
+
+#include "runtime/process/child_process.h"
+#include "stage8-capstone/apps/postgres/processes.h"
+
+namespace octet::service::demo::postgres {
+namespace {
+
+namespace fs = std::filesystem;
+
+bool run(const std::vector<std::string>& command) {
+  return ChildProcess(Launch{.command = command}).wait() == Ending{};
+}
+
+/// Everybody on this machine can use the database "notes". Only the owner of the folder knows the
+/// administrator's password.
+constexpr const char* access_rules =
+    "host notes notes 127.0.0.1/32 trust\n"
+    "host all postgres 127.0.0.1/32 scram-sha-256\n"
+    "host replication postgres 127.0.0.1/32 scram-sha-256\n";
+
+constexpr const char* create_database =
+    "printf 'create role notes login\ncreate database notes owner notes\n' |"
+    "\"$0\" --single -D \"$1\" postgres";
+
+bool create(const Layout& layout, const fs::path& data) {
+  const bool is_made =
+      run({program("initdb"), "--pgdata", data, "--username=postgres", "--encoding=UTF8",
+           "--locale=C.UTF-8", "--auth=scram-sha-256", "--pwfile", layout.folder / "password"});
+  std::ofstream(data / "pg_hba.conf") << access_rules;
+  return is_made && run({"sh", "-c", create_database, program("postgres"), data});
+}
+
+bool copy(const Layout& layout, const fs::path& data) {
+  return run({program("pg_basebackup"), "--host=127.0.0.1",
+              "--port=" + std::to_string(layout.port_of(layout.primary())), "--username=postgres",
+              "--pgdata", data, "--write-recovery-conf", "--checkpoint=fast"});
+}
+
+/// Makes the server's data, all or nothing.
+bool make_data(const Layout& layout, NodeId server, const fs::path& data) {
+  const fs::path draft = data.string() + ".new";
+  fs::remove_all(draft);
+  const bool is_made = layout.primary() == server ? create(layout, draft) : copy(layout, draft);
+  if (!is_made) return false;
+  fs::remove_all(data);
+  fs::rename(draft, data);
+  return true;
+}
+
+/// A write is acknowledged when the primary and one replica have it, which is a majority.
+std::vector<std::string> server_command(const Layout& layout, NodeId server, const fs::path& data) {
+  return {program("postgres"),
+          "-D",
+          data,
+          "-p",
+          std::to_string(layout.port_of(server)),
+          "-clisten_addresses=127.0.0.1",
+          "-cunix_socket_directories=",
+          "-csynchronous_standby_names=ANY 1 (*)",
+          "-chot_standby_feedback=on",
+          "-cclient_connection_check_interval=1s",
+          "-cwal_keep_size=256MB"};
+}
+
+}  // namespace
+
+void become_server(const Layout& layout, NodeId server) {
+  leave_root();
+  fs::current_path("/");
+  setenv("PGPASSWORD", layout.password().c_str(), 1);
+  const fs::path data = layout.folder / layout.name_of(server);
+  const int log = open((data.string() + ".log").c_str(), O_WRONLY | O_CREAT | O_APPEND, 0600);
+  dup2(log, STDOUT_FILENO);
+  dup2(log, STDERR_FILENO);
+  while (!(layout.primary() == server && fs::exists(data)) && !make_data(layout, server, data)) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(300));  // the primary has not started yet
+  }
+  std::vector<std::string> command = server_command(layout, server, data);
+  std::vector<char*> arguments;
+  for (std::string& word : command) arguments.push_back(word.data());
+  arguments.push_back(nullptr);
+  execv(arguments[0], arguments.data());
+  throw std::system_error(errno, std::generic_category(), "start postgres");
+}
+
+}  // namespace octet::service::demo::postgres

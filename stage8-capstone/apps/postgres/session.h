@@ -1,0 +1,77 @@
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "stage8-capstone/apps/postgres/peer.h"
+#include "stage8-capstone/apps/postgres/pool.h"
+#include "stage8-capstone/apps/postgres/prepared.h"
+#include "stage8-capstone/apps/postgres/relay.h"
+#include "stage8-capstone/apps/postgres/watch.h"
+
+namespace octet::service::demo::postgres {
+
+/// The conversation with one client. It has a connection to a server only while a request or a
+/// transaction lasts. If a statement changes the connection for later ones, by SET for example, the
+/// session keeps it until the client leaves.
+class Session {
+ public:
+  /// `startup` is the client's first message.
+  Session(Pool& pool, Watch& watch, SessionId id, Peer client, std::string startup)
+      : pool_(pool),
+        watch_(watch),
+        id_(id),
+        client_(std::move(client)),
+        startup_(std::move(startup)) {}
+  ~Session();
+  Session(const Session&) = delete;
+  Session& operator=(const Session&) = delete;
+
+  /// Returns when the client has left. It can cancel its statements with this key. Throws
+  /// std::exception if the client breaks the protocol.
+  Task<void> run(std::string_view key);
+
+  /// The connection that the session has now, or null.
+  std::shared_ptr<Link> link() const { return link_; }
+
+  /// Ends the client's request if the client has left.
+  void look();
+
+ private:
+  Task<bool> greet(std::string_view key);
+  void end_turn();
+  Task<End> serve(Batch& request);
+  Task<End> answer(Batch& request);
+  Task<End> ask(Batch& request, Statement routed);
+  bool may_change_link();
+  Statement read_for_router();
+  bool choose_server(Statement routed);
+  bool has_own_link() const { return link_ && link_->user == id_; }
+  Task<void> open();
+  Task<void> prepare(const Batch& request);
+  void end_request(bool is_in_transaction);
+  Task<End> fail();
+
+  Pool& pool_;
+  Watch& watch_;
+  SessionId id_;
+  Peer client_;
+  std::string startup_;
+  Prepared prepared_;
+
+  Statement kind_ = Statement::write;  // what the current request does
+  bool is_harmless_ = false;           // it leaves its connection as it is
+  bool has_turn_ = false;
+  NodeId server_;                   // that the router has chosen
+  std::shared_ptr<Link> link_;      // to this server
+  bool keeps_link_ = false;         // until the client leaves
+  bool is_in_transaction_ = false;  // as the router knows it; true while the session keeps its link
+  std::optional<Clock::time_point> wrote_at_;  // until the position of the last write is known
+  std::string problem_;                        // why no server has answered
+  std::string refusal_;                        // a server's error that ends the session
+};
+
+}  // namespace octet::service::demo::postgres

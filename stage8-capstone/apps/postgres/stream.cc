@@ -1,0 +1,57 @@
+#include "stage8-capstone/apps/postgres/stream.h"
+
+#include <algorithm>
+#include <asio/buffer.hpp>
+#include <asio/post.hpp>
+#include <asio/redirect_error.hpp>
+#include <asio/write.hpp>
+
+namespace octet::service::demo::postgres {
+namespace {
+
+constexpr std::size_t small_buffer = 8 << 10;  // as much as a PostgreSQL server sends at once
+constexpr std::size_t max_buffer = 64 << 20;
+
+}  // namespace
+
+Stream::Stream(Socket socket) : socket_(std::move(socket)), buffer_(small_buffer) {}
+
+bool Stream::try_send(std::string_view& bytes) {
+  asio::error_code error;
+  bytes.remove_prefix(socket_.write_some(asio::buffer(bytes), error));
+  return !error && bytes.empty();
+}
+
+Task<bool> Stream::send(std::string_view bytes) {
+  asio::error_code error;
+  co_await asio::async_write(socket_, asio::buffer(bytes), asio::redirect_error(use_task, error));
+  co_return !error;
+}
+
+/// First lets others go on. When many connections are busy, the bytes have come by then, and the
+/// system has to be asked only once.
+Task<bool> Stream::receive() {
+  co_await asio::post(socket_.get_executor(), use_task);
+  if (end_ == buffer_.size()) buffer_.resize(std::min(2 * end_, max_buffer));
+  asio::error_code error;
+  const std::size_t size =
+      co_await socket_.async_read_some(asio::buffer(buffer_.data() + end_, buffer_.size() - end_),
+                                       asio::redirect_error(use_task, error));
+  end_ += size;
+  if (error || size == 0) close();
+  co_return is_open();
+}
+
+void Stream::take(std::size_t size) {
+  std::copy(buffer_.begin() + static_cast<std::ptrdiff_t>(size),
+            buffer_.begin() + static_cast<std::ptrdiff_t>(end_), buffer_.begin());
+  end_ -= size;
+  if (end_ == 0 && buffer_.size() > small_buffer) buffer_ = std::vector<char>(small_buffer);
+}
+
+void Stream::close() {
+  asio::error_code ignored;
+  socket_.close(ignored);
+}
+
+}  // namespace octet::service::demo::postgres

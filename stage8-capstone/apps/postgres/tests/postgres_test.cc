@@ -1,0 +1,62 @@
+#include <gtest/gtest.h>
+
+#include <fstream>
+
+#include "runtime/temporary_folder.h"
+#include "stage8-capstone/apps/postgres/layout.h"
+#include "stage8-capstone/apps/postgres/statement.h"
+
+namespace octet::service::demo::postgres {
+namespace {
+
+bool is_read(std::string_view sql) {
+  return judge(sql).kind == Statement::read;
+}
+
+TEST(Statements, ReadsGoToReplicasUnlessTheyTakeLocks) {
+  EXPECT_TRUE(is_read("select 1;\n"));
+  EXPECT_TRUE(is_read(" WITH a AS (select 1) TABLE a"));
+  EXPECT_FALSE(is_read("update notes set text = 'select'"));
+  EXPECT_FALSE(is_read("select 1; select 2"));
+  EXPECT_FALSE(is_read("select PG_TRY_ADVISORY_XACT_LOCK(1)"));
+  EXPECT_EQ(judge("begin isolation level repeatable read, read only").kind,
+            Statement::begin_read_only);
+}
+
+TEST(Statements, SomeChangeTheirConnection) {
+  for (const char* const sql :
+       {"SET search_path = a", "select set_config('search_path', 'a', false)", "listen a",
+        "create temp table a ()", "declare a cursor with hold for select 1",
+        "prepare a as select 1", "select pg_advisory_lock(1)",
+        "insert into notes (text) values ('a'); set role a"}) {
+    EXPECT_TRUE(judge(sql).changes_connection) << sql;
+  }
+  for (const char* const sql :
+       {"set local search_path = a", "SET TRANSACTION READ ONLY", "create table a ()",
+        "declare a cursor for select 1", "select pg_advisory_xact_lock(1)", "reset all", ""}) {
+    EXPECT_FALSE(judge(sql).changes_connection) << sql;
+  }
+}
+
+TEST(Statements, OnlyPlainReadsAreHarmless) {
+  EXPECT_TRUE(judge("select text from notes where id = 1").is_harmless);
+  for (const char* const sql : {"select f()", "select 1 into temp a", "insert into a values (1)",
+                                "select 1; select 2", "call f()", ""}) {
+    EXPECT_FALSE(judge(sql).is_harmless) << sql;
+  }
+}
+
+TEST(PostgresLayout, TakesTheNewestVersionThatIsThere) {
+  const TemporaryFolder versions;
+  EXPECT_TRUE(program("initdb", versions.path()).empty());
+  for (const char* const version : {"9.6", "15", "17"}) {
+    std::filesystem::create_directories(versions.path() / version / "bin");
+  }
+  for (const char* const version : {"9.6", "15"}) {
+    std::ofstream(versions.path() / version / "bin/initdb") << "#!/bin/sh\n";
+  }
+  EXPECT_EQ(program("initdb", versions.path()), versions.path() / "15/bin/initdb");
+}
+
+}  // namespace
+}  // namespace octet::service::demo::postgres

@@ -1,0 +1,118 @@
+#include "stage8-capstone/apps/postgres/wire.h"
+
+#include <algorithm>
+#include <stdexcept>
+
+namespace octet::service::demo::postgres {
+namespace {
+
+constexpr std::size_t head_size = 5;  // the type and the length
+
+/// The opposite of number_in().
+std::string bytes_of(std::size_t number) {
+  std::string bytes;
+  for (const int shift : {24, 16, 8, 0}) bytes += static_cast<char>(number >> shift);
+  return bytes;
+}
+
+/// The size of the message at the beginning of these bytes, which have its head.
+std::size_t size_of_message(std::string_view bytes) {
+  const std::size_t length = number_in(bytes.substr(1));
+  if (length < 4) throw std::runtime_error("these bytes are not PostgreSQL's protocol");
+  return 1 + length;
+}
+
+}  // namespace
+
+std::uint32_t number_in(std::string_view bytes) {
+  std::uint32_t number = 0;
+  for (const char byte : bytes.substr(0, 4)) {
+    number = number << 8 | static_cast<unsigned char>(byte);
+  }
+  return number;
+}
+
+std::uint32_t code_of(std::string_view greeting) {
+  return number_in(greeting.substr(4));
+}
+
+std::string message(char type, std::string_view content) {
+  return std::string(1, type).append(bytes_of(content.size() + 4)).append(content);
+}
+
+std::string cancel_message(std::string_view key) {
+  return bytes_of(key.size() + 8).append(bytes_of(cancel_request)).append(key);
+}
+
+Batch whole_messages(std::string_view bytes, std::string_view ends) {
+  Batch batch;
+  std::size_t end = 0;
+  while (ends.find(batch.last) == ends.npos && bytes.size() - end >= head_size) {
+    const std::size_t size = size_of_message(bytes.substr(end));
+    if (size > bytes.size() - end) break;
+    batch.last = bytes[end];
+    if (batch.last == 'Q' || batch.last == 'B') ++batch.statements;
+    end += size;
+  }
+  batch.bytes = bytes.substr(0, end);
+  return batch;
+}
+
+std::string_view first_message(std::string_view messages) {
+  return messages.substr(0, size_of_message(messages));
+}
+
+std::string_view content_of(std::string_view message) {
+  return message.substr(head_size);
+}
+
+std::string_view text_in(std::string_view content) {
+  return content.substr(0, content.find('\0'));
+}
+
+std::string_view sql_in(std::string_view messages) {
+  const std::string_view content = content_of(first_message(messages));
+  if (messages.starts_with('Q')) return text_in(content);
+  if (!messages.starts_with('P')) return {};
+  return text_in(content.substr(text_in(content).size() + 1));  // after the statement's name
+}
+
+std::string error_message(std::string_view code, std::string_view text) {
+  std::string fields = "SERROR";
+  for (const std::string_view field : {"VERROR", "C"}) fields.append(1, '\0').append(field);
+  fields.append(code).append(1, '\0').append("M").append(text).append(2, '\0');
+  return message('E', fields);
+}
+
+std::string_view error_field(std::string_view error, char field) {
+  std::string_view fields = content_of(error);
+  while (!fields.empty() && !fields.starts_with(field)) {
+    fields.remove_prefix(std::min(text_in(fields).size() + 1, fields.size()));
+  }
+  return text_in(fields.substr(std::min<std::size_t>(1, fields.size())));
+}
+
+std::string ready_message() {
+  return message('Z', "I");
+}
+
+void Answer::feed(std::string_view bytes) {
+  while (!bytes.empty()) {
+    if (head_size_ < head_.size()) {
+      const std::string_view head = bytes.substr(0, head_.size() - head_size_);
+      std::ranges::copy(head, head_.begin() + static_cast<std::ptrdiff_t>(head_size_));
+      head_size_ += head.size();
+      bytes.remove_prefix(head.size());
+      if (head_size_ < head_.size()) return;
+      left_ = number_in({head_.data() + 1, 4}) - 4;
+      has_error_ = has_error_ || type() == 'E';
+    }
+    const std::string_view content = bytes.substr(0, left_);
+    if (type() == 'Z' && !content.empty()) state_ = content.front();
+    left_ -= content.size();
+    bytes.remove_prefix(content.size());
+    if (left_ == 0) head_size_ = 0;
+  }
+}
+
+}  // namespace octet::service::demo::postgres

@@ -1,0 +1,95 @@
+#include "stage8-capstone/apps/service/application/application_server.h"
+
+#include <algorithm>
+#include <chrono>
+#include <exception>
+#include <iterator>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "stage8-capstone/apps/service/application/fields.h"
+#include "stage8-capstone/apps/service/parts.h"
+
+namespace octet::service::demo {
+
+ApplicationServer::ApplicationServer(asio::io_context& io, const std::string& name,
+                                     const asio::ip::tcp::endpoint& at,
+                                     const asio::ip::tcp::endpoint& collector, Handler handler,
+                                     std::function<Metrics()> own_metrics)
+    : name_(name),
+      handler_(std::move(handler)),
+      own_metrics_(std::move(own_metrics)),
+      durations_(histogram_part.is_written() ? make_histogram() : nullptr),
+      tracer_(io, name, collector),
+      server_(io, at, [this](const http::Request& request) { return answer(request); }) {}
+
+asio::awaitable<http::Response> ApplicationServer::answer(const http::Request& request) {
+  if (request.target == "/health") co_return http::Response();
+  if (request.target == "/metrics") co_return metrics();
+  const Clock::time_point begin = Clock::now();
+  const Task task(tracer_, request);
+  http::Response response = co_await handle(request, task);
+  tracer_.finish(task.span, response.status >= 500);
+  count(Clock::now() - begin, response.status);
+  sign(response, task.span);
+  co_return response;
+}
+
+void ApplicationServer::count(Clock::duration duration, unsigned status) {
+  ++requests_;
+  if (status >= 500) ++errors_;
+  sum_ += duration;
+  if (durations_) durations_->add(duration);
+}
+
+http::Response ApplicationServer::metrics() const {
+  const auto seconds = [](std::chrono::duration<double> time) { return time.count(); };
+  prometheus::ClientMetric durations;
+  durations.label = {{"server", name_}};
+  durations.summary = {.sample_count = requests_, .sample_sum = seconds(sum_), .quantile = {}};
+  if (durations_) {
+    durations.summary.quantile = {{0.5, seconds(durations_->percentile(50))},
+                                  {0.99, seconds(durations_->percentile(99))}};
+  }
+  Metrics all = {counter("octet_requests_total", "Requests that this server has answered.", name_,
+                         static_cast<double>(requests_)),
+                 counter("octet_errors_total", "Requests with a status of 500 or more.", name_,
+                         static_cast<double>(errors_)),
+                 {"octet_duration_seconds",
+                  "How long requests have taken.",
+                  prometheus::MetricType::Summary,
+                  {durations}}};
+  if (own_metrics_) std::ranges::move(own_metrics_(), std::back_inserter(all));
+  return metrics_page(all);
+}
+
+void ApplicationServer::sign(http::Response& response, const SpanRecord& span) const {
+  const std::string others = passed(response);
+  std::erase_if(response.headers, [](const auto& header) { return header.first == "Passed"; });
+  response.headers.emplace_back("Passed", others.empty() ? name_ : name_ + ", " + others);
+  if (!span.span.trace_id.empty()) response.headers.emplace_back("Trace", span.span.trace_id);
+}
+
+asio::awaitable<http::Response> ApplicationServer::handle(const http::Request& request,
+                                                          const Task& task) {
+  std::string problem;
+  try {
+    co_return co_await handler_(request, task);
+  } catch (const std::exception& error) {
+    problem = error.what();
+  }
+  const nlohmann::json reason = {{"error", problem}};
+  co_return json_response(reason, 503);
+}
+
+http::Response json_response(const nlohmann::json& value, unsigned status) {
+  return {.status = status,
+          .headers = {{"Content-Type", "application/json"}},
+          .body = value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)};
+}
+
+std::string passed(const http::Response& response) {
+  return find_header(response.headers, "Passed").value_or("");
+}
+
+}  // namespace octet::service::demo

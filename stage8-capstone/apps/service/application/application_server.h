@@ -1,0 +1,59 @@
+#pragma once
+
+#include <asio/awaitable.hpp>
+#include <asio/io_context.hpp>
+#include <asio/ip/tcp.hpp>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+
+#include "runtime/http/server.h"
+#include "stage8-capstone/api/solution.h"
+#include "stage8-capstone/apps/service/application/task.h"
+#include "stage8-capstone/apps/service/observing/metrics.h"
+
+namespace octet::service::demo {
+
+/// What all servers of the application have in common: GET /health and /metrics, a span and a
+/// deadline for each request, and two headers in each response:
+///
+///     Passed: frontend-1, backend-3            the servers that the request has passed
+///     Trace: 0af7651916cd43dd8448eb211c80319c
+class ApplicationServer {
+ public:
+  /// If it throws, the client gets the reason with status 503.
+  using Handler = std::function<asio::awaitable<http::Response>(const http::Request&, const Task&)>;
+
+  /// Listens at once. Throws std::system_error if it cannot. GET /metrics has `own_metrics`, too.
+  ApplicationServer(asio::io_context& io, const std::string& name,
+                    const asio::ip::tcp::endpoint& at, const asio::ip::tcp::endpoint& collector,
+                    Handler handler, std::function<Metrics()> own_metrics = {});
+
+  std::uint16_t port() const { return server_.port(); }
+
+ private:
+  asio::awaitable<http::Response> answer(const http::Request& request);
+  asio::awaitable<http::Response> handle(const http::Request& request, const Task& task);
+  void count(Clock::duration duration, unsigned status);
+  http::Response metrics() const;
+  void sign(http::Response& response, const SpanRecord& span) const;
+
+  std::string name_;
+  Handler handler_;
+  std::function<Metrics()> own_metrics_;
+  std::uint64_t requests_ = 0;
+  std::uint64_t errors_ = 0;
+  Clock::duration sum_ = {};                 // of all durations
+  std::unique_ptr<AnyHistogram> durations_;  // nothing if part 8i is not written
+  Tracer tracer_;
+  http::Server server_;
+};
+
+http::Response json_response(const nlohmann::json& value, unsigned status = 200);
+
+/// The servers that a request has passed behind this one, as the response says.
+std::string passed(const http::Response& response);
+
+}  // namespace octet::service::demo

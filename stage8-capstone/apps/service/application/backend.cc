@@ -1,0 +1,57 @@
+#include <nlohmann/json.hpp>
+
+#include "stage8-capstone/apps/service/application/application_server.h"
+#include "stage8-capstone/apps/service/application/fields.h"
+#include "stage8-capstone/apps/service/application/notes.h"
+
+namespace octet::service::demo {
+namespace {
+
+constexpr std::size_t max_text = 10'000;
+
+http::Response refuse(const char* reason, unsigned status) {
+  return json_response({{"error", reason}}, status);
+}
+
+/// Frontends may show it for a second.
+http::Response list_of(const std::vector<Note>& notes) {
+  nlohmann::json list = nlohmann::json::array();
+  for (const Note& note : notes) list.push_back({{"id", note.id}, {"text", note.text}});
+  http::Response response = json_response(list);
+  response.headers.emplace_back("Cache-Control", "max-age=1");
+  return response;
+}
+
+}  // namespace
+
+asio::awaitable<http::Response> Backend::answer(const http::Request& request, const Task& task) {
+  const auto [path, query] = split_target(request.target);
+  if (path == "/notes" && request.method == "POST") {
+    if (request.body.size() > max_text) co_return refuse("the text is too long", 413);
+    if (!is_text(request.body)) co_return refuse("the note is no text in UTF-8", 400);
+    const std::uint64_t id = co_await writes_.ask(task, "add", notes_->add(request.body));
+    co_return json_response({{"id", id}});
+  }
+  if (path == "/notes") {
+    const std::string word = form_value(query, "search");
+    if (!is_text(word)) co_return refuse("the word is no text in UTF-8", 400);
+    const std::vector<Note> notes = co_await reads_.ask(task, "latest", notes_->latest(word));
+    co_return list_of(notes);
+  }
+  if (path == "/summary") {
+    const Summary summary = co_await reads_.ask(task, "summarise", notes_->summarise());
+    co_return json_response({{"notes", summary.notes},
+                             {"mean_length", summary.mean_length},
+                             {"max_length", summary.max_length}});
+  }
+  co_return refuse("there is no such page", 404);
+}
+
+Metrics Backend::metrics(const std::string& server) const {
+  return {gauge("octet_read_breaker_open", "Whether the database gets no reads now.", server,
+                reads_.is_open() ? 1 : 0),
+          gauge("octet_write_breaker_open", "Whether the database gets no writes now.", server,
+                writes_.is_open() ? 1 : 0)};
+}
+
+}  // namespace octet::service::demo

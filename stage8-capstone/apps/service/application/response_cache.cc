@@ -1,0 +1,84 @@
+#include "stage8-capstone/apps/service/application/response_cache.h"
+
+#include <asio/redirect_error.hpp>
+#include <asio/use_awaitable.hpp>
+#include <exception>
+#include <utility>
+#include <variant>
+
+#include "stage8-capstone/apps/service/application/fields.h"
+#include "stage8-capstone/apps/service/parts.h"
+
+namespace octet::service::demo {
+namespace {
+
+CacheResponse to_keep(const http::Response& response) {
+  CacheResponse kept{.status = response.status, .body = response.body};
+  for (const char* const name : {"cache-control", "passed"}) {
+    kept.headers[name] = find_header(response.headers, name).value_or("");
+  }
+  return kept;
+}
+
+http::Response from_memory(const CacheResponse& kept, const std::string& passed) {
+  return {.status = kept.status, .headers = {{"Passed", passed}}, .body = kept.body};
+}
+
+}  // namespace
+
+ResponseCache::ResponseCache(asio::io_context& io) : io_(io) {
+  if (cache_part.is_written()) cache_ = make_cache({});
+}
+
+asio::awaitable<http::Response> ResponseCache::get(const std::string& target,
+                                                   Clock::time_point deadline,
+                                                   const Question& ask) {
+  if (!cache_) co_return co_await ask();
+  const std::uint64_t caller = ++last_caller_;
+  const CacheRequest request{.target = target};
+  while (Clock::now() < deadline) {
+    const Decision decision = cache_->look_up(request, caller, Clock::now());
+    if (const auto* const hit = std::get_if<Hit>(&decision)) {
+      co_return from_memory(hit->response, "its cache");
+    }
+    if (const auto* const fetch = std::get_if<Fetch>(&decision)) {
+      http::Response response{.status = 502};
+      std::exception_ptr problem;
+      try {
+        response = co_await ask();
+      } catch (...) {
+        problem = std::current_exception();
+      }
+      finish(fetch->number, response);  // in any case, because others wait for it
+      if (problem) std::rethrow_exception(problem);
+      co_return response;
+    }
+    Waiting& waiting = waiting_.emplace(caller, Waiting{Timer(io_, deadline)}).first->second;
+    asio::error_code woken;
+    co_await waiting.wake.async_wait(asio::redirect_error(asio::use_awaitable, woken));
+    const std::optional<CacheResponse> response = std::move(waiting.response);
+    waiting_.erase(caller);
+    if (response) co_return from_memory(*response, response->headers.at("passed"));
+  }
+  co_return http::Response{.status = 504};
+}
+
+/// Wakes those who have waited. A caller whose time is over is not there any more.
+void ResponseCache::finish(std::uint64_t fetch, const http::Response& response) {
+  const CacheResponse kept = to_keep(response);
+  const Fetched fetched = cache_->fetched(fetch, kept, Clock::now());
+  const auto wake = [&](std::uint64_t caller, const std::optional<CacheResponse>& its_response) {
+    const auto found = waiting_.find(caller);
+    if (found == waiting_.end()) return;
+    found->second.response = its_response;
+    found->second.wake.cancel();
+  };
+  for (const std::uint64_t caller : fetched.respond) wake(caller, kept);
+  for (const std::uint64_t caller : fetched.ask_again) wake(caller, std::nullopt);
+}
+
+void ResponseCache::invalidate(const std::string& target) {
+  if (cache_) cache_->invalidate(target);
+}
+
+}  // namespace octet::service::demo

@@ -1,0 +1,51 @@
+#pragma once
+
+#include <asio/awaitable.hpp>
+#include <asio/io_context.hpp>
+#include <asio/ip/tcp.hpp>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "stage8-capstone/apps/service/application/store_client.h"
+#include "stage8-capstone/apps/service/application/task.h"
+
+namespace octet::service::demo {
+
+/// A key-value server of part 1b that all frontends share. It may be dead, slow or wrong.
+class SharedCache {
+ public:
+  using Commands = std::vector<StoreClient::Command>;
+  using Answers = std::vector<StoreClient::Answer>;
+
+  SharedCache(asio::io_context& io, std::string name, const asio::ip::tcp::endpoint& at,
+              std::string secret);
+
+  const std::string& name() const { return name_; }  // "cache-1"
+  std::uint16_t port() const { return port_; }
+
+  /// How long a request waits for a cache: 100 ms, or less if the request has little time left.
+  static Clock::duration timeout_for(const Task& task);
+
+  /// Returns an answer for each command, or none at all if the cache fails or takes too long.
+  asio::awaitable<Answers> ask(const Task& task, const Commands& commands);
+
+  /// The value with a signature, which is what a frontend stores under this key.
+  std::string sealed(const std::string& key, const std::string& value) const;
+
+  /// The opposite. Nothing unless a frontend has sealed exactly this answer for this key.
+  std::optional<std::string> opened(const std::string& key, const StoreClient::Answer& answer);
+
+ private:
+  asio::awaitable<Answers> try_to_ask(const Commands& commands);
+  void complain();
+
+  std::string name_;
+  std::uint16_t port_;
+  std::string secret_;
+  StoreClient client_;
+  bool has_complained_ = false;
+};
+
+}  // namespace octet::service::demo

@@ -1,0 +1,75 @@
+#include "stage8-capstone/apps/service/application/shared_notes.h"
+
+#include <fmt/format.h>
+
+#include <chrono>
+#include <optional>
+#include <string>
+
+#include "stage8-capstone/demo/event_loop.h"
+
+namespace octet::service::demo {
+namespace {
+
+constexpr const char* notes_key = "notes";
+constexpr const char* lease_mark = "being fetched";
+constexpr std::chrono::milliseconds notes_lifetime(1000);
+constexpr std::chrono::milliseconds lease_interval(10);  // between two looks at the mark
+
+/// A value begins with its expiry time, because a wrong cache may keep it forever. All frontends
+/// run on one machine, so they have the same clock.
+std::optional<http::Response> response_of(SharedCache& cache, const StoreClient::Answer& answer) {
+  const std::optional<std::string> value = cache.opened(notes_key, answer);
+  if (!value || Clock::now().time_since_epoch().count() >= std::stoll(*value)) return std::nullopt;
+  return http::Response{.headers = {{"Cache-Control", "max-age=1"}, {"Passed", cache.name()}},
+                        .body = value->substr(value->find(' ') + 1)};
+}
+
+/// The command that ends a lease. With XX, it stores nothing if the mark is gone.
+StoreClient::Command end_of_lease(const SharedCache& cache, const http::Response& response,
+                                  Clock::time_point expiry) {
+  const auto left_ms = std::chrono::floor<std::chrono::milliseconds>(expiry - Clock::now()).count();
+  if (response.status != 200 || left_ms < 1) return {"DEL", notes_key};
+  const std::string value = fmt::format("{} {}", expiry.time_since_epoch().count(), response.body);
+  return {"SET", notes_key, cache.sealed(notes_key, value), "XX", "PX", std::to_string(left_ms)};
+}
+
+asio::awaitable<http::Response> fetch_for_all(SharedCache& cache, const Task& task,
+                                              const ResponseCache::Question& ask) {
+  const Clock::time_point expiry = Clock::now() + notes_lifetime;
+  const http::Response response = co_await ask();
+  const SharedCache::Commands commands = {end_of_lease(cache, response, expiry)};
+  co_await cache.ask(task, commands);
+  co_return response;
+}
+
+}  // namespace
+
+asio::awaitable<http::Response> shared_notes(const Caches& caches, const Task& task,
+                                             const ResponseCache::Question& ask) {
+  if (caches.current().empty()) co_return co_await ask();
+  SharedCache& cache = *caches.current().front();
+  const SharedCache::Commands look = {
+      {"SET", notes_key, lease_mark, "NX", "PX", std::to_string(notes_lifetime.count())},
+      {"GET", notes_key}};
+  const Clock::time_point give_up = Clock::now() + SharedCache::timeout_for(task);
+  while (Clock::now() < give_up) {
+    const SharedCache::Answers answers = co_await cache.ask(task, look);
+    if (answers.empty()) break;
+    if (answers[0]) co_return co_await fetch_for_all(cache, task, ask);
+    if (answers[1] != lease_mark) {
+      if (auto response = response_of(cache, answers[1])) co_return *response;
+      break;
+    }
+    co_await wait_for(lease_interval);
+  }
+  co_return co_await ask();
+}
+
+asio::awaitable<void> forget_shared_notes(const Caches& caches, const Task& task) {
+  if (caches.current().empty()) co_return;
+  const SharedCache::Commands commands = {{"DEL", notes_key}};
+  co_await caches.current().front()->ask(task, commands);
+}
+
+}  // namespace octet::service::demo

@@ -1,0 +1,218 @@
+#include "stage8-capstone/apps/service/dashboard/dashboard.h"
+
+#include <algorithm>
+#include <array>
+#include <asio/co_spawn.hpp>
+#include <asio/detached.hpp>
+#include <chrono>
+#include <nlohmann/json.hpp>
+#include <sstream>
+#include <utility>
+
+#include "runtime/http/client.h"
+#include "stage8-capstone/apps/service/dashboard/name_server.h"
+#include "stage8-capstone/apps/service/dashboard/page.h"
+#include "stage8-capstone/demo/algorithms.h"
+#include "stage8-capstone/demo/event_loop.h"
+
+namespace octet::service::demo {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr Clock::duration patience = 500ms;
+constexpr double full_load = 8;  // requests in progress at a frontend that is 100 % busy
+constexpr ScalingConfig scaling{.min_servers = 2, .max_servers = 6, .patience = 15s};
+
+/// Asks a server at one of its ports. Nothing if it cannot answer now.
+asio::awaitable<std::optional<http::Response>> ask(asio::io_context& io, const Server& server,
+                                                   std::uint16_t port,
+                                                   const http::Request& request) {
+  if (!server.is_up() || server.is_paused) co_return std::nullopt;
+  http::Client client(io, loopback(port));
+  co_return co_await client.ask(request, patience);
+}
+
+}  // namespace
+
+Dashboard::Dashboard(asio::io_context& io, Fleet& fleet) : io_(io), fleet_(fleet) {
+  if (fleet.is_sharded()) groups_.emplace(io, fleet);
+  asio::co_spawn(io, watch(), asio::detached);
+}
+
+asio::awaitable<http::Response> Dashboard::answer(const http::Request& request) {
+  http::Response response;
+  if (request.method == "POST") {
+    response.status = act(request.target) ? 200 : 404;
+    co_await settle();
+  } else if (request.target == "/state") {
+    response.headers.emplace_back("Content-Type", "application/json");
+    response.body = state();
+  } else if (request.target == "/names/caches") {
+    response = addresses_of(fleet_.tier("caches"));
+  } else if (request.target == "/metrics") {
+    response = metrics_page(lookout_.metrics());
+  } else if (request.target == "/") {
+    response.headers.emplace_back("Content-Type", "text/html; charset=utf-8");
+    response.body = dashboard_page;
+  } else {
+    response.status = 404;
+  }
+  co_return response;
+}
+
+std::string Dashboard::state() const {
+  nlohmann::json servers = nlohmann::json::array();
+  for (const auto& server : fleet_.servers()) {
+    const auto gauges = gauges_.find(server->name);
+    const char* const condition = !server->is_up() ? "down" : server->is_paused ? "paused" : "up";
+    servers.push_back(
+        {{"name", server->name},
+         {"tier", server->tier},
+         {"condition", condition},
+         {"role", groups_ ? groups_->role_of(server->name) : ""},
+         {"problem", server->problem()},
+         {"balances", server->balances},
+         {"algorithm", server->algorithm},
+         {"isBalanced", server->control != 0 && server->balances.empty()},
+         {"isNew", server->is_new},
+         {"isSlow", server->is_slow},
+         {"isDrained", server->is_drained},
+         {"isIdle", server->is_idle},
+         {"numbers", monitor_.numbers(server->port)},
+         {"gauges", gauges == gauges_.end() ? Gauges::mapped_type() : gauges->second}});
+  }
+  nlohmann::json history = nlohmann::json::array();
+  for (const Monitor::Second& second : monitor_.history()) {
+    history.push_back({{"numbers", second.numbers}, {"mark", second.mark}});
+  }
+  nlohmann::json names = nlohmann::json::array();
+  for (const auto& [name, algorithm] : algorithms()) names.push_back(name);
+  nlohmann::json state = {
+      {"port", fleet_.port()},    {"servers", servers},
+      {"history", history},       {"algorithms", names},
+      {"isScaling", is_scaling_}, {"startsServers", fleet_.starts_servers()},
+      {"problem", problem_},      {"store", groups_ ? groups_->state() : nlohmann::json()}};
+  state["alerts"] = lookout_.firing();
+  return state.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+/// The target is /ACTION/WHAT or /ACTION/WHAT/VALUE. False if there is no such thing.
+bool Dashboard::act(const std::string& target) {
+  std::array<std::string, 4> words;
+  std::istringstream path(target);
+  for (std::string& word : words) std::getline(path, word, '/');
+  const auto& [nothing, action, what, value] = words;
+  if (action == "scale") {
+    is_scaling_ = what == "on";
+    scaler_.reset();
+    problem_.clear();
+    return true;
+  }
+  if (groups_ && target == "/add/groups") {
+    if (!groups_->add()) return false;
+    mark_ = "add " + fleet_.servers().back()->tier;
+    return true;
+  }
+  if (groups_ && action == "remove" && groups_->remove(what)) {
+    mark_ = "remove " + what;
+    return true;
+  }
+  const bool is_done = action == "add"         ? fleet_.grow(what)
+                       : action == "algorithm" ? fleet_.choose(what, value)
+                                               : fleet_.act(action, what);
+  const std::string& whom = action == "add" ? fleet_.servers().back()->name : what;
+  if (is_done) mark_ = action + " " + (value.empty() ? whom : value);
+  return is_done;
+}
+
+asio::awaitable<void> Dashboard::watch() {
+  for (;;) {
+    co_await settle();
+    const Fleet::Servers servers = fleet_.servers();
+    for (const auto& server : servers) {
+      if (!server->balances.empty()) co_await look(server);
+      if (server->is_leaving && server->is_idle) fleet_.remove(server);
+    }
+    gauges_ = co_await all_gauges();
+    scale();
+    monitor_.remember(fleet_.port(), std::exchange(mark_, {}));
+    co_await wait_for(1s);
+  }
+}
+
+/// Servers that have just started do not answer yet. They get their settings a second later.
+asio::awaitable<void> Dashboard::settle() {
+  const Fleet::Servers servers = fleet_.servers();
+  for (const auto& server : servers) {
+    if (!server->is_up()) server->settings.clear();  // it has lost them
+    const http::Request request{.method = "POST",
+                                .target = server->balances.empty() ? "/delay" : "/upstreams",
+                                .body = fleet_.settings_for(*server)};
+    if (server->control == 0 || server->settings == request.body) continue;
+    const auto response = co_await ask(io_, *server, server->control, request);
+    if (!response) continue;
+    const bool is_done = response->status == 200;
+    server->refusal = is_done ? "" : shortened(response->body);
+    if (!is_done) continue;
+    server->settings = request.body;
+    server->is_new = false;
+  }
+}
+
+asio::awaitable<void> Dashboard::look(std::shared_ptr<Server> balancer) {
+  const std::string settings = balancer->settings;
+  const http::Request request{.target = "/metrics"};
+  const auto response = co_await ask(io_, *balancer, balancer->control, request);
+  if (!response || response->status != 200) {
+    if (response) balancer->refusal = shortened(response->body);
+    monitor_.forget(balancer->port);
+    co_return;
+  }
+  monitor_.read(balancer->port, response->body, Clock::now());
+  // A server without requests may get one until its balancer knows that it is drained.
+  const bool is_current = settings == fleet_.settings_for(*balancer);
+  for (const auto& server : fleet_.behind(*balancer)) {
+    server->is_idle =
+        is_current && server->is_drained && monitor_.numbers(server->port)["inProgress"] == 0;
+  }
+}
+
+asio::awaitable<Gauges> Dashboard::all_gauges() {
+  Gauges gauges;
+  const Fleet::Servers servers = fleet_.servers();
+  for (const auto& server : servers) {
+    if (server->metrics == 0) continue;
+    const http::Request request{.target = "/metrics"};
+    const auto response = co_await ask(io_, *server, server->metrics, request);
+    if (response) read_gauges(response->body, gauges);
+  }
+  co_return gauges;
+}
+
+/// One frontend at a time comes or goes, as part 8h wants.
+void Dashboard::scale() {
+  if (!is_scaling_) return;
+  LoadReport report;
+  std::string last;
+  for (const auto& server : fleet_.servers()) {
+    if (server->tier != "frontends" || server->is_drained || !server->is_up()) continue;
+    last = server->name;
+    ++(server->is_new ? report.starting : report.running);
+    if (server->is_new) continue;
+    const double load = monitor_.numbers(server->port)["load"];
+    report.busy_percent.push_back(static_cast<std::uint32_t>(100 * load / full_load));
+  }
+  try {
+    if (!scaler_) scaler_ = make_autoscaler(scaling);
+    const std::uint32_t wanted = scaler_->servers(report, Clock::now());
+    const std::uint32_t present = report.running + report.starting;
+    if (wanted > present) act("/add/frontends");
+    if (wanted < present) act("/remove/" + last);
+  } catch (const std::exception& error) {
+    is_scaling_ = false;
+    problem_ = shortened(error.what());
+  }
+}
+
+}  // namespace octet::service::demo

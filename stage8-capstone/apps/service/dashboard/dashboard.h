@@ -1,0 +1,60 @@
+#pragma once
+
+#include <asio/awaitable.hpp>
+#include <asio/io_context.hpp>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "runtime/http/message.h"
+#include "stage8-capstone/api/solution.h"
+#include "stage8-capstone/apps/service/dashboard/groups.h"
+#include "stage8-capstone/apps/service/dashboard/lookout.h"
+#include "stage8-capstone/apps/service/dashboard/monitor.h"
+#include "stage8-capstone/apps/service/fleet.h"
+#include "stage8-capstone/apps/service/observing/metrics.h"
+
+namespace octet::service::demo {
+
+/// The page on which a person watches the servers and breaks them:
+///
+///     GET /                                     the page
+///     GET /state                                what the page shows
+///     GET /names/caches                         where frontends find the caches (name_server.h)
+///     GET /metrics                              which servers run, for Prometheus
+///     POST /kill/backend-2                      and all other actions of Fleet::act()
+///     POST /add/backends                        starts one more
+///     POST /add/groups                          lets a group join the sharded store
+///     POST /remove/group-2                      lets it leave
+///     POST /algorithm/balancer-1/two-choices
+///     POST /scale/on                            lets part 8h decide how many frontends there are
+class Dashboard {
+ public:
+  Dashboard(asio::io_context& io, Fleet& fleet);
+
+  asio::awaitable<http::Response> answer(const http::Request& request);
+
+ private:
+  std::string state() const;
+  bool act(const std::string& target);
+
+  /// Once a second, gives the servers their settings and looks at the balancers.
+  asio::awaitable<void> watch();
+  asio::awaitable<void> settle();
+  asio::awaitable<void> look(std::shared_ptr<Server> balancer);
+  asio::awaitable<Gauges> all_gauges();
+  void scale();
+
+  asio::io_context& io_;
+  Fleet& fleet_;
+  std::optional<Groups> groups_;  // of the sharded store
+  Monitor monitor_;
+  Lookout lookout_{io_, fleet_};
+  Gauges gauges_;
+  std::string mark_;  // what the operator did in this second
+  bool is_scaling_ = false;
+  std::unique_ptr<AnyAutoscaler> scaler_;
+  std::string problem_;  // why it does not scale
+};
+
+}  // namespace octet::service::demo

@@ -1,0 +1,199 @@
+#include "stage8-capstone/apps/service/dashboard/groups.h"
+
+#include <asio/co_spawn.hpp>
+#include <chrono>
+#include <stdexcept>
+#include <utility>
+#include <vector>
+
+#include "runtime/tcp/spawn.h"
+#include "stage5-membership/apps/shards/layout.h"
+#include "stage8-capstone/demo/event_loop.h"
+
+namespace octet::service::demo {
+namespace {
+
+using namespace std::chrono_literals;
+using shards::demo::founder_count;
+using shards::demo::shard_count;
+
+constexpr Clock::duration look_interval = 200ms;
+constexpr Clock::duration connect_time = 1s;  // until all other nodes have a link to a new one
+constexpr Clock::duration linger_time = 2s;   // of a group that has left (5h.6)
+
+StoreClient::Gateways gateways_of(const Fleet& fleet) {
+  StoreClient::Gateways gateways;
+  for (const auto& server : fleet.servers()) {
+    if (server->tier == "gateways") gateways.push_back(loopback(server->port));
+  }
+  return gateways;
+}
+
+bool leads(const nlohmann::json& view) {
+  return !view.is_null() && view.at("leads").get<bool>();
+}
+
+}  // namespace
+
+Groups::Groups(asio::io_context& io, Fleet& fleet)
+    : io_(io), fleet_(fleet), store_(io, gateways_of(fleet)) {
+  for (std::uint32_t group = 1; group <= max_groups; ++group) {
+    if (group <= founder_count) {
+      start(group, Phase::member);
+    } else if (fleet_.has_run(group)) {
+      start(group, Phase::leaving);
+    }
+  }
+  asio::co_spawn(io, watch(), tcp::rethrow);
+  asio::co_spawn(io, tell_operators(), tcp::rethrow);
+}
+
+bool Groups::add() {
+  for (std::uint32_t group = 1; group <= max_groups; ++group) {
+    if (groups_.contains(group)) continue;
+    start(group, Phase::starting);
+    return true;
+  }
+  return false;
+}
+
+bool Groups::remove(const std::string& name) {
+  for (auto& [number, group] : groups_) {
+    if (group_name(number) != name || group.phase != Phase::member) continue;
+    if (members().size() == 1) return false;
+    group.phase = Phase::leaving;
+    return true;
+  }
+  return false;
+}
+
+std::string Groups::role_of(const std::string& server) const {
+  const auto watched = watched_.find(server);
+  if (watched == watched_.end() || watched->second.view.is_null()) return "";
+  return leads(watched->second.view) ? "leader" : "follower";
+}
+
+nlohmann::json Groups::state() const {
+  static const std::map<Phase, std::string> phases = {
+      {Phase::starting, "starting"}, {Phase::member, "member"}, {Phase::leaving, "leaving"}};
+  nlohmann::json groups = nlohmann::json::array();
+  for (const auto& [number, group] : groups_) {
+    const nlohmann::json view = view_of(number);
+    groups.push_back({{"name", group_name(number)},
+                      {"number", number},
+                      {"phase", phases.at(group.phase)},
+                      {"hasLeader", leads(view)},
+                      {"held", view.is_null() ? nlohmann::json::object() : view.at("held")}});
+  }
+  return {{"groups", groups},
+          {"shardCount", shard_count},
+          {"maxGroups", max_groups},
+          {"areMovesOver", are_moves_over()}};
+}
+
+void Groups::start(std::uint32_t group, Phase phase) {
+  groups_[group] = {.phase = phase};
+  fleet_.start_group(group);
+}
+
+asio::awaitable<void> Groups::watch() {
+  for (;;) {
+    for (const auto& server : fleet_.servers()) {
+      if (server->view != 0) look_at(*server);
+    }
+    admit_new_groups();
+    stop_old_groups();
+    co_await wait_for(look_interval);
+  }
+}
+
+void Groups::look_at(const Server& server) {
+  Watched& watched = watched_[server.name];
+  if (!watched.line) {
+    watched.line = std::make_unique<tcp::NodeLine>(io_, loopback(server.view), [] {});
+  }
+  if (!watched.line->is_up() || server.is_paused) watched.view = nullptr;
+  if (watched.line->is_waiting()) return;
+  watched.line->ask(
+      "view", [&watched](std::string_view view) { watched.view = nlohmann::json::parse(view); });
+}
+
+/// Nobody serves a shard while it moves, so its calls would wait for a group that is not ready.
+void Groups::admit_new_groups() {
+  for (auto& [number, group] : groups_) {
+    if (!leads(view_of(number))) group.led_since = Clock::now();
+    const bool is_ready = Clock::now() - group.led_since >= connect_time;
+    if (group.phase == Phase::starting && is_ready) group.phase = Phase::member;
+  }
+}
+
+void Groups::stop_old_groups() {
+  if (!are_moves_over()) quiet_since_ = Clock::now();
+  if (Clock::now() - quiet_since_ < linger_time) return;
+  std::erase_if(groups_, [this](const auto& entry) {
+    const auto& [number, group] = entry;
+    if (group.phase != Phase::leaving) return false;
+    for (const auto& server : fleet_.tier(group_name(number))) {
+      fleet_.remove(server);
+      watched_[server->name].view = nullptr;
+    }
+    return true;
+  });
+}
+
+/// One change at a time is in flight. Repeating a change moves no shard again.
+asio::awaitable<void> Groups::tell_operators() {
+  for (;;) {
+    co_await wait_for(look_interval);
+    const std::set<std::uint32_t> wanted = members();
+    if (wanted == confirmed_) continue;
+    std::vector<StoreClient::Command> commands = {{"GROUPS"}};
+    for (const std::uint32_t group : wanted) commands[0].push_back(std::to_string(group));
+    confirmed_.clear();
+    try {
+      co_await store_.ask(commands);
+      confirmed_ = wanted;
+    } catch (const std::runtime_error&) {
+      continue;  // the gateways or most operators are down, and the page shows that
+    }
+  }
+}
+
+std::set<std::uint32_t> Groups::members() const {
+  std::set<std::uint32_t> numbers;
+  for (const auto& [number, group] : groups_) {
+    if (group.phase == Phase::member) numbers.insert(number);
+  }
+  return numbers;
+}
+
+/// The view of the leader, or else of the server that has applied most. Null if no server answers.
+nlohmann::json Groups::view_of(std::uint32_t group) const {
+  const auto rank = [](const nlohmann::json& view) {
+    return std::pair(leads(view), view.at("applied").get<std::uint64_t>());
+  };
+  nlohmann::json best;
+  for (const auto& server : fleet_.tier(group_name(group))) {
+    const auto watched = watched_.find(server->name);
+    if (watched == watched_.end() || watched->second.view.is_null()) continue;
+    if (best.is_null() || rank(watched->second.view) > rank(best)) best = watched->second.view;
+  }
+  return best;
+}
+
+/// Whether the members serve all shards, each has some, and no old copy is left. Only leaders
+/// count, because a server that has just restarted shows what it held long ago.
+bool Groups::are_moves_over() const {
+  std::set<std::string> served;
+  for (const auto& [number, group] : groups_) {
+    if (group.phase == Phase::starting) continue;
+    const nlohmann::json view = view_of(number);
+    if (!leads(view) || view.at("held").empty() != (group.phase == Phase::leaving)) return false;
+    for (const auto& [shard, held] : view.at("held").items()) {
+      if (!held.at("serves").get<bool>() || !served.insert(shard).second) return false;
+    }
+  }
+  return served.size() == shard_count && members() == confirmed_;
+}
+
+}  // namespace octet::service::demo

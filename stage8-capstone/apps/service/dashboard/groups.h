@@ -1,0 +1,74 @@
+#pragma once
+
+#include <asio/awaitable.hpp>
+#include <asio/io_context.hpp>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <string>
+
+#include "runtime/clock.h"
+#include "runtime/tcp/node_line.h"
+#include "stage8-capstone/apps/service/application/store_client.h"
+#include "stage8-capstone/apps/service/fleet.h"
+
+namespace octet::service::demo {
+
+/// Lets groups join and leave the sharded store of part 5h, and asks its servers what they hold.
+///
+/// The service always begins with the founders. Other groups of an earlier run may still have
+/// shards on their disks, so they start, too, and leave.
+class Groups {
+ public:
+  /// Starts the groups. The fleet has the operators and the gateways.
+  Groups(asio::io_context& io, Fleet& fleet);
+
+  /// Starts a group, which gets its shards when it is ready. False if no more groups fit.
+  bool add();
+
+  /// Moves the shards of "group-2" to the others, and then stops its servers. False if it is no
+  /// member, or the last one.
+  bool remove(const std::string& name);
+
+  /// "leader" or "follower". Empty if the server has not said it.
+  std::string role_of(const std::string& server) const;
+
+  /// Each group that runs, with its phase and the shards that it holds.
+  nlohmann::json state() const;
+
+ private:
+  enum class Phase { starting, member, leaving };
+
+  struct Group {
+    Phase phase = Phase::starting;
+    Clock::time_point led_since = Clock::now();  // when it last had no leader
+  };
+
+  struct Watched {
+    std::unique_ptr<tcp::NodeLine> line;
+    nlohmann::json view;  // a shards::View; null if the server is down or paused
+  };
+
+  void start(std::uint32_t group, Phase phase);
+  asio::awaitable<void> watch();
+  void look_at(const Server& server);
+  void admit_new_groups();
+  void stop_old_groups();
+  asio::awaitable<void> tell_operators();
+
+  std::set<std::uint32_t> members() const;
+  nlohmann::json view_of(std::uint32_t group) const;
+  bool are_moves_over() const;
+
+  asio::io_context& io_;
+  Fleet& fleet_;
+  StoreClient store_;
+  std::map<std::uint32_t, Group> groups_;         // those that run, by number
+  std::map<std::string, Watched> watched_;        // by the names of the servers
+  std::set<std::uint32_t> confirmed_;             // the groups of the latest map; empty if unknown
+  Clock::time_point quiet_since_ = Clock::now();  // when shards last had to move
+};
+
+}  // namespace octet::service::demo

@@ -1,0 +1,51 @@
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <string>
+
+#include "runtime/clock.h"
+#include "stage8-capstone/apps/service/observing/traffic.h"
+
+namespace octet::service::demo {
+
+/// Turns what balancers have counted into numbers per second, and remembers the last minute. Ports
+/// stand for servers.
+class Monitor {
+ public:
+  /// By their names on the dashboard: "rate", "p99" and so on. p50 and p99 are missing if there
+  /// were no requests.
+  using Numbers = std::map<std::string, double>;
+
+  struct Second {
+    Numbers numbers;   // of the whole service
+    std::string mark;  // what an operator did
+  };
+
+  /// Reads the metrics of a balancer.
+  void read(std::uint16_t balancer, const std::string& metrics, Clock::time_point now);
+
+  /// A balancer has no metrics now.
+  void forget(std::uint16_t balancer);
+
+  /// The latest numbers of an upstream, or of all upstreams of a balancer together. Empty if nobody
+  /// has reported any.
+  Numbers numbers(std::uint16_t server) const;
+
+  /// Adds the numbers of the first balancer to the history.
+  void remember(std::uint16_t balancer, const std::string& mark);
+  const std::deque<Second>& history() const { return history_; }
+
+ private:
+  struct Report {
+    Clock::time_point at;
+    std::map<std::uint16_t, Traffic> upstreams;
+  };
+
+  std::map<std::uint16_t, Report> reports_;  // by balancer
+  std::map<std::uint16_t, Numbers> numbers_;
+  std::deque<Second> history_;
+};
+
+}  // namespace octet::service::demo

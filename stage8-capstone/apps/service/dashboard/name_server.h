@@ -1,0 +1,23 @@
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <string>
+
+#include "runtime/http/message.h"
+#include "stage8-capstone/apps/service/application/application_server.h"
+#include "stage8-capstone/apps/service/fleet.h"
+
+namespace octet::service::demo {
+
+/// What a name server says about a tier. It lists paused servers, too: it knows only that they run.
+///
+///     {"addresses": {"cache-1": "127.0.0.1:18091"}, "ttl_s": 2}
+inline http::Response addresses_of(const Fleet::Servers& tier) {
+  nlohmann::json addresses = nlohmann::json::object();
+  for (const auto& server : tier) {
+    if (server->is_up()) addresses[server->name] = "127.0.0.1:" + std::to_string(server->port);
+  }
+  return json_response({{"addresses", addresses}, {"ttl_s", 2}});
+}
+
+}  // namespace octet::service::demo

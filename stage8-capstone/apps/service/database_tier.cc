@@ -1,0 +1,95 @@
+#include "stage8-capstone/apps/service/database_tier.h"
+
+#include <CLI/CLI.hpp>
+#include <asio/io_context.hpp>
+#include <csignal>
+#include <memory>
+
+#include "runtime/process/child_process.h"
+#include "stage8-capstone/apps/postgres/processes.h"
+#include "stage8-capstone/apps/service/observing/metrics.h"
+#include "stage8-capstone/demo/event_loop.h"
+
+namespace octet::service::demo::postgres {
+namespace {
+
+http::Response page_of_databases(const std::vector<ServerStatus>& servers) {
+  using prometheus::MetricType;
+  Metrics all = {
+      {"octet_requests_total", "Requests that the server has answered.", MetricType::Counter, {}},
+      {"octet_primary", "Whether the server is the primary.", MetricType::Gauge, {}},
+      {"octet_replication_lag_bytes", "What the server lacks.", MetricType::Gauge, {}}};
+  for (const ServerStatus& server : servers) {
+    prometheus::ClientMetric metric;
+    metric.label = {{"server", server.name}};
+    metric.counter.value = static_cast<double>(server.requests);
+    all[0].metric.push_back(metric);
+    metric.gauge.value = server.is_primary ? 1 : 0;
+    all[1].metric.push_back(metric);
+    metric.gauge.value = static_cast<double>(server.lag_bytes);
+    all[2].metric.push_back(metric);
+  }
+  return metrics_page(all);
+}
+
+void run_tier(const std::filesystem::path& data, Layout layout) {
+  layout.prepare(data);
+  std::vector<std::unique_ptr<ChildProcess>> processes;
+  for (const Server& member : members(layout)) {
+    processes.push_back(std::make_unique<ChildProcess>(Launch{.command = member.command}));
+  }
+  asio::io_context io;
+  run_until_stopped(io);
+  for (const auto& process : processes) signal_children(process->pid(), SIGKILL);
+}
+
+}  // namespace
+
+std::vector<Server> members(const Layout& layout) {
+  std::vector<Server> all;
+  for (std::uint32_t id = 1; id <= Layout::servers; ++id) {
+    all.push_back({.name = layout.name_of(id),
+                   .tier = "database",
+                   .port = layout.port_of(id),
+                   .command = {this_program, "database", "--id", std::to_string(id)}});
+  }
+  all.push_back({.name = "database balancer",
+                 .tier = "database",
+                 .port = layout.port,
+                 .metrics = layout.metrics_port(),
+                 .command = {this_program, "database-balancer"}});
+  for (Server& member : all) {
+    member.command.insert(member.command.end(),
+                          {"--folder", layout.folder, "--port", std::to_string(layout.port)});
+  }
+  return all;
+}
+
+std::function<bool()> add_commands(CLI::App& app) {
+  struct Options {
+    Layout layout;
+    std::uint32_t id = 1;
+    std::filesystem::path data;
+  };
+  const auto options = std::make_shared<Options>();
+  CLI::App* const server = app.add_subcommand("database", "one PostgreSQL server");
+  CLI::App* const balancer = app.add_subcommand("database-balancer", "the balancer before them");
+  CLI::App* const tier =
+      app.add_subcommand("databases", "only the PostgreSQL servers and their balancer");
+  server->add_option("--id", options->id, "its number");
+  for (CLI::App* const command : {server, balancer}) {
+    command->add_option("--folder", options->layout.folder, "the folder of the databases");
+  }
+  tier->add_option("--data", options->data, "a folder for the databases")->required();
+  for (CLI::App* const command : {server, balancer, tier}) {
+    command->add_option("--port", options->layout.port, "the balancer's port");
+  }
+  return [=] {
+    if (*server) become_server(options->layout, options->id);
+    if (*balancer) run_balancer(options->layout, page_of_databases);
+    if (*tier) run_tier(options->data, options->layout);
+    return *server || *balancer || *tier;
+  };
+}
+
+}  // namespace octet::service::demo::postgres

@@ -1,0 +1,107 @@
+#pragma once
+
+#include <asio/io_context.hpp>
+#include <cstdint>
+#include <filesystem>
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "runtime/process/fleet.h"
+#include "stage8-capstone/apps/service/server.h"
+
+namespace octet::service::demo {
+
+/// No server listens here. The program that starts them does, so that it runs only once.
+constexpr std::uint16_t fleet_port = 18'000;
+
+/// The most groups of the sharded store. More do not fit on the dashboard.
+constexpr std::uint32_t max_groups = 4;
+
+/// "group-2", which is the tier of that group's servers.
+inline std::string group_name(std::uint32_t group) {
+  return "group-" + std::to_string(group);
+}
+
+/// What the service is made of.
+struct FleetConfig {
+  std::filesystem::path kv_node;     // a server of the store of stage 4, or of part 5h
+  std::filesystem::path kv_gateway;  // its port for programs
+  std::filesystem::path kv_server;   // a cache: the server of part 1b; empty for no caches
+  std::filesystem::path data;        // the folder of the store's records
+  std::filesystem::path tls;         // the folder of the certificate; empty: no HTTPS
+  std::uint16_t port = 8080;         // for browsers; 18,001 to 18,199 are for the servers
+  std::string algorithm = "least-connections";
+  std::string database = "store";  // "shards", or "postgres", which needs no kv_node and kv_gateway
+  bool starts_servers = true;      // false if another program does, such as Docker
+};
+
+/// All servers of the service. They are processes of this machine, or share its network.
+class Fleet {
+ public:
+  using Servers = std::vector<std::shared_ptr<Server>>;
+
+  /// Starts everything but the groups of the sharded store, unless another program does.
+  Fleet(asio::io_context& io, const FleetConfig& config);
+
+  const Servers& servers() const { return servers_; }
+  std::uint16_t port() const { return config_.port; }  // for browsers
+  bool starts_servers() const { return config_.starts_servers; }
+  bool is_sharded() const { return config_.database == "shards"; }
+
+  /// The name of the server with this port, or the port if there is none.
+  std::string name_at(const std::string& port) const;
+
+  /// The servers of a tier, and those behind a balancer.
+  Servers tier(const std::string& name) const;
+  Servers behind(const Server& balancer) const { return tier(balancer.balances); }
+
+  /// "start", or an action of Server::act(). False if there is no such server or action. If another
+  /// program starts the servers, it also ends them, and only their settings can change here.
+  bool act(const std::string& action, const std::string& server);
+
+  /// Chooses the algorithm of a balancer. False if there is no such balancer or algorithm.
+  bool choose(const std::string& balancer, const std::string& algorithm);
+
+  /// Starts one more server of a tier. False if the tier cannot grow.
+  bool grow(const std::string& tier);
+
+  /// Starts the servers of a group of the sharded store, with the records that they have.
+  void start_group(std::uint32_t group);
+
+  /// Whether the group may have shards from an earlier run of the service.
+  bool has_run(std::uint32_t group) const;
+
+  /// Stops a server for good.
+  void remove(const std::shared_ptr<Server>& server);
+
+  /// What a server should be told at its port for settings: the body of POST /upstreams for a
+  /// balancer, and of POST /delay for others.
+  std::string settings_for(const Server& server) const;
+
+ private:
+  using Ports = std::vector<std::uint16_t>;
+
+  void add_database();
+  void add_node(int id, const std::string& name, const std::string& tier);
+  std::vector<std::string> node_command(const std::filesystem::path& program, int id,
+                                        std::uint16_t control, const std::string& name) const;
+  std::uint16_t node_port(int id) const;
+  void add_postgres();
+  void add_caches();
+  Ports databases_of(int backend) const;
+  bool add_copy(const std::string& tier);
+  void add_balancer(const std::string& name, std::uint16_t port, const std::string& tier);
+  void add(Server server);
+  void start(const std::shared_ptr<Server>& server);
+  void hear(Server& server, const std::string& line);
+
+  asio::io_context& io_;
+  FleetConfig config_;
+  Servers servers_;
+  std::set<std::string> missing_;  // the places of a solution that are not written yet
+  octet::Fleet processes_;
+};
+
+}  // namespace octet::service::demo

@@ -1,0 +1,128 @@
+#include "stage8-capstone/apps/service/observing/collector.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <asio/co_spawn.hpp>
+#include <asio/detached.hpp>
+#include <exception>
+#include <string_view>
+#include <utility>
+
+#include "runtime/untrusted_text.h"
+#include "stage8-capstone/apps/service/observing/otlp.h"
+#include "stage8-capstone/apps/service/observing/request_picture.h"
+
+namespace octet::service::demo {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr std::size_t max_traces = 2'000;
+constexpr std::size_t max_spans = 100;  // of a trace
+constexpr std::size_t max_shown = 20;
+
+constexpr std::string_view page = R"(<!doctype html>
+<meta charset="utf-8"><title>Traces</title>
+<style>
+  body {{ font: 15px/1.5 system-ui, sans-serif; margin: 1.5rem; }}
+  main {{ display: flex; flex-wrap: wrap; gap: 3rem; }}
+  td {{ padding-right: 1rem; }}
+  b {{ color: #c22f00; }}
+</style>
+<h1>Traces</h1>
+<main>{}</main>
+)";
+
+/// What the list says about a trace.
+struct Row {
+  std::string id;
+  RequestSummary summary;
+};
+
+std::string table(std::string_view title, const std::vector<Row>& rows) {
+  std::string text;
+  for (std::size_t i = 0; i < std::min(rows.size(), max_shown); ++i) {
+    const auto& [id, summary] = rows[i];
+    text += fmt::format("<tr><td>{:.1f} ms<td><a href=\"/trace/{}\">{}</a><td><b>{}</b>",
+                        std::chrono::duration<double, std::milli>(summary.duration).count(),
+                        xml_escaped(id), xml_escaped(summary.name),
+                        summary.failures == 0 ? "" : fmt::format("{} ✕", summary.failures));
+  }
+  return fmt::format("<section><h2>{}</h2><table>{}</table></section>", title, text);
+}
+
+asio::awaitable<void> send_copy(http::Client& other, std::string spans) {
+  http::Request request{.method = "POST", .target = "/v1/traces", .body = std::move(spans)};
+  request.headers.emplace_back("Content-Type", "application/json");
+  co_await other.ask(request, 1s);
+}
+
+}  // namespace
+
+Collector::Collector(asio::io_context& io, std::function<std::string(const std::string&)> name_of)
+    : io_(io), name_of_(std::move(name_of)) {}
+
+void Collector::copy_to(const asio::ip::tcp::endpoint& other) {
+  other_.emplace(io_, other);
+}
+
+std::optional<http::Response> Collector::answer(const http::Request& request) {
+  constexpr std::string_view picture = "/trace/";
+  if (request.target == "/v1/traces" && request.method == "POST") return take(request.body);
+  if (request.target == "/traces") return list();
+  if (request.target.starts_with(picture)) return show(request.target.substr(picture.size()));
+  return std::nullopt;
+}
+
+http::Response Collector::take(const std::string& spans) {
+  try {
+    for (SpanRecord& span : read_otlp(spans)) keep(std::move(span));
+  } catch (const std::exception& error) {
+    return {.status = 400, .body = error.what()};
+  }
+  if (other_) asio::co_spawn(io_, send_copy(*other_, spans), asio::detached);
+  return {.headers = {{"Content-Type", "application/json"}}, .body = "{}"};
+}
+
+void Collector::keep(SpanRecord span) {
+  const std::string id = span.span.trace_id;
+  const auto [trace, is_new] = traces_.try_emplace(id);
+  if (trace->second.size() < max_spans) trace->second.push_back(std::move(span));
+  if (!is_new) return;
+  order_.push_back(id);
+  if (order_.size() <= max_traces) return;
+  traces_.erase(order_.front());
+  order_.pop_front();
+}
+
+http::Response Collector::list() const {
+  std::vector<Row> latest;
+  for (auto id = order_.rbegin(); id != order_.rend(); ++id) {
+    latest.push_back({*id, summary_of(traces_.at(*id))});
+  }
+  std::vector<Row> slowest = latest;
+  std::ranges::stable_sort(slowest, std::ranges::greater(),
+                           [](const Row& row) { return row.summary.duration; });
+  std::vector<Row> failed = latest;
+  std::erase_if(failed, [](const Row& row) { return row.summary.failures == 0; });
+  const std::string tables =
+      table("The slowest", slowest) + table("With a failure", failed) + table("The latest", latest);
+  return {.headers = {{"Content-Type", "text/html; charset=utf-8"}},
+          .body = fmt::format(fmt::runtime(page), tables)};
+}
+
+http::Response Collector::show(const std::string& trace) const {
+  const auto found = traces_.find(trace);
+  if (found == traces_.end()) {
+    return {.status = 404,
+            .body =
+                "There is no such trace. It comes half a second after its request, and "
+                "under high load only some are kept.\n"};
+  }
+  std::vector<SpanRecord> spans = found->second;
+  for (SpanRecord& span : spans) span.asked = name_of_(span.asked);
+  return {.headers = {{"Content-Type", "image/svg+xml"}}, .body = request_picture(spans)};
+}
+
+}  // namespace octet::service::demo

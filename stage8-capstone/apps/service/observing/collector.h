@@ -1,0 +1,48 @@
+#pragma once
+
+#include <asio/awaitable.hpp>
+#include <asio/io_context.hpp>
+#include <asio/ip/tcp.hpp>
+#include <deque>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "runtime/http/client.h"
+#include "runtime/http/message.h"
+#include "stage8-capstone/apps/service/observing/span_record.h"
+
+namespace octet::service::demo {
+
+/// Keeps the latest traces and shows them:
+///
+///     POST /v1/traces   takes the spans of a server
+///     GET /traces       the slowest traces, those with a failed attempt, and the latest
+///     GET /trace/ID     a picture of one request
+class Collector {
+ public:
+  /// `name_of` knows the name of the server with this port.
+  Collector(asio::io_context& io, std::function<std::string(const std::string& port)> name_of);
+
+  /// Sends a copy of all spans to another collector, such as Jaeger.
+  void copy_to(const asio::ip::tcp::endpoint& other);
+
+  /// Nothing if the request is not for the collector.
+  std::optional<http::Response> answer(const http::Request& request);
+
+ private:
+  http::Response take(const std::string& spans);
+  void keep(SpanRecord span);
+  http::Response list() const;
+  http::Response show(const std::string& trace) const;
+
+  asio::io_context& io_;
+  std::function<std::string(const std::string&)> name_of_;
+  std::optional<http::Client> other_;
+  std::map<std::string, std::vector<SpanRecord>> traces_;
+  std::deque<std::string> order_;  // the traces, the oldest first
+};
+
+}  // namespace octet::service::demo

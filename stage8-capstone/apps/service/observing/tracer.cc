@@ -1,0 +1,99 @@
+#include "stage8-capstone/apps/service/observing/tracer.h"
+
+#include <fmt/format.h>
+
+#include <asio/co_spawn.hpp>
+#include <asio/detached.hpp>
+#include <iterator>
+#include <utility>
+#include <vector>
+
+#include "stage8-capstone/api/solution.h"
+#include "stage8-capstone/apps/service/observing/otlp.h"
+#include "stage8-capstone/apps/service/parts.h"
+#include "stage8-capstone/demo/event_loop.h"
+
+namespace octet::service::demo {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr Clock::duration send_interval = 500ms;
+constexpr std::size_t max_finished = 50;  // in that time
+
+http::Request batch_of(const std::string& server, std::multimap<std::string, SpanRecord> finished) {
+  std::vector<SpanRecord> spans;
+  for (auto& [trace, span] : finished) spans.push_back(std::move(span));
+  return {.method = "POST",
+          .target = "/v1/traces",
+          .headers = {{"Content-Type", "application/json"}},
+          .body = write_otlp(server, spans)};
+}
+
+}  // namespace
+
+Tracer::Tracer(asio::io_context& io, std::string server, const asio::ip::tcp::endpoint& collector)
+    : io_(io),
+      server_(std::move(server)),
+      at_(collector),
+      collector_(io, collector),
+      is_written_(tracing_part.is_written()) {}
+
+SpanRecord Tracer::begin(std::string name, const std::optional<std::string>& parent,
+                         std::string asked) {
+  SpanRecord record{.server = server_,
+                    .name = std::move(name),
+                    .asked = std::move(asked),
+                    .begin = std::chrono::system_clock::now()};
+  if (is_written_) record.span = call_begin_span(parent, random_());
+  return record;
+}
+
+void Tracer::finish(SpanRecord span, bool has_failed) {
+  span.end = std::chrono::system_clock::now();
+  span.has_failed = has_failed;
+  record(std::move(span));
+}
+
+void Tracer::finish(const Attempt& attempt, std::string asked) {
+  const auto now = std::chrono::system_clock::now();
+  record({.server = server_,
+          .name = "attempt",
+          .asked = std::move(asked),
+          .span = attempt.span,
+          .begin = now - (attempt.end - attempt.begin),
+          .end = now,
+          .has_failed = attempt.outcome != Outcome::success});
+}
+
+/// If there are too many spans, those of the smallest trace ids are kept. So all servers choose the
+/// same traces, and these are complete.
+void Tracer::record(SpanRecord span) {
+  if (!is_written_ || !span.span.is_sampled) return;
+  std::string trace = span.span.trace_id;
+  finished_.emplace(std::move(trace), std::move(span));
+  if (finished_.size() > max_finished) finished_.erase(std::prev(finished_.end()));
+  if (!std::exchange(is_sending_, true)) asio::co_spawn(io_, send(), asio::detached);
+}
+
+asio::awaitable<void> Tracer::send() {
+  while (!finished_.empty()) {
+    co_await wait_for(send_interval);
+    const http::Request batch = batch_of(server_, std::exchange(finished_, {}));
+    co_await collector_.ask(batch, 1s);
+  }
+  is_sending_ = false;
+}
+
+std::string Tracer::page_of(const SpanRecord& span) const {
+  if (span.span.trace_id.empty()) return {};
+  return fmt::format("http://{}:{}/trace/{}", at_.address().to_string(), at_.port(),
+                     span.span.trace_id);
+}
+
+std::optional<std::string> traceparent_of(const SpanRecord& span) {
+  if (span.span.trace_id.empty()) return std::nullopt;
+  return call_traceparent(span.span);
+}
+
+}  // namespace octet::service::demo

@@ -1,0 +1,120 @@
+#include "stage8-capstone/apps/service/observing/traffic.h"
+
+#include <algorithm>
+#include <functional>
+#include <sstream>
+#include <utility>
+
+namespace octet::service::demo {
+namespace {
+
+/// The upper ends of the buckets in seconds, from 100 us to 8 s. Each is about 25 % above the one
+/// before. One more bucket holds all longer attempts.
+std::vector<double> make_ends() {
+  std::vector<double> ends;
+  for (const double scale : {1e6, 1e5, 1e4, 1e3, 1e2}) {
+    for (const double end : {100, 125, 160, 200, 250, 315, 400, 500, 630, 800}) {
+      ends.push_back(end / scale);
+    }
+  }
+  return ends;
+}
+
+const std::vector<double>& ends() {
+  static const std::vector<double> all = make_ends();
+  return all;
+}
+
+}  // namespace
+
+Traffic::Traffic() : buckets(ends().size() + 1) {}
+
+void Traffic::add(Clock::duration duration, bool has_failed) {
+  const double taken = std::chrono::duration<double>(duration).count();
+  if (has_failed) ++failures;
+  seconds += taken;
+  const auto first = std::ranges::lower_bound(ends(), taken) - ends().begin();
+  for (auto bucket = buckets.begin() + first; bucket != buckets.end(); ++bucket) ++*bucket;
+}
+
+void Traffic::merge(const Traffic& other) {
+  in_progress += other.in_progress;
+  failures += other.failures;
+  seconds += other.seconds;
+  std::ranges::transform(buckets, other.buckets, buckets.begin(), std::plus());
+}
+
+Traffic Traffic::since(const Traffic& earlier) const {
+  const bool is_earlier = std::ranges::equal(earlier.buckets, buckets, std::less_equal());
+  if (!is_earlier) return *this;  // the balancer was restarted
+  Traffic later = *this;
+  later.failures -= earlier.failures;
+  later.seconds -= earlier.seconds;
+  std::ranges::transform(buckets, earlier.buckets, later.buckets.begin(), std::minus());
+  return later;
+}
+
+double Traffic::percentile(double share) const {
+  const double rank = share * static_cast<double>(attempts());
+  const auto bucket = static_cast<std::size_t>(
+      std::ranges::lower_bound(buckets, rank, std::less<double>()) - buckets.begin());
+  if (bucket >= ends().size()) return 1000 * ends().back();
+  const double begin = bucket == 0 ? 0 : ends()[bucket - 1];
+  const double below = bucket == 0 ? 0 : static_cast<double>(buckets[bucket - 1]);
+  const double inside = static_cast<double>(buckets[bucket]) - below;
+  return 1000 * (begin + (ends()[bucket] - begin) * (rank - below) / inside);
+}
+
+Metrics metrics_of(const std::map<std::uint16_t, Traffic>& upstreams) {
+  using prometheus::ClientMetric;
+  using prometheus::MetricType;
+  prometheus::MetricFamily usable{
+      "octet_upstream_usable", "Whether the upstream gets requests.", MetricType::Gauge, {}};
+  prometheus::MetricFamily in_progress{
+      "octet_upstream_in_progress", "Requests that the upstream has now.", MetricType::Gauge, {}};
+  prometheus::MetricFamily failures{"octet_upstream_failures_total",
+                                    "Attempts without a response, or with a status of 500 or more.",
+                                    MetricType::Counter,
+                                    {}};
+  prometheus::MetricFamily seconds{
+      "octet_upstream_seconds", "How long attempts have taken.", MetricType::Histogram, {}};
+  for (const auto& [port, traffic] : upstreams) {
+    ClientMetric metric;
+    metric.label = {{"upstream", std::to_string(port)}};
+    metric.gauge.value = traffic.is_usable ? 1 : 0;
+    usable.metric.push_back(metric);
+    metric.gauge.value = static_cast<double>(traffic.in_progress);
+    in_progress.metric.push_back(metric);
+    metric.counter.value = static_cast<double>(traffic.failures);
+    failures.metric.push_back(metric);
+    metric.histogram.sample_count = traffic.attempts();
+    metric.histogram.sample_sum = traffic.seconds;
+    for (std::size_t i = 0; i < ends().size(); ++i) {
+      metric.histogram.bucket.push_back({traffic.buckets[i], ends()[i]});
+    }
+    seconds.metric.push_back(std::move(metric));
+  }
+  return {usable, in_progress, failures, seconds};
+}
+
+std::map<std::uint16_t, Traffic> read_traffic(const std::string& text) {
+  std::map<std::uint16_t, Traffic> upstreams;
+  std::map<std::uint16_t, std::size_t> next_bucket;
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);) {
+    const std::size_t label = line.find("{upstream=\"");
+    if (label == std::string::npos) continue;
+    const std::string name = line.substr(0, label);
+    const auto port = static_cast<std::uint16_t>(std::stoul(line.substr(label + 11)));
+    const std::string value = line.substr(line.rfind(' ') + 1);
+    Traffic& traffic = upstreams[port];
+    if (name.ends_with("_usable")) traffic.is_usable = value == "1";
+    if (name.ends_with("_in_progress")) traffic.in_progress = std::stoull(value);
+    if (name.ends_with("_failures_total")) traffic.failures = std::stoull(value);
+    if (name.ends_with("_sum")) traffic.seconds = std::stod(value);
+    if (name.ends_with("_bucket")) traffic.buckets.at(next_bucket[port]++) = std::stoull(value);
+  }
+  return upstreams;
+}
+
+}  // namespace octet::service::demo

@@ -1,0 +1,84 @@
+#include "stage8-capstone/apps/service/parts.h"
+
+#include <fmt/core.h>
+
+#include <chrono>
+#include <optional>
+#include <variant>
+
+#include "runtime/check.h"
+#include "stage8-capstone/api/solution.h"
+
+namespace octet::service::demo {
+
+using namespace std::chrono_literals;
+
+const Part proxy_part{"8d", "no balancer runs; open a frontend instead: http://127.0.0.1:18011",
+                      [] {
+                        asio::io_context io;
+                        make_proxy(io, {asio::ip::address_v4::loopback(), 0}, {});
+                      }};
+
+const Part breaker_part{"8b", "backends go on asking a database that does not answer", [] {
+                          const auto breaker = make_breaker({});
+                          const std::optional<Ticket> ticket = breaker->admit({});
+                          breaker->finished(ticket.value_or(Ticket()), Outcome::success, {});
+                        }};
+
+const Part deadline_part{"8c", "the next tier does not know how much time is left", [] {
+                           call_time_left(Clock::time_point(1s), {});
+                           call_deadline_of(std::nullopt, 1s, {});
+                         }};
+
+const Part sessions_part{"8e", "visitors have no sessions", [] {
+                           const auto sessions = make_sessions({.secret = "secret"});
+                           sessions->set_hosts({{.id = 1}});
+                           sessions->host_of(sessions->cookie_for(1));
+                         }};
+
+const Part cache_part{"8f", "frontends have no cache of their own", [] {
+                        const auto cache = make_cache({});
+                        const Decision decision = cache->look_up({.target = "/"}, 1, {});
+                        const auto* const fetch = std::get_if<Fetch>(&decision);
+                        cache->fetched(fetch ? fetch->number : 0, std::nullopt, {});
+                        cache->invalidate("/");
+                      }};
+
+const Part limiter_part{"8f", "no client is ever refused",
+                        [] { make_rate_limiter({})->admits("client", {}); }};
+
+const Part resolver_part{"8h", "frontends do not find the shared caches", [] {
+                           const auto resolver = make_resolver(1s);
+                           resolver->resolve("name", {});
+                           resolver->answered("name",
+                                              DnsAnswer{.addresses = {"address"}, .ttl = 1s}, {});
+                         }};
+
+const Part histogram_part{"8i", "servers do not know how long their requests take", [] {
+                            const auto histogram = make_histogram();
+                            histogram->add(1ms);
+                            histogram->percentile(50);
+                          }};
+
+const Part tracing_part{"8i", "requests leave no traces",
+                        [] { call_traceparent(call_begin_span(std::nullopt, 1)); }};
+
+bool Part::is_written() const {
+  try {
+    use();
+  } catch (const NotWritten&) {
+    return false;
+  }
+  return true;
+}
+
+void print_missing_parts() {
+  for (const Part* const part :
+       {&proxy_part, &breaker_part, &deadline_part, &sessions_part, &cache_part, &limiter_part,
+        &resolver_part, &histogram_part, &tracing_part}) {
+    if (part->is_written()) continue;
+    fmt::print("part {} is not finished, so {}\n", part->id, part->without);
+  }
+}
+
+}  // namespace octet::service::demo

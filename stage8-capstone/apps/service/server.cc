@@ -1,0 +1,52 @@
+#include "stage8-capstone/apps/service/server.h"
+
+#include <fmt/format.h>
+
+#include <csignal>
+#include <fstream>
+
+#include "runtime/process/ports.h"
+
+namespace octet::service::demo {
+
+bool Server::act(const std::string& action) {
+  const auto with_children = [&](int signal) -> octet::Fleet& {
+    if (is_up()) signal_children(processes->pid(name), signal);
+    return *processes;
+  };
+  if (action == "kill") {
+    with_children(SIGKILL).kill(name);
+  } else if (action == "pause") {
+    is_paused = with_children(SIGSTOP).pause(name);
+  } else if (action == "resume") {
+    is_paused = !with_children(SIGCONT).resume(name);
+  } else if (action == "slow" || action == "fast") {
+    is_slow = action == "slow";
+  } else if (action == "drain") {
+    is_drained = true;
+  } else if (action == "undrain") {
+    is_drained = is_leaving = is_idle = false;
+  } else if (action == "remove") {
+    is_drained = is_leaving = true;
+  } else {
+    return false;
+  }
+  return true;
+}
+
+bool Server::is_up() const {
+  return processes ? processes->is_up(name) : !is_free(port);
+}
+
+void signal_children(pid_t process, int signal) {
+  std::ifstream children(fmt::format("/proc/{0}/task/{0}/children", process));
+  for (pid_t child = 0; children >> child;) kill(child, signal);
+}
+
+std::string shortened(const std::string& problem) {
+  const std::size_t begin = problem.find("not written yet: ");
+  if (begin == std::string::npos) return problem;
+  return problem.substr(begin, problem.find(" (", begin) - begin);
+}
+
+}  // namespace octet::service::demo

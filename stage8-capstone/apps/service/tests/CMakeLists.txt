@@ -1,0 +1,24 @@
+# The service's application with the reference, in one process.
+add_unit_tests(service_test fleet_test.cc metrics_test.cc otlp_test.cc request_picture_test.cc service_test.cc
+  alerts_test.cc tls_test.cc
+  LIBRARIES app_service app_postgres stage8_reference octet_resp EXPAT::EXPAT fmt::fmt nlohmann_json::nlohmann_json
+  LABELS reference)
+
+add_executable(databases_test databases_test.cc)
+target_link_libraries(databases_test PRIVATE app_postgres stage8_reference octet_process octet_strict fmt::fmt GTest::gtest)
+add_dependencies(databases_test demo_8_service_reference)
+add_program_test(Databases COMMAND databases_test $<TARGET_FILE:demo_8_service_reference> LABELS reference)
+
+# ./lab test service builds it. It needs a browser.
+add_executable(visit_service EXCLUDE_FROM_ALL visit.cc)
+target_link_libraries(visit_service PRIVATE octet_http octet_process octet_strict fmt::fmt)
+
+# ./lab test service builds this one, too. It needs the ports of the service for itself.
+add_executable(shards_trial EXCLUDE_FROM_ALL shards_trial.cc)
+target_link_libraries(shards_trial
+  PRIVATE app_service app_postgres stage8_reference octet_strict fmt::fmt nlohmann_json::nlohmann_json)
+add_dependencies(shards_trial demo_8_service_reference demo_5_shards_node_reference demo_5_shards_gateway_reference)
+target_compile_definitions(shards_trial PRIVATE
+  OCTET_SERVICE="$<TARGET_FILE:demo_8_service_reference>"
+  OCTET_SHARDS_NODE="$<TARGET_FILE:demo_5_shards_node_reference>"
+  OCTET_SHARDS_GATEWAY="$<TARGET_FILE:demo_5_shards_gateway_reference>")

@@ -1,0 +1,85 @@
+#include <gtest/gtest.h>
+
+#include <chrono>
+
+#include "stage8-capstone/apps/service/dashboard/monitor.h"
+#include "stage8-capstone/apps/service/observing/traffic.h"
+
+namespace octet::service::demo {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr std::uint16_t balancer = 8080;
+constexpr std::uint16_t fast = 18'011;
+constexpr std::uint16_t slow = 18'012;
+
+Traffic traffic_of(Clock::duration duration, int count) {
+  Traffic traffic;
+  for (int i = 0; i < count; ++i) traffic.add(duration, false);
+  return traffic;
+}
+
+std::string page_of(const std::map<std::uint16_t, Traffic>& upstreams) {
+  return metrics_page(metrics_of(upstreams)).body;
+}
+
+TEST(Traffic, PercentilesAreCloseToTheDurations) {
+  Traffic traffic = traffic_of(3ms, 98);
+  traffic.merge(traffic_of(700ms, 2));
+  EXPECT_NEAR(traffic.percentile(0.5), 3, 0.5);
+  EXPECT_NEAR(traffic.percentile(0.99), 700, 100);
+  EXPECT_EQ(traffic_of(1h, 1).percentile(0.99), 8000);
+}
+
+TEST(Traffic, MetricsAreReadAsTheyWereWritten) {
+  Traffic traffic = traffic_of(3ms, 5);
+  traffic.add(20s, true);
+  traffic.is_usable = false;
+  traffic.in_progress = 7;
+  const auto read = read_traffic(page_of({{fast, traffic}, {slow, Traffic()}}));
+  ASSERT_EQ(read.size(), 2U);
+  EXPECT_EQ(read.at(fast).buckets, traffic.buckets);
+  EXPECT_EQ(read.at(fast).failures, 1U);
+  EXPECT_EQ(read.at(fast).in_progress, 7U);
+  EXPECT_FALSE(read.at(fast).is_usable);
+  EXPECT_TRUE(read.at(slow).is_usable);
+}
+
+TEST(Gauges, AreReadAsTheyWereWritten) {
+  Gauges gauges;
+  for (const char* const server : {"database-1", "database-2"}) {
+    const Metrics page = {gauge("octet_primary", "Help.", server, 0),
+                          gauge("octet_replication_lag_bytes", "Help.", server, 12'345'678)};
+    read_gauges(metrics_page(page).body, gauges);
+  }
+  const Gauges::mapped_type expected = {{"octet_primary", 0},
+                                        {"octet_replication_lag_bytes", 12'345'678}};
+  EXPECT_EQ(gauges, (Gauges{{"database-1", expected}, {"database-2", expected}}));
+}
+
+TEST(Monitor, NumbersAreThoseOfTheLatestTime) {
+  Monitor monitor;
+  const Clock::time_point begin(1h);
+  Traffic traffic = traffic_of(700ms, 100);
+  monitor.read(balancer, page_of({{fast, traffic}}), begin);
+  traffic.merge(traffic_of(3ms, 50));
+  monitor.read(balancer, page_of({{fast, traffic}, {slow, traffic_of(250ms, 10)}}), begin + 2s);
+  EXPECT_EQ(monitor.numbers(fast)["rate"], 25);
+  EXPECT_LT(monitor.numbers(fast)["p99"], 4);
+  EXPECT_EQ(monitor.numbers(balancer)["rate"], 30);
+  EXPECT_GT(monitor.numbers(balancer)["p99"], 190);
+}
+
+TEST(Monitor, ABalancerThatRestartsCountsFromZero) {
+  Monitor monitor;
+  const Clock::time_point begin(1h);
+  monitor.read(balancer, page_of({{fast, traffic_of(3ms, 100)}}), begin);
+  monitor.forget(balancer);
+  EXPECT_TRUE(monitor.numbers(fast).empty());
+  monitor.read(balancer, page_of({{fast, traffic_of(3ms, 8)}}), begin + 2s);
+  EXPECT_EQ(monitor.numbers(fast)["rate"], 4);
+}
+
+}  // namespace
+}  // namespace octet::service::demo

@@ -1,0 +1,49 @@
+#include "stage8-capstone/apps/service/observing/request_picture.h"
+
+#include <gtest/gtest.h>
+
+#include "runtime/tests/trace/xml_problem.h"
+
+namespace octet::service::demo {
+namespace {
+
+using namespace std::chrono_literals;
+
+SpanRecord span(std::string server, std::string asked, std::string parent, std::string id,
+                std::chrono::milliseconds begin, std::chrono::milliseconds end) {
+  return {.server = std::move(server),
+          .name = "GET /?search=\"<>&",
+          .asked = std::move(asked),
+          .span = {.trace_id = "1", .span_id = std::move(id), .parent_id = std::move(parent)},
+          .begin = std::chrono::system_clock::time_point(begin),
+          .end = std::chrono::system_clock::time_point(end)};
+}
+
+/// The balancer has asked backend 1, which has died, and then backend 2.
+std::vector<SpanRecord> retry() {
+  std::vector<SpanRecord> trace{span("frontend", "balancer", "", "1", 0ms, 9ms),
+                                span("balancer", "backend-1", "1", "2", 1ms, 3ms),
+                                span("balancer", "backend-2", "1", "3", 5ms, 8ms),
+                                span("backend-2", "", "3", "4", 6ms, 7ms)};
+  trace[1].has_failed = true;
+  return trace;
+}
+
+TEST(RequestPicture, CountsAFailureWhereItBegan) {
+  std::vector<SpanRecord> trace = retry();
+  EXPECT_EQ(summary_of(trace).duration, 9ms);
+  EXPECT_EQ(summary_of(trace).failures, 1u);
+  trace[0].has_failed = true;  // because of the balancer
+  EXPECT_EQ(summary_of(trace).failures, 1u);
+}
+
+TEST(RequestPicture, HasEveryServer) {
+  const std::string picture = request_picture(retry());
+  EXPECT_EQ(xml_problem(picture), "");
+  for (const char* const server : {">frontend<", ">balancer<", ">backend-1<", ">backend-2<"}) {
+    EXPECT_NE(picture.find(server), std::string::npos) << server;
+  }
+}
+
+}  // namespace
+}  // namespace octet::service::demo

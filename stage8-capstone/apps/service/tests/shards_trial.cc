@@ -1,0 +1,244 @@
+// Adds and removes groups of the sharded store and kills its servers, while clients write and read
+// notes: `./lab test service`. Prints "PASS STEP" or "FAIL STEP: REASON" for each step.
+//
+// The clients use the notebook as a backend does, but without its time limit of three seconds. Each
+// step waits for a state or a number of notes. So a slow machine changes no verdict.
+#include <fmt/core.h>
+
+#include <asio/co_spawn.hpp>
+#include <asio/executor_work_guard.hpp>
+#include <chrono>
+#include <cstdlib>
+#include <functional>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <stdexcept>
+#include <string>
+
+#include "runtime/http/client.h"
+#include "runtime/process/fleet.h"
+#include "runtime/process/ports.h"
+#include "runtime/tcp/spawn.h"
+#include "runtime/temporary_folder.h"
+#include "stage8-capstone/apps/service/application/notebook.h"
+#include "stage8-capstone/apps/service/application/store_client.h"
+#include "stage8-capstone/demo/event_loop.h"
+
+namespace octet::service::demo {
+namespace {
+
+using namespace std::chrono_literals;
+using nlohmann::json;
+
+constexpr std::uint16_t gateway_port = 18'041;  // the other two gateways have the next ports
+constexpr std::size_t notes_per_step = 20;
+constexpr Clock::duration last_resort = 180s;  // for a step that would never end
+
+/// The service with an empty database, and a client at each gateway. All functions throw
+/// std::runtime_error as soon as a request fails.
+class Trial {
+ public:
+  Trial() { start(); }
+
+  void start() {
+    setenv("OCTET_REQUEST_TIMEOUT", "180", 1);
+    processes_.start("the service",
+                     {OCTET_SERVICE, "--database", "shards", "--kv-node", OCTET_SHARDS_NODE,
+                      "--kv-gateway", OCTET_SHARDS_GATEWAY, "--data", data_.path(), "--port",
+                      std::to_string(ports_[0]), "--dashboard", std::to_string(ports_[1])});
+    processes_.wait_for(ports_[1]);
+    for (std::uint16_t i = 0; i < 3; ++i) processes_.wait_for(gateway_port + i);
+    is_loaded_ = true;
+    for (std::uint16_t i = 0; i < 3; ++i) {
+      asio::co_spawn(io_, write_and_read(gateway_port + i), tcp::rethrow);
+    }
+  }
+
+  void stop() {
+    end_load();
+    processes_.stop("the service");
+  }
+
+  void click(const std::string& target) {
+    if (ask("POST", target).status != 200) throw std::runtime_error("no button does " + target);
+  }
+
+  /// Waits until only these groups run and hold all shards, and then for more notes.
+  void await_groups(const std::vector<int>& numbers) {
+    until([&] {
+      const json store = state().at("store");
+      std::vector<int> members;
+      for (const json& group : store.at("groups")) {
+        members.push_back(group.at("held").empty() ? 0 : group.at("number").get<int>());
+      }
+      return members == numbers && store.at("areMovesOver").get<bool>();
+    });
+    await_notes();
+  }
+
+  /// Kills a server with SIGKILL, and restarts it after more notes.
+  void crash(const std::string& tier, const std::string& role, const std::function<void()>& then) {
+    std::string name;
+    until([&] {
+      const json servers = state().at("servers");
+      for (const json& server : servers) {
+        if (server.at("tier") == tier && server.at("role") == role) name = server.at("name");
+      }
+      return !name.empty();
+    });
+    click("/kill/" + name);
+    then();
+    await_notes();
+    click("/start/" + name);
+  }
+
+  /// Reads every acknowledged note, and counts the keys on the dashboard.
+  void check_notes() {
+    end_load();
+    StoreClient store(io_, {loopback(gateway_port)});
+    for (const auto& [id, text] : notes_) {
+      const std::vector<StoreClient::Command> get = {{"GET", fmt::format("note:{}", id)}};
+      const std::string found = finish(store.ask(get)).at(0).value_or("");
+      if (found == text) continue;
+      throw std::runtime_error(fmt::format("note {} must be \"{}\", not \"{}\"", id, text, found));
+    }
+    until([&] {
+      const json groups = state().at("store").at("groups");
+      std::size_t keys = 0;
+      for (const json& group : groups) {
+        for (const json& shard : group.at("held")) keys += shard.at("keys").get<std::size_t>();
+      }
+      return keys == notes_.size() + 1;  // one key counts the notes
+    });
+    http::Client browser(io_, loopback(ports_[0]));
+    const http::Request request;
+    until([&] {
+      const auto page = finish(browser.ask(request, last_resort));
+      return page && page->body.find(notes_.rbegin()->second) != std::string::npos;
+    });
+  }
+
+ private:
+  asio::awaitable<void> write_and_read(std::uint16_t gateway) {
+    const std::vector gateways = {loopback(gateway)};
+    const std::unique_ptr<Notebook> notebook = store_notebook(io_, gateways);
+    const std::string any_word;
+    ++client_count_;
+    while (is_loaded_) {
+      const std::string text = fmt::format("text {}", ++text_count_);
+      const std::uint64_t id = co_await notebook->add(text);
+      if (!notes_.emplace(id, text).second) {
+        throw std::runtime_error(fmt::format("two notes have the id {}", id));
+      }
+      if (id % 10 == 0) co_await notebook->latest(any_word);
+      co_await wait_for(20ms);
+    }
+    --client_count_;
+  }
+
+  void await_notes() {
+    const std::size_t wanted = notes_.size() + notes_per_step;
+    until([&] { return notes_.size() >= wanted; });
+  }
+
+  /// Each client finishes its request.
+  void end_load() {
+    is_loaded_ = false;
+    until([&] { return client_count_ == 0; });
+  }
+
+  void until(const std::function<bool()>& has_happened) {
+    const Clock::time_point give_up = Clock::now() + last_resort;
+    while (!has_happened()) {
+      if (Clock::now() > give_up) {
+        throw std::runtime_error("it does not happen; the store is " + state().at("store").dump());
+      }
+      io_.run_for(100ms);
+    }
+  }
+
+  json state() { return json::parse(ask("GET", "/state").body); }
+
+  http::Response ask(const std::string& method, const std::string& target) {
+    http::Client dashboard(io_, loopback(ports_[1]));
+    const http::Request request{.method = method, .target = target};
+    const auto response = finish(dashboard.ask(request, last_resort));
+    if (!response) throw std::runtime_error("the dashboard does not answer");
+    return *response;
+  }
+
+  /// Lets the clients go on until there is a result.
+  template <class Result>
+  Result finish(asio::awaitable<Result> question) {
+    std::optional<Result> result;
+    asio::co_spawn(io_, std::move(question), [&](std::exception_ptr error, Result answer) {
+      if (error) std::rethrow_exception(error);
+      result.emplace(std::move(answer));
+    });
+    while (!result) io_.run_one();
+    return *std::move(result);
+  }
+
+  const TemporaryFolder data_;
+  const std::vector<std::uint16_t> ports_ = free_ports(2);  // for browsers, and of the dashboard
+  octet::Fleet processes_;
+  asio::io_context io_{1};
+  asio::executor_work_guard<asio::io_context::executor_type> never_idle_{io_.get_executor()};
+  std::map<std::uint64_t, std::string> notes_;  // the acknowledged ones, by id
+  bool is_loaded_ = false;
+  int client_count_ = 0;
+  int text_count_ = 0;
+};
+
+/// Runs the steps in their order. `step` names the one that runs.
+void run_steps(std::string& step) {
+  const auto next = [&](const char* name) {
+    fmt::print("PASS {}\n", std::exchange(step, name));
+    std::fflush(stdout);
+  };
+  Trial trial;
+  trial.await_groups({1, 2});
+
+  next("no request fails while a group joins");
+  trial.click("/add/groups");
+  trial.await_groups({1, 2, 3});
+
+  next("no request fails after kill -9 of a leader");
+  trial.crash("group-3", "leader", [] {});
+
+  next("no request fails after kill -9 of a follower");
+  trial.crash("group-2", "follower", [] {});
+
+  next("no request fails while a group leaves after kill -9 of the leading operator");
+  trial.crash("operators", "leader", [&] {
+    trial.click("/remove/group-1");
+    trial.await_groups({2, 3});
+  });
+
+  next("no request fails while a group joins again with its old disks");
+  trial.click("/add/groups");
+  trial.await_groups({1, 2, 3});
+
+  next("a restarted service moves all shards back to two groups");
+  trial.stop();
+  trial.start();
+  trial.await_groups({1, 2});
+
+  next("no note is lost, and the dashboard counts each of them once");
+  trial.check_notes();
+  trial.stop();
+  next("");
+}
+
+}  // namespace
+}  // namespace octet::service::demo
+
+int main() {
+  std::string step = "two groups of the sharded store keep the notes";
+  try {
+    octet::service::demo::run_steps(step);
+  } catch (const std::exception& error) {
+    fmt::print("FAIL {}: {}\n", step, error.what());
+    return 1;
+  }
+}

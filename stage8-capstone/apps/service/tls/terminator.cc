@@ -1,0 +1,132 @@
+// The only file that includes asio::ssl, which compiles slowly.
+#include "stage8-capstone/apps/service/tls/terminator.h"
+
+#include <array>
+#include <asio/co_spawn.hpp>
+#include <asio/detached.hpp>
+#include <asio/redirect_error.hpp>
+#include <asio/ssl.hpp>
+#include <asio/ssl/impl/src.hpp>
+#include <asio/write.hpp>
+#include <deque>
+#include <memory>
+#include <utility>
+
+#include "runtime/tcp/accept.h"
+
+namespace octet::service::demo {
+namespace {
+
+using Socket = asio::ip::tcp::socket;
+
+auto into(asio::error_code& error) {
+  return asio::redirect_error(asio::use_awaitable, error);
+}
+
+/// Copies bytes no faster than `to` takes them. Returns why it cannot read any more, or no error if
+/// it cannot write.
+template <class From, class To>
+asio::awaitable<asio::error_code> copy_bytes(From& from, To& to) {
+  std::array<char, 16 << 10> bytes;  // the largest record of TLS
+  for (asio::error_code error; !error;) {
+    const std::size_t size = co_await from.async_read_some(asio::buffer(bytes), into(error));
+    if (error) co_return error;
+    co_await asio::async_write(to, asio::buffer(bytes, size), into(error));
+  }
+  co_return asio::error_code();
+}
+
+/// The two connections of one client. They live as long as a coroutine uses them.
+struct Tunnel : std::enable_shared_from_this<Tunnel> {
+  Tunnel(Socket socket, asio::ssl::context& tls)
+      : client(std::move(socket), tls),
+        server(client.get_executor()),
+        timer(client.get_executor()) {}
+
+  /// Ends all operations. The only possible error is that a socket is closed already.
+  void close() {
+    asio::error_code ignored;
+    client.next_layer().close(ignored);
+    server.close(ignored);
+  }
+
+  void close_after(Clock::duration time) {
+    timer.expires_after(time);
+    timer.async_wait([weak = weak_from_this()](asio::error_code cancelled) {
+      if (const auto tunnel = weak.lock(); tunnel && !cancelled) tunnel->close();
+    });
+  }
+
+  asio::ssl::stream<Socket> client;
+  Socket server;
+  Timer timer;
+};
+
+/// A client that has ended its side still gets its responses. So does one whose server has stopped
+/// reading.
+asio::awaitable<void> pass_requests(std::shared_ptr<Tunnel> tunnel) {
+  asio::error_code error = co_await copy_bytes(tunnel->client, tunnel->server);
+  if (error == asio::error::eof) tunnel->server.shutdown(Socket::shutdown_send, error);
+  if (error) tunnel->close();
+}
+
+/// Only a server that ends properly lets TLS end properly. So a client notices half a response.
+asio::awaitable<void> pass_responses(std::shared_ptr<Tunnel> tunnel, Clock::duration timeout) {
+  asio::error_code error = co_await copy_bytes(tunnel->server, tunnel->client);
+  tunnel->close_after(timeout);
+  if (error == asio::error::eof) co_await tunnel->client.async_shutdown(into(error));
+  tunnel->close();
+}
+
+struct Terminator {
+  asio::awaitable<void> serve(std::shared_ptr<Tunnel> tunnel) {
+    const bool is_secure = co_await shake_hands(tunnel);  // GCC 12 miscompiles this inside an if
+    if (!is_secure) co_return;
+    co_await tunnel->server.async_connect(config.server, asio::use_awaitable);
+    tunnel->server.set_option(asio::ip::tcp::no_delay(true));
+    asio::co_spawn(acceptor.get_executor(), pass_requests(tunnel), asio::detached);
+    co_await pass_responses(tunnel, config.handshake_timeout);
+  }
+
+  /// Silent clients must not take all descriptors of the process, so they have two limits.
+  asio::awaitable<bool> shake_hands(std::shared_ptr<Tunnel> tunnel) {
+    tunnel->client.next_layer().set_option(asio::ip::tcp::no_delay(true));
+    tunnel->close_after(config.handshake_timeout);
+    handshakes.push_back(tunnel);
+    if (handshakes.size() > config.max_handshakes) {
+      handshakes.front()->close();
+      handshakes.pop_front();
+    }
+    asio::error_code error;
+    co_await tunnel->client.async_handshake(asio::ssl::stream_base::server, into(error));
+    std::erase(handshakes, tunnel);
+    tunnel->timer.cancel();
+    co_return !error;
+  }
+
+  asio::ip::tcp::acceptor acceptor;
+  TlsConfig config;
+  asio::ssl::context tls{asio::ssl::context::tls_server};
+  std::deque<std::shared_ptr<Tunnel>> handshakes = {};  // in progress, the oldest first
+};
+
+/// An exception of serve() ends the connections of one client only.
+asio::awaitable<void> accept_clients(std::unique_ptr<Terminator> terminator) {
+  const std::function<void(Socket)> serve = [&](Socket socket) {
+    const auto tunnel = std::make_shared<Tunnel>(std::move(socket), terminator->tls);
+    asio::co_spawn(terminator->acceptor.get_executor(), terminator->serve(tunnel), asio::detached);
+  };
+  co_await octet::tcp::accept_each(terminator->acceptor, serve);
+}
+
+}  // namespace
+
+void terminate_tls(asio::ip::tcp::acceptor acceptor, const TlsConfig& config) {
+  const auto executor = acceptor.get_executor();
+  std::unique_ptr<Terminator> terminator(new Terminator{std::move(acceptor), config});
+  terminator->tls.use_certificate_chain_file(config.certificate.file());
+  terminator->tls.use_private_key_file(config.certificate.key_file(), asio::ssl::context::pem);
+  asio::co_spawn(executor, accept_clients(std::move(terminator)), asio::detached);
+}
+
+}  // namespace octet::service::demo

@@ -1,0 +1,77 @@
+# Programs for people, on a solution of the stage. WHAT.cc becomes demo_N_WHAT_SOLUTION in the stage's build folder.
+# No part and no grader depends on one.
+
+# add_demos(): each file of demo/ is a program.
+function(add_demos)
+  find_files(files ${CMAKE_CURRENT_SOURCE_DIR}/demo/*.cc)
+  foreach(file IN LISTS files)
+    add_program(${file})
+  endforeach()
+endfunction()
+
+# add_app(NAME USES PARTS...): the application in apps/NAME/, which runs on these parts of its stage.
+#
+#   CMakeLists.txt     defines the library app_NAME, unless packages are missing
+#   programs/          each file is a program
+#   packages.txt       the packages that it needs beyond those of the build
+#   tests/             its tests with the reference
+function(add_app name)
+  cmake_parse_arguments(APP "" "" "USES" ${ARGN})
+  check_parts_of_app(${name} "${APP_USES}")
+  set(folder ${CMAKE_CURRENT_SOURCE_DIR}/apps/${name})
+  add_subdirectory(${folder})
+
+  list(JOIN APP_USES ", " uses)
+  find_files(files ${folder}/programs/*.cc)
+  foreach(file IN LISTS files)
+    get_filename_component(what ${file} NAME_WE)
+    file(CONFIGURE OUTPUT uses/${what} CONTENT "${uses}\n")  # ./lab run shows them
+    if(TARGET app_${name})
+      # GNU ld reads each library once, so all applications come before the solution that they call.
+      get_target_property(others app_${name} INTERFACE_LINK_LIBRARIES)
+      list(FILTER others INCLUDE REGEX "^app_")
+      add_program(${file} app_${name} ${others})
+    else()
+      list(TRANSFORM stage_solutions PREPEND demo_${stage_number}_${what}_ OUTPUT_VARIABLE programs)
+      lacks_packages(${folder}/packages.txt ${programs})
+    endif()
+  endforeach()
+
+  if(NOT "reference" IN_LIST stage_solutions OR NOT EXISTS ${folder}/tests/CMakeLists.txt)
+    return()
+  elseif(TARGET app_${name})
+    add_subdirectory(${folder}/tests)
+  else()
+    missing_packages(reason ${folder}/packages.txt)
+    add_skipped_test(${name}_test "${reason}")
+  endif()
+endfunction()
+
+function(check_parts_of_app name parts)
+  if(NOT parts)
+    message(FATAL_ERROR "application ${name} lacks USES")
+  endif()
+  get_directory_property(declared OCTET_PARTS)
+  foreach(part IN LISTS parts)
+    if(NOT part IN_LIST declared)
+      message(FATAL_ERROR "application ${name} uses ${part}, which is no part of stage ${stage_number}")
+    endif()
+  endforeach()
+endfunction()
+
+# add_program(FILE LIBRARIES...): one program for each solution.
+function(add_program file)
+  get_filename_component(what ${file} NAME_WE)
+  foreach(solution IN LISTS stage_solutions)
+    set(program demo_${stage_number}_${what}_${solution})
+    add_executable(${program} ${file})
+    target_link_libraries(${program} PRIVATE ${ARGN} stage${stage_number}_${solution} octet_strict CLI11::CLI11 fmt::fmt)
+    if(what MATCHES "_node$")
+      target_link_libraries(${program} PRIVATE octet_tcp)
+    endif()
+    # ./lab run builds a student's program when somebody wants to see it.
+    if(solution STREQUAL "starter" AND "reference" IN_LIST stage_solutions)
+      set_target_properties(${program} PROPERTIES EXCLUDE_FROM_ALL ON)
+    endif()
+  endforeach()
+endfunction()
