@@ -36,12 +36,11 @@ class Possibilities {
   bool add(One one) {
     std::vector<std::size_t>& rivals = with_state_[one.state];
     const auto at = [this](std::size_t place) -> One& { return all_[place]; };
-    if (std::ranges::any_of(
-            rivals, [&](const One& rival) { return rival.covers(one); }, at)) {
+    if (std::ranges::any_of(rivals, [&](const One& rival) { return rival.covers(one); }, at)) {
       return false;
     }
-    const auto covered = std::ranges::find_if(
-        rivals, [&](const One& rival) { return one.covers(rival); }, at);
+    const auto covered =
+        std::ranges::find_if(rivals, [&](const One& rival) { return one.covers(rival); }, at);
     if (covered != rivals.end()) {
       at(*covered) = std::move(one);
     } else {

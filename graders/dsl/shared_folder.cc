@@ -16,7 +16,7 @@ namespace {
 namespace fs = std::filesystem;
 
 bool is_plain_file(const Descriptor& file) {
-  struct stat found {};
+  struct stat found{};
   return fstat(file.number(), &found) == 0 && S_ISREG(found.st_mode);
 }
 

@@ -38,7 +38,7 @@ static_assert(std::endian::native == std::endian::little, "the encoding is littl
 /// What is encoded as the bytes that it has in memory.
 template <class T>
 concept Number = std::is_arithmetic_v<T> || std::is_enum_v<T> || is_a<T, std::chrono::duration> ||
-    is_a<T, std::chrono::time_point>;
+                 is_a<T, std::chrono::time_point>;
 
 /// A std::string, or a std::vector of numbers. It is copied as a whole. std::vector<bool> has no
 /// place in memory for each element.
@@ -48,14 +48,10 @@ concept Packed = Container<T> && Number<typename T::value_type> && requires(cons
 };
 
 template <class T, class Archive>
-concept SerializesItself = requires(T& value, Archive& archive) {
-  value.serialize(archive);
-};
+concept SerializesItself = requires(T& value, Archive& archive) { value.serialize(archive); };
 
 template <class T>
-concept EncodedByFields = PlainStruct<T> && !requires {
-  std::tuple_size<T>::value;
-};
+concept EncodedByFields = PlainStruct<T> && !requires { std::tuple_size<T>::value; };
 
 /// A cereal archive that appends to bytes. Equal values have equal bytes: a number is little-endian
 /// and as wide as its type, a size takes four bytes, containers are ordered.
@@ -252,13 +248,13 @@ void decode(std::string_view bytes, T& into) {
 namespace cereal {
 
 template <class T>
-requires std::is_arithmetic_v<T>
+  requires std::is_arithmetic_v<T>
 void CEREAL_SAVE_FUNCTION_NAME(octet::erase::Writer& writer, const T& number) {
   writer(number);
 }
 
 template <class T>
-requires std::is_arithmetic_v<T>
+  requires std::is_arithmetic_v<T>
 void CEREAL_LOAD_FUNCTION_NAME(octet::erase::Reader& reader, T& number) {
   reader(number);
 }

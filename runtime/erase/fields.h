@@ -25,9 +25,7 @@ struct Anything {
 
 template <class T, std::size_t... I>
 constexpr bool is_made_of(std::index_sequence<I...>) {
-  return requires {
-    T{(static_cast<void>(I), std::declval<Anything>())...};
-  };
+  return requires { T{(static_cast<void>(I), std::declval<Anything>())...}; };
 }
 
 constexpr std::size_t most_fields = 12;

@@ -12,10 +12,9 @@ namespace octet::erase {
 
 template <class Node, class Message>
 struct HandlerOfMessage {
-  static constexpr bool exists = requires(Node & node, const Message& message, NodeId from,
-                                          Context<typename Node::Protocol>& ctx) {
-    node.on(message, from, ctx);
-  };
+  static constexpr bool exists =
+      requires(Node& node, const Message& message, NodeId from,
+               Context<typename Node::Protocol>& ctx) { node.on(message, from, ctx); };
   static_assert(exists,
                 "a message of the protocol has no handler: write "
                 "void on(const THE_MESSAGE&, NodeId from, Context& ctx)");
@@ -24,9 +23,9 @@ struct HandlerOfMessage {
 template <class Node, class Timer>
 struct HandlerOfTimer {
   static constexpr bool exists =
-      requires(Node & node, const Timer& timer, Context<typename Node::Protocol>& ctx) {
-    node.on(timer, ctx);
-  };
+      requires(Node& node, const Timer& timer, Context<typename Node::Protocol>& ctx) {
+        node.on(timer, ctx);
+      };
   static_assert(exists,
                 "a timer or an input of the protocol has no handler: write "
                 "void on(const THE_TIMER&, Context& ctx)");
@@ -65,7 +64,7 @@ struct NodeParts {
       requires(const Node& node) { node.view(); },
       "a node needs View view() const, which tests look at");
   static_assert(
-      requires(Node & node, std::span<const typename Node::Protocol::Record> recovered,
+      requires(Node& node, std::span<const typename Node::Protocol::Record> recovered,
                Context<typename Node::Protocol>& ctx) { node.start(recovered, ctx); },
       "a node needs void start(std::span<const Protocol::Record> recovered, Context& ctx)");
 };

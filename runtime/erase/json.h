@@ -49,9 +49,7 @@ template <class T>
 concept Text = std::convertible_to<const T&, std::string_view>;
 
 template <class T>
-concept Range = requires(const T& value) {
-  value.begin();
-};
+concept Range = requires(const T& value) { value.begin(); };
 
 /// What a class with a serialize() shows, in the place of a cereal archive.
 class Lister {

@@ -13,21 +13,15 @@ template <class... Parameters, template <class...> class Template>
 constexpr bool is_a<Template<Parameters...>, Template> = true;
 
 template <class T>
-concept Unordered = requires {
-  typename T::hasher;
-};
+concept Unordered = requires { typename T::hasher; };
 
 /// A std::vector, std::deque, std::set, std::map or std::string. No unordered container: equal ones
 /// may list their elements in different orders.
 template <class T>
-concept Container = !Unordered<T> && requires {
-  typename T::allocator_type;
-};
+concept Container = !Unordered<T> && requires { typename T::allocator_type; };
 
 template <class T>
-concept Map = Container<T> && requires {
-  typename T::mapped_type;
-};
+concept Map = Container<T> && requires { typename T::mapped_type; };
 
 /// Does what std::visit does, for one variant and without a result. It compiles in a fraction of
 /// the time, and a node has dozens of such calls.

@@ -63,8 +63,7 @@ const Names& field_names() {
   static const Names names = []<std::size_t... I>(std::index_sequence<I...>) {
     // In a variable, the pointers would need what they point to.
     return detail::field_names_in(detail::spelled<detail::pointers_to_fields<T>()[I]...>());
-  }
-  (std::make_index_sequence<field_count<T>()>());
+  }(std::make_index_sequence<field_count<T>()>());
   return names;
 }
 
@@ -75,8 +74,7 @@ std::string_view enumerator_name(T value) {
   if constexpr (requires { T{0}; }) {
     static const Names names = []<std::size_t... I>(std::index_sequence<I...>) {
       return detail::enumerator_names_in(detail::spelled<static_cast<T>(I)...>());
-    }
-    (std::make_index_sequence<16>());
+    }(std::make_index_sequence<16>());
     const auto number = static_cast<std::uint64_t>(value);
     if (number < names.size()) return names[number];
   }

@@ -30,8 +30,7 @@ std::string array(const std::vector<std::string>& texts) {
 
 std::string error(std::string_view text) {
   std::string line(text);
-  std::ranges::replace_if(
-      line, [](char byte) { return byte == '\r' || byte == '\n'; }, ' ');
+  std::ranges::replace_if(line, [](char byte) { return byte == '\r' || byte == '\n'; }, ' ');
   return fmt::format("-{}\r\n", line);
 }
 

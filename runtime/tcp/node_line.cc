@@ -22,8 +22,7 @@ constexpr auto pause_between_tries = std::chrono::milliseconds(100);
 NodeLine::NodeLine(asio::io_context& io, const asio::ip::tcp::endpoint& at,
                    std::function<void()> on_up)
     : io_(io), at_(at), on_up_(std::move(on_up)) {
-  asio::co_spawn(
-      io_, [this] { return stay_connected(); }, rethrow);
+  asio::co_spawn(io_, [this] { return stay_connected(); }, rethrow);
 }
 
 void NodeLine::ask(const std::string& line, Answer answer) {

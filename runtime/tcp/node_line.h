@@ -28,8 +28,7 @@ class NodeLine {
   bool is_waiting() const { return !answers_.empty(); }
 
   /// Does nothing when the node is down. There is no answer if the node goes down.
-  void ask(
-      const std::string& line, Answer answer = [](std::string_view) {});
+  void ask(const std::string& line, Answer answer = [](std::string_view) {});
 
  private:
   asio::awaitable<void> stay_connected();

@@ -44,8 +44,7 @@ static_assert(words.size() == static_cast<std::size_t>(Event::Kind::note) + 1);
 
 /// Keeps a line on one line, whatever bytes the strings of a trace contain.
 std::string on_one_line(std::string text) {
-  std::ranges::replace_if(
-      text, [](unsigned char c) { return c < ' ' || c == 0x7f; }, ' ');
+  std::ranges::replace_if(text, [](unsigned char c) { return c < ' ' || c == 0x7f; }, ' ');
   return text;
 }
 

@@ -20,7 +20,7 @@ using fs::perms;
 bool is_reachable(const fs::path& path, unsigned user) {
   const fs::path parent = path.parent_path();
   if (parent == path) return true;
-  struct stat of {};
+  struct stat of{};
   if (stat(parent.c_str(), &of) != 0) return false;
   const bool is_open =
       (of.st_mode & S_IXOTH) != 0 || ((of.st_mode & S_IXGRP) != 0 && of.st_gid == user);

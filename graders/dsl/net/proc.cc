@@ -77,7 +77,7 @@ class EyesOfOwner {
  public:
   explicit EyesOfOwner(pid_t pid) {
     prctl(PR_GET_PDEATHSIG, &at_parents_end_);
-    struct stat owned {};
+    struct stat owned{};
     if (geteuid() != 0 || stat(fmt::format("/proc/{}", pid).c_str(), &owned) != 0) return;
     setfsgid(owned.st_gid);
     setfsuid(owned.st_uid);

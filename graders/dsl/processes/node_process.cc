@@ -50,8 +50,7 @@ class HostedNode {
         test_(io) {
     runner_.on_output = [this](const Bytes& output) { tell(output); };
     runner_.start();
-    asio::co_spawn(
-        io, [this] { return serve(); }, octet::tcp::rethrow);
+    asio::co_spawn(io, [this] { return serve(); }, octet::tcp::rethrow);
   }
 
   std::uint16_t port() const { return door_.local_endpoint().port(); }

@@ -60,7 +60,7 @@ void note_crash(int signal, siginfo_t*, void* context) {
 }
 
 void handle(int signal) {
-  struct sigaction action {};
+  struct sigaction action{};
   action.sa_sigaction = &note_crash;
   action.sa_flags = SA_SIGINFO | SA_ONSTACK | static_cast<int>(SA_RESETHAND);
   sigaction(signal, &action, nullptr);

@@ -25,7 +25,7 @@ void become_real_user(uid_t user, gid_t group) {
 /// In a container, root may limit only processes of its own real user. So it takes that of the
 /// other process for a moment.
 void limit_process(pid_t process, __rlimit_resource resource, rlimit limit) {
-  struct stat owned {};
+  struct stat owned{};
   if (stat(("/proc/" + std::to_string(process)).c_str(), &owned) != 0) {
     throw std::system_error(errno, std::generic_category(), "find the process to limit");
   }

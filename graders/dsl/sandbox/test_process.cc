@@ -69,7 +69,7 @@ std::array<Watched, 4> watched{{{0, "standard input"},
 void watch_descriptors() {
   watched.back().descriptor = open("/dev/null", O_RDONLY | O_CLOEXEC);
   for (Watched& each : watched) {
-    struct stat now {};
+    struct stat now{};
     fstat(each.descriptor, &now);
     each.device = now.st_dev;
     each.inode = now.st_ino;
@@ -140,7 +140,7 @@ void leave_network(const std::vector<std::string>& worker) {
 std::string lost_descriptors() {
   std::string lost;
   for (const Watched& each : watched) {
-    struct stat now {};
+    struct stat now{};
     const bool same =
         fstat(each.descriptor, &now) == 0 && now.st_dev == each.device && now.st_ino == each.inode;
     if (!same) lost += (lost.empty() ? "" : ", ") + std::string(each.name);

@@ -91,7 +91,7 @@ void RemoteNode::take(Sights sights) const {
   view_.reset();
 }
 
-void RemoteNode::look(bool Looks::*what) const {
+void RemoteNode::look(bool Looks::* what) const {
   looks_.*what = true;
   if (seen_.*what) return;
   Looks only;

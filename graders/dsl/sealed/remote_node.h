@@ -59,7 +59,7 @@ class RemoteNode final : public AnyNode {
 
   /// Asks for a sight unless it came with the last event. Asks for it with the next event, too,
   /// because who has looked will look again.
-  void look(bool Looks::*what) const;
+  void look(bool Looks::* what) const;
   void take(Sights sights) const;
 
   /// Whether the worker has made this copy. Until then, `node_` is the original.

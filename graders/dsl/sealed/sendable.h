@@ -60,10 +60,10 @@ constexpr bool is_changed =
     !is_loop<std::remove_cvref_t<Parameter>>;
 
 template <class Parameter>
-constexpr bool can_be_argument = is_loop<std::remove_cvref_t<Parameter>> ||
-                                 detail::can_be_encoded<std::remove_cvref_t<Parameter>> ||
-                                 (std::is_abstract_v<std::remove_cvref_t<Parameter>> &&
-                                  !is_changed<Parameter>);
+constexpr bool can_be_argument =
+    is_loop<std::remove_cvref_t<Parameter>> ||
+    detail::can_be_encoded<std::remove_cvref_t<Parameter>> ||
+    (std::is_abstract_v<std::remove_cvref_t<Parameter>> && !is_changed<Parameter>);
 
 template <class Result>
 constexpr bool can_be_result = std::is_void_v<Result> || detail::is_object<Result> ||

@@ -118,7 +118,7 @@ struct Argument {
 };
 
 template <class Parameter, class T>
-requires std::is_abstract_v<T>
+  requires std::is_abstract_v<T>
 struct Argument<Parameter, T> {
   explicit Argument(erase::Reader& reader) { reader(id); }
   Parameter get() { return objects().at<T>(id); }

@@ -102,8 +102,7 @@ void expect_equal_reads(StoreCluster& store, CausalSessions& sessions) {
   for (const std::string key : {"e0", "e1", "e2", "s0", "s1", "s2", "c0", "c1", "c2"}) {
     const Values values = copies[key];
     for (const NodeId node : store.nodes()) {
-      expect_shown(
-          store, [&] { return store.get(node, key); }, values, "at " + name(node));
+      expect_shown(store, [&] { return store.get(node, key); }, values, "at " + name(node));
       if (key.front() == 's') store.read(node, key, Level::strong);
     }
     if (key.front() != 'c') continue;

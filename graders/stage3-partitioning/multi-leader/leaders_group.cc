@@ -115,8 +115,7 @@ void Group::wait_until_alike(NodeId one, NodeId other) {
 }
 
 View Group::expect_agreement(Duration within) {
-  const bool is_reached = grading::run_in_steps(
-      world_, [&] { return agree(); }, within, step);
+  const bool is_reached = grading::run_in_steps(world_, [&] { return agree(); }, within, step);
   if (is_reached) world_.run_for(3 * config_.sync_interval);
   if (agree()) return view(leaders().front());
   fail(fmt::format(

@@ -116,9 +116,8 @@ GRADED_TEST(Members, OneChangeAtATime, 2,
   using Places = std::vector<std::size_t>;
   for (const Places& first : {Places{0, 1, 2, 3}, Places{0, 1}, Places{0, 3}, Places{0, 3, 4, 5}}) {
     for (const Places& second : {Places{0, 1, 2, 4}, Places{0, 2}}) {
-      simulate({.options = limited}, [&](World& world) {
-        expect_two_answers(world, {first, second});
-      });
+      simulate({.options = limited},
+               [&](World& world) { expect_two_answers(world, {first, second}); });
     }
   }
 }

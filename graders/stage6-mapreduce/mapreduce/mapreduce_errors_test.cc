@@ -38,9 +38,8 @@ GRADED_TEST(MapReduce, MissingFiles, 1,
   const grading::SharedFolder folder;
   const std::string missing = folder.path() / "missing";
   expect_error("make_splits() of a missing file", missing, [&] { make_splits(missing, 100); });
-  expect_error("a map task without its input", missing, [&] {
-    run_map("checksums", {missing, 0, 10}, {.folder = folder.path()});
-  });
+  expect_error("a map task without its input", missing,
+               [&] { run_map("checksums", {missing, 0, 10}, {.folder = folder.path()}); });
 
   const JobRun run{.job = "checksums", .input = "key value 1\n"};
   std::vector<std::string> files = run_maps(run, folder.path()).front();

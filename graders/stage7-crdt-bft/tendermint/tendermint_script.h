@@ -71,7 +71,7 @@ class Script {
     if (from == to) return true;
     const char speaker = names_.at(from);
     Place& place = places_[{from, to}];
-    std::string_view Round::*step = &Round::gossip;
+    std::string_view Round::* step = &Round::gossip;
     if (!is_gossip()) {
       if (!std::exchange(place.has_begun, true)) return false;  // the submitted command
       step = next_step(speaker, place);
@@ -80,7 +80,7 @@ class Script {
            allows(rounds_[place.round].*step, speaker, names_.at(to));
   }
 
-  std::string_view Round::*next_step(char speaker, Place& place) {
+  std::string_view Round::* next_step(char speaker, Place& place) {
     if (place.sent == 3) place = {place.round + 1, 0, true};
     if (place.sent == 0 && std::toupper(speaker) != "ABCD"[place.round % 4]) ++place.sent;
     latest_ = std::max(latest_, place.round);

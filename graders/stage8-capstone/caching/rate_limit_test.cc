@@ -137,8 +137,7 @@ int ask_in_the_middle(int allocation) {
   const auto ask = [&] { return limiter->admits("a", Clock::time_point(1h)) ? 1 : 0; };
   int first = 0;
   int second = 0;
-  grading::interleave(
-      allocation, [&] { first = ask(); }, [&] { second = ask(); });
+  grading::interleave(allocation, [&] { first = ask(); }, [&] { second = ask(); });
   return first + second;
 }
 

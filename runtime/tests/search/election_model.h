@@ -11,10 +11,7 @@ namespace octet::election {
 /// Voters 1 to 3, to the end of some term.
 inline search::Model three_voters(std::uint32_t max_crashes, std::uint32_t last_term) {
   search::Model model{.nodes = {1, 2, 3},
-                      .make =
-                          [](NodeId) {
-                            return make_node(Voter({1, 2, 3}));
-                          },
+                      .make = [](NodeId) { return make_node(Voter({1, 2, 3})); },
                       .max_crashes = max_crashes,
                       .max_copies = 1};
   model.invariant("no term has two leaders", [](const search::Snapshot& at) -> std::string {

@@ -17,8 +17,7 @@ namespace {
 class Receiver {
  public:
   Receiver() {
-    asio::co_spawn(
-        io_, [this] { return receive(); }, rethrow);
+    asio::co_spawn(io_, [this] { return receive(); }, rethrow);
     link_->start();
     run_until_received(1);
   }

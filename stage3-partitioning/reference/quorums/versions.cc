@@ -11,9 +11,8 @@ bool VersionVector::covers(const Dot& dot) const {
 }
 
 bool VersionVector::covers(const VersionVector& other) const {
-  return std::ranges::all_of(other.up_to, [&](const auto& entry) {
-    return covers(Dot{entry.first, entry.second});
-  });
+  return std::ranges::all_of(
+      other.up_to, [&](const auto& entry) { return covers(Dot{entry.first, entry.second}); });
 }
 
 void VersionVector::merge(const VersionVector& other) {

@@ -53,8 +53,7 @@ Value Store::get(const std::string& key) const {
 }
 
 Result Store::execute(const Operation& operation) {
-  const std::string& key = std::visit(
-      [](const auto& any) -> auto& { return any.key; }, operation);
+  const std::string& key = std::visit([](const auto& any) -> auto& { return any.key; }, operation);
   const auto place = values_.try_emplace(key).first;
   Result result = std::visit(Executed{place->second}, operation);
   if (place->second.empty()) values_.erase(place);  // a key without a value is empty, too

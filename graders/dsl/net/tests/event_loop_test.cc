@@ -50,7 +50,9 @@ TEST(EventLoop, TimersOfOtherLoopsFollowTheHandToo) {
 }
 
 TEST(EventLoop, GivesTheClockBack) {
-  { const EventLoop loop; }
+  {
+    const EventLoop loop;
+  }
   EXPECT_FALSE(Clock::is_held());
 }
 
