@@ -20,11 +20,16 @@ foreach(sanitizer ${sanitizers})
                         PRIVATE octet_sanitized_${sanitizer} runtime_tests octet_strict)
   sanitize(runtime_test_${sanitizer} ${sanitizer})
 endforeach()
-gtest_discover_tests(runtime_test DISCOVERY_TIMEOUT 60)
+discover_tests(runtime_test)
+register_test(asan.runtime COMMAND runtime_test_address BUILDS runtime_test_address
+  LABELS asan runtime share1 PROPERTIES TIMEOUT 600)
+# In the share of tsan.1, which needs the same libraries.
+register_test(tsan.runtime COMMAND runtime_test_thread --gtest_filter=Conformance/Tcp.*:TcpProcess.*:*Disk.*:Link.*
+  BUILDS runtime_test_thread LABELS tsan runtime share7 PROPERTIES TIMEOUT 600)
 
 # What the compiler says to who forgets a handler.
 add_test(NAME Contract.AMissingHandlerIsOneSentence
   COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only -I${CMAKE_SOURCE_DIR}
           ${CMAKE_CURRENT_SOURCE_DIR}/erase/missing_handler.cc)
-set_tests_properties(Contract.AMissingHandlerIsOneSentence PROPERTIES
+set_tests_properties(Contract.AMissingHandlerIsOneSentence PROPERTIES LABELS "units;runtime;quick"
   PASS_REGULAR_EXPRESSION "a message of the protocol has no handler: write void on\\(")

@@ -10,6 +10,7 @@
 function(add_fuzzers)
   cmake_parse_arguments(FUZZ "" "IN" "CODECS;SOURCES;LIBRARIES;DEPENDS" ${ARGN})
   find_fuzzer()
+  folder_label(label)
   set(here ${CMAKE_CURRENT_SOURCE_DIR})
   set(reference ${here}/../reference)
   if(FUZZ_IN)
@@ -21,9 +22,8 @@ function(add_fuzzers)
   foreach(source ${FUZZ_CODECS})
     get_filename_component(codec ${source} NAME)
     if(NOT FUZZ_LINKS)
-      add_test(NAME fuzz.${codec} COMMAND ${CMAKE_COMMAND} -E echo
-               "skipped: fuzzing needs clang++ and libFuzzer (packages clang, libclang-rt-dev)")
-      set_tests_properties(fuzz.${codec} PROPERTIES SKIP_REGULAR_EXPRESSION "skipped:")
+      register_test(fuzz.${codec} LABELS fuzz ${label}
+        SKIP "packages are missing: sudo apt-get install -y clang-19 libclang-rt-19-dev")
       continue()
     endif()
 
@@ -38,10 +38,9 @@ function(add_fuzzers)
       DEPENDS ${codec}_fuzz.cc ${reference}/${source}.cc ${reference}/${source}.h ${FUZZ_DEPENDS}
       COMMENT "Building the fuzzer of ${codec}"
       VERBATIM)
-    add_custom_target(fuzz_${codec} ALL DEPENDS ${fuzzer})
+    add_custom_target(fuzz_${codec} DEPENDS ${fuzzer})
     # libFuzzer adds what it finds to the first folder; a new one each time keeps runs alike.
-    add_test(
-      NAME fuzz.${codec}
+    register_test(fuzz.${codec} BUILDS fuzz_${codec} LABELS fuzz ${label} PROPERTIES TIMEOUT 300
       COMMAND sh -c "rm -rf ${scratch} && mkdir ${scratch} && exec ${fuzzer} -runs=200000 -seed=1 \
 -max_len=256 -malloc_limit_mb=16 -rss_limit_mb=1024 -artifact_prefix=${scratch}/ ${scratch} \
 ${here}/corpus/${codec}")
@@ -50,7 +49,7 @@ endfunction()
 
 # Sets FUZZ_CXX, and FUZZ_LINKS when it has libFuzzer.
 macro(find_fuzzer)
-  find_program(FUZZ_CXX clang++)
+  find_program(FUZZ_CXX NAMES clang++-19 clang++)
   if(FUZZ_CXX AND NOT DEFINED FUZZ_LINKS)
     # A Clang without its run-time library finds out only when it links.
     file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/probe.cc

@@ -1,17 +1,12 @@
 # The project's own tests: what ./lab test runs.
 add_library(octet_testing STATIC
   ctest.cc
-  ctest_log.cc
   format.cc
   lint.cc
   namespaces.cc
-  report.cc
-  sanitizers.cc
   suite.cc
   tree_files.cc
-  browser/browser.cc
-  browser/view.cc
-  browser/visits.cc
+  view.cc
   debian/bare_debian.cc
   debian/debian.cc
   debian/release.cc
@@ -33,6 +28,7 @@ add_library(octet_testing STATIC
   submissions/handing_in.cc
   texts/commands.cc
   texts/docs.cc
+  texts/quotes.cc
   texts/shown_commands.cc
   texts/terminals.cc
   texts/texts.cc
@@ -45,11 +41,11 @@ target_link_libraries(octet_testing
 add_dependencies(octet_testing octet_jail)
 
 add_unit_tests(testing_tests
-  tests/ctest_log_test.cc
   tests/explained_test.cc
   tests/grader_test.cc
   tests/namespaces_test.cc
   tests/passed_test.cc
+  tests/quotes_test.cc
   tests/shown_commands_test.cc
   tests/table_test.cc
   tests/terminals_test.cc
@@ -57,3 +53,5 @@ add_unit_tests(testing_tests
   tests/tour_test.cc
   tests/verdict_test.cc
   LIBRARIES octet_testing)
+
+include(suites.cmake)

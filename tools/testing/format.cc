@@ -15,16 +15,19 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* clang_format = "clang-format";
 /// Other versions lay some lines out differently.
-constexpr std::string_view version = "version 14.";
+constexpr const char* clang_format = "clang-format-19";
 
 bool is_of_students(const std::string& file) {
   return file.find("/api/") != std::string::npos;
 }
 
+bool is_of_program(const std::string& file) {
+  return file.find("/demo/") != std::string::npos || file.find("/apps/") != std::string::npos;
+}
+
 bool is_ours(const std::string& file) {
-  return file.starts_with("graders/stage") || file.find("/demo/") != std::string::npos;
+  return file.starts_with("graders/stage") || is_of_program(file);
 }
 
 /// Graders and demos must not have classes in the namespaces in which students write.
@@ -44,11 +47,13 @@ Check check_names(const fs::path& root, const std::vector<fs::path>& files) {
 }
 
 /// Nothing outside of bench/ and tools/ includes their files. The runtime does not know the
-/// checker, and neither knows a grader. The graders' common code knows no stage.
+/// checker, and neither knows a grader. The graders' common code knows no stage. No part and no
+/// grader knows a demo or an application.
 bool runs_up(const std::string& file, const std::string& included) {
   for (const char* top : {"bench/", "tools/"}) {
     if (included.starts_with(top)) return !file.starts_with(top);
   }
+  if (is_of_program(included)) return !is_of_program(file) && !file.starts_with("bench/");
   if (included.starts_with("checker/")) return file.starts_with("runtime/");
   const bool is_below_graders = file.starts_with("runtime/") || file.starts_with("checker/");
   if (included.starts_with("graders/dsl/")) return is_below_graders;
@@ -75,10 +80,8 @@ Checks check_format(const Request& request) {
   const fs::path& root = request.project.root();
   const std::vector<fs::path> files = tree_files(root, {".cc", ".h"});
   Checks checks = {check_names(root, files), check_includes(root, files)};
-  const std::string has =
-      lab::is_installed(clang_format) ? lab::capture({clang_format, "--version"}).output : "none\n";
-  if (has.find(version) == std::string::npos) {
-    fmt::print("  skipped: clang-format {} decides, here is {}", version, has);
+  if (!lab::is_installed(clang_format)) {
+    checks.push_back(skipped(fmt::format("{} is missing", clang_format)));
     return checks;
   }
   lab::Command command = {clang_format, "--dry-run", "-Werror"};

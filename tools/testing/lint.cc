@@ -8,7 +8,6 @@
 
 #include "runtime/content_of.h"
 #include "tools/project/build.h"
-#include "tools/project/errors.h"
 #include "tools/project/parallel.h"
 #include "tools/project/subprocess.h"
 #include "tools/project/terminal.h"
@@ -63,17 +62,18 @@ std::string find_mistakes(const fs::path& root, const fs::path& commands, const 
 }  // namespace
 
 Checks check_lint(const Request& request) {
-  if (!lab::is_installed(clang_tidy)) throw lab::Failure(fmt::format("install {}", clang_tidy));
-  lab::build(
-      request.project,
-      {.preset = "lint", .target = "lab", .folder = "tools/", .whose = "the lab clang_tidy"});
+  if (!lab::is_installed(clang_tidy)) return {skipped(fmt::format("{} is missing", clang_tidy))};
+  lab::build(request.project, {.preset = "lint", .target = "build.ninja", .whose = "the tree"});
   const fs::path& root = request.project.root();
   const fs::path build = lab::build_folder(request.project, "lint");
   const Commands commands = read_commands(build);
   const fs::path folder = write_commands(commands, build);
 
   std::vector<std::string> files;
-  for (const auto& [file, entry] : commands) files.push_back(file);
+  for (std::size_t index = 0; const auto& [file, entry] : commands) {
+    if (request.is_in_share(index++, lint_share_count) && request.has_name(file))
+      files.push_back(file);
+  }
   Checks checks(files.size());
   lab::Progress progress("clang-tidy");
   std::mutex reporting;

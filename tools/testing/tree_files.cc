@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "tools/project/subprocess.h"
+
 namespace octet::selftest {
 
 namespace fs = std::filesystem;
@@ -22,6 +24,10 @@ std::vector<fs::path> tree_files(const fs::path& root,
   }
   std::ranges::sort(files);
   return files;
+}
+
+bool has_changes(const fs::path& root) {
+  return !lab::capture({"git", "-C", root, "status", "--porcelain"}).output.empty();
 }
 
 }  // namespace octet::selftest

@@ -12,4 +12,7 @@ namespace octet::selftest {
 std::vector<std::filesystem::path> tree_files(const std::filesystem::path& root,
                                               std::initializer_list<std::string_view> extensions);
 
+/// Whether the tree differs from its last commit, or has none.
+bool has_changes(const std::filesystem::path& root);
+
 }  // namespace octet::selftest

@@ -18,8 +18,7 @@ target_compile_definitions(dsl_test PRIVATE
   GRADER_UNDER_TEST="$<TARGET_FILE:evil_grader>" GRADER_IS_SANITIZED=false
   SEALED_JUDGE="$<TARGET_FILE:sealed_judge>" SEALED_WORKER="$<TARGET_FILE:sealed_worker>")
 add_dependencies(dsl_test evil_grader sealed_judge sealed_worker)
-add_test(NAME dsl COMMAND dsl_test --gtest_brief=1)
-set_tests_properties(dsl PROPERTIES LABELS dsl)
+add_program_test(dsl COMMAND dsl_test --gtest_brief=1)
 
 # The same solutions, watched by a sanitizer.
 add_executable(evil_test_address EXCLUDE_FROM_ALL evil_run.cc evil_test.cc)
@@ -28,5 +27,7 @@ target_link_libraries(evil_test_address
 target_compile_definitions(evil_test_address PRIVATE
   GRADER_UNDER_TEST="$<TARGET_FILE:evil_grader_address>" GRADER_IS_SANITIZED=true)
 add_dependencies(evil_test_address evil_grader_address)
+register_test(asan.graders COMMAND evil_test_address --gtest_brief=1 BUILDS evil_test_address
+  LABELS asan graders share1 PROPERTIES TIMEOUT 600)
 
 add_subdirectory(sealed)

@@ -32,6 +32,7 @@ std::string grade(const lab::StageFolder& stage) {
 }  // namespace
 
 Checks check_debian(const Request& request) {
+  if (!lab::is_installed("mmdebstrap")) return {skipped("mmdebstrap is missing")};
   const TemporaryFolder folder;
   const std::string tree = folder.path() / "octet.tar";
   const lab::Captured packed =
@@ -57,7 +58,8 @@ Checks check_debian(const Request& request) {
   if (!checks.empty() && checks.size() < request.stages.size()) {
     checks.push_back({"every stage is graded in " + release, "it ended early: " + last});
   }
-  if (checks.empty()) fmt::print("  skipped: no root of {} can be made here: {}\n", release, last);
+  if (checks.empty())
+    return {skipped(fmt::format("no root of {} can be made here: {}", release, last))};
   return checks;
 }
 

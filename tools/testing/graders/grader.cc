@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 
+#include "runtime/temporary_folder.h"
 #include "tools/project/grades.h"
 #include "tools/project/last_line.h"
 #include "tools/project/subprocess.h"
@@ -66,9 +67,8 @@ struct Round {
 /// Runs the grader, and adds its results to `graded`, or the reason why there are none.
 void run_round(const fs::path& program, const GraderOptions& options, const Round& round,
                Graded& graded) {
-  const fs::path results =
-      fmt::format("{}-{}-{}.json", program.string(), graded.part, options.variant);
-  fs::remove(results);
+  const TemporaryFolder folder;
+  const fs::path results = folder.path() / "results.json";
   lab::Command command = {"env",
                           fmt::format("OCTET_VARIANT={}", options.variant),
                           program,
@@ -92,7 +92,6 @@ void run_round(const fs::path& program, const GraderOptions& options, const Roun
     graded.broken = fmt::format("its grader ended with status {} and without results: {}",
                                 ran.status, lab::last_line(ran.output));
   }
-  fs::remove(results);
 }
 
 /// Runs the grader once for each seed of the round.

@@ -1,47 +1,38 @@
 #include <fmt/format.h>
 
-#include <algorithm>
-
-#include "tools/project/build.h"
-#include "tools/project/sealed.h"
+#include "runtime/content_of.h"
+#include "tools/project/files.h"
+#include "tools/project/grader_program.h"
+#include "tools/project/parts.h"
 #include "tools/testing/graders/grader.h"
 #include "tools/testing/suite.h"
 
 namespace octet::selftest {
 namespace {
 
-constexpr int usual_seeds = 3;
-constexpr int jobs = 4;  // many tests wait most of the time
-
 Check check_solution(const Request& request, const lab::StageFolder& stage, lab::Whose whose) {
-  const std::string name = lab::name_of(whose);
-  Graded graded;
-  graded.name = name;
-  graded.kind = whose == lab::Whose::starter ? Graded::Kind::starter : Graded::Kind::reference;
-  const auto program = lab::build_stage_program(request.project, stage, whose,
-                                                fmt::format("grade_{}_{}", stage.number, name));
-  const int usual = request.quick || whose == lab::Whose::starter ? 1 : usual_seeds;
-  const int seeds = request.seeds > 0 ? request.seeds : usual;
-  run_grader(program, {.first_seed = request.first_seed, .seeds = seeds, .jobs = jobs}, graded);
-  Check check = judge(graded);
-  check.what += fmt::format(", stage {}", stage.number);
-  fmt::print("  {}: {:.1f} s\n", check.what, graded.seconds);
-  return check;
-}
+  lab::GraderRequest wanted{};
+  wanted.whose = whose;
+  wanted.sanitizer = request.sanitizer;
+  wanted.sealed = request.sealed;
+  wanted.parts = lab::ids_of(stage.parts);
+  std::erase_if(wanted.parts, [&](const std::string& id) { return !request.has_part(id); });
+  const lab::GraderProgram program(request.project, stage, wanted);
+  lab::Command arguments(program.command().begin() + 1, program.command().end());
+  for (const std::string& id : wanted.parts) arguments.insert(arguments.end(), {"--part", id});
 
-/// The reference in a process of its own, as in ./lab grade-class. Only for the first stage: with
-/// servers, clients and simulated nodes, it has nearly everything that can go wrong there.
-Check check_sealed(const Request& request, const lab::StageFolder& stage) {
-  const lab::SealedPrograms built =
-      lab::build_sealed(request.project, stage, lab::Whose::reference, /*on_reference=*/false);
-  const lab::Command command = lab::sealed_grader(stage, built.judge, built.worker);
   Graded graded;
-  graded.name = "sealed reference";
-  graded.kind = Graded::Kind::reference;
-  run_grader(command.front(), {.jobs = jobs, .arguments = {command.begin() + 1, command.end()}},
+  graded.name = lab::name_of(whose);
+  graded.kind = whose == lab::Whose::starter ? Graded::Kind::starter : Graded::Kind::reference;
+  const int usual_seeds = whose == lab::Whose::reference && request.is_plain() ? 3 : 1;
+  run_grader(program.command().front(),
+             {.first_seed = request.first_seed,
+              .seeds = request.seeds > 0 ? request.seeds : usual_seeds,
+              .jobs = 4,  // many tests wait most of the time
+              .arguments = arguments},
              graded);
   Check check = judge(graded);
-  check.what += fmt::format(", stage {}, sealed", stage.number);
+  check.what += fmt::format(", stage {}", stage.number);
   fmt::print("  {}: {:.1f} s\n", check.what, graded.seconds);
   return check;
 }
@@ -51,9 +42,29 @@ Check check_sealed(const Request& request, const lab::StageFolder& stage) {
 Checks check_grades(const Request& request) {
   Checks checks;
   for (const lab::StageFolder& stage : request.stages) {
-    checks.push_back(check_solution(request, stage, lab::Whose::starter));
-    checks.push_back(check_solution(request, stage, lab::Whose::reference));
-    if (stage.number == 1) checks.push_back(check_sealed(request, stage));
+    if (request.has_name("starter") && request.is_plain()) {
+      checks.push_back(check_solution(request, stage, lab::Whose::starter));
+    }
+    if (request.has_name("reference")) {
+      checks.push_back(check_solution(request, stage, lab::Whose::reference));
+    }
+  }
+  return checks;
+}
+
+Checks check_digests(const Request& request) {
+  Checks checks;
+  for (const lab::StageFolder& stage : request.stages) {
+    if (!std::filesystem::exists(stage.folder / "mutants"))
+      return {skipped("students change their starter")};
+    const std::filesystem::path file = stage.folder / "api/starter.digests";
+    const std::string digests = lab::starter_digests(stage);
+    if (request.rewrite) lab::write_file(file, digests);
+    checks.push_back(
+        {fmt::format("api/starter.digests of stage {} fits the starter", stage.number),
+         content_of(file) == digests
+             ? ""
+             : "if students should get this starter, run ./lab test digests --rewrite"});
   }
   return checks;
 }

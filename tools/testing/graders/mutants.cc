@@ -135,7 +135,7 @@ Checks check_mutants(const Request& request) {
     checks.push_back(check_numbers(stage));
     const std::vector<Graded> all = grade_stage(request, stage);
     for (const Graded& graded : all) checks.push_back(judge(graded));
-    if (!request.quick) fmt::print("{}\n", table(all));
+    fmt::print("{}\n", table(all));
     const bool has_all =
         request.only.empty() && std::ranges::all_of(stage.parts, [&](const auto& part) {
           return request.has_part(part.id);

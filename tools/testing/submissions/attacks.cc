@@ -190,7 +190,7 @@ Checks check_attacks(const Request& request) {
     all.insert(all.end(), more->begin(), more->end());
   Checks checks = {check_page(request, all), check_link(stage), check_signs(stage)};
   if (const std::string missing = jail::weakness(); !missing.empty()) {
-    fmt::print("  skipped: all attacks, because {}\n", missing);
+    checks.push_back(skipped("all attacks, because " + missing));
     return checks;
   }
   for (std::vector<Attack>* attacks : {&running, &compiling, &handed_in}) {

@@ -197,7 +197,7 @@ Checks check_class(const Request& request) {
     checks.push_back(check_text("the class's page shows equal submissions",
                                 sample.page("class.html"), "100% of the shorter one"));
   } else {
-    fmt::print("  skipped: similar code; it needs the package similarity-tester\n");
+    checks.push_back(skipped("similar code; it needs the package similarity-tester"));
   }
   for (const Attack& attack : attacks) checks.push_back(check_attack(sample, attack.variant.name));
   return checks;

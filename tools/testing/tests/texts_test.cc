@@ -38,6 +38,7 @@ TEST(Texts, QuoteFailures) {
   ASSERT_EQ(found.size(), 2U);
   EXPECT_EQ(found[0].test + " " + found[0].place, "A.First a.cc:1");
   EXPECT_EQ(found[1].test + " " + found[1].place, "B.Second b.cc:3");
+  EXPECT_EQ(found[1].text, "FAILED B.Second\n    at b.cc:3\n");
 }
 
 }  // namespace

@@ -35,6 +35,7 @@ std::string adapted(std::string command) {
       // Other pages make releases that compile a starter and measure our solution.
       {std::regex(R"(--through 1 (?=--only|--leave-out 1e,))"), "$&--solutions 1 "},
       {std::regex(R"(\./lab test\b)"), "./lab test --list"},
+      {std::regex("^ctest "), "env -C $$(dirname $$(readlink lab)) ctest --show-only "},
       {std::regex(R"(--(again|seeds) \d+)"), "--$1 2"},
       {std::regex("^cmake --preset"), "cmake -S $$(dirname $$(readlink lab)) --preset"},
       {std::regex("^cmake "), "flock $$(dirname $$(readlink lab))/.lab/lock $&"},  // as ./lab does
@@ -64,10 +65,6 @@ bool is_for_elsewhere(const std::string& command) {
 bool needs_commit(const std::string& command) {
   return command.find("./lab release ") != command.npos ||
          command.find("../course") != command.npos;
-}
-
-bool has_changes(const fs::path& root) {
-  return !lab::capture({"git", "-C", root, "status", "--porcelain"}).output.empty();
 }
 
 /// For root, ./lab has installed all packages that it knows of. So a missing one is our mistake.
@@ -141,16 +138,27 @@ bool is_for_instructors(const Page& page) {
   return has("grade-class|release") && !has("run|cluster|up|chaos|bench|compare|replay");
 }
 
+bool is_of_selected_stage(const Request& request, const Page& page) {
+  return !request.general &&
+         std::ranges::any_of(request.stages, [&](const lab::StageFolder& stage) {
+           return page.name.starts_with(stage.folder.filename().string());
+         });
+}
+
 Checks try_page(const fs::path& root, const Page& page, bool is_changed) {
   Checks checks;
   Visitor visitor(root);
   for (const auto& [line, text] : page.commands) {
-    if (is_for_elsewhere(text) || (is_changed && needs_commit(text))) continue;
+    if (is_for_elsewhere(text)) continue;
+    if (is_changed && needs_commit(text)) {
+      checks.push_back(skipped(text + ", until you commit your changes"));
+      continue;
+    }
     const std::string name = fmt::format("{}:{} {}", page.name, line, text);
     fmt::print(stderr, "{}\n", name);
     const std::optional<std::string> problem = visitor.try_out(adapted(text));
     if (!problem) {
-      fmt::print("  left out: the rest of {}, because packages are missing\n", page.name);
+      checks.push_back(skipped("the rest of " + page.name + ", because packages are missing"));
       break;
     }
     checks.push_back({name, *problem});
@@ -166,13 +174,17 @@ Checks check_commands(const Request& request) {
   std::vector<fs::path> files = tree_files(root, {".md"});
   for (const fs::path& help : tree_files(root / "tools/help", {".txt"})) files.push_back(help);
   std::array<std::vector<Page>, 2> pages;
+  std::size_t general_pages = 0;
   for (const fs::path& file : files) {
     const Page page{fs::relative(file, root), shown_commands(content_of(file))};
-    if (page.commands.empty() || file.string().find(request.only) == std::string::npos) continue;
-    pages[is_for_instructors(page) ? 1 : 0].push_back(page);
+    if (page.commands.empty() || !request.has_name(file.string())) continue;
+    const bool is_wanted =
+        page.name.starts_with("stage")
+            ? is_of_selected_stage(request, page)
+            : request.parts.empty() && request.is_in_share(general_pages++, share_count);
+    if (is_wanted) pages[is_for_instructors(page) ? 1 : 0].push_back(page);
   }
   const bool is_changed = has_changes(root);
-  if (is_changed) fmt::print("  left out: ./lab release, until you commit your changes\n");
   std::array<Checks, 2> checks;
   lab::on_all_cores(pages.size(), [&](std::size_t visitor) {
     for (const Page& page : pages[visitor]) {

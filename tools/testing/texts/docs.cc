@@ -2,11 +2,15 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <regex>
 #include <sstream>
 
 #include "runtime/content_of.h"
+#include "tools/project/files.h"
 #include "tools/project/subprocess.h"
+#include "tools/testing/graders/trial.h"
 #include "tools/testing/suite.h"
+#include "tools/testing/texts/quotes.h"
 #include "tools/testing/texts/texts.h"
 #include "tools/testing/tree_files.h"
 
@@ -14,6 +18,26 @@ namespace octet::selftest {
 namespace {
 
 namespace fs = std::filesystem;
+
+/// Runs the mutants that must fail the test, and quotes the failure that is most like the old one.
+Requoted quote_again(const Request& request, const lab::StageFolder& stage,
+                     const QuotedFailure& failure) {
+  const fs::path grader = build_catalogued(request, stage);
+  std::smatch seed;
+  std::regex_search(failure.text, seed, std::regex(R"(--seed (\d+))"));
+  Requoted best = requote(failure.text, "");
+  for (const Trial& trial : catalogued(stage)) {
+    if (std::ranges::count(trial.variant.must_fail, failure.test) == 0) continue;
+    const lab::Captured ran =
+        lab::capture({"env", "-C", request.project.root(),
+                      fmt::format("OCTET_VARIANT={}", trial.variant.number()), grader, "--test",
+                      failure.test, "--seed", seed.empty() ? "1" : seed.str(1), "--traces",
+                      fmt::format(".lab/traces/{}", stage.number)});
+    const Requoted quote = requote(failure.text, ran.output);
+    if (quote.likeness > best.likeness) best = quote;
+  }
+  return best;
+}
 
 class Text {
  public:
@@ -56,7 +80,27 @@ class Text {
     for (const QuotedFailure& failure : quoted_failures(text_)) {
       if (!can_fail_at(failure)) moved.push_back(failure.test + " at " + failure.place);
     }
-    return check("quotes failures from where they are", "has moved", moved);
+    return check("quotes failures from where they are", "./lab test docs --rewrite corrects",
+                 moved);
+  }
+
+  /// Rewrites the failures that have moved, or all of the stages that the command line names.
+  Check rewrite_failures() {
+    std::vector<std::string> lost;
+    for (const QuotedFailure& failure : quoted_failures(text_)) {
+      const auto stage = std::ranges::find_if(request_.stages, [&](const lab::StageFolder& each) {
+        return failure.place.starts_with("graders/" + each.folder.filename().string());
+      });
+      if (stage == request_.stages.end() || (request_.parts.empty() && can_fail_at(failure)))
+        continue;
+      const Requoted quote = quote_again(request_, *stage, failure);
+      lost.insert(lost.end(), quote.lost.begin(), quote.lost.end());
+      if (quote.text == failure.text) continue;
+      lab::write_file(file_,
+                      text_.replace(text_.find(failure.text), failure.text.size(), quote.text));
+      fmt::print("  {} has changed; see whether its words still fit the failure\n", name_);
+    }
+    return check("quotes the failures of mutants", "no mutant prints", lost);
   }
 
  private:
@@ -127,7 +171,9 @@ Checks check_docs(const Request& request) {
   checks.push_back(check_help("lab"));
   for (const std::string& verb : request.verbs) checks.push_back(check_help(verb));
   for (const fs::path& file : tree_files(root, {".md"})) {
-    const Text text(request, file);
+    Text text(request, file);
+    if (request.rewrite && request.has_name(file.string()))
+      checks.push_back(text.rewrite_failures());
     checks.insert(checks.end(), {text.links(), text.paths(), text.verbs(), text.failures()});
   }
   return checks;

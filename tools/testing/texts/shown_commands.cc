@@ -11,7 +11,7 @@ constexpr std::string_view prompt = "$ ";
 constexpr std::string_view code_fence = "```";
 
 bool begins_with_program(const std::string& line) {
-  static const std::regex program(R"((\./lab|git|cmake|cd|python3) .*|build/.*/.*)");
+  static const std::regex program(R"((\./lab|git|cmake|ctest|cd|python3) .*|build/.*/.*)");
   return std::regex_match(line, program);
 }
 

@@ -51,7 +51,8 @@ std::vector<QuotedFailure> quoted_failures(std::string_view markdown) {
   static const std::regex failure(R"(FAILED (\w+\.\w+)[^`]*?\n +at (\S+:\d+)\n)");
   std::vector<QuotedFailure> found;
   for (Matches at(markdown.begin(), markdown.end(), failure), end; at != end; ++at) {
-    found.push_back({(*at)[1], (*at)[2]});
+    const std::string_view rest((*at)[0].first, markdown.end());
+    found.push_back({(*at)[1], (*at)[2], std::string(rest.substr(0, rest.find("```")))});
   }
   return found;
 }

@@ -20,6 +20,7 @@ std::vector<std::string> lab_verbs(std::string_view markdown);
 struct QuotedFailure {
   std::string test;   ///< "Echo.EveryCut"
   std::string place;  ///< "graders/stage1-sockets/echo/echo_test.cc:34"
+  std::string text;   ///< from "FAILED" to the end of its block
 };
 
 /// The first place of each failure that it quotes.

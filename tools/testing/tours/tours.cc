@@ -36,17 +36,21 @@ void record_tour(const tour::Tour& tour, char stage, const fs::path& grader, fs:
 }
 
 /// What is wrong with the recording beside the text of a tour.
-std::string problem_of(const lab::Project& project, const fs::path& grader, fs::path file) try {
-  const fs::path fresh = lab::build_folder(project, "dev") / "tours" / (file.stem() += ".js");
+std::string problem_of(const Request& request, const fs::path& grader, fs::path file) try {
+  const fs::path fresh =
+      lab::build_folder(request.project, "dev") / "tours" / (file.stem() += ".js");
   fs::create_directories(fresh.parent_path());
   record_tour(tour::tour_of(content_of(file)), file.stem().string().front(), grader, fresh);
   if (const auto size = fs::file_size(fresh); size > max_recording_bytes) {
     return fmt::format("it has {} bytes, and may have {}; show less", size, max_recording_bytes);
   }
   file.replace_extension(".js");
+  if (request.rewrite) lab::write_file(file, content_of(fresh));
   if (fs::exists(file) && content_of(file) == content_of(fresh)) return "";
-  return fmt::format("the run has changed. See whether the marks are still true, after: cp {} {}",
-                     fs::proximate(fresh).string(), fs::proximate(file).string());
+  return fmt::format(
+      "the run has changed. See whether the marks are still true, after: ./lab test tours {} "
+      "--rewrite",
+      file.stem().string());
 } catch (const lab::Failure& failure) {
   return failure.what();
 }
@@ -64,7 +68,7 @@ Checks check_tours(const Request& request) {
       const fs::path text = stage.folder / "tours" / (part.id + ".txt");
       if (!request.has_part(part.id) || !fs::exists(text)) continue;
       checks.push_back({fmt::format("the tour of {} shows a run of the reference", part.id),
-                        problem_of(request.project, grader, text)});
+                        problem_of(request, grader, text)});
       const bool is_linked =
           content_of(stage.folder / part.page()).find("./lab view " + part.id) != std::string::npos;
       checks.push_back({fmt::format("the page of {} names its tour", part.id),

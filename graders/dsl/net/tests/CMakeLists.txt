@@ -6,5 +6,4 @@ add_executable(net_test
   tcp_table_test.cc
   wire_test.cc)
 target_link_libraries(net_test PRIVATE octet_grading octet_strict GTest::gtest_main)
-add_test(NAME net COMMAND net_test --gtest_brief=1)
-set_tests_properties(net PROPERTIES LABELS net)
+add_program_test(net COMMAND net_test --gtest_brief=1)

@@ -6,5 +6,4 @@ target_link_libraries(trials_test
   PRIVATE octet_trials octet_process octet_strict GTest::gtest_main nlohmann_json::nlohmann_json)
 target_compile_definitions(trials_test PRIVATE GRADER_UNDER_TEST="$<TARGET_FILE:toy_grader>")
 add_dependencies(trials_test toy_grader)
-add_test(NAME trials COMMAND trials_test --gtest_brief=1)
-set_tests_properties(trials PROPERTIES LABELS trials)
+add_program_test(trials COMMAND trials_test --gtest_brief=1)

@@ -8,7 +8,6 @@
 #include "tools/project/build.h"
 #include "tools/project/errors.h"
 #include "tools/project/subprocess.h"
-#include "tools/testing/browser/browser.h"
 #include "tools/testing/suite.h"
 
 namespace octet::selftest {
@@ -18,6 +17,14 @@ namespace fs = std::filesystem;
 
 /// A page of 100,000 events is at most that large.
 constexpr std::uintmax_t most_bytes = 5'000'000;
+
+/// The name of an installed browser, or an empty text.
+std::string find_browser() {
+  for (const char* const name : {"chromium", "chromium-browser", "google-chrome"}) {
+    if (lab::is_installed(name)) return name;
+  }
+  return "";
+}
 
 /// Pages made of example traces, and a script inside of them that clicks and looks.
 class Browser {
@@ -107,6 +114,7 @@ class Browser {
 }  // namespace
 
 Checks check_view(const Request& request) {
+  if (find_browser().empty()) return {skipped("chromium is missing")};
   const Browser browser(request);
   Checks checks;
   const auto look = [&](const std::string& name) {
