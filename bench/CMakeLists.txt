@@ -1,6 +1,4 @@
-if(CMAKE_BUILD_TYPE STREQUAL "Release")
-  set(CMAKE_UNITY_BUILD OFF)  # measured code is compiled as it is elsewhere: each file by itself
-endif()
+set(CMAKE_UNITY_BUILD OFF)  # what is measured is compiled as it is elsewhere: each file by itself
 
 add_library(octet_bench STATIC
   ../graders/dsl/net/proc.cc
