@@ -34,7 +34,7 @@ add_library(octet_history STATIC
 target_link_libraries(octet_history
   PUBLIC octet_worlds
   PRIVATE octet_strict fmt::fmt nlohmann_json::nlohmann_json)
-target_compile_options(octet_history PRIVATE ${optimised})  # fast enough for long histories in everyday work
+optimise(octet_history)  # fast enough for long histories in everyday work
 
 add_unit_tests(history_test
   linearizability/tests/brute_force.cc
@@ -49,4 +49,4 @@ add_unit_tests(history_test
   transactions/tests/jepsen_history_test.cc
   transactions/tests/trace_history_test.cc
   LIBRARIES octet_history)
-target_compile_options(history_test PRIVATE -O1)  # it tries all orders of thousands of histories
+optimise(history_test)  # it tries all orders of thousands of histories

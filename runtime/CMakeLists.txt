@@ -1,16 +1,18 @@
 # Asio's own code, compiled once.
 add_library(octet_asio STATIC asio.cc)
 target_link_libraries(octet_asio PUBLIC Asio::Asio)
+compile_alone(octet_asio)
 
 add_library(octet_runtime STATIC check.cc erase/id_text.cc random.cc resp/words.cc untrusted_text.cc)
 target_include_directories(octet_runtime PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(octet_runtime PUBLIC octet_asio PRIVATE octet_strict)
-target_compile_options(octet_runtime PRIVATE ${optimised})  # the worlds show each state as text
+optimise(octet_runtime)  # the worlds show each state as text
 
 # Programs that we start.
 add_library(octet_process STATIC process/child_process.cc)
 target_include_directories(octet_process PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(octet_process PRIVATE octet_strict)
+compile_alone(octet_process)  # the jail links it statically
 add_library(octet_fleet STATIC process/fleet.cc process/ports.cc)
 target_link_libraries(octet_fleet PUBLIC octet_asio octet_process PRIVATE octet_strict)
 
@@ -55,7 +57,7 @@ add_library(octet_worlds STATIC
 target_link_libraries(octet_worlds
   PUBLIC octet_runtime cereal::cereal
   PRIVATE octet_strict fmt::fmt nlohmann_json::nlohmann_json)
-target_compile_options(octet_worlds PRIVATE ${optimised})
+optimise(octet_worlds)
 set_target_properties(octet_worlds PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 
 # Nodes as processes.

@@ -14,8 +14,11 @@ add_library(octet_lab STATIC
   project/build.cc
   project/compiler_errors.cc
   project/files.cc
+  project/grader_program.cc
   project/grades.cc
+  project/link.cc
   project/parallel.cc
+  project/parts.cc
   project/project.cc
   project/sealed.cc
   project/signs.cc
@@ -53,7 +56,6 @@ add_library(lab_verbs OBJECT
   verbs/view.cc
   verbs/verbs.cc)
 set_target_properties(lab_verbs PROPERTIES UNITY_BUILD OFF)  # each verb has its options
-parse_once(lab_verbs <fmt/format.h> ${CMAKE_CURRENT_SOURCE_DIR}/verbs/verb.h)
 target_link_libraries(lab_verbs
   PUBLIC octet_lab octet_chaos octet_cluster octet_compare octet_history octet_jailed octet_plan_formats octet_replay
          octet_view

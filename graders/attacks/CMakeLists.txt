@@ -13,11 +13,12 @@ add_custom_command(
   COMMENT "Weaving the attacks"
   VERBATIM)
 set(clocks ${stage}/reference/clocks)
+find_files(seam ${stage}/api/seam/clocks/*.cc)
 add_executable(worker_2_attacks EXCLUDE_FROM_ALL
-  ${woven}/${attacked} ${clocks}/vector_clock.cc ${clocks}/hybrid_clock.cc
-  $<FILTER:$<TARGET_OBJECTS:stage2_reference>,EXCLUDE,unity_clocks> $<TARGET_OBJECTS:worker2>)
+  ${woven}/${attacked} ${clocks}/vector_clock.cc ${clocks}/hybrid_clock.cc ${seam})
 set_target_properties(worker_2_attacks PROPERTIES UNITY_BUILD OFF)
 target_include_directories(worker_2_attacks PRIVATE ${woven})
-target_link_libraries(worker_2_attacks PRIVATE octet_worker octet_worlds octet_chosen_variant)
-target_compile_options(worker_2_attacks PRIVATE -O1 -g0 -w)
+target_link_libraries(worker_2_attacks PRIVATE worker2 stage2_reference octet_chosen_variant)
+use_header(worker_2_attacks nodes)
+target_compile_options(worker_2_attacks PRIVATE -g0 -w)
 add_dependencies(worker_2_attacks grade_2_judge octet_jail)

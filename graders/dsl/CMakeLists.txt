@@ -5,6 +5,7 @@ add_library(octet_grading STATIC
   registry.cc
   runner.cc
   shared_folder.cc
+  stage.cc
   text.cc
   results/outcome.cc
   results/report.cc
@@ -29,11 +30,8 @@ target_link_libraries(octet_own_new PRIVATE octet_runtime octet_strict)
 target_link_libraries(octet_grading
   PUBLIC octet_runtime GTest::gtest $<$<NOT:$<BOOL:$<TARGET_PROPERTY:SANITIZED>>>:octet_own_new>
   PRIVATE octet_strict fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
-# Every allocation and every call of a sealed solution passes through them. A sanitizer finds callers by
-# frame pointers.
-foreach(library octet_own_new octet_grading)
-  target_compile_options(${library} PRIVATE ${optimised} -fno-omit-frame-pointer)
-endforeach()
+compile_alone(octet_own_new)
+target_compile_options(octet_own_new PRIVATE -O2 -fno-omit-frame-pointer)  # a sanitizer finds callers by frame pointers
 # Stack traces show paths relative to the tree.
 target_compile_definitions(octet_grading PRIVATE OCTET_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 set_target_properties(octet_grading PROPERTIES UNITY_BUILD_BATCH_SIZE 12)

@@ -44,8 +44,17 @@ void add_options(CLI::App& app, Request& request) {
   app.add_flag("--draft", request.draft, "Grade a stage whose points do not add up to 100 yet");
 }
 
-/// Options that the grader passes to its own processes, and options for the grader's own tests.
+/// Options that ./lab passes to the grader, and the grader to its own processes, and options for
+/// the grader's own tests.
 void add_hidden_options(CLI::App& app, Request& request) {
+  const auto add_broken = [&request](const std::vector<std::string>& values) {
+    for (const std::string& value : values) {  // "4a:the error"
+      const std::size_t colon = value.find(':');
+      request.broken[value.substr(0, colon)] = value.substr(colon + 1);
+    }
+  };
+  app.add_option_function<std::vector<std::string>>("--broken", add_broken)->group(hidden);
+  app.add_option("--not-begun", request.not_begun)->group(hidden);
   app.add_option("--run-one", request.run_one.test)->group(hidden);
   app.add_option("--report-descriptor", request.run_one.report_descriptor)->group(hidden);
   app.add_option("--traces", request.traces)->group(hidden);

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -18,7 +19,9 @@ struct Request {
   bool list = false;
   bool draft = false;  // the stage is unfinished, so its points need not add up
   std::vector<std::string> parts;
-  std::vector<std::string> tests;  // patterns
+  std::vector<std::string> tests;             // patterns
+  std::vector<std::string> not_begun;         // parts that were not compiled
+  std::map<std::string, std::string> broken;  // parts that do not compile, with the first error
   std::uint64_t seed = 1;
   std::uint64_t seeds = 1;
   bool together = false;  // one process runs a test with all seeds

@@ -129,18 +129,44 @@ std::optional<std::vector<TestResult>> soak_tests(const std::vector<PlacedTest>&
   return all;
 }
 
-int run(const Stage& stage, const std::vector<PlacedTest>& tests, const Request& request) {
+/// The result of a test whose part was not compiled. Nothing if the test can run.
+std::optional<TestResult> result_without_run(const PlacedTest& placed, const Request& request) {
+  const auto failed = [&](PartState state, const std::string& why) {
+    return TestResult{
+        .placed = placed, .seed = request.seed, .outcome = {.messages = {why}}, .state = state};
+  };
+  const std::string& part = placed.part->id;
+  if (request.broken.contains(part)) return failed(PartState::broken, request.broken.at(part));
+  if (std::ranges::count(request.not_begun, part) > 0) {
+    return failed(PartState::not_begun, fmt::format("part {} is not begun", part));
+  }
+  if (placed.test.body != nullptr) return std::nullopt;
+  throw std::runtime_error(fmt::format("this program was linked without part {}", part));
+}
+
+int run(const Stage& stage, const std::vector<PlacedTest>& selected, const Request& request) {
+  std::vector<PlacedTest> tests;
+  std::vector<TestResult> not_run;
+  for (const PlacedTest& placed : selected) {
+    const std::optional<TestResult> result = result_without_run(placed, request);
+    result ? not_run.push_back(*result) : tests.push_back(placed);
+  }
+  const auto all_results = [&](const std::vector<TestResult>& of_runs) {
+    Results all{&stage, request.solution, {}};
+    const auto part_of = [](const TestResult& result) { return result.placed.part; };
+    std::ranges::merge(of_runs, not_run, std::back_inserter(all.tests), {}, part_of, part_of);
+    return all;
+  };
   ResultsFiles files(request);
   const auto run_them = request.soak_minutes > 0 ? soak_tests : run_tests;
-  std::optional<std::vector<TestResult>> finished =
-      run_them(tests, request, [&](const std::vector<TestResult>& so_far) {
-        files.write_so_far({&stage, request.solution, so_far});
-      });
+  std::optional<std::vector<TestResult>> finished = run_them(
+      tests, request,
+      [&](const std::vector<TestResult>& so_far) { files.write_so_far(all_results(so_far)); });
   if (!finished) {
     fmt::print(stderr, "interrupted; results files have the tests that had finished\n");
     return interrupted;
   }
-  const Results results{&stage, request.solution, std::move(*finished)};
+  const Results results = all_results(*finished);
   const bool colour = isatty(STDOUT_FILENO) != 0 && !std::getenv("NO_COLOR");
   fmt::print("{}", scorecard(results, {.colour = colour}));
   std::fflush(stdout);

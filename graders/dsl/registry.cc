@@ -44,6 +44,14 @@ int core_points(const Stage& stage) {
   return points - kept_back(stage);
 }
 
+void declare_tests(const std::vector<GradedTest>& all) {
+  std::set<std::string> linked;
+  for (const GradedTest& test : graded_tests()) linked.insert(test.suite + "." + test.name);
+  for (const GradedTest& test : all) {
+    if (!linked.contains(test.suite + "." + test.name)) graded_tests().push_back(test);
+  }
+}
+
 std::vector<PlacedTest> place_tests(const Stage& stage, const std::vector<GradedTest>& tests) {
   std::multimap<std::string, GradedTest> by_file;  // keeps the order within a file
   for (const GradedTest& test : tests) by_file.emplace(idea_of_file(test), test);

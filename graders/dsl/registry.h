@@ -17,6 +17,10 @@ struct PlacedTest {
   std::string name() const { return test.suite + "." + test.name; }
 };
 
+/// Adds those of these tests to graded_tests() that this program was not linked with. They have no
+/// body, but results can name them.
+void declare_tests(const std::vector<GradedTest>& all);
+
 /// All graded tests in the order in which a student meets them: by part, by suite, and in a suite
 /// by file. resp_test.cc comes before resp_limits_test.cc, which continues it.
 std::vector<PlacedTest> place_tests(const Stage& stage, const std::vector<GradedTest>& tests);

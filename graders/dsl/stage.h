@@ -23,6 +23,9 @@ struct Stage {
   int left_out = 0;  // core points of further parts, which the course skips
 };
 
+/// Reads a stage as tools/cmake/describe.cmake writes it. Throws if the text is something else.
+Stage parse_stage(const std::string& text);
+
 /// The core points of every complete stage.
 inline constexpr int full_core = 100;
 

@@ -7,7 +7,7 @@
 #include "graders/dsl/net/bytes.h"
 #include "graders/dsl/net/leaks.h"
 #include "graders/dsl/net/wire.h"
-#include "graders/stage1-sockets/echo/frames.h"
+#include "graders/stage1-sockets/frames.h"
 
 namespace octet::sockets::trial {
 namespace {

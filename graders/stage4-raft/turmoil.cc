@@ -1,7 +1,7 @@
 #include "graders/stage4-raft/turmoil.h"
 
 #include "graders/stage4-raft/any-log/shaking.h"
-#include "graders/stage4-raft/reads/reads.h"
+#include "graders/stage4-raft/reads.h"
 
 namespace octet::raft::trial {
 namespace {

@@ -2,19 +2,20 @@
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 
 # Lines are what stack traces need of debug information; all of it takes a fifth of the time. A solution
-# has it all (stage.cmake).
+# has it all (solution.cmake).
 set(CMAKE_CXX_FLAGS_DEBUG -g1)
 
-# Paths in messages are those of the tree, on every machine; ccache may have made them relative.
-add_compile_options(-fmacro-prefix-map=${CMAKE_SOURCE_DIR}/= -fmacro-prefix-map=../../=)
+# Paths in messages are those of the tree, on every machine.
+add_compile_options(-fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=)
 
-find_program(CCACHE ccache)
-if(CCACHE)
-  # It asks the compiler what a file includes, instead of a preprocessor before that.
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 ${CCACHE})
-endif()
+# A seed gives the same numbers on processors that can fuse a multiplication with an addition.
+add_compile_options(-ffp-contract=off)
+
+# A program uses little of the code that headers.cmake shares.
+add_link_options(-Wl,--gc-sections)
 
 include(CheckLinkerFlag)
 check_linker_flag(CXX -fuse-ld=mold HAVE_MOLD)
@@ -26,19 +27,6 @@ endif()
 add_link_options(-fno-lto)
 # CMake 3.27 and later would make the linker write a list of its inputs into the build. That jail forbids it.
 set(CMAKE_LINK_DEPENDS_USE_LINKER OFF)
-
-# parse_once(TARGET HEADERS...), or parse_once(TARGET REUSE_FROM OTHER)
-#
-# Headers that all files of a target have in common are parsed once. Without ccache, which would read
-# all that came of it, some 100 MB, for each file: that takes longer than to compile one.
-function(parse_once target)
-  if(ARGV1 STREQUAL REUSE_FROM)
-    target_precompile_headers(${target} ${ARGN})
-  else()
-    target_precompile_headers(${target} PRIVATE ${ARGN})
-  endif()
-  set_target_properties(${target} PROPERTIES CXX_COMPILER_LAUNCHER "")
-endfunction()
 
 # What is ours is compiled in groups, the files of a group as one: most of the time is taken by headers
 # that they have in common. A student's files, and patched ones, are compiled each by itself.
@@ -55,21 +43,6 @@ function(group_by_folder target)
   endforeach()
 endfunction()
 
-# add_unit_tests(NAME FILES... LIBRARIES ... [LABELS ...]): a program with GoogleTest's main().
-function(add_unit_tests name)
-  cmake_parse_arguments(TEST "" "" "LIBRARIES;LABELS" ${ARGN})
-  add_executable(${name} ${TEST_UNPARSED_ARGUMENTS})
-  target_link_libraries(${name} PRIVATE ${TEST_LIBRARIES} octet_strict GTest::gtest_main)
-  gtest_discover_tests(${name} PROPERTIES LABELS "${TEST_LABELS}")
-endfunction()
-
-# For what long runs depend on, in every build.
-set(optimised -O2)
-
-# For students' code and mutants. The standard library then stops at an index that is too large, or at an empty
-# optional. Otherwise luck would decide the verdict.
-set(checked -D_GLIBCXX_ASSERTIONS)
-
 # Solutions and the runtime can be tested with these. Graders are compiled once, without a sanitizer.
 set(sanitizers address thread)
 # Without vptr, whose check opens a pipe to see whether an object can be read. So it takes every object for a
@@ -80,6 +53,7 @@ set(thread_flags -fsanitize=thread)
 # sanitize(TARGET SANITIZER): compiles the target's own files with the sanitizer.
 function(sanitize target sanitizer)
   link_sanitizer(${target} ${sanitizer})
+  compile_alone(${target})
   target_compile_options(${target} PRIVATE ${${sanitizer}_flags} -fno-omit-frame-pointer)
   if(sanitizer STREQUAL thread)
     # The thread sanitizer knows no fences. Asio uses them beside its locks, which it does know.
@@ -116,5 +90,6 @@ endif()
 add_library(octet_strict INTERFACE)
 target_link_libraries(octet_strict INTERFACE octet_warnings)
 # A new compiler has new warnings, which must stop nobody who only wants to grade.
-option(OCTET_STRICT "Warnings in our own code are errors; ./lab test turns this on" OFF)
-target_compile_options(octet_strict INTERFACE $<$<BOOL:${OCTET_STRICT}>:-Werror>)
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION MATCHES "^19[.]")
+  target_compile_options(octet_strict INTERFACE -Werror)
+endif()

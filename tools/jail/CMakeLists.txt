@@ -6,7 +6,7 @@ add_executable(octet_jail
 target_link_libraries(octet_jail
   PRIVATE octet_process octet_strict CLI11::CLI11 fmt::fmt-header-only Seccomp::seccomp)
 target_link_options(octet_jail PRIVATE -static)
-target_compile_options(octet_jail PRIVATE ${optimised})
+compile_alone(octet_jail)
 
 # The function that starts a command in it. Whoever calls it must depend on octet_jail, too.
 add_library(octet_jailed STATIC jail.cc)

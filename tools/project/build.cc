@@ -6,9 +6,11 @@
 #include <cstdlib>
 #include <deque>
 #include <fstream>
+#include <sstream>
 
 #include "tools/project/compiler_errors.h"
 #include "tools/project/errors.h"
+#include "tools/project/files.h"
 #include "tools/project/subprocess.h"
 #include "tools/project/terminal.h"
 #include "tools/project/turn.h"
@@ -19,10 +21,11 @@ namespace {
 constexpr std::size_t shown_errors = 5;
 constexpr std::size_t shown_log_lines = 15;
 
-/// Runs a command, writes its output to a log, and keeps the last lines.
+/// Runs a command, appends its output to a log, and keeps the last lines. The launcher empties the
+/// log.
 class Logged {
  public:
-  explicit Logged(const Project& project) : log_(project.state() / "build.log") {}
+  explicit Logged(const Project& project) : log_(project.state() / "build.log", std::ios::app) {}
 
   int run(const Command& command, const std::function<void(std::string_view)>& on_line) {
     return run_lines(command, [&](std::string_view line) {
@@ -52,8 +55,19 @@ void configure(const Project& project, const std::string& preset, Logged& logged
   throw Failure(fmt::format("configuring {} failed; the whole log: .lab/build.log", preset));
 }
 
-[[noreturn]] void explain(const CompilerErrors& errors, const BuildRequest& request,
-                          Logged& logged) {
+std::string last_word(const std::string& line) {
+  std::istringstream words(line);
+  std::string last;
+  for (std::string word; words >> word;) last = word;
+  return last;
+}
+
+std::string title_of(const BuildRequest& request) {
+  return request.title.empty() ? request.target : request.title;
+}
+
+/// Throws Failure unless the code is to blame for a command that has failed.
+void check_machine(const CompilerErrors& errors, const BuildRequest& request, Logged& logged) {
   if (errors.machine_is_full()) {
     logged.show_end();
     throw Failure(
@@ -63,8 +77,12 @@ void configure(const Project& project, const std::string& preset, Logged& logged
   if (!errors.missing_packages().empty()) throw Failure(errors.missing_packages());
   if (errors.all().empty()) {
     logged.show_end();
-    throw Failure(fmt::format("building {} failed; the whole log: .lab/build.log", request.target));
+    throw Failure(
+        fmt::format("building {} failed; the whole log: .lab/build.log", title_of(request)));
   }
+}
+
+void print_first(const CompilerErrors& errors) {
   std::size_t shown = 0;
   for (const CompilerError& error : errors.all()) {
     if (shown++ == shown_errors) break;
@@ -73,29 +91,40 @@ void configure(const Project& project, const std::string& preset, Logged& logged
   if (errors.all().size() > shown_errors) {
     fmt::print(stderr, "... and {} more, in .lab/build.log\n", errors.all().size() - shown_errors);
   }
+}
+
+DoesNotCompile explain(const CompilerErrors& errors, const BuildRequest& request) {
   const CompilerError& first = errors.all().front();
   if (first.message.starts_with("undefined ")) {
-    throw DoesNotCompile(fmt::format("{} declares a function but does not define it: {}",
-                                     request.whose, first.message));
+    return DoesNotCompile(fmt::format("{} declares a function but does not define it: {}",
+                                      request.whose, first.message));
   }
   if (const auto place = errors.first_place(request.folder)) {
-    throw DoesNotCompile(fmt::format("{} does not compile: fix {} first", request.whose, *place));
+    return DoesNotCompile(fmt::format("{} does not compile: fix {} first", request.whose, *place));
   }
   if (first.place.starts_with("runtime/erase/handlers.h")) {  // it says what a node lacks
-    throw DoesNotCompile(fmt::format("{} does not compile: {}", request.whose, first.message));
+    return DoesNotCompile(fmt::format("{} does not compile: {}", request.whose, first.message));
   }
   if (first.place.find("/starter/") != std::string::npos) {
-    throw DoesNotCompile(
+    return DoesNotCompile(
         fmt::format("{} uses your solution of an earlier stage, which does not compile: fix "
                     "{} first, or grade with --on-reference",
                     request.whose, first.place));
   }
+  if (first.place.empty()) {
+    return DoesNotCompile(fmt::format("{} does not link: {}", request.whose, first.message));
+  }
   // Code outside of the solution uses something that the solution lacks.
-  throw DoesNotCompile(fmt::format("{} does not fit {}, which uses it", request.whose,
-                                   first.place.empty() ? "the code" : first.place));
+  return DoesNotCompile(
+      fmt::format("{} does not fit {}, which uses it", request.whose, first.place));
 }
 
 }  // namespace
+
+BuildRequest solution_request(const StageFolder& stage, Whose whose) {
+  return {.folder = fmt::format("{}/{}/", stage.folder.filename().string(), name_of(whose)),
+          .whose = whose == Whose::reference ? "the reference" : "your code"};
+}
 
 void build(const Project& project, const BuildRequest& request) {
   const Turn turn(project, "lock", "building");  // the launcher uses this lock, too
@@ -106,10 +135,11 @@ void build(const Project& project, const BuildRequest& request) {
   setenv("NINJA_STATUS", "[%f/%t] ", 1);
   CompilerErrors errors(project.root());
   int status = 0;
+  std::string failed;
   {
-    Progress progress("building " + request.target);
-    Command command = {"cmake", "--build", build_folder(project, request.preset), "--target",
-                       request.target};
+    Progress progress("building " + title_of(request));
+    Command command = {"cmake", "--build", build_folder(project, request.preset), "--target"};
+    if (!request.target.empty()) command.push_back(request.target);
     command.insert(command.end(), request.files.begin(), request.files.end());
     status = logged.run(command, [&](std::string_view line) {
       int done = 0;
@@ -118,10 +148,40 @@ void build(const Project& project, const BuildRequest& request) {
       if (std::sscanf(text.c_str(), "[%d/%d]", &done, &total) == 2 && done > 0 && total > 1) {
         progress.at(done, total);
       }
+      if (failed.empty() && line.starts_with("FAILED: ")) failed = last_word(text);
       errors.read(line);
     });
   }
-  if (status != 0) explain(errors, request, logged);
+  if (status == 0) return;
+  check_machine(errors, request, logged);
+  print_first(errors);
+  DoesNotCompile mistake = explain(errors, request);
+  mistake.object = failed;
+  throw mistake;
+}
+
+std::vector<std::string> build_commands(const Project& project,
+                                        const std::vector<std::string>& files) {
+  // A student may have added or removed a file.
+  build(project, {.target = "build.ninja", .whose = "the build", .title = "the list of files"});
+  const Turn turn(project, "lock", "building");
+  Command ninja = {"ninja", "-C", build_folder(project, "dev"), "-t", "commands", "-s"};
+  ninja.insert(ninja.end(), files.begin(), files.end());
+  const Captured printed = capture(ninja);
+  std::vector<std::string> commands = lines_of(printed.output);
+  if (printed.status == 0 && commands.size() == files.size()) return commands;
+  throw Failure("cannot read the build's commands: remove build/ and run this again");
+}
+
+void run_linker(const Project& project, const BuildRequest& request, const std::string& command) {
+  const Turn turn(project, "lock", "building");
+  Logged logged(project);
+  CompilerErrors errors(project.root());
+  const int status = logged.run({"env", "-C", build_folder(project, "dev"), "sh", "-c", command},
+                                [&](std::string_view line) { errors.read(line); });
+  if (status == 0) return;
+  check_machine(errors, request, logged);
+  throw explain(errors, request);
 }
 
 std::filesystem::path build_folder(const Project& project, const std::string& preset) {
@@ -132,12 +192,11 @@ std::filesystem::path build_stage_program(const Project& project, const StageFol
                                           Whose whose, const std::string& target,
                                           const std::string& preset) {
   project.solution(stage, whose);  // throws if this tree does not have it
-  const std::string folder = stage.folder.filename();
-  build(project, {.preset = preset,
-                  .target = target,
-                  .folder = fmt::format("{}/{}/", folder, name_of(whose)),
-                  .whose = whose == Whose::reference ? "the reference" : "your code"});
-  return build_folder(project, preset) / folder / target;
+  BuildRequest request = solution_request(stage, whose);
+  request.preset = preset;
+  request.target = target;
+  build(project, request);
+  return build_folder(project, preset) / stage.folder.filename() / target;
 }
 
 std::filesystem::path build_demo(const Project& project, const StageFolder& stage, Whose whose,
@@ -153,14 +212,9 @@ std::string grader_target(const StageFolder& stage, Whose whose, const std::stri
   return sanitizer.empty() ? target : target + "_" + sanitizer;
 }
 
-SealedPrograms build_sealed(const Project& project, const StageFolder& stage, Whose whose,
-                            bool on_reference) {
-  const std::string name = std::string(name_of(whose)) + (on_reference ? "_on_reference" : "");
-  // This builds the judge, too.
-  const std::filesystem::path worker =
-      build_stage_program(project, stage, whose, fmt::format("worker_{}_{}", stage.number, name));
-  return {.judge = worker.parent_path() / fmt::format("grade_{}_judge", stage.number),
-          .worker = worker};
+std::string worker_target(const StageFolder& stage, Whose whose, bool on_reference) {
+  return fmt::format("worker_{}_{}{}", stage.number, name_of(whose),
+                     on_reference ? "_on_reference" : "");
 }
 
 }  // namespace octet::lab

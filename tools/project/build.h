@@ -11,16 +11,28 @@ namespace octet::lab {
 /// A target to build, and how to name it in an error message.
 struct BuildRequest {
   std::string preset = "dev";
-  std::string target;
+  std::string target = {};
   std::vector<std::string> files = {};  // more to build, relative to the build folder
   std::string folder = {};  // the folder in which to look for the error: "stage1-sockets/starter/"
   std::string whose;        // "your code", "the reference"
+  std::string title = {};   // in the progress; default: the target
 };
+
+/// A request without a target, for a program with this solution.
+BuildRequest solution_request(const StageFolder& stage, Whose whose);
 
 /// Builds one target, and shows the progress. Configures the preset first if necessary. If the
 /// target does not compile, prints the first errors and throws Failure. Only one build runs at a
 /// time; a second ./lab waits.
 void build(const Project& project, const BuildRequest& request);
+
+/// The shell command that makes each of these files in build/dev. Throws Failure if the build does
+/// not know one.
+std::vector<std::string> build_commands(const Project& project,
+                                        const std::vector<std::string>& files);
+
+/// Runs a shell command in build/dev that links the files of the request. Throws as build() does.
+void run_linker(const Project& project, const BuildRequest& request, const std::string& command);
 
 /// The folder of a preset: build/PRESET.
 std::filesystem::path build_folder(const Project& project, const std::string& preset);
@@ -39,12 +51,7 @@ std::filesystem::path build_demo(const Project& project, const StageFolder& stag
 std::string grader_target(const StageFolder& stage, Whose whose, const std::string& sanitizer = "",
                           bool on_reference = false);
 
-/// The two programs of sealed grading: one judges, and the other one runs the solution.
-struct SealedPrograms {
-  std::filesystem::path judge;
-  std::filesystem::path worker;
-};
-SealedPrograms build_sealed(const Project& project, const StageFolder& stage, Whose whose,
-                            bool on_reference = false);
+/// The program that runs a solution for the judge of sealed grading.
+std::string worker_target(const StageFolder& stage, Whose whose, bool on_reference);
 
 }  // namespace octet::lab

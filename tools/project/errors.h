@@ -1,6 +1,7 @@
 #pragma once
 
 #include <stdexcept>
+#include <string>
 
 namespace octet::lab {
 
@@ -20,6 +21,8 @@ class Failure : public std::runtime_error {
 class DoesNotCompile : public Failure {
  public:
   using Failure::Failure;
+
+  std::string object;  // the file that the build could not make, if that is known
 };
 
 }  // namespace octet::lab

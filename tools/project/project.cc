@@ -59,7 +59,9 @@ std::vector<StageFolder> Project::stages() const {
                        .challenge = part.at("challenge"),
                        .has_folders = part.value("has_folders", false),
                        .suites = part.at("suites"),
-                       .needs = part.value("needs", std::vector<std::string>())});
+                       .needs = part.value("needs", std::vector<std::string>()),
+                       .calls = part.value("calls", std::vector<std::string>()),
+                       .extends = part.value("extends", std::vector<std::string>())});
     }
   }
   return stages;
@@ -107,8 +109,14 @@ void check_earlier_references(const Project& project, const StageFolder& stage) 
 std::vector<std::string> demos_of(const StageFolder& stage) {
   std::vector<std::string> names;
   std::error_code is_missing;
-  for (const auto& entry : fs::directory_iterator(stage.folder / "demo", is_missing)) {
-    if (entry.path().extension() == ".cc") names.push_back(entry.path().stem());
+  std::vector<fs::path> folders = {stage.folder / "demo"};
+  for (const auto& app : fs::directory_iterator(stage.folder / "apps", is_missing)) {
+    folders.push_back(app.path() / "programs");
+  }
+  for (const fs::path& folder : folders) {
+    for (const auto& entry : fs::directory_iterator(folder, is_missing)) {
+      if (entry.path().extension() == ".cc") names.push_back(entry.path().stem());
+    }
   }
   std::ranges::sort(names);
   return names;

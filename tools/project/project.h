@@ -12,11 +12,13 @@ struct Part {
   std::string folder;  // "election": in starter/, reference/ and graders/stage4-raft/
   std::string title;   // "Leader election"
   int points = 0;
-  int hours = 0;                         // an estimate of the work
-  bool challenge = false;                // its points are a bonus
-  bool has_folders = false;              // in its folder, with more files that are compiled
-  std::vector<std::string> suites = {};  // of its graded tests
-  std::vector<std::string> needs = {};   // earlier parts that a student must have done: "4c"
+  int hours = 0;                          // an estimate of the work
+  bool challenge = false;                 // its points are a bonus
+  bool has_folders = false;               // in its folder, with more files that are compiled
+  std::vector<std::string> suites = {};   // of its graded tests
+  std::vector<std::string> needs = {};    // earlier parts that a student must have done: "4c"
+  std::vector<std::string> calls = {};    // parts whose code its code needs
+  std::vector<std::string> extends = {};  // parts in whose files code can earn its points
 
   /// "4a-election.md", in the stage's folder.
   std::string page() const { return id + "-" + folder + ".md"; }
@@ -85,7 +87,7 @@ void check_has_parts(const StageFolder& stage);
 /// Failure if this tree lacks the reference of one that it uses.
 void check_earlier_references(const Project& project, const StageFolder& stage);
 
-/// The sorted names of the programs in a stage's demo folder: "chat_node" for chat_node.cc.
+/// The sorted names of the programs in a stage's demo/ and apps/: "chat_node" for chat_node.cc.
 std::vector<std::string> demos_of(const StageFolder& stage);
 
 }  // namespace octet::lab

@@ -5,9 +5,6 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdlib>
-#include <fstream>
-#include <regex>
-#include <sstream>
 #include <utility>
 
 #include "runtime/untrusted_text.h"
@@ -16,6 +13,7 @@
 #include "tools/project/compiler_errors.h"
 #include "tools/project/errors.h"
 #include "tools/project/files.h"
+#include "tools/project/grader_program.h"
 #include "tools/project/sealed.h"
 #include "tools/project/shell_word.h"
 
@@ -24,7 +22,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* optimised = "-O1";  // otherwise grading takes twice as long
 constexpr auto longest_compilation = std::chrono::minutes(30);  // the last resort
 constexpr int max_objects_mb = 200;                             // of a submission
 
@@ -37,6 +34,7 @@ constexpr const char* too_large = "the program has more than 200 MB";
 constexpr Excess excesses[] = {
     {"CPU time limit exceeded", "the compiler needs more than 2 minutes"},
     {"out of memory allocating", "the compiler needs more than 4 GB of memory"},
+    {"LLVM ERROR: out of memory", "the compiler needs more than 4 GB of memory"},
     {"memory exhausted", "the compiler needs more than 4 GB of memory"},
     {"File size limit exceeded", too_large},
     {"MB of output", "the compiler reports mistakes without end"},
@@ -72,11 +70,24 @@ bool has_references(const Project& project, const StageFolder& stage) {
   });
 }
 
-/// What a solution may include: runtime/, each api/, and the parts of earlier stages that it uses.
+std::string header_target(const StageFolder& stage) {
+  return stage.nodes ? "header_nodes" : "header_sockets";
+}
+
+LinkCommand link_of_starter(const Project& project, const StageFolder& stage, bool is_sealed) {
+  const bool on_reference = has_references(project, stage);
+  const std::string target = is_sealed ? worker_target(stage, Whose::starter, on_reference)
+                                       : grader_target(stage, Whose::starter, "", on_reference);
+  return LinkCommand(project, stage, target).with_grader(grader_folders(stage, stage.parts));
+}
+
+/// What a solution may include: runtime/, each api/, its precompiled header, and the parts of
+/// earlier stages that it uses.
 std::vector<std::string> given_folders(const Project& project, const StageFolder& stage) {
   const Whose whose = has_references(project, stage) ? Whose::reference : Whose::starter;
   std::vector<std::string> folders = {
-      project.root() / "runtime", build_folder(project, "dev") / stage.folder.filename() / "seam"};
+      project.root() / "runtime", project.root() / "tools/cmake/headers",
+      build_folder(project, "dev") / "CMakeFiles" / (header_target(stage) + ".dir")};
   for (const StageFolder& other : project.stages()) {
     folders.push_back(other.folder / "api");
     for (const Part& part : other.compiled_parts()) {
@@ -117,82 +128,41 @@ SubmissionCompiler::SubmissionCompiler(const Project& project, const StageFolder
     : stage_(stage),
       build_(build_folder(project, "dev")),
       readable_(given_folders(project, stage)),
+      link_(link_of_starter(project, stage, is_sealed)),
       compilers_(compilers_at_a_time()) {
-  std::string target = grader_target(stage, Whose::starter, "", has_references(project, stage));
-  if (is_sealed) {
-    judge_ = build_ / stage.folder.filename() / fmt::format("grade_{}_judge", stage.number);
-    replace_all(target, "grade_", "worker_");
-  }
-  readable_.push_back(headers_.path());
-  build(project, {.target = "octet_jail", .folder = "tools/jail/", .whose = "the jail"});
-  read_commands(target);
-  read_link();
-  build_what_is_given(project);
-  parse_headers_once();
+  read_commands(project);
+  // The starter itself need not compile.
+  BuildRequest given{.target = "octet_jail",
+                     .files = link_.inputs(),
+                     .whose = "the grader",
+                     .title = "the grader"};
+  given.files.push_back(header_target(stage));
+  build(project, given);
+  if (is_sealed) build_judge(project, stage, stage.parts, judge_.emplace().path() / "judge");
   check_machine();
 }
 
-/// Ninja prints the commands that make a target. The last one links it.
-void SubmissionCompiler::read_commands(const std::string& target) {
-  const std::string objects = "/stage" + target.substr(target.find('_') + 1) + ".dir/";
-  std::istringstream commands(capture({"ninja", "-C", build_, "-t", "commands", target}).output);
-  const std::string starter = (stage_.folder / "starter").string() + "/";
-  const std::string seam = (build_ / stage_.folder.filename() / "seam").string() + "/";
-  for (std::string command; std::getline(commands, command); link_ = command) {
-    const std::string object = word_after(command, " -o ");
-    const std::string source = word_after(command, " -c ");
-    const bool is_seam = source.starts_with(seam);
-    if (object.find(objects) == std::string::npos) continue;
-    if (!is_seam && !source.starts_with(starter)) continue;  // of an earlier stage
-    const std::string options = command.substr(0, command.find(" -MD "));
-    if (is_seam) seam_.push_back({source, options});
-    if (!is_seam) options_ = options;
-    replaced_.insert(object);
-  }
-  if (options_.empty() || replaced_.count(word_after(link_, " -o ")) != 0) {
-    throw Failure("cannot read the build's commands: remove build/ and run this again");
-  }
-}
-
-/// Notes what the link needs besides the submission, relative to the build.
-void SubmissionCompiler::read_link() {
-  std::istringstream words(link_);
-  for (std::string word; words >> word;) {
-    const bool is_input = word.ends_with(".o") || word.ends_with(".a");
-    const bool is_of_build = !word.starts_with('/') && !word.starts_with('-');
-    if (is_input && is_of_build && !replaced_.contains(word)) linked_.push_back(word);
-  }
-}
-
-/// Builds what the link needs besides the submission. The starter itself need not compile.
-void SubmissionCompiler::build_what_is_given(const Project& project) const {
-  BuildRequest request{.target = judge_.empty() ? fmt::format("grader{}", stage_.number)
-                                                : judge_.filename().string(),
-                       .whose = "the grader"};
-  request.files = linked_;
-  build(project, request);
-}
-
-/// Precompiles the headers that the starter and the seam include and that no student can change.
-void SubmissionCompiler::parse_headers_once() {
-  static const std::regex given(R"(^#include (<.*>|"(runtime|stage\d-[a-z-]+/api)/.*").*)");
-  std::set<std::string> includes;
-  for (const fs::path& folder : {stage_.folder / "starter", stage_.folder / "api/seam"}) {
-    for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder)) {
-      std::ifstream in(entry.path());
-      for (std::string line; std::getline(in, line);) {
-        if (std::regex_match(line, given)) includes.insert(line + '\n');
-      }
+/// Notes how the build compiles the parts of the starter, and removes them from the link.
+void SubmissionCompiler::read_commands(const Project& project) {
+  const std::vector<Part> parts = stage_.compiled_parts();
+  Folders given;
+  std::vector<std::string> objects;
+  std::vector<std::string> folders;  // of these objects
+  for (const auto& [folder, its_objects] : link_.solution_objects()) {
+    if (std::ranges::count(parts, folder, &Part::folder) == 0) {
+      given.insert(folder);
+      continue;
     }
+    objects.insert(objects.end(), its_objects.begin(), its_objects.end());
+    folders.resize(objects.size(), folder);
   }
-  std::string text;
-  for (const std::string& include : includes) text += include;
-  const fs::path header = headers_.path() / "given.h";
-  write_with_folders(header, text);
-  const std::string said = run(in_build(fmt::format("{0} {2} -x c++-header -o '{1}.gch' -c '{1}'",
-                                                    options_, header.string(), optimised)),
-                               stage_.folder / "starter");
-  if (!said.empty()) throw Failure("cannot compile the given headers: " + said);
+  link_ = link_.with_solution(given);
+  const std::vector<std::string> commands = build_commands(project, objects);
+  options_ = commands.front().substr(0, commands.front().find(" -MD "));
+  for (std::size_t i = 0; i < commands.size(); ++i) {
+    const std::string source = word_after(commands[i], " -c ");
+    if (source.starts_with((stage_.folder / "api/").string())) seam_[folders[i]].push_back(source);
+  }
 }
 
 /// Compiles and links an empty solution. Otherwise a compiler or a linker that does not work in the
@@ -202,9 +172,8 @@ void SubmissionCompiler::check_machine() const {
   const fs::path folder = around.path() / "empty";
   fs::create_directory(folder);
   const std::string object = shell_word(folder / "empty.o");
-  const Command steps[] = {
-      in_jail(fmt::format("{} -o {} -x c++ -c /dev/null", options_, object), folder, readable_),
-      linker(object + " -Wl,--unresolved-symbols=ignore-all", folder)};
+  const Command steps[] = {compiler(fmt::format("-o {} -x c++ -c /dev/null", object), folder),
+                           linker(object + " -Wl,--unresolved-symbols=ignore-all", folder)};
   for (const Command& step : steps) {
     const Captured ran = capture(step);
     if (ran.status == 0) continue;
@@ -216,117 +185,136 @@ void SubmissionCompiler::check_machine() const {
 Command SubmissionCompiler::compile(const SolutionFiles& files,
                                     const std::set<std::string>& perhaps_replaced,
                                     const fs::path& folder) const {
-  try {
-    return compile(files, folder / "all");
-  } catch (const TooExpensive&) {
-    throw;
-  } catch (const DoesNotCompile&) {
-    SolutionFiles own = files;
-    for (const std::string& file : perhaps_replaced) own.erase(file);
+  SolutionFiles own = files;
+  for (const std::string& file : perhaps_replaced) own.erase(file);
+  std::vector<const SolutionFiles*> attempts = {&files};
+  if (own.size() < files.size()) attempts.push_back(&own);
+
+  fs::path program;
+  BrokenParts fewest;
+  std::string first_mistake;
+  for (const SolutionFiles* const attempt : attempts) {
+    const fs::path inner = folder / (attempt == &files ? "all" : "handed-in");
     try {
-      if (own.size() < files.size()) return compile(own, folder / "handed-in");
-    } catch (const DoesNotCompile&) {  // the first mistake says more
+      BrokenParts broken = make_program(*attempt, inner);
+      if (!program.empty() && broken.size() >= fewest.size()) continue;
+      program = inner / "program";
+      fewest = std::move(broken);
+      if (fewest.empty()) break;
+    } catch (const TooExpensive&) {
+      if (program.empty()) throw;
+    } catch (const DoesNotCompile& mistake) {
+      if (first_mistake.empty()) first_mistake = mistake.what();
     }
-    throw;
   }
+  if (program.empty()) throw DoesNotCompile(first_mistake);
+  Command grader =
+      judge_ ? sealed_grader(stage_, judge_->path() / "judge", program) : Command{program};
+  add_broken_parts(grader, fewest);
+  return grader;
 }
 
-Command SubmissionCompiler::compile(const SolutionFiles& files, const fs::path& folder) const {
+/// Makes folder/program.
+BrokenParts SubmissionCompiler::make_program(const SolutionFiles& files,
+                                             const fs::path& folder) const {
   const fs::path solution = folder / "solution";
   for (const auto& [name, text] : files) write_with_folders(solution / name, text);
-  const std::vector<Source> sources = sources_of(files, solution);
+  const Sources sources = sources_of(files, folder);
   const Place place(compilers_);
-  if (!compile_as_one(sources, folder)) compile_one_by_one(sources, folder);
-  link(folder);
-  const fs::path program = folder / "program";
-  return judge_.empty() ? Command{program} : sealed_grader(stage_, judge_, program);
+  if (compile_as_one(sources, folder)) return {};
+  const auto compiled = compile_one_by_one(sources, folder);
+  const auto check = [](const std::string& problem) {
+    if (!problem.empty()) throw DoesNotCompile("does not compile: " + problem);
+  };
+  return without_broken_parts(stage_.parts, [&](const std::vector<Part>& parts) {
+    const Folders needed = solution_folders(stage_, parts, files);
+    std::string objects;
+    for (const auto& [name, result] : compiled) {
+      if (!needed.contains(name)) continue;
+      check(result.problem);
+      objects += result.objects;
+    }
+    check(run(linker(objects, folder), solution));
+  });
 }
 
-void SubmissionCompiler::link(const fs::path& folder) const {
-  std::string objects;
-  for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
-    if (entry.path().extension() == ".o") objects += entry.path().string() + " ";
-  }
-  const std::string problem = run(linker(objects, folder), folder / "solution");
-  if (!problem.empty()) throw DoesNotCompile("does not compile: " + problem);
-}
-
-/// The command that links a program in the folder, with `objects` in place of the starter's.
-Command SubmissionCompiler::linker(std::string objects, const fs::path& folder) const {
-  std::istringstream words(link_);
-  std::string command;
-  for (std::string word; words >> word;) {
-    if (replaced_.contains(word)) word = std::exchange(objects, "");
-    command += word + " ";
-  }
-  replace_all(command, " -o " + word_after(link_, " -o ") + " ",
-              " -o " + (folder / "program").string() + " ");
-  // Not the whole build, which has the tests: where the machine hides no files, a jail opens what
-  // it shows to every user.
-  std::vector<std::string> readable;
-  for (const std::string& file : linked_) readable.push_back(build_ / file);
-  return in_jail(command, folder, readable);
-}
-
-/// The build compiles the files in the folders of the parts.
-std::vector<SubmissionCompiler::Source> SubmissionCompiler::sources_of(
-    const SolutionFiles& files, const fs::path& solution) const {
-  std::vector<Source> sources;
-  for (const auto& [name, text] : files) {
-    const fs::path file = name;
-    const fs::path folder = file.parent_path();
-    const bool is_of_part = std::ranges::any_of(stage_.compiled_parts(), [&](const Part& part) {
-      return folder == part.folder || (part.has_folders && folder.parent_path() == part.folder);
-    });
-    if (is_of_part && file.extension() == ".cc") sources.push_back({solution / file, options_});
-  }
-  sources.insert(sources.end(), seam_.begin(), seam_.end());
-  // Messages name the files as the student knows them.
-  const std::string starter = stage_.folder / "starter";
-  const std::string in_tree = stage_.folder.filename() / "starter";
-  for (Source& source : sources) {
-    replace_all(source.options, "-idirafter" + starter, "-idirafter" + solution.string());
-    source.options += fmt::format(" '-fmacro-prefix-map={0}={1}' '-fdebug-prefix-map={0}={2}'",
-                                  solution.string(), in_tree, starter);
+/// The files that the build would compile for the graded parts.
+SubmissionCompiler::Sources SubmissionCompiler::sources_of(const SolutionFiles& files,
+                                                           const fs::path& folder) const {
+  const Folders needed = solution_folders(stage_, stage_.parts, files);
+  Sources sources;
+  for (const Part& part : stage_.compiled_parts()) {
+    if (!needed.contains(part.folder)) continue;
+    std::vector<std::string>& own = sources[part.folder];
+    for (const auto& [name, text] : files) {
+      const fs::path around = fs::path(name).parent_path();
+      const bool is_of_part =
+          around == part.folder || (part.has_folders && around.parent_path() == part.folder);
+      if (is_of_part && name.ends_with(".cc")) own.push_back(folder / "solution" / name);
+    }
+    if (seam_.contains(part.folder))
+      std::ranges::copy(seam_.at(part.folder), std::back_inserter(own));
   }
   return sources;
 }
 
-/// Compiles all files as one, which takes a third of the time. False if they do not fit together,
-/// as when two define a function with one name. An unused function is a sign of that, too: an
-/// overload in another file may have taken its calls.
-bool SubmissionCompiler::compile_as_one(const std::vector<Source>& sources,
-                                        const fs::path& folder) const {
+/// Compiles all files as one, which takes a third of the time, and links them. False if they do not
+/// fit together, as when two define a function with one name. An unused function is a sign of that,
+/// too: an overload in another file may have taken its calls.
+bool SubmissionCompiler::compile_as_one(const Sources& sources, const fs::path& folder) const {
   std::string all;
-  for (const Source& source : sources) all += fmt::format("#include \"{}\"\n", source.file);
-  const fs::path file = folder / "solution.cc";
-  write_with_folders(file, all);
-  const std::string command =
-      fmt::format("{} {} -Werror=unused-function -include '{}' -o '{}' -c '{}'",
-                  sources.front().options, optimised, (headers_.path() / "given.h").string(),
-                  (folder / "solution.o").string(), file.string());
-  return run(in_jail(command, folder, readable_), folder / "solution").empty();
-}
-
-void SubmissionCompiler::compile_one_by_one(const std::vector<Source>& sources,
-                                            const fs::path& folder) const {
-  const auto deadline = std::chrono::steady_clock::now() + longest_compilation;
-  int number = 0;
-  for (const Source& source : sources) {
-    if (std::chrono::steady_clock::now() > deadline) {
-      throw TooExpensive("does not compile within half an hour");
-    }
-    const fs::path object = folder / fmt::format("{}.o", number++);
-    const std::string command =
-        fmt::format("{} -o '{}' -c {}", source.options, object.string(), shell_word(source.file));
-    const std::string problem = run(in_jail(command, folder, readable_), folder / "solution");
-    if (!problem.empty()) throw DoesNotCompile("does not compile: " + problem);
+  for (const auto& [name, files] : sources) {
+    for (const std::string& file : files) all += fmt::format("#include \"{}\"\n", file);
   }
+  write_with_folders(folder / "solution.cc", all);
+  const std::string object = shell_word(folder / "solution.o");
+  const std::string arguments = fmt::format("-Werror=unused-function -o {} -c {}", object,
+                                            shell_word(folder / "solution.cc"));
+  return run(compiler(arguments, folder), folder / "solution").empty() &&
+         run(linker(object, folder), folder / "solution").empty();
 }
 
-/// A command of the build that reads no source of a student.
-Command SubmissionCompiler::in_build(const std::string& command) const {
-  return {"env", "-C", build_, "CCACHE_DISABLE=1", "sh", "-c", command};
+std::map<std::string, SubmissionCompiler::Compiled> SubmissionCompiler::compile_one_by_one(
+    const Sources& sources, const fs::path& folder) const {
+  const auto deadline = std::chrono::steady_clock::now() + longest_compilation;
+  std::map<std::string, Compiled> all;
+  int number = 0;
+  for (const auto& [name, files] : sources) {
+    Compiled& compiled = all[name];
+    for (const std::string& file : files) {
+      if (std::chrono::steady_clock::now() > deadline) {
+        throw TooExpensive("does not compile within half an hour");
+      }
+      const std::string object = shell_word(folder / fmt::format("{}.o", number++));
+      compiled.objects += object + " ";
+      compiled.problem = run(compiler(fmt::format("-o {} -c {}", object, shell_word(file)), folder),
+                             folder / "solution");
+      if (!compiled.problem.empty()) break;
+    }
+  }
+  return all;
+}
+
+/// The command that compiles a file of the solution in the folder.
+Command SubmissionCompiler::compiler(const std::string& arguments, const fs::path& folder) const {
+  const std::string solution = folder / "solution";
+  const std::string starter = stage_.folder / "starter";
+  const std::string in_tree = stage_.folder.filename() / "starter";
+  std::string options = options_;
+  replace_all(options, "-idirafter" + starter, "-idirafter" + solution);
+  // Messages name the files as the student knows them.
+  options += fmt::format(" '-fmacro-prefix-map={0}={1}' '-fdebug-prefix-map={0}={2}' ", solution,
+                         in_tree, starter);
+  return in_jail(options + arguments, folder, readable_);
+}
+
+/// The command that links a program in the folder, with `objects` in place of the starter's.
+Command SubmissionCompiler::linker(const std::string& objects, const fs::path& folder) const {
+  // Not the whole build, which has the tests: where the machine hides no files, a jail opens what
+  // it shows to every user.
+  std::vector<std::string> readable;
+  for (const std::string& file : link_.inputs()) readable.push_back(build_ / file);
+  return in_jail(link_.text(folder / "program", objects), folder, readable);
 }
 
 /// A command of the build that sees only the submission in `folder` and what is readable.
@@ -335,7 +323,6 @@ Command SubmissionCompiler::in_jail(const std::string& command, const fs::path& 
   return jail::jailed({"sh", "-c", command}, {.readable = readable,
                                               .writable = {folder},
                                               .folder = build_,
-                                              .environment = {"CCACHE_DISABLE=1"},
                                               .processes = true,
                                               .max_memory_mb = 4096,
                                               .max_file_mb = megabytes_left(folder),
@@ -357,7 +344,8 @@ std::string SubmissionCompiler::run(const Command& command, const fs::path& solu
     for (const auto& [sign, what] : excesses) {
       if (line.find(sign) != std::string_view::npos) excess = what;
     }
-    has_crashed |= line.find("internal compiler error") != std::string_view::npos;
+    has_crashed |= line.find("internal compiler error") != std::string_view::npos ||
+                   line.find("frontend command failed") != std::string_view::npos;
   });
   if (status == 0) return {};
   if (excess != nullptr) throw TooExpensive(fmt::format("does not compile: {}", excess));

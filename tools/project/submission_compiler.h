@@ -1,6 +1,8 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
+#include <optional>
 #include <semaphore>
 #include <set>
 #include <string>
@@ -8,6 +10,7 @@
 
 #include "runtime/temporary_folder.h"
 #include "tools/project/errors.h"
+#include "tools/project/link.h"
 #include "tools/project/project.h"
 #include "tools/project/submission.h"
 #include "tools/project/subprocess.h"
@@ -26,51 +29,47 @@ class TooExpensive : public DoesNotCompile {
 /// needs one more compiler run and a link, both in a jail.
 class SubmissionCompiler {
  public:
-  /// With `is_sealed`, solutions run in a process of their own. Throws Failure if this machine
-  /// cannot compile and link in a jail.
+  /// Prepares to grade `stage.parts`. With `is_sealed`, solutions run in a process of their own.
+  /// Throws Failure if this machine cannot compile and link in a jail.
   SubmissionCompiler(const Project& project, const StageFolder& stage, bool is_sealed);
 
-  /// Compiles a solution in `folder`, which is empty, and returns the command that grades it. If it
-  /// does not compile, tries without the files in `perhaps_replaced`. Throws DoesNotCompile with
-  /// the first mistake, and Failure if the machine is the problem.
+  /// Compiles a solution in `folder`, which is empty, and returns the command that grades it. A
+  /// part that does not compile gets no points. Then this also tries without the files in
+  /// `perhaps_replaced`. Throws DoesNotCompile with the first mistake if no part compiles, and
+  /// Failure if the machine is the problem.
   Command compile(const SolutionFiles& files, const std::set<std::string>& perhaps_replaced,
                   const std::filesystem::path& folder) const;
 
  private:
-  struct Source {
-    std::string file;
-    std::string options;  // the compiler and its options for this file
+  /// The files to compile, by the folder of their part.
+  using Sources = std::map<std::string, std::vector<std::string>>;
+
+  /// What the compiler has made of a folder.
+  struct Compiled {
+    std::string objects;  // for a shell
+    std::string problem;  // its first mistake
   };
 
-  void read_commands(const std::string& target);
-  void read_link();
-  void build_what_is_given(const Project& project) const;
-  void parse_headers_once();
+  void read_commands(const Project& project);
   void check_machine() const;
-  Command compile(const SolutionFiles& files, const std::filesystem::path& folder) const;
-  std::vector<Source> sources_of(const SolutionFiles& files,
-                                 const std::filesystem::path& solution) const;
-  bool compile_as_one(const std::vector<Source>& sources,
-                      const std::filesystem::path& folder) const;
-  void compile_one_by_one(const std::vector<Source>& sources,
-                          const std::filesystem::path& folder) const;
-  void link(const std::filesystem::path& folder) const;
-  Command linker(std::string objects, const std::filesystem::path& folder) const;
-  Command in_build(const std::string& command) const;
+  BrokenParts make_program(const SolutionFiles& files, const std::filesystem::path& folder) const;
+  Sources sources_of(const SolutionFiles& files, const std::filesystem::path& folder) const;
+  bool compile_as_one(const Sources& sources, const std::filesystem::path& folder) const;
+  std::map<std::string, Compiled> compile_one_by_one(const Sources& sources,
+                                                     const std::filesystem::path& folder) const;
+  Command compiler(const std::string& arguments, const std::filesystem::path& folder) const;
+  Command linker(const std::string& objects, const std::filesystem::path& folder) const;
   Command in_jail(const std::string& command, const std::filesystem::path& folder,
                   const std::vector<std::string>& readable) const;
   std::string run(const Command& command, const std::filesystem::path& solution) const;
 
   StageFolder stage_;
   std::filesystem::path build_;
-  std::filesystem::path judge_;        // empty if the solution is in the grader's process
-  std::vector<std::string> readable_;  // what the compiler of a submission sees
-  std::string options_;                // for the files of the starter
-  std::vector<Source> seam_;           // given, but compiled with the student's headers
-  std::set<std::string> replaced_;     // the starter's objects, and those of the seam
-  std::string link_;                   // the whole command
-  std::vector<std::string> linked_;    // what it links besides the submission, in the build
-  TemporaryFolder headers_;
+  std::optional<TemporaryFolder> judge_;         // its folder, if grading is sealed
+  std::vector<std::string> readable_;            // what the compiler of a submission sees
+  std::string options_;                          // the compiler and its options for the starter
+  Sources seam_;                                 // given, but compiled with the student's headers
+  LinkCommand link_;                             // without the starter
   mutable std::counting_semaphore<> compilers_;  // as many as the memory allows
 };
 

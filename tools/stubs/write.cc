@@ -1,6 +1,7 @@
 // Writes the two sides of a stage's api/solution.h for sealed grading:
 //   write_stubs stage4-raft/api/solution.h FOLDER
-// makes FOLDER/judge.cc and FOLDER/worker.cc. It runs in the root of the tree.
+// makes FOLDER/judge.cc and FOLDER/worker.cc, and FOLDER/absent.cc for programs that have only some
+// parts. It runs in the root of the tree.
 #include <fmt/format.h>
 
 #include <filesystem>
@@ -98,6 +99,20 @@ class Writer {
         header_.include, code_, table_);
   }
 
+  /// Defines every function of the header weakly, so the definition of a linked part replaces it.
+  std::string absent() {
+    for (const Scope& scope : interface_.scopes) {
+      if (!scope.name.empty()) continue;
+      for (const Function& function : scope.functions) {
+        code_ += fmt::format(
+            "namespace {0} {{\n[[gnu::weak]] {1} {2}({3}) {{\n  throw std::logic_error(\"{2}() is "
+            "not linked: define it, or include a header of the part that does\");\n}}\n}}\n",
+            scope.space, function.result, function.name, joined(function.parameters));
+      }
+    }
+    return fmt::format("#include <stdexcept>\n\n#include \"{}\"\n\n{}", header_.include, code_);
+  }
+
  private:
   void declare(const Scope& scope) {
     if (scope.name.empty()) return;
@@ -169,6 +184,7 @@ void write_sides(const std::string& include, const std::filesystem::path& folder
   std::filesystem::create_directories(folder);
   write(folder / "judge.cc", Writer(interface, header).judge());
   write(folder / "worker.cc", Writer(interface, header).worker());
+  write(folder / "absent.cc", Writer(interface, header).absent());
 }
 
 }  // namespace

@@ -136,6 +136,21 @@ TEST(Launcher, OnlyBuildingInsistsOnEveryPackage) {
   EXPECT_EQ(built.find("configuring failed"), std::string::npos) << built;
 }
 
+TEST(Launcher, InstallsThePackagesOfAnApplicationOnlyWhenItRuns) {
+  const auto installs = [](const Command& command) {
+    const FreshTree tree;
+    tree.write("stage1-sockets/apps/shop/packages.txt", "octet-no-such-package\n");
+    tree.write("stage1-sockets/apps/shop/programs/cart.cc", "");
+    return tree.lab(command).output.find("goes on without them") != std::string::npos;
+  };
+  EXPECT_TRUE(installs({"run", "1", "cart"}));
+  EXPECT_TRUE(installs({"test", "1"}));
+  EXPECT_TRUE(installs({"test", "all"}));
+  EXPECT_FALSE(installs({"run", "1", "echo"}));
+  EXPECT_FALSE(installs({"grade", "1"}));
+  EXPECT_FALSE(installs({"test"}));
+}
+
 TEST(FirstVerdict, WaitsForNoOtherVerbAndNoBench) {
   const Captured needed = capture({"ninja", "-C", OCTET_BUILD, "-t", "commands", "lab_grade"});
   ASSERT_EQ(needed.status, 0) << needed.output;

@@ -52,8 +52,6 @@ void check_measurements(const StageFolder& stage, std::uint64_t seed) {
   }
 }
 
-/// If both are there, the student's solution is compiled as ours is, so that processor times can be
-/// compared.
 Graders build_graders(const Project& project, const StageFolder& stage, const Options& options) {
   const auto built = [&](Whose whose, const std::string& target) {
     return build_stage_program(project, stage, whose, target);
@@ -63,7 +61,7 @@ Graders build_graders(const Project& project, const StageFolder& stage, const Op
     check_measurements(stage, options.selection.seed);
     return {built(Whose::starter, yours), {}};
   }
-  return {built(Whose::starter, yours + "_measured"),
+  return {built(Whose::starter, yours),
           built(Whose::reference, grader_target(stage, Whose::reference))};
 }
 

@@ -7,9 +7,10 @@
 #include <optional>
 
 #include "runtime/temporary_folder.h"
-#include "tools/project/build.h"
 #include "tools/project/files.h"
+#include "tools/project/grader_program.h"
 #include "tools/project/grades.h"
+#include "tools/project/parts.h"
 #include "tools/project/sealed.h"
 #include "tools/project/signs.h"
 #include "tools/project/submission.h"
@@ -62,17 +63,25 @@ Command listing_command(Command command, const Options& options) {
   return command;
 }
 
-/// Returns the command that starts the grader.
-Command build_grader(const Project& project, const StageFolder& stage, const Options& options) {
-  const Whose whose = options.whose();
-  const bool on_reference = options.on_reference && whose == Whose::starter;
-  if (options.sealed) {
-    const SealedPrograms sealed = build_sealed(project, stage, whose, on_reference);
-    check_jail();
-    return sealed_grader(stage, sealed.judge, sealed.worker);
+/// The ids of the parts to compile. Before a student has begun any, the first one shows where to
+/// begin.
+std::vector<std::string> parts_to_build(const StageFolder& stage, const Options& options) {
+  if (options.list) return {};
+  if (options.is_partial() || options.reference) {
+    return ids_of(select_parts(stage, options.part, options.test));
   }
-  return {build_stage_program(project, stage, whose,
-                              grader_target(stage, whose, options.sanitizer, on_reference))};
+  const std::vector<Part> begun = begun_parts(stage);
+  return begun.empty() ? std::vector{stage.parts.front().id} : ids_of(begun);
+}
+
+/// The stage as if the course left out the parts that the options do not select.
+StageFolder with_selected_parts(const StageFolder& whole, const Options& options) {
+  StageFolder stage = whole;
+  stage.parts = select_parts(whole, options.part, options.test);
+  for (const Part& part : whole.parts) {
+    if (std::ranges::count(stage.parts, part.id, &Part::id) == 0) stage.left_out.push_back(part);
+  }
+  return stage;
 }
 
 Command grading_command(Command command, const Options& options, const fs::path& results,
@@ -107,17 +116,6 @@ std::string remarks_on(Submission submission, const StageFolder& stage, const Op
   return remarks(submission);
 }
 
-/// Compiles a submission in `folder`. Returns the command that starts its grader.
-Command build_submission(const Project& project, const StageFolder& stage, const Options& options,
-                         const Submission& submission, const fs::path& folder) {
-  if (const std::string signs = signs_in(submission); !signs.empty()) {
-    fmt::print(stderr, "Signs that this submission does more than its exercise:\n{}\n", signs);
-  }
-  if (options.sealed) check_jail();
-  return SubmissionCompiler(project, stage, options.sealed)
-      .compile(completed(submission, stage), perhaps_replaced(submission), folder);
-}
-
 int run_grader(const Project& project, const StageFolder& stage, const Options& options,
                const Command& grader) {
   if (options.list) return run(listing_command(grader, options));
@@ -142,7 +140,31 @@ int grade_starter_or_reference(const Project& project, const StageFolder& stage,
       fmt::print(stderr, "A submission cannot contain these files:\n{}\n", refused);
     }
   }
-  return run_grader(project, stage, options, build_grader(project, stage, options));
+  const GraderRequest request{.whose = options.whose(),
+                              .parts = parts_to_build(stage, options),
+                              .sanitizer = options.sanitizer,
+                              .on_reference = options.on_reference && !options.reference,
+                              .sealed = options.sealed};
+  const GraderProgram program(project, stage, request);
+  if (options.sealed) check_jail();
+  Command grader = program.command();
+  for (const Part& part : select_parts(stage, options.part, options.test)) {
+    if (std::ranges::count(request.parts, part.id) == 0) grader.push_back("--not-begun=" + part.id);
+  }
+  return run_grader(project, stage, options, grader);
+}
+
+int compile_and_grade(const Project& project, const StageFolder& stage, const Options& options,
+                      const Submission& submission) {
+  if (const std::string signs = signs_in(submission); !signs.empty()) {
+    fmt::print(stderr, "Signs that this submission does more than its exercise:\n{}\n", signs);
+  }
+  const SubmissionCompiler compiler(project, with_selected_parts(stage, options), options.sealed);
+  if (options.sealed) check_jail();
+  const TemporaryFolder folder;
+  const Command grader =
+      compiler.compile(completed(submission, stage), perhaps_replaced(submission), folder.path());
+  return run_grader(project, stage, options, grader);
 }
 
 /// The grader writes the results for Gradescope, if it runs. This writes them in all other cases.
@@ -170,10 +192,7 @@ int grade_submission(const Project& project, const StageFolder& stage, const Opt
     const Submission submission = read_submission(options.submission, stage);
     remarks = remarks_on(submission, stage, options);
     if (!remarks.empty()) fmt::print(stderr, "{}\n", remarks);
-    const TemporaryFolder folder;
-    const int status =
-        run_grader(project, stage, options,
-                   build_submission(project, stage, options, submission, folder.path()));
+    const int status = compile_and_grade(project, stage, options, submission);
     add_remarks(options, remarks);
     return status;
   } catch (const DoesNotCompile& mistake) {

@@ -3,7 +3,8 @@
 #include <iostream>
 #include <optional>
 
-#include "tools/project/build.h"
+#include "tools/project/grader_program.h"
+#include "tools/project/parts.h"
 #include "tools/replay/record.h"
 #include "tools/replay/steps.h"
 #include "tools/verbs/verb.h"
@@ -24,7 +25,7 @@ struct Options {
 };
 
 /// Runs the test in a debugger, which stops in the handler of the event --until.
-[[noreturn]] void debug(const replay::Order& order, std::optional<std::uint64_t> until) {
+int debug(const replay::Order& order, std::optional<std::uint64_t> until) {
   if (!is_installed("gdb")) throw Failure("gdb is not installed: sudo apt-get install gdb");
   Command command = {"gdb", "-q"};
   const auto say = [&](const char* words) { command.insert(command.end(), {"-ex", words}); };
@@ -40,23 +41,25 @@ struct Options {
   command.insert(command.end(), {"--args", order.program, "--run-one", order.test, "--seed",
                                  std::to_string(order.seed), "--traces", order.folder,
                                  "--keep-passing", "--stop-at", std::to_string(until.value_or(0))});
-  become(command);
+  return run(command);
 }
 
 int replay_test(const Project& project, const Options& options) {
   const StageFolder stage = project.stage(options.stage);
   const Whose whose = options.reference ? Whose::reference : Whose::starter;
-  const replay::Order order{
-      .program = build_stage_program(project, stage, whose,
-                                     grader_target(stage, whose, options.sanitizer)),
-      .solution = name_of(whose),
-      .test = options.test,
-      .seed = options.seed,
-      .folder = project.state() / "replay"};
-  if (options.gdb && !options.selection.until) debug(order, {});
+  const GraderProgram grader(project, stage,
+                             {.whose = whose,
+                              .parts = ids_of(select_parts(stage, {}, {options.test})),
+                              .sanitizer = options.sanitizer});
+  const replay::Order order{.program = grader.command().front(),
+                            .solution = name_of(whose),
+                            .test = options.test,
+                            .seed = options.seed,
+                            .folder = project.state() / "replay"};
+  if (options.gdb && !options.selection.until) return debug(order, {});
   const trace::Trace trace = replay::record(order);
   replay::check(trace, options.selection);
-  if (options.gdb) debug(order, options.selection.until);
+  if (options.gdb) return debug(order, options.selection.until);
   replay::write_steps(std::cout, trace, options.selection);
   fmt::print("\nas a picture: ./lab view {}\n", fs::proximate(order.trace_file()).string());
   return trace.violation.empty() ? 0 : 1;

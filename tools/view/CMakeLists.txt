@@ -19,7 +19,7 @@ add_library(octet_view STATIC
 target_link_libraries(octet_view
   PUBLIC octet_history octet_worlds
   PRIVATE octet_lab octet_strict fmt::fmt nlohmann_json::nlohmann_json Sodium::Sodium ZLIB::ZLIB)
-target_compile_options(octet_view PRIVATE ${optimised})  # fast enough for long runs in everyday work
+optimise(octet_view)  # fast enough for long runs in everyday work
 
 # Writes traces for the tests of the view: a failing run, a similar run that passes, and a short
 # and a long run with every kind of fault.

@@ -3,4 +3,3 @@ add_library(octet_hosted_nodes STATIC node_process.cc processes.cc)
 target_link_libraries(octet_hosted_nodes
   PUBLIC octet_grading octet_tcp
   PRIVATE octet_strict fmt::fmt)
-target_compile_options(octet_hosted_nodes PRIVATE ${optimised})

@@ -66,6 +66,11 @@ bool Results::has_full_marks() const {
   return deciding.score == deciding.max;
 }
 
+const char* to_string(PartState state) {
+  if (state == PartState::compiled) return "compiled";
+  return state == PartState::not_begun ? "not begun" : "does not compile";
+}
+
 std::string failure_text(const TestResult& result) {
   std::string text;
   for (const std::string& message : result.outcome.messages) text += message + "\n";

@@ -11,6 +11,9 @@
 
 namespace octet::grading {
 
+/// Whether the program has the code of a part. Otherwise its tests fail without a run.
+enum class PartState { compiled, not_begun, broken };
+
 /// The result of one graded test with all its seeds.
 struct TestResult {
   PlacedTest placed;
@@ -18,6 +21,8 @@ struct TestResult {
   std::uint64_t seeds_run = 0;
   std::uint64_t seeds_left = 0;  // while the grader runs, or if it was stopped
   Outcome outcome;               // of the run with this seed
+  PartState state = PartState::compiled;
+
   bool passed() const { return outcome.passed; }
   int score() const { return passed() ? placed.test.points : 0; }
 };
@@ -45,6 +50,9 @@ struct Results {
   std::size_t unfinished() const;
   bool has_full_marks() const;
 };
+
+/// "compiled", "not begun" or "does not compile".
+const char* to_string(PartState state);
 
 /// How many lines of a test's own output a report shows.
 inline constexpr std::size_t printed_lines = 10;

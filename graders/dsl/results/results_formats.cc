@@ -63,6 +63,7 @@ std::string to_json(const Results& results) {
   for (const TestResult& result : results.tests) {
     json["tests"].push_back({{"name", result.placed.name()},
                              {"part", result.placed.part->id},
+                             {"part_state", to_string(result.state)},
                              {"score", result.score()},
                              {"max_score", result.placed.test.points},
                              {"output", result.passed() ? "" : full_output(results, result)},

@@ -35,6 +35,13 @@ std::string bar(Points points) {
   return text;
 }
 
+/// The first selected test of a part, or null.
+const TestResult* first_test(const Results& results, const Part& part) {
+  const auto is_of_part = [&](const TestResult& result) { return result.placed.part == &part; };
+  const auto first = std::ranges::find_if(results.tests, is_of_part);
+  return first == results.tests.end() ? nullptr : &*first;
+}
+
 std::string parts_table(const Results& results, const Paint& paint) {
   std::string text;
   std::size_t width = 0;
@@ -44,7 +51,10 @@ std::string parts_table(const Results& results, const Paint& paint) {
   for (const Part& part : results.stage->parts) {
     const Points points = results.points_of(part);
     if (points.max == 0) continue;
-    const std::string drawn = bar(points);
+    const PartState state = first_test(results, part)->state;
+    const std::string drawn = state == PartState::compiled
+                                  ? bar(points)
+                                  : fmt::format("{:{}}", to_string(state), bar_width);
     text += fmt::format("  {:3} {:{}}  {} {:3}/{}{}\n", part.id, part.title, width,
                         points.score == points.max ? paint.good(drawn) : drawn, points.score,
                         points.max, part.challenge ? "  challenge" : "");
@@ -56,7 +66,7 @@ std::string parts_table(const Results& results, const Paint& paint) {
 /// graded.
 bool is_told(const Results& results, const TestResult& result) {
   const bool has_ended = result.seeds_run > 0 || result.seeds_left == 0;
-  return has_ended && !result.passed() &&
+  return has_ended && !result.passed() && result.state == PartState::compiled &&
          (results.only_challenges() || !result.placed.part->challenge);
 }
 
@@ -84,7 +94,8 @@ std::string where_challenges_are_told(const Results& results, const Paint& paint
   std::string parts;
   for (const Part& part : results.stage->parts) {
     const Points points = results.points_of(part);
-    if (part.challenge && points.score < points.max) parts += " --part " + part.id;
+    if (!part.challenge || points.score == points.max) continue;
+    if (first_test(results, part)->state == PartState::compiled) parts += " --part " + part.id;
   }
   if (parts.empty() || results.only_challenges()) return {};
   return "\n" + paint.faint("failures of challenges: " + grade_command(results, parts.substr(1))) +
@@ -167,13 +178,32 @@ std::string missing_places(const Results& results, const Paint& paint) {
   return text.empty() ? text : "\nNot written yet:\n" + text;
 }
 
-bool is_untouched(const Results& results) {
-  return std::all_of(results.tests.begin(), results.tests.end(),
-                     [](const TestResult& result) { return !missing_code(result).empty(); });
+/// One line for each compile error, with the parts that it stops.
+std::string compile_errors(const Results& results, const Paint& paint) {
+  std::map<std::string, std::string> parts;
+  for (const Part& part : results.stage->parts) {
+    const TestResult* const first = first_test(results, part);
+    if (first && first->state == PartState::broken) parts[failure_text(*first)] += " " + part.id;
+  }
+  std::string text;
+  for (const auto& [error, ids] : parts) {
+    text += fmt::format("\n{}\n    {}", paint.bad("NOT GRADED" + ids), error);
+  }
+  return text;
 }
 
-std::string where_to_begin(const Results& results) {
-  const TestResult& first = results.tests.front();
+/// If every test that has run stops at missing code, returns the first one. Otherwise null.
+const TestResult* first_if_untouched(const Results& results) {
+  const TestResult* first = nullptr;
+  for (const TestResult& result : results.tests) {
+    if (result.state == PartState::not_begun) continue;
+    if (missing_code(result).empty()) return nullptr;
+    if (first == nullptr) first = &result;
+  }
+  return first;
+}
+
+std::string where_to_begin(const Results& results, const TestResult& first) {
   return fmt::format(
       "\nNothing is written yet, so this is where you begin:\n"
       "  read  stage{}-{}/{}\n"
@@ -181,6 +211,16 @@ std::string where_to_begin(const Results& results) {
       "  then  {}\n",
       results.stage->number, results.stage->name, first.placed.part->page, missing_code(first),
       again_command(results, first));
+}
+
+/// Names the next part, if all parts before it have every point.
+std::string next_part(const Results& results) {
+  const auto open = std::ranges::find_if_not(results.tests, &TestResult::passed);
+  if (open == results.tests.end() || open->state != PartState::not_begun) return {};
+  const Part& part = *open->placed.part;
+  if (part.challenge) return {};
+  return fmt::format("\nNext: read stage{}-{}/{}, then: {}\n", results.stage->number,
+                     results.stage->name, part.page, grade_command(results, "--part " + part.id));
 }
 
 std::string unfinished_tests(const Results& results) {
@@ -193,7 +233,7 @@ std::string unfinished_tests(const Results& results) {
 /// One seed misses mistakes that need a rare order of events.
 std::string more_seeds(const Results& results) {
   const bool had_one_seed = std::ranges::all_of(
-      results.tests, [](const TestResult& result) { return result.seeds_run == 1; });
+      results.tests, [](const TestResult& result) { return result.seeds_run <= 1; });
   const bool is_of_student = results.solution == "starter";
   if (!is_of_student || !results.has_full_marks() || !had_one_seed) return {};
   return "\nEach test had one seed. Others may still find mistakes: add --seeds 20\n";
@@ -228,10 +268,11 @@ std::string scorecard(const Results& results, ScorecardStyle style) {
   std::string text = paint.strong(fmt::format("Stage {}: {}, {}", results.stage->number,
                                               results.stage->name, results.solution)) +
                      "\n" + parts_table(results, paint) + kept_back(*results.stage, paint);
-  if (!results.tests.empty() && is_untouched(results)) {
-    return text + where_to_begin(results) + total(results, paint);
+  if (const TestResult* const first = first_if_untouched(results)) {
+    return text + where_to_begin(results, *first) + total(results, paint);
   }
   return text + failed_tests(results, paint) + missing_places(results, paint) +
+         compile_errors(results, paint) + next_part(results) +
          where_challenges_are_told(results, paint) + unfinished_tests(results) +
          more_seeds(results) + total(results, paint);
 }

@@ -9,4 +9,3 @@ add_library(octet_trials STATIC
 target_link_libraries(octet_trials
   PUBLIC octet_grading octet_worlds
   PRIVATE octet_strict fmt::fmt)
-target_compile_options(octet_trials PRIVATE ${optimised})

@@ -5,7 +5,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage1-sockets/client/client_rig.h"
-#include "graders/stage1-sockets/echo/frames.h"
+#include "graders/stage1-sockets/frames.h"
 
 namespace octet::sockets::trial {
 namespace {

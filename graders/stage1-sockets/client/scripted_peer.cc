@@ -17,7 +17,7 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/net/bytes.h"
 #include "graders/dsl/net/tcp_table.h"
-#include "graders/stage1-sockets/echo/frames.h"
+#include "graders/stage1-sockets/frames.h"
 
 namespace octet::sockets::trial {
 namespace {

@@ -4,7 +4,7 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/net/bytes.h"
 #include "graders/dsl/net/wire.h"
-#include "graders/stage1-sockets/echo/frames.h"
+#include "graders/stage1-sockets/frames.h"
 #include "graders/stage1-sockets/servers.h"
 
 /// How connections end, stall and delay each other. echo_test.cc is about the replies.

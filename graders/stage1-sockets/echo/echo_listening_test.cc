@@ -6,7 +6,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/net/wire.h"
-#include "graders/stage1-sockets/echo/frames.h"
+#include "graders/stage1-sockets/frames.h"
 #include "graders/stage1-sockets/servers.h"
 #include "runtime/descriptor.h"
 

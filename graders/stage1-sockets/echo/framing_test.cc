@@ -7,7 +7,7 @@
 #include "graders/dsl/net/bytes.h"
 #include "graders/dsl/random.h"
 #include "graders/dsl/sandbox/allocation_watch.h"
-#include "graders/stage1-sockets/echo/frames.h"
+#include "graders/stage1-sockets/frames.h"
 #include "stage1-sockets/api/solution.h"
 
 namespace octet::sockets::trial {

@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "graders/stage3-partitioning/verdicts.h"
+#include "graders/stage3-partitioning/verdicts/verdicts.h"
 
 namespace octet::store::trial {
 namespace {

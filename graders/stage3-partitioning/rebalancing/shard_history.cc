@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "graders/dsl/text.h"
-#include "graders/stage3-partitioning/verdicts.h"
+#include "graders/stage3-partitioning/verdicts/verdicts.h"
 #include "runtime/erase/json.h"
 #include "runtime/erase/shown.h"
 

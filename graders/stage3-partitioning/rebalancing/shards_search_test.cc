@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "graders/stage3-partitioning/rebalancing/shard_maps.h"
-#include "graders/stage3-partitioning/verdicts.h"
+#include "graders/stage3-partitioning/verdicts/verdicts.h"
 #include "stage3-partitioning/api/solution.h"
 
 /// Bounded searches through all orders of events while one slot moves.

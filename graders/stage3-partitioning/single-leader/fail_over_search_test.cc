@@ -5,7 +5,7 @@
 
 #include "graders/stage3-partitioning/single-leader/replica_model.h"
 #include "graders/stage3-partitioning/single-leader/replicas.h"
-#include "graders/stage3-partitioning/verdicts.h"
+#include "graders/stage3-partitioning/verdicts/verdicts.h"
 
 namespace octet::single_leader::trial {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "graders/stage4-raft/any-log/log_scenarios.h"
+#include "graders/stage4-raft/challenges/log_scenarios.h"
 #include "graders/stage4-raft/multi-paxos/slots.h"
 
 namespace octet::multi_paxos::trial {

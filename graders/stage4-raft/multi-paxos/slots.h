@@ -1,6 +1,6 @@
 #pragma once
 
-#include "graders/stage4-raft/any-log/watched_log.h"
+#include "graders/stage4-raft/challenges/watched_log.h"
 #include "graders/stage4-raft/paxos/acceptors.h"
 #include "stage4-raft/api/solution.h"
 

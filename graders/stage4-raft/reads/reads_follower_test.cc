@@ -1,4 +1,4 @@
-#include "graders/stage4-raft/reads/reads.h"
+#include "graders/stage4-raft/reads.h"
 
 /// Reads at followers, which may refuse or ask their leader (dissertation, §6.4).
 namespace octet::raft::trial {

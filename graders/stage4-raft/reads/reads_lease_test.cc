@@ -1,7 +1,7 @@
 #include <functional>
 #include <vector>
 
-#include "graders/stage4-raft/reads/reads.h"
+#include "graders/stage4-raft/reads.h"
 #include "runtime/random.h"
 
 /// Leases: for some time after a majority has answered, no other server can lead (dissertation,

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "graders/stage4-raft/reads/reads.h"
+#include "graders/stage4-raft/reads.h"
 #include "graders/stage4-raft/turmoil.h"
 
 /// Servers that must not answer, because their state may be stale (dissertation, §6.4).

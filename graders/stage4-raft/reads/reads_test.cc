@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "graders/stage4-raft/reads/reads.h"
+#include "graders/stage4-raft/reads.h"
 
 /// Reads without faults, and with few (dissertation, §6.4).
 namespace octet::raft::trial {

@@ -1,6 +1,6 @@
 #include <functional>
 
-#include "graders/stage4-raft/reads/reads.h"
+#include "graders/stage4-raft/reads.h"
 #include "graders/stage4-raft/transfer/transfers.h"
 #include "runtime/random.h"
 

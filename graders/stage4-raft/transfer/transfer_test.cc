@@ -3,7 +3,7 @@
 // transfer.
 
 #include "graders/stage4-raft/pre-vote/asking.h"
-#include "graders/stage4-raft/reads/reads.h"
+#include "graders/stage4-raft/reads.h"
 #include "graders/stage4-raft/transfer/transfers.h"
 #include "graders/stage4-raft/turmoil.h"
 

@@ -2,7 +2,7 @@
 // any-log/. viewstamped_recovery_test.cc has those that only this protocol needs. In all of them,
 // replicas.h checks each step.
 
-#include "graders/stage4-raft/any-log/log_scenarios.h"
+#include "graders/stage4-raft/challenges/log_scenarios.h"
 #include "graders/stage4-raft/viewstamped/replicas.h"
 
 namespace octet::vr::trial {

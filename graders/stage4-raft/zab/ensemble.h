@@ -4,8 +4,8 @@
 #include <map>
 #include <vector>
 
-#include "graders/stage4-raft/any-log/term_logs.h"
-#include "graders/stage4-raft/any-log/watched_log.h"
+#include "graders/stage4-raft/challenges/term_logs.h"
+#include "graders/stage4-raft/challenges/watched_log.h"
 #include "stage4-raft/api/solution.h"
 
 namespace octet::zab::trial {

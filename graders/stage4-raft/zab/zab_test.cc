@@ -1,7 +1,7 @@
 // Part 4l: atomic broadcast with primary order. Its scenarios are those of every log, in any-log/.
 // In all of them, ensemble.h checks each step.
 
-#include "graders/stage4-raft/any-log/log_scenarios.h"
+#include "graders/stage4-raft/challenges/log_scenarios.h"
 #include "graders/stage4-raft/zab/ensemble.h"
 
 namespace octet::zab::trial {

@@ -13,9 +13,4 @@ jobs:
       - run: apt-get update && apt-get install -y git
       - uses: actions/checkout@v4
         with: {fetch-depth: 0}
-      - uses: actions/cache@v4
-        with:
-          path: ~/.cache/ccache
-          key: ccache-${{ github.sha }}
-          restore-keys: ccache-
       - run: tools/release/github/grade-last-stage | tee -a "$GITHUB_STEP_SUMMARY"

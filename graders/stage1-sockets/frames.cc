@@ -1,4 +1,4 @@
-#include "graders/stage1-sockets/echo/frames.h"
+#include "graders/stage1-sockets/frames.h"
 
 #include <algorithm>
 #include <map>

@@ -1,4 +1,4 @@
-#include "graders/stage4-raft/reads/reads.h"
+#include "graders/stage4-raft/reads.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>

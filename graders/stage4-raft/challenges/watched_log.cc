@@ -1,4 +1,4 @@
-#include "graders/stage4-raft/any-log/watched_log.h"
+#include "graders/stage4-raft/challenges/watched_log.h"
 
 #include <algorithm>
 

@@ -1,5 +1,6 @@
-#include "graders/stage4-raft/any-log/log_scenarios.h"
+#include "graders/stage4-raft/challenges/log_scenarios.h"
 #include "graders/stage4-raft/store/kv_cluster.h"
+#include "runtime/check.h"
 
 namespace octet::raft::trial {
 namespace {
@@ -80,6 +81,7 @@ void expect_the_store_to_work(MakeLog make, consensus::Algorithm algorithm) {
   for (const grading::GradedTest& test : grading::graded_tests()) {
     if (test.suite != "Store" && test.suite != "Once" && test.suite != "Outcomes") continue;
     grading::tell(fmt::format("the scenarios of {}.{} begin", test.suite, test.name));
+    OCTET_CHECK(test.body != nullptr, "the tests of store/ are linked with its cluster");
     test.body();
   }
 }

@@ -16,8 +16,7 @@ constexpr bool begins_with = []<std::size_t... I>(std::index_sequence<I...>) {
   return (std::is_same_v<std::variant_alternative_t<I, List>,
                          std::variant_alternative_t<I, Beginning>> &&
           ...);
-}
-(std::make_index_sequence<std::variant_size_v<Beginning>>());
+}(std::make_index_sequence<std::variant_size_v<Beginning>>());
 
 static_assert(begins_with<AnyInput, Raft::Protocol::Input>,
               "the Input of your Raft must be AnyInput of api/raft.h, or its beginning");

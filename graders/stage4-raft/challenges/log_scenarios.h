@@ -1,6 +1,6 @@
 #pragma once
 
-#include "graders/stage4-raft/any-log/watched_log.h"
+#include "graders/stage4-raft/challenges/watched_log.h"
 
 /// Scenarios for the rules of any-log.md. Multi-Paxos, Viewstamped Replication and ZAB all play
 /// them. Each function simulates worlds of its own.

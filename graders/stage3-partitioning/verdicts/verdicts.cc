@@ -1,4 +1,4 @@
-#include "graders/stage3-partitioning/verdicts.h"
+#include "graders/stage3-partitioning/verdicts/verdicts.h"
 
 #include <stdexcept>
 

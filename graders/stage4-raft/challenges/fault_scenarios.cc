@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "graders/stage4-raft/any-log/log_scenarios.h"
+#include "graders/stage4-raft/challenges/log_scenarios.h"
 
 namespace octet::raft::trial {
 namespace {

@@ -1,4 +1,4 @@
-#include "graders/stage4-raft/any-log/term_logs.h"
+#include "graders/stage4-raft/challenges/term_logs.h"
 
 #include <algorithm>
 #include <functional>

@@ -1,0 +1,88 @@
+# Precompiled headers. A compiler spends most of its time on the headers of libraries, so it reads them only once. Each
+# target uses one file of headers/:
+#
+#   common.h           the default, without optimisation
+#   optimised.h        after optimise()
+#   nodes.h sockets.h  solutions (solution.cmake)
+
+# add_header(NAME [OPTIONS ...] [LIBRARIES ...]): precompiles headers/NAME.h. Its users get the same options.
+function(add_header name)
+  cmake_parse_arguments(HEADER "" "" "OPTIONS;LIBRARIES" ${ARGN})
+  file(CONFIGURE OUTPUT empty.cc CONTENT "")
+  add_library(header_${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_BINARY_DIR}/empty.cc)
+  target_precompile_headers(header_${name} PRIVATE ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/headers/${name}.h)
+  target_include_directories(header_${name} PRIVATE ${CMAKE_SOURCE_DIR})
+  target_link_libraries(header_${name} PRIVATE ${HEADER_LIBRARIES})
+  # A container's image changes the times of files.
+  target_compile_options(header_${name} PRIVATE
+    ${HEADER_OPTIONS} "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
+  set_target_properties(header_${name} PROPERTIES UNITY_BUILD OFF HEADER none HEADER_OPTIONS "${HEADER_OPTIONS}")
+endfunction()
+
+# use_header(TARGET NAME)
+function(use_header target name)
+  get_target_property(options header_${name} HEADER_OPTIONS)
+  target_compile_options(${target} PRIVATE ${options})
+  set_target_properties(${target} PROPERTIES HEADER ${name})
+endfunction()
+
+# optimise(TARGET): for the code in which tests spend their time. It takes three times as long to compile.
+function(optimise target)
+  use_header(${target} optimised)
+endfunction()
+
+# compile_alone(TARGET): for a target whose options fit no precompiled header.
+function(compile_alone target)
+  set_target_properties(${target} PROPERTIES HEADER none)
+endfunction()
+
+# Clang can also compile the inline functions and templates of common.h once, into the library common_code.
+function(add_common_code)
+  set(header ${CMAKE_BINARY_DIR}/CMakeFiles/header_common.dir/cmake_pch.hxx.pch)
+  target_compile_options(header_common PRIVATE -fpch-codegen -Wno-unused-command-line-argument)
+  add_custom_command(
+    OUTPUT common_code.o
+    COMMAND ${CMAKE_CXX_COMPILER} -ffunction-sections -fdata-sections -c ${header} -o common_code.o
+    DEPENDS ${header}
+    COMMENT "Compiling the templates of common.h"
+    VERBATIM)
+  add_library(common_code STATIC common_code.o)
+  add_dependencies(common_code header_common)
+  set_target_properties(common_code PROPERTIES LINKER_LANGUAGE CXX HEADER none)
+  target_link_libraries(common_code PRIVATE octet_asio fmt::fmt GTest::gtest)
+endfunction()
+
+# share_headers(FOLDER): gives each target in this folder and below it its header. Called once, after all targets.
+function(share_headers folder)
+  get_directory_property(targets DIRECTORY ${folder} BUILDSYSTEM_TARGETS)
+  foreach(target IN LISTS targets)
+    get_target_property(type ${target} TYPE)
+    get_target_property(header ${target} HEADER)
+    if(NOT header AND CMAKE_BUILD_TYPE STREQUAL Debug)
+      set(header common)
+    endif()
+    if(NOT header OR header STREQUAL none OR type MATCHES "INTERFACE|UTILITY")
+      continue()
+    endif()
+    target_precompile_headers(${target} REUSE_FROM header_${header})
+    # The linker keeps the first copy of a function, so common_code has to follow the optimised libraries, too.
+    get_target_property(libraries header_${header} LINK_LIBRARIES)
+    target_link_libraries(${target} PRIVATE ${libraries} $<TARGET_NAME_IF_EXISTS:common_code>)
+  endforeach()
+  get_directory_property(folders DIRECTORY ${folder} SUBDIRECTORIES)
+  foreach(inner IN LISTS folders)
+    share_headers(${inner})
+  endforeach()
+endfunction()
+
+# With this, the standard library stops at an index that is too large, or at an empty optional. Otherwise luck would
+# decide the verdict.
+set(checked $<$<CONFIG:Debug>:-D_GLIBCXX_ASSERTIONS>)
+
+add_header(common LIBRARIES Asio::Asio cereal::cereal CLI11::CLI11 fmt::fmt GTest::gtest nlohmann_json::nlohmann_json)
+add_header(optimised OPTIONS $<$<NOT:$<CONFIG:Release>>:-O1> LIBRARIES cereal::cereal fmt::fmt GTest::gtest)
+add_header(nodes OPTIONS ${checked} LIBRARIES cereal::cereal)
+add_header(sockets OPTIONS ${checked} LIBRARIES Asio::Asio)
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_BUILD_TYPE STREQUAL Debug AND NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
+  add_common_code()
+endif()

@@ -1,0 +1,128 @@
+# Compiles the solutions of a stage. Starter, reference, submissions and mutants all get the same code from the compiler.
+
+# add_solution(NAME WHOSE starter EARLIER reference HEADER nodes [SANITIZER address] PARTS ... LIBRARIES ...)
+#
+# Compiles the parts in the folder WHOSE, and the parts that they use in the folder EARLIER of their stages. Defines:
+#
+#   NAME.FOLDER  object library: the files of a part, with its seam
+#   NAME.common  object library: the files of api/seam/ that belong to no part
+#   NAME         static library with all of these; its property OBJECTS lists them
+function(add_solution name)
+  cmake_parse_arguments(SOLUTION "" "WHOSE;EARLIER;HEADER;SANITIZER" "PARTS;LIBRARIES" ${ARGN})
+  include_options(includes ${CMAKE_CURRENT_SOURCE_DIR}/${SOLUTION_WHOSE} ${SOLUTION_EARLIER} ${SOLUTION_PARTS})
+  add_library(${name} STATIC EXCLUDE_FROM_ALL)
+  compile_alone(${name})
+  target_compile_options(${name} INTERFACE ${includes})
+  target_link_libraries(${name} INTERFACE ${SOLUTION_LIBRARIES} $<TARGET_NAME_IF_EXISTS:common_code>)
+  set(how HEADER ${SOLUTION_HEADER} SANITIZER ${SOLUTION_SANITIZER} OPTIONS ${includes} LIBRARIES ${SOLUTION_LIBRARIES})
+
+  find_files(common RECURSE ${CMAKE_CURRENT_SOURCE_DIR}/api/seam/*.cc)
+  foreach(id IN LISTS SOLUTION_PARTS)
+    read_part(${id} FOLDER)
+    find_sources(sources ${id} ${SOLUTION_WHOSE})
+    set(seam ${common})
+    list(FILTER seam INCLUDE REGEX "/api/seam/${part_folder}[./]")
+    list(REMOVE_ITEM common ${seam})
+    add_solution_folder(${name} ${part_folder} ${SOLUTION_WHOSE} ${how} SOURCES ${sources} ${seam})
+  endforeach()
+  add_solution_folder(${name} common reference ${how} SOURCES ${common})
+  used_parts(used ${SOLUTION_PARTS})
+  foreach(id IN LISTS used)
+    read_part(${id} FOLDER)
+    find_sources(sources ${id} ${SOLUTION_EARLIER})
+    add_solution_folder(${name} ${part_folder} ${SOLUTION_EARLIER} ${how} SOURCES ${sources})
+  endforeach()
+endfunction()
+
+# A student's files are compiled one by one, with all debug information. Ours are compiled as one.
+function(add_solution_folder solution folder whose)
+  cmake_parse_arguments(FOLDER "" "HEADER;SANITIZER" "OPTIONS;LIBRARIES;SOURCES" ${ARGN})
+  if(NOT FOLDER_SOURCES)
+    return()  # the part only changes the files of others
+  endif()
+  set(target ${solution}.${folder})
+  add_library(${target} OBJECT EXCLUDE_FROM_ALL ${FOLDER_SOURCES})
+  target_compile_options(${target} PRIVATE ${FOLDER_OPTIONS})
+  target_link_libraries(${target} PRIVATE ${FOLDER_LIBRARIES})
+  use_header(${target} ${FOLDER_HEADER})
+  if(whose STREQUAL reference)
+    set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+    target_link_libraries(${target} PRIVATE octet_strict)
+  else()
+    set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
+    target_link_libraries(${target} PRIVATE octet_student)
+  endif()
+  if(FOLDER_SANITIZER)
+    sanitize(${target} ${FOLDER_SANITIZER})
+    # A student's file may rely on a header that is otherwise precompiled.
+    target_compile_options(${target} PRIVATE -include tools/cmake/headers/${FOLDER_HEADER}.h)
+  endif()
+  target_sources(${solution} PRIVATE $<TARGET_OBJECTS:${target}>)
+  set_property(TARGET ${solution} APPEND PROPERTY OBJECTS $<TARGET_OBJECTS:${target}>)
+endfunction()
+
+# find_sources(VARIABLE PART WHOSE): the .cc files of a part, in the starter or in the reference.
+function(find_sources variable id whose)
+  read_part(${id} STAGE FOLDER HAS_FOLDERS)
+  set(patterns ${part_stage}/${whose}/${part_folder}/*.cc)
+  if(part_has_folders)
+    list(APPEND patterns ${part_stage}/${whose}/${part_folder}/*/*.cc)
+  endif()
+  find_files(sources ${patterns})
+  set(${variable} "${sources}" PARENT_SCOPE)
+endfunction()
+
+# include_options(VARIABLE FOLDER EARLIER PARTS...): where the solution in FOLDER finds its headers. The compiler looks there
+# last, so that no file of a solution replaces one of the runtime or of the system.
+function(include_options variable folder earlier)
+  set(options -idirafter${folder})
+  foreach(id IN LISTS ARGN)
+    read_part(${id} FOLDER HAS_FOLDERS USES)
+    if(part_has_folders)
+      list(APPEND options -idirafter${folder}/${part_folder})
+    endif()
+    foreach(used IN LISTS part_uses)
+      read_part(${used} STAGE)
+      list(APPEND options -I${part_stage}/${earlier})
+    endforeach()
+  endforeach()
+  set(${variable} ${options} PARENT_SCOPE)
+endfunction()
+
+# add_woven_solution(NAME HEADER nodes [CATALOGUE file] PARTS ... LIBRARIES ...)
+#
+# An object library: the reference with the variants of one catalogue, or with all mutants and alternatives. The environment
+# variable OCTET_VARIANT chooses one (tools/variants/).
+function(add_woven_solution name)
+  cmake_parse_arguments(WOVEN "" "HEADER;CATALOGUE" "PARTS;LIBRARIES" ${ARGN})
+  set(here ${CMAKE_CURRENT_SOURCE_DIR})
+  set(woven ${CMAKE_CURRENT_BINARY_DIR}/woven/${name})
+  find_files(files RECURSE RELATIVE ${here}/reference ${here}/reference/*)
+  find_files(catalogues ${here}/mutants/*.md ${here}/alternatives/*.md)
+  list(TRANSFORM files PREPEND ${woven}/ OUTPUT_VARIABLE sources)
+  list(TRANSFORM files PREPEND ${here}/reference/)
+  add_custom_command(
+    OUTPUT ${sources}
+    COMMAND weave_variants ${here} ${woven} ${WOVEN_CATALOGUE}
+    DEPENDS weave_variants ${files} ${catalogues} ${WOVEN_CATALOGUE}
+    COMMENT "Weaving ${name}"
+    VERBATIM)
+  used_parts(used ${WOVEN_PARTS})
+  foreach(id IN LISTS used)
+    find_sources(earlier ${id} reference)
+    list(APPEND sources ${earlier})
+  endforeach()
+  find_files(seam RECURSE ${here}/api/seam/*.cc)
+  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${sources} ${seam})
+  group_by_folder(${name} ${sources} ${seam})
+  use_header(${name} ${WOVEN_HEADER})
+  include_options(includes ${woven} reference ${WOVEN_PARTS})
+  target_compile_options(${name} PRIVATE ${includes} -g0 -w)
+  target_link_libraries(${name} PUBLIC ${WOVEN_LIBRARIES} octet_chosen_variant)
+endfunction()
+
+# A starter has parameters and members that nothing uses yet. Without -fstandalone-debug, gdb cannot print a std::string.
+add_library(octet_student INTERFACE)
+target_link_libraries(octet_student INTERFACE octet_warnings)
+target_compile_options(octet_student INTERFACE -Wno-unused-parameter $<$<CONFIG:Debug>:-g2>
+  "$<$<CXX_COMPILER_ID:Clang>:-Wno-unused-private-field;-fstandalone-debug>")

@@ -1,0 +1,108 @@
+#include "tools/project/grader_program.h"
+
+#include <fmt/format.h>
+
+#include "tools/project/build.h"
+#include "tools/project/errors.h"
+#include "tools/project/link.h"
+#include "tools/project/sealed.h"
+
+namespace octet::lab {
+namespace {
+
+std::vector<Part> requested_parts(const StageFolder& stage, const GraderRequest& request) {
+  return request.parts.empty() ? std::vector<Part>() : select_parts(stage, request.parts);
+}
+
+LinkCommand judge_link(const Project& project, const StageFolder& stage,
+                       const std::vector<Part>& parts) {
+  return LinkCommand(project, stage, fmt::format("grade_{}_judge", stage.number))
+      .with_grader(grader_folders(stage, parts));
+}
+
+/// Builds the program that contains the solution: the grader, or the worker of sealed grading.
+class PartsBuilder {
+ public:
+  PartsBuilder(const Project& project, const StageFolder& stage, const GraderRequest& request)
+      : project_(project),
+        stage_(stage),
+        files_(read_sources(project.solution(stage, request.whose))),
+        request_(solution_request(stage, request.whose)),
+        whole_(project, stage,
+               request.sealed
+                   ? worker_target(stage, request.whose, request.on_reference)
+                   : grader_target(stage, request.whose, request.sanitizer, request.on_reference)) {
+  }
+
+  LinkCommand link_of(const std::vector<Part>& parts) const {
+    return whole_.with_solution(solution_folders(stage_, parts, files_))
+        .with_grader(grader_folders(stage_, parts));
+  }
+
+  /// Throws DoesNotCompile. The errors of a file are printed only once.
+  void make(const std::vector<Part>& parts, const std::filesystem::path& program) {
+    const LinkCommand command = link_of(parts);
+    BuildRequest request = request_;
+    request.title = fmt::format("the grader of stage {}", stage_.number);
+    request.files = command.inputs();
+    for (const std::string& file : request.files) {
+      if (failed_.contains(file)) throw DoesNotCompile(failed_.at(file));
+    }
+    try {
+      build(project_, request);
+    } catch (const DoesNotCompile& mistake) {
+      failed_[mistake.object] = mistake.what();
+      throw;
+    }
+    run_linker(project_, request, command.text(program));
+  }
+
+ private:
+  const Project& project_;
+  const StageFolder& stage_;
+  SolutionFiles files_;
+  BuildRequest request_;
+  LinkCommand whole_;
+  std::map<std::string, std::string> failed_;  // why an object does not compile
+};
+
+}  // namespace
+
+GraderProgram::GraderProgram(const Project& project, const StageFolder& stage,
+                             const GraderRequest& request)
+    : folder_(build_folder(project, "dev")) {
+  const std::vector<Part> parts = requested_parts(stage, request);
+  const std::filesystem::path program = folder_.path() / grader_target(stage, request.whose);
+  PartsBuilder builder(project, stage, request);
+  const BrokenParts broken =
+      without_broken_parts(parts, [&](const auto& some) { builder.make(some, program); });
+  command_ = {program};
+  if (request.sealed) {
+    build_judge(project, stage, parts, folder_.path() / "judge");
+    command_ = sealed_grader(stage, folder_.path() / "judge", program);
+  }
+  add_broken_parts(command_, broken);
+}
+
+std::vector<std::string> grader_inputs(const Project& project, const StageFolder& stage,
+                                       const GraderRequest& request) {
+  const std::vector<Part> parts = requested_parts(stage, request);
+  std::vector<std::string> files = PartsBuilder(project, stage, request).link_of(parts).inputs();
+  if (request.sealed) {
+    std::ranges::copy(judge_link(project, stage, parts).inputs(), std::back_inserter(files));
+  }
+  return files;
+}
+
+void build_judge(const Project& project, const StageFolder& stage, const std::vector<Part>& parts,
+                 const std::filesystem::path& program) {
+  const LinkCommand command = judge_link(project, stage, parts);
+  const BuildRequest request{.target = "octet_jail",
+                             .files = command.inputs(),
+                             .whose = "the grader",
+                             .title = "the judge"};
+  build(project, request);
+  run_linker(project, request, command.text(program));
+}
+
+}  // namespace octet::lab
