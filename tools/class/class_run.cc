@@ -56,8 +56,10 @@ class Tally {
 };
 
 std::string in_words(const Grade& grade) {
-  if (grade.contains("problem")) return grade.at("problem");
-  return fmt::format("{} of {}", grade.value("score", 0.0), lab::full_marks(grade));
+  const std::string problem = grade.value("problem", "");
+  if (grade.at("tests").empty()) return problem;
+  return fmt::format("{} of {}{}", grade.value("score", 0.0), lab::full_marks(grade),
+                     problem.empty() ? "" : "; a part " + problem);
 }
 
 double processor_seconds() {

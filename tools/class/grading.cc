@@ -71,6 +71,9 @@ Grade grade_attempt(const lab::SubmissionCompiler& compiler, const Attempt& atte
   Grade grade = run_grader(grader, folder.path(), seeds.first);
   grade["pictures"] = Grade::object();
   for (const Grade& test : grade.at("tests")) {
+    if (test.at("part_state") == "does not compile" && !grade.contains("problem")) {
+      grade["problem"] = test.at("messages").front();
+    }
     const std::string picture = picture_of(test);
     if (!picture.empty()) grade["pictures"][test.at("name")] = picture;
   }

@@ -39,6 +39,7 @@ bool is_sign(const std::string& line) {
 }
 
 void count_failure(const Graded& student, const Grade& test, HardTest& hard) {
+  if (test.value("part_state", "compiled") != "compiled") return;  // the test has not run
   if (!missing_code(test).empty()) {
     ++hard.not_written;
     return;

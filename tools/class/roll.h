@@ -18,7 +18,7 @@ struct Graded {
   double score() const { return grade().value("score", 0.0); }
   double bonus() const { return grade().value("bonus", 0.0); }
   double score_of(const lab::Part& part) const;
-  /// Why nothing was graded. Empty if the tests ran.
+  /// Why some or all parts were not graded. Empty if all tests ran.
   std::string problem() const { return grade().value("problem", ""); }
   /// The run in which a test failed, as SVG. Empty if there is none.
   std::string picture_of(const std::string& test) const;

@@ -43,8 +43,9 @@ std::string student_page(const Class& all, const Graded& student) {
                                  lab::full_marks(student.grade()));
   if (student.bonus() > 0) html += fmt::format(", and {} bonus points", student.bonus());
   if (!student.problem().empty()) {
-    html +=
-        fmt::format("<p class='bad'>Your code was not graded: {}", xml_escaped(student.problem()));
+    html += fmt::format("<p class='bad'>{} was not graded: {}",
+                        student.grade().at("tests").empty() ? "Your code" : "Some of your code",
+                        xml_escaped(student.problem()));
   }
   html += '\n' + parts(all, student);
   const std::string& remarks = student.student.attempts.back().remarks;

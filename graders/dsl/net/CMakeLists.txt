@@ -16,4 +16,4 @@ target_sources(octet_grading PRIVATE
   wire_send.cc)
 # <linux/tcp.h> cannot be included beside <netinet/tcp.h>.
 set_source_files_properties(tcp_table.cc TARGET_DIRECTORY octet_grading
-  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)

@@ -236,8 +236,8 @@ GRADED_TEST(MutualExclusion, MessagesForAnEntry, 1,
 void come_and_go(World& world, std::size_t size, std::size_t times) {
   LockUsers users(world, members_of_size(size));
   Random random(world.seed(), "lock users");
-  users.come_and_go(std::chrono::milliseconds(random.below(100)), times,
-                    std::chrono::milliseconds(random.below(1'000)));
+  const std::chrono::milliseconds pause(random.below(1'000));
+  users.come_and_go(std::chrono::milliseconds(random.below(100)), times, pause);
   for (const NodeId id : users.members()) {
     world.at(std::chrono::milliseconds(random.below(1'000)), [&users, id] { users.request(id); });
   }

@@ -69,7 +69,8 @@ Topology random_graph(std::size_t size, std::uint64_t seed) {
   grading::Random random(seed, "topology");
   for (std::size_t i = 1; i < size; ++i) connect(topology, random.below(i), i);
   for (std::size_t i = 0; i < size / 2; ++i) {
-    connect(topology, random.below(size), random.below(size));
+    const auto to = random.below(size);
+    connect(topology, random.below(size), to);
   }
   return topology;
 }

@@ -94,7 +94,10 @@ void shake(World& world, LogCluster& cluster, Random& random, const Shaking& sha
     disturb(world, cluster, id, shaking.crashes, random);
     std::vector<NodeId> asked = cluster.leaders();
     for (const NodeId leader : asked) {
-      if (random.below(5) == 0) cluster.propose_many(leader, 1 + random.below(3), random.below(30));
+      if (random.below(5) == 0) {
+        const auto size = random.below(30);
+        cluster.propose_many(leader, 1 + random.below(3), size);
+      }
     }
     asked.push_back(id);
     if (shaking.ask) std::ranges::for_each(asked, shaking.ask);

@@ -162,7 +162,8 @@ GRADED_TEST(Deltas, RandomFaults, 1,
     EXPECT_EQ(copies.ids(), storm.nodes) << "the faults must hit these nodes";
     Random random(world.seed(), "updates");
     while (world.now() < storm.end && world.failure().empty()) {
-      copies.update(copies[random.below(4)], random.next());
+      const auto update = random.next();
+      copies.update(copies[random.below(4)], update);
       world.run_for(std::chrono::milliseconds(random.below(200)));
     }
     copies.expect_agreement(10);

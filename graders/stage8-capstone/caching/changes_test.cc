@@ -103,7 +103,8 @@ void expect_any_order_to_work() {
       ++site.versions[target];
     }
     if (what > 7 && !site.fetches.empty()) {
-      site.end_fetch(random.below(site.fetches.size()), random.below(4) == 0);
+      const bool fails = random.below(4) == 0;
+      site.end_fetch(random.below(site.fetches.size()), fails);
     }
   }
 }

@@ -1,0 +1,66 @@
+#include "tools/project/parts.h"
+
+#include <gtest/gtest.h>
+
+#include "runtime/temporary_folder.h"
+#include "tools/project/errors.h"
+#include "tools/project/files.h"
+#include "tools/project/link.h"
+
+namespace octet::lab {
+namespace {
+
+using PartIds = std::vector<std::string>;
+
+StageFolder small_raft(const std::filesystem::path& folder = {}) {
+  return {
+      .number = 4,
+      .name = "raft",
+      .folder = folder,
+      .parts = {
+          {.id = "4a", .folder = "election", .title = "", .suites = {"Election"}, .calls = {"4c"}},
+          {.id = "4b", .folder = "store", .title = "", .suites = {"Store"}},
+          {.id = "4c",
+           .folder = "reads",
+           .title = "",
+           .suites = {"StoreReads"},
+           .extends = {"4b"}}}};
+}
+
+TEST(Parts, APatternSelectsThePartsOfItsSuites) {
+  EXPECT_EQ(ids_of(select_parts(small_raft(), {}, {"Store.*"})), PartIds{"4b"});
+  EXPECT_EQ(ids_of(select_parts(small_raft(), {}, {"Store*.A"})), (PartIds{"4b", "4c"}));
+  EXPECT_EQ(ids_of(select_parts(small_raft(), {"4a"}, {"*Leads"})), PartIds{"4a"});
+}
+
+TEST(Parts, APartNeedsWhatItCallsOrIncludes) {
+  const StageFolder stage = small_raft();
+  const SolutionFiles files = {{"store/kv.h", "# include \"../election/raft.h\"\n"}};
+  EXPECT_TRUE(solution_folders(stage, {stage.parts[1]}, files).contains("reads"));
+  EXPECT_EQ(solution_folders(stage, {stage.parts[0]}, files),
+            (Folders{"common", "election", "reads"}));
+}
+
+TEST(Parts, AChangeBeginsItsPartAndThoseThatExtendIt) {
+  const TemporaryFolder folder;
+  const StageFolder stage = small_raft(folder.path());
+  write_with_folders(stage.folder / "starter/store/kv.cc", "// given");
+  EXPECT_EQ(begun_parts(stage).size(), 3u) << "without digests, every part is graded";
+  write_with_folders(stage.folder / "api/starter.digests", starter_digests(stage));
+  EXPECT_EQ(ids_of(begun_parts(stage)), PartIds{});
+  write_file(stage.folder / "starter/store/kv.cc", "// mine");
+  EXPECT_EQ(ids_of(begun_parts(stage)), (PartIds{"4b", "4c"}));
+}
+
+TEST(Parts, TheLastProgramHasAllPartsThatCompile) {
+  PartIds made;
+  const auto make = [&](const std::vector<Part>& parts) {
+    made = ids_of(parts);
+    if (made.back() == "4c") throw DoesNotCompile("reads.cc:1");
+  };
+  EXPECT_EQ(without_broken_parts(small_raft().parts, make), (BrokenParts{{"4c", "reads.cc:1"}}));
+  EXPECT_EQ(made, (PartIds{"4a", "4b"}));
+}
+
+}  // namespace
+}  // namespace octet::lab
