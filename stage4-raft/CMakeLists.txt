@@ -11,7 +11,7 @@ add_part(4j multi-paxos "Multi-Paxos" POINTS 5 HOURS 8 CHALLENGE NEEDS 4d 4i CAL
 add_part(4k viewstamped "Viewstamped Replication" POINTS 5 HOURS 10 CHALLENGE NEEDS 4d CALLS 4d
          SUITES Viewstamped)
 add_part(4l zab "ZAB" POINTS 5 HOURS 8 CHALLENGE NEEDS 4d CALLS 4d SUITES Zab)
-add_stage(NUMBER 4 NAME raft NODES GRADED_WITH octet_history octet_hosted_nodes OPTIMISED common any-log)
+add_stage(NUMBER 4 NAME raft NODES GRADED_WITH octet_history octet_hosted_nodes)
 
 add_app(kv USES 4d)
 

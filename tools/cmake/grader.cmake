@@ -1,13 +1,13 @@
 # Compiles the graded tests of a stage, and what stands between them and a solution.
 
-# add_grader(NAME FOLDER path STAGE json PARTS ... LIBRARIES ... [OPTIMISED folders...]) defines:
+# add_grader(NAME FOLDER path STAGE json PARTS ... LIBRARIES ... OPTIMISED flag) defines:
 #
 #   NAME.FOLDER          object library: a folder of the tests
 #   NAME.common          object library: the files beside these folders
-#   NAME.FOLDER.oracles  object library: what is no test in a folder of OPTIMISED
+#   NAME.FOLDER.oracles  object library: if OPTIMISED, the files of a folder that are no tests
 #   NAME                 object library with main(); its property OBJECTS lists the others
 function(add_grader name)
-  cmake_parse_arguments(GRADER "" "FOLDER;STAGE" "PARTS;LIBRARIES;OPTIMISED" ${ARGN})
+  cmake_parse_arguments(GRADER "" "FOLDER;STAGE;OPTIMISED" "PARTS;LIBRARIES" ${ARGN})
   find_files(files RECURSE RELATIVE ${GRADER_FOLDER} ${GRADER_FOLDER}/*.cc)
   set(groups)
   foreach(file IN LISTS files)
@@ -15,7 +15,7 @@ function(add_grader name)
     if(NOT group)
       set(group common)
     endif()
-    if(group IN_LIST GRADER_OPTIMISED AND NOT file MATCHES "_test[.]cc$")
+    if(GRADER_OPTIMISED AND NOT file MATCHES "_test[.]cc$")
       string(APPEND group .oracles)
     endif()
     list(APPEND groups ${group})
@@ -36,15 +36,19 @@ function(add_grader name)
   add_grader_main(${name} "${GRADER_STAGE}" ${files})
   target_link_libraries(${name} PUBLIC ${GRADER_LIBRARIES} PRIVATE octet_strict)
   list(REMOVE_DUPLICATES groups)
+  set(objects)
   foreach(group IN LISTS groups)
     add_library(${name}.${group} OBJECT EXCLUDE_FROM_ALL ${sources_${group}})
     set_target_properties(${name}.${group} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
     target_link_libraries(${name}.${group} PRIVATE ${GRADER_LIBRARIES} octet_strict)
     if(group MATCHES "[.](oracles|borrowed)$")
       optimise(${name}.${group})
+      list(PREPEND objects $<TARGET_OBJECTS:${name}.${group}>)  # the linker keeps the first copy of a function
+    else()
+      list(APPEND objects $<TARGET_OBJECTS:${name}.${group}>)
     endif()
-    set_property(TARGET ${name} APPEND PROPERTY OBJECTS $<TARGET_OBJECTS:${name}.${group}>)
   endforeach()
+  set_property(TARGET ${name} PROPERTY OBJECTS ${objects})
 endfunction()
 
 # add_grader_main(NAME STAGE SOURCES...): main() knows the stage, and all tests of these sources, even if they are not linked.

@@ -78,10 +78,12 @@ endfunction()
 # With this, the standard library stops at an index that is too large, or at an empty optional. Otherwise luck would
 # decide the verdict.
 set(checked $<$<CONFIG:Debug>:-D_GLIBCXX_ASSERTIONS>)
+# Without this, simulated tests take 5 to 40 times as long, which is too near to their limits.
+set(optimised $<$<NOT:$<CONFIG:Release>>:-O1>)
 
 add_header(common LIBRARIES Asio::Asio cereal::cereal CLI11::CLI11 fmt::fmt GTest::gtest nlohmann_json::nlohmann_json)
-add_header(optimised OPTIONS $<$<NOT:$<CONFIG:Release>>:-O1> LIBRARIES cereal::cereal fmt::fmt GTest::gtest)
-add_header(nodes OPTIONS ${checked} LIBRARIES cereal::cereal)
+add_header(optimised OPTIONS ${optimised} LIBRARIES cereal::cereal fmt::fmt GTest::gtest)
+add_header(nodes OPTIONS ${checked} ${optimised} LIBRARIES cereal::cereal)
 add_header(sockets OPTIONS ${checked} LIBRARIES Asio::Asio)
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_BUILD_TYPE STREQUAL Debug AND NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
   add_common_code()

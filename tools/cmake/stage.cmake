@@ -6,7 +6,6 @@
 # SOCKETS, FILES   a sealed solution can open sockets, or shares files with its judge
 # LIBRARIES ...    what else its solutions can use
 # GRADED_WITH ...  libraries that only the graded tests use
-# OPTIMISED ...    folders of the grader in whose oracles the tests spend their time
 #
 # SOLUTION is starter, reference, or starter_on_reference, which uses our solutions of earlier stages. The targets are:
 #
@@ -18,7 +17,7 @@
 #   grade_N_variants    the grader with all mutants and alternatives
 #   grade_N_changes     the grader with the changes that ./lab test holes makes
 #
-# grade_N_starter and grade_N_reference also exist with the suffixes _address and _thread, for the sanitizers.
+# grade_N_starter and grade_N_reference also exist with the suffixes _address and _thread, for the sanitizers, and _debug.
 include(part)
 include(describe)
 include(solution)
@@ -26,7 +25,7 @@ include(grader)
 
 # Sets stage_number and stage_solutions, for the applications and tests that follow.
 function(add_stage)
-  cmake_parse_arguments(STAGE "NODES;FILES;SOCKETS" "NUMBER;NAME" "LIBRARIES;GRADED_WITH;OPTIMISED" ${ARGN})
+  cmake_parse_arguments(STAGE "NODES;FILES;SOCKETS" "NUMBER;NAME" "LIBRARIES;GRADED_WITH" ${ARGN})
   set(n ${STAGE_NUMBER})
   set(here ${CMAKE_CURRENT_SOURCE_DIR})
   get_directory_property(parts OCTET_PARTS)
@@ -42,7 +41,7 @@ function(add_stage)
   describe_stage(json NUMBER ${n} NAME ${STAGE_NAME} NODES ${STAGE_NODES} FILES ${STAGE_FILES} SOCKETS ${STAGE_SOCKETS}
                  PARTS ${parts})
   add_grader(grader${n} FOLDER ${CMAKE_SOURCE_DIR}/graders/stage${n}-${STAGE_NAME} STAGE "${json}" PARTS ${parts}
-             LIBRARIES ${harness} ${STAGE_GRADED_WITH} ${STAGE_LIBRARIES} OPTIMISED ${STAGE_OPTIMISED})
+             LIBRARIES ${harness} ${STAGE_GRADED_WITH} ${STAGE_LIBRARIES} OPTIMISED ${STAGE_NODES})
   add_stubs(${n} ${world})
   link_program(grade_${n}_judge grader${n} judge${n})
 
@@ -78,7 +77,7 @@ function(add_graded_solution n solution)
 endfunction()
 
 function(add_sanitized_solutions n whose)
-  foreach(sanitizer IN LISTS sanitizers)
+  foreach(sanitizer IN LISTS sanitizers ITEMS debug)
     set(name ${n}_${whose}_${sanitizer})
     add_solution(stage${name} WHOSE ${whose} EARLIER ${whose} SANITIZER ${sanitizer} ${ARGN})
     link_program(grade_${name} stage${name} grader${n} absent${n})

@@ -49,6 +49,7 @@ set(sanitizers address thread)
 # broken one while a test keeps a server short of descriptors.
 set(address_flags -fsanitize=address,undefined -fno-sanitize=vptr -fno-sanitize-recover=all)
 set(thread_flags -fsanitize=thread)
+set(debug_flags -O0 -g2)  # no sanitizer, but built like one: for ./lab replay --gdb
 
 # sanitize(TARGET SANITIZER): compiles the target's own files with the sanitizer.
 function(sanitize target sanitizer)

@@ -47,10 +47,11 @@ int debug(const replay::Order& order, std::optional<std::uint64_t> until) {
 int replay_test(const Project& project, const Options& options) {
   const StageFolder stage = project.stage(options.stage);
   const Whose whose = options.reference ? Whose::reference : Whose::starter;
-  const GraderProgram grader(project, stage,
-                             {.whose = whose,
-                              .parts = ids_of(select_parts(stage, {}, {options.test})),
-                              .sanitizer = options.sanitizer});
+  const GraderProgram grader(
+      project, stage,
+      {.whose = whose,
+       .parts = ids_of(select_parts(stage, {}, {options.test})),
+       .sanitizer = options.gdb && options.sanitizer.empty() ? "debug" : options.sanitizer});
   const replay::Order order{.program = grader.command().front(),
                             .solution = name_of(whose),
                             .test = options.test,
