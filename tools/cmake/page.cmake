@@ -14,5 +14,6 @@ function(embed_page folder)
   file(READ ${CMAKE_CURRENT_BINARY_DIR}/page.html page)
   configure_file(${folder}/page.cc.in embedded_page.cc @ONLY)
   set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc PROPERTIES
+    COMPILE_OPTIONS -Wno-overlength-strings
     SKIP_UNITY_BUILD_INCLUSION ON)  # a new page is compiled in no time
 endfunction()
