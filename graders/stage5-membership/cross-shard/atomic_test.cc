@@ -36,7 +36,8 @@ GRADED_TEST(Atomic, StepsHappenInTheirOrder, 1,
                     Committed{{Value{"1"}, Stored{}, Stored{}, Value{"23"}, Stored{},
                                Swapped{false}, Swapped{true}, Value{"145"}, Value{""}}});
       expect_result(store, {.steps = {Get{x}}}, Committed{{Value{"145"}}});
-      EXPECT_EQ(store.get(bob, y) + store.get(bob, z), "") << "the last steps have emptied these";
+      const std::string of_z = store.get(bob, z);
+      EXPECT_EQ(store.get(bob, y) + of_z, "") << "the last steps have emptied these";
     });
   }
 }

@@ -61,7 +61,8 @@ GRADED_TEST(Isolated, NobodySeesHalfOfIt, 1,
     reach();
     store.call(bob, Transaction{.steps = {kv::Put{y, "Bob's"}, kv::Put{x, "Bob's"}}});
     store.wait_for_all();
-    EXPECT_EQ(store.get(cem, x), store.get(cem, y)) << "one transaction writes both last (5i.2)";
+    const std::string of_y = store.get(cem, y);
+    EXPECT_EQ(store.get(cem, x), of_y) << "one transaction writes both last (5i.2)";
   });
 }
 
