@@ -106,7 +106,7 @@ class Reader {
     } else if constexpr (erase::is_a<T, std::vector>) {
       read_elements(value, size<std::int32_t>().value_or(0));
     } else {
-      erase::with_fields(value, [this](auto&... fields) { (read(fields), ...); });
+      erase::with_fields(value, [&](auto&... fields) { (read(fields), ...); });
     }
   }
 
