@@ -1,5 +1,5 @@
 add_unit_tests(connect_test csv_file_test.cc
-  LIBRARIES app_connect
+  LIBRARIES app_connect stage6_reference
   LABELS reference)
 
 find_program(KCAT kcat)
