@@ -100,8 +100,6 @@ endfunction()
 function(link_program name)
   add_executable(${name} EXCLUDE_FROM_ALL)
   compile_alone(${name})
-  # Otherwise mold accepts two definitions of a function, and silently takes the first.
-  target_link_options(${name} PRIVATE -Wl,--no-gc-sections)
   foreach(library IN LISTS ARGN)
     get_property(objects TARGET ${library} PROPERTY OBJECTS)
     get_property(type TARGET ${library} PROPERTY TYPE)

@@ -54,6 +54,7 @@ class PartsBuilder {
       failed_[mistake.object] = mistake.what();
       throw;
     }
+    run_linker(project_, request, command.text(program, find_duplicates));
     run_linker(project_, request, command.text(program));
   }
 

@@ -36,6 +36,11 @@ class LinkCommand {
   std::vector<std::string> words_;
 };
 
+/// Options for a link that only looks for functions with two definitions. The usual link drops
+/// unused code first, and misses them.
+inline constexpr const char* find_duplicates =
+    " -Wl,--no-gc-sections,--unresolved-symbols=ignore-all";
+
 /// Why parts cannot be graded, by their id.
 using BrokenParts = std::map<std::string, std::string>;
 

@@ -234,6 +234,7 @@ BrokenParts SubmissionCompiler::make_program(const SolutionFiles& files,
       check(result.problem);
       objects += result.objects;
     }
+    check(run(linker(objects + find_duplicates, folder), solution));
     check(run(linker(objects, folder), solution));
   });
 }
