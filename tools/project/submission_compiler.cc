@@ -138,8 +138,8 @@ SubmissionCompiler::SubmissionCompiler(const Project& project, const StageFolder
                      .title = "the grader"};
   given.files.push_back(header_target(stage));
   build(project, given);
-  if (is_sealed) build_judge(project, stage, stage.parts, judge_.emplace().path() / "judge");
   check_machine();
+  if (is_sealed) build_judge(project, stage, stage.parts, judge_.emplace().path() / "judge");
 }
 
 /// Notes how the build compiles the parts of the starter, and removes them from the link.
