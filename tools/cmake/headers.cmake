@@ -83,7 +83,8 @@ set(optimised $<$<NOT:$<CONFIG:Release>>:-O1>)
 
 add_header(common LIBRARIES Asio::Asio cereal::cereal CLI11::CLI11 fmt::fmt GTest::gtest nlohmann_json::nlohmann_json)
 add_header(optimised OPTIONS ${optimised} LIBRARIES cereal::cereal fmt::fmt GTest::gtest)
-add_header(nodes OPTIONS ${checked} ${optimised} LIBRARIES cereal::cereal)
+# Clang would remove an endless loop that has no effects, so the grader could not report it.
+add_header(nodes OPTIONS ${checked} ${optimised} -fno-finite-loops LIBRARIES cereal::cereal)
 add_header(sockets OPTIONS ${checked} LIBRARIES Asio::Asio)
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_BUILD_TYPE STREQUAL Debug AND NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
   add_common_code()
