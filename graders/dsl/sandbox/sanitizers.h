@@ -2,8 +2,8 @@
 
 // The run-time libraries of the sanitizers define these.
 extern "C" {
-[[gnu::weak]] void __asan_init();
-[[gnu::weak]] void __tsan_init();
+[[gnu::weak]] void __asan_init();  // NOLINT(bugprone-reserved-identifier)
+[[gnu::weak]] void __tsan_init();  // NOLINT(bugprone-reserved-identifier)
 }
 
 namespace octet::grading {
