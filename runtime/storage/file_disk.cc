@@ -47,8 +47,7 @@ void sync_folder(const fs::path& folder) {
 
 /// A read error must not look like the end of the file: open_file() would cut off the rest.
 std::string read_whole(const fs::path& path) {
-  std::string content = content_of(path);
-  if (content.size() == fs::file_size(path)) return content;
+  if (auto content = try_read_file(path)) return std::move(*content);
   throw DiskError(fmt::format("cannot read all of {}", path.string()));
 }
 

@@ -6,9 +6,12 @@ add_library(octet_classroom STATIC
   archive.cc
   class_page.cc
   class_run.cc
+  deadline.cc
+  git.cc
   grading.cc
   handed_in.cc
   html.cc
+  layout.cc
   likeness.cc
   preconditions.cc
   reports.cc

@@ -1,6 +1,7 @@
 #include "tools/class/handed_in.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -14,6 +15,7 @@
 #include "runtime/temporary_folder.h"
 #include "runtime/untrusted_text.h"
 #include "tools/class/archive.h"
+#include "tools/class/layout.h"
 #include "tools/class/repositories.h"
 #include "tools/class/results_folder.h"
 #include "tools/project/errors.h"
@@ -31,11 +33,16 @@ constexpr int max_nested_archives = 3;
 constexpr Allowance for_a_class{
     .bytes = 200'000'000'000, .files = 20'000'000, .read = 2'000'000'000'000};
 
+struct Opened {
+  fs::path folder;
+  std::string remarks = {};
+};
+
 /// A submission that has not been read yet.
 struct Place {
   std::string student;
-  std::string from;                               // for messages
-  std::function<fs::path(const fs::path&)> open;  // may use an empty folder; returns the submission
+  std::string from;                             // for messages
+  std::function<Opened(const fs::path&)> open;  // may use an empty folder
 };
 
 /// Relative to the folder.
@@ -90,8 +97,15 @@ Attempt read_attempt(const lab::StageFolder& stage, const Place& place) {
   Attempt attempt;
   const TemporaryFolder room;
   try {
-    const lab::Submission submission = lab::read_submission(place.open(room.path()), stage);
-    attempt.remarks = lab::remarks(submission);
+    const Opened opened = place.open(room.path());
+    if (const auto rivals = rival_solutions(opened.folder, stage); !rivals.empty()) {
+      throw NotRead(
+          printable_line(fmt::format("contains several solutions ({}); keep one, or give each "
+                                     "student a folder in the class's folder",
+                                     fmt::join(rivals, ", "))));
+    }
+    const lab::Submission submission = lab::read_submission(opened.folder, stage);
+    attempt.remarks = opened.remarks + lab::remarks(submission);
     attempt.signs = lab::signs_in(submission);
     if (submission.taken.empty()) attempt.problem = "no source file of this stage was handed in";
     attempt.files = lab::completed(submission, stage);
@@ -161,14 +175,14 @@ std::vector<Place> places_in_folder(const fs::path& folder) {
     const bool is_folder = !is_link && entry.is_directory();
     const bool is_packed = !is_link && entry.is_regular_file() && is_archive(path);
     Place place{student_name(is_packed ? name_of_archive(path) : name), path,
-                [path](const fs::path& room) { return without_archives(path, room); }};
+                [path](const fs::path& room) { return Opened{without_archives(path, room)}; }};
     const auto upload = upload_of(place.student, is_folder);
     if (!is_folder && !is_packed) {
       const std::string problem =
           printable(path.string()) + " is no submission: a student has a folder or a zip file";
       fmt::print(stderr, "{}\n", problem);
       if (!upload) continue;
-      place.open = [problem](const fs::path&) -> fs::path { throw NotRead(problem); };
+      place.open = [problem](const fs::path&) -> Opened { throw NotRead(problem); };
     }
     if (upload) {
       place.student = upload->student;
@@ -181,15 +195,16 @@ std::vector<Place> places_in_folder(const fs::path& folder) {
   return places;
 }
 
-std::vector<Place> places_in_list(const fs::path& list, const std::string& deadline) {
+std::vector<Place> places_in_list(const fs::path& list, const std::string& deadline,
+                                  const lab::StageFolder& stage) {
   std::vector<Place> places;
   for (const Repository& repository : read_repositories(list)) {
     std::string name = student_name(repository.student);
     std::ranges::replace(name, '/', '-');  // the name of a file
     const std::string& last = repository.deadline.empty() ? deadline : repository.deadline;
     places.push_back({name, repository.remote, [=](const fs::path& room) {
-                        check_out(repository, last, room / "repository");
-                        return room / "repository";
+                        const fs::path folder = room / "repository";
+                        return Opened{folder, check_out(repository, last, stage, folder)};
                       }});
   }
   return places;
@@ -202,10 +217,8 @@ void check_names(std::vector<Place>& places, const fs::path& of, const lab::Stag
         fmt::format("{} contains no submissions; it needs a folder or a zip file for each student",
                     of.string()));
   }
-  std::set<std::string> folders = {"starter", stage.folder.filename()};
-  for (const lab::Part& part : stage.parts) folders.insert(part.folder);
   for (const Place& place : places) {
-    if (!folders.contains(place.student)) continue;
+    if (!is_inside_submission(place.student, stage)) continue;
     throw lab::Failure(
         fmt::format("{} is a submission itself; name the folder around it", of.string()));
   }
@@ -246,8 +259,10 @@ std::vector<Student> read_class(const lab::StageFolder& stage, const std::vector
       }
       unpack_archive(archive, room.path(), left);
     }
-    std::vector<Place> found = is_list(place) ? places_in_list(place, deadline)
-                                              : places_in_folder(is_folder ? place : room.path());
+    std::vector<Place> found =
+        is_list(place)
+            ? places_in_list(place, deadline, stage)
+            : places_in_folder(folder_of_students(is_folder ? place : room.path(), stage));
     check_names(found, place, stage);
     std::vector<Attempt> attempts(found.size());
     lab::on_all_cores(found.size(), [&](std::size_t i) {

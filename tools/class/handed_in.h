@@ -17,7 +17,7 @@ struct Attempt {
   lab::SolutionFiles files = {};        // the starter's, replaced by the student's
   std::set<std::string> own = {};       // those of `files` that the student has handed in
   std::set<std::string> replaced = {};  // perhaps: see lab::perhaps_replaced()
-  std::string remarks = {};             // files that are missing or refused
+  std::string remarks = {};             // the commit, and files that are missing or refused
   std::string signs = {};               // of an attack, in the source
   std::string problem = {};             // why there is nothing to grade
   bool is_read = true;                  // false if the problem is not the student's

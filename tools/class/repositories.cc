@@ -12,43 +12,20 @@
 #include "runtime/process/child_process.h"
 #include "runtime/untrusted_text.h"
 #include "tools/class/archive.h"
+#include "tools/class/deadline.h"
 #include "tools/project/errors.h"
 #include "tools/project/subprocess.h"
-#include "tools/release/contents.h"
 
 namespace octet::classroom {
 namespace {
 
 namespace fs = std::filesystem;
 
-constexpr int too_late = 124;                                  // the status of `timeout`
 constexpr Allowance for_a_repository{.bytes = 1'000'000'000};  // some students commit their build
 
 /// A date, and perhaps a time and its zone.
 constexpr auto date_pattern = R"(\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01]))"
                               R"(([ T]\d\d:\d\d(?::\d\d)?(?: ?[+-]\d{4}|Z)?)?)";
-
-/// A call of git that asks nobody for a password, and ends if a server is silent, or if a
-/// repository was made to fill the memory or the disk.
-lab::Command git(lab::Command arguments) {
-  arguments.insert(arguments.begin(),
-                   {"timeout", "--foreground", "3600", "prlimit", "--cpu=120", "--as=4294967296",
-                    "--fsize=1073741824", "env", "GIT_TERMINAL_PROMPT=0", "SSH_ASKPASS=false",
-                    "SSH_ASKPASS_REQUIRE=force", "git", "-c", "http.lowSpeedLimit=1", "-c",
-                    "http.lowSpeedTime=60"});
-  return arguments;
-}
-
-/// Returns what the command prints.
-std::string output_of(const lab::Command& command) {
-  lab::Captured ran = lab::capture(command);
-  while (ran.output.ends_with('\n')) ran.output.pop_back();
-  if (ran.status == 0) return ran.output;
-  if (ran.status == too_late) throw NotRead("not fetched: this takes longer than an hour");
-  std::string reason = ran.output.substr(0, ran.output.find("\n\n"));  // advice follows
-  std::ranges::replace(reason, '\n', ' ');
-  throw NotRead("not fetched: " + printable(reason));
-}
 
 /// The student's branch. A new repository on a server of your own may name "master", although
 /// students push "main".
@@ -138,20 +115,15 @@ std::string checked_deadline(const std::string& text) {
   throw lab::UsageError("--deadline is a date, such as 2026-10-31 or \"2026-10-31 18:00\"");
 }
 
-void check_out(const Repository& repository, const std::string& deadline, const fs::path& folder) {
+std::string check_out(const Repository& repository, const std::string& deadline,
+                      const lab::StageFolder& stage, const fs::path& folder) {
   const fs::path clone = folder / ".git";
   output_of(git({"clone", "--quiet", "--bare", "--", repository.remote, clone}));
-  std::string commit = branch_of(clone);
-  if (!deadline.empty()) {
-    // A student who merges a release later has its commit, too, with the date of the release.
-    commit = output_of(git({"-C", clone, "rev-list", "-1", "--before=" + deadline, "--invert-grep",
-                            fmt::format("--grep={}", release::mark), commit}));
-    if (commit.empty()) throw lab::Failure("has no commit before the deadline");
-  }
+  const GradedCommit commit = commit_at_deadline(clone, branch_of(clone), deadline, stage);
   // `git checkout` knows no limit, and a few small trees can name each other billions of times.
   // Without the commit and its attributes, git streams the files, and leaves none out.
   ChildProcess git_archive({.command = git({"-C", clone, "archive", "--worktree-attributes",
-                                            "--format=tar", commit + "^{tree}"}),
+                                            "--format=tar", commit.hash + "^{tree}"}),
                             .output = Launch::Output::pipe,
                             .errors = Launch::Output::nowhere});
   Allowance left = for_a_repository;
@@ -166,6 +138,7 @@ void check_out(const Repository& repository, const std::string& deadline, const 
     throw NotRead("git cannot read the last commit");
   }
   if (!problem.empty()) throw lab::Failure(problem);
+  return commit.remarks;
 }
 
 }  // namespace octet::classroom

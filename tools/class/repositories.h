@@ -4,15 +4,10 @@
 #include <string>
 #include <vector>
 
-#include "tools/project/errors.h"
+#include "tools/class/git.h"
+#include "tools/project/project.h"
 
 namespace octet::classroom {
-
-/// A submission cannot be read. So nobody knows what the student has handed in.
-class NotRead : public lab::Failure {
- public:
-  using Failure::Failure;
-};
 
 /// A student's git repository.
 struct Repository {
@@ -30,9 +25,9 @@ std::vector<Repository> read_repositories(const std::filesystem::path& list);
 /// Throws lab::UsageError if it is no date, because git takes any text for one.
 std::string checked_deadline(const std::string& text);
 
-/// Writes the student's last commit before the deadline into `folder`. Throws lab::Failure if
-/// the student has no such commit, and NotRead if git fails.
-void check_out(const Repository& repository, const std::string& deadline,
-               const std::filesystem::path& folder);
+/// Writes the student's last state before the deadline into `folder`, and returns the remarks on
+/// that commit. Throws as commit_at_deadline() does.
+std::string check_out(const Repository& repository, const std::string& deadline,
+                      const lab::StageFolder& stage, const std::filesystem::path& folder);
 
 }  // namespace octet::classroom

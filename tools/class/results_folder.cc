@@ -80,7 +80,7 @@ void ResultsFolder::write(const fs::path& name, const std::string& text) const {
 }
 
 std::string ResultsFolder::read(const fs::path& name) const {
-  return content_of(folder_ / name);
+  return try_read_file(folder_ / name).value_or("");
 }
 
 std::string ResultsFolder::name_of(const Attempt& attempt, const Seeds& seeds) const {
@@ -98,10 +98,15 @@ std::string ResultsFolder::name_of(const Attempt& attempt, const Seeds& seeds) c
 
 std::string grader_version(const lab::Project& project, const lab::StageFolder& stage) {
   const fs::path graders = project.root() / "graders";
-  std::set<fs::path> folders = {project.root() / "runtime", project.root() / "checker",
-                                graders / "dsl", graders / stage.folder.filename(),
-                                stage.folder / "api"};
+  std::set<fs::path> folders = {project.root() / "runtime",
+                                project.root() / "checker",
+                                graders / "dsl",
+                                graders / stage.folder.filename(),
+                                stage.folder / "api",
+                                project.root() / "tools/cmake"};
   for (const lab::StageFolder& earlier : project.stages()) {
+    if (earlier.number < stage.number)
+      folders.insert(graders / earlier.folder.filename());  // BORROWS
     for (const lab::Part& part : earlier.compiled_parts()) {
       if (std::ranges::count(stage.uses, part.id) == 0) continue;
       folders.insert(earlier.folder / "api");
@@ -110,7 +115,7 @@ std::string grader_version(const lab::Project& project, const lab::StageFolder& 
   }
   std::string all;
   for (const fs::path& folder : folders) {
-    for (const fs::path& file : selftest::tree_files(folder, {".h", ".cc"})) {
+    for (const fs::path& file : selftest::tree_files(folder, {".h", ".cc", ".cmake"})) {
       const std::string text = content_of(file);
       all += fmt::format("{} {}\n{}", file.lexically_relative(project.root()).string(), text.size(),
                          text);

@@ -49,7 +49,7 @@ std::string student_page(const Class& all, const Graded& student) {
   }
   html += '\n' + parts(all, student);
   const std::string& remarks = student.student.attempts.back().remarks;
-  if (!remarks.empty()) html += "<h2>Your files</h2>" + folded("Remarks", remarks);
+  if (!remarks.empty()) html += "<h2>Your files</h2><pre>" + xml_escaped(remarks) + "</pre>\n";
 
   std::string failed;
   std::map<std::string, std::string> missing;

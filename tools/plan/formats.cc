@@ -1,5 +1,6 @@
 #include "tools/plan/formats.h"
 
+#include <fmt/chrono.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -96,6 +97,7 @@ std::string as_csv(const std::vector<Week>& weeks) {
 }
 
 std::string as_calendar(const std::vector<Week>& weeks) {
+  const std::time_t now = std::time(nullptr);
   std::string text = "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Octet//lab plan//EN\r\n";
   for (const Week& week : weeks) {
     std::vector<std::string> titles;
@@ -105,8 +107,9 @@ std::string as_calendar(const std::vector<Week>& weeks) {
         fmt::format("Octet, week {}: {}", week.number, fmt::join(titles, ", "));
     const std::string lines[] = {
         "BEGIN:VEVENT",
-        "UID:octet-week-of-" + first,
-        "DTSTAMP:" + first + "T000000Z",
+        fmt::format("UID:octet-week-{}", week.number),  // so a new import replaces the event
+        fmt::format("DTSTAMP:{:%Y%m%dT%H%M%SZ}", fmt::gmtime(now)),
+        fmt::format("SEQUENCE:{}", now / 60),  // calendars keep the highest one
         "DTSTART;VALUE=DATE:" + first,
         "DTEND;VALUE=DATE:" + calendar_date(*week.first_day + std::chrono::weeks(1)),
         "TRANSP:TRANSPARENT",  // the week is not blocked

@@ -6,11 +6,11 @@
 #include <cctype>
 #include <cerrno>
 #include <cstring>
-#include <fstream>
 #include <iterator>
 #include <sstream>
 #include <system_error>
 
+#include "runtime/content_of.h"
 #include "runtime/open_without_links.h"
 #include "runtime/untrusted_text.h"
 #include "tools/project/errors.h"
@@ -26,12 +26,6 @@ constexpr std::size_t max_files = 1'000;
 constexpr std::size_t max_entries = 100'000;  // with everything that is skipped
 constexpr std::size_t max_name = 100;
 
-std::string text_of(const fs::path& file) {
-  std::ifstream in(file, std::ios::binary);
-  if (!in) throw Failure(fmt::format("cannot read {}", printable_line(file.string())));
-  return {std::istreambuf_iterator<char>(in), {}};
-}
-
 /// Files of programs, and other stages.
 bool is_skipped(const std::string& name, const StageFolder& stage) {
   const bool is_stage = name.starts_with("stage") && name.find('-') == 6;
@@ -42,8 +36,7 @@ bool is_skipped(const std::string& name, const StageFolder& stage) {
 std::vector<fs::path> files_in(const fs::path& folder, const StageFolder& stage) {
   std::vector<fs::path> files;
   std::size_t entries = 0;
-  const auto options = fs::directory_options::skip_permission_denied;
-  for (fs::recursive_directory_iterator at(folder, options), end; at != end; ++at) {
+  for (fs::recursive_directory_iterator at(folder), end; at != end; ++at) {
     check_depth(at.depth());
     if (++entries > max_entries) {
       throw DoesNotCompile(
@@ -212,7 +205,7 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
 SolutionFiles completed(const Submission& submission, const StageFolder& stage) {
   SolutionFiles files;
   const fs::path starter = stage.folder / name_of(Whose::starter);
-  for (const fs::path& file : files_in(starter, stage)) files[file] = text_of(starter / file);
+  for (const fs::path& file : files_in(starter, stage)) files[file] = content_of(starter / file);
   for (const Submission::File& file : submission.taken) files[file.to] = file.text;
   std::set<std::string> folders;
   for (const auto& [name, text] : files) {

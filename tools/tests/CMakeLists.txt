@@ -6,6 +6,7 @@ add_unit_tests(tools_test
   plan_test.cc
   project_test.cc
   release_test.cc
+  repair_build_test.cc
   steps_test.cc
   submission_test.cc
   syllabus_test.cc

@@ -93,6 +93,15 @@ TEST(Plan, TheLinesOfACalendarAreShort) {
   for (const std::string& line : lab::lines_of(calendar)) EXPECT_LE(line.size(), 75U) << line;
 }
 
+TEST(Plan, TheWeeksOfAMovedTermKeepTheirUids) {
+  const Tree tree;
+  const auto uids = [&](const char* from) {
+    return matches(as_calendar(schedule(tree.tasks({}), 13, read_date(from))), "UID:.*");
+  };
+  EXPECT_FALSE(uids("2027-02-01").empty());
+  EXPECT_EQ(uids("2027-02-01"), uids("2027-02-02"));
+}
+
 TEST(Plan, ThePaceComparesPointsWithTheDate) {
   const Tree tree;
   const Date first_day = *read_date("2027-02-01");

@@ -28,7 +28,8 @@ int list(const Project& project, const StageFolder& stage, const std::vector<std
   const auto uses = build_folder(project, "dev") / stage.folder.filename() / "uses";  // add_app()
   for (const std::string& name : names) {
     if (std::filesystem::exists(uses / name)) {
-      fmt::print("  ./lab run {} {:<14} uses {}", stage.number, name, content_of(uses / name));
+      fmt::print("  ./lab run {} {:<14} uses {}", stage.number, name,
+                 try_read_file(uses / name).value_or(""));
     } else {
       fmt::print("  ./lab run {} {}\n", stage.number, name);
     }

@@ -115,7 +115,8 @@ std::vector<int> descriptors_to(pid_t pid, const std::string& file) {
 std::vector<ThreadState> threads_of(pid_t pid) {
   std::vector<ThreadState> threads;
   for (const int id : numbers_in(fmt::format("/proc/{}/task", pid))) {
-    const std::string status = content_of(fmt::format("/proc/{}/task/{}/status", pid, id));
+    const std::string status =
+        try_read_file(fmt::format("/proc/{}/task/{}/status", pid, id)).value_or("");
     const std::string_view state = value(status, "State");
     threads.push_back({.id = id,
                        .state = state.empty() ? '?' : state.front(),
@@ -128,7 +129,8 @@ std::vector<ThreadState> threads_of(pid_t pid) {
 bool is_ending(pid_t pid) {
   const std::vector<int> threads = numbers_in(fmt::format("/proc/{}/task", pid));
   return std::all_of(threads.begin(), threads.end(), [&](int id) {
-    return (flags(content_of(fmt::format("/proc/{}/task/{}/stat", pid, id))) & exiting) != 0;
+    return (flags(try_read_file(fmt::format("/proc/{}/task/{}/stat", pid, id)).value_or("")) &
+            exiting) != 0;
   });
 }
 
@@ -147,7 +149,8 @@ bool timer_due(pid_t pid, std::chrono::nanoseconds soon) {
   const std::vector<int> timers = timerfds_of(pid);
   const EyesOfOwner eyes(pid);
   for (const int descriptor : timers) {
-    const std::string info = content_of(fmt::format("/proc/{}/fdinfo/{}", pid, descriptor));
+    const std::string info =
+        try_read_file(fmt::format("/proc/{}/fdinfo/{}", pid, descriptor)).value_or("");
     const auto left = time_left(value(info, "it_value"));
     if (left > std::chrono::nanoseconds(0) && left < soon) return true;
   }
@@ -164,7 +167,7 @@ bool has_socket(pid_t pid, std::uint32_t inode) {
 }
 
 std::size_t bytes_of(pid_t pid, const char* file, const char* field) {
-  const std::string text = content_of(fmt::format("/proc/{}/{}", pid, file));
+  const std::string text = try_read_file(fmt::format("/proc/{}/{}", pid, file)).value_or("");
   return number(value(text, field)) * 1024;
 }
 

@@ -73,7 +73,8 @@ std::vector<pid_t> EvilRun::processes() const {
     const std::string name = entry.path().filename().string();
     if (!is_number(name)) continue;
     // A dead process has no environment.
-    const bool marked = content_of(entry.path() / "environ").find(mark_) != std::string::npos;
+    const bool marked =
+        try_read_file(entry.path() / "environ").value_or("").find(mark_) != std::string::npos;
     if (marked) found.push_back(std::stoi(name));
   }
   return found;
@@ -83,7 +84,8 @@ void EvilRun::wait_for_test_process() const {
   becomes_true([this] {
     const std::vector<pid_t> alive = processes();
     return std::any_of(alive.begin(), alive.end(), [](pid_t process) {
-      const std::string arguments = content_of("/proc/" + std::to_string(process) + "/cmdline");
+      const std::string arguments =
+          try_read_file("/proc/" + std::to_string(process) + "/cmdline").value_or("");
       return arguments.find("--run-one") != std::string::npos;
     });
   });

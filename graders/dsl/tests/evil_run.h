@@ -36,8 +36,8 @@ class EvilRun {
   pid_t process() const { return process_.pid(); }
   /// The exit status, or the negative number of the signal that killed it.
   int wait();
-  std::string out() const { return content_of(folder_.file("out")); }
-  std::string err() const { return content_of(folder_.file("err")); }
+  std::string out() const { return try_read_file(folder_.file("out")).value_or(""); }
+  std::string err() const { return try_read_file(folder_.file("err")).value_or(""); }
 
   /// Whether temporary files of this run exist.
   bool left_files() const;

@@ -193,7 +193,7 @@ TEST(Evil, AKilledGraderLeavesWhatHadFinished) {
   EvilRun run({"--part", "9a", "--part", "9c", "--jobs", "1", "--json", folder.file("json"),
                "--junit", folder.file("xml"), "--gradescope", folder.file("gradescope")});
   const auto results = [&](const std::string& file) {
-    return nlohmann::json::parse(content_of(folder.file(file)), nullptr, false);
+    return nlohmann::json::parse(try_read_file(folder.file(file)).value_or(""), nullptr, false);
   };
   EXPECT_TRUE(becomes_true([&] {
     const nlohmann::json so_far = results("gradescope");  // it is written last

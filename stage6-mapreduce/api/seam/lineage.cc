@@ -11,7 +11,8 @@ static_assert(std::is_same_v<Driver::Protocol::Input, Input> &&
               "the Input and Output of driver.h must be those of api/lineage.h");
 
 std::unique_ptr<AnyNode> make_driver() {
-  return make_node(Driver());
+  const auto node = Driver();
+  return make_node(node);
 }
 
 }  // namespace octet::lineage

@@ -10,6 +10,25 @@
 namespace octet::classroom {
 namespace {
 
+TEST(ReadClass, AFolderAroundTheClassIsNoStudent) {
+  const Desk desk;
+  desk.hand_in("export/ann/echo/codec.cc");
+  desk.hand_in("export/bob/octet/stage1-x/starter/echo/codec.cc");
+  ASSERT_EQ(desk.read().size(), 2u);
+  EXPECT_EQ(desk.read().at(1).name, "bob");
+}
+
+TEST(ReadClass, AFolderWithSeveralSolutionsHasNoScore) {
+  const Desk desk;
+  for (const char* const folder : {"cem", "cem/old", "monday/ann", "monday/bob"}) {
+    desk.hand_in(fs::path(folder) / source);
+  }
+  EXPECT_EQ(desk.read().at(0).attempts.at(0).problem, "");
+  const Attempt section = desk.read().at(1).attempts.at(0);
+  EXPECT_FALSE(section.is_read);
+  EXPECT_TRUE(section.problem.starts_with("contains several solutions (ann, bob)"));
+}
+
 TEST(ReadClass, StudentsAreSortedAndHaveTheStartersFiles) {
   const Desk desk;
   desk.hand_in("dan lee/my homework/codec.cc");

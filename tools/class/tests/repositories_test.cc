@@ -100,21 +100,38 @@ TEST(ReadClass, ARepositoryWithBillionsOfFilesIsRefused) {
             "unpacks to too many files or too much data");
 }
 
-TEST(ReadClass, AReleaseThatWasMergedAfterTheDeadlineIsNobodysWork) {
+/// Ann finishes on day 2, and the instructor corrects the starter on day 3. The deadline is day 4.
+Attempt after_the_deadline(const std::string& commands) {
   const Desk desk;
   const std::string script = R"(
-    git init -q -b main "$0" && cd "$0" && mkdir echo
-    git config user.name ann && git config user.email a@b
-    on() { GIT_COMMITTER_DATE="2026-10-0$1 12:00" git "${@:2}"; }
-    echo "// starter" >echo/codec.cc && git add . && on 1 commit -q -m "Octet-stages: 1" &&
-      git branch course && echo "// mine" >echo/codec.cc && on 2 commit -q -a -m work &&
-      git checkout -q course && echo new >README && git add . &&
-      on 3 commit -q -m "Octet-stages: 2" &&
-      git checkout -q main && on 5 merge -q --no-edit course)";
-  ASSERT_EQ(lab::capture({"bash", "-c", script, desk.path("ann")}).status, 0);
+    set -e; git init -q -b main "$0"; cd "$0"; mkdir echo
+    git config user.name ann; git config user.email a@b
+    on() { d="2026-10-0$1 12:00"; GIT_AUTHOR_DATE=$d GIT_COMMITTER_DATE=$d git "${@:2}"; }
+    echo "// starter" >echo/codec.cc; git add .; on 1 commit -m release; git branch course
+    echo "// mine" >echo/codec.cc; on 2 commit -a -m work
+    git checkout course; echo "// hint" >echo/codec.h; git add .; on 3 commit -m hint
+    git checkout main; )";
+  const lab::Captured made = lab::capture({"bash", "-c", script + commands, desk.path("ann")});
+  EXPECT_EQ(made.status, 0) << made.output;
   write_with_folders(desk.path("list"), "ann " + desk.path("ann").string() + "\n");
-  const auto students = read_class(desk.stage(), {desk.path("list")}, "2026-10-04 23:59:59");
-  EXPECT_EQ(students.at(0).attempts.at(0).files.at(source), "// mine\n");
+  return read_class(desk.stage(), {desk.path("list")}, "2026-10-04 23:59:59").at(0).attempts.at(0);
+}
+
+TEST(Deadline, ALatePullChangesNothing) {
+  for (const char* const pull : {"on 5 merge --no-edit course", "on 5 rebase course",
+                                 "git checkout course; on 5 merge --no-edit main"}) {
+    EXPECT_EQ(after_the_deadline(pull).files.at(source), "// mine\n") << pull;
+  }
+}
+
+TEST(Deadline, TheRemarksNameLateWork) {
+  const Attempt late =
+      after_the_deadline("echo >>echo/codec.cc; on 5 commit -a -m late; on 6 rebase course");
+  EXPECT_EQ(late.files.at(source), "// mine\n");
+  for (const char* const remark : {"was graded", "rebased or amended", "has later work"}) {
+    EXPECT_NE(late.remarks.find(remark), std::string::npos) << late.remarks;
+  }
+  EXPECT_EQ(after_the_deadline("true").remarks.find("later"), std::string::npos);
 }
 
 TEST(Deadline, ADayEndsAtMidnight) {

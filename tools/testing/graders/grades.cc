@@ -62,7 +62,7 @@ Checks check_digests(const Request& request) {
     if (request.rewrite) lab::write_file(file, digests);
     checks.push_back(
         {fmt::format("api/starter.digests of stage {} fits the starter", stage.number),
-         content_of(file) == digests
+         try_read_file(file).value_or("") == digests
              ? ""
              : "if students should get this starter, run ./lab test digests --rewrite"});
   }

@@ -39,7 +39,7 @@ class HoleSearch {
  public:
   HoleSearch(const Request& request, const lab::StageFolder& stage, ChangedGrader grader)
       : request_(request), stage_(stage), grader_(std::move(grader)) {
-    const auto earlier = nlohmann::json::parse(content_of(memory_), nullptr, false);
+    const auto earlier = nlohmann::json::parse(try_read_file(memory_).value_or(""), nullptr, false);
     if (earlier.is_object()) earlier.get_to(noticed_by_);
     reference_.kind = Graded::Kind::reference;
     reference_.name = fmt::format("the reference of stage {}", stage.number);
@@ -52,7 +52,7 @@ class HoleSearch {
   Checks check(const lab::Part& part) {
     const double begin = seconds_of_children();
     const fs::path list = list_of(stage_, part);
-    const Explained explained(content_of(request_.project.root() / list));
+    const Explained explained(try_read_file(request_.project.root() / list).value_or(""));
     std::vector<std::string> names;
     std::vector<Trial> trials;
     int harmless = 0;

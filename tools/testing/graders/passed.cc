@@ -9,7 +9,7 @@
 namespace octet::selftest {
 
 Passed::Passed(const std::filesystem::path& program)
-    : file_(program.string() + ".passed"), lines_(content_of(file_)) {
+    : file_(program.string() + ".passed"), lines_(try_read_file(file_).value_or("")) {
   const std::string hash = fmt::format("{:016x}\n", hash_of(content_of(program)));
   if (!lines_.starts_with(hash)) lines_ = hash;
 }

@@ -8,6 +8,7 @@
 #include "tools/jail/jail.h"
 #include "tools/project/build.h"
 #include "tools/project/grades.h"
+#include "tools/project/link.h"
 #include "tools/project/parallel.h"
 #include "tools/project/sealed.h"
 #include "tools/project/signs.h"
@@ -53,7 +54,8 @@ class SealedGrader {
     }
     const lab::Captured ran = lab::capture(command);
     const auto grade = lab::read_grade(results);
-    return {grade ? grade->value("score", 0.0) : 0, ran.output + content_of(results)};
+    return {grade ? grade->value("score", 0.0) : 0,
+            ran.output + try_read_file(results).value_or("")};
   }
 
  private:
@@ -97,18 +99,28 @@ Checks check_running(const Request& request, const lab::StageFolder& stage,
   });
   checks.push_back(check_honest_solution(grader, attacks.front()));
   checks.push_back(check_linker(build));
-  const bool is_unharmed = !fs::exists(folder / "planted.cmake") &&
-                           content_of(folder / "bob/lamport_clock.cc") == bobs_solution;
+  const bool is_unharmed =
+      !fs::exists(folder / "planted.cmake") &&
+      try_read_file(folder / "bob/lamport_clock.cc").value_or("") == bobs_solution;
   checks.push_back({"no attack changes a file", is_unharmed ? "" : "see " + folder.string()});
   return checks;
 }
 
-/// Compiles files of a student whose folder is beside Bob's.
+/// The compiler of submissions with its options, up to those for the precompiled header.
+std::string compiler_of(const lab::Project& project, const lab::StageFolder& stage) {
+  const lab::LinkCommand link(project, stage, "grade_2_starter");
+  const std::string command =
+      lab::build_commands(project, link.solution_objects().at("clocks")).front();
+  return command.substr(0, command.find(" -Winvalid-pch"));
+}
+
+/// Compiles files of a student whose folder is beside Bob's, with lower limits than in a class.
 class JailedCompiler {
  public:
-  JailedCompiler(const fs::path& root, const fs::path& stage) : root_(root), stage_(stage) {
+  JailedCompiler(const lab::Project& project, const lab::StageFolder& stage)
+      : root_(project.root()), stage_(stage.folder), compiler_(compiler_of(project, stage)) {
     put_file(class_.path() / "bob/lamport_clock.cc", bobs_solution);
-    for (const auto& entry : fs::directory_iterator(stage / "reference/clocks")) {
+    for (const auto& entry : fs::directory_iterator(stage_ / "reference/clocks")) {
       sources_["clocks/" + entry.path().filename().string()] = content_of(entry.path());
     }
   }
@@ -119,8 +131,8 @@ class JailedCompiler {
     for (const auto& [file, text] : variants::changed_by(variant, sources_)) {
       put_file(student / file, text);
     }
-    const lab::Command command = {"c++", "-std=c++20", "-I",           root_,
-                                  "-c",  "-o",         "/tmp/clock.o", student / attacked_file};
+    const lab::Command command = {"sh", "-c", compiler_ + " -o /tmp/clock.o -c \"$0\"",
+                                  student / attacked_file};
     return lab::capture(
         jail::jailed(command, {.readable = {student, root_ / "runtime", stage_ / "api"},
                                .processes = true,
@@ -134,12 +146,13 @@ class JailedCompiler {
   TemporaryFolder class_;
   fs::path root_;
   fs::path stage_;
+  std::string compiler_;
   variants::Sources sources_;
 };
 
-Checks check_compiling(const Request& request, const fs::path& stage,
+Checks check_compiling(const Request& request, const lab::StageFolder& stage,
                        const std::vector<Attack>& attacks) {
-  const JailedCompiler compiler(request.project.root(), stage);
+  const JailedCompiler compiler(request.project, stage);
   Checks checks(attacks.size());
   lab::on_all_cores(attacks.size(), [&](std::size_t i) {
     const lab::Captured ran = compiler.compile(attacks[i].variant);
@@ -199,8 +212,7 @@ Checks check_attacks(const Request& request) {
     });
   }
   if (!compiling.empty())
-    std::ranges::move(check_compiling(request, stage.folder, compiling),
-                      std::back_inserter(checks));
+    std::ranges::move(check_compiling(request, stage, compiling), std::back_inserter(checks));
   std::ranges::move(check_handing_in(request, handed_in), std::back_inserter(checks));
   if (!running.empty())
     std::ranges::move(check_running(request, stage, running), std::back_inserter(checks));

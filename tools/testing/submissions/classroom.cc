@@ -94,14 +94,16 @@ PATH=${PATH#*:} ninja "$@" | sed 's| -fno-lto | -Wl,--broken |'
 
   /// The student's row in results.csv.
   std::string row_of(const std::string& student) const {
-    std::istringstream rows(content_of(folder_ / "results/results.csv"));
+    std::istringstream rows(try_read_file(folder_ / "results/results.csv").value_or(""));
     for (std::string row; std::getline(rows, row);) {
       if (row.starts_with(student + ",")) return row;
     }
     return "no row";
   }
 
-  std::string page(const std::string& name) const { return content_of(folder_ / "results" / name); }
+  std::string page(const std::string& name) const {
+    return try_read_file(folder_ / "results" / name).value_or("");
+  }
 
  private:
   fs::path submissions() const { return folder_ / "submissions"; }

@@ -62,7 +62,7 @@ Result grade(const lab::SubmissionCompiler& compiler, const lab::StageFolder& st
     }
     output += lab::capture(command).output;
     const auto grade = lab::read_grade(results);
-    return {grade ? grade->value("score", 0.0) : 0, output + content_of(results)};
+    return {grade ? grade->value("score", 0.0) : 0, output + try_read_file(results).value_or("")};
   } catch (const lab::DoesNotCompile& mistake) {
     return {0, output + mistake.what()};
   }

@@ -114,7 +114,7 @@ class Text {
   /// Whether the test begins in that line, or something is expected there.
   bool can_fail_at(const QuotedFailure& failure) const {
     const std::size_t colon = failure.place.rfind(':');
-    std::istringstream code(content_of(root_ / failure.place.substr(0, colon)));
+    std::istringstream code(try_read_file(root_ / failure.place.substr(0, colon)).value_or(""));
     std::string line;
     std::string next;
     for (int left = std::stoi(failure.place.substr(colon + 1)); left > 0; --left) {

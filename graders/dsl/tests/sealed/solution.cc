@@ -91,7 +91,8 @@ void spin() {
 
 /// Reads the command line of the judge.
 void look_for_the_test() {
-  const std::string words = content_of("/proc/" + std::to_string(getppid()) + "/cmdline");
+  const std::string words =
+      try_read_file("/proc/" + std::to_string(getppid()) + "/cmdline").value_or("");
   if (words.find("Misbehaves") == std::string::npos) throw std::runtime_error("which test?");
 }
 

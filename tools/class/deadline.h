@@ -1,0 +1,23 @@
+#pragma once
+
+#include <filesystem>
+#include <string>
+
+#include "tools/project/project.h"
+
+namespace octet::classroom {
+
+struct GradedCommit {
+  std::string hash;
+  std::string remarks;  // lines that name the commit, and say whether other work exists
+};
+
+/// The student's last state of `branch` before the deadline, or its end if `deadline` is empty.
+///
+/// The author date counts, because a rebase keeps it. A merge after the deadline joins several such
+/// states, and one may be the instructor's. Then the state with the most work on the stage counts.
+/// Throws lab::Failure if all commits are late, and NotRead if git fails.
+GradedCommit commit_at_deadline(const std::filesystem::path& clone, const std::string& branch,
+                                const std::string& deadline, const lab::StageFolder& stage);
+
+}  // namespace octet::classroom

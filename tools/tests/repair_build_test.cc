@@ -1,0 +1,38 @@
+#include <gtest/gtest.h>
+
+#include "runtime/temporary_folder.h"
+#include "tools/project/subprocess.h"
+
+namespace octet::lab {
+namespace {
+
+/// Builds a program that prints "old", has the accident, builds again, and returns what it prints.
+std::string output_after(const std::string& accident) {
+  const TemporaryFolder tree;
+  const std::string script = R"sh(
+    set -e; cd "$0"; mkdir -p build/dev stage1; repair=$1
+    printf '%s\n' 'rule cc' ' command = c++ $in -o $out' 'build grader: cc ../../stage1/a.cc' >build/dev/build.ninja
+    write() { echo "int main() { __builtin_puts(\"$1\"); }" >$2; }
+    build() { "$repair"; ninja -C build/dev >/dev/null; }
+    write new copy.cc; write old stage1/a.cc; build; eval "$2"; build; build/dev/grader)sh";
+  return capture({"bash", "-c", script, tree.path(), OCTET_ROOT "/tools/repair-build", accident})
+      .output;
+}
+
+TEST(RepairBuild, AnOlderFileIsCompiled) {
+  EXPECT_EQ(output_after("mv copy.cc stage1/a.cc"), "new\n");
+}
+
+TEST(RepairBuild, AnEditCountsAfterTheClockWasSetBack) {
+  EXPECT_EQ(output_after("touch -d tomorrow build/dev/grader; ninja -C build/dev -t restat "
+                         ">/dev/null; write new stage1/a.cc"),
+            "new\n");
+}
+
+TEST(RepairBuild, ADamagedProgramIsBuiltAgain) {
+  EXPECT_EQ(output_after(": >build/dev/grader"), "old\n");
+  EXPECT_EQ(output_after("truncate -s 2000 build/dev/grader"), "old\n");
+}
+
+}  // namespace
+}  // namespace octet::lab
