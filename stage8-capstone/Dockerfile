@@ -1,11 +1,16 @@
 # All programs of the service. compose.yaml starts them.
 FROM debian:12
-WORKDIR /octet
-COPY tools/packages/build.txt stage8-capstone/apps/service/packages.txt /packages/
+# The same layer as in tools/docker/Dockerfile, so a machine stores it once.
+COPY tools/packages/build.txt /packages/
 RUN apt-get update \
- && sort -u /packages/*.txt | xargs apt-get install -y --no-install-recommends curl socat \
+ && xargs -a /packages/build.txt apt-get install -y --no-install-recommends \
+ && rm -rf /var/lib/apt/lists/*
+COPY stage8-capstone/apps/service/packages.txt /packages/
+RUN apt-get update \
+ && xargs -a /packages/packages.txt apt-get install -y --no-install-recommends curl socat \
  && rm -rf /var/lib/apt/lists/*
 
+WORKDIR /octet
 COPY . .
 ARG SERVICE=reference
 RUN cmake --preset dev \

@@ -1,7 +1,7 @@
 // Measures a solution's key-value server beside redis-server: one thread each, on one core,
 // redis-benchmark on the other; SET and GET, 50 clients, pipelines of 1 and 16; and what 10,000
 // idle connections cost.
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <sched.h>
 
 #include <CLI/CLI.hpp>

@@ -1,5 +1,5 @@
 // Measures the size and the speed of several encodings with the same message.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <chrono>

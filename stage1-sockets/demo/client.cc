@@ -5,7 +5,7 @@
 //     ./lab run 1 client --reference -- --every 500
 #include "client/client.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <asio/post.hpp>

@@ -1,6 +1,6 @@
 // Sends each line that you type to the echo server as a frame, and prints the frame that comes
 // back.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <array>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <asio/error.hpp>
 #include <asio/io_context.hpp>

@@ -1,5 +1,5 @@
 // Three people exchange messages. Prints the stamps and orders that each kind of clock gives them.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <cstdint>

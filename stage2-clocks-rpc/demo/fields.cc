@@ -1,5 +1,5 @@
 // Versions 1 and 2 of a program each write an order, and both read it.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <exception>
 #include <string>

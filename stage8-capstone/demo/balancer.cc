@@ -1,6 +1,6 @@
 // A load balancer in front of HTTP servers: `curl -i localhost:8080` a few times. Without
 // --upstream it starts three small servers of its own.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <memory>

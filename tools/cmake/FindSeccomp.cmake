@@ -1,6 +1,6 @@
 # libseccomp has no CMake package. Defines the target Seccomp::seccomp.
 find_path(SECCOMP_INCLUDE_DIR seccomp.h)
-find_library(SECCOMP_LIBRARY libseccomp.a)  # tools/jail is static
+find_library(SECCOMP_LIBRARY NAMES libseccomp.a seccomp)  # tools/jail prefers the static one
 include(FindPackageHandleStandardArgs)
 find_package_handle_standard_args(Seccomp REQUIRED_VARS SECCOMP_LIBRARY SECCOMP_INCLUDE_DIR)
 if(Seccomp_FOUND AND NOT TARGET Seccomp::seccomp)

@@ -1,7 +1,12 @@
-# A Debian with all packages that the stages need. The tree is mounted and not copied.
+# A Debian that grades every stage. ./lab installs more when a command needs it. The tree is mounted and not copied.
 FROM debian:12
-RUN --mount=target=/tree apt-get update \
- && find /tree/tools/packages /tree/stage* -path '*/packages*.txt' -exec sort -u {} + \
-  | xargs apt-get install -y --no-install-recommends ca-certificates curl gdb iproute2 iputils-ping netcat-openbsd \
+COPY tools/packages/build.txt /packages/
+RUN apt-get update \
+ && xargs -a /packages/build.txt apt-get install -y --no-install-recommends \
+ && rm -rf /var/lib/apt/lists/*
+# The programs that the pages use.
+RUN apt-get update \
+ && apt-get install -y --no-install-recommends \
+    ca-certificates curl gdb git iproute2 iputils-ping netcat-openbsd openssh-client redis-tools \
  && rm -rf /var/lib/apt/lists/*
 WORKDIR /octet

@@ -55,6 +55,7 @@ bool belongs_to_course(const std::string& name, const std::vector<lab::StageFold
                                                "checker",
                                                "compose.yaml",
                                                "docs",
+                                               "environment.yml",
                                                "graders",
                                                "lab",
                                                "runtime",
@@ -155,7 +156,7 @@ void write_autograder(const lab::Project& project, const lab::StageFolder& stage
   const TemporaryFolder folder;
   const fs::path tree = folder.path() / "octet";
   write_students_tree(project, contents, tree);
-  for (const fs::path script : {"setup.sh", "run_autograder"}) {
+  for (const fs::path script : {"Dockerfile", "setup.sh", "run_autograder"}) {
     const fs::path file = folder.path() / script;
     fs::copy_file(tree / "tools/release/gradescope" / script, file);
     const std::string number = std::to_string(stage.number);

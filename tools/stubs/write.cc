@@ -3,6 +3,7 @@
 // makes FOLDER/judge.cc and FOLDER/worker.cc, and FOLDER/absent.cc for programs that have only some
 // parts. It runs in the root of the tree.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <filesystem>
 #include <fstream>

@@ -1,6 +1,7 @@
 #include "graders/stage6-mapreduce/topics/partition.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <utility>

@@ -4,6 +4,7 @@
 // leader, retries and random faults.
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <iostream>

@@ -1,6 +1,7 @@
 #include "graders/stage7-crdt-bft/text/text_editors.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <deque>

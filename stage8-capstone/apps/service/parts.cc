@@ -1,6 +1,6 @@
 #include "stage8-capstone/apps/service/parts.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <chrono>
 #include <optional>

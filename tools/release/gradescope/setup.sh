@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Gradescope runs this once, when it builds the image. It installs the packages and compiles the grader.
+# The Dockerfile runs this once. It installs the packages and compiles the grader.
 set -e
 cd /autograder/source/octet
 ./lab grade STAGE --sealed --submission stageSTAGE-*/starter --list

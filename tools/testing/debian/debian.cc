@@ -36,8 +36,8 @@ Checks check_debian(const Request& request) {
   const TemporaryFolder folder;
   const std::string tree = folder.path() / "octet.tar";
   const lab::Captured packed =
-      lab::capture({"tar", "--exclude=./build", "--exclude=./.lab", "--exclude=./.git", "-C",
-                    request.project.root(), "-cf", tree, "."});
+      lab::capture({"tar", "--exclude=./build", "--exclude=./.lab", "--exclude=./.git",
+                    "--exclude=./.conda", "-C", request.project.root(), "-cf", tree, "."});
   if (packed.status != 0) throw lab::Failure(packed.output);
 
   const std::string release = other_release();

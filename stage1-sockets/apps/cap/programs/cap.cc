@@ -1,6 +1,6 @@
 // Runs one script twice, once for each choice of CAP. The link between two replicas is cut and
 // later repaired. The program prints the answers to the clients side by side.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <exception>

@@ -1,6 +1,6 @@
 // Sends the lines of a CSV file to a topic, as a file source of Kafka Connect does:
 // ./lab run 6 connect -- source.properties
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <sys/inotify.h>
 #include <unistd.h>
 

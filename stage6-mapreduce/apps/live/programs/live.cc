@@ -2,7 +2,7 @@
 // windows (6e) count them in workers with your checkpoints (6f). Kill what you like on the page.
 #include "stage6-mapreduce/apps/live/live.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <exception>

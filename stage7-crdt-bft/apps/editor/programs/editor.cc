@@ -1,6 +1,6 @@
 // A text that three people edit: `./lab run 7 editor`. Each has a server with a replica of your
 // Text.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <asio/io_context.hpp>

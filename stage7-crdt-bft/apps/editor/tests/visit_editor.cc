@@ -1,6 +1,6 @@
 // Types into three pages of the editor in a browser: `./lab test editor`. Prints "PASS STEP" or
 // "FAIL STEP: REASON" for each step.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <asio/io_context.hpp>
 #include <chrono>

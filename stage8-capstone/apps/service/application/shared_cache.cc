@@ -1,6 +1,6 @@
 #include "stage8-capstone/apps/service/application/shared_cache.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <asio/experimental/awaitable_operators.hpp>

@@ -1,6 +1,6 @@
 #include "stage8-capstone/apps/service/dashboard/lookout.h"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <asio/co_spawn.hpp>

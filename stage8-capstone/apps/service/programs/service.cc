@@ -1,5 +1,5 @@
 // The whole service on one machine: `./lab up 8`. The same program is each of its servers.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <charconv>

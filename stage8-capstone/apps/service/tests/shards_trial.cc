@@ -3,7 +3,7 @@
 //
 // The clients use the notebook as a backend does, but without its time limit of three seconds. Each
 // step waits for a state or a number of notes. So a slow machine changes no verdict.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <asio/co_spawn.hpp>
 #include <asio/executor_work_guard.hpp>

@@ -1,6 +1,6 @@
 // Uses the dashboard of a running service in a browser: `./lab test service`. Prints
 // "PASS STEP" or "FAIL STEP: REASON" for each step.
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>
