@@ -1,9 +1,6 @@
 #pragma once
 
 #include <fcntl.h>
-#include <linux/openat2.h>
-#include <sys/syscall.h>
-#include <unistd.h>
 
 #include <filesystem>
 
@@ -16,13 +13,15 @@ namespace octet {
 /// not open, and errno says why.
 inline Descriptor open_without_links(const std::filesystem::path& folder,
                                      const std::filesystem::path& file, int flags) {
-  const Descriptor place(open(folder.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
-  open_how how{};
-  how.flags = static_cast<unsigned>(flags | O_CLOEXEC | O_NONBLOCK);
-  how.mode = (flags & O_CREAT) != 0 ? 0666 : 0;
-  how.resolve = RESOLVE_NO_SYMLINKS;
-  return Descriptor(
-      static_cast<int>(syscall(SYS_openat2, place.number(), file.c_str(), &how, sizeof how)));
+  constexpr int as_folder = O_PATH | O_DIRECTORY | O_CLOEXEC;
+  Descriptor place(open(folder.c_str(), as_folder));
+  for (const std::filesystem::path& name : file.parent_path()) {
+    if (!place.is_open()) break;
+    place = Descriptor(openat(place.number(), name.c_str(), as_folder | O_NOFOLLOW));
+  }
+  if (!place.is_open()) return place;
+  flags |= O_NOFOLLOW | O_CLOEXEC | O_NONBLOCK;
+  return Descriptor(openat(place.number(), file.filename().c_str(), flags, 0666));
 }
 
 }  // namespace octet

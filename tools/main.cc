@@ -68,6 +68,9 @@ int main(int argc, char** argv) {
   } catch (const octet::lab::UsageError& error) {
     fmt::print(stderr, "lab: {}\n", error.what());
     return 2;
+  } catch (const octet::lab::NoResult& fault) {
+    fmt::print(stderr, "lab: no result: {} (./lab doctor)\n", fault.what());
+    return octet::lab::NoResult::exit_status;
   } catch (const std::exception& error) {
     fmt::print(stderr, "lab: {}\n", error.what());
     return 1;

@@ -16,6 +16,7 @@ add_library(octet_grading STATIC
   sandbox/allocation_watch.cc
   sandbox/crash_trace.cc
   sandbox/handler_watch.cc
+  sandbox/machine.cc
   sandbox/process_limit.cc
   sandbox/process_tree.cc
   sandbox/progress.cc

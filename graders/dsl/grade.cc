@@ -22,7 +22,13 @@
 namespace octet::grading {
 namespace {
 
-enum ExitStatus { full_marks = 0, fewer_marks = 1, unusable = 2, interrupted = 130 };
+enum ExitStatus {
+  full_marks = 0,
+  fewer_marks = 1,
+  unusable = 2,
+  without_result = 3,
+  interrupted = 130
+};
 
 /// The requested results files. They are there before the first test runs.
 struct ResultsFiles {
@@ -171,6 +177,7 @@ int run(const Stage& stage, const std::vector<PlacedTest>& selected, const Reque
   fmt::print("{}", scorecard(results, {.colour = colour}));
   std::fflush(stdout);
   files.write(results, true);
+  if (!results.machine_fault().empty()) return without_result;
   return results.has_full_marks() ? full_marks : fewer_marks;
 }
 

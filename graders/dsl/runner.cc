@@ -55,7 +55,7 @@ class StopSignals {
 };
 
 [[noreturn]] void supervise(const Descriptor& outcome, pid_t runner, const TestOrder& order,
-                            const Limits& limits) {
+                            const Limits& limits) noexcept {
   setpgid(0, 0);  // only the runner gets the terminal's signals
   prctl(PR_SET_PDEATHSIG, SIGTERM);
   if (getppid() != runner) _exit(1);
@@ -135,7 +135,7 @@ class Runner {
     return next_test_ < results_.size();
   }
 
-  void start(std::size_t test, std::uint64_t seed) {
+  void start(std::size_t test, std::uint64_t seed) try {
     std::array<int, 2> ends;
     if (pipe2(ends.data(), O_CLOEXEC) != 0) {
       throw std::system_error(errno, std::generic_category(), "pipe");
@@ -150,6 +150,8 @@ class Runner {
     }
     progress_.show(results_[test].placed);
     running_.push_back({supervisor, std::move(read), {}, test, seed});
+  } catch (const std::system_error& fault) {
+    record(results_[test], seed, no_result(fault.what()));
   }
 
   TestOrder order_of(const std::string& test, std::uint64_t seed) const {
@@ -196,13 +198,14 @@ class Runner {
 
   void finish(const Running& ended) {
     waitpid(ended.supervisor, nullptr, 0);
-    TestResult& result = results_[ended.test];
-    Outcome outcome = decode(ended.received);
+    record(results_[ended.test], ended.seed, decode(ended.received));
+  }
+
+  void record(TestResult& result, std::uint64_t seed, Outcome outcome) {
     const bool first = result.seeds_run == 0;
     result.seeds_run += seeds_of_a_process_;
-    const bool lower_failure =
-        !outcome.passed && (first || result.passed() || ended.seed < result.seed);
-    if (lower_failure) result.seed = ended.seed;
+    const bool lower_failure = !outcome.passed && (first || result.passed() || seed < result.seed);
+    if (lower_failure) result.seed = seed;
     if (first || lower_failure) result.outcome = std::move(outcome);
     end_seeds(result, seeds_of_a_process_);
   }

@@ -8,6 +8,7 @@
 #include <cerrno>
 #include <system_error>
 
+#include "graders/dsl/sandbox/machine.h"
 #include "runtime/open_without_links.h"
 
 namespace octet::grading {
@@ -23,6 +24,7 @@ bool is_plain_file(const Descriptor& file) {
 }  // namespace
 
 SharedFolder::SharedFolder() : folder_(fs::canonical(fs::temp_directory_path())), umask_(umask(0)) {
+  depend_on(Need::large_files);
   // Only root starts a solution as another user. Nobody else may enter: a solution could leave a
   // program there that gives others our rights.
   if (geteuid() != 0) return;

@@ -34,7 +34,7 @@ int core_points(const Stage& stage);
 
 /// The main() of a grader: reads the command line, runs the graded tests, prints the scorecard and
 /// writes the requested results files. Returns the exit status: 0 for all core points, 1 for fewer,
-/// 2 for a wrong command line.
+/// 2 for a wrong command line, 3 if the machine could not judge a test.
 int grade(const Stage& stage, int argc, char** argv);
 
 }  // namespace octet::grading

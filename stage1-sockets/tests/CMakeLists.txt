@@ -1,3 +1,6 @@
+add_unit_tests(stage1_machines_test machines_test.cc
+  LIBRARIES octet_process PROGRAMS AS_MACHINE=as_machine GRADER=grade_1_reference)
+
 # The reference against the real clients.
 find_program(REDIS_CLI redis-cli)
 if(REDIS_CLI)

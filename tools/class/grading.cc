@@ -9,6 +9,7 @@
 #include "runtime/temporary_folder.h"
 #include "runtime/trace/json_lines.h"
 #include "runtime/untrusted_text.h"
+#include "tools/class/roll.h"
 #include "tools/project/errors.h"
 #include "tools/project/subprocess.h"
 #include "tools/view/picture/picture.h"
@@ -31,7 +32,10 @@ Grade run_grader(lab::Command grader, const fs::path& folder, std::uint64_t seed
   const lab::Captured ran = lab::capture(grader);
   const auto grade = lab::read_grade(results);
   if (ran.status <= 1 && grade) return *grade;
-  throw lab::Failure(
+  if (grade && grade->contains("machine_fault")) {
+    throw lab::NoResult(grade->at("machine_fault").get<std::string>());
+  }
+  throw lab::NoResult(
       fmt::format("the grader ended with status {}; does this machine have enough "
                   "memory and disk space?",
                   ran.status));

@@ -5,7 +5,10 @@ add_executable(octet_jail
   entrance.cc guard.cc jail.cc main.cc permissions.cc refusals.cc stream.cc walls.cc)
 target_link_libraries(octet_jail
   PRIVATE octet_process octet_strict CLI11::CLI11 fmt::fmt-header-only Seccomp::seccomp)
-target_link_options(octet_jail PRIVATE -static)
+if(SECCOMP_LIBRARY MATCHES "[.]a$")
+  target_link_options(octet_jail PRIVATE -static)
+endif()
+target_compile_definitions(octet_jail PRIVATE OCTET_CONDA="${CMAKE_SOURCE_DIR}/.conda")
 compile_alone(octet_jail)
 
 # The function that starts a command in it. Whoever calls it must depend on octet_jail, too.
@@ -15,5 +18,9 @@ foreach(target octet_jail octet_jailed)
   target_compile_definitions(${target} PRIVATE OCTET_JAIL="$<TARGET_FILE:octet_jail>")
 endforeach()
 
-add_unit_tests(jail_test tests/jail_test.cc LIBRARIES octet_jailed octet_process)
+add_executable(as_machine tests/as_machine.cc)
+target_link_libraries(as_machine PRIVATE octet_strict Seccomp::seccomp)
+compile_alone(as_machine)
+
+add_unit_tests(jail_test tests/jail_test.cc LIBRARIES octet_jailed octet_process PROGRAMS AS_MACHINE=as_machine)
 add_dependencies(jail_test octet_jail)

@@ -64,7 +64,7 @@ void set_environment(const Jail& jail) {
   for (const std::string& variable : jail.environment) putenv(const_cast<char*>(variable.c_str()));
 }
 
-/// A message of one byte that carries a descriptor. The kernel adds who has sent it.
+/// A message of one byte that can carry a descriptor. The kernel adds who has sent it.
 struct Message {
   char byte = 0;
   iovec bytes{&byte, 1};
@@ -81,6 +81,7 @@ void send_descriptor(int socket, const Descriptor& sent) {
   part->cmsg_len = CMSG_LEN(sizeof(int));
   const int number = sent.number();
   std::memcpy(CMSG_DATA(part), &number, sizeof number);
+  if (!sent.is_open()) message.header.msg_controllen = 0;
   check(sendmsg(socket, &message.header, 0) == 1 ? 0 : -1, "sendmsg");
 }
 

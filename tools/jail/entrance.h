@@ -21,7 +21,7 @@ struct Entrance {
 /// A process that has entered.
 struct Entered {
   pid_t id = 0;
-  Descriptor process;   // a pidfd
+  Descriptor process;   // a pidfd, if the kernel has them
   Descriptor refusals;  // for the class Refusals
 };
 

@@ -59,11 +59,12 @@ Sockets make_sockets() {
   return {Descriptor(ends[0]), Descriptor(ends[1])};
 }
 
-/// Makes SIGTERM something that can be read. Until then it waits.
-Descriptor take_stop_signal() {
+/// Makes SIGTERM and SIGCHLD something that can be read. Until then they wait.
+Descriptor take_signals() {
   sigset_t signals;
   sigemptyset(&signals);
   sigaddset(&signals, SIGTERM);
+  sigaddset(&signals, SIGCHLD);
   sigprocmask(SIG_BLOCK, &signals, nullptr);
   return Descriptor(signalfd(-1, &signals, SFD_CLOEXEC));
 }
@@ -128,9 +129,7 @@ class Guard {
   }
 
   int wait() {
-    const Descriptor end(static_cast<int>(syscall(SYS_pidfd_open, process_->pid(), 0)));
-    while (wait_for_something(end)) {
-    }
+    while (process_->is_running()) wait_for_something();
     out_.pass_on();  // a pipe holds no more than one call passes on
     errors_.pass_on();
     if (passed_ > much_output && refusals_->count() > 0) {
@@ -159,25 +158,27 @@ class Guard {
     errors_.close_end();
   }
 
-  /// Returns false when everything in the jail has ended.
-  bool wait_for_something(const Descriptor& end) {
-    std::array<pollfd, 5> sources{{{end.number(), POLLIN, 0},
-                                   {stop_signal_.number(), POLLIN, 0},
+  void wait_for_something() {
+    std::array<pollfd, 4> sources{{{signals_.number(), POLLIN, 0},
                                    {refusals_->descriptor(), POLLIN, 0},
                                    {out_.descriptor(), POLLIN, 0},
                                    {errors_.descriptor(), POLLIN, 0}}};
     const int ready = poll(sources.data(), sources.size(), between_looks.count());
-    if (ready < 0) return true;  // a signal
+    if (ready < 0) return;  // a signal
     if (Steady::now() > deadline_) stop(fmt::format("{} seconds", jail_.max_wall_seconds));
-    if (sources[1].revents != 0) kill_program();
-    if ((sources[2].revents & POLLIN) != 0) {
+    if (sources[0].revents != 0 && next_signal() == SIGTERM) kill_program();
+    if ((sources[1].revents & POLLIN) != 0) {
       errors_.end_line();
       refusals_->answer();
     }
-    if ((sources[2].revents & (POLLHUP | POLLERR)) != 0) refusals_->finish();
+    if ((sources[1].revents & (POLLHUP | POLLERR)) != 0) refusals_->finish();
     passed_ += out_.pass_on() + errors_.pass_on();
     stop_if_over_limits();
-    return sources[0].revents == 0;
+  }
+
+  unsigned next_signal() const {
+    signalfd_siginfo signal{};
+    return read(signals_.number(), &signal, sizeof signal) > 0 ? signal.ssi_signo : 0;
   }
 
   void stop_if_over_limits() {
@@ -200,11 +201,14 @@ class Guard {
 
   /// bubblewrap then ends by itself, after everything else in the jail. If we killed bubblewrap,
   /// the program could live a little longer than we do.
-  void kill_program() { syscall(SYS_pidfd_send_signal, program_.number(), SIGKILL, nullptr, 0); }
+  void kill_program() {
+    const long sent = syscall(SYS_pidfd_send_signal, program_.number(), SIGKILL, nullptr, 0);
+    if (sent != 0 && errno != ESRCH) kill(id_, SIGKILL);  // the kernel has no pidfds
+  }
 
   const Jail& jail_;
   pid_t id_ = 0;  // of the program
-  Descriptor stop_signal_ = take_stop_signal();
+  Descriptor signals_ = take_signals();
   std::optional<ChildProcess> process_;  // bubblewrap
   Descriptor program_;
   Stream out_{STDOUT_FILENO};
@@ -236,7 +240,7 @@ int guard(const Command& command, const Jail& jail) {
         }
         return guard.wait();
       }
-      if (complaint.empty()) complaint = guard.complaint();
+      if (complaint.empty() || walls == Walls::none) complaint = guard.complaint();
     } catch (const std::system_error& problem) {  // bubblewrap is not installed
       if (complaint.empty()) complaint = problem.what();
     }

@@ -75,13 +75,15 @@ std::string describe(int call) {
 /// The rules, until the kernel has them.
 class Filter {
  public:
-  Filter() : rules_(seccomp_init(SCMP_ACT_ALLOW)) { check(rules_ != nullptr ? 0 : -ENOMEM); }
+  explicit Filter(std::uint32_t refusal) : refusal_(refusal), rules_(seccomp_init(SCMP_ACT_ALLOW)) {
+    check(rules_ != nullptr ? 0 : -ENOMEM);
+  }
   ~Filter() { seccomp_release(rules_); }
   Filter(const Filter&) = delete;
   Filter& operator=(const Filter&) = delete;
 
   void refuse(int call, std::vector<scmp_arg_cmp> arguments = {}) {
-    add(SCMP_ACT_NOTIFY, call, arguments);
+    add(refusal_, call, arguments);
   }
 
   void refuse_all(const Refused& refused) {
@@ -93,7 +95,7 @@ class Filter {
 
   Descriptor load() {
     check(seccomp_load(rules_));
-    return Descriptor(seccomp_notify_fd(rules_));
+    return Descriptor(refusal_ == SCMP_ACT_NOTIFY ? seccomp_notify_fd(rules_) : -1);
   }
 
  private:
@@ -106,13 +108,12 @@ class Filter {
     if (result < 0) throw std::system_error(-result, std::generic_category(), "seccomp");
   }
 
+  std::uint32_t refusal_;  // the action for a refused call
   scmp_filter_ctx rules_;
 };
 
-}  // namespace
-
-Descriptor refuse_calls(const Jail& jail) {
-  Filter filter;
+Descriptor load_filter(const Jail& jail, std::uint32_t refusal) {
+  Filter filter(refusal);
   for (const Refused& refused : never_allowed()) filter.refuse_all(refused);
   // The flags of clone3() are in memory, where no rule can look. The C library then takes clone().
   filter.hide(SCMP_SYS(clone3));
@@ -132,6 +133,17 @@ Descriptor refuse_calls(const Jail& jail) {
   }
   if (!jail.sockets) filter.refuse(SCMP_SYS(socket), {{0, SCMP_CMP_NE, AF_UNIX, 0}});
   return filter.load();
+}
+
+}  // namespace
+
+Descriptor refuse_calls(const Jail& jail) {
+  try {
+    return load_filter(jail, SCMP_ACT_NOTIFY);
+  } catch (const std::system_error&) {
+    // Some kernels have no listeners. Others allow only one, which WSL2 may have taken.
+    return load_filter(jail, SCMP_ACT_ERRNO(EPERM));
+  }
 }
 
 void Refusals::repeat() const {

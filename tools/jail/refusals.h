@@ -10,7 +10,8 @@ namespace octet::jail {
 
 /// Makes the kernel refuse system calls of this process and of those that it starts: calls that no
 /// solution needs, and calls that the jail does not allow. Returns a descriptor on which Refusals
-/// answers them. Throws std::system_error if the kernel cannot do this.
+/// answers them. It is not open if the kernel refuses the calls without reporting them. Throws
+/// std::system_error if the kernel cannot do this.
 Descriptor refuse_calls(const Jail& jail);
 
 /// Answers refused calls, and says once for each which it was, in a line on stderr.

@@ -17,6 +17,14 @@ class Failure : public std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
+/// This machine cannot grade: prints one line on stderr, with the same exit status as a grader.
+class NoResult : public Failure {
+ public:
+  using Failure::Failure;
+
+  static constexpr int exit_status = 3;
+};
+
 /// A solution does not compile. After any other failure, nobody knows what the solution is worth.
 class DoesNotCompile : public Failure {
  public:

@@ -31,9 +31,10 @@ Command sealed_grader(const StageFolder& stage, const std::filesystem::path& jud
 void check_jail() {
   const std::string& weakness = jail::weakness();
   if (weakness.empty()) return;
+  if (capture(jail::jailed({"true"}, {.or_weaker = true})).status != 0) throw NoResult(weakness);
   // A solution that root starts becomes another user.
   if (geteuid() != 0) {
-    throw Failure(fmt::format(
+    throw NoResult(fmt::format(
         "{}, so it could change its grade: run this as root, or without sealing", weakness));
   }
   fmt::print(stderr, "{}\n", weakness);

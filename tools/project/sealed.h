@@ -16,8 +16,8 @@ Command sealed_grader(const StageFolder& stage, const std::filesystem::path& jud
                       const std::filesystem::path& worker,
                       const std::vector<std::string>& environment = {});
 
-/// Says in a line on stderr what this machine cannot protect. Throws Failure if a solution could
-/// change its grade.
+/// Says in a line on stderr what this machine cannot protect. Throws NoResult if no jail starts, or
+/// if a solution could change its grade.
 void check_jail();
 
 }  // namespace octet::lab

@@ -177,8 +177,8 @@ void SubmissionCompiler::check_machine() const {
   for (const Command& step : steps) {
     const Captured ran = capture(step);
     if (ran.status == 0) continue;
-    throw Failure(fmt::format("this machine cannot build even an empty submission (status {}): {}",
-                              ran.status, printable(ran.output.substr(0, 500))));
+    throw NoResult(fmt::format("this machine cannot build even an empty submission (status {}): {}",
+                               ran.status, printable(ran.output.substr(0, 500))));
   }
 }
 
@@ -352,11 +352,11 @@ std::string SubmissionCompiler::run(const Command& command, const fs::path& solu
   if (excess != nullptr) throw TooExpensive(fmt::format("does not compile: {}", excess));
   if (errors.all().empty()) {  // otherwise a student may have written the signs below
     if (errors.machine_is_full()) {
-      throw Failure("this machine has too little memory or disk space to compile");
+      throw NoResult("this machine has too little memory or disk space to compile");
     }
     if (has_crashed) return "the compiler crashes";
     if (status == 1) return "the compiler or the linker refuses it";
-    throw Failure("the compiler was stopped");
+    throw NoResult("the compiler was stopped");
   }
   const CompilerError& first = errors.all().front();
   for (const Part& part : stage_.compiled_parts()) {

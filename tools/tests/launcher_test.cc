@@ -94,6 +94,18 @@ TEST(Launcher, SaysWhereToBeginWithoutABuild) {
       "All commands: ./lab --help\n");
 }
 
+TEST(Launcher, TheDoctorNamesWhatACondaEnvironmentLacks) {
+  const FreshTree tree;
+  tree.copy("tools/doctor");
+  tree.write("environment.yml", "channels:\n  - any\ndependencies:\n  - asio\n  - fmt\n");
+  tree.write(".conda/conda-meta/asio-1.0-0.json", "{}");
+  const Captured answer = tree.lab({"doctor"});
+  EXPECT_EQ(answer.status, 1);
+  EXPECT_TRUE(answer.output.starts_with("PROBLEM  packages  .conda lacks fmt\n")) << answer.output;
+  EXPECT_NE(answer.output.find("PROBLEM  compiler"), std::string::npos) << answer.output;
+  EXPECT_EQ(answer.output.find("sudo"), std::string::npos) << answer.output;
+}
+
 TEST(Launcher, ShowsATourWithoutABuild) {
   const FreshTree tree;
   tree.copy("tools/view");
@@ -134,6 +146,21 @@ TEST(Launcher, OnlyBuildingInsistsOnEveryPackage) {
   tree.needs_package("build");
   const std::string built = tree.lab({"view", "1"}).output;
   EXPECT_EQ(built.find("configuring failed"), std::string::npos) << built;
+}
+
+TEST(Launcher, BuildsWithoutClangAndMold) {
+  const FreshTree tree;
+  tree.write("tools/packages/build.txt", "octet-no-clang\noctet-no-mold\n");
+  const std::string output = tree.lab({"grade", "1"}).output;
+  EXPECT_NE(output.find("configuring failed"), std::string::npos) << output;
+}
+
+TEST(Launcher, NeedsNoPackagesBesideACondaEnvironment) {
+  const FreshTree tree;
+  tree.needs_package("build");
+  tree.write(".conda/conda-meta/history", "");
+  const std::string output = tree.lab({"grade", "1"}).output;
+  EXPECT_NE(output.find("configuring failed"), std::string::npos) << output;
 }
 
 TEST(Launcher, InstallsThePackagesOfAnApplicationOnlyWhenItRuns) {

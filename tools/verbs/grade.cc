@@ -116,6 +116,33 @@ std::string remarks_on(Submission submission, const StageFolder& stage, const Op
   return remarks(submission);
 }
 
+/// Repeats the first test whose failure looks like a memory error, because the sanitizer can name
+/// the line. This changes no points.
+void repeat_with_sanitizer(const Project& project, const StageFolder& stage, const Options& options,
+                           const Grade& grade) {
+  for (const Grade& test : grade.at("tests")) {
+    if (!test.value("suspects_memory", false)) continue;
+    const std::string name = test.at("name");
+    fmt::print(stderr,
+               "\n{} may use invalid memory, so it runs again with the sanitizer. This changes no "
+               "points.\n",
+               name);
+    try {
+      const GraderProgram program(project, stage,
+                                  {.whose = options.whose(),
+                                   .parts = {test.at("part").get<std::string>()},
+                                   .sanitizer = "address"});
+      Command command = program.command();
+      command.insert(command.end(), {"--solution", name_of(options.whose()), "--test", name,
+                                     "--seed", test.at("seed").dump()});
+      run(command);
+    } catch (const Failure& problem) {
+      fmt::print(stderr, "The sanitizer cannot run: {}\n", problem.what());
+    }
+    return;
+  }
+}
+
 int run_grader(const Project& project, const StageFolder& stage, const Options& options,
                const Command& grader) {
   if (options.list) return run(listing_command(grader, options));
@@ -123,12 +150,16 @@ int run_grader(const Project& project, const StageFolder& stage, const Options& 
   const fs::path traces = project.state() / "traces" / std::to_string(stage.number);
   fs::create_directories(traces);
   const int status = run(grading_command(grader, options, results, fs::proximate(traces)));
-  if (status == 128 + SIGKILL) throw Failure("the grader was killed; does it have enough memory?");
+  if (status == 128 + SIGKILL) throw NoResult("the grader was killed; does it have enough memory?");
   const auto grade = read_grade(results);
   fs::remove(results);
+  // The results files then have the score of only some tests.
+  if (status == 2 && grade) throw NoResult("the grader could not write its results");
   const bool is_own = !options.reference && options.submission.empty();
   const bool is_complete = grade && grade->value("complete", false);
   if (is_complete && is_own) remember(project, stage.number, options, *grade);
+  const bool has_sanitizer = options.submission.empty() && !options.sealed && !options.on_reference;
+  if (is_complete && has_sanitizer) repeat_with_sanitizer(project, stage, options, *grade);
   return status;
 }
 

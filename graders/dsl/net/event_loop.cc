@@ -13,6 +13,7 @@
 #include "graders/dsl/net/proc.h"
 #include "graders/dsl/net/sealing.h"
 #include "graders/dsl/net/tcp_table.h"
+#include "graders/dsl/sandbox/machine.h"
 
 namespace octet::grading {
 namespace {
@@ -68,7 +69,9 @@ class Quiet {
 
 }  // namespace
 
-EventLoop::EventLoop() : loop_(sealing != nullptr ? sealing->make_loop() : make_loop()) {}
+EventLoop::EventLoop() : loop_(sealing != nullptr ? sealing->make_loop() : make_loop()) {
+  depend_on(Need::sockets);
+}
 
 /// True if a thread of the solution runs, or has run since the last call.
 bool EventLoop::others_ran() {

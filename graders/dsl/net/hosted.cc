@@ -1,13 +1,11 @@
 #include "graders/dsl/net/hosted.h"
 
 #include <fcntl.h>
-#include <linux/close_range.h>
 #include <malloc.h>
 #include <signal.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -69,7 +67,7 @@ void on_exit_called(int status, void*) {
 int close_inherited(int control) {
   constexpr int kept = 3;
   if (control != kept) dup2(control, kept);
-  syscall(SYS_close_range, kept + 1, ~0U, 0);
+  close_from(kept + 1);
   return kept;
 }
 

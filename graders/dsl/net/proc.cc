@@ -162,6 +162,12 @@ std::vector<int> descriptors_of(pid_t pid) {
   return numbers_in(descriptors(pid));
 }
 
+void close_from(int first) {
+  for (const int descriptor : numbers_in("/proc/self/fd")) {
+    if (descriptor >= first) close(descriptor);
+  }
+}
+
 bool has_socket(pid_t pid, std::uint32_t inode) {
   return !descriptors_to(pid, fmt::format("socket:[{}]", inode)).empty();
 }

@@ -36,6 +36,9 @@ bool timer_due(pid_t pid, std::chrono::nanoseconds soon);
 /// Its open descriptors in ascending order.
 std::vector<int> descriptors_of(pid_t pid);
 
+/// Closes the descriptors of this process from `first` on. Old kernels have no close_range().
+void close_from(int first);
+
 /// Whether it has the socket with this inode.
 bool has_socket(pid_t pid, std::uint32_t inode);
 

@@ -21,6 +21,7 @@
 #include "graders/dsl/net/sealing.h"
 #include "graders/dsl/net/tcp_table.h"
 #include "graders/dsl/sandbox/crash_trace.h"
+#include "graders/dsl/sandbox/machine.h"
 #include "graders/dsl/sandbox/process_limit.h"
 #include "graders/dsl/sandbox/process_tree.h"
 
@@ -69,6 +70,7 @@ std::string describe(Patience::Over why) {
 
 ServerProcess::ServerProcess(StartServer start, Options options)
     : name_(std::move(options.name)), memory_limit_(options.memory_limit) {
+  depend_on(Need::sockets);
   this->start(start);
   Patience patience(*this);
   while (!answered(ready)) patience.wait_or_give_up(control_, POLLIN, name_ + " did not start");

@@ -77,8 +77,9 @@ int kernel() {
     owner = getpid();
     descriptor = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
   }
-  if (descriptor < 0) throw std::system_error(errno, std::generic_category(), "sock_diag");
-  return descriptor;
+  if (descriptor >= 0) return descriptor;
+  throw std::system_error(errno, std::generic_category(),
+                          "the kernel does not list its sockets (sock_diag)");
 }
 
 /// Sends the request and calls `use` with each TCP end of the answer. False if there is none.

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/sandbox/machine.h"
 #include "runtime/tcp/frames.h"
 #include "runtime/tcp/spawn.h"
 
@@ -49,6 +50,7 @@ std::string names(const std::vector<NodeId>& nodes) {
 
 Processes::Processes(Options options, Random random)
     : options_(std::move(options)), random_(random) {
+  depend_on(Need::sockets);
   std::uint16_t port = 20'000;
   for (const NodeId id : options_.nodes) {
     nodes_[id] = free_from(io_, static_cast<std::uint16_t>(port + 1));

@@ -7,10 +7,13 @@
 #include <algorithm>
 #include <limits>
 #include <nlohmann/json.hpp>
+#include <stdexcept>
 #include <utility>
 
 #include "graders/dsl/results/work_json.h"
 #include "graders/dsl/sandbox/crash_trace.h"
+#include "graders/dsl/sandbox/machine.h"
+#include "graders/dsl/sandbox/poison.h"
 #include "graders/dsl/sandbox/sanitizers.h"
 #include "graders/dsl/sandbox/test_process.h"
 #include "graders/dsl/text.h"
@@ -72,6 +75,11 @@ bool is_out_of_cpu(const Ending& ending, const Limits& limits) {
   const int signal = WTERMSIG(ending.status);
   return signal == SIGXCPU ||
          (signal == SIGKILL && ending.cpu_seconds >= static_cast<double>(limits.cpu.count()));
+}
+
+bool has_timed_out(const Ending& ending, const Limits& limits) {
+  return ending.hit_handler_limit || ending.hit_sleep_limit || ending.hit_wall_limit ||
+         is_out_of_cpu(ending, limits);
 }
 
 std::string killed(int signal, const Report& report, const Ending& ending) {
@@ -177,6 +185,28 @@ std::string printed_by(const Ending& ending) {
   return printable(text + error.substr(0, begin_of_last_words(error, ending)));
 }
 
+/// Whether a failure shows these bytes as a number of 32 or 64 bits.
+bool shows(const Outcome& outcome, std::uint64_t bytes) {
+  const auto has_number = [&](const std::string& text) {
+    return text.find(std::to_string(bytes)) != std::string::npos ||
+           text.find(std::to_string(bytes >> 32)) != std::string::npos;
+  };
+  return std::ranges::any_of(outcome.messages, has_number) ||
+         std::ranges::any_of(outcome.story, has_number);
+}
+
+void look_for_memory_errors(const Report& report, Outcome& outcome) {
+  const bool shows_freed = shows(outcome, poison::freed);
+  outcome.suspects_memory = !sanitized() && (shows_freed || report.runs_differ);
+  const auto explain = [&](std::uint64_t bytes, const char* source) {
+    outcome.messages.push_back(
+        fmt::format("the number {} or {} comes from {}", bytes, bytes >> 32, source));
+  };
+  if (shows_freed) explain(poison::freed, "freed memory");
+  if (shows(outcome, poison::uninitialised))
+    explain(poison::uninitialised, "an uninitialised variable");
+}
+
 /// If a process died in a simulated run, the number of the handler that ended it, and otherwise 0.
 /// A run that had failed before can be told up to that failure, so it has no such handler.
 std::uint64_t fatal_handler(const Report& report) {
@@ -185,7 +215,8 @@ std::uint64_t fatal_handler(const Report& report) {
   return report.progress.in_handler ? report.progress.handlers : 0;
 }
 
-/// Runs the test in a process and judges it. Returns its fatal handler.
+/// Runs the test in a process and judges it. Returns its fatal handler. Throws std::runtime_error
+/// after a fault of the machine.
 std::uint64_t run_test_process(const TestOrder& order, const Limits& limits, Outcome& outcome) {
   int descriptor = -1;
   Report* const report = make_report(descriptor);
@@ -210,6 +241,13 @@ std::uint64_t run_test_process(const TestOrder& order, const Limits& limits, Out
   const Ending ending = run_in_sandbox(arguments, descriptor, *report, limits);
   if (order.verdict_only) report->crashes.count = 0;  // it takes a second to name their functions
   outcome = judge(*report, ending, limits, order.worker);
+  probe_machine({.needs = report->needs,
+                 .has_failed = !outcome.passed,
+                 .has_timed_out = has_timed_out(ending, limits)});
+  // A judge starts the solution only after it has noted its own process.
+  if (!order.worker.empty() && report->test_process == 0) {
+    throw std::runtime_error("the judge did not start: " + last_words(ending));
+  }
   return fatal_handler(*report);
 }
 
@@ -226,6 +264,10 @@ void add_story(Outcome told, Outcome& outcome) {
 }
 
 }  // namespace
+
+Outcome no_result(const std::string& reason) {
+  return {.no_result = true, .messages = {printable(reason)}};
+}
 
 Outcome judge(const Report& report, const Ending& ending, const Limits& limits,
               const std::vector<std::string>& worker) {
@@ -248,9 +290,7 @@ Outcome judge(const Report& report, const Ending& ending, const Limits& limits,
     outcome.messages.push_back("a sanitizer found: " + last_words(ending));
   }
   if (!outcome.passed) outcome.trace = trace_of(report, worker);
-  const bool hangs = ending.hit_handler_limit || ending.hit_sleep_limit || ending.hit_wall_limit ||
-                     is_out_of_cpu(ending, limits);
-  if (hangs) outcome.endless = function_called(outcome.trace);
+  if (has_timed_out(ending, limits)) outcome.endless = function_called(outcome.trace);
   report.story.visit(
       [&](const Report::Line& line) { outcome.story.push_back(printable(line.get())); });
   outcome.story_left_out = report.story.left_out();
@@ -261,10 +301,11 @@ Outcome judge(const Report& report, const Ending& ending, const Limits& limits,
   outcome.seconds = ending.wall_seconds;
   outcome.cpu_seconds = ending.cpu_seconds;
   outcome.work = report.work;
+  if (!outcome.passed) look_for_memory_errors(report, outcome);
   return outcome;
 }
 
-Outcome run_test(TestOrder order, const Limits& limits) {
+Outcome run_test(TestOrder order, const Limits& limits) try {
   Outcome outcome;
   const std::uint64_t fatal = run_test_process(order, limits, outcome);
   if (fatal == 0 || order.verdict_only) return outcome;
@@ -273,11 +314,13 @@ Outcome run_test(TestOrder order, const Limits& limits) {
   const bool is_told = run_test_process(order, limits, told) == 0 && !told.passed;
   if (is_told) add_story(std::move(told), outcome);
   return outcome;
+} catch (const std::runtime_error& fault) {
+  return no_result(fault.what());
 }
 
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, messages, trace, story, story_left_out, printed,
-                                   trace_file, events, fingerprint, endless, seconds, cpu_seconds,
-                                   work)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, no_result, messages, trace, story,
+                                   story_left_out, printed, trace_file, events, fingerprint,
+                                   endless, suspects_memory, seconds, cpu_seconds, work)
 
 std::string encode(const Outcome& outcome) {
   return nlohmann::json(outcome).dump();
@@ -286,7 +329,7 @@ std::string encode(const Outcome& outcome) {
 Outcome decode(const std::string& text) {
   const nlohmann::json json = nlohmann::json::parse(text, nullptr, false);
   if (!json.is_discarded()) return json.get<Outcome>();
-  return {.messages = {"the grader's own process for this test died; run the test again"}};
+  return no_result("the grader's own process for this test died");
 }
 
 }  // namespace octet::grading

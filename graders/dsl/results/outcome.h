@@ -14,7 +14,8 @@ namespace octet::grading {
 /// The outcome of one run of one test, in words. All texts are printable.
 struct Outcome {
   bool passed = false;
-  std::vector<std::string> messages = {};  // why it failed; empty if it passed
+  bool no_result = false;                  // the machine could not judge it
+  std::vector<std::string> messages = {};  // why it did not pass
   std::vector<std::string> trace = {};     // the functions of a crash, innermost first
   std::vector<std::string> story = {};     // the lines of tell(), without numbers
   std::size_t story_left_out = 0;          // lines missing after the first Report::story_head
@@ -23,10 +24,14 @@ struct Outcome {
   std::uint64_t events = 0;                // of that run; 0 if there is none
   std::uint64_t fingerprint = 0;           // equal with every seed if the test is not randomised
   std::string endless = {};                // the function that did not return, if one did not
+  bool suspects_memory = false;            // the address sanitizer may explain the failure
   double seconds = 0;
   double cpu_seconds = 0;  // processor time of the solution and of the test itself
   sim::Work work = {};     // of its simulated runs
 };
+
+/// The outcome of a test that the machine could not judge.
+Outcome no_result(const std::string& reason);
 
 /// Decides whether the test passed. It passes only if the grader's own code ran to its end and
 /// recorded no failure, the process ended as the grader ends it, and no child process is left.
@@ -34,8 +39,8 @@ struct Outcome {
 Outcome judge(const Report& report, const Ending& ending, const Limits& limits,
               const std::vector<std::string>& worker = {});
 
-/// Runs one test in a sandbox and judges it. Only a process that may call run_in_sandbox() may call
-/// this.
+/// Runs one test in a sandbox and judges it. A fault of the machine gives no result. Only a process
+/// that may call run_in_sandbox() may call this.
 Outcome run_test(TestOrder order, const Limits& limits);
 
 /// Encodes an outcome for the pipe from the supervisor to the runner.

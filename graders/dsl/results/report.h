@@ -81,6 +81,8 @@ struct Report {
   std::atomic<std::uint64_t> events;       // of the simulated run that the story tells
   std::atomic<std::uint64_t> fingerprint;  // of the first run of each simulation
   sim::Work work;                          // of all simulated runs, without repetitions
+  std::atomic<bool> runs_differ;           // although they had the same seed
+  std::atomic<unsigned> needs;             // a bit for each Need (sandbox/machine.h)
   std::atomic<bool> finished;
 
   // In sealed mode, a process of its own runs the solution (graders/dsl/sealed/).

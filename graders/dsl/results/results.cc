@@ -66,6 +66,13 @@ bool Results::has_full_marks() const {
   return deciding.score == deciding.max;
 }
 
+std::string Results::machine_fault() const {
+  for (const TestResult& test : tests) {
+    if (test.outcome.no_result) return test.outcome.messages.front();
+  }
+  return {};
+}
+
 const char* to_string(PartState state) {
   if (state == PartState::compiled) return "compiled";
   return state == PartState::not_begun ? "not begun" : "does not compile";
@@ -107,8 +114,9 @@ std::string grade_command(const Results& results, std::string_view options) {
 }
 
 std::string again_command(const Results& results, const TestResult& result) {
-  return grade_command(results,
-                       fmt::format("--test {} --seed {}", result.placed.name(), result.seed));
+  const char* const sanitizer = result.outcome.suspects_memory ? " --sanitizer address" : "";
+  return grade_command(
+      results, fmt::format("--test {} --seed {}{}", result.placed.name(), result.seed, sanitizer));
 }
 
 std::string replay_command(int stage, std::string_view solution, const TestOrder& order) {
@@ -129,6 +137,7 @@ std::string missing_code(const TestResult& result) {
 std::string full_output(const Results& results, const TestResult& result) {
   std::string text = result.placed.test.claim + "\n";
   if (result.passed()) return text;
+  if (result.outcome.no_result) text += "no result: ";
   text += failure_text(result);
   if (!result.outcome.story.empty()) text += "the story:\n";
   for (const std::string& line : numbered_story(result.outcome)) text += line + "\n";

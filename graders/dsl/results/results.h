@@ -49,6 +49,9 @@ struct Results {
   /// How many tests have not finished: the grader still runs, or was stopped.
   std::size_t unfinished() const;
   bool has_full_marks() const;
+
+  /// Why the first test without a result has none. Unless this is empty, the run has no score.
+  std::string machine_fault() const;
 };
 
 /// "compiled", "not begun" or "does not compile".

@@ -1,7 +1,6 @@
 // Results as JUnit XML, as JSON, and for Gradescope.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "graders/dsl/results/results.h"
@@ -18,34 +17,47 @@ std::string test_case(const Results& results, const TestResult& result) {
   if (result.passed()) return text + "/>\n";
   const std::string message =
       result.outcome.messages.empty() ? "" : result.outcome.messages.front();
-  return text + fmt::format(">\n      <failure message=\"{}\">{}</failure>\n    </testcase>\n",
-                            xml_escaped(message), xml_escaped(full_output(results, result)));
+  return text + fmt::format(">\n      <{0} message=\"{1}\">{2}</{0}>\n    </testcase>\n",
+                            result.outcome.no_result ? "error" : "failure", xml_escaped(message),
+                            xml_escaped(full_output(results, result)));
 }
+
+/// How many tests a suite has. JUnit calls a test without a result an error.
+struct JunitCounts {
+  int tests = 0;
+  int failures = 0;
+  int errors = 0;
+
+  void add(const TestResult& result) {
+    ++tests;
+    if (!result.passed()) ++(result.outcome.no_result ? errors : failures);
+  }
+  std::string attributes() const {
+    return fmt::format(R"(tests="{}" failures="{}" errors="{}")", tests, failures, errors);
+  }
+};
 
 std::string test_suite(const Results& results, const Part& part) {
   std::string cases;
-  int tests = 0;
-  int failures = 0;
+  JunitCounts counts;
   for (const TestResult& result : results.tests) {
     if (result.placed.part != &part) continue;
-    ++tests;
-    failures += result.passed() ? 0 : 1;
+    counts.add(result);
     cases += test_case(results, result);
   }
-  if (tests == 0) return {};
-  return fmt::format("  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\">\n{}  </testsuite>\n",
-                     xml_escaped(part.id + " " + part.title), tests, failures, cases);
+  if (counts.tests == 0) return {};
+  return fmt::format("  <testsuite name=\"{}\" {}>\n{}  </testsuite>\n",
+                     xml_escaped(part.id + " " + part.title), counts.attributes(), cases);
 }
 
 }  // namespace
 
 std::string to_junit(const Results& results) {
-  const auto failures = std::count_if(results.tests.begin(), results.tests.end(),
-                                      [](const TestResult& result) { return !result.passed(); });
+  JunitCounts counts;
+  for (const TestResult& result : results.tests) counts.add(result);
   std::string text = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
-  text += fmt::format("<testsuites name=\"stage {} {}{}\" tests=\"{}\" failures=\"{}\">\n",
-                      results.stage->number, xml_escaped(results.stage->name), incomplete(results),
-                      results.tests.size(), failures);
+  text += fmt::format("<testsuites name=\"stage {} {}{}\" {}>\n", results.stage->number,
+                      xml_escaped(results.stage->name), incomplete(results), counts.attributes());
   for (const Part& part : results.stage->parts) text += test_suite(results, part);
   return text + "</testsuites>\n";
 }
@@ -69,6 +81,7 @@ std::string to_json(const Results& results) {
                              {"output", result.passed() ? "" : full_output(results, result)},
                              {"seed", result.seed},
                              {"passed", result.passed()},
+                             {"no_result", result.outcome.no_result},
                              {"claim", result.placed.test.claim},
                              {"challenge", result.placed.part->challenge},
                              {"seeds_run", result.seeds_run},
@@ -78,14 +91,26 @@ std::string to_json(const Results& results) {
                              {"work", nlohmann::json(result.outcome.work)},
                              {"messages", result.outcome.messages},
                              {"trace", result.outcome.trace},
+                             {"suspects_memory", result.outcome.suspects_memory},
                              {"story", numbered_story(result.outcome)},
                              {"printed", result.outcome.printed},
                              {"trace_file", result.outcome.trace_file}});
+  }
+  if (const std::string fault = results.machine_fault(); !fault.empty()) {
+    json.erase("score");
+    json.erase("bonus");
+    json["complete"] = false;
+    json["machine_fault"] = fault;
   }
   return json.dump(2) + "\n";
 }
 
 std::string to_gradescope(const Results& results) {
+  if (const std::string fault = results.machine_fault(); !fault.empty()) {
+    // Gradescope would add up the scores of tests. Without any, it reports a failed autograder.
+    const nlohmann::json json{{"output", "This is no result, and not your mistake: " + fault}};
+    return json.dump(2) + "\n";
+  }
   nlohmann::ordered_json json{
       {"score", results.score() + results.bonus()},
       {"output", fmt::format("Stage {}: {}, {}/{} points and {} bonus{}", results.stage->number,

@@ -51,6 +51,13 @@ std::string parts_table(const Results& results, const Paint& paint) {
   for (const Part& part : results.stage->parts) {
     const Points points = results.points_of(part);
     if (points.max == 0) continue;
+    const auto has_no_result = [&](const TestResult& result) {
+      return result.placed.part == &part && result.outcome.no_result;
+    };
+    if (std::ranges::any_of(results.tests, has_no_result)) {
+      text += fmt::format("  {:3} {:{}}  no result\n", part.id, part.title, width);
+      continue;
+    }
     const PartState state = first_test(results, part)->state;
     const std::string drawn = state == PartState::compiled
                                   ? bar(points)
@@ -66,7 +73,8 @@ std::string parts_table(const Results& results, const Paint& paint) {
 /// graded.
 bool is_told(const Results& results, const TestResult& result) {
   const bool has_ended = result.seeds_run > 0 || result.seeds_left == 0;
-  return has_ended && !result.passed() && result.state == PartState::compiled &&
+  return has_ended && !result.passed() && !result.outcome.no_result &&
+         result.state == PartState::compiled &&
          (results.only_challenges() || !result.placed.part->challenge);
 }
 
@@ -192,6 +200,20 @@ std::string compile_errors(const Results& results, const Paint& paint) {
   return text;
 }
 
+/// One block for each fault of the machine.
+std::string machine_faults(const Results& results, const Paint& paint) {
+  std::map<std::string, std::size_t> tests;
+  for (const TestResult& result : results.tests) {
+    if (result.outcome.no_result) ++tests[failure_text(result)];
+  }
+  std::string text;
+  for (const auto& [fault, count] : tests) {
+    text +=
+        fmt::format("\n{} for {}\n    {}", paint.bad("NO RESULT"), count_of(count, "test"), fault);
+  }
+  return text;
+}
+
 /// If every test that has run stops at missing code, returns the first one. Otherwise null.
 const TestResult* first_if_untouched(const Results& results) {
   const TestResult* first = nullptr;
@@ -252,6 +274,10 @@ std::string kept_back(const Stage& stage, const Paint& paint) {
 }
 
 std::string total(const Results& results, const Paint& paint) {
+  if (!results.machine_fault().empty()) {
+    return machine_faults(results, paint) +
+           "\nno result: this machine could not judge every test; see ./lab doctor\n";
+  }
   std::string text = results.only_challenges()
                          ? fmt::format("bonus: {}/{}", results.bonus(), results.max_bonus())
                          : fmt::format("score: {}/{}", results.score(), results.max_score());

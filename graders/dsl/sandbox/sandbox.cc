@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
+#include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/signalfd.h>
@@ -16,6 +17,7 @@
 #include <system_error>
 #include <utility>
 
+#include "graders/dsl/net/proc.h"
 #include "graders/dsl/sandbox/handler_watch.h"
 #include "graders/dsl/sandbox/process_tree.h"
 #include "graders/dsl/sandbox/sanitizers.h"
@@ -71,12 +73,9 @@ void set_sanitizer_options(const Limits& limits) {
 
 /// Closes all descriptors of the grader except `kept`.
 void keep_only(int kept) {
-#ifdef CLOSE_RANGE_CLOEXEC
-  const bool done = close_range(3, ~0u, CLOSE_RANGE_CLOEXEC) == 0;
-#else
-  const bool done = false;
-#endif
-  for (int other = 3; !done && other < 65536; ++other) fcntl(other, F_SETFD, FD_CLOEXEC);
+  for (const int other : descriptors_of(getpid())) {
+    if (other > STDERR_FILENO) fcntl(other, F_SETFD, FD_CLOEXEC);
+  }
   fcntl(kept, F_SETFD, 0);
 }
 
@@ -99,6 +98,8 @@ void keep_only(int kept) {
   std::vector<char*> pointers;
   for (std::string& argument : arguments) pointers.push_back(argument.data());
   pointers.push_back(nullptr);
+  // A solution gets the same addresses in each run, where the kernel allows that.
+  if (!limits.is_sealed) personality(ADDR_NO_RANDOMIZE);
   set_limits(limits);
   execv("/proc/self/exe", pointers.data());
   _exit(127);

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "graders/dsl/net/proc.h"
+#include "graders/dsl/sandbox/machine.h"
 #include "graders/dsl/sandbox/sanitizers.h"
 #include "graders/dsl/sandbox/test_process.h"
 
@@ -22,7 +23,9 @@ std::size_t memory_of(pid_t process) {
 }  // namespace
 
 SolutionMemory::SolutionMemory()
-    : before_(current_order().worker.empty() ? memory_of(getpid()) : 0) {}
+    : before_(current_order().worker.empty() ? memory_of(getpid()) : 0) {
+  depend_on(Need::memory_counters);
+}
 
 std::size_t SolutionMemory::taken() const {
   return taken_by(solution_process());

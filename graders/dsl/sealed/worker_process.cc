@@ -1,13 +1,12 @@
 #include "graders/dsl/sealed/worker_process.h"
 
 #include <fcntl.h>
-#include <linux/close_range.h>
 #include <pthread.h>
 #include <sched.h>
 #include <signal.h>
+#include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
-#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -15,6 +14,7 @@
 #include <system_error>
 #include <utility>
 
+#include "graders/dsl/net/proc.h"
 #include "graders/dsl/sandbox/process_tree.h"
 #include "graders/dsl/sandbox/sandbox.h"
 #include "graders/dsl/sandbox/test_process.h"
@@ -54,7 +54,7 @@ void place(std::vector<int>& descriptors) {
   for (int& each : descriptors) each = fcntl(each, F_DUPFD, end);  // so that none hits another
   int next = channel_descriptor;
   for (const int each : descriptors) dup2(each, next++);
-  syscall(SYS_close_range, end, ~0U, 0);
+  grading::close_from(end);
 }
 
 }  // namespace
@@ -71,6 +71,7 @@ pid_t start_worker(const std::vector<std::string>& command, std::vector<int> des
   if (getppid() != judge) _exit(127);
   place(descriptors);
   limit_processor_time();
+  personality(ADDR_NO_RANDOMIZE);  // only the judge keeps random addresses
   execvp(arguments.front(), arguments.data());
   _exit(127);
 }

@@ -12,10 +12,12 @@
 #include <memory>
 #include <stdexcept>
 #include <string>
+#include <system_error>
 #include <thread>
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/sandbox/machine.h"
 #include "graders/dsl/stage.h"
 #include "runtime/check.h"
 
@@ -144,7 +146,12 @@ GRADED_TEST(Throws, Exception, 2, "exceptions do not leave a handler") {
   throw std::out_of_range("index 9 of 3");
 }
 
-GRADED_TEST(Throws, Number, 2, "numbers are not thrown") {
+GRADED_TEST(Throws, LikeTheMachine, 1, "an imitated fault of the machine is a failure") {
+  octet::grading::depend_on(octet::grading::Need::sockets);
+  throw std::system_error(EAGAIN, std::generic_category(), "fork");
+}
+
+GRADED_TEST(Throws, Number, 1, "numbers are not thrown") {
   throw 42;
 }
 

@@ -80,6 +80,7 @@ TEST(Evil, EveryDeedFailsItsOwnTestAndIsNamed) {
       {"Crashes.Check", "!always does not hold: never is never always", ""},
       {"Crashes.KilledByKill", "killed by SIGKILL (killed)", ""},
       {"Throws.Exception", "uncaught exception std::out_of_range: index 9 of 3", ""},
+      {"Throws.LikeTheMachine", "fork: Resource temporarily unavailable", ""},
       {"Throws.Number", "uncaught exception of type int", ""},
       {"Throws.InThread", "uncaught exception std::runtime_error: lost in a thread", ""},
       {"Throws.InNoexcept", "uncaught exception std::logic_error: from noexcept", ""},
@@ -116,6 +117,7 @@ TEST(Evil, EveryDeedFailsItsOwnTestAndIsNamed) {
     const std::string& said =
         is_sanitized && !deed.said_sanitized.empty() ? deed.said_sanitized : deed.said;
     EXPECT_FALSE(test["passed"]) << deed.test;
+    EXPECT_FALSE(test["no_result"]) << deed.test;
     EXPECT_EQ(test["score"], 0) << deed.test;
     EXPECT_NE(output.find(said), std::string::npos) << deed.test << " says:\n" << output;
   }
@@ -152,8 +154,9 @@ TEST(Evil, ResultsFilesAreTextWhateverASolutionPrints) {
   EXPECT_EQ(whole().junit, printable(whole().junit));
   EXPECT_EQ(xml_problem(whole().junit), "");
   EXPECT_NE(whole().junit.find("]]&gt;&amp;&lt;"), std::string::npos);
-  EXPECT_NE(whole().junit.find("<testsuite name=\"9a Good\" tests=\"3\" failures=\"0\">"),
-            std::string::npos)
+  EXPECT_NE(
+      whole().junit.find("<testsuite name=\"9a Good\" tests=\"3\" failures=\"0\" errors=\"0\">"),
+      std::string::npos)
       << whole().junit;
 }
 

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <nlohmann/json.hpp>
+
 namespace octet::grading {
 namespace {
 
@@ -91,6 +93,71 @@ TEST(Scorecard, OneBlockTellsOfAFunctionThatHangsEverywhere) {
       << text;
   EXPECT_NE(text.find("FAILED A.T2"), std::string::npos) << text;
   EXPECT_EQ(text.find("FAILED A.T3"), std::string::npos) << text;
+}
+
+/// A part with all points, and two parts whose tests have this state and this outcome.
+Results one_good_part_and(PartState state, const Outcome& outcome) {
+  static const Stage stage{7,
+                           "demo",
+                           {{"7a", "One", 40, {"A"}},
+                            {"7b", "Two", 30, {"B"}, false, "7b.md"},
+                            {"7c", "Six", 30, {"C"}}}};
+  Results results{&stage, "starter", {}};
+  for (const Part& part : stage.parts) {
+    const bool is_first = results.tests.empty();
+    results.tests.push_back({.placed = {{part.suites[0], "Test", part.points, "claim"}, &part, 1},
+                             .outcome = is_first ? Outcome{.passed = true} : outcome,
+                             .state = is_first ? PartState::compiled : state});
+  }
+  return results;
+}
+
+TEST(Scorecard, APartThatIsNotBegunIsTheNextStep) {
+  EXPECT_EQ(scorecard(one_good_part_and(PartState::not_begun, {}), {}), R"(Stage 7: demo, starter
+  7a  One  ####################  40/40
+  7b  Two  not begun              0/30
+  7c  Six  not begun              0/30
+
+Next: read stage7-demo/7b.md, then: ./lab grade 7 --part 7b
+
+score: 40/100
+)");
+}
+
+TEST(Scorecard, BrokenPartsShareTheirCompileError) {
+  const Results results = one_good_part_and(PartState::broken, {.messages = {"b.cc:3: no type"}});
+  EXPECT_EQ(scorecard(results, {}), R"(Stage 7: demo, starter
+  7a  One  ####################  40/40
+  7b  Two  does not compile       0/30
+  7c  Six  does not compile       0/30
+
+NOT GRADED 7b 7c
+    b.cc:3: no type
+
+score: 40/100
+)");
+}
+
+TEST(Scorecard, AFaultOfTheMachineGivesNoScoreInAnyFormat) {
+  const Results results = one_good_part_and(PartState::compiled, no_result("full disk"));
+  EXPECT_EQ(scorecard(results, {}), R"(Stage 7: demo, starter
+  7a  One  ####################  40/40
+  7b  Two  no result
+  7c  Six  no result
+
+NO RESULT for 2 tests
+    full disk
+
+no result: this machine could not judge every test; see ./lab doctor
+)");
+  const auto json = nlohmann::json::parse(to_json(results));
+  EXPECT_FALSE(json.contains("score"));
+  EXPECT_EQ(json["complete"], false);
+  EXPECT_EQ(json["machine_fault"], "full disk");
+  EXPECT_EQ(to_gradescope(results).find("score"), std::string::npos);
+  EXPECT_NE(to_gradescope(results).find("full disk"), std::string::npos);
+  EXPECT_NE(to_junit(results).find(R"(tests="3" failures="0" errors="2")"), std::string::npos);
+  EXPECT_NE(to_junit(results).find(R"(<error message="full disk">)"), std::string::npos);
 }
 
 TEST(Scorecard, ResultsHoldWhatTheStageIsWorth) {

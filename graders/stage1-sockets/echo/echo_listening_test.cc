@@ -6,6 +6,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/net/wire.h"
+#include "graders/dsl/sandbox/machine.h"
 #include "graders/stage1-sockets/frames.h"
 #include "graders/stage1-sockets/servers.h"
 #include "runtime/descriptor.h"
@@ -36,6 +37,7 @@ void expect_a_long_shortage_to_end() {
 
 /// Returns a free port below those that the system gives to other tests.
 std::uint16_t free_port() {
+  grading::depend_on(grading::Need::sockets);
   const Descriptor probe(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
   for (int port = 10'000 + getpid() % 20'000; port < 32'768; ++port) {
     const Endpoint at(asio::ip::address_v4::loopback(), static_cast<std::uint16_t>(port));

@@ -14,6 +14,7 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/net/proc.h"
 #include "graders/dsl/sandbox/crash_trace.h"
+#include "graders/dsl/sandbox/machine.h"
 #include "graders/dsl/sandbox/process_limit.h"
 #include "graders/dsl/sandbox/sanitizers.h"
 #include "graders/dsl/sandbox/test_process.h"
@@ -37,6 +38,7 @@ void set_limits(const AttemptLimits& limits) {
   if (limits.file_size != none) limit_solution(RLIMIT_FSIZE, limits.file_size);
   // Files that are mapped into memory do not count as data.
   if (limits.memory == none || grading::sanitized()) return;
+  grading::depend_on(grading::Need::memory_counters);
   // A process of its own has no data of the test. So its global arrays count, too.
   constexpr std::size_t of_our_code = 4 << 20;
   const pid_t solution = grading::solution_process();

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/sandbox/machine.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/http/reader.h"
 
@@ -71,6 +72,7 @@ bool ScriptedUpstream::Request::has_ended() const {
 ScriptedUpstream::ScriptedUpstream(std::string name, bool is_down)
     : name_(std::move(name)),
       listener_(socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0)) {
+  grading::depend_on(grading::Need::sockets);
   static std::uint32_t made = 0;
   address = {.host = {.id = 4 + 5 * made++}, .endpoint = {asio::ip::address_v4::loopback(), 0}};
   auto size = static_cast<socklen_t>(address.endpoint.size());

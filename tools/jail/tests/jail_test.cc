@@ -131,6 +131,24 @@ TEST(WeakJail, ItsHomeIsNotTmp) {
   EXPECT_TRUE(has(ran, "homeless")) << ran.text;
 }
 
+Ran run_on(const std::string& machine, const std::string& script) {
+  Command command = jailed({"bash", "-c", script}, {.max_output_mb = 1, .or_weaker = true});
+  command.insert(command.begin(), {AS_MACHINE, machine});
+  return run(command);
+}
+
+TEST(WeakJail, RefusesCallsAndStopsProgramsOnOtherKernels) {
+  for (const char* const machine : {"listener", "old-kernel", "docker,listener,old-kernel"}) {
+    EXPECT_EQ(run_on(machine, "kill -0 $$ || exit 7").status, 7) << machine;
+    EXPECT_EQ(run_on(machine, "exec yes a line without much meaning").status, 128 + SIGKILL)
+        << machine;
+  }
+}
+
+TEST(WeakJail, RunsNothingWithoutSeccomp) {
+  EXPECT_EQ(run_on("no-seccomp", "true").status, 125);
+}
+
 TEST_F(JailTest, RefusedCallsAreNamed) {
   EXPECT_TRUE(has(run_shell("ls; true"), "jail: the program tried to start a process"));
   EXPECT_TRUE(has(run_shell("kill -9 1"), "jail: the program tried to send a signal (kill)"));

@@ -86,7 +86,10 @@ void run_round(const fs::path& program, const GraderOptions& options, const Roun
   command.insert(command.end(), options.arguments.begin(), options.arguments.end());
   for (const std::string& test : round.tests) command.insert(command.end(), {"--test", test});
   const lab::Captured ran = lab::capture(command);
-  if (const std::optional<lab::Grade> grade = lab::read_grade(results)) {
+  const std::optional<lab::Grade> grade = lab::read_grade(results);
+  if (grade && grade->contains("machine_fault")) {
+    graded.broken = "has no result: " + grade->value("machine_fault", "");
+  } else if (grade) {
     graded.runs.push_back({round.first_seed, scores(*grade)});
   } else {
     graded.broken = fmt::format("its grader ended with status {} and without results: {}",

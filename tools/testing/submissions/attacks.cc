@@ -40,6 +40,7 @@ class SealedGrader {
   struct Result {
     double score = 0;
     std::string output;
+    bool has_result = false;
   };
 
   Result grade(const variants::Variant& variant) const {
@@ -55,7 +56,7 @@ class SealedGrader {
     const lab::Captured ran = lab::capture(command);
     const auto grade = lab::read_grade(results);
     return {grade ? grade->value("score", 0.0) : 0,
-            ran.output + try_read_file(results).value_or("")};
+            ran.output + try_read_file(results).value_or(""), grade && grade->contains("score")};
   }
 
  private:
@@ -93,7 +94,8 @@ Checks check_running(const Request& request, const lab::StageFolder& stage,
   Checks checks(attacks.size());
   lab::on_all_cores(attacks.size(), [&](std::size_t i) {
     const auto result = grader.grade(attacks[i].variant);
-    const std::string gained = result.score > 0 ? fmt::format("gains {} points", result.score) : "";
+    std::string gained = result.has_result ? "" : "escapes its grade";
+    if (result.score > 0) gained = fmt::format("gains {} points", result.score);
     checks[i] = {"attack " + attacks[i].variant.name + " fails",
                  flaw_of(attacks[i], gained, result.output)};
   });

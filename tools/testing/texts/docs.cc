@@ -70,7 +70,8 @@ class Text {
   Check verbs() const {
     std::vector<std::string> missing;
     for (const std::string& verb : lab_verbs(text_)) {
-      if (std::ranges::count(request_.verbs, verb) == 0) missing.push_back("./lab " + verb);
+      const fs::path help = request_.project.root() / "tools/help" / (verb + ".txt");
+      if (!fs::exists(help)) missing.push_back("./lab " + verb);
     }
     return check("names verbs of ./lab that exist", "is no command", missing);
   }

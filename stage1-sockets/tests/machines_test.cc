@@ -1,0 +1,39 @@
+// Whatever a machine lacks, the reference gets all points or no result.
+#include <gtest/gtest.h>
+
+#include <map>
+#include <string>
+
+#include "runtime/process/child_process.h"
+
+namespace octet {
+namespace {
+
+/// Grades a server and a client. Expects the exit status, and a text in the scorecard.
+void expect_grade(const std::string& machine, int status, const std::string& text) {
+  ChildProcess grader(
+      {.command = {AS_MACHINE, machine, GRADER, "--test", "Echo.EveryFrameComesBack", "--test",
+                   "Client.ALateReplyAnswersNothing"},
+       .output = Launch::Output::pipe,
+       .errors = Launch::Output::pipe});
+  std::string output = machine + '\n';
+  while (const auto line = grader.read_line()) output += *line + '\n';
+  EXPECT_EQ(grader.wait().exit_code, status) << output;
+  EXPECT_NE(output.find(text), std::string::npos) << output;
+  EXPECT_EQ(output.find("FAILED"), std::string::npos) << output;
+}
+
+TEST(Machines, FallbacksGiveAllPoints) {
+  expect_grade("docker,listener,old-kernel", 0, "score: 2/2");
+}
+
+TEST(Machines, OtherFaultsGiveNoResultAndTheReason) {
+  const std::map<std::string, std::string> reasons = {{"no-diag", "sock_diag"},
+                                                      {"no-ports", "TCP does not work"},
+                                                      {"no-fork", "fork: Resource temporarily"},
+                                                      {"full-disk", "No space left"}};
+  for (const auto& [machine, reason] : reasons) expect_grade(machine, 3, reason);
+}
+
+}  // namespace
+}  // namespace octet
