@@ -32,6 +32,7 @@ target_link_libraries(octet_grading
   PUBLIC octet_runtime GTest::gtest $<$<NOT:$<BOOL:$<TARGET_PROPERTY:SANITIZED>>>:octet_own_new>
   PRIVATE octet_strict fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
 compile_alone(octet_own_new)
+set_target_properties(octet_own_new PROPERTIES UNITY_BUILD OFF)  # stack traces leave it out by its name
 target_compile_options(octet_own_new PRIVATE -O2 -fno-omit-frame-pointer)  # a sanitizer finds callers by frame pointers
 # Stack traces show paths relative to the tree.
 target_compile_definitions(octet_grading PRIVATE OCTET_SOURCE_DIR="${CMAKE_SOURCE_DIR}")

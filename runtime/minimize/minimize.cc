@@ -159,11 +159,7 @@ std::string Minimized::story() const {
   if (property.empty()) return "nothing failed";
   if (faults_before == 0) return failure;
   std::string text = failure + "\n" + count_of(faults_before, "fault") + " happened; ";
-  if (!is_repeatable) {
-    return text +
-           "with the same faults it does not fail again: a node uses something that it was not "
-           "told, such as a clock, a random number or a global";
-  }
+  if (!is_repeatable) return text + "with the same faults it does not fail again";
   if (plan.empty()) return text + "it fails without any of them";
   const std::string count = std::to_string(plan.size());
   text += plan.size() == 1 ? "this one is enough" : "these " + count + " are enough";

@@ -75,9 +75,18 @@ function(share_headers folder)
   endforeach()
 endfunction()
 
-# With this, the standard library stops at an index that is too large, or at an empty optional. Otherwise luck would
-# decide the verdict.
-set(checked $<$<CONFIG:Debug>:-D_GLIBCXX_ASSERTIONS>)
+# Undefined behaviour must not let luck decide a verdict (docs/ARCHITECTURE.md). A solution needs no library of a
+# sanitizer for these checks, because runtime/undefined_behaviour.cc reports them.
+if(CMAKE_BUILD_TYPE STREQUAL Debug)
+  set(checked -D_GLIBCXX_ASSERTIONS -ftrivial-auto-var-init=pattern -fno-sanitize-recover=all
+    -fsanitize=return,integer-divide-by-zero,float-cast-overflow,shift-exponent
+    # GCC would also stop at the harmless copy of an uninitialised bool. And it would drop the pattern before a constructor.
+    $<IF:$<CXX_COMPILER_ID:Clang>,-fsanitize=bool,-fno-lifetime-dse>)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 18)
+    # The pattern would make the buffer of each idle connection take memory.
+    set(untouched_buffers -ftrivial-auto-var-init-max-size=1024)
+  endif()
+endif()
 # Without this, simulated tests take 5 to 40 times as long, which is too near to their limits.
 set(optimised $<$<NOT:$<CONFIG:Release>>:-O1>)
 
@@ -85,7 +94,7 @@ add_header(common LIBRARIES Asio::Asio cereal::cereal CLI11::CLI11 fmt::fmt GTes
 add_header(optimised OPTIONS ${optimised} LIBRARIES cereal::cereal fmt::fmt GTest::gtest)
 # Clang would remove an endless loop that has no effects, so the grader could not report it.
 add_header(nodes OPTIONS ${checked} ${optimised} -fno-finite-loops LIBRARIES cereal::cereal)
-add_header(sockets OPTIONS ${checked} LIBRARIES Asio::Asio)
+add_header(sockets OPTIONS ${checked} ${untouched_buffers} LIBRARIES Asio::Asio)
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_BUILD_TYPE STREQUAL Debug AND NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
   add_common_code()
 endif()

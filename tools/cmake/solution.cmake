@@ -126,3 +126,5 @@ add_library(octet_student INTERFACE)
 target_link_libraries(octet_student INTERFACE octet_warnings)
 target_compile_options(octet_student INTERFACE -Wno-unused-parameter $<$<CONFIG:Debug>:-g2>
   "$<$<CXX_COMPILER_ID:Clang>:-Wno-unused-private-field;-fstandalone-debug>")
+# With these, Clang names the limit at which the jail has stopped it.
+target_compile_options(octet_student INTERFACE "$<$<CXX_COMPILER_ID:Clang>:-fno-integrated-cc1;-fno-crash-diagnostics>")

@@ -13,6 +13,9 @@ add_compile_options(-fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=)
 
 # A seed gives the same numbers on processors that can fuse a multiplication with an addition.
 add_compile_options(-ffp-contract=off)
+if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
+  add_compile_options(-fsigned-char)  # on ARM, a char has no sign by default
+endif()
 
 # A program uses little of the code that headers.cmake shares.
 add_link_options(-Wl,--gc-sections)
@@ -70,7 +73,8 @@ endfunction()
 
 # Our own code compiles without a warning; a student's may warn.
 add_library(octet_warnings INTERFACE)
-target_compile_options(octet_warnings INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion)
+# With -Wpedantic, GCC 16 would ignore the precompiled headers.
+target_compile_options(octet_warnings INTERFACE -Wall -Wextra $<$<CXX_COMPILER_ID:Clang>:-Wpedantic> -Wshadow -Wconversion)
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
   # Its -Wconversion is about signs too, unlike GCC's; and GCC 12's own std::stable_sort calls what
   # C++17 has deprecated.

@@ -1,6 +1,7 @@
 # The project's own tests: what ./lab test runs.
 add_library(octet_testing STATIC
   ctest.cc
+  draws.cc
   format.cc
   lint.cc
   namespaces.cc
@@ -41,6 +42,7 @@ target_link_libraries(octet_testing
 add_dependencies(octet_testing octet_jail)
 
 add_unit_tests(testing_tests
+  tests/draws_test.cc
   tests/explained_test.cc
   tests/grader_test.cc
   tests/namespaces_test.cc

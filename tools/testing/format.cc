@@ -6,6 +6,7 @@
 #include "runtime/content_of.h"
 #include "tools/project/files.h"
 #include "tools/project/subprocess.h"
+#include "tools/testing/draws.h"
 #include "tools/testing/namespaces.h"
 #include "tools/testing/suite.h"
 #include "tools/testing/tree_files.h"
@@ -74,12 +75,26 @@ Check check_includes(const fs::path& root, const std::vector<fs::path>& files) {
   return {"no include runs up", problems};
 }
 
+/// Otherwise a seed would give another run with another compiler or processor.
+Check check_draws(const std::vector<fs::path>& files) {
+  std::string problems;
+  for (const fs::path& file : files) {
+    const std::string code = content_of(file);
+    const auto has = [&](const char* text) { return code.find(text) != std::string::npos; };
+    if (!has("Random") && !has(".below(") && !has(".choose(")) continue;
+    for (const std::string_view draws : unsequenced_draws(code)) {
+      problems += fmt::format("{}: give each draw its own statement: {}\n", file.string(), draws);
+    }
+  }
+  return {"random numbers are drawn in a defined order", problems};
+}
+
 }  // namespace
 
 Checks check_format(const Request& request) {
   const fs::path& root = request.project.root();
   const std::vector<fs::path> files = tree_files(root, {".cc", ".h"});
-  Checks checks = {check_names(root, files), check_includes(root, files)};
+  Checks checks = {check_names(root, files), check_includes(root, files), check_draws(files)};
   if (!lab::is_installed(clang_format)) {
     checks.push_back(skipped(fmt::format("{} is missing", clang_format)));
     return checks;

@@ -44,7 +44,8 @@ MadeHistory::MadeHistory(Model model, std::uint64_t seed, bool unique, std::size
 
 std::string_view MadeHistory::text(std::size_t number) {
   if (unique_) return keep("<" + std::to_string(number) + ">");
-  return keep(std::string(1 + random_.below(2), static_cast<char>('a' + random_.below(2))));
+  const std::uint64_t length = 1 + random_.below(2);
+  return keep(std::string(length, static_cast<char>('a' + random_.below(2))));
 }
 
 Operation MadeHistory::draw(std::size_t number) {

@@ -1,8 +1,5 @@
 #include "graders/dsl/sandbox/allocation_watch.h"
 
-#include <malloc.h>
-
-#include <cstring>
 #include <new>
 #include <utility>
 
@@ -68,11 +65,10 @@ void note_allocation(std::size_t size) {
   ++noted->live;
 }
 
-void note_deallocation(void* memory) {
-  constexpr int nonsense = 0xdd;
-  if (!memory || !noted->are_watched.load(std::memory_order_relaxed)) return;
+bool note_deallocation() {
+  if (!noted->are_watched.load(std::memory_order_relaxed)) return false;
   --noted->live;
-  std::memset(memory, nonsense, malloc_usable_size(memory));
+  return true;
 }
 
 }  // namespace octet::grading

@@ -15,8 +15,8 @@ struct Allocations {
 };
 
 /// While it lives, records the largest single allocation of any thread of this process, or of the
-/// one that runs the solution in sealed mode. Overwrites memory that is freed there. So code that
-/// still uses such memory fails every time. Only one object may exist at a time. An allocation of
+/// one that runs the solution in sealed mode. Meanwhile operator delete poisons even the
+/// largest blocks completely (own_new.cc). Only one object may exist at a time. An allocation of
 /// more than a gigabyte fails with std::bad_alloc, so that a mistake in a solution does not slow
 /// down the machine.
 class AllocationWatch {
@@ -55,7 +55,7 @@ class OnAllocation {
 /// refuses.
 void note_allocation(std::size_t size);
 
-/// For operator delete: tells the AllocationWatch, if there is one, which overwrites the memory.
-void note_deallocation(void* memory);
+/// For operator delete: tells the AllocationWatch. False if there is none.
+bool note_deallocation();
 
 }  // namespace octet::grading

@@ -100,7 +100,7 @@ std::string name_functions(const std::vector<std::string>& worker) {
 
 /// Whether a place belongs to the grader's own functions, which are on every stack.
 bool is_machinery(std::string_view place) {
-  constexpr std::array<std::string_view, 14> places{"graders/dsl/sandbox/",
+  constexpr std::array<std::string_view, 15> places{"graders/dsl/sandbox/",
                                                     "graders/dsl/grade.cc",
                                                     "graders/dsl/graded_test.cc",
                                                     "graders/dsl/results/outcome.cc",
@@ -113,7 +113,8 @@ bool is_machinery(std::string_view place) {
                                                     "runtime/erase/",
                                                     "runtime/minimize/",
                                                     "runtime/search/",
-                                                    "runtime/sim/"};
+                                                    "runtime/sim/",
+                                                    "runtime/undefined_behaviour.cc"};
   return std::any_of(places.begin(), places.end(),
                      [&](std::string_view machinery) { return place.starts_with(machinery); });
 }

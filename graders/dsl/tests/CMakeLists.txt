@@ -20,6 +20,11 @@ target_compile_definitions(dsl_test PRIVATE
 add_dependencies(dsl_test evil_grader sealed_judge sealed_worker)
 add_program_test(dsl COMMAND dsl_test --gtest_brief=1)
 
+if(CMAKE_BUILD_TYPE STREQUAL Debug)
+  add_unit_tests(undefined_behaviour_test undefined_behaviour_test.cc LIBRARIES octet_grading)
+  use_header(undefined_behaviour_test nodes)
+endif()
+
 # The same solutions, watched by a sanitizer.
 add_executable(evil_test_address EXCLUDE_FROM_ALL evil_run.cc evil_test.cc)
 target_link_libraries(evil_test_address

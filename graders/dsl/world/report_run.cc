@@ -27,6 +27,14 @@ void note_in_case(const std::string& failure) {
   if (report() != nullptr) report()->known.set(failure);
 }
 
+/// Notes that two runs of one seed differ, and returns the likely reasons.
+std::string note_difference() {
+  if (report() != nullptr) report()->runs_differ = true;
+  return "the same events had different effects. First look for invalid memory: a reference to an "
+         "erased element, the end() of a container, or an uninitialised variable. Otherwise a node "
+         "uses a clock, a random number, an address or a global.\n";
+}
+
 std::size_t most_runs(const sim::World& world) {
   return static_cast<std::size_t>(
       std::clamp<std::uint64_t>(events_to_spend / (world.events() + 1), 10, 2'000));
@@ -99,10 +107,12 @@ void report_failure(const Experiment& experiment, const sim::Plan& plan, const s
   if (current_order().verdict_only) fail(failed.failure());
   note_in_case(failed.failure());
   const Minimized smallest = minimize(experiment, plan, most_runs(failed));
+  if (smallest.property.empty())
+    fail(note_difference() + "Only one run failed: " + failed.failure());
   const trace::Trace trace = traced(experiment, smallest, events_in_trace, current_order().stop_at);
   keep_trace(trace);
   tell_story(trace);
-  fail(smallest.story());
+  fail((smallest.is_repeatable ? "" : note_difference()) + smallest.story());
 }
 
 void report_unfinished(const Experiment& experiment, const sim::Plan& plan,
@@ -131,9 +141,7 @@ void report_difference(const trace::Trace& first, const trace::Trace& second) {
   const auto [one, other] = std::ranges::mismatch(first.events, second.events);
   const std::string again = keep_trace(second, ".again");
   const std::string kept = keep_trace(first);
-  std::string text =
-      "the same events had different effects. A node may use only what it is told: no clock, no "
-      "random numbers, no addresses, no globals.\n";
+  std::string text = note_difference();
   if (first.events == second.events) {
     tell_story(first);
     fail(text + "In two more runs with the same events the effects were equal.");

@@ -77,7 +77,8 @@ void crash_somebody(World& world, const Config& config, NodeId proposer, Random&
   const NodeId victim = random.below(3) == 0 ? proposer : one_of(random, config.acceptors);
   if (random.below(3) == 0) world.crash(victim).restart(victim);
   if (random.below(2) == 0) return;
-  world.run_for(std::chrono::milliseconds(random.below(2) * random.below(25)));
+  const std::uint64_t factor = random.below(2);
+  world.run_for(std::chrono::milliseconds(factor * random.below(25)));
   world.crash_after_effects(victim, random.below(4));
 }
 

@@ -127,7 +127,8 @@ void live_at_random(WatchedGroup& group, grading::Random& random) {
     const auto partition = static_cast<std::uint32_t>(random.below(5));
     const std::uint64_t other = group.generation_of(name) + (what % 2 == 0 ? 1 : -1);
     if (random.below(4) == 0) group.run(Commit{name, other, partition, 1});
-    group.commit(name, partition, random.below(3) * random.below(10'000'000'000));
+    const std::uint64_t factor = random.below(3);
+    group.commit(name, partition, factor * random.below(10'000'000'000));
     if (random.below(20) == 0) group.run(Join{name});  // has restarted
   }
   group.expect_shared({names.begin(), names.end()});

@@ -159,7 +159,8 @@ class Steps {
     const Offset end = partition_.read_now(deleted_).high_watermark;
     for (int i = 0; i < 5; ++i) {
       const NodeId id = any_replica();
-      const Offset offset = end - std::min(end, random_.below(3) * random_.below(20));
+      const std::uint64_t factor = random_.below(3);
+      const Offset offset = end - std::min(end, factor * random_.below(20));
       world_.input(id, Input(Trim{offset}));
       if (id != isolated) trimmed_[id] = std::max(trimmed_[id], offset);
       deleted_ = std::max(deleted_, offset);

@@ -119,7 +119,8 @@ std::vector<Choice> choices_in_a_busy_tier(Algorithm algorithm, std::uint32_t un
       const std::size_t working = 2 + random.below(4);
       hosts.resize(working + random.below(6 - working));
       for (std::size_t i = 0; i < hosts.size(); ++i) {
-        const std::uint64_t weight = unit * (1 + random.below(3)) + random.below(1 + unit / 10);
+        const std::uint64_t units = 1 + random.below(3);
+        const std::uint64_t weight = unit * units + random.below(1 + unit / 10);
         hosts[i].weight = i < working ? static_cast<std::uint32_t>(weight) : 0;
       }
       grading::shuffle(hosts, random);

@@ -12,7 +12,8 @@ static_assert(std::is_same_v<CausalBroadcast::Protocol::Input, Input> &&
               "the Input and Output of CausalBroadcast must be those of api/causal_broadcast.h");
 
 std::unique_ptr<AnyNode> make_causal_broadcast(const Config& config) {
-  return make_node(CausalBroadcast(config));
+  const CausalBroadcast node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::causal

@@ -9,7 +9,8 @@ static_assert(std::is_same_v<MessageQueue::Protocol::Input, Input> &&
               "the Input and Output of message_queue.h must be those of api/queue.h");
 
 std::unique_ptr<AnyNode> make_queue(const Config& config) {
-  return make_node(MessageQueue(config));
+  const MessageQueue node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::queue

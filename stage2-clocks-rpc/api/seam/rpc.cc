@@ -20,11 +20,13 @@ static_assert(std::is_same_v<Client::Protocol::Message, Server::Protocol::Messag
               "part of its bytes");
 
 std::unique_ptr<AnyNode> make_client(const ClientConfig& config) {
-  return make_node(Client(config));
+  const Client node(config);
+  return make_node(node);
 }
 
 std::unique_ptr<AnyNode> make_server(const ServerConfig& config) {
-  return make_node(Server(config));
+  const Server node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::rpc

@@ -10,7 +10,8 @@ static_assert(std::is_same_v<Protocol::Input, Input>,
               "the Input of leader_messages.h must be that of api/multi_leader.h");
 
 std::unique_ptr<AnyNode> make_leader(const Config& config) {
-  return make_node(Leader(config));
+  const Leader node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::multi_leader

@@ -11,7 +11,8 @@ static_assert(std::is_same_v<StoreNode::Protocol::Input, Input> &&
               "the Input and Output of store_protocol.h must be those of api/store.h");
 
 std::unique_ptr<AnyNode> make_store_node(const Config& config) {
-  return make_node(StoreNode(config));
+  const StoreNode node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::store

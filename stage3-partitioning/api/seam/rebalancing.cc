@@ -11,7 +11,8 @@ static_assert(std::is_same_v<Protocol::Input, Input> && std::is_same_v<Protocol:
               "the Input and Output of shard_server.h must be those of api/rebalancing.h");
 
 std::unique_ptr<AnyNode> make_shard_server(const Config& config) {
-  return make_node(ShardServer(config));
+  const ShardServer node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::rebalancing

@@ -10,7 +10,8 @@ static_assert(std::is_same_v<Protocol::Input, Input> && std::is_same_v<Protocol:
               "the Input and Output of replica_messages.h must be those of api/single_leader.h");
 
 std::unique_ptr<AnyNode> make_replica(const Config& config) {
-  return make_node(Replica(config));
+  const Replica node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::single_leader

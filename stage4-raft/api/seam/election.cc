@@ -11,7 +11,8 @@ static_assert(std::is_same_v<Protocol::Input, Input> && std::is_same_v<Protocol:
               "the Input and Output of raft.h must be those of api/raft.h");
 
 std::unique_ptr<AnyNode> make_server(const Config& config) {
-  return make_node(Raft(config));
+  const Raft node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::raft

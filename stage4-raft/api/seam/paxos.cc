@@ -13,15 +13,18 @@ static_assert(std::is_same_v<Proposer::Protocol::Input, Input> &&
               "the Input of a proposer and the Output of a learner must be those of api/paxos.h");
 
 std::unique_ptr<AnyNode> make_proposer(const Config& config) {
-  return make_node(Proposer(config));
+  const Proposer node(config);
+  return make_node(node);
 }
 
 std::unique_ptr<AnyNode> make_acceptor(const Config& config) {
-  return make_node(Acceptor(config));
+  const Acceptor node(config);
+  return make_node(node);
 }
 
 std::unique_ptr<AnyNode> make_learner(const Config& config) {
-  return make_node(Learner(config));
+  const Learner node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::paxos

@@ -19,11 +19,13 @@ static_assert(std::is_same_v<ClientProtocol::Input, ClientInput> &&
 
 std::unique_ptr<AnyNode> make_kv_server(const raft::Config& config,
                                         consensus::Algorithm algorithm) {
-  return make_node(KvServer(config, algorithm));
+  const KvServer node(config, algorithm);
+  return make_node(node);
 }
 
 std::unique_ptr<AnyNode> make_kv_client(const ClientConfig& config) {
-  return make_node(KvClient(config));
+  const KvClient node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::kv

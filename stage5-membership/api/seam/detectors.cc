@@ -19,7 +19,8 @@ class Erased final : public AnyPhiDetector {
 }  // namespace
 
 std::unique_ptr<AnyNode> make_heartbeats(const HeartbeatConfig& config) {
-  return make_node(Heartbeats(config));
+  const Heartbeats node(config);
+  return make_node(node);
 }
 
 std::unique_ptr<AnyPhiDetector> make_phi_detector(const PhiConfig& config, Time now) {

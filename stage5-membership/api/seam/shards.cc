@@ -14,15 +14,18 @@ static_assert(std::is_same_v<Client::Protocol::Input, ClientInput> &&
               "the Input and Output of client.h must be those of api/shards.h");
 
 std::unique_ptr<AnyNode> make_group_server(const Config& config, Group group) {
-  return make_node(Replica(config, config.groups.at(group), GroupState(config, group)));
+  const Replica node(config, config.groups.at(group), GroupState(config, group));
+  return make_node(node);
 }
 
 std::unique_ptr<AnyNode> make_operator(const Config& config) {
-  return make_node(Replica(config, config.operators, OperatorState(config)));
+  const Replica node(config, config.operators, OperatorState(config));
+  return make_node(node);
 }
 
 std::unique_ptr<AnyNode> make_store_client(const Config& config) {
-  return make_node(Client(config));
+  const Client node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::shards

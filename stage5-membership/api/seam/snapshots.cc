@@ -26,7 +26,8 @@ static_assert(begins_with<AnyOutput, Raft::Protocol::Output>,
 }  // namespace
 
 std::unique_ptr<AnyNode> make_server(const Config& config) {
-  return make_node(Raft(config));
+  const Raft node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::raft

@@ -11,7 +11,8 @@ static_assert(std::is_same_v<Member::Protocol::Input, SwimInput> &&
               "the Input and Output of member.h must be those of api/swim.h");
 
 std::unique_ptr<AnyNode> make_member(const SwimConfig& config) {
-  return make_node(Member(config));
+  const Member node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::membership

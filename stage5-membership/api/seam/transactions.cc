@@ -13,11 +13,13 @@ static_assert(std::is_same_v<Coordinator::Protocol::Input, Input> &&
               "the Input and Output of both nodes must be those of api/transactions.h");
 
 std::unique_ptr<AnyNode> make_coordinator(const Config& config) {
-  return make_node(Coordinator(config));
+  const Coordinator node(config);
+  return make_node(node);
 }
 
 std::unique_ptr<AnyNode> make_participant(const Config& config) {
-  return make_node(Participant(config));
+  const Participant node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::transactions

@@ -15,11 +15,13 @@ static_assert(std::is_same_v<Worker::Protocol::Input, WorkerInput> &&
               "the Input and Output of worker.h must be those of api/scheduling.h");
 
 std::unique_ptr<AnyNode> make_coordinator(const ClusterConfig& config) {
-  return make_node(Coordinator(config));
+  const Coordinator node(config);
+  return make_node(node);
 }
 
 std::unique_ptr<AnyNode> make_worker(const ClusterConfig& config) {
-  return make_node(Worker(config));
+  const Worker node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::mapreduce

@@ -37,7 +37,8 @@ class ErasedProgress final : public AnyProgress {
 }  // namespace
 
 std::unique_ptr<AnyNode> make_replica(const ReplicaConfig& config) {
-  return make_node(Replica(config));
+  const Replica node(config);
+  return make_node(node);
 }
 
 std::unique_ptr<AnyGroup> make_group(const GroupConfig& config) {

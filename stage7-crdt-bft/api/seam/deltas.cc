@@ -10,7 +10,8 @@ static_assert(std::is_same_v<Replica::Protocol::Input, Input>,
               "the Input of messages.h must be that of api/deltas.h");
 
 std::unique_ptr<AnyNode> make_replica(const Config& config) {
-  return make_node(Replica(config));
+  const Replica node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::deltas

@@ -11,7 +11,8 @@ static_assert(std::is_same_v<Peer::Protocol::Input, Input> &&
               "the Input and Output of messages.h must be those of api/kademlia.h");
 
 std::unique_ptr<AnyNode> make_peer(const Config& config) {
-  return make_node(Peer(config));
+  const Peer node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::kademlia

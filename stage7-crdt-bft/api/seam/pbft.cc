@@ -13,11 +13,13 @@ static_assert(std::is_same_v<Client::Protocol::Input, ClientInput> &&
               "the Input and Output of both nodes must be those of api/pbft.h");
 
 std::unique_ptr<AnyNode> make_replica(const Config& config) {
-  return make_node(Replica(config));
+  const Replica node(config);
+  return make_node(node);
 }
 
 std::unique_ptr<AnyNode> make_client(const Config& config) {
-  return make_node(Client(config));
+  const Client node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::pbft

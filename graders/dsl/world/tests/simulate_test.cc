@@ -64,6 +64,7 @@ TEST(Simulate, EachFailureIsNamed) {
       {"Fails.NotRepeatable", "in one run: node 1 sends Say{\"number\":3} to node 2"},
       {"Fails.NotRepeatable", "in the other: node 1 sends Say{\"number\":4} to node 2"},
       {"Fails.NotRepeatable", "Fails.NotRepeatable.seed1.trace --compare "},
+      {"Fails.NotRepeatable", "--test Fails.NotRepeatable --seed 1 --sanitizer address"},
       {"Fails.Endless", "the nodes never come to rest: 1000 events in "},
       {"Fails.Search", "\"toy 2 hears nothing\" does not hold: toy 2 heard of it"},
       {"Fails.Search", "node 2 receives Say{\"number\":1} from 1"},

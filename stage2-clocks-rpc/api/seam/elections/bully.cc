@@ -9,7 +9,8 @@ static_assert(std::is_same_v<bully::Bully::Protocol::Input, Input> &&
               "the Input and Output of bully.h must be those of api/election.h");
 
 std::unique_ptr<AnyNode> make_bully(const Config& config) {
-  return make_node(bully::Bully(config));
+  const bully::Bully node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::election

@@ -9,7 +9,8 @@ static_assert(std::is_same_v<ring::Ring::Protocol::Input, Input> &&
               "the Input and Output of ring.h must be those of api/election.h");
 
 std::unique_ptr<AnyNode> make_ring(const Config& config) {
-  return make_node(ring::Ring(config));
+  const ring::Ring node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::election

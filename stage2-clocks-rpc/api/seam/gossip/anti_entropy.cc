@@ -11,7 +11,8 @@ static_assert(std::is_same_v<decltype(std::declval<const anti_entropy::AntiEntro
               "view() must return the Contents of api/gossip.h, which graders look at");
 
 std::unique_ptr<AnyNode> make_anti_entropy(const anti_entropy::Config& config) {
-  return make_node(anti_entropy::AntiEntropy(config));
+  const anti_entropy::AntiEntropy node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::gossip

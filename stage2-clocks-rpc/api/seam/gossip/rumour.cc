@@ -9,7 +9,8 @@ static_assert(std::is_same_v<rumour::Rumour::Protocol::Input, rumour::Input> &&
               "the Input and Output of rumour.h must be those of api/gossip.h");
 
 std::unique_ptr<AnyNode> make_rumour(const rumour::Config& config) {
-  return make_node(rumour::Rumour(config));
+  const rumour::Rumour node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::gossip

@@ -12,7 +12,8 @@ static_assert(std::is_same_v<MutualExclusion::Protocol::Input, Input> &&
               "the Input and Output of MutualExclusion must be those of api/mutual_exclusion.h");
 
 std::unique_ptr<AnyNode> make_mutual_exclusion(const Config& config) {
-  return make_node(MutualExclusion(config));
+  const MutualExclusion node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::mutual_exclusion

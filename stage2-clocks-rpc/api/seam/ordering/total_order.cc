@@ -12,7 +12,8 @@ static_assert(std::is_same_v<TotalOrder::Protocol::Input, Input> &&
               "the Input and Output of TotalOrder must be those of api/total_order.h");
 
 std::unique_ptr<AnyNode> make_total_order(const Config& config) {
-  return make_node(TotalOrder(config));
+  const TotalOrder node(config);
+  return make_node(node);
 }
 
 }  // namespace octet::total_order

@@ -1,0 +1,48 @@
+// The compiler adds a few cheap checks to every solution (tools/cmake/headers.cmake), and a failed
+// check calls one of these functions. They are weak, because a sanitizer has its own.
+#include <cstdint>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+
+namespace octet::undefined_behaviour {
+
+/// The data that the compiler passes for each check begins with this.
+struct Location {
+  const char* file;
+  std::uint32_t line;
+};
+
+/// Leaves out the file's folder, which is temporary for a submission.
+[[noreturn]] static void stop(const Location* at, const char* what) {
+  const char* const file = at->file != nullptr ? basename(at->file) : "?";
+  std::fprintf(stderr, "%s:%u: undefined behaviour: %s\n", file, at->line, what);
+  std::abort();
+}
+
+// NOLINTBEGIN(bugprone-reserved-identifier, readability-identifier-naming)
+extern "C" {
+
+[[gnu::weak]] void __ubsan_handle_load_invalid_value_abort(const Location* at) {
+  stop(at, "this bool is uninitialised, or its object does not exist");
+}
+
+[[gnu::weak]] void __ubsan_handle_missing_return(const Location* at) {
+  stop(at, "this function has ended without returning a value");
+}
+
+[[gnu::weak]] void __ubsan_handle_divrem_overflow_abort(const Location* at) {
+  stop(at, "a division by zero");
+}
+
+[[gnu::weak]] void __ubsan_handle_float_cast_overflow_abort(const Location* at) {
+  stop(at, "a floating-point number does not fit into the integer type");
+}
+
+[[gnu::weak]] void __ubsan_handle_shift_out_of_bounds_abort(const Location* at) {
+  stop(at, "a shift by too many bits, or by a negative number");
+}
+}
+// NOLINTEND(bugprone-reserved-identifier, readability-identifier-naming)
+
+}  // namespace octet::undefined_behaviour
