@@ -3,6 +3,7 @@
 #include <linux/netlink.h>
 #include <sched.h>
 #include <seccomp.h>
+#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -33,7 +34,10 @@ std::vector<Rule> rules() {
       {"old-kernel", SCMP_SYS(openat2)},
       {"old-kernel", SCMP_SYS(close_range)},
       {"no-seccomp", SCMP_SYS(seccomp)},
-      {"no-seccomp", SCMP_SYS(prctl)},
+      {"no-seccomp",
+       SCMP_SYS(prctl),
+       SCMP_ACT_ERRNO(EINVAL),
+       {{0, SCMP_CMP_EQ, PR_SET_SECCOMP, 0}}},
       {"no-diag", SCMP_SYS(socket), SCMP_ACT_ERRNO(EPROTONOSUPPORT), sock_diag},
       {"no-ports", SCMP_SYS(bind), SCMP_ACT_ERRNO(EADDRINUSE)},
       {"no-fork", SCMP_SYS(clone), SCMP_ACT_ERRNO(EAGAIN)},
