@@ -185,12 +185,8 @@ std::string printed_by(const Ending& ending) {
   return printable(text + error.substr(0, begin_of_last_words(error, ending)));
 }
 
-/// Whether a failure shows these bytes as a number of 32 or 64 bits.
 bool shows(const Outcome& outcome, std::uint64_t bytes) {
-  const auto has_number = [&](const std::string& text) {
-    return text.find(std::to_string(bytes)) != std::string::npos ||
-           text.find(std::to_string(bytes >> 32)) != std::string::npos;
-  };
+  const auto has_number = [&](const std::string& text) { return poison::is_in(text, bytes); };
   return std::ranges::any_of(outcome.messages, has_number) ||
          std::ranges::any_of(outcome.story, has_number);
 }

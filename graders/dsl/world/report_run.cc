@@ -7,6 +7,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/results/report.h"
+#include "graders/dsl/sandbox/poison.h"
 #include "graders/dsl/sandbox/test_process.h"
 #include "graders/dsl/world/story.h"
 #include "runtime/search/trace_of.h"
@@ -43,6 +44,17 @@ std::size_t most_runs(const sim::World& world) {
 void tell_story(const trace::Trace& trace) {
   if (report() != nullptr) report()->events = trace.events.size();
   for (std::string& line : story_of(trace)) tell(std::move(line));
+}
+
+/// Names the first event with bytes of freed memory. It may lie long before the failure.
+std::string first_poison(const trace::Trace& trace) {
+  for (std::size_t i = 0; i < trace.events.size(); ++i) {
+    const trace::Event& event = trace.events[i];
+    if (poison::is_in(event.json, poison::freed)) {
+      return fmt::format("\nevent {}: {} {}", i + 1, place_of(event), in_words(event));
+    }
+  }
+  return {};
 }
 
 /// Leaves out contents after 50 MB of them. A node can send megabytes in each message.
@@ -112,7 +124,7 @@ void report_failure(const Experiment& experiment, const sim::Plan& plan, const s
   const trace::Trace trace = traced(experiment, smallest, events_in_trace, current_order().stop_at);
   keep_trace(trace);
   tell_story(trace);
-  fail((smallest.is_repeatable ? "" : note_difference()) + smallest.story());
+  fail((smallest.is_repeatable ? "" : note_difference()) + smallest.story() + first_poison(trace));
 }
 
 void report_unfinished(const Experiment& experiment, const sim::Plan& plan,
