@@ -90,7 +90,7 @@ endif()
 # Without this, simulated tests take 5 to 40 times as long, which is too near to their limits.
 set(optimised $<$<NOT:$<CONFIG:Release>>:-O1>)
 
-add_header(common LIBRARIES Asio::Asio cereal::cereal CLI11::CLI11 fmt::fmt GTest::gtest nlohmann_json::nlohmann_json)
+add_header(common LIBRARIES octet_asio cereal::cereal CLI11::CLI11 fmt::fmt GTest::gtest nlohmann_json::nlohmann_json)
 add_header(optimised OPTIONS ${optimised} LIBRARIES cereal::cereal fmt::fmt GTest::gtest)
 # Clang would remove an endless loop that has no effects, so the grader could not report it.
 add_header(nodes OPTIONS ${checked} ${optimised} -fno-finite-loops LIBRARIES cereal::cereal)
