@@ -41,6 +41,13 @@ void show_system(Command& words) {
   }
 }
 
+/// The compiler and the libraries of environment.yml. The path may be a link.
+void show_conda(Command& words) {
+  if (!fs::exists(OCTET_CONDA)) return;
+  show(words, "--ro-bind", OCTET_CONDA);
+  show(words, "--ro-bind", fs::canonical(OCTET_CONDA));
+}
+
 void close_doors(Command& words, const Jail& jail) {
   add(words, {"--die-with-parent", "--new-session", "--unshare-pid", "--unshare-ipc",
               "--unshare-uts", "--unshare-cgroup-try", "--cap-drop", "ALL"});
@@ -75,6 +82,7 @@ Command behind(Walls walls, const Command& command, const Jail& jail) {
   } else {
     add(words, {"--ro-bind", "/proc", "/proc"});
   }
+  show_conda(words);
   show(words, "--ro-bind", command.front());
   for (const std::string& path : jail.readable) show(words, "--ro-bind", path);
   for (const std::string& path : jail.writable) show(words, "--bind", path);
