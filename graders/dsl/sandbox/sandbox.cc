@@ -60,11 +60,12 @@ void set_limits(const Limits& limits) {
 
 /// A sanitizer reserves far more addresses than it uses, so it must check the memory limit itself.
 /// It keeps the last 16 MB of freed memory from new owners to notice its use; the usual 256 MB
-/// double the time.
+/// double the time. Clang's own symbolizer is in a large package, so addr2line names the lines.
 void set_sanitizer_options(const Limits& limits) {
   const std::string ours =
-      "print_stacktrace=1:quarantine_size_mb=16:exitcode=" + std::to_string(sanitizer_exit) +
-      ":hard_rss_limit_mb=" + std::to_string(limits.memory >> 20);
+      "external_symbolizer_path=/usr/bin/addr2line:"
+      "print_stacktrace=1:quarantine_size_mb=16:exitcode=" +
+      std::to_string(sanitizer_exit) + ":hard_rss_limit_mb=" + std::to_string(limits.memory >> 20);
   for (const char* const name : {"ASAN_OPTIONS", "UBSAN_OPTIONS", "TSAN_OPTIONS", "LSAN_OPTIONS"}) {
     const char* const given = std::getenv(name);
     setenv(name, (given ? given + (":" + ours) : ours).c_str(), 1);
