@@ -42,7 +42,8 @@ void set_limits(const Jail& jail) {
   limit(RLIMIT_AS, bytes(jail.max_memory_mb));
   limit(RLIMIT_FSIZE, bytes(jail.max_file_mb));
   const auto seconds = static_cast<std::size_t>(jail.max_cpu_seconds);
-  limit(RLIMIT_CPU, seconds, seconds + 1);  // first SIGXCPU, which says why; then SIGKILL
+  // SIGXCPU says why, and comes each second until SIGKILL. Clang survives the first one.
+  limit(RLIMIT_CPU, seconds, seconds + 3);
   limit(RLIMIT_CORE, 0);
   limit(RLIMIT_NOFILE, 4096);  // each may have buffers in the kernel
   if (jail.max_tasks > 0) limit(RLIMIT_NPROC, static_cast<std::size_t>(jail.max_tasks));

@@ -133,15 +133,15 @@ class JailedCompiler {
     for (const auto& [file, text] : variants::changed_by(variant, sources_)) {
       put_file(student / file, text);
     }
-    const lab::Command command = {"sh", "-c", compiler_ + " -o /tmp/clock.o -c \"$0\"",
+    const lab::Command command = {"sh", "-c", compiler_ + " -o \"$0.o\" -c \"$0\"",
                                   student / attacked_file};
-    return lab::capture(
-        jail::jailed(command, {.readable = {student, root_ / "runtime", stage_ / "api"},
-                               .processes = true,
-                               .max_memory_mb = 500,
-                               .max_file_mb = 16,
-                               .max_output_mb = 1,
-                               .max_cpu_seconds = 5}));
+    return lab::capture(jail::jailed(command, {.readable = {root_ / "runtime", stage_ / "api"},
+                                               .writable = {student},
+                                               .processes = true,
+                                               .max_memory_mb = 500,
+                                               .max_file_mb = 16,
+                                               .max_output_mb = 1,
+                                               .max_cpu_seconds = 5}));
   }
 
  private:
