@@ -133,7 +133,7 @@ void expect_siblings(StoreCluster& store) {
 }
 
 const sim::WorldOptions stormy{
-    .network = {.loss = 30'000, .duplication = 30'000, .long_delay = 5'000, .longest_delay = 2s},
+    .network = {.loss = 3_percent, .duplication = 3_percent, .long_delay = 0.5_percent, .longest_delay = 2s},
     .max_events = 1'000'000};
 
 /// If there are fewer members than nodes, slots move during the storm.
@@ -170,7 +170,7 @@ void ask_in_a_storm(const Setup& setup) {
   EXPECT_GT(done, 100U) << "too few requests succeeded for the test to mean anything (3e.6)";
 }
 
-GRADED_TEST(Levels, WhateverIsBroken, 1,
+GRADED_TEST(Levels, RandomFaults, 1,
             "in storms strong requests stay linearizable and sessions causal, and afterwards all "
             "copies become equal (3g.1 to 3g.3)") {
   ask_in_a_storm({.nodes = 5, .partitions = 3, .reads = 1, .writes = 1, .sloppy = true});

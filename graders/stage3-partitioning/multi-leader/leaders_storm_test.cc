@@ -8,7 +8,7 @@ namespace {
 
 /// As `rough`, with more messages lost.
 const sim::WorldOptions stormy = {
-    .network = {.loss = 50'000, .duplication = 100'000, .long_delay = 20'000, .longest_delay = 3s},
+    .network = {.loss = 5_percent, .duplication = 10_percent, .long_delay = 2_percent, .longest_delay = 3s},
     .max_events = 500'000};
 
 /// Some leader writes once per `every`.
@@ -24,7 +24,7 @@ void keep_writing(World& world, Group& group, Duration every, Duration until) {
   }
 }
 
-GRADED_TEST(MultiLeader, WhateverIsBroken, 1,
+GRADED_TEST(MultiLeader, RandomFaults, 1,
             "after crashes, partitions and message loss, all leaders converge, and each write has "
             "taken effect once (3d.1 to 3d.5)") {
   for (const std::size_t size : {4U, 7U}) {

@@ -5,7 +5,7 @@ namespace octet::store::trial {
 namespace {
 
 const sim::WorldOptions stormy{
-    .network = {.loss = 30'000, .duplication = 30'000, .long_delay = 5'000, .longest_delay = 3s},
+    .network = {.loss = 3_percent, .duplication = 3_percent, .long_delay = 0.5_percent, .longest_delay = 3s},
     .max_events = 1'000'000};
 
 void ask_in_storms(const Setup& setup, std::uint64_t runs) {
@@ -49,7 +49,7 @@ void ask_on_islands(World& world, bool sloppy) {
   }
 }
 
-GRADED_TEST(Quorums, StrictWhateverIsBroken, 1,
+GRADED_TEST(Quorums, StrictRandomFaults, 1,
             "with strict quorums reads show what was Stored and not replaced, despite crashes and "
             "message loss (3e.1 to 3e.4)") {
   simulate({.runs = 30}, ask_on_islands, false);
@@ -57,7 +57,7 @@ GRADED_TEST(Quorums, StrictWhateverIsBroken, 1,
   ask_in_storms({.nodes = 5, .copies = 5, .reads = 3, .writes = 3}, 2);
 }
 
-GRADED_TEST(Quorums, SloppyWhateverIsBroken, 1,
+GRADED_TEST(Quorums, SloppyRandomFaults, 1,
             "with sloppy quorums reads show only written values, and no value beside one that "
             "replaced it (3e.2, 3e.4)") {
   simulate({.runs = 30}, ask_on_islands, true);

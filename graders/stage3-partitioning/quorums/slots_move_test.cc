@@ -161,7 +161,7 @@ GRADED_TEST(SlotsMove, WithWhatIsInThem, 1,
   simulate({}, tell_only_the_old_owner);
 }
 
-GRADED_TEST(SlotsMove, WhateverIsBroken, 1,
+GRADED_TEST(SlotsMove, RandomFaults, 1,
             "reads show what was Stored and not replaced while nodes join, leave and crash; nodes "
             "that left hold nothing (3e.3, 3e.8)") {
   const sim::Storm storm{.nodes = {21, 4, 37, 9, 2, 58},
@@ -173,7 +173,7 @@ GRADED_TEST(SlotsMove, WhateverIsBroken, 1,
                          .cuts = 3,
                          .partitions = 2};
   std::size_t done = 0;
-  const sim::WorldOptions lossy{.network = {.loss = 20'000, .duplication = 20'000},
+  const sim::WorldOptions lossy{.network = {.loss = 2_percent, .duplication = 2_percent},
                                 .max_events = 1'000'000};
   simulate({.options = lossy, .storm = storm, .runs = 3}, [&](World& world) {
     StoreCluster store(world, {.nodes = 6, .members = 3, .partitions = 3});

@@ -52,7 +52,7 @@ class Unrest {
   std::uint64_t values_ = 0;
 };
 
-GRADED_TEST(Shards, WhateverIsBroken, 1,
+GRADED_TEST(Shards, RandomFaults, 1,
             "while slots move, messages are lost and servers crash, clients get linearizable "
             "results (3b.1 to 3b.7)") {
   for (const std::size_t size : {2U, 4U, 7U}) {

@@ -8,7 +8,7 @@ namespace octet::store::trial {
 namespace {
 
 const sim::WorldOptions stormy{
-    .network = {.loss = 30'000, .duplication = 50'000, .long_delay = 20'000, .longest_delay = 5s},
+    .network = {.loss = 3_percent, .duplication = 5_percent, .long_delay = 2_percent, .longest_delay = 5s},
     .max_events = 1'000'000};
 
 const sim::Storm storm{.nodes = nodes_of_size(5),
@@ -89,7 +89,7 @@ void repair_without_one(World& world, std::uint32_t copies, std::uint32_t partit
   }
 }
 
-GRADED_TEST(AntiEntropy, WhateverIsBroken, 1,
+GRADED_TEST(AntiEntropy, RandomFaults, 1,
             "after a storm, copies become equal and hold all that was Stored and not replaced "
             "(3f.1 to 3f.4)") {
   for (const bool sloppy : {false, true}) {

@@ -94,7 +94,7 @@ void change_all_the_time(World& world) {
   replicas.expect_agreement();
 }
 
-GRADED_TEST(FailOver, WhateverIsBroken, 1,
+GRADED_TEST(FailOver, RandomFaults, 1,
             "while messages are lost, links break and replicas crash, all rules hold, and "
             "afterwards work goes on (3c.1 to 3c.8)") {
   simulate(once, crash_at_a_new_epoch);

@@ -94,7 +94,7 @@ GRADED_TEST(MultiPaxos, HalfFinishedBallots, 1,
   expect_to_survive_handovers(slots);
 }
 
-GRADED_TEST(MultiPaxos, WhateverIsBroken, 1,
+GRADED_TEST(MultiPaxos, RandomFaults, 1,
             "all rules hold when faults come at the moments of promises and votes (L1 to L4)") {
   expect_to_survive_turmoil(slots);
 }

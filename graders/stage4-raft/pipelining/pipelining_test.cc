@@ -228,7 +228,7 @@ GRADED_TEST(Pipelining, LostAndOvertaken, 1,
             "lost and reordered requests are sent again soon, but not again and again "
             "(4h.3)") {
   const sim::WorldOptions uneven = {
-      .network = {.min_latency = 10ms, .max_latency = 90ms, .loss = 20'000},
+      .network = {.min_latency = 10ms, .max_latency = 90ms, .loss = 2_percent},
       .max_events = limited.max_events};
   simulate({.options = uneven, .runs = 5}, [](World& world) {
     Cluster cluster(world, 3, pipelined(32));
@@ -244,7 +244,7 @@ GRADED_TEST(Pipelining, LostAndOvertaken, 1,
   });
 }
 
-GRADED_TEST(Pipelining, WhateverIsBroken, 1,
+GRADED_TEST(Pipelining, RandomFaults, 1,
             "with many requests in flight, all rules for logs hold despite faults (4h.3)") {
   simulate_turmoil({.config = pipelined(2), .runs = 20});
   simulate_turmoil({.config = pipelined(8), .runs = 30});

@@ -147,7 +147,7 @@ void step_down_with_new_entries(World& world) {
   cluster.expect_progress();
 }
 
-GRADED_TEST(PreVote, WhateverIsBroken, 1,
+GRADED_TEST(PreVote, RandomFaults, 1,
             "with pre-vote, each step follows the rules despite faults, and elections succeed "
             "afterwards (4f.1 to 4f.4)") {
   for (const Reads reads : {Reads::log, Reads::index, Reads::lease}) {

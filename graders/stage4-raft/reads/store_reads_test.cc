@@ -77,7 +77,7 @@ GRADED_TEST(StoreReads, WhatIsNotAppliedYet, 1,
   }
 }
 
-GRADED_TEST(StoreReads, WhateverIsBroken, 2,
+GRADED_TEST(StoreReads, RandomFaults, 2,
             "results are linearizable when reads bypass the log, despite faults and clock "
             "drift (4e.1 to 4e.4)") {
   for (const Reads reads : both_ways) {

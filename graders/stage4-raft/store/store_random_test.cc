@@ -14,7 +14,7 @@ void restart_when_safe(World& world, KvCluster& cluster) {
   }
 }
 
-GRADED_TEST(Store, WhateverIsBroken, 1,
+GRADED_TEST(Store, RandomFaults, 1,
             "results are linearizable despite crashes, partitions and message loss, and "
             "calls are done afterwards (4d.1 to 4d.6)") {
   for (const std::size_t size : {3U, 5U}) {

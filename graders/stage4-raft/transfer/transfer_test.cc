@@ -143,7 +143,7 @@ GRADED_TEST(Transfer, TheTargetIsBroughtUp, 1,
   }
 }
 
-GRADED_TEST(Transfer, WhateverIsBroken, 1,
+GRADED_TEST(Transfer, RandomFaults, 1,
             "with frequent transfers, each step follows the rules despite faults (4g.1 to 4g.4)") {
   for (const Config& config : all_ways()) {
     simulate_turmoil(

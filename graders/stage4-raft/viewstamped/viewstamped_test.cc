@@ -27,7 +27,7 @@ GRADED_TEST(Viewstamped, ViewChanges, 1,
   expect_to_survive_handovers(replicas);
 }
 
-GRADED_TEST(Viewstamped, WhateverIsBroken, 1,
+GRADED_TEST(Viewstamped, RandomFaults, 1,
             "all rules hold when faults come in the middle of view changes and recoveries (L1 to "
             "L4)") {
   expect_to_survive_turmoil(replicas);

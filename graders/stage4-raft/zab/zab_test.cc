@@ -32,7 +32,7 @@ GRADED_TEST(Zab, InterruptedSynchronisation, 1,
   expect_to_survive_handovers(ensemble);
 }
 
-GRADED_TEST(Zab, WhateverIsBroken, 1,
+GRADED_TEST(Zab, RandomFaults, 1,
             "all rules hold when faults come in the middle of the three phases (L1 to L4)") {
   expect_to_survive_turmoil(ensemble);
 }

@@ -132,7 +132,7 @@ GRADED_TEST(Resilient, LateMessagesChangeNothing, 1,
   });
 }
 
-GRADED_TEST(Resilient, WhateverIsBroken, 1,
+GRADED_TEST(Resilient, RandomFaults, 1,
             "transactions are strictly serializable while shards move, servers crash and messages "
             "are lost (5i.1 to 5i.6)") {
   const auto play = [](Store& store, Duration between_calls, Duration time) {

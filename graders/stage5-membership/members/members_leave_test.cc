@@ -137,7 +137,7 @@ void keep_changing(World& world, SnapshotCluster& cluster, Duration until) {
   }
 }
 
-GRADED_TEST(Members, WhateverIsBroken, 2,
+GRADED_TEST(Members, RandomFaults, 2,
             "servers agree while members come and go, despite crashes, partitions and message "
             "loss (5d.1 to 5d.6)") {
   for (const std::size_t missed : {1U, 3U}) {

@@ -154,7 +154,7 @@ GRADED_TEST(Moves, OldMessagesChangeNothing, 1,
   });
 }
 
-GRADED_TEST(Moves, WhateverIsBroken, 1,
+GRADED_TEST(Moves, RandomFaults, 1,
             "results are linearizable while shards move, servers crash and messages are lost "
             "(5h.1 to 5h.9)") {
   const auto play = [](Store& store, Duration between_changes, Duration time) {

@@ -106,7 +106,7 @@ GRADED_TEST(Snapshots, AnOldLeadersSnapshot, 1,
            }));
 }
 
-GRADED_TEST(Snapshots, WhateverIsBroken, 1,
+GRADED_TEST(Snapshots, RandomFaults, 1,
             "servers with snapshots agree despite crashes, partitions, message loss and "
             "duplicates (5c.1 to 5c.7)") {
   for (const std::size_t members : {3U, 5U}) {

@@ -91,11 +91,11 @@ GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 1,
 
 /// All faults end after a minute. Then the members must find each other, over a network that still
 /// loses messages.
-GRADED_TEST(Swim, WhateverIsBroken, 1,
+GRADED_TEST(Swim, RandomFaults, 1,
             "after crashes, pauses, partitions and lost messages, all members find each other "
             "(5b.8)") {
   const sim::WorldOptions rough = {
-      .network = {.loss = 10'000, .duplication = 50'000, .long_delay = 5'000, .longest_delay = 20s},
+      .network = {.loss = 1_percent, .duplication = 5_percent, .long_delay = 0.5_percent, .longest_delay = 20s},
       .max_events = 300'000};
   const sim::Storm storm = {.nodes = {3, 40, 77, 13, 50},
                             .end = 60s,

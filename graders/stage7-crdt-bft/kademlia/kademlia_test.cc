@@ -131,7 +131,7 @@ GRADED_TEST(Kademlia, HalfOfTheNodesCrash, 1,
   });
 }
 
-GRADED_TEST(Kademlia, WhateverIsBroken, 1,
+GRADED_TEST(Kademlia, RandomFaults, 1,
             "after crashes, pauses and broken links, lookups are right again and no value is lost; "
             "calls end even if messages are lost (7h.4 to 7h.6)") {
   const sim::Storm storm = {.nodes = {70, 3'000'000'000U, 2'000'000'000U},
@@ -144,7 +144,7 @@ GRADED_TEST(Kademlia, WhateverIsBroken, 1,
                             .drifts = 2,
                             .jumps = 2,
                             .slow_disks = 2};
-  const sim::WorldOptions rough = {.network = {.duplication = 50'000}, .max_events = 1'000'000};
+  const sim::WorldOptions rough = {.network = {.duplication = 5_percent}, .max_events = 1'000'000};
   simulate({.options = rough, .storm = storm, .runs = 5}, [&](World& world) {
     Peers peers(world, {.k = 4, .reply_timeout = 500ms, .refresh_interval = 20s});
     std::vector<NodeId> ids = random_ids(world, 9);
@@ -163,7 +163,7 @@ GRADED_TEST(Kademlia, WhateverIsBroken, 1,
     }
   });
   const sim::NetworkOptions lossy = {
-      .loss = 100'000, .duplication = 100'000, .long_delay = 50'000, .longest_delay = 3s};
+      .loss = 10_percent, .duplication = 10_percent, .long_delay = 5_percent, .longest_delay = 3s};
   simulate({.options = {.network = lossy, .max_events = 1'000'000}}, [](World& world) {
     Peers peers(world, {.k = 3});
     peers.join(random_ids(world, 8));
