@@ -33,7 +33,7 @@ class AnyLog {
 
   void on(const Propose& proposal, Context& ctx);
   void on(const raft::Read& read, Context& ctx);
-  void on(const raft::Transfer& wish, Context& ctx);
+  void on(const raft::Transfer& transfer, Context& ctx);
 
   // A server ignores the messages and timers of the other protocols.
   void on(const raft::Raft::Protocol::Message& message, NodeId from, Context& ctx);

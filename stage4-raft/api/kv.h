@@ -77,7 +77,7 @@ struct ClientConfig {
 
 /// The application calls its client. Several calls may be in flight, and may take effect in any
 /// order. Numbers rise from call to call. They start at 1 again after the client has crashed; calls
-/// of its former life get no answer.
+/// of its former incarnation get no answer.
 struct Call {
   std::uint64_t number = 0;
   Operation operation;

@@ -60,9 +60,9 @@ struct NotLeader {
   std::optional<NodeId> leader = {};  // the current leader, if this server knows one
 };
 
-/// An output: an entry is committed, so no later leader will replace it. Each life of a server
-/// reports all committed entries from the first one on, once each, in log order. It leaves out
-/// entries with an empty command.
+/// An output: an entry is committed, so no later leader will replace it. Each incarnation of a
+/// server reports all committed entries from the first one on, once each, in log order. It leaves
+/// out entries with an empty command.
 struct Committed {
   Index index{};
   Term term{};

@@ -33,7 +33,7 @@ using consensus::Term;
 /// How applications read the state that the log leads to (dissertation, §6.4).
 enum class Reads : std::uint8_t {
   log,    // every read is a command in the log
-  index,  // no log entry: the leader first confirms with a majority that it still leads
+  index,  // ReadIndex: the leader first confirms with a majority that it still leads
   lease,  // no log entry and no message, while no other server can become leader
 };
 
@@ -63,9 +63,9 @@ struct Config {
 
 /// Asks how much of the log a read must see. The application never sends this with Reads::log.
 ///
-/// The application uses each number once in a life of the server, and counts from 1 again after a
-/// crash. The server answers once, with ReadAt or NoRead. It may give no answer if it crashes, if
-/// it reaches too few servers, or if it has asked its leader and a message was lost.
+/// The application uses each number once in an incarnation of the server, and counts from 1 again
+/// after a crash. The server answers once, with ReadAt or NoRead. It may give no answer if it
+/// crashes, if it reaches too few servers, or if it has asked its leader and a message was lost.
 struct Read {
   std::uint64_t number = 0;
   bool operator==(const Read&) const = default;

@@ -143,8 +143,8 @@ void AnyLog::on(const raft::Read& read, Context& ctx) {
   pass_to_raft(server_, raft::Input(read), ctx);
 }
 
-void AnyLog::on(const raft::Transfer& wish, Context& ctx) {
-  pass_to_raft(server_, raft::Input(wish), ctx);
+void AnyLog::on(const raft::Transfer& transfer, Context& ctx) {
+  pass_to_raft(server_, raft::Input(transfer), ctx);
 }
 
 void AnyLog::on(const raft::Raft::Protocol::Message& message, NodeId from, Context& ctx) {

@@ -3,62 +3,61 @@
 namespace octet::raft {
 
 void Raft::on(const ElectionTimeout&, Context& ctx) {
-  if (config_.pre_vote) return ask_for_pre_votes(ctx);
-  stand(Why::nobody_leads, ctx);
+  if (config_.pre_vote) return start_pre_vote(ctx);
+  become_candidate(Campaign::election, ctx);
 }
 
 /// Starts an election in a new term (§5.2).
-void Raft::stand(Why why, Context& ctx) {
+void Raft::become_candidate(Campaign campaign, Context& ctx) {
   role_ = Role::candidate;
   leader_.reset();
   current_term_ = current_term_ + 1;
   voted_for_ = ctx.id();
   votes_ = {ctx.id()};
   persist_term_and_vote(ctx);
-  wait_for_leader(ctx);  // a split vote needs another election
-  give_up_reads(ctx);
+  reset_election_timer(ctx);  // a split vote needs another election
+  reject_reads(ctx);
   const RequestVote request{.term = current_term_,
                             .last_log_index = log_.last_index(),
                             .last_log_term = log_.last_term()};
   for (const NodeId server : config_.servers) {
     if (server == ctx.id()) continue;
-    if (why == Why::nobody_leads) ctx.send(server, request);
-    if (why == Why::leader_wants_it) ctx.send(server, WantedCandidate{request});
+    if (campaign == Campaign::election) ctx.send(server, request);
+    if (campaign == Campaign::transfer) ctx.send(server, RequestTransferVote{request});
   }
-  if (votes_.size() >= majority()) lead(ctx);  // in a cluster of one server
+  if (votes_.size() >= majority()) become_leader(ctx);  // in a cluster of one server
 }
 
 void Raft::on(const RequestVote& request, NodeId candidate, Context& ctx) {
-  if (!has_promised_not_to_vote(ctx)) vote(request, candidate, ctx);
+  if (!is_in_leader_lease(ctx)) handle_vote_request(request, candidate, ctx);
 }
 
-void Raft::vote(const RequestVote& request, NodeId candidate, Context& ctx) {
-  observe(request.term, ctx);
-  const bool is_free = voted_for_.value_or(candidate) == candidate;
-  const bool granted =
-      request.term == current_term_ && is_free &&
-      log_.is_behind_or_equal(request.last_log_index, request.last_log_term);  // §5.4.1
+void Raft::handle_vote_request(const RequestVote& request, NodeId candidate, Context& ctx) {
+  update_term(request.term, ctx);
+  const bool can_vote = voted_for_.value_or(candidate) == candidate;
+  const bool granted = request.term == current_term_ && can_vote &&
+                       log_.is_up_to_date(request.last_log_index, request.last_log_term);  // §5.4.1
   if (granted) {
     voted_for_ = candidate;
     persist_term_and_vote(ctx);
-    wait_for_leader(ctx);
+    reset_election_timer(ctx);
   }
-  ctx.send(candidate, Vote{.term = current_term_, .granted = granted});
+  ctx.send(candidate, VoteReply{.term = current_term_, .granted = granted});
 }
 
-void Raft::on(const Vote& vote, NodeId voter, Context& ctx) {
-  observe(vote.term, ctx);
+void Raft::on(const VoteReply& vote, NodeId voter, Context& ctx) {
+  update_term(vote.term, ctx);
   if (role_ != Role::candidate || vote.term != current_term_ || !vote.granted) return;
   votes_.insert(voter);
-  if (votes_.size() >= majority()) lead(ctx);
+  if (votes_.size() >= majority()) become_leader(ctx);
 }
 
-void Raft::lead(Context& ctx) {
+void Raft::become_leader(Context& ctx) {
   role_ = Role::leader;
   leader_ = ctx.id();
   elected_ = ctx.now();
-  successor_.reset();
-  has_handed_over_ = false;
+  transferee_.reset();
+  has_sent_timeout_now_ = false;
   ctx.cancel_timer(ElectionTimeout{});
   followers_.clear();
   for (const NodeId server : config_.servers) {

@@ -18,23 +18,23 @@ struct RequestVote {
   Term last_log_term{};
 };
 
-struct Vote {
+struct VoteReply {
   Term term{};
   bool granted = false;
 };
 
 /// A server asks whether it would get a vote, before it starts an election (dissertation, §9.6).
-struct AskPreVote {
+struct RequestPreVote {
   Term term{};  // of the election that it would start
   Index last_log_index{};
   Term last_log_term{};
-  Time asked{};  // on its clock, so that each of its questions is unique
-  bool operator==(const AskPreVote&) const = default;
+  Time sent_at{};  // on its clock, so that each of its requests is unique
+  bool operator==(const RequestPreVote&) const = default;
 };
 
-struct PreVote {
-  Term term{};          // of the voter
-  AskPreVote question;  // the question that this answers
+struct PreVoteReply {
+  Term term{};             // of the voter
+  RequestPreVote request;  // the request that this answers
   bool granted = false;
 };
 
@@ -63,25 +63,25 @@ struct AppendReply {
 };
 
 /// A follower asks its leader how much of the log a read must see.
-struct AskReadIndex {
+struct ReadIndexRequest {
   std::uint64_t number = 0;  // of the read
-  Time life{};               // when the follower started: after a crash, numbers start again
-  bool operator==(const AskReadIndex&) const = default;
+  Time incarnation{};        // when the follower started: after a crash, numbers start again
+  bool operator==(const ReadIndexRequest&) const = default;
 };
 
-struct ReadIndex {
-  AskReadIndex asked;
+struct ReadIndexReply {
+  ReadIndexRequest request;
   std::optional<Index> index;  // none if the server that was asked does not lead
 };
 
-/// A leader tells its successor to start an election at once (dissertation, §3.10). The successor
+/// A leader tells its transferee to start an election at once (dissertation, §3.10). The transferee
 /// already has the whole log of the leader.
 struct TimeoutNow {
   Term term{};
 };
 
-/// The successor asks for a vote. Voters grant it even while they owe the leader its lease.
-struct WantedCandidate {
+/// The transferee asks for a vote. Voters grant it even while they owe the leader its lease.
+struct RequestTransferVote {
   RequestVote request;
 };
 

@@ -12,7 +12,7 @@ namespace octet::raft {
 
 struct ElectionTimeout {};  // no leader was heard for too long (§5.2)
 struct HeartbeatDue {};     // the leader must send heartbeats
-struct TransferOver {};     // a leadership transfer has taken too long
+struct TransferTimeout {};  // a leadership transfer has taken too long
 
 /// The persistent state of Figure 2, except for the log. The last such record is valid.
 struct TermAndVote {
@@ -27,9 +27,10 @@ struct LogFrom {
 };
 
 struct Protocol : ProtocolDefaults {
-  using Message = std::variant<RequestVote, Vote, AppendEntries, AppendReply, AskReadIndex,
-                               ReadIndex, AskPreVote, PreVote, TimeoutNow, WantedCandidate>;
-  using Timer = std::variant<ElectionTimeout, HeartbeatDue, TransferOver>;
+  using Message =
+      std::variant<RequestVote, VoteReply, AppendEntries, AppendReply, ReadIndexRequest,
+                   ReadIndexReply, RequestPreVote, PreVoteReply, TimeoutNow, RequestTransferVote>;
+  using Timer = std::variant<ElectionTimeout, HeartbeatDue, TransferTimeout>;
   using Input = raft::Input;
   using Output = raft::Output;
   using Record = std::variant<TermAndVote, LogFrom>;

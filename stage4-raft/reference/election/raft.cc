@@ -7,8 +7,8 @@ void Raft::start(std::span<const Protocol::Record> recovered, Context& ctx) {
     std::visit([this](const auto& content) { recover(content); }, record);
   }
   started_ = ctx.now();
-  heard_ = ctx.now();  // it may have heard from a leader just before the crash
-  wait_for_leader(ctx);
+  last_contact_ = ctx.now();  // it may have heard from a leader just before the crash
+  reset_election_timer(ctx);
 }
 
 void Raft::recover(const TermAndVote& record) {
@@ -22,26 +22,26 @@ void Raft::recover(const LogFrom& record) {
 
 /// Every message carries a term. A server that sees a later term than its own adopts it and becomes
 /// a follower (§5.1).
-void Raft::observe(Term term, Context& ctx) {
+void Raft::update_term(Term term, Context& ctx) {
   if (term <= current_term_) return;
   current_term_ = term;
   voted_for_.reset();
   persist_term_and_vote(ctx);
-  follow_nobody(ctx);
+  become_follower(ctx);
 }
 
-void Raft::follow_nobody(Context& ctx) {
+void Raft::become_follower(Context& ctx) {
   leader_.reset();
   if (role_ == Role::leader) {
-    persist_what_is_new(ctx);
+    persist_new_entries(ctx);
     ctx.cancel_timer(HeartbeatDue{});
-    wait_for_leader(ctx);
+    reset_election_timer(ctx);
   }
   role_ = Role::follower;
-  give_up_reads(ctx);
+  reject_reads(ctx);
 }
 
-void Raft::wait_for_leader(Context& ctx) {
+void Raft::reset_election_timer(Context& ctx) {
   ctx.set_timer(ElectionTimeout{}, config_.election_timeout, 2 * config_.election_timeout);
 }
 

@@ -8,7 +8,7 @@
 #include <span>
 #include <vector>
 
-#include "follower.h"
+#include "progress.h"
 #include "protocol.h"
 #include "replication/raft_log.h"
 #include "stage4-raft/api/raft.h"
@@ -30,11 +30,11 @@ class Raft {
   // Elections (§5.2, §5.4.1).
   void on(const ElectionTimeout& timer, Context& ctx);
   void on(const RequestVote& request, NodeId candidate, Context& ctx);
-  void on(const Vote& vote, NodeId voter, Context& ctx);
+  void on(const VoteReply& vote, NodeId voter, Context& ctx);
 
   // Pre-vote (dissertation, §9.6).
-  void on(const AskPreVote& question, NodeId asker, Context& ctx);
-  void on(const PreVote& answer, NodeId voter, Context& ctx);
+  void on(const RequestPreVote& request, NodeId requester, Context& ctx);
+  void on(const PreVoteReply& reply, NodeId voter, Context& ctx);
 
   // Replication (§5.3, §5.4.2).
   void on(const Propose& proposal, Context& ctx);
@@ -42,16 +42,16 @@ class Raft {
   void on(const AppendEntries& request, NodeId leader, Context& ctx);
   void on(const AppendReply& reply, NodeId follower, Context& ctx);
 
-  // Reads without a log entry (§8; dissertation, §6.4).
+  // ReadIndex and leases (§8; dissertation, §6.4).
   void on(const Read& read, Context& ctx);
-  void on(const AskReadIndex& question, NodeId asker, Context& ctx);
-  void on(const ReadIndex& answer, NodeId leader, Context& ctx);
+  void on(const ReadIndexRequest& request, NodeId requester, Context& ctx);
+  void on(const ReadIndexReply& reply, NodeId leader, Context& ctx);
 
   // Leadership transfer (dissertation, §3.10).
-  void on(const Transfer& wish, Context& ctx);
+  void on(const Transfer& transfer, Context& ctx);
   void on(const TimeoutNow& request, NodeId leader, Context& ctx);
-  void on(const WantedCandidate& candidate, NodeId from, Context& ctx);
-  void on(const TransferOver& timer, Context& ctx);
+  void on(const RequestTransferVote& candidate, NodeId from, Context& ctx);
+  void on(const TransferTimeout& timer, Context& ctx);
 
   View view() const;
   bool operator==(const Raft& other) const = default;
@@ -59,56 +59,56 @@ class Raft {
   void serialize(Archive& archive) {
     archive(current_term_, voted_for_, log_, role_, leader_, commit_index_, votes_, followers_);
     archive(persisted_);
-    archive(started_, heard_, asked_, round_, reads_);
-    archive(pre_election_, pre_votes_, elected_, successor_, has_handed_over_);
+    archive(started_, last_contact_, open_reads_, round_, reads_);
+    archive(pre_vote_request_, pre_votes_, elected_, transferee_, has_sent_timeout_now_);
   }
 
  private:
   /// A read that the leader cannot answer yet.
   struct WaitingRead {
-    NodeId asker;  // a follower, or the leader itself
-    AskReadIndex question;
+    NodeId requester;  // a follower, or the leader itself
+    ReadIndexRequest request;
     std::uint64_t round = 0;  // the first round that starts after the read arrived
     bool operator==(const WaitingRead&) const = default;
   };
 
   /// Why a server starts an election.
-  enum class Why : std::uint8_t { nobody_leads, leader_wants_it };
+  enum class Campaign : std::uint8_t { election, transfer };
 
   void recover(const TermAndVote& record);
   void recover(const LogFrom& record);
-  void observe(Term term, Context& ctx);
-  void follow_nobody(Context& ctx);
-  void wait_for_leader(Context& ctx);
+  void update_term(Term term, Context& ctx);
+  void become_follower(Context& ctx);
+  void reset_election_timer(Context& ctx);
   void persist_term_and_vote(Context& ctx);
   std::size_t majority() const { return config_.servers.size() / 2 + 1; }
 
-  void stand(Why why, Context& ctx);
-  void vote(const RequestVote& request, NodeId candidate, Context& ctx);
-  void lead(Context& ctx);
+  void become_candidate(Campaign campaign, Context& ctx);
+  void handle_vote_request(const RequestVote& request, NodeId candidate, Context& ctx);
+  void become_leader(Context& ctx);
   void append(std::string command);
-  void send_what_is_new(Context& ctx);
-  void write_what_is_new(Context& ctx);
-  void persist_what_is_new(Context& ctx);
+  void replicate(Context& ctx);
+  void persist_and_commit(Context& ctx);
+  void persist_new_entries(Context& ctx);
   void send_entries(NodeId to, Context& ctx);
-  void send_request(NodeId to, Index prev, std::vector<Entry> entries, Context& ctx);
+  void send_append(NodeId to, Index prev, std::vector<Entry> entries, Context& ctx);
   void advance_commit_index(Context& ctx);
   void commit_up_to(Index index, Context& ctx);
 
   void serve_reads(Context& ctx);
-  void answer(const WaitingRead& read, std::optional<Index> index, Context& ctx);
-  void give_up_reads(Context& ctx);
+  void answer_read(const WaitingRead& read, std::optional<Index> index, Context& ctx);
+  void reject_reads(Context& ctx);
   void begin_round(Context& ctx);
   Round next_round(const Context& ctx) const;
   Round confirmed_round() const;
   bool has_lease(const Context& ctx) const;
-  bool has_promised_not_to_vote(const Context& ctx) const;
+  bool is_in_leader_lease(const Context& ctx) const;
 
-  void ask_for_pre_votes(Context& ctx);
-  bool hears_leader(const Context& ctx) const;
-  bool is_followed(const Context& ctx) const;
+  void start_pre_vote(Context& ctx);
+  bool has_active_leader(const Context& ctx) const;
+  bool is_quorum_active(const Context& ctx) const;
 
-  void hand_over(Context& ctx);
+  void maybe_send_timeout_now(Context& ctx);
 
   Config config_;
 
@@ -121,21 +121,21 @@ class Raft {
   std::optional<NodeId> leader_;
   Index commit_index_{};
   std::set<NodeId> votes_;                // candidate: who has voted for it
-  std::map<NodeId, Follower> followers_;  // leader: all other servers
+  std::map<NodeId, Progress> followers_;  // leader: all other servers
   Index persisted_{};                     // leader: the last entry that it has persisted
 
   Time started_{};
-  Time heard_{};                   // when it last heard from a leader
-  std::set<std::uint64_t> asked_;  // the application's reads without an answer
-  Round round_;                    // leader: the latest round that it has started
-  std::deque<WaitingRead> reads_;  // leader: reads that wait for a round
+  Time last_contact_{};                 // when it last heard from a leader
+  std::set<std::uint64_t> open_reads_;  // the application's reads without an answer
+  Round round_;                         // leader: the latest round that it has started
+  std::deque<WaitingRead> reads_;       // leader: reads that wait for a round
 
-  AskPreVote pre_election_;     // its latest question to the others
-  std::set<NodeId> pre_votes_;  // who has answered yes to that question
-  Time elected_{};              // leader: when it was elected
+  RequestPreVote pre_vote_request_;  // its latest request to the others
+  std::set<NodeId> pre_votes_;       // who has answered yes to that request
+  Time elected_{};                   // leader: when it was elected
 
-  std::optional<NodeId> successor_;  // leader: the target of a leadership transfer
-  bool has_handed_over_ = false;     // leader: has told a successor to start an election
+  std::optional<NodeId> transferee_;   // leader: the target of a leadership transfer
+  bool has_sent_timeout_now_ = false;  // leader: has told a transferee to start an election
 };
 
 }  // namespace octet::raft

@@ -15,25 +15,25 @@ constexpr std::size_t max_waiting = 10'000;
 
 void Raft::on(const Read& read, Context& ctx) {
   if (!leader_) return ctx.emit(NoRead{read.number, leader_});
-  if (asked_.size() == max_waiting) give_up_reads(ctx);  // most of their answers are lost
-  asked_.insert(read.number);
-  const AskReadIndex question{.number = read.number, .life = started_};
-  if (role_ == Role::leader) return on(question, ctx.id(), ctx);
-  ctx.send(*leader_, question);
+  if (open_reads_.size() == max_waiting) reject_reads(ctx);  // most of their answers are lost
+  open_reads_.insert(read.number);
+  const ReadIndexRequest request{.number = read.number, .incarnation = started_};
+  if (role_ == Role::leader) return on(request, ctx.id(), ctx);
+  ctx.send(*leader_, request);
 }
 
-void Raft::on(const AskReadIndex& question, NodeId asker, Context& ctx) {
+void Raft::on(const ReadIndexRequest& request, NodeId requester, Context& ctx) {
   const bool is_full = reads_.size() == max_waiting;
-  const WaitingRead read{.asker = asker, .question = question, .round = round_.number + 1};
-  if (role_ != Role::leader || is_full) return answer(read, std::nullopt, ctx);
+  const WaitingRead read{.requester = requester, .request = request, .round = round_.number + 1};
+  if (role_ != Role::leader || is_full) return answer_read(read, std::nullopt, ctx);
   reads_.push_back(read);
   serve_reads(ctx);
 }
 
-void Raft::on(const ReadIndex& answer, NodeId, Context& ctx) {
-  if (answer.asked.life != started_ || asked_.erase(answer.asked.number) == 0) return;
-  if (!answer.index) return ctx.emit(NoRead{answer.asked.number, leader_});
-  ctx.emit(ReadAt{answer.asked.number, *answer.index});
+void Raft::on(const ReadIndexReply& reply, NodeId, Context& ctx) {
+  if (reply.request.incarnation != started_ || open_reads_.erase(reply.request.number) == 0) return;
+  if (!reply.index) return ctx.emit(NoRead{reply.request.number, leader_});
+  ctx.emit(ReadAt{reply.request.number, *reply.index});
 }
 
 /// Answers the reads that are safe to answer. Once an entry of this term is committed, the leader
@@ -44,29 +44,30 @@ void Raft::serve_reads(Context& ctx) {
   const Round confirmed = confirmed_round();
   const bool is_leased = has_lease(ctx);
   while (!reads_.empty() && (is_leased || reads_.front().round <= confirmed.number)) {
-    answer(reads_.front(), commit_index_, ctx);
+    answer_read(reads_.front(), commit_index_, ctx);
     reads_.pop_front();
   }
   // One round is in flight at a time. Reads that arrive in the meantime share the next round.
   if (!reads_.empty() && round_ == confirmed) begin_round(ctx);
 }
 
-void Raft::answer(const WaitingRead& read, std::optional<Index> index, Context& ctx) {
-  const ReadIndex answer{.asked = read.question, .index = index};
-  if (read.asker == ctx.id()) return on(answer, ctx.id(), ctx);
-  ctx.send(read.asker, answer);
+void Raft::answer_read(const WaitingRead& read, std::optional<Index> index, Context& ctx) {
+  const ReadIndexReply reply{.request = read.request, .index = index};
+  if (read.requester == ctx.id()) return on(reply, ctx.id(), ctx);
+  ctx.send(read.requester, reply);
 }
 
 /// Refuses all waiting reads, since another server may lead by now.
-void Raft::give_up_reads(Context& ctx) {
-  for (const WaitingRead& read : std::exchange(reads_, {})) answer(read, std::nullopt, ctx);
-  for (const std::uint64_t number : std::exchange(asked_, {})) ctx.emit(NoRead{number, leader_});
+void Raft::reject_reads(Context& ctx) {
+  for (const WaitingRead& read : std::exchange(reads_, {})) answer_read(read, std::nullopt, ctx);
+  for (const std::uint64_t number : std::exchange(open_reads_, {}))
+    ctx.emit(NoRead{number, leader_});
 }
 
 /// Starts a round. The next heartbeat repeats it if messages are lost.
 void Raft::begin_round(Context& ctx) {
   round_ = next_round(ctx);
-  for (const auto& [server, follower] : followers_) send_request(server, follower.match, {}, ctx);
+  for (const auto& [server, follower] : followers_) send_append(server, follower.match, {}, ctx);
   serve_reads(ctx);  // in a cluster of one server
 }
 
@@ -90,13 +91,13 @@ bool Raft::has_lease(const Context& ctx) const {
   const std::int64_t drift = config_.max_drift_ppm;
   const Duration length = config_.election_timeout * (million - drift) / (million + drift);
   const Round confirmed = confirmed_round();
-  return config_.reads == Reads::lease && !has_handed_over_ && confirmed.number > 0 &&
+  return config_.reads == Reads::lease && !has_sent_timeout_now_ && confirmed.number > 0 &&
          ctx.now() < confirmed.begun + length;
 }
 
 /// A leader that this server heard less than election_timeout ago may hold a lease.
-bool Raft::has_promised_not_to_vote(const Context& ctx) const {
-  return config_.reads == Reads::lease && ctx.now() < heard_ + config_.election_timeout;
+bool Raft::is_in_leader_lease(const Context& ctx) const {
+  return config_.reads == Reads::lease && ctx.now() < last_contact_ + config_.election_timeout;
 }
 
 }  // namespace octet::raft

@@ -24,11 +24,11 @@ bool RaftLog::matches(Index index, Term term) const {
   return index <= last_index() && term_at(index) == term;
 }
 
-bool RaftLog::is_behind_or_equal(Index last_index, Term last_term) const {
+bool RaftLog::is_up_to_date(Index last_index, Term last_term) const {
   return std::tuple(this->last_term(), this->last_index()) <= std::tuple(last_term, last_index);
 }
 
-Index RaftLog::retry_from(Index mismatch) const {
+Index RaftLog::conflict_index(Index mismatch) const {
   if (mismatch > last_index()) return last_index() + 1;
   while (mismatch > first && term_at(mismatch - 1) == term_at(mismatch)) mismatch = mismatch - 1;
   return mismatch;
@@ -40,7 +40,7 @@ void RaftLog::replace(Index from, std::span<const Entry> entries) {
   entries_.insert(entries_.end(), entries.begin(), entries.end());
 }
 
-std::size_t RaftLog::known(Index from, std::span<const Entry> entries) const {
+std::size_t RaftLog::count_matching(Index from, std::span<const Entry> entries) const {
   std::size_t count = 0;
   while (count < entries.size() && matches(from + count, entries[count].term)) ++count;
   return count;

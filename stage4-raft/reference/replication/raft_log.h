@@ -23,17 +23,17 @@ class RaftLog {
   bool matches(Index index, Term term) const;
 
   /// Whether a log with this end is at least as up to date as this one (§5.4.1).
-  bool is_behind_or_equal(Index last_index, Term last_term) const;
+  bool is_up_to_date(Index last_index, Term last_term) const;
 
   /// A hint for a leader whose entry at `mismatch` differs: the first index of our entry's term, or
   /// the end of this log if it is shorter.
-  Index retry_from(Index mismatch) const;
+  Index conflict_index(Index mismatch) const;
 
   /// Replaces the log from `from` on by these entries. Requires from <= last_index() + 1.
   void replace(Index from, std::span<const Entry> entries);
 
   /// How many of these entries, the first of which belongs at `from`, the log already has.
-  std::size_t known(Index from, std::span<const Entry> entries) const;
+  std::size_t count_matching(Index from, std::span<const Entry> entries) const;
 
   /// The entries from `from` on, with at most max_bytes of commands, and at least one entry if
   /// there is any.

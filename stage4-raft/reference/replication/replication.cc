@@ -9,9 +9,9 @@ namespace octet::raft {
 
 void Raft::on(const Propose& proposal, Context& ctx) {
   if (role_ != Role::leader) return ctx.emit(NotLeader{proposal.command, leader_});
-  if (successor_) return ctx.emit(NotLeader{proposal.command, successor_});
+  if (transferee_) return ctx.emit(NotLeader{proposal.command, transferee_});
   append(proposal.command);
-  send_what_is_new(ctx);
+  replicate(ctx);
 }
 
 void Raft::append(std::string command) {
@@ -19,39 +19,39 @@ void Raft::append(std::string command) {
 }
 
 void Raft::on(const HeartbeatDue&, Context& ctx) {
-  if (config_.pre_vote && !is_followed(ctx)) return follow_nobody(ctx);
+  if (config_.pre_vote && !is_quorum_active(ctx)) return become_follower(ctx);
   // A new round extends the lease and shows whether a majority still answers.
   if (config_.reads == Reads::lease || config_.pre_vote) round_ = next_round(ctx);
   for (auto& [server, follower] : followers_) {
-    follower.go_back();
+    follower.rewind();
     send_entries(server, ctx);
   }
-  write_what_is_new(ctx);
+  persist_and_commit(ctx);
   ctx.set_timer(HeartbeatDue{}, config_.heartbeat_interval);
-  hand_over(ctx);
+  maybe_send_timeout_now(ctx);
 }
 
 /// At most max_in_flight requests with entries are in flight to each follower. Commands that are
 /// proposed in the meantime share the next request.
-void Raft::send_what_is_new(Context& ctx) {
+void Raft::replicate(Context& ctx) {
   bool has_sent = followers_.empty();
   for (const auto& [server, follower] : followers_) {
-    while (follower.sent.size() < config_.max_in_flight && follower.next <= log_.last_index()) {
+    while (follower.window.size() < config_.max_in_flight && follower.next <= log_.last_index()) {
       send_entries(server, ctx);
       has_sent = true;
     }
   }
-  if (has_sent) write_what_is_new(ctx);
+  if (has_sent) persist_and_commit(ctx);
 }
 
 /// A leader persists entries after it has sent them, so its disk works in parallel with those of
 /// its followers (dissertation, §10.2.1). Whatever it sends later waits for its disk.
-void Raft::write_what_is_new(Context& ctx) {
-  persist_what_is_new(ctx);
+void Raft::persist_and_commit(Context& ctx) {
+  persist_new_entries(ctx);
   advance_commit_index(ctx);  // in a cluster of one server
 }
 
-void Raft::persist_what_is_new(Context& ctx) {
+void Raft::persist_new_entries(Context& ctx) {
   if (persisted_ == log_.last_index()) return;
   const auto entries = log_.all().subspan(persisted_ - Index{0});
   ctx.persist(LogFrom{persisted_ + 1, {entries.begin(), entries.end()}});
@@ -59,15 +59,15 @@ void Raft::persist_what_is_new(Context& ctx) {
 }
 
 void Raft::send_entries(NodeId to, Context& ctx) {
-  Follower& follower = followers_.at(to);
+  Progress& follower = followers_.at(to);
   const Index prev = follower.next - 1;
   std::vector<Entry> entries = log_.read(follower.next, config_.max_bytes);
-  if (!entries.empty()) follower.sent.push_back(follower.next);
+  if (!entries.empty()) follower.window.push_back(follower.next);
   follower.next = follower.next + entries.size();  // assumes that no request is lost
-  send_request(to, prev, std::move(entries), ctx);
+  send_append(to, prev, std::move(entries), ctx);
 }
 
-void Raft::send_request(NodeId to, Index prev, std::vector<Entry> entries, Context& ctx) {
+void Raft::send_append(NodeId to, Index prev, std::vector<Entry> entries, Context& ctx) {
   ctx.send(to, AppendEntries{.term = current_term_,
                              .prev_log_index = prev,
                              .prev_log_term = log_.term_at(prev),
@@ -77,23 +77,23 @@ void Raft::send_request(NodeId to, Index prev, std::vector<Entry> entries, Conte
 }
 
 void Raft::on(const AppendEntries& request, NodeId leader, Context& ctx) {
-  observe(request.term, ctx);
+  update_term(request.term, ctx);
   if (request.term < current_term_) {
     return ctx.send(leader, AppendReply{.term = current_term_, .success = false});
   }
   role_ = Role::follower;
   leader_ = leader;
-  heard_ = ctx.now();
-  wait_for_leader(ctx);
+  last_contact_ = ctx.now();
+  reset_election_timer(ctx);
   const Index prev = request.prev_log_index;
   if (!log_.matches(prev, request.prev_log_term)) {
     return ctx.send(leader, AppendReply{.term = current_term_,
                                         .success = false,
-                                        .next = log_.retry_from(prev),
+                                        .next = log_.conflict_index(prev),
                                         .round = request.round});
   }
   // Keeps matching entries: the request may be an old one, and the log longer by now.
-  const std::size_t known = log_.known(prev + 1, request.entries);
+  const std::size_t known = log_.count_matching(prev + 1, request.entries);
   if (known < request.entries.size()) {
     const auto from = request.entries.begin() + static_cast<std::ptrdiff_t>(known);
     const std::vector<Entry> unknown(from, request.entries.end());
@@ -109,14 +109,14 @@ void Raft::on(const AppendEntries& request, NodeId leader, Context& ctx) {
 }
 
 void Raft::on(const AppendReply& reply, NodeId server, Context& ctx) {
-  observe(reply.term, ctx);
+  update_term(reply.term, ctx);
   if (role_ != Role::leader || reply.term != current_term_) return;
-  Follower& follower = followers_.at(server);
+  Progress& follower = followers_.at(server);
   follower.round = std::max(follower.round, reply.round);
-  reply.success ? follower.has_all_before(reply.next) : follower.lacks(reply.next);
+  reply.success ? follower.on_accepted(reply.next) : follower.on_rejected(reply.next);
   advance_commit_index(ctx);
-  send_what_is_new(ctx);
-  hand_over(ctx);
+  replicate(ctx);
+  maybe_send_timeout_now(ctx);
 }
 
 /// Commits entries that a majority has, if the last of them is of the current term (§5.4.2,
@@ -125,8 +125,8 @@ void Raft::advance_commit_index(Context& ctx) {
   std::vector<Index> matches = {persisted_};  // the leader's own log
   for (const auto& [server, follower] : followers_) matches.push_back(follower.match);
   std::ranges::sort(matches, std::greater());
-  const Index on_majority = matches[majority() - 1];
-  if (log_.term_at(on_majority) == current_term_) commit_up_to(on_majority, ctx);
+  const Index quorum_index = matches[majority() - 1];
+  if (log_.term_at(quorum_index) == current_term_) commit_up_to(quorum_index, ctx);
   serve_reads(ctx);
 }
 

@@ -22,36 +22,37 @@ std::size_t bytes_of(const Operation& operation) {
 
 }  // namespace
 
-/// Requests of an earlier life may still be in flight, so each life gets a number of its own.
+/// Requests of an earlier incarnation may still be in flight, so each incarnation gets a number of
+/// its own.
 void KvClient::start(std::span<const Protocol::Record> recovered, ClientContext& ctx) {
-  life_ = recovered.size() + 1;
-  ctx.persist(Life{life_});
+  incarnation_ = recovered.size() + 1;
+  ctx.persist(Incarnation{incarnation_});
 }
 
 void KvClient::on(const Call& call, ClientContext& ctx) {
   if (bytes_of(call.operation) > config_.max_bytes) return ctx.emit(Failed{call.number});
   calls_[++last_] = {.number = call.number,
                      .operation = call.operation,
-                     .until = ctx.now() + config_.request_timeout};
-  ask(last_, ctx);
+                     .deadline = ctx.now() + config_.request_timeout};
+  send_request(last_, ctx);
 }
 
 /// Sends the call to the server that it takes for the leader, and waits for the answer.
-void KvClient::ask(std::uint64_t sequence, ClientContext& ctx) {
+void KvClient::send_request(std::uint64_t sequence, ClientContext& ctx) {
   OpenCall& call = calls_.at(sequence);
   call.asked = leader_;
-  ctx.send(leader_, Request{.id = {ctx.id(), life_, sequence},
+  ctx.send(leader_, Request{.id = {ctx.id(), incarnation_, sequence},
                             .first_open = calls_.begin()->first,
                             .operation = call.operation});
-  ctx.set_timer(RetryDue{sequence}, std::min(config_.retry_interval, call.until - ctx.now()));
+  ctx.set_timer(RetryDue{sequence}, std::min(config_.retry_interval, call.deadline - ctx.now()));
 }
 
 void KvClient::on(const RetryDue& timer, ClientContext& ctx) {
   OpenCall& call = calls_.at(timer.sequence);
-  if (ctx.now() >= call.until) return end(timer.sequence, Unknown{call.number}, ctx);
+  if (ctx.now() >= call.deadline) return end(timer.sequence, Unknown{call.number}, ctx);
   call.is_redirected = false;
   if (call.asked == leader_) try_next();
-  ask(timer.sequence, ctx);
+  send_request(timer.sequence, ctx);
 }
 
 void KvClient::on(const Redirect& redirect, NodeId server, ClientContext& ctx) {
@@ -65,7 +66,7 @@ void KvClient::on(const Redirect& redirect, NodeId server, ClientContext& ctx) {
   // Follows one redirect per retry: servers could send the client back and forth.
   if (call.is_redirected) return;
   call.is_redirected = true;
-  ask(redirect.id.sequence, ctx);
+  send_request(redirect.id.sequence, ctx);
 }
 
 void KvClient::on(const Reply& reply, NodeId, ClientContext& ctx) {
@@ -74,14 +75,14 @@ void KvClient::on(const Reply& reply, NodeId, ClientContext& ctx) {
   end(sequence, Done{calls_.at(sequence).number, reply.result}, ctx);
 }
 
-void KvClient::end(std::uint64_t sequence, ClientOutput how, ClientContext& ctx) {
+void KvClient::end(std::uint64_t sequence, ClientOutput outcome, ClientContext& ctx) {
   ctx.cancel_timer(RetryDue{sequence});
   calls_.erase(sequence);
-  ctx.emit(std::move(how));
+  ctx.emit(std::move(outcome));
 }
 
 bool KvClient::is_open(const CallId& id) const {
-  return id.life == life_ && calls_.contains(id.sequence);
+  return id.incarnation == incarnation_ && calls_.contains(id.sequence);
 }
 
 /// Takes the next server in the list for the leader, wherever redirects have led since the last

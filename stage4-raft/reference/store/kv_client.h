@@ -16,7 +16,7 @@ struct RetryDue {
 };
 
 /// How many times the client has started.
-struct Life {
+struct Incarnation {
   std::uint64_t number = 0;
 };
 
@@ -25,7 +25,7 @@ struct ClientProtocol : ProtocolDefaults {
   using Timer = std::variant<RetryDue>;
   using Input = ClientInput;
   using Output = ClientOutput;
-  using Record = std::variant<Life>;
+  using Record = std::variant<Incarnation>;
 };
 using ClientContext = octet::Context<ClientProtocol>;
 
@@ -53,26 +53,26 @@ class KvClient {
   bool operator==(const KvClient&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(life_, last_, leader_, tried_, calls_);
+    archive(incarnation_, last_, leader_, tried_, calls_);
   }
 
  private:
   struct OpenCall {
     std::uint64_t number = 0;  // the application's number
     Operation operation = {};
-    Time until = {};             // the call ends by then, with an answer or as Unknown
+    Time deadline = {};          // the call ends by then, with an answer or as Unknown
     NodeId asked = {};           // the server that was asked last
     bool is_redirected = false;  // since the last retry
     bool operator==(const OpenCall&) const = default;
   };
 
-  void ask(std::uint64_t sequence, ClientContext& ctx);
-  void end(std::uint64_t sequence, ClientOutput how, ClientContext& ctx);
+  void send_request(std::uint64_t sequence, ClientContext& ctx);
+  void end(std::uint64_t sequence, ClientOutput outcome, ClientContext& ctx);
   bool is_open(const CallId& id) const;
   void try_next();
 
   ClientConfig config_;
-  std::uint64_t life_ = 1;
+  std::uint64_t incarnation_ = 1;
   std::uint64_t last_ = 0;                   // the last sequence number
   NodeId leader_;                            // the server that it takes for the leader
   std::size_t tried_ = 0;                    // the last server that it tried without a redirect

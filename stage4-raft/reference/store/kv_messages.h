@@ -7,10 +7,11 @@
 /// The messages between clients and servers of the store.
 namespace octet::kv {
 
-/// Identifies a call. A client starts a new life after a crash, and counts its calls from 1 again.
+/// Identifies a call. A client starts a new incarnation after a crash, and counts its calls from 1
+/// again.
 struct CallId {
   NodeId client;
-  std::uint64_t life = 0;
+  std::uint64_t incarnation = 0;
   std::uint64_t sequence = 0;
   bool operator==(const CallId&) const = default;
 };

@@ -8,24 +8,24 @@ namespace {
 
 /// The most reads that wait for Raft, which may never answer. Clients retry the reads that are
 /// dropped.
-constexpr std::size_t max_asked = 10'000;
+constexpr std::size_t max_pending = 10'000;
 
 }  // namespace
 
 void KvServer::read(const CallId& id, const std::string& key, ServerContext& ctx) {
-  asked_[++last_read_] = {id, key};
-  if (asked_.size() > max_asked) asked_.erase(asked_.begin());
-  act_upon(octet::inside(log_, ctx, raft::Input(raft::Read{last_read_})), ctx);
+  open_reads_[++last_read_] = {id, key};
+  if (open_reads_.size() > max_pending) open_reads_.erase(open_reads_.begin());
+  handle(octet::inside(log_, ctx, raft::Input(raft::Read{last_read_})), ctx);
 }
 
-void KvServer::act_upon(const raft::ReadAt& read, ServerContext&) {
-  if (auto asked = asked_.extract(read.number)) {
+void KvServer::handle(const raft::ReadAt& read, ServerContext&) {
+  if (auto asked = open_reads_.extract(read.number)) {
     to_be_applied_.emplace(read.index, std::move(asked.mapped()));
   }
 }
 
-void KvServer::act_upon(const raft::NoRead& refused, ServerContext& ctx) {
-  if (const auto asked = asked_.extract(refused.number)) {
+void KvServer::handle(const raft::NoRead& refused, ServerContext& ctx) {
+  if (const auto asked = open_reads_.extract(refused.number)) {
     const CallId& id = asked.mapped().id;
     ctx.send(id.client, Redirect{id, refused.leader});
   }

@@ -21,15 +21,15 @@ std::vector<Bytes> requests_in(const Bytes& command) {
 }  // namespace
 
 void KvServer::start(std::span<const Protocol::Record> recovered, ServerContext& ctx) {
-  act_upon(octet::start_inside(log_, ctx, recovered), ctx);
+  handle(octet::start_inside(log_, ctx, recovered), ctx);
 }
 
 void KvServer::on(const Request& request, NodeId client, ServerContext& ctx) {
-  if (const auto result = store_.answer_to(request.id)) {
+  if (const auto result = store_.result_of(request.id)) {
     return ctx.send(client, Reply{request.id, *result});
   }
   const auto* get = std::get_if<Get>(&request.operation);
-  if (get == nullptr || how_to_read_ == raft::Reads::log) return propose(request, ctx);
+  if (get == nullptr || read_mode_ == raft::Reads::log) return propose(request, ctx);
   read(request.id, get->key, ctx);
 }
 
@@ -44,25 +44,25 @@ void KvServer::propose(const Request& request, ServerContext& ctx) {
 void KvServer::on(const BatchDue&, ServerContext& ctx) {
   if (batch_.empty()) return;
   const raft::Input proposal = raft::Propose{encode(std::exchange(batch_, {}))};
-  act_upon(octet::inside(log_, ctx, proposal), ctx);
+  handle(octet::inside(log_, ctx, proposal), ctx);
 }
 
 void KvServer::on(const AnyLog::Protocol::Message& message, NodeId server, ServerContext& ctx) {
-  act_upon(octet::inside(log_, ctx, message, server), ctx);
+  handle(octet::inside(log_, ctx, message, server), ctx);
 }
 
 void KvServer::on(const AnyLog::Protocol::Timer& timer, ServerContext& ctx) {
-  act_upon(octet::inside(log_, ctx, timer), ctx);
+  handle(octet::inside(log_, ctx, timer), ctx);
 }
 
-void KvServer::act_upon(const std::vector<raft::Output>& told, ServerContext& ctx) {
-  for (const raft::Output& output : told) {
-    std::visit([&](const auto& content) { act_upon(content, ctx); }, output);
+void KvServer::handle(const std::vector<raft::Output>& outputs, ServerContext& ctx) {
+  for (const raft::Output& output : outputs) {
+    std::visit([&](const auto& content) { handle(content, ctx); }, output);
   }
   answer_reads(ctx);
 }
 
-void KvServer::act_upon(const raft::Committed& committed, ServerContext& ctx) {
+void KvServer::handle(const raft::Committed& committed, ServerContext& ctx) {
   for (const Bytes& bytes : requests_in(committed.command)) apply(bytes, committed, ctx);
 }
 
@@ -77,7 +77,7 @@ void KvServer::apply(const Bytes& bytes, const raft::Committed& committed, Serve
   if (result && is_ours) ctx.send(request.id.client, Reply{request.id, *result});
 }
 
-void KvServer::act_upon(const raft::NotLeader& refused, ServerContext& ctx) {
+void KvServer::handle(const raft::NotLeader& refused, ServerContext& ctx) {
   for (const Bytes& refused_request : requests_in(refused.command)) {
     Request request;
     decode(refused_request, request);

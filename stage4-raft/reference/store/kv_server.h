@@ -34,7 +34,7 @@ class KvServer {
   using View = kv::View;
 
   KvServer(const raft::Config& config, consensus::Algorithm algorithm)
-      : how_to_read_(config.reads), log_(algorithm, config) {}
+      : read_mode_(config.reads), log_(algorithm, config) {}
 
   void start(std::span<const Protocol::Record> recovered, ServerContext& ctx);
 
@@ -51,7 +51,7 @@ class KvServer {
   bool operator==(const KvServer&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(log_, store_, last_read_, asked_, to_be_applied_);
+    archive(log_, store_, last_read_, open_reads_, to_be_applied_);
     archive(batch_);
   }
 
@@ -65,20 +65,20 @@ class KvServer {
 
   void propose(const Request& request, ServerContext& ctx);
   void read(const CallId& id, const std::string& key, ServerContext& ctx);
-  void act_upon(const std::vector<raft::Output>& told, ServerContext& ctx);
-  void act_upon(const raft::Committed& committed, ServerContext& ctx);
-  void act_upon(const raft::NotLeader& refused, ServerContext& ctx);
-  void act_upon(const raft::ReadAt& read, ServerContext& ctx);
-  void act_upon(const raft::NoRead& refused, ServerContext& ctx);
+  void handle(const std::vector<raft::Output>& outputs, ServerContext& ctx);
+  void handle(const raft::Committed& committed, ServerContext& ctx);
+  void handle(const raft::NotLeader& refused, ServerContext& ctx);
+  void handle(const raft::ReadAt& read, ServerContext& ctx);
+  void handle(const raft::NoRead& refused, ServerContext& ctx);
   void apply(const Bytes& bytes, const raft::Committed& committed, ServerContext& ctx);
   void answer_reads(ServerContext& ctx);
 
-  raft::Reads how_to_read_;
+  raft::Reads read_mode_;
   AnyLog log_;
   Store store_;
   std::vector<Bytes> batch_;  // the requests of the next command
   std::uint64_t last_read_ = 0;
-  std::map<std::uint64_t, PendingRead> asked_;       // reads that wait for an index from Raft
+  std::map<std::uint64_t, PendingRead> open_reads_;  // reads that wait for an index from Raft
   std::multimap<Index, PendingRead> to_be_applied_;  // reads that wait until it is applied
 };
 

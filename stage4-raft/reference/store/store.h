@@ -19,7 +19,7 @@ class Store {
   std::optional<Result> apply(const Request& request);
 
   /// The result of a call that was executed before.
-  std::optional<Result> answer_to(const CallId& id) const;
+  std::optional<Result> result_of(const CallId& id) const;
 
   Value get(const std::string& key) const;
 
@@ -34,9 +34,9 @@ class Store {
  private:
   /// The results that a client may still ask for.
   struct Session {
-    std::uint64_t life = 0;
+    std::uint64_t incarnation = 0;
     std::uint64_t first_open = 0;
-    std::map<std::uint64_t, Result> answers = {};
+    std::map<std::uint64_t, Result> results = {};
     bool operator==(const Session&) const = default;
   };
 

@@ -4,34 +4,34 @@
 /// The target wins at once, because the leader waits until it has the whole log.
 namespace octet::raft {
 
-void Raft::on(const Transfer& wish, Context& ctx) {
-  if (role_ != Role::leader || !followers_.contains(wish.to)) return;
-  successor_ = wish.to;
-  ctx.set_timer(TransferOver{}, config_.election_timeout);
-  hand_over(ctx);
+void Raft::on(const Transfer& transfer, Context& ctx) {
+  if (role_ != Role::leader || !followers_.contains(transfer.to)) return;
+  transferee_ = transfer.to;
+  ctx.set_timer(TransferTimeout{}, config_.election_timeout);
+  maybe_send_timeout_now(ctx);
 }
 
-/// Tells the successor to start an election, again with every heartbeat, since the message may be
+/// Tells the transferee to start an election, again with every heartbeat, since the message may be
 /// lost. It may also arrive late, after this leader has taken up its work again. Voters then elect
-/// the successor in spite of the lease. So this leader uses no lease for the rest of its term:
+/// the transferee in spite of the lease. So this leader uses no lease for the rest of its term:
 /// every read asks a majority.
-void Raft::hand_over(Context& ctx) {
-  if (!successor_ || followers_.at(*successor_).match != log_.last_index()) return;
-  has_handed_over_ = true;
-  ctx.send(*successor_, TimeoutNow{current_term_});
+void Raft::maybe_send_timeout_now(Context& ctx) {
+  if (!transferee_ || followers_.at(*transferee_).match != log_.last_index()) return;
+  has_sent_timeout_now_ = true;
+  ctx.send(*transferee_, TimeoutNow{current_term_});
 }
 
 void Raft::on(const TimeoutNow& request, NodeId, Context& ctx) {
-  if (request.term == current_term_) stand(Why::leader_wants_it, ctx);
+  if (request.term == current_term_) become_candidate(Campaign::transfer, ctx);
 }
 
-void Raft::on(const WantedCandidate& candidate, NodeId from, Context& ctx) {
-  vote(candidate.request, from, ctx);
+void Raft::on(const RequestTransferVote& candidate, NodeId from, Context& ctx) {
+  handle_vote_request(candidate.request, from, ctx);
 }
 
-/// The successor has not taken over in time. The leader accepts proposals again.
-void Raft::on(const TransferOver&, Context&) {
-  successor_.reset();
+/// The transferee has not taken over in time. The leader accepts proposals again.
+void Raft::on(const TransferTimeout&, Context&) {
+  transferee_.reset();
 }
 
 }  // namespace octet::raft

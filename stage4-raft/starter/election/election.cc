@@ -11,7 +11,7 @@ void Raft::on(const RequestVote& request, NodeId candidate, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Raft::on(const Vote& vote, NodeId voter, Context& ctx) {
+void Raft::on(const VoteReply& vote, NodeId voter, Context& ctx) {
   YOUR_CODE_HERE;
 }
 

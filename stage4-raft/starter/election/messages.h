@@ -15,7 +15,7 @@ struct RequestVote {
   Term last_log_term{};
 };
 
-struct Vote {
+struct VoteReply {
   Term term{};
   bool granted = false;
 };

@@ -27,7 +27,7 @@ struct LogFrom {
 };
 
 struct Protocol : ProtocolDefaults {
-  using Message = std::variant<RequestVote, Vote, AppendEntries, AppendReply>;
+  using Message = std::variant<RequestVote, VoteReply, AppendEntries, AppendReply>;
   using Timer = std::variant<ElectionTimeout, HeartbeatDue>;
   using Input = raft::Input;
   using Output = raft::Output;

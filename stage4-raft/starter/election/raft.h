@@ -4,7 +4,7 @@
 #include <optional>
 #include <span>
 
-#include "follower.h"
+#include "progress.h"
 #include "protocol.h"
 #include "replication/raft_log.h"
 #include "stage4-raft/api/raft.h"
@@ -26,7 +26,7 @@ class Raft {
   // Elections (§5.2, §5.4.1).
   void on(const ElectionTimeout& timer, Context& ctx);
   void on(const RequestVote& request, NodeId candidate, Context& ctx);
-  void on(const Vote& vote, NodeId voter, Context& ctx);
+  void on(const VoteReply& vote, NodeId voter, Context& ctx);
 
   // Replication (§5.3, §5.4.2).
   void on(const Propose& proposal, Context& ctx);
@@ -34,11 +34,11 @@ class Raft {
   void on(const AppendEntries& request, NodeId leader, Context& ctx);
   void on(const AppendReply& reply, NodeId follower, Context& ctx);
 
-  // Reads without a log entry (§8; dissertation, §6.4).
+  // ReadIndex and leases (§8; dissertation, §6.4).
   void on(const Read& read, Context& ctx);
 
   // Leadership transfer, a challenge (dissertation, §3.10).
-  void on(const Transfer& wish, Context& ctx);
+  void on(const Transfer& transfer, Context& ctx);
 
   View view() const;
   bool operator==(const Raft& other) const = default;
@@ -58,7 +58,7 @@ class Raft {
 
   Role role_ = Role::follower;
   Index commit_index_{};
-  std::map<NodeId, Follower> followers_;  // leader: all other servers
+  std::map<NodeId, Progress> followers_;  // leader: all other servers
   // Your members.
 };
 

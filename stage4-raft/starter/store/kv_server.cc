@@ -7,7 +7,7 @@
 namespace octet::kv {
 
 void KvServer::start(std::span<const Protocol::Record> recovered, ServerContext& ctx) {
-  act_upon(octet::start_inside(log_, ctx, recovered), ctx);
+  handle(octet::start_inside(log_, ctx, recovered), ctx);
 }
 
 /// Commands in the log are bytes: encode(request) returns them, and decode(bytes, request) reads
@@ -17,15 +17,15 @@ void KvServer::on(const Request& request, NodeId client, ServerContext& ctx) {
 }
 
 void KvServer::on(const AnyLog::Protocol::Message& message, NodeId server, ServerContext& ctx) {
-  act_upon(octet::inside(log_, ctx, message, server), ctx);
+  handle(octet::inside(log_, ctx, message, server), ctx);
 }
 
 void KvServer::on(const AnyLog::Protocol::Timer& timer, ServerContext& ctx) {
-  act_upon(octet::inside(log_, ctx, timer), ctx);
+  handle(octet::inside(log_, ctx, timer), ctx);
 }
 
-void KvServer::act_upon(const Told& told, ServerContext& ctx) {
-  if (told.empty()) return;
+void KvServer::handle(const Told& outputs, ServerContext& ctx) {
+  if (outputs.empty()) return;
   YOUR_CODE_HERE;
 }
 

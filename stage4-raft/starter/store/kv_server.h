@@ -49,7 +49,7 @@ class KvServer {
  private:
   /// Handles the outputs of the log, which octet::inside returns.
   using Told = std::vector<raft::Output>;
-  void act_upon(const Told& told, ServerContext& ctx);
+  void handle(const Told& outputs, ServerContext& ctx);
 
   AnyLog log_;  // your Raft, until you do the challenges 4j to 4l
   Store store_;

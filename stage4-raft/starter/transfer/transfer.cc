@@ -4,7 +4,7 @@
 // Part 4g, a challenge. Declare the messages to the new leader in election/messages.h.
 namespace octet::raft {
 
-void Raft::on(const Transfer& wish, Context& ctx) {
+void Raft::on(const Transfer& transfer, Context& ctx) {
   YOUR_CODE_HERE;
 }
 

@@ -1,4 +1,4 @@
-#include "follower.h"
+#include "progress.h"
 
 /// What a leader knows about another server.
 namespace octet::raft {}
