@@ -4,6 +4,7 @@ add_library(octet_history STATIC
   linearizability/check_history.cc
   linearizability/history.cc
   linearizability/linearizability.cc
+  linearizability/recorder.cc
   linearizability/explain/removals.cc
   linearizability/explain/report.cc
   linearizability/explain/shrink.cc

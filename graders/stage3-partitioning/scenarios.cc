@@ -8,16 +8,6 @@ std::vector<NodeId> ids_of_size(std::size_t size) {
   return first_of({21, 4, 9, 37, 2, 50, 13}, size);
 }
 
-std::vector<NodeId> first_of(std::vector<NodeId> nodes, std::size_t count) {
-  nodes.resize(count);
-  return nodes;
-}
-
-std::vector<NodeId> without(std::vector<NodeId> nodes, const std::vector<NodeId>& these) {
-  for (const NodeId node : these) std::erase(nodes, node);
-  return nodes;
-}
-
 slots::SlotMap changed(slots::SlotMap map, const std::map<slots::Slot, NodeId>& owners) {
   map.epoch = slots::Epoch{static_cast<std::uint64_t>(map.epoch) + 1};
   for (const auto& [slot, owner] : owners) map.owners.at(slots::number(slot)) = owner;
@@ -31,14 +21,6 @@ void lose_power(World& world, const std::vector<NodeId>& nodes) {
 
 bool every_message(const Envelope&) {
   return true;
-}
-
-sim::Filter sent_by(NodeId node) {
-  return [=](const Envelope& message) { return message.from == node; };
-}
-
-sim::Filter sent_to(NodeId node) {
-  return [=](const Envelope& message) { return message.to == node; };
 }
 
 sim::Filter sent_from_to(NodeId from, NodeId to) {

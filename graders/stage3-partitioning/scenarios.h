@@ -8,8 +8,10 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/node_lists.h"
 #include "graders/dsl/random.h"
 #include "graders/dsl/world/cut.h"
+#include "graders/dsl/world/filters.h"
 #include "graders/dsl/world/simulate.h"
 #include "stage3-partitioning/api/slots.h"
 
@@ -19,7 +21,11 @@ namespace octet::partitioning::trial {
 using namespace std::chrono_literals;
 using grading::cut;
 using grading::fail;
+using grading::first_of;
+using grading::sent_by;
+using grading::sent_to;
 using grading::simulate;
+using grading::without;
 using sim::Envelope;
 using sim::World;
 
@@ -29,9 +35,11 @@ inline const grading::Trial once = {.options = limited};
 inline const grading::Trial twice = {.options = limited, .runs = 2};
 
 /// Messages are lost, duplicated, and delayed by seconds.
-inline const sim::WorldOptions rough = {
-    .network = {.loss = 30'000, .duplication = 100'000, .long_delay = 20'000, .longest_delay = 3s},
-    .max_events = 500'000};
+inline const sim::WorldOptions rough = {.network = {.loss = 3_percent,
+                                                    .duplication = 10_percent,
+                                                    .long_delay = 2_percent,
+                                                    .longest_delay = 3s},
+                                        .max_events = 500'000};
 
 /// Simulates a scenario that has more arguments than its world.
 template <class Scenario, class First, class... Others>
@@ -41,8 +49,6 @@ void simulate(const grading::Trial& trial, Scenario scenario, First first, Other
 
 /// The ids of `size` nodes. They are neither contiguous nor in order.
 std::vector<NodeId> ids_of_size(std::size_t size);
-std::vector<NodeId> first_of(std::vector<NodeId> nodes, std::size_t count);
-std::vector<NodeId> without(std::vector<NodeId> nodes, const std::vector<NodeId>& these);
 
 /// The next map after `map`, in which these slots have new owners.
 slots::SlotMap changed(slots::SlotMap map, const std::map<slots::Slot, NodeId>& owners);
@@ -53,8 +59,6 @@ void lose_power(World& world, const std::vector<NodeId>& nodes);
 // Filters for messages.
 
 bool every_message(const Envelope& message);
-sim::Filter sent_by(NodeId node);
-sim::Filter sent_to(NodeId node);
 sim::Filter sent_from_to(NodeId from, NodeId to);
 sim::Filter containing(std::string bytes);
 

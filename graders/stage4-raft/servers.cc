@@ -6,8 +6,7 @@
 namespace octet::raft::trial {
 
 std::vector<NodeId> servers_of_size(std::size_t size) {
-  const std::vector<NodeId> pool = {21, 4, 9, 37, 2, 50, 13};
-  return {pool.begin(), pool.begin() + static_cast<std::ptrdiff_t>(size)};
+  return grading::first_of({21, 4, 9, 37, 2, 50, 13}, size);
 }
 
 Config with_long_timeouts() {
@@ -24,13 +23,6 @@ Config that_reads(Reads reads, std::uint32_t max_drift_ppm) {
 
 bool contains(const std::vector<NodeId>& servers, NodeId id) {
   return std::ranges::find(servers, id) != servers.end();
-}
-
-std::vector<NodeId> without(const std::vector<NodeId>& servers, const std::vector<NodeId>& these) {
-  std::vector<NodeId> rest;
-  std::ranges::copy_if(servers, std::back_inserter(rest),
-                       [&](NodeId id) { return !contains(these, id); });
-  return rest;
 }
 
 std::optional<NodeId> latest_leader(const World& world, const std::vector<NodeId>& among,

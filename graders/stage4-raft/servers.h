@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/node_lists.h"
 #include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/text.h"
 
@@ -15,6 +16,7 @@ namespace octet::raft::trial {
 using namespace std::chrono_literals;
 using consensus::Status;
 using grading::simulate;
+using grading::without;
 using sim::Envelope;
 using sim::World;
 
@@ -22,9 +24,9 @@ using sim::World;
 inline const sim::WorldOptions limited = {.max_events = 100'000};
 
 /// A network that loses, duplicates and delays messages, by up to three seconds.
-inline const sim::WorldOptions rough = {.network = {.loss = 30'000,
-                                                    .duplication = 100'000,
-                                                    .long_delay = 20'000,
+inline const sim::WorldOptions rough = {.network = {.loss = 3_percent,
+                                                    .duplication = 10_percent,
+                                                    .long_delay = 2_percent,
                                                     .longest_delay = std::chrono::seconds(3)},
                                         .max_events = 500'000};
 
@@ -46,7 +48,6 @@ Config that_reads(Reads reads, std::uint32_t max_drift_ppm = 10'000);
 inline constexpr Reads both_ways[] = {Reads::index, Reads::lease};
 
 bool contains(const std::vector<NodeId>& servers, NodeId id);
-std::vector<NodeId> without(const std::vector<NodeId>& servers, const std::vector<NodeId>& these);
 
 /// The one of the servers `among` that leads in the latest term that any of them has reached.
 std::optional<NodeId> latest_leader(const World& world, const std::vector<NodeId>& among,

@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "graders/dsl/world/filters.h"
 #include "graders/dsl/world/simulate.h"
 #include "graders/stage7-crdt-bft/rogue.h"
 #include "graders/stage7-crdt-bft/scenes.h"
@@ -22,6 +23,7 @@
 namespace octet::byzantine {
 
 using namespace std::chrono_literals;
+using grading::sent_by;
 using grading::simulate;
 using scenes::Scenes;
 using scenes::simulate_each;
@@ -31,9 +33,6 @@ using sim::World;
 
 inline bool any_message(const sim::Envelope&) {
   return true;
-}
-inline sim::Filter sent_by(NodeId id) {
-  return [=](const sim::Envelope& message) { return message.from == id; };
 }
 
 /// 3f + 1 replicas with their keys. Liars are made of correct nodes, so they speak the student's

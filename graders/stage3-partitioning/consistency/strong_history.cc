@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "graders/stage3-partitioning/verdicts/verdicts.h"
+#include "runtime/check.h"
 
 namespace octet::store::trial {
 namespace {
@@ -24,59 +24,52 @@ StrongHistory::StrongHistory(StoreCluster& store) : store_(store) {
 }
 
 void StrongHistory::see_calls() {
-  for (; seen_ < store_.requests(); ++seen_) {
-    const auto describe = [&](const auto& asked, Kind kind, std::string argument) {
-      if (asked.level != Level::strong) {
-        if (kind == Kind::put) weakly_written_.insert(asked.key);
-        return;
-      }
-      calls_[seen_] = {asked.key,
-                       {.client = seen_,
-                        .kind = kind,
-                        .called = ++last_place_,
-                        .argument = keep(std::move(argument)),
-                        .line = seen_ + 1}};
+  for (std::size_t request = history_.size(); request < store_.requests(); ++request) {
+    const auto invoke = [&](const auto& input, Kind kind, std::string argument) {
+      history_.invoke(request, {input.key, kind, std::move(argument)});
+      if (input.level == Level::strong) return;
+      history_.fail(request);
+      if (kind == Kind::put) weakly_written_.insert(input.key);
     };
-    const Input& what = store_.asked(seen_).what;
-    if (const auto* get = std::get_if<Get>(&what)) describe(*get, Kind::get, "");
-    if (const auto* put = std::get_if<Put>(&what)) describe(*put, Kind::put, described(put->value));
-    if (const auto* del = std::get_if<Delete>(&what)) describe(*del, Kind::put, "");
+    const Input& what = store_.asked(request).what;
+    if (const auto* get = std::get_if<Get>(&what)) invoke(*get, Kind::get, "");
+    if (const auto* put = std::get_if<Put>(&what)) invoke(*put, Kind::put, described(put->value));
+    if (const auto* del = std::get_if<Delete>(&what)) invoke(*del, Kind::put, "");
+    OCTET_CHECK(history_.size() == request + 1, "a request is a Get, a Put or a Delete");
   }
 }
 
 std::string StrongHistory::end(std::size_t request) {
   see_calls();
   const Output& end = *store_.asked(request).end;
-  if (std::holds_alternative<Failed>(end)) calls_.erase(request);
-  if (!is_success(end) || !calls_.contains(request)) return "";
-  Called& called = calls_.at(request);
-  called.operation.returned = ++last_place_;
+  if (std::holds_alternative<Failed>(end)) history_.fail(request);
+  if (!is_success(end) || history_.has_failed(request)) return "";
+  const std::string& key = history_.key(request);
+  std::string value;
   if (const auto* got = std::get_if<Got>(&end)) {
     if (got->values.size() > 1) {
       return fmt::format(
-          "a strong read must show one value at most, but shows {1} for \"{0}\" (3g.1)", called.key,
+          "a strong read must show one value at most, but shows {1} for \"{0}\" (3g.1)", key,
           got->values.size());
     }
-    if (!got->values.empty()) called.operation.result = keep(described(got->values.front()));
+    if (!got->values.empty()) value = described(got->values.front());
   }
-  if (weakly_written_.contains(called.key)) return "";
-  return why_not_linearizable(called.key, of_key(called.key));
+  history_.ok(request, value);
+  if (weakly_written_.contains(key)) return "";
+  return history_.why_not_linearizable(key, of_key(key));
 }
 
 /// Leaves out requests that changed nothing visible: reads without an end, and unknown writes whose
 /// value nobody has read. They would cost the checker much time.
 checker::Operations StrongHistory::of_key(const std::string& key) const {
+  checker::Operations operations = history_.operations_on(key);
   std::set<std::string_view> read;
-  for (const auto& [request, called] : calls_) {
-    if (called.key == key && called.operation.is_known()) read.insert(called.operation.result);
+  for (const checker::Operation& each : operations) {
+    if (each.is_known()) read.insert(each.result);
   }
-  checker::Operations operations;
-  for (const auto& [request, called] : calls_) {
-    const auto& [of, operation] = called;
-    const bool left_a_trace =
-        operation.is_known() || (operation.kind == Kind::put && read.contains(operation.argument));
-    if (of == key && left_a_trace) operations.push_back(operation);
-  }
+  std::erase_if(operations, [&](const checker::Operation& each) {
+    return !each.is_known() && !(each.kind == Kind::put && read.contains(each.argument));
+  });
   return operations;
 }
 

@@ -1,12 +1,10 @@
 #pragma once
 
 #include <cstddef>
-#include <deque>
-#include <map>
 #include <set>
 #include <string>
 
-#include "checker/linearizability/operation.h"
+#include "checker/linearizability/recorder.h"
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
 
 namespace octet::store::trial {
@@ -21,22 +19,13 @@ class StrongHistory {
   StrongHistory& operator=(const StrongHistory&) = delete;
 
  private:
-  struct Called {
-    std::string key;
-    checker::Operation operation;
-  };
-
   void see_calls();
   std::string end(std::size_t request);
   checker::Operations of_key(const std::string& key) const;
-  std::string_view keep(std::string text) { return texts_.emplace_back(std::move(text)); }
 
   const StoreCluster& store_;
-  std::size_t seen_ = 0;  // requests that had begun at the last look
   std::set<std::string> weakly_written_;
-  std::map<std::size_t, Called> calls_;  // by request; without those that have Failed
-  std::deque<std::string> texts_;        // the texts that operations refer to
-  std::size_t last_place_ = 0;
+  checker::Recorder history_{"request"};  // weaker requests count as failed
 };
 
 }  // namespace octet::store::trial

@@ -2,14 +2,13 @@
 #include <set>
 #include <vector>
 
-#include "graders/stage3-partitioning/quorums/store_processes.h"
+#include "graders/stage3-partitioning/quorums/store_workload.h"
 
 /// The store as people run it: processes, sockets and files.
 namespace octet::store::trial {
 namespace {
 
 using grading::some;
-using std::chrono::steady_clock;
 
 bool has_copy(const SlotMap& map, NodeId node, slots::Partition partition) {
   for (std::uint32_t copy = 0; copy < map.copies; ++copy) {
@@ -44,16 +43,16 @@ SlotMap after_joining(const SlotMap& map, NodeId node, grading::Random& random) 
 }
 
 /// Nodes leave and join in turn.
-void change_members(StoreProcesses& store, grading::Random& random) {
-  const std::vector<NodeId> outside = without(store.nodes(), store.map().owners);
+void change_members(StoreWorkload& store, grading::Random& random) {
+  const std::vector<NodeId> outside = without(store.servers(), store.map().owners);
   if (!outside.empty()) return store.use(after_joining(store.map(), outside.front(), random));
-  store.use(after_leaving(store.map(), some(store.nodes(), 1, random).front(), random));
+  store.use(after_leaving(store.map(), some(store.servers(), 1, random).front(), random));
 }
 
 /// One fault of a round. When all nodes are killed at once, only their disks keep what was
 /// acknowledged. Nodes that are paused or cut off miss what the others do.
-void disturb(StoreProcesses& store, std::size_t round, grading::Random& random) {
-  const std::vector<NodeId>& nodes = store.nodes();
+void inject_fault(StoreWorkload& store, std::size_t round, grading::Random& random) {
+  const std::vector<NodeId>& nodes = store.servers();
   if (round % 4 == 0) return store.lose_power_after_a_write();
   if (round % 4 == 2) {
     change_members(store, random);
@@ -76,20 +75,11 @@ GRADED_TEST(StoreProcesses, KilledStoppedAndMoved, 2,
             "six processes over TCP keep what they acknowledged through kill -9, pauses, "
             "partitions and slot moves (3e.1 to 3e.3, 3e.8)") {
   grading::Random random(grading::seed(), "processes");
-  StoreProcesses store(6, grading::Random(grading::seed(), "applications"));
-  const auto become_whole = [&] {
-    store.processes().make_whole();
-    store.wait_until_done(4);
-  };
-  become_whole();
-  // A slow machine gets through fewer rounds. Its verdict is the same.
-  const auto enough = steady_clock::now() + 15s;
-  const auto has_time = [&] { return !store.is_slow() && steady_clock::now() < enough; };
-  for (std::size_t round = 0; round < 2 || (round < 6 && has_time()); ++round) {
+  StoreWorkload store(6, grading::Random(grading::seed(), "applications"));
+  store.run(6, 4, [&](std::size_t round) {
     store.processes().run_for(std::chrono::milliseconds(random.below(10)));
-    disturb(store, round, random);
-    become_whole();
-  }
+    inject_fault(store, round, random);
+  });
   store.read_everything();
 }
 

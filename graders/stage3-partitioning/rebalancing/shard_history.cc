@@ -2,10 +2,7 @@
 
 #include <fmt/format.h>
 
-#include <utility>
-
 #include "graders/dsl/text.h"
-#include "graders/stage3-partitioning/verdicts/verdicts.h"
 #include "runtime/erase/json.h"
 #include "runtime/erase/shown.h"
 
@@ -23,15 +20,11 @@ bool is_get(const Operation& operation) {
 }
 
 /// For the checker, a deleted key has an empty value. Versions tell the two apart.
-Kind kind_of(const Operation& operation) {
-  if (is_get(operation)) return Kind::get;
-  return std::holds_alternative<Append>(operation) ? Kind::append : Kind::put;
-}
-
-std::string argument_of(const Operation& operation) {
-  if (const auto* put = std::get_if<Put>(&operation)) return put->value;
-  if (const auto* append = std::get_if<Append>(&operation)) return append->value;
-  return "";
+checker::Invocation invocation_of(const Operation& operation) {
+  const std::string& key = key_of(operation);
+  if (const auto* put = std::get_if<Put>(&operation)) return {key, Kind::put, put->value};
+  if (const auto* add = std::get_if<Append>(&operation)) return {key, Kind::append, add->value};
+  return {key, is_get(operation) ? Kind::get : Kind::put};
 }
 
 template <class Content>
@@ -47,44 +40,30 @@ std::string shown(const std::optional<std::string>& value) {
 }  // namespace
 
 std::size_t ShardHistory::begin(std::uint64_t client, const Operation& operation) {
-  const std::size_t number = calls_.size();
-  calls_.push_back({.what = operation,
-                    .key = key_of(operation),
-                    .operation = {.client = client,
-                                  .kind = kind_of(operation),
-                                  .called = ++last_place_,
-                                  .argument = keep(argument_of(operation)),
-                                  .line = number + 1}});
-  return number;
+  calls_.push_back({operation});
+  return history_.invoke(client, invocation_of(operation));
 }
 
 void ShardHistory::done(std::size_t call, const Result& result) {
-  Called& called = calls_[call];
-  called.result = result;
-  called.operation.returned = ++last_place_;
-  if (const auto* found = std::get_if<Found>(&result)) {
-    called.operation.result = keep(found->value.value_or(""));
-  }
+  calls_[call].result = result;
+  const auto* found = std::get_if<Found>(&result);
+  history_.ok(call, found != nullptr ? found->value.value_or("") : "");
 }
 
 std::string ShardHistory::problem(std::size_t call) const {
-  const Called& called = calls_[call];
-  if (std::string text = problem_of_versions(called); !text.empty()) return text;
-  if (std::string text = problem_of_value(called); !text.empty()) return text;
-  checker::Operations operations;
-  for (const Called& other : calls_) {
-    if (other.key == called.key) operations.push_back(other.operation);
-  }
-  return partitioning::trial::why_not_linearizable(called.key, operations);
+  if (std::string text = problem_of_versions(call); !text.empty()) return text;
+  if (std::string text = problem_of_value(call); !text.empty()) return text;
+  return history_.why_not_linearizable(history_.key(call));
 }
 
 /// Each write has its own version, which is at most the number of writes so far. A later write has
 /// a later version.
-std::string ShardHistory::problem_of_versions(const Called& call) const {
+std::string ShardHistory::problem_of_versions(std::size_t index) const {
+  const Called& call = calls_[index];
   const std::uint64_t version = version_of(*call.result);
   std::uint64_t writes = 0;
   for (const Called& other : calls_) {
-    if (other.key != call.key || is_get(other.what)) continue;
+    if (key_of(other.what) != history_.key(index) || is_get(other.what)) continue;
     ++writes;
     if (&other == &call || !other.result || version_of(*other.result) != version) continue;
     if (is_get(call.what)) continue;
@@ -97,8 +76,9 @@ std::string ShardHistory::problem_of_versions(const Called& call) const {
         "a version must be the number of a write, but {} got version {} after {} (3b.3)",
         text_of(call.what), version, count_of(writes, "write of that key", "writes of that key"));
   }
-  for (const Called& other : calls_) {
-    if (other.key != call.key || other.operation.returned >= call.operation.called) continue;
+  for (std::size_t i = 0; i < index; ++i) {
+    const Called& other = calls_[i];
+    if (key_of(other.what) != history_.key(index) || !history_.precedes(i, index)) continue;
     const std::uint64_t before = version_of(*other.result);
     if (before < version || (before == version && is_get(call.what))) continue;
     return fmt::format(
@@ -109,11 +89,12 @@ std::string ShardHistory::problem_of_versions(const Called& call) const {
 }
 
 /// A read must find the value that the write with its version left.
-std::string ShardHistory::problem_of_value(const Called& call) const {
+std::string ShardHistory::problem_of_value(std::size_t index) const {
+  const Called& call = calls_[index];
   if (!is_get(call.what)) return "";
   const auto& found = std::get<Found>(*call.result);
   for (const Called& other : calls_) {
-    if (other.key != call.key || is_get(other.what) || !other.result) continue;
+    if (key_of(other.what) != history_.key(index) || is_get(other.what) || !other.result) continue;
     if (version_of(*other.result) != found.version) continue;
     const auto* put = std::get_if<Put>(&other.what);
     if (std::holds_alternative<Append>(other.what)) continue;

@@ -6,7 +6,7 @@
 #include <ostream>
 #include <string>
 
-#include "checker/linearizability/operation.h"
+#include "checker/linearizability/recorder.h"
 #include "stage3-partitioning/api/rebalancing.h"
 
 namespace octet::rebalancing::trial {
@@ -28,18 +28,14 @@ class ShardHistory {
  private:
   struct Called {
     Operation what;
-    std::string key;
-    checker::Operation operation;
     std::optional<Result> result = {};
   };
 
-  std::string problem_of_versions(const Called& call) const;
-  std::string problem_of_value(const Called& call) const;
-  std::string_view keep(std::string text) { return texts_.emplace_back(std::move(text)); }
+  std::string problem_of_versions(std::size_t index) const;
+  std::string problem_of_value(std::size_t index) const;
 
   std::deque<Called> calls_;
-  std::deque<std::string> texts_;  // what operations refer to
-  std::size_t last_place_ = 0;
+  checker::Recorder history_{"request"};  // counts calls as calls_ does
 };
 
 /// Whether the result is of the right kind for this operation.

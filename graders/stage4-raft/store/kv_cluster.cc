@@ -23,11 +23,6 @@ std::string text_of(const Operation& operation) {
   return grading::shortened(shown.name + shown.json, 80);
 }
 
-std::vector<NodeId> clients_of_size(std::size_t size) {
-  const std::vector<NodeId> pool = {70, 63, 88, 51, 95};
-  return {pool.begin(), pool.begin() + static_cast<std::ptrdiff_t>(size)};
-}
-
 std::uint64_t number_of(const ClientOutput& output) {
   return std::visit([](const auto& end) { return end.number; }, output);
 }
@@ -51,7 +46,7 @@ KvCluster::KvCluster(sim::World& world, std::size_t servers, std::size_t clients
               .retry_interval = client.retry_interval,
               .request_timeout = request_timeout,
               .max_bytes = client.max_bytes},
-      clients_(clients_of_size(clients)),
+      clients_(grading::first_of({70, 63, 88, 51, 95}, clients)),
       calls_(world),
       equal_servers_(world, client_.servers) {
   raft_.servers = client_.servers;
@@ -81,7 +76,7 @@ std::size_t KvCluster::call(NodeId client, const Operation& operation) {
   const std::uint64_t number = calls_.next_number(client);
   const ClientInput input = Call{number, operation};
   const std::uint64_t bar = world_.call(trace::ClientId(lane), client, input, operation);
-  history_.begin(lane, operation);
+  history_.invoke(lane, invocation_of(operation));
   return lanes_[lane] = calls_.begin(client, number, operation, bar);
 }
 
@@ -116,7 +111,7 @@ void KvCluster::end(std::size_t call, const ClientOutput& how) {
   const auto* done = std::get_if<Done>(&how);
   if (done == nullptr) {
     world_.end(asked.bar, outcome_of(how));
-    if (std::holds_alternative<Failed>(how)) history_.failed(call);
+    if (std::holds_alternative<Failed>(how)) history_.fail(call);
   } else {
     std::visit([&](const auto& got) { world_.end(asked.bar, trace::Outcome::ok, got); },
                done->result);
@@ -127,9 +122,9 @@ void KvCluster::end(std::size_t call, const ClientOutput& how) {
       return;
     }
     ++done_;
-    history_.done(call, done->result);
+    record_result(history_, call, done->result);
   }
-  if (std::string problem = history_.problem(call); !problem.empty()) {
+  if (std::string problem = history_.why_not_linearizable(history_.key(call)); !problem.empty()) {
     world_.fail("linearizability (4d.1)", std::move(problem));
   }
 }

@@ -110,7 +110,7 @@ class KvCluster {
   std::vector<NodeId> clients_;
   Calls calls_;
   std::map<std::uint32_t, std::size_t> lanes_;  // the latest call of each lane in the trace
-  KvHistory history_;                           // counts calls as calls_ does
+  checker::Recorder history_;                   // counts calls as calls_ does
   EqualServers equal_servers_;
   std::size_t done_ = 0;
 };

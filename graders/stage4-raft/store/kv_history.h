@@ -1,45 +1,32 @@
 #pragma once
 
-#include <cstdint>
-#include <deque>
-#include <optional>
-#include <string>
-
-#include "checker/linearizability/history.h"
+#include "checker/linearizability/recorder.h"
 #include "stage4-raft/api/kv.h"
 
+/// The operations of the store in the terms of the linearizability checker.
 namespace octet::kv::trial {
 
-/// The calls of all clients in a run, and their results.
-class KvHistory {
- public:
-  /// Starts a call, and returns its number. Requires that `client` has no other call in flight.
-  std::size_t begin(std::uint64_t client, const Operation& operation);
+inline checker::Invocation invocation_of(const Operation& operation) {
+  using Kind = checker::Operation::Kind;
+  if (const auto* get = std::get_if<Get>(&operation)) return {get->key, Kind::get};
+  if (const auto* put = std::get_if<Put>(&operation)) return {put->key, Kind::put, put->value};
+  if (const auto* cas = std::get_if<Cas>(&operation)) {
+    return {cas->key, Kind::cas, cas->value, cas->expected};
+  }
+  return {std::get<Append>(operation).key, Kind::append, std::get<Append>(operation).value};
+}
 
-  /// The call has taken effect, with this result.
-  void done(std::size_t call, const Result& result);
-  /// The call has not taken effect, and never will.
-  void failed(std::size_t call);
-
-  /// Says why the operations on this call's key are not linearizable. Empty if they are.
-  std::string problem(std::size_t call) const;
-
- private:
-  struct Called {
-    std::string key;
-    checker::Operation operation;
-    bool has_failed = false;
-  };
-
-  checker::History of_key(const std::string& key) const;
-  std::string_view keep(std::string text) { return texts_.emplace_back(std::move(text)); }
-
-  std::deque<Called> calls_;
-  std::deque<std::string> texts_;  // the memory of the operations' keys and values
-  std::size_t last_place_ = 0;
-};
+inline void record_result(checker::Recorder& history, std::size_t call, const Result& result) {
+  const auto* got = std::get_if<Value>(&result);
+  const auto* cas = std::get_if<Swapped>(&result);
+  history.ok(call, got != nullptr ? got->value : "", cas == nullptr || cas->swapped);
+}
 
 /// Whether the result is of the kind that belongs to this operation.
-bool fits(const Operation& operation, const Result& result);
+inline bool fits(const Operation& operation, const Result& result) {
+  if (std::holds_alternative<Get>(operation)) return std::holds_alternative<Value>(result);
+  if (std::holds_alternative<Cas>(operation)) return std::holds_alternative<Swapped>(result);
+  return std::holds_alternative<Stored>(result);
+}
 
 }  // namespace octet::kv::trial

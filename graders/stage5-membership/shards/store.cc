@@ -77,7 +77,7 @@ std::size_t Store::call(NodeId client, const Operation& operation) {
   }
   if (std::holds_alternative<Transaction>(operation)) history_.reset();
   if (const auto* single = std::get_if<kv::Operation>(&operation); single != nullptr && history_) {
-    in_history_[call] = history_->begin(lane, *single);
+    in_history_[call] = history_->invoke(lane, kv::trial::invocation_of(*single));
   }
   lanes_[lane] = calls_.begin(client, number, operation, bar);
   listener_(call);
@@ -134,8 +134,8 @@ void Store::check_result(std::size_t call, const Result& result) {
   } else if (std::holds_alternative<Change>(operation)) {
     check_changes();
   } else if (history_) {
-    history_->done(in_history_.at(call), std::get<kv::Result>(result));
-    const std::string problem = history_->problem(in_history_.at(call));
+    kv::trial::record_result(*history_, in_history_.at(call), std::get<kv::Result>(result));
+    const std::string problem = history_->why_not_linearizable(keys_of(operation).front());
     if (problem.empty()) return;
     world_.fail("linearizability (5h.1)",
                 problem.substr(0, problem.find_last_not_of('\n') + 1) + story_of(operation));

@@ -80,7 +80,7 @@ class Store {
   Calls calls_;
   std::function<void(std::size_t)> listener_ = [](std::size_t) {};
   std::map<std::uint32_t, std::size_t> lanes_;  // the latest call of each lane in the trace
-  std::optional<kv::trial::KvHistory> history_ = kv::trial::KvHistory();
+  std::optional<checker::Recorder> history_ = checker::Recorder();
   std::map<std::size_t, std::size_t> in_history_;  // by call
   std::vector<Map> maps_;
   std::vector<std::size_t> changes_;  // calls whose maps are not in `maps_` yet

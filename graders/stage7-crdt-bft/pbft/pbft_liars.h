@@ -4,22 +4,17 @@
 #include <cstddef>
 #include <vector>
 
+#include "graders/dsl/node_lists.h"
 #include "graders/dsl/world/cut.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 
 namespace octet::pbft::trial {
 
-inline std::vector<NodeId> first_of(const std::vector<NodeId>& all, std::size_t count) {
-  return {all.begin(), all.begin() + static_cast<std::ptrdiff_t>(count)};
-}
+using grading::first_of;
+using grading::joined;
 
 inline std::vector<NodeId> without_first(const std::vector<NodeId>& all, std::size_t count) {
   return {all.begin() + static_cast<std::ptrdiff_t>(count), all.end()};
-}
-
-inline std::vector<NodeId> joined(std::vector<NodeId> some, const std::vector<NodeId>& others) {
-  some.insert(some.end(), others.begin(), others.end());
-  return some;
 }
 
 /// f replicas that lie. Each has a twin. One of them is the primary.

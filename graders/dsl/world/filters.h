@@ -1,0 +1,16 @@
+#pragma once
+
+#include "runtime/sim/world.h"
+
+/// Filters for World::drop(), delay() and duplicate().
+namespace octet::grading {
+
+inline sim::Filter sent_by(NodeId node) {
+  return [=](const sim::Envelope& message) { return message.from == node; };
+}
+
+inline sim::Filter sent_to(NodeId node) {
+  return [=](const sim::Envelope& message) { return message.to == node; };
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,106 @@
+#include "graders/stage3-partitioning/quorums/store_workload.h"
+
+#include <fmt/format.h>
+
+namespace octet::store::trial {
+namespace {
+
+constexpr std::size_t applications = 3;        // at each node
+constexpr std::string_view keys = "abcdefgh";  // one letter each
+
+}  // namespace
+
+StoreWorkload::StoreWorkload(std::size_t nodes, grading::Random random)
+    : Workload(nodes_of_size(nodes), nodes_of_size(nodes), "3e.6", random),
+      config_(config_of({.nodes = nodes,
+                         .partitions = 8,
+                         .request_timeout = 250ms,
+                         .retry_interval = 60ms,
+                         .repair_interval = 400ms})),
+      map_(config_.founding),
+      random_(random) {}
+
+void StoreWorkload::on_start(NodeId id) {
+  processes().input(id, encode(Input(NewMap{map_})));
+  if (is_draining_) return read_all_keys(id);
+  for (std::size_t i = 0; i < applications; ++i) read(id, any_key());
+}
+
+void StoreWorkload::use(const SlotMap& map) {
+  grading::tell(fmt::format("map {}", static_cast<std::uint64_t>(map.epoch)));
+  map_ = map;
+  for (const NodeId id : servers()) {
+    if (processes().is_up(id)) processes().input(id, encode(Input(NewMap{map_})));
+  }
+}
+
+std::string StoreWorkload::any_key() {
+  return {keys[random_.below(keys.size())]};
+}
+
+void StoreWorkload::read(NodeId id, const std::string& key) {
+  invoke(id, Get{calls().next_number(id), key});
+}
+
+void StoreWorkload::read_all_keys(NodeId id) {
+  for (const char key : keys) read(id, {key});
+}
+
+void StoreWorkload::write(NodeId id, const std::string& key, const std::string& context) {
+  invoke(id, Put{calls().next_number(id), key, fmt::format("{}#{}", key, calls().size()), context});
+}
+
+void StoreWorkload::invoke(NodeId id, const Input& input) {
+  rules_.begin(calls().begin(id, calls().next_number(id), input), input);
+  processes().input(id, encode(input));
+}
+
+bool StoreWorkload::on_end(NodeId id, std::size_t call, const Output& output) {
+  const Input& asked = calls()[call].what;
+  const auto* get = std::get_if<Get>(&asked);
+  const std::string key = get != nullptr ? get->key : std::get<Put>(asked).key;
+  if (const std::string wrong = rules_.end(call, output); !wrong.empty()) {
+    fail(fmt::format("node {} answered a {} of {:?}: {}", id.value, get != nullptr ? "Get" : "Put",
+                     key, wrong));
+  }
+
+  const auto* got = std::get_if<Got>(&output);
+  if (is_draining_) {
+    if (get != nullptr && got == nullptr) read(id, key);
+  } else if (const std::uint64_t next = random_.below(8); got == nullptr || next == 0) {
+    read(id, any_key());
+  } else {
+    write(id, key, next == 1 ? "" : got->context);
+  }
+  return is_success(output);
+}
+
+void StoreWorkload::lose_power_after_a_write() {
+  is_draining_ = true;
+  wait_until_idle();
+  processes().run_for(50ms);  // otherwise a busy disk would delay the answer
+  const std::string key = any_key();
+  const std::vector<NodeId> others = without(servers(), owners_of(map_, key));
+  write(others.at(random_.below(others.size())), key, "");
+  wait_until_idle();
+  processes().kill(servers());
+  is_draining_ = false;
+}
+
+void StoreWorkload::read_everything() {
+  is_draining_ = true;
+  wait_until_idle();
+  for (const NodeId id : servers()) read_all_keys(id);
+  wait_until_idle();
+}
+
+void StoreWorkload::wait_until_idle() {
+  wait_until([&] { return calls().open().empty(); }, "all open requests succeed");
+}
+
+void StoreWorkload::scale_timeouts(int factor) {
+  config_.request_timeout *= factor;
+  config_.retry_interval *= factor;
+}
+
+}  // namespace octet::store::trial
