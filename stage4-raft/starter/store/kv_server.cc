@@ -24,7 +24,7 @@ void KvServer::on(const AnyLog::Protocol::Timer& timer, ServerContext& ctx) {
   handle(octet::inside(log_, ctx, timer), ctx);
 }
 
-void KvServer::handle(const Told& outputs, ServerContext& ctx) {
+void KvServer::handle(const Outputs& outputs, ServerContext& ctx) {
   if (outputs.empty()) return;
   YOUR_CODE_HERE;
 }

@@ -48,8 +48,8 @@ class KvServer {
 
  private:
   /// Handles the outputs of the log, which octet::inside returns.
-  using Told = std::vector<raft::Output>;
-  void handle(const Told& outputs, ServerContext& ctx);
+  using Outputs = std::vector<raft::Output>;
+  void handle(const Outputs& outputs, ServerContext& ctx);
 
   AnyLog log_;  // your Raft, until you do the challenges 4j to 4l
   Store store_;
