@@ -32,12 +32,13 @@ constexpr sim::NetworkOptions uneven = {.min_latency = 100us, .max_latency = 190
 
 /// Groups 1 to `groups` own the shards in turn.
 shards::Config config_with(std::uint32_t groups) {
-  shards::Config config{.operators = {1, 2, 3}, .groups = {}, .founding = {}};
+  shards::Config config{.controllers = {1, 2, 3}, .groups = {}, .initial_map = {}};
   for (std::uint32_t id = 1; id <= groups; ++id) {
     config.groups[id] = {10 * id + 1, 10 * id + 2, 10 * id + 3};
   }
-  config.founding.epoch = shards::Epoch{1};
-  for (std::uint32_t i = 0; i < shard_count; ++i) config.founding.owners.push_back(1 + i % groups);
+  config.initial_map.epoch = shards::Epoch{1};
+  for (std::uint32_t i = 0; i < shard_count; ++i)
+    config.initial_map.owners.push_back(1 + i % groups);
   return config;
 }
 
@@ -46,7 +47,7 @@ kv::Operation put(std::uint64_t key) {
 }
 
 kv::Operation put_into(Shard shard) {
-  const shards::Map map = config_with(1).founding;
+  const shards::Map map = config_with(1).initial_map;
   std::uint64_t key = 0;
   while (shards::shard_of(map, std::get<kv::Put>(put(key)).key) != shard) ++key;
   return put(key);
@@ -69,8 +70,8 @@ class ShardedStore {
   ShardedStore(const shards::Config& config, const sim::NetworkOptions& network, Duration flush)
       : config_(config),
         world_(1, {.network = network, .disk_latency = flush, .keep_outputs = false}) {
-    for (const NodeId id : config_.operators) {
-      world_.add(id, [this] { return shards::make_operator(config_); });
+    for (const NodeId id : config_.controllers) {
+      world_.add(id, [this] { return shards::make_controller(config_); });
     }
     for (const auto& [group, servers] : config_.groups) {
       for (const NodeId id : servers) {

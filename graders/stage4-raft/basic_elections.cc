@@ -18,8 +18,8 @@ void vote_in_two_terms(World& world, Duration late) {
   for (const NodeId voter : {first, second}) world.skew_clock(voter, -500'000);
   world.partition({{candidate, first}});
   world.delay([=](const auto& message) { return message.from == first; }, late);
-  const auto stands = [&] { return number(cluster.view(candidate).term) > 0; };
-  if (world.run_until(stands, 2s)) {
+  const auto campaigns = [&] { return number(cluster.view(candidate).term) > 0; };
+  if (world.run_until(campaigns, 2s)) {
     world.run_for(25ms);  // the first voter gets the request
     world.cut_one_way(candidate, first);
     // It may repeat its request until its term is over.
@@ -31,7 +31,7 @@ void vote_in_two_terms(World& world, Duration late) {
         << name(candidate) << " became leader, although no three servers voted for it in one term";
   }
   world.heal();
-  cluster.wait_for_a_settled_leader();
+  cluster.wait_for_stable_leader();
 }
 
 /// One server was alone for long, and now refuses a candidate of an earlier term. This candidate
@@ -40,14 +40,14 @@ void ask_a_server_of_a_later_term(World& world) {
   Cluster cluster(world, 5);
   const NodeId ahead = cluster.servers()[0];
   const NodeId candidate = cluster.servers()[1];
-  const NodeId deaf = cluster.servers()[2];
+  const NodeId send_only = cluster.servers()[2];
   for (const NodeId id : cluster.others({ahead})) world.pause(id);
   world.partition({}).run_for(10s).skew_clock(ahead, -500'000);
   const Term term = cluster.view(ahead).term;
   const auto answers = measure(world, {candidate}, ahead);
-  world.skew_clock(deaf, 1'000'000).resume(deaf);
+  world.skew_clock(send_only, 1'000'000).resume(send_only);
   cluster.connect({{ahead, candidate}});
-  world.heal_one_way(deaf, candidate).run_until([&] { return answers->messages > 0; }, 2s);
+  world.heal_one_way(send_only, candidate).run_until([&] { return answers->messages > 0; }, 2s);
   const bool has_answered = answers->messages > 0;
   world.run_for(20ms);
   EXPECT_TRUE(!has_answered || cluster.view(candidate).term >= term)
@@ -55,10 +55,10 @@ void ask_a_server_of_a_later_term(World& world) {
       << " has sent it a message in the later term " << number(term) << " (4a.2)";
   const auto has_an_old_vote = [&] {
     const View now = cluster.view(candidate);
-    return now.voted_for == deaf && now.term > cluster.view(deaf).term;
+    return now.voted_for == send_only && now.term > cluster.view(send_only).term;
   };
   EXPECT_FALSE(world.run_until(has_an_old_vote, 1s))
-      << name(candidate) << " must refuse " << name(deaf)
+      << name(candidate) << " must refuse " << name(send_only)
       << ", which asks in an earlier term (4a.2)";
 }
 
@@ -66,7 +66,7 @@ void ask_a_server_of_a_later_term(World& world) {
 /// before it starts an election stays in its term. The limits allow for servers that count ticks.
 void measure_timeouts(World& world) {
   Cluster cluster(world, 7, {.servers = {}, .election_timeout = 1s, .heartbeat_interval = 50ms});
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_stable_leader();
   const auto heartbeats = measure(world, cluster.servers(), leader);
   world.run_for(2s);
   EXPECT_GE(heartbeats->messages, 6 * 39U)
@@ -78,8 +78,8 @@ void measure_timeouts(World& world) {
   for (const NodeId id : followers) since[id] = {first, world.now()};
   const auto is_in_a_new_term = [&](NodeId id) { return cluster.view(id).term != since[id].first; };
   const Duration end = world.partition({}).now() + 10s;
-  const auto has_one_stood = [&] { return std::ranges::any_of(followers, is_in_a_new_term); };
-  while (world.run_until(has_one_stood, end - world.now())) {
+  const auto has_new_candidate = [&] { return std::ranges::any_of(followers, is_in_a_new_term); };
+  while (world.run_until(has_new_candidate, end - world.now())) {
     const NodeId id = *std::ranges::find_if(followers, is_in_a_new_term);
     const Duration waited = world.now() - since[id].second;
     ASSERT_TRUE(800ms <= waited && waited <= 2'500ms)
@@ -108,7 +108,7 @@ void expect_one_vote_of_each_server() {
           << "a server became leader, although only " << together << " of " << size
           << " servers reached each other";
       world.heal();
-      cluster.wait_for_a_settled_leader();
+      cluster.wait_for_stable_leader();
     });
   };
   reach(4, 2);
@@ -132,28 +132,28 @@ void expect_candidates_to_follow() {
     NodeId leader = others.front();
     bool was_candidate = false;
     // It has just started its election timer, so that it will not start another election soon.
-    const auto stands_too = [&] {
+    const auto campaigns_too = [&] {
       const View now = cluster.view(alone);
-      const bool has_just_stood = now.role == Role::candidate && !was_candidate;
+      const bool is_new_candidate = now.role == Role::candidate && !was_candidate;
       was_candidate = now.role == Role::candidate;
       for (const NodeId id : cluster.leaders(others)) leader = id;
-      return has_just_stood && cluster.view(leader).role == Role::leader &&
+      return is_new_candidate && cluster.view(leader).role == Role::leader &&
              cluster.view(leader).term == now.term;
     };
-    const bool has_rivals = world.run_until(stands_too, 1s);
+    const bool has_rivals = world.run_until(campaigns_too, 1s);
     const Term term = cluster.view(leader).term;
     // The voter's timer may fire before the first heartbeat arrives, and that ends the term.
     const NodeId voter = cluster.others({alone, leader}).front();
-    const auto voter_stands = [&] { return cluster.view(voter).role == Role::candidate; };
+    const auto voter_campaigns = [&] { return cluster.view(voter).role == Role::candidate; };
     world.heal();
-    if (has_rivals && !world.run_until(voter_stands, 250ms)) {
+    if (has_rivals && !world.run_until(voter_campaigns, 250ms)) {
       EXPECT_EQ(cluster.view(alone).role, Role::follower)
           << name(alone) << " was a candidate in term " << number(term) << ", in which "
           << name(leader) << " leads, and has received its heartbeats since";
       EXPECT_EQ(number(cluster.view(leader).term), number(term))
           << name(leader) << " must keep its term, because it reaches all servers (4a.7)";
     }
-    cluster.wait_for_a_settled_leader();
+    cluster.wait_for_stable_leader();
   });
 }
 

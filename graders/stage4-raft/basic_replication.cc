@@ -12,7 +12,7 @@ namespace {
 /// in both logs. Then `one` leads again, but does not reach `two`.
 void lead_twice(World& world, Duration replies_late_by) {
   Cluster cluster(world, 5);
-  const NodeId one = cluster.wait_for_a_working_leader();
+  const NodeId one = cluster.wait_for_committing_leader();
   const auto others = cluster.others({one});
   const NodeId two = others[0];
   const std::vector<NodeId> voters = {others[1], others[2]};
@@ -54,7 +54,7 @@ void lead_twice(World& world, Duration replies_late_by) {
 /// the largest message.
 std::uint64_t largest_message(World& world, std::size_t max_bytes, std::size_t size, int count) {
   Cluster cluster(world, 3, with_max_bytes(max_bytes));
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId away = cluster.others({leader}).back();
   cluster.connect({cluster.others({away})});
   const auto traffic = measure(world, cluster.servers());
@@ -72,7 +72,7 @@ std::uint64_t largest_message(World& world, std::size_t max_bytes, std::size_t s
 /// leads.
 void propose_in_a_term_without_a_leader(World& world) {
   Cluster cluster(world, 5);
-  const NodeId old = cluster.wait_for_a_settled_leader();
+  const NodeId old = cluster.wait_for_stable_leader();
   const Term term = cluster.view(old).term;
   const std::vector<NodeId> others = cluster.others({old});
   cluster.connect({{others[0], others[1]}});
@@ -96,14 +96,14 @@ void propose_in_a_term_without_a_leader(World& world) {
 /// that do not fit its log.
 void refuse_every_request(World& world) {
   Cluster cluster(world, 3);
-  const NodeId old = cluster.wait_for_a_working_leader();
+  const NodeId old = cluster.wait_for_committing_leader();
   const NodeId next = cluster.others({old}).front();
   const NodeId behind = cluster.others({old}).back();
   cluster.connect({{old, next}});
   world.pause(behind);
   cluster.expect_progress({old, next});
   cluster.elect(next, {old});
-  const NodeId leader = cluster.wait_for_a_settled_leader({old, next});
+  const NodeId leader = cluster.wait_for_stable_leader({old, next});
   world.heal_one_way(leader, behind).resume(behind).run_for(3s);
   EXPECT_LE(number(cluster.view(behind).term), number(cluster.view(leader).term))
       << name(behind) << " starts elections, although it hears from its leader; a request that it "
@@ -120,7 +120,7 @@ void expect_old_replies_not_to_count() {
 }
 
 void expect_duplicates_to_cause_nothing() {
-  const sim::WorldOptions twice = {.network = {.max_latency = 120ms, .duplication = 1'000'000},
+  const sim::WorldOptions twice = {.network = {.max_latency = 120ms, .duplication = 100_percent},
                                    .max_events = 50'000};
   simulate({.options = twice, .runs = 5}, [&](World& world) {
     Cluster cluster(world, 3);
@@ -151,7 +151,7 @@ void expect_messages_of_max_bytes() {
 void expect_followers_to_refuse_proposals() {
   simulate({.options = limited, .runs = 2}, [](World& world) {
     Cluster cluster(world, 5);
-    const NodeId leader = cluster.wait_for_a_settled_leader();
+    const NodeId leader = cluster.wait_for_stable_leader();
     for (const NodeId id : cluster.others({leader})) {
       const std::string command = cluster.propose(id);
       world.run_for(cluster.heartbeats(20));

@@ -7,10 +7,10 @@
 namespace octet::raft::trial {
 namespace {
 
-constexpr Sources the_paper = {.agreement = "State Machine Safety, §5.4",
-                               .majority = "§5.3",
-                               .leader = "§5.2",
-                               .progress = "§5.3"};
+constexpr Citations the_paper = {.agreement = "State Machine Safety, §5.4",
+                                 .majority = "§5.3",
+                                 .leader = "§5.2",
+                                 .progress = "§5.3"};
 
 Config with_servers(Config config, std::size_t size) {
   config.servers = servers_of_size(size);
@@ -36,7 +36,7 @@ std::uint64_t Cluster::promises(NodeId id) const {
 }
 
 bool Cluster::holds(NodeId id, const Committed& committed) const {
-  return Figure3::has(figure3_.view(id), committed);
+  return Figure3Checker::has(figure3_.view(id), committed);
 }
 
 bool Cluster::has_caught_up(NodeId id) const {

@@ -21,7 +21,7 @@ class Cluster : public LogCluster {
           const Maker& make = make_server);
 
   const Config& config() const { return config_; }
-  const Figure3& figure3() const { return figure3_; }
+  const Figure3Checker& figure3() const { return figure3_; }
   View view(NodeId id) const { return world_.view<View>(id); }
   Status status(NodeId id) const override;
   std::uint64_t promises(NodeId id) const override;
@@ -49,7 +49,7 @@ class Cluster : public LogCluster {
   bool has_caught_up(NodeId id) const override;
 
   Config config_;
-  Figure3 figure3_;
+  Figure3Checker figure3_;
 };
 
 struct NotSteered {};
@@ -59,6 +59,6 @@ std::function<void(World&)> steered(std::function<void(World&)> scenario);
 
 /// Makes a leader that can send but not receive, so that it never hears of a later term. Expects
 /// the others to elect two new leaders, one after the other.
-void elect_beside_a_deaf_leader(World& world, Cluster& cluster);
+void elect_despite_a_send_only_leader(World& world, Cluster& cluster);
 
 }  // namespace octet::raft::trial

@@ -25,57 +25,58 @@ std::string lost_on_disk(NodeId id, const Committed& committed) {
 
 }  // namespace
 
-Figure3::Figure3(sim::World& world, std::vector<NodeId> servers, const Agreement& agreement)
+Figure3Checker::Figure3Checker(sim::World& world, std::vector<NodeId> servers,
+                               const AgreementChecker& agreement)
     : world_(world), agreement_(agreement) {
   for (const NodeId id : servers) servers_[id];
-  world.always("the properties of Figure 3", [this] { return look(); });
+  world.always("the properties of Figure 3", [this] { return check(); });
 }
 
-View Figure3::view(NodeId id) const {
+View Figure3Checker::view(NodeId id) const {
   if (world_.is_up(id)) return world_.view<View>(id);
-  const Known& last = servers_.at(id);
+  const Observed& last = servers_.at(id);
   return {last.role, last.term, last.voted_for, last.first, last.log, last.commit_index};
 }
 
-Figure3::Known& Figure3::known(NodeId id) {
-  Known& known = servers_.at(id);
-  if (known.life != world_.lives(id)) {
-    known.life = world_.lives(id);
+Figure3Checker::Observed& Figure3Checker::known(NodeId id) {
+  Observed& known = servers_.at(id);
+  if (known.incarnation != world_.lives(id)) {
+    known.incarnation = world_.lives(id);
     known.is_new = true;
   }
   return known;
 }
 
-std::string Figure3::look() {
+std::string Figure3Checker::check() {
   for (const auto& [id, server] : servers_) {
     if (!world_.is_up(id) || world_.handled(id) == server.handled) continue;
-    if (std::string wrong = look_at(id); !wrong.empty()) return wrong;
+    if (std::string violation = check_node(id); !violation.empty()) return violation;
   }
   return "";
 }
 
-std::string Figure3::look_at(NodeId id) {
-  Known& known = this->known(id);
+std::string Figure3Checker::check_node(NodeId id) {
+  Observed& known = this->known(id);
   known.handled = world_.handled(id);
   const View now = world_.view<View>(id);
   const std::size_t same =
       known.first == now.first ? common_length(known.log, now.log) : std::size_t{0};
-  std::string wrong = wrong_term(id, known, now);
-  if (wrong.empty()) wrong = wrong_vote(id, known, now);
-  if (wrong.empty()) wrong = wrong_commit_index(id, known, now);
-  if (wrong.empty()) wrong = wrong_change_of_log(id, known, now, same);
-  if (wrong.empty()) wrong = wrong_leader(id, now);
-  if (!wrong.empty()) return wrong;
+  std::string violation = check_term(id, known, now);
+  if (violation.empty()) violation = check_vote(id, known, now);
+  if (violation.empty()) violation = check_commit_index(id, known, now);
+  if (violation.empty()) violation = check_truncation(id, known, now, same);
+  if (violation.empty()) violation = check_leader(id, now);
+  if (!violation.empty()) return violation;
   const bool has_restarted = known.is_new;
-  take_over(known, now, same);
+  update(known, now, same);
   // It is enough to look at the last committed entry: a log that has it has all before it.
   const std::vector<Committed>& committed = agreement_.committed();
   const bool is_lost = has_restarted && !committed.empty() && !has(now, committed.back()) &&
                        !agreement_.is_on_majority(committed.back());
-  return is_lost ? lost_on_disk(id, committed.back()) : wrong_match(id, now, same);
+  return is_lost ? lost_on_disk(id, committed.back()) : check_log_matching(id, now, same);
 }
 
-void Figure3::take_over(Known& known, const View& view, std::size_t same) {
+void Figure3Checker::update(Observed& known, const View& view, std::size_t same) {
   known.is_new = false;
   known.role = view.role;
   known.term = view.term;
@@ -86,7 +87,7 @@ void Figure3::take_over(Known& known, const View& view, std::size_t same) {
   std::ranges::copy(view.log.subspan(same), std::back_inserter(known.log));
 }
 
-std::string Figure3::wrong_term(NodeId id, const Known& known, const View& now) const {
+std::string Figure3Checker::check_term(NodeId id, const Observed& known, const View& now) const {
   if (!known.is_new && now.term < known.term) {
     return fmt::format("terms never decrease, but {} went back from term {} to term {} (§5.1)",
                        name(id), number(known.term), number(now.term));
@@ -98,7 +99,7 @@ std::string Figure3::wrong_term(NodeId id, const Known& known, const View& now) 
   return "";
 }
 
-std::string Figure3::wrong_vote(NodeId id, const Known& known, const View& now) const {
+std::string Figure3Checker::check_vote(NodeId id, const Observed& known, const View& now) const {
   if (known.is_new || known.term != now.term || !known.voted_for) return "";
   if (known.voted_for == now.voted_for) return "";
   return fmt::format(
@@ -107,7 +108,8 @@ std::string Figure3::wrong_vote(NodeId id, const Known& known, const View& now) 
       now.voted_for ? "for " + name(*now.voted_for) : "shows no vote");
 }
 
-std::string Figure3::wrong_commit_index(NodeId id, const Known& known, const View& now) const {
+std::string Figure3Checker::check_commit_index(NodeId id, const Observed& known,
+                                               const View& now) const {
   if (!known.is_new && now.commit_index < known.commit_index) {
     return fmt::format(
         "the commit index never decreases, but that of {} went back from {} to {} "
@@ -121,10 +123,10 @@ std::string Figure3::wrong_commit_index(NodeId id, const Known& known, const Vie
   return "";
 }
 
-std::string Figure3::wrong_change_of_log(NodeId id, const Known& known, const View& now,
-                                         std::size_t same) const {
+std::string Figure3Checker::check_truncation(NodeId id, const Observed& known, const View& now,
+                                             std::size_t same) const {
   if (known.is_new || known.first != now.first) return "";
-  if (same == known.log.size()) return wrong_order(id, now, same);
+  if (same == known.log.size()) return check_term_order(id, now, same);
   const std::string entry =
       fmt::format("{} at index {}", text_of(known.log[same]), number(known.first + same));
   if (known.first + same <= known.commit_index) {
@@ -139,12 +141,12 @@ std::string Figure3::wrong_change_of_log(NodeId id, const Known& known, const Vi
         "{} leads in term {} and removed {} from its own log (Leader Append-Only, §5.3)", name(id),
         number(now.term), entry);
   }
-  return wrong_order(id, now, same);
+  return check_term_order(id, now, same);
 }
 
 /// Terms never decrease along a log, because a leader appends entries of its own term to a log
 /// without later ones. The log was checked up to `from` before.
-std::string Figure3::wrong_order(NodeId id, const View& now, std::size_t from) const {
+std::string Figure3Checker::check_term_order(NodeId id, const View& now, std::size_t from) const {
   for (std::size_t at = std::max<std::size_t>(from, 1); at < now.log.size(); ++at) {
     if (now.log[at - 1].term <= now.log[at].term) continue;
     return fmt::format(
@@ -155,7 +157,7 @@ std::string Figure3::wrong_order(NodeId id, const View& now, std::size_t from) c
   return "";
 }
 
-std::string Figure3::wrong_leader(NodeId id, const View& now) {
+std::string Figure3Checker::check_leader(NodeId id, const View& now) {
   if (now.role != Role::leader) return "";
   const auto [leader, is_new] = leaders_.emplace(now.term, id);
   if (leader->second != id) {
@@ -173,7 +175,7 @@ std::string Figure3::wrong_leader(NodeId id, const View& now) {
 
 /// If two logs have an entry with the same index and term, these entries are equal, and so are the
 /// terms of the entries before them. By induction the logs are equal up to that entry.
-std::string Figure3::wrong_match(NodeId id, const View& now, std::size_t same) {
+std::string Figure3Checker::check_log_matching(NodeId id, const View& now, std::size_t same) {
   if (servers_.size() == 1) return "";  // it may lead before its term is durable, and then again
   for (std::size_t at = same; at < now.log.size(); ++at) {
     const Entry& entry = now.log[at];
@@ -194,14 +196,14 @@ std::string Figure3::wrong_match(NodeId id, const View& now, std::size_t same) {
 }
 
 /// The term of the committed command at this index, if there is one.
-std::optional<Term> Figure3::committed_term_at(Index index) const {
+std::optional<Term> Figure3Checker::committed_term_at(Index index) const {
   const std::vector<Committed>& committed = agreement_.committed();
   const auto found = std::ranges::lower_bound(committed, index, {}, &Committed::index);
   if (found == committed.end() || found->index != index) return std::nullopt;
   return found->term;
 }
 
-bool Figure3::has(const View& view, const Committed& committed) {
+bool Figure3Checker::has(const View& view, const Committed& committed) {
   if (committed.index < view.first) return true;
   const std::size_t at = committed.index - view.first;
   return at < view.log.size() && view.log[at].term == committed.term;

@@ -12,14 +12,14 @@
 namespace octet::raft::trial {
 
 /// Checks the properties of Figure 3, and some that follow from them, after every event. A
-/// violation fails the world. State Machine Safety is left to the Agreement, because every log owes
+/// violation fails the world. State Machine Safety is left to the AgreementChecker: every log needs
 /// it.
-class Figure3 {
+class Figure3Checker {
  public:
   /// Watches these servers. They must be in the world already.
-  Figure3(sim::World& world, std::vector<NodeId> servers, const Agreement& agreement);
-  Figure3(const Figure3&) = delete;
-  Figure3& operator=(const Figure3&) = delete;
+  Figure3Checker(sim::World& world, std::vector<NodeId> servers, const AgreementChecker& agreement);
+  Figure3Checker(const Figure3Checker&) = delete;
+  Figure3Checker& operator=(const Figure3Checker&) = delete;
 
   /// The View of a server, or its last one if it is down.
   View view(NodeId id) const;
@@ -32,10 +32,10 @@ class Figure3 {
 
  private:
   /// The last View of a server. It stays while the server is down.
-  struct Known {
-    std::uint64_t life = 0;
+  struct Observed {
+    std::uint64_t incarnation = 0;
     std::uint64_t handled = 0;
-    bool is_new = true;  // no View of this life yet
+    bool is_new = true;  // no View of this incarnation yet
     Role role = Role::follower;
     Term term{};
     std::optional<NodeId> voted_for = {};
@@ -51,27 +51,27 @@ class Figure3 {
     std::optional<Term> before;
   };
 
-  Known& known(NodeId id);
-  std::string look();
-  std::string look_at(NodeId id);
-  void take_over(Known& known, const View& view, std::size_t same);
+  Observed& known(NodeId id);
+  std::string check();
+  std::string check_node(NodeId id);
+  void update(Observed& known, const View& view, std::size_t same);
 
   // Each returns what is wrong with the new View of the server, or "". The first `same` entries of
   // its log have not changed.
-  std::string wrong_term(NodeId id, const Known& known, const View& now) const;
-  std::string wrong_vote(NodeId id, const Known& known, const View& now) const;
-  std::string wrong_commit_index(NodeId id, const Known& known, const View& now) const;
-  std::string wrong_change_of_log(NodeId id, const Known& known, const View& now,
-                                  std::size_t same) const;
-  std::string wrong_order(NodeId id, const View& now, std::size_t from) const;
-  std::string wrong_leader(NodeId id, const View& now);
-  std::string wrong_match(NodeId id, const View& now, std::size_t same);
+  std::string check_term(NodeId id, const Observed& known, const View& now) const;
+  std::string check_vote(NodeId id, const Observed& known, const View& now) const;
+  std::string check_commit_index(NodeId id, const Observed& known, const View& now) const;
+  std::string check_truncation(NodeId id, const Observed& known, const View& now,
+                               std::size_t same) const;
+  std::string check_term_order(NodeId id, const View& now, std::size_t from) const;
+  std::string check_leader(NodeId id, const View& now);
+  std::string check_log_matching(NodeId id, const View& now, std::size_t same);
 
   std::optional<Term> committed_term_at(Index index) const;
 
   sim::World& world_;
-  const Agreement& agreement_;
-  std::map<NodeId, Known> servers_;
+  const AgreementChecker& agreement_;
+  std::map<NodeId, Observed> servers_;
   std::map<Term, NodeId> leaders_;
   std::map<std::pair<Index, Term>, Seen> seen_;
 };

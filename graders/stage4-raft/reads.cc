@@ -12,27 +12,27 @@ namespace octet::raft::trial {
 
 Reader::Reader(sim::World& world, Cluster& cluster) : world_(world), cluster_(cluster) {
   for (const NodeId id : cluster.servers()) {
-    world.listen<Output>(id, [this, id](const Output& output) { hear(id, output); });
+    world.listen<Output>(id, [this, id](const Output& output) { on_output(id, output); });
   }
 }
 
-Reader::Question Reader::read(NodeId at) {
-  const std::uint64_t life = world_.lives(at);
-  if (!world_.is_up(at)) return {at, life, 0};
-  auto& [known_life, last] = last_[at];
-  if (known_life != life) last = 0;
-  known_life = life;
-  const Question question{at, life, ++last};
+Reader::Request Reader::read(NodeId at) {
+  const std::uint64_t incarnation = world_.lives(at);
+  if (!world_.is_up(at)) return {at, incarnation, 0};
+  auto& [known_incarnation, last] = last_[at];
+  if (known_incarnation != incarnation) last = 0;
+  known_incarnation = incarnation;
+  const Request request{at, incarnation, ++last};
   const auto& committed = cluster_.committed();
-  before_[question] = committed.empty() ? Committed{} : committed.back();
-  world_.input(at, Input(Read{question.number}));
-  return question;
+  before_[request] = committed.empty() ? Committed{} : committed.back();
+  world_.input(at, Input(Read{request.number}));
+  return request;
 }
 
-std::vector<Reader::Question> Reader::read_many(NodeId at, std::size_t count) {
-  std::vector<Question> questions;
-  for (std::size_t i = 0; i < count; ++i) questions.push_back(read(at));
-  return questions;
+std::vector<Reader::Request> Reader::read_many(NodeId at, std::size_t count) {
+  std::vector<Request> requests;
+  for (std::size_t i = 0; i < count; ++i) requests.push_back(read(at));
+  return requests;
 }
 
 void Reader::read_for(NodeId at, Duration every, Duration time) {
@@ -61,8 +61,8 @@ void Reader::keep_reading(Duration every, Duration until) {
   }
 }
 
-bool Reader::has_ended(const Question& question) const {
-  return is_answered(question) || refused_.contains(question);
+bool Reader::has_ended(const Request& request) const {
+  return is_answered(request) || refused_.contains(request);
 }
 
 std::size_t Reader::answered(NodeId at) const {
@@ -70,37 +70,37 @@ std::size_t Reader::answered(NodeId at) const {
       std::ranges::count_if(answers_, [=](const auto& each) { return each.first.at == at; }));
 }
 
-void Reader::hear(NodeId id, const Output& output) {
-  const std::uint64_t life = world_.lives(id);
+void Reader::on_output(NodeId id, const Output& output) {
+  const std::uint64_t incarnation = world_.lives(id);
   if (const auto* at = std::get_if<ReadAt>(&output)) {
-    const Question question{id, life, at->number};
-    check_open(question);
-    answers_.emplace(question, at->index);
-    check_index(question, at->index);
+    const Request request{id, incarnation, at->number};
+    check_open(request);
+    answers_.emplace(request, at->index);
+    check_index(request, at->index);
   }
   if (const auto* none = std::get_if<NoRead>(&output)) {
-    const Question question{id, life, none->number};
-    check_open(question);
-    refused_.insert(question);
+    const Request request{id, incarnation, none->number};
+    check_open(request);
+    refused_.insert(request);
   }
 }
 
-void Reader::check_open(const Question& question) {
-  if (before_.contains(question) && !has_ended(question)) return;
+void Reader::check_open(const Request& request) {
+  if (before_.contains(request) && !has_ended(request)) return;
   world_.fail("each read has one answer",
-              fmt::format("{} answers read {}, which {} (4e.5)", name(question.at), question.number,
-                          has_ended(question) ? "already has an answer"
-                                              : "its application has not sent in this life"));
+              fmt::format("{} answers read {}, which {} (4e.5)", name(request.at), request.number,
+                          has_ended(request) ? "already has an answer"
+                                             : "its application has not sent in this incarnation"));
 }
 
-void Reader::check_index(const Question& question, Index index) {
-  const Committed& before = before_[question];
+void Reader::check_index(const Request& request, Index index) {
+  const Committed& before = before_[request];
   if (before.index <= index) return;
   world_.fail(
       "a read sees everything committed before it",
       fmt::format("{} answers read {} with index {}, but {} at index {} was committed before "
                   "the read arrived (4e.1)",
-                  name(question.at), question.number, number(index),
+                  name(request.at), request.number, number(index),
                   text_of({before.term, before.command}), number(before.index)));
 }
 
@@ -108,8 +108,8 @@ void Reader::expect_read(const std::vector<NodeId>& among) {
   constexpr int tries = 5;  // the leader may step down before it answers
   for (int i = 0; i < tries; ++i) {
     cluster_.expect_progress(among);
-    const Question question = read(cluster_.wait_for_leader(among));
-    if (world_.run_until([&] { return is_answered(question); }, cluster_.election_bound() / 4)) {
+    const Request request = read(cluster_.wait_for_leader(among));
+    if (world_.run_until([&] { return is_answered(request); }, cluster_.election_bound() / 4)) {
       return expect_no_index_ahead(among);
     }
   }
@@ -125,9 +125,9 @@ void Reader::expect_lease(NodeId leader) {
   for (std::size_t i = 0; i < 20; ++i) {
     world_.run_for(std::chrono::milliseconds(200 + random.below(300)));
     world_.isolate(leader);
-    const Question question = read(leader);
+    const Request request = read(leader);
     world_.run_for(std::chrono::milliseconds(1));
-    if (is_answered(question)) ++answered;
+    if (is_answered(request)) ++answered;
     world_.heal();
   }
   EXPECT_GE(answered, 10U) << "too few of 20 reads were answered by " << name(leader)

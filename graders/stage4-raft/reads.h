@@ -20,16 +20,16 @@ class Reader {
   Reader(const Reader&) = delete;
   Reader& operator=(const Reader&) = delete;
 
-  /// One read at this server. Numbers start at 1 in each life of the server, because its
+  /// One read at this server. Numbers start at 1 in each incarnation of the server, because its
   /// application crashes with it. A read at a server that is down has number 0.
-  struct Question {
+  struct Request {
     NodeId at;
-    std::uint64_t life = 0;
+    std::uint64_t incarnation = 0;
     std::uint64_t number = 0;
-    auto operator<=>(const Question&) const = default;
+    auto operator<=>(const Request&) const = default;
   };
-  Question read(NodeId at);
-  std::vector<Question> read_many(NodeId at, std::size_t count);
+  Request read(NodeId at);
+  std::vector<Request> read_many(NodeId at, std::size_t count);
 
   /// Runs for `time`, and meanwhile reads at this server every `every`.
   void read_for(NodeId at, Duration every, Duration time);
@@ -40,10 +40,10 @@ class Reader {
   /// Schedules a read every `every` until `until`, at all servers in turn.
   void keep_reading(Duration every, Duration until);
 
-  bool is_answered(const Question& question) const { return answers_.contains(question); }
-  bool has_ended(const Question& question) const;  // refused or answered
+  bool is_answered(const Request& request) const { return answers_.contains(request); }
+  bool has_ended(const Request& request) const;  // refused or answered
 
-  /// How many reads this server has answered with an index, in all its lives.
+  /// How many reads this server has answered with an index, in all its incarnations.
   std::size_t answered(NodeId at) const;
 
   /// Expects that these servers commit a command, and that their leader answers a read. So a
@@ -55,18 +55,19 @@ class Reader {
   void expect_lease(NodeId leader);
 
  private:
-  void hear(NodeId at, const Output& output);
-  void check_open(const Question& question);
-  void check_index(const Question& question, Index index);
+  void on_output(NodeId at, const Output& output);
+  void check_open(const Request& request);
+  void check_index(const Request& request, Index index);
   void expect_no_index_ahead(const std::vector<NodeId>& among);
   bool is_reached(const std::vector<NodeId>& among) const;
 
   sim::World& world_;
   Cluster& cluster_;
-  std::map<Question, Committed> before_;  // the last committed command when the read was sent
-  std::map<Question, Index> answers_;
-  std::set<Question> refused_;
-  std::map<NodeId, std::pair<std::uint64_t, std::uint64_t>> last_;  // life and number of last read
+  std::map<Request, Committed> before_;  // the last committed command when the read was sent
+  std::map<Request, Index> answers_;
+  std::set<Request> refused_;
+  std::map<NodeId, std::pair<std::uint64_t, std::uint64_t>>
+      last_;  // incarnation and number of last read
 };
 
 }  // namespace octet::raft::trial

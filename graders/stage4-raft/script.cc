@@ -14,16 +14,17 @@ using search::Snapshot;
 Script::Script(std::size_t size, std::vector<search::GivenInput> inputs, Config config)
     : config_(std::move(config)), servers_(servers_of_size(size)), inputs_(std::move(inputs)) {}
 
-Script& Script::until(const std::string& what, std::uint64_t last_term, const IsSo& is_so) {
+Script& Script::until(const std::string& what, std::uint64_t last_term,
+                      const Predicate& predicate) {
   search::Model model = from_here(last_term);
   model.goal(what, [&](const Snapshot& at) {
-    if (!is_so(at)) return false;
-    on_the_way_.clear();
+    if (!predicate(at)) return false;
+    in_flight_.clear();
     for (const search::InFlight& message : at.messages()) {
-      on_the_way_.push_back({.kind = Event::Kind::lose,
-                             .node = message.to,
-                             .from = message.from,
-                             .bytes = Bytes(message.bytes)});
+      in_flight_.push_back({.kind = Event::Kind::lose,
+                            .node = message.to,
+                            .from = message.from,
+                            .bytes = Bytes(message.bytes)});
     }
     return true;
   });
@@ -75,7 +76,7 @@ Script& Script::crash_with(NodeId leader, const std::string& command, std::uint6
 }
 
 search::Model Script::from_here(std::uint64_t last_term) const {
-  search::Model model = searched_servers(servers_.size(), last_term, config_);
+  search::Model model = raft_model(servers_.size(), last_term, config_);
   model.inputs = inputs_;
   model.max_crashes = crashes_;
   model.max_losses = losses_;
@@ -87,10 +88,10 @@ search::Model Script::from_here(std::uint64_t last_term) const {
 }
 
 void Script::lose(const std::function<bool(const Event&)>& is_lost) {
-  const auto kept = std::ranges::partition(on_the_way_, is_lost);
-  losses_ += static_cast<std::uint32_t>(kept.begin() - on_the_way_.begin());
-  taken_.insert(taken_.end(), on_the_way_.begin(), kept.begin());
-  on_the_way_.erase(on_the_way_.begin(), kept.begin());
+  const auto kept = std::ranges::partition(in_flight_, is_lost);
+  losses_ += static_cast<std::uint32_t>(kept.begin() - in_flight_.begin());
+  taken_.insert(taken_.end(), in_flight_.begin(), kept.begin());
+  in_flight_.erase(in_flight_.begin(), kept.begin());
 }
 
 }  // namespace octet::raft::trial

@@ -6,24 +6,24 @@
 #include <string>
 #include <vector>
 
-#include "graders/stage4-raft/searched.h"
+#include "graders/stage4-raft/raft_model.h"
 
 namespace octet::raft::trial {
 
-/// A run described by a list of goals, as the beginning of a search. For each goal, the script
-/// takes the shortest order of events that leads to it. Crashed servers stay down and lost messages
-/// stay lost, so the search after the script is small.
+/// A run described by a list of goals, as the prefix for the model checker. For each goal, the
+/// script takes the shortest order of events that leads to it. Crashed servers stay down and lost
+/// messages stay lost, so the state space after the script is small.
 class Script {
  public:
-  using IsSo = std::function<bool(const search::Snapshot&)>;
+  using Predicate = std::function<bool(const search::Snapshot&)>;
 
   Script(std::size_t size, std::vector<search::GivenInput> inputs, Config config = {});
 
   const std::vector<NodeId>& servers() const { return servers_; }
 
-  /// Continues until `is_so` holds, in no term after last_term. Fails the test if no order of
+  /// Continues until `predicate` holds, in no term after last_term. Fails the test if no order of
   /// events leads there.
-  Script& until(const std::string& what, std::uint64_t last_term, const IsSo& is_so);
+  Script& until(const std::string& what, std::uint64_t last_term, const Predicate& predicate);
 
   /// Loses the messages in flight.
   Script& lose_all();
@@ -47,7 +47,7 @@ class Script {
   std::vector<NodeId> servers_;
   std::vector<search::GivenInput> inputs_;
   std::vector<search::Event> taken_;
-  std::vector<search::Event> on_the_way_;  // messages in flight, each as the event that loses it
+  std::vector<search::Event> in_flight_;  // messages in flight, each as the event that loses it
   std::set<NodeId> down_;
   std::uint32_t crashes_ = 0;
   std::uint32_t losses_ = 0;

@@ -17,7 +17,7 @@ Config with_max_bytes(std::size_t bytes) {
   return {.servers = {}, .max_bytes = bytes};
 }
 
-Config that_reads(Reads reads, std::uint32_t max_drift_ppm) {
+Config with_reads(Reads reads, std::uint32_t max_drift_ppm) {
   return {.servers = {}, .reads = reads, .max_drift_ppm = max_drift_ppm};
 }
 
@@ -39,8 +39,8 @@ std::optional<NodeId> latest_leader(const World& world, const std::vector<NodeId
   return leader;
 }
 
-bool may_forget(const World& world, NodeId id, const std::vector<NodeId>& servers,
-                const std::function<Status(NodeId)>& status) {
+bool may_lose_state(const World& world, NodeId id, const std::vector<NodeId>& servers,
+                    const std::function<Status(NodeId)>& status) {
   const auto remembers = [&](NodeId other) {
     return other != id && world.is_up(other) && !status(other).is_recovering;
   };

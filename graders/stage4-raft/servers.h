@@ -24,28 +24,28 @@ using sim::World;
 inline const sim::WorldOptions limited = {.max_events = 100'000};
 
 /// A network that loses, duplicates and delays messages, by up to three seconds.
-inline const sim::WorldOptions rough = {.network = {.loss = 3_percent,
-                                                    .duplication = 10_percent,
-                                                    .long_delay = 2_percent,
-                                                    .longest_delay = std::chrono::seconds(3)},
-                                        .max_events = 500'000};
+inline const sim::WorldOptions unreliable = {.network = {.loss = 3_percent,
+                                                         .duplication = 10_percent,
+                                                         .long_delay = 2_percent,
+                                                         .longest_delay = std::chrono::seconds(3)},
+                                             .max_events = 500'000};
 
 /// A fast network, so that much happens during a lease.
-inline const sim::WorldOptions quick = {.network = {.min_latency = 500us, .max_latency = 2ms},
-                                        .max_events = 500'000};
+inline const sim::WorldOptions fast = {.network = {.min_latency = 500us, .max_latency = 2ms},
+                                       .max_events = 500'000};
 
 /// The ids of `size` servers, neither contiguous nor in order.
 std::vector<NodeId> servers_of_size(std::size_t size);
 
 /// The default configuration with timeouts of a minute, so that hours pass in few events. Some
-/// solutions lose patience only then.
+/// solutions time out only then.
 Config with_long_timeouts();
 
 /// The default configuration with this max_bytes.
 Config with_max_bytes(std::size_t bytes);
 
-Config that_reads(Reads reads, std::uint32_t max_drift_ppm = 10'000);
-inline constexpr Reads both_ways[] = {Reads::index, Reads::lease};
+Config with_reads(Reads reads, std::uint32_t max_drift_ppm = 10'000);
+inline constexpr Reads read_modes[] = {Reads::index, Reads::lease};
 
 bool contains(const std::vector<NodeId>& servers, NodeId id);
 
@@ -55,8 +55,8 @@ std::optional<NodeId> latest_leader(const World& world, const std::vector<NodeId
 
 /// Whether servers without disks survive a crash of this one: a majority of them still has its
 /// state, and the disk has counted this one's start.
-bool may_forget(const World& world, NodeId id, const std::vector<NodeId>& servers,
-                const std::function<Status(NodeId)>& status);
+bool may_lose_state(const World& world, NodeId id, const std::vector<NodeId>& servers,
+                    const std::function<Status(NodeId)>& status);
 
 /// Counts sent messages, including those that are lost.
 struct Traffic {

@@ -46,16 +46,16 @@ std::function<void(World&)> steered(std::function<void(World&)> scenario) {
   };
 }
 
-void elect_beside_a_deaf_leader(World& world, Cluster& cluster) {
-  const NodeId deaf = cluster.wait_for_a_settled_leader();
-  const std::vector<NodeId> others = cluster.others({deaf});
-  world.isolate(deaf);
-  const NodeId next = cluster.wait_for_a_settled_leader(others);
-  for (const NodeId id : others) world.heal_one_way(deaf, id);
+void elect_despite_a_send_only_leader(World& world, Cluster& cluster) {
+  const NodeId send_only = cluster.wait_for_stable_leader();
+  const std::vector<NodeId> others = cluster.others({send_only});
+  world.isolate(send_only);
+  const NodeId next = cluster.wait_for_stable_leader(others);
+  for (const NodeId id : others) world.heal_one_way(send_only, id);
   world.crash(next);
-  cluster.wait_for_leader(cluster.others({deaf, next}));
+  cluster.wait_for_leader(cluster.others({send_only, next}));
   world.heal();
-  cluster.wait_for_a_settled_leader();
+  cluster.wait_for_stable_leader();
 }
 
 }  // namespace octet::raft::trial

@@ -60,17 +60,19 @@ class WatchedNode final : public AnyNode {
       : node_(std::move(node)), report_(std::move(report)) {}
 
   bool start(std::span<const Bytes> records, Environment& at, Effects& effects) override {
-    return node_->start(records, at, effects) && tell({AnyStep::Cause::start}, at, effects);
+    return node_->start(records, at, effects) && report_step({AnyStep::Cause::start}, at, effects);
   }
   bool deliver(std::string_view bytes, NodeId from, Environment& at, Effects& effects) override {
     return node_->deliver(bytes, from, at, effects) &&
-           tell({AnyStep::Cause::message, bytes, from}, at, effects);
+           report_step({AnyStep::Cause::message, bytes, from}, at, effects);
   }
   bool fire(std::string_view bytes, Environment& at, Effects& effects) override {
-    return node_->fire(bytes, at, effects) && tell({AnyStep::Cause::timer, bytes}, at, effects);
+    return node_->fire(bytes, at, effects) &&
+           report_step({AnyStep::Cause::timer, bytes}, at, effects);
   }
   bool input(std::string_view bytes, Environment& at, Effects& effects) override {
-    return node_->input(bytes, at, effects) && tell({AnyStep::Cause::input, bytes}, at, effects);
+    return node_->input(bytes, at, effects) &&
+           report_step({AnyStep::Cause::input, bytes}, at, effects);
   }
   std::unique_ptr<AnyNode> clone() const override { return node_->clone(); }
   Bytes state() const override { return node_->state(); }
@@ -81,7 +83,7 @@ class WatchedNode final : public AnyNode {
   std::string_view class_name() const override { return node_->class_name(); }
 
  private:
-  bool tell(AnyStep step, const Environment& at, const Effects& effects) const {
+  bool report_step(AnyStep step, const Environment& at, const Effects& effects) const {
     step.id = at.id();
     step.now = at.now();
     step.effects = effects;

@@ -36,8 +36,8 @@ struct Propose {
   bool operator==(const Propose&) const = default;
 };
 
-/// The output of a learner, at most once in each life: a majority of the acceptors has voted for
-/// this value in one ballot.
+/// The output of a learner, at most once in each incarnation: a majority of the acceptors has voted
+/// for this value in one ballot.
 struct Chosen {
   std::string value;
 };

@@ -12,10 +12,11 @@
 #include "stage4-raft/api/kv.h"
 
 /// Parts 5h and 5i: a store whose keys are spread over several *groups*. The servers of a group
-/// keep one Raft log. The *operators* are a group, too. They decide which group owns which *shard*.
+/// keep one Raft log. The *controllers* are a group, too. They decide which group owns which
+/// *shard*.
 ///
-/// Servers, operators and clients crash and restart with what they have persisted. Messages may be
-/// lost, duplicated, delayed and reordered. Your messages and records are yours to choose. The
+/// Servers, controllers and clients crash and restart with what they have persisted. Messages may
+/// be lost, duplicated, delayed and reordered. Your messages and records are yours to choose. The
 /// numbers in brackets are the rules of 5h-shards.md and 5i-cross-shard.md.
 namespace octet::shards {
 
@@ -35,10 +36,10 @@ inline Shard shard_of(const Map& map, std::string_view key) {
 
 /// All nodes of a store have the same configuration.
 struct Config {
-  std::vector<NodeId> operators;
+  std::vector<NodeId> controllers;
   /// The servers of every group that may ever own a shard. A group without shards may be down.
   std::map<Group, std::vector<NodeId>> groups;
-  Map founding;            // the first map: it says who owns the shards while they are still empty
+  Map initial_map;         // the first map: it says who owns the shards while they are still empty
   raft::Config raft = {};  // for each log; `servers` is empty, so fill it in
   /// A node sends a message again after this long without an answer.
   Duration retry_interval = std::chrono::milliseconds(100);
@@ -95,7 +96,7 @@ using Result = std::variant<kv::Result, Map, Committed, Rejected>;
 
 /// The application calls its client. Several calls may be in flight, and may take effect in any
 /// order. Numbers rise from call to call. They start at 1 again after the client has crashed; calls
-/// of its former life get no answer.
+/// of its former incarnation get no answer.
 struct Call {
   std::uint64_t number = 0;
   Operation operation;
@@ -114,7 +115,7 @@ using kv::Unknown;
 using ClientInput = std::variant<Call>;
 using ClientOutput = std::variant<Done, Unknown>;
 
-/// What the graders see of a server or an operator.
+/// What the graders see of a server or a controller.
 struct View {
   struct Held {
     bool serves = false;     // true: the group executes calls; false: it only keeps a copy
@@ -122,7 +123,7 @@ struct View {
   };
   bool leads = false;     // whether it takes itself for the leader of its group
   raft::Index applied{};  // `held` reflects the group's log up to this index
-  /// The shards that are here, even those without keys. Empty for an operator.
+  /// The shards that are here, even those without keys. Empty for a controller.
   std::map<Shard, Held> held = {};
 };
 

@@ -24,7 +24,7 @@ NodeWith<HeartbeatView> make_heartbeats(const HeartbeatConfig& config);
 class AnyPhiDetector {
  public:
   virtual ~AnyPhiDetector() = default;
-  virtual void heard(Time now) = 0;
+  virtual void heartbeat(Time now) = 0;
   virtual double phi(Time now) const = 0;
 };
 std::unique_ptr<AnyPhiDetector> make_phi_detector(const PhiConfig& config, Time now);
@@ -76,8 +76,8 @@ std::unique_ptr<AnyFence> make_fence();
 namespace octet::shards {
 /// A Replica with a GroupState (starter/shards/).
 NodeWith<shards::View> make_group_server(const Config& config, Group group);
-/// A Replica with an OperatorState.
-NodeWith<shards::View> make_operator(const Config& config);
+/// A Replica with a ControllerState.
+NodeWith<shards::View> make_controller(const Config& config);
 /// A Client. Its inputs are a ClientInput, its outputs a ClientOutput.
 std::unique_ptr<AnyNode> make_store_client(const Config& config);
 }  // namespace octet::shards

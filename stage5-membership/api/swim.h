@@ -50,17 +50,17 @@ struct Changed {
 using SwimOutput = std::variant<Changed>;
 
 /// What a node knows about a member.
-struct Known {
+struct MemberState {
   Status status = Status::alive;
-  /// Orders the news about a member. Only the member itself raises its number (5b.4).
+  /// Orders the updates about a member. Only the member itself raises its number (5b.4).
   std::uint64_t incarnation = 0;
-  bool operator==(const Known&) const = default;
+  bool operator==(const MemberState&) const = default;
 };
 
 struct SwimView {
   /// This node and all members that it knows. It may have forgotten members that have failed or
   /// left.
-  std::map<NodeId, Known> members;
+  std::map<NodeId, MemberState> members;
 };
 
 }  // namespace octet::membership

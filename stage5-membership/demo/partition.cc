@@ -1,5 +1,5 @@
 // Where three-phase commit fails: the network breaks between two participants, and each side takes
-// the other for dead. Your nodes run in the simulator, so every run tells the same story.
+// the other for dead. Your nodes run in the simulator, so every run is the same.
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>

@@ -26,7 +26,7 @@ struct Cost {
 };
 
 struct PassedTest {
-  std::string name;  // "Election.OneLeads"
+  std::string name;  // "Election.InitialElection"
   std::string part;  // "4a"
   Cost cost = {};
 };

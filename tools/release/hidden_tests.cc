@@ -23,7 +23,7 @@ using selftest::tree_files;
 
 struct Test {
   std::string suite;  // "Reads"
-  std::string name;   // "Reads.FollowersKnowNothing"
+  std::string name;   // "Reads.FollowerReads"
   int points = 0;
 };
 

@@ -12,7 +12,7 @@ namespace octet::replay {
 struct Order {
   std::filesystem::path program;  // the grader with the solution
   std::string solution;           // "starter" or "reference"
-  std::string test;               // "Election.OneLeads"
+  std::string test;               // "Election.InitialElection"
   std::uint64_t seed = 1;
   std::filesystem::path folder;  // for the trace
 

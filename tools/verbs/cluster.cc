@@ -145,7 +145,7 @@ void check_usage(const Nodes& nodes, const Options& options) {
     throw UsageError("--protocol works only for the store of stage 4: ./lab cluster 4");
   }
   if (nodes.name == "shards" && options.nodes.value_or(most_nodes) != most_nodes) {
-    throw UsageError("the sharded store has three operators and two groups; leave out --nodes");
+    throw UsageError("the sharded store has three controllers and two groups; leave out --nodes");
   }
   const int spares = options.spares.value_or(0);
   if (spares > 0 && (!nodes.has_operator || nodes.has_gateway)) {

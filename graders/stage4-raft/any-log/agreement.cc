@@ -10,10 +10,14 @@
 
 namespace octet::raft::trial {
 
-Agreement::Agreement(sim::World& world, std::vector<NodeId> servers, Sources sources, Holds holds)
-    : world_(world), servers_(std::move(servers)), sources_(sources), holds_(std::move(holds)) {}
+AgreementChecker::AgreementChecker(sim::World& world, std::vector<NodeId> servers,
+                                   Citations citations, Holds holds)
+    : world_(world),
+      servers_(std::move(servers)),
+      citations_(citations),
+      holds_(std::move(holds)) {}
 
-void Agreement::hear(NodeId id, const NotLeader& refused) {
+void AgreementChecker::on_output(NodeId id, const NotLeader& refused) {
   if (proposed_[refused.command] == 0) {
     world_.fail("only proposals are refused, once each",
                 fmt::format("{} refuses {}, which was never proposed or already refused", name(id),
@@ -24,31 +28,32 @@ void Agreement::hear(NodeId id, const NotLeader& refused) {
   check_proposed(id, refused.command);
 }
 
-void Agreement::hear(NodeId id, const Committed& committed, Term term) {
-  const std::size_t place = committed_at(id);
-  skip(id, place + 1);
-  if (place >= committed_.size()) return add(id, committed, term);
-  const Committed& agreed = committed_[place];
+void AgreementChecker::on_output(NodeId id, const Committed& committed, Term term) {
+  const std::size_t position = committed_at(id);
+  skip(id, position + 1);
+  if (position >= committed_.size()) return add(id, committed, term);
+  const Committed& agreed = committed_[position];
   if (agreed == committed) return;
   world_.fail(
       "state machine safety",
       fmt::format("{} applies {} as command number {}, but another server has applied {} ({})",
-                  name(id), entry_at(committed), place + 1, entry_at(agreed), sources_.agreement));
+                  name(id), entry_at(committed), position + 1, entry_at(agreed),
+                  citations_.agreement));
 }
 
-void Agreement::add(NodeId id, const Committed& committed, Term term) {
+void AgreementChecker::add(NodeId id, const Committed& committed, Term term) {
   committed_.push_back(committed);
   committed_in_.push_back(term);
   if (!is_on_majority(committed)) {
     world_.fail("committed entries are on a majority",
                 fmt::format("{} commits {}, but fewer than a majority of the servers have it ({})",
-                            name(id), entry_at(committed), sources_.majority));
+                            name(id), entry_at(committed), citations_.majority));
   }
   ++times_[committed.command];
   check_proposed(id, committed.command);
 }
 
-void Agreement::check_proposed(NodeId id, const std::string& command) {
+void AgreementChecker::check_proposed(NodeId id, const std::string& command) {
   if (times_[command] <= proposed_[command]) return;
   world_.fail(
       "only proposals are committed, once each",
@@ -58,21 +63,24 @@ void Agreement::check_proposed(NodeId id, const std::string& command) {
                   count_of(proposed_[command], "time")));
 }
 
-std::size_t Agreement::committed_at(NodeId id) const {
-  const auto told = told_.find(id);
-  return told != told_.end() && told->second.life == world_.lives(id) ? told->second.commands : 0;
+std::size_t AgreementChecker::committed_at(NodeId id) const {
+  const auto reported = reported_.find(id);
+  return reported != reported_.end() && reported->second.incarnation == world_.lives(id)
+             ? reported->second.commands
+             : 0;
 }
 
-bool Agreement::is_on_majority(const Committed& committed) const {
+bool AgreementChecker::is_on_majority(const Committed& committed) const {
   if (!has_fixed_members_) return true;
   const auto holds = [&](NodeId id) { return holds_(id, committed); };
   return static_cast<std::size_t>(std::ranges::count_if(servers_, holds)) > servers_.size() / 2;
 }
 
-std::optional<Committed> Agreement::first_missing(
+std::optional<Committed> AgreementChecker::first_missing(
     Term term, const std::function<bool(const Committed&)>& in_its_log) const {
-  for (std::size_t place = 0; place < committed_.size(); ++place) {
-    if (committed_in_[place] <= term && !in_its_log(committed_[place])) return committed_[place];
+  for (std::size_t position = 0; position < committed_.size(); ++position) {
+    if (committed_in_[position] <= term && !in_its_log(committed_[position]))
+      return committed_[position];
   }
   return std::nullopt;
 }

@@ -14,30 +14,31 @@
 namespace octet::raft::trial {
 
 /// Where a student reads the rules that every log has. A failure quotes one of these.
-struct Sources {
+struct Citations {
   std::string_view agreement;
   std::string_view majority;
   std::string_view leader;
   std::string_view progress;
 };
 
-/// Judges what every replicated log owes, whatever its protocol. All servers report the same
-/// commands in the same order, each of them was proposed, and a majority holds it. A violation
-/// fails the world.
-class Agreement {
+/// Checks the safety properties of every replicated log, whatever its protocol. All servers report
+/// the same commands in the same order, each of them was proposed, and a majority holds it. A
+/// violation fails the world.
+class AgreementChecker {
  public:
   /// Whether a server has this entry, or had it when it was last up.
   using Holds = std::function<bool(NodeId, const Committed&)>;
 
-  Agreement(sim::World& world, std::vector<NodeId> servers, Sources sources, Holds holds);
+  AgreementChecker(sim::World& world, std::vector<NodeId> servers, Citations citations,
+                   Holds holds);
 
   void propose(const std::string& command) { ++proposed_[command]; }
-  void hear(NodeId id, const NotLeader& refused);
+  void on_output(NodeId id, const NotLeader& refused);
   /// `term` is the server's own, at this time.
-  void hear(NodeId id, const Committed& committed, Term term);
+  void on_output(NodeId id, const Committed& committed, Term term);
 
   /// A snapshot gives the application of a server its state after this number of commands.
-  void skip(NodeId id, std::size_t commands) { told_[id] = {world_.lives(id), commands}; }
+  void skip(NodeId id, std::size_t commands) { reported_[id] = {world_.lives(id), commands}; }
 
   /// From now on nobody knows which servers are a majority, so no property depends on that.
   void let_members_change() { has_fixed_members_ = false; }
@@ -46,7 +47,8 @@ class Agreement {
   /// All committed commands, in log order.
   const std::vector<Committed>& committed() const { return committed_; }
 
-  /// How many commands this server has reported as Committed, or skipped, in its current life.
+  /// How many commands this server has reported as Committed, or skipped, in its current
+  /// incarnation.
   std::size_t committed_at(NodeId id) const;
 
   bool is_on_majority(const Committed& committed) const;
@@ -56,8 +58,8 @@ class Agreement {
       Term term, const std::function<bool(const Committed&)>& in_its_log) const;
 
  private:
-  struct Told {
-    std::uint64_t life = 0;
+  struct Applied {
+    std::uint64_t incarnation = 0;
     std::size_t commands = 0;
   };
 
@@ -66,10 +68,10 @@ class Agreement {
 
   sim::World& world_;
   std::vector<NodeId> servers_;
-  Sources sources_;
+  Citations citations_;
   Holds holds_;
   bool has_fixed_members_ = true;
-  std::map<NodeId, Told> told_;
+  std::map<NodeId, Applied> reported_;
   std::map<std::string, std::uint64_t> proposed_;  // how many times, minus the refusals
   std::map<std::string, std::uint64_t> times_;     // how many times each command is committed
   std::vector<Committed> committed_;

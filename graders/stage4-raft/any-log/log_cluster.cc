@@ -11,39 +11,40 @@
 namespace octet::raft::trial {
 
 LogCluster::LogCluster(World& world, const consensus::Config& config, std::size_t spares,
-                       Sources sources)
+                       Citations citations)
     : world_(world),
       servers_(servers_of_size(config.servers.size() + spares)),
       members_(config.servers),
-      agreement_(world, servers_, sources,
+      agreement_(world, servers_, citations,
                  [this](NodeId id, const Committed& committed) { return holds(id, committed); }),
       election_timeout_(config.election_timeout),
       heartbeat_interval_(config.heartbeat_interval),
-      sources_(sources) {
+      citations_(citations) {
   if (spares > 0) agreement_.let_members_change();
 }
 
 const std::vector<NodeId>& LogCluster::start(const sim::Factory& make) {
   for (const NodeId id : servers_) {
-    world_.add(id, make).listen_to_bytes(id, [this, id](const Bytes& output) { hear(id, output); });
+    world_.add(id, make).listen_to_bytes(
+        id, [this, id](const Bytes& output) { on_output(id, output); });
   }
   return servers_;
 }
 
 /// The outputs of the other protocols are the first two of Raft's.
-void LogCluster::hear(NodeId id, const Bytes& bytes) {
+void LogCluster::on_output(NodeId id, const Bytes& bytes) {
   Output output;
   decode(bytes, output);
-  if (const auto* refused = std::get_if<NotLeader>(&output)) agreement_.hear(id, *refused);
-  if (const auto* told = std::get_if<Committed>(&output)) {
-    agreement_.hear(id, *told, status(id).term);
-    executed_[told->command].insert(id);
+  if (const auto* refused = std::get_if<NotLeader>(&output)) agreement_.on_output(id, *refused);
+  if (const auto* reported = std::get_if<Committed>(&output)) {
+    agreement_.on_output(id, *reported, status(id).term);
+    executed_[reported->command].insert(id);
   }
 }
 
 bool LogCluster::may_crash(NodeId id) const {
   return has_disks() ||
-         may_forget(world_, id, servers_, [this](NodeId each) { return status(each); });
+         may_lose_state(world_, id, servers_, [this](NodeId each) { return status(each); });
 }
 
 void LogCluster::set_links(const std::vector<std::vector<NodeId>>& groups) {
@@ -80,10 +81,10 @@ NodeId LogCluster::wait_for_leader(const std::vector<NodeId>& among) {
   grading::fail(fmt::format(
       "expected a leader in the latest term, because {} reach each other; there was "
       "none for {}, which is time for 20 elections ({})",
-      names({all.begin(), all.end()}), erase::duration_text(election_bound()), sources_.leader));
+      names({all.begin(), all.end()}), erase::duration_text(election_bound()), citations_.leader));
 }
 
-NodeId LogCluster::wait_for_a_settled_leader(const std::vector<NodeId>& among) {
+NodeId LogCluster::wait_for_stable_leader(const std::vector<NodeId>& among) {
   constexpr int tries = 20;
   for (int i = 0; i < tries; ++i) {
     const NodeId leader = wait_for_leader(among);
@@ -95,11 +96,11 @@ NodeId LogCluster::wait_for_a_settled_leader(const std::vector<NodeId>& among) {
   grading::fail(fmt::format(
       "expected a leader that stays, because no fault is left; {} leaders followed each "
       "other, each for less than a second ({})",
-      tries, sources_.leader));
+      tries, citations_.leader));
 }
 
-NodeId LogCluster::wait_for_a_working_leader() {
-  const NodeId leader = wait_for_a_settled_leader();
+NodeId LogCluster::wait_for_committing_leader() {
+  const NodeId leader = wait_for_stable_leader();
   expect_progress();
   return leader;
 }
@@ -144,7 +145,7 @@ void LogCluster::wait_until_committed(const std::string& command, const std::vec
       "expected {} to be committed, because it was proposed to a leader; {} {} not reported it "
       "within {} ({})",
       in_quotes(command), names(missing), missing.size() == 1 ? "has" : "have",
-      erase::duration_text(within), sources_.progress));
+      erase::duration_text(within), citations_.progress));
 }
 
 void LogCluster::expect_progress(const std::vector<NodeId>& among) {
@@ -174,7 +175,7 @@ void LogCluster::expect_to_catch_up(const std::vector<NodeId>& among) {
   }
   grading::fail(
       fmt::format("expected connected servers to catch up with {} committed commands ({}){}",
-                  committed().size(), sources_.progress, state));
+                  committed().size(), citations_.progress, state));
 }
 
 void LogCluster::expect_agreement() {

@@ -35,7 +35,7 @@ class LogCluster {
   /// A number that changes when the server promises something that its status does not show.
   virtual std::uint64_t promises(NodeId id) const = 0;
 
-  /// Without disks, a protocol survives only some crashes (may_forget() in servers.h).
+  /// Without disks, a protocol survives only some crashes (may_lose_state() in servers.h).
   virtual bool has_disks() const { return true; }
   bool may_crash(NodeId id) const;
 
@@ -61,10 +61,10 @@ class LogCluster {
   NodeId wait_for_leader(const std::vector<NodeId>& among = {});
 
   /// Runs until one server has led for a second, so that all servers know it.
-  NodeId wait_for_a_settled_leader(const std::vector<NodeId>& among = {});
+  NodeId wait_for_stable_leader(const std::vector<NodeId>& among = {});
 
   /// The same, and then until all members have committed a command.
-  NodeId wait_for_a_working_leader();
+  NodeId wait_for_committing_leader();
 
   // Commands.
 
@@ -77,7 +77,8 @@ class LogCluster {
   /// do not lead.
   void keep_proposing(Duration every, Duration until);
 
-  /// All committed commands, in log order, and how many of them this life of a server has reported.
+  /// All committed commands, in log order, and how many of them this incarnation of a server has
+  /// reported.
   const std::vector<Committed>& committed() const { return agreement_.committed(); }
   std::size_t committed_at(NodeId id) const { return agreement_.committed_at(id); }
 
@@ -101,13 +102,14 @@ class LogCluster {
 
  protected:
   /// The first servers are the members, `config.servers`. The `spares` are more.
-  LogCluster(World& world, const consensus::Config& config, std::size_t spares, Sources sources);
+  LogCluster(World& world, const consensus::Config& config, std::size_t spares,
+             Citations citations);
 
   /// Adds all servers to the world, and returns them.
   const std::vector<NodeId>& start(const sim::Factory& make);
   void set_links(const std::vector<std::vector<NodeId>>& groups);
 
-  virtual void hear(NodeId id, const Bytes& bytes);
+  virtual void on_output(NodeId id, const Bytes& bytes);
   /// Whether a server has this entry, or had it when it was last up.
   virtual bool holds(NodeId id, const Committed& committed) const = 0;
   virtual bool has_caught_up(NodeId id) const;
@@ -115,8 +117,8 @@ class LogCluster {
   World& world_;
   std::vector<NodeId> servers_;
   std::vector<NodeId> members_;  // the latest committed ones
-  Agreement agreement_;
-  std::map<std::string, std::set<NodeId>> executed_;  // by whom, in any of their lives
+  AgreementChecker agreement_;
+  std::map<std::string, std::set<NodeId>> executed_;  // by whom, in any of their incarnations
 
  private:
   const std::vector<NodeId>& or_members(const std::vector<NodeId>& among) const {
@@ -125,7 +127,7 @@ class LogCluster {
 
   Duration election_timeout_;
   Duration heartbeat_interval_;
-  Sources sources_;
+  Citations citations_;
   std::uint64_t last_command_ = 0;
 };
 

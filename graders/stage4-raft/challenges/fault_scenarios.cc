@@ -7,7 +7,7 @@ namespace {
 
 /// The network fails for so short a time that nobody needs a new leader.
 void lose_messages(World& world, WatchedLog& cluster, bool only_replies) {
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const Term term = cluster.status(leader).term;
   world.drop([=](const Envelope& sent) { return !only_replies || sent.to == leader; });
   cluster.propose(leader);
@@ -22,7 +22,7 @@ void lose_messages(World& world, WatchedLog& cluster, bool only_replies) {
 
 /// No group is a majority, and each message arrives twice.
 void split_into_pairs(World& world, WatchedLog& cluster) {
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster.others({leader});
   cluster.connect({{leader, rest[0]}, {rest[1], rest[2]}});
   world.duplicate([](const Envelope&) { return true; });
@@ -32,7 +32,7 @@ void split_into_pairs(World& world, WatchedLog& cluster) {
 }
 
 /// Only the leader knows that its last command is committed.
-void commit_in_secret(World& world, WatchedLog& cluster, NodeId leader) {
+void commit_and_isolate(World& world, WatchedLog& cluster, NodeId leader) {
   const std::string command = cluster.propose(leader);
   world.run_until([&] { return cluster.is_committed(command); }, cluster.heartbeats(10));
   world.isolate(leader);
@@ -41,10 +41,10 @@ void commit_in_secret(World& world, WatchedLog& cluster, NodeId leader) {
 /// The leader fails, in five servers together with the `second` of the others.
 void replace_the_leader(World& world, WatchedLog& cluster, std::size_t second) {
   for (int round = 0; round < 3; ++round) {
-    const NodeId leader = cluster.wait_for_a_working_leader();
+    const NodeId leader = cluster.wait_for_committing_leader();
     std::vector<NodeId> failed = {leader};
     if (cluster.servers().size() == 5) failed.push_back(cluster.others({leader})[second]);
-    commit_in_secret(world, cluster, leader);
+    commit_and_isolate(world, cluster, leader);
     cluster.propose_many(leader, 3);
     for (const NodeId id : failed) {
       world.isolate(id);
@@ -61,7 +61,7 @@ void replace_the_leader(World& world, WatchedLog& cluster, std::size_t second) {
 
 /// A server misses many commands. Then it returns, and is the first to miss the leader.
 void leave_a_straggler(World& world, WatchedLog& cluster, std::size_t which, bool leader_stays) {
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId straggler = cluster.others({leader})[which];
   world.isolate(straggler);
   cluster.propose_many(leader, 30, 40);
@@ -80,7 +80,7 @@ void leave_a_straggler(World& world, WatchedLog& cluster, std::size_t which, boo
 /// A leader's commands reach one follower, and are overwritten. Much later that server leads again,
 /// and reaches one other follower. Then the first follower's replies arrive.
 void repeat_old_replies(World& world, WatchedLog& cluster) {
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster.others({leader});
   const Duration late = 6s;
   const Duration again = world.now() + late;
@@ -124,7 +124,7 @@ void plan_a_crash(World& world, WatchedLog& cluster, Crash how, int chosen) {
 /// One of three servers has missed the last commands, and the leader is gone. The others elect a
 /// new one and get a command, and one of them crashes on the way. A single server only gets the
 /// command.
-void crash_on_the_way(World& world, WatchedLog& cluster, Crash how, int chosen) {
+void crash_during_failover(World& world, WatchedLog& cluster, Crash how, int chosen) {
   const NodeId leader = cluster.wait_for_leader();
   std::vector<NodeId> rest = {leader};
   world.run_for(50ms);
@@ -132,7 +132,7 @@ void crash_on_the_way(World& world, WatchedLog& cluster, Crash how, int chosen) 
     rest = cluster.others({leader});
     world.cut_one_way(leader, rest[world.seed() % 2]);
     cluster.propose(leader);
-    commit_in_secret(world, cluster, leader);
+    commit_and_isolate(world, cluster, leader);
   }
   plan_a_crash(world, cluster, how, chosen);
   const NodeId next = cluster.wait_for_leader(rest);
@@ -183,16 +183,18 @@ void expect_old_replies_to_count_for_nothing(MakeLog make) {
 }
 
 void expect_to_survive_a_crash_in_each_step(MakeLog make) {
-  const auto play = [=](std::size_t size, Crash how, int steps, std::uint64_t runs) {
+  const auto run_scenario = [=](std::size_t size, Crash how, int steps, std::uint64_t runs) {
     for (int chosen = 0; chosen < steps; ++chosen) {
-      simulate({.options = limited, .runs = runs},
-               [=](World& world) { crash_on_the_way(world, *make(world, size, {}), how, chosen); });
+      simulate({.options = limited, .runs = runs}, [=](World& world) {
+        crash_during_failover(world, *make(world, size, {}), how, chosen);
+      });
     }
   };
-  play(1, Crash::before_writes, 1, 1);
-  play(3, Crash::before_writes, 8, 3);
-  play(3, Crash::after_all, 8, 3);
-  play(3, Crash::between_writes, 2, 30);  // luck decides whether the disk keeps the first write
+  run_scenario(1, Crash::before_writes, 1, 1);
+  run_scenario(3, Crash::before_writes, 8, 3);
+  run_scenario(3, Crash::after_all, 8, 3);
+  run_scenario(3, Crash::between_writes, 2,
+               30);  // luck decides whether the disk keeps the first write
 }
 
 }  // namespace octet::raft::trial

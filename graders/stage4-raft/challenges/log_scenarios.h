@@ -2,7 +2,7 @@
 
 #include "graders/stage4-raft/challenges/watched_log.h"
 
-/// Scenarios for the rules of any-log.md. Multi-Paxos, Viewstamped Replication and ZAB all play
+/// Scenarios for the rules of any-log.md. Multi-Paxos, Viewstamped Replication and ZAB all run
 /// them. Each function simulates worlds of its own.
 namespace octet::raft::trial {
 
@@ -24,10 +24,10 @@ void expect_to_survive_a_crash_in_each_step(MakeLog make);
 // Many faults at once (random_scenarios.cc).
 
 /// One majority after the other gets a short time to elect a leader and commit something.
-void expect_to_survive_handovers(MakeLog make);
-void expect_to_survive_turmoil(MakeLog make);
+void expect_to_survive_rotating_majorities(MakeLog make);
+void expect_to_survive_the_nemesis(MakeLog make);
 
-/// Plays the simulated tests of part 4d with the store on this protocol.
+/// Runs the simulated tests of part 4d with the store on this protocol.
 void expect_the_store_to_work(MakeLog make, consensus::Algorithm algorithm);
 
 }  // namespace octet::raft::trial

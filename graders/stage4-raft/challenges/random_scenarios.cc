@@ -1,5 +1,5 @@
 #include "graders/dsl/random.h"
-#include "graders/stage4-raft/any-log/shaking.h"
+#include "graders/stage4-raft/any-log/nemesis.h"
 #include "graders/stage4-raft/challenges/log_scenarios.h"
 
 namespace octet::raft::trial {
@@ -9,14 +9,14 @@ namespace {
 void elect_or_interrupt(World& world, WatchedLog& cluster, const std::vector<NodeId>& group,
                         Random& random) {
   const std::size_t terms = cluster.terms();
-  const Duration patience = 6 * cluster.election_timeout();
+  const Duration timeout = 6 * cluster.election_timeout();
   if (random.below(4) == 0) {
     for (auto changes = 1 + random.below(5); changes > 0 && cluster.terms() == terms; --changes) {
       wait_for_a_change(world, cluster, 2 * cluster.election_timeout());
     }
   } else {
     const auto status = [&](NodeId id) { return cluster.status(id); };
-    world.run_until([&] { return latest_leader(world, group, status).has_value(); }, patience);
+    world.run_until([&] { return latest_leader(world, group, status).has_value(); }, timeout);
   }
   world.run_for(one_of<Duration>(random, {0ms, 0ms, 5ms, 12ms, 40ms}));
 }
@@ -36,8 +36,8 @@ void propose_to_some(World& world, WatchedLog& cluster, const std::vector<NodeId
   }
 }
 
-void hand_over(World& world, WatchedLog& cluster, Random& random) {
-  make_messages_late(world, cluster.election_timeout(), random);
+void rotate_majorities(World& world, WatchedLog& cluster, Random& random) {
+  inject_network_faults(world, cluster.election_timeout(), random);
   for (int round = 0; round < 12; ++round) {
     const NodeId left_out =
         one_of(random, cluster.leaders().empty() || random.below(4) == 0 ? cluster.servers()
@@ -58,15 +58,15 @@ void hand_over(World& world, WatchedLog& cluster, Random& random) {
   cluster.expect_agreement();
 }
 
-/// Plays a scenario with clusters of many sizes and configurations.
-void play_often(MakeLog make, std::uint64_t runs, const std::vector<std::size_t>& sizes,
-                void (*play)(World&, WatchedLog&, Random&)) {
+/// Runs a scenario with clusters of many sizes and configurations.
+void run_randomized(MakeLog make, std::uint64_t runs, const std::vector<std::size_t>& sizes,
+                    void (*run_scenario)(World&, WatchedLog&, Random&)) {
   std::size_t terms = 0;
   simulate({.options = limited, .runs = runs}, [&](World& world) {
     Random random(world.seed(), "turmoil");
-    const consensus::Config config = drawn(consensus::Config(), random);
+    const consensus::Config config = randomized(consensus::Config(), random);
     const auto cluster = make(world, one_of(random, sizes), config);
-    play(world, *cluster, random);
+    run_scenario(world, *cluster, random);
     terms += cluster->terms();
   });
   EXPECT_GT(terms, 2 * runs) << "too few leaders were elected for this test to prove much";
@@ -74,13 +74,13 @@ void play_often(MakeLog make, std::uint64_t runs, const std::vector<std::size_t>
 
 }  // namespace
 
-void expect_to_survive_handovers(MakeLog make) {
-  play_often(make, 120, {3, 3, 5}, hand_over);
+void expect_to_survive_rotating_majorities(MakeLog make) {
+  run_randomized(make, 120, {3, 3, 5}, rotate_majorities);
 }
 
-void expect_to_survive_turmoil(MakeLog make) {
-  play_often(make, 25, turmoil_sizes, [](World& world, WatchedLog& cluster, Random& random) {
-    shake(world, cluster, random);
+void expect_to_survive_the_nemesis(MakeLog make) {
+  run_randomized(make, 25, cluster_sizes, [](World& world, WatchedLog& cluster, Random& random) {
+    run_nemesis(world, cluster, random);
   });
 }
 

@@ -6,7 +6,7 @@ namespace octet::raft::trial {
 namespace {
 
 void report_the_same(World& world, WatchedLog& cluster) {
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const std::size_t terms = cluster.terms();
   const std::size_t before = cluster.committed().size();
   const std::string bytes("\0\xff \n", 4);
@@ -28,7 +28,7 @@ void report_the_same(World& world, WatchedLog& cluster) {
 
 /// More commands at once than a leader may want to have in flight.
 void take_a_burst(WatchedLog& cluster) {
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   cluster.propose_many(leader, 299);
   cluster.wait_until_committed(cluster.propose(leader), cluster.servers(),
                                cluster.election_bound());
@@ -40,17 +40,17 @@ void count_the_cost(World& world, WatchedLog& cluster) {
   constexpr std::size_t commands = 40;
   constexpr std::size_t bytes = 2'000;
   constexpr Duration every = 73ms;
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const auto traffic = measure(world, cluster.servers());
-  std::size_t quick = 0;
+  std::size_t fast = 0;
   for (std::size_t i = 0; i < commands; ++i) {
     const std::string command = cluster.propose(leader, bytes);
     world.run_for(3 * one_way);
-    if (cluster.has_executed(leader, command)) ++quick;
+    if (cluster.has_executed(leader, command)) ++fast;
     world.run_for(every - 3 * one_way);
   }
-  EXPECT_GE(2 * quick, commands) << "the leader committed only " << quick << " of " << commands
-                                 << " commands within one and a half round trips (L5)";
+  EXPECT_GE(2 * fast, commands) << "the leader committed only " << fast << " of " << commands
+                                << " commands within one and a half round trips (L5)";
   const auto heartbeats = static_cast<std::size_t>(commands * every / cluster.heartbeats(1)) + 1;
   const std::size_t messages = 20 * commands + 20 * heartbeats;
   EXPECT_LE(traffic->messages, messages) << "messages for " << commands << " commands (L5)";
@@ -77,7 +77,7 @@ void expect_commands_to_be_cheap(MakeLog make) {
 void expect_the_store_to_work(MakeLog make, consensus::Algorithm algorithm) {
   // A store that ignores `algorithm` would pass the rest without this protocol.
   simulate({.options = limited}, [=](World& world) { make(world, 3, {})->expect_progress(); });
-  const kv::trial::StoresUse stores(algorithm);
+  const kv::trial::ScopedAlgorithm stores(algorithm);
   for (const grading::GradedTest& test : grading::graded_tests()) {
     if (test.suite != "Store" && test.suite != "Once" && test.suite != "Outcomes") continue;
     grading::tell(fmt::format("the scenarios of {}.{} begin", test.suite, test.name));

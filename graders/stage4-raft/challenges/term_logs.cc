@@ -8,21 +8,22 @@
 
 namespace octet::raft::trial {
 
-std::string TermLogs::join(NodeId id, Term term, std::span<const Entry> log) {
+std::string TermLogChecker::join(NodeId id, Term term, std::span<const Entry> log) {
   const auto is_older = [=](const Entry& entry) { return entry.term < term; };
   const auto inherited = static_cast<std::size_t>(std::ranges::count_if(log, is_older));
   Log& known = terms_.try_emplace(term, Log{id, inherited}).first->second;
   const auto [own, other] = std::ranges::mismatch(log, known.entries);
   if (own != log.end() && other != known.entries.end()) {
     return fmt::format("{} is in {} {} and has {} at index {}, but the log of that {} has {} ({})",
-                       name(id), words_.term, number(term), text_of(*own), own - log.begin() + 1,
-                       words_.term, text_of(*other), words_.one_log);
+                       name(id), vocabulary_.term, number(term), text_of(*own),
+                       own - log.begin() + 1, vocabulary_.term, text_of(*other),
+                       vocabulary_.one_log);
   }
   if (inherited != known.inherited) {
     return fmt::format("{} began {} {} with {} of earlier {}s, but {} is in that {} with {} ({})",
-                       name(known.first), words_.term, number(term),
-                       count_of(known.inherited, "command"), words_.term, name(id), words_.term,
-                       inherited, words_.one_log);
+                       name(known.first), vocabulary_.term, number(term),
+                       count_of(known.inherited, "command"), vocabulary_.term, name(id),
+                       vocabulary_.term, inherited, vocabulary_.one_log);
   }
   known.entries.insert(known.entries.end(), own, log.end());
   known.lengths[id] = std::max(known.lengths[id], log.size());
@@ -33,13 +34,13 @@ std::string TermLogs::join(NodeId id, Term term, std::span<const Entry> log) {
   return "";
 }
 
-std::string TermLogs::wrong_commit_index(NodeId id, Index commit_index) const {
+std::string TermLogChecker::check_commit_index(NodeId id, Index commit_index) const {
   if (number(commit_index) <= on_majority_) return "";
   return fmt::format("{} commits index {}, but no majority has had that entry in one {} ({})",
-                     name(id), number(commit_index), words_.term, words_.commit);
+                     name(id), number(commit_index), vocabulary_.term, vocabulary_.commit);
 }
 
-std::size_t TermLogs::members(Term term) const {
+std::size_t TermLogChecker::members(Term term) const {
   return terms_.contains(term) ? terms_.at(term).lengths.size() : 0;
 }
 

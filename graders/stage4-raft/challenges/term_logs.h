@@ -12,20 +12,21 @@ namespace octet::raft::trial {
 /// The logs of Viewstamped Replication and ZAB. In both, a server that joins a term takes the whole
 /// log with which its leader began, and then only appends the leader's entries. An entry is
 /// committed when a majority has it in one term.
-class TermLogs {
+class TermLogChecker {
  public:
   /// How the protocol calls a term, and the numbers of its two rules.
-  struct Words {
+  struct Vocabulary {
     std::string_view term;
     std::string_view one_log;
     std::string_view commit;
   };
 
-  TermLogs(std::size_t majority, Words words) : majority_(majority), words_(words) {}
+  TermLogChecker(std::size_t majority, Vocabulary vocabulary)
+      : majority_(majority), vocabulary_(vocabulary) {}
 
   /// A server has joined this term, and has this log. Returns what is wrong, or "".
   std::string join(NodeId id, Term term, std::span<const Entry> log);
-  std::string wrong_commit_index(NodeId id, Index commit_index) const;
+  std::string check_commit_index(NodeId id, Index commit_index) const;
 
   /// How many servers have ever joined this term.
   std::size_t members(Term term) const;
@@ -41,7 +42,7 @@ class TermLogs {
   };
 
   std::size_t majority_;
-  Words words_;
+  Vocabulary vocabulary_;
   std::map<Term, Log> terms_;
   std::size_t on_majority_ = 0;  // the most entries that a majority has had in one term
 };

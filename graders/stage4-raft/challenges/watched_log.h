@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "graders/stage4-raft/any-log/knowledge.h"
+#include "graders/stage4-raft/any-log/causality_tracker.h"
 #include "graders/stage4-raft/any-log/log_cluster.h"
 #include "graders/stage4-raft/watched_node.h"
 
@@ -25,15 +25,15 @@ class WatchedLog : public LogCluster {
  protected:
   WatchedLog(World& world, const consensus::Config& config);
 
-  /// Starts the servers. After each step, `see` takes note of the new View and judges it.
+  /// Starts the servers. After each step, `observe` takes note of the new View and checks it.
   template <class View>
   void watch(std::unique_ptr<AnyNode> (*make)(const consensus::Config&),
-             std::function<void(const StepOf<View>&)> see) {
-    const auto report = [this, see](const StepOf<View>& step) {
+             std::function<void(const StepOf<View>&)> observe) {
+    const auto report = [this, observe](const StepOf<View>& step) {
       statuses_.try_emplace(step.id, step.view.status);
-      knowledge_.receive(step);
-      knowledge_.send(step, step.view.status.is_recovering ? Term{0} : step.view.status.term);
-      see(step);
+      causality_.receive(step);
+      causality_.send(step, step.view.status.is_recovering ? Term{0} : step.view.status.term);
+      observe(step);
       check_step(step, step.view.status);
       if (after_step) after_step(step);
     };
@@ -42,15 +42,15 @@ class WatchedLog : public LogCluster {
     });
   }
 
-  /// Fails the world after this event, unless `wrong` is empty. The first objection counts.
-  void object(std::string wrong);
+  /// Fails the world after this event, unless `violation` is empty. The first violation counts.
+  void report_violation(std::string violation);
 
-  /// Objects if the server cannot know that a majority has joined this term. `does` says why it
-  /// must.
+  /// Reports a violation if the server cannot know that a majority has joined this term. `does`
+  /// says why it must.
   void check_elected(NodeId id, Term term, std::string_view does);
 
-  /// Objects if a leader of this term lacks a committed entry.
-  void check_complete(NodeId leader, Term term, std::string_view rule);
+  /// Reports a violation if a leader of this term lacks a committed entry.
+  void check_leader_completeness(NodeId leader, Term term, std::string_view rule);
 
   consensus::Config config_;
 
@@ -61,8 +61,8 @@ class WatchedLog : public LogCluster {
 
   std::map<NodeId, Status> statuses_;
   std::map<Term, NodeId> leaders_;
-  Knowledge knowledge_;
-  std::string wrong_;
+  CausalityTracker causality_;
+  std::string violation_;
 };
 
 /// Makes a cluster of one of the three protocols.

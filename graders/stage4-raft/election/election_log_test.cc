@@ -8,17 +8,17 @@ namespace {
 /// of a newer term. Then that server and one of the others must elect a leader.
 void elect_from_a_long_and_a_new_log(World& world) {
   Cluster cluster(world, 3);
-  const NodeId old = cluster.wait_for_a_working_leader();
+  const NodeId old = cluster.wait_for_committing_leader();
   world.isolate(old);
   cluster.propose_many(old, 5);
   const std::vector<NodeId> others = cluster.others({old});
-  const NodeId leader = cluster.wait_for_a_settled_leader(others);
+  const NodeId leader = cluster.wait_for_stable_leader(others);
   cluster.wait_until_committed(cluster.propose(leader), others, 2s);
   const NodeId newer = cluster.others({old, leader}).front();
   EXPECT_GT(cluster.view(old).log.size(), cluster.view(newer).log.size())
       << "the test proves nothing unless the old log is longer";
   world.crash(leader).heal();
-  const NodeId winner = cluster.wait_for_a_settled_leader({old, newer});
+  const NodeId winner = cluster.wait_for_stable_leader({old, newer});
   EXPECT_EQ(winner, newer) << "the log of " << name(old)
                            << " is longer, but its last term is older";
   cluster.wait_until_committed(cluster.propose(winner), {old, newer}, 2s);
@@ -33,7 +33,7 @@ GRADED_TEST(Election, TheNewerLogWins, 1,
 /// committed or does not know it yet.
 void elect_from_a_short_and_a_long_log(World& world, bool knows_it) {
   Cluster cluster(world, 3);
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId behind = cluster.others({leader}).front();
   const NodeId ahead = cluster.others({leader, behind}).front();
   world.partition({{leader, ahead}});
@@ -42,7 +42,7 @@ void elect_from_a_short_and_a_long_log(World& world, bool knows_it) {
   if (knows_it) know.push_back(ahead);
   cluster.wait_until_committed(cluster.propose(leader), know, 2s);
   world.crash(leader).heal();
-  EXPECT_EQ(cluster.wait_for_a_settled_leader({behind, ahead}), ahead)
+  EXPECT_EQ(cluster.wait_for_stable_leader({behind, ahead}), ahead)
       << name(behind) << " lacks committed entries";
   cluster.expect_progress({behind, ahead});
 }
@@ -51,13 +51,13 @@ void elect_from_a_short_and_a_long_log(World& world, bool knows_it) {
 /// win the next election.
 void depose_the_longer_log(World& world) {
   Cluster cluster(world, 3);
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId behind = cluster.others({leader}).front();
   const NodeId last = cluster.others({leader}).back();
   world.isolate(behind);
   cluster.wait_until_committed(cluster.propose(leader), {leader}, 2s);
   world.run_for(2s).crash(last).heal();
-  EXPECT_EQ(cluster.wait_for_a_settled_leader({behind, leader}), leader)
+  EXPECT_EQ(cluster.wait_for_stable_leader({behind, leader}), leader)
       << name(behind) << " lacks committed entries";
   cluster.expect_progress({behind, leader});
 }
@@ -71,32 +71,32 @@ GRADED_TEST(Election, TheLongerLogWins, 1,
   simulate({.options = limited, .runs = 5}, depose_the_longer_log);
 }
 
-GRADED_TEST(Election, AnOldLeaderIsNotHeard, 1,
+GRADED_TEST(Election, AStaleLeaderIsIgnored, 1,
             "a leader of an earlier term changes nothing at the other servers (4a.2)") {
   simulate({.options = limited, .runs = 5}, [](World& world) {
     Cluster cluster(world, 3);
-    const NodeId old = cluster.wait_for_a_settled_leader();
+    const NodeId old = cluster.wait_for_stable_leader();
     world.isolate(old);
     cluster.propose_many(old, 5);
     const std::vector<NodeId> others = cluster.others({old});
-    const NodeId leader = cluster.wait_for_a_settled_leader(others);
+    const NodeId leader = cluster.wait_for_stable_leader(others);
     cluster.wait_until_committed(cluster.propose(leader), others, 2s);
     world.crash(leader).heal().run_for(50ms);  // the old leader does not know the later term yet
-    cluster.wait_for_a_settled_leader(cluster.others({leader}));
+    cluster.wait_for_stable_leader(cluster.others({leader}));
     cluster.expect_progress(cluster.others({leader}));
   });
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Cluster cluster(world, 5);
-    elect_beside_a_deaf_leader(world, cluster);
+    elect_despite_a_send_only_leader(world, cluster);
   });
 }
 
-GRADED_TEST(Election, TermsSpread, 1,
+GRADED_TEST(Election, AVoterAdoptsAHigherTerm, 1,
             "a server adopts the later term of a candidate, even when it refuses its vote "
             "(4a.2)") {
   simulate({.options = limited, .runs = 5}, [](World& world) {
     Cluster cluster(world, 5);
-    const NodeId leader = cluster.wait_for_a_settled_leader();
+    const NodeId leader = cluster.wait_for_stable_leader();
     const NodeId stale = cluster.others({leader}).front();
     const NodeId voter = cluster.others({leader}).back();
     world.isolate(stale);
@@ -108,8 +108,8 @@ GRADED_TEST(Election, TermsSpread, 1,
     for (int i = 0; i < 10; ++i) {
       const Term before = cluster.view(stale).term;
       asked->messages = 0;
-      const auto stands = [&] { return cluster.view(stale).term > before; };
-      if (!world.run_until(stands, 2s)) break;
+      const auto campaigns = [&] { return cluster.view(stale).term > before; };
+      if (!world.run_until(campaigns, 2s)) break;
       world.run_for(50ms);
       if (asked->messages == 0) continue;
       EXPECT_GE(number(cluster.view(voter).term), number(before) + 1)
@@ -117,7 +117,7 @@ GRADED_TEST(Election, TermsSpread, 1,
           << ", a candidate of a later term, has sent it a message";
     }
     world.heal();
-    cluster.wait_for_a_settled_leader();
+    cluster.wait_for_stable_leader();
   });
 }
 

@@ -1,35 +1,35 @@
-#include "graders/stage4-raft/turmoil.h"
+#include "graders/stage4-raft/nemesis_runs.h"
 
 /// Elections under random faults (§5.2).
 namespace octet::raft::trial {
 namespace {
 
-GRADED_TEST(Election, CutsAndPauses, 1,
+GRADED_TEST(Election, PartitionsAndPauses, 1,
             "at most one server leads in a term, despite partitions, one-way cuts and pauses (4a.1 "
             "to 4a.4, 4a.6)") {
   const sim::WorldOptions options = {
-      .network = {.duplication = 100'000, .long_delay = 20'000, .longest_delay = 3s},
+      .network = {.duplication = 10_percent, .long_delay = 2_percent, .longest_delay = 3s},
       .max_events = 500'000};
   for (const std::size_t size : {3U, 5U, 7U}) {
-    const sim::Storm storm{.nodes = servers_of_size(size),
-                           .end = 20s,
-                           .longest = 4s,
-                           .pauses = 6,
-                           .cuts = 10,
-                           .partitions = 6,
-                           .drifts = 2};
-    simulate({.options = options, .storm = storm, .runs = 6}, [&](World& world) {
+    const sim::Storm schedule{.nodes = servers_of_size(size),
+                              .end = 20s,
+                              .longest = 4s,
+                              .pauses = 6,
+                              .cuts = 10,
+                              .partitions = 6,
+                              .drifts = 2};
+    simulate({.options = options, .storm = schedule, .runs = 6}, [&](World& world) {
       WatchedCluster cluster(world, size);
       world.run_for(25s);
-      cluster.wait_for_a_settled_leader();
+      cluster.wait_for_stable_leader();
     });
   }
 }
 
-GRADED_TEST(Election, EachStepIsRight, 1,
+GRADED_TEST(Election, StepInvariants, 1,
             "each step of a server follows the rules of elections, with any logs and any late "
             "messages (4a.1 to 4a.7)") {
-  simulate_turmoil({.crashes = false, .runs = 120});
+  simulate_with_nemesis({.crashes = false, .runs = 120});
 }
 
 }  // namespace

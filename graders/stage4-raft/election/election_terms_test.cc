@@ -4,11 +4,12 @@
 namespace octet::raft::trial {
 namespace {
 
-GRADED_TEST(Election, AnAnswerDeposes, 1, "a candidate adopts the later term of a reply (4a.2)") {
+GRADED_TEST(Election, AHigherTermInAReply, 1,
+            "a candidate adopts the later term of a reply (4a.2)") {
   expect_candidates_to_adopt_terms();
 }
 
-GRADED_TEST(Election, ACandidateFollows, 1,
+GRADED_TEST(Election, ACandidateStepsDown, 1,
             "a candidate becomes a follower when it hears from the leader of its term "
             "(4a.2)") {
   expect_candidates_to_follow();

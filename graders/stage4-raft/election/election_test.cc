@@ -13,13 +13,13 @@
 namespace octet::raft::trial {
 namespace {
 
-GRADED_TEST(Election, OneLeads, 1,
+GRADED_TEST(Election, InitialElection, 1,
             "servers that reach each other elect one leader, and the others follow it in "
             "its term (4a.1, 4a.6)") {
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) {
     simulate({.options = limited, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
-      const NodeId leader = cluster.wait_for_a_settled_leader();
+      const NodeId leader = cluster.wait_for_stable_leader();
       for (const NodeId id : cluster.servers()) {
         const View now = cluster.view(id);
         EXPECT_EQ(now.role, id == leader ? Role::leader : Role::follower) << name(id);
@@ -37,7 +37,7 @@ GRADED_TEST(Election, TheLeaderStays, 1,
   for (const std::size_t size : {3U, 5U}) {
     simulate({.options = slow, .runs = 3}, [&](World& world) {
       Cluster cluster(world, size);
-      const NodeId leader = cluster.wait_for_a_settled_leader();
+      const NodeId leader = cluster.wait_for_stable_leader();
       const Term term = cluster.view(leader).term;
       world.run_for(120s);
       for (const NodeId id : cluster.servers()) {
@@ -64,7 +64,7 @@ GRADED_TEST(Election, AMajorityElects, 1,
       EXPECT_EQ(cluster.figure3().leaders().size(), 0U)
           << "a server became leader, although none of them reached a majority";
       world.heal();
-      cluster.wait_for_a_settled_leader();
+      cluster.wait_for_stable_leader();
     });
   };
   for (const Config& config : {Config(), with_long_timeouts()}) {
@@ -76,7 +76,7 @@ GRADED_TEST(Election, AMajorityElects, 1,
 }
 
 /// The followers heard from the leader at most a heartbeat interval before it crashed.
-void expect_patience(World& world, const Cluster& cluster, Term term) {
+void expect_no_early_election(World& world, const Cluster& cluster, Term term) {
   world.run_for(cluster.config().election_timeout / 3);
   for (const NodeId id : cluster.servers()) {
     if (!world.is_up(id)) continue;
@@ -107,11 +107,11 @@ GRADED_TEST(Election, ALeaderIsReplaced, 1,
       Cluster cluster(world, size);
       Term last{};
       for (std::size_t up = size; up >= cluster.majority(); --up) {
-        const NodeId leader = cluster.wait_for_a_settled_leader();
+        const NodeId leader = cluster.wait_for_stable_leader();
         EXPECT_GT(number(cluster.view(leader).term), number(last));
         last = cluster.view(leader).term;
         world.crash(leader);
-        expect_patience(world, cluster, last);
+        expect_no_early_election(world, cluster, last);
         for (const NodeId id : cluster.servers()) world.jump_clock(id, -1h);  // the wall clock only
         if (up > cluster.majority()) expect_an_election(world, cluster, last);
       }
@@ -122,19 +122,19 @@ GRADED_TEST(Election, ALeaderIsReplaced, 1,
   }
 }
 
-GRADED_TEST(Election, ADeposedLeaderFollows, 1,
+GRADED_TEST(Election, ADeposedLeaderStepsDown, 1,
             "a leader that was isolated sees the later term when it returns, and becomes a "
             "follower (4a.2)") {
   for (const std::size_t size : {3U, 5U}) {
     simulate({.options = limited, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
-      const NodeId old = cluster.wait_for_a_settled_leader();
+      const NodeId old = cluster.wait_for_stable_leader();
       const Term term = cluster.view(old).term;
       world.isolate(old);
-      const NodeId leader = cluster.wait_for_a_settled_leader(cluster.others({old}));
+      const NodeId leader = cluster.wait_for_stable_leader(cluster.others({old}));
       EXPECT_GT(number(cluster.view(leader).term), number(term));
       world.heal();
-      const NodeId last = cluster.wait_for_a_settled_leader();
+      const NodeId last = cluster.wait_for_stable_leader();
       EXPECT_EQ(cluster.leaders(), std::vector<NodeId>{last});
       EXPECT_GT(number(cluster.view(old).term), number(term));
     });

@@ -6,7 +6,7 @@
 namespace octet::raft::trial {
 namespace {
 
-GRADED_TEST(Election, CopiesAreOneVote, 1, "a duplicated vote counts once (4a.4)") {
+GRADED_TEST(Election, DuplicateVotesCountOnce, 1, "a duplicated vote counts once (4a.4)") {
   expect_one_vote_of_each_server();
 }
 
@@ -15,7 +15,7 @@ GRADED_TEST(Election, OldVotesDoNotCount, 1,
   expect_old_votes_not_to_count();
 }
 
-GRADED_TEST(Election, TheTimesAreKept, 1,
+GRADED_TEST(Election, RandomizedTimeouts, 1,
             "heartbeats and elections keep the configured times, and each timeout is a new random "
             "one (4a.6, 4a.7)") {
   expect_the_configured_times();
@@ -31,7 +31,7 @@ GRADED_TEST(Election, SplitVotesEnd, 1,
       Cluster cluster(world, size);
       world.drop([](const Envelope&) { return true; });
       world.run_for(2 * cluster.config().election_timeout).heal();
-      cluster.wait_for_a_settled_leader();
+      cluster.wait_for_stable_leader();
     });
   }
 }

@@ -1,28 +1,28 @@
 // Part 4j: Paxos in each slot of a log. Most scenarios are those of every log, in any-log/. In all
-// of them, slots.h checks each vote.
+// of them, multi_paxos_cluster.h checks each vote.
 
 #include <algorithm>
 
 #include "graders/stage4-raft/challenges/log_scenarios.h"
-#include "graders/stage4-raft/multi-paxos/slots.h"
+#include "graders/stage4-raft/multi-paxos/multi_paxos_cluster.h"
 
 namespace octet::multi_paxos::trial {
 namespace {
 
-constexpr MakeLog slots = make_log<Slots>;
+constexpr MakeLog make_cluster = make_log<MultiPaxosCluster>;
 
 GRADED_TEST(MultiPaxos, AStableLeader, 1,
             "a leader commits each command in one round trip, and all servers report the same "
             "(L1, L2, L4, L5)") {
-  expect_all_to_report_the_same(slots);
-  expect_commands_to_be_cheap(slots);
-  expect_lost_messages_to_be_repeated(slots);
+  expect_all_to_report_the_same(make_cluster);
+  expect_commands_to_be_cheap(make_cluster);
+  expect_lost_messages_to_be_repeated(make_cluster);
 }
 
 /// The followers miss some commands of the leader and get the next one. Then the leader crashes.
 void leave_a_hole(World& world, std::size_t missed) {
-  const auto cluster = slots(world, 3, {});
-  const NodeId leader = cluster->wait_for_a_working_leader();
+  const auto cluster = make_cluster(world, 3, {});
+  const NodeId leader = cluster->wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster->others({leader});
   world.drop([=](const Envelope& sent) { return sent.from == leader; });
   cluster->propose_many(leader, missed);
@@ -48,7 +48,7 @@ void leave_a_hole(World& world, std::size_t missed) {
 /// The leader is isolated as soon as it has learned a slot. Its successor then reaches only this
 /// server, and must finish the slot with it. Returns the successor.
 NodeId finish_a_learned_slot(LogCluster& cluster) {
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster.others({leader});
   cluster.wait_until_committed(cluster.propose(leader), {leader}, cluster.election_bound());
   cluster.connect({rest});
@@ -62,8 +62,8 @@ NodeId finish_a_learned_slot(LogCluster& cluster) {
 /// An isolated leader takes more commands than it may have open slots. Later it leads again,
 /// without a restart.
 void lead_again(World& world) {
-  const auto cluster = slots(world, 3, {});
-  const NodeId first = cluster->wait_for_a_working_leader();
+  const auto cluster = make_cluster(world, 3, {});
+  const NodeId first = cluster->wait_for_committing_leader();
   cluster->connect({cluster->others({first})});
   cluster->propose_many(first, 300);
   cluster->expect_progress(cluster->others({first}));
@@ -78,30 +78,30 @@ void lead_again(World& world) {
 GRADED_TEST(MultiPaxos, ANewLeader, 1,
             "a new leader finishes the slots of its predecessor and fills the holes between them "
             "(L4, 4j.2, 4j.4)") {
-  expect_leaders_to_be_replaced(slots);
+  expect_leaders_to_be_replaced(make_cluster);
   for (const std::size_t missed : {1U, 3U}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) { leave_a_hole(world, missed); });
   }
   simulate({.options = limited, .runs = 2}, lead_again);
-  expect_stragglers_to_catch_up(slots);
-  expect_old_replies_to_count_for_nothing(slots);
+  expect_stragglers_to_catch_up(make_cluster);
+  expect_old_replies_to_count_for_nothing(make_cluster);
 }
 
-GRADED_TEST(MultiPaxos, HalfFinishedBallots, 1,
+GRADED_TEST(MultiPaxos, InterruptedBallots, 1,
             "a chosen entry stays, wherever leaders are interrupted and acceptors crash (L3, 4j.1 "
             "to 4j.3)") {
-  expect_to_survive_a_crash_in_each_step(slots);
-  expect_to_survive_handovers(slots);
+  expect_to_survive_a_crash_in_each_step(make_cluster);
+  expect_to_survive_rotating_majorities(make_cluster);
 }
 
 GRADED_TEST(MultiPaxos, RandomFaults, 1,
             "all rules hold when faults come at the moments of promises and votes (L1 to L4)") {
-  expect_to_survive_turmoil(slots);
+  expect_to_survive_the_nemesis(make_cluster);
 }
 
-GRADED_TEST(MultiPaxos, TheStore, 1,
+GRADED_TEST(MultiPaxos, KeyValueStore, 1,
             "your store passes the simulated tests of 4d on this log (L6)") {
-  expect_the_store_to_work(slots, Algorithm::multi_paxos);
+  expect_the_store_to_work(make_cluster, Algorithm::multi_paxos);
 }
 
 }  // namespace

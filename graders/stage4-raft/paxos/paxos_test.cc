@@ -1,33 +1,34 @@
-// Part 4i: one value, chosen once. Begin with this file. In all its tests, group.h checks each vote
-// of each acceptor. paxos_search_test.cc tries every order of the messages of two proposers.
+// Part 4i: one value, chosen once. Begin with this file. In all its tests, paxos_cluster.h checks
+// each vote of each acceptor. paxos_model_check_test.cc tries every order of the messages of two
+// proposers.
 
 #include <map>
 #include <set>
 #include <utility>
 
-#include "graders/stage4-raft/any-log/shaking.h"
-#include "graders/stage4-raft/paxos/group.h"
+#include "graders/stage4-raft/any-log/nemesis.h"
+#include "graders/stage4-raft/paxos/paxos_cluster.h"
 
 namespace octet::paxos::trial {
 namespace {
 
 /// As many acceptors are down as may be. A learner restarts, and the proposer asks again.
 void choose_with_a_bare_majority(World& world, std::size_t size) {
-  Group group(world, size);
-  const Config& config = group.config();
+  PaxosCluster cluster(world, size);
+  const Config& config = cluster.config();
   for (std::size_t i = 0; i < size - config.majority(); ++i) world.crash(config.acceptors[i]);
-  group.propose(config.proposers.back());
-  group.wait_until_learned(config.retry_timeout / 2);
+  cluster.propose(config.proposers.back());
+  cluster.wait_until_learned(config.retry_timeout / 2);
   world.run_for(1s).crash(config.learners.front()).restart(config.learners.front());
-  group.propose(config.proposers.back());
-  group.wait_until_learned(group.bound());
+  cluster.propose(config.proposers.back());
+  cluster.wait_until_learned(cluster.bound());
 }
 
 /// The proposer reaches one acceptor too few, in phase 1 or only in phase 2. All replies are
 /// duplicated.
 void wait_for_a_majority(World& world, std::size_t size, int messages) {
-  Group group(world, size, 130ms);
-  const Config& config = group.config();
+  PaxosCluster cluster(world, size, 130ms);
+  const Config& config = cluster.config();
   const NodeId proposer = config.proposers.front();
   const std::vector<NodeId> far(config.acceptors.begin() + static_cast<int>(config.majority()) - 1,
                                 config.acceptors.end());
@@ -36,16 +37,16 @@ void wait_for_a_majority(World& world, std::size_t size, int messages) {
   world.drop([&](const Envelope& each) {
     return each.from == proposer && contains(far, each.to) && ++sent[each.to] > messages;
   });
-  group.propose(proposer);
+  cluster.propose(proposer);
   world.run_for(2s).heal();
-  group.wait_until_learned(group.bound());
+  cluster.wait_until_learned(cluster.bound());
 }
 
 /// In each of the first ballots, another acceptor is the only one that gets phase 2. The proposer
 /// hears of each vote again during a later ballot.
 void scatter_the_votes(World& world) {
-  Group group(world, 3);
-  const Config& config = group.config();
+  PaxosCluster cluster(world, 3);
+  const Config& config = cluster.config();
   std::map<NodeId, std::size_t> sent;
   world.drop([&](const Envelope& each) {
     if (!contains(config.acceptors, each.to)) return false;
@@ -54,9 +55,9 @@ void scatter_the_votes(World& world) {
   });
   world.duplicate([&](const Envelope& each) { return contains(config.proposers, each.to); },
                   2 * config.retry_timeout);
-  group.propose(config.proposers.front());
+  cluster.propose(config.proposers.front());
   world.run_for(6 * config.retry_timeout).heal();
-  group.wait_until_learned(group.bound());
+  cluster.wait_until_learned(cluster.bound());
 }
 
 GRADED_TEST(Paxos, OneProposer, 1,
@@ -73,7 +74,7 @@ GRADED_TEST(Paxos, OneProposer, 1,
 }
 
 /// Lets a crash happen to some node, maybe in the middle of its next handler.
-void crash_somebody(World& world, const Config& config, NodeId proposer, Random& random) {
+void crash_a_random_node(World& world, const Config& config, NodeId proposer, Random& random) {
   const NodeId victim = random.below(3) == 0 ? proposer : one_of(random, config.acceptors);
   if (random.below(3) == 0) world.crash(victim).restart(victim);
   if (random.below(2) == 0) return;
@@ -86,8 +87,8 @@ void crash_somebody(World& world, const Config& config, NodeId proposer, Random&
 /// in a later attempt.
 void take_turns(World& world, bool crashes) {
   Random random(world.seed(), "turns");
-  Group group(world, one_of<std::size_t>(random, {3, 3, 4, 5}), 5s);
-  const Config& config = group.config();
+  PaxosCluster cluster(world, one_of<std::size_t>(random, {3, 3, 4, 5}), 5s);
+  const Config& config = cluster.config();
   constexpr Duration turn = 60ms;
   for (int attempt = 0; attempt < 10; ++attempt) {
     std::map<NodeId, std::uint64_t> arrive;  // a bit for each message, the next one last
@@ -104,62 +105,62 @@ void take_turns(World& world, bool crashes) {
         later());
     random.below(2) == 0 ? world.delay(is_held, later()) : world.drop(is_held);
     const NodeId proposer = one_of(random, config.proposers);
-    group.propose(proposer);
-    if (crashes) crash_somebody(world, config, proposer, random);
+    cluster.propose(proposer);
+    if (crashes) crash_a_random_node(world, config, proposer, random);
     world.run_for(turn).heal();
     for (const NodeId id : world.ids()) world.restart(id);
   }
   for (const NodeId id : world.ids()) {
     if (crashes) world.crash(id);  // so that no crash is left for later
   }
-  group.expect_a_choice();
+  cluster.expect_a_choice();
 }
 
 /// Lets the first message of this proposer reach every acceptor, and the later ones only `voter`.
-void get_one_vote(World& world, Group& group, NodeId proposer, NodeId voter) {
-  world.drop([=, &group, reached = std::set<NodeId>()](const Envelope& sent) mutable {
-    return sent.from == proposer && contains(group.config().acceptors, sent.to) &&
+void get_one_vote(World& world, PaxosCluster& cluster, NodeId proposer, NodeId voter) {
+  world.drop([=, &cluster, reached = std::set<NodeId>()](const Envelope& sent) mutable {
+    return sent.from == proposer && contains(cluster.config().acceptors, sent.to) &&
            !reached.insert(sent.to).second && sent.to != voter;
   });
-  group.propose(proposer);
+  cluster.propose(proposer);
   world.run_for(60ms).crash(proposer);
 }
 
 /// The learners hear of a single vote in a higher ballot before they hear of the choice.
-void overtake_the_choice(World& world, std::size_t first, std::size_t second) {
-  Group group(world, 3);
-  const Config& config = group.config();
+void reorder_votes_to_learners(World& world, std::size_t first, std::size_t second) {
+  PaxosCluster cluster(world, 3);
+  const Config& config = cluster.config();
   world.delay([&](const Envelope& sent) { return contains(config.learners, sent.to); }, 1s);
-  group.propose(config.proposers[first]);
+  cluster.propose(config.proposers[first]);
   world.run_for(60ms).heal();
-  get_one_vote(world, group, config.proposers[second], config.acceptors.front());
-  group.wait_until_learned(group.bound());
+  get_one_vote(world, cluster, config.proposers[second], config.acceptors.front());
+  cluster.wait_until_learned(cluster.bound());
 }
 
-GRADED_TEST(Paxos, LaterProposersAdopt, 1,
+GRADED_TEST(Paxos, AChosenValueIsAdopted, 1,
             "a ballot takes the value that a lower ballot may have chosen (4i.1 to 4i.4)") {
-  simulate({.options = limited}, [](World& world) { overtake_the_choice(world, 1, 2); });
-  simulate({.options = limited}, [](World& world) { overtake_the_choice(world, 2, 1); });
+  simulate({.options = limited}, [](World& world) { reorder_votes_to_learners(world, 1, 2); });
+  simulate({.options = limited}, [](World& world) { reorder_votes_to_learners(world, 2, 1); });
   simulate({.options = limited, .runs = 400}, [](World& world) { take_turns(world, false); });
 }
 
 /// A proposer restarts after a single vote, gets another value, and does not reach that voter. The
 /// promises for its first ballot arrive again.
 void forget_a_ballot(World& world, bool has_tried_before) {
-  Group group(world, 3);
-  const Config& config = group.config();
+  PaxosCluster cluster(world, 3);
+  const Config& config = cluster.config();
   const NodeId proposer = config.proposers.front();
   if (has_tried_before) {
     world.isolate(proposer);
-    group.propose(proposer);
+    cluster.propose(proposer);
     world.run_for(20ms).heal().crash(proposer).restart(proposer);
   }
   world.duplicate([=](const Envelope& sent) { return sent.to == proposer; }, 100ms);
-  get_one_vote(world, group, proposer, config.acceptors.front());
+  get_one_vote(world, cluster, proposer, config.acceptors.front());
   world.heal().isolate(config.acceptors.front()).restart(proposer);
-  group.propose(proposer);
+  cluster.propose(proposer);
   world.run_for(1s);
-  group.expect_a_choice();
+  cluster.expect_a_choice();
 }
 
 GRADED_TEST(Paxos, Restarts, 1,
@@ -172,54 +173,54 @@ GRADED_TEST(Paxos, Restarts, 1,
 }
 
 /// Each proposer begins while another one is between its two phases.
-void interrupt_each_other(World& world) {
-  Group group(world, 3);
-  for (const NodeId proposer : group.config().proposers) {
-    group.propose(proposer);
+void duel(World& world) {
+  PaxosCluster cluster(world, 3);
+  for (const NodeId proposer : cluster.config().proposers) {
+    cluster.propose(proposer);
     world.run_for(70ms);
   }
-  group.wait_until_learned(group.bound());
+  cluster.wait_until_learned(cluster.bound());
 }
 
 /// For minutes a proposer tries ballots, and gets no reply. Then another one must exceed them.
 void leave_a_high_promise(World& world) {
-  Group group(world, 3);
-  const NodeId deaf = group.config().proposers.front();
-  for (const NodeId id : group.config().acceptors) world.cut_one_way(id, deaf);
-  group.propose(deaf);
-  world.run_for(2min).crash(deaf);
-  group.propose(group.config().proposers.back());
-  group.wait_until_learned(group.bound());
+  PaxosCluster cluster(world, 3);
+  const NodeId send_only = cluster.config().proposers.front();
+  for (const NodeId id : cluster.config().acceptors) world.cut_one_way(id, send_only);
+  cluster.propose(send_only);
+  world.run_for(2min).crash(send_only);
+  cluster.propose(cluster.config().proposers.back());
+  cluster.wait_until_learned(cluster.bound());
 }
 
-void choose_in_a_storm(World& world) {
-  Group group(world, 5);
+void choose_under_random_faults(World& world) {
+  PaxosCluster cluster(world, 5);
   Random random(world.seed(), "proposals");
   while (world.now() < 3s && world.failure().empty()) {
-    group.propose(one_of(random, group.config().proposers));
+    cluster.propose(one_of(random, cluster.config().proposers));
     world.run_for(std::chrono::milliseconds(random.below(400)));
   }
   for (const NodeId id : world.ids()) world.run_for(0ms).crash(id);
-  group.expect_a_choice();
+  cluster.expect_a_choice();
 }
 
-GRADED_TEST(Paxos, Rivals, 1,
+GRADED_TEST(Paxos, DuelingProposers, 1,
             "a value is chosen although several proposers compete, whatever has failed before "
             "(4i.1 to 4i.5)") {
   const sim::WorldOptions slow = {.network = {.min_latency = 40ms, .max_latency = 40ms},
                                   .max_events = limited.max_events};
-  simulate({.options = slow, .runs = 3}, interrupt_each_other);
+  simulate({.options = slow, .runs = 3}, duel);
   simulate({.options = limited}, leave_a_high_promise);
-  const sim::Storm storm{.nodes = {70, 64, 88, 21, 4, 9, 37, 2, 51},
-                         .end = 3s,
-                         .longest = 1s,
-                         .crashes = 6,
-                         .torn_handlers = 6,
-                         .pauses = 3,
-                         .cuts = 10,
-                         .partitions = 4,
-                         .slow_disks = 2};
-  simulate({.options = limited, .storm = storm, .runs = 40}, choose_in_a_storm);
+  const sim::Storm schedule{.nodes = {70, 64, 88, 21, 4, 9, 37, 2, 51},
+                            .end = 3s,
+                            .longest = 1s,
+                            .crashes = 6,
+                            .torn_handlers = 6,
+                            .pauses = 3,
+                            .cuts = 10,
+                            .partitions = 4,
+                            .slow_disks = 2};
+  simulate({.options = limited, .storm = schedule, .runs = 40}, choose_under_random_faults);
 }
 
 }  // namespace

@@ -26,7 +26,7 @@ GRADED_TEST(Persistence, ADeposedLeadersEntries, 1,
             "(4c.2)") {
   const auto scenario = [](World& world) {
     Cluster cluster(world, 3);
-    const NodeId leader = cluster.wait_for_a_working_leader();
+    const NodeId leader = cluster.wait_for_committing_leader();
     depose(world, cluster, leader);
     const NodeId other = cluster.others({leader}).front();
     cluster.elect(leader, {other});

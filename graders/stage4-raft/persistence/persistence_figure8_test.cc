@@ -1,4 +1,4 @@
-// A bounded search through all orders of events after Figure 8 (c), with three servers (§5.4.2).
+// Bounded model checking of all orders of events after Figure 8 (c), with three servers (§5.4.2).
 #include <algorithm>
 #include <string>
 
@@ -16,26 +16,26 @@ const std::string old_entry = "an entry of the first term";
 /// Leads to (c) of Figure 8. `one` leads again, and the entry of its first term is now also on
 /// `two`, which makes a majority. `three` led in between and has another entry at that index.
 /// `three` is down, and `two` has just restarted. Messages between `one` and `two` are in flight.
-Script come_to_figure_8() {
+Script set_up_figure_8() {
   const auto servers = servers_of_size(3);
   const NodeId one = servers[0];
   const NodeId two = servers[1];
   const NodeId three = servers[2];
   Script script(3, {proposal(one, old_entry), proposal(one, "e"), proposal(three, "b")},
                 with_max_bytes(10));
-  script.until("one leads", 1, [=](const Snapshot& at) { return leads_in(at, one, 1); })
+  script.until("one leads", 1, [=](const Snapshot& at) { return is_leader_in(at, one, 1); })
       .lose_all()
       .crash_with(one, old_entry, 1)
       .lose_all()
-      .until("three leads", 2, [=](const Snapshot& at) { return leads_in(at, three, 2); })
+      .until("three leads", 2, [=](const Snapshot& at) { return is_leader_in(at, three, 2); })
       .lose_all()
       .crash_with(three, "b", 2)
       .lose_all()
       .let_restart(one)
-      .until("one leads again", 3, [=](const Snapshot& at) { return leads_in(at, one, 3); })
+      .until("one leads again", 3, [=](const Snapshot& at) { return is_leader_in(at, one, 3); })
       .until("two has its old entry, no newer one, and replies", 3,
              [=](const Snapshot& at) {
-               return has_in_log(at, two, old_entry) && is_on_the_way_from(at, two) &&
+               return has_in_log(at, two, old_entry) && is_in_flight_from(at, two) &&
                       at.view<View>(two)->log.back().command == old_entry;
              })
       .crash(two)
@@ -45,36 +45,40 @@ Script come_to_figure_8() {
   return script;
 }
 
-void search_from_c(const Script& script) {
+void check_from_c(const Script& script) {
   const NodeId one = script.servers()[0];
   search::Model model = script.from_here(4);
   model.goal("(e): the old entry is committed",
              [=](const Snapshot& at) { return count_committed(at, one) > 0; });
-  search_to_all_goals(model, 150'000);
+  check_model(model, 150'000);
 }
 
 /// `three` leads with the vote of `two` and overwrites the log of `two`. `one` does not know this,
 /// and may still get an old reply.
-void come_to_d(Script& script) {
+void advance_to_d(Script& script) {
   const NodeId one = script.servers()[0];
   const NodeId two = script.servers()[1];
   const NodeId three = script.servers()[2];
   script
-      .until("three is a candidate", 4, [=](const Snapshot& at) { return stands_in(at, three, 4); })
+      .until("three is a candidate", 4,
+             [=](const Snapshot& at) { return is_candidate_in(at, three, 4); })
       .until("three leads again", 4,
-             [=](const Snapshot& at) { return leads_in(at, three, 4) && leads_in(at, one, 3); })
+             [=](const Snapshot& at) {
+               return is_leader_in(at, three, 4) && is_leader_in(at, one, 3);
+             })
       .until("(d): the old entry is overwritten", 4, [=](const Snapshot& at) {
-        return leads_in(at, one, 3) && has_in_log(at, two, "b") && !has_in_log(at, two, old_entry);
+        return is_leader_in(at, one, 3) && has_in_log(at, two, "b") &&
+               !has_in_log(at, two, old_entry);
       });
 }
 
-GRADED_TEST(Persistence, EveryOrderAfterFigure8, 1,
+GRADED_TEST(Persistence, ModelCheckFigure8, 1,
             "after Figure 8 (c), no order of events makes servers apply different commands "
             "at one index (4b.4, 4b.5)") {
-  Script script = come_to_figure_8();
-  search_from_c(script);
-  come_to_d(script);
-  search_to_all_goals(script.from_here(4), 150'000);
+  Script script = set_up_figure_8();
+  check_from_c(script);
+  advance_to_d(script);
+  check_model(script.from_here(4), 150'000);
 }
 
 }  // namespace

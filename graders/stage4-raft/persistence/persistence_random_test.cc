@@ -1,4 +1,4 @@
-#include "graders/stage4-raft/turmoil.h"
+#include "graders/stage4-raft/nemesis_runs.h"
 
 /// Crashes at any moment.
 namespace octet::raft::trial {
@@ -8,15 +8,15 @@ namespace {
 /// one. The follower crashes while it handles that request, and must still have the first entry.
 void crash_at_a_repeated_entry(World& world, std::size_t effects) {
   Cluster cluster(world, 3);
-  const NodeId leader = cluster.wait_for_a_working_leader();
-  const NodeId hears = cluster.others({leader}).front();
-  world.partition({{leader, hears}});
-  world.delay([=](const Envelope& sent) { return sent.from == hears; }, 150ms);
+  const NodeId leader = cluster.wait_for_committing_leader();
+  const NodeId reachable = cluster.others({leader}).front();
+  world.partition({{leader, reachable}});
+  world.delay([=](const Envelope& sent) { return sent.from == reachable; }, 150ms);
   const std::string first = cluster.propose(leader);
-  world.run_until([&] { return cluster.has_in_log(hears, first); }, 150ms);
+  world.run_until([&] { return cluster.has_in_log(reachable, first); }, 150ms);
   cluster.propose(leader);
-  world.crash_after_effects(hears, effects).run_for(300ms);  // the late reply arrives
-  world.restart(hears).heal();
+  world.crash_after_effects(reachable, effects).run_for(300ms);  // the late reply arrives
+  world.restart(reachable).heal();
   cluster.expect_progress();
 }
 
@@ -30,7 +30,7 @@ GRADED_TEST(Persistence, ACrashInAnyHandler, 1,
       simulate({.options = limited, .runs = 2}, [=](World& world) {
         Cluster cluster(world, 3);
         for (int round = 0; round < 4; ++round) {
-          const NodeId leader = cluster.wait_for_a_settled_leader();
+          const NodeId leader = cluster.wait_for_stable_leader();
           const NodeId crashes = of_leader ? leader : cluster.others({leader}).front();
           cluster.propose_many(leader, 3);
           world.crash_after_effects(crashes, effects);
@@ -57,18 +57,18 @@ GRADED_TEST(Persistence, RandomCrashes, 1,
             "all servers keep one log despite crashes, slow disks, partitions and message "
             "loss (4c.1 to 4c.3)") {
   for (const std::size_t size : {2U, 3U, 5U, 7U}) {
-    const sim::Storm storm{.nodes = servers_of_size(size),
-                           .end = 20s,
-                           .longest = 3s,
-                           .crashes = 8,
-                           .torn_handlers = 8,
-                           .pauses = 2,
-                           .cuts = 4,
-                           .partitions = 3,
-                           .slow_disks = 3};
+    const sim::Storm schedule{.nodes = servers_of_size(size),
+                              .end = 20s,
+                              .longest = 3s,
+                              .crashes = 8,
+                              .torn_handlers = 8,
+                              .pauses = 2,
+                              .cuts = 4,
+                              .partitions = 3,
+                              .slow_disks = 3};
     std::size_t committed = 0;
     std::size_t terms = 0;
-    simulate({.options = rough, .storm = storm, .runs = 5}, [&](World& world) {
+    simulate({.options = unreliable, .storm = schedule, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
       cluster.keep_proposing(30ms, 20s);
       world.run_for(21s);
@@ -81,11 +81,11 @@ GRADED_TEST(Persistence, RandomCrashes, 1,
   }
 }
 
-GRADED_TEST(Persistence, PromisesSurvive, 1,
+GRADED_TEST(Persistence, AcknowledgedStateIsDurable, 1,
             "a server restarts with each term, vote and entry that it has told others about (4a.4, "
             "4c.1 to 4c.3)") {
   simulate({.options = limited, .runs = 3}, restart_a_new_leader);
-  simulate_turmoil({.runs = 150});
+  simulate_with_nemesis({.runs = 150});
 }
 
 }  // namespace

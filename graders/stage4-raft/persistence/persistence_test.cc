@@ -23,7 +23,7 @@ GRADED_TEST(Persistence, AllRestart, 1,
     simulate({.options = limited, .runs = 3}, [&](World& world) {
       Cluster cluster(world, size);
       for (int round = 0; round < 3; ++round) {
-        const NodeId leader = cluster.wait_for_a_settled_leader();
+        const NodeId leader = cluster.wait_for_stable_leader();
         cluster.propose_many(leader, 5);
         cluster.expect_progress();
         crash_all(world, cluster);
@@ -44,7 +44,7 @@ GRADED_TEST(Persistence, OneRestarts, 1,
             "(4b.6, 4c.3)") {
   simulate({.options = limited, .runs = 5}, [](World& world) {
     Cluster cluster(world, 3);
-    const NodeId leader = cluster.wait_for_a_working_leader();
+    const NodeId leader = cluster.wait_for_committing_leader();
     const NodeId down = cluster.others({leader}).front();
     world.crash(down);
     cluster.propose_many(leader, 20);
@@ -57,12 +57,12 @@ GRADED_TEST(Persistence, OneRestarts, 1,
   });
 }
 
-GRADED_TEST(Persistence, WhatWasRemovedIsGone, 1,
+GRADED_TEST(Persistence, TruncationIsDurable, 1,
             "entries that a server has removed from its log do not come back after a restart "
             "(4c.3)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Cluster cluster(world, 3);
-    const NodeId old = cluster.wait_for_a_working_leader();
+    const NodeId old = cluster.wait_for_committing_leader();
     world.isolate(old);
     cluster.propose_many(old, 10);
     const std::string removed = cluster.propose(old);
@@ -78,12 +78,12 @@ GRADED_TEST(Persistence, WhatWasRemovedIsGone, 1,
   });
 }
 
-GRADED_TEST(Persistence, AnAnswerWaitsForTheDisk, 2,
+GRADED_TEST(Persistence, PersistBeforeReply, 2,
             "an entry counts for a server only when it is on that server's disk (4c.2)") {
   for (const std::size_t size : {2U, 3U, 5U}) {
     simulate({.options = limited, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
-      const NodeId leader = cluster.wait_for_a_working_leader();
+      const NodeId leader = cluster.wait_for_committing_leader();
       const std::vector<NodeId> followers = cluster.others({leader});
       for (const NodeId id : followers) world.slow_disk(id, 2s);
       const std::string command = cluster.propose(leader);

@@ -17,9 +17,10 @@ void ask_again_after_a_crash(World& world, bool crash_the_winner) {
   world.slow_disk(winner, 40ms);      // so that records written when it wins are not yet durable
   world.cut_one_way(winner, late).cut_one_way(voter, late);
   world.delay([=](const auto& message) { return message.from == late; }, 100ms);
-  Duration stood{};
+  Duration campaigned_at{};
   const auto has_won = [&] {
-    if (cluster.view(late).role == Role::candidate && stood == Duration()) stood = world.now();
+    if (cluster.view(late).role == Role::candidate && campaigned_at == Duration())
+      campaigned_at = world.now();
     return cluster.view(winner).role == Role::leader;
   };
   const auto has_voted = [&] { return has_won() || cluster.view(voter).voted_for == winner; };
@@ -27,7 +28,7 @@ void ask_again_after_a_crash(World& world, bool crash_the_winner) {
   // With entries of this term, the voter's log would be newer than that of the second candidate.
   if (!crash_the_winner) world.cut_one_way(winner, voter);
   const bool is_won = world.run_until(has_won, 100ms);
-  const bool is_still_asked = stood == Duration() || world.now() - stood < 90ms;
+  const bool is_still_asked = campaigned_at == Duration() || world.now() - campaigned_at < 90ms;
   if (is_won && is_still_asked) {
     const NodeId crashed = crash_the_winner ? winner : voter;
     world.skew_clock(crashed, -500'000).heal_one_way(crashed, late);
@@ -44,7 +45,7 @@ GRADED_TEST(Persistence, OneVoteAcrossACrash, 1,
            [](World& world) { ask_again_after_a_crash(world, false); });
 }
 
-GRADED_TEST(Persistence, ACandidateHasVoted, 1,
+GRADED_TEST(Persistence, ASelfVoteIsDurable, 1,
             "a candidate that restarts has still voted for itself in that term (4a.3, 4c.1)") {
   simulate({.options = limited, .runs = 40},
            [](World& world) { ask_again_after_a_crash(world, true); });

@@ -6,7 +6,7 @@
 #include <map>
 #include <string>
 
-#include "graders/stage4-raft/turmoil.h"
+#include "graders/stage4-raft/nemesis_runs.h"
 #include "runtime/random.h"
 
 /// Several requests in flight to a follower (dissertation, §10.2.1).
@@ -45,7 +45,7 @@ std::string propose_one_by_one(World& world, Cluster& cluster, NodeId leader, Du
 /// overtaken, so a reply acknowledges all requests up to the one that has just arrived.
 void propose_in_bursts(World& world, std::size_t most, bool loses_replies) {
   Cluster cluster(world, 3, pipelined(most));
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId follower = cluster.others({leader})[most % 2];
   world.crash(cluster.others({leader, follower}).front()).run_for(cluster.heartbeats(2));
   std::deque<Duration> in_flight;  // when each request with entries was sent
@@ -82,7 +82,7 @@ void propose_in_bursts(World& world, std::size_t most, bool loses_replies) {
   }
 }
 
-GRADED_TEST(Pipelining, ARoundTripEach, 1,
+GRADED_TEST(Pipelining, OneRoundTripPerCommand, 1,
             "a command is committed within one and a half round trips, even while others "
             "are in flight (4h.1)") {
   sim::WorldOptions exact = far;
@@ -95,7 +95,7 @@ GRADED_TEST(Pipelining, ARoundTripEach, 1,
   }
   simulate({.options = far, .runs = 3}, [](World& world) {
     Cluster cluster(world, 3, pipelined(32));
-    const NodeId leader = cluster.wait_for_a_settled_leader();
+    const NodeId leader = cluster.wait_for_stable_leader();
     const auto traffic = measure(world, cluster.others({leader}));
     const Duration begin = world.now();
     std::size_t before = cluster.committed().size();
@@ -119,7 +119,7 @@ GRADED_TEST(Pipelining, AFollowerCatchesUp, 1,
             "(4h.1)") {
   simulate({.options = far}, [](World& world) {
     Cluster cluster(world, 3, pipelined(8, 1'000));
-    const NodeId leader = cluster.wait_for_a_settled_leader();
+    const NodeId leader = cluster.wait_for_stable_leader();
     const NodeId away = cluster.others({leader}).back();
     cluster.connect({cluster.others({away})});
     std::string last;
@@ -138,7 +138,7 @@ GRADED_TEST(Pipelining, AFollowerCatchesUp, 1,
 void repeat_old_replies(World& world) {
   constexpr std::size_t most = 4;
   Cluster cluster(world, 3, pipelined(most));
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId follower = cluster.others({leader}).front();
   const auto propose_for_300_ms = [&] {
     for (int i = 0; i < 150; ++i) {
@@ -168,7 +168,7 @@ void expect_a_full_window(World& world, std::size_t most) {
   Config config = pipelined(most);
   config.heartbeat_interval = 700ms;
   Cluster cluster(world, 3, config);
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   world.run_for(cluster.heartbeats(5));
   const auto heartbeats = measure(world, cluster.others({leader}));
   world.run_until([&] { return heartbeats->messages > 0; }, cluster.heartbeats(1));
@@ -190,7 +190,7 @@ void expect_a_full_window(World& world, std::size_t most) {
   }
 }
 
-GRADED_TEST(Pipelining, NoMoreThanAllowed, 1,
+GRADED_TEST(Pipelining, MaxInFlight, 1,
             "at most max_in_flight requests are in flight to a follower, and later commands "
             "share the next one (4h.2)") {
   const sim::WorldOptions near = {.network = {.min_latency = 5ms, .max_latency = 5ms},
@@ -203,7 +203,7 @@ GRADED_TEST(Pipelining, NoMoreThanAllowed, 1,
     simulate({.options = far}, [=](World& world) {
       constexpr std::size_t most = 4;
       Cluster cluster(world, 3, pipelined(most));
-      const NodeId leader = cluster.wait_for_a_settled_leader();
+      const NodeId leader = cluster.wait_for_stable_leader();
       const NodeId follower = cluster.others({leader}).front();
       if (is_silent) world.drop([=](const Envelope& sent) { return sent.from == follower; });
       const auto traffic = measure(world, {follower});
@@ -224,7 +224,7 @@ GRADED_TEST(Pipelining, NoMoreThanAllowed, 1,
   }
 }
 
-GRADED_TEST(Pipelining, LostAndOvertaken, 1,
+GRADED_TEST(Pipelining, LossAndReordering, 1,
             "lost and reordered requests are sent again soon, but not again and again "
             "(4h.3)") {
   const sim::WorldOptions uneven = {
@@ -232,7 +232,7 @@ GRADED_TEST(Pipelining, LostAndOvertaken, 1,
       .max_events = limited.max_events};
   simulate({.options = uneven, .runs = 5}, [](World& world) {
     Cluster cluster(world, 3, pipelined(32));
-    const NodeId leader = cluster.wait_for_a_settled_leader();
+    const NodeId leader = cluster.wait_for_stable_leader();
     const auto traffic = measure(world, cluster.others({leader}));
     const std::string last = propose_one_by_one(world, cluster, leader, 3ms);
     cluster.wait_until_committed(last, {leader}, cluster.heartbeats(10));
@@ -246,8 +246,8 @@ GRADED_TEST(Pipelining, LostAndOvertaken, 1,
 
 GRADED_TEST(Pipelining, RandomFaults, 1,
             "with many requests in flight, all rules for logs hold despite faults (4h.3)") {
-  simulate_turmoil({.config = pipelined(2), .runs = 20});
-  simulate_turmoil({.config = pipelined(8), .runs = 30});
+  simulate_with_nemesis({.config = pipelined(2), .runs = 20});
+  simulate_with_nemesis({.config = pipelined(8), .runs = 30});
 }
 
 }  // namespace

@@ -1,6 +1,6 @@
 #include <vector>
 
-#include "graders/stage4-raft/pre-vote/asking.h"
+#include "graders/stage4-raft/pre-vote/leadership.h"
 
 /// Which answers to a pre-vote question count (dissertation, §9.6).
 namespace octet::raft::trial {
@@ -15,34 +15,34 @@ void expect_term_0(const Cluster& cluster, const std::vector<NodeId>& servers,
 }
 
 /// Connects only `together` servers, fewer than a majority, and duplicates all their messages.
-void double_everything(std::size_t size, std::size_t together) {
+void duplicate_all_messages(std::size_t size, std::size_t together) {
   simulate({.options = limited, .runs = 5}, [&](World& world) {
-    Cluster cluster(world, size, that_asks_first());
+    Cluster cluster(world, size, with_pre_vote());
     const auto& all = cluster.servers();
     world.partition({{all.begin(), all.begin() + static_cast<std::ptrdiff_t>(together)}});
     world.duplicate([](const Envelope&) { return true; }, 0ms);
     world.run_for(20s);
     expect_term_0(cluster, all, "no server reached a majority");
     world.heal();
-    cluster.wait_for_a_settled_leader();
+    cluster.wait_for_stable_leader();
   });
 }
 
-/// All servers agree, but each answer arrives long after the asker has asked again.
+/// All servers agree, but each answer arrives long after the pre-candidate has asked again.
 void answer_all_late(World& world) {
-  Cluster cluster(world, 3, that_asks_first());
+  Cluster cluster(world, 3, with_pre_vote());
   world.delay([](const Envelope&) { return true; }, 2s).run_for(10s);
   expect_term_0(cluster, cluster.servers(), "it got answers to earlier questions only");
   world.heal();
-  cluster.wait_for_a_settled_leader();
+  cluster.wait_for_stable_leader();
 }
 
-GRADED_TEST(PreVote, AnswersAreNoVotes, 1,
+GRADED_TEST(PreVote, DuplicateAndStalePreVotes, 1,
             "answers count once per server, and only for the latest question (4f.1, 4f.3)") {
-  double_everything(2, 1);
-  double_everything(4, 2);
-  double_everything(5, 2);
-  double_everything(7, 3);
+  duplicate_all_messages(2, 1);
+  duplicate_all_messages(4, 2);
+  duplicate_all_messages(5, 2);
+  duplicate_all_messages(7, 3);
   simulate({.options = limited, .runs = 2}, answer_all_late);
 }
 

@@ -2,8 +2,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/stage4-raft/pre-vote/asking.h"
-#include "graders/stage4-raft/turmoil.h"
+#include "graders/stage4-raft/nemesis_runs.h"
+#include "graders/stage4-raft/pre-vote/leadership.h"
 #include "runtime/random.h"
 
 /// With pre-vote, elections still succeed in time (4a.6).
@@ -13,19 +13,19 @@ namespace {
 /// Crashes one leader after the other, as long as a majority is left.
 void replace_leaders(std::size_t size) {
   simulate({.options = limited, .runs = 3}, [&](World& world) {
-    Cluster cluster(world, size, that_asks_first());
+    Cluster cluster(world, size, with_pre_vote());
     Term last{};
     for (std::size_t up = size; up >= cluster.majority(); --up) {
-      const NodeId leader = cluster.wait_for_a_settled_leader();
+      const NodeId leader = cluster.wait_for_stable_leader();
       EXPECT_GT(number(cluster.view(leader).term), number(last));
       last = cluster.view(leader).term;
       world.crash(leader);
     }
     for (const NodeId id : cluster.servers()) world.crash(id);
     for (const NodeId id : cluster.servers()) world.restart(id);
-    cluster.wait_for_a_settled_leader();
+    cluster.wait_for_stable_leader();
     cluster.expect_progress();
-    if (size > 2) expect_asking(world, cluster);
+    if (size > 2) expect_pre_vote(world, cluster);
   });
 }
 
@@ -34,11 +34,11 @@ void ask_at_the_same_time(std::size_t size) {
   const sim::WorldOptions even = {.network = {.min_latency = 30ms, .max_latency = 30ms},
                                   .max_events = 500'000};
   simulate({.options = even, .runs = 5}, [&](World& world) {
-    Cluster cluster(world, size, that_asks_first());
+    Cluster cluster(world, size, with_pre_vote());
     for (int i = 0; i < 3; ++i) {
       world.drop([](const Envelope&) { return true; });
       world.run_for(4 * cluster.config().election_timeout).heal();
-      cluster.wait_for_a_settled_leader();
+      cluster.wait_for_stable_leader();
     }
   });
 }
@@ -46,11 +46,11 @@ void ask_at_the_same_time(std::size_t size) {
 /// Most messages are lost, so that elections fail and servers end in different terms.
 void begin_in_different_terms(std::size_t size) {
   simulate({.options = {.max_events = 500'000}, .runs = 5}, [&](World& world) {
-    Cluster cluster(world, size, that_asks_first());
+    Cluster cluster(world, size, with_pre_vote());
     Random random(world.seed(), "losses");
     world.drop([&](const Envelope&) { return random.below(100) < 60; });
     world.run_for(20s).heal();
-    cluster.wait_for_a_settled_leader();
+    cluster.wait_for_stable_leader();
     cluster.expect_progress();
   });
 }
@@ -58,28 +58,28 @@ void begin_in_different_terms(std::size_t size) {
 /// The old leader reaches only one other server. All servers but the old leader are connected, and
 /// are exactly a majority.
 void reach_one_only(World& world, std::size_t size) {
-  Cluster cluster(world, size, that_asks_first());
-  const NodeId old = cluster.wait_for_a_working_leader();
+  Cluster cluster(world, size, with_pre_vote());
+  const NodeId old = cluster.wait_for_committing_leader();
   std::vector<NodeId> up = cluster.others({old});
   for (; up.size() > cluster.majority(); up.pop_back()) world.crash(up.back());
   cluster.connect({{old, up.front()}, up});
   world.run_for(3 * cluster.config().election_timeout);
   EXPECT_NE(cluster.view(old).role, Role::leader)
       << name(old) << " must step down: no majority has answered it for 3 election timeouts (4f.4)";
-  const NodeId leader = cluster.wait_for_a_settled_leader(up);
+  const NodeId leader = cluster.wait_for_stable_leader(up);
   cluster.wait_until_committed(cluster.propose(leader), up, cluster.election_bound());
   cluster.connect_all();
   for (const NodeId id : cluster.servers()) {
     if (!world.is_up(id)) world.restart(id);
   }
-  expect_asking(world, cluster);
+  expect_pre_vote(world, cluster);
 }
 
 /// Three of five servers are left, so each of them is needed. Only one of them has the newest log,
 /// and it is in an earlier term than another one, which has started an election in vain.
 void ask_in_an_earlier_term(World& world) {
-  Cluster cluster(world, 5, that_asks_first());
-  const NodeId old = cluster.wait_for_a_working_leader();
+  Cluster cluster(world, 5, with_pre_vote());
+  const NodeId old = cluster.wait_for_committing_leader();
   const std::vector<NodeId> others = cluster.others({old});
   const NodeId ahead = others.front();
   const std::vector<NodeId> behind(others.begin() + 1, others.end());
@@ -88,9 +88,9 @@ void ask_in_an_earlier_term(World& world) {
   world.run_until([&] { return cluster.has_in_log(ahead, command); }, cluster.heartbeats(2));
   world.crash(old);
   const Term term = cluster.view(ahead).term;
-  const auto stands = [&](NodeId id) { return cluster.view(id).term > term; };
-  world.run_until([&] { return std::ranges::any_of(behind, stands); }, cluster.election_bound());
-  world.partition({}).crash(stands(behind.back()) ? behind.front() : behind.back());
+  const auto campaigns = [&](NodeId id) { return cluster.view(id).term > term; };
+  world.run_until([&] { return std::ranges::any_of(behind, campaigns); }, cluster.election_bound());
+  world.partition({}).crash(campaigns(behind.back()) ? behind.front() : behind.back());
   world.run_for(50ms).heal();
   cluster.wait_for_leader();
   world.restart(old).restart(behind.front()).restart(behind.back());
@@ -99,23 +99,23 @@ void ask_in_an_earlier_term(World& world) {
 
 /// The old leader can send but not receive, and its clock is fast. So it asks often and gets no
 /// answer. First it is the only one that can send, and then the others reach each other.
-void ask_without_hearing(World& world, std::size_t size) {
-  Cluster cluster(world, size, that_asks_first());
-  const NodeId deaf = cluster.wait_for_a_settled_leader();
-  const std::vector<NodeId> others = cluster.others({deaf});
-  const auto let_it_speak = [&] {
-    for (const NodeId id : others) world.heal_one_way(deaf, id);
+void pre_vote_from_a_send_only_server(World& world, std::size_t size) {
+  Cluster cluster(world, size, with_pre_vote());
+  const NodeId send_only = cluster.wait_for_stable_leader();
+  const std::vector<NodeId> others = cluster.others({send_only});
+  const auto heal_outbound = [&] {
+    for (const NodeId id : others) world.heal_one_way(send_only, id);
   };
   cluster.connect({});
-  let_it_speak();
-  world.skew_clock(deaf, 1'000'000).run_for(10 * cluster.config().election_timeout);
+  heal_outbound();
+  world.skew_clock(send_only, 1'000'000).run_for(10 * cluster.config().election_timeout);
   cluster.connect({others});
-  let_it_speak();
-  cluster.wait_for_a_settled_leader(others);
+  heal_outbound();
+  cluster.wait_for_stable_leader(others);
   cluster.expect_progress(others);
 }
 
-GRADED_TEST(PreVote, ThereIsALeader, 1,
+GRADED_TEST(PreVote, ElectionLiveness, 1,
             "with pre-vote, a connected majority still elects a leader in time (4f.3, 4f.4)") {
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) replace_leaders(size);
   for (const std::size_t size : {2U, 4U, 5U, 7U}) ask_at_the_same_time(size);
@@ -123,7 +123,7 @@ GRADED_TEST(PreVote, ThereIsALeader, 1,
   simulate({.options = limited, .runs = 3}, ask_in_an_earlier_term);
   for (const std::size_t size : {3U, 5U}) {
     simulate({.options = limited, .runs = 3},
-             [&](World& world) { ask_without_hearing(world, size); });
+             [&](World& world) { pre_vote_from_a_send_only_server(world, size); });
   }
   for (const std::size_t size : {4U, 5U, 6U, 7U}) {
     simulate({.options = limited, .runs = 3}, [&](World& world) { reach_one_only(world, size); });
@@ -133,8 +133,8 @@ GRADED_TEST(PreVote, ThereIsALeader, 1,
 /// An isolated leader accepts commands until it steps down in its own term. Its log is the longer
 /// one, so it is elected again, and commits them. They must be on its disk then (4c.2).
 void step_down_with_new_entries(World& world) {
-  Cluster cluster(world, 2, that_asks_first());
-  const NodeId old = cluster.wait_for_a_working_leader();
+  Cluster cluster(world, 2, with_pre_vote());
+  const NodeId old = cluster.wait_for_committing_leader();
   world.isolate(old);
   const Duration pause = cluster.config().heartbeat_interval / 4;
   for (Duration time{}; time < 3 * cluster.config().election_timeout; time += pause) {
@@ -151,9 +151,9 @@ GRADED_TEST(PreVote, RandomFaults, 1,
             "with pre-vote, each step follows the rules despite faults, and elections succeed "
             "afterwards (4f.1 to 4f.4)") {
   for (const Reads reads : {Reads::log, Reads::index, Reads::lease}) {
-    Config config = that_asks_first();
+    Config config = with_pre_vote();
     config.reads = reads;
-    simulate_turmoil({.config = config, .runs = reads == Reads::log ? 100U : 25U});
+    simulate_with_nemesis({.config = config, .runs = reads == Reads::log ? 100U : 25U});
   }
   simulate({.options = limited, .runs = 2}, step_down_with_new_entries);
 }

@@ -5,7 +5,7 @@
 #include <functional>
 #include <string>
 
-#include "graders/stage4-raft/pre-vote/asking.h"
+#include "graders/stage4-raft/pre-vote/leadership.h"
 
 /// A server that hears from no leader, while others do, changes nothing (dissertation, §9.6).
 namespace octet::raft::trial {
@@ -14,7 +14,7 @@ namespace {
 constexpr Duration long_time = 20s;
 
 /// Checks what an isolated server has written and sent during long_time.
-void expect_modest(World& world, NodeId away, std::size_t records, std::uint64_t sent) {
+void expect_bounded_cost(World& world, NodeId away, std::size_t records, std::uint64_t sent) {
   EXPECT_LE(world.durable_records(away).size(), records + 5)
       << name(away) << " persisted too many records while it heard from no leader (4f.1)";
   EXPECT_LE(sent, 500U) << name(away) << " sent too many messages to one server in "
@@ -26,17 +26,17 @@ using Loss = std::function<void(World&, const Cluster&, NodeId leader, NodeId aw
 /// Expects that all terms stay the same while something happens to a follower, and afterwards.
 void lose_a_follower(std::size_t size, const std::string& what, const Loss& lose) {
   simulate({.options = limited, .runs = 3}, [&](World& world) {
-    Cluster cluster(world, size, that_asks_first());
-    const NodeId leader = cluster.wait_for_a_working_leader();
+    Cluster cluster(world, size, with_pre_vote());
+    const NodeId leader = cluster.wait_for_committing_leader();
     const NodeId away = cluster.others({leader}).front();
     const NodeId other = cluster.others({leader}).back();
-    const Standing before = standing(cluster);
+    const Leadership before = leadership(cluster);
     const std::size_t records = world.durable_records(away).size();
     const auto sent = measure(world, {other}, away);
     lose(world, cluster, leader, away);
     world.run_for(long_time);
     expect_unchanged(cluster, before, "a while in which " + what);
-    expect_modest(world, away, records, sent->messages);
+    expect_bounded_cost(world, away, records, sent->messages);
     // The entries that it misses make its log older than those of the others.
     cluster.wait_until_committed(cluster.propose(leader), {leader}, cluster.heartbeats(20));
     world.heal().resume(away).run_for(3s);
@@ -47,24 +47,27 @@ void lose_a_follower(std::size_t size, const std::string& what, const Loss& lose
 
 /// One follower does not hear the leader. The other one hears it with gaps, which are longer than
 /// half of election_timeout and shorter than all of it.
-void hear_the_leader_seldom(World& world) {
-  Config config = that_asks_first();
+void drop_most_heartbeats(World& world) {
+  Config config = with_pre_vote();
   config.election_timeout = 1s;
   Cluster cluster(world, 3, config);
-  const NodeId leader = cluster.wait_for_a_working_leader();
-  const NodeId hears = cluster.others({leader}).front();
-  const Standing before = standing(cluster);
+  const NodeId leader = cluster.wait_for_committing_leader();
+  const NodeId reachable = cluster.others({leader}).front();
+  const Leadership before = leadership(cluster);
   world.cut_one_way(leader, cluster.others({leader}).back());
   for (int i = 0; i < 200; ++i) {
-    world.cut_one_way(leader, hears).run_for(550ms).heal_one_way(leader, hears).run_for(250ms);
+    world.cut_one_way(leader, reachable)
+        .run_for(550ms)
+        .heal_one_way(leader, reachable)
+        .run_for(250ms);
   }
   expect_unchanged(cluster, before, "a majority heard the leader in every election_timeout");
 }
 
-GRADED_TEST(PreVote, WhoIsCutOffKeepsItsTerm, 1,
+GRADED_TEST(PreVote, AnIsolatedFollowerKeepsItsTerm, 1,
             "an isolated follower keeps its term, persists nothing, and disturbs no leader "
             "when it returns (4f.1, 4f.2)") {
-  simulate({.options = limited}, hear_the_leader_seldom);
+  simulate({.options = limited}, drop_most_heartbeats);
   for (const std::size_t size : {3U, 5U}) {
     lose_a_follower(size, "a follower was isolated",
                     [](World& world, auto&, NodeId, NodeId away) { world.isolate(away); });
@@ -87,8 +90,8 @@ GRADED_TEST(PreVote, WhoIsCutOffKeepsItsTerm, 1,
 /// The leader crashes. Some of the others lack a committed entry, and a server that has the entry
 /// has a slow clock and starts its election late.
 void leave_a_worse_log(World& world, std::size_t size) {
-  Cluster cluster(world, size, that_asks_first());
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  Cluster cluster(world, size, with_pre_vote());
+  const NodeId leader = cluster.wait_for_committing_leader();
   const std::vector<NodeId> others = cluster.others({leader});
   const auto has_it = others.begin() + static_cast<std::ptrdiff_t>(cluster.majority() - 1);
   const std::vector<NodeId> behind(has_it, others.end());
@@ -120,7 +123,7 @@ void leave_a_worse_log(World& world, std::size_t size) {
   cluster.expect_progress();
 }
 
-GRADED_TEST(PreVote, WhoCannotWinDoesNotStand, 1,
+GRADED_TEST(PreVote, AStaleLogStartsNoElection, 1,
             "a server whose log is behind starts no election, and one that can win does "
             "(4f.2)") {
   for (const std::size_t size : {3U, 5U, 7U}) {

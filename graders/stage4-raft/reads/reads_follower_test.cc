@@ -7,9 +7,9 @@ namespace {
 /// Reads at a follower that has just heard its leader, but lacks entries that the others have
 /// committed.
 void lag_behind(World& world, Reads reads) {
-  Cluster cluster(world, 3, that_reads(reads));
+  Cluster cluster(world, 3, with_reads(reads));
   Reader reader(world, cluster);
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId follower = cluster.others({leader}).front();
   reader.expect_read(cluster.servers());
   for (int i = 0; i < 3; ++i) {
@@ -25,11 +25,11 @@ void lag_behind(World& world, Reads reads) {
 
 /// A follower crashes while its leader's answer is in flight. Its application counts reads from 1
 /// again, so the number of the old answer fits a new read.
-void answer_to_a_former_life(World& world, Reads reads) {
-  Cluster cluster(world, 3, that_reads(reads));
+void reply_to_an_old_incarnation(World& world, Reads reads) {
+  Cluster cluster(world, 3, with_reads(reads));
   Reader reader(world, cluster);
   reader.expect_read(cluster.servers());
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId follower = cluster.others({leader}).front();
   bool is_slow = true;
   world.delay([&](const Envelope& sent) { return is_slow && sent.to == follower; }, 3s);
@@ -49,53 +49,54 @@ void answer_to_a_former_life(World& world, Reads reads) {
 
 /// A follower's question arrives when the old leader follows a new one. No message is lost.
 void ask_a_former_leader(World& world, Reads reads) {
-  Cluster cluster(world, 3, that_reads(reads));
+  Cluster cluster(world, 3, with_reads(reads));
   Reader reader(world, cluster);
-  const NodeId old = cluster.wait_for_a_working_leader();
+  const NodeId old = cluster.wait_for_committing_leader();
   world.delay([=](const Envelope& sent) { return sent.to == old; }, 20s);
-  const auto question = reader.read(cluster.others({old}).front());
+  const auto request = reader.read(cluster.others({old}).front());
   world.run_for(20ms).heal().pause(old);
-  const NodeId leader = cluster.wait_for_a_settled_leader(cluster.others({old}));
+  const NodeId leader = cluster.wait_for_stable_leader(cluster.others({old}));
   const Term term = cluster.view(leader).term;
   world.resume(old).run_for(22s);
-  EXPECT_TRUE(reader.has_ended(question)) << "a read got no answer, although no message was lost";
+  EXPECT_TRUE(reader.has_ended(request)) << "a read got no answer, although no message was lost";
   EXPECT_TRUE(cluster.view(leader).role == Role::leader && cluster.view(leader).term == term)
       << name(leader) << " was deposed, although only old messages have arrived (4a.2, 4a.7)";
 }
 
 /// The leader restarts while it holds reads of its followers. No message is lost.
 void restart_with_waiting_reads(World& world) {
-  Cluster cluster(world, 3, that_reads(Reads::index));
+  Cluster cluster(world, 3, with_reads(Reads::index));
   Reader reader(world, cluster);
-  const NodeId old = cluster.wait_for_a_working_leader();
+  const NodeId old = cluster.wait_for_committing_leader();
   world.delay([=](const Envelope& sent) { return sent.from == old; }, 50ms);
-  std::vector<Reader::Question> questions;
+  std::vector<Reader::Request> requests;
   for (const NodeId id : cluster.others({old})) {
-    for (int i = 0; i < 2; ++i) questions.push_back(reader.read(id));
+    for (int i = 0; i < 2; ++i) requests.push_back(reader.read(id));
   }
   world.run_for(20ms).heal().skew_clock(old, -500'000).crash(old).restart(old);
-  for (const Reader::Question& question : questions) {
+  for (const Reader::Request& request : requests) {
     ASSERT_TRUE(
-        world.run_until([&] { return reader.has_ended(question); }, cluster.election_bound()))
-        << name(question.at) << " must answer or refuse each read, because no message was lost; "
+        world.run_until([&] { return reader.has_ended(request); }, cluster.election_bound()))
+        << name(request.at) << " must answer or refuse each read, because no message was lost; "
         << "it does neither after its leader has restarted (4e.5)";
   }
 }
 
-GRADED_TEST(Reads, FollowersKnowNothing, 1,
+GRADED_TEST(Reads, FollowerReads, 1,
             "a follower answers a read only with an index that its leader has confirmed, "
             "and only once (4e.1, 4e.5)") {
-  const sim::WorldOptions twice = {.network = {.max_latency = 30ms, .duplication = 1'000'000},
+  const sim::WorldOptions twice = {.network = {.max_latency = 30ms, .duplication = 100_percent},
                                    .max_events = limited.max_events};
   simulate({.options = limited, .runs = 3}, restart_with_waiting_reads);
-  for (const Reads reads : both_ways) {
+  for (const Reads reads : read_modes) {
     simulate({.options = limited}, [&](World& world) { lag_behind(world, reads); });
-    simulate({.options = limited}, [&](World& world) { answer_to_a_former_life(world, reads); });
+    simulate({.options = limited},
+             [&](World& world) { reply_to_an_old_incarnation(world, reads); });
     simulate({.options = limited}, [&](World& world) { ask_a_former_leader(world, reads); });
     simulate({.options = twice}, [&](World& world) {
-      Cluster cluster(world, 3, that_reads(reads));
+      Cluster cluster(world, 3, with_reads(reads));
       Reader reader(world, cluster);
-      cluster.wait_for_a_settled_leader();
+      cluster.wait_for_stable_leader();
       reader.keep_reading(10ms, world.now() + 1s);
       world.run_for(2s);
       reader.expect_read(cluster.servers());

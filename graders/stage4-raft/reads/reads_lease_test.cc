@@ -11,17 +11,17 @@ namespace {
 
 /// The leader always has entries in flight, so it may never send a request without entries.
 void read_after_steady_writes(World& world) {
-  Cluster cluster(world, 3, that_reads(Reads::lease));
+  Cluster cluster(world, 3, with_reads(Reads::lease));
   Reader reader(world, cluster);
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   for (int round = 0; round < 3; ++round) {
     for (int i = 0; i < 220; ++i) {
       cluster.propose(leader);
       world.run_for(2ms);
     }
-    const auto question = reader.read(leader);
+    const auto request = reader.read(leader);
     world.isolate(leader).run_for(5ms).heal();
-    if (reader.is_answered(question)) return;
+    if (reader.is_answered(request)) return;
   }
   ADD_FAILURE() << name(leader) << " must renew its lease while it replicates commands; it "
                 << "answered no read without a message (4e.4)";
@@ -33,10 +33,10 @@ GRADED_TEST(Reads, ALeaseNeedsNoMessage, 1,
   simulate({.options = limited}, read_after_steady_writes);
   for (const std::size_t size : {3U, 5U}) {
     simulate({.options = limited}, [&](World& world) {
-      Cluster cluster(world, size, that_reads(Reads::lease));
+      Cluster cluster(world, size, with_reads(Reads::lease));
       Reader reader(world, cluster);
       reader.expect_read(cluster.servers());
-      const NodeId leader = cluster.wait_for_a_working_leader();
+      const NodeId leader = cluster.wait_for_committing_leader();
       reader.expect_lease(leader);
     });
   }
@@ -49,7 +49,7 @@ void lose_leaders(World& world, Cluster& cluster, const std::function<void(NodeI
   Reader reader(world, cluster);
   Random random(world.seed(), "moments");
   for (int i = 0; i < 8; ++i) {
-    const NodeId leader = cluster.wait_for_a_settled_leader();
+    const NodeId leader = cluster.wait_for_stable_leader();
     prepare(leader);
     world.run_for(Duration(std::chrono::milliseconds(1'000 + random.below(100))));
     if (cluster.view(leader).role == Role::leader) {
@@ -67,16 +67,16 @@ GRADED_TEST(Reads, ALeaseEndsInTime, 1,
             "a lease starts when its round is sent, and ends before others may vote, "
             "despite clock drift (4e.4)") {
   constexpr std::int32_t drift = 300'000;
-  simulate({.options = quick}, [&](World& world) {
-    Cluster cluster(world, 5, that_reads(Reads::lease, drift));
+  simulate({.options = fast}, [&](World& world) {
+    Cluster cluster(world, 5, with_reads(Reads::lease, drift));
     const auto make_slow = [&](NodeId leader) {
       for (const NodeId id : cluster.servers()) world.skew_clock(id, id == leader ? -drift : drift);
     };
     const auto lose = [&](NodeId leader) { world.isolate(leader).jump_clock(leader, -1h); };
     lose_leaders(world, cluster, make_slow, lose);
   });
-  simulate({.options = quick}, [](World& world) {
-    Cluster cluster(world, 5, that_reads(Reads::lease));
+  simulate({.options = fast}, [](World& world) {
+    Cluster cluster(world, 5, with_reads(Reads::lease));
     bool is_late = false;
     NodeId late;
     const auto delay = [&](NodeId leader) {
@@ -100,7 +100,7 @@ enum class Voter { nothing, restarts, wall_clock_jumps, is_asked_late };
 /// The candidate does not hear the leader. The leader is isolated as soon as the candidate starts
 /// an election.
 void ask_a_voter(World& world, Cluster& cluster, Reader& reader, Voter what) {
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId voter = cluster.others({leader}).front();
   const NodeId candidate = cluster.others({leader}).back();
   cluster.expect_agreement();
@@ -123,7 +123,7 @@ void ask_a_voter(World& world, Cluster& cluster, Reader& reader, Voter what) {
 /// A voter restarts, and must not start an election at once. The third server would vote for it,
 /// because it has not heard from the leader for long.
 void restart_a_voter(World& world, Cluster& cluster, Reader& reader) {
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId voter = cluster.others({leader}).front();
   const NodeId third = cluster.others({leader}).back();
   cluster.expect_agreement();
@@ -140,13 +140,13 @@ void restart_a_voter(World& world, Cluster& cluster, Reader& reader) {
 /// The old leader itself votes for the candidate and steps down, while the third server still
 /// refuses its vote.
 void elect_by_the_leader(World& world, Cluster& cluster, Reader& reader) {
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId candidate = cluster.others({leader}).back();
   cluster.expect_agreement();
   world.cut_one_way(leader, candidate);
   const auto leads = [&] { return cluster.view(candidate).role == Role::leader; };
-  const auto stands = [&] { return cluster.view(candidate).role != Role::follower; };
-  world.run_until(stands, 2 * cluster.config().election_timeout);
+  const auto campaigns = [&] { return cluster.view(candidate).role != Role::follower; };
+  world.run_until(campaigns, 2 * cluster.config().election_timeout);
   world.heal_one_way(leader, candidate);  // so that the leader's vote arrives
   if (world.run_until(leads, 50ms)) {
     world.isolate(leader);
@@ -159,9 +159,9 @@ void elect_by_the_leader(World& world, Cluster& cluster, Reader& reader) {
 /// The last reply that a new leader gets is a refusal from a voter that lacks entries. It arrives
 /// once more a second later. The candidate has not heard the leader for longer than the voter.
 void end_with_a_refusal(World& world) {
-  Cluster cluster(world, 3, that_reads(Reads::lease));
+  Cluster cluster(world, 3, with_reads(Reads::lease));
   Reader reader(world, cluster);
-  const NodeId candidate = cluster.wait_for_a_working_leader();
+  const NodeId candidate = cluster.wait_for_committing_leader();
   const NodeId voter = cluster.others({candidate}).front();
   const NodeId leader = cluster.others({candidate}).back();
   cluster.connect({{candidate, leader}});
@@ -181,12 +181,12 @@ void end_with_a_refusal(World& world) {
   reader.expect_read(cluster.servers());
 }
 
-GRADED_TEST(Reads, ALeaseIsKept, 1,
+GRADED_TEST(Reads, NoVoteDuringALease, 1,
             "a server that heard from a leader votes for no other one during the lease, "
             "even after a restart (4e.4)") {
-  const auto play = [](const std::function<void(World&, Cluster&, Reader&)>& round) {
-    simulate({.options = quick}, [&](World& world) {
-      Cluster cluster(world, 3, that_reads(Reads::lease));
+  const auto run_scenario = [](const std::function<void(World&, Cluster&, Reader&)>& round) {
+    simulate({.options = fast}, [&](World& world) {
+      Cluster cluster(world, 3, with_reads(Reads::lease));
       Reader reader(world, cluster);
       reader.expect_read(cluster.servers());
       for (int i = 0; i < 4; ++i) round(world, cluster, reader);
@@ -194,17 +194,17 @@ GRADED_TEST(Reads, ALeaseIsKept, 1,
   };
   for (const Voter what :
        {Voter::nothing, Voter::restarts, Voter::wall_clock_jumps, Voter::is_asked_late}) {
-    play([=](World& world, Cluster& cluster, Reader& reader) {
+    run_scenario([=](World& world, Cluster& cluster, Reader& reader) {
       ask_a_voter(world, cluster, reader, what);
     });
   }
-  play(restart_a_voter);
-  play(elect_by_the_leader);
-  simulate({.options = quick, .runs = 16}, steered(end_with_a_refusal));
+  run_scenario(restart_a_voter);
+  run_scenario(elect_by_the_leader);
+  simulate({.options = fast, .runs = 16}, steered(end_with_a_refusal));
   // Votes are owed to the latest leader only.
-  simulate({.options = quick}, [](World& world) {
-    Cluster cluster(world, 5, that_reads(Reads::lease));
-    elect_beside_a_deaf_leader(world, cluster);
+  simulate({.options = fast}, [](World& world) {
+    Cluster cluster(world, 5, with_reads(Reads::lease));
+    elect_despite_a_send_only_leader(world, cluster);
   });
 }
 

@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "graders/stage4-raft/nemesis_runs.h"
 #include "graders/stage4-raft/reads.h"
-#include "graders/stage4-raft/turmoil.h"
 
 /// Servers that must not answer, because their state may be stale (dissertation, §6.4).
 namespace octet::raft::trial {
@@ -12,9 +12,9 @@ namespace {
 enum class Lost { alone, with_a_follower, paused };
 
 void lose_a_leader(World& world, std::size_t size, Reads reads, Lost how) {
-  Cluster cluster(world, size, that_reads(reads));
+  Cluster cluster(world, size, with_reads(reads));
   Reader reader(world, cluster);
-  const NodeId old = cluster.wait_for_a_settled_leader();
+  const NodeId old = cluster.wait_for_stable_leader();
   reader.expect_read(cluster.servers());
   std::vector<NodeId> lost = {old};
   if (how == Lost::with_a_follower) lost.push_back(cluster.others({old}).front());
@@ -33,20 +33,20 @@ void lose_a_leader(World& world, std::size_t size, Reads reads, Lost how) {
   }
   world.resume(old);
   for (const NodeId id : lost) reader.read_for(id, 20ms, 1s);
-  const auto question = reader.read(old);
+  const auto request = reader.read(old);
   cluster.connect_all();
-  EXPECT_TRUE(world.run_until([&] { return reader.has_ended(question); }, cluster.election_bound()))
+  EXPECT_TRUE(world.run_until([&] { return reader.has_ended(request); }, cluster.election_bound()))
       << name(old) << " sees a later term, but never refuses a read that it has not answered";
   reader.expect_read(cluster.servers());
 }
 
 /// For most of an hour, a leader without followers is asked every few minutes.
-void wait_in_vain(World& world, Reads reads) {
+void read_without_a_quorum(World& world, Reads reads) {
   Config config = with_long_timeouts();
   config.reads = reads;
   Cluster cluster(world, 3, config);
   Reader reader(world, cluster);
-  const NodeId old = cluster.wait_for_a_settled_leader();
+  const NodeId old = cluster.wait_for_stable_leader();
   reader.expect_read(cluster.servers());
   const auto others = cluster.others({old});
   cluster.connect({others});
@@ -59,7 +59,7 @@ void wait_in_vain(World& world, Reads reads) {
 GRADED_TEST(Reads, AFormerLeaderDoesNotAnswer, 1,
             "a leader without a majority answers no read, and refuses it when it sees a "
             "later term (4e.1, 4e.5)") {
-  for (const Reads reads : both_ways) {
+  for (const Reads reads : read_modes) {
     const auto lose = [&](std::size_t size, Lost how) {
       simulate({.options = limited}, [&](World& world) { lose_a_leader(world, size, reads, how); });
     };
@@ -67,20 +67,20 @@ GRADED_TEST(Reads, AFormerLeaderDoesNotAnswer, 1,
     lose(3, Lost::paused);
     lose(5, Lost::alone);
     lose(5, Lost::with_a_follower);
-    simulate({.options = limited}, [&](World& world) { wait_in_vain(world, reads); });
+    simulate({.options = limited}, [&](World& world) { read_without_a_quorum(world, reads); });
   }
 }
 
 /// Loses all messages that are sent to this server from now on. Messages in flight still arrive.
-void lose_all_that_is_sent_to(World& world, NodeId id) {
+void drop_inbound(World& world, NodeId id) {
   world.drop([=](const Envelope& sent) { return sent.to == id; });
 }
 
 /// Replies to a leader, or duplicates of them, arrive after the others have elected a new leader.
 void confirm_late(World& world, Reads reads, bool copies) {
-  Cluster cluster(world, 3, that_reads(reads));
+  Cluster cluster(world, 3, with_reads(reads));
   Reader reader(world, cluster);
-  const NodeId old = cluster.wait_for_a_settled_leader();
+  const NodeId old = cluster.wait_for_stable_leader();
   reader.expect_read(cluster.servers());
   constexpr Duration late = 15s;
   bool is_early = true;
@@ -92,7 +92,7 @@ void confirm_late(World& world, Reads reads, bool copies) {
 
   const auto others = cluster.others({old});
   for (const NodeId id : others) world.cut_one_way(old, id);
-  lose_all_that_is_sent_to(world, old);
+  drop_inbound(world, old);
   cluster.expect_progress(others);
   reader.read_for(old, 2s, end - world.now());
   world.heal();
@@ -103,9 +103,9 @@ void confirm_late(World& world, Reads reads, bool copies) {
 /// The old leader leads again, in a later term. Duplicates of its old requests arrive, and get new
 /// replies. Then it is isolated once more, and duplicates of old replies arrive.
 void confirm_in_a_later_term(World& world, Reads reads) {
-  Cluster cluster(world, 3, that_reads(reads));
+  Cluster cluster(world, 3, with_reads(reads));
   Reader reader(world, cluster);
-  const NodeId old = cluster.wait_for_a_settled_leader();
+  const NodeId old = cluster.wait_for_stable_leader();
   reader.expect_read(cluster.servers());
   constexpr Duration late = 30s;
   bool is_early = true;
@@ -124,7 +124,7 @@ void confirm_in_a_later_term(World& world, Reads reads) {
   world.run_for(std::max(Duration(), end - late / 2 - world.now()));
   cluster.connect({others});
   for (const NodeId id : others) world.heal_one_way(id, old);
-  lose_all_that_is_sent_to(world, old);
+  drop_inbound(world, old);
   cluster.expect_progress(others);
   reader.read_for(old, 2s, end - world.now());
   world.heal();
@@ -135,7 +135,7 @@ void confirm_in_a_later_term(World& world, Reads reads) {
 GRADED_TEST(Reads, OldRepliesConfirmNothing, 1,
             "only replies to messages sent after a read confirm that the leader still leads "
             "(4e.1)") {
-  for (const Reads reads : both_ways) {
+  for (const Reads reads : read_modes) {
     for (const bool copies : {true, false}) {
       simulate({.options = limited}, [&](World& world) { confirm_late(world, reads, copies); });
     }
@@ -145,10 +145,10 @@ GRADED_TEST(Reads, OldRepliesConfirmNothing, 1,
 }
 
 /// The next leader has the last committed entry, but does not know that it is committed.
-void elect_who_knows_little(World& world, Reads reads) {
-  Cluster cluster(world, 3, that_reads(reads));
+void elect_with_a_stale_commit_index(World& world, Reads reads) {
+  Cluster cluster(world, 3, with_reads(reads));
   Reader reader(world, cluster);
-  const NodeId old = cluster.wait_for_a_settled_leader();
+  const NodeId old = cluster.wait_for_stable_leader();
   const NodeId next = cluster.others({old}).front();
   const NodeId behind = cluster.others({old}).back();
   reader.expect_read(cluster.servers());
@@ -170,17 +170,17 @@ void elect_who_knows_little(World& world, Reads reads) {
 GRADED_TEST(Reads, ANewLeaderWaits, 1,
             "a leader answers no read with its commit index before it has committed an "
             "entry of its term (4e.2)") {
-  for (const Reads reads : both_ways) {
+  for (const Reads reads : read_modes) {
     simulate({.options = limited, .runs = 3},
-             [&](World& world) { elect_who_knows_little(world, reads); });
+             [&](World& world) { elect_with_a_stale_commit_index(world, reads); });
   }
 }
 
-GRADED_TEST(Reads, RandomReads, 1,
+GRADED_TEST(Reads, RandomFaults, 1,
             "a read sees everything committed before it, despite crashes, pauses, "
             "partitions and clock drift (4e.1 to 4e.5)") {
-  simulate_turmoil({.config = that_reads(Reads::index, 100'000), .runs = 50});
-  simulate_turmoil({.config = that_reads(Reads::lease, 100'000), .runs = 100});
+  simulate_with_nemesis({.config = with_reads(Reads::index, 100'000), .runs = 50});
+  simulate_with_nemesis({.config = with_reads(Reads::lease, 100'000), .runs = 100});
 }
 
 }  // namespace

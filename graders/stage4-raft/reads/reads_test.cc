@@ -12,23 +12,23 @@
 namespace octet::raft::trial {
 namespace {
 
-bool have_ended(const Reader& reader, const std::vector<Reader::Question>& questions) {
-  return std::ranges::all_of(questions, [&](const auto& each) { return reader.has_ended(each); });
+bool have_ended(const Reader& reader, const std::vector<Reader::Request>& requests) {
+  return std::ranges::all_of(requests, [&](const auto& each) { return reader.has_ended(each); });
 }
 
 /// Reads at all servers, then with as many servers down as possible, then with lost messages.
-void read_somehow(World& world, std::size_t size, Reads reads) {
-  Cluster cluster(world, size, that_reads(reads));
+void read_under_faults(World& world, std::size_t size, Reads reads) {
+  Cluster cluster(world, size, with_reads(reads));
   Reader reader(world, cluster);
-  std::vector<Reader::Question> early;
+  std::vector<Reader::Request> early;
   for (const NodeId id : cluster.servers()) early.push_back(reader.read(id));
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_stable_leader();
   reader.expect_read(cluster.servers());
   EXPECT_TRUE(world.run_until([&] { return have_ended(reader, early); }, 5s))
       << "some reads before the first election got no answer, although no message was lost";
   for (const NodeId id : cluster.servers()) {
-    const auto questions = reader.read_many(id, 5);
-    EXPECT_TRUE(world.run_until([&] { return have_ended(reader, questions); }, 5s))
+    const auto requests = reader.read_many(id, 5);
+    EXPECT_TRUE(world.run_until([&] { return have_ended(reader, requests); }, 5s))
         << "some reads at " << name(id) << " got no answer, although no message was lost";
   }
   const auto others = cluster.others({leader});
@@ -37,14 +37,14 @@ void read_somehow(World& world, std::size_t size, Reads reads) {
   std::erase_if(rest, [&](NodeId id) { return !world.is_up(id); });
   reader.expect_read(rest);
 
-  const NodeId last = cluster.wait_for_a_settled_leader(rest);
+  const NodeId last = cluster.wait_for_stable_leader(rest);
   cluster.expect_progress(rest);
   bool is_lost = true;
   world.drop([&](const Envelope& sent) { return is_lost && sent.from == last; });
-  const auto question = reader.read(last);
+  const auto request = reader.read(last);
   world.run_for(50ms);
   is_lost = false;
-  EXPECT_TRUE(world.run_until([&] { return reader.has_ended(question); }, 5s))
+  EXPECT_TRUE(world.run_until([&] { return reader.has_ended(request); }, 5s))
       << "a read at " << name(last) << " never got an answer, after messages were lost for 50 ms";
 }
 
@@ -58,11 +58,11 @@ std::uint64_t entries_and_records(const World& world, const Cluster& cluster) {
 }
 
 /// Many reads at the same moment, then many reads one after the other.
-void read_much(World& world, Reads reads) {
-  Cluster cluster(world, 5, that_reads(reads));
+void read_in_bulk(World& world, Reads reads) {
+  Cluster cluster(world, 5, with_reads(reads));
   Reader reader(world, cluster);
   reader.expect_read(cluster.servers());
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_stable_leader();
   cluster.expect_agreement();
   world.run_for(cluster.heartbeats(10));
   const std::uint64_t before = entries_and_records(world, cluster);
@@ -75,8 +75,8 @@ void read_much(World& world, Reads reads) {
   EXPECT_EQ(reader.answered(leader), answered_before + count)
       << "the leader did not answer all of 100 reads that arrived together";
   for (std::uint64_t i = 0; i < count; ++i) {
-    const auto question = reader.read(leader);
-    EXPECT_TRUE(world.run_until([&] { return reader.is_answered(question); }, 5s));
+    const auto request = reader.read(leader);
+    EXPECT_TRUE(world.run_until([&] { return reader.is_answered(request); }, 5s));
   }
   EXPECT_LE(entries_and_records(world, cluster), before)
       << "reads added entries to logs or records to disks";
@@ -86,17 +86,17 @@ void read_much(World& world, Reads reads) {
 }
 
 /// A fifth of the usual limit of events, so that endless messages are noticed soon.
-const sim::WorldOptions little = {.max_events = 20'000};
+const sim::WorldOptions few_events = {.max_events = 20'000};
 
 GRADED_TEST(Reads, ALeaderAnswers, 1,
             "a leader that reaches a majority answers reads in few messages, without log "
             "entries or records (4e.5)") {
-  for (const Reads reads : both_ways) {
+  for (const Reads reads : read_modes) {
     for (const std::size_t size : {1U, 2U, 3U, 5U}) {
-      simulate({.options = little, .runs = 2},
-               [&](World& world) { read_somehow(world, size, reads); });
+      simulate({.options = few_events, .runs = 2},
+               [&](World& world) { read_under_faults(world, size, reads); });
     }
-    simulate({.options = little}, [&](World& world) { read_much(world, reads); });
+    simulate({.options = few_events}, [&](World& world) { read_in_bulk(world, reads); });
   }
 }
 

@@ -12,22 +12,22 @@ std::size_t entries_at(const KvCluster& cluster, NodeId server) {
 
 /// Nobody writes after the leader has crashed. So its successor must commit an entry of its own.
 void only_read_after_a_crash(World& world, Reads reads) {
-  KvCluster cluster(world, 3, 1, that_reads(reads, 100'000));
+  KvCluster cluster(world, 3, 1, with_reads(reads, 100'000));
   const NodeId client = cluster.clients().front();
   cluster.done(client, Put{"x", "a"});
   world.crash(cluster.wait_for_leader());
   EXPECT_EQ(cluster.get(client, "x"), "a");
 }
 
-GRADED_TEST(StoreReads, NotInTheLog, 1,
+GRADED_TEST(StoreReads, ReadsBypassTheLog, 1,
             "a Get sees all earlier writes, waits for no later ones, and adds no log entry "
             "(4e.1, 4e.2, 4e.5)") {
-  for (const Reads reads : both_ways) {
+  for (const Reads reads : read_modes) {
     simulate({.options = limited, .runs = 3},
              [=](World& world) { only_read_after_a_crash(world, reads); });
     for (const std::size_t size : {1U, 3U}) {
       simulate({.options = limited}, [=](World& world) {
-        KvCluster cluster(world, size, 2, that_reads(reads, 100'000));
+        KvCluster cluster(world, size, 2, with_reads(reads, 100'000));
         const NodeId client = cluster.clients().front();
         std::string written;
         for (int i = 0; i < 5; ++i) {
@@ -48,12 +48,12 @@ GRADED_TEST(StoreReads, NotInTheLog, 1,
   }
 }
 
-GRADED_TEST(StoreReads, WhatIsNotAppliedYet, 1,
+GRADED_TEST(StoreReads, WaitsForTheReadIndex, 1,
             "a server answers a read only after it has applied the log up to the read's "
             "index (4e.3)") {
-  for (const Reads reads : both_ways) {
+  for (const Reads reads : read_modes) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
-      KvCluster cluster(world, 3, 2, that_reads(reads, 100'000));
+      KvCluster cluster(world, 3, 2, with_reads(reads, 100'000));
       const NodeId reader = cluster.clients().front();
       const NodeId writer = cluster.clients().back();
       std::string written;
@@ -80,20 +80,20 @@ GRADED_TEST(StoreReads, WhatIsNotAppliedYet, 1,
 GRADED_TEST(StoreReads, RandomFaults, 2,
             "results are linearizable when reads bypass the log, despite faults and clock "
             "drift (4e.1 to 4e.4)") {
-  for (const Reads reads : both_ways) {
-    const sim::Storm storm{.nodes = servers_of_size(3),
-                           .end = 10s,
-                           .longest = 2s,
-                           .crashes = 3,
-                           .torn_handlers = 3,
-                           .pauses = 4,
-                           .cuts = 4,
-                           .partitions = 4,
-                           .drifts = 3,
-                           .jumps = 2};
+  for (const Reads reads : read_modes) {
+    const sim::Storm schedule{.nodes = servers_of_size(3),
+                              .end = 10s,
+                              .longest = 2s,
+                              .crashes = 3,
+                              .torn_handlers = 3,
+                              .pauses = 4,
+                              .cuts = 4,
+                              .partitions = 4,
+                              .drifts = 3,
+                              .jumps = 2};
     std::size_t done = 0;
-    simulate({.options = rough, .storm = storm, .runs = 6}, [&](World& world) {
-      KvCluster cluster(world, 3, 4, that_reads(reads, 100'000), 3s);
+    simulate({.options = unreliable, .storm = schedule, .runs = 6}, [&](World& world) {
+      KvCluster cluster(world, 3, 4, with_reads(reads, 100'000), 3s);
       keep_calling(world, cluster, 50ms, 10s);
       world.run_for(14s);
       done += cluster.done();

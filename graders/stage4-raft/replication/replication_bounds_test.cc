@@ -11,7 +11,7 @@ namespace {
 /// The new leader need not send what all the others have.
 void replace_the_leader_of_equal_logs(World& world) {
   Cluster cluster(world, 5);
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_stable_leader();
   for (int i = 0; i < 100; ++i)
     cluster.propose(leader, std::string(1'000, 'x') + std::to_string(i));
   cluster.expect_agreement();
@@ -19,7 +19,7 @@ void replace_the_leader_of_equal_logs(World& world) {
   const auto others = cluster.others({leader});
   const auto traffic = measure(world, others);
   world.crash(leader);
-  cluster.wait_for_a_settled_leader(others);
+  cluster.wait_for_stable_leader(others);
   EXPECT_LE(traffic->bytes, overhead * traffic->messages)
       << "too many bytes in " << traffic->messages
       << " messages after an election, although all logs are equal";
@@ -29,7 +29,7 @@ GRADED_TEST(Replication, IdleServersOnlyHeartbeat, 1,
             "without proposals, a leader sends small heartbeats and little else (4b.7)") {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, 5);
-    const NodeId leader = cluster.wait_for_a_settled_leader();
+    const NodeId leader = cluster.wait_for_stable_leader();
     for (int i = 0; i < 20; ++i)
       cluster.propose(leader, std::string(1'000, 'x') + std::to_string(i));
     cluster.expect_agreement();
@@ -51,7 +51,7 @@ GRADED_TEST(Replication, ACommandIsSentOnce, 1,
             "each server receives a command about once, in few messages (4b.7)") {
   simulate({.options = limited}, [](World& world) {
     Cluster cluster(world, 5);
-    const NodeId leader = cluster.wait_for_a_settled_leader();
+    const NodeId leader = cluster.wait_for_stable_leader();
     constexpr std::uint64_t commands = 30;
     constexpr std::uint64_t size = 1'000;
     const auto traffic = measure(world, cluster.servers());
@@ -72,15 +72,15 @@ GRADED_TEST(Replication, ACommandIsSentOnce, 1,
 
 /// Proposes for five seconds, while one server is isolated or answers late. Returns the messages
 /// that were sent to that server.
-Traffic sent_to_a_weak_server(World& world, Cluster& cluster, bool is_down) {
-  const NodeId leader = cluster.wait_for_a_settled_leader();
-  const NodeId weak = cluster.others({leader}).back();
+Traffic sent_to_a_slow_follower(World& world, Cluster& cluster, bool is_down) {
+  const NodeId leader = cluster.wait_for_stable_leader();
+  const NodeId slow = cluster.others({leader}).back();
   if (is_down) {
-    world.drop([=](const Envelope& sent) { return sent.to == weak || sent.from == weak; });
+    world.drop([=](const Envelope& sent) { return sent.to == slow || sent.from == slow; });
   } else {
-    world.delay([=](const Envelope& sent) { return sent.from == weak; }, 2s);
+    world.delay([=](const Envelope& sent) { return sent.from == slow; }, 2s);
   }
-  const auto traffic = measure(world, {weak});
+  const auto traffic = measure(world, {slow});
   for (int i = 0; i < 100; ++i) {
     cluster.propose(leader, std::string(200, 'x') + std::to_string(i));
     world.run_for(50ms);
@@ -91,13 +91,13 @@ Traffic sent_to_a_weak_server(World& world, Cluster& cluster, bool is_down) {
   return sent;
 }
 
-GRADED_TEST(Replication, AWeakServerIsNotFlooded, 1,
+GRADED_TEST(Replication, ASlowFollowerIsNotFlooded, 1,
             "a slow or crashed server is sent at most three messages per heartbeat or "
             "command (4b.7)") {
   for (const bool is_down : {true, false}) {
     simulate({.options = limited}, [&](World& world) {
       Cluster cluster(world, 3, with_max_bytes(2'000));
-      const Traffic sent = sent_to_a_weak_server(world, cluster, is_down);
+      const Traffic sent = sent_to_a_slow_follower(world, cluster, is_down);
       constexpr std::uint64_t beats = 50;
       constexpr std::uint64_t commands = 100;
       EXPECT_GE(sent.messages, beats / 2)
@@ -112,15 +112,16 @@ GRADED_TEST(Replication, AWeakServerIsNotFlooded, 1,
   }
 }
 
-/// Commands of many sizes wait for the same messages. The test counts their letters in each one.
+/// Commands of many sizes wait for the same messages. The test counts their bytes in each one.
 void mix_long_and_short_commands(World& world) {
   Cluster cluster(world, 3, with_max_bytes(1'000));
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_stable_leader();
   std::ptrdiff_t too_many = 0;
   world.drop([&](const Envelope& sent) {
-    const std::ptrdiff_t letters = std::ranges::count(sent.bytes, 'x');
-    // Some other bytes of a message may look like this letter.
-    if (letters > 1'030 && (letters < 3'000 || letters > 3'030)) too_many = letters;
+    const std::ptrdiff_t payload_bytes = std::ranges::count(sent.bytes, 'x');
+    // Some other bytes of a message may look like this byte.
+    if (payload_bytes > 1'030 && (payload_bytes < 3'000 || payload_bytes > 3'030))
+      too_many = payload_bytes;
     return false;
   });
   for (const std::size_t size :

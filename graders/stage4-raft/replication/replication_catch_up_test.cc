@@ -7,7 +7,7 @@
 namespace octet::raft::trial {
 namespace {
 
-GRADED_TEST(Replication, ACutOffFollowerCatchesUp, 1,
+GRADED_TEST(Replication, AnIsolatedFollowerCatchesUp, 1,
             "a follower that was isolated follows the leader and gets all committed entries when "
             "it is back (4a.6, 4b.6)") {
   expect_refused_requests_to_be_heartbeats();
@@ -19,7 +19,7 @@ GRADED_TEST(Replication, ACutOffFollowerCatchesUp, 1,
         const auto there = cluster.others({away});
         if (!from_the_start) cluster.expect_progress();
         cluster.connect({there});
-        const NodeId leader = cluster.wait_for_a_settled_leader(there);
+        const NodeId leader = cluster.wait_for_stable_leader(there);
         for (int i = 1; i < commands; ++i) cluster.propose(leader);
         const std::string last = cluster.propose(leader);
         cluster.wait_until_committed(last, there, cluster.election_bound());
@@ -49,7 +49,7 @@ void fill_logs(Cluster& cluster, const std::vector<NodeId>& pair, int terms,
 /// Two servers have many entries that conflict with those of the other three. The leader is new and
 /// does not know where the logs differ.
 void repair_logs(Cluster& cluster, int terms, std::size_t entries_each, int max_heartbeats) {
-  const auto others = cluster.others({cluster.wait_for_a_settled_leader()});
+  const auto others = cluster.others({cluster.wait_for_stable_leader()});
   const std::vector<NodeId> pair = {others[0], others[2]};
   fill_logs(cluster, pair, terms, entries_each);
   const auto rest = cluster.others(pair);

@@ -24,10 +24,10 @@ std::vector<NodeId> with_first(const Cluster& cluster, NodeId leader) {
   return servers;
 }
 
-void come_to_figure_7(World& world) {
+void set_up_figure_7(World& world) {
   Cluster cluster(world, 7);
   cluster.expect_progress();
-  const auto s = with_first(cluster, cluster.wait_for_a_settled_leader());
+  const auto s = with_first(cluster, cluster.wait_for_stable_leader());
   const NodeId a = s[0];
   const NodeId b = s[1];
   const NodeId c = s[2];
@@ -58,21 +58,21 @@ void come_to_figure_7(World& world) {
 GRADED_TEST(Replication, LogsOfFigure7, 1,
             "all logs of Figure 7, with missing and extra entries, become equal to the "
             "leader's (4b.2, 4b.6)") {
-  simulate({.options = limited, .runs = 2}, steered(come_to_figure_7));
+  simulate({.options = limited, .runs = 2}, steered(set_up_figure_7));
 }
 
 /// A leader accepts proposals while it is isolated. The others elect a leader of their own, which
 /// commits `theirs` commands, and possibly another one. So the entries of the old leader must go.
 void return_with_a_tail(World& world, std::size_t theirs, bool with_a_new_leader) {
   Cluster cluster(world, 3, with_max_bytes(50));
-  const NodeId old = cluster.wait_for_a_settled_leader();
+  const NodeId old = cluster.wait_for_stable_leader();
   const auto others = cluster.others({old});
   cluster.propose_many(old, 20);
   cluster.expect_agreement();
   cluster.connect({others});
   const std::string gone = cluster.propose(old);
   cluster.propose_many(old, 30);
-  const NodeId leader = cluster.wait_for_a_settled_leader(others);
+  const NodeId leader = cluster.wait_for_stable_leader(others);
   cluster.propose_many(leader, theirs);
   cluster.expect_progress(others);
   const NodeId next = cluster.others({old, leader}).front();
@@ -100,7 +100,7 @@ GRADED_TEST(Replication, AnOldLeaderReturns, 1,
 /// Leads to (c) of Figure 8: the first leader leads again, and an entry of its first term is now on
 /// a majority, but no entry of its second term is. Returns the old entry. The other servers are not
 /// connected with each other.
-std::string come_to_figure_8(Cluster& cluster, const std::vector<NodeId>& s) {
+std::string set_up_figure_8(Cluster& cluster, const std::vector<NodeId>& s) {
   cluster.expect_progress();
   // Longer than max_bytes, so that no other entry travels with it.
   const std::string old_entry = "an entry of the first term";
@@ -121,8 +121,8 @@ GRADED_TEST(Replication, Figure8, 1,
             "(4b.5)") {
   simulate({.options = limited, .runs = 5}, steered([](World& world) {
              Cluster cluster(world, 5, with_max_bytes(10));
-             const auto s = with_first(cluster, cluster.wait_for_a_settled_leader());
-             come_to_figure_8(cluster, s);
+             const auto s = with_first(cluster, cluster.wait_for_stable_leader());
+             set_up_figure_8(cluster, s);
              // Replies still arrive at the leader, but it can send nothing new.
              world.cut_one_way(s[0], s[1]).cut_one_way(s[0], s[2]);
              world.run_for(50ms);
@@ -139,8 +139,8 @@ GRADED_TEST(Replication, EarlierEntriesCommitWithALaterOne, 1,
             "it (4b.5)") {
   simulate({.options = limited, .runs = 3}, steered([](World& world) {
              Cluster cluster(world, 5, with_max_bytes(10));
-             const auto s = with_first(cluster, cluster.wait_for_a_settled_leader());
-             const std::string old_entry = come_to_figure_8(cluster, s);
+             const auto s = with_first(cluster, cluster.wait_for_stable_leader());
+             const std::string old_entry = set_up_figure_8(cluster, s);
              const std::vector<NodeId> most = {s[0], s[1], s[2]};
              cluster.connect({most});
              const std::string own = cluster.propose(s[0]);

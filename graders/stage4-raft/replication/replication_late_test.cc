@@ -2,31 +2,31 @@
 #include <vector>
 
 #include "graders/stage4-raft/basic_rules.h"
-#include "graders/stage4-raft/turmoil.h"
+#include "graders/stage4-raft/nemesis_runs.h"
 
 /// Messages that are delayed, reordered or duplicated (§5.3).
 namespace octet::raft::trial {
 namespace {
 
-GRADED_TEST(Replication, AnOlderRequestComesLater, 1,
+GRADED_TEST(Replication, AStaleRequestTruncatesNothing, 1,
             "a delayed request removes no entries that a newer request has added (4b.2)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Cluster cluster(world, 3);
-    const NodeId leader = cluster.wait_for_a_working_leader();
-    const NodeId hears = cluster.others({leader}).front();
-    cluster.connect({{leader, hears}});
+    const NodeId leader = cluster.wait_for_committing_leader();
+    const NodeId reachable = cluster.others({leader}).front();
+    cluster.connect({{leader, reachable}});
     bool is_slow = true;
-    world.delay([&](const Envelope& sent) { return is_slow && sent.to == hears; }, 270ms);
+    world.delay([&](const Envelope& sent) { return is_slow && sent.to == reachable; }, 270ms);
     const std::string first = cluster.propose(leader);
     world.run_for(20ms);
     is_slow = false;
     const std::string second = cluster.propose(leader);
     cluster.wait_until_committed(second, {leader}, cluster.heartbeats(20));
     const auto is_gone = [&] {
-      return !cluster.has_in_log(hears, first) || !cluster.has_in_log(hears, second);
+      return !cluster.has_in_log(reachable, first) || !cluster.has_in_log(reachable, second);
     };
     EXPECT_FALSE(world.run_until(is_gone, 500ms))
-        << name(hears)
+        << name(reachable)
         << " removed an entry that it had acknowledged, and its leader has counted the copy";
     cluster.connect({cluster.others({leader})});
     cluster.expect_progress(cluster.others({leader}));
@@ -35,13 +35,13 @@ GRADED_TEST(Replication, AnOlderRequestComesLater, 1,
   });
 }
 
-GRADED_TEST(Replication, AnEarlierTermIsOver, 1,
+GRADED_TEST(Replication, StaleRepliesAreIgnored, 1,
             "a leader that is elected again forgets old match indices and ignores replies "
             "to old requests (4b.5)") {
   expect_old_replies_not_to_count();
 }
 
-GRADED_TEST(Replication, EveryMessageComesTwice, 1,
+GRADED_TEST(Replication, DuplicatedMessages, 1,
             "when every message is duplicated, servers apply each command once and traffic "
             "stays bounded (4b.4, 4b.7)") {
   expect_duplicates_to_cause_nothing();
@@ -50,7 +50,7 @@ GRADED_TEST(Replication, EveryMessageComesTwice, 1,
 GRADED_TEST(Replication, RandomFaults, 2,
             "each step follows the rules despite message loss, partitions and pauses, and all logs "
             "become equal afterwards (4a.1 to 4b.8)") {
-  simulate_turmoil({.crashes = false, .runs = 120});
+  simulate_with_nemesis({.crashes = false, .runs = 120});
 }
 
 }  // namespace

@@ -12,13 +12,13 @@ namespace {
 /// entries that both have. The new leader must not count the ones that follow.
 void meet_a_long_log(World& world) {
   Cluster cluster(world, 3, with_max_bytes(50));
-  const NodeId old = cluster.wait_for_a_settled_leader();
+  const NodeId old = cluster.wait_for_stable_leader();
   const std::vector<NodeId> others = cluster.others({old});
   cluster.propose_many(old, 20);
   cluster.expect_agreement();
   cluster.connect({others});
   cluster.propose_many(old, 60);
-  cluster.propose_many(cluster.wait_for_a_settled_leader(others), 20);
+  cluster.propose_many(cluster.wait_for_stable_leader(others), 20);
   cluster.expect_progress(others);
   cluster.elect(others[0], {others[1]});
   cluster.connect({{old, others[0]}});
@@ -33,7 +33,7 @@ GRADED_TEST(Replication, AMinorityCommitsNothing, 1,
   const auto lose_the_majority = [](std::size_t size, const Config& config) {
     simulate({.options = limited}, [&](World& world) {
       Cluster cluster(world, size, config);
-      const NodeId leader = cluster.wait_for_a_working_leader();
+      const NodeId leader = cluster.wait_for_committing_leader();
       const std::size_t before = cluster.committed().size();
       std::vector<NodeId> minority = {leader};
       for (const NodeId id : cluster.others({leader})) {
@@ -60,12 +60,12 @@ GRADED_TEST(Replication, OnlyRepliesCount, 1,
             "(4b.5)") {
   simulate({.options = limited, .runs = 5}, [](World& world) {
     Cluster cluster(world, 3);
-    const NodeId leader = cluster.wait_for_a_working_leader();
-    const NodeId hears = cluster.others({leader}).front();
-    cluster.connect({{leader, hears}});
+    const NodeId leader = cluster.wait_for_committing_leader();
+    const NodeId reachable = cluster.others({leader}).front();
+    cluster.connect({{leader, reachable}});
     const std::string first = cluster.propose(leader);
-    cluster.wait_until_in_log(first, hears, cluster.heartbeats(10));
-    world.cut_one_way(leader, hears);
+    cluster.wait_until_in_log(first, reachable, cluster.heartbeats(10));
+    world.cut_one_way(leader, reachable);
     const std::string second = cluster.propose(leader);
     world.run_for(cluster.heartbeats(2));
     EXPECT_FALSE(cluster.is_committed(second))
@@ -96,7 +96,7 @@ void propose_before_the_first_election(World& world) {
   }
 }
 
-GRADED_TEST(Replication, OthersDoNotTakeProposals, 1,
+GRADED_TEST(Replication, OnlyTheLeaderAcceptsProposals, 1,
             "a server that does not lead refuses a proposal or passes it to the leader "
             "(4b.8)") {
   simulate({.options = limited}, propose_before_the_first_election);
@@ -105,12 +105,12 @@ GRADED_TEST(Replication, OthersDoNotTakeProposals, 1,
 
 /// The old leader can send but not receive. So its entry gets into the log of the next leader, and
 /// the old leader does not know.
-GRADED_TEST(Replication, ADeposedLeaderIsHonest, 1,
+GRADED_TEST(Replication, ARefusedProposalIsInNoLog, 1,
             "a refused proposal is in no log, and a deposed leader refuses none that it "
             "accepted (4b.8)") {
   simulate({.options = limited, .runs = 10}, steered([](World& world) {
              Cluster cluster(world, 3);
-             const NodeId old = cluster.wait_for_a_settled_leader();
+             const NodeId old = cluster.wait_for_stable_leader();
              const NodeId next = cluster.others({old}).front();
              cluster.connect({});
              world.heal_one_way(old, next);

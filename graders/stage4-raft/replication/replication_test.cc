@@ -25,7 +25,7 @@ GRADED_TEST(Replication, AllApplyTheSame, 2,
     simulate({.options = limited}, [&](World& world) {
       Cluster cluster(world, size);
       constexpr std::size_t commands = 10;
-      const NodeId leader = cluster.wait_for_a_settled_leader();
+      const NodeId leader = cluster.wait_for_stable_leader();
       for (std::size_t i = 0; i < commands; ++i) {
         const std::string command = cluster.propose(leader);
         cluster.wait_until_committed(command, cluster.servers(), cluster.heartbeats(10));
@@ -46,7 +46,7 @@ GRADED_TEST(Replication, CommandsAreBytes, 1,
     const std::vector<std::string> commands = {
         every_byte, std::string(1, '\0'),   std::string("a\0b", 3), std::string("a\0c", 3),
         "\xff\xfe", std::string(5'000, 'x')};
-    const NodeId leader = cluster.wait_for_a_settled_leader();
+    const NodeId leader = cluster.wait_for_stable_leader();
     for (const std::string& command : commands) {
       for (int i = 0; i < 3; ++i) cluster.propose(leader, command);
     }
@@ -58,14 +58,14 @@ GRADED_TEST(Replication, CommandsAreBytes, 1,
   });
 }
 
-GRADED_TEST(Replication, ManyAtOnce, 1,
+GRADED_TEST(Replication, ConcurrentProposals, 1,
             "a leader accepts many proposals at once, and all servers apply all of them "
             "(4b.4, 4b.6)") {
   for (const std::size_t size : {1U, 3U, 5U}) {
     simulate({.options = limited}, [&](World& world) {
       Cluster cluster(world, size, with_max_bytes(200));
       constexpr std::size_t commands = 60;
-      const NodeId leader = cluster.wait_for_a_settled_leader();
+      const NodeId leader = cluster.wait_for_stable_leader();
       cluster.propose_many(leader, commands);
       world.run_for(cluster.heartbeats(10));
       cluster.propose_many(leader, commands);

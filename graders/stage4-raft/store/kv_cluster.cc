@@ -48,14 +48,16 @@ KvCluster::KvCluster(sim::World& world, std::size_t servers, std::size_t clients
               .max_bytes = client.max_bytes},
       clients_(grading::first_of({70, 63, 88, 51, 95}, clients)),
       calls_(world),
-      equal_servers_(world, client_.servers) {
+      replica_checker_(world, client_.servers) {
   raft_.servers = client_.servers;
   for (const NodeId id : raft_.servers) {
-    world.add(id, [config = raft_] { return make_kv_server(config, StoresUse::algorithm()); });
+    world.add(id,
+              [config = raft_] { return make_kv_server(config, ScopedAlgorithm::algorithm()); });
   }
   for (const NodeId id : clients_) {
     world.add(id, [config = client_] { return make_kv_client(config); });
-    world.listen<ClientOutput>(id, [this, id](const ClientOutput& told) { hear(id, told); });
+    world.listen<ClientOutput>(id,
+                               [this, id](const ClientOutput& output) { on_output(id, output); });
   }
 }
 
@@ -83,13 +85,13 @@ std::size_t KvCluster::call(NodeId client, const Operation& operation) {
 /// The lowest lane that no call in flight of this client uses.
 std::uint32_t KvCluster::free_lane(NodeId client) const {
   std::uint32_t lane = client.value;
-  for (std::uint32_t i = 1; lanes_.contains(lane) && !asked(lanes_.at(lane)).end; ++i) {
+  for (std::uint32_t i = 1; lanes_.contains(lane) && !record(lanes_.at(lane)).end; ++i) {
     lane = client.value * 100 + i;
   }
   return lane;
 }
 
-void KvCluster::hear(NodeId client, const ClientOutput& output) {
+void KvCluster::on_output(NodeId client, const ClientOutput& output) {
   const auto call = calls_.end(client, number_of(output), output);
   if (call) return end(*call, output);
   world_.fail("a call ends once",
@@ -98,27 +100,27 @@ void KvCluster::hear(NodeId client, const ClientOutput& output) {
 }
 
 void KvCluster::end(std::size_t call, const ClientOutput& how) {
-  const Asked& asked = calls_[call];
+  const CallRecord& record = calls_[call];
   // The output may have waited for the client's disk.
-  if (const Duration took = asked.ended_at - asked.at; took > client_.request_timeout + 5ms) {
+  if (const Duration took = record.ended_at - record.at; took > client_.request_timeout + 5ms) {
     world_.fail(
         "a call ends in time",
         fmt::format(
             "each call ends within request_timeout, which is {}, but {} of {} took {} (4d.5)",
-            erase::duration_text(client_.request_timeout), text_of(asked.what),
-            client_name(asked.node), erase::duration_text(took)));
+            erase::duration_text(client_.request_timeout), text_of(record.what),
+            client_name(record.node), erase::duration_text(took)));
   }
   const auto* done = std::get_if<Done>(&how);
   if (done == nullptr) {
-    world_.end(asked.bar, outcome_of(how));
+    world_.end(record.bar, outcome_of(how));
     if (std::holds_alternative<Failed>(how)) history_.fail(call);
   } else {
-    std::visit([&](const auto& got) { world_.end(asked.bar, trace::Outcome::ok, got); },
+    std::visit([&](const auto& got) { world_.end(record.bar, trace::Outcome::ok, got); },
                done->result);
-    if (!fits(asked.what, done->result)) {
+    if (!fits(record.what, done->result)) {
       world_.fail("each operation has its own kind of result",
-                  fmt::format("{} returns {} for {}", client_name(asked.node),
-                              erase::shown(done->result).name, text_of(asked.what)));
+                  fmt::format("{} returns {} for {}", client_name(record.node),
+                              erase::shown(done->result).name, text_of(record.what)));
       return;
     }
     ++done_;
@@ -130,21 +132,21 @@ void KvCluster::end(std::size_t call, const ClientOutput& how) {
 }
 
 bool KvCluster::is_done(std::size_t call) const {
-  return asked(call).end && std::holds_alternative<Done>(*asked(call).end);
+  return record(call).end && std::holds_alternative<Done>(*record(call).end);
 }
 
-const Asked& KvCluster::wait_for_end(std::size_t call) {
+const CallRecord& KvCluster::wait_for_end(std::size_t call) {
   const Duration most = std::max(bound(), 2 * client_.request_timeout);
-  if (!world_.run_until([&] { return asked(call).end.has_value(); }, most)) {
-    fail(fmt::format("{} of {} has not ended after {} (4d.5)", text_of(asked(call).what),
-                     client_name(asked(call).node), erase::duration_text(most)));
+  if (!world_.run_until([&] { return record(call).end.has_value(); }, most)) {
+    fail(fmt::format("{} of {} has not ended after {} (4d.5)", text_of(record(call).what),
+                     client_name(record(call).node), erase::duration_text(most)));
   }
-  return asked(call);
+  return record(call);
 }
 
 Result KvCluster::wait_until_done(std::size_t call) {
-  world_.run_until([&] { return asked(call).end.has_value(); }, bound());
-  const Asked& it = asked(call);
+  world_.run_until([&] { return record(call).end.has_value(); }, bound());
+  const CallRecord& it = record(call);
   if (is_done(call)) return result(call);
   fail(fmt::format("{} of {} {} in {}, although a majority of servers is connected (4d.6)",
                    text_of(it.what), client_name(it.node),
@@ -156,9 +158,9 @@ std::string KvCluster::get(NodeId client, const std::string& key) {
   return std::get<Value>(done(client, Get{key})).value;
 }
 
-void KvCluster::bring_back(NodeId server) {
+void KvCluster::recover(NodeId server) {
   world_.restart(server);
-  if (StoresUse::disks()) return;
+  if (ScopedAlgorithm::disks()) return;
   const auto is_back = [&] { return world_.is_durable(server) && !view(server).log.is_recovering; };
   if (world_.run_until(is_back, bound())) return;
   fail(fmt::format("{} has not recovered within {} (4k.5)", name(server),
@@ -166,8 +168,8 @@ void KvCluster::bring_back(NodeId server) {
 }
 
 bool KvCluster::may_crash(NodeId server) const {
-  return StoresUse::disks() ||
-         may_forget(world_, server, servers(), [this](NodeId id) { return view(id).log; });
+  return ScopedAlgorithm::disks() ||
+         may_lose_state(world_, server, servers(), [this](NodeId id) { return view(id).log; });
 }
 
 void KvCluster::expect_agreement() {

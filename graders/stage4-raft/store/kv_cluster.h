@@ -8,8 +8,8 @@
 #include "graders/dsl/calls.h"
 #include "graders/dsl/world/cut.h"
 #include "graders/stage4-raft/servers.h"
-#include "graders/stage4-raft/store/equal_servers.h"
 #include "graders/stage4-raft/store/kv_history.h"
+#include "graders/stage4-raft/store/replica_checker.h"
 #include "runtime/sim/world.h"
 #include "stage4-raft/api/solution.h"
 
@@ -20,16 +20,16 @@ using grading::cut;
 
 /// Calls, as applications see them.
 using Calls = grading::Calls<sim::World, Operation, ClientOutput>;
-using Asked = Calls::Call;
+using CallRecord = Calls::Call;
 
-/// While it lives, each new KvCluster keeps its log with this protocol instead of Raft. So the
-/// challenges play the scenarios of 4d as they are.
-class StoresUse {
+/// While it exists, each new KvCluster keeps its log with this protocol instead of Raft. So the
+/// challenges run the scenarios of 4d as they are.
+class ScopedAlgorithm {
  public:
-  explicit StoresUse(consensus::Algorithm algorithm) { algorithm_ = algorithm; }
-  ~StoresUse() { algorithm_ = consensus::Algorithm::raft; }
-  StoresUse(const StoresUse&) = delete;
-  StoresUse& operator=(const StoresUse&) = delete;
+  explicit ScopedAlgorithm(consensus::Algorithm algorithm) { algorithm_ = algorithm; }
+  ~ScopedAlgorithm() { algorithm_ = consensus::Algorithm::raft; }
+  ScopedAlgorithm(const ScopedAlgorithm&) = delete;
+  ScopedAlgorithm& operator=(const ScopedAlgorithm&) = delete;
 
   static consensus::Algorithm algorithm() { return algorithm_; }
   /// Without disks, a server may crash only while a majority of the servers keeps its state.
@@ -65,14 +65,14 @@ class KvCluster {
 
   /// Starts a call, and returns its number for the functions below.
   std::size_t call(NodeId client, const Operation& operation);
-  const Asked& asked(std::size_t call) const { return calls_[call]; }
+  const CallRecord& record(std::size_t call) const { return calls_[call]; }
   bool is_done(std::size_t call) const;
   /// The result of a call that is done.
-  const Result& result(std::size_t call) const { return std::get<Done>(*asked(call).end).result; }
-  std::size_t under_way() const { return calls_.open().size(); }
+  const Result& result(std::size_t call) const { return std::get<Done>(*record(call).end).result; }
+  std::size_t in_flight() const { return calls_.open().size(); }
 
   /// Runs until the call has ended.
-  const Asked& wait_for_end(std::size_t call);
+  const CallRecord& wait_for_end(std::size_t call);
 
   /// Runs until the call is done. Fails the test if that takes longer than bound(), or if the call
   /// ends as Failed or Unknown.
@@ -86,7 +86,7 @@ class KvCluster {
   void restart(NodeId client) { world_.crash(client).restart(client); }
 
   /// Restarts a server that is down. Without disks, runs until it has recovered.
-  void bring_back(NodeId server);
+  void recover(NodeId server);
 
   /// Whether the store survives a crash of this server now.
   bool may_crash(NodeId server) const;
@@ -97,10 +97,10 @@ class KvCluster {
   /// How many calls are done, and how many times two servers with the same View::applied were
   /// compared.
   std::size_t done() const { return done_; }
-  std::size_t compared() const { return equal_servers_.compared(); }
+  std::size_t compared() const { return replica_checker_.compared(); }
 
  private:
-  void hear(NodeId client, const ClientOutput& output);
+  void on_output(NodeId client, const ClientOutput& output);
   void end(std::size_t call, const ClientOutput& how);
   std::uint32_t free_lane(NodeId client) const;
 
@@ -111,7 +111,7 @@ class KvCluster {
   Calls calls_;
   std::map<std::uint32_t, std::size_t> lanes_;  // the latest call of each lane in the trace
   checker::Recorder history_;                   // counts calls as calls_ does
-  EqualServers equal_servers_;
+  ReplicaChecker replica_checker_;
   std::size_t done_ = 0;
 };
 

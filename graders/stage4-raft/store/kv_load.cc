@@ -23,7 +23,7 @@ class Load {
     const std::string key(1, static_cast<char>('x' + random_.below(3)));
     const std::string value = fmt::format("{},", ++calls_);
     const std::uint64_t kind = random_.below(4);
-    if (cluster_.under_way() >= max_open_calls) return;
+    if (cluster_.in_flight() >= max_open_calls) return;
     if (kind == 0) cluster_.call(client, Put{key, value});
     if (kind == 1) cluster_.call(client, Append{key, value});
     if (kind == 2) cluster_.call(client, Cas{key, seen(key), value});

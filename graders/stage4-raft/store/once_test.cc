@@ -7,7 +7,7 @@ namespace octet::kv::trial {
 namespace {
 
 /// From now until the world heals, loses all messages from servers to clients.
-void silence_servers(World& world, const KvCluster& cluster) {
+void drop_replies(World& world, const KvCluster& cluster) {
   world.drop([&](const Envelope& message) {
     return contains(cluster.servers(), message.from) && contains(cluster.clients(), message.to);
   });
@@ -19,8 +19,8 @@ void wait_until_all_hold(World& world, const KvCluster& cluster, const std::stri
     return std::ranges::all_of(cluster.servers(), [&](NodeId id) {
       if (!world.is_up(id)) return true;
       const View view = cluster.view(id);
-      const auto place = view.values.find("x");
-      return place != view.values.end() && place->second == value;
+      const auto found = view.values.find("x");
+      return found != view.values.end() && found->second == value;
     });
   };
   if (world.run_until(hold, cluster.bound())) return;
@@ -31,13 +31,13 @@ void wait_until_all_hold(World& world, const KvCluster& cluster, const std::stri
 /// to clients stay lost until the world heals.
 std::size_t call_without_answer(World& world, KvCluster& cluster, const Operation& operation,
                                 const std::string& value) {
-  silence_servers(world, cluster);
+  drop_replies(world, cluster);
   const std::size_t call = cluster.call(cluster.clients().front(), operation);
   wait_until_all_hold(world, cluster, value);
   return call;
 }
 
-GRADED_TEST(Once, AnAnswerIsLost, 1,
+GRADED_TEST(Once, ALostReply, 1,
             "a call takes effect once, even if its answer is lost and the client retries "
             "(4d.2)") {
   simulate({.options = limited}, [](World& world) {
@@ -56,7 +56,7 @@ GRADED_TEST(Once, AnAnswerIsLost, 1,
   });
 }
 
-GRADED_TEST(Once, ACopyComesLater, 1,
+GRADED_TEST(Once, ADelayedDuplicate, 1,
             "a delayed duplicate of a request changes nothing, even after later calls of "
             "that client (4d.2)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
@@ -102,7 +102,7 @@ GRADED_TEST(Once, ACopyComesLater, 1,
   });
 }
 
-GRADED_TEST(Once, AnotherLeader, 2,
+GRADED_TEST(Once, RetryAtANewLeader, 2,
             "a call that the old leader executed takes effect once when the client retries "
             "at the new one (4d.3)") {
   for (const std::size_t size : {3U, 5U}) {
@@ -118,13 +118,13 @@ GRADED_TEST(Once, AnotherLeader, 2,
         world.crash(leader).heal();
         cluster.wait_until_done(call);
         EXPECT_EQ(cluster.get(cluster.clients().back(), "x"), written);
-        cluster.bring_back(leader);
+        cluster.recover(leader);
       }
     });
   }
 }
 
-GRADED_TEST(Once, AllServersStartAgain, 1,
+GRADED_TEST(Once, AllServersRestart, 1,
             "a call takes effect once, even if all servers restart before the client "
             "retries (4d.3)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
@@ -134,7 +134,7 @@ GRADED_TEST(Once, AllServersStartAgain, 1,
     const std::size_t call = call_without_answer(world, cluster, Append{"x", "b"}, "ab");
     for (const NodeId id : cluster.servers()) {
       world.crash(id);
-      if (!StoresUse::disks()) cluster.bring_back(id);  // one after the other
+      if (!ScopedAlgorithm::disks()) cluster.recover(id);  // one after the other
     }
     for (const NodeId id : cluster.servers()) world.restart(id);
     world.heal();
@@ -143,7 +143,7 @@ GRADED_TEST(Once, AllServersStartAgain, 1,
   });
 }
 
-GRADED_TEST(Once, TheFirstCopyIsUnderWay, 1,
+GRADED_TEST(Once, RetryWhileUncommitted, 1,
             "a call takes effect once, even if an earlier copy is still uncommitted in some "
             "logs (4d.2)") {
   for (const bool is_deposed : {false, true}) {
@@ -167,10 +167,11 @@ GRADED_TEST(Once, TheFirstCopyIsUnderWay, 1,
   }
 }
 
-GRADED_TEST(Once, AClientStartsAgain, 1,
+GRADED_TEST(Once, AClientRestarts, 1,
             "the calls of a restarted client are new ones, although their numbers start at "
             "1 again (4d.3)") {
-  // Duplicates of its earlier calls arrive later, and the wall clock jumps between its lives.
+  // Duplicates of its earlier calls arrive later, and the wall clock jumps between its
+  // incarnations.
   simulate({.options = limited, .runs = 3}, [](World& world) {
     KvCluster cluster(world, 3, 1);
     const NodeId client = cluster.clients().front();
@@ -200,8 +201,8 @@ GRADED_TEST(Once, AClientStartsAgain, 1,
   });
 }
 
-GRADED_TEST(Once, AnswersToAFormerLife, 1,
-            "a restarted client ignores answers to calls of its former life (4d.3, 4d.5)") {
+GRADED_TEST(Once, RepliesToAnOldIncarnation, 1,
+            "a restarted client ignores answers to calls of its former incarnation (4d.3, 4d.5)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     KvCluster cluster(world, 3, 2);
     const NodeId client = cluster.clients().front();
@@ -253,7 +254,7 @@ void lose_many_answers(World& world) {
   KvCluster cluster(world, 1, 1);
   const NodeId client = cluster.clients().front();
   cluster.done(client, Put{"x", ""});
-  silence_servers(world, cluster);
+  drop_replies(world, cluster);
   std::vector<std::size_t> calls;
   for (int i = 0; i < 140; ++i)
     calls.push_back(cluster.call(client, Cas{std::to_string(i), "", "a"}));
@@ -261,7 +262,7 @@ void lose_many_answers(World& world) {
   for (const std::size_t call : calls) cluster.wait_until_done(call);
 }
 
-GRADED_TEST(Once, CallsOvertakeEachOther, 1,
+GRADED_TEST(Once, ReorderedCalls, 1,
             "all calls that a client has in flight take effect, in whatever order they "
             "arrive (4d.2)") {
   simulate({.options = limited}, lose_many_answers);

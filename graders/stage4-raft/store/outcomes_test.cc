@@ -10,7 +10,7 @@ namespace {
 
 /// No server answers, and the application goes on calling. New calls must not delay the end of
 /// earlier ones.
-void keep_calling_in_vain(World& world) {
+void call_unreachable_servers(World& world) {
   constexpr Duration request_timeout = 3s;
   constexpr Duration every = 150ms;
   constexpr std::size_t at_once = request_timeout / every + 1;
@@ -22,7 +22,7 @@ void keep_calling_in_vain(World& world) {
     world.run_for(every);
     if (i < at_once) continue;
     if (i == at_once) world.jump_clock(cluster.clients().front(), -1h);  // the wall clock only
-    EXPECT_TRUE(cluster.asked(calls[i - at_once]).end.has_value())
+    EXPECT_TRUE(cluster.record(calls[i - at_once]).end.has_value())
         << "a call took longer than request_timeout, while the client got more calls";
   }
 }
@@ -34,10 +34,10 @@ void retry_to_the_end(World& world, Duration request_timeout) {
   cluster.done(client, Put{"x", "a"});
   world.drop([=](const Envelope& sent) { return sent.from == client; });
   const Duration begin = world.now();
-  const Asked& asked = cluster.wait_for_end(cluster.call(client, Append{"x", "b"}));
+  const CallRecord& record = cluster.wait_for_end(cluster.call(client, Append{"x", "b"}));
   const Duration took = world.now() - begin;
   const Duration retry_interval = cluster.client_config().retry_interval;
-  EXPECT_TRUE(std::holds_alternative<Unknown>(*asked.end))
+  EXPECT_TRUE(std::holds_alternative<Unknown>(*record.end))
       << "a call without an answer must end as Unknown (4d.5)";
   EXPECT_TRUE(request_timeout - retry_interval <= took && took <= request_timeout)
       << "expected a call without an answer to end when request_timeout is over, after "
@@ -46,7 +46,7 @@ void retry_to_the_end(World& world, Duration request_timeout) {
 
 /// Most requests to the leader arrive after their calls have ended, and many answers are lost. So
 /// calls end in all three ways. In the end another client looks at what they have done.
-void answer_now_and_then(World& world) {
+void delay_and_drop_calls(World& world) {
   Random random(world.seed(), "answers");
   const Duration retry_interval = std::chrono::milliseconds(50 + random.below(200));
   KvCluster cluster(world, 3, 2, {}, 730ms,
@@ -72,7 +72,7 @@ void answer_now_and_then(World& world) {
   }
 }
 
-GRADED_TEST(Outcomes, NobodyAnswers, 1,
+GRADED_TEST(Outcomes, TimeoutWithoutAQuorum, 1,
             "a call ends within request_timeout, and is not Done if no majority of servers "
             "is connected (4d.5)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
@@ -82,7 +82,7 @@ GRADED_TEST(Outcomes, NobodyAnswers, 1,
     cluster.done(client, Put{"x", "a"});
     const NodeId leader = cluster.wait_for_leader();
     world.partition({{leader, client}, {cluster.others(leader).front()}});
-    const Duration asked = world.now();
+    const Duration record = world.now();
     const std::vector<std::size_t> calls = {cluster.call(client, Append{"x", "b"}),
                                             cluster.call(client, Append{"y", "b"})};
     for (const std::size_t call : calls) {
@@ -90,13 +90,13 @@ GRADED_TEST(Outcomes, NobodyAnswers, 1,
       EXPECT_FALSE(cluster.is_done(call))
           << "a call is done, although the leader reaches no majority";
     }
-    EXPECT_LE(world.now() - asked, request_timeout) << "a call took longer than request_timeout";
+    EXPECT_LE(world.now() - record, request_timeout) << "a call took longer than request_timeout";
     world.heal();
     const std::string value = cluster.get(cluster.clients().back(), "x");
     EXPECT_TRUE(value == "a" || value == "ab") << "the value is " << value;
   });
-  simulate({.options = limited}, keep_calling_in_vain);
-  simulate({.options = limited, .runs = 8}, answer_now_and_then);
+  simulate({.options = limited}, call_unreachable_servers);
+  simulate({.options = limited, .runs = 8}, delay_and_drop_calls);
   for (const Duration request_timeout : {3'050ms, 60'050ms}) {
     simulate({.options = limited}, [=](World& world) { retry_to_the_end(world, request_timeout); });
   }
@@ -131,7 +131,8 @@ GRADED_TEST(Outcomes, ADeposedLeader, 2,
 }
 
 /// A leader is deposed when both followers have its entry, before it knows that they do.
-void lose_its_place(World& world, KvCluster& cluster, NodeId client, bool hears_the_old_leader) {
+void depose_before_the_commit(World& world, KvCluster& cluster, NodeId client,
+                              bool reaches_the_old_leader) {
   const NodeId other = cluster.clients().back();
   cluster.done(client, Put{"x", "a"});
   const NodeId leader = cluster.wait_for_leader();
@@ -144,14 +145,14 @@ void lose_its_place(World& world, KvCluster& cluster, NodeId client, bool hears_
   cluster.wait_for_leader(followers);
   cluster.done(other, Put{"y", "."});
   world.heal();
-  cut(world, {client}, hears_the_old_leader ? followers : cluster.servers());
+  cut(world, {client}, reaches_the_old_leader ? followers : cluster.servers());
   cluster.wait_for_end(call);
 }
 
 /// All servers have the entry of a call, and then none of them reaches another one. The client
 /// reaches the followers, which may refuse the call until it ends. The next leader commits the
 /// entry.
-void be_refused_in_the_end(World& world, Duration request_timeout) {
+void refuse_a_replicated_call(World& world, Duration request_timeout) {
   KvCluster cluster(world, 3, 2, {}, request_timeout);
   const NodeId client = cluster.clients().front();
   cluster.done(client, Put{"x", "a"});
@@ -166,20 +167,20 @@ void be_refused_in_the_end(World& world, Duration request_timeout) {
   cluster.get(cluster.clients().back(), "x");  // the history shows whether the call took effect
 }
 
-GRADED_TEST(Outcomes, CommittedAfterAll, 1,
+GRADED_TEST(Outcomes, CommittedByTheNextLeader, 1,
             "a call has not Failed when its leader is deposed: the next leader may commit "
             "it (4d.5)") {
   // It asks another server last, each time.
   for (const Duration request_timeout : {5'000ms, 5'200ms, 5'400ms}) {
     simulate({.options = limited},
-             [=](World& world) { be_refused_in_the_end(world, request_timeout); });
+             [=](World& world) { refuse_a_replicated_call(world, request_timeout); });
   }
-  for (const bool hears_the_old_leader : {true, false}) {
+  for (const bool reaches_the_old_leader : {true, false}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
       KvCluster cluster(world, 3, 2, {}, 5s);
       const NodeId client = cluster.clients().front();
       const NodeId other = cluster.clients().back();
-      lose_its_place(world, cluster, client, hears_the_old_leader);
+      depose_before_the_commit(world, cluster, client, reaches_the_old_leader);
       const std::string value = cluster.get(other, "x");
       EXPECT_TRUE(value == "a" || value == "ab") << "the value is " << value;
       world.heal();

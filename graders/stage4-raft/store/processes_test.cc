@@ -31,7 +31,7 @@ void inject_fault(KvWorkload& store, std::size_t round, grading::Random& random)
   store.processes().run_for(350ms);
 }
 
-GRADED_TEST(Processes, KilledStoppedAndStarted, 1,
+GRADED_TEST(Processes, KillsPausesAndPartitions, 1,
             "five servers over TCP keep all acknowledged writes despite kill -9, pauses and "
             "partitions (4d.1, 4d.3, 4d.6)") {
   grading::Random random(grading::seed(), "processes");

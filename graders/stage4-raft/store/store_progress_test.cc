@@ -4,7 +4,7 @@
 namespace octet::kv::trial {
 namespace {
 
-GRADED_TEST(Store, FindsWhoLeads, 1,
+GRADED_TEST(Store, LeaderDiscovery, 1,
             "a client finds the leader, whichever server leads and whichever one is down "
             "(4d.6)") {
   for (const std::size_t size : {3U, 4U, 5U}) {
@@ -19,7 +19,7 @@ GRADED_TEST(Store, FindsWhoLeads, 1,
           written += ".";
           EXPECT_EQ(cluster.get(client, "x"), written);
         }
-        cluster.bring_back(down);
+        cluster.recover(down);
       }
     });
   }
@@ -68,7 +68,7 @@ void lose_the_entry_of_a_call(World& world) {
   EXPECT_EQ(cluster.get(other, "x"), "ab");
 }
 
-GRADED_TEST(Store, LeadersComeAndGo, 1,
+GRADED_TEST(Store, LeaderFailover, 1,
             "clients get their calls done after the leader was isolated, paused or crashed "
             "(4d.6)") {
   simulate({.options = limited, .runs = 2}, [](World& world) {
@@ -83,7 +83,7 @@ GRADED_TEST(Store, LeadersComeAndGo, 1,
       written += "..";
       EXPECT_EQ(cluster.get(cluster.clients().back(), "x"), written);
       world.heal().resume(leader);
-      cluster.bring_back(leader);
+      cluster.recover(leader);
     }
     cluster.expect_agreement();
   });

@@ -4,7 +4,7 @@
 namespace octet::kv::trial {
 namespace {
 
-/// A storm would crash more servers at once than a log without disks survives.
+/// Random faults would crash more servers at once than a log without disks survives.
 void restart_when_safe(World& world, KvCluster& cluster) {
   Duration at{};
   for (const NodeId id : cluster.servers()) {
@@ -18,23 +18,23 @@ GRADED_TEST(Store, RandomFaults, 1,
             "results are linearizable despite crashes, partitions and message loss, and "
             "calls are done afterwards (4d.1 to 4d.6)") {
   for (const std::size_t size : {3U, 5U}) {
-    const sim::Storm storm{.nodes = servers_of_size(size),
-                           .end = 10s,
-                           .longest = 2s,
-                           .crashes = StoresUse::disks() ? 4 : 0,
-                           .torn_handlers = StoresUse::disks() ? 4 : 0,
-                           .pauses = 3,
-                           .cuts = 4,
-                           .partitions = 3,
-                           .slow_disks = 2};
+    const sim::Storm schedule{.nodes = servers_of_size(size),
+                              .end = 10s,
+                              .longest = 2s,
+                              .crashes = ScopedAlgorithm::disks() ? 4 : 0,
+                              .torn_handlers = ScopedAlgorithm::disks() ? 4 : 0,
+                              .pauses = 3,
+                              .cuts = 4,
+                              .partitions = 3,
+                              .slow_disks = 2};
     std::size_t done = 0;
-    simulate({.options = rough, .storm = storm, .runs = 8}, [&](World& world) {
+    simulate({.options = unreliable, .storm = schedule, .runs = 8}, [&](World& world) {
       KvCluster cluster(world, size, 4, {}, 3s);
       keep_calling(world, cluster, 50ms, 10s);
       for (const Duration at : {3s, 6s}) {
         world.at(at, [&] { cluster.restart(cluster.clients().front()); });
       }
-      if (!StoresUse::disks()) restart_when_safe(world, cluster);
+      if (!ScopedAlgorithm::disks()) restart_when_safe(world, cluster);
       world.run_for(14s);
       done += cluster.done();
       cluster.expect_agreement();

@@ -32,7 +32,7 @@ void read_at(World& world, KvCluster& cluster, NodeId server) {
 
 /// Reads at isolated leaders and followers, one after the other.
 void read_at_all(World& world, raft::Reads reads) {
-  KvCluster cluster(world, 3, 2, that_reads(reads));
+  KvCluster cluster(world, 3, 2, with_reads(reads));
   for (int round = 0; round < 3; ++round) {
     const NodeId leader = cluster.wait_for_leader();
     cluster.done(cluster.clients().front(), Append{"x", "a"});
@@ -41,16 +41,16 @@ void read_at_all(World& world, raft::Reads reads) {
   }
 }
 
-GRADED_TEST(Store, WhoIsCutOffDoesNotTell, 1,
+GRADED_TEST(Store, NoStaleReads, 1,
             "an isolated server returns no stale value to a client, whether it led or not "
             "(4d.1)") {
   simulate({.options = limited, .runs = 3},
            [](World& world) { read_at_all(world, raft::Reads::log); });
 }
 
-GRADED_TEST(StoreReads, WhoIsCutOffDoesNotTell, 2,
+GRADED_TEST(StoreReads, NoStaleReads, 2,
             "an isolated server returns no stale value when reads bypass the log (4e.1)") {
-  for (const raft::Reads reads : both_ways) {
+  for (const raft::Reads reads : read_modes) {
     simulate({.options = limited, .runs = 3}, [=](World& world) { read_at_all(world, reads); });
   }
 }

@@ -13,7 +13,7 @@ namespace {
 
 const std::string binary("\0\xff \n\r\"", 6);
 
-GRADED_TEST(Store, OneAfterTheOther, 2,
+GRADED_TEST(Store, SequentialCalls, 2,
             "Get, Put, Append and Cas return the right results, for keys and values of any "
             "bytes (4d.1)") {
   for (const std::size_t size : {1U, 3U}) {
@@ -56,8 +56,8 @@ GRADED_TEST(Store, LongValues, 1,
     const std::vector<Operation> too_long = {Put{"y", half + half}, Append{"y", half + half},
                                              Cas{"y", half, half}, Get{"y" + half + half}};
     for (const Operation& operation : too_long) {
-      const Asked& asked = cluster.wait_for_end(cluster.call(client, operation));
-      EXPECT_TRUE(std::holds_alternative<Failed>(*asked.end))
+      const CallRecord& record = cluster.wait_for_end(cluster.call(client, operation));
+      EXPECT_TRUE(std::holds_alternative<Failed>(*record.end))
           << "an operation whose key and values have " << most + 1
           << " bytes together did not fail, although ClientConfig::max_bytes is " << most;
       world.run_for(1s);  // time to take effect, if it was sent
@@ -66,7 +66,7 @@ GRADED_TEST(Store, LongValues, 1,
   });
 }
 
-GRADED_TEST(Store, ManyClientsAtOnce, 1,
+GRADED_TEST(Store, ConcurrentClients, 1,
             "the results of several clients with several calls in flight are linearizable "
             "(4d.1)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
@@ -78,7 +78,7 @@ GRADED_TEST(Store, ManyClientsAtOnce, 1,
   });
 }
 
-GRADED_TEST(Store, OneOfManySwaps, 1,
+GRADED_TEST(Store, ConcurrentCas, 1,
             "of several concurrent Cas with the same expected value, exactly one swaps "
             "(4d.1)") {
   simulate({.options = limited, .runs = 5}, [](World& world) {
@@ -105,11 +105,11 @@ void apply_too_much_and_crash(World& world) {
   KvCluster cluster(world, 3, 1);
   const NodeId client = cluster.clients().front();
   const NodeId leader = cluster.wait_for_leader();
-  const NodeId hears = cluster.others(leader).front();
+  const NodeId reachable = cluster.others(leader).front();
   const NodeId other = cluster.others(leader).back();
   cluster.done(client, Put{"x", "a"});
   world.run_for(500ms);
-  cut(world, {other}, {leader, hears});
+  cut(world, {other}, {leader, reachable});
   world.slow_disk(leader, 10s);
   cluster.call(client, Put{"x", "b"});
   world.run_for(100ms);
@@ -121,10 +121,10 @@ void apply_too_much_and_crash(World& world) {
   cluster.expect_agreement();
 }
 
-GRADED_TEST(Store, ServersHoldTheSame, 1,
+GRADED_TEST(Store, ReplicasAgree, 1,
             "servers that have applied the log up to the same index hold the same values "
             "(4d.4)") {
-  if (StoresUse::disks()) simulate({.options = limited, .runs = 3}, apply_too_much_and_crash);
+  if (ScopedAlgorithm::disks()) simulate({.options = limited, .runs = 3}, apply_too_much_and_crash);
   simulate({.options = limited}, [](World& world) {
     KvCluster cluster(world, 5, 4);
     keep_calling(world, cluster, 25ms, 5s);

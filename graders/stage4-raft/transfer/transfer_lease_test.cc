@@ -10,13 +10,13 @@ namespace octet::raft::trial {
 namespace {
 
 /// From now on the old leader receives nothing, and only the target receives its messages.
-void leave_with(World& world, NodeId old, NodeId target) {
+void isolate_except_to(World& world, NodeId old, NodeId target) {
   world.isolate(old).heal_one_way(old, target);
 }
 
 /// Isolates the old leader a few milliseconds after it was asked for a transfer.
-void cut_off_in_time(World& world, Cluster& cluster, Reader& reader, Random& random) {
-  const NodeId old = cluster.wait_for_a_settled_leader();
+void isolate_during_a_transfer(World& world, Cluster& cluster, Reader& reader, Random& random) {
+  const NodeId old = cluster.wait_for_stable_leader();
   const NodeId target = cluster.others({old}).front();
   reader.read_for(old, 5ms, 20ms);
   const bool lags = cluster.servers().size() > 3;  // then the order must wait for a reply
@@ -24,15 +24,15 @@ void cut_off_in_time(World& world, Cluster& cluster, Reader& reader, Random& ran
   transfer(world, old, target);
   if (lags) world.run_until([&] { return cluster.view(target).role != Role::follower; }, 200ms);
   if (!lags) reader.race(old, 2ms, std::chrono::milliseconds(2 * random.below(3)));
-  leave_with(world, old, target);
+  isolate_except_to(world, old, target);
   reader.race(old, 2ms, 500ms);
 }
 
 /// Delays all messages from the leader to the target, by more than the leader waits for the
 /// transfer. So the leader has taken up its work again when the target is told to start an
 /// election.
-void be_told_late(World& world, Cluster& cluster, Reader& reader, Random& random) {
-  const NodeId old = cluster.wait_for_a_settled_leader();
+void delay_timeout_now(World& world, Cluster& cluster, Reader& reader, Random& random) {
+  const NodeId old = cluster.wait_for_stable_leader();
   const NodeId target = cluster.others({old}).front();
   const Duration late = cluster.config().election_timeout * 4 / 3;
   world.delay([=](const Envelope& sent) { return sent.from == old && sent.to == target; }, late);
@@ -41,16 +41,16 @@ void be_told_late(World& world, Cluster& cluster, Reader& reader, Random& random
   reader.read_for(old, 5ms, 20ms);
   transfer(world, old, target);
   reader.race(old, 2ms, late - std::chrono::milliseconds(1 + random.below(6)));
-  leave_with(world, old, target);
+  isolate_except_to(world, old, target);
   reader.race(old, 2ms, 500ms);
 }
 
 /// The order is lost, but a duplicate of it arrives many election timeouts later. Meanwhile the
 /// leader tries a transfer to a server that is isolated and lacks an entry, and commits a command.
-void be_told_much_later(World& world, bool misses_a_command) {
-  Cluster cluster(world, 5, that_reads(Reads::lease));
+void replay_timeout_now(World& world, bool misses_a_command) {
+  Cluster cluster(world, 5, with_reads(Reads::lease));
   Reader reader(world, cluster);
-  const NodeId old = cluster.wait_for_a_working_leader();
+  const NodeId old = cluster.wait_for_committing_leader();
   const NodeId target = cluster.others({old}).front();
   const NodeId away = cluster.others({old}).back();
   world.isolate(away).skew_clock(target, -500'000);  // so that it starts no election on its own
@@ -64,22 +64,22 @@ void be_told_much_later(World& world, bool misses_a_command) {
     world.drop([=](const Envelope& sent) { return sent.from == old && sent.to == target; });
   cluster.propose(old);
   world.run_for(200ms);
-  leave_with(world, old, target);
+  isolate_except_to(world, old, target);
   reader.race(old, 2ms, 500ms);
 }
 
 using Scene = std::function<void(World&, Cluster&, Reader&, Random&)>;
 
-void play(std::size_t size, bool pre_vote, const Scene& scene) {
-  simulate({.options = quick}, [&](World& world) {
-    Config config = that_reads(Reads::lease);
+void run_scenario(std::size_t size, bool pre_vote, const Scene& scenario) {
+  simulate({.options = fast}, [&](World& world) {
+    Config config = with_reads(Reads::lease);
     config.pre_vote = pre_vote;
     Cluster cluster(world, size, config);
     Reader reader(world, cluster);
     Random random(world.seed(), "moments");
     for (int i = 0; i < 5; ++i) {
       reader.expect_read(cluster.servers());
-      scene(world, cluster, reader, random);
+      scenario(world, cluster, reader, random);
       world.heal();
       cluster.connect_all();
     }
@@ -91,9 +91,9 @@ void play(std::size_t size, bool pre_vote, const Scene& scene) {
 
 /// Leadership returns to a server that has transferred it before.
 void lead_once_more(World& world) {
-  Cluster cluster(world, 3, that_reads(Reads::lease));
+  Cluster cluster(world, 3, with_reads(Reads::lease));
   Reader reader(world, cluster);
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId other = cluster.others({leader}).front();
   expect_transfer(world, cluster, leader, other);
   cluster.expect_progress();
@@ -107,13 +107,12 @@ GRADED_TEST(Transfer, LeasesEnd, 1,
             "one in later terms (4g.4)") {
   simulate({.options = limited}, lead_once_more);
   for (const bool misses_a_command : {false, true}) {
-    simulate({.options = quick},
-             [=](World& world) { be_told_much_later(world, misses_a_command); });
+    simulate({.options = fast}, [=](World& world) { replay_timeout_now(world, misses_a_command); });
   }
   for (const std::size_t size : {3U, 5U}) {
     for (const bool pre_vote : {false, true}) {
-      play(size, pre_vote, cut_off_in_time);
-      play(size, pre_vote, be_told_late);
+      run_scenario(size, pre_vote, isolate_during_a_transfer);
+      run_scenario(size, pre_vote, delay_timeout_now);
     }
   }
 }

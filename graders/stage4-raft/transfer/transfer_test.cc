@@ -1,21 +1,21 @@
 // Part 4g: a leader hands over to a successor. In this file it succeeds, and in
-// transfer_in_vain_test.cc it fails. transfer_lease_test.cc checks that no lease outlives a
+// transfer_abort_test.cc it fails. transfer_lease_test.cc checks that no lease outlives a
 // transfer.
 
-#include "graders/stage4-raft/pre-vote/asking.h"
+#include "graders/stage4-raft/nemesis_runs.h"
+#include "graders/stage4-raft/pre-vote/leadership.h"
 #include "graders/stage4-raft/reads.h"
 #include "graders/stage4-raft/transfer/transfers.h"
-#include "graders/stage4-raft/turmoil.h"
 
 /// Successful leadership transfers (dissertation, §3.10).
 namespace octet::raft::trial {
 namespace {
 
-std::vector<Config> all_ways() {
+std::vector<Config> all_configs() {
   std::vector<Config> ways;
   for (const Reads reads : {Reads::log, Reads::index, Reads::lease}) {
     for (const bool pre_vote : {false, true}) {
-      ways.push_back(that_reads(reads));
+      ways.push_back(with_reads(reads));
       ways.back().pre_vote = pre_vote;
     }
   }
@@ -23,11 +23,11 @@ std::vector<Config> all_ways() {
 }
 
 /// Transfers leadership from one server to the next, under proposals and reads.
-void pass_on(World& world, std::size_t size, const Config& config) {
+void transfer_in_turn(World& world, std::size_t size, const Config& config) {
   Cluster cluster(world, size, config);
   Proposals proposals(world, cluster);
   Reader reader(world, cluster);
-  NodeId leader = cluster.wait_for_a_working_leader();
+  NodeId leader = cluster.wait_for_committing_leader();
   for (int i = 0; i < 4; ++i) {
     const auto others = cluster.others({leader});
     const NodeId to = others[static_cast<std::size_t>(i) % others.size()];
@@ -50,9 +50,9 @@ void pass_on(World& world, std::size_t size, const Config& config) {
 }
 
 /// Duplicates all messages of the old leader, so that they arrive again when other servers lead.
-void repeat_what_was_said(World& world, const Config& config) {
+void replay_old_messages(World& world, const Config& config) {
   Cluster cluster(world, 5, config);
-  const NodeId first = cluster.wait_for_a_working_leader();
+  const NodeId first = cluster.wait_for_committing_leader();
   const NodeId second = cluster.others({first}).front();
   const NodeId third = cluster.others({first}).back();
   const Duration begin = world.now();
@@ -65,16 +65,16 @@ void repeat_what_was_said(World& world, const Config& config) {
   world.run_for(1s);
   expect_transfer(world, cluster, second, third);
   world.run_for(1s);
-  const Standing before = standing(cluster);
+  const Leadership before = leadership(cluster);
   world.run_for(3s);
   expect_unchanged(cluster, before, "duplicates of an old leader's messages arrived");
   cluster.expect_progress();
 }
 
 /// Leadership returns to the first leader at once. Its old transfer is over.
-void take_it_back(World& world, const Config& config) {
+void transfer_back(World& world, const Config& config) {
   Cluster cluster(world, 3, config);
-  const NodeId first = cluster.wait_for_a_working_leader();
+  const NodeId first = cluster.wait_for_committing_leader();
   const NodeId second = cluster.others({first}).front();
   expect_transfer(world, cluster, first, second);
   cluster.wait_until_committed(cluster.propose(second), {second}, cluster.election_bound());
@@ -90,12 +90,12 @@ void take_it_back(World& world, const Config& config) {
 GRADED_TEST(Transfer, TheTargetLeads, 1,
             "the target leads in the next term within an election timeout, and no proposal "
             "is lost (4g.1, 4g.3)") {
-  for (const Config& config : all_ways()) {
+  for (const Config& config : all_configs()) {
     for (const std::size_t size : {2U, 3U, 5U}) {
-      simulate({.options = limited}, [&](World& world) { pass_on(world, size, config); });
+      simulate({.options = limited}, [&](World& world) { transfer_in_turn(world, size, config); });
     }
-    simulate({.options = limited}, [&](World& world) { repeat_what_was_said(world, config); });
-    simulate({.options = limited}, [&](World& world) { take_it_back(world, config); });
+    simulate({.options = limited}, [&](World& world) { replay_old_messages(world, config); });
+    simulate({.options = limited}, [&](World& world) { transfer_back(world, config); });
   }
 }
 
@@ -105,7 +105,7 @@ void lag_behind(World& world, std::size_t size, bool pre_vote) {
   config.pre_vote = pre_vote;
   Cluster cluster(world, size, config);
   Proposals proposals(world, cluster);
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId to = cluster.others({leader}).front();
   const Term term = cluster.view(leader).term;
   const std::size_t leaders = cluster.figure3().leaders().size();
@@ -132,7 +132,7 @@ void lag_behind(World& world, std::size_t size, bool pre_vote) {
   proposals.expect_ended();
 }
 
-GRADED_TEST(Transfer, TheTargetIsBroughtUp, 1,
+GRADED_TEST(Transfer, TheTargetCatchesUpFirst, 1,
             "the leader brings the target's log up to date before it tells the target to "
             "start an election (4g.1)") {
   for (const std::size_t size : {3U, 5U}) {
@@ -145,8 +145,8 @@ GRADED_TEST(Transfer, TheTargetIsBroughtUp, 1,
 
 GRADED_TEST(Transfer, RandomFaults, 1,
             "with frequent transfers, each step follows the rules despite faults (4g.1 to 4g.4)") {
-  for (const Config& config : all_ways()) {
-    simulate_turmoil(
+  for (const Config& config : all_configs()) {
+    simulate_with_nemesis(
         {.config = config, .transfers = true, .runs = config.reads == Reads::lease ? 45U : 10U});
   }
 }

@@ -31,7 +31,7 @@ void expect_transfer(sim::World& world, Cluster& cluster, NodeId from, NodeId to
 }
 
 void expect_some_transfer(sim::World& world, Cluster& cluster) {
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   expect_transfer(world, cluster, leader, cluster.others({leader}).back());
 }
 

@@ -1,5 +1,5 @@
 #include "graders/dsl/world/cut.h"
-#include "graders/stage4-raft/viewstamped/replicas.h"
+#include "graders/stage4-raft/viewstamped/vr_cluster.h"
 
 /// A replica has forgotten everything. The scenarios tempt it, and the others, to go on too early.
 namespace octet::vr::trial {
@@ -11,9 +11,9 @@ using grading::cut;
 const sim::WorldOptions in_order = {.network = {.min_latency = 5ms, .max_latency = 5ms},
                                     .max_events = limited.max_events};
 
-/// In the end no replica is left that saw the first commands in its first life.
+/// In the end no replica is left that saw the first commands in its first incarnation.
 void restart_one_after_the_other(World& world) {
-  Replicas cluster(world, {.servers = servers_of_size(3), .max_bytes = 30});
+  VrCluster cluster(world, {.servers = servers_of_size(3), .max_bytes = 30});
   for (const NodeId id : cluster.wait_for_a_view()) {
     cluster.propose_many(cluster.wait_for_leader(), 5);
     cluster.expect_progress();
@@ -30,7 +30,7 @@ void restart_one_after_the_other(World& world) {
 /// Only the primary and one backup have a command. Then that backup restarts, and reaches only one
 /// of the two others. It must count neither in a view change nor for a commit.
 void forget_a_command(World& world, std::size_t backup, std::size_t reached) {
-  Replicas cluster(world, 3);
+  VrCluster cluster(world, 3);
   const std::vector<NodeId> turn = cluster.wait_for_a_view();
   cluster.connect({{turn[0], turn[backup]}});
   cluster.propose(turn[0]);
@@ -45,7 +45,7 @@ void forget_a_command(World& world, std::size_t backup, std::size_t reached) {
 /// The backups of a new view restart, and reach only each other and the replicas that have missed
 /// it.
 void recover_beside_an_old_primary(World& world, std::size_t size) {
-  Replicas cluster(world, size);
+  VrCluster cluster(world, size);
   const std::vector<NodeId> turn = cluster.wait_for_a_view();
   std::vector<NodeId> old = {turn[0]};
   if (size == 5) old.push_back(turn[4]);
@@ -63,7 +63,7 @@ void recover_beside_an_old_primary(World& world, std::size_t size) {
 /// The primary alone has all that a backup has acknowledged, and the backup does not reach it. Then
 /// the primary gets the last acknowledgement that it needs.
 void recover_without_the_primary(World& world) {
-  Replicas cluster(world, 5);
+  VrCluster cluster(world, 5);
   const std::vector<NodeId> turn = cluster.wait_for_a_view();
   cluster.connect({{turn[0], turn[1]}});
   cluster.propose(turn[0]);
@@ -78,7 +78,7 @@ void recover_without_the_primary(World& world) {
 
 /// The answers to a first recovery arrive again during the second one.
 void repeat_old_responses(World& world) {
-  Replicas cluster(world, 3);
+  VrCluster cluster(world, 3);
   const std::vector<NodeId> turn = cluster.wait_for_a_view();
   const auto goes_to_it = [&](const Envelope& sent) { return sent.to == turn[1]; };
   const Duration again = world.now() + 2s;
@@ -95,16 +95,16 @@ void repeat_old_responses(World& world) {
 }
 
 /// Runs until the replica has left the view, for as long as that may take.
-void wait_until_it_leaves(World& world, Replicas& cluster, NodeId id, Term view) {
+void wait_until_it_leaves(World& world, VrCluster& cluster, NodeId id, Term view) {
   world.run_until([&] { return cluster.status(id).term > view; }, 10 * cluster.election_timeout());
   world.run_for(1ms);
 }
 
-/// The replica joins a view change. Its messages reach only `hearer`, two seconds later. Meanwhile
-/// it crashes, and recovers into the old view.
-void leave_and_forget(World& world, Replicas& cluster, NodeId id, NodeId hearer, Term view) {
+/// The replica joins a view change. Its messages reach only `recipient`, two seconds later.
+/// Meanwhile it crashes, and recovers into the old view.
+void leave_and_forget(World& world, VrCluster& cluster, NodeId id, NodeId recipient, Term view) {
   world.drop([=](const Envelope& sent) { return sent.from == id; });
-  world.delay([=](const Envelope& sent) { return sent.from == id && sent.to == hearer; }, 2s);
+  world.delay([=](const Envelope& sent) { return sent.from == id && sent.to == recipient; }, 2s);
   wait_until_it_leaves(world, cluster, id, view);
   cluster.restart(id);
   world.heal();
@@ -113,7 +113,7 @@ void leave_and_forget(World& world, Replicas& cluster, NodeId id, NodeId hearer,
 
 /// Two replicas, one after the other, forget that they have left a view (Michael et al. 2017).
 void forget_a_view_change(World& world) {
-  Replicas cluster(world, 3);
+  VrCluster cluster(world, 3);
   const std::vector<NodeId> turn = cluster.wait_for_a_view();
   const Term view = cluster.status(turn[0]).term;
   world.cut_one_way(turn[0], turn[1]);
@@ -124,8 +124,8 @@ void forget_a_view_change(World& world) {
 }
 
 /// The same, but the next primary can hear of the crash only from another replica.
-void forget_it_in_secret(World& world) {
-  Replicas cluster(world, 5);
+void forget_a_view_change_unobserved(World& world) {
+  VrCluster cluster(world, 5);
   const std::vector<NodeId> turn = cluster.wait_for_a_view();
   const Term view = cluster.status(turn[0]).term;
   const NodeId next = turn[1];
@@ -163,7 +163,7 @@ GRADED_TEST(Viewstamped, Recovery, 1,
   simulate({.options = limited, .runs = 3}, recover_without_the_primary);
   simulate({.options = in_order}, repeat_old_responses);
   simulate({.options = in_order}, forget_a_view_change);
-  simulate({.options = in_order, .runs = 3}, forget_it_in_secret);
+  simulate({.options = in_order, .runs = 3}, forget_a_view_change_unobserved);
 }
 
 }  // namespace

@@ -1,14 +1,14 @@
 // Part 4k: a log without disks. Begin with this file. Its scenarios are those of every log, in
 // any-log/. viewstamped_recovery_test.cc has those that only this protocol needs. In all of them,
-// replicas.h checks each step.
+// vr_cluster.h checks each step.
 
 #include "graders/stage4-raft/challenges/log_scenarios.h"
-#include "graders/stage4-raft/viewstamped/replicas.h"
+#include "graders/stage4-raft/viewstamped/vr_cluster.h"
 
 namespace octet::vr::trial {
 namespace {
 
-constexpr MakeLog replicas = make_log<Replicas>;
+constexpr MakeLog replicas = make_log<VrCluster>;
 
 GRADED_TEST(Viewstamped, NormalOperation, 1,
             "the primary commits each command in one round trip, and no replica needs its disk for "
@@ -24,16 +24,16 @@ GRADED_TEST(Viewstamped, ViewChanges, 1,
   expect_stragglers_to_catch_up(replicas);
   expect_leaders_to_be_replaced(replicas);
   expect_old_replies_to_count_for_nothing(replicas);
-  expect_to_survive_handovers(replicas);
+  expect_to_survive_rotating_majorities(replicas);
 }
 
 GRADED_TEST(Viewstamped, RandomFaults, 1,
             "all rules hold when faults come in the middle of view changes and recoveries (L1 to "
             "L4)") {
-  expect_to_survive_turmoil(replicas);
+  expect_to_survive_the_nemesis(replicas);
 }
 
-GRADED_TEST(Viewstamped, TheStore, 1,
+GRADED_TEST(Viewstamped, KeyValueStore, 1,
             "your store passes the simulated tests of 4d on this log (L6)") {
   expect_the_store_to_work(replicas, Algorithm::vr);
 }

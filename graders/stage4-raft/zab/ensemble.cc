@@ -13,16 +13,16 @@ Ensemble::Ensemble(World& world, const Config& config)
     }
     return "";
   });
-  watch<View>(make_zab, [this](const StepOf<View>& step) { see(step); });
+  watch<View>(make_zab, [this](const StepOf<View>& step) { observe(step); });
 }
 
 bool Ensemble::holds(NodeId id, const Committed& committed) const {
   return has(known_.at(id).history, committed);
 }
 
-void Ensemble::see(const StepOf<View>& step) {
+void Ensemble::observe(const StepOf<View>& step) {
   const View& now = step.view;
-  Known& known = known_[step.id];
+  Observed& known = known_[step.id];
   check_epochs(step, known);
   if (now.current_epoch > known.now.current)
     check_elected(step.id, now.current_epoch, "takes a history for");
@@ -30,26 +30,27 @@ void Ensemble::see(const StepOf<View>& step) {
   copy_changes(now.history, known.history);
   // A server that has promised a later epoch may have a part of that leader's history already.
   if (now.current_epoch == now.status.term) {
-    object(epochs_.join(step.id, now.current_epoch, now.history));
+    report_violation(epochs_.join(step.id, now.current_epoch, now.history));
   }
   check_broadcast(step);
-  object(epochs_.wrong_commit_index(step.id, now.status.commit_index));
+  report_violation(epochs_.check_commit_index(step.id, now.status.commit_index));
 }
 
-void Ensemble::check_epochs(const StepOf<View>& step, const Known& known) {
+void Ensemble::check_epochs(const StepOf<View>& step, const Observed& known) {
   const bool starts = step.cause == AnyStep::Cause::start;
   const Epochs& before = starts ? known.durable : known.now;
   const Epochs now = {step.view.status.term, step.view.current_epoch};
   if (now.promised < before.promised || now.current < before.current) {
-    object(fmt::format(
+    report_violation(fmt::format(
         "{} had promised epoch {} and accepted the history of epoch {}, but {} it shows {} and {} "
         "(4l.1)",
         name(step.id), number(before.promised), number(before.current),
         starts ? "after its restart" : "now", number(now.promised), number(now.current)));
   }
   if (now.current > now.promised) {
-    object(fmt::format("{} has the history of epoch {}, but has promised only epoch {} (4l.1)",
-                       name(step.id), number(now.current), number(now.promised)));
+    report_violation(
+        fmt::format("{} has the history of epoch {}, but has promised only epoch {} (4l.1)",
+                    name(step.id), number(now.current), number(now.promised)));
   }
 }
 
@@ -59,14 +60,14 @@ void Ensemble::check_broadcast(const StepOf<View>& step) {
   const Epoch newest = step.view.history.empty() ? Epoch{0} : step.view.history.back().term;
   const Epoch broadcast = leads ? now.term : newest;
   if ((leads || newest > Epoch{0}) && epochs_.members(broadcast) < majority()) {
-    return object(fmt::format(
+    return report_violation(fmt::format(
         "{} {} epoch {}, although no majority has accepted the history of that epoch (4l.3)",
         name(step.id), leads ? "broadcasts in" : "has a transaction of", number(broadcast)));
   }
   if (!leads) return;
-  check_complete(step.id, now.term, "4l.2");
+  check_leader_completeness(step.id, now.term, "4l.2");
   if (number(now.commit_index) < epochs_.inherited(now.term)) {
-    object(fmt::format(
+    report_violation(fmt::format(
         "{} broadcasts in epoch {}, but has delivered only {} of the {} transactions of earlier "
         "epochs in its history (4l.4)",
         name(step.id), number(now.term), number(now.commit_index), epochs_.inherited(now.term)));
@@ -77,9 +78,9 @@ void Ensemble::check_broadcast(const StepOf<View>& step) {
   taken_[now.term].push_back(std::get<Propose>(input).command);
 }
 
-void Ensemble::hear(NodeId id, const Bytes& bytes) {
+void Ensemble::on_output(NodeId id, const Bytes& bytes) {
   const std::size_t before = committed().size();
-  LogCluster::hear(id, bytes);
+  LogCluster::on_output(id, bytes);
   if (committed().size() == before) return;
   const Committed& delivered = committed().back();
   std::deque<std::string>& taken = taken_[delivered.term];

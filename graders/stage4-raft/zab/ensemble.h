@@ -25,20 +25,20 @@ class Ensemble : public WatchedLog {
     Epoch current{};
   };
 
-  struct Known {
+  struct Observed {
     Epochs now = {};
     Epochs durable = {};  // when its disk last had everything
     std::vector<Entry> history = {};
   };
 
   bool holds(NodeId id, const Committed& committed) const override;
-  void hear(NodeId id, const Bytes& bytes) override;
-  void see(const StepOf<View>& step);
-  void check_epochs(const StepOf<View>& step, const Known& before);
+  void on_output(NodeId id, const Bytes& bytes) override;
+  void observe(const StepOf<View>& step);
+  void check_epochs(const StepOf<View>& step, const Observed& before);
   void check_broadcast(const StepOf<View>& step);
 
-  TermLogs epochs_;
-  std::map<NodeId, Known> known_;
+  TermLogChecker epochs_;
+  std::map<NodeId, Observed> known_;
   std::map<Epoch, std::deque<std::string>> taken_;  // by the leader, and not delivered yet
 };
 

@@ -29,15 +29,15 @@ GRADED_TEST(Zab, InterruptedSynchronisation, 1,
             "a delivered transaction stays, wherever leaders are interrupted and followers crash "
             "(L3, 4l.1 to 4l.4)") {
   expect_to_survive_a_crash_in_each_step(ensemble);
-  expect_to_survive_handovers(ensemble);
+  expect_to_survive_rotating_majorities(ensemble);
 }
 
 GRADED_TEST(Zab, RandomFaults, 1,
             "all rules hold when faults come in the middle of the three phases (L1 to L4)") {
-  expect_to_survive_turmoil(ensemble);
+  expect_to_survive_the_nemesis(ensemble);
 }
 
-GRADED_TEST(Zab, TheStore, 1, "your store passes the simulated tests of 4d on this log (L6)") {
+GRADED_TEST(Zab, KeyValueStore, 1, "your store passes the simulated tests of 4d on this log (L6)") {
   expect_the_store_to_work(ensemble, Algorithm::zab);
 }
 

@@ -1,27 +1,27 @@
-#include "graders/stage5-membership/cross-shard/judge.h"
+#include "graders/stage5-membership/cross-shard/list_append.h"
 
 /// The tests of part 5i begin here, with one transaction at a time. Then transactions meet each
-/// other (isolated_test.cc), and faults and moves (resilient_test.cc). The Judge checks all
+/// other (isolated_test.cc), and faults and moves (resilient_test.cc). ListAppend checks all
 /// results.
 namespace octet::shards::trial {
 namespace {
 
 void expect_result(Store& store, const Transaction& transaction, const Result& expected) {
-  const Result result = store.done(ann, transaction);
+  const Result result = store.done(alice, transaction);
   if (result == expected) return;
   fail("expected " + text_of(expected) + " for " + text_of(Operation(transaction)) + ", but got " +
        text_of(result) + " (5i.1)");
 }
 
 /// The shards of three keys: one shard, one group, two groups, and three groups.
-const std::vector<std::array<std::uint32_t, 3>> spreads = {
+const std::vector<std::array<std::uint32_t, 3>> placements = {
     {0, 0, 0}, {3, 0, 3}, {1, 0, 1}, {2, 1, 0}};
 const Layout three_groups = {.owners = {one, three, four, one}, .others = {}};
 
 GRADED_TEST(Atomic, StepsHappenInTheirOrder, 1,
             "each step sees the steps before it, and has its own result (5i.1)") {
   using namespace kv;
-  for (const auto& shards : spreads) {
+  for (const auto& shards : placements) {
     simulate({}, [&](World& world) {
       Store store(world, three_groups);
       const std::string x = store.key(shards[0], 0);
@@ -45,7 +45,7 @@ GRADED_TEST(Atomic, StepsHappenInTheirOrder, 1,
 GRADED_TEST(Atomic, AllOrNothing, 1,
             "if a key does not have the expected value, no step takes effect anywhere (5i.1)") {
   using namespace kv;
-  for (const auto& shards : spreads) {
+  for (const auto& shards : placements) {
     simulate({}, [&](World& world) {
       Store store(world, three_groups);
       const std::string x = store.key(shards[0], 0);
@@ -71,34 +71,35 @@ GRADED_TEST(Atomic, RetriesTakeEffectOnce, 1,
                                Change(Move{Shard{1}, four}), Change(SetGroups{{four}})}) {
     simulate({}, [&](World& world) {
       Store store(world);
-      Judge judge(store);
+      ListAppend workload(store);
       const std::string x = store.key(0);
       const std::string y = store.key(1);
       const std::string z = store.key(1, 1);
-      store.done(ann, Transaction{.steps = {kv::Get{x}, kv::Get{y}}});
-      deafen(world, ann);
-      store.call(ann, Transaction{.steps = {judge.append(x), judge.append(y), kv::Get{x}}});
-      store.call(ann, Transaction{{{z, ""}}, {judge.append(x), judge.append(z)}});
-      world.run_for(1s).heal().isolate(ann);
+      store.done(alice, Transaction{.steps = {kv::Get{x}, kv::Get{y}}});
+      drop_replies_to(world, alice);
+      store.call(alice, Transaction{.steps = {workload.append(x), workload.append(y), kv::Get{x}}});
+      store.call(alice, Transaction{{{z, ""}}, {workload.append(x), workload.append(z)}});
+      world.run_for(1s).heal().isolate(alice);
       store.done(admin, change);
       world.run_for(1s);
       store.restart(all_servers(store.config()));
-      store.call(bob, Transaction{.steps = {judge.append(y), judge.append(x)}});
-      judge.finish();
+      store.call(bob, Transaction{.steps = {workload.append(y), workload.append(x)}});
+      workload.finish();
     });
   }
   simulate({}, [](World& world) {
     Store store(world);
-    Judge judge(store);
+    ListAppend workload(store);
     const std::string x = store.key(0);
     const std::string y = store.key(1);
     tell("a copy of a rejected transaction arrives when its condition holds");
-    echo(world, 2s);
-    const kv::Operation awaited = judge.append(y);
-    store.done(ann, Transaction{{{y, std::get<kv::Append>(awaited).value}}, {judge.append(x)}});
+    replay_after(world, 2s);
+    const kv::Operation awaited = workload.append(y);
+    store.done(alice,
+               Transaction{{{y, std::get<kv::Append>(awaited).value}}, {workload.append(x)}});
     store.done(bob, awaited);
     world.heal().run_for(3s);
-    judge.finish();
+    workload.finish();
   });
 }
 

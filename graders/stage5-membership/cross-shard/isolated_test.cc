@@ -1,6 +1,6 @@
 #include <optional>
 
-#include "graders/stage5-membership/cross-shard/judge.h"
+#include "graders/stage5-membership/cross-shard/list_append.h"
 
 /// Transactions meet each other, and operations on single keys.
 namespace octet::shards::trial {
@@ -13,7 +13,8 @@ const Layout four_groups = {.owners = {one, three, four, seven}, .others = {}};
 void slow_down(World& world, Duration by, std::optional<Group> to = {}) {
   world.delay(
       [to](const Envelope& message) {
-        if (!is_abroad(message) || is_client(message.from) || is_client(message.to)) return false;
+        if (!crosses_groups(message) || is_client(message.from) || is_client(message.to))
+          return false;
         return !to || group_of(message.to) == to;
       },
       by);
@@ -21,55 +22,58 @@ void slow_down(World& world, Duration by, std::optional<Group> to = {}) {
 }
 
 /// Looks at a key in every way at once. A committed transaction has given it this value.
-void look_closely(Store& store, Judge& judge, std::uint32_t shard, const std::string& value) {
+void read_in_every_way(Store& store, ListAppend& workload, std::uint32_t shard,
+                       const std::string& value) {
   const std::string key = store.key(shard);
   const std::size_t cas = store.call(bob, kv::Cas{key, value, value});
   store.call(bob, kv::Get{key});
   store.call(bob, Transaction{.steps = {kv::Get{key}}});
   store.call(bob, Transaction{.steps = {kv::Get{store.key(2)}, kv::Get{key}}});
-  store.call(cem, Transaction{{{key, ""}}, {judge.append(store.key(shard, 1))}});
-  store.call(cem, Transaction{{{key, value}}, {judge.append(store.key(shard, 2))}});
+  store.call(carol, Transaction{{{key, ""}}, {workload.append(store.key(shard, 1))}});
+  store.call(carol, Transaction{{{key, value}}, {workload.append(store.key(shard, 2))}});
   ASSERT_TRUE(store.wait_for(cas) == Result(kv::Swapped{true}))
       << "a client has seen the transaction, so a Cas must find its value, too (5i.2)";
 }
 
-GRADED_TEST(Isolated, NobodySeesHalfOfIt, 1,
+GRADED_TEST(Isolated, NoFracturedReads, 1,
             "a call sees all of a transaction or nothing, and all once another call has seen it "
             "(5i.2)") {
   for (const std::uint32_t late : {0U, 1U}) {
     for (const bool reads_both : {false, true}) {
-      judged_at_each_step(6, one_shard_each, [&](Store& store, Judge& judge, const auto& reach) {
-        const std::vector<std::string> keys = {store.key(0), store.key(1)};
-        store.call(ann, Transaction{.steps = {judge.append(keys[0]), judge.append(keys[1])}});
-        reach();
-        tell("one group hears late of the transaction");
-        slow_down(store.world(), 600ms, store.map().owners[late]);
-        if (reads_both) {
-          store.call(bob, Transaction{.steps = {kv::Get{keys[0]}, kv::Get{keys[1]}}});
-          store.call(cem, Transaction{.steps = {kv::Get{keys[1]}, kv::Get{keys[0]}}});
-        } else if (!store.get(bob, keys[1 - late]).empty()) {
-          look_closely(store, judge, late, late == 0 ? "1," : "2,");
-        }
-      });
+      list_append_at_each_step(
+          6, one_shard_each, [&](Store& store, ListAppend& workload, const auto& reach) {
+            const std::vector<std::string> keys = {store.key(0), store.key(1)};
+            store.call(alice,
+                       Transaction{.steps = {workload.append(keys[0]), workload.append(keys[1])}});
+            reach();
+            tell("one group hears late of the transaction");
+            slow_down(store.world(), 600ms, store.map().owners[late]);
+            if (reads_both) {
+              store.call(bob, Transaction{.steps = {kv::Get{keys[0]}, kv::Get{keys[1]}}});
+              store.call(carol, Transaction{.steps = {kv::Get{keys[1]}, kv::Get{keys[0]}}});
+            } else if (!store.get(bob, keys[1 - late]).empty()) {
+              read_in_every_way(store, workload, late, late == 0 ? "1," : "2,");
+            }
+          });
     }
   }
   at_each_step(4, one_shard_each, [](Store& store, const auto& reach) {
     const std::string x = store.key(0);
     const std::string y = store.key(1);
     slow_down(store.world(), 150ms);
-    store.call(ann, Transaction{.steps = {kv::Put{x, "Ann's"}, kv::Put{y, "Ann's"}}});
+    store.call(alice, Transaction{.steps = {kv::Put{x, "Ann's"}, kv::Put{y, "Ann's"}}});
     reach();
     store.call(bob, Transaction{.steps = {kv::Put{y, "Bob's"}, kv::Put{x, "Bob's"}}});
     store.wait_for_all();
-    const std::string of_y = store.get(cem, y);
-    EXPECT_EQ(store.get(cem, x), of_y) << "one transaction writes both last (5i.2)";
+    const std::string of_y = store.get(carol, y);
+    EXPECT_EQ(store.get(carol, x), of_y) << "one transaction writes both last (5i.2)";
   });
 }
 
 /// A vote is on its way while another transaction wants the same keys.
 void vote_late(World& world, NodeId early, NodeId late) {
   Store store(world, four_groups);
-  Judge judge(store);
+  ListAppend workload(store);
   const std::string x = store.key(1);
   const std::string y = store.key(2);
   world.delay(
@@ -77,56 +81,60 @@ void vote_late(World& world, NodeId early, NodeId late) {
         return group_of(message.from) == three && group_of(message.to) == one;
       },
       500ms);
-  store.call(early, Transaction{.steps = {kv::Get{store.key(0)}, kv::Get{x}, judge.append(x),
-                                          judge.append(y)}});
+  store.call(early, Transaction{.steps = {kv::Get{store.key(0)}, kv::Get{x}, workload.append(x),
+                                          workload.append(y)}});
   world.run_for(100ms);
-  store.call(late, Transaction{.steps = {kv::Get{store.key(3)}, judge.append(x), judge.append(y)}});
+  store.call(late,
+             Transaction{.steps = {kv::Get{store.key(3)}, workload.append(x), workload.append(y)}});
   world.run_for(1s);
-  judge.finish();
+  workload.finish();
 }
 
-GRADED_TEST(Isolated, WhatItReadsStaysTrue, 1,
+GRADED_TEST(Isolated, NoWriteSkew, 1,
             "no call changes a key between a transaction's read, or its check, and its writes "
             "(5i.2)") {
   for (const bool expects : {false, true}) {
     // Reads one key, and appends to the other.
-    const auto skew = [expects](Judge& judge, const std::string& read, const std::string& written) {
-      if (expects) return Transaction{{{read, ""}}, {judge.append(written)}};
-      return Transaction{.steps = {kv::Get{read}, judge.append(written)}};
+    const auto skew = [expects](ListAppend& workload, const std::string& read,
+                                const std::string& written) {
+      if (expects) return Transaction{{{read, ""}}, {workload.append(written)}};
+      return Transaction{.steps = {kv::Get{read}, workload.append(written)}};
     };
-    judged_at_each_step(4, one_shard_each, [&](Store& store, Judge& judge, const auto& reach) {
-      const std::string x = store.key(0);
-      const std::string y = store.key(1);
-      slow_down(store.world(), 150ms);
-      Transaction first = skew(judge, x, y);
-      Transaction second = skew(judge, y, x);
-      first.steps.push_back(judge.append(store.key(0, 1)));
-      second.steps.push_back(judge.append(store.key(1, 1)));
-      store.call(ann, first);
-      reach();
-      store.call(bob, second);
-      store.wait_for_all();
-    });
+    list_append_at_each_step(4, one_shard_each,
+                             [&](Store& store, ListAppend& workload, const auto& reach) {
+                               const std::string x = store.key(0);
+                               const std::string y = store.key(1);
+                               slow_down(store.world(), 150ms);
+                               Transaction first = skew(workload, x, y);
+                               Transaction second = skew(workload, y, x);
+                               first.steps.push_back(workload.append(store.key(0, 1)));
+                               second.steps.push_back(workload.append(store.key(1, 1)));
+                               store.call(alice, first);
+                               reach();
+                               store.call(bob, second);
+                               store.wait_for_all();
+                             });
     for (const Group slow : {one, three}) {
-      judged_at_each_step(4, one_shard_each, [&](Store& store, Judge& judge, const auto& reach) {
-        const std::string x = store.key(0);
-        const std::string y = store.key(1);
-        const std::string z = store.key(2);
-        Transaction transaction = skew(judge, z, x);
-        transaction.steps.push_back(kv::Get{y});
-        slow_down(store.world(), 300ms, slow);
-        transaction.steps.push_back(kv::Get{store.key(2, 1)});
-        store.call(ann, transaction);
-        reach();
-        store.world().run_for(50ms).heal();
-        store.done(bob, judge.append(z));
-        store.done(bob, judge.append(y));
-        store.get(bob, x);
-      });
+      list_append_at_each_step(4, one_shard_each,
+                               [&](Store& store, ListAppend& workload, const auto& reach) {
+                                 const std::string x = store.key(0);
+                                 const std::string y = store.key(1);
+                                 const std::string z = store.key(2);
+                                 Transaction transaction = skew(workload, z, x);
+                                 transaction.steps.push_back(kv::Get{y});
+                                 slow_down(store.world(), 300ms, slow);
+                                 transaction.steps.push_back(kv::Get{store.key(2, 1)});
+                                 store.call(alice, transaction);
+                                 reach();
+                                 store.world().run_for(50ms).heal();
+                                 store.done(bob, workload.append(z));
+                                 store.done(bob, workload.append(y));
+                                 store.get(bob, x);
+                               });
     }
   }
-  for (const NodeId early : {ann, bob}) {
-    simulate({}, [&](World& world) { vote_late(world, early, early == ann ? bob : ann); });
+  for (const NodeId early : {alice, bob}) {
+    simulate({}, [&](World& world) { vote_late(world, early, early == alice ? bob : alice); });
   }
 }
 
@@ -134,37 +142,37 @@ GRADED_TEST(Isolated, NoDeadlock, 1,
             "transactions that want the same keys in any order all commit (5i.2, 5i.4)") {
   simulate({.runs = 4}, [](World& world) {
     Store store(world, {.owners = {one, three, four, one}, .others = {}});
-    Judge judge(store);
+    ListAppend workload(store);
     grading::Random random(world.seed(), "orders");
     std::vector<std::string> keys = {store.key(0), store.key(1), store.key(2), store.key(3),
                                      store.key(1, 1)};
-    world.jump_clock(ann, 1h).jump_clock(bob, -1h);
+    world.jump_clock(alice, 1h).jump_clock(bob, -1h);
     for (int round = 0; round < 3; ++round) {
-      for (const NodeId client : {ann, bob, cem, ann, bob, cem}) {
+      for (const NodeId client : {alice, bob, carol, alice, bob, carol}) {
         grading::shuffle(keys, random);
-        const kv::Operation first = round == 1 ? kv::Get{keys[0]} : judge.append(keys[0]);
-        store.call(client,
-                   Transaction{.steps = {first, judge.append(keys[1]), judge.append(keys[2])}});
+        const kv::Operation first = round == 1 ? kv::Get{keys[0]} : workload.append(keys[0]);
+        store.call(client, Transaction{.steps = {first, workload.append(keys[1]),
+                                                 workload.append(keys[2])}});
       }
-      store.call(cem, judge.append(keys[0]));
+      store.call(carol, workload.append(keys[0]));
       for (const std::size_t call : store.calls().open()) {
         store.wait_for(call, "nothing fails: it waits for a lock forever (5i.4)");
       }
     }
-    judge.finish();
+    workload.finish();
   });
-  in_bad_weather(40, four_groups, [](Store& store) {
+  with_network_faults(40, four_groups, [](Store& store) {
     tell("three transactions begin in two groups, and all want the same two keys");
-    Judge judge(store);
+    ListAppend workload(store);
     for (const std::uint32_t own : {0U, 1U, 0U}) {
       Transaction transaction = {.steps = {kv::Get{store.key(own)}}};
       for (const std::string& key : {store.key(2), store.key(3)}) {
-        transaction.steps.insert(transaction.steps.end(), {kv::Get{key}, judge.append(key)});
+        transaction.steps.insert(transaction.steps.end(), {kv::Get{key}, workload.append(key)});
       }
-      store.call(own == 0 ? ann : bob, transaction);
+      store.call(own == 0 ? alice : bob, transaction);
     }
-    store.world().run_for(weather_time);
-    judge.finish();
+    store.world().run_for(network_fault_time);
+    workload.finish();
   });
 }
 

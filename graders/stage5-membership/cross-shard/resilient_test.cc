@@ -1,5 +1,5 @@
 #include "graders/dsl/world/cut.h"
-#include "graders/stage5-membership/cross-shard/judge.h"
+#include "graders/stage5-membership/cross-shard/list_append.h"
 
 /// Transactions meet crashes, moves and late messages.
 namespace octet::shards::trial {
@@ -7,15 +7,15 @@ namespace {
 
 const Layout a_spare_group = {.owners = {one, three, one}};
 
-Transaction append_to_two(Store& store, Judge& judge) {
-  return {.steps = {judge.append(store.key(0)), judge.append(store.key(1))}};
+Transaction append_to_two(Store& store, ListAppend& workload) {
+  return {.steps = {workload.append(store.key(0)), workload.append(store.key(1))}};
 }
 
-GRADED_TEST(Resilient, NoCrashBlocksIt, 1,
+GRADED_TEST(Resilient, NonBlockingCommit, 1,
             "a transaction ends and frees its locks, whichever server or client dies at whichever "
             "step (5i.4, 5i.5)") {
   const std::vector<std::function<void(Store&)>> faults = {
-      [](Store& store) { store.crash({ann}); }, [](Store& store) { store.restart({ann}); },
+      [](Store& store) { store.crash({alice}); }, [](Store& store) { store.restart({alice}); },
       [](Store& store) {
         store.crash({store.leader_of(servers_of(one)), store.leader_of(servers_of(three))});
       },
@@ -24,72 +24,78 @@ GRADED_TEST(Resilient, NoCrashBlocksIt, 1,
       // It restarts from a snapshot, if it saves any.
       [](Store& store) {
         grading::cut(store.world(), servers_of(one), servers_of(three));
-        for (int call = 0; call < 6; ++call) store.call(cem, kv::Get{store.key(1, 1)});
+        for (int call = 0; call < 6; ++call) store.call(carol, kv::Get{store.key(1, 1)});
         store.world().run_for(300ms).heal();
         store.restart(servers_of(three));
       }};
   for (const auto& fault : faults) {
-    judged_at_each_step(6, a_spare_group, [&](Store& store, Judge& judge, const auto& reach) {
-      store.call(ann, append_to_two(store, judge));
-      reach();
-      fault(store);
-      if (store.world().is_up(ann)) store.call(ann, judge.append(store.key(0, 1)));
-      store.wait_for(store.call(bob, append_to_two(store, judge)),
-                     "most servers of each group are up (5i.5)");
-    });
+    list_append_at_each_step(6, a_spare_group,
+                             [&](Store& store, ListAppend& workload, const auto& reach) {
+                               store.call(alice, append_to_two(store, workload));
+                               reach();
+                               fault(store);
+                               if (store.world().is_up(alice))
+                                 store.call(alice, workload.append(store.key(0, 1)));
+                               store.wait_for(store.call(bob, append_to_two(store, workload)),
+                                              "most servers of each group are up (5i.5)");
+                             });
   }
-  judged_at_each_step(6, a_spare_group, [](Store& store, Judge& judge, const auto& reach) {
-    store.call(ann, append_to_two(store, judge));
-    reach();
-    tell("the groups of the transaction lose each other for a long time");
-    grading::cut(store.world(), servers_of(one), servers_of(three));
-    store.world().isolate(ann);
-    store.call(bob, kv::Get{store.key(0)});
-    store.call(bob, kv::Get{store.key(1)});
-    store.wait_for(store.call(bob, Transaction{.steps = {judge.append(store.key(2))}}),
-                   "no other transaction uses its shard (5i.5)");
-    store.world().run_for(12s);
-  });
+  list_append_at_each_step(
+      6, a_spare_group, [](Store& store, ListAppend& workload, const auto& reach) {
+        store.call(alice, append_to_two(store, workload));
+        reach();
+        tell("the groups of the transaction lose each other for a long time");
+        grading::cut(store.world(), servers_of(one), servers_of(three));
+        store.world().isolate(alice);
+        store.call(bob, kv::Get{store.key(0)});
+        store.call(bob, kv::Get{store.key(1)});
+        store.wait_for(store.call(bob, Transaction{.steps = {workload.append(store.key(2))}}),
+                       "no other transaction uses its shard (5i.5)");
+        store.world().run_for(12s);
+      });
 }
 
-GRADED_TEST(Resilient, ShardsMoveMeanwhile, 1,
+GRADED_TEST(Resilient, ConcurrentShardMoves, 1,
             "a transaction stays whole and isolated while its shards move, even with its locks "
             "(5i.6)") {
   for (const Change& change : {Change(Move{Shard{0}, four}), Change(Move{Shard{1}, four}),
                                Change(Move{Shard{0}, three}), Change(SetGroups{{four}})}) {
-    judged_at_each_step(6, a_spare_group, [&](Store& store, Judge& judge, const auto& reach) {
-      World& world = store.world();
-      store.call(ann, append_to_two(store, judge));
-      reach();
-      tell("the transaction is held up while the map changes");
-      world.drop([](const Envelope& message) {
-        return std::minmax({group_of(message.from), group_of(message.to)}) == std::pair(one, three);
-      });
-      world.isolate(ann);
-      store.call(admin, change);
-      world.run_for(700ms);
-      store.call(bob, kv::Get{store.key(1)});
-      store.call(bob, judge.append(store.key(0)));
-      store.call(cem, Transaction{.steps = {judge.append(store.key(1)), kv::Get{store.key(0)}}});
-      world.run_for(500ms);
-    });
+    list_append_at_each_step(
+        6, a_spare_group, [&](Store& store, ListAppend& workload, const auto& reach) {
+          World& world = store.world();
+          store.call(alice, append_to_two(store, workload));
+          reach();
+          tell("the transaction is held up while the map changes");
+          world.drop([](const Envelope& message) {
+            return std::minmax({group_of(message.from), group_of(message.to)}) ==
+                   std::pair(one, three);
+          });
+          world.isolate(alice);
+          store.call(admin, change);
+          world.run_for(700ms);
+          store.call(bob, kv::Get{store.key(1)});
+          store.call(bob, workload.append(store.key(0)));
+          store.call(carol,
+                     Transaction{.steps = {workload.append(store.key(1)), kv::Get{store.key(0)}}});
+          world.run_for(500ms);
+        });
   }
   simulate({}, [](World& world) {
     Store store(world, a_spare_group);
-    Judge judge(store);
+    ListAppend workload(store);
     tell("group 1 misses a move, and the old owner does not hear that the shard has arrived");
-    grading::cut(world, servers_of(one), operators);
+    grading::cut(world, servers_of(one), controllers);
     world.drop([](const Envelope& message) {
       return group_of(message.from) == four && group_of(message.to) == three;
     });
     store.call(admin, Move{Shard{1}, four});
     world.run_for(700ms);
-    store.call(bob, judge.append(store.key(1)));
+    store.call(bob, workload.append(store.key(1)));
     world.run_for(500ms);
-    store.call(ann, Transaction{.steps = {judge.append(store.key(0)), kv::Get{store.key(1)}}});
-    store.call(cem, append_to_two(store, judge));
+    store.call(alice, Transaction{.steps = {workload.append(store.key(0)), kv::Get{store.key(1)}}});
+    store.call(carol, append_to_two(store, workload));
     world.run_for(700ms);
-    judge.finish();
+    workload.finish();
   });
 }
 
@@ -98,57 +104,62 @@ GRADED_TEST(Resilient, LateMessagesChangeNothing, 1,
   for (const Duration later : {Duration(30ms), Duration(150ms), Duration(3s)}) {
     simulate({.runs = 2}, [&](World& world) {
       Store store(world, a_spare_group);
-      Judge judge(store);
+      ListAppend workload(store);
       const std::string x = store.key(0);
       const std::string y = store.key(1);
-      echo(world, later);
-      store.done(ann, append_to_two(store, judge));
-      store.done(ann, Transaction{{{x, "1,2,3,"}}, {judge.append(y), judge.append(x)}});
+      replay_after(world, later);
+      store.done(alice, append_to_two(store, workload));
+      store.done(alice, Transaction{{{x, "1,2,3,"}}, {workload.append(y), workload.append(x)}});
       for (int round = 0; round < 3; ++round) {
-        store.call(ann, Transaction{.steps = {judge.append(x), judge.append(y), kv::Get{y}}});
-        store.call(bob, Transaction{.steps = {judge.append(y), judge.append(x), kv::Get{x}}});
+        store.call(alice,
+                   Transaction{.steps = {workload.append(x), workload.append(y), kv::Get{y}}});
+        store.call(bob, Transaction{.steps = {workload.append(y), workload.append(x), kv::Get{x}}});
         store.wait_for_all();
       }
       store.move(1, four);
       store.move(1, three);
       store.restart(servers_of(three));
       world.heal().run_for(later);
-      store.done(cem, append_to_two(store, judge));
-      judge.finish();
+      store.done(carol, append_to_two(store, workload));
+      workload.finish();
     });
   }
-  judged_at_each_step(3, a_spare_group, [](Store& store, Judge& judge, const auto& reach) {
-    World& world = store.world();
-    tell("the end of a rejected transaction overtakes its beginning");
-    const std::string x = store.key(0);
-    const std::string y = store.key(1);
-    world.delay(
-        [](const Envelope& message) { return is_abroad(message) && group_of(message.to) == three; },
-        1500ms);
-    store.call(ann, Transaction{{{x, "1,2,"}}, {judge.append(x), judge.append(y)}});
-    reach();
-    world.heal().run_for(2s);
-    store.done(bob, append_to_two(store, judge));
-  });
+  list_append_at_each_step(
+      3, a_spare_group, [](Store& store, ListAppend& workload, const auto& reach) {
+        World& world = store.world();
+        tell("the end of a rejected transaction overtakes its beginning");
+        const std::string x = store.key(0);
+        const std::string y = store.key(1);
+        world.delay(
+            [](const Envelope& message) {
+              return crosses_groups(message) && group_of(message.to) == three;
+            },
+            1500ms);
+        store.call(alice, Transaction{{{x, "1,2,"}}, {workload.append(x), workload.append(y)}});
+        reach();
+        world.heal().run_for(2s);
+        store.done(bob, append_to_two(store, workload));
+      });
 }
 
 GRADED_TEST(Resilient, RandomFaults, 1,
             "transactions are strictly serializable while shards move, servers crash and messages "
             "are lost (5i.1 to 5i.6)") {
-  const auto play = [](Store& store, Duration between_calls, Duration time) {
-    Judge judge(store);
+  const auto run_scenario = [](Store& store, Duration between_calls, Duration time) {
+    ListAppend workload(store);
     std::vector<std::string> keys = {store.key(0, 1), store.key(1, 1)};
     for (std::uint32_t shard = 0; shard < store.map().owners.size(); ++shard) {
       keys.push_back(store.key(shard));
     }
     keep_calling(store, between_calls, time,
-                 [&](grading::Random& random) { return judge.draw(keys, random); });
+                 [&](grading::Random& random) { return workload.random_operation(keys, random); });
     keep_changing(store, time / 6, time);
     store.world().run_for(time);
-    judge.finish();
+    workload.finish();
   };
-  in_bad_weather(16, a_spare_group, [&](Store& store) { play(store, 200ms, weather_time); });
-  in_storms(6, [&](Store& store) { play(store, 70ms, storm_time); });
+  with_network_faults(16, a_spare_group,
+                      [&](Store& store) { run_scenario(store, 200ms, network_fault_time); });
+  with_random_faults(6, [&](Store& store) { run_scenario(store, 70ms, random_fault_time); });
 }
 
 }  // namespace

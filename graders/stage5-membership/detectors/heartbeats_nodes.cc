@@ -25,8 +25,8 @@ HeartbeatNodes::HeartbeatNodes(sim::World& world, std::size_t size, HeartbeatCon
   for (std::size_t i = 0; i < size; ++i) {
     const NodeId id = ids()[i];
     world.add(id, [config = config_] { return make_heartbeats(config); });
-    world.listen<HeartbeatOutput>(id,
-                                  [this, id](const HeartbeatOutput& output) { hear(id, output); });
+    world.listen<HeartbeatOutput>(
+        id, [this, id](const HeartbeatOutput& output) { on_output(id, output); });
   }
 }
 
@@ -34,7 +34,7 @@ std::set<NodeId>& HeartbeatNodes::reported(NodeId id) {
   return reported_[{id, world_.lives(id)}];
 }
 
-void HeartbeatNodes::hear(NodeId id, const HeartbeatOutput& output) {
+void HeartbeatNodes::on_output(NodeId id, const HeartbeatOutput& output) {
   const auto* const suspicion = std::get_if<Suspected>(&output);
   const NodeId about = suspicion != nullptr ? suspicion->node : std::get<Trusted>(output).node;
   const bool is_new =

@@ -32,12 +32,12 @@ class HeartbeatNodes {
   Duration bound() const { return config_.timeout + 3 * config_.heartbeat_interval; }
 
  private:
-  void hear(NodeId id, const HeartbeatOutput& output);
+  void on_output(NodeId id, const HeartbeatOutput& output);
   std::set<NodeId>& reported(NodeId id);
 
   sim::World& world_;
   HeartbeatConfig config_;
-  /// By node and life: whom it suspects, according to its outputs.
+  /// By node and incarnation: whom it suspects, according to its outputs.
   std::map<std::pair<NodeId, std::uint64_t>, std::set<NodeId>> reported_;
 };
 

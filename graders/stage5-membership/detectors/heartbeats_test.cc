@@ -21,7 +21,7 @@ using sim::World;
 const sim::WorldOptions few_events = {.max_events = 200'000};
 
 GRADED_TEST(
-    Heartbeats, TheCrashedAreSuspected, 1,
+    Heartbeats, CrashedNodesAreSuspected, 1,
     "all others suspect a node when it has been silent for `timeout`, and not before (5a.1)") {
   for (const HeartbeatConfig& config :
        {HeartbeatConfig(), HeartbeatConfig{.heartbeat_interval = 1s, .timeout = 7s},
@@ -71,7 +71,7 @@ GRADED_TEST(Heartbeats, SlowMessagesAreFine, 1,
             "a live node is not suspected while its heartbeats arrive less than `timeout` apart "
             "(5a.2)") {
   const sim::WorldOptions uneven = {
-      .network = {.min_latency = 1ms, .max_latency = 390ms, .duplication = 100'000},
+      .network = {.min_latency = 1ms, .max_latency = 390ms, .duplication = 10_percent},
       .max_events = 200'000};
   simulate({.options = uneven, .runs = 3}, [](World& world) {
     HeartbeatNodes nodes(world, 4);
@@ -85,7 +85,7 @@ GRADED_TEST(Heartbeats, SlowMessagesAreFine, 1,
   });
 }
 
-GRADED_TEST(Heartbeats, TrustReturns, 1,
+GRADED_TEST(Heartbeats, AHeartbeatEndsASuspicion, 1,
             "a suspicion ends with the next heartbeat, even if both nodes suspected each other "
             "(5a.3)") {
   simulate({.options = few_events}, [](World& world) {
@@ -105,7 +105,7 @@ GRADED_TEST(Heartbeats, TrustReturns, 1,
   });
 }
 
-GRADED_TEST(Heartbeats, TheLastOneIsLate, 1,
+GRADED_TEST(Heartbeats, ADelayedLastHeartbeat, 1,
             "a crashed node is suspected again after its last heartbeat arrives late (5a.1)") {
   simulate({.options = few_events}, [](World& world) {
     const HeartbeatConfig config = {.timeout = 599'900us};  // no multiple of the interval
@@ -128,7 +128,7 @@ GRADED_TEST(Heartbeats, TheLastOneIsLate, 1,
   });
 }
 
-GRADED_TEST(Heartbeats, TheDateDoesNotMatter, 1,
+GRADED_TEST(Heartbeats, WallClockJumps, 1,
             "a jump of the wall clock neither causes nor delays a suspicion (5a.4)") {
   for (const Duration jump : {Duration(1h), Duration(-1h)}) {
     simulate({.options = few_events}, [&](World& world) {

@@ -22,7 +22,7 @@ class Watched {
 
   void beat_after(Duration interval) {
     now_ += interval;
-    detector_->heard(now_);
+    detector_->heartbeat(now_);
   }
   void beat(int times, Duration interval) {
     for (int i = 0; i < times; ++i) beat_after(interval);

@@ -17,7 +17,7 @@ GRADED_TEST(Lifeguard, ASlowMemberAccusesLess, 1,
             "the periods (5g.1)") {
   simulate({.options = quiet, .runs = 3}, [](World& world) {
     Group group(world, 8, {.lifeguard = true});
-    group.expect_together(group.time_for_news());
+    group.expect_convergence(group.dissemination_time());
     const NodeId slow = group.ids()[3];
     world.delay([=](const sim::Envelope& message) { return message.to == slow; }, 3s);
     world.run_for(group.periods(30));
@@ -30,7 +30,7 @@ GRADED_TEST(Lifeguard, ASlowMemberAccusesLess, 1,
                       });
     EXPECT_LE(accusations, 30) << "suspicions that " << name(slow) << " reports in 90 periods";
     world.heal();
-    group.expect_together(group.time_to_reunite());
+    group.expect_convergence(group.rejoin_time());
   });
 }
 
@@ -43,7 +43,7 @@ constexpr std::size_t longest_period = 9;
 void let_some_accuse(std::size_t survivors, std::size_t least, std::size_t most) {
   simulate({.options = quiet}, [=](World& world) {
     Group group(world, 7, {.suspicion_periods = 100, .lifeguard = true});
-    group.expect_together(group.time_for_news());
+    group.expect_convergence(group.dissemination_time());
     const Duration crash = world.now();
     for (std::size_t i = survivors; i < 7; ++i) world.crash(group.ids()[i]);
     NodeId first = group.ids().back();
@@ -52,7 +52,7 @@ void let_some_accuse(std::size_t survivors, std::size_t least, std::size_t most)
     for (const Group::Report& report : std::views::reverse(group.reports())) {
       if (report.change.status == Status::failed) first = report.change.node;
     }
-    group.expect_patience(first, crash, least, most + longest_period);
+    group.expect_suspicion_timeout(first, crash, least, most + longest_period);
   });
 }
 
@@ -60,20 +60,20 @@ void let_some_accuse(std::size_t survivors, std::size_t least, std::size_t most)
 /// messages of the first suspicion may arrive once more.
 void accuse_again(World& world, bool repeats) {
   Group group(world, 3, {.suspicion_periods = 20, .lifeguard = true});
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   const NodeId victim = group.ids()[2];
   if (repeats) world.duplicate([](const sim::Envelope&) { return true; }, 30s);
   world.drop([=](const sim::Envelope& sent) { return sent.to == victim; });
   world.run_for(group.periods(12)).heal();
-  group.expect_together(group.time_to_reunite());
+  group.expect_convergence(group.rejoin_time());
   const Duration crash = world.now();
   world.crash(group.ids()[1]).crash(victim);
   group.expect_failed(victim, group.periods(200));
   world.run_for(10ms);  // outputs may wait for the disk
-  group.expect_patience(victim, crash, 80, 120 + longest_period);
+  group.expect_suspicion_timeout(victim, crash, 80, 120 + longest_period);
 }
 
-GRADED_TEST(Lifeguard, FewAccusersWait, 1,
+GRADED_TEST(Lifeguard, UnconfirmedSuspicionsLastLonger, 1,
             "a suspicion lasts longer while fewer than four members have it (5g.2)") {
   let_some_accuse(1, 600, 600);
   let_some_accuse(2, 200, 600);
@@ -86,9 +86,9 @@ GRADED_TEST(Lifeguard, FewAccusersWait, 1,
 /// Three members remain, and one of them crashes. The two others are all who can accuse it.
 void let_the_last_two_accuse(World& world, std::size_t size) {
   Group group(world, size, {.lifeguard = true});
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   for (std::size_t i = 3; i < size; ++i) world.crash(group.ids()[i]);
-  group.expect_together(group.periods(200));
+  group.expect_convergence(group.periods(200));
   world.run_for(group.periods(60)).crash(group.ids()[2]);
   group.expect_failed(group.ids()[2], group.periods(17));
 }
@@ -96,28 +96,28 @@ void let_the_last_two_accuse(World& world, std::size_t size) {
 /// The fourth accuser is paused for half of the shortest time of the suspicion.
 void accuse_late(World& world) {
   Group group(world, 5, {.suspicion_periods = 100, .lifeguard = true});
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   const NodeId late = group.ids()[3];
   const NodeId victim = group.ids()[4];
   const Duration crash = world.now();
   world.pause(late).crash(victim).run_for(group.periods(50)).resume(late);
   group.expect_failed(victim, group.periods(200));
   world.run_for(10ms);  // outputs may wait for the disk
-  group.expect_patience(victim, crash, 100, 100 + longest_period);
+  group.expect_suspicion_timeout(victim, crash, 100, 100 + longest_period);
 }
 
-GRADED_TEST(Lifeguard, ManyAccusersAreQuick, 1,
+GRADED_TEST(Lifeguard, ConfirmationsShortenASuspicion, 1,
             "a suspicion that four members share, or all who can, ends after about "
             "`suspicion_periods` periods (5g.2)") {
   for (const std::size_t size : {2U, 5U, 8U}) {
     simulate({.options = quiet, .runs = 2}, [=](World& world) {
       Group group(world, size, {.lifeguard = true});
-      group.expect_together(group.time_for_news());
+      group.expect_convergence(group.dissemination_time());
       const NodeId victim = group.ids().back();
       const Duration crash = world.now();
       world.crash(victim);
       group.expect_failed(victim, group.periods(25));
-      group.expect_patience(victim, crash, 5, 25);
+      group.expect_suspicion_timeout(victim, crash, 5, 25);
     });
   }
   for (const std::size_t size : {3U, 6U}) {
@@ -127,15 +127,15 @@ GRADED_TEST(Lifeguard, ManyAccusersAreQuick, 1,
   for (const std::size_t survivors : {4U, 6U}) let_some_accuse(survivors, 100, 100);
 }
 
-/// A member is deaf until its suspicion is no news any more. Then it hears again, but the others do
-/// not hear it. So it gets nothing but probes.
-GRADED_TEST(Lifeguard, TheSuspectHearsOfIt, 1,
+/// A member receives nothing until its suspicion is not gossiped any more. Then it hears again, but
+/// the others do not hear it. So it gets nothing but probes.
+GRADED_TEST(Lifeguard, BuddySystem, 1,
             "the next probe tells a suspected member that it is suspected (5g.3)") {
   simulate({.options = quiet, .runs = 3}, [](World& world) {
     Group group(world, 6, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
-    group.expect_together(group.time_for_news());
+    group.expect_convergence(group.dissemination_time());
     const NodeId suspect = group.ids().back();
-    const std::uint64_t number = group.own_number(suspect);
+    const std::uint64_t number = group.own_incarnation(suspect);
     world.isolate(suspect);
     world.run_for(group.periods(200));
     for (const NodeId id : group.ids()) world.heal_one_way(id, suspect);
@@ -148,11 +148,11 @@ GRADED_TEST(Lifeguard, TheSuspectHearsOfIt, 1,
     world.run_for(20ms);
     EXPECT_TRUE(is_probed) << "the others must probe " << name(suspect)
                            << ", although they suspect it (5b.1)";
-    EXPECT_GT(group.own_number(suspect), number)
+    EXPECT_GT(group.own_incarnation(suspect), number)
         << name(suspect) << " must refute at once, because a member that suspects it has just "
         << "probed it (5g.3)";
     world.heal();
-    group.expect_together(group.time_to_reunite());
+    group.expect_convergence(group.rejoin_time());
   });
 }
 

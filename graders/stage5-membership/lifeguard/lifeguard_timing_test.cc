@@ -4,17 +4,17 @@
 
 #include "graders/stage5-membership/swim/swim_group.h"
 
-/// How the slowness of a member grows and falls.
+/// How the local health multiplier (LHM) of a member grows and falls.
 namespace octet::membership::trial {
 namespace {
 
-/// What this member sends in a number of periods. It hears nothing while `is_deaf`.
-std::uint64_t count_probes(World& world, const Group& group, NodeId member, bool is_deaf,
+/// What this member sends in a number of periods. It hears nothing while `drops_inbound`.
+std::uint64_t count_probes(World& world, const Group& group, NodeId member, bool drops_inbound,
                            std::size_t periods) {
   std::uint64_t sent = 0;
   world.drop([&, member](const sim::Envelope& message) {
     if (message.from == member) ++sent;
-    return is_deaf && message.to == member;
+    return drops_inbound && message.to == member;
   });
   world.run_for(group.periods(periods));
   world.heal();
@@ -25,12 +25,12 @@ bool has_sent_at(const std::set<Duration>& sent, Duration at) {
   return sent.lower_bound(at - 50ms) != sent.upper_bound(at + 50ms);
 }
 
-/// A member that hears nothing reaches the greatest slowness. It may send more than its probes, so
+/// A member that hears nothing reaches the greatest LHM. It may send more than its probes, so
 /// the test looks for any two messages with the right pause.
 void measure_the_slowest(World& world) {
   // So many members that some are not suspected yet, and can be relays.
   Group group(world, 18, {.suspicion_periods = 10'000, .lifeguard = true});
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   const NodeId member = group.ids().front();
   world.drop([=](const sim::Envelope& message) { return message.to == member; });
   world.run_for(group.periods(45));
@@ -42,14 +42,14 @@ void measure_the_slowest(World& world) {
   world.run_for(group.periods(30));
   const auto is_followed = [&](Duration at) { return has_sent_at(sent, at + 1'800ms); };
   EXPECT_TRUE(std::ranges::any_of(sent, is_followed))
-      << "with a slowness of 8, the ping_timeout of " << name(member) << " must be 1.8 s, "
+      << "with an LHM of 8, the ping_timeout of " << name(member) << " must be 1.8 s, "
       << "but no two of its messages are that far apart (5g.1)";
 }
 
 /// A member is paused, and gets many copies of one suspicion. Then all of its probes fail.
 void grow_step_by_step(World& world) {
   Group group(world, 2, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   const NodeId member = group.ids().front();
   world.run_for(group.periods(20)).duplicate([](const sim::Envelope&) { return true; });
   world.pause(member).run_for(group.periods(15));
@@ -72,7 +72,7 @@ void grow_step_by_step(World& world) {
 /// Each answer comes after `ping_timeout`, but within the period.
 void answer_slowly(World& world) {
   Group group(world, 2, {.lifeguard = true});
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   EXPECT_GE(count_probes(world, group, group.ids().front(), false, 40), 70)
       << "probes and answers of a member in 40 periods: it must not slow down, because each probe "
       << "has an answer (5g.1)";
@@ -83,7 +83,7 @@ GRADED_TEST(Lifeguard, ASlowMemberRecovers, 1,
             "(5g.1)") {
   simulate({.options = quiet}, [](World& world) {
     Group group(world, 5, {.relays = 0, .suspicion_periods = 10'000, .lifeguard = true});
-    group.expect_together(group.time_for_news());
+    group.expect_convergence(group.dissemination_time());
     const NodeId member = group.ids().front();
     count_probes(world, group, member, true, 200);
     world.run_for(group.periods(60));
@@ -91,7 +91,7 @@ GRADED_TEST(Lifeguard, ASlowMemberRecovers, 1,
     EXPECT_GE(well, 45) << "messages of " << name(member)
                         << " in 30 periods: it must probe normally again, because all answer, and "
                         << "answer about as many probes";
-    group.expect_together(group.time_to_reunite());
+    group.expect_convergence(group.rejoin_time());
   });
   simulate({.options = quiet}, measure_the_slowest);
   simulate({.options = quiet}, grow_step_by_step);

@@ -16,9 +16,9 @@ using namespace std::chrono_literals;
 ///
 /// Four regulars take turns at both locks, and release them. A guest has one turn, and its session
 /// ends with it, so nobody loses anything else. Time passes only while a session expires.
-class DrawnTurns {
+class RandomWorkload {
  public:
-  explicit DrawnTurns(LockService& service, std::uint64_t run)
+  explicit RandomWorkload(LockService& service, std::uint64_t run)
       : service_(service), random_(grading::seed() + run, "turns") {
     for (std::uint64_t i = 0; i < regulars; ++i) open_session();
   }
@@ -41,7 +41,7 @@ class DrawnTurns {
     if (lock.turns.empty()) return;
     if (what < 75) return repeat(lock, random_.below(lock.turns.size()));
     if (lock.over == lock.turns.size()) return;
-    what < 80 ? ask_in_vain(lock) : end_turn(lock);
+    what < 80 ? acquire_without_effect(lock) : end_turn(lock);
   }
 
  private:
@@ -80,7 +80,7 @@ class DrawnTurns {
     service_.run(lock.turns[number], expected);
   }
 
-  void ask_in_vain(const Lock& lock) {
+  void acquire_without_effect(const Lock& lock) {
     const SessionId guest = open_session();
     service_.run(Acquire{guest, lock.name, ++last_request_});
     if (random_.below(2) == 0) service_.run(Release{guest, lock.name, last_request_});
@@ -128,7 +128,7 @@ GRADED_TEST(Locks, RandomCommands, 2,
             "all replicas answer any log in the same way, and correctly (5f.1 to 5f.7)") {
   for (std::size_t run = 0; run < 100; ++run) {
     LockService service;
-    DrawnTurns turns(service, run);
+    RandomWorkload turns(service, run);
     for (int i = 0; i < 200; ++i) turns.act();
     turns.end();
     service.expect_equal_replica();

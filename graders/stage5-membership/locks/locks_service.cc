@@ -47,12 +47,12 @@ void LockService::run(const What& what, const std::vector<Event>& expected) {
                             shown(what)));
   const std::vector<Event> events = table_->apply(command);
   log_.emplace_back(command, events);
-  std::vector<Event> said;
+  std::vector<Event> actual;
   for (const Event& event : events) {
     grading::tell("the table answers " + shown(event));
-    said.push_back(without_token(event));
+    actual.push_back(without_token(event));
   }
-  const std::string problem = grading::mismatch(said, expected, text_of);
+  const std::string problem = grading::mismatch(actual, expected, text_of);
   if (!problem.empty()) fail(fmt::format("after {}, the table {}", shown(what), problem));
   for (const Event& event : events) {
     if (const auto* const granted = std::get_if<Granted>(&event)) check_token(*granted);

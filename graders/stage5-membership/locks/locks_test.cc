@@ -35,7 +35,7 @@ GRADED_TEST(Locks, OneHolderAndAQueue, 2,
   service.run(Acquire{20, "a", 2}, {Granted{20, "a", 2}});
 }
 
-GRADED_TEST(Locks, TokensRise, 2,
+GRADED_TEST(Locks, FencingTokensIncrease, 2,
             "each grant of a lock has a greater token than all earlier ones, whoever gets it and "
             "whoever leads (5f.2)") {
   LockService service;
@@ -166,7 +166,7 @@ GRADED_TEST(Locks, ANewLeaderHasAnotherClock, 2,
   }
 }
 
-GRADED_TEST(Locks, OldReleases, 1,
+GRADED_TEST(Locks, StaleReleases, 1,
             "a late release frees no lock that its session, or another one, has got since (5f.5)") {
   LockService service;
   open(service, {1, 2});

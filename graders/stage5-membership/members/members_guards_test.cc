@@ -16,11 +16,11 @@ GRADED_TEST(Members, OnlyMembersCount, 1,
     SnapshotCluster cluster(world, {.members = 3, .spares = 1});
     std::set<NodeId> members = cluster.members();
     const NodeId spare = cluster.servers().back();
-    const NodeId leader = cluster.wait_for_a_working_leader();
+    const NodeId leader = cluster.wait_for_committing_leader();
     const std::vector<NodeId> others = cluster.others({leader, spare});
     cluster.connect({{leader, spare}, others});
     members.insert(spare);
-    cluster.ask_for(members, leader);
+    cluster.request_change(members, leader);
     cluster.propose(leader);
     cluster.expect_progress(others);
     world.run_for(1s);
@@ -34,7 +34,7 @@ void add_two(World& world, bool at_once) {
   SnapshotCluster cluster(world, {.members = 3, .spares = 2});
   std::set<NodeId> members = cluster.members();
   const std::vector<NodeId> spares = cluster.spares();
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const std::vector<NodeId> others = cluster.others({leader, spares[0], spares[1]});
   cluster.connect({{leader, spares[0], spares[1]}, others});
   for (const NodeId id : spares) {
@@ -54,7 +54,7 @@ void add_two(World& world, bool at_once) {
 /// replaces one of three, at once or in two steps.
 void change_to_three(World& world, const Setup& setup, bool at_once) {
   SnapshotCluster cluster(world, setup);
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId near = cluster.others({leader}).back();
   const std::vector<NodeId> others = cluster.others({leader, near});
   cluster.connect({{leader, near}, others});
@@ -68,19 +68,19 @@ void change_to_three(World& world, const Setup& setup, bool at_once) {
 }
 
 /// A leader is asked for two changes at the same time, and all servers are connected. A change
-/// names servers by their places: 0 is the leader, 1 and 2 are the other members, and 3 to 5 are
+/// names servers by their positions: 0 is the leader, 1 and 2 are the other members, and 3 to 5 are
 /// new.
-void expect_two_answers(World& world, const std::vector<std::vector<std::size_t>>& places) {
+void expect_two_answers(World& world, const std::vector<std::vector<std::size_t>>& positions) {
   SnapshotCluster cluster(world, {.members = 3, .spares = 3});
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const Term term = cluster.view(leader).term;
   std::vector<NodeId> servers = cluster.others({leader});
   servers.insert(servers.begin(), leader);
   std::vector<std::set<NodeId>> changes;
-  for (const std::vector<std::size_t>& change : places) {
+  for (const std::vector<std::size_t>& change : positions) {
     changes.emplace_back();
-    for (const std::size_t place : change) changes.back().insert(servers[place]);
-    cluster.ask_for(changes.back(), leader);
+    for (const std::size_t position : change) changes.back().insert(servers[position]);
+    cluster.request_change(changes.back(), leader);
   }
   const auto is_answered = [&](const auto& change) { return cluster.is_answered(change); };
   world.run_until([&] { return std::ranges::all_of(changes, is_answered); },
@@ -129,7 +129,7 @@ GRADED_TEST(Members, OneChangeAtATime, 2,
 void change_before_a_commit(World& world) {
   SnapshotCluster cluster(world, {.members = 4, .spares = 1});
   std::set<NodeId> members = cluster.members();
-  const NodeId one = cluster.wait_for_a_working_leader();
+  const NodeId one = cluster.wait_for_committing_leader();
   const NodeId five = cluster.servers().back();
   const std::vector<NodeId> others = cluster.others({one, five});
   const NodeId two = others[0];
@@ -142,7 +142,7 @@ void change_before_a_commit(World& world) {
   cluster.elect(two, {three, four});
   cluster.connect({{two, three}});
   world.pause(four);
-  cluster.ask_for({two, three, four}, two);
+  cluster.request_change({two, three, four}, two);
   world.run_for(1s);
   cluster.propose(two);
   world.run_for(1s);

@@ -16,7 +16,7 @@ GRADED_TEST(Members, ARemovedServerDisturbsNobody, 1,
            [](World& world) {
              SnapshotCluster cluster(world, {.members = 4});
              std::set<NodeId> members = cluster.members();
-             const NodeId removed = cluster.others({cluster.wait_for_a_settled_leader()}).front();
+             const NodeId removed = cluster.others({cluster.wait_for_stable_leader()}).front();
              cluster.expect_progress();
              const std::vector<NodeId> rest = cluster.others({removed});
              cluster.connect({rest});
@@ -43,10 +43,10 @@ GRADED_TEST(Members, TheLeaderLeaves, 1,
             "(5d.5)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     SnapshotCluster cluster(world, {.members = 3});
-    const NodeId leader = cluster.wait_for_a_working_leader();
+    const NodeId leader = cluster.wait_for_committing_leader();
     const std::vector<NodeId> rest = cluster.others({leader});
     cluster.propose(leader);  // this entry is committed first
-    cluster.ask_for({rest.begin(), rest.end()}, leader);
+    cluster.request_change({rest.begin(), rest.end()}, leader);
     world.run_for(200ms);
     EXPECT_TRUE(cluster.view(leader).role == Role::leader || !cluster.changes().empty())
         << name(leader) << " must lead until its removal is committed; it stepped down before";
@@ -70,10 +70,10 @@ void remove_the_leader(World& world, std::size_t size, Duration alone) {
     cluster.change_to({all.begin(), last + 1});
   cluster.change_to({all.begin() + 1, all.end()});
   world.run_for(1s).crash(all.front());
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster.others({leader, all.front()});
   cluster.connect({});
-  cluster.ask_for({rest.begin(), rest.end()}, leader);
+  cluster.request_change({rest.begin(), rest.end()}, leader);
   world.run_for(100ms);
   EXPECT_TRUE(cluster.members().contains(leader))
       << name(leader)
@@ -89,7 +89,7 @@ void remove_the_leader(World& world, std::size_t size, Duration alone) {
   cluster.expect_progress(rest);
 }
 
-GRADED_TEST(Members, TheRemovedOneMayHaveToLead, 1,
+GRADED_TEST(Members, ALeavingServerCanBeElected, 1,
             "a server whose removal is not committed can still be elected, but not by its own vote "
             "(5d.3, 5d.5)") {
   for (const Duration alone : {0s, 2s}) {
@@ -99,12 +99,12 @@ GRADED_TEST(Members, TheRemovedOneMayHaveToLead, 1,
   simulate({.options = limited}, [](World& world) { remove_the_leader(world, 4, 5s); });
 }
 
-/// The leader adds or removes the server at place `changed`, and then it is isolated. It hears no
-/// reply to this entry, and the server at place `missed` does not get it. Place 0 is the leader,
-/// and with three members, place 3 is a new server.
+/// The leader adds or removes the server at position `changed`, and then it is isolated. It hears
+/// no reply to this entry, and the server at position `missed` does not get it. Position 0 is the
+/// leader, and with three members, position 3 is a new server.
 void lose_the_leader(World& world, std::size_t size, std::size_t changed, std::size_t missed) {
   SnapshotCluster cluster(world, {.members = size, .spares = 4 - size});
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const std::vector<NodeId> rest = cluster.others({leader});
   std::set<NodeId> members = cluster.members();
   const NodeId server = changed == 0 ? leader : rest[changed - 1];
@@ -114,7 +114,7 @@ void lose_the_leader(World& world, std::size_t size, std::size_t changed, std::s
   world.cut_one_way(leader, rest[missed - 1]).run_for(150ms).isolate(leader);
   const auto is_done = [&] { return cluster.members() == members; };
   for (int i = 0; i < 12 && !world.run_until(is_done, 2s); ++i) {
-    for (const NodeId id : cluster.leaders(rest)) cluster.ask_for(members, id);
+    for (const NodeId id : cluster.leaders(rest)) cluster.request_change(members, id);
   }
   ASSERT_TRUE(is_done()) << "expected a change to " << names(members) << ", because only "
                          << name(leader) << " is isolated; it is not committed (5d.1)";
@@ -132,7 +132,7 @@ void keep_changing(World& world, SnapshotCluster& cluster, Duration until) {
       const NodeId id = cluster.servers()[random->below(cluster.servers().size())];
       if (members.erase(id) == 0) members.insert(id);
       if (members.size() < 2) return;
-      for (const NodeId server : cluster.servers()) cluster.ask_for(members, server);
+      for (const NodeId server : cluster.servers()) cluster.request_change(members, server);
     });
   }
 }
@@ -147,19 +147,19 @@ GRADED_TEST(Members, RandomFaults, 2,
                [=](World& world) { lose_the_leader(world, 4, changed, missed); });
     }
   }
-  const sim::Storm storm{.nodes = servers_of_size(6),
-                         .end = 30s,
-                         .longest = 3s,
-                         .crashes = 6,
-                         .torn_handlers = 6,
-                         .pauses = 2,
-                         .cuts = 4,
-                         .partitions = 4};
+  const sim::Storm schedule{.nodes = servers_of_size(6),
+                            .end = 30s,
+                            .longest = 3s,
+                            .crashes = 6,
+                            .torn_handlers = 6,
+                            .pauses = 2,
+                            .cuts = 4,
+                            .partitions = 4};
   std::size_t committed = 0;
   std::size_t changes = 0;
-  simulate({.options = rough, .storm = storm, .runs = 10}, [&](World& world) {
+  simulate({.options = unreliable, .storm = schedule, .runs = 10}, [&](World& world) {
     SnapshotCluster cluster(
-        world, {.members = 3, .spares = 3, .commands_for_a_snapshot = 20, .commands_late = 3});
+        world, {.members = 3, .spares = 3, .snapshot_interval = 20, .snapshot_delay = 3});
     cluster.keep_proposing(40ms, 30s);
     keep_changing(world, cluster, 30s);
     world.run_for(31s);

@@ -17,12 +17,12 @@ namespace {
 /// The new server answers all the time, but needs several election timeouts for the snapshot.
 void send_a_long_snapshot(World& world) {
   SnapshotCluster cluster(
-      world, {.spares = 1, .commands_for_a_snapshot = 1, .state_bytes = 4'000, .max_bytes = 100});
-  const NodeId leader = cluster.wait_for_a_working_leader();
+      world, {.spares = 1, .snapshot_interval = 1, .state_bytes = 4'000, .max_bytes = 100});
+  const NodeId leader = cluster.wait_for_committing_leader();
   for (int i = 0; i < 3; ++i) cluster.expect_progress();
   const NodeId spare = cluster.servers().back();
   world.run_for(1s).delay([=](const Envelope& sent) { return sent.to == spare; }, 20ms);
-  cluster.ask_for({cluster.servers().begin(), cluster.servers().end()}, leader);
+  cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
   EXPECT_TRUE(world.run_until([&] { return cluster.spares().empty(); }, cluster.election_bound()))
       << name(leader) << " must add " << name(spare) << ", because all servers are connected; "
       << "it has not, although the snapshot has only 40 chunks (5d.1)";
@@ -35,11 +35,11 @@ void abandon_a_new_server(World& world, std::size_t first_members) {
       world, {.members = first_members, .spares = 4 - first_members, .max_bytes = 100});
   cluster.change_to({cluster.servers().begin(), cluster.servers().end() - 1});
   const NodeId spare = cluster.servers().back();
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const Index part = cluster.end_of_log(leader);
   cluster.propose_many(leader, 20, 100);
   cluster.expect_progress();
-  cluster.ask_for({cluster.servers().begin(), cluster.servers().end()}, leader);
+  cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
   world.run_until([&] { return cluster.end_of_log(spare) > part; }, cluster.election_bound());
   world.isolate(spare);
   const Term term = cluster.view(spare).term;
@@ -61,10 +61,10 @@ GRADED_TEST(Members, TheClusterGrowsAndShrinks, 1,
              [=](World& world) { abandon_a_new_server(world, first_members); });
   }
   simulate({.options = limited, .runs = 2}, [](World& world) {
-    SnapshotCluster cluster(world, {.members = 1, .spares = 4, .commands_for_a_snapshot = 10});
+    SnapshotCluster cluster(world, {.members = 1, .spares = 4, .snapshot_interval = 10});
     std::set<NodeId> members = cluster.members();
     for (const NodeId id : cluster.spares()) {
-      const Term term = cluster.view(cluster.wait_for_a_settled_leader()).term;
+      const Term term = cluster.view(cluster.wait_for_stable_leader()).term;
       for (int i = 0; i < 5; ++i) cluster.expect_progress();
       world.run_for(1s);
       EXPECT_TRUE(cluster.view(id).term <= term)
@@ -78,7 +78,7 @@ GRADED_TEST(Members, TheClusterGrowsAndShrinks, 1,
       cluster.change_to(members);
       cluster.expect_progress();
     }
-    cluster.ask_for({}, cluster.wait_for_a_working_leader());
+    cluster.request_change({}, cluster.wait_for_committing_leader());
     world.run_for(1s);
     EXPECT_TRUE(cluster.is_answered({}) && cluster.members() == members)
         << "the leader must refuse to remove the last member, but it does not (5d.2)";
@@ -89,7 +89,7 @@ GRADED_TEST(Members, TheClusterGrowsAndShrinks, 1,
 /// them.
 NodeId grow_without_one(World& world, SnapshotCluster& cluster) {
   std::set<NodeId> members = cluster.members();
-  const NodeId unaware = cluster.others({cluster.wait_for_a_settled_leader()}).front();
+  const NodeId unaware = cluster.others({cluster.wait_for_stable_leader()}).front();
   const std::vector<NodeId> aware = cluster.others({unaware});
   cluster.expect_progress();
   cluster.connect({aware});
@@ -137,7 +137,7 @@ GRADED_TEST(Members, ARestartKnowsTheMembers, 1,
 
 /// Three of five members are connected. One of them has not heard of the other two, which are new.
 /// But only these can win, because its log is shorter.
-GRADED_TEST(Members, AStrangerMayWin, 1,
+GRADED_TEST(Members, AnUnknownCandidateMayWin, 1,
             "a server votes for a candidate that it does not know as a member, and follows it "
             "(5d.3)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
@@ -155,11 +155,11 @@ GRADED_TEST(Members, AStrangerMayWin, 1,
 
 /// A leader adds a server, and only the two of them have this entry. The next leader overwrites it.
 /// There are three members before it. A committed change may have added one of them.
-void take_back(World& world, std::size_t first_members, bool with_snapshot) {
+void roll_back_a_change(World& world, std::size_t first_members, bool with_snapshot) {
   SnapshotCluster cluster(world, {.members = first_members, .spares = 4 - first_members});
   const std::set<NodeId> members(cluster.servers().begin(), cluster.servers().end() - 1);
   cluster.change_to(members);
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId spare = cluster.servers().back();
   const std::vector<NodeId> others = cluster.others({leader, spare});
   cluster.connect({{leader, spare}});
@@ -183,7 +183,7 @@ void take_back(World& world, std::size_t first_members, bool with_snapshot) {
 /// A follower gets a snapshot that ends before an uncommitted change, and not the change itself.
 void install_before_a_change(World& world) {
   SnapshotCluster cluster(world, {.members = 3, .spares = 1});
-  const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
+  const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
   const std::vector<NodeId> spares = cluster.spares();
   const std::vector<NodeId> ahead = cluster.others({behind, spares[0]});
   leave_behind(world.crash(behind), cluster, behind);
@@ -200,14 +200,14 @@ void install_before_a_change(World& world) {
   }
 }
 
-GRADED_TEST(Members, AChangeIsTakenBack, 1,
+GRADED_TEST(Members, ATruncatedChangeIsRolledBack, 1,
             "a server that removes a change of the members from its log returns to the members "
             "before it (5d.3)") {
   simulate({.options = limited, .runs = 2}, install_before_a_change);
   for (const bool with_snapshot : {false, true}) {
     for (const std::size_t first_members : {3U, 2U}) {
       simulate({.options = limited, .runs = 3},
-               [=](World& world) { take_back(world, first_members, with_snapshot); });
+               [=](World& world) { roll_back_a_change(world, first_members, with_snapshot); });
     }
   }
 }
@@ -229,7 +229,7 @@ void expect_quick_commits(World& world, SnapshotCluster& cluster, NodeId leader,
 /// The new server needs three seconds for the log. By then the log has grown by more than half.
 void add_a_slow_server(World& world) {
   SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId spare = cluster.servers().back();
   cluster.propose_many(leader, 100, 100);
   cluster.expect_progress();
@@ -238,7 +238,7 @@ void add_a_slow_server(World& world) {
   for (int i = 0; i < 60; ++i) {
     world.at(world.now() + i * 100ms, [&cluster, leader] { cluster.propose(leader, 100); });
   }
-  cluster.ask_for({cluster.servers().begin(), cluster.servers().end()}, leader);
+  cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
   expect_quick_commits(world, cluster, leader, 60, name(spare) + " is to be added, and is slow");
   EXPECT_TRUE(world.run_until([&] { return cluster.spares().empty(); }, cluster.election_bound()))
       << name(leader) << " must add " << name(spare) << ", which has caught up; it has not (5d.2)";
@@ -261,13 +261,13 @@ void expect_to_be_added_at_last(World& world, SnapshotCluster& cluster, NodeId l
 /// up, but then it must say so.
 void add_a_distant_server(World& world) {
   SnapshotCluster cluster(world, {.members = 3, .spares = 1});
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId spare = cluster.servers().back();
   cluster.expect_progress();
   const Term term = cluster.view(leader).term;
   world.delay([=](const Envelope& sent) { return sent.from == spare; },
               7 * cluster.election_timeout() / 4);
-  cluster.ask_for({cluster.servers().begin(), cluster.servers().end()}, leader);
+  cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
   for (int i = 0; i < 150; ++i) {
     cluster.propose(leader);
     world.run_for(cluster.election_timeout() / 3);
@@ -279,13 +279,13 @@ void add_a_distant_server(World& world) {
 /// behind, unless the leader has several messages in flight.
 void add_a_server_that_stays_behind(World& world) {
   SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_stable_leader();
   const NodeId spare = cluster.servers().back();
   cluster.propose_many(leader, 40, 100);
   cluster.expect_progress();
   world.crash(cluster.others({leader}).front());
   world.delay([=](const Envelope& sent) { return sent.to == spare; }, 100ms);
-  cluster.ask_for({cluster.servers().begin(), cluster.servers().end()}, leader);
+  cluster.request_change({cluster.servers().begin(), cluster.servers().end()}, leader);
   const auto is_far_behind = [&] {
     return cluster.status(spare).last_index + 20 < cluster.status(leader).last_index;
   };
@@ -304,7 +304,7 @@ GRADED_TEST(Members, ANewServerBlocksNothing, 2,
     simulate({.options = limited, .runs = 2}, [=](World& world) {
       SnapshotCluster cluster(world, {.members = 3, .spares = 1, .max_bytes = 100});
       std::set<NodeId> members = cluster.members();
-      const NodeId leader = cluster.wait_for_a_settled_leader();
+      const NodeId leader = cluster.wait_for_stable_leader();
       const NodeId down = cluster.others({leader}).front();
       const NodeId spare = cluster.servers().back();
       for (int i = 0; i < 10; ++i) {
@@ -316,7 +316,7 @@ GRADED_TEST(Members, ANewServerBlocksNothing, 2,
       if (is_dead) world.crash(spare);
       members.insert(spare);
       const Term term = cluster.view(leader).term;
-      cluster.ask_for(members, leader);
+      cluster.request_change(members, leader);
       expect_quick_commits(world, cluster, leader, 30,
                            fmt::format("{} is to be added, and {}", name(spare),
                                        is_dead ? "is down" : "has an empty log"));

@@ -1,9 +1,9 @@
 #include "graders/dsl/world/cut.h"
-#include "graders/stage5-membership/shards/scenes.h"
+#include "graders/stage5-membership/shards/scenarios.h"
 
 /// The tests of part 5h begin here, with groups whose shards stay where they are. Then shards move
-/// (moves_test.cc), with faults (moves_faults_test.cc), and the operators fail (operators_test.cc).
-/// In all of them, the Store checks each result and each view.
+/// (moves_test.cc), with faults (moves_faults_test.cc), and the controllers fail
+/// (shard_controllers_test.cc). In all of them, the Store checks each result and each view.
 namespace octet::shards::trial {
 namespace {
 
@@ -15,20 +15,20 @@ GRADED_TEST(Groups, EachServesItsOwnShards, 1,
     const std::vector<std::string> keys = {store.key(0), store.key(1), store.key(2),
                                            store.key(3), "",           std::string("\0\xff", 2)};
     for (const std::string& key : keys) {
-      store.done(ann, kv::Put{key, "1"});
+      store.done(alice, kv::Put{key, "1"});
       store.call(bob, kv::Append{key, std::string("2\0", 2)});
       store.call(bob, kv::Cas{key, "1", "3"});
-      store.call(ann, kv::Cas{key, "none", "4"});
-      store.call(ann, kv::Get{key});
+      store.call(alice, kv::Cas{key, "none", "4"});
+      store.call(alice, kv::Get{key});
       store.wait_for_all();
     }
     store.wait_for_moves();
 
-    tell("group 3 and the operators crash");
+    tell("group 3 and the controllers crash");
     store.crash(servers_of(three));
-    store.crash(operators);
-    store.call(ann, kv::Append{store.key(1), "5"});
-    store.wait_for(store.call(ann, kv::Append{store.key(0), "6"}), "its group is up (5h.7)");
+    store.crash(controllers);
+    store.call(alice, kv::Append{store.key(1), "5"});
+    store.wait_for(store.call(alice, kv::Append{store.key(0), "6"}), "its group is up (5h.7)");
     store.restart(servers_of(one));
     store.wait_for(store.call(bob, kv::Get{store.key(0)}), "its group is up again (5h.7)");
     store.finish();
@@ -41,28 +41,28 @@ GRADED_TEST(Groups, ACallTakesEffectOnce, 1,
   simulate({}, [](World& world) {
     Store store(world, {.request_timeout = 10050ms});
     const std::string key = store.key(0);
-    echo(world, 2s);
+    replay_after(world, 2s);
     for (const char* value : {"1,", "2,", "3,"}) {
-      store.done(ann, kv::Append{key, value});
-      store.done(ann, kv::Get{key});
-      store.restart({ann});
+      store.done(alice, kv::Append{key, value});
+      store.done(alice, kv::Get{key});
+      store.restart({alice});
     }
-    tell("an answer for the client's former life arrives in its next one");
-    world.delay([](const Envelope& message) { return message.to == ann; }, 300ms);
-    store.call(ann, kv::Get{key});
+    tell("an answer for the client's former incarnation arrives in its next one");
+    world.delay([](const Envelope& message) { return message.to == alice; }, 300ms);
+    store.call(alice, kv::Get{key});
     world.run_for(200ms);
-    store.restart({ann});
+    store.restart({alice});
     store.done(bob, kv::Append{key, "4,"});
-    store.done(ann, kv::Get{key});
+    store.done(alice, kv::Get{key});
 
     tell("a later call overtakes an earlier one");
-    world.heal().isolate(ann);
-    store.call(ann, kv::Append{key, "5,"});
+    world.heal().isolate(alice);
+    store.call(alice, kv::Append{key, "5,"});
     world.run_for(20ms).heal();
-    store.call(ann, kv::Append{key, "6,"});
+    store.call(alice, kv::Append{key, "6,"});
     store.wait_for_all();
 
-    deafen(world, bob);
+    drop_replies_to(world, bob);
     const std::size_t unanswered = store.call(bob, kv::Append{key, "7,"});
     world.run_for(10100ms);
     ASSERT_TRUE(store.has_ended(unanswered)) << "a call ends within request_timeout (5h.2)";
@@ -72,14 +72,14 @@ GRADED_TEST(Groups, ACallTakesEffectOnce, 1,
     simulate({}, [&](World& world) {
       Store store(world);
       const std::string key = store.key(0);
-      store.done(ann, kv::Put{key, "old"});
+      store.done(alice, kv::Put{key, "old"});
       const NodeId leader = store.leader_of(servers_of(one));
       Nodes others = world.ids();
-      std::erase_if(others, [&](NodeId id) { return id == leader || id == ann; });
-      grading::cut(world.run_for(300ms), {leader, ann}, others);
-      if (writes_too) store.call(ann, kv::Append{key, ", late"});
+      std::erase_if(others, [&](NodeId id) { return id == leader || id == alice; });
+      grading::cut(world.run_for(300ms), {leader, alice}, others);
+      if (writes_too) store.call(alice, kv::Append{key, ", late"});
       store.done(bob, kv::Put{key, "new"});
-      store.call(ann, kv::Get{key});
+      store.call(alice, kv::Get{key});
       world.run_for(1s);
       store.finish();
     });

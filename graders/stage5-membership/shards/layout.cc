@@ -8,9 +8,9 @@
 namespace octet::shards::trial {
 
 Config config_of(const Layout& layout) {
-  Config config{.operators = operators,
+  Config config{.controllers = controllers,
                 .groups = {},
-                .founding = {.epoch = Epoch{1}, .owners = layout.owners},
+                .initial_map = {.epoch = Epoch{1}, .owners = layout.owners},
                 .request_timeout = layout.request_timeout,
                 .snapshot_interval = 4};
   for (const Group group : layout.owners) config.groups[group] = servers_of(group);
@@ -23,7 +23,7 @@ Nodes servers_of(Group group) {
 }
 
 Nodes all_servers(const Config& config) {
-  Nodes all = config.operators;
+  Nodes all = config.controllers;
   for (const auto& [group, servers] : config.groups) {
     all.insert(all.end(), servers.begin(), servers.end());
   }
@@ -34,7 +34,7 @@ bool is_client(NodeId id) {
   return id >= admin;
 }
 
-bool is_abroad(const Envelope& message) {
+bool crosses_groups(const Envelope& message) {
   return group_of(message.from) != group_of(message.to);
 }
 

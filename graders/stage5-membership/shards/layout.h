@@ -24,19 +24,19 @@ constexpr Group one = 1;
 constexpr Group three = 3;
 constexpr Group four = 4;
 constexpr Group seven = 7;
-inline const Nodes operators = {91, 92, 93};
+inline const Nodes controllers = {91, 92, 93};
 
 // Clients.
-constexpr NodeId ann = 201;
+constexpr NodeId alice = 201;
 constexpr NodeId bob = 205;
-constexpr NodeId cem = 203;
+constexpr NodeId carol = 203;
 constexpr NodeId admin = 200;  // only changes the map
 
 /// The time for calls and moves, once all faults are over (5h.9).
 constexpr Duration bound = 30s;
 
 struct Layout {
-  std::vector<Group> owners = {one, three, one, three};  // in the founding map
+  std::vector<Group> owners = {one, three, one, three};  // in the initial map
   std::vector<Group> others = {four};                    // groups that begin without a shard
   Duration request_timeout = 2min;
 };
@@ -45,10 +45,10 @@ Config config_of(const Layout& layout);
 
 Nodes servers_of(Group group);
 
-/// The servers of all groups, and the operators.
+/// The servers of all groups, and the controllers.
 Nodes all_servers(const Config& config);
 
-/// The group of a server. The operators count as group 9, and all clients as group 20.
+/// The group of a server. The controllers count as group 9, and all clients as group 20.
 constexpr Group group_of(NodeId id) {
   return id.value / 10;
 }
@@ -56,7 +56,7 @@ constexpr Group group_of(NodeId id) {
 bool is_client(NodeId id);
 
 /// Whether a message leaves its client or its group. All others belong to Raft.
-bool is_abroad(const Envelope& message);
+bool crosses_groups(const Envelope& message);
 
 /// Different keys of a shard: "a0", "a1", ... for nth = 0, and "b0", "b1", ... for nth = 1.
 std::string key_in(const Map& map, Shard shard, std::size_t nth = 0);

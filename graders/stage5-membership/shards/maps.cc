@@ -16,17 +16,17 @@ std::string broken_by(const Move& move, Map expected, const Map& after) {
   return after.owners == expected.owners ? "" : "this shard, and no other, must get a new owner";
 }
 
-std::string broken_by(const SetGroups& wish, const Map& before, const Map& after) {
-  const std::size_t fewest = after.owners.size() / wish.groups.size();
-  for (const Group group : wish.groups) {
+std::string broken_by(const SetGroups& request, const Map& before, const Map& after) {
+  const std::size_t fewest = after.owners.size() / request.groups.size();
+  for (const Group group : request.groups) {
     const std::size_t share = share_of(after, group);
     if (share < fewest || share > fewest + 1) return "shares must differ by at most one shard";
   }
   for (std::size_t shard = 0; shard < after.owners.size(); ++shard) {
     const Group from = before.owners[shard];
     const Group to = after.owners[shard];
-    if (!wish.groups.contains(to)) return "only these groups may own shards";
-    if (from == to || !wish.groups.contains(from)) continue;
+    if (!request.groups.contains(to)) return "only these groups may own shards";
+    if (from == to || !request.groups.contains(from)) continue;
     if (share_of(after, from) >= share_of(before, from)) {
       return fmt::format("group {} has no reason to give shard {} away", from.value, shard);
     }
@@ -43,7 +43,8 @@ std::string problem_of(const Change& change, const Map& before, const Map& after
   } else if (after.owners.size() != before.owners.size() || after.copies != 1) {
     rule = "the number of shards must stay the same";
   } else {
-    rule = std::visit([&](const auto& wish) { return broken_by(wish, before, after); }, change);
+    rule =
+        std::visit([&](const auto& request) { return broken_by(request, before, after); }, change);
   }
   if (rule.empty()) return "";
   return fmt::format("after {}, {} returns {}, but {}", text_of(Result(before)),

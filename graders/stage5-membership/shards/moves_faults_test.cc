@@ -1,7 +1,7 @@
 #include <fmt/format.h>
 
 #include "graders/dsl/world/cut.h"
-#include "graders/stage5-membership/shards/scenes.h"
+#include "graders/stage5-membership/shards/scenarios.h"
 
 /// Shards move while servers crash and the network misbehaves.
 namespace octet::shards::trial {
@@ -18,7 +18,7 @@ void lose_all(World& world, Group from, const Nodes& to) {
 /// The shard comes back to a group that has never heard of its arrival.
 void move_back_unconfirmed(World& world) {
   Store store(world, two_shards);
-  store.done(ann, kv::Append{store.key(0), "1,"});
+  store.done(alice, kv::Append{store.key(0), "1,"});
   lose_all(world, three, servers_of(one));
   store.call(admin, Move{Shard{0}, three});
   store.call(bob, kv::Append{store.key(0), "2,"});
@@ -32,9 +32,9 @@ void move_back_unconfirmed(World& world) {
 }
 
 /// The shard reaches a group that must already pass it on, to a group that is down.
-void pass_on_to_nobody(World& world) {
+void forward_to_a_crashed_group(World& world) {
   Store store(world, two_shards);
-  store.done(ann, kv::Append{store.key(0), "1,"});
+  store.done(alice, kv::Append{store.key(0), "1,"});
   lose_all(world, one, servers_of(three));
   store.crash(servers_of(four));
   for (const Group to : {three, four}) {
@@ -61,11 +61,11 @@ GRADED_TEST(Moves, AFaultAtEachStep, 1,
       }};
   for (const auto& fault : faults) {
     at_each_step(6, two_shards, [&](Store& store, const auto& reach_step) {
-      store.done(ann, kv::Append{store.key(0), "1,"});
+      store.done(alice, kv::Append{store.key(0), "1,"});
       store.call(admin, Move{Shard{0}, three});
       reach_step();
       fault(store);
-      store.call(ann, kv::Append{store.key(0), "2,"});
+      store.call(alice, kv::Append{store.key(0), "2,"});
       store.world().run_for(300ms);
       tell("the map changes again before the fault is over");
       store.call(admin, Move{Shard{0}, four});
@@ -75,11 +75,11 @@ GRADED_TEST(Moves, AFaultAtEachStep, 1,
     });
   }
   simulate({}, move_back_unconfirmed);
-  simulate({}, pass_on_to_nobody);
+  simulate({}, forward_to_a_crashed_group);
   simulate({}, [](World& world) {
     Store store(world, two_shards);
     tell("the old owner's log is slow, so calls enter it while it gives the shard away");
-    store.done(ann, kv::Append{store.key(0), "0,"});
+    store.done(alice, kv::Append{store.key(0), "0,"});
     for (const NodeId server : servers_of(one)) world.slow_disk(server, 40ms);
     keep_calling(store, 15ms, 900ms, [&store, count = 0](grading::Random&) mutable {
       return Operation(kv::Append{store.key(0), fmt::format("{},", ++count)});
@@ -91,18 +91,18 @@ GRADED_TEST(Moves, AFaultAtEachStep, 1,
 }
 
 /// Moves both shards along this way. When everything is over, all messages arrive again.
-void play_twice(World& world, const std::vector<Group>& way, bool is_backwards) {
+void move_and_replay(World& world, const std::vector<Group>& way, bool is_backwards) {
   Store store(world, {.owners = {one, one}, .others = {three, four}});
   Duration again = 7s;
   const auto done = [&](NodeId client, const Operation& operation) {
-    echo_at(world, again += is_backwards ? -50ms : 50ms);
+    replay_at(world, again += is_backwards ? -50ms : 50ms);
     store.done(client, operation);
   };
   const std::string x = store.key(0);
   const std::string y = store.key(1);  // its shard stays empty while it moves
-  done(ann, kv::Append{x, "1,"});
-  done(ann, kv::Append{x, "2,"});
-  done(cem, kv::Cas{y, "later", "too late"});
+  done(alice, kv::Append{x, "1,"});
+  done(alice, kv::Append{x, "2,"});
+  done(carol, kv::Cas{y, "later", "too late"});
   for (const Group group : way) {
     done(admin, SetGroups{{group}});
     store.wait_for_moves();
@@ -124,15 +124,15 @@ GRADED_TEST(Moves, OldMessagesChangeNothing, 1,
   for (const std::vector<Group>& way : std::vector<std::vector<Group>>{
            {three}, {three, one}, {three, four}, {three, one, three}, {three, four, one}}) {
     for (const bool is_backwards : {false, true}) {
-      simulate({}, [&](World& world) { play_twice(world, way, is_backwards); });
+      simulate({}, [&](World& world) { move_and_replay(world, way, is_backwards); });
     }
   }
   simulate({}, [](World& world) {
     Store store(world, two_shards);
-    echo(world, 4s);
+    replay_after(world, 4s);
     store.move(0, three);
     store.move(0, one);
-    store.done(ann, kv::Append{store.key(0), "1,"});
+    store.done(alice, kv::Append{store.key(0), "1,"});
     tell("the answers of the first move arrive while the same move waits again");
     world.heal();
     lose_all(world, one, servers_of(three));
@@ -142,9 +142,9 @@ GRADED_TEST(Moves, OldMessagesChangeNothing, 1,
   });
   simulate({}, [](World& world) {
     Store store(world, two_shards);
-    store.done(ann, kv::Append{store.key(0), "1,"});
+    store.done(alice, kv::Append{store.key(0), "1,"});
     tell("the new owner hears of the map late, and a server of the old one much later");
-    grading::cut(world, servers_of(three), operators);
+    grading::cut(world, servers_of(three), controllers);
     world.isolate(servers_of(one).front());
     store.call(admin, Move{Shard{0}, three});
     world.run_for(1500ms);
@@ -157,7 +157,7 @@ GRADED_TEST(Moves, OldMessagesChangeNothing, 1,
 GRADED_TEST(Moves, RandomFaults, 1,
             "results are linearizable while shards move, servers crash and messages are lost "
             "(5h.1 to 5h.9)") {
-  const auto play = [](Store& store, Duration between_changes, Duration time) {
+  const auto run_scenario = [](Store& store, Duration between_changes, Duration time) {
     keep_calling(store, 70ms, time, [&store, count = 0](grading::Random& random) mutable {
       const std::string key =
           store.key(static_cast<std::uint32_t>(random.below(store.map().owners.size())));
@@ -170,9 +170,9 @@ GRADED_TEST(Moves, RandomFaults, 1,
     store.world().run_for(time);
     store.finish();
   };
-  in_bad_weather(24, {.owners = {one, three, one}},
-                 [&](Store& store) { play(store, 450ms, weather_time); });
-  in_storms(6, [&](Store& store) { play(store, 900ms, storm_time); });
+  with_network_faults(24, {.owners = {one, three, one}},
+                      [&](Store& store) { run_scenario(store, 450ms, network_fault_time); });
+  with_random_faults(6, [&](Store& store) { run_scenario(store, 900ms, random_fault_time); });
 }
 
 }  // namespace

@@ -1,6 +1,6 @@
 #include <fmt/format.h>
 
-#include "graders/stage5-membership/shards/scenes.h"
+#include "graders/stage5-membership/shards/scenarios.h"
 
 /// Shards move while nothing fails, or while a whole group is down.
 namespace octet::shards::trial {
@@ -15,36 +15,36 @@ void append_to_each_shard(Store& store, NodeId client, const std::string& value)
   store.wait_for_all();
 }
 
-GRADED_TEST(Moves, AShardTakesItsKeysAlong, 1,
+GRADED_TEST(Moves, ShardsMoveWithTheirKeys, 1,
             "groups join and leave, shards follow the map with all their keys, and old copies are "
             "deleted (5h.3 to 5h.6)") {
   simulate({}, [](World& world) {
     Store store(world, six_shards);
-    append_to_each_shard(store, ann, "1,");
-    store.done(ann, kv::Put{store.key(0, 1), "emptied elsewhere"});
+    append_to_each_shard(store, alice, "1,");
+    store.done(alice, kv::Put{store.key(0, 1), "emptied elsewhere"});
     store.move(0, three);
     store.done(bob, kv::Put{store.key(0, 1), ""});
     store.move(0, three);
     store.move(0, one);
     store.move(3, one);
     store.done(admin, SetGroups{{one, three}});
-    for (const SetGroups& wish :
+    for (const SetGroups& request :
          {SetGroups{{one, three, four}}, SetGroups{{one, three, four, seven}},
           SetGroups{{three, four, seven}}, SetGroups{{four, seven}}}) {
-      store.done(admin, wish);
+      store.done(admin, request);
       append_to_each_shard(store, bob, "2,");
       store.wait_for_moves();
     }
     world.run_for(2s);
 
-    tell("the founding groups are switched off, and all other nodes restart");
+    tell("the initial groups are switched off, and all other nodes restart");
     store.restart(world.ids());
     store.crash(servers_of(one));
     store.crash(servers_of(three));
-    for (const NodeId down : operators) {
+    for (const NodeId down : controllers) {
       store.crash({down});
-      store.restart({ann});
-      append_to_each_shard(store, ann, "3,");
+      store.restart({alice});
+      append_to_each_shard(store, alice, "3,");
       store.restart({down});
     }
     store.done(admin, SetGroups{{seven}});
@@ -61,16 +61,16 @@ GRADED_TEST(Moves, RetriesFollowTheShard, 1,
        std::vector<std::vector<Group>>{{three}, {four, three}, {three, one}}) {
     simulate({}, [&](World& world) {
       Store store(world);
-      store.done(ann, kv::Append{store.key(1), "0,"});
+      store.done(alice, kv::Append{store.key(1), "0,"});
       tell("group 1 executes calls, but its answers are lost");
       world.drop([](const Envelope& message) {
-        return message.to == ann && group_of(message.from) == one;
+        return message.to == alice && group_of(message.from) == one;
       });
-      store.call(ann, kv::Append{store.key(0), "1,"});
-      store.call(ann, kv::Cas{store.key(0, 1), "", "swapped"});
-      store.call(ann, kv::Append{store.key(2), "2,"});
-      store.done(ann, kv::Append{store.key(1), "3,"});
-      world.run_for(500ms).heal().isolate(ann);
+      store.call(alice, kv::Append{store.key(0), "1,"});
+      store.call(alice, kv::Cas{store.key(0, 1), "", "swapped"});
+      store.call(alice, kv::Append{store.key(2), "2,"});
+      store.done(alice, kv::Append{store.key(1), "3,"});
+      world.run_for(500ms).heal().isolate(alice);
       for (const Group group : way) {
         store.move(0, group);
         store.done(bob, kv::Append{store.key(0), "4,"});
@@ -82,30 +82,30 @@ GRADED_TEST(Moves, RetriesFollowTheShard, 1,
   simulate({}, [](World& world) {
     Store store(world);
     tell("a shard arrives that knows less of the client than the group does");
-    store.done(ann, kv::Append{store.key(0), "1,"});
-    echo(world, 3s);
-    store.done(ann, kv::Append{store.key(1), "2,"});
-    store.done(ann, kv::Append{store.key(1), "3,"});
-    deafen(world, ann);
-    store.call(ann, kv::Append{store.key(1), "4,"});
+    store.done(alice, kv::Append{store.key(0), "1,"});
+    replay_after(world, 3s);
+    store.done(alice, kv::Append{store.key(1), "2,"});
+    store.done(alice, kv::Append{store.key(1), "3,"});
+    drop_replies_to(world, alice);
+    store.call(alice, kv::Append{store.key(1), "4,"});
     store.move(0, three);
     world.run_for(3s);
     store.finish();
   });
 }
 
-GRADED_TEST(Moves, OtherShardsGoOn, 1,
+GRADED_TEST(Moves, OtherShardsStayAvailable, 1,
             "a group that is down holds up only the shards that it must give or take (5h.7)") {
   for (const Group down : {one, three, four, seven}) {
     simulate({}, [&](World& world) {
       Store store(world, {.owners = {one, one, one, one, one, three, three, three},
                           .others = {four, seven}});
-      append_to_each_shard(store, ann, "1,");
+      append_to_each_shard(store, alice, "1,");
       const Map before = store.map();
       store.crash(servers_of(down));
       tell("at first the groups do not hear each other, so they must repeat everything");
       world.drop([](const Envelope& message) {
-        return is_abroad(message) && std::max(message.from, message.to) < operators.front();
+        return crosses_groups(message) && std::max(message.from, message.to) < controllers.front();
       });
       store.done(admin, SetGroups{{one, three, four, seven}});
       std::vector<std::size_t> calls;
@@ -120,7 +120,7 @@ GRADED_TEST(Moves, OtherShardsGoOn, 1,
         if (from == down || to == down) continue;
         store.wait_for(calls[shard], "the old and the new owner of its shard are up (5h.7)");
         ASSERT_TRUE(
-            world.run_until([&] { return store.holders().serves(to, Shard{shard}); }, bound))
+            world.run_until([&] { return store.ownership().serves(to, Shard{shard}); }, bound))
             << fmt::format("shard {} moves from group {} to group {}, which are both up (5h.7)",
                            shard, from.value, to.value);
       }
@@ -130,18 +130,18 @@ GRADED_TEST(Moves, OtherShardsGoOn, 1,
   simulate({}, [](World& world) {
     Store store(world, {.others = {four, seven}, .request_timeout = 5s});
     store.move(0, four);
-    store.done(ann, kv::Append{store.key(0), "1,"});
+    store.done(alice, kv::Append{store.key(0), "1,"});
     store.crash(servers_of(three));
     store.crash(servers_of(seven));
-    tell("a call times out while its shard gets a new owner, and then the operators crash, too");
-    const std::size_t stuck = store.call(ann, kv::Append{store.key(1), "2,"});
+    tell("a call times out while its shard gets a new owner, and then the controllers crash, too");
+    const std::size_t stuck = store.call(alice, kv::Append{store.key(1), "2,"});
     world.run_for(1s);
     store.done(admin, Move{Shard{1}, seven});
     world.run_for(2s);
-    store.crash(operators);
+    store.crash(controllers);
     store.crash(servers_of(one));
     world.run_for(3s);
-    store.wait_for(store.call(ann, kv::Get{store.key(0)}), "its group is up (5h.7)");
+    store.wait_for(store.call(alice, kv::Get{store.key(0)}), "its group is up (5h.7)");
     EXPECT_TRUE(store.has_ended(stuck)) << "a call ends within request_timeout (5h.2)";
   });
 }
@@ -150,12 +150,13 @@ GRADED_TEST(Moves, WhileClientsWrite, 1,
             "a call waits only while its own shard moves, however quickly the map changes (5h.8)") {
   simulate({.runs = 3}, [](World& world) {
     Store store(world, six_shards);
-    append_to_each_shard(store, ann, "0,");
+    append_to_each_shard(store, alice, "0,");
     store.listen([&](std::size_t index) {
       const Calls::Call& call = store.calls()[index];
       if (!call.end || call.node == admin) return;
       const Shard shard = shard_of(store.map(), keys_of(call.what).front());
-      const Duration late = call.ended_at - std::max(call.at, store.holders().served_since(shard));
+      const Duration late =
+          call.ended_at - std::max(call.at, store.ownership().served_since(shard));
       if (late <= 2s) return;
       world.fail("a call waits only for its shard (5h.8)",
                  fmt::format("{} takes {}, although shard {} is served all that time",

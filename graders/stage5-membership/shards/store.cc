@@ -11,7 +11,7 @@
 namespace octet::shards::trial {
 namespace {
 
-bool is_of_its_kind(const Operation& operation, const Result& result) {
+bool matches_operation(const Operation& operation, const Result& result) {
   if (std::holds_alternative<Change>(operation)) return std::holds_alternative<Map>(result);
   if (const auto* single = std::get_if<kv::Operation>(&operation)) {
     return std::holds_alternative<kv::Result>(result) &&
@@ -30,20 +30,21 @@ bool is_of_its_kind(const Operation& operation, const Result& result) {
 Store::Store(World& world, const Layout& layout)
     : world_(world),
       config_(config_of(layout)),
-      holders_(world, config_),
+      ownership_(world, config_),
       calls_(world),
-      maps_{config_.founding} {
-  for (const NodeId id : operators) {
-    world.add(id, [config = config_] { return make_operator(config); });
+      maps_{config_.initial_map} {
+  for (const NodeId id : controllers) {
+    world.add(id, [config = config_] { return make_controller(config); });
   }
   for (const auto& [group, servers] : config_.groups) {
     for (const NodeId id : servers) {
       world.add(id, [config = config_, group = group] { return make_group_server(config, group); });
     }
   }
-  for (const NodeId id : {admin, ann, bob, cem}) {
+  for (const NodeId id : {admin, alice, bob, carol}) {
     world.add(id, [config = config_] { return make_store_client(config); });
-    world.listen<ClientOutput>(id, [this, id](const ClientOutput& told) { hear(id, told); });
+    world.listen<ClientOutput>(id,
+                               [this, id](const ClientOutput& output) { on_output(id, output); });
   }
   world.run_for(700ms);
 }
@@ -98,7 +99,7 @@ const Result* Store::result_of(std::size_t call) const {
   return done == nullptr ? nullptr : &done->result;
 }
 
-void Store::hear(NodeId client, const ClientOutput& output) {
+void Store::on_output(NodeId client, const ClientOutput& output) {
   const std::uint64_t number = std::visit([](const auto& how) { return how.number; }, output);
   if (const auto call = calls_.end(client, number, output)) return end(*call, output);
   world_.fail("a call ends once (5h.2)",
@@ -106,20 +107,20 @@ void Store::hear(NodeId client, const ClientOutput& output) {
 }
 
 void Store::end(std::size_t call, const ClientOutput& how) {
-  const Calls::Call& asked = calls_[call];
+  const Calls::Call& record = calls_[call];
   const auto* done = std::get_if<Done>(&how);
-  if (asked.bar != 0 && done == nullptr) world_.end(asked.bar, trace::Outcome::unknown);
-  if (asked.bar != 0 && done != nullptr) {
-    const auto show = [&](const auto& got) { world_.end(asked.bar, trace::Outcome::ok, got); };
+  if (record.bar != 0 && done == nullptr) world_.end(record.bar, trace::Outcome::unknown);
+  if (record.bar != 0 && done != nullptr) {
+    const auto show = [&](const auto& got) { world_.end(record.bar, trace::Outcome::ok, got); };
     const auto* single = std::get_if<kv::Result>(&done->result);
     single != nullptr ? std::visit(show, *single) : std::visit(show, done->result);
   }
-  const Duration took = asked.ended_at - asked.at;
+  const Duration took = record.ended_at - record.at;
   // The output may have waited for the client's disk.
   if (took > config_.request_timeout + 5ms || (done == nullptr && took < config_.request_timeout)) {
     world_.fail("a client retries until request_timeout (5h.2)",
                 fmt::format("request_timeout is {}, but {} ends after {}",
-                            erase::duration_text(config_.request_timeout), text_of(asked.what),
+                            erase::duration_text(config_.request_timeout), text_of(record.what),
                             erase::duration_text(took)));
   }
   if (done != nullptr) check_result(call, done->result);
@@ -128,7 +129,7 @@ void Store::end(std::size_t call, const ClientOutput& how) {
 
 void Store::check_result(std::size_t call, const Result& result) {
   const Operation& operation = calls_[call].what;
-  if (!is_of_its_kind(operation, result)) {
+  if (!matches_operation(operation, result)) {
     world_.fail("a result fits its call",
                 fmt::format("{} returns {}", text_of(operation), text_of(result)));
   } else if (std::holds_alternative<Change>(operation)) {
@@ -138,7 +139,7 @@ void Store::check_result(std::size_t call, const Result& result) {
     const std::string problem = history_->why_not_linearizable(keys_of(operation).front());
     if (problem.empty()) return;
     world_.fail("linearizability (5h.1)",
-                problem.substr(0, problem.find_last_not_of('\n') + 1) + story_of(operation));
+                problem.substr(0, problem.find_last_not_of('\n') + 1) + recent_events(operation));
   }
 }
 
@@ -153,8 +154,8 @@ void Store::check_changes() {
     if (!problem.empty()) return (void)world_.fail("a change makes the next map (5h.3)", problem);
     maps_.push_back(map_of(call));
   }
-  const std::string detour = holders_.detour(maps_);
-  if (!detour.empty()) world_.fail("shards follow the maps (5h.4)", detour);
+  const std::string check_owner_order = ownership_.check_owner_order(maps_);
+  if (!check_owner_order.empty()) world_.fail("shards follow the maps (5h.4)", check_owner_order);
 }
 
 Result Store::wait_for(std::size_t call, std::string_view why) {
@@ -162,12 +163,12 @@ Result Store::wait_for(std::size_t call, std::string_view why) {
   if (result_of(call) != nullptr && world_.failure().empty()) return *result_of(call);
   fail(fmt::format("{} of client {} is not done within {}, although {}{}",
                    text_of(calls_[call].what), calls_[call].node.value, erase::duration_text(bound),
-                   why, story_of(calls_[call].what)));
+                   why, recent_events(calls_[call].what)));
 }
 
-std::string Store::story_of(const Operation& operation) const {
+std::string Store::recent_events(const Operation& operation) const {
   const std::vector<std::string> keys = keys_of(operation);
-  return keys.size() == 1 ? holders_.story_of(shard_of(map(), keys.front())) : "";
+  return keys.size() == 1 ? ownership_.recent_events(shard_of(map(), keys.front())) : "";
 }
 
 void Store::wait_for_all() {
@@ -183,13 +184,13 @@ std::string Store::get(NodeId client, const std::string& key) {
 }
 
 void Store::wait_for_moves() {
-  const auto are_over = [this] { return holders_.difference(map()).empty(); };
+  const auto are_over = [this] { return ownership_.difference(map()).empty(); };
   const bool in_time = grading::run_in_steps(world_, are_over, bound, 50ms);
-  const std::string detour = holders_.detour(maps_);
-  if (!detour.empty()) fail(detour + " (5h.4)");
+  const std::string check_owner_order = ownership_.check_owner_order(maps_);
+  if (!check_owner_order.empty()) fail(check_owner_order + " (5h.4)");
   if (in_time) return;
   fail(fmt::format("{} after the last fault, {} (5h.6, 5h.9)", erase::duration_text(bound),
-                   holders_.difference(map())));
+                   ownership_.difference(map())));
 }
 
 void Store::move(std::uint32_t shard, Group to) {
@@ -203,11 +204,11 @@ void Store::finish() {
   wait_for_all();
   wait_for_moves();
   std::set<std::string> keys;
-  for (const Calls::Call& asked : calls_.all()) {
-    for (const std::string& key : keys_of(asked.what)) keys.insert(key);
+  for (const Calls::Call& record : calls_.all()) {
+    for (const std::string& key : keys_of(record.what)) keys.insert(key);
   }
   std::vector<std::size_t> reads;
-  for (const std::string& key : keys) reads.push_back(call(cem, kv::Get{key}));
+  for (const std::string& key : keys) reads.push_back(call(carol, kv::Get{key}));
   for (const std::size_t read : reads) wait_for(read);
 }
 

@@ -9,26 +9,26 @@
 
 #include "graders/dsl/calls.h"
 #include "graders/stage4-raft/store/kv_history.h"
-#include "graders/stage5-membership/shards/holders.h"
+#include "graders/stage5-membership/shards/ownership_checker.h"
 
 namespace octet::shards::trial {
 
 using Calls = grading::Calls<World, Operation, ClientOutput>;
 
-/// The groups, operators and clients of one store in a world, and the applications that call the
+/// The groups, controllers and clients of one store in a world, and the applications that call the
 /// clients. It checks all the time that each call ends once and in time, that the maps are right,
 /// and that the shards follow them. Until the first transaction, it also checks that the results
 /// are linearizable.
 class Store {
  public:
-  /// Runs until each group and the operators have had time to elect a leader.
+  /// Runs until each group and the controllers have had time to elect a leader.
   explicit Store(World& world, const Layout& layout = {});
   Store(const Store&) = delete;
   Store& operator=(const Store&) = delete;
 
   World& world() const { return world_; }
   const Config& config() const { return config_; }
-  const Holders& holders() const { return holders_; }
+  const OwnershipChecker& ownership() const { return ownership_; }
   /// The map after all changes, as of the last time that none was in flight.
   const Map& map() const { return maps_.back(); }
   std::string key(std::uint32_t shard, std::size_t nth = 0) const {
@@ -67,16 +67,16 @@ class Store {
   void finish();
 
  private:
-  void hear(NodeId client, const ClientOutput& output);
+  void on_output(NodeId client, const ClientOutput& output);
   void end(std::size_t call, const ClientOutput& how);
   void check_result(std::size_t call, const Result& result);
   void check_changes();
-  std::string story_of(const Operation& operation) const;
+  std::string recent_events(const Operation& operation) const;
   std::uint32_t free_lane(NodeId client) const;
 
   World& world_;
   Config config_;
-  Holders holders_;
+  OwnershipChecker ownership_;
   Calls calls_;
   std::function<void(std::size_t)> listener_ = [](std::size_t) {};
   std::map<std::uint32_t, std::size_t> lanes_;  // the latest call of each lane in the trace

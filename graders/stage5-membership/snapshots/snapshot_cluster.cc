@@ -34,18 +34,18 @@ SaveSnapshot SnapshotCluster::snapshot_of(NodeId id) const {
 
 void SnapshotCluster::save(NodeId id, const SaveSnapshot& snapshot) {
   saved_.emplace(snapshot.index, snapshot.state);
-  tell(id, snapshot);
+  send_input(id, snapshot);
 }
 
-void SnapshotCluster::ask_for(const std::set<NodeId>& members, NodeId at) {
+void SnapshotCluster::request_change(const std::set<NodeId>& members, NodeId at) {
   agreement_.let_members_change();
   ++open_changes_[members];
-  tell(at, ChangeMembers{members});
+  send_input(at, ChangeMembers{members});
 }
 
 void SnapshotCluster::begin_change(const std::set<NodeId>& members, NodeId leader, NodeId copy) {
   const Index before = end_of_log(leader);
-  ask_for(members, leader);
+  request_change(members, leader);
   world_.run_until([&] { return end_of_log(copy) > before; }, std::chrono::seconds(1));
 }
 
@@ -54,7 +54,7 @@ void SnapshotCluster::change_to(const std::set<NodeId>& members, const std::vect
   const auto is_done = [&] { return this->members() == members; };
   for (int i = 0; i < tries; ++i) {
     if (is_done()) return;
-    ask_for(members, wait_for_leader(among));
+    request_change(members, wait_for_leader(among));
     world_.run_until(is_done, election_bound() / tries);
   }
   grading::fail(fmt::format(
@@ -63,7 +63,7 @@ void SnapshotCluster::change_to(const std::set<NodeId>& members, const std::vect
       names(this->members()), names(members), tries));
 }
 
-void SnapshotCluster::tell(NodeId id, const AnyInput& input) {
+void SnapshotCluster::send_input(NodeId id, const AnyInput& input) {
   const std::uint64_t before = world_.undecodable();
   world_.input(id, input);
   if (world_.undecodable() == before) return;
@@ -72,29 +72,32 @@ void SnapshotCluster::tell(NodeId id, const AnyInput& input) {
                           erase::shown(input).name));
 }
 
-void SnapshotCluster::hear(NodeId id, const Bytes& bytes) {
+void SnapshotCluster::on_output(NodeId id, const Bytes& bytes) {
   Application& application = applications_[id];
-  if (application.life != world_.lives(id)) application = {.life = world_.lives(id)};
+  if (application.incarnation != world_.lives(id)) application = {.incarnation = world_.lives(id)};
   AnyOutput output;
   decode(bytes, output);
-  if (output.index() < std::variant_size_v<Output>) Cluster::hear(id, bytes);  // one of stage 4
+  if (output.index() < std::variant_size_v<Output>)
+    Cluster::on_output(id, bytes);  // one of stage 4
   if (const auto* committed = std::get_if<Committed>(&output)) {
     application.last = committed->index;
     take_snapshot_if_due(id, application);
   }
-  std::string wrong;
-  if (const auto* install = std::get_if<Install>(&output)) wrong = take(id, *install);
-  if (const auto* change = std::get_if<MembersChanged>(&output)) wrong = take(id, *change);
-  if (const auto* refused = std::get_if<ChangeRefused>(&output)) wrong = take(id, *refused);
-  if (!wrong.empty()) world_.fail("what servers tell their applications", wrong);
+  std::string violation;
+  if (const auto* install = std::get_if<Install>(&output)) violation = check_output(id, *install);
+  if (const auto* change = std::get_if<MembersChanged>(&output))
+    violation = check_output(id, *change);
+  if (const auto* refused = std::get_if<ChangeRefused>(&output))
+    violation = check_output(id, *refused);
+  if (!violation.empty()) world_.fail("what servers tell their applications", violation);
 }
 
 void SnapshotCluster::take_snapshot_if_due(NodeId id, Application& application) {
   const std::size_t executed = agreement_.committed_at(id);
-  const std::size_t each = setup_.commands_for_a_snapshot;
+  const std::size_t each = setup_.snapshot_interval;
   if (each > 0 && executed % each == 0) {
     application.written = snapshot_of(id);
-    application.due = executed + setup_.commands_late;
+    application.due = executed + setup_.snapshot_delay;
   }
   if (!application.written || executed < application.due) return;
   const std::uint64_t handled = world_.handled(id);
@@ -112,7 +115,7 @@ void SnapshotCluster::take_snapshot_if_due(NodeId id, Application& application) 
 }
 
 /// How many bytes the state shares with one that was saved for the same index.
-std::size_t SnapshotCluster::known_beginning(const Install& install) const {
+std::size_t SnapshotCluster::matching_prefix(const Install& install) const {
   std::size_t longest = 0;
   for (const auto& [index, state] : saved_) {
     if (index != install.index) continue;
@@ -122,7 +125,7 @@ std::size_t SnapshotCluster::known_beginning(const Install& install) const {
   return longest;
 }
 
-std::string SnapshotCluster::take(NodeId id, const Install& install) {
+std::string SnapshotCluster::check_output(NodeId id, const Install& install) {
   ++installed_;
   const Index last = std::exchange(applications_[id].last, install.index);
   if (!saved_.contains({install.index, install.state})) {
@@ -130,7 +133,7 @@ std::string SnapshotCluster::take(NodeId id, const Install& install) {
         "{} tells its application to install {} as the state at index {}, but no application has "
         "saved this state; its first {} match one that was saved",
         name(id), count_of(install.state.size(), "byte"), number(install.index),
-        count_of(known_beginning(install), "byte"));
+        count_of(matching_prefix(install), "byte"));
   }
   std::size_t executed = 0;
   for (const Committed& each : agreement_.committed()) {
@@ -148,7 +151,7 @@ std::string SnapshotCluster::take(NodeId id, const Install& install) {
   return "";
 }
 
-std::string SnapshotCluster::take(NodeId id, const MembersChanged& change) {
+std::string SnapshotCluster::check_output(NodeId id, const MembersChanged& change) {
   if (std::ranges::binary_search(agreement_.committed(), change.index, {}, &Committed::index)) {
     return fmt::format("{} reports a change at index {}, which has a command", name(id),
                        number(change.index));
@@ -167,7 +170,7 @@ std::string SnapshotCluster::take(NodeId id, const MembersChanged& change) {
       name(id), names(change.members), number(change.index));
 }
 
-std::string SnapshotCluster::take(NodeId id, const ChangeRefused& refused) {
+std::string SnapshotCluster::check_output(NodeId id, const ChangeRefused& refused) {
   if (--open_changes_[refused.members] >= 0) return "";
   return fmt::format("{} refuses a change to {}, but no such request is open", name(id),
                      names(refused.members));

@@ -17,9 +17,9 @@ struct Setup {
   std::size_t members = 3;  // at the start
   std::size_t spares = 0;   // more servers, which are no members yet
   /// Each application saves a snapshot after this number of commands, and never if it is 0. Writing
-  /// it takes as long as `commands_late` more commands.
-  std::size_t commands_for_a_snapshot = 0;
-  std::size_t commands_late = 0;
+  /// it takes as long as `snapshot_delay` more commands.
+  std::size_t snapshot_interval = 0;
+  std::size_t snapshot_delay = 0;
   std::size_t state_bytes = 50;  // the size of a state
   std::size_t max_bytes = Config().max_bytes;
 };
@@ -36,7 +36,7 @@ class SnapshotCluster : public Cluster {
   // Snapshots.
 
   /// The present state of the application at this server. Requires that the server has reported a
-  /// command in this life.
+  /// command in this incarnation.
   SaveSnapshot snapshot_of(NodeId id) const;
   void save(NodeId id, const SaveSnapshot& snapshot);
 
@@ -50,7 +50,7 @@ class SnapshotCluster : public Cluster {
   std::vector<NodeId> spares() const { return others(members_); }
 
   /// Asks a server for this change.
-  void ask_for(const std::set<NodeId>& members, NodeId at);
+  void request_change(const std::set<NodeId>& members, NodeId at);
   /// Asks a leader for this change, and waits until the log of `copy` has it, for at most a second.
   void begin_change(const std::set<NodeId>& members, NodeId leader, NodeId copy);
   /// Asks the leader among these servers, by default of all members, until these are the members.
@@ -62,23 +62,23 @@ class SnapshotCluster : public Cluster {
   bool is_answered(const std::set<NodeId>& members) const { return open_changes_.at(members) <= 0; }
 
  private:
-  /// An application at one server, in one life of it.
+  /// An application at one server, in one incarnation of it.
   struct Application {
-    std::uint64_t life = 0;
+    std::uint64_t incarnation = 0;
     Index last{};                              // the log up to here has led to its state
     std::optional<SaveSnapshot> written = {};  // being written
     std::size_t due = 0;  // the number of executed commands at which that is finished
   };
 
-  void tell(NodeId id, const AnyInput& input);
-  void hear(NodeId id, const Bytes& bytes) override;
+  void send_input(NodeId id, const AnyInput& input);
+  void on_output(NodeId id, const Bytes& bytes) override;
   void take_snapshot_if_due(NodeId id, Application& application);
-  std::size_t known_beginning(const Install& install) const;
+  std::size_t matching_prefix(const Install& install) const;
 
   // Each takes note of an output, and returns what is wrong with it, or "".
-  std::string take(NodeId id, const Install& install);
-  std::string take(NodeId id, const MembersChanged& change);
-  std::string take(NodeId id, const ChangeRefused& refused);
+  std::string check_output(NodeId id, const Install& install);
+  std::string check_output(NodeId id, const MembersChanged& change);
+  std::string check_output(NodeId id, const ChangeRefused& refused);
 
   Setup setup_;
   std::map<NodeId, Application> applications_;

@@ -15,7 +15,7 @@ namespace {
 /// is isolated.
 void commit_behind_a_snapshot(World& world) {
   SnapshotCluster cluster(world, {});
-  const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
+  const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
   leave_behind(world, cluster, behind);
   const NodeId leader = cluster.wait_for_leader(cluster.others({behind}));
   const NodeId other = cluster.others({behind, leader}).front();
@@ -34,7 +34,7 @@ GRADED_TEST(Snapshots, AServerFarBehindCatchesUp, 1,
   for (const std::size_t bytes : {0U, 100U, 101U, 4'000U}) {
     simulate({.options = limited}, [=](World& world) {
       SnapshotCluster cluster(world, {.state_bytes = bytes, .max_bytes = 100});
-      const NodeId leader = cluster.wait_for_a_settled_leader();
+      const NodeId leader = cluster.wait_for_stable_leader();
       const NodeId behind = cluster.others({leader}).front();
       leave_behind(world, cluster, behind);
       cluster.connect_all();
@@ -53,7 +53,7 @@ GRADED_TEST(Snapshots, AConflictingLogIsRemoved, 1,
             "a server that installs a snapshot removes entries that conflict with it (5c.7)") {
   simulate({.options = limited, .runs = 2}, [](World& world) {
     SnapshotCluster cluster(world, {});
-    const NodeId behind = cluster.wait_for_a_working_leader();
+    const NodeId behind = cluster.wait_for_committing_leader();
     cluster.connect({cluster.others({behind})});
     cluster.propose_many(behind, 30);
     leave_behind(world, cluster, behind);
@@ -67,7 +67,7 @@ GRADED_TEST(Snapshots, ChunksAreSmall, 1, "a message has at most max_bytes of a 
   for (const Setup& setup : {in_chunks, Setup{.state_bytes = 70'001, .max_bytes = 9'973}}) {
     simulate({.options = limited}, [&](World& world) {
       SnapshotCluster cluster(world, setup);
-      const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
+      const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
       leave_behind(world, cluster, behind);
       const auto traffic = measure(world, cluster.servers());
       cluster.connect_all();
@@ -103,7 +103,7 @@ GRADED_TEST(Snapshots, ACrashWhileInstalling, 1,
   for (const std::size_t effects : {1U, 2U, 3U, 4U}) {
     simulate({.options = limited, .runs = 5}, [=](World& world) {
       SnapshotCluster cluster(world, {});
-      const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
+      const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
       for (int i = 0; i < 3; ++i) cluster.expect_progress();
       world.run_for(1s);
       const Index known = cluster.view(behind).commit_index;
@@ -126,7 +126,7 @@ GRADED_TEST(Snapshots, ACrashWhileInstalling, 1,
 /// in which another server wins. Then both leaders send chunks, and the old one gets no replies.
 void send_from_two_leaders(World& world) {
   SnapshotCluster cluster(world, {.members = 5, .state_bytes = 1'000, .max_bytes = 100});
-  const NodeId old = cluster.wait_for_a_settled_leader();
+  const NodeId old = cluster.wait_for_stable_leader();
   const NodeId behind = cluster.others({old}).front();
   leave_behind(world.crash(behind), cluster, behind);
   world.skew_clock(behind, -500'000).restart(behind);
@@ -148,7 +148,7 @@ GRADED_TEST(Snapshots, ChunksOfTwoLeaders, 1,
   for (const std::size_t chunks : {5U, 15U, 20U, 25U}) {
     simulate({.options = limited}, [=](World& world) {
       SnapshotCluster cluster(world, in_chunks);
-      const NodeId leader = cluster.wait_for_a_settled_leader();
+      const NodeId leader = cluster.wait_for_stable_leader();
       const NodeId behind = cluster.others({leader}).front();
       leave_behind(world, cluster, behind);
       const auto sent = std::make_shared<std::size_t>(0);
@@ -169,7 +169,7 @@ GRADED_TEST(Snapshots, ChunksOfTwoLeaders, 1,
 /// The first chunk of a snapshot arrives once more, `later`, while the leader sends a newer one.
 void repeat_an_old_chunk(World& world, Duration later) {
   SnapshotCluster cluster(world, in_chunks);
-  const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
+  const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
   const std::vector<NodeId> others = cluster.others({behind});
   world.crash(behind);  // alone, it would reach a later term, and refuse the old chunk
   leave_behind(world, cluster, behind);
@@ -188,7 +188,7 @@ void repeat_an_old_chunk(World& world, Duration later) {
 /// chunk, and then duplicates of all old chunks.
 void save_a_shorter_state(World& world) {
   SnapshotCluster cluster(world, {.members = 5, .state_bytes = 4'000, .max_bytes = 100});
-  const NodeId leader = cluster.wait_for_a_settled_leader();
+  const NodeId leader = cluster.wait_for_stable_leader();
   const std::vector<NodeId> behind = {cluster.others({leader})[0], cluster.others({leader})[1]};
   const std::vector<NodeId> others = cluster.others(behind);
   for (const NodeId id : behind) world.crash(id);
@@ -211,7 +211,7 @@ void save_a_shorter_state(World& world) {
   for (const NodeId id : behind) expect_to_catch_up(world, cluster, id);
 }
 
-GRADED_TEST(Snapshots, ANewerSnapshotMeanwhile, 1,
+GRADED_TEST(Snapshots, ANewerSnapshotDuringATransfer, 1,
             "a leader that saves a snapshot while it sends an older one sends one of them "
             "completely (5c.6)") {
   simulate({.options = limited, .runs = 3}, save_a_shorter_state);
@@ -221,7 +221,7 @@ GRADED_TEST(Snapshots, ANewerSnapshotMeanwhile, 1,
   for (const std::size_t place : {2'000U, 3'750U, 3'850U}) {
     simulate({.options = limited}, [=](World& world) {
       SnapshotCluster cluster(world, in_chunks);
-      const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
+      const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
       leave_behind(world, cluster, behind);
       const std::vector<NodeId> others = cluster.others({behind});
       std::vector<std::string> parts;  // of the states that the next leader may send

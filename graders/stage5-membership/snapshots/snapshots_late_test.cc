@@ -25,7 +25,7 @@ GRADED_TEST(Snapshots, AnOldSnapshotChangesNothing, 1,
             "a duplicated snapshot that arrives after newer entries removes none of them (5c.7)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     SnapshotCluster cluster(world, {});
-    const NodeId leader = cluster.wait_for_a_settled_leader();
+    const NodeId leader = cluster.wait_for_stable_leader();
     const NodeId behind = cluster.others({leader}).front();
     const NodeId other = cluster.others({leader}).back();
     bring_back_with_duplicates(world, cluster, leader, behind, 3s);
@@ -44,7 +44,7 @@ GRADED_TEST(Snapshots, AnOldSnapshotChangesNothing, 1,
 /// commands follow the snapshot. After a restart, it does not know that they are committed.
 void send_a_needless_snapshot(World& world, int later, bool restarts) {
   SnapshotCluster cluster(world, {});
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId follower = cluster.others({leader}).front();
   world.cut_one_way(follower, leader);
   std::vector<SaveSnapshot> snapshots;
@@ -86,7 +86,7 @@ GRADED_TEST(Snapshots, AnOldLeadersSnapshot, 1,
             "follower (5c.7)") {
   simulate({.options = limited, .runs = 3}, steered([](World& world) {
              SnapshotCluster cluster(world, {});
-             const NodeId old = cluster.wait_for_a_settled_leader();
+             const NodeId old = cluster.wait_for_stable_leader();
              const NodeId next = cluster.others({old}).front();
              const NodeId other = cluster.others({old}).back();
              bring_back_with_duplicates(world, cluster, old, next, 20s);
@@ -110,21 +110,21 @@ GRADED_TEST(Snapshots, RandomFaults, 1,
             "servers with snapshots agree despite crashes, partitions, message loss and "
             "duplicates (5c.1 to 5c.7)") {
   for (const std::size_t members : {3U, 5U}) {
-    const sim::Storm storm{.nodes = servers_of_size(members),
-                           .end = 20s,
-                           .longest = 3s,
-                           .crashes = 6,
-                           .torn_handlers = 8,
-                           .pauses = 2,
-                           .cuts = 4,
-                           .partitions = 4,
-                           .slow_disks = 2};
+    const sim::Storm schedule{.nodes = servers_of_size(members),
+                              .end = 20s,
+                              .longest = 3s,
+                              .crashes = 6,
+                              .torn_handlers = 8,
+                              .pauses = 2,
+                              .cuts = 4,
+                              .partitions = 4,
+                              .slow_disks = 2};
     std::size_t committed = 0;
     std::size_t installed = 0;
-    simulate({.options = rough, .storm = storm, .runs = 10}, [&](World& world) {
+    simulate({.options = unreliable, .storm = schedule, .runs = 10}, [&](World& world) {
       SnapshotCluster cluster(world, {.members = members,
-                                      .commands_for_a_snapshot = 10,
-                                      .commands_late = 3,
+                                      .snapshot_interval = 10,
+                                      .snapshot_delay = 3,
                                       .state_bytes = 250,
                                       .max_bytes = 100});
       cluster.keep_proposing(40ms, 20s);

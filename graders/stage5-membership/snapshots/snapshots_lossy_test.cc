@@ -10,7 +10,7 @@ namespace {
 /// A server needs a request for each of 60 commands.
 void catch_up_with_entries(World& world) {
   SnapshotCluster cluster(world, {.max_bytes = 100});
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId behind = cluster.others({leader}).front();
   world.crash(behind);
   cluster.propose_many(leader, 60, 100);
@@ -18,14 +18,13 @@ void catch_up_with_entries(World& world) {
   expect_to_catch_up(world, cluster, behind);
 }
 
-enum class Mishap : std::uint8_t { lost, late, repeated, restart, outage };
+enum class FaultKind : std::uint8_t { lost, late, repeated, restart, outage };
 
 /// A server needs a snapshot of three chunks, again and again. Each time, the mishap hits another
 /// message from or to this server.
-void disturb_each_step(World& world, Mishap mishap) {
-  const std::size_t each = mishap == Mishap::outage ? 2 : 0;  // the others go on saving
-  SnapshotCluster cluster(world,
-                          {.commands_for_a_snapshot = each, .state_bytes = 250, .max_bytes = 100});
+void inject_at_each_step(World& world, FaultKind fault) {
+  const std::size_t each = fault == FaultKind::outage ? 2 : 0;  // the others go on saving
+  SnapshotCluster cluster(world, {.snapshot_interval = each, .state_bytes = 250, .max_bytes = 100});
   for (int step = 1; step <= 10; ++step) {
     const NodeId behind = cluster.others({cluster.wait_for_leader()}).front();
     leave_behind(world.crash(behind), cluster, behind);
@@ -33,14 +32,14 @@ void disturb_each_step(World& world, Mishap mishap) {
     const auto is_hit = [=](const Envelope& message) {
       return (message.from == behind || message.to == behind) && ++*sent == step;
     };
-    if (mishap == Mishap::late) world.delay(is_hit, 130ms);
-    if (mishap == Mishap::repeated) world.duplicate(is_hit, 15ms);
-    if (mishap != Mishap::late && mishap != Mishap::repeated) world.drop(is_hit);
+    if (fault == FaultKind::late) world.delay(is_hit, 130ms);
+    if (fault == FaultKind::repeated) world.duplicate(is_hit, 15ms);
+    if (fault != FaultKind::late && fault != FaultKind::repeated) world.drop(is_hit);
     world.restart(behind);
     cluster.connect_all();
     world.run_until([&] { return *sent >= step; }, 2s);
-    if (mishap >= Mishap::restart) world.run_for(1us).crash(behind);
-    for (int i = 0; mishap == Mishap::outage && i < 10; ++i) {
+    if (fault >= FaultKind::restart) world.run_for(1us).crash(behind);
+    for (int i = 0; fault == FaultKind::outage && i < 10; ++i) {
       cluster.expect_progress(cluster.others({behind}));
     }
     world.restart(behind);
@@ -53,14 +52,15 @@ void disturb_each_step(World& world, Mishap mishap) {
 GRADED_TEST(Snapshots, ChunksOutOfOrder, 1,
             "a snapshot arrives complete, although its chunks are lost, duplicated and "
             "reordered, and the server restarts in between (5c.6, 4b.7)") {
-  const sim::NetworkOptions uneven = {.max_latency = 60ms, .loss = 100'000, .duplication = 500'000};
+  const sim::NetworkOptions uneven = {
+      .max_latency = 60ms, .loss = 10_percent, .duplication = 50_percent};
   // If each duplicated reply caused another chunk, their number would double again and again.
   const sim::NetworkOptions twice = {
-      .min_latency = 5ms, .max_latency = 5ms, .duplication = 1'000'000};
+      .min_latency = 5ms, .max_latency = 5ms, .duplication = 100_percent};
   for (const sim::NetworkOptions& network : {uneven, twice}) {
     simulate({.options = {.network = network, .max_events = 100'000}, .runs = 3}, [](World& world) {
       SnapshotCluster cluster(world, in_chunks);
-      const NodeId behind = cluster.others({cluster.wait_for_a_settled_leader()}).front();
+      const NodeId behind = cluster.others({cluster.wait_for_stable_leader()}).front();
       leave_behind(world, cluster, behind);
       cluster.connect_all();
       world.run_for(1500ms).crash(behind).restart(behind);
@@ -69,9 +69,9 @@ GRADED_TEST(Snapshots, ChunksOutOfOrder, 1,
     });
   }
   simulate({.options = {.network = twice, .max_events = 100'000}}, catch_up_with_entries);
-  using enum Mishap;
-  for (const Mishap mishap : {lost, late, repeated, restart, outage}) {
-    simulate({.options = limited}, [=](World& world) { disturb_each_step(world, mishap); });
+  using enum FaultKind;
+  for (const FaultKind fault : {lost, late, repeated, restart, outage}) {
+    simulate({.options = limited}, [=](World& world) { inject_at_each_step(world, fault); });
   }
 }
 

@@ -11,7 +11,7 @@ namespace {
 /// one by one, before any entry of the new term (Figure 8).
 void lead_with_old_entries(World& world) {
   SnapshotCluster cluster(world, {.max_bytes = 10});
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId follower = cluster.others({leader}).front();
   cluster.connect({});
   const std::string first = cluster.propose(leader);
@@ -29,8 +29,7 @@ void lead_with_old_entries(World& world) {
 /// the logs get uncommitted entries of many terms.
 void change_leaders_often(World& world, std::size_t members) {
   SnapshotCluster cluster(
-      world,
-      {.members = members, .commands_for_a_snapshot = 10, .commands_late = 4, .max_bytes = 50});
+      world, {.members = members, .snapshot_interval = 10, .snapshot_delay = 4, .max_bytes = 50});
   Random random(world.seed(), "groups");
   for (int i = 0; i < 40; ++i) {
     std::vector<NodeId> few;
@@ -50,7 +49,7 @@ void change_leaders_often(World& world, std::size_t members) {
 /// A follower is down while short commands follow a long one.
 void propose_without_a_follower(World& world) {
   SnapshotCluster cluster(world, {.max_bytes = 20'000});
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId down = cluster.others({leader}).front();
   const auto traffic = measure(world.crash(down), {down}, leader);
   cluster.propose(leader, 20'000);
@@ -77,7 +76,7 @@ GRADED_TEST(Snapshots, TheRulesOfRaftStillHold, 1,
   simulate({.options = limited, .runs = 2}, lead_with_old_entries);
   simulate({.options = limited}, propose_without_a_follower);
   for (const std::size_t members : {3U, 4U, 5U}) {
-    simulate({.options = rough, .runs = 10},
+    simulate({.options = unreliable, .runs = 10},
              [=](World& world) { change_leaders_often(world, members); });
   }
 }

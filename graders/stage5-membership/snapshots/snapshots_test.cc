@@ -48,7 +48,7 @@ GRADED_TEST(Snapshots, TheLogStaysShort, 1,
   constexpr std::size_t each = 50;
   constexpr std::size_t command = 100;
   simulate({.options = limited}, [&](World& world) {
-    SnapshotCluster cluster(world, {.commands_for_a_snapshot = each});
+    SnapshotCluster cluster(world, {.snapshot_interval = each});
     for (int i = 0; i < 80; ++i) {
       cluster.propose_many(cluster.wait_for_leader(), 9, command);
       cluster.expect_progress();
@@ -83,11 +83,11 @@ GRADED_TEST(Snapshots, ARestartBeginsWithTheSnapshot, 1,
             "after it, once each (5c.2)") {
   for (const std::size_t members : {1U, 3U}) {
     simulate({.options = limited, .runs = 2}, [&](World& world) {
-      SnapshotCluster cluster(world, {.members = members, .commands_for_a_snapshot = 10});
-      cluster.wait_for_a_settled_leader();
+      SnapshotCluster cluster(world, {.members = members, .snapshot_interval = 10});
+      cluster.wait_for_stable_leader();
       restart_all_with_their_votes(world, cluster);  // without a snapshot
       for (int round = 0; round < 3; ++round) {
-        cluster.propose_many(cluster.wait_for_a_settled_leader(), 15);
+        cluster.propose_many(cluster.wait_for_stable_leader(), 15);
         cluster.expect_progress();
         world.run_for(1s);
         restart_all_with_their_votes(world, cluster);
@@ -108,7 +108,7 @@ GRADED_TEST(Snapshots, ARestartBeginsWithTheSnapshot, 1,
 /// repeats entries that begin inside the snapshot.
 void repeat_removed_entries(World& world) {
   SnapshotCluster cluster(world, {});
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   const NodeId follower = cluster.others({leader}).front();
   world.cut_one_way(follower, leader);
   for (int i = 0; i < 3; ++i) cluster.expect_progress(cluster.others({follower}));
@@ -123,11 +123,11 @@ GRADED_TEST(Snapshots, TheLogMayBeEmpty, 1,
             "log (5c.4)") {
   simulate({.options = limited, .runs = 2}, repeat_removed_entries);
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    SnapshotCluster cluster(world, {.commands_for_a_snapshot = 1});
+    SnapshotCluster cluster(world, {.snapshot_interval = 1});
     for (int round = 0; round < 3; ++round) {
       for (int i = 0; i < 5; ++i) cluster.expect_progress();
       world.run_for(1s);
-      const NodeId leader = cluster.wait_for_a_settled_leader();
+      const NodeId leader = cluster.wait_for_stable_leader();
       world.crash(leader);
       const std::vector<NodeId> others = cluster.others({leader});
       for (int i = 0; i < 5; ++i) cluster.expect_progress(others);
@@ -141,7 +141,7 @@ GRADED_TEST(Snapshots, TheLogMayBeEmpty, 1,
 /// led before, and has more entries than the voter.
 void ask_a_voter_with_an_empty_log(World& world, bool has_led) {
   SnapshotCluster cluster(world, {});
-  const NodeId first = cluster.wait_for_a_working_leader();
+  const NodeId first = cluster.wait_for_committing_leader();
   const NodeId old = has_led ? first : cluster.others({first}).back();
   cluster.connect({cluster.others({old})});
   if (has_led) cluster.propose_many(old, 10);
@@ -159,7 +159,7 @@ void ask_a_voter_with_an_empty_log(World& world, bool has_led) {
   cluster.expect_progress();
 }
 
-GRADED_TEST(Snapshots, TheEndOfTheSnapshotCounts, 1,
+GRADED_TEST(Snapshots, VotersUseTheLastIncludedEntry, 1,
             "a voter whose log is empty after a snapshot refuses candidates with an older log "
             "(5c.4)") {
   for (const bool has_led : {false, true}) {
@@ -174,7 +174,7 @@ GRADED_TEST(Snapshots, ASnapshotComesLate, 1,
             "than the server's changes nothing (5c.1)") {
   simulate({.options = limited, .runs = 2}, [](World& world) {
     SnapshotCluster cluster(world, {});
-    const NodeId leader = cluster.wait_for_a_working_leader();
+    const NodeId leader = cluster.wait_for_committing_leader();
     const SaveSnapshot first = cluster.snapshot_of(leader);
     cluster.expect_progress();
     const SaveSnapshot second = cluster.snapshot_of(leader);
@@ -196,7 +196,7 @@ GRADED_TEST(Snapshots, ACrashWhileSaving, 1,
       simulate({.options = limited}, [&](World& world) {
         SnapshotCluster cluster(world, {.members = members});
         for (int round = 0; round < 4; ++round) {
-          const NodeId leader = cluster.wait_for_a_settled_leader();
+          const NodeId leader = cluster.wait_for_stable_leader();
           for (int i = 0; i < 3; ++i) cluster.expect_progress();
           const NodeId saves = round % 2 == 0 ? leader : cluster.servers().back();
           const SaveSnapshot snapshot = cluster.snapshot_of(saves);

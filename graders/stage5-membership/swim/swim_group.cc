@@ -37,7 +37,7 @@ std::string name(NodeId id) {
 Group::Group(sim::World& world, std::size_t size, SwimConfig config)
     : world_(world), config_(std::move(config)) {
   for (std::size_t i = 0; i < size; ++i) add();
-  world.always("views follow the order of news", [this] { return wrong_number(); });
+  world.always("views follow the order of updates", [this] { return check_incarnations(); });
   world.always("a member reports changes", [this] { return missing_report(); });
 }
 
@@ -48,24 +48,24 @@ NodeId Group::add(std::vector<NodeId> seeds) {
   config.seeds = seeds.empty() ? std::vector<NodeId>{ids_.front()} : std::move(seeds);
   world_.add(id, [config] { return make_member(config); });
   world_.listen<SwimOutput>(
-      id, [this, id](const SwimOutput& output) { hear(id, std::get<Changed>(output)); });
+      id, [this, id](const SwimOutput& output) { on_output(id, std::get<Changed>(output)); });
   return id;
 }
 
-Duration Group::time_for_news() const {
+Duration Group::dissemination_time() const {
   return periods(4 * (1 + std::bit_width(ids_.size())));
 }
 
-Duration Group::time_to_fail() const {
-  return periods(config_.suspicion_periods) + time_for_news();
+Duration Group::detection_time() const {
+  return periods(config_.suspicion_periods) + dissemination_time();
 }
 
-Duration Group::time_to_reunite() const {
-  return 2 * time_for_news() + periods(2 * ids_.size());
+Duration Group::rejoin_time() const {
+  return 2 * dissemination_time() + periods(2 * ids_.size());
 }
 
 void Group::leave(NodeId id) {
-  left_[id] = std::max(highest_[id], own_number(id));
+  left_[id] = std::max(highest_[id], own_incarnation(id));
   world_.input(id, SwimInput(Leave{}));
 }
 
@@ -74,7 +74,7 @@ void Group::restart(NodeId id) {
   world_.restart(id);
 }
 
-void Group::hear(NodeId by, const Changed& change) {
+void Group::on_output(NodeId by, const Changed& change) {
   reports_.push_back({world_.now(), by, change});
   auto& reported = reported_[{by, world_.lives(by)}];
   // A member may forget those that are gone, and report them again when it hears of them.
@@ -102,20 +102,20 @@ std::optional<Status> Group::status(NodeId at, NodeId about) const {
   return known == view.members.end() ? std::nullopt : std::optional(known->second.status);
 }
 
-std::uint64_t Group::own_number(NodeId id) const {
+std::uint64_t Group::own_incarnation(NodeId id) const {
   return world_.view<SwimView>(id).members.at(id).incarnation;
 }
 
-void Group::wait_until(const std::function<std::string()>& wrong, Duration within,
+void Group::wait_until(const std::function<std::string()>& violation, Duration within,
                        const std::string& expected) {
   std::string what;
-  const auto is_right = [&] { return (what = wrong()).empty(); };
+  const auto is_right = [&] { return (what = violation()).empty(); };
   if (grading::run_in_steps(world_, is_right, within, config_.protocol_period / 4)) return;
   fail(fmt::format("within {} {}, but {}", erase::duration_text(within), expected, what));
 }
 
 /// Compares the view of one member, and what it has reported, with those that are here.
-std::string Group::wrong_view(NodeId at) const {
+std::string Group::check_view(NodeId at) const {
   const SwimView view = world_.view<SwimView>(at);
   const auto reports = reported_.find({at, world_.lives(at)});
   for (const NodeId id : ids_) {
@@ -123,44 +123,45 @@ std::string Group::wrong_view(NodeId at) const {
     const auto known = view.members.find(id);
     std::optional<Status> shown;
     if (known != view.members.end()) shown = known->second.status;
-    if (is_here(id) ? shown != Status::alive : is_present(shown)) {
+    if (is_active(id) ? shown != Status::alive : is_present(shown)) {
       return name(at) + " " + belief(shown, id);
     }
     std::optional<Status> reported;
     if (reports != reported_.end() && reports->second.contains(id)) {
       reported = reports->second.at(id);
     }
-    if (is_here(id) ? reported != Status::alive : is_present(reported)) {
+    if (is_active(id) ? reported != Status::alive : is_present(reported)) {
       return fmt::format("by its outputs, {} {} (5b.10)", name(at), belief(reported, id));
     }
   }
   return "";
 }
 
-void Group::expect_together(Duration within) {
-  const auto wrong = [this] {
+void Group::expect_convergence(Duration within) {
+  const auto violation = [this] {
     for (const NodeId id : ids_) {
-      if (!is_here(id)) continue;
-      if (std::string what = wrong_view(id); !what.empty()) return what;
+      if (!is_active(id)) continue;
+      if (std::string what = check_view(id); !what.empty()) return what;
     }
     return std::string();
   };
-  wait_until(wrong, within, "all members must know who is here");
+  wait_until(violation, within, "all members must know who is here");
 }
 
 void Group::expect_failed(NodeId id, Duration within) {
-  const auto wrong = [&] {
+  const auto violation = [&] {
     for (const NodeId at : ids_) {
-      if (!is_here(at) || at == id) continue;
+      if (!is_active(at) || at == id) continue;
       const std::optional<Status> shown = status(at, id);
       if (is_present(shown)) return name(at) + " " + belief(shown, id);
     }
     return std::string();
   };
-  wait_until(wrong, within, fmt::format("all others must know that {} has failed", name(id)));
+  wait_until(violation, within, fmt::format("all others must know that {} has failed", name(id)));
 }
 
-void Group::expect_patience(NodeId id, Duration crash, std::size_t least, std::size_t most) const {
+void Group::expect_suspicion_timeout(NodeId id, Duration crash, std::size_t least,
+                                     std::size_t most) const {
   const auto suspected = first({id, Status::suspect}, crash);
   const auto failed = first({id, Status::failed}, crash);
   if (!suspected || !failed) {
@@ -188,7 +189,7 @@ void Group::expect_no_change(Duration time, const std::string& because) {
 }
 
 /// Compares the view of a member with its last one.
-std::string Group::wrong_change(NodeId at, const SwimView& view) {
+std::string Group::check_transition(NodeId at, const SwimView& view) {
   const auto before = std::exchange(shown_[{at, world_.lives(at)}], view.members);
   const auto& reported = reported_[{at, world_.lives(at)}];
   for (const auto& [id, is] : view.members) {
@@ -202,12 +203,13 @@ std::string Group::wrong_change(NodeId at, const SwimView& view) {
                          name(id), left_.at(id), name(at), belief(status, id), number);
     }
     if (!before.contains(id)) continue;
-    const Known was = before.at(id);
+    const MemberState was = before.at(id);
     if (number > was.incarnation || (number == was.incarnation && status >= was.status)) continue;
     const auto gone = is_present(was.status) ? std::nullopt : first({id, was.status});
     if (gone && world_.now() > gone->at + periods(99)) continue;  // it may have forgotten that
     return fmt::format(
-        "only newer news may change a view. {} {}, with number {}; but then it {}, with number {} "
+        "only a newer update may change a view. {} {}, with number {}; but then it {}, with number "
+        "{} "
         "(5b.4)",
         name(at), belief(was.status, id), was.incarnation, belief(status, id), number);
   }
@@ -216,8 +218,8 @@ std::string Group::wrong_change(NodeId at, const SwimView& view) {
 
 std::string Group::missing_report() const {
   for (const auto& [what, since] : unreported_) {
-    const auto [at, life, about] = what;
-    if (!world_.is_up(at) || world_.lives(at) != life) continue;
+    const auto [at, incarnation, about] = what;
+    if (!world_.is_up(at) || world_.lives(at) != incarnation) continue;
     // Outputs may wait for the disk, and then for the end of a pause.
     if (active_.at(at) < since + 50ms || active_.at(at) == world_.now()) continue;
     return fmt::format(
@@ -227,7 +229,7 @@ std::string Group::missing_report() const {
   return "";
 }
 
-std::string Group::wrong_number() {
+std::string Group::check_incarnations() {
   std::vector<std::pair<NodeId, SwimView>> changed;
   for (const NodeId id : ids_) {
     if (!world_.is_up(id) ||
@@ -242,7 +244,7 @@ std::string Group::wrong_number() {
     changed.emplace_back(id, std::move(view));
   }
   for (const auto& [at, view] : changed) {
-    if (std::string what = wrong_change(at, view); !what.empty()) return what;
+    if (std::string what = check_transition(at, view); !what.empty()) return what;
     for (const auto& [id, known] : view.members) {
       if (known.incarnation <= highest_[id]) continue;
       return fmt::format(

@@ -31,8 +31,8 @@ inline sim::WorldOptions with_latency(Duration latency) {
 /// The members of one group, and what they report about each other. Fails the world when somebody
 /// knows a higher incarnation number of a member than the member itself has ever shown (5b.4). So
 /// no member may crash in the middle of a handler, where it may have raised its number.
-/// It also fails the world when older news replaces newer news, a report is no change, a change is
-/// not reported, or a member that has left says that it is alive.
+/// It also fails the world when an older update replaces a newer update, a report is no change, a
+/// change is not reported, or a member that has left says that it is alive.
 class Group {
  public:
   /// Adds `size` members. The first one is the seed of all.
@@ -49,9 +49,9 @@ class Group {
   }
 
   // The limits of the rules, for the present size.
-  Duration time_for_news() const;    // 5b.5
-  Duration time_to_fail() const;     // 5b.3
-  Duration time_to_reunite() const;  // 5b.8
+  Duration dissemination_time() const;  // 5b.5
+  Duration detection_time() const;      // 5b.3
+  Duration rejoin_time() const;         // 5b.8
 
   /// Asks a member to leave. From now on nobody may know it as present.
   void leave(NodeId id);
@@ -59,18 +59,19 @@ class Group {
   void restart(NodeId id);
 
   /// Runs until each member knows and has reported exactly those that are here.
-  void expect_together(Duration within);
+  void expect_convergence(Duration within);
   /// Runs until all others know that this member has failed.
   void expect_failed(NodeId id, Duration within);
   /// Expects that the others have suspected a member that crashed at this time, and have given it
   /// from about `least` to `most` periods to refute.
-  void expect_patience(NodeId id, Duration crash, std::size_t least, std::size_t most) const;
+  void expect_suspicion_timeout(NodeId id, Duration crash, std::size_t least,
+                                std::size_t most) const;
   /// Runs for this time. Nobody may report anything.
   void expect_no_change(Duration time, const std::string& because);
 
   /// What `at` shows about `about`. Nothing if it does not know it.
   std::optional<Status> status(NodeId at, NodeId about) const;
-  std::uint64_t own_number(NodeId id) const;
+  std::uint64_t own_incarnation(NodeId id) const;
 
   struct Report {
     Duration at;
@@ -81,28 +82,29 @@ class Group {
   std::optional<Report> first(const Changed& change, Duration since = {}) const;
   const std::vector<Report>& reports() const { return reports_; }
 
-  /// Runs until `wrong` returns nothing. Otherwise fails with its last sentence.
-  void wait_until(const std::function<std::string()>& wrong, Duration within,
+  /// Runs until `violation` returns nothing. Otherwise fails with its last sentence.
+  void wait_until(const std::function<std::string()>& violation, Duration within,
                   const std::string& expected);
 
  private:
-  bool is_here(NodeId id) const { return world_.is_up(id) && !left_.contains(id); }
-  std::string wrong_view(NodeId at) const;
-  std::string wrong_change(NodeId at, const SwimView& view);
-  std::string wrong_number();
+  bool is_active(NodeId id) const { return world_.is_up(id) && !left_.contains(id); }
+  std::string check_view(NodeId at) const;
+  std::string check_transition(NodeId at, const SwimView& view);
+  std::string check_incarnations();
   std::string missing_report() const;
-  void hear(NodeId by, const Changed& change);
+  void on_output(NodeId by, const Changed& change);
 
   sim::World& world_;
   SwimConfig config_;
   std::vector<NodeId> ids_;
   std::map<NodeId, std::uint64_t> left_;  // with its highest number at that time
   std::vector<Report> reports_;
-  /// By member and life: the last status of each other member that it has reported.
+  /// By member and incarnation: the last status of each other member that it has reported.
   std::map<std::pair<NodeId, std::uint64_t>, std::map<NodeId, Status>> reported_;
-  /// By member and life: its view at the last look.
-  std::map<std::pair<NodeId, std::uint64_t>, std::map<NodeId, Known>> shown_;
-  /// By member, life and other member: since when the view shows another status than the reports.
+  /// By member and incarnation: its view at the last look.
+  std::map<std::pair<NodeId, std::uint64_t>, std::map<NodeId, MemberState>> shown_;
+  /// By member, incarnation and other member: since when the view shows another status than the
+  /// reports.
   std::map<std::tuple<NodeId, std::uint64_t, NodeId>, Duration> unreported_;
   std::map<NodeId, std::uint64_t> highest_;  // each member's highest number, in its own view
   std::map<NodeId, std::uint64_t> handled_;  // how many handlers had run at the last look

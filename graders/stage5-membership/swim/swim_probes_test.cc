@@ -17,9 +17,9 @@ namespace {
 using grading::cut;
 
 /// Only `way` reaches `target`, and it is one of the relays, because there are no others.
-void leave_one_way(World& world, std::size_t size, std::size_t relays) {
+void leave_one_path(World& world, std::size_t size, std::size_t relays) {
   Group group(world, size, {.relays = relays});
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   const NodeId target = group.ids()[1];
   const NodeId way = group.ids().back();
   std::vector<NodeId> others = group.ids();
@@ -30,9 +30,9 @@ void leave_one_way(World& world, std::size_t size, std::size_t relays) {
 }
 
 /// All messages to one member take most of a period. A relay's answer may come too late.
-void be_slow(World& world) {
+void delay_one_member(World& world) {
   Group group(world, 5);
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   const NodeId slow = group.ids()[1];
   world.delay([=](const sim::Envelope& message) { return message.to == slow; }, 700ms);
   group.expect_no_change(group.periods(50), "all answers of " + name(slow) +
@@ -43,26 +43,28 @@ void be_slow(World& world) {
 /// and one of the targets crashes.
 void share_two_relays(World& world) {
   Group group(world, 12, {.relays = 10});
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   const std::vector<NodeId> apart(group.ids().begin() + 2, group.ids().end());
   cut(world, apart, apart);
   group.expect_no_change(group.periods(10), "two relays reach all members (5b.2)");
   const NodeId victim = apart.back();
   world.crash(victim);
-  const auto wrong = [&] { return group.first({victim, Status::suspect}) ? "" : "nobody does"; };
+  const auto violation = [&] {
+    return group.first({victim, Status::suspect}) ? "" : "nobody does";
+  };
   group.wait_until(
-      wrong, group.periods(2 * 12 + 1),
+      violation, group.periods(2 * 12 + 1),
       "somebody must suspect " + name(victim) + ", because no relay reaches it (5b.2)");
 }
 
 /// Only one member can be the relay: the target cannot, and the others have failed or left.
 void leave_one_relay(World& world) {
   Group group(world, 6, {.relays = 1});
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   group.leave(group.ids()[5]);
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   for (std::size_t i = 3; i < 6; ++i) world.crash(group.ids()[i]);
-  group.expect_together(group.time_to_fail() + group.periods(2 * 6));
+  group.expect_convergence(group.detection_time() + group.periods(2 * 6));
   world.run_for(group.periods(20));
   cut(world, {group.ids()[1]}, {group.ids()[2]});
   group.expect_no_change(group.periods(40),
@@ -73,7 +75,7 @@ void leave_one_relay(World& world) {
 /// at all moments of its period, even while it probes the same target.
 void ask_a_busy_relay(World& world) {
   Group group(world, 3, {.protocol_period = 170ms, .ping_timeout = 50ms});
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   world.skew_clock(group.ids()[0], -30'000);
   cut(world, {group.ids()[1]}, {group.ids()[2]});
   group.expect_no_change(group.periods(200), name(group.ids()[0]) + " reaches all (5b.2)");
@@ -83,7 +85,7 @@ void ask_a_busy_relay(World& world) {
 /// period. A few members may be in the middle of something else.
 void count_relays(World& world, std::size_t relays) {
   Group group(world, 9, {.relays = relays});
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   world.run_for(group.periods(40) + 100ms);
   std::map<NodeId, Duration> begun;
   std::map<NodeId, std::set<NodeId>> targets;
@@ -100,28 +102,28 @@ void count_relays(World& world, std::size_t relays) {
       << "of 9 members ask more than " << relays << " relays when a probe has no answer (5b.2)";
 }
 
-GRADED_TEST(Swim, OneBrokenLink, 2,
+GRADED_TEST(Swim, IndirectProbes, 2,
             "a prober asks `relays` others, and suspects its target only if none of them gets an "
             "answer in time (5b.2)") {
   for (const std::size_t size : {3U, 4U, 7U}) {
-    for (const bool both_ways : {true, false}) {
+    for (const bool read_modes : {true, false}) {
       simulate({.options = quiet}, [=](World& world) {
         Group group(world, size);
-        group.expect_together(group.time_for_news());
+        group.expect_convergence(group.dissemination_time());
         const NodeId one = group.ids()[0];
         const NodeId other = group.ids()[1];
         world.cut_one_way(one, other);
-        if (both_ways) world.cut_one_way(other, one);
+        if (read_modes) world.cut_one_way(other, one);
         group.expect_no_change(group.periods(50), "only the link between " + name(one) + " and " +
                                                       name(other) + " is broken (5b.2)");
         world.crash(group.ids()[2]);
-        group.expect_failed(group.ids()[2], group.time_to_fail() + group.time_for_news());
+        group.expect_failed(group.ids()[2], group.detection_time() + group.dissemination_time());
       });
     }
   }
-  simulate({.options = quiet}, [](World& world) { leave_one_way(world, 4, 3); });
-  simulate({.options = quiet}, [](World& world) { leave_one_way(world, 7, 5); });
-  simulate({.options = quiet}, be_slow);
+  simulate({.options = quiet}, [](World& world) { leave_one_path(world, 4, 3); });
+  simulate({.options = quiet}, [](World& world) { leave_one_path(world, 7, 5); });
+  simulate({.options = quiet}, delay_one_member);
   simulate({.options = quiet}, leave_one_relay);
   simulate({.options = with_latency(23ms)}, ask_a_busy_relay);
   simulate({.options = quiet, .runs = 3}, share_two_relays);
@@ -131,10 +133,10 @@ GRADED_TEST(Swim, OneBrokenLink, 2,
 }
 
 /// Fails the world when one of the probers sends nothing to one of the targets for more than
-/// 2 n - 1 periods, during `play`.
+/// 2 n - 1 periods, during `run_scenario`.
 void watch_probes(World& world, const Group& group, std::size_t n,
                   const std::vector<NodeId>& probers, const std::vector<NodeId>& targets,
-                  const std::function<void()>& play) {
+                  const std::function<void()>& run_scenario) {
   std::map<std::pair<NodeId, NodeId>, Duration> probed;  // when a prober last sent to a target
   for (const NodeId prober : probers) {
     for (const NodeId target : targets) probed[{prober, target}] = world.now();
@@ -151,18 +153,18 @@ void watch_probes(World& world, const Group& group, std::size_t n,
     if (probed.contains({sent.from, sent.to})) note_probe(sent.from, sent.to);
     return false;  // it only watches
   });
-  play();
+  run_scenario();
   world.heal();
   for (const auto& [link, last] : probed) note_probe(link.first, link.second);
 }
 
 /// A crashed member gets nothing but probes: it asks nothing, and there are no relays. Suspicions
 /// last very long, so the others keep probing it.
-const SwimConfig patient = {.relays = 0, .suspicion_periods = 10'000};
+const SwimConfig long_suspicions = {.relays = 0, .suspicion_periods = 10'000};
 
 void probe_a_suspect(World& world) {
-  Group group(world, 8, patient);
-  group.expect_together(group.time_for_news());
+  Group group(world, 8, long_suspicions);
+  group.expect_convergence(group.dissemination_time());
   const NodeId victim = group.ids().back();
   world.crash(victim);
   watch_probes(world, group, 8, {group.ids().begin(), group.ids().end() - 1}, {victim},
@@ -171,8 +173,8 @@ void probe_a_suspect(World& world) {
 
 /// One member leaves and returns again and again, in the middle of the others' rounds.
 void probe_while_one_leaves(World& world) {
-  Group group(world, 10, patient);
-  group.expect_together(group.time_for_news());
+  Group group(world, 10, long_suspicions);
+  group.expect_convergence(group.dissemination_time());
   const std::vector<NodeId> probers(group.ids().begin(), group.ids().begin() + 4);
   const NodeId leaver = group.ids()[4];
   const std::vector<NodeId> victims(group.ids().begin() + 5, group.ids().end());
@@ -188,9 +190,9 @@ void probe_while_one_leaves(World& world) {
 }
 
 /// Two sides hear of each other only through one member. So they suspect and refute all the time.
-void probe_while_news_comes(World& world) {
-  Group group(world, 7, patient);
-  group.expect_together(group.time_for_news());
+void probe_during_updates(World& world) {
+  Group group(world, 7, long_suspicions);
+  group.expect_convergence(group.dissemination_time());
   const std::vector<NodeId> probers(group.ids().begin() + 1, group.ids().begin() + 4);
   const std::vector<NodeId> targets(group.ids().begin() + 4, group.ids().end());
   // Unlike a cut, this rule lets watch_probes() see the messages.
@@ -207,15 +209,15 @@ void probe_while_news_comes(World& world) {
 /// Two of ten members remain. They spend no periods on the others.
 void probe_the_last_one(World& world, bool have_left) {
   Group group(world, 10, {.relays = 0});
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   for (std::size_t i = 9; i >= 2; --i) {
     if (have_left) {
       group.leave(group.ids()[i]);
-      group.expect_together(group.time_to_reunite());
+      group.expect_convergence(group.rejoin_time());
     }
     world.crash(group.ids()[i]);
   }
-  group.expect_together(group.time_to_fail() + group.periods(2 * 10));
+  group.expect_convergence(group.detection_time() + group.periods(2 * 10));
   world.run_for(group.periods(10));
   watch_probes(world, group, 2, {group.ids()[0]}, {group.ids()[1]},
                [&] { world.run_for(group.periods(40)); });
@@ -223,8 +225,8 @@ void probe_the_last_one(World& world, bool have_left) {
 
 /// Most members leave at once. The rounds that have begun spend no periods on them.
 void probe_after_many_have_left(World& world, std::size_t wait) {
-  Group group(world, 18, patient);
-  group.expect_together(group.time_for_news());
+  Group group(world, 18, long_suspicions);
+  group.expect_convergence(group.dissemination_time());
   const NodeId prober = group.ids()[0];
   const std::vector<NodeId> victims = {group.ids()[1], group.ids()[2]};
   const std::vector<NodeId> leavers(group.ids().begin() + 3, group.ids().end());
@@ -232,7 +234,7 @@ void probe_after_many_have_left(World& world, std::size_t wait) {
   for (const NodeId id : leavers) group.leave(id);
   const auto is_known = [&](NodeId id) { return group.status(prober, id) == Status::left; };
   const auto knows_all = [&] { return std::ranges::all_of(leavers, is_known); };
-  if (!world.run_until(knows_all, group.time_for_news())) return;  // it may show none of them
+  if (!world.run_until(knows_all, group.dissemination_time())) return;  // it may show none of them
   watch_probes(world, group, 3, {prober}, victims, [&] { world.run_for(group.periods(15)); });
 }
 
@@ -240,7 +242,7 @@ GRADED_TEST(Swim, EveryMemberIsProbed, 2,
             "a member probes each other one at least once in 2 n - 1 periods, even a suspected one "
             "(5b.1)") {
   simulate({.options = quiet}, probe_a_suspect);
-  simulate({.options = quiet, .runs = 4}, probe_while_news_comes);
+  simulate({.options = quiet, .runs = 4}, probe_during_updates);
   simulate({.options = quiet, .runs = 5}, probe_while_one_leaves);
   for (const std::size_t wait : {0U, 3U, 6U, 9U, 12U, 15U}) {
     simulate({.options = quiet}, [=](World& world) { probe_after_many_have_left(world, wait); });

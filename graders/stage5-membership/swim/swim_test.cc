@@ -1,6 +1,6 @@
 // Part 5b: members find out which others are up, with few messages. Begin with this file. Then read
-// swim_probes_test.cc (who probes whom), swim_news_test.cc (which news counts),
-// swim_returns_test.cc (members that were away) and swim_traffic_test.cc (how much they send).
+// swim_probes_test.cc (who probes whom), swim_dissemination_test.cc (which update counts),
+// swim_rejoin_test.cc (members that were away) and swim_traffic_test.cc (how much they send).
 // Group (swim_group.h) is the group.
 
 #include "graders/stage5-membership/swim/swim_group.h"
@@ -11,15 +11,15 @@ namespace {
 
 using grading::simulate_untraced;
 
-GRADED_TEST(Swim, TheyFindEachOther, 2,
+GRADED_TEST(Swim, JoinThroughASeed, 2,
             "members that know one seed find all others, and stay together (5b.5, 5b.7)") {
   for (const std::size_t size : {1U, 2U, 3U, 5U, 10U, 20U}) {
     simulate({.options = quiet}, [=](World& world) {
       Group group(world, size);
-      group.expect_together(group.time_for_news());
+      group.expect_convergence(group.dissemination_time());
       group.expect_no_change(group.periods(30), "all members are up");
       group.add();
-      group.expect_together(group.time_for_news());
+      group.expect_convergence(group.dissemination_time());
       for (const NodeId id : group.ids()) {
         for (const SwimOutput& output : world.outputs<SwimOutput>(id)) {
           EXPECT_FALSE(std::get<Changed>(output).node == id)
@@ -32,49 +32,49 @@ GRADED_TEST(Swim, TheyFindEachOther, 2,
 
 void crash_one(World& world, std::size_t size, const SwimConfig& config) {
   Group group(world, size, config);
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   const Duration crash = world.now();
   const NodeId victim = group.ids().back();
   world.crash(victim);
-  group.expect_failed(victim, group.time_to_fail());
-  group.expect_patience(victim, crash, config.suspicion_periods, config.suspicion_periods);
-  group.expect_together(1ms);  // outputs may wait for the disk
+  group.expect_failed(victim, group.detection_time());
+  group.expect_suspicion_timeout(victim, crash, config.suspicion_periods, config.suspicion_periods);
+  group.expect_convergence(1ms);  // outputs may wait for the disk
 }
 
 /// Of three members, only `accuser` cannot reach `victim`. As soon as `witness` has heard of the
 /// suspicion, it is alone.
 void crash_the_accuser(World& world) {
   Group group(world, 3, {.relays = 0});
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   const NodeId witness = group.ids()[0];
   const NodeId accuser = group.ids()[1];
   const NodeId victim = group.ids()[2];
   world.cut_one_way(accuser, victim).cut_one_way(victim, accuser);
   world.run_until([&] { return group.status(witness, victim) == Status::suspect; },
-                  group.time_to_fail());
+                  group.detection_time());
   world.crash(accuser).crash(victim);
-  group.expect_failed(victim, group.time_to_fail());
+  group.expect_failed(victim, group.detection_time());
 }
 
 /// A member refutes a suspicion, and crashes before the time of that suspicion is over.
 void crash_after_a_refutation(World& world) {
   Group group(world, 2, {.suspicion_periods = 40});
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   const NodeId victim = group.ids().back();
   world.isolate(victim).run_for(group.periods(6)).heal().run_for(group.periods(10));
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   const Duration crash = world.now();
   world.crash(victim);
-  group.expect_failed(victim, group.time_to_fail());
-  group.expect_patience(victim, crash, 40, 40);
+  group.expect_failed(victim, group.detection_time());
+  group.expect_suspicion_timeout(victim, crash, 40, 40);
 }
 
-GRADED_TEST(Swim, TheCrashedFail, 2,
+GRADED_TEST(Swim, CrashesAreDetected, 2,
             "a member that crashes is suspected for `suspicion_periods` periods, and then it has "
             "failed, whoever suspected it (5b.3)") {
-  const SwimConfig hasty = {
+  const SwimConfig premature = {
       .protocol_period = 400ms, .ping_timeout = 80ms, .suspicion_periods = 15};
-  for (const SwimConfig& config : {SwimConfig(), hasty}) {
+  for (const SwimConfig& config : {SwimConfig(), premature}) {
     for (const std::size_t size : {2U, 3U, 5U, 10U}) {
       simulate({.options = quiet}, [&](World& world) { crash_one(world, size, config); });
     }
@@ -83,55 +83,56 @@ GRADED_TEST(Swim, TheCrashedFail, 2,
   simulate({.options = quiet}, crash_after_a_refutation);
 }
 
-GRADED_TEST(Swim, NewsReachesAll, 2,
+GRADED_TEST(Swim, Dissemination, 2,
             "50 members learn of a new member, and of a crash, within a few periods (5b.5)") {
   simulate_untraced(quiet, [](World& world) {
     Group group(world, 50);
-    group.expect_together(group.time_for_news());
+    group.expect_convergence(group.dissemination_time());
     // By now each member has begun a round with all others.
     group.expect_no_change(group.periods(100), "all members are up");
     const NodeId victim = group.ids()[20];
     world.crash(victim);
-    group.expect_failed(victim, group.time_to_fail());
+    group.expect_failed(victim, group.detection_time());
     group.add();
-    group.expect_together(group.time_for_news());
+    group.expect_convergence(group.dissemination_time());
   });
 }
 
 /// The goodbye arrives when the member has failed for the others, with the same number.
 void leave_too_slowly(World& world) {
   Group group(world, 3);
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   const NodeId leaver = group.ids()[1];
   world.delay([=](const sim::Envelope& sent) { return sent.from == leaver; }, 30s);
   group.leave(leaver);
-  world.run_for(30s + group.time_for_news());
+  world.run_for(30s + group.dissemination_time());
   for (const NodeId id : {group.ids()[0], group.ids()[2]}) {
     EXPECT_TRUE(group.status(id, leaver).value_or(Status::left) == Status::left)
-        << name(id) << " must know that " << name(leaver) << " has left, even if the news is late; "
+        << name(id) << " must know that " << name(leaver)
+        << " has left, even if the update is late; "
         << "it shows another status (5b.4, 5b.9)";
   }
 }
 
-GRADED_TEST(Swim, WhoLeavesHasNotFailed, 1,
+GRADED_TEST(Swim, GracefulLeave, 1,
             "all others learn that a member has left, and never take it for failed (5b.9)") {
   for (const std::size_t size : {2U, 5U, 10U}) {
     for (const std::size_t place : {1U, 0U}) {  // the first member is the only seed
       simulate({.options = quiet}, [=](World& world) {
         Group group(world, size);
-        group.expect_together(group.time_for_news());
+        group.expect_convergence(group.dissemination_time());
         const NodeId leaver = group.ids()[place];
         group.leave(leaver);
-        group.expect_together(group.time_for_news());
-        world.crash(leaver).run_for(group.time_to_fail());
+        group.expect_convergence(group.dissemination_time());
+        world.crash(leaver).run_for(group.detection_time());
         if (const auto failed = group.first({leaver, Status::failed})) {
           grading::fail(name(leaver) + " has left, but " + name(failed->by) +
                         " reports that it has failed (5b.9)");
         }
         group.restart(leaver);
-        group.expect_together(group.time_to_reunite());
+        group.expect_convergence(group.rejoin_time());
         world.crash(leaver).restart(leaver);
-        group.leave(leaver);  // before it has heard of its earlier life
+        group.leave(leaver);  // before it has heard of its earlier incarnation
         world.run_for(group.periods(5));
       });
     }

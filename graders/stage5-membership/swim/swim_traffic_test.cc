@@ -6,7 +6,7 @@ namespace {
 
 void measure_the_load(World& world, std::size_t size, const SwimConfig& config) {
   Group group(world, size, config);
-  group.expect_together(group.time_for_news());
+  group.expect_convergence(group.dissemination_time());
   world.run_for(group.periods(40));
   const std::size_t periods = 20;
   double messages = 0;

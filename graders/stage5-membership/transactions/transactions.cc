@@ -48,16 +48,17 @@ Transactions::Transactions(sim::World& world, std::size_t participants, bool thr
   for (const NodeId id : participants_) {
     world.add(id, [config] { return make_participant(config); });
   }
-  const auto hear = [this](NodeId id, const Decided& decided) {
-    told_.emplace(id, decided.number);
+  const auto on_output = [this](NodeId id, const Decided& decided) {
+    reported_.emplace(id, decided.number);
     const std::string problem = decide(id, decided);
     if (!problem.empty()) world_.fail("all nodes decide the same", problem);
   };
   for (const NodeId id : world.ids()) {
-    world.listen<Output>(id, [=](const Output& output) { hear(id, std::get<Decided>(output)); });
+    world.listen<Output>(id,
+                         [=](const Output& output) { on_output(id, std::get<Decided>(output)); });
   }
   world.always("participants show the values of committed transactions",
-               [this] { return look_at_values(); });
+               [this] { return check_values(); });
 }
 
 std::vector<NodeId> Transactions::others(NodeId than) const {
@@ -113,22 +114,22 @@ std::string Transactions::decide(NodeId by, const Decided& decided) {
   return "";
 }
 
-std::string Transactions::look_at_values() {
+std::string Transactions::check_values() {
   for (const NodeId id : participants_) {
     // Until its records are durable, a participant may still forget what it shows.
     if (!world_.is_up(id) || !world_.is_durable(id)) continue;
-    if (looked_at_[id] == world_.handled(id)) continue;
-    looked_at_[id] = world_.handled(id);
+    if (checked_at_[id] == world_.handled(id)) continue;
+    checked_at_[id] = world_.handled(id);
     for (const auto& [key, value] : world_.view<ParticipantView>(id).values) {
-      const std::string problem = look_at(id, key, value);
+      const std::string problem = check_node(id, key, value);
       if (!problem.empty()) return problem;
     }
   }
   return "";
 }
 
-std::string Transactions::look_at(NodeId participant, const std::string& key,
-                                  const std::string& value) {
+std::string Transactions::check_node(NodeId participant, const std::string& key,
+                                     const std::string& value) {
   std::vector<std::string>& shown = shown_[participant][key];
   if (!shown.empty() && shown.back() == value) return "";
   const std::uint64_t number = transaction_of(value);
@@ -159,13 +160,13 @@ bool Transactions::is_locked(NodeId participant, const std::string& key) const {
 
 void Transactions::wait_until_locked(const std::string& key, const std::vector<NodeId>& at) {
   for (const NodeId id : at) {
-    if (world_.run_until([&] { return is_locked(id, key); }, enough())) continue;
+    if (world_.run_until([&] { return is_locked(id, key); }, bound())) continue;
     fail(fmt::format("expected {} to vote yes, and to show {} in View::locked; it has not (5e.4)",
                      name(id), in_quotes(key)));
   }
 }
 
-std::string Transactions::what_is_open() const {
+std::string Transactions::unfinished() const {
   for (const NodeId id : participants_) {
     if (!world_.is_up(id)) continue;
     const auto locked = world_.view<ParticipantView>(id).locked;
@@ -173,7 +174,7 @@ std::string Transactions::what_is_open() const {
       return fmt::format("{} still locks {}", name(id), in_quotes(*locked.begin()));
   }
   for (const auto& [number, begun] : begun_) {
-    if (!world_.is_up(coordinator) || begun.life != world_.lives(coordinator)) continue;
+    if (!world_.is_up(coordinator) || begun.incarnation != world_.lives(coordinator)) continue;
     if (!has_decided(coordinator, number)) {
       return fmt::format("the coordinator has not decided transaction {}", number);
     }
@@ -181,14 +182,14 @@ std::string Transactions::what_is_open() const {
   return "";
 }
 
-void Transactions::wait_until_over() {
+void Transactions::wait_until_decided() {
   world_.run_for(config_.timeout);  // messages that are still in flight may lock a key
-  if (world_.run_until([this] { return what_is_open().empty(); }, enough())) {
+  if (world_.run_until([this] { return unfinished().empty(); }, bound())) {
     world_.run_for(config_.timeout);  // outputs wait for the disk
     return;
   }
   fail(fmt::format("expected every transaction to end within {}; {} (5e.6)",
-                   erase::duration_text(enough()), what_is_open()));
+                   erase::duration_text(bound()), unfinished()));
 }
 
 bool Transactions::is_committed(std::uint64_t transaction) const {
@@ -211,11 +212,11 @@ void Transactions::expect_committed(std::uint64_t transaction, const std::string
     fail(fmt::format("expected transaction {} to commit, because {}; it has aborted (5e.1)",
                      transaction, why));
   }
-  const auto& [key, participants, life] = begun_.at(transaction);
+  const auto& [key, participants, incarnation] = begun_.at(transaction);
   for (const NodeId id : participants) {
     // A crash may come between a participant's record and its output.
     const bool may_be_silent = world_.lives(id) > 1 || value(id, key) != value_of(transaction);
-    if (!may_be_silent && !told_.contains({id, transaction})) {
+    if (!may_be_silent && !reported_.contains({id, transaction})) {
       fail(
           fmt::format("{} must tell its application that transaction {} has committed; it only "
                       "shows the value (5e.1)",
@@ -246,14 +247,14 @@ void Transactions::expect_all_or_nothing() const {
 
 std::uint64_t Transactions::expect_progress(const std::string& key) {
   const std::uint64_t transaction = write(key);
-  wait_until_over();
+  wait_until_decided();
   expect_committed(transaction, "no fault is left, and no other transaction is open");
   return transaction;
 }
 
 void Transactions::expect_silence() {
-  const std::uint64_t messages = world_.run_for(enough()).delivered();
-  EXPECT_EQ(world_.run_for(enough()).delivered(), messages)
+  const std::uint64_t messages = world_.run_for(bound()).delivered();
+  EXPECT_EQ(world_.run_for(bound()).delivered(), messages)
       << "messages; no node may send more, long after all transactions have ended (5e.6)";
 }
 

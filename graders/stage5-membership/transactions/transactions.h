@@ -49,7 +49,7 @@ class Transactions {
   std::vector<NodeId> others(NodeId than) const;
 
   /// How long a transaction may take when no fault is left (5e.6).
-  Duration enough() const { return 30 * config_.timeout; }
+  Duration bound() const { return 30 * config_.timeout; }
 
   /// Begins a transaction that writes this key at these participants; by default, at all. Its value
   /// is value_of() the transaction. Returns its number.
@@ -66,7 +66,7 @@ class Transactions {
   void wait_until_locked(const std::string& key, const std::vector<NodeId>& at);
 
   /// Runs until every transaction has ended, and no participant that is up has a locked key.
-  void wait_until_over();
+  void wait_until_decided();
 
   /// Whether some node has decided to commit the transaction. A value that a participant shows
   /// counts, too.
@@ -94,7 +94,7 @@ class Transactions {
   struct Begun {
     std::string key;
     std::vector<NodeId> participants;
-    std::uint64_t life = 0;  // of the coordinator
+    std::uint64_t incarnation = 0;  // of the coordinator
   };
   struct Decision {
     bool committed = false;
@@ -103,9 +103,9 @@ class Transactions {
 
   std::uint64_t begin(const std::string& key, std::vector<Write> writes);
   std::string decide(NodeId by, const Decided& decided);
-  std::string look_at_values();
-  std::string look_at(NodeId participant, const std::string& key, const std::string& value);
-  std::string what_is_open() const;
+  std::string check_values();
+  std::string check_node(NodeId participant, const std::string& key, const std::string& value);
+  std::string unfinished() const;
 
   sim::World& world_;
   Config config_;
@@ -113,8 +113,9 @@ class Transactions {
   std::uint64_t last_number_ = 0;
   std::map<std::uint64_t, Begun> begun_;
   std::map<std::uint64_t, Decision> decisions_;
-  std::set<std::pair<NodeId, std::uint64_t>> told_;  // who has had an output for which transaction
-  std::map<NodeId, std::uint64_t> looked_at_;  // World::handled() of a participant, at that time
+  std::set<std::pair<NodeId, std::uint64_t>>
+      reported_;                                // who has had an output for which transaction
+  std::map<NodeId, std::uint64_t> checked_at_;  // World::handled() of a participant, at that time
   std::map<NodeId, std::map<std::string, std::vector<std::string>>> shown_;
 };
 

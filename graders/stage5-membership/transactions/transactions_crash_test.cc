@@ -17,11 +17,11 @@ void crash_after_the_decision(World& world, Duration later) {
   for (int i = 0; i < 4; ++i) {
     world.slow_disk(crashes, 40ms);  // time for several records
     const std::uint64_t transaction = transactions.write("a");
-    world.run_until([&] { return transactions.is_committed(transaction); }, transactions.enough());
+    world.run_until([&] { return transactions.is_committed(transaction); }, transactions.bound());
     grading::cut(world, {crashes}, transactions.others(crashes));
     world.run_for(later).crash(crashes).slow_disk(crashes, 500us).restart(crashes);
-    world.run_for(transactions.enough()).heal();
-    transactions.wait_until_over();
+    world.run_for(transactions.bound()).heal();
+    transactions.wait_until_decided();
     transactions.expect_committed(transaction, "all participants have voted yes");
   }
   transactions.expect_progress("a");
@@ -44,7 +44,7 @@ std::vector<std::uint64_t> decide_without(World& world, Transactions& transactio
   world.cut_one_way(coordinator, late);
   grading::cut(world, {late}, transactions.others(late));
   const auto is_committed = [&](std::uint64_t one) { return transactions.is_committed(one); };
-  world.run_until([&] { return std::ranges::all_of(both, is_committed); }, transactions.enough());
+  world.run_until([&] { return std::ranges::all_of(both, is_committed); }, transactions.bound());
   return both;
 }
 
@@ -64,15 +64,15 @@ GRADED_TEST(TwoPhase, ADecisionSurvivesACrash, 1,
     world.slow_disk(coordinator, 40ms);  // time for several records
     const std::vector<std::uint64_t> both = decide_without(world, transactions, late);
     world.crash(coordinator).slow_disk(coordinator, 500us).restart(coordinator);
-    world.heal_one_way(coordinator, late).run_for(transactions.enough()).heal();
-    transactions.wait_until_over();
+    world.heal_one_way(coordinator, late).run_for(transactions.bound()).heal();
+    transactions.wait_until_decided();
     expect_both_committed(transactions, both);
     transactions.expect_progress("a");
     transactions.expect_silence();
   });
 }
 
-GRADED_TEST(TwoPhase, ALateParticipantIsTold, 1,
+GRADED_TEST(TwoPhase, ALateParticipantLearnsTheDecision, 1,
             "a participant learns an old decision, even if the coordinator has restarted since "
             "(5e.6)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
@@ -85,15 +85,15 @@ GRADED_TEST(TwoPhase, ALateParticipantIsTold, 1,
     transactions.write("c", transactions.others(late));  // ends, and the others stay open
     world.run_for(2s).crash(coordinator).restart(coordinator);
     world.heal_one_way(coordinator, late).restart(late);
-    world.run_for(transactions.enough()).heal();
-    transactions.wait_until_over();
+    world.run_for(transactions.bound()).heal();
+    transactions.wait_until_decided();
     expect_both_committed(transactions, both);
     transactions.expect_progress("a");
     transactions.expect_silence();
   });
 }
 
-GRADED_TEST(TwoPhase, InDoubtTheyWait, 1,
+GRADED_TEST(TwoPhase, InDoubtParticipantsBlock, 1,
             "participants that have voted yes do not decide without the coordinator (5e.7)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Transactions transactions(world, 3);
@@ -110,7 +110,7 @@ GRADED_TEST(TwoPhase, InDoubtTheyWait, 1,
            "free (5e.4, 5e.7)");
     }
     world.restart(coordinator);
-    transactions.wait_until_over();
+    transactions.wait_until_decided();
     transactions.expect_progress("a");
   });
 }
@@ -121,12 +121,12 @@ void lose_the_decision(World& world) {
   const std::uint64_t transaction = transactions.write("a");
   transactions.wait_until_locked("a", transactions.participants());
   for (const NodeId id : transactions.participants()) world.cut_one_way(coordinator, id);
-  world.run_for(2 * transactions.enough()).heal();
-  transactions.wait_until_over();
+  world.run_for(2 * transactions.bound()).heal();
+  transactions.wait_until_decided();
   transactions.expect_committed(transaction, "all participants have voted yes");
 }
 
-GRADED_TEST(TwoPhase, NobodyWaitsForever, 1,
+GRADED_TEST(TwoPhase, Termination, 1,
             "a transaction ends although a participant is down, a message was lost, or the "
             "coordinator has crashed (5e.6)") {
   simulate({.options = limited}, lose_the_decision);
@@ -136,27 +136,27 @@ GRADED_TEST(TwoPhase, NobodyWaitsForever, 1,
     transactions.wait_until_locked("a", transactions.participants());
     world.crash(coordinator).restart(coordinator).crash(transactions.participants()[1]);
     transactions.write("b");
-    transactions.wait_until_over();
+    transactions.wait_until_decided();
   });
   simulate({.options = limited}, [](World& world) {
     Transactions transactions(world, 3);
     for (const NodeId down : transactions.participants()) {
       world.crash(down);
       transactions.write("a");
-      transactions.wait_until_over();
+      transactions.wait_until_decided();
       world.restart(down);
       transactions.expect_progress("a");
     }
     transactions.write_if("a", transactions.participants()[0], "another value");
     world.drop([](const sim::Envelope& message) { return message.from == coordinator; });
     world.run_for(100ms).heal();
-    transactions.wait_until_over();
+    transactions.wait_until_decided();
     transactions.expect_progress("a");
     for (const std::size_t effects : {0U, 1U, 2U, 3U, 4U}) {
       world.crash_after_effects(coordinator, effects);
       transactions.write("a");
       world.run_for(1s).restart(coordinator);
-      transactions.wait_until_over();
+      transactions.wait_until_decided();
       transactions.expect_progress("a");
     }
   });

@@ -19,7 +19,7 @@ void keep_writing(World& world, Transactions& transactions, Duration until) {
 void expect_a_commit(Transactions& transactions) {
   for (int i = 0; i < 20; ++i) {
     const std::uint64_t transaction = transactions.write("a");
-    transactions.wait_until_over();
+    transactions.wait_until_decided();
     if (transactions.is_committed(transaction)) return;
   }
   grading::fail("all nodes are up and connected, but 20 transactions in a row have aborted (5e.1)");
@@ -28,25 +28,25 @@ void expect_a_commit(Transactions& transactions) {
 GRADED_TEST(TwoPhase, RandomFaults, 1,
             "transactions take effect at all participants or at none, despite crashes, partitions "
             "and message loss (5e.1 to 5e.6)") {
-  const sim::Storm storm{.nodes = {coordinator, 41, 4, 9},
-                         .end = 20s,
-                         .crashes = 8,
-                         .torn_handlers = 8,
-                         .pauses = 3,
-                         .cuts = 4,
-                         .partitions = 2,
-                         .slow_disks = 3};
-  const sim::WorldOptions rough{.network = {.loss = 10'000,
-                                            .duplication = 100'000,
-                                            .long_delay = 10'000,
-                                            .longest_delay = 3s},
-                                .max_events = 500'000};
+  const sim::Storm schedule{.nodes = {coordinator, 41, 4, 9},
+                            .end = 20s,
+                            .crashes = 8,
+                            .torn_handlers = 8,
+                            .pauses = 3,
+                            .cuts = 4,
+                            .partitions = 2,
+                            .slow_disks = 3};
+  const sim::WorldOptions unreliable{.network = {.loss = 1_percent,
+                                                 .duplication = 10_percent,
+                                                 .long_delay = 1_percent,
+                                                 .longest_delay = 3s},
+                                     .max_events = 500'000};
   std::size_t committed = 0;
-  simulate({.options = rough, .storm = storm, .runs = 5}, [&](World& world) {
+  simulate({.options = unreliable, .storm = schedule, .runs = 5}, [&](World& world) {
     Transactions transactions(world, 3);
     keep_writing(world, transactions, 20s);
     world.run_for(24s);
-    transactions.wait_until_over();
+    transactions.wait_until_decided();
     transactions.expect_all_or_nothing();
     expect_a_commit(transactions);
     committed += transactions.count_committed();

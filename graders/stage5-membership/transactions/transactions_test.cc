@@ -18,7 +18,7 @@ void overtake_a_request(World& world) {
       [=](const sim::Envelope& sent) { return sent.bytes.find(value) != std::string::npos; }, 80ms);
   const std::uint64_t first = transactions.write("a");
   transactions.write("a");
-  transactions.wait_until_over();
+  transactions.wait_until_decided();
   transactions.expect_committed(first, "its request has arrived in time, and the key was free");
 }
 
@@ -32,7 +32,7 @@ GRADED_TEST(TwoPhase, AllVoteYes, 1,
       const std::uint64_t one = transactions.write("a");
       transactions.skip_numbers(0xffff'ffff);  // both numbers have the same lower half
       const std::uint64_t other = transactions.write("ab");
-      transactions.wait_until_over();
+      transactions.wait_until_decided();
       const std::string why = "the open transactions write different keys";
       transactions.expect_committed(one, why);
       transactions.expect_committed(other, why);
@@ -51,27 +51,27 @@ GRADED_TEST(TwoPhase, OneVotesNo, 1,
     Transactions transactions(world, 3);
     for (const NodeId no : transactions.participants()) {
       const std::uint64_t early = transactions.write_if("new at " + name(no), no, "a value");
-      transactions.wait_until_over();
+      transactions.wait_until_decided();
       transactions.expect_aborted(early, "the key was never written");
       const std::uint64_t first = transactions.write_if("new at " + name(no), no, "");
-      transactions.wait_until_over();
+      transactions.wait_until_decided();
       transactions.expect_committed(first, "a key that was never written has the empty value");
       const std::uint64_t last = transactions.expect_progress("a");
       const std::string why = name(no) + " has another value than expected";
-      for (const std::string& wrong :
+      for (const std::string& violation :
            {std::string(), std::string("value"), Transactions::value_of(last + 1)}) {
-        const std::uint64_t refused = transactions.write_if("a", no, wrong);
-        transactions.wait_until_over();
+        const std::uint64_t refused = transactions.write_if("a", no, violation);
+        transactions.wait_until_decided();
         transactions.expect_aborted(refused, why);
       }
       const std::uint64_t next = transactions.write_if("a", no, Transactions::value_of(last));
-      transactions.wait_until_over();
+      transactions.wait_until_decided();
       transactions.expect_committed(next, name(no) + " has the expected value");
     }
   });
 }
 
-GRADED_TEST(TwoPhase, NothingShowsBeforeTheDecision, 1,
+GRADED_TEST(TwoPhase, NoDirtyReads, 1,
             "a write that awaits its decision is invisible, and locks its key (5e.3, 5e.4)") {
   simulate({.options = limited, .runs = 5}, [](World& world) {
     Transactions transactions(world, 3);
@@ -94,10 +94,10 @@ GRADED_TEST(TwoPhase, NothingShowsBeforeTheDecision, 1,
     EXPECT_TRUE(transactions.is_locked(others[0], "a"))
         << name(others[0]) << " must keep the lock of transaction " << waits
         << ", even if it has refused another one (5e.4)";
-    transactions.wait_until_over();
+    transactions.wait_until_decided();
     transactions.expect_aborted(refused, name(others[0]) + " had locked the key (5e.3)");
     world.heal();
-    transactions.wait_until_over();
+    transactions.wait_until_decided();
     for (const NodeId id : others) {
       EXPECT_TRUE(transactions.has_decided(id, waits))
           << name(id) << " has voted yes for transaction " << waits
@@ -115,14 +115,14 @@ void repeat_a_refused_request(World& world, bool restarts) {
   transactions.write("a");
   transactions.wait_until_locked("a", transactions.participants());
   const auto refused = {transactions.write("a"), transactions.write_if("a", voter, "")};
-  transactions.wait_until_over();
+  transactions.wait_until_decided();
   for (const std::uint64_t each : refused) transactions.expect_aborted(each, "the key was locked");
   if (restarts) world.crash(voter).restart(voter);
   if (!world.run_until([&] { return transactions.is_locked(voter, "a"); }, 10s)) return;
   fail(name(voter) + " has voted no, but locks the key when the request comes again (5e.5)");
 }
 
-GRADED_TEST(TwoPhase, OldMessagesComeAgain, 1,
+GRADED_TEST(TwoPhase, DuplicatedMessages, 1,
             "duplicates of old messages change no value and lock no key (5e.5)") {
   for (const Duration later : {Duration(0ms), Duration(30ms), Duration(400ms), Duration(3s)}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
@@ -131,7 +131,7 @@ GRADED_TEST(TwoPhase, OldMessagesComeAgain, 1,
       for (int i = 0; i < 5; ++i) transactions.expect_progress("a");
       const std::uint64_t last = transactions.expect_progress("a");
       world.run_for(10s);
-      transactions.wait_until_over();
+      transactions.wait_until_decided();
       transactions.expect_committed(last, "all voted yes");
     });
   }

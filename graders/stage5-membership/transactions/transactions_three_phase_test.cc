@@ -13,9 +13,10 @@ void crash_while_sending(World& world, NodeId id, const std::vector<NodeId>& unr
   world.crash(id);
 }
 
-/// Plays a scenario after the coordinator has crashed, at any moment of a transaction among three
+/// Runs a scenario after the coordinator has crashed, at any moment of a transaction among three
 /// participants, so that any set of them has missed its last messages.
-void after_every_crash(const std::function<void(World&, Transactions&, std::uint64_t)>& play) {
+void after_every_crash(
+    const std::function<void(World&, Transactions&, std::uint64_t)>& run_scenario) {
   // Each message is in flight at one of the moments.
   const sim::WorldOptions even = {.network = {.min_latency = 5ms, .max_latency = 8ms},
                                   .max_events = limited.max_events};
@@ -31,13 +32,13 @@ void after_every_crash(const std::function<void(World&, Transactions&, std::uint
           if ((unreached & (1U << i)) != 0) some.push_back(transactions.participants()[i]);
         }
         crash_while_sending(world, coordinator, some);
-        play(world, transactions, transaction);
+        run_scenario(world, transactions, transaction);
       });
     }
   }
 }
 
-/// The coordinator crashes while several transactions are in different stages. One of them gets a
+/// The coordinator crashes while several transactions are in different states. One of them gets a
 /// no vote. A participant may crash later, while the others decide.
 void crash_among_many(World& world) {
   Transactions transactions(world, 3, true);
@@ -52,10 +53,10 @@ void crash_among_many(World& world) {
   crash_while_sending(world, coordinator, {all[random.below(3)]});
   world.run_for(random.below(1'200) * 1ms);
   if (random.below(2) == 0) world.crash(all[random.below(3)]);
-  transactions.wait_until_over();
+  transactions.wait_until_decided();
   world.heal();
   for (const NodeId id : world.ids()) world.restart(id);
-  transactions.wait_until_over();
+  transactions.wait_until_decided();
   transactions.expect_all_or_nothing();
   transactions.expect_aborted(refused, "a participant has voted no");
 }
@@ -69,14 +70,14 @@ void leave_one_participant(World& world, Duration timeout, std::size_t survivor)
   for (const NodeId id : transactions.others(transactions.participants()[survivor]))
     world.crash(id);
   world.crash(coordinator);
-  transactions.wait_until_over();
+  transactions.wait_until_decided();
 }
 
-GRADED_TEST(ThreePhase, TheyDecideWithoutTheCoordinator, 1,
+GRADED_TEST(ThreePhase, TerminationWithoutTheCoordinator, 1,
             "when the coordinator crashes at any moment, the participants decide without it "
             "(5e.8)") {
   after_every_crash([](World&, Transactions& transactions, std::uint64_t) {
-    transactions.wait_until_over();
+    transactions.wait_until_decided();
     transactions.expect_all_or_nothing();
   });
   simulate({.options = slow_network(1ms), .runs = 80}, crash_among_many);
@@ -95,14 +96,14 @@ GRADED_TEST(ThreePhase, TheFirstToDecideCrashes, 1,
   after_every_crash([](World& world, Transactions& transactions, std::uint64_t transaction) {
     const std::vector<NodeId>& all = transactions.participants();
     const auto has_decided = [&](NodeId id) { return transactions.has_decided(id, transaction); };
-    world.run_until([&] { return std::ranges::any_of(all, has_decided); }, transactions.enough());
+    world.run_until([&] { return std::ranges::any_of(all, has_decided); }, transactions.bound());
     for (const NodeId id : all) {
       if (has_decided(id)) crash_while_sending(world, id, transactions.others(id));
     }
-    transactions.wait_until_over();
+    transactions.wait_until_decided();
     world.heal();
     for (const NodeId id : world.ids()) world.restart(id);
-    transactions.wait_until_over();
+    transactions.wait_until_decided();
     transactions.expect_all_or_nothing();
     transactions.expect_progress("a");
   });
@@ -122,7 +123,7 @@ void crash_at_random(World& world) {
     world.at(crash + random.below(4'000) * 1ms, [&world, id] { world.restart(id); });
   }
   world.run_for(5s);
-  transactions.wait_until_over();
+  transactions.wait_until_decided();
   transactions.expect_all_or_nothing();
   transactions.expect_progress("a");
 }
@@ -136,12 +137,12 @@ void restart_the_only_one_ahead(World& world, std::size_t which, std::size_t dow
   transactions.wait_until_locked("a", transactions.participants());
   for (const NodeId id : transactions.others(ahead)) world.cut_one_way(coordinator, id);
   world.run_for(30ms).crash(coordinator).crash(ahead);
-  transactions.wait_until_over();
+  transactions.wait_until_decided();
   const NodeId last = transactions.others(ahead)[down];
   world.crash(last).restart(ahead);
-  transactions.wait_until_over();
+  transactions.wait_until_decided();
   world.restart(last);
-  transactions.wait_until_over();
+  transactions.wait_until_decided();
   transactions.expect_all_or_nothing();
 }
 
@@ -151,32 +152,32 @@ void restart_after_the_commit(World& world, std::size_t survivor) {
   Transactions transactions(world, 3, true);
   const std::vector<NodeId>& all = transactions.participants();
   const std::uint64_t transaction = transactions.write("a");
-  world.run_until([&] { return transactions.is_committed(transaction); }, transactions.enough());
+  world.run_until([&] { return transactions.is_committed(transaction); }, transactions.bound());
   crash_while_sending(world, coordinator, all);
   for (const NodeId id : transactions.others(all[survivor])) world.crash(id).restart(id);
-  transactions.wait_until_over();
+  transactions.wait_until_decided();
   transactions.expect_committed(transaction, "all participants have voted yes");
 }
 
 /// The coordinator crashes when it has committed a transaction, and no participant knows that.
-/// Another one has begun `earlier`, and may have ended in any stage of this one.
+/// Another one has begun `earlier`, and may have ended in any state of this one.
 void restart_with_two(World& world, Duration earlier, Duration down) {
   Transactions transactions(world, 2, true);
   transactions.write("a");
   world.run_for(earlier);
   const std::uint64_t second = transactions.write("b");
-  world.run_until([&] { return transactions.is_committed(second); }, transactions.enough());
+  world.run_until([&] { return transactions.is_committed(second); }, transactions.bound());
   crash_while_sending(world, coordinator, transactions.participants());
   world.run_for(down).heal().restart(coordinator);
-  transactions.wait_until_over();
+  transactions.wait_until_decided();
   transactions.expect_all_or_nothing();
 }
 
-GRADED_TEST(ThreePhase, CrashedNodesFollow, 1,
+GRADED_TEST(ThreePhase, RestartedNodesLearnTheDecision, 1,
             "a node that crashes during a transaction and restarts follows the others (5e.8)") {
   after_every_crash([](World& world, Transactions& transactions, std::uint64_t) {
     world.run_for(50ms).heal().restart(coordinator);
-    transactions.wait_until_over();
+    transactions.wait_until_decided();
     transactions.expect_all_or_nothing();
     transactions.expect_progress("a");
   });
@@ -187,9 +188,9 @@ GRADED_TEST(ThreePhase, CrashedNodesFollow, 1,
       transactions.write("b");
       const NodeId down = transactions.participants()[1];
       world.run_for(moment).crash(down);
-      transactions.wait_until_over();  // nobody waits for it
+      transactions.wait_until_decided();  // nobody waits for it
       world.restart(down);
-      transactions.wait_until_over();
+      transactions.wait_until_decided();
       transactions.expect_all_or_nothing();
     });
   }

@@ -21,13 +21,13 @@ void MultiPaxos::on(const Heartbeat& heartbeat, NodeId leader, Context& ctx) {
   if (!join(heartbeat.ballot, leader, ctx)) return;
   leader_ = leader;
   learn_from_leader(heartbeat.commit_index, ctx);
-  if (heartbeat.commit_index >= next_to_learn()) ctx.send(leader, AskChosen{next_to_learn()});
+  if (heartbeat.commit_index >= next_to_learn()) ctx.send(leader, FetchChosen{next_to_learn()});
 }
 
 /// Takes part in the ballot of another server, unless it has promised a higher one.
 bool MultiPaxos::join(Ballot ballot, NodeId proposer, Context& ctx) {
   if (ballot < promised_) {
-    ctx.send(proposer, Refusal{promised_});
+    ctx.send(proposer, Nack{promised_});
     return false;
   }
   promise(ballot, ctx);

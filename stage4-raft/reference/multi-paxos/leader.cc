@@ -29,13 +29,13 @@ void MultiPaxos::on(const Promise& promise, NodeId acceptor, Context& ctx) {
   for (const Vote& vote : promise.votes) {
     if (vote.ballot > last_votes_[vote.slot].ballot) last_votes_[vote.slot] = vote;
   }
-  if (promise.commit_index >= next_to_learn()) ctx.send(acceptor, AskChosen{next_to_learn()});
-  lead_if_ready(ctx);
+  if (promise.commit_index >= next_to_learn()) ctx.send(acceptor, FetchChosen{next_to_learn()});
+  maybe_become_leader(ctx);
 }
 
 /// A promise says nothing about the slots that its sender knows to be chosen. So it counts only
 /// when this server has learned them.
-void MultiPaxos::lead_if_ready(Context& ctx) {
+void MultiPaxos::maybe_become_leader(Context& ctx) {
   const auto is_complete = [&](const auto& promiser) { return promiser.second < next_to_learn(); };
   const auto promises = static_cast<std::size_t>(std::ranges::count_if(promisers_, is_complete));
   if (promises < config_.majority()) return;
@@ -73,17 +73,17 @@ void MultiPaxos::begin_phase_2(const Entry& entry, Context& ctx) {
     if (server != ctx.id()) ctx.send(server, Accept{own, chosen_.last_index()});
   }
   vote(own, ctx);
-  count(own.slot, ctx.id(), ctx);
+  count_vote(own.slot, ctx.id(), ctx);
 }
 
 void MultiPaxos::on(const Accepted& accepted, NodeId acceptor, Context& ctx) {
   if (accepted.ballot != promised_ || !voters_.contains(accepted.slot)) return;
-  count(accepted.slot, acceptor, ctx);
+  count_vote(accepted.slot, acceptor, ctx);
   open_slots(ctx);
 }
 
 /// Slots are chosen in any order, and learned in the order of the log.
-void MultiPaxos::count(Index slot, NodeId voter, Context& ctx) {
+void MultiPaxos::count_vote(Index slot, NodeId voter, Context& ctx) {
   voters_[slot].insert(voter);
   while (!voters_.empty() && voters_.begin()->second.size() >= config_.majority()) {
     voters_.erase(voters_.begin());
@@ -103,8 +103,8 @@ void MultiPaxos::on(const HeartbeatDue&, Context& ctx) {
   ctx.set_timer(HeartbeatDue{}, config_.heartbeat_interval);
 }
 
-void MultiPaxos::on(const Refusal& refusal, NodeId, Context& ctx) {
-  if (refusal.promised > promised_) promise(refusal.promised, ctx);
+void MultiPaxos::on(const Nack& nack, NodeId, Context& ctx) {
+  if (nack.promised > promised_) promise(nack.promised, ctx);
 }
 
 }  // namespace octet::multi_paxos

@@ -26,19 +26,19 @@ void MultiPaxos::learn(Entry entry, Context& ctx) {
   if (!entry.command.empty()) ctx.emit(Committed{slot, entry.term, std::move(entry.command)});
 }
 
-void MultiPaxos::on(const AskChosen& question, NodeId learner, Context& ctx) {
-  if (question.first >= next_to_learn()) return;
-  ctx.send(learner, Chosen{question.first, chosen_.read(question.first, config_.max_bytes)});
+void MultiPaxos::on(const FetchChosen& request, NodeId learner, Context& ctx) {
+  if (request.first >= next_to_learn()) return;
+  ctx.send(learner, Chosen{request.first, chosen_.read(request.first, config_.max_bytes)});
 }
 
 /// A leader ignores a late answer. A higher ballot may have chosen other entries than it has
 /// proposed, and its next commit index would tell the followers to learn the wrong ones.
-void MultiPaxos::on(const Chosen& chosen, NodeId teacher, Context& ctx) {
+void MultiPaxos::on(const Chosen& chosen, NodeId sender, Context& ctx) {
   if (role_ == Role::leader || chosen.first != next_to_learn()) return;
   ctx.persist(chosen);
   for (const Entry& entry : chosen.entries) learn(entry, ctx);
-  ctx.send(teacher, AskChosen{next_to_learn()});
-  if (role_ == Role::candidate) lead_if_ready(ctx);
+  ctx.send(sender, FetchChosen{next_to_learn()});
+  if (role_ == Role::candidate) maybe_become_leader(ctx);
 }
 
 }  // namespace octet::multi_paxos

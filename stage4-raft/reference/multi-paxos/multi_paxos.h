@@ -33,11 +33,11 @@ class MultiPaxos {
   void on(const Propose& proposal, Context& ctx);
   void on(const Accepted& accepted, NodeId acceptor, Context& ctx);
   void on(const HeartbeatDue& timer, Context& ctx);
-  void on(const Refusal& refusal, NodeId acceptor, Context& ctx);
+  void on(const Nack& nack, NodeId acceptor, Context& ctx);
 
   // The learner.
-  void on(const AskChosen& question, NodeId learner, Context& ctx);
-  void on(const Chosen& chosen, NodeId teacher, Context& ctx);
+  void on(const FetchChosen& request, NodeId learner, Context& ctx);
+  void on(const Chosen& chosen, NodeId sender, Context& ctx);
 
   Status status() const;
   View view() const;
@@ -58,11 +58,11 @@ class MultiPaxos {
   void vote(const Vote& vote, Context& ctx);
   std::vector<Vote> votes() const;
 
-  void lead_if_ready(Context& ctx);
+  void maybe_become_leader(Context& ctx);
   void propose(const Entry& entry, Context& ctx);
   void open_slots(Context& ctx);
   void begin_phase_2(const Entry& entry, Context& ctx);
-  void count(Index slot, NodeId voter, Context& ctx);
+  void count_vote(Index slot, NodeId voter, Context& ctx);
 
   void learn_from_leader(Index commit_index, Context& ctx);
   void learn_own_votes(Index last, Context& ctx);

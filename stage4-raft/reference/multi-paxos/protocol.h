@@ -38,12 +38,12 @@ struct Heartbeat {
 };
 
 /// An acceptor has promised a higher ballot.
-struct Refusal {
+struct Nack {
   Ballot promised{};
 };
 
 /// A learner lacks the chosen entries from this slot on.
-struct AskChosen {
+struct FetchChosen {
   Index first{};
 };
 
@@ -68,7 +68,7 @@ struct Voted {
 
 struct Protocol : ProtocolDefaults {
   using Message =
-      std::variant<Prepare, Promise, Accept, Accepted, Heartbeat, Refusal, AskChosen, Chosen>;
+      std::variant<Prepare, Promise, Accept, Accepted, Heartbeat, Nack, FetchChosen, Chosen>;
   using Timer = std::variant<ElectionTimeout, HeartbeatDue>;
   using Input = consensus::Input;
   using Output = consensus::Output;

@@ -10,14 +10,14 @@ void Acceptor::start(std::span<const Protocol::Record> recovered, Context&) {
 }
 
 void Acceptor::on(const Prepare& prepare, NodeId proposer, Context& ctx) {
-  if (prepare.ballot < promised_) return ctx.send(proposer, Refusal{promised_});
+  if (prepare.ballot < promised_) return ctx.send(proposer, Nack{promised_});
   promised_ = prepare.ballot;
   ctx.persist(view());
   ctx.send(proposer, Promise{promised_, vote_});
 }
 
 void Acceptor::on(const Accept& accept, NodeId proposer, Context& ctx) {
-  if (accept.vote.ballot < promised_) return ctx.send(proposer, Refusal{promised_});
+  if (accept.vote.ballot < promised_) return ctx.send(proposer, Nack{promised_});
   // It may have missed the Prepare. A delayed Accept of a lower ballot must not replace this vote.
   promised_ = accept.vote.ballot;
   vote_ = accept.vote;

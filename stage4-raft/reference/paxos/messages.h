@@ -30,10 +30,10 @@ struct Accepted {
 };
 
 /// An acceptor has promised a higher ballot.
-struct Refusal {
+struct Nack {
   Ballot promised{};
 };
 
-using Message = std::variant<Prepare, Promise, Accept, Accepted, Refusal>;
+using Message = std::variant<Prepare, Promise, Accept, Accepted, Nack>;
 
 }  // namespace octet::paxos

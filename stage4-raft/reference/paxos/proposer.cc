@@ -8,11 +8,11 @@ namespace octet::paxos {
 
 /// A ballot that is used twice could get two values.
 void Proposer::start(std::span<const Protocol::Record> recovered, Context&) {
-  if (!recovered.empty()) highest_ = std::get<Tried>(recovered.back()).ballot;
+  if (!recovered.empty()) highest_ = std::get<LastTried>(recovered.back()).ballot;
 }
 
 void Proposer::on(const Propose& proposal, Context& ctx) {
-  wish_ = proposal.value;
+  proposal_ = proposal.value;
   begin_ballot(ctx);
 }
 
@@ -25,7 +25,7 @@ void Proposer::begin_ballot(Context& ctx) {
   promisers_.clear();
   last_vote_ = {};
   voters_.clear();
-  ctx.persist(Tried{ballot_});
+  ctx.persist(LastTried{ballot_});
   for (const NodeId acceptor : config_.acceptors) ctx.send(acceptor, Prepare{ballot_});
   // Random times keep two proposers from interrupting each other forever.
   ctx.set_timer(RetryDue{}, config_.retry_timeout, 2 * config_.retry_timeout);
@@ -38,7 +38,7 @@ void Proposer::on(const Promise& promise, NodeId acceptor, Context& ctx) {
   if (promise.vote && promise.vote->ballot > last_vote_.ballot) last_vote_ = *promise.vote;
   if (promisers_.size() < config_.majority()) return;
   // If any value is chosen in a lower ballot, it is that of the last vote (P2c).
-  const Vote vote{ballot_, last_vote_.ballot == Ballot{0} ? wish_ : last_vote_.value};
+  const Vote vote{ballot_, last_vote_.ballot == Ballot{0} ? proposal_ : last_vote_.value};
   for (const NodeId each : config_.acceptors) ctx.send(each, Accept{vote});
 }
 
@@ -48,8 +48,8 @@ void Proposer::on(const Accepted& accepted, NodeId acceptor, Context& ctx) {
   if (voters_.size() >= config_.majority()) ctx.cancel_timer(RetryDue{});
 }
 
-void Proposer::on(const Refusal& refusal, NodeId, Context&) {
-  highest_ = std::max(highest_, refusal.promised);
+void Proposer::on(const Nack& nack, NodeId, Context&) {
+  highest_ = std::max(highest_, nack.promised);
 }
 
 }  // namespace octet::paxos

@@ -12,7 +12,7 @@ namespace octet::paxos {
 struct RetryDue {};
 
 /// The last ballot that this proposer has used.
-struct Tried {
+struct LastTried {
   Ballot ballot{};
 };
 
@@ -23,7 +23,7 @@ class Proposer {
     using Message = paxos::Message;
     using Timer = std::variant<RetryDue>;
     using Input = paxos::Input;
-    using Record = std::variant<Tried>;
+    using Record = std::variant<LastTried>;
   };
   using Context = octet::Context<Protocol>;
   struct View {};
@@ -35,22 +35,22 @@ class Proposer {
   void on(const RetryDue& timer, Context& ctx);
   void on(const Promise& promise, NodeId acceptor, Context& ctx);
   void on(const Accepted& accepted, NodeId acceptor, Context& ctx);
-  void on(const Refusal& refusal, NodeId acceptor, Context& ctx);
+  void on(const Nack& nack, NodeId acceptor, Context& ctx);
   void on(const auto& /* for another role */, NodeId, Context&) {}
 
   View view() const { return {}; }
   bool operator==(const Proposer&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(wish_, highest_, ballot_, promisers_, last_vote_, voters_);
+    archive(proposal_, highest_, ballot_, promisers_, last_vote_, voters_);
   }
 
  private:
   void begin_ballot(Context& ctx);
 
   Config config_;
-  std::string wish_;  // the application's value
-  Ballot highest_{};  // that it has used or heard of
+  std::string proposal_;  // the application's value
+  Ballot highest_{};      // that it has used or heard of
 
   Ballot ballot_{};  // the current one; 0 after a restart, so that old replies count for nothing
   std::set<NodeId> promisers_;

@@ -16,7 +16,7 @@ void Backups::acknowledge(NodeId backup, Index last) {
   progress.acknowledged = std::max(progress.acknowledged, last);
 }
 
-bool Backups::waits(NodeId backup, const raft::RaftLog& log) const {
+bool Backups::needs_batch(NodeId backup, const raft::RaftLog& log) const {
   if (!contains(backup)) return false;
   const Progress& progress = backups_.at(backup);
   return progress.sent <= progress.acknowledged && progress.acknowledged < log.last_index();
@@ -29,7 +29,7 @@ Batch Backups::next_batch(NodeId backup, const raft::RaftLog& log, const Config&
   return batch;
 }
 
-std::optional<Index> Backups::on_majority(const raft::RaftLog& log, const Config& config) const {
+std::optional<Index> Backups::quorum_index(const raft::RaftLog& log, const Config& config) const {
   std::vector<Index> ends = {log.last_index()};
   for (const auto& [backup, progress] : backups_) ends.push_back(progress.acknowledged);
   if (ends.size() < config.majority()) return std::nullopt;

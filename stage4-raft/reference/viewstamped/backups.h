@@ -28,14 +28,14 @@ class Backups {
   bool contains(NodeId backup) const { return backups_.contains(backup); }
 
   /// Whether the backup has acknowledged its last batch, and lacks more.
-  bool waits(NodeId backup, const raft::RaftLog& log) const;
+  bool needs_batch(NodeId backup, const raft::RaftLog& log) const;
 
   /// The first entries that the backup has not acknowledged. They are now in flight.
   Batch next_batch(NodeId backup, const raft::RaftLog& log, const Config& config);
 
   /// The last index that a majority has, including the primary with this log. Nothing while the
   /// primary and these backups are no majority.
-  std::optional<Index> on_majority(const raft::RaftLog& log, const Config& config) const;
+  std::optional<Index> quorum_index(const raft::RaftLog& log, const Config& config) const;
 
   bool operator==(const Backups&) const = default;
   template <class Archive>

@@ -7,12 +7,12 @@ namespace octet::vr {
 
 /// Requires that the replica has the log of its view.
 void Viewstamped::begin_normal_operation(Context& ctx) {
-  last_normal_ = view_;
+  last_normal_view_ = view_;
   const NodeId primary = primary_of(view_, config_);
   mode_ = primary == ctx.id() ? Mode::primary : Mode::backup;
   backups_ = {};
   if (mode_ == Mode::primary) return send_heartbeats(ctx);
-  wait_for_primary(ctx);
+  reset_view_timer(ctx);
   ctx.send(primary, PrepareOk{view_, log_.last_index()});
 }
 
@@ -21,7 +21,7 @@ void Viewstamped::on(const Propose& proposal, Context& ctx) {
     return ctx.emit(NotLeader{proposal.command, primary_of(view_, config_)});
   if (mode_ != Mode::primary) return ctx.emit(NotLeader{proposal.command});
   log_.replace(log_.last_index() + 1, std::vector<Entry>{{view_, proposal.command}});
-  advance(ctx);
+  commit_and_replicate(ctx);
 }
 
 /// A heartbeat repeats the batch in flight, which may be lost.
@@ -38,8 +38,8 @@ void Viewstamped::send_prepare(NodeId backup, Context& ctx) {
 
 void Viewstamped::on(const Prepare& prepare, NodeId primary, Context& ctx) {
   if (mode_ == Mode::recovering || prepare.view < view_) return;
-  if (prepare.view > view_) leave_for(prepare.view, ctx);
-  wait_for_primary(ctx);
+  if (prepare.view > view_) enter_view(prepare.view, ctx);
+  reset_view_timer(ctx);
   if (mode_ == Mode::view_change) {
     if (!transfer_) fetch(primary, view_, prepare.op_number, ctx);
     return;
@@ -52,15 +52,15 @@ void Viewstamped::on(const Prepare& prepare, NodeId primary, Context& ctx) {
 void Viewstamped::on(const PrepareOk& ok, NodeId backup, Context& ctx) {
   if (mode_ != Mode::primary || ok.view != view_) return;
   backups_.acknowledge(backup, ok.op_number);
-  advance(ctx);
+  commit_and_replicate(ctx);
 }
 
 /// Unlike Raft, this may commit entries of earlier views. A backup that acknowledges them has
 /// adopted the whole log of this view, and a view change prefers such a log to all older ones.
-void Viewstamped::advance(Context& ctx) {
-  if (const auto op_number = backups_.on_majority(log_, config_)) commit_up_to(*op_number, ctx);
+void Viewstamped::commit_and_replicate(Context& ctx) {
+  if (const auto op_number = backups_.quorum_index(log_, config_)) commit_up_to(*op_number, ctx);
   for (const NodeId backup : config_.servers) {
-    if (backups_.waits(backup, log_)) send_prepare(backup, ctx);
+    if (backups_.needs_batch(backup, log_)) send_prepare(backup, ctx);
   }
 }
 

@@ -31,9 +31,9 @@ struct DoViewChange {
   Report report;
 };
 
-/// The sender's own entry in `lives` is its nonce.
+/// The sender's own entry in `crash_vector` is its nonce.
 struct Recovery {
-  Lives lives;
+  CrashVector crash_vector;
 };
 
 struct RecoveryResponse {

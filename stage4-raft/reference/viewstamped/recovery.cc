@@ -7,12 +7,13 @@
 namespace octet::vr {
 
 void Viewstamped::on(const Recovery& recovery, NodeId replica, Context& ctx) {
-  reports_.learn(recovery.lives);
+  reports_.merge(recovery.crash_vector);
   if (is_normal()) ctx.send(replica, RecoveryResponse{report()});
 }
 
 void Viewstamped::on(const RecoveryResponse& response, NodeId replica, Context& ctx) {
-  const bool has_nonce = response.report.lives.at(ctx.id()) == reports_.lives().at(ctx.id());
+  const bool has_nonce =
+      response.report.crash_vector.at(ctx.id()) == reports_.crash_vector().at(ctx.id());
   if (mode_ != Mode::recovering || transfer_ || !has_nonce) return;
   reports_.add(replica, response.report);
   if (reports_.all().size() < config_.majority()) return;

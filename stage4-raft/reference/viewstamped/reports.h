@@ -10,39 +10,40 @@ namespace octet::vr {
 using namespace consensus;
 
 /// How many times each replica has started, as far as one replica knows: a crash vector.
-using Lives = std::map<NodeId, std::uint64_t>;
+using CrashVector = std::map<NodeId, std::uint64_t>;
 
 /// What a replica says about itself in a view change, or to a replica that recovers.
 struct Report {
   Term view{};
-  Term last_normal{};  // the last view in which its status was normal
+  Term last_normal_view{};  // the last view in which its status was normal
   Index op_number{};
-  Lives lives;
+  CrashVector crash_vector;
   bool operator==(const Report&) const = default;
 };
 
 /// Collects reports, and drops those whose sender has crashed since. That replica has forgotten its
 /// report, and may have recovered into an earlier view.
 ///
-/// It cannot recover in secret: it needs a majority, and at least one of them is in every other
-/// majority and passes the news on (crash vectors: Michael, Ports, Sharma and Szekeres 2017, §4).
+/// It cannot recover unnoticed: it needs a majority, and at least one of them is in every other
+/// majority and passes its crash vector on (crash vectors: Michael, Ports, Sharma and Szekeres
+/// 2017, §4).
 class Reports {
  public:
-  void learn(const Lives& lives);
+  void merge(const CrashVector& crash_vector);
   void add(NodeId sender, const Report& report);
   void clear() { reports_.clear(); }
 
-  const Lives& lives() const { return lives_; }
+  const CrashVector& crash_vector() const { return crash_vector_; }
   const std::map<NodeId, Report>& all() const { return reports_; }
 
   bool operator==(const Reports&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(lives_, reports_);
+    archive(crash_vector_, reports_);
   }
 
  private:
-  Lives lives_;
+  CrashVector crash_vector_;
   std::map<NodeId, Report> reports_;
 };
 

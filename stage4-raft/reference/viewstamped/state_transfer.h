@@ -4,9 +4,9 @@
 
 #include "stage4-raft/api/log.h"
 
-/// Copies the end of another replica's log, in pieces (§5.2, §5.3).
+/// Copies the end of another replica's log, in chunks (§5.2, §5.3).
 ///
-/// All logs of one view are beginnings of its primary's log. So a piece is identified by a view and
+/// All logs of one view are beginnings of its primary's log. So a chunk is identified by a view and
 /// an index, and it does not matter who has sent it, or when.
 namespace octet::vr {
 
@@ -23,7 +23,7 @@ struct NewState {
   std::vector<Entry> entries;
 };
 
-/// The pieces that have arrived. The replica keeps its old log until it has all of them, because it
+/// The chunks that have arrived. The replica keeps its old log until it has all of them, because it
 /// may have acknowledged entries that only this log and one other still hold.
 struct StateTransfer {
   NodeId source;
@@ -35,10 +35,10 @@ struct StateTransfer {
   GetState request() const { return {view, first + entries.size()}; }
   bool is_complete() const { return first + entries.size() > last; }
 
-  /// Takes the piece if it is the next one.
-  bool take(const NewState& piece) {
-    if (piece.view != view || piece.first != request().first) return false;
-    entries.insert(entries.end(), piece.entries.begin(), piece.entries.end());
+  /// Takes the chunk if it is the next one.
+  bool append(const NewState& chunk) {
+    if (chunk.view != view || chunk.first != request().first) return false;
+    entries.insert(entries.end(), chunk.entries.begin(), chunk.entries.end());
     return true;
   }
 

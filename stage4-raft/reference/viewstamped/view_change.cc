@@ -7,33 +7,33 @@
 namespace octet::vr {
 
 /// From now on the replica acknowledges nothing in an earlier view.
-void Viewstamped::leave_for(Term view, Context& ctx) {
+void Viewstamped::enter_view(Term view, Context& ctx) {
   mode_ = Mode::view_change;
   view_ = view;
   reports_.clear();
   transfer_.reset();
-  wait_for_primary(ctx);
+  reset_view_timer(ctx);
 }
 
-void Viewstamped::change_view(Term view, Context& ctx) {
-  leave_for(view, ctx);
+void Viewstamped::start_view_change(Term view, Context& ctx) {
+  enter_view(view, ctx);
   reports_.add(ctx.id(), report());
   broadcast(DoViewChange{report()}, ctx);
 }
 
 void Viewstamped::on(const DoViewChange& change, NodeId replica, Context& ctx) {
   if (mode_ == Mode::recovering || change.report.view < view_) return;
-  if (change.report.view > view_) change_view(change.report.view, ctx);
+  if (change.report.view > view_) start_view_change(change.report.view, ctx);
   if (is_normal() || transfer_ || primary_of(view_, config_) != ctx.id()) return;
   reports_.add(replica, change.report);
   if (reports_.all().size() < config_.majority()) return;
   // The longest log of the latest view has every committed entry. Its own log wins a tie.
   const auto rank = [&](const auto& report) {
     const auto& [sender, about] = report;
-    return std::tuple(about.last_normal, about.op_number, sender == ctx.id());
+    return std::tuple(about.last_normal_view, about.op_number, sender == ctx.id());
   };
   const auto [source, best] = *std::ranges::max_element(reports_.all(), {}, rank);
-  fetch(source, best.last_normal, best.op_number, ctx);
+  fetch(source, best.last_normal_view, best.op_number, ctx);
 }
 
 }  // namespace octet::vr

@@ -4,7 +4,7 @@ namespace octet::vr {
 
 void Viewstamped::start(std::span<const Protocol::Record> recovered, Context& ctx) {
   ctx.persist(Started{});
-  reports_.learn({{ctx.id(), recovered.size() + 1}});
+  reports_.merge({{ctx.id(), recovered.size() + 1}});
   if (recovered.empty()) begin_normal_operation(ctx);  // it has nothing to forget yet
   on(Tick{}, ctx);
 }
@@ -14,12 +14,12 @@ void Viewstamped::on(const Tick&, Context& ctx) {
   if (transfer_) return continue_transfer(ctx);
   if (mode_ == Mode::primary) send_heartbeats(ctx);
   if (mode_ == Mode::view_change) broadcast(DoViewChange{report()}, ctx);
-  if (mode_ == Mode::recovering) broadcast(Recovery{reports_.lives()}, ctx);
+  if (mode_ == Mode::recovering) broadcast(Recovery{reports_.crash_vector()}, ctx);
 }
 
 void Viewstamped::on(const ViewTimeout&, Context& ctx) {
   if (mode_ == Mode::recovering) return transfer_.reset();  // the next tick asks everybody again
-  if (mode_ != Mode::primary) change_view(view_ + 1, ctx);
+  if (mode_ != Mode::primary) start_view_change(view_ + 1, ctx);
 }
 
 void Viewstamped::broadcast(const Protocol::Message& message, Context& ctx) const {
@@ -28,7 +28,7 @@ void Viewstamped::broadcast(const Protocol::Message& message, Context& ctx) cons
   }
 }
 
-void Viewstamped::wait_for_primary(Context& ctx) const {
+void Viewstamped::reset_view_timer(Context& ctx) const {
   ctx.set_timer(ViewTimeout{}, config_.election_timeout, 2 * config_.election_timeout);
 }
 
@@ -37,7 +37,7 @@ void Viewstamped::wait_for_primary(Context& ctx) const {
 void Viewstamped::fetch(NodeId source, Term view, Index last, Context& ctx) {
   const Index known = source == ctx.id() ? last : commit_number_;
   transfer_ = StateTransfer{.source = source, .view = view, .first = known + 1, .last = last};
-  wait_for_primary(ctx);
+  reset_view_timer(ctx);
   continue_transfer(ctx);
 }
 
@@ -49,14 +49,14 @@ void Viewstamped::continue_transfer(Context& ctx) {
 }
 
 void Viewstamped::on(const GetState& request, NodeId replica, Context& ctx) {
-  if (request.view != last_normal_ || request.first > log_.last_index()) return;
+  if (request.view != last_normal_view_ || request.first > log_.last_index()) return;
   ctx.send(replica,
-           NewState{last_normal_, request.first, log_.read(request.first, config_.max_bytes)});
+           NewState{last_normal_view_, request.first, log_.read(request.first, config_.max_bytes)});
 }
 
-void Viewstamped::on(const NewState& piece, NodeId, Context& ctx) {
-  if (!transfer_ || !transfer_->take(piece)) return;
-  wait_for_primary(ctx);
+void Viewstamped::on(const NewState& chunk, NodeId, Context& ctx) {
+  if (!transfer_ || !transfer_->append(chunk)) return;
+  reset_view_timer(ctx);
   continue_transfer(ctx);
 }
 

@@ -36,14 +36,14 @@ class Viewstamped {
 
   // State transfer (§5.2).
   void on(const GetState& request, NodeId replica, Context& ctx);
-  void on(const NewState& piece, NodeId source, Context& ctx);
+  void on(const NewState& chunk, NodeId source, Context& ctx);
 
   Status status() const;
   View view() const { return {status(), log_.all()}; }
   bool operator==(const Viewstamped&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(mode_, view_, last_normal_, log_, commit_number_, backups_, reports_, transfer_);
+    archive(mode_, view_, last_normal_view_, log_, commit_number_, backups_, reports_, transfer_);
   }
 
  private:
@@ -51,25 +51,27 @@ class Viewstamped {
   enum class Mode : std::uint8_t { primary, backup, view_change, recovering };
 
   bool is_normal() const { return mode_ == Mode::primary || mode_ == Mode::backup; }
-  Report report() const { return {view_, last_normal_, log_.last_index(), reports_.lives()}; }
+  Report report() const {
+    return {view_, last_normal_view_, log_.last_index(), reports_.crash_vector()};
+  }
   void broadcast(const Protocol::Message& message, Context& ctx) const;
-  void wait_for_primary(Context& ctx) const;
+  void reset_view_timer(Context& ctx) const;
   void fetch(NodeId source, Term view, Index last, Context& ctx);
   void continue_transfer(Context& ctx);
 
   void begin_normal_operation(Context& ctx);
   void send_heartbeats(Context& ctx);
   void send_prepare(NodeId backup, Context& ctx);
-  void advance(Context& ctx);
+  void commit_and_replicate(Context& ctx);
   void commit_up_to(Index op_number, Context& ctx);
 
-  void leave_for(Term view, Context& ctx);
-  void change_view(Term view, Context& ctx);
+  void enter_view(Term view, Context& ctx);
+  void start_view_change(Term view, Context& ctx);
 
   Config config_;
   Mode mode_ = Mode::recovering;
   Term view_{};
-  Term last_normal_{};  // the view whose log this replica has
+  Term last_normal_view_{};  // the view whose log this replica has
   raft::RaftLog log_;
   Index commit_number_{};
 

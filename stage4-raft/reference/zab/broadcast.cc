@@ -10,7 +10,7 @@ void Zab::on(const Propose& proposal, Context& ctx) {
   if (phase_ != Phase::broadcast) return ctx.emit(NotLeader{proposal.command, leader_});
   const Batch batch{history_.last_index() + 1, {{promised_, proposal.command}}};
   history_.replace(batch.first, batch.entries);
-  send_what_is_new(ctx);
+  send_new_proposals(ctx);
   ctx.persist(Accepted{current_epoch_, batch, commit_index_});
   commit(ctx);  // in a cluster of one server
 }
@@ -28,9 +28,9 @@ void Zab::on(const Tick&, Context& ctx) {
   ctx.set_timer(Tick{}, config_.heartbeat_interval);
 }
 
-void Zab::send_what_is_new(Context& ctx) {
+void Zab::send_new_proposals(Context& ctx) {
   for (const NodeId server : config_.servers) {
-    if (followers_.waits(server, history_)) send_proposal(server, ctx);
+    if (followers_.needs_batch(server, history_)) send_proposal(server, ctx);
   }
 }
 
@@ -52,15 +52,15 @@ void Zab::on(const Ack& ack, NodeId follower, Context& ctx) {
   if (!has_followers() || ack.epoch != promised_) return;
   followers_.acknowledge(follower, ack.last_index);
   commit(ctx);
-  send_what_is_new(ctx);
+  send_new_proposals(ctx);
 }
 
 /// The first majority ends the synchronisation. The leader delivers its whole history before it
 /// takes a proposal (primary integrity).
 void Zab::commit(Context& ctx) {
-  const std::optional<Index> on_majority = followers_.on_majority(history_, config_);
-  if (!on_majority) return;
-  deliver_up_to(*on_majority, ctx);
+  const std::optional<Index> quorum_index = followers_.quorum_index(history_, config_);
+  if (!quorum_index) return;
+  deliver_up_to(*quorum_index, ctx);
   phase_ = Phase::broadcast;
 }
 

@@ -19,21 +19,21 @@ void Zab::on(const ElectionTimeout&, Context& ctx) {
 
 /// A server promises each epoch once, so at most one prospective leader gets a majority for it.
 void Zab::on(const NewEpoch& request, NodeId candidate, Context& ctx) {
-  if (request.epoch <= promised_) return ctx.send(candidate, Refusal{promised_});
+  if (request.epoch <= promised_) return ctx.send(candidate, Nack{promised_});
   promise(request.epoch, ctx);
   ctx.send(candidate, AckEpoch{promised_, current_epoch_, history_.last_index()});
 }
 
-void Zab::on(const AckEpoch& offer, NodeId follower, Context& ctx) {
-  if (phase_ != Phase::discovery || offer.epoch != promised_ || transfer_) return;
-  offers_[follower] = offer;
-  if (offers_.size() < config_.majority()) return;
+void Zab::on(const AckEpoch& ack, NodeId follower, Context& ctx) {
+  if (phase_ != Phase::discovery || ack.epoch != promised_ || transfer_) return;
+  epoch_acks_[follower] = ack;
+  if (epoch_acks_.size() < config_.majority()) return;
   // The longest history of the latest epoch has every committed transaction. Its own wins a tie.
   const auto rank = [&](const auto& each) {
     const auto& [server, history] = each;
     return std::tuple(history.current_epoch, history.last_index, server == ctx.id());
   };
-  const auto [source, best] = *std::ranges::max_element(offers_, {}, rank);
+  const auto [source, best] = *std::ranges::max_element(epoch_acks_, {}, rank);
   fetch(source, best.current_epoch, best.last_index, ctx);
 }
 

@@ -30,7 +30,7 @@ struct AckEpoch {
 
 /// The sender has promised this epoch. Like the paper's CEPOCH, it tells a prospective leader which
 /// epoch it must exceed.
-struct Refusal {
+struct Nack {
   Epoch promised{};
 };
 
@@ -72,7 +72,7 @@ struct Accepted {
 
 struct Protocol : ProtocolDefaults {
   using Message =
-      std::variant<NewEpoch, AckEpoch, Refusal, NewLeader, Proposal, Ack, GetState, NewState>;
+      std::variant<NewEpoch, AckEpoch, Nack, NewLeader, Proposal, Ack, GetState, NewState>;
   using Timer = std::variant<ElectionTimeout, Tick>;
   using Input = consensus::Input;
   using Output = consensus::Output;

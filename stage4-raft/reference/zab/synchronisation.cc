@@ -34,9 +34,9 @@ void Zab::on(const GetState& request, NodeId server, Context& ctx) {
                             history_.read(request.first, config_.max_bytes)});
 }
 
-void Zab::on(const NewState& piece, NodeId, Context& ctx) {
-  if (!transfer_ || !transfer_->take(piece)) return;
-  wait_for_leader(ctx);
+void Zab::on(const NewState& chunk, NodeId, Context& ctx) {
+  if (!transfer_ || !transfer_->append(chunk)) return;
+  reset_election_timer(ctx);
   continue_transfer(ctx);
 }
 

@@ -6,7 +6,7 @@ void Zab::start(std::span<const Protocol::Record> recovered, Context& ctx) {
   for (const auto& record : recovered) {
     std::visit([&](const auto& content) { recover(content, ctx); }, record);
   }
-  wait_for_leader(ctx);
+  reset_election_timer(ctx);
 }
 
 void Zab::recover(const Promised& record, Context&) {
@@ -25,30 +25,30 @@ void Zab::promise(Epoch epoch, Context& ctx) {
   ctx.persist(Promised{epoch});
   phase_ = Phase::following;
   leader_.reset();
-  offers_.clear();
+  epoch_acks_.clear();
   transfer_.reset();
   followers_ = {};
-  wait_for_leader(ctx);
+  reset_election_timer(ctx);
 }
 
 /// Follows the leader of this epoch, unless it has promised a later one.
 bool Zab::follow(Epoch epoch, NodeId leader, Context& ctx) {
   if (epoch < promised_) {
-    ctx.send(leader, Refusal{promised_});
+    ctx.send(leader, Nack{promised_});
     return false;
   }
   if (epoch > promised_) promise(epoch, ctx);
   phase_ = Phase::following;  // it may have tried to get the same epoch
   leader_ = leader;
-  wait_for_leader(ctx);
+  reset_election_timer(ctx);
   return true;
 }
 
-void Zab::on(const Refusal& refusal, NodeId, Context& ctx) {
-  if (refusal.promised > promised_) promise(refusal.promised, ctx);
+void Zab::on(const Nack& nack, NodeId, Context& ctx) {
+  if (nack.promised > promised_) promise(nack.promised, ctx);
 }
 
-void Zab::wait_for_leader(Context& ctx) const {
+void Zab::reset_election_timer(Context& ctx) const {
   ctx.set_timer(ElectionTimeout{}, config_.election_timeout, 2 * config_.election_timeout);
 }
 

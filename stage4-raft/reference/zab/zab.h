@@ -20,17 +20,17 @@ class Zab {
   explicit Zab(const Config& config) : config_(config) {}
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
-  void on(const Refusal& refusal, NodeId server, Context& ctx);
+  void on(const Nack& nack, NodeId server, Context& ctx);
 
   // Discovery.
   void on(const ElectionTimeout& timer, Context& ctx);
   void on(const NewEpoch& request, NodeId candidate, Context& ctx);
-  void on(const AckEpoch& offer, NodeId follower, Context& ctx);
+  void on(const AckEpoch& ack, NodeId follower, Context& ctx);
 
   // Synchronisation.
   void on(const NewLeader& request, NodeId leader, Context& ctx);
   void on(const GetState& request, NodeId server, Context& ctx);
-  void on(const NewState& piece, NodeId source, Context& ctx);
+  void on(const NewState& chunk, NodeId source, Context& ctx);
 
   // Broadcast.
   void on(const Propose& proposal, Context& ctx);
@@ -44,7 +44,7 @@ class Zab {
   template <class Archive>
   void serialize(Archive& archive) {
     archive(promised_, current_epoch_, history_, commit_index_);
-    archive(phase_, leader_, offers_, transfer_, followers_);
+    archive(phase_, leader_, epoch_acks_, transfer_, followers_);
   }
 
  private:
@@ -56,7 +56,7 @@ class Zab {
   void recover(const Accepted& record, Context& ctx);
   void promise(Epoch epoch, Context& ctx);
   bool follow(Epoch epoch, NodeId leader, Context& ctx);
-  void wait_for_leader(Context& ctx) const;
+  void reset_election_timer(Context& ctx) const;
   void accept(Index first, std::span<const Entry> entries, Context& ctx);
   void deliver_up_to(Index index, Context& ctx);
 
@@ -64,7 +64,7 @@ class Zab {
   void continue_transfer(Context& ctx);
 
   void send_proposal(NodeId follower, Context& ctx);
-  void send_what_is_new(Context& ctx);
+  void send_new_proposals(Context& ctx);
   void commit(Context& ctx);
 
   Config config_;
@@ -77,7 +77,7 @@ class Zab {
   Index commit_index_{};
   Phase phase_ = Phase::following;
   std::optional<NodeId> leader_;
-  std::map<NodeId, AckEpoch> offers_;          // discovery
+  std::map<NodeId, AckEpoch> epoch_acks_;      // discovery
   std::optional<vr::StateTransfer> transfer_;  // of the history with which the epoch begins
   vr::Backups followers_;                      // those that have accepted this history
 };

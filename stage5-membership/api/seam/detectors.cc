@@ -9,7 +9,7 @@ namespace {
 class Erased final : public AnyPhiDetector {
  public:
   Erased(const PhiConfig& config, Time now) : detector_(config, now) {}
-  void heard(Time now) override { detector_.heard(now); }
+  void heartbeat(Time now) override { detector_.heartbeat(now); }
   double phi(Time now) const override { return detector_.phi(now); }
 
  private:

@@ -2,8 +2,8 @@
 
 #include "runtime/erase/erased_node.h"
 #include "shards/client.h"
+#include "shards/controller_state.h"
 #include "shards/group_state.h"
-#include "shards/operator_state.h"
 #include "shards/replica.h"
 #include "stage5-membership/api/solution.h"
 
@@ -17,8 +17,8 @@ std::unique_ptr<AnyNode> make_group_server(const Config& config, Group group) {
   return make_node(Replica(config, config.groups.at(group), GroupState(config, group)));
 }
 
-std::unique_ptr<AnyNode> make_operator(const Config& config) {
-  return make_node(Replica(config, config.operators, OperatorState(config)));
+std::unique_ptr<AnyNode> make_controller(const Config& config) {
+  return make_node(Replica(config, config.controllers, ControllerState(config)));
 }
 
 std::unique_ptr<AnyNode> make_store_client(const Config& config) {

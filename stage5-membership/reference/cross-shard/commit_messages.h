@@ -12,23 +12,23 @@
 /// each may move at any time.
 namespace octet::shards {
 
-/// Orders all transactions: the smaller one is older. A transaction keeps its age when it starts
-/// again, so in time it is the oldest.
-struct Age {
+/// Orders all transactions: the smaller one is older. A transaction keeps its timestamp when it
+/// starts again, so in time it is the oldest.
+struct Timestamp {
   std::uint64_t began = 0;  // by the Lamport clock of its coordinator
   CallId id;
-  auto operator<=>(const Age&) const = default;
+  auto operator<=>(const Timestamp&) const = default;
 };
 
-/// Asks a participant to lock the keys of its piece of a transaction.
+/// Asks a participant to lock the keys of its subtransaction.
 struct Prepare {
   std::uint64_t first_open =
       0;  // all participants have finished the coordinator's earlier attempts
-  Age age;
-  Transaction piece;
+  Timestamp timestamp;
+  Transaction subtransaction;
 };
 
-/// The participant has the locks. This is the result of its piece if the attempt commits.
+/// The participant has the locks. This is the result of its subtransaction if the attempt commits.
 struct Vote {
   std::variant<Committed, Rejected> result;
 };
@@ -41,20 +41,20 @@ struct Decision {
 };
 
 /// The participant has carried out the decision.
-struct Finished {};
+struct DecisionAck {};
 
-struct BetweenShards {
+struct CommitMessage {
   Shard from{};
   Shard to{};
   std::uint64_t attempt = 0;  // each coordinator numbers its own
-  std::variant<Prepare, Vote, Wound, Decision, Finished> content;
+  std::variant<Prepare, Vote, Wound, Decision, DecisionAck> content;
   std::uint64_t clock = 0;  // the Lamport clock of the sender
 };
 
-/// What a shard says to clients and to other shards.
-struct Said {
+/// What a shard sends to clients and to other shards.
+struct Outbox {
   std::vector<Reply> replies = {};
-  std::vector<BetweenShards> messages = {};
+  std::vector<CommitMessage> messages = {};
 };
 
 }  // namespace octet::shards

@@ -18,13 +18,13 @@ class Coordinator {
   explicit Coordinator(Shard self) : self_(self) {}
 
   /// Begins a transaction, or an operation on one key that must wait for a lock.
-  void begin(const Request& request, Age age, const Map& map, Said& said);
+  void begin(const Request& request, Timestamp timestamp, const Map& map, Outbox& outbox);
 
-  /// Handles a Vote, a Wound or a Finished, and ignores other messages.
-  void apply(const BetweenShards& message, Said& said);
+  /// Handles a Vote, a Wound or a DecisionAck, and ignores other messages.
+  void apply(const CommitMessage& message, Outbox& outbox);
 
   /// Says everything again that has had no answer.
-  void repeat(Said& said) const;
+  void retransmit(Outbox& outbox) const;
 
   /// Whether the call has begun and has no result yet.
   bool is_running(const CallId& id) const;
@@ -36,28 +36,28 @@ class Coordinator {
   }
 
  private:
-  /// A transaction, cut into one piece for each participant.
-  struct Work {
-    Age age = {};
+  /// A transaction, cut into one subtransaction for each participant.
+  struct Plan {
+    Timestamp timestamp = {};
     bool is_single = false;  // the call was an operation on one key
-    std::map<Shard, Transaction> pieces = {};
+    std::map<Shard, Transaction> subtransactions = {};
     std::vector<Shard> order = {};  // the participant of each step
-    bool operator==(const Work&) const = default;
+    bool operator==(const Plan&) const = default;
   };
   struct Attempt {
-    Work work = {};
+    Plan plan = {};
     std::map<Shard, Committed> votes = {};
     std::optional<bool> commits = {};  // the decision
     std::set<Shard> awaited = {};      // participants that have not answered in this phase
     bool operator==(const Attempt&) const = default;
   };
 
-  void attempt(const Work& work, Said& said);
-  void count(std::uint64_t number, Shard voter, const Vote& vote, Said& said);
-  void start_again(std::uint64_t number, Said& said);
-  void decide(std::uint64_t number, bool commits, Said& said);
-  void ask_all(std::uint64_t number, Said& said);
-  void ask_awaited(std::uint64_t number, Said& said) const;
+  void attempt(const Plan& plan, Outbox& outbox);
+  void count(std::uint64_t number, Shard voter, const Vote& vote, Outbox& outbox);
+  void restart(std::uint64_t number, Outbox& outbox);
+  void decide(std::uint64_t number, bool commits, Outbox& outbox);
+  void begin_phase(std::uint64_t number, Outbox& outbox);
+  void send_to_awaited(std::uint64_t number, Outbox& outbox) const;
   static Result result_of(const Attempt& attempt);
 
   Shard self_;

@@ -21,18 +21,18 @@ class Participant {
   explicit Participant(Shard self) : self_(self) {}
 
   /// Handles a Prepare or a Decision, and ignores other messages.
-  void apply(const BetweenShards& message, Values& values, Said& said);
+  void apply(const CommitMessage& message, Values& values, Outbox& outbox);
 
   /// Wounds each attempt that has a lock for which an older transaction waits.
-  void wound_younger(Said& said) const;
+  void wound_younger(Outbox& outbox) const;
 
   /// Whether a transaction has locked the key, or waits for it.
-  bool is_claimed(const std::string& key) const;
+  bool is_requested(const std::string& key) const;
 
   bool operator==(const Participant&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(self_, claims_, first_open_, finished_);
+    archive(self_, lock_requests_, first_open_, finished_);
   }
 
  private:
@@ -42,21 +42,21 @@ class Participant {
     auto operator<=>(const AttemptId&) const = default;
   };
   /// An attempt that has all its locks in this shard, or waits for them.
-  struct Claim {
-    Age age = {};
-    Transaction piece = {};
+  struct LockRequest {
+    Timestamp timestamp = {};
+    Transaction subtransaction = {};
     bool has_locks = false;
-    bool operator==(const Claim&) const = default;
+    bool operator==(const LockRequest&) const = default;
   };
 
-  void prepare(AttemptId id, const Prepare& request, const Values& values, Said& said);
-  void finish(AttemptId id, const Decision& decision, Values& values, Said& said);
-  void grant_locks(const Values& values, Said& said);
-  bool must_wait(const Claim& claim) const;
-  void vote(AttemptId id, const Values& values, Said& said) const;
+  void prepare(AttemptId id, const Prepare& request, const Values& values, Outbox& outbox);
+  void finish(AttemptId id, const Decision& decision, Values& values, Outbox& outbox);
+  void grant_locks(const Values& values, Outbox& outbox);
+  bool must_wait(const LockRequest& lock) const;
+  void vote(AttemptId id, const Values& values, Outbox& outbox) const;
 
   Shard self_;
-  std::map<AttemptId, Claim> claims_;
+  std::map<AttemptId, LockRequest> lock_requests_;
   // A late Prepare must lock nothing, so finished attempts are remembered, like calls in a session.
   std::map<Shard, std::uint64_t> first_open_;  // by coordinator: its earlier attempts are finished
   std::set<AttemptId> finished_;               // and so are these

@@ -4,7 +4,7 @@ namespace octet::membership {
 
 void Heartbeats::start(std::span<const Protocol::Record>, HeartbeatsContext& ctx) {
   for (const NodeId node : config_.nodes) {
-    if (node != ctx.id()) ctx.set_timer(Silence{node}, config_.timeout);
+    if (node != ctx.id()) ctx.set_timer(PeerTimeout{node}, config_.timeout);
   }
   on(HeartbeatDue{}, ctx);
 }
@@ -17,13 +17,13 @@ void Heartbeats::on(const HeartbeatDue&, HeartbeatsContext& ctx) {
 }
 
 void Heartbeats::on(const Heartbeat&, NodeId from, HeartbeatsContext& ctx) {
-  ctx.set_timer(Silence{from}, config_.timeout);
+  ctx.set_timer(PeerTimeout{from}, config_.timeout);
   if (suspected_.erase(from) > 0) ctx.emit(Trusted{from});
 }
 
-void Heartbeats::on(const Silence& silence, HeartbeatsContext& ctx) {
-  suspected_.insert(silence.node);
-  ctx.emit(Suspected{silence.node});
+void Heartbeats::on(const PeerTimeout& timer, HeartbeatsContext& ctx) {
+  suspected_.insert(timer.node);
+  ctx.emit(Suspected{timer.node});
 }
 
 }  // namespace octet::membership

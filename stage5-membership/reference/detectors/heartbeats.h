@@ -11,13 +11,13 @@ namespace octet::membership {
 struct Heartbeat {};
 
 struct HeartbeatDue {};
-struct Silence {  // nothing has come from this node for too long
+struct PeerTimeout {  // nothing has come from this node for too long
   NodeId node;
 };
 
 struct HeartbeatsProtocol : ProtocolDefaults {
   using Message = std::variant<Heartbeat>;
-  using Timer = std::variant<HeartbeatDue, Silence>;
+  using Timer = std::variant<HeartbeatDue, PeerTimeout>;
   using Output = HeartbeatOutput;
 };
 using HeartbeatsContext = octet::Context<HeartbeatsProtocol>;
@@ -33,7 +33,7 @@ class Heartbeats {
   void start(std::span<const Protocol::Record> recovered, HeartbeatsContext& ctx);
   void on(const HeartbeatDue& timer, HeartbeatsContext& ctx);
   void on(const Heartbeat& heartbeat, NodeId from, HeartbeatsContext& ctx);
-  void on(const Silence& silence, HeartbeatsContext& ctx);
+  void on(const PeerTimeout& timer, HeartbeatsContext& ctx);
 
   View view() const { return {suspected_}; }
   bool operator==(const Heartbeats&) const = default;

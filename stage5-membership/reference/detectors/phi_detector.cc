@@ -14,12 +14,12 @@ double seconds(Duration time) {
 }  // namespace
 
 PhiDetector::PhiDetector(const PhiConfig& config, Time now)
-    : config_(config), intervals_{config.first_interval}, heard_(now) {}
+    : config_(config), intervals_{config.first_interval}, last_heartbeat_(now) {}
 
-void PhiDetector::heard(Time now) {
-  intervals_.push_back(now - heard_);
+void PhiDetector::heartbeat(Time now) {
+  intervals_.push_back(now - last_heartbeat_);
   if (intervals_.size() > config_.window) intervals_.pop_front();
-  heard_ = now;
+  last_heartbeat_ = now;
 }
 
 /// The intervals have a normal distribution, more or less. So -log10 of its upper tail tells how
@@ -33,7 +33,7 @@ double PhiDetector::phi(Time now) const {
     variance += std::pow(seconds(interval) - mean, 2) / count;
   }
   const double deviation = std::max(std::sqrt(variance), seconds(config_.min_deviation));
-  const double y = (seconds(now - heard_) - mean) / deviation;
+  const double y = (seconds(now - last_heartbeat_) - mean) / deviation;
   // The tail is about 1 / (1 + e^x) (Bowling et al. 2009). Its logarithm stays finite, even where
   // the tail itself is too small for a double.
   const double x = 1.5976 * y + 0.07056 * y * y * y;

@@ -13,7 +13,7 @@ class PhiDetector {
   PhiDetector(const PhiConfig& config, Time now);
 
   /// A heartbeat has arrived.
-  void heard(Time now);
+  void heartbeat(Time now);
 
   /// 1 means that a live node is silent for this long once in 10 times, 2 once in 100 times, and so
   /// on.
@@ -22,7 +22,7 @@ class PhiDetector {
  private:
   PhiConfig config_;
   std::deque<Duration> intervals_;  // the latest ones, never empty
-  Time heard_;
+  Time last_heartbeat_;
 };
 
 }  // namespace octet::membership

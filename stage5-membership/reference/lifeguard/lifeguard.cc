@@ -8,37 +8,39 @@
 namespace octet::membership {
 namespace {
 
-constexpr std::uint32_t max_slowness = 8;
-constexpr double max_suspicion = 6;          // times suspicion_periods, with one accuser
-constexpr std::size_t further_accusers = 3;  // with so many, a suspicion is as short as possible
+constexpr std::uint32_t max_local_health = 8;
+constexpr double max_suspicion = 6;  // times suspicion_periods, with one accuser
+constexpr std::size_t expected_confirmations =
+    3;  // with so many, a suspicion is as short as possible
 
 }  // namespace
 
 /// The Local Health Multiplier.
-void Member::note_health(bool is_well) {
-  if (is_well && slowness_ > 0) --slowness_;
-  if (!is_well && slowness_ < max_slowness) ++slowness_;
+void Member::update_local_health(bool is_healthy) {
+  if (is_healthy && local_health_ > 0) --local_health_;
+  if (!is_healthy && local_health_ < max_local_health) ++local_health_;
 }
 
-Duration Member::slowed(Duration time) const {
-  return config_.lifeguard ? (1 + slowness_) * time : time;
+Duration Member::scale_timeout(Duration time) const {
+  return config_.lifeguard ? (1 + local_health_) * time : time;
 }
 
-void Member::await_refutation(NodeId member, MemberContext& ctx) {
+void Member::start_suspicion_timer(NodeId member, MemberContext& ctx) {
   const Rumour& suspicion = rumours_.at(member);
-  const Duration left = suspicion.since + time_to_refute(suspicion) - ctx.now();
-  ctx.set_timer(SuspicionOver{member, members_.at(member).incarnation},
+  const Duration left = suspicion.since + suspicion_timeout(suspicion) - ctx.now();
+  ctx.set_timer(SuspicionTimeout{member, members_.at(member).incarnation},
                 std::max(left, Duration::zero()));
 }
 
 /// Falls with the number of accusers. A member that accuses alone is more likely to be the
 /// slow one.
-Duration Member::time_to_refute(const Rumour& suspicion) const {
+Duration Member::suspicion_timeout(const Rumour& suspicion) const {
   const Duration least = config_.suspicion_periods * config_.protocol_period;
   std::size_t present = 0;
-  for (const auto& [member, known] : members_) present += is_present(member) ? 1 : 0;
+  for (const auto& [member, state] : members_) present += is_present(member) ? 1 : 0;
   // Two of them are the accuser and the suspect, and all others may accuse as well.
-  const std::size_t wanted = std::min(further_accusers, std::max<std::size_t>(present, 2) - 2);
+  const std::size_t wanted =
+      std::min(expected_confirmations, std::max<std::size_t>(present, 2) - 2);
   if (!config_.lifeguard || wanted == 0) return least;
   const double agreement = std::log(suspicion.accusers.size()) / std::log(1 + wanted);
   const double factor = max_suspicion - (max_suspicion - 1) * std::min(agreement, 1.0);
@@ -46,14 +48,14 @@ Duration Member::time_to_refute(const Rumour& suspicion) const {
 }
 
 /// Another member has come to the same suspicion by its own probe.
-void Member::add_accusers(const News& news, MemberContext& ctx) {
-  const Known& known = members_.at(news.member);
-  if (news.known != known || known.status != Status::suspect) return;
-  std::set<NodeId>& accusers = rumours_.at(news.member).accusers;
+void Member::confirm_suspicion(const Update& update, MemberContext& ctx) {
+  const MemberState& state = members_.at(update.member);
+  if (update.state != state || state.status != Status::suspect) return;
+  std::set<NodeId>& accusers = rumours_.at(update.member).accusers;
   const std::size_t before = accusers.size();
-  if (before > further_accusers) return;
-  accusers.insert(news.accusers.begin(), news.accusers.end());
-  if (accusers.size() > before) await_refutation(news.member, ctx);
+  if (before > expected_confirmations) return;
+  accusers.insert(update.accusers.begin(), update.accusers.end());
+  if (accusers.size() > before) start_suspicion_timer(update.member, ctx);
 }
 
 }  // namespace octet::membership

@@ -3,9 +3,9 @@
 namespace octet::locks {
 
 bool Fence::admits(const std::string& lock, std::uint64_t token) {
-  std::uint64_t& greatest = greatest_[lock];
-  if (token == 0 || token < greatest) return false;
-  greatest = token;
+  std::uint64_t& max_token = max_tokens_[lock];
+  if (token == 0 || token < max_token) return false;
+  max_token = token;
   return true;
 }
 

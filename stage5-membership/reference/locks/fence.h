@@ -14,7 +14,7 @@ class Fence {
   bool admits(const std::string& lock, std::uint64_t token);
 
  private:
-  std::map<std::string, std::uint64_t> greatest_;  // the greatest token for each lock
+  std::map<std::string, std::uint64_t> max_tokens_;  // the greatest token for each lock
 };
 
 }  // namespace octet::locks

@@ -13,7 +13,7 @@ void Lease::sent(std::uint64_t request, Time now) {
 void Lease::answered(std::uint64_t request, Duration lease) {
   const auto found = sent_.find(request);
   if (found == sent_.end()) return;  // older than the latest answer
-  ends_ = found->second + lease;
+  expires_at_ = found->second + lease;
   sent_.erase(sent_.begin(), found);
 }
 

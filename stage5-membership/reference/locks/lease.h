@@ -12,12 +12,12 @@ class Lease {
  public:
   void sent(std::uint64_t request, Time now);
   void answered(std::uint64_t request, Duration lease);
-  bool is_valid(Time now) const { return now < ends_; }
+  bool is_valid(Time now) const { return now < expires_at_; }
 
  private:
   /// When each request was first sent, from the latest answered one on.
   std::map<std::uint64_t, Time> sent_;
-  Time ends_ = Time::min();
+  Time expires_at_ = Time::min();
 };
 
 }  // namespace octet::locks

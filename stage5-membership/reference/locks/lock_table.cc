@@ -9,7 +9,7 @@ std::vector<Event> LockTable::apply(const Command& command) {
   now_ = command.now;
   if (std::holds_alternative<Elected>(command.what)) {
     // The old leader's clock is gone, and with it the age of each lease.
-    for (auto& [id, session] : sessions_) session.ends = now_ + session.lease;
+    for (auto& [id, session] : sessions_) session.expires_at = now_ + session.lease;
   }
   expire_sessions();
   std::visit([this](const auto& what) { execute(what); }, command.what);
@@ -21,11 +21,12 @@ void LockTable::execute(const Open& open) {
   Session* const session = session_of(open.session);
   if (session == nullptr) return;  // a late retry, and the session is over
   session->lease = open.lease;
-  session->ends = now_ + open.lease;
+  session->expires_at = now_ + open.lease;
 }
 
 void LockTable::execute(const Renew& renewal) {
-  if (Session* const session = session_of(renewal.session)) session->ends = now_ + session->lease;
+  if (Session* const session = session_of(renewal.session))
+    session->expires_at = now_ + session->lease;
 }
 
 void LockTable::execute(const Acquire& acquire) {
@@ -40,9 +41,9 @@ void LockTable::execute(const Acquire& acquire) {
   // A retry. The answer to the first attempt may be lost.
   const auto queue = queues_.find(acquire.lock);
   if (queue == queues_.end()) return;
-  const Place& holder = queue->second.front();
+  const Waiter& holder = queue->second.front();
   const bool is_held = holder.session == acquire.session && holder.request == acquire.request;
-  if (is_held) tell(acquire.lock, holder);
+  if (is_held) emit_grant(acquire.lock, holder);
 }
 
 void LockTable::execute(const Release& release) {
@@ -51,8 +52,8 @@ void LockTable::execute(const Release& release) {
   // An Acquire that arrives after its Release is too late.
   std::uint64_t& latest = session->requests[release.lock];
   latest = std::max(latest, release.request);
-  std::erase_if(queues_[release.lock], [&](const Place& place) {
-    return place.session == release.session && place.request == release.request;
+  std::erase_if(queues_[release.lock], [&](const Waiter& waiter) {
+    return waiter.session == release.session && waiter.request == release.request;
   });
   grant(release.lock);
 }
@@ -71,7 +72,7 @@ LockTable::Session* LockTable::session_of(SessionId id) {
 void LockTable::expire_sessions() {
   std::vector<SessionId> expired;
   for (const auto& [id, session] : sessions_) {
-    if (session.ends > now_) continue;
+    if (session.expires_at > now_) continue;
     expired.push_back(id);
     events_.push_back(Expired{id});
   }
@@ -87,25 +88,25 @@ void LockTable::end(const std::vector<SessionId>& sessions) {
   }
   for (const std::string& lock : locks) {
     std::erase_if(queues_[lock],
-                  [this](const Place& place) { return !sessions_.contains(place.session); });
+                  [this](const Waiter& waiter) { return !sessions_.contains(waiter.session); });
     grant(lock);
   }
 }
 
 /// Gives the lock to the first request in the queue, if nobody holds it.
 void LockTable::grant(const std::string& lock) {
-  std::deque<Place>& queue = queues_.at(lock);
+  std::deque<Waiter>& queue = queues_.at(lock);
   if (queue.empty()) {
     queues_.erase(lock);
     return;
   }
-  Place& first = queue.front();
+  Waiter& first = queue.front();
   if (first.token != 0) return;
   first.token = ++last_token_;
-  tell(lock, first);
+  emit_grant(lock, first);
 }
 
-void LockTable::tell(const std::string& lock, const Place& holder) {
+void LockTable::emit_grant(const std::string& lock, const Waiter& holder) {
   events_.push_back(Granted{holder.session, lock, holder.request, holder.token});
 }
 

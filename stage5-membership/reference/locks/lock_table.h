@@ -25,12 +25,12 @@ class LockTable {
  private:
   struct Session {
     Duration lease{};
-    Time ends{};                                    // on the leader's clock
+    Time expires_at{};                              // on the leader's clock
     std::map<std::string, std::uint64_t> requests;  // the latest one for each lock
   };
 
   /// A request in the queue of a lock. The first one holds the lock.
-  struct Place {
+  struct Waiter {
     SessionId session = 0;
     std::uint64_t request = 0;
     std::uint64_t token = 0;  // 0 until it holds the lock
@@ -48,12 +48,12 @@ class LockTable {
   void expire_sessions();
   void end(const std::vector<SessionId>& sessions);
   void grant(const std::string& lock);
-  void tell(const std::string& lock, const Place& holder);
+  void emit_grant(const std::string& lock, const Waiter& holder);
 
   std::map<SessionId, Session> sessions_;
   std::set<SessionId> opened_;  // all sessions that ever began, so that none begins twice
-  std::map<std::string, std::deque<Place>> queues_;  // of locks that somebody holds
-  std::uint64_t last_token_ = 0;                     // of all locks
+  std::map<std::string, std::deque<Waiter>> queues_;  // of locks that somebody holds
+  std::uint64_t last_token_ = 0;                      // of all locks
 
   // While it executes a command.
   Time now_{};

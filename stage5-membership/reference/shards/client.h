@@ -16,7 +16,7 @@ struct RetryDue {
 };
 
 /// How many times the client has started.
-struct Life {
+struct Incarnation {
   std::uint64_t number = 0;
 };
 
@@ -25,7 +25,7 @@ struct ClientProtocol : ProtocolDefaults {
   using Timer = std::variant<RetryDue>;
   using Input = ClientInput;
   using Output = ClientOutput;
-  using Record = std::variant<Life>;
+  using Record = std::variant<Incarnation>;
 };
 
 /// A client of the store. It sends a call to the group that owns its shard in the latest map that
@@ -36,7 +36,7 @@ class Client {
   using Context = octet::Context<Protocol>;
   struct View {};
 
-  explicit Client(const Config& config) : config_(config), map_(config.founding) {}
+  explicit Client(const Config& config) : config_(config), map_(config.initial_map) {}
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
 
@@ -48,24 +48,24 @@ class Client {
   bool operator==(const Client&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(life_, map_, calls_);
+    archive(incarnation_, map_, calls_);
   }
 
  private:
   struct OpenCall {
     Operation operation = {};
-    Time until = {};  // the call ends by then, with an answer or as Unknown
+    Time deadline = {};  // the call ends by then, with an answer or as Unknown
     bool operator==(const OpenCall&) const = default;
   };
 
-  void ask(std::uint64_t number, Context& ctx);
-  void hear(const Reply& reply, Context& ctx);
-  void hear(const NewMap& news, Context& ctx);
+  void send_request(std::uint64_t number, Context& ctx);
+  void handle(const Reply& reply, Context& ctx);
+  void handle(const NewMap& update, Context& ctx);
   void end(std::uint64_t number, ClientOutput how, Context& ctx);
   const std::vector<NodeId>& servers_for(const Operation& operation, const Map& map) const;
 
   Config config_;
-  std::uint64_t life_ = 0;
+  std::uint64_t incarnation_ = 0;
   Map map_;
   std::map<std::uint64_t, OpenCall> calls_;  // calls without an answer, by number
 };

@@ -5,25 +5,25 @@
 namespace octet::shards {
 
 GroupState::GroupState(const Config& config, Group self)
-    : config_(config), self_(self), map_(config.founding) {
+    : config_(config), self_(self), map_(config.initial_map) {
   for (std::uint32_t number = 0; number < map_.owners.size(); ++number) {
     if (map_.owners[number] == self_) served_.emplace(Shard{number}, Shard{number});
   }
 }
 
-Letters GroupState::apply(const Message& message) {
-  Letters out;
+Envelopes GroupState::apply(const Message& message) {
+  Envelopes out;
   std::visit([&](const auto& content) { on(content, out); }, message);
   return out;
 }
 
-Letters GroupState::unanswered() const {
-  Letters out = {{config_.operators, AskMap{map_.epoch}}};
+Envelopes GroupState::retransmissions() const {
+  Envelopes out = {{config_.controllers, QueryMap{map_.epoch}}};
   for (const auto& [shard, handover] : leaving_) {
     out.push_back({servers_of(handover.map, shard), handover});
   }
   for (const auto& [shard, state] : served_) {
-    for (const BetweenShards& message : state.unanswered().messages) {
+    for (const CommitMessage& message : state.retransmissions().messages) {
       out.push_back({servers_of(map_, message.to), message});
     }
   }
@@ -38,20 +38,20 @@ std::map<Shard, View::Held> GroupState::held() const {
 }
 
 /// The shard may have left since the leader took the request, so only now can the group decide.
-void GroupState::on(const Request& request, Letters& out) {
+void GroupState::on(const Request& request, Envelopes& out) {
   const auto home = served_.find(home_of(map_, request.operation));
   if (home == served_.end()) return out.push_back({{request.id.client}, NewMap{map_}});
-  pass_on(home->second.apply(request, map_), out);
+  route(home->second.apply(request, map_), out);
 }
 
 /// If the shard is not here, its sender repeats the message, in time with a later map.
-void GroupState::on(const BetweenShards& message, Letters& out) {
+void GroupState::on(const CommitMessage& message, Envelopes& out) {
   const auto receiver = served_.find(message.to);
-  if (receiver != served_.end()) pass_on(receiver->second.apply(message), out);
+  if (receiver != served_.end()) route(receiver->second.apply(message), out);
 }
 
-void GroupState::on(const NewMap& news, Letters& out) {
-  if (news.map.epoch > map_.epoch) map_ = news.map;
+void GroupState::on(const NewMap& update, Envelopes& out) {
+  if (update.map.epoch > map_.epoch) map_ = update.map;
   for (auto next = served_.begin(); next != served_.end();) {
     const Shard shard = (next++)->first;
     if (slots::owner_of(map_, shard) != self_) hand_over(shard, out);
@@ -59,9 +59,9 @@ void GroupState::on(const NewMap& news, Letters& out) {
 }
 
 /// Confirms a repeated handover, too: the first confirmation may have been lost.
-void GroupState::on(const Handover& handover, Letters& out) {
+void GroupState::on(const Handover& handover, Envelopes& out) {
   const Epoch epoch = handover.map.epoch;
-  out.push_back({config_.groups.at(handover.from), Received{handover.shard, epoch}});
+  out.push_back({config_.groups.at(handover.from), HandoverAck{handover.shard, epoch}});
   if (epoch <= arrived_[handover.shard]) return;
   arrived_[handover.shard] = epoch;
   decode(handover.content, served_[handover.shard]);
@@ -70,15 +70,15 @@ void GroupState::on(const Handover& handover, Letters& out) {
   on(NewMap{handover.map}, out);
 }
 
-void GroupState::on(const Received& received, Letters&) {
+void GroupState::on(const HandoverAck& received, Envelopes&) {
   const auto old = leaving_.find(received.shard);
   if (old != leaving_.end() && old->second.map.epoch == received.epoch) leaving_.erase(old);
 }
 
 /// Shards of the same group hear each other at once, in the same log entry.
-void GroupState::pass_on(const Said& said, Letters& out) {
-  for (const Reply& reply : said.replies) out.push_back({{reply.id.client}, reply});
-  for (const BetweenShards& message : said.messages) {
+void GroupState::route(const Outbox& outbox, Envelopes& out) {
+  for (const Reply& reply : outbox.replies) out.push_back({{reply.id.client}, reply});
+  for (const CommitMessage& message : outbox.messages) {
     if (served_.contains(message.to)) {
       on(message, out);
     } else {
@@ -88,7 +88,7 @@ void GroupState::pass_on(const Said& said, Letters& out) {
 }
 
 /// From here on the shard belongs to the new owner, whatever later maps say: it may have arrived.
-void GroupState::hand_over(Shard shard, Letters& out) {
+void GroupState::hand_over(Shard shard, Envelopes& out) {
   const ShardState& state = served_.at(shard);
   leaving_[shard] = {shard, self_, map_, state.keys(), encode(state)};
   served_.erase(shard);

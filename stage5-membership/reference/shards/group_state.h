@@ -16,8 +16,8 @@ class GroupState {
  public:
   GroupState(const Config& config, Group self);
 
-  Letters apply(const Message& message);
-  Letters unanswered() const;
+  Envelopes apply(const Message& message);
+  Envelopes retransmissions() const;
   const Map& map() const { return map_; }
   std::map<Shard, View::Held> held() const;
 
@@ -28,16 +28,16 @@ class GroupState {
   }
 
  private:
-  void on(const Request& request, Letters& out);
-  void on(const BetweenShards& message, Letters& out);
-  void on(const NewMap& news, Letters& out);
-  void on(const Handover& handover, Letters& out);
-  void on(const Received& received, Letters& out);
-  void on(const Reply&, Letters&) {}   // for clients
-  void on(const AskMap&, Letters&) {}  // needs no log
+  void on(const Request& request, Envelopes& out);
+  void on(const CommitMessage& message, Envelopes& out);
+  void on(const NewMap& update, Envelopes& out);
+  void on(const Handover& handover, Envelopes& out);
+  void on(const HandoverAck& received, Envelopes& out);
+  void on(const Reply&, Envelopes&) {}     // for clients
+  void on(const QueryMap&, Envelopes&) {}  // needs no log
 
-  void pass_on(const Said& said, Letters& out);
-  void hand_over(Shard shard, Letters& out);
+  void route(const Outbox& outbox, Envelopes& out);
+  void hand_over(Shard shard, Envelopes& out);
   const std::vector<NodeId>& servers_of(const Map& map, Shard shard) const;
 
   Config config_;

@@ -8,16 +8,16 @@
 #include "cross-shard/commit_messages.h"
 #include "request.h"
 
-/// The messages between clients, groups and operators. A message for a group goes to all its
+/// The messages between clients, groups and controllers. A message for a group goes to all its
 /// servers, so nobody needs to know who leads. The leader puts it into the log.
 namespace octet::shards {
 
 /// Asks for the latest map, if it is later than this epoch.
-struct AskMap {
+struct QueryMap {
   Epoch known{};
 };
 
-/// Answers an AskMap, or a Request for a shard that the group does not serve.
+/// Answers a QueryMap, or a Request for a shard that the group does not serve.
 struct NewMap {
   Map map;
 };
@@ -34,18 +34,19 @@ struct Handover {
 };
 
 /// The handover with this epoch is in the log of the new owner. The old owner may delete its copy.
-struct Received {
+struct HandoverAck {
   Shard shard{};
   Epoch epoch{};
 };
 
-using Message = std::variant<Request, Reply, AskMap, NewMap, Handover, Received, BetweenShards>;
+using Message =
+    std::variant<Request, Reply, QueryMap, NewMap, Handover, HandoverAck, CommitMessage>;
 
 /// A message that a group wants to send, with its receivers.
-struct Letter {
+struct Envelope {
   std::vector<NodeId> to;
   Message message;
 };
-using Letters = std::vector<Letter>;
+using Envelopes = std::vector<Envelope>;
 
 }  // namespace octet::shards

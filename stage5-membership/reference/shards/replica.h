@@ -15,11 +15,11 @@
 namespace octet::shards {
 
 /// The leader repeats everything that has had no answer.
-struct RepeatDue {};
+struct RetransmitDue {};
 
 struct ReplicaProtocol : ProtocolDefaults {
   using Message = std::variant<shards::Message, raft::Raft::Protocol::Message>;
-  using Timer = std::variant<RepeatDue, raft::Raft::Protocol::Timer>;
+  using Timer = std::variant<RetransmitDue, raft::Raft::Protocol::Timer>;
   using Record = std::variant<raft::Raft::Protocol::Record>;
 };
 
@@ -27,9 +27,9 @@ struct ReplicaProtocol : ProtocolDefaults {
 /// (Schneider 1990). The leader puts each message into the log, all servers apply it, and the
 /// leader sends what follows from it. A `State` has these functions:
 ///
-///     Letters apply(const Message& message);  // depends only on the state and the message
-///     Letters unanswered() const;             // what to repeat, even if another leader sent it
-///     const Map& map() const;                 // the latest that it knows
+///     Envelopes apply(const Message& message);  // depends only on the state and the message
+///     Envelopes retransmissions() const;        // even of messages that another leader sent
+///     const Map& map() const;                   // the latest that it knows
 ///     std::map<Shard, View::Held> held() const;
 template <class State>
 class Replica {
@@ -45,30 +45,30 @@ class Replica {
         state_(std::move(state)) {}
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx) {
-    act_upon(octet::start_inside(raft_, ctx, recovered), ctx);
-    ctx.set_timer(RepeatDue{}, retry_interval_);
+    handle_outputs(octet::start_inside(raft_, ctx, recovered), ctx);
+    ctx.set_timer(RetransmitDue{}, retry_interval_);
   }
 
   void on(const Message& message, NodeId from, Context& ctx) {
-    if (const auto* ask = std::get_if<AskMap>(&message)) {
+    if (const auto* query = std::get_if<QueryMap>(&message)) {
       // This needs no log entry: an old map does no harm, because groups refuse what they lack.
-      if (state_.map().epoch > ask->known) ctx.send(from, Message(NewMap{state_.map()}));
+      if (state_.map().epoch > query->known) ctx.send(from, Message(NewMap{state_.map()}));
       return;
     }
     if (leads()) propose(encode(message), ctx);
   }
 
-  void on(const RepeatDue&, Context& ctx) {
-    if (leads()) send(state_.unanswered(), ctx);
-    ctx.set_timer(RepeatDue{}, retry_interval_);
+  void on(const RetransmitDue&, Context& ctx) {
+    if (leads()) send(state_.retransmissions(), ctx);
+    ctx.set_timer(RetransmitDue{}, retry_interval_);
   }
 
   void on(const raft::Protocol::Message& message, NodeId from, Context& ctx) {
-    act_upon(octet::inside(raft_, ctx, message, from), ctx);
+    handle_outputs(octet::inside(raft_, ctx, message, from), ctx);
   }
 
   void on(const raft::Protocol::Timer& timer, Context& ctx) {
-    act_upon(octet::inside(raft_, ctx, timer), ctx);
+    handle_outputs(octet::inside(raft_, ctx, timer), ctx);
   }
 
   View view() const {
@@ -93,30 +93,30 @@ class Replica {
     const raft::View raft = raft_.view();
     const auto waiting = raft.log.subspan(raft.commit_index + 1 - raft.first);
     if (std::ranges::count(waiting, command, &raft::Entry::command) > 0) return;
-    tell_raft(raft::Propose{std::move(command)}, ctx);
+    step_raft(raft::Propose{std::move(command)}, ctx);
   }
 
-  void tell_raft(const raft::Protocol::Input& input, Context& ctx) {
-    act_upon(octet::inside(raft_, ctx, input), ctx);
+  void step_raft(const raft::Protocol::Input& input, Context& ctx) {
+    handle_outputs(octet::inside(raft_, ctx, input), ctx);
   }
 
-  void act_upon(const std::vector<raft::Protocol::Output>& told, Context& ctx) {
-    for (const auto& output : told) {
+  void handle_outputs(const std::vector<raft::Protocol::Output>& outputs, Context& ctx) {
+    for (const auto& output : outputs) {
       if (const auto* entry = std::get_if<raft::Committed>(&output)) apply(*entry, ctx);
       if (const auto* snapshot = std::get_if<raft::Install>(&output)) install(*snapshot);
     }
     if (applied_ - saved_ < snapshot_interval_) return;
     saved_ = applied_;
-    tell_raft(raft::SaveSnapshot{saved_, encode(state_)}, ctx);
+    step_raft(raft::SaveSnapshot{saved_, encode(state_)}, ctx);
   }
 
   void apply(const raft::Committed& entry, Context& ctx) {
     Message message;
     decode(entry.command, message);
-    const Letters letters = state_.apply(message);
+    const Envelopes envelopes = state_.apply(message);
     applied_ = entry.index;
     // A leader that has just restarted applies its whole log again, and need not answer all of it.
-    if (leads() && entry.term == raft_.view().term) send(letters, ctx);
+    if (leads() && entry.term == raft_.view().term) send(envelopes, ctx);
   }
 
   void install(const raft::Install& snapshot) {
@@ -124,9 +124,9 @@ class Replica {
     applied_ = saved_ = snapshot.index;
   }
 
-  static void send(const Letters& letters, Context& ctx) {
-    for (const Letter& letter : letters) {
-      for (const NodeId to : letter.to) ctx.send(to, letter.message);
+  static void send(const Envelopes& envelopes, Context& ctx) {
+    for (const Envelope& envelope : envelopes) {
+      for (const NodeId to : envelope.to) ctx.send(to, envelope.message);
     }
   }
 

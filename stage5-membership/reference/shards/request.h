@@ -5,13 +5,14 @@
 
 #include "stage5-membership/api/shards.h"
 
-/// The messages between a client and the shard, or the operators, that execute its call.
+/// The messages between a client and the shard, or the controllers, that execute its call.
 namespace octet::shards {
 
-/// Identifies a call. A client starts a new life after a crash, and counts its calls from 1 again.
+/// Identifies a call. A client starts a new incarnation after a crash, and counts its calls from 1
+/// again.
 struct CallId {
   NodeId client;
-  std::uint64_t life = 0;
+  std::uint64_t incarnation = 0;
   std::uint64_t number = 0;
   auto operator<=>(const CallId&) const = default;
 };

@@ -4,10 +4,10 @@
 
 namespace octet::shards {
 
-void Sessions::hear(const Request& request) {
+void Sessions::handle(const Request& request) {
   const NodeId client = request.id.client;
   CallId& first_open = first_open_[client];
-  first_open = std::max(first_open, CallId{client, request.id.life, request.first_open});
+  first_open = std::max(first_open, CallId{client, request.id.incarnation, request.first_open});
   results_.erase(results_.lower_bound(CallId{client, 0, 0}), results_.lower_bound(first_open));
 }
 

@@ -13,7 +13,7 @@ namespace octet::shards {
 class Sessions {
  public:
   /// Forgets the results that the client of this request no longer needs.
-  void hear(const Request& request);
+  void handle(const Request& request);
 
   /// Whether a call that was heard has ended for its client. Then its result is forgotten.
   bool has_ended(const CallId& id) const;

@@ -5,47 +5,47 @@
 
 namespace octet::shards {
 
-Said ShardState::apply(const Request& request, const Map& map) {
-  sessions_.hear(request);
+Outbox ShardState::apply(const Request& request, const Map& map) {
+  sessions_.handle(request);
   if (sessions_.has_ended(request.id)) return {};
   if (const auto known = sessions_.result_of(request.id))
     return {.replies = {{request.id, *known}}};
   if (coordinator_.is_running(request.id)) return {};
 
-  Said said;
+  Outbox outbox;
   const auto* single = std::get_if<kv::Operation>(&request.operation);
-  if (single != nullptr && !participant_.is_claimed(key_of(*single))) {
-    said.replies.push_back({request.id, values_.execute(*single)});
+  if (single != nullptr && !participant_.is_requested(key_of(*single))) {
+    outbox.replies.push_back({request.id, values_.execute(*single)});
   } else {
     // An operation that must wait for a lock becomes a transaction, too.
-    coordinator_.begin(request, Age{++clock_, request.id}, map, said);
+    coordinator_.begin(request, Timestamp{++clock_, request.id}, map, outbox);
   }
-  return remembered(std::move(said));
+  return cache_replies(std::move(outbox));
 }
 
-Said ShardState::apply(const BetweenShards& message) {
+Outbox ShardState::apply(const CommitMessage& message) {
   clock_ = std::max(clock_, message.clock);
-  Said said;
-  coordinator_.apply(message, said);
-  participant_.apply(message, values_, said);
-  return remembered(std::move(said));
+  Outbox outbox;
+  coordinator_.apply(message, outbox);
+  participant_.apply(message, values_, outbox);
+  return cache_replies(std::move(outbox));
 }
 
-Said ShardState::unanswered() const {
-  Said said;
-  coordinator_.repeat(said);
-  participant_.wound_younger(said);
-  return stamped(std::move(said));
+Outbox ShardState::retransmissions() const {
+  Outbox outbox;
+  coordinator_.retransmit(outbox);
+  participant_.wound_younger(outbox);
+  return stamped(std::move(outbox));
 }
 
-Said ShardState::remembered(Said said) {
-  for (const Reply& reply : said.replies) sessions_.remember(reply.id, reply.result);
-  return stamped(std::move(said));
+Outbox ShardState::cache_replies(Outbox outbox) {
+  for (const Reply& reply : outbox.replies) sessions_.remember(reply.id, reply.result);
+  return stamped(std::move(outbox));
 }
 
-Said ShardState::stamped(Said said) const {
-  for (BetweenShards& message : said.messages) message.clock = clock_;
-  return said;
+Outbox ShardState::stamped(Outbox outbox) const {
+  for (CommitMessage& message : outbox.messages) message.clock = clock_;
+  return outbox;
 }
 
 }  // namespace octet::shards

@@ -17,13 +17,13 @@ class ShardState {
   explicit ShardState(Shard shard = {}) : coordinator_(shard), participant_(shard) {}
 
   /// Executes a call whose home this shard is, unless it has done so before.
-  Said apply(const Request& request, const Map& map);
+  Outbox apply(const Request& request, const Map& map);
 
   /// Takes a step of a transaction (part 5i).
-  Said apply(const BetweenShards& message);
+  Outbox apply(const CommitMessage& message);
 
   /// What this shard has told other shards without an answer.
-  Said unanswered() const;
+  Outbox retransmissions() const;
 
   std::size_t keys() const { return values_.size(); }
 
@@ -34,8 +34,8 @@ class ShardState {
   }
 
  private:
-  Said remembered(Said said);
-  Said stamped(Said said) const;
+  Outbox cache_replies(Outbox outbox);
+  Outbox stamped(Outbox outbox) const;
 
   Values values_;
   Sessions sessions_;

@@ -27,8 +27,8 @@ kv::Result Values::execute(const kv::Operation& operation) {
 }
 
 std::string Values::get(const std::string& key) const {
-  const auto place = values_.find(key);
-  return place == values_.end() ? "" : place->second;
+  const auto found = values_.find(key);
+  return found == values_.end() ? "" : found->second;
 }
 
 void Values::put(const std::string& key, std::string value) {

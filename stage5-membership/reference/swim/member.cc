@@ -12,7 +12,7 @@ void Member::start(std::span<const Protocol::Record>, MemberContext& ctx) {
 
 /// Asks a seed that it does not know as alive. So a new member finds the others, and so do the two
 /// sides of a partition when it is over.
-void Member::look_for_seeds(MemberContext& ctx) {
+void Member::contact_seeds(MemberContext& ctx) {
   std::vector<NodeId> wanted = config_.seeds;
   std::erase_if(wanted, [&](NodeId seed) {
     const bool is_alive = members_.contains(seed) && members_.at(seed).status == Status::alive;
@@ -20,23 +20,23 @@ void Member::look_for_seeds(MemberContext& ctx) {
   });
   if (wanted.empty()) return;
   const NodeId seed = wanted[ctx.choose(wanted.size())];
-  ctx.send(seed, Join{news_for(seed, ctx)});
+  ctx.send(seed, Join{piggyback_for(seed, ctx)});
 }
 
 void Member::on(const Join& join, NodeId from, MemberContext& ctx) {
-  hear(join.news, ctx);
-  ctx.send(from, Welcome{members_, news_for(from, ctx)});
+  merge_all(join.updates, ctx);
+  ctx.send(from, JoinReply{members_, piggyback_for(from, ctx)});
 }
 
 /// What is new to a new member is known to all others, so it does not pass this on. But when two
-/// groups meet, it is news for one of them.
-void Member::on(const Welcome& welcome, NodeId, MemberContext& ctx) {
-  hear(welcome.news, ctx);
-  for (const auto& [member, known] : welcome.members) {
+/// groups meet, it is new to one of them.
+void Member::on(const JoinReply& reply, NodeId, MemberContext& ctx) {
+  merge_all(reply.updates, ctx);
+  for (const auto& [member, state] : reply.members) {
     if (has_joined_) {
-      learn({.member = member, .known = known}, ctx);
+      merge({.member = member, .state = state}, ctx);
     } else {
-      believe(member, known, ctx);
+      set_state(member, state, ctx);
     }
   }
   has_joined_ = true;

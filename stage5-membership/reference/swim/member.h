@@ -14,7 +14,7 @@
 namespace octet::membership {
 
 /// A member of a group (SWIM). Probes are in probes.cc, and what a member knows about the others is
-/// in news.cc. How it notices that it is slow itself is in lifeguard.cc.
+/// in dissemination.cc. How it notices that it is slow itself is in lifeguard.cc.
 class Member {
  public:
   using Protocol = MemberProtocol;
@@ -25,8 +25,8 @@ class Member {
   // Joining and leaving.
   void start(std::span<const Protocol::Record> recovered, MemberContext& ctx);
   void on(const Join& join, NodeId from, MemberContext& ctx);
-  void on(const Welcome& welcome, NodeId from, MemberContext& ctx);
-  void on(const Leave& wish, MemberContext& ctx);
+  void on(const JoinReply& reply, NodeId from, MemberContext& ctx);
+  void on(const Leave& request, MemberContext& ctx);
 
   // Probes (§3.1).
   void on(const PeriodDue& timer, MemberContext& ctx);
@@ -36,55 +36,56 @@ class Member {
   void on(const Ack& ack, NodeId from, MemberContext& ctx);
 
   // Suspicion (§4.2).
-  void on(const SuspicionOver& timer, MemberContext& ctx);
+  void on(const SuspicionTimeout& timer, MemberContext& ctx);
 
   View view() const { return {members_}; }
   bool operator==(const Member&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(members_, rumours_, has_joined_, round_, probe_, slowness_);
+    archive(members_, rumours_, has_joined_, round_, probe_, local_health_);
   }
 
  private:
-  /// News about a member that this one passes on.
+  /// An update about a member that this one passes on.
   struct Rumour {
     Time since{};                    // when somebody first said so
     std::set<NodeId> accusers = {};  // of a suspected member
     bool operator==(const Rumour&) const = default;
   };
 
-  void look_for_seeds(MemberContext& ctx);
+  void contact_seeds(MemberContext& ctx);
   bool is_present(NodeId member) const { return members_.at(member).status <= Status::suspect; }
 
   void probe_next(MemberContext& ctx);
   std::vector<NodeId> others(const MemberContext& ctx) const;
 
-  void hear(const std::vector<News>& all, MemberContext& ctx);
-  void learn(const News& news, MemberContext& ctx);
-  bool is_outdated(const News& news) const;
-  void tell_again(NodeId member, const MemberContext& ctx);
-  bool believe(NodeId member, const Known& known, MemberContext& ctx);
-  void accuse(NodeId member, MemberContext& ctx);
-  void refute(const Known& claim, MemberContext& ctx);
-  std::vector<News> news_for(NodeId to, const MemberContext& ctx) const;
-  News tell(NodeId member, const MemberContext& ctx) const;
+  void merge_all(const std::vector<Update>& all, MemberContext& ctx);
+  void merge(const Update& update, MemberContext& ctx);
+  bool is_outdated(const Update& update) const;
+  void gossip_again(NodeId member, const MemberContext& ctx);
+  bool set_state(NodeId member, const MemberState& state, MemberContext& ctx);
+  void suspect(NodeId member, MemberContext& ctx);
+  void refute(const MemberState& claim, MemberContext& ctx);
+  std::vector<Update> piggyback_for(NodeId to, const MemberContext& ctx) const;
+  Update update_about(NodeId member, const MemberContext& ctx) const;
   void drop_old_rumours(const MemberContext& ctx);
 
   // Lifeguard.
-  void note_health(bool is_well);
-  Duration slowed(Duration time) const;
-  void await_refutation(NodeId member, MemberContext& ctx);
-  Duration time_to_refute(const Rumour& suspicion) const;
-  void add_accusers(const News& news, MemberContext& ctx);
+  void update_local_health(bool is_healthy);
+  Duration scale_timeout(Duration time) const;
+  void start_suspicion_timer(NodeId member, MemberContext& ctx);
+  Duration suspicion_timeout(const Rumour& suspicion) const;
+  void confirm_suspicion(const Update& update, MemberContext& ctx);
 
   SwimConfig config_;
-  FlatMap<NodeId, Known> members_;    // with itself; a std::map would take three times the memory
+  FlatMap<NodeId, MemberState>
+      members_;                       // with itself; a std::map would take three times the memory
   std::map<NodeId, Rumour> rumours_;  // about all that are suspected, and about others
   bool has_joined_ = false;           // a seed has told it all members
 
-  std::vector<NodeId> round_;   // whom it has not probed yet in this round
-  std::optional<Probe> probe_;  // the current probe, until it is answered
-  std::uint32_t slowness_ = 0;  // grows when this member seems to be slow itself
+  std::vector<NodeId> round_;       // whom it has not probed yet in this round
+  std::optional<Probe> probe_;      // the current probe, until it is answered
+  std::uint32_t local_health_ = 0;  // grows when this member seems to be slow itself
 };
 
 }  // namespace octet::membership

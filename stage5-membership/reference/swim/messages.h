@@ -8,13 +8,13 @@
 
 #include "stage5-membership/api/swim.h"
 
-/// The messages between members. News travels only with them (§4.1).
+/// The messages between members. Updates are piggybacked on them (§4.1).
 namespace octet::membership {
 
 /// What the sender knows about a member.
-struct News {
+struct Update {
   NodeId member;
-  Known known;
+  MemberState state;
   Duration age{};                  // since somebody first said so
   std::set<NodeId> accusers = {};  // whose probes of a suspected member have failed (5g.2)
 };
@@ -30,37 +30,37 @@ struct Probe {
 /// Asks the target for an Ack.
 struct Ping {
   Probe probe;
-  std::vector<News> news;
+  std::vector<Update> updates;
 };
 struct Ack {
   Probe probe;
-  std::vector<News> news;
+  std::vector<Update> updates;
 };
 /// Asks a relay to ping the target, and to pass on its Ack.
 struct PingRequest {
   Probe probe;
-  std::vector<News> news;
+  std::vector<Update> updates;
 };
 
 /// A new member asks a seed for all members.
 struct Join {
-  std::vector<News> news;
+  std::vector<Update> updates;
 };
-struct Welcome {
-  std::map<NodeId, Known> members;
-  std::vector<News> news;
+struct JoinReply {
+  std::map<NodeId, MemberState> members;
+  std::vector<Update> updates;
 };
 
 struct PeriodDue {};
-struct PingTimeout {};  // no answer yet
-struct SuspicionOver {  // the member has not refuted in time
+struct PingTimeout {};     // no answer yet
+struct SuspicionTimeout {  // the member has not refuted in time
   NodeId member;
   std::uint64_t incarnation = 0;
 };
 
 struct MemberProtocol : ProtocolDefaults {
-  using Message = std::variant<Ping, Ack, PingRequest, Join, Welcome>;
-  using Timer = std::variant<PeriodDue, PingTimeout, SuspicionOver>;
+  using Message = std::variant<Ping, Ack, PingRequest, Join, JoinReply>;
+  using Timer = std::variant<PeriodDue, PingTimeout, SuspicionTimeout>;
   using Input = SwimInput;
   using Output = SwimOutput;
 };

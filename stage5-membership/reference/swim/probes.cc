@@ -6,7 +6,7 @@ namespace octet::membership {
 namespace {
 
 /// Takes a random member out of the list.
-NodeId draw(std::vector<NodeId>& members, MemberContext& ctx) {
+NodeId take_random(std::vector<NodeId>& members, MemberContext& ctx) {
   std::swap(members[ctx.choose(members.size())], members.back());
   const NodeId drawn = members.back();
   members.pop_back();
@@ -19,11 +19,11 @@ NodeId draw(std::vector<NodeId>& members, MemberContext& ctx) {
 void Member::on(const PeriodDue&, MemberContext& ctx) {
   drop_old_rumours(ctx);
   if (members_.at(ctx.id()).status == Status::left && !rumours_.contains(ctx.id())) return;
-  if (probe_) accuse(probe_->target, ctx);
-  note_health(!probe_);
-  look_for_seeds(ctx);
+  if (probe_) suspect(probe_->target, ctx);
+  update_local_health(!probe_);
+  contact_seeds(ctx);
   probe_next(ctx);
-  ctx.set_timer(PeriodDue{}, slowed(config_.protocol_period));
+  ctx.set_timer(PeriodDue{}, scale_timeout(config_.protocol_period));
 }
 
 /// Probes the members round by round, so that none of them waits longer than two rounds (§4.3).
@@ -31,16 +31,16 @@ void Member::probe_next(MemberContext& ctx) {
   probe_.reset();
   if (round_.empty()) round_ = others(ctx);
   if (round_.empty()) return;
-  const NodeId target = draw(round_, ctx);
+  const NodeId target = take_random(round_, ctx);
   probe_ = {.prober = ctx.id(), .target = target, .begun = ctx.now()};
-  ctx.send(target, Ping{*probe_, news_for(target, ctx)});
-  ctx.set_timer(PingTimeout{}, slowed(config_.ping_timeout));
+  ctx.send(target, Ping{*probe_, piggyback_for(target, ctx)});
+  ctx.set_timer(PingTimeout{}, scale_timeout(config_.ping_timeout));
 }
 
 /// All other members that may be alive.
 std::vector<NodeId> Member::others(const MemberContext& ctx) const {
   std::vector<NodeId> others;
-  for (const auto& [member, known] : members_) {
+  for (const auto& [member, state] : members_) {
     if (member != ctx.id() && is_present(member)) others.push_back(member);
   }
   return others;
@@ -52,26 +52,26 @@ void Member::on(const PingTimeout&, MemberContext& ctx) {
   std::vector<NodeId> relays = others(ctx);
   std::erase(relays, probe_->target);
   for (std::size_t asked = 0; asked < config_.relays && !relays.empty(); ++asked) {
-    const NodeId relay = draw(relays, ctx);
-    ctx.send(relay, PingRequest{*probe_, news_for(relay, ctx)});
+    const NodeId relay = take_random(relays, ctx);
+    ctx.send(relay, PingRequest{*probe_, piggyback_for(relay, ctx)});
   }
 }
 
 void Member::on(const Ping& ping, NodeId from, MemberContext& ctx) {
-  hear(ping.news, ctx);
-  ctx.send(from, Ack{ping.probe, news_for(from, ctx)});
+  merge_all(ping.updates, ctx);
+  ctx.send(from, Ack{ping.probe, piggyback_for(from, ctx)});
 }
 
 void Member::on(const PingRequest& request, NodeId, MemberContext& ctx) {
-  hear(request.news, ctx);
+  merge_all(request.updates, ctx);
   const NodeId target = request.probe.target;
-  ctx.send(target, Ping{request.probe, news_for(target, ctx)});
+  ctx.send(target, Ping{request.probe, piggyback_for(target, ctx)});
 }
 
 void Member::on(const Ack& ack, NodeId, MemberContext& ctx) {
-  hear(ack.news, ctx);
+  merge_all(ack.updates, ctx);
   const NodeId prober = ack.probe.prober;
-  if (prober != ctx.id()) return ctx.send(prober, Ack{ack.probe, news_for(prober, ctx)});
+  if (prober != ctx.id()) return ctx.send(prober, Ack{ack.probe, piggyback_for(prober, ctx)});
   if (ack.probe == probe_) probe_.reset();
 }
 

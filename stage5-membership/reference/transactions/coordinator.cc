@@ -7,7 +7,7 @@ namespace octet::transactions {
 void Coordinator::start(std::span<const Protocol::Record> recovered, CoordinatorContext& ctx) {
   for (const auto& record : recovered) {
     const auto& [number, participants] = std::get<AllVotedYes>(record);
-    open_[number] = {Stage::precommitted, participants, participants};
+    open_[number] = {State::precommitted, participants, participants};
     // With three phases, the participants have decided without the coordinator, or will.
     if (!config_.three_phase) commit(number, ctx);
   }
@@ -19,65 +19,65 @@ void Coordinator::on(const Begin& transaction, CoordinatorContext& ctx) {
   for (const Write& write : transaction.writes) {
     ctx.send(write.participant, Prepare{transaction.number, write, participants});
   }
-  open_[transaction.number] = {Stage::prepared, participants, participants};
-  ctx.set_timer(AnswersDue{transaction.number}, config_.timeout);
+  open_[transaction.number] = {State::prepared, participants, participants};
+  ctx.set_timer(ReplyTimeout{transaction.number}, config_.timeout);
 }
 
-void Coordinator::on(const Reached& reached, NodeId participant, CoordinatorContext& ctx) {
-  const auto found = open_.find(reached.number);
+void Coordinator::on(const StateReport& report, NodeId participant, CoordinatorContext& ctx) {
+  const auto found = open_.find(report.number);
   if (found == open_.end()) {
-    if (reached.stage != Stage::prepared) return;
-    return ctx.send(participant, GoTo{reached.number, Stage::aborted});  // presumed abort
+    if (report.state != State::prepared) return;
+    return ctx.send(participant, EnterState{report.number, State::aborted});  // presumed abort
   }
   Transaction& transaction = found->second;
-  const bool is_voting = transaction.stage == Stage::prepared;
-  if (is_voting && reached.stage == Stage::aborted) return abort(reached.number, ctx);
-  if (reached.stage != transaction.stage) return;  // an old answer
+  const bool is_voting = transaction.state == State::prepared;
+  if (is_voting && report.state == State::aborted) return abort(report.number, ctx);
+  if (report.state != transaction.state) return;  // an old answer
   transaction.missing.erase(participant);
-  if (transaction.missing.empty()) all_have_reached(reached.stage, reached.number, ctx);
+  if (transaction.missing.empty()) end_phase(report.state, report.number, ctx);
 }
 
-void Coordinator::on(const AnswersDue& timer, CoordinatorContext& ctx) {
+void Coordinator::on(const ReplyTimeout& timer, CoordinatorContext& ctx) {
   const auto found = open_.find(timer.number);
   if (found == open_.end()) return;
-  const Stage stage = found->second.stage;
-  if (stage == Stage::prepared) return abort(timer.number, ctx);
-  if (stage == Stage::committed) return tell_missing(timer.number, ctx);
+  const State state = found->second.state;
+  if (state == State::prepared) return abort(timer.number, ctx);
+  if (state == State::committed) return send_to_missing(timer.number, ctx);
   // The others have crashed. They will ask for the decision when they are back.
-  all_have_reached(stage, timer.number, ctx);
+  end_phase(state, timer.number, ctx);
 }
 
-void Coordinator::all_have_reached(Stage stage, std::uint64_t number, CoordinatorContext& ctx) {
-  if (stage == Stage::committed) return forget(number, ctx);
-  if (stage == Stage::precommitted) return commit(number, ctx);
+void Coordinator::end_phase(State state, std::uint64_t number, CoordinatorContext& ctx) {
+  if (state == State::committed) return forget(number, ctx);
+  if (state == State::precommitted) return commit(number, ctx);
   ctx.persist(AllVotedYes{number, open_.at(number).participants});
   if (!config_.three_phase) return commit(number, ctx);
-  bring_all_to(Stage::precommitted, number, ctx);
+  begin_phase(State::precommitted, number, ctx);
 }
 
-void Coordinator::bring_all_to(Stage stage, std::uint64_t number, CoordinatorContext& ctx) {
+void Coordinator::begin_phase(State state, std::uint64_t number, CoordinatorContext& ctx) {
   Transaction& transaction = open_.at(number);
-  transaction.stage = stage;
+  transaction.state = state;
   transaction.missing = transaction.participants;
-  tell_missing(number, ctx);
+  send_to_missing(number, ctx);
 }
 
-void Coordinator::tell_missing(std::uint64_t number, CoordinatorContext& ctx) {
+void Coordinator::send_to_missing(std::uint64_t number, CoordinatorContext& ctx) {
   const Transaction& transaction = open_.at(number);
-  for (const NodeId id : transaction.missing) ctx.send(id, GoTo{number, transaction.stage});
-  ctx.set_timer(AnswersDue{number}, config_.timeout);
+  for (const NodeId id : transaction.missing) ctx.send(id, EnterState{number, transaction.state});
+  ctx.set_timer(ReplyTimeout{number}, config_.timeout);
 }
 
 void Coordinator::commit(std::uint64_t number, CoordinatorContext& ctx) {
   ctx.emit(Decided{number, true});
-  bring_all_to(Stage::committed, number, ctx);
+  begin_phase(State::committed, number, ctx);
 }
 
 /// Tells each participant once. One that misses it asks.
 void Coordinator::abort(std::uint64_t number, CoordinatorContext& ctx) {
   ctx.emit(Decided{number, false});
   for (const NodeId id : open_.at(number).participants) {
-    ctx.send(id, GoTo{number, Stage::aborted});
+    ctx.send(id, EnterState{number, State::aborted});
   }
   open_.erase(number);
 }
@@ -87,7 +87,7 @@ void Coordinator::forget(std::uint64_t number, CoordinatorContext& ctx) {
   open_.erase(number);
   std::vector<Protocol::Record> records;
   for (const auto& [other, transaction] : open_) {
-    if (transaction.stage == Stage::prepared) continue;
+    if (transaction.state == State::prepared) continue;
     records.push_back(AllVotedYes{other, transaction.participants});
   }
   ctx.compact(std::move(records));

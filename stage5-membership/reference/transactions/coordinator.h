@@ -10,8 +10,8 @@
 
 namespace octet::transactions {
 
-/// The participants should have reached the next stage by now.
-struct AnswersDue {
+/// The participants should have reached the next state by now.
+struct ReplyTimeout {
   std::uint64_t number = 0;
 };
 
@@ -23,7 +23,7 @@ struct AllVotedYes {
 
 struct CoordinatorProtocol : ProtocolDefaults {
   using Message = transactions::Message;
-  using Timer = std::variant<AnswersDue>;
+  using Timer = std::variant<ReplyTimeout>;
   using Input = transactions::Input;
   using Output = transactions::Output;
   using Record = std::variant<AllVotedYes>;
@@ -41,12 +41,12 @@ class Coordinator {
 
   void start(std::span<const Protocol::Record> recovered, CoordinatorContext& ctx);
   void on(const Begin& transaction, CoordinatorContext& ctx);
-  void on(const Reached& reached, NodeId participant, CoordinatorContext& ctx);
-  void on(const AnswersDue& timer, CoordinatorContext& ctx);
+  void on(const StateReport& report, NodeId participant, CoordinatorContext& ctx);
+  void on(const ReplyTimeout& timer, CoordinatorContext& ctx);
 
   // Messages for participants.
   void on(const Prepare&, NodeId, CoordinatorContext&) {}
-  void on(const GoTo&, NodeId, CoordinatorContext&) {}
+  void on(const EnterState&, NodeId, CoordinatorContext&) {}
 
   View view() const { return {}; }
   bool operator==(const Coordinator&) const = default;
@@ -57,15 +57,15 @@ class Coordinator {
 
  private:
   struct Transaction {
-    Stage stage = {};                 // to which it brings the participants
+    State state = {};                 // to which it brings the participants
     std::set<NodeId> participants{};  // all of them
-    std::set<NodeId> missing{};       // those that have not reached the stage
+    std::set<NodeId> missing{};       // those that have not reached the state
     bool operator==(const Transaction&) const = default;
   };
 
-  void bring_all_to(Stage stage, std::uint64_t number, CoordinatorContext& ctx);
-  void tell_missing(std::uint64_t number, CoordinatorContext& ctx);
-  void all_have_reached(Stage stage, std::uint64_t number, CoordinatorContext& ctx);
+  void begin_phase(State state, std::uint64_t number, CoordinatorContext& ctx);
+  void send_to_missing(std::uint64_t number, CoordinatorContext& ctx);
+  void end_phase(State state, std::uint64_t number, CoordinatorContext& ctx);
   void commit(std::uint64_t number, CoordinatorContext& ctx);
   void abort(std::uint64_t number, CoordinatorContext& ctx);
   void forget(std::uint64_t number, CoordinatorContext& ctx);

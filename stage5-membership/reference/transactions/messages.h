@@ -7,11 +7,11 @@
 #include "stage5-membership/api/transactions.h"
 
 /// The messages of the coordinator and of participants. Both commit protocols are a walk through
-/// stages. The coordinator lets all participants take a step, and waits until all have taken it.
+/// states. The coordinator lets all participants take a step, and waits until all have taken it.
 namespace octet::transactions {
 
-/// The stage of a participant in a transaction (Skeen 1981: the states w, p, c and a).
-enum class Stage : std::uint8_t {
+/// The state of a participant in a transaction (Skeen 1981: the states w, p, c and a).
+enum class State : std::uint8_t {
   prepared,      // it has voted yes, and waits
   precommitted,  // only with three phases: it knows that all have voted yes
   committed,
@@ -26,19 +26,20 @@ struct Prepare {
   bool operator==(const Prepare&) const = default;
 };
 
-/// Tells a participant to go to this stage.
-struct GoTo {
+/// Moves a participant to this state. Textbooks have one message for each: COMMIT, ABORT and
+/// PRE-COMMIT.
+struct EnterState {
   std::uint64_t number = 0;
-  Stage stage = Stage::prepared;
+  State state = State::prepared;
 };
 
-/// A participant has reached this stage. `prepared` is a yes vote, which it repeats until it knows
-/// the decision. `aborted` is a no vote.
-struct Reached {
+/// A participant's vote or acknowledgement: it is in this state. `prepared` is a yes vote, which it
+/// repeats until it knows the decision. `aborted` is a no vote.
+struct StateReport {
   std::uint64_t number = 0;
-  Stage stage = Stage::prepared;
+  State state = State::prepared;
 };
 
-using Message = std::variant<Prepare, GoTo, Reached>;
+using Message = std::variant<Prepare, EnterState, StateReport>;
 
 }  // namespace octet::transactions

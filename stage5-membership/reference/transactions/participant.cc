@@ -6,9 +6,9 @@ namespace octet::transactions {
 
 void Participant::start(std::span<const Protocol::Record> recovered, ParticipantContext& ctx) {
   for (const auto& record : recovered) {
-    std::visit([this](const auto& content) { remember(content); }, record);
+    std::visit([this](const auto& content) { apply(content); }, record);
   }
-  for (const auto& [number, transaction] : in_doubt_) ask(number, ctx);
+  for (const auto& [number, transaction] : in_doubt_) inquire(number, ctx);
 }
 
 void Participant::on(const Prepare& transaction, NodeId coordinator, ParticipantContext& ctx) {
@@ -17,14 +17,14 @@ void Participant::on(const Prepare& transaction, NodeId coordinator, Participant
   if (!can_write(transaction.write)) {
     const Decided no{number, false};
     ctx.persist(no);
-    remember(no);
-    return ctx.send(coordinator, Reached{number, Stage::aborted});
+    apply(no);
+    return ctx.send(coordinator, StateReport{number, State::aborted});
   }
   ctx.persist(transaction);
-  remember(transaction);
-  ctx.send(coordinator, Reached{number, Stage::prepared});
-  ctx.set_timer(AskDue{number}, config_.timeout);
-  if (config_.three_phase) watch_coordinator(number, ctx);
+  apply(transaction);
+  ctx.send(coordinator, StateReport{number, State::prepared});
+  ctx.set_timer(InquiryDue{number}, config_.timeout);
+  if (config_.three_phase) start_coordinator_timer(number, ctx);
 }
 
 bool Participant::can_write(const Write& write) const {
@@ -34,46 +34,45 @@ bool Participant::can_write(const Write& write) const {
   return !write.expected || *write.expected == (value == values_.end() ? "" : value->second);
 }
 
-void Participant::on(const GoTo& order, NodeId from, ParticipantContext& ctx) {
-  if (in_doubt_.contains(order.number)) take_step(order, ctx);
-  ctx.send(from, Reached{order.number, order.stage});
+void Participant::on(const EnterState& request, NodeId from, ParticipantContext& ctx) {
+  if (in_doubt_.contains(request.number)) enter_state(request, ctx);
+  ctx.send(from, StateReport{request.number, request.state});
 }
 
-void Participant::take_step(const GoTo& order, ParticipantContext& ctx) {
-  switch (order.stage) {
-    case Stage::prepared:
-      precommitted_.erase(order.number);
+void Participant::enter_state(const EnterState& request, ParticipantContext& ctx) {
+  switch (request.state) {
+    case State::prepared:
+      precommitted_.erase(request.number);
       return;
-    case Stage::precommitted:
-      precommitted_.insert(order.number);
+    case State::precommitted:
+      precommitted_.insert(request.number);
       return;
-    case Stage::committed:
-      return decide({order.number, true}, ctx);
-    case Stage::aborted:
-      return decide({order.number, false}, ctx);
+    case State::committed:
+      return decide({request.number, true}, ctx);
+    case State::aborted:
+      return decide({request.number, false}, ctx);
   }
 }
 
-void Participant::on(const AskDue& timer, ParticipantContext& ctx) {
-  if (in_doubt_.contains(timer.number)) ask(timer.number, ctx);
+void Participant::on(const InquiryDue& timer, ParticipantContext& ctx) {
+  if (in_doubt_.contains(timer.number)) inquire(timer.number, ctx);
 }
 
 /// Asks everybody who may know the decision.
-void Participant::ask(std::uint64_t number, ParticipantContext& ctx) {
-  const Reached question{number, Stage::prepared};
-  ctx.send(config_.coordinator, question);
-  tell_others(number, question, ctx);
-  ctx.set_timer(AskDue{number}, config_.timeout);
+void Participant::inquire(std::uint64_t number, ParticipantContext& ctx) {
+  const StateReport inquiry{number, State::prepared};
+  ctx.send(config_.coordinator, inquiry);
+  broadcast(number, inquiry, ctx);
+  ctx.set_timer(InquiryDue{number}, config_.timeout);
 }
 
-void Participant::on(const Reached& question, NodeId other, ParticipantContext& ctx) {
-  const auto known = decided_.find(question.number);
-  if (question.stage != Stage::prepared || known == decided_.end()) return;
-  ctx.send(other, GoTo{question.number, known->second ? Stage::committed : Stage::aborted});
+void Participant::on(const StateReport& inquiry, NodeId other, ParticipantContext& ctx) {
+  const auto known = decided_.find(inquiry.number);
+  if (inquiry.state != State::prepared || known == decided_.end()) return;
+  ctx.send(other, EnterState{inquiry.number, known->second ? State::committed : State::aborted});
 }
 
-void Participant::tell_others(std::uint64_t number, const Message& message,
-                              ParticipantContext& ctx) {
+void Participant::broadcast(std::uint64_t number, const Message& message, ParticipantContext& ctx) {
   for (const NodeId id : in_doubt_.at(number).participants) {
     if (id != ctx.id()) ctx.send(id, message);
   }
@@ -81,15 +80,15 @@ void Participant::tell_others(std::uint64_t number, const Message& message,
 
 void Participant::decide(const Decided& outcome, ParticipantContext& ctx) {
   ctx.persist(outcome);
-  remember(outcome);
+  apply(outcome);
   ctx.emit(outcome);
 }
 
-void Participant::remember(const Prepare& transaction) {
+void Participant::apply(const Prepare& transaction) {
   in_doubt_.emplace(transaction.number, transaction);
 }
 
-void Participant::remember(const Decided& outcome) {
+void Participant::apply(const Decided& outcome) {
   decided_[outcome.number] = outcome.committed;
   if (!in_doubt_.contains(outcome.number)) return;  // it has voted no
   const Write write = in_doubt_.extract(outcome.number).mapped().write;

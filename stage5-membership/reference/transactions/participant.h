@@ -12,23 +12,23 @@
 namespace octet::transactions {
 
 /// The participant still does not know the decision.
-struct AskDue {
+struct InquiryDue {
   std::uint64_t number = 0;
 };
 
 /// Three phases: the coordinator has crashed, and all participants before this one, too.
-struct TakeOverDue {
+struct CoordinatorTimeout {
   std::uint64_t number = 0;
 };
 
-/// Three phases: all survivors are in the same stage as this participant, which has taken over.
-struct SurvivorsFollow {
+/// Three phases: all survivors are in the same state as this participant, which has taken over.
+struct TerminationDue {
   std::uint64_t number = 0;
 };
 
 struct ParticipantProtocol : ProtocolDefaults {
   using Message = transactions::Message;
-  using Timer = std::variant<AskDue, TakeOverDue, SurvivorsFollow>;
+  using Timer = std::variant<InquiryDue, CoordinatorTimeout, TerminationDue>;
   using Output = transactions::Output;
   using Record = std::variant<Prepare, Decided>;  // a yes vote; a no vote or the outcome
 };
@@ -44,13 +44,13 @@ class Participant {
 
   void start(std::span<const Protocol::Record> recovered, ParticipantContext& ctx);
   void on(const Prepare& transaction, NodeId coordinator, ParticipantContext& ctx);
-  void on(const GoTo& order, NodeId from, ParticipantContext& ctx);
-  void on(const Reached& question, NodeId other, ParticipantContext& ctx);
-  void on(const AskDue& timer, ParticipantContext& ctx);
+  void on(const EnterState& request, NodeId from, ParticipantContext& ctx);
+  void on(const StateReport& inquiry, NodeId other, ParticipantContext& ctx);
+  void on(const InquiryDue& timer, ParticipantContext& ctx);
 
   // Termination without the coordinator.
-  void on(const TakeOverDue& timer, ParticipantContext& ctx);
-  void on(const SurvivorsFollow& timer, ParticipantContext& ctx);
+  void on(const CoordinatorTimeout& timer, ParticipantContext& ctx);
+  void on(const TerminationDue& timer, ParticipantContext& ctx);
 
   View view() const;
   bool operator==(const Participant&) const = default;
@@ -61,18 +61,18 @@ class Participant {
 
  private:
   bool can_write(const Write& write) const;
-  void take_step(const GoTo& order, ParticipantContext& ctx);
-  void remember(const Prepare& transaction);
-  void remember(const Decided& outcome);
+  void enter_state(const EnterState& request, ParticipantContext& ctx);
+  void apply(const Prepare& transaction);
+  void apply(const Decided& outcome);
   void decide(const Decided& outcome, ParticipantContext& ctx);
-  void ask(std::uint64_t number, ParticipantContext& ctx);
-  void tell_others(std::uint64_t number, const Message& message, ParticipantContext& ctx);
-  void watch_coordinator(std::uint64_t number, ParticipantContext& ctx);
+  void inquire(std::uint64_t number, ParticipantContext& ctx);
+  void broadcast(std::uint64_t number, const Message& message, ParticipantContext& ctx);
+  void start_coordinator_timer(std::uint64_t number, ParticipantContext& ctx);
 
   Config config_;
   std::map<std::string, std::string> values_;
   std::map<std::uint64_t, Prepare> in_doubt_;  // it has voted yes, and does not know the outcome
-  std::set<std::uint64_t> precommitted_;       // those of them in this stage
+  std::set<std::uint64_t> precommitted_;       // those of them in this state
   std::map<std::uint64_t, bool> decided_;      // whether they have committed
 };
 

@@ -8,7 +8,7 @@ PhiDetector::PhiDetector(const PhiConfig& config, Time now) {
   YOUR_CODE_HERE;
 }
 
-void PhiDetector::heard(Time now) {
+void PhiDetector::heartbeat(Time now) {
   YOUR_CODE_HERE;
 }
 

@@ -4,11 +4,11 @@
 
 namespace octet::shards {
 
-Letters GroupState::apply(const Message& message) {
+Envelopes GroupState::apply(const Message& message) {
   YOUR_CODE_HERE;
 }
 
-Letters GroupState::unanswered() const {
+Envelopes GroupState::retransmissions() const {
   YOUR_CODE_HERE;
 }
 

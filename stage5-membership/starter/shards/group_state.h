@@ -13,10 +13,10 @@ class GroupState {
 
   /// Applies a message from the log, and returns what the leader sends because of it. All servers
   /// must reach the same state, so this depends on nothing but the state and the message.
-  Letters apply(const Message& message);
+  Envelopes apply(const Message& message);
 
   /// Everything that has had no answer. A new leader knows only this of what the old one has sent.
-  Letters unanswered() const;
+  Envelopes retransmissions() const;
 
   std::map<Shard, View::Held> held() const;
 

@@ -5,7 +5,7 @@
 
 #include "stage5-membership/api/shards.h"
 
-/// The messages between clients, groups and operators. You may change all of them.
+/// The messages between clients, groups and controllers. You may change all of them.
 namespace octet::shards {
 
 /// A client asks for an operation. As in 4d, it must take effect only once.
@@ -21,10 +21,10 @@ struct Reply {
 using Message = std::variant<Request, Reply>;
 
 /// A message that a group wants to send, with its receivers.
-struct Letter {
+struct Envelope {
   std::vector<NodeId> to;
   Message message;
 };
-using Letters = std::vector<Letter>;
+using Envelopes = std::vector<Envelope>;
 
 }  // namespace octet::shards

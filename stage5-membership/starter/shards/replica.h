@@ -11,17 +11,17 @@
 namespace octet::shards {
 
 /// The leader repeats everything that has had no answer.
-struct RepeatDue {};
+struct RetransmitDue {};
 
 /// Include "election/raft.h", and add the three lists of raft::Protocol, as in the KvServer of 4d.
 /// The first Message must be the same as that of the client.
 struct ReplicaProtocol : ProtocolDefaults {
   using Message = std::variant<shards::Message>;
-  using Timer = std::variant<RepeatDue>;
+  using Timer = std::variant<RetransmitDue>;
 };
 
 /// One server of a group: a Raft server, and the `State` to which it applies the log. That is a
-/// GroupState or an OperatorState. Together, the servers act like one `State` that never crashes.
+/// GroupState or a ControllerState. Together, the servers act like one `State` that never crashes.
 template <class State>
 class Replica {
  public:
@@ -36,7 +36,7 @@ class Replica {
   void start(std::span<const Protocol::Record> recovered, Context& ctx) { YOUR_CODE_HERE; }
 
   void on(const Message& message, NodeId from, Context& ctx) { YOUR_CODE_HERE; }
-  void on(const RepeatDue& timer, Context& ctx) { YOUR_CODE_HERE; }
+  void on(const RetransmitDue& timer, Context& ctx) { YOUR_CODE_HERE; }
   // Hand the messages and timers of Raft over with octet::inside(), and act upon its outputs.
 
   /// Add `leads` and `applied` from the view of your Raft.

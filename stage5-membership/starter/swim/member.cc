@@ -12,11 +12,11 @@ void Member::on(const Join& join, NodeId from, MemberContext& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Member::on(const Welcome& welcome, NodeId from, MemberContext& ctx) {
+void Member::on(const JoinReply& reply, NodeId from, MemberContext& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Member::on(const Leave& wish, MemberContext& ctx) {
+void Member::on(const Leave& request, MemberContext& ctx) {
   YOUR_CODE_HERE;
 }
 

@@ -9,7 +9,7 @@
 namespace octet::membership {
 
 /// A member of a group (SWIM). Probes are in probes.cc, and what a member knows about the others is
-/// in news.cc. The challenge is in lifeguard.cc.
+/// in dissemination.cc. The challenge is in lifeguard.cc.
 class Member {
  public:
   using Protocol = MemberProtocol;
@@ -20,8 +20,8 @@ class Member {
   // Joining and leaving.
   void start(std::span<const Protocol::Record> recovered, MemberContext& ctx);
   void on(const Join& join, NodeId from, MemberContext& ctx);
-  void on(const Welcome& welcome, NodeId from, MemberContext& ctx);
-  void on(const Leave& wish, MemberContext& ctx);
+  void on(const JoinReply& reply, NodeId from, MemberContext& ctx);
+  void on(const Leave& request, MemberContext& ctx);
 
   // Probes (§3.1).
   void on(const PeriodDue& timer, MemberContext& ctx);
@@ -31,7 +31,7 @@ class Member {
   void on(const Ack& ack, NodeId from, MemberContext& ctx);
 
   // Suspicion (§4.2).
-  void on(const SuspicionOver& timer, MemberContext& ctx);
+  void on(const SuspicionTimeout& timer, MemberContext& ctx);
 
   View view() const { return {members_}; }
   bool operator==(const Member&) const = default;
@@ -42,7 +42,7 @@ class Member {
 
  private:
   SwimConfig config_;
-  std::map<NodeId, Known> members_;  // with itself
+  std::map<NodeId, MemberState> members_;  // with itself
   // Your members.
 };
 

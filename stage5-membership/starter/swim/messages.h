@@ -6,14 +6,14 @@
 
 #include "stage5-membership/api/swim.h"
 
-/// The messages between members. News travels only with them (§4.1). They are a proposal: no grader
-/// reads a message.
+/// The messages between members. Updates are piggybacked on them (§4.1). They are a proposal: no
+/// grader reads a message.
 namespace octet::membership {
 
 /// What the sender knows about a member.
-struct News {
+struct Update {
   NodeId member;
-  Known known;
+  MemberState state;
 };
 
 /// The answer must say which probe it answers.
@@ -27,37 +27,37 @@ struct Probe {
 /// Asks the target for an Ack.
 struct Ping {
   Probe probe;
-  std::vector<News> news;
+  std::vector<Update> updates;
 };
 struct Ack {
   Probe probe;
-  std::vector<News> news;
+  std::vector<Update> updates;
 };
 /// Asks a relay to ping the target, and to pass on its Ack.
 struct PingRequest {
   Probe probe;
-  std::vector<News> news;
+  std::vector<Update> updates;
 };
 
 /// A new member asks a seed for all members.
 struct Join {
-  std::vector<News> news;
+  std::vector<Update> updates;
 };
-struct Welcome {
-  std::vector<News> news;
+struct JoinReply {
+  std::vector<Update> updates;
 };
 
 struct PeriodDue {};
-struct PingTimeout {};  // no answer yet
-struct SuspicionOver {  // the member has not refuted in time
+struct PingTimeout {};     // no answer yet
+struct SuspicionTimeout {  // the member has not refuted in time
   NodeId member;
   std::uint64_t incarnation = 0;
 };
 
 /// Input and Output are given.
 struct MemberProtocol : ProtocolDefaults {
-  using Message = std::variant<Ping, Ack, PingRequest, Join, Welcome>;
-  using Timer = std::variant<PeriodDue, PingTimeout, SuspicionOver>;
+  using Message = std::variant<Ping, Ack, PingRequest, Join, JoinReply>;
+  using Timer = std::variant<PeriodDue, PingTimeout, SuspicionTimeout>;
   using Input = SwimInput;
   using Output = SwimOutput;
 };

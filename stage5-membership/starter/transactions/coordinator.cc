@@ -12,7 +12,7 @@ void Coordinator::on(const Begin& transaction, CoordinatorContext& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Coordinator::on(const Reached& reached, NodeId participant, CoordinatorContext& ctx) {
+void Coordinator::on(const StateReport& report, NodeId participant, CoordinatorContext& ctx) {
   YOUR_CODE_HERE;
 }
 

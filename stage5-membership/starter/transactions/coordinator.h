@@ -24,11 +24,11 @@ class Coordinator {
 
   void start(std::span<const Protocol::Record> recovered, CoordinatorContext& ctx);
   void on(const Begin& transaction, CoordinatorContext& ctx);
-  void on(const Reached& reached, NodeId participant, CoordinatorContext& ctx);
+  void on(const StateReport& report, NodeId participant, CoordinatorContext& ctx);
 
   // Messages for participants.
   void on(const Prepare&, NodeId, CoordinatorContext&) {}
-  void on(const GoTo&, NodeId, CoordinatorContext&) {}
+  void on(const EnterState&, NodeId, CoordinatorContext&) {}
 
   View view() const { return {}; }
   bool operator==(const Coordinator&) const = default;

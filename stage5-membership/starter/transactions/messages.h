@@ -9,8 +9,8 @@
 /// a message.
 namespace octet::transactions {
 
-/// The stage of a participant in a transaction (Skeen 1981).
-enum class Stage : std::uint8_t {
+/// The state of a participant in a transaction (Skeen 1981).
+enum class State : std::uint8_t {
   prepared,  // it has voted yes, and waits
   committed,
   aborted,
@@ -22,18 +22,19 @@ struct Prepare {
   Write write;
 };
 
-/// Tells a participant to go to this stage.
-struct GoTo {
+/// Moves a participant to this state. Textbooks call this COMMIT or ABORT.
+struct EnterState {
   std::uint64_t number = 0;
-  Stage stage = Stage::prepared;
+  State state = State::prepared;
 };
 
-/// A participant has reached this stage. `prepared` is a yes vote, and `aborted` a no vote.
-struct Reached {
+/// A participant's vote or acknowledgement: it is in this state. `prepared` is a yes vote, and
+/// `aborted` a no vote.
+struct StateReport {
   std::uint64_t number = 0;
-  Stage stage = Stage::prepared;
+  State state = State::prepared;
 };
 
-using Message = std::variant<Prepare, GoTo, Reached>;
+using Message = std::variant<Prepare, EnterState, StateReport>;
 
 }  // namespace octet::transactions

@@ -12,7 +12,7 @@ void Participant::on(const Prepare& transaction, NodeId coordinator, Participant
   YOUR_CODE_HERE;
 }
 
-void Participant::on(const GoTo& order, NodeId from, ParticipantContext& ctx) {
+void Participant::on(const EnterState& request, NodeId from, ParticipantContext& ctx) {
   YOUR_CODE_HERE;
 }
 

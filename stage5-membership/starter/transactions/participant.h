@@ -23,10 +23,10 @@ class Participant {
 
   void start(std::span<const Protocol::Record> recovered, ParticipantContext& ctx);
   void on(const Prepare& transaction, NodeId coordinator, ParticipantContext& ctx);
-  void on(const GoTo& order, NodeId from, ParticipantContext& ctx);
+  void on(const EnterState& request, NodeId from, ParticipantContext& ctx);
 
   // A message for the coordinator.
-  void on(const Reached&, NodeId, ParticipantContext&) {}
+  void on(const StateReport&, NodeId, ParticipantContext&) {}
 
   View view() const;
   bool operator==(const Participant&) const = default;

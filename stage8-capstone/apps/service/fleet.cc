@@ -56,12 +56,12 @@ Fleet::Fleet(asio::io_context& io, const FleetConfig& config) : io_(io), config_
   add_balancer("balancer-1", config.port, "frontends");
 }
 
-/// Three servers or operators of the store, and a client of it for each backend. The client finds
+/// Three servers or controllers of the store, and a client of it for each backend. The client finds
 /// the leader.
 void Fleet::add_database() {
   for (int i = 1; i <= copies; ++i) {
     if (is_sharded()) {
-      add_node(i, fmt::format("operator-{}", i), "operators");
+      add_node(i, fmt::format("controller-{}", i), "controllers");
     } else {
       add_node(i, fmt::format("database-{}", i), "database");
     }
@@ -207,7 +207,7 @@ void Fleet::start(const std::shared_ptr<Server>& server) {
   server->refusal.clear();
   server->failure.clear();
   server->processes = &processes_;
-  const auto on_line = [this, server](const std::string& line) { hear(*server, line); };
+  const auto on_line = [this, server](const std::string& line) { on_output(*server, line); };
   const auto on_end = [server](const Ending& ending) {
     if (ending.signal == SIGKILL) return;
     const bool is_silent = server->last_line.empty();
@@ -218,11 +218,11 @@ void Fleet::start(const std::shared_ptr<Server>& server) {
 
 /// Prints what a server writes to stderr. Several servers of an unfinished solution need the same
 /// place, and one line about it is enough.
-void Fleet::hear(Server& server, const std::string& line) {
+void Fleet::on_output(Server& server, const std::string& line) {
   server.last_line = shortened(line);
   if (line != server.last_line) server.last_line += server.without;
-  const bool is_news = line == server.last_line || missing_.insert(server.last_line).second;
-  if (is_news) fmt::print(stderr, "{}: {}\n", server.name, server.last_line);
+  const bool is_new_line = line == server.last_line || missing_.insert(server.last_line).second;
+  if (is_new_line) fmt::print(stderr, "{}: {}\n", server.name, server.last_line);
 }
 
 bool Fleet::grow(const std::string& tier) {

@@ -23,7 +23,7 @@ lab::StageFolder stage(const fs::path& folder = {}) {
 }
 
 PassedTest election(std::uint64_t messages) {
-  return {.name = "Election.OneLeads",
+  return {.name = "Election.InitialElection",
           .part = "9a",
           .cost = {.work = {.runs = 2,
                             .requests = 4,
@@ -116,7 +116,7 @@ TEST(Released, MeasurementsAreInTheStagesFolder) {
   const TemporaryFolder folder;
   EXPECT_FALSE(released_measurements(stage(folder.path())));
   std::ofstream(folder.path() / "measured.json") << R"({"lines": {"9a": 120}, "tests": [
-      {"name": "Election.OneLeads", "part": "9a", "work": {"runs": 1, "requests": 0, "messages": 7,
+      {"name": "Election.InitialElection", "part": "9a", "work": {"runs": 1, "requests": 0, "messages": 7,
        "bytes": 70, "disk_writes": 2, "waited_ns": 5}}]})";
   const auto measured = released_measurements(stage(folder.path()));
   ASSERT_TRUE(measured);

@@ -1,4 +1,4 @@
-// An operator or a server of the sharded store as a process. Its id decides which
+// A controller or a server of the sharded store as a process. Its id decides which
 // (../layout.h). People and programs use the store through the gateway (shards_gateway.cc).
 #include "runtime/tcp/process.h"
 #include "stage5-membership/api/solution.h"
@@ -9,7 +9,7 @@ int main(int argc, char** argv) {
   using namespace octet::shards::demo;
   const auto make = [](NodeId id, const std::vector<NodeId>& nodes) {
     const std::uint32_t group = group_of(id.value);
-    if (group == 0) return shards::make_operator(config_of(nodes));
+    if (group == 0) return shards::make_controller(config_of(nodes));
     return shards::make_group_server(config_of(nodes), group_named(group));
   };
   const auto parse = [](std::string_view) { return std::optional<Bytes>(); };

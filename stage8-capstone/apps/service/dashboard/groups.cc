@@ -17,7 +17,7 @@ using namespace std::chrono_literals;
 using shards::demo::founder_count;
 using shards::demo::shard_count;
 
-constexpr Clock::duration look_interval = 200ms;
+constexpr Clock::duration poll_interval = 200ms;
 constexpr Clock::duration connect_time = 1s;  // until all other nodes have a link to a new one
 constexpr Clock::duration linger_time = 2s;   // of a group that has left (5h.6)
 
@@ -45,7 +45,7 @@ Groups::Groups(asio::io_context& io, Fleet& fleet)
     }
   }
   asio::co_spawn(io, watch(), tcp::rethrow);
-  asio::co_spawn(io, tell_operators(), tcp::rethrow);
+  asio::co_spawn(io, tell_controllers(), tcp::rethrow);
 }
 
 bool Groups::add() {
@@ -99,15 +99,15 @@ void Groups::start(std::uint32_t group, Phase phase) {
 asio::awaitable<void> Groups::watch() {
   for (;;) {
     for (const auto& server : fleet_.servers()) {
-      if (server->view != 0) look_at(*server);
+      if (server->view != 0) poll_server(*server);
     }
     admit_new_groups();
     stop_old_groups();
-    co_await wait_for(look_interval);
+    co_await wait_for(poll_interval);
   }
 }
 
-void Groups::look_at(const Server& server) {
+void Groups::poll_server(const Server& server) {
   Watched& watched = watched_[server.name];
   if (!watched.line) {
     watched.line = std::make_unique<tcp::NodeLine>(io_, loopback(server.view), [] {});
@@ -142,9 +142,9 @@ void Groups::stop_old_groups() {
 }
 
 /// One change at a time is in flight. Repeating a change moves no shard again.
-asio::awaitable<void> Groups::tell_operators() {
+asio::awaitable<void> Groups::tell_controllers() {
   for (;;) {
-    co_await wait_for(look_interval);
+    co_await wait_for(poll_interval);
     const std::set<std::uint32_t> wanted = members();
     if (wanted == confirmed_) continue;
     std::vector<StoreClient::Command> commands = {{"GROUPS"}};
@@ -154,7 +154,7 @@ asio::awaitable<void> Groups::tell_operators() {
       co_await store_.ask(commands);
       confirmed_ = wanted;
     } catch (const std::runtime_error&) {
-      continue;  // the gateways or most operators are down, and the page shows that
+      continue;  // the gateways or most controllers are down, and the page shows that
     }
   }
 }

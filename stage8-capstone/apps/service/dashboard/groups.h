@@ -22,7 +22,7 @@ namespace octet::service::demo {
 /// shards on their disks, so they start, too, and leave.
 class Groups {
  public:
-  /// Starts the groups. The fleet has the operators and the gateways.
+  /// Starts the groups. The fleet has the controllers and the gateways.
   Groups(asio::io_context& io, Fleet& fleet);
 
   /// Starts a group, which gets its shards when it is ready. False if no more groups fit.
@@ -53,10 +53,10 @@ class Groups {
 
   void start(std::uint32_t group, Phase phase);
   asio::awaitable<void> watch();
-  void look_at(const Server& server);
+  void poll_server(const Server& server);
   void admit_new_groups();
   void stop_old_groups();
-  asio::awaitable<void> tell_operators();
+  asio::awaitable<void> tell_controllers();
 
   std::set<std::uint32_t> members() const;
   nlohmann::json view_of(std::uint32_t group) const;

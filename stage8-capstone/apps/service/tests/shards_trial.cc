@@ -20,7 +20,7 @@
 #include "runtime/process/ports.h"
 #include "runtime/tcp/spawn.h"
 #include "runtime/temporary_folder.h"
-#include "stage8-capstone/apps/service/application/notebook.h"
+#include "stage8-capstone/apps/service/application/note_repository.h"
 #include "stage8-capstone/apps/service/application/store_client.h"
 #include "stage8-capstone/demo/event_loop.h"
 
@@ -32,13 +32,13 @@ using nlohmann::json;
 
 constexpr std::uint16_t gateway_port = 18'041;  // the other two gateways have the next ports
 constexpr std::size_t notes_per_step = 20;
-constexpr Clock::duration last_resort = 180s;  // for a step that would never end
+constexpr Clock::duration overall_timeout = 180s;  // for a step that would never end
 
 /// The service with an empty database, and a client at each gateway. All functions throw
 /// std::runtime_error as soon as a request fails.
-class Trial {
+class ShardFixture {
  public:
-  Trial() { start(); }
+  ShardFixture() { start(); }
 
   void start() {
     setenv("OCTET_REQUEST_TIMEOUT", "180", 1);
@@ -113,7 +113,7 @@ class Trial {
     http::Client browser(io_, loopback(ports_[0]));
     const http::Request request;
     until([&] {
-      const auto page = finish(browser.ask(request, last_resort));
+      const auto page = finish(browser.ask(request, overall_timeout));
       return page && page->body.find(notes_.rbegin()->second) != std::string::npos;
     });
   }
@@ -121,7 +121,7 @@ class Trial {
  private:
   asio::awaitable<void> write_and_read(std::uint16_t gateway) {
     const std::vector gateways = {loopback(gateway)};
-    const std::unique_ptr<Notebook> notebook = store_notebook(io_, gateways);
+    const std::unique_ptr<NoteRepository> notebook = make_kv_repository(io_, gateways);
     const std::string any_word;
     ++client_count_;
     while (is_loaded_) {
@@ -148,7 +148,7 @@ class Trial {
   }
 
   void until(const std::function<bool()>& has_happened) {
-    const Clock::time_point give_up = Clock::now() + last_resort;
+    const Clock::time_point give_up = Clock::now() + overall_timeout;
     while (!has_happened()) {
       if (Clock::now() > give_up) {
         throw std::runtime_error("it does not happen; the store is " + state().at("store").dump());
@@ -162,7 +162,7 @@ class Trial {
   http::Response ask(const std::string& method, const std::string& target) {
     http::Client dashboard(io_, loopback(ports_[1]));
     const http::Request request{.method = method, .target = target};
-    const auto response = finish(dashboard.ask(request, last_resort));
+    const auto response = finish(dashboard.ask(request, overall_timeout));
     if (!response) throw std::runtime_error("the dashboard does not answer");
     return *response;
   }
@@ -196,7 +196,7 @@ void run_steps(std::string& step) {
     fmt::print("PASS {}\n", std::exchange(step, name));
     std::fflush(stdout);
   };
-  Trial trial;
+  ShardFixture trial;
   trial.await_groups({1, 2});
 
   next("no request fails while a group joins");
@@ -209,8 +209,8 @@ void run_steps(std::string& step) {
   next("no request fails after kill -9 of a follower");
   trial.crash("group-2", "follower", [] {});
 
-  next("no request fails while a group leaves after kill -9 of the leading operator");
-  trial.crash("operators", "leader", [&] {
+  next("no request fails while a group leaves after kill -9 of the leading controller");
+  trial.crash("controllers", "leader", [&] {
     trial.click("/remove/group-1");
     trial.await_groups({2, 3});
   });

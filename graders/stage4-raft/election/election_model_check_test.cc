@@ -1,0 +1,89 @@
+// Bounded model checking of all orders of events in elections.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string>
+
+#include "graders/stage4-raft/cluster.h"
+#include "graders/stage4-raft/script.h"
+
+namespace octet::raft::trial {
+namespace {
+
+using search::Snapshot;
+
+GRADED_TEST(Election, ModelCheck, 1,
+            "no order of messages and timeouts lets two servers lead in one term (4a.1)") {
+  Script script(3, {});
+  const NodeId first = script.servers()[0];
+  const NodeId second = script.servers()[1];
+  const auto is_first = [=](const Snapshot& at) { return is_leader_in(at, first, 1); };
+  search::Model model = script.from_here(2);
+  model.max_duplicates = 1;
+  model.goal("one leads", is_first);
+  check_model(model, 40'000);
+  search::Model next = script.until("one leads", 1, is_first).from_here(2);
+  next.max_duplicates = 1;
+  next.goal("another leads after it",
+            [=](const Snapshot& at) { return is_leader_in(at, second, 2); });
+  check_model(next, 40'000);
+}
+
+/// Counts the servers that have reached the leader's term: a voter adopts the term of its
+/// candidate, and terms never decrease.
+std::string leader_without_quorum(const Snapshot& at) {
+  for (const NodeId leader : at.nodes()) {
+    if (at.view<View>(leader)->role != Role::leader) continue;
+    const Term term = at.view<View>(leader)->term;
+    const auto are_in_it = std::ranges::count_if(
+        at.nodes(), [&](NodeId id) { return at.view<View>(id)->term >= term; });
+    if (static_cast<std::size_t>(are_in_it) > at.nodes().size() / 2) continue;
+    return fmt::format("{} leads in term {}, which only {} of {} servers have reached (§5.2)",
+                       name(leader), number(term), are_in_it, at.nodes().size());
+  }
+  return "";
+}
+
+/// Of four servers, `one` is a candidate in term 1 and again in term 2. The vote of `two` for term
+/// 1 arrives before the second election, or is still in flight.
+Script campaign_again(bool vote_is_late) {
+  const auto servers = servers_of_size(4);
+  const NodeId one = servers[0];
+  const NodeId two = servers[1];
+  Script script(4, {});
+  script
+      .until("one is a candidate", 1,
+             [=](const Snapshot& at) { return is_candidate_in(at, one, 1); })
+      .until("two has voted", 1,
+             [=](const Snapshot& at) {
+               const View* const view = at.view<View>(two);
+               return view->term == Term{1} && view->role == Role::follower &&
+                      is_in_flight_from(at, two);
+             })
+      .lose_all_but(two, one);
+  if (!vote_is_late) {
+    script.until("the vote arrives", 1,
+                 [=](const Snapshot& at) { return !is_in_flight_from(at, two); });
+  }
+  script.until("one is a candidate again", 2, [=](const Snapshot& at) {
+    return is_candidate_in(at, one, 2) && is_in_flight_from(at, two) == vote_is_late;
+  });
+  return script;
+}
+
+GRADED_TEST(Election, ModelCheckDelayedVotes, 1,
+            "no order of messages lets an old vote count, or two of four servers elect a "
+            "leader (4a.4)") {
+  for (const bool vote_is_late : {false, true}) {
+    const Script script = campaign_again(vote_is_late);
+    const NodeId one = script.servers()[0];
+    search::Model model = script.from_here(2);
+    model.max_duplicates = 1;
+    model.invariant("a majority elects", leader_without_quorum);
+    model.goal("one leads", [=](const Snapshot& at) { return is_leader_in(at, one, 2); });
+    check_model(model, 200'000);
+  }
+}
+
+}  // namespace
+}  // namespace octet::raft::trial

@@ -1,0 +1,213 @@
+#include "graders/stage4-raft/invariant_checker.h"
+
+#include <algorithm>
+#include <memory>
+
+namespace octet::raft::trial {
+namespace {
+
+Cluster::Maker with_invariant_checker(World& world) {
+  const auto checker = std::make_shared<std::optional<InvariantChecker>>();
+  world.always("each step follows the rules", [checker] { return (*checker)->verdict(); });
+  return [&world, checker](const Config& config) {
+    if (!*checker) checker->emplace(world, config);
+    return std::make_unique<WatchedNode<View>>(
+        make_server(config), [checker](const Step& step) { (*checker)->observe(step); });
+  };
+}
+
+}  // namespace
+
+WatchedCluster::WatchedCluster(World& world, std::size_t size, const Config& config)
+    : Cluster(world, size, config, 0, with_invariant_checker(world)) {}
+
+void InvariantChecker::observe(const Step& seen) {
+  const Change step = change_of(seen);
+  if (step.cause == Step::Cause::start) check_restart(step);
+  if (step.cause == Step::Cause::input) check_input(step);
+  if (step.message) {
+    note_message(step);
+    check_terms(step);
+    check_votes(step);
+  }
+  check_election(step);
+  check_log(step);
+  for (const Output& output : step.outputs<Output>()) check_output(step, output);
+  note_hard_state(step);
+  const State& before = step.server.state;
+  Period& period = step.server.period;
+  if (step.after.term != before.term) {
+    period = {.leader_contact = step.campaigns ? std::nullopt : period.leader_contact};
+  } else if ((step.after.role == Role::leader) != (before.role == Role::leader)) {
+    period = {.vote_requests =
+                  std::move(period.vote_requests)};  // late votes may elect a pre-candidate
+  }
+  note_sends(step);
+  note_state(step);
+  check_timers(step);
+}
+
+std::string InvariantChecker::verdict() {
+  for (auto& [id, server] : servers_) {
+    if (world_.is_up(id) && world_.is_durable(id)) server.durable = server.exposed;
+  }
+  return violation_;
+}
+
+InvariantChecker::Change InvariantChecker::change_of(const Step& seen) {
+  ++steps_;
+  const View& view = seen.view;
+  const Term last_term = view.log.empty() ? Term{} : view.log.back().term;
+  Server& server = servers_[seen.id];
+  Change step{seen, server, {view.role, view.term, view.voted_for, {last_term, view.log.size()}}};
+  server.awake += std::min(step.now - server.last, config_.heartbeat_interval);
+  // An overdue timer shows a pause. A server that measures silence by timers has missed that time.
+  for (const auto& [bytes, timer] : server.timers) {
+    if (step.now > timer.set + timer.longest + 1ms) server.led = server.quiet_since = step.now;
+  }
+  step.kept = std::min(server.log.size(), view.log.size());
+  while (step.kept > 0 && server.log[step.kept - 1] != view.log[step.kept - 1].term) --step.kept;
+  step.committed = std::min(std::max(view.commit_index + 1, view.first) - view.first,
+                            std::uint64_t{view.log.size()});
+  std::set<NodeId> receivers;
+  for (const AnyEffect& effect : step.effects) {
+    if (effect.kind != AnyEffect::Kind::send) continue;
+    ++step.sends;
+    receivers.insert(effect.to);
+  }
+  step.receivers = receivers.size();
+  const State& before = server.state;
+  step.campaigns =
+      step.cause != Step::Cause::start && view.role != Role::follower && view.term > before.term;
+  if (step.cause != Step::Cause::message) return step;
+  step.message = &messages_.at(key_of(step.from, step.id, step.bytes));
+  step.votes = step.message->sender.role == Role::candidate && step.from != step.id &&
+               view.voted_for == step.from &&
+               (before.vote != step.from || before.term != view.term);
+  return step;
+}
+
+void InvariantChecker::note_message(const Change& step) {
+  Server& server = step.server;
+  Period& period = server.period;
+  Message& message = *step.message;
+  server.received[step.from] = std::max(server.received[step.from], message.sent);
+  if (message.sender.term == step.after.term) {
+    period.acknowledged[step.from] = std::max(period.acknowledged[step.from], message.answers);
+  }
+  if (message.is_reply)
+    period.answers.emplace(step.from, period.vote_requests.contains(message.grants));
+  const bool has_leader =
+      period.leader_contact && step.now < *period.leader_contact + min_timeout();
+  if (!has_leader && server.state.role != Role::leader && server.state.end <= message.sender.end &&
+      server.state.term <= message.sender.term + 1) {
+    message.may_be_granted = true;
+  }
+  if (step.after.term != server.state.term) period.leader_contact.reset();
+  // A pre-candidate may give up when it votes, even if it repeats its vote or does not show it.
+  const bool may_vote = server.state.role == Role::follower &&
+                        message.sender.role == Role::candidate && !message.is_reply;
+  if (step.is_from_leader() || step.votes || may_vote) period.requested_at.reset();
+  const bool is_heartbeat = message.is_request && (only_replicates_ || step.sends > 0);
+  if (!is_heartbeat || message.sender.term != step.after.term) return;
+  period.leader_contact = step.now;
+  period.vote_requests.clear();
+  server.lease_until = step.now + min_timeout();
+  server.lease_term = step.after.term;
+}
+
+bool InvariantChecker::is_pre_vote_without_leader(const Change& step) const {
+  return config_.pre_vote && step.message && step.message->is_pre_vote && step.from != step.id &&
+         step.server.state.role != Role::leader &&
+         step.now > step.server.quiet_since + config_.election_timeout + slack();
+}
+
+/// Whether the step handles a question to which 4f.2 allows no other answer than yes.
+bool InvariantChecker::must_grant(const Change& step) const {
+  const State& before = step.server.state;
+  return is_pre_vote_without_leader(step) && before.term <= step.message->sender.term &&
+         before.end <= step.message->sender.end;
+}
+
+void InvariantChecker::note_sends(const Change& step) {
+  Period& period = step.server.period;
+  const bool leads = step.after.role == Role::leader;
+  const bool is_to_all =
+      step.cause == Step::Cause::timer && step.after.term == step.server.state.term &&
+      step.server.state.role != Role::leader && step.after.role == Role::follower &&
+      step.receivers > 1 && step.receivers + 1 >= config_.servers.size();
+  bool is_first = true;
+  for (const AnyEffect& effect : step.effects) {
+    if (effect.kind != AnyEffect::Kind::send) continue;
+    const std::uint64_t key = key_of(step.id, effect.to, effect.bytes);
+    Message& message = messages_.try_emplace(key, Message{step.after, effect.to}).first->second;
+    message.sent = {steps_, step.now};
+    message.answers = std::max(message.answers, step.server.received[effect.to]);
+    const bool goes_back = step.message && effect.to == step.from;
+    message.is_request |= leads && !goes_back && effect.to != step.id;
+    message.is_reply |= goes_back && step.sends == 1 && !step.campaigns;
+    message.is_vote_request |= step.campaigns && !step.is_from_leader();  // a target may also reply
+    message.is_pre_vote |= is_to_all;
+    if (goes_back && step.sends == 1 && (step.votes || must_grant(step))) {
+      message.grants = step.message;
+    }
+    if ((is_to_all || step.campaigns) && std::exchange(is_first, false)) {
+      period = {.leader_contact = period.leader_contact, .requested_at = step.now};
+    }
+    if (leads) period.sent[effect.to] = step.server.awake;
+    if (!leads) period.vote_requests.insert(&message);
+  }
+}
+
+void InvariantChecker::note_hard_state(const Change& step) {
+  Server& server = step.server;
+  HardState& exposed = server.exposed;
+  exposed.entries = std::min(exposed.entries, step.kept);
+  server.durable.entries = std::min(server.durable.entries, step.kept);
+  const bool commits = step.committed > server.committed;
+  // A leader may commit without its own copy, if enough followers have the entry.
+  if (commits && step.after.role == Role::leader && 2 * copies(step) <= config_.servers.size()) {
+    exposed.entries = std::max(exposed.entries, step.committed);
+  }
+  if (step.sends == 0) return;
+  if (step.after.term > exposed.term)
+    exposed = {.term = step.after.term, .entries = exposed.entries};
+  if (step.campaigns || step.votes) exposed.vote = step.after.vote;
+  if (step.after.role != Role::follower || !step.is_from_leader()) return;
+  if (commits) exposed.entries = std::max(exposed.entries, step.committed);
+  if (step.view.log.size() > step.kept) exposed.entries = step.view.log.size();
+}
+
+/// How many other servers have the last entry that this one has committed.
+std::size_t InvariantChecker::copies(const Change& step) const {
+  const std::size_t at = step.committed - 1;
+  return static_cast<std::size_t>(std::ranges::count_if(servers_, [&](const auto& each) {
+    const std::vector<Term>& log = each.second.log;
+    return each.first != step.id && at < log.size() && log[at] == step.view.log[at].term;
+  }));
+}
+
+void InvariantChecker::note_state(const Change& step) {
+  Server& server = step.server;
+  if (step.is_from_leader() || step.after != server.state) server.quiet_since = step.now;
+  if (step.is_from_leader() || server.state.role == Role::leader) server.led = step.now;
+  if (server.state.role == Role::leader) server.awake_as_leader = server.awake;
+  server.state = step.after;
+  server.last = step.now;
+  server.committed = step.committed;
+  committed_ = std::max(committed_, step.committed);
+  server.log.resize(step.kept);
+  for (const Entry& entry : step.view.log.subspan(step.kept)) server.log.push_back(entry.term);
+  if (step.after.vote && step.after.vote != step.id) shows_votes_ = true;
+  if (step.after.vote) voters_[{step.after.term, *step.after.vote}].insert(step.id);
+  if (step.after.role == Role::leader) leaders_[step.after.term] = {step.id, server.log};
+  if (step.cause == Step::Cause::timer) server.timers.erase(Bytes(step.bytes));
+  for (const AnyEffect& effect : step.effects) {
+    if (effect.kind == AnyEffect::Kind::cancel_timer) server.timers.erase(effect.bytes);
+    if (effect.kind == AnyEffect::Kind::set_timer) {
+      server.timers[effect.bytes] = {step.now, std::max(effect.min, effect.max)};
+    }
+  }
+}
+
+}  // namespace octet::raft::trial

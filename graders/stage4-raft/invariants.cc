@@ -1,0 +1,227 @@
+#include <algorithm>
+
+#include "graders/stage4-raft/invariant_checker.h"
+#include "runtime/erase/json.h"
+
+namespace octet::raft::trial {
+
+void InvariantChecker::expect(bool holds, const Step& step, std::string_view rule,
+                              std::string_view instead) {
+  if (holds || !violation_.empty()) return;
+  const std::string why =
+      step.cause == Step::Cause::message ? ", on a message of " + name(step.from) : "";
+  violation_ = fmt::format("{}, but {} {} (in term {} at {}{})", rule, name(step.id), instead,
+                           number(step.view.term), erase::duration_text(world_.now()), why);
+}
+
+void InvariantChecker::check_restart(const Change& step) {
+  Server& server = step.server;
+  const HardState promised = server.durable;
+  const State& now = step.after;
+  const auto rule = "a server keeps its promises after a restart (4c.1 to 4c.3)";
+  expect(now.term >= promised.term, step, rule, "has sent a message in a later term before");
+  expect(now.term != promised.term || !promised.vote || now.vote == promised.vote, step, rule,
+         "has lost its vote");
+  expect(step.kept >= promised.entries, step, rule,
+         "has lost an entry that it had acknowledged or counted");
+  expect(!now.vote || voters_[{now.term, *now.vote}].contains(step.id), step,
+         "a server restarts with the vote of its term (4c.3)", "shows a vote that it never gave");
+  server = {.state = {.term = now.term},
+            .log = std::move(server.log),
+            .committed = step.committed,
+            .led = step.now,
+            .quiet_since = step.now,
+            .lease_until = now.term > Term{} ? step.now + min_timeout() : Time(),
+            .exposed = promised,
+            .durable = promised};
+}
+
+void InvariantChecker::check_terms(const Change& step) {
+  const Message& message = *step.message;
+  const State& sender = message.sender;
+  const State& before = step.server.state;
+  expect(!step.is_from_leader() || sender.term >= before.term || step.after == before, step,
+         "messages of an earlier term change nothing (4a.2, 4g.3)",
+         "changes its role, its term, its vote or its log");
+  const bool may_ignore =
+      before.role == Role::leader || step.now <= step.server.led + 3 * config_.election_timeout;
+  expect(!message.is_vote_request || may_ignore || step.after.term >= sender.term, step,
+         "a server without a leader adopts the later term of a candidate (4a.2)", "stays behind");
+  if (!only_replicates_) return;
+  // A server that asks first may get a yes from a server that is already in the next term.
+  const bool is_later =
+      message.is_reply && sender.term > before.term + (before.role == Role::leader ? 0 : 1);
+  if (!is_later && !(message.is_request && sender.term >= before.term)) return;
+  expect(step.after.term >= sender.term, step,
+         "a server adopts the later term of a request or a reply (4a.2)", "stays behind");
+  expect(step.after.role == Role::follower, step,
+         "a server follows when it sees a later term, or the leader of its term (4a.2)",
+         "is no follower");
+}
+
+void InvariantChecker::check_votes(const Change& step) {
+  Server& server = step.server;
+  const State& sender = step.message->sender;
+  const bool is_ahead = is_pre_vote_without_leader(step) && server.state.term > sender.term + 1;
+  expect(step.sends > 0 || !(is_ahead || must_grant(step)), step,
+         "a server without a leader tells a pre-candidate that it agrees, or its later term (4f.2, "
+         "4f.3)",
+         "does not answer");
+  if (!step.votes) return;
+  expect(step.after.end <= sender.end, step,
+         "a server votes only for a log that is at least as up to date as its own (4a.5)",
+         "votes for an older log");
+  if (transfers_.contains(server.lease_term) ||
+      transfers_.contains(Term{number(sender.term) - 1})) {
+    server.lease_until = {};
+  }
+  const auto leader = leaders_.find(server.lease_term);
+  const bool is_other = leader == leaders_.end() || leader->second.first != step.from;
+  expect(config_.reads != Reads::lease || !is_other || step.now >= server.lease_until, step,
+         "a server votes for no other one within election_timeout after a leader's request or a "
+         "restart (4e.4)",
+         "votes earlier");
+}
+
+void InvariantChecker::check_election(const Change& step) {
+  if (config_.servers.size() == 1) return;
+  const State& before = step.server.state;
+  const Period& period = step.server.period;
+  const bool leads = step.after.role == Role::leader;
+  if (leads && (before.role != Role::leader || step.campaigns)) {
+    std::set<NodeId> voters = voters_[{step.after.term, step.id}];
+    voters.erase(step.id);
+    expect(before.role == Role::candidate && !step.campaigns &&
+               (!shows_votes_ || is_majority(voters.size())),
+           step, "only a candidate with a majority of this term's votes becomes leader (4a.4)",
+           "leads without that");
+  }
+  const auto yes = std::ranges::count_if(period.answers, [](auto each) { return each.second; });
+  const bool is_campaigning =
+      period.requested_at && step.now < *period.requested_at + min_timeout();
+  // A server that sends its own vote over the network may still wait for it.
+  const bool asks_itself = std::ranges::any_of(
+      period.vote_requests, [&](const Message* each) { return each->to == step.id; });
+  const bool has_enough =
+      2 * (static_cast<std::size_t>(yes) + (asks_itself ? 0 : 1)) > config_.servers.size();
+  expect(!is_campaigning || !has_enough || leads || step.after.term > before.term, step,
+         "a majority elects a candidate (4a.4), or lets a pre-candidate start an election (4f.2)",
+         "goes no further after the answers of a majority that had to say yes");
+  if (!step.campaigns) return;
+  if (transfers_.contains(before.term)) {
+    return expect(!step.is_from_leader() || step.after.end >= step.message->sender.end, step,
+                  "a leader brings its target up to date first (4g.1)",
+                  "is told to start an election while it lacks entries");
+  }
+  expect(!period.leader_contact || step.now >= *period.leader_contact + min_timeout(), step,
+         "a follower waits for election_timeout after each request of its leader (4a.6)",
+         "starts an election earlier");
+  std::set<NodeId> granted;
+  for (const Message* request : period.vote_requests) {
+    if (request->may_be_granted && request->to != step.id) granted.insert(request->to);
+  }
+  expect(!config_.pre_vote || is_majority(granted.size()), step,
+         "an election needs a majority that agrees to the latest question, and no leader or later "
+         "term since then (4f.2, 4f.3)",
+         "starts one without that");
+}
+
+void InvariantChecker::check_log(const Change& step) {
+  const Server& server = step.server;
+  if (step.kept < server.log.size() && step.cause != Step::Cause::start) {
+    const auto leader = leaders_.find(step.after.term);
+    const bool is_requested = step.is_from_leader() && leader != leaders_.end();
+    expect(is_requested && (step.kept >= leader->second.second.size() ||
+                            leader->second.second[step.kept] != server.log[step.kept]),
+           step, "a server removes entries only if they conflict with its leader's (4b.2)",
+           "removes another one");
+  }
+  if (step.after.role != Role::leader || step.committed <= committed_) return;
+  const Term term = step.view.log[step.committed - 1].term;
+  if (term == Term{} || config_.servers.size() == 1) return;
+  const auto rule = "a leader commits an entry of its own term when a majority has it (4b.5)";
+  expect(term == step.after.term, step, rule, "commits up to an entry of an earlier term");
+  expect(is_majority(copies(step)), step, rule, "commits an entry that fewer servers have");
+}
+
+void InvariantChecker::check_input(const Change& step) {
+  Server& server = step.server;
+  Period& period = server.period;
+  const bool leads = server.state.role == Role::leader;
+  Input input;
+  decode(step.bytes, input);
+  if (std::holds_alternative<Propose>(input)) {
+    return expect(step.now >= period.refuses_until || step.after.end == server.state.end, step,
+                  "a leader refuses proposals during a transfer (4g.1)", "appends one");
+  }
+  only_replicates_ = false;
+  if (const auto* read = std::get_if<Read>(&input)) {
+    if (leads) server.reads[read->number] = {{steps_, step.now}, leaders_.rbegin()->first};
+    return;
+  }
+  const NodeId to = std::get<Transfer>(input).to;
+  if (!leads || to == step.id || !contains(config_.servers, to)) {
+    return expect(step.sends == 0 && step.after == server.state, step,
+                  "only a leader takes a Transfer, and only to another member (4g.2)",
+                  "acts upon another one");
+  }
+  if (!period.transferred) period.refuses_until = step.now + min_timeout();
+  period.transferred = server.awake;
+  transfers_.insert(server.state.term);
+}
+
+void InvariantChecker::check_output(const Change& step, const Output& output) {
+  Server& server = step.server;
+  const Term term = step.after.term;
+  if (const auto* refused = std::get_if<NotLeader>(&output)) {
+    const auto& since = server.period.transferred;
+    expect(step.cause != Step::Cause::input || step.after.role != Role::leader ||
+               (since && server.awake <= *since + 5 * config_.election_timeout),
+           step, "a leader refuses proposals only during a transfer of its term (4g.1, 4g.2)",
+           "refuses one at another time");
+    if (!refused->leader || !transfers_.empty()) return;  // it may name a target
+    expect(leaders_.contains(term) && leaders_[term].first == refused->leader, step,
+           "NotLeader names no other server than the leader of the current term (4b.8)",
+           "names " + name(*refused->leader));
+  }
+  if (const auto* none = std::get_if<NoRead>(&output)) server.reads.erase(none->number);
+  const auto* at = std::get_if<ReadAt>(&output);
+  if (at == nullptr || !server.reads.contains(at->number)) return;
+  const auto [arrived, latest_term] = server.reads.extract(at->number).mapped();
+  std::size_t confirmed = 0;
+  for (const auto& [id, answered] : server.period.acknowledged) {
+    const bool is_leased = config_.reads == Reads::lease && answered.step > 0 &&
+                           arrived.time <= answered.time + config_.election_timeout;
+    confirmed += id != step.id && (answered.step >= arrived.step || is_leased);
+  }
+  const auto rule = "a leader needs a lease, or a majority's replies after the read (4e.1, 4e.4)";
+  expect(is_majority(confirmed), step, rule, "answers a read with fewer replies");
+  expect(latest_term <= server.state.term, step, rule,
+         "answers a read that arrived when another server already led in a later term");
+}
+
+/// Unlike the other checks, this one sees the server as it is after the step.
+void InvariantChecker::check_timers(const Change& step) {
+  Server& server = step.server;
+  if (step.after.role != Role::leader) {
+    const bool has_time =
+        server.awake <= server.awake_as_leader + config_.election_timeout + slack();
+    expect(server.reads.empty() || has_time, step,
+           "a leader that steps down refuses all waiting reads within election_timeout (4e.5)",
+           "keeps one");
+    const auto is_in_time = [&](const auto& timer) {
+      return timer.second.longest <= 2 * config_.election_timeout + slack();
+    };
+    return expect(std::ranges::any_of(server.timers, is_in_time), step,
+                  "a server starts an election within twice election_timeout (4a.6)",
+                  "has no timer that is sure to fire by then");
+  }
+  for (const NodeId id : config_.servers) {
+    const Duration sent = server.period.sent.try_emplace(id, server.awake).first->second;
+    expect(id == step.id || server.awake <= sent + 3 * config_.heartbeat_interval, step,
+           "a leader sends to each server in every heartbeat_interval (4a.7, 4b.7)",
+           "has left one out for three intervals");
+  }
+}
+
+}  // namespace octet::raft::trial

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "graders/stage4-raft/invariant_checker.h"
+
+namespace octet::raft::trial {
+
+/// What the nemesis does besides proposals, pauses, and faults of clocks, disks and the network.
+struct NemesisRuns {
+  Config config = {};  // each run draws its own times and max_bytes
+  bool crashes = true;
+  bool transfers = false;
+  std::uint64_t runs = 0;
+};
+
+/// Runs the nemesis on watched clusters of two to seven Raft servers (any-log/nemesis.h).
+void simulate_with_nemesis(const NemesisRuns& nemesis);
+
+}  // namespace octet::raft::trial

@@ -1,0 +1,112 @@
+#include "graders/stage4-raft/paxos/paxos_cluster.h"
+
+#include <algorithm>
+
+#include "runtime/erase/json.h"
+
+namespace octet::paxos::trial {
+namespace {
+
+constexpr Index only_slot{1};
+
+multi_paxos::View with_one_slot(const View& view) {
+  multi_paxos::View general{.status = {}, .promised = view.promised};
+  if (view.vote) general.votes = {{only_slot, view.vote->ballot, {{}, view.vote->value}}};
+  return general;
+}
+
+}  // namespace
+
+Config config_of(std::size_t acceptors) {
+  return {.proposers = {70, 64, 88}, .acceptors = servers_of_size(acceptors), .learners = {51, 95}};
+}
+
+PaxosCluster::PaxosCluster(World& world, std::size_t acceptors, Duration retry_timeout)
+    : world_(world),
+      config_(config_of(acceptors)),
+      acceptors_(world, config_.acceptors, {.promises = "4i.1", .safe_values = "4i.2"}) {
+  config_.retry_timeout = retry_timeout;
+  world.always("each step follows the rules", [this] { return violation_; });
+  for (const NodeId id : config_.proposers)
+    world.add(id, [this] { return watched(make_proposer(config_)); });
+  for (const NodeId id : config_.acceptors) world.add(id, [this] { return watched_acceptor(); });
+  for (const NodeId id : config_.learners) {
+    world.add(id, [this] { return watched(make_learner(config_)); });
+    world.listen<Output>(
+        id, [this, id](const Output& output) { on_output(id, std::get<Chosen>(output)); });
+  }
+}
+
+std::unique_ptr<AnyNode> PaxosCluster::watched(std::unique_ptr<AnyNode> proposer_or_learner) {
+  const auto observe = [this](const AnyStep& step) {
+    causality_.receive(step);
+    causality_.send(step, Ballot{0});
+  };
+  return std::make_unique<WatchedNode<NoView>>(std::move(proposer_or_learner), observe);
+}
+
+std::unique_ptr<AnyNode> PaxosCluster::watched_acceptor() {
+  const auto observe = [this](const StepOf<View>& step) {
+    causality_.receive(step);
+    if (violation_.empty()) violation_ = check_step(step);
+    causality_.send(step, step.view.promised);
+  };
+  return std::make_unique<WatchedNode<View>>(make_acceptor(config_), observe);
+}
+
+std::string PaxosCluster::check_step(const StepOf<View>& step) {
+  const bool starts = step.cause == AnyStep::Cause::start;
+  std::string violation = acceptors_.observe(step.id, with_one_slot(step.view), starts);
+  if (!violation.empty() || !step.view.vote) return violation;
+  const auto& [ballot, value] = *step.view.vote;
+  if (!proposed_.contains(value)) {
+    return fmt::format("{} votes for {}, which nobody has proposed (4i.3)", name(step.id),
+                       in_quotes(value));
+  }
+  const std::size_t promises = causality_.have_joined(step.id, ballot);
+  if (ballot <= Ballot{1} || promises >= config_.majority()) return "";
+  return fmt::format(
+      "{} votes in ballot {}, but the proposer can know only of {} of {} acceptors that they have "
+      "persisted a promise for it (4i.2)",
+      name(step.id), number(ballot), promises, config_.acceptors.size());
+}
+
+void PaxosCluster::propose(NodeId proposer) {
+  const std::string value = fmt::format("value {}", proposed_.size() + 1);
+  proposed_.insert(value);
+  world_.input(proposer, Input(Propose{value}));
+}
+
+void PaxosCluster::on_output(NodeId learner, const Chosen& chosen) {
+  if (!acceptors_.is_chosen(only_slot, chosen.value)) {
+    world_.fail("learners report chosen values",
+                fmt::format("learner {} reports {}, but no majority has voted for it in one ballot "
+                            "(4i.4)",
+                            learner.value, in_quotes(chosen.value)));
+  }
+  if (std::exchange(learned_in_[learner], world_.lives(learner)) == world_.lives(learner)) {
+    world_.fail(
+        "learners report once",
+        fmt::format("learner {} reports a value for the second time (4i.4)", learner.value));
+  }
+}
+
+void PaxosCluster::wait_until_learned(Duration within) {
+  const auto has_not = [this](NodeId id) { return learned_in_[id] != world_.lives(id); };
+  if (world_.run_until([&] { return std::ranges::none_of(config_.learners, has_not); }, within)) {
+    return;
+  }
+  grading::fail(fmt::format(
+      "expected learner {} to report a value, because a proposer reaches a majority of the "
+      "acceptors; it has reported none within {} (4i.5)",
+      std::ranges::find_if(config_.learners, has_not)->value, erase::duration_text(within)));
+}
+
+void PaxosCluster::expect_a_choice() {
+  world_.heal();
+  for (const NodeId id : world_.ids()) world_.resume(id).run_for(0ms).restart(id);
+  propose(config_.proposers[world_.seed() % config_.proposers.size()]);
+  wait_until_learned(bound());
+}
+
+}  // namespace octet::paxos::trial

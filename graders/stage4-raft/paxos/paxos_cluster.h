@@ -1,0 +1,56 @@
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+
+#include "graders/stage4-raft/any-log/causality_tracker.h"
+#include "graders/stage4-raft/paxos/acceptor_checker.h"
+#include "graders/stage4-raft/servers.h"
+#include "stage4-raft/api/solution.h"
+
+namespace octet::paxos::trial {
+
+using namespace raft::trial;  // servers.h and text.h
+
+/// Three proposers, some acceptors and two learners in a world. The world fails when an acceptor
+/// casts a wrong vote (acceptor_checker.h), or a learner reports a value that is not chosen.
+class PaxosCluster {
+ public:
+  PaxosCluster(World& world, std::size_t acceptors,
+               Duration retry_timeout = Config().retry_timeout);
+  PaxosCluster(const PaxosCluster&) = delete;
+  PaxosCluster& operator=(const PaxosCluster&) = delete;
+
+  const Config& config() const { return config_; }
+  /// The time limit for a choice, once all faults are over (4i.5).
+  Duration bound() const { return 40 * config_.retry_timeout; }
+
+  /// Gives the proposer a value that nobody has proposed before.
+  void propose(NodeId proposer);
+
+  /// Runs until this incarnation of each learner has reported a value.
+  void wait_until_learned(Duration within);
+
+  /// Ends all faults, and expects that a new proposal tells every learner the chosen value.
+  void expect_a_choice();
+
+ private:
+  std::unique_ptr<AnyNode> watched(std::unique_ptr<AnyNode> proposer_or_learner);
+  std::unique_ptr<AnyNode> watched_acceptor();
+  std::string check_step(const StepOf<View>& step);
+  void on_output(NodeId learner, const Chosen& chosen);
+
+  World& world_;
+  Config config_;
+  AcceptorChecker acceptors_;
+  CausalityTracker causality_;
+  std::set<std::string> proposed_;
+  std::map<NodeId, std::uint64_t>
+      learned_in_;  // the last incarnation in which a learner has reported
+  std::string violation_;
+};
+
+Config config_of(std::size_t acceptors);
+
+}  // namespace octet::paxos::trial

@@ -1,0 +1,128 @@
+// Bounded model checking of all orders of events in replication.
+#include <algorithm>
+#include <string>
+#include <variant>
+
+#include "graders/stage4-raft/cluster.h"
+#include "graders/stage4-raft/script.h"
+
+namespace octet::raft::trial {
+namespace {
+
+using search::Snapshot;
+
+void check_two_leaders() {
+  const NodeId first = servers_of_size(3)[0];
+  const NodeId second = servers_of_size(3)[1];
+  Script script(3, {proposal(first, "x"), proposal(second, "y")});
+  script.until("one leads", 1, [=](const Snapshot& at) { return is_leader_in(at, first, 1); })
+      .until("it commits a command", 1,
+             [=](const Snapshot& at) { return count_committed(at, first) == 1; })
+      .until("another leads", 2, [=](const Snapshot& at) { return is_leader_in(at, second, 2); });
+  search::Model model = script.from_here(2);
+  model.max_duplicates = 1;
+  model.goal("both commands are committed",
+             [=](const Snapshot& at) { return count_committed(at, second) == 2; });
+  check_model(model, 100'000);
+}
+
+/// Whether the third and the fourth server follow in this term, in which only `candidate`
+/// campaigns. This goal is halfway to its election. Some designs have too many states for the whole
+/// way.
+Script::Predicate has_two_followers(NodeId candidate, std::uint64_t term) {
+  return [=, servers = servers_of_size(5)](const Snapshot& at) {
+    const auto is_in_term = [&](NodeId id) {
+      const View* const view = at.view<View>(id);
+      return view != nullptr && number(view->term) == term;
+    };
+    const auto is_rival = [&](NodeId id) {
+      return id != candidate && is_candidate_in(at, id, term);
+    };
+    return is_in_term(servers[2]) && is_in_term(servers[3]) &&
+           std::ranges::none_of(servers, is_rival);
+  };
+}
+
+/// `one` leads in term 1, and `two` has all of its entries. `five` leads in term 2 and overwrites
+/// these entries in the log of `one`. Then `one` leads again, with fewer entries than before. `two`
+/// and `five` are down, and the reply of `two` from term 1 is still in flight.
+Script lead_twice() {
+  const auto servers = servers_of_size(5);
+  const NodeId one = servers[0];
+  const NodeId two = servers[1];
+  const NodeId five = servers[4];
+  Script script(5, {proposal(one, "a"), proposal(one, "b"), proposal(one, "c"), proposal(five, "d"),
+                    proposal(one, "e")});
+  script
+      .until("one is a candidate", 1,
+             [=](const Snapshot& at) { return is_candidate_in(at, one, 1); })
+      .until("one leads", 1, [=](const Snapshot& at) { return is_leader_in(at, one, 1); })
+      .lose_all()
+      .until("it accepts commands", 1, [=](const Snapshot& at) { return has_in_log(at, one, "c"); })
+      .lose_all()
+      .until("two has them and replies", 1,
+             [=](const Snapshot& at) {
+               // The last command is for later, although it would make the leader send all.
+               return has_in_log(at, two, "c") && is_in_flight_from(at, two) &&
+                      !has_in_log(at, one, "e");
+             })
+      .lose_all_but(two, one)
+      .crash(two)
+      .until("five is a candidate", 2,
+             [=](const Snapshot& at) { return is_candidate_in(at, five, 2); })
+      .until("two servers have its request", 2, has_two_followers(five, 2))
+      .until("five leads", 2, [=](const Snapshot& at) { return is_leader_in(at, five, 2); })
+      .lose_all_but(two, one)
+      .until("one has the entry of five", 2,
+             [=](const Snapshot& at) { return has_in_log(at, one, "d"); })
+      .lose_all_but(two, one)
+      .crash(five)
+      .until("one is a candidate again", 3,
+             [=](const Snapshot& at) { return is_candidate_in(at, one, 3); })
+      .until("two servers have its new request", 3, has_two_followers(one, 3))
+      .until("one leads again", 3, [=](const Snapshot& at) { return is_leader_in(at, one, 3); })
+      .lose_all_but(two, one)
+      .until("it accepts a command", 3, [=](const Snapshot& at) {
+        return has_in_log(at, one, "e") && is_in_flight_from(at, two);
+      });
+  return script;
+}
+
+void check_late_replies() {
+  const Script script = lead_twice();
+  const NodeId one = script.servers()[0];
+  // Some leaders commit the entry of `five` earlier.
+  const auto has_committed_e = [=](const Snapshot& at) {
+    return std::ranges::any_of(at.outputs<Output>(one), [](const Output& output) {
+      const auto* const committed = std::get_if<Committed>(&output);
+      return committed != nullptr && committed->command == "e";
+    });
+  };
+  const NodeId two = script.servers()[1];
+  const NodeId three = script.servers()[2];
+  const NodeId four = script.servers()[3];
+  search::Model model = script.from_here(3);
+  model.max_duplicates = 1;
+  // `two` and `five` are down, so "e" needs `three` and `four` for a majority.
+  model.invariant("committed entries are on a majority", [=](const Snapshot& at) -> std::string {
+    if (!has_committed_e(at)) return "";
+    if (has_in_log(at, three, "e") && has_in_log(at, four, "e")) return "";
+    return name(one) + " commits \"e\", but fewer than a majority of the servers have it (§5.3)";
+  });
+  model.goal(
+      "the late reply has arrived, and the command is not committed", [=](const Snapshot& at) {
+        return !is_in_flight_from(at, two) && is_leader_in(at, one, 3) && !has_committed_e(at);
+      });
+  model.goal("the command is committed", has_committed_e);
+  check_model(model, 200'000);
+}
+
+GRADED_TEST(Replication, ModelCheck, 1,
+            "no order of messages and timeouts makes two servers apply different commands "
+            "at one index (4b.4, 4b.5)") {
+  check_two_leaders();
+  check_late_replies();
+}
+
+}  // namespace
+}  // namespace octet::raft::trial

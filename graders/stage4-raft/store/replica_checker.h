@@ -1,0 +1,46 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "runtime/sim/world.h"
+#include "stage4-raft/api/kv.h"
+
+namespace octet::kv::trial {
+
+/// Checks that servers which have applied the log up to the same index hold the same values, in all
+/// their incarnations (4d.4), and that View::applied never decreases within an incarnation. Skips a
+/// server while it waits for its disk, because a crash may undo what it has applied.
+class ReplicaChecker {
+ public:
+  ReplicaChecker(sim::World& world, std::vector<NodeId> servers);
+  ReplicaChecker(const ReplicaChecker&) = delete;
+  ReplicaChecker& operator=(const ReplicaChecker&) = delete;
+
+  /// How many times two servers with the same View::applied were compared.
+  std::size_t compared() const { return compared_; }
+
+ private:
+  std::string check();
+  std::string check_node(NodeId server);
+  std::string compare(NodeId server, View now);
+
+  /// The last View of a server.
+  struct Observed {
+    std::uint64_t handled = 0;
+    std::uint64_t incarnation = 0;
+    Index applied{};
+  };
+
+  sim::World& world_;
+  std::vector<NodeId> servers_;
+  std::map<NodeId, Observed> known_;
+  /// For each index, the first server that had applied it, and its values then.
+  std::map<Index, std::pair<NodeId, std::map<std::string, std::string>>> first_;
+  std::size_t compared_ = 0;
+};
+
+}  // namespace octet::kv::trial

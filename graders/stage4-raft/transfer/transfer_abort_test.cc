@@ -1,0 +1,108 @@
+#include <functional>
+#include <string>
+
+#include "graders/stage4-raft/invariant_checker.h"
+#include "graders/stage4-raft/pre-vote/leadership.h"
+#include "graders/stage4-raft/transfer/transfers.h"
+
+/// Leadership transfers in which the target does not take over (dissertation, §3.10).
+namespace octet::raft::trial {
+namespace {
+
+/// Expects that this leader commits a new proposal within this time, in its current term.
+void expect_to_resume(World& world, Cluster& cluster, NodeId leader, Duration within) {
+  const Term term = cluster.view(leader).term;
+  bool is_taken = false;
+  for (Duration passed{}; !is_taken && passed < within; passed += 50ms) {
+    const std::string command = cluster.propose(leader);
+    is_taken = world.run_until([&] { return cluster.is_committed(command); }, 50ms);
+  }
+  EXPECT_TRUE(is_taken) << "after a failed transfer the leader accepts proposals again, but "
+                        << name(leader) << " has committed none of them in " << within / 1ms
+                        << " ms (4g.2)";
+  EXPECT_EQ(cluster.view(leader).role, Role::leader);
+  EXPECT_EQ(number(cluster.view(leader).term), number(term));
+}
+
+using Loss = std::function<void(World&, const Cluster&, NodeId target)>;
+
+/// Transfers leadership in vain, because the target is unreachable. Afterwards another server takes
+/// over, and later the target, too.
+void abort_a_transfer(std::size_t size, const Loss& lose) {
+  for (const bool pre_vote : {false, true}) {
+    simulate({.options = limited, .runs = 2}, [&](World& world) {
+      Config config;
+      config.pre_vote = pre_vote;
+      Cluster cluster(world, size, config);
+      const NodeId leader = cluster.wait_for_committing_leader();
+      const NodeId target = cluster.others({leader}).front();
+      const NodeId other = cluster.others({leader}).back();
+      lose(world, cluster, target);
+      for (int i = 0; i < 2; ++i) {
+        transfer(world, leader, target);
+        expect_to_resume(world, cluster, leader, 5 * config.election_timeout);
+      }
+      expect_transfer(world, cluster, leader, other);
+      world.heal().restart(target).run_for(1s);
+      const NodeId last = cluster.wait_for_committing_leader();
+      expect_transfer(world, cluster, last, last == target ? other : target);
+    });
+  }
+}
+
+/// Sends a Transfer that the server `at` must ignore.
+void send_an_invalid_transfer(World& world, Cluster& cluster, NodeId at, NodeId to) {
+  const Leadership before = leadership(cluster);
+  const NodeId leader = before.leaders.front();
+  transfer(world, at, to);
+  const std::string command = cluster.propose(leader);
+  cluster.wait_until_committed(command, {leader}, cluster.config().election_timeout);
+  world.run_for(2s);
+  expect_unchanged(cluster, before,
+                   name(at) + " was asked to make " + name(to) +
+                       (at == leader ? " the leader, which is no other server of the cluster"
+                                     : " the leader, and does not lead itself"));
+}
+
+/// The target answers all the time, but needs hundreds of round trips to catch up. The invariant
+/// checker knows when the leader must refuse proposals, and when it must accept them again.
+void choose_a_slow_target(World& world) {
+  WatchedCluster cluster(world, 3, with_max_bytes(1));
+  const NodeId leader = cluster.wait_for_committing_leader();
+  cluster.propose_many(leader, 250);
+  transfer(world, leader, cluster.others({leader}).front());
+  for (const NodeId invalid : {leader, NodeId(1000)}) transfer(world, leader, invalid);
+  for (int i = 0; i < 20; ++i) {
+    cluster.propose(leader);
+    world.run_for(100ms);
+  }
+}
+
+GRADED_TEST(Transfer, AFailedTransferIsAborted, 1,
+            "if the target does not take over, the leader accepts proposals again in the "
+            "same term (4g.2)") {
+  simulate({.options = limited}, choose_a_slow_target);
+  for (const std::size_t size : {3U, 5U}) {
+    abort_a_transfer(size, [](World& world, auto&, NodeId target) { world.crash(target); });
+    abort_a_transfer(size, [](World& world, auto&, NodeId target) { world.isolate(target); });
+    abort_a_transfer(size, [](World& world, const Cluster& cluster, NodeId target) {
+      for (const NodeId id : cluster.others({target})) world.cut_one_way(target, id);
+    });
+  }
+  for (const std::size_t size : {1U, 3U, 4U}) {
+    simulate({.options = limited}, [&](World& world) {
+      Cluster cluster(world, size);
+      const NodeId leader = cluster.wait_for_committing_leader();
+      send_an_invalid_transfer(world, cluster, leader, leader);
+      send_an_invalid_transfer(world, cluster, leader, 1000);
+      for (const NodeId id : cluster.others({leader})) {
+        send_an_invalid_transfer(world, cluster, id, id);
+        send_an_invalid_transfer(world, cluster, id, cluster.others({id}).front());
+      }
+      if (size > 1) expect_some_transfer(world, cluster);
+    });
+  }
+}
+
+}  // namespace
+}  // namespace octet::raft::trial

@@ -1,0 +1,93 @@
+#include "graders/stage4-raft/viewstamped/vr_cluster.h"
+
+#include <algorithm>
+
+#include "runtime/erase/json.h"
+
+namespace octet::vr::trial {
+
+VrCluster::VrCluster(World& world, const Config& config)
+    : WatchedLog(world, config),
+      views_(config.majority(), {.term = "view", .one_log = "4k.3", .commit = "4k.3"}) {
+  watch<View>(make_viewstamped, [this](const StepOf<View>& step) { observe(step); });
+}
+
+std::vector<NodeId> VrCluster::wait_for_a_view() {
+  const Term view = status(wait_for_stable_leader()).term;
+  std::vector<NodeId> in_turn;
+  for (std::size_t i = 0; i < servers().size(); ++i)
+    in_turn.push_back(primary_of(view + i, config_));
+  return in_turn;
+}
+
+void VrCluster::wait_until_recovered(NodeId id) {
+  if (world_.run_until([&] { return !status(id).is_recovering; }, election_bound())) return;
+  grading::fail(fmt::format(
+      "expected {} to recover, because it reaches a majority of the other replicas; it is still "
+      "recovering after {} (4k.5)",
+      name(id), erase::duration_text(election_bound())));
+}
+
+bool VrCluster::holds(NodeId id, const Committed& committed) const {
+  return has(logs_.at(id), committed);
+}
+
+void VrCluster::observe(const StepOf<View>& step) {
+  const Status& now = step.view.status;
+  check_disk(step);
+  if (now.is_recovering && now.role != Role::follower) {
+    report_violation(
+        fmt::format("{} takes part in a view while it recovers (4k.5)", name(step.id)));
+  }
+  if (!now.is_recovering) {
+    copy_changes(step.view.log, logs_[step.id]);
+    if (now.role != Role::candidate) {
+      check_primary(step.id, now);
+      report_violation(views_.join(step.id, now.term, step.view.log));
+    }
+    check_earlier_views(step.id, now);
+  }
+  logs_.try_emplace(step.id);
+  report_violation(views_.check_commit_index(step.id, now.commit_index));
+}
+
+void VrCluster::check_disk(const StepOf<View>& step) {
+  const bool starts = step.cause == AnyStep::Cause::start;
+  if (std::ranges::count_if(step.effects, is_write) > (starts ? 1 : 0)) {
+    report_violation(fmt::format(
+        "{} writes to its disk, which it may do only once, in start() (4k.1)", name(step.id)));
+  }
+  if (starts && world_.lives(step.id) > 1 && !step.view.status.is_recovering) {
+    report_violation(fmt::format("{} has restarted, but does not show that it is recovering (4k.5)",
+                                 name(step.id)));
+  }
+}
+
+void VrCluster::check_primary(NodeId id, const Status& now) {
+  const NodeId primary = primary_of(now.term, config_);
+  if ((id == primary) != (now.role == Role::leader)) {
+    report_violation(fmt::format("the primary of view {} is {}, but {} is a {} in that view (4k.2)",
+                                 number(now.term), name(primary), name(id),
+                                 now.role == Role::leader ? "primary" : "backup"));
+  }
+  if (now.role != Role::leader) return;
+  check_leader_completeness(id, now.term, "4k.3");
+  latest_ = std::max(latest_.value_or(now.term), now.term);
+}
+
+/// A majority in earlier views could commit commands of which the latest primary never hears.
+void VrCluster::check_earlier_views(NodeId id, const Status& now) {
+  if (latest_.value_or(Term{0}) == Term{0}) return;
+  std::set<NodeId> behind;
+  for (const NodeId each : servers()) {
+    const Status its = each == id ? now : status(each);
+    if (world_.is_up(each) && !its.is_recovering && its.term < *latest_) behind.insert(each);
+  }
+  if (behind.size() < majority()) return;
+  report_violation(
+      fmt::format("{} has started view {}, but {} are a majority and in earlier views; it may have "
+                  "counted a report whose sender has crashed since (4k.4)",
+                  name(primary_of(*latest_, config_)), number(*latest_), names(behind)));
+}
+
+}  // namespace octet::vr::trial

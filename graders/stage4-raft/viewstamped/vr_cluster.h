@@ -1,0 +1,45 @@
+#pragma once
+
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "graders/stage4-raft/challenges/term_logs.h"
+#include "graders/stage4-raft/challenges/watched_log.h"
+#include "stage4-raft/api/solution.h"
+
+namespace octet::vr::trial {
+
+using namespace raft::trial;
+
+/// A cluster of Viewstamped Replication. Checks the rules of 4k after each step.
+class VrCluster : public WatchedLog {
+ public:
+  VrCluster(World& world, std::size_t size) : VrCluster(world, {servers_of_size(size)}) {}
+  VrCluster(World& world, const Config& config);
+
+  std::uint64_t promises(NodeId id) const override { return status(id).is_recovering ? 1 : 0; }
+  bool has_disks() const override { return false; }
+
+  /// Waits for a settled primary. Returns all replicas in the order in which they become primary,
+  /// beginning with that one.
+  std::vector<NodeId> wait_for_a_view();
+
+  /// Crashes and restarts a replica.
+  void restart(NodeId id) { world_.run_for(Duration()).crash(id).restart(id); }
+  /// Runs until the replica has recovered. Requires that it reaches a majority of the others.
+  void wait_until_recovered(NodeId id);
+
+ private:
+  bool holds(NodeId id, const Committed& committed) const override;
+  void observe(const StepOf<View>& step);
+  void check_disk(const StepOf<View>& step);
+  void check_primary(NodeId id, const Status& now);
+  void check_earlier_views(NodeId id, const Status& now);
+
+  TermLogChecker views_;
+  std::map<NodeId, std::vector<Entry>> logs_;  // of a recovering replica: its log before the crash
+  std::optional<Term> latest_;                 // the latest view that has had a primary
+};
+
+}  // namespace octet::vr::trial

@@ -1,0 +1,142 @@
+#include "graders/stage5-membership/shards/ownership_checker.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "runtime/trace/text.h"
+
+namespace octet::shards::trial {
+namespace {
+
+constexpr Group controller_group = 9;
+
+bool shows_served(const View& view, Shard shard) {
+  const auto held = view.held.find(shard);
+  return held != view.held.end() && held->second.serves;
+}
+
+std::string names_of(const std::vector<Group>& groups) {
+  std::vector<std::uint32_t> numbers;
+  for (const Group group : groups) numbers.push_back(group.value);
+  return fmt::format("{}", fmt::join(numbers, ", "));
+}
+
+}  // namespace
+
+OwnershipChecker::OwnershipChecker(World& world, const Config& config) : world_(world) {
+  for (const NodeId id : all_servers(config)) servers_.push_back({id, group_of(id)});
+  world.always("one group serves a shard (5h.4)", [this] { return check(); });
+}
+
+std::string OwnershipChecker::check() {
+  for (Server& server : servers_) {
+    const std::uint64_t handled = world_.handled(server.id);
+    if (std::exchange(server.handled, handled) == handled) continue;
+    if (!world_.is_up(server.id)) {
+      has_missed_a_view_ = true;
+    } else if (std::string problem = observe(server.group, world_.view<View>(server.id));
+               !problem.empty()) {
+      return problem;
+    }
+  }
+  return "";
+}
+
+std::string OwnershipChecker::observe(Group group, View view) {
+  const auto [known, is_first] = latest_.try_emplace(group);
+  if (!is_first && view.applied <= known->second.applied) return "";
+  const View before = std::exchange(known->second, std::move(view));
+  ++steps_;
+  if (group == controller_group) return "";
+  const View& after = known->second;
+  for (const auto& [shard, held] : before.held) {
+    if (held.serves && !shows_served(after, shard)) note(group, "stops serving", shard);
+    if (!after.held.contains(shard)) note(group, "deletes", shard);
+  }
+  for (const auto& [shard, held] : after.held) {
+    if (!held.serves || shows_served(before, shard)) continue;
+    if (std::string problem = begin_to_serve(group, shard); !problem.empty()) return problem;
+  }
+  return "";
+}
+
+std::string OwnershipChecker::begin_to_serve(Group group, Shard shard) {
+  note(group, "begins to serve", shard);
+  ShardLog& log = shard_logs_[shard];
+  log.since = world_.now();
+  if (!log.groups.empty() && log.groups.back() == group) return "";
+  if (!log.groups.empty() && serves(log.groups.back(), shard) && !has_missed_a_view_) {
+    return fmt::format("groups {} and {} both serve shard {} (5h.4){}", log.groups.back().value,
+                       group.value, slots::number(shard), recent_events(shard));
+  }
+  log.groups.push_back(group);
+  return "";
+}
+
+void OwnershipChecker::note(Group group, std::string_view what, Shard shard) {
+  const std::string line =
+      fmt::format("group {} {} shard {}", group.value, what, slots::number(shard));
+  world_.note(line);
+  shard_logs_[shard].events.push_back(
+      fmt::format("\n    {}  {}", trace::time_text(world_.now()), line));
+}
+
+std::string OwnershipChecker::recent_events(Shard shard) const {
+  if (!shard_logs_.contains(shard))
+    return fmt::format("\nNo group has served shard {}.", slots::number(shard));
+  const std::vector<std::string>& events = shard_logs_.at(shard).events;
+  return fmt::format(
+      "\nWhat has happened to the shard:{}",
+      fmt::join(events.end() - std::min<std::ptrdiff_t>(std::ssize(events), 6), events.end(), ""));
+}
+
+bool OwnershipChecker::serves(Group group, Shard shard) const {
+  return latest_.contains(group) && shows_served(latest_.at(group), shard);
+}
+
+Duration OwnershipChecker::served_since(Shard shard) const {
+  return shard_logs_.contains(shard) ? shard_logs_.at(shard).since : Duration();
+}
+
+std::string OwnershipChecker::check_owner_order(const std::vector<Map>& maps) const {
+  if (has_missed_a_view_) return "";
+  for (const auto& [shard, log] : shard_logs_) {
+    if (slots::number(shard) >= maps.front().owners.size()) {
+      return fmt::format("a group serves shard {}, which is in no map", slots::number(shard));
+    }
+    std::vector<Group> owners;
+    std::size_t passed = 0;
+    for (const Map& map : maps) {
+      owners.push_back(slots::owner_of(map, shard));
+      if (passed < log.groups.size() && log.groups[passed] == owners.back()) ++passed;
+    }
+    if (passed == log.groups.size()) continue;
+    return fmt::format("the maps give shard {} to the groups {}, but the groups {} have served it",
+                       slots::number(shard), names_of(owners), names_of(log.groups));
+  }
+  return "";
+}
+
+std::string OwnershipChecker::difference(const Map& map) const {
+  for (const Server& server : servers_) {
+    if (server.group == controller_group || !world_.is_up(server.id)) continue;
+    const View view = world_.view<View>(server.id);
+    for (std::uint32_t number = 0; number < map.owners.size(); ++number) {
+      const bool owns = map.owners[number] == server.group;
+      if (owns && !shows_served(view, Shard{number})) {
+        return fmt::format("group {} owns shard {}, but its server {} does not serve it",
+                           server.group.value, number, server.id.value);
+      }
+      if (!owns && view.held.contains(Shard{number})) {
+        return fmt::format("group {} owns shard {}, but server {} of group {} still holds it",
+                           map.owners[number].value, number, server.id.value, server.group.value);
+      }
+    }
+  }
+  return "";
+}
+
+}  // namespace octet::shards::trial

@@ -1,0 +1,48 @@
+#pragma once
+
+#include <functional>
+
+#include "graders/dsl/random.h"
+#include "graders/stage5-membership/shards/store.h"
+
+/// What the scenarios of parts 5h and 5i have in common.
+namespace octet::shards::trial {
+
+/// Runs a scenario once for each of its first `steps` steps. A step is over when a group, or the
+/// controllers, have applied something. The scenario calls `reach_step` to run until then; that is
+/// where it makes its fault.
+void at_each_step(
+    int steps, const Layout& layout,
+    const std::function<void(Store&, const std::function<void()>& reach_step)>& run_scenario);
+
+/// From now on no answer reaches the client, until the world heals.
+void drop_replies_to(World& world, NodeId client);
+
+/// Each message between groups, controllers and clients arrives again this much later, until the
+/// world heals.
+void replay_after(World& world, Duration later);
+
+/// Like replay_after(), but the copies arrive at about this time, counted from the start of the
+/// world.
+void replay_at(World& world, Duration time);
+
+/// Makes a call at one of three clients, every `every` for `time`. Skips a call while many are in
+/// flight.
+void keep_calling(Store& store, Duration every, Duration time,
+                  std::function<Operation(grading::Random&)> draw);
+
+/// Changes the map at random, every `every` for `time`.
+void keep_changing(Store& store, Duration every, Duration time);
+
+/// Runs a scenario under all kinds of faults, which end after `random_fault_time`.
+constexpr Duration random_fault_time = 7s;
+void with_random_faults(std::uint64_t runs, const std::function<void(Store&)>& run_scenario);
+
+/// Runs a scenario in which no node fails, and Raft is undisturbed. But for `network_fault_time`,
+/// some links between groups are cut, some messages are lost however often they are repeated, and
+/// some arrive late or twice. Which ones changes every few retries.
+constexpr Duration network_fault_time = 4s;
+void with_network_faults(std::uint64_t runs, const Layout& layout,
+                         const std::function<void(Store&)>& run_scenario);
+
+}  // namespace octet::shards::trial

@@ -1,0 +1,108 @@
+#include <fmt/format.h>
+
+#include "graders/stage5-membership/swim/swim_group.h"
+
+/// Which update replaces which.
+namespace octet::membership::trial {
+namespace {
+
+GRADED_TEST(Swim, ALiveMemberRefutes, 2,
+            "a member that is suspected by mistake refutes with a higher number, and does not fail "
+            "(5b.3, 5b.4)") {
+  for (const std::size_t size : {2U, 3U, 5U, 8U}) {
+    simulate({.options = quiet, .runs = 2}, [=](World& world) {
+      Group group(world, size, {.suspicion_periods = 20});
+      group.expect_convergence(group.dissemination_time());
+      const NodeId member = group.ids()[1];
+      const std::uint64_t number = group.own_incarnation(member);
+      world.isolate(member);
+      const auto violation = [&] {
+        return group.first({member, Status::suspect}) ? "" : "nobody does";
+      };
+      group.wait_until(violation, group.periods(2 * size + 2),
+                       "somebody must suspect " + name(member) + ", because it is isolated");
+      world.heal();
+      group.expect_convergence(group.periods(20));
+      EXPECT_GT(group.own_incarnation(member), number)
+          << name(member) << " must refute with a higher incarnation number (5b.4)";
+      world.run_for(group.periods(30));
+      if (const auto failed = group.first({member, Status::failed})) {
+        grading::fail(
+            fmt::format("{} reports that {} has failed, although it was reachable for "
+                        "most of its 20 periods (5b.3)",
+                        name(failed->by), name(member)));
+      }
+    });
+  }
+}
+
+/// All know that the victim is gone. Runs until all old messages have arrived.
+void expect_to_stay_away(World& world, const Group& group, NodeId victim, const char* how) {
+  const Duration known = world.now();
+  world.run_for(65s);
+  for (const Status status : {Status::alive, Status::suspect}) {
+    if (const auto revived = group.first({victim, status}, known)) {
+      grading::fail(
+          fmt::format("{} has {}, and all knew it; but after an old message {} believes that it is "
+                      "here (5b.4)",
+                      name(victim), how, name(revived->by)));
+    }
+  }
+}
+
+/// Each message arrives a second time, much later. So old answers keep arriving while the members
+/// probe the crashed one, and an old update says that it is alive.
+void repeat_old_messages(World& world, std::size_t size, Duration end, bool leaves) {
+  world.duplicate([](const sim::Envelope&) { return true; }, 60s);
+  Group group(world, size);
+  world.run_for(end);  // at 20 s, the victim's request to join still comes again
+  const NodeId victim = group.ids().back();
+  if (leaves) {
+    group.leave(victim);
+    group.expect_convergence(group.dissemination_time());
+  }
+  world.crash(victim);
+  group.expect_failed(victim, group.detection_time());
+  expect_to_stay_away(world, group, victim, leaves ? "left" : "failed");
+  group.expect_convergence(1ms);  // outputs may wait for the disk
+}
+
+/// The victim fails twice. A paused member misses its second incarnation, and hears of the second
+/// failure. Only then do messages from that incarnation reach it.
+void fail_twice(World& world) {
+  Group group(world, 3);
+  group.expect_convergence(group.dissemination_time());
+  const NodeId seed = group.ids()[0];
+  const NodeId paused = group.ids()[1];
+  const NodeId victim = group.ids()[2];
+  const auto to_paused = [=](const sim::Envelope& sent) { return sent.to == paused; };
+  world.crash(victim);
+  group.expect_failed(victim, group.detection_time());
+  world.pause(paused).delay(to_paused, 60s);
+  group.restart(victim);
+  world.run_for(group.periods(8));
+  const auto shown = world.view<SwimView>(seed).members;
+  const MemberState alive{Status::alive, group.own_incarnation(victim)};
+  if (!shown.contains(victim) || shown.at(victim) != alive) return;  // it may take longer to return
+  world.crash(victim).drop(to_paused);
+  group.expect_failed(victim, group.detection_time());
+  world.heal().resume(paused).run_for(group.dissemination_time());
+  expect_to_stay_away(world, group, victim, "failed");
+}
+
+GRADED_TEST(
+    Swim, OldMessagesChangeNothing, 2,
+    "old answers do not count for new probes, and an old update revives nobody (5b.2, 5b.4)") {
+  simulate({.options = quiet, .runs = 3}, fail_twice);
+  for (const std::size_t size : {2U, 5U}) {
+    for (const Duration end : {Duration(65s), Duration(20s)}) {
+      for (const bool leaves : {false, true}) {
+        simulate({.options = quiet},
+                 [=](World& world) { repeat_old_messages(world, size, end, leaves); });
+      }
+    }
+  }
+}
+
+}  // namespace
+}  // namespace octet::membership::trial

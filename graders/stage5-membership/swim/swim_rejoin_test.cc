@@ -1,0 +1,121 @@
+#include "graders/stage5-membership/swim/swim_group.h"
+
+/// Members that have lost each other find each other again.
+namespace octet::membership::trial {
+namespace {
+
+/// The others have never heard of their seed.
+void start_without_the_seed(World& world) {
+  Group group(world, 1);
+  const NodeId seed = group.ids().front();
+  world.crash(seed);
+  for (int i = 0; i < 3; ++i) group.add();
+  world.run_for(group.periods(10));
+  group.restart(seed);
+  group.expect_convergence(group.rejoin_time());
+}
+
+GRADED_TEST(Swim, ARestartedMemberReturns, 2,
+            "a member comes back after a restart, even if it is the only seed, and others have "
+            "started meanwhile (5b.7, 5b.8)") {
+  for (const std::size_t size : {2U, 5U, 10U}) {
+    for (const bool is_seed : {false, true}) {
+      simulate({.options = quiet}, [=](World& world) {
+        Group group(world, size);
+        group.expect_convergence(group.dissemination_time());
+        const NodeId member = is_seed ? group.ids().front() : group.ids().back();
+        for (int i = 0; i < 2; ++i) {
+          world.crash(member);
+          group.expect_failed(member, group.detection_time());
+          group.restart(member);
+          group.expect_convergence(group.rejoin_time());
+        }
+      });
+    }
+  }
+  simulate({.options = quiet}, start_without_the_seed);
+}
+
+/// The group splits, and both sides take each other for failed.
+void split(World& world, Group& group, const std::vector<NodeId>& one,
+           const std::vector<NodeId>& other) {
+  world.partition({one, other});
+  for (const NodeId id : other) {
+    const auto violation = [&] {
+      return group.status(one.front(), id) == Status::failed || !group.status(one.front(), id)
+                 ? ""
+                 : name(one.front()) + " still counts on it";
+    };
+    group.wait_until(violation, 2 * group.detection_time(),
+                     name(id) + " must fail for the other side");
+  }
+  world.run_for(group.periods(60)).heal();
+}
+
+GRADED_TEST(Swim, APartitionHeals, 1,
+            "after a partition, both sides take each other for failed, and then reunite, even if "
+            "their only seed was down meanwhile (5b.8)") {
+  simulate({.options = quiet, .runs = 3}, [](World& world) {
+    Group group(world, 6);
+    group.expect_convergence(group.dissemination_time());
+    const auto& ids = group.ids();
+    split(world, group, {ids[0], ids[1], ids[2], ids[3]}, {ids[4], ids[5]});
+    group.expect_convergence(group.rejoin_time());
+  });
+  for (const std::size_t size : {3U, 7U}) {
+    simulate({.options = quiet, .runs = 3}, [=](World& world) {
+      Group group(world, size);
+      group.expect_convergence(group.dissemination_time());
+      const NodeId seed = group.ids().front();
+      const auto middle = group.ids().begin() + 1 + static_cast<std::ptrdiff_t>(size / 2);
+      world.crash(seed);
+      split(world, group, {group.ids().begin() + 1, middle}, {middle, group.ids().end()});
+      group.restart(seed);
+      group.expect_convergence(group.rejoin_time());
+    });
+  }
+}
+
+GRADED_TEST(Swim, OneMemberJoinsTwoGroups, 1,
+            "two groups become one when a new member has a seed in each of them (5b.7)") {
+  simulate({.options = quiet, .runs = 3}, [](World& world) {
+    Group group(world, 4);
+    const NodeId second = group.add({NodeId(1'000)});  // a seed that does not exist
+    for (int i = 0; i < 3; ++i) group.add({second});
+    world.run_for(group.periods(40));
+    EXPECT_FALSE(group.status(second, group.ids()[0]))
+        << "the test proves nothing when the groups know each other already";
+    group.add({NodeId(1'000), group.ids()[0], second});
+    group.expect_convergence(group.rejoin_time());
+  });
+}
+
+/// All faults end after a minute. Then the members must find each other, over a network that still
+/// loses messages.
+GRADED_TEST(Swim, RandomFaults, 1,
+            "after crashes, pauses, partitions and lost messages, all members find each other "
+            "(5b.8)") {
+  const sim::WorldOptions unreliable = {.network = {.loss = 1_percent,
+                                                    .duplication = 5_percent,
+                                                    .long_delay = 0.5_percent,
+                                                    .longest_delay = 20s},
+                                        .max_events = 300'000};
+  const sim::Storm schedule = {.nodes = {3, 40, 77, 13, 50},
+                               .end = 60s,
+                               .longest = 20s,
+                               .crashes = 3,
+                               .pauses = 2,
+                               .cuts = 3,
+                               .partitions = 2,
+                               .drifts = 2,
+                               .jumps = 2};
+  simulate({.options = unreliable, .storm = schedule, .runs = 10}, [&](World& world) {
+    Group group(world, schedule.nodes.size());
+    EXPECT_EQ(group.ids(), schedule.nodes) << "the faults must hit members";
+    world.run_for(schedule.end);
+    group.expect_convergence(3 * group.rejoin_time());
+  });
+}
+
+}  // namespace
+}  // namespace octet::membership::trial

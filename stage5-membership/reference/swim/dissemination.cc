@@ -1,0 +1,109 @@
+#include <bit>
+#include <utility>
+
+#include "member.h"
+
+namespace octet::membership {
+namespace {
+
+/// A higher number is newer. With the same number, the worse status is newer, because only the
+/// member itself can take back an accusation, and does that with its next number (§4.2).
+bool is_newer(const MemberState& update, const MemberState& state) {
+  return std::pair(update.incarnation, update.status) > std::pair(state.incarnation, state.status);
+}
+
+}  // namespace
+
+void Member::merge_all(const std::vector<Update>& all, MemberContext& ctx) {
+  for (const Update& update : all) {
+    if (update.member == ctx.id()) {
+      refute(update.state, ctx);
+    } else {
+      merge(update, ctx);
+    }
+  }
+}
+
+void Member::merge(const Update& update, MemberContext& ctx) {
+  if (is_outdated(update)) return gossip_again(update.member, ctx);
+  if (!set_state(update.member, update.state, ctx)) return confirm_suspicion(update, ctx);
+  rumours_[update.member] = {.since = ctx.now() - update.age, .accusers = update.accusers};
+  if (update.state.status == Status::suspect) start_suspicion_timer(update.member, ctx);
+}
+
+bool Member::is_outdated(const Update& update) const {
+  return members_.contains(update.member) && is_newer(members_.at(update.member), update.state);
+}
+
+/// Somebody believes an old update. Two sides that take each other for failed find out in this way:
+/// each one hears that it has failed, and refutes.
+void Member::gossip_again(NodeId member, const MemberContext& ctx) {
+  rumours_.try_emplace(member, Rumour{.since = ctx.now()});
+}
+
+/// Returns false if this member knows that already, or something newer.
+bool Member::set_state(NodeId member, const MemberState& state, MemberContext& ctx) {
+  const bool is_unknown = !members_.contains(member);
+  if (!is_unknown && !is_newer(state, members_.at(member))) return false;
+  const bool was_present = !is_unknown && is_present(member);
+  const bool has_changed = is_unknown || state.status != members_.at(member).status;
+  members_[member] = state;
+  if (has_changed) ctx.emit(Changed{member, state.status});
+  if (!was_present && is_present(member)) round_.push_back(member);
+  if (was_present && !is_present(member)) std::erase(round_, member);
+  return true;
+}
+
+/// Neither the member nor a relay has answered. It hears of that at once, so that it can refute
+/// before others believe it.
+void Member::suspect(NodeId member, MemberContext& ctx) {
+  const MemberState suspicion{Status::suspect, members_.at(member).incarnation};
+  merge({.member = member, .state = suspicion, .accusers = {ctx.id()}}, ctx);
+  ctx.send(member, Ping{*probe_, piggyback_for(member, ctx)});
+}
+
+/// If the member has refuted, it has a higher number by now, and this changes nothing.
+void Member::on(const SuspicionTimeout& timer, MemberContext& ctx) {
+  const MemberState verdict{Status::failed, timer.incarnation};
+  merge({.member = timer.member, .state = verdict}, ctx);
+}
+
+/// Others believe something newer about this member than it says itself. It is suspected, or they
+/// remember its earlier incarnation. Its next number beats both.
+void Member::refute(const MemberState& claim, MemberContext& ctx) {
+  MemberState& self = members_.at(ctx.id());
+  if (!is_newer(claim, self)) return;
+  self.incarnation = claim.incarnation + 1;
+  update_local_health(false);
+}
+
+/// What this member says about itself, what it believes about the receiver, and the latest updates.
+/// If the receiver is suspected, it can refute at once.
+std::vector<Update> Member::piggyback_for(NodeId to, const MemberContext& ctx) const {
+  std::vector<Update> updates = {update_about(ctx.id(), ctx)};
+  if (members_.contains(to)) updates.push_back(update_about(to, ctx));
+  for (const auto& [member, rumour] : rumours_) {
+    if (member != to && member != ctx.id()) updates.push_back(update_about(member, ctx));
+  }
+  return updates;
+}
+
+Update Member::update_about(NodeId member, const MemberContext& ctx) const {
+  Update update{.member = member, .state = members_.at(member)};
+  if (const auto rumour = rumours_.find(member); rumour != rumours_.end()) {
+    update.age = ctx.now() - rumour->second.since;
+    update.accusers = rumour->second.accusers;
+  }
+  return update;
+}
+
+/// A rumour lasts for O(log n) periods. By then all others know it (§4.1).
+void Member::drop_old_rumours(const MemberContext& ctx) {
+  const auto periods = 3 * static_cast<std::int64_t>(std::bit_width(members_.size()));
+  std::erase_if(rumours_, [&](const auto& rumour) {
+    const bool is_old = ctx.now() > rumour.second.since + periods * config_.protocol_period;
+    return is_old && members_.at(rumour.first).status != Status::suspect;
+  });
+}
+
+}  // namespace octet::membership
