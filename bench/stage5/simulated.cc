@@ -30,8 +30,8 @@ double periods_until_probed(double members) {
   return 1 / (1 - std::pow(1 - 1 / (members - 1), members - 1));
 }
 
-/// The number of periods until everybody has heard the news (§4.1).
-double periods_of_news(double members) {
+/// The number of periods until everybody has an update (§4.1).
+double dissemination_periods(double members) {
   return std::log(members);
 }
 
@@ -81,7 +81,7 @@ void print(const Row& row) {
       "{:>8}  {:<17}{:<17}{:<15}{:<15}{:.2f}\n", row.members,
       fmt::format("{:.1f} s ({:.1f})", detection.suspected, periods_until_probed(row.members)),
       fmt::format("+{:.1f} s ({:.1f})", detection.known - detection.failed,
-                  periods_of_news(row.members)),
+                  dissemination_periods(row.members)),
       fmt::format("{:.1f} (2)", row.load),
       fmt::format("{:.2f} ({:.2f})", row.mistakes.suspicions, suspicions_in_an_hour()),
       row.mistakes.failures);

@@ -57,7 +57,7 @@ void SimulatedGroup::introduce() {
   }
 }
 
-/// By rule 5b.5, all know the news after this time.
+/// By rule 5b.5, all have an update after this time.
 void SimulatedGroup::settle() {
   run(4 * (1 + static_cast<std::uint32_t>(std::bit_width(size_))));
 }

@@ -16,7 +16,7 @@ namespace octet::bench {
 /// a second. Throws std::runtime_error when the members do not work, and Interrupted.
 class SimulatedGroup {
  public:
-  /// Starts the members. Returns when they know each other, and this is no news any more.
+  /// Starts the members. Returns when they know each other, and this is not gossiped any more.
   explicit SimulatedGroup(std::uint32_t size);
 
   /// How many messages a member sends in a second.
@@ -25,7 +25,7 @@ class SimulatedGroup {
   /// Crashes several members at once, and returns when all others know it.
   std::vector<Detection> crash(std::uint32_t count);
 
-  /// Restarts all members that have crashed. Returns when that is no news any more.
+  /// Restarts all members that have crashed. Returns when that is not gossiped any more.
   void restart();
 
   /// How often a live member is suspected, and how often it has failed for somebody, in an hour.

@@ -69,15 +69,13 @@ class InvariantChecker {
   /// What a server has seen since its term changed, or it began or ceased to lead.
   struct Period {
     std::optional<Time> leader_contact = {};  // a request of its leader
-    std::optional<Time> requested_at =
-        {};  // for votes or pre-votes, unless it may have given up since
+    std::optional<Time> requested_at = {};    // votes or pre-votes, unless it may have given up
     std::set<const Message*> vote_requests = {};
     std::map<NodeId, bool> answers = {};   // whether the first reply of each server was a yes
     std::map<NodeId, Duration> sent = {};  // leader: Server::awake at its last message to each
-    std::map<NodeId, Timestamp> acknowledged =
-        {};                                    // leader: the latest message that each has answered
-    std::optional<Duration> transferred = {};  // leader: Server::awake at the last Transfer
-    Time refuses_until = {};                   // leader: because of a transfer
+    std::map<NodeId, Timestamp> acknowledged = {};  // leader: the last message that each answered
+    std::optional<Duration> transferred = {};       // leader: Server::awake at the last Transfer
+    Time refuses_until = {};                        // leader: because of a transfer
   };
 
   struct Timer {
@@ -101,8 +99,7 @@ class InvariantChecker {
     Period period = {};
     std::map<Bytes, Timer> timers = {};
     std::map<NodeId, Timestamp> received = {};
-    std::map<std::uint64_t, std::pair<Timestamp, Term>> reads =
-        {};  // with the latest leader's term then
+    std::map<std::uint64_t, std::pair<Timestamp, Term>> reads = {};  // with the last leader's term
   };
 
   /// A step, and what it has changed. `server` is as before the step.

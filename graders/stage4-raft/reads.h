@@ -66,8 +66,7 @@ class Reader {
   std::map<Request, Committed> before_;  // the last committed command when the read was sent
   std::map<Request, Index> answers_;
   std::set<Request> refused_;
-  std::map<NodeId, std::pair<std::uint64_t, std::uint64_t>>
-      last_;  // incarnation and number of last read
+  std::map<NodeId, std::pair<std::uint64_t, std::uint64_t>> last_;  // incarnation, read number
 };
 
 }  // namespace octet::raft::trial

@@ -46,8 +46,7 @@ class PaxosCluster {
   AcceptorChecker acceptors_;
   CausalityTracker causality_;
   std::set<std::string> proposed_;
-  std::map<NodeId, std::uint64_t>
-      learned_in_;  // the last incarnation in which a learner has reported
+  std::map<NodeId, std::uint64_t> learned_in_;  // the last incarnation that has reported
   std::string violation_;
 };
 

@@ -22,8 +22,7 @@ struct Timestamp {
 
 /// Asks a participant to lock the keys of its subtransaction.
 struct Prepare {
-  std::uint64_t first_open =
-      0;  // all participants have finished the coordinator's earlier attempts
+  std::uint64_t first_open = 0;  // all participants have finished the earlier attempts
   Timestamp timestamp;
   Transaction subtransaction;
 };

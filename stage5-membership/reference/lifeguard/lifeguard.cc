@@ -9,9 +9,8 @@ namespace octet::membership {
 namespace {
 
 constexpr std::uint32_t max_local_health = 8;
-constexpr double max_suspicion = 6;  // times suspicion_periods, with one accuser
-constexpr std::size_t expected_confirmations =
-    3;  // with so many, a suspicion is as short as possible
+constexpr double max_suspicion = 6;                // times suspicion_periods, with one accuser
+constexpr std::size_t expected_confirmations = 3;  // the paper's K
 
 }  // namespace
 

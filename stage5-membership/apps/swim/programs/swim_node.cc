@@ -43,7 +43,7 @@ int main(int argc, char** argv) {
     return make_node(ShownMember({.seeds = {members.front()}, .lifeguard = lifeguard}));
   };
   const auto add_options = [&](CLI::App& app) {
-    app.add_flag("--lifeguard", lifeguard, "Let slow members be patient (part 5g)");
+    app.add_flag("--lifeguard", lifeguard, "Lengthen the timeouts of slow members (part 5g)");
   };
   return tcp::run_process(argc, argv, {"octet group", make, parse_input, {}, add_options});
 }
