@@ -122,7 +122,7 @@ bool InvariantChecker::is_pre_vote_without_leader(const Change& step) const {
          step.now > step.server.quiet_since + config_.election_timeout + slack();
 }
 
-/// Whether the step handles a question to which 4f.2 allows no other answer than yes.
+/// Whether the step handles a pre-vote to which 4f.2 allows no other answer than yes.
 bool InvariantChecker::must_grant(const Change& step) const {
   const State& before = step.server.state;
   return is_pre_vote_without_leader(step) && before.term <= step.message->sender.term &&

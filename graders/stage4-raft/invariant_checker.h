@@ -56,7 +56,7 @@ class InvariantChecker {
     bool is_vote_request = false;     // sent at the start of an election
     bool is_pre_vote = false;         // sent to all by a follower, on a timer
     bool may_be_granted = false;      // the receiver got it when 4f.2 let it agree
-    const Message* grants = nullptr;  // to this candidacy or question
+    const Message* grants = nullptr;  // this vote or pre-vote
   };
 
   /// What a server has told others, and must know after a crash.
@@ -99,7 +99,7 @@ class InvariantChecker {
     Period period = {};
     std::map<Bytes, Timer> timers = {};
     std::map<NodeId, Timestamp> received = {};
-    std::map<std::uint64_t, std::pair<Timestamp, Term>> reads = {};  // with the last leader's term
+    std::map<std::uint64_t, std::pair<Timestamp, Term>> reads = {};  // and the latest leader's term
   };
 
   /// A step, and what it has changed. `server` is as before the step.

@@ -25,7 +25,7 @@ namespace octet::trace {
 
 constexpr int format_version = 1;
 
-/// The file in which a grader leaves the run of a test: "Election.OneLeads.seed7.trace".
+/// The file in which a grader leaves the run of a test: "Paxos.Restarts.seed7.trace".
 std::string file_name(std::string_view test, std::uint64_t seed);
 
 /// Says in a sentence what is wrong with a file.

@@ -8,7 +8,7 @@
 namespace octet::membership {
 namespace {
 
-constexpr std::uint32_t max_local_health = 8;
+constexpr std::uint32_t max_health_multiplier = 8;
 constexpr double max_suspicion = 6;                // times suspicion_periods, with one accuser
 constexpr std::size_t expected_confirmations = 3;  // the paper's K
 
@@ -16,12 +16,12 @@ constexpr std::size_t expected_confirmations = 3;  // the paper's K
 
 /// The Local Health Multiplier.
 void Member::update_local_health(bool is_healthy) {
-  if (is_healthy && local_health_ > 0) --local_health_;
-  if (!is_healthy && local_health_ < max_local_health) ++local_health_;
+  if (is_healthy && health_multiplier_ > 0) --health_multiplier_;
+  if (!is_healthy && health_multiplier_ < max_health_multiplier) ++health_multiplier_;
 }
 
 Duration Member::scale_timeout(Duration time) const {
-  return config_.lifeguard ? (1 + local_health_) * time : time;
+  return config_.lifeguard ? (1 + health_multiplier_) * time : time;
 }
 
 void Member::start_suspicion_timer(NodeId member, MemberContext& ctx) {

@@ -42,7 +42,7 @@ class Member {
   bool operator==(const Member&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(members_, rumours_, has_joined_, round_, probe_, local_health_);
+    archive(members_, rumours_, has_joined_, round_, probe_, health_multiplier_);
   }
 
  private:
@@ -83,9 +83,9 @@ class Member {
   std::map<NodeId, Rumour> rumours_;  // about all that are suspected, and about others
   bool has_joined_ = false;           // a seed has told it all members
 
-  std::vector<NodeId> round_;       // whom it has not probed yet in this round
-  std::optional<Probe> probe_;      // the current probe, until it is answered
-  std::uint32_t local_health_ = 0;  // grows when this member seems to be slow itself
+  std::vector<NodeId> round_;            // whom it has not probed yet in this round
+  std::optional<Probe> probe_;           // the current probe, until it is answered
+  std::uint32_t health_multiplier_ = 0;  // grows when this member seems to be slow itself
 };
 
 }  // namespace octet::membership
