@@ -23,6 +23,7 @@ find_package(HttpParser REQUIRED)
 find_package(Isal REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(Sodium REQUIRED)
+find_package(Utf8proc REQUIRED)
 include(grpc)
 
 enable_testing()

@@ -3,9 +3,9 @@ add_library(octet_asio STATIC asio.cc)
 target_link_libraries(octet_asio PUBLIC Asio::Asio)
 compile_alone(octet_asio)
 
-add_library(octet_runtime STATIC check.cc erase/id_text.cc random.cc resp/words.cc untrusted_text.cc)
+add_library(octet_runtime STATIC check.cc description.cc erase/id_text.cc random.cc resp/words.cc untrusted_text.cc utf8.cc)
 target_include_directories(octet_runtime PUBLIC ${CMAKE_SOURCE_DIR})
-target_link_libraries(octet_runtime PUBLIC octet_asio PRIVATE octet_strict)
+target_link_libraries(octet_runtime PUBLIC octet_asio PRIVATE octet_strict Utf8proc::Utf8proc)
 optimise(octet_runtime)  # the worlds show each state as text
 
 # Programs that we start.

@@ -1,15 +1,9 @@
 #include "runtime/untrusted_text.h"
 
+#include "runtime/utf8.h"
+
 namespace octet {
 namespace {
-
-std::size_t announced_length(unsigned char first) {
-  if (first < 0x80) return 1;
-  if (first < 0xc2) return 0;  // the middle of a character, or one that is longer than it needs be
-  if (first < 0xe0) return 2;
-  if (first < 0xf0) return 3;
-  return first < 0xf5 ? 4 : 0;
-}
 
 bool is_harmless(char32_t code) {
   const bool is_control =
@@ -22,23 +16,6 @@ bool is_harmless(char32_t code) {
 }
 
 }  // namespace
-
-std::optional<Character> first_character(std::string_view text) {
-  const auto first = static_cast<unsigned char>(text.front());
-  const std::size_t length = announced_length(first);
-  if (length == 0 || length > text.size()) return std::nullopt;
-  if (length == 1) return Character{first, 1};
-  char32_t code = first & (0x7fu >> length);
-  for (const char c : text.substr(1, length - 1)) {
-    const auto next = static_cast<unsigned char>(c);
-    if ((next & 0xc0) != 0x80) return std::nullopt;
-    code = code << 6 | (next & 0x3fu);
-  }
-  const bool is_too_long = (length == 3 && code < 0x800) || (length == 4 && code < 0x10000);
-  const bool is_half_a_pair = code >= 0xd800 && code < 0xe000;
-  if (is_too_long || is_half_a_pair || code > 0x10ffff) return std::nullopt;
-  return Character{code, length};
-}
 
 std::string printable(std::string_view bytes) {
   constexpr std::string_view digits = "0123456789abcdef";

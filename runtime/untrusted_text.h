@@ -1,23 +1,11 @@
 #pragma once
 
-#include <cstddef>
-#include <optional>
 #include <string>
 #include <string_view>
 
 /// Turns bytes from elsewhere into text that is safe to show: the output of a solution, or the
 /// content of a trace.
 namespace octet {
-
-/// A character, and how many bytes of UTF-8 it takes.
-struct Character {
-  char32_t code = 0;
-  std::size_t bytes = 0;
-};
-
-/// The first character of a text that is not empty. Nothing if the text does not begin with valid
-/// UTF-8 (RFC 3629, section 4).
-std::optional<Character> first_character(std::string_view text);
 
 /// The text as valid UTF-8 without control characters except line feed and tab, so that it breaks
 /// neither a terminal nor JSON nor XML, and shows its characters in their order. Bytes that are not

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "runtime/utf8.h"
+
 namespace octet::grading {
 
 std::string_view first_lines(std::string_view text, std::size_t lines) {
@@ -28,10 +30,7 @@ std::string_view last_lines(std::string_view text, std::size_t lines) {
 
 std::string shortened(std::string_view text, std::size_t most) {
   if (text.size() <= most) return std::string(text);
-  const auto continues = [&](std::size_t i) {
-    return (static_cast<unsigned char>(text[i]) & 0xc0) == 0x80;
-  };
-  while (most > 0 && continues(most)) --most;
+  most = character_boundary(text, most);
   const std::string note = fmt::format("... ({} more)", count_of(text.size() - most, "byte"));
   const bool is_shorter = most + note.size() < text.size();
   return is_shorter ? std::string(text.substr(0, most)) + note : std::string(text);

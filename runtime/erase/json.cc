@@ -6,6 +6,7 @@
 #include <type_traits>
 
 #include "runtime/untrusted_text.h"
+#include "runtime/utf8.h"
 
 namespace octet::erase {
 namespace {

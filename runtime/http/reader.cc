@@ -7,8 +7,8 @@
 namespace octet::http {
 namespace {
 
-Reader& reader_of(http_parser* parser) {
-  return *static_cast<Reader*>(parser->data);
+Reader& reader_of(parser::State* state) {
+  return *static_cast<Reader*>(state->data);
 }
 
 }  // namespace
@@ -28,9 +28,8 @@ std::string_view connection_line(const Head& request, bool closes) {
   return request.is_http_1_0 ? "Connection: keep-alive\r\n" : "";
 }
 
-const http_parser_settings Reader::settings = [] {
-  http_parser_settings settings;
-  http_parser_settings_init(&settings);
+const parser::Callbacks Reader::settings = [] {
+  parser::Callbacks settings = {};
   settings.on_url = on_url;
   settings.on_header_field = on_field;
   settings.on_header_value = on_value;
@@ -41,7 +40,7 @@ const http_parser_settings Reader::settings = [] {
 }();
 
 Reader::Reader(Kind kind, std::size_t max_head) : max_head_(max_head) {
-  http_parser_init(&parser_, kind == Kind::requests ? HTTP_REQUEST : HTTP_RESPONSE);
+  parser::init(parser_, kind == Kind::requests, settings);
   parser_.data = this;
 }
 
@@ -52,8 +51,8 @@ std::size_t Reader::feed(std::string_view bytes, std::string* content) {
   if (!had_head) bytes = bytes.substr(0, max_head_ + 1 - head_size_);
   std::size_t taken = parse(bytes);
   if (has_head_ && !had_head && !is_broken_) {
-    // The parser has stopped before the last byte of the head. That byte may also end the message.
-    taken += parse(bytes.substr(taken, 1));
+    // The parser has paused at the head. Without a body, the message ends there, too.
+    taken += parse(bytes.substr(taken, parser::rest_of_head));
   }
   if (!had_head) head_size_ += taken;
   const bool is_refused = head_size_ > max_head_ || (has_head_ && !had_head && !has_valid_head());
@@ -64,18 +63,17 @@ std::size_t Reader::feed(std::string_view bytes, std::string* content) {
 
 std::size_t Reader::parse(std::string_view bytes) {
   unchecked_ = bytes.data();
-  const std::size_t taken = http_parser_execute(&parser_, &settings, bytes.data(), bytes.size());
+  const auto [taken, failed] = parser::execute(parser_, settings, bytes);
   const char* const end = bytes.data() + taken;
   lines_.add({unchecked_, end}, after_content_);
   after_content_ = after_content_ && unchecked_ == end;
-  if (HTTP_PARSER_ERRNO(&parser_) == HPE_PAUSED) http_parser_pause(&parser_, 0);
-  is_broken_ = HTTP_PARSER_ERRNO(&parser_) != HPE_OK || !lines_.are_valid();
+  is_broken_ = failed || !lines_.are_valid();
   return taken;
 }
 
 void Reader::end() {
   if (is_complete_) return;
-  http_parser_execute(&parser_, &settings, nullptr, 0);
+  parser::finish(parser_, settings);
   is_broken_ = is_broken_ || !is_complete_;
 }
 
@@ -96,35 +94,34 @@ void Reader::add(std::size_t& end, const char* at, std::size_t size) {
   end = text_.size();
 }
 
-int Reader::on_url(http_parser* parser, const char* at, std::size_t size) {
-  Reader& reader = reader_of(parser);
+int Reader::on_url(parser::State* state, const char* at, std::size_t size) {
+  Reader& reader = reader_of(state);
   reader.add(reader.target_end_, at, size);
   return 0;
 }
 
-int Reader::on_field(http_parser* parser, const char* at, std::size_t size) {
-  Reader& reader = reader_of(parser);
+int Reader::on_field(parser::State* state, const char* at, std::size_t size) {
+  Reader& reader = reader_of(state);
   if (reader.has_head_) return 0;  // behind a body of chunks
   if (reader.ends_.empty() || reader.ends_.back().value != 0) reader.ends_.emplace_back();
   reader.add(reader.ends_.back().name, at, size);
   return 0;
 }
 
-int Reader::on_value(http_parser* parser, const char* at, std::size_t size) {
-  Reader& reader = reader_of(parser);
+int Reader::on_value(parser::State* state, const char* at, std::size_t size) {
+  Reader& reader = reader_of(state);
   if (!reader.has_head_) reader.add(reader.ends_.back().value, at, size);
   return 0;
 }
 
-int Reader::on_head(http_parser* parser) {
-  Reader& reader = reader_of(parser);
+int Reader::on_head(parser::State* state) {
+  Reader& reader = reader_of(state);
   reader.finish_head();
-  http_parser_pause(parser, 1);
-  return reader.has_no_body_ ? 1 : 0;
+  return parser::pause(*state, reader.has_no_body_);
 }
 
-int Reader::on_content(http_parser* parser, const char* at, std::size_t size) {
-  Reader& reader = reader_of(parser);
+int Reader::on_content(parser::State* state, const char* at, std::size_t size) {
+  Reader& reader = reader_of(state);
   reader.lines_.add({reader.unchecked_, at}, reader.after_content_);
   reader.unchecked_ = at + size;
   reader.after_content_ = true;
@@ -134,15 +131,15 @@ int Reader::on_content(http_parser* parser, const char* at, std::size_t size) {
 
 void Reader::finish_head() {
   const std::string_view text = text_;
-  head_.method = http_method_str(static_cast<http_method>(parser_.method));
+  head_.method = parser::method(parser_);
   head_.target = text.substr(0, target_end_);
   head_.status = parser_.status_code;
-  head_.keeps_alive = http_should_keep_alive(&parser_) != 0;
+  head_.keeps_alive = parser::keeps_alive(parser_);
   head_.is_http_1_0 = parser_.http_minor == 0;
   const unsigned status = parser_.status_code;
   const bool is_response = parser_.type == HTTP_RESPONSE;
   if (is_response && (status < 200 || status == 204 || status == 304)) has_no_body_ = true;
-  const bool has_length = parser_.content_length != UINT64_MAX;
+  const bool has_length = parser::has_length(parser_);
   const bool has_end = has_length || (parser_.flags & F_CHUNKED) != 0;
   head_.content_length = has_length ? parser_.content_length : 0;
   head_.ends_with_connection = is_response && !has_no_body_ && !has_end;
@@ -155,7 +152,7 @@ void Reader::finish_head() {
   has_head_ = true;
 }
 
-/// What libhttp-parser accepts although RFC 9112 does not (§2.3, §3.2, §5.1 and §6.1). After
+/// What a parser accepts although RFC 9112 does not (§2.3, §3.2, §5.1 and §6.1). After
 /// CONNECT, no messages follow.
 bool Reader::has_valid_head() const {
   const auto count = [&](std::string_view name) {
@@ -172,10 +169,9 @@ bool Reader::has_valid_head() const {
   return parser_.method != HTTP_CONNECT && (hosts == 1 || (hosts == 0 && head_.is_http_1_0));
 }
 
-int Reader::on_complete(http_parser* parser) {
-  reader_of(parser).is_complete_ = true;
-  http_parser_pause(parser, 1);
-  return 0;
+int Reader::on_complete(parser::State* state) {
+  reader_of(state).is_complete_ = true;
+  return parser::pause(*state, false);
 }
 
 }  // namespace octet::http

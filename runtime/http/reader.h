@@ -1,7 +1,5 @@
 #pragma once
 
-#include <http_parser.h>
-
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -9,6 +7,7 @@
 #include <vector>
 
 #include "runtime/http/lines.h"
+#include "runtime/http/parser.h"
 
 namespace octet::http {
 
@@ -41,9 +40,9 @@ std::string_view connection_line(const Head& request, bool closes);
 
 enum class Kind { requests, responses };
 
-/// Finds the messages in one direction of an HTTP/1.1 connection. The parser is libhttp-parser,
-/// which Node.js used for many years. A message that two programs could read in two ways is broken
-/// (RFC 9112): for example one with two lengths, with a space before a colon, or without a Host.
+/// Finds the messages in one direction of an HTTP/1.1 connection. A message that two programs could
+/// read in two ways is broken (RFC 9112): for example one with two lengths, with a space before a
+/// colon, or without a Host.
 class Reader {
  public:
   /// A message whose head is longer than `max_head` bytes is broken.
@@ -71,13 +70,13 @@ class Reader {
   void next(bool has_no_body = false);
 
  private:
-  static int on_url(http_parser* parser, const char* at, std::size_t size);
-  static int on_field(http_parser* parser, const char* at, std::size_t size);
-  static int on_value(http_parser* parser, const char* at, std::size_t size);
-  static int on_head(http_parser* parser);
-  static int on_content(http_parser* parser, const char* at, std::size_t size);
-  static int on_complete(http_parser* parser);
-  static const http_parser_settings settings;
+  static int on_url(parser::State* state, const char* at, std::size_t size);
+  static int on_field(parser::State* state, const char* at, std::size_t size);
+  static int on_value(parser::State* state, const char* at, std::size_t size);
+  static int on_head(parser::State* state);
+  static int on_content(parser::State* state, const char* at, std::size_t size);
+  static int on_complete(parser::State* state);
+  static const parser::Callbacks settings;
 
   std::size_t parse(std::string_view bytes);
   void add(std::size_t& end, const char* at, std::size_t size);
@@ -90,7 +89,7 @@ class Reader {
     std::size_t value = 0;
   };
 
-  http_parser parser_;
+  parser::State parser_;
   std::size_t max_head_;
   std::string
       text_;  // the target, and names and values of the headers, without anything between them

@@ -4,6 +4,8 @@
 
 #include <string>
 
+#include "runtime/utf8.h"
+
 namespace octet {
 namespace {
 

@@ -1,105 +1,60 @@
 #pragma once
 
+#include <array>
 #include <asio/ip/tcp.hpp>
-#include <cstddef>
-#include <cstdint>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <string>
-#include <system_error>
-#include <vector>
 
+#include "runtime/random.h"
 #include "tools/chaos/faults.h"
-#include "tools/chaos/pipe.h"
-#include "tools/chaos/plan.h"
 
 namespace octet::chaos {
 
-/// An event of one connection.
-struct Event {
-  Clock::duration at = {};       // since the proxy started
-  std::uint64_t connection = 0;  // 1, 2, 3 in the order of accepting; 0 for the proxy itself
-  std::string what;
-  std::uint64_t bytes = 0;
-  bool is_error = false;  // a real problem and no planned fault: the server cannot be reached
-};
+/// Gets a line for each event. An error is a real problem, and no injected fault.
+using Log = std::function<void(const std::string& line, bool is_error)>;
 
-using OnEvent = std::function<void(const Event&)>;
-
-/// A client's connection to the proxy, together with the proxy's connection to the server.
+/// A client's connection to the proxy, together with the proxy's connection to the server. It
+/// exists as long as it reads or writes.
 class Connection : public std::enable_shared_from_this<Connection> {
  public:
-  using Endpoint = asio::ip::tcp::endpoint;
+  Connection(asio::ip::tcp::socket client, const Faults& faults, const Random& random, Log log);
 
-  struct Setup {
-    Endpoint server;
-    Faults faults;
-    Plan plan;
-    OnEvent on_event;              // the proxy adds the time and the number of the connection
-    std::function<void()> on_end;  // called once when both sockets are closed
-  };
-
-  Connection(asio::ip::tcp::socket client, Setup setup);
-
-  void start();
-
-  /// Resets both sides. Reports no event if the proxy itself stops.
-  void abort();
-
-  std::uint64_t bytes(Direction direction) const { return passed_[index(direction)]; }
-
-  // For the pipes.
-  bool is_closed() const { return is_closed_; }
-  const Faults& faults() const { return setup_.faults; }
-  Clock::duration next_delay(Direction direction) { return setup_.plan.next_delay(direction); }
-
-  /// Returns how many of `wanted` bytes may pass before the next fault that counts bytes. They
-  /// count as passed. When the fault has happened, the pipes continue.
-  std::size_t reserve(Direction direction, std::size_t wanted);
-
-  void passed(Direction direction, std::size_t size);
-  void vanished(Direction direction, std::size_t size);
-  void broken(Direction direction, std::error_code error);
-  void end_if_done();
+  void start(const asio::ip::tcp::endpoint& server);
 
  private:
-  /// A fault that has not happened yet.
-  struct Due {
-    Moment moment;
-    std::function<void()> happen;
+  struct Segment {
+    std::string bytes;  // empty at the end of the stream
+    Clock::time_point due;
   };
 
-  static std::size_t index(Direction direction) { return direction == Direction::up ? 0 : 1; }
+  /// One direction. A full pipe stops reading, so a slow reader slows down its sender.
+  struct Pipe {
+    const char* name;
+    asio::ip::tcp::socket& from;
+    asio::ip::tcp::socket& to;
+    Timer timer{from.get_executor()};
+    std::array<char, 4096> incoming = {};
+    std::deque<Segment> queue = {};
+    Clock::time_point free_at = {};  // when the bandwidth allows the next piece
+  };
 
-  void connect();
-  void give_up(std::error_code error);
-  void plan_faults();
-  void wait_for_faults();
-  void let_happen();
-  bool is_due(const Moment& moment) const;
-  static std::uint64_t counted(const Moment& moment, const std::uint64_t (&bytes)[2]);
+  void read(Pipe& pipe);
+  void wait(Pipe& pipe);
+  void write(Pipe& pipe);
+  void advance(Pipe& pipe, std::size_t size);
+  void close(const std::string& reason, bool is_error = false);
 
-  void cut();
-  void reset(const std::string& why);
-  void blackhole();
-  void silence(Direction direction);
-  void stall();
-
-  void event(std::string what, std::uint64_t bytes = 0);
-  void close();
-
-  Setup setup_;
+  Faults faults_;
+  Random random_;
+  Log log_;
   asio::ip::tcp::socket client_;
-  asio::ip::tcp::socket server_;
-  Pipe up_;
-  Pipe down_;
-  Timer timer_;
-  Clock::time_point accepted_;
-  std::vector<Due> due_;
-  std::uint64_t reserved_[2] = {};
-  std::uint64_t passed_[2] = {};
-  bool is_swallowed_ = false;
-  bool is_closed_ = false;
+  asio::ip::tcp::socket server_{client_.get_executor()};
+  Pipe up_{"client -> server", client_, server_};
+  Pipe down_{"server -> client", server_, client_};
+  Timer cut_{client_.get_executor()};
+  Clock::time_point accepted_ = Clock::now();
 };
 
 }  // namespace octet::chaos

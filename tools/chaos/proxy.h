@@ -3,8 +3,6 @@
 #include <asio/io_context.hpp>
 #include <asio/ip/tcp.hpp>
 #include <cstdint>
-#include <map>
-#include <memory>
 
 #include "tools/chaos/connection.h"
 
@@ -15,14 +13,7 @@ struct ProxyOptions {
   asio::ip::tcp::endpoint server;
   Faults faults = {};
   std::uint64_t seed = 1;
-  OnEvent on_event;
-};
-
-/// Counts connections and forwarded bytes.
-struct Totals {
-  std::uint64_t connections = 0;
-  std::uint64_t bytes_up = 0;
-  std::uint64_t bytes_down = 0;
+  Log log;
 };
 
 /// Listens, and forwards every connection to the server, with faults. It uses Clock, so a test can
@@ -32,26 +23,18 @@ class Proxy {
   /// Throws std::system_error if it cannot listen.
   Proxy(asio::io_context& io, ProxyOptions options);
 
-  /// Resets all connections.
-  ~Proxy();
   Proxy(const Proxy&) = delete;
   Proxy& operator=(const Proxy&) = delete;
 
   std::uint16_t port() const { return acceptor_.local_endpoint().port(); }
-  Totals totals() const;
 
  private:
   void accept();
-  void accept_later(std::error_code error);
-  void serve(asio::ip::tcp::socket client);
-  void report(std::uint64_t connection, Event event) const;
 
   ProxyOptions options_;
   asio::ip::tcp::acceptor acceptor_;
   Timer retry_;
-  Clock::time_point started_ = Clock::now();
-  std::map<std::uint64_t, std::shared_ptr<Connection>> connections_;  // by their numbers
-  Totals totals_;  // without the bytes of connections that are open
+  std::uint64_t connection_count_ = 0;
 };
 
 }  // namespace octet::chaos

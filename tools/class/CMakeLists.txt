@@ -1,6 +1,11 @@
 include(GoogleTest)
 find_package(LibArchive REQUIRED)
 
+# The search for similar code compares every pair of students.
+add_library(octet_kgrams STATIC kgrams.cc)
+target_link_libraries(octet_kgrams PRIVATE octet_source octet_strict)
+optimise(octet_kgrams)
+
 # What ./lab grade-class does.
 add_library(octet_classroom STATIC
   archive.cc
@@ -19,7 +24,7 @@ add_library(octet_classroom STATIC
   tables.cc)
 target_link_libraries(octet_classroom
   PUBLIC octet_lab
-  PRIVATE octet_keys octet_testing octet_view octet_strict LibArchive::LibArchive)
+  PRIVATE octet_keys octet_kgrams octet_testing octet_view octet_strict LibArchive::LibArchive)
 
 add_unit_tests(class_test
   tests/handed_in_test.cc tests/likeness_test.cc tests/reports_test.cc tests/repositories_test.cc

@@ -14,6 +14,7 @@
 #include <system_error>
 
 #include "runtime/untrusted_text.h"
+#include "runtime/utf8.h"
 #include "tools/project/errors.h"
 #include "tools/project/submission.h"
 
@@ -121,9 +122,7 @@ std::string name_of_archive(const fs::path& file) {
 
 std::string short_name(const std::string& name) {
   constexpr std::size_t most = 200;  // 255 are possible, and an ending may follow
-  std::size_t end = std::min(most, name.size());
-  while (end < name.size() && (name[end] & 0xc0) == 0x80) --end;
-  return name.substr(0, end);
+  return name.substr(0, character_boundary(name, most));
 }
 
 void unpack_archive(const Descriptor& archive, const fs::path& folder, Allowance& left) {

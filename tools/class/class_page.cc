@@ -171,9 +171,7 @@ std::string class_page(const Class& all, const std::vector<Likeness>& pairs) {
         "<h2>Similar code</h2><p>These pairs have at least half of their code in common, whatever "
         "its names, layout and comments are. The starter's code does not count, and neither do "
         "solutions of fewer than 120 tokens, about 15 lines.</p><p>This is a reason to look, not a "
-        "verdict, because chance does it, too. Of 76 pairs of different designs for the same code, "
-        "3 (4%) were as similar. All 3 were shorter than 120 tokens, and we chose the limit for "
-        "that reason: only 16 of the pairs are longer.</p>\n";
+        "verdict, because chance does it, too.</p>\n";
   }
   for (const Likeness& pair : pairs) html += likeness(pair);
   html += remarks_table(all, "Scores that depend on the seed",

@@ -23,10 +23,10 @@ struct Likeness {
   std::vector<Passage> passages = {};  // some of them, the longest first
 };
 
-/// Finds submissions that are near-identical to each other or to our solution. Uses sim_c++ of the
-/// package similarity-tester, which ignores names, layout and comments. Lines that the starter has
+/// Finds submissions that are near-identical to each other or to our solution, whatever their
+/// names, layout and comments are. Lines that the starter has
 /// do not count, nor do very short solutions. Pairs with our solution come first, and of the others
-/// the most similar one. Without that package it finds none, and says so.
+/// the most similar one.
 std::vector<Likeness> find_likeness(const Class& all);
 
 }  // namespace octet::classroom

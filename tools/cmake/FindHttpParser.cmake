@@ -1,6 +1,6 @@
-# Defines the target HttpParser::HttpParser.
-find_path(HTTP_PARSER_INCLUDE_DIR http_parser.h)
-find_library(HTTP_PARSER_LIBRARY http_parser)
+# Defines the target HttpParser::HttpParser: llhttp if the system has it, as in runtime/http/parser.h.
+find_path(HTTP_PARSER_INCLUDE_DIR NAMES llhttp.h http_parser.h NO_CACHE)
+find_library(HTTP_PARSER_LIBRARY NAMES llhttp http_parser NO_CACHE)
 include(FindPackageHandleStandardArgs)
 find_package_handle_standard_args(HttpParser REQUIRED_VARS HTTP_PARSER_LIBRARY HTTP_PARSER_INCLUDE_DIR)
 if(HttpParser_FOUND AND NOT TARGET HttpParser::HttpParser)
@@ -8,4 +8,3 @@ if(HttpParser_FOUND AND NOT TARGET HttpParser::HttpParser)
   set_target_properties(HttpParser::HttpParser PROPERTIES IMPORTED_LOCATION ${HTTP_PARSER_LIBRARY})
   target_include_directories(HttpParser::HttpParser SYSTEM INTERFACE ${HTTP_PARSER_INCLUDE_DIR})
 endif()
-mark_as_advanced(HTTP_PARSER_INCLUDE_DIR HTTP_PARSER_LIBRARY)

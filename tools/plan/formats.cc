@@ -8,6 +8,7 @@
 
 #include "runtime/content_of.h"
 #include "runtime/count_of.h"
+#include "runtime/utf8.h"
 #include "tools/project/csv_cell.h"
 #include "tools/project/files.h"
 
@@ -60,8 +61,7 @@ std::string folded(std::string_view line) {
   constexpr std::size_t longest = 74;
   std::string text;
   while (line.size() > longest) {
-    std::size_t end = longest;
-    while ((line[end] & 0xc0) == 0x80) --end;
+    const std::size_t end = character_boundary(line, longest);
     text.append(line.substr(0, end)).append("\r\n ");
     line.remove_prefix(end);
   }

@@ -1,7 +1,6 @@
 add_unit_tests(tools_test
   chaos_test.cc
   launcher_test.cc
-  parse_test.cc
   parts_test.cc
   plan_test.cc
   project_test.cc

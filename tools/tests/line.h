@@ -3,7 +3,6 @@
 #include <linux/sockios.h>
 #include <sys/ioctl.h>
 
-#include <algorithm>
 #include <array>
 #include <asio/write.hpp>
 
@@ -24,12 +23,12 @@ class Line {
     std::error_code ending = {};   // eof, connection_reset, or nothing
   };
 
-  explicit Line(Faults faults, std::uint64_t seed = 1) {
+  explicit Line(Faults faults) {
     Clock::follow(&hand_);
     acceptor_.async_accept(server.socket,
                            [this](std::error_code) { server.socket.non_blocking(true); });
-    const auto note = [this](const Event& event) { events_.push_back(event); };
-    proxy.emplace(io_, ProxyOptions{any_port, acceptor_.local_endpoint(), faults, seed, note});
+    const auto note = [this](const std::string& line, bool) { events_ += line + '\n'; };
+    proxy.emplace(io_, ProxyOptions{any_port, acceptor_.local_endpoint(), faults, 1, note});
     client.socket.connect({any_port.address(), proxy->port()});
     client.socket.non_blocking(true);
     while (!has_event("accepted")) io_.run_one();
@@ -79,19 +78,7 @@ class Line {
     return sent;
   }
 
-  /// The sizes of the proxy's writes.
-  std::vector<std::uint64_t> passed(Direction direction) const {
-    std::vector<std::uint64_t> sizes;
-    for (const Event& event : events_) {
-      if (event.what == arrow(direction)) sizes.push_back(event.bytes);
-    }
-    return sizes;
-  }
-
-  bool has_event(std::string_view beginning) const {
-    return std::ranges::any_of(
-        events_, [&](const Event& event) { return event.what.starts_with(beginning); });
-  }
+  bool has_event(std::string_view text) const { return events_.find(text) != std::string::npos; }
 
  private:
   /// True if the system of the other end has taken every byte that was sent.
@@ -118,7 +105,7 @@ class Line {
   std::atomic<std::int64_t> hand_ = 3'600'000'000'000;
   asio::io_context io_;
   asio::ip::tcp::acceptor acceptor_{io_, any_port};
-  std::vector<Event> events_;
+  std::string events_;
 
  public:  // after what they use
   End client{asio::ip::tcp::socket(io_)};

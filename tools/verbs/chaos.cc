@@ -2,11 +2,10 @@
 
 #include <asio/io_context.hpp>
 #include <asio/signal_set.hpp>
+#include <cmath>
 #include <csignal>
 #include <cstdio>
 
-#include "runtime/count_of.h"
-#include "tools/chaos/parse.h"
 #include "tools/chaos/proxy.h"
 #include "tools/verbs/verb.h"
 
@@ -20,32 +19,27 @@ struct Options {
   std::string to;
   std::uint64_t seed = 1;
   bool quiet = false;
-  chaos::Faults faults{.gap = std::chrono::milliseconds(1)};
+  chaos::Faults faults;
 };
 
 void add_faults(CLI::App& app, chaos::Faults& faults) {
-  const auto add = [&](const char* name, auto& fault, auto parse) {
-    app.add_option_function<std::string>(name, [name, &fault, parse](const std::string& text) {
-      try {
-        fault = parse(text);
-      } catch (const chaos::BadValue& bad) {
-        throw CLI::ValidationError(name, bad.what());
-      }
-    });
+  const CLI::AsNumberWithUnit seconds(
+      std::map<std::string, double>{{"ms", 1e-3}, {"s", 1}, {"m", 60}},
+      CLI::AsNumberWithUnit::UNIT_REQUIRED);
+  const auto add_time = [&](const char* name, auto& time) {
+    const auto set = [&time](double value) { time = Clock::duration(std::llround(value * 1e9)); };
+    app.add_option_function<double>(name, set)
+        ->transform(seconds)
+        ->transform(
+            [](const std::string& text) { return text.substr(text.starts_with("after=") ? 6 : 0); })
+        ->check(CLI::Range(0.0, 1e6));
   };
-  add("--delay", faults.delay, chaos::parse_duration);
-  add("--jitter", faults.jitter, chaos::parse_duration);
-  add("--chunk", faults.chunk, chaos::parse_size);
-  add("--gap", faults.gap, chaos::parse_duration);
-  add("--coalesce", faults.coalesce, chaos::parse_coalesce);
-  add("--bandwidth", faults.bandwidth, chaos::parse_size);
-  add("--stall", faults.stall, chaos::parse_stall);
-  add("--refuse", faults.refuse, chaos::parse_share);
-  add("--loss-of-connection", faults.loss_of_connection, chaos::parse_share);
-  add("--cut", faults.cut, chaos::parse_moment);
-  add("--reset", faults.reset, chaos::parse_moment);
-  add("--blackhole", faults.blackhole, chaos::parse_moment);
-  add("--half-open", faults.half_open, chaos::parse_half_open);
+  add_time("--delay", faults.delay);
+  add_time("--jitter", faults.jitter);
+  add_time("--cut", faults.cut);
+  add_time("--blackhole", faults.blackhole);
+  app.add_option("--chunk", faults.chunk)->transform(CLI::AsSizeValue(true));
+  app.add_option("--bandwidth", faults.bandwidth)->transform(CLI::AsSizeValue(true));
 }
 
 /// "7000" on this machine alone, or "ADDRESS:7000".
@@ -71,24 +65,15 @@ void print(const std::string& line) {
   std::fflush(stdout);
 }
 
-/// "   1.250s  connection 3  client -> server: 17 bytes"
-std::string to_line(const chaos::Event& event) {
-  const double seconds = std::chrono::duration<double>(event.at).count();
-  std::string line = fmt::format("{:8.3f}s  ", seconds);
-  if (event.connection > 0) line += fmt::format("connection {}  ", event.connection);
-  line += event.what;
-  if (event.bytes > 0) line += ": " + count_of(event.bytes, "byte");
-  return line;
-}
-
 chaos::Proxy listen(asio::io_context& io, const Options& options) {
   const tcp::endpoint at = parse_endpoint("--listen", options.listen);
   const tcp::endpoint server = parse_endpoint("--to", options.to);
-  const auto on_event = [&options](const chaos::Event& event) {
-    if (!options.quiet || event.is_error) print(to_line(event));
+  const auto log = [&options, start = Clock::now()](const std::string& line, bool is_error) {
+    const std::chrono::duration<double> time = Clock::now() - start;
+    if (!options.quiet || is_error) print(fmt::format("{:8.3f}s  {}", time.count(), line));
   };
   try {
-    return {io, {at, server, options.faults, options.seed, on_event}};
+    return {io, {at, server, options.faults, options.seed, log}};
   } catch (const std::system_error& error) {
     throw Failure(fmt::format("cannot listen on port {}: {}", at.port(), error.code().message()));
   }
@@ -99,18 +84,9 @@ int run_chaos(const Options& options) {
   chaos::Proxy proxy = listen(io, options);
   print(fmt::format("listening on port {}, forwarding to {}, seed {}; Ctrl-C stops", proxy.port(),
                     options.to, options.seed));
-  if (!options.quiet) {
-    for (const std::string& line : describe(options.faults)) print("  " + line);
-  }
-
   asio::signal_set interrupt(io, SIGINT, SIGTERM);
   interrupt.async_wait([&](std::error_code, int) { io.stop(); });
   io.run();
-  if (options.quiet) return 0;
-  const chaos::Totals totals = proxy.totals();
-  print(fmt::format("\n{}, {} client -> server, {} server -> client",
-                    count_of(totals.connections, "connection"), count_of(totals.bytes_up, "byte"),
-                    count_of(totals.bytes_down, "byte")));
   return 0;
 }
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "runtime/erase/json.h"
+#include "runtime/utf8.h"
 
 namespace octet::checker {
 namespace {
@@ -18,15 +19,9 @@ std::string in_quotes(std::string_view text) {
   return out;
 }
 
-/// The same place, or the beginning of the character around it.
-std::size_t between_characters(std::string_view text, std::size_t place) {
-  while (place > 0 && place < text.size() && (text[place] & 0xc0) == 0x80) --place;
-  return place;
-}
-
 std::string around(std::string_view text, std::size_t place) {
-  const std::size_t begin = between_characters(text, place < part ? 0 : place - part);
-  const std::size_t end = between_characters(text, std::min(text.size(), place + part));
+  const std::size_t begin = character_boundary(text, place < part ? 0 : place - part);
+  const std::size_t end = character_boundary(text, std::min(text.size(), place + part));
   return (begin > 0 ? "..." : "") + in_quotes(text.substr(begin, end - begin)) +
          (end < text.size() ? "..." : "");
 }
@@ -35,8 +30,8 @@ std::string around(std::string_view text, std::size_t place) {
 
 std::string short_text(std::string_view value) {
   if (value.size() <= longest) return in_quotes(value);
-  const std::size_t front = between_characters(value, part);
-  const std::size_t back = between_characters(value, value.size() - part);
+  const std::size_t front = character_boundary(value, part);
+  const std::size_t back = character_boundary(value, value.size() - part);
   return fmt::format("{} ... {} ({} bytes)", in_quotes(value.substr(0, front)),
                      in_quotes(value.substr(back)), value.size());
 }

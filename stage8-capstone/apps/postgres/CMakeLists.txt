@@ -1,9 +1,10 @@
 # A proxy before three PostgreSQL servers. The program of the service runs it.
 find_package(PostgreSQL QUIET)
-if(NOT PostgreSQL_FOUND)
+find_library(PG_QUERY_LIBRARY pg_query)
+if(NOT PostgreSQL_FOUND OR NOT PG_QUERY_LIBRARY)
   return()
 endif()
 find_files(sources ${CMAKE_CURRENT_SOURCE_DIR}/*.cc)
 add_library(app_postgres STATIC ${sources})
 set_target_properties(app_postgres PROPERTIES UNITY_BUILD_BATCH_SIZE 0)  # one group parses Asio once
-target_link_libraries(app_postgres PUBLIC octet_http PostgreSQL::PostgreSQL PRIVATE octet_process octet_strict fmt::fmt)
+target_link_libraries(app_postgres PUBLIC octet_http PostgreSQL::PostgreSQL PRIVATE octet_process octet_strict fmt::fmt ${PG_QUERY_LIBRARY})

@@ -29,12 +29,12 @@ bool is_answered(End end) {
 Session::~Session() {
   link_.reset();  // the server rolls an open transaction back
   if (has_turn_) pool_.end_turn(id_);
-  if (keeps_link_) pool_.end_keeping();
-  watch_.router().left(id_);
+  if (is_pinned_) pool_.unpin();
+  health_.router().left(id_);
 }
 
 Task<void> Session::run(std::string_view key) {
-  if (!co_await greet(key)) co_return;
+  if (!co_await handshake(key)) co_return;
   for (;;) {
     Batch request = whole_messages(client_.received(), request_ends);
     if (request_ends.find(request.last) == request_ends.npos) {
@@ -56,11 +56,11 @@ void Session::look() {
 
 /// Lets a server decide whether the client can begin: the primary, or a replica while there is no
 /// primary.
-Task<bool> Session::greet(std::string_view key) {
-  if (!pool_.want(id_)) co_await pool_.turn(id_);
+Task<bool> Session::handshake(std::string_view key) {
+  if (!pool_.acquire(id_)) co_await pool_.turn(id_);
   has_turn_ = true;
   for (std::uint32_t i = 0; !link_ && refusal_.empty() && i < Layout::servers; ++i) {
-    kind_ = watch_.takes_writes() ? Statement::write : Statement::read;
+    kind_ = health_.takes_writes() ? Statement::write : Statement::read;
     if (choose_server(kind_) && !has_own_link()) co_await open();
   }
   const bool is_admitted = link_ != nullptr;
@@ -80,29 +80,29 @@ void Session::end_turn() {
 }
 
 Task<End> Session::serve(Batch& request) {
-  if (!has_turn_ && !pool_.want(id_)) co_await pool_.turn(id_);
-  const Judgement judgement = judge(prepared_.sql_of(request.bytes));
+  if (!has_turn_ && !pool_.acquire(id_)) co_await pool_.turn(id_);
+  const Classification statement = classify(prepared_.sql_of(request.bytes));
   const bool is_alone = !has_turn_ && request.statements == 1;  // otherwise its kind is not enough
-  kind_ = is_alone ? judgement.kind : Statement::write;
-  is_harmless_ = request.statements == 1 && judgement.is_harmless;
+  kind_ = is_alone ? statement.kind : Statement::write;
+  is_harmless_ = request.statements == 1 && statement.is_harmless;
   has_turn_ = true;
-  if (judgement.changes_connection && !may_change_link()) {
+  if (statement.changes_connection && !may_change_link()) {
     co_await client_.fail("53300", "too many sessions keep a connection for their settings");
     co_return End::over;
   }
   End end = co_await answer(request);
   if (!is_answered(end)) end = co_await fail();
   end_turn();
-  const bool has_lost_link = keeps_link_ && (!link_ || !link_->is_open());
+  const bool has_lost_link = is_pinned_ && (!link_ || !link_->is_open());
   co_return has_lost_link ? End::over : end;
 }
 
 /// What a statement changes at a replica ends with its read-only transaction. The next transaction
 /// may need the primary.
 bool Session::may_change_link() {
-  const bool is_at_replica = is_in_transaction_ && watch_.is_replica(server_);
-  if (!keeps_link_ && !is_at_replica) keeps_link_ = pool_.begin_keeping();
-  return keeps_link_ || is_at_replica;
+  const bool is_at_replica = is_in_transaction_ && health_.is_replica(server_);
+  if (!is_pinned_ && !is_at_replica) is_pinned_ = pool_.pin();
+  return is_pinned_ || is_at_replica;
 }
 
 /// A read may need several servers: one may have left a moment ago, and a replica refuses what it
@@ -123,11 +123,11 @@ Task<End> Session::ask(Batch& request, Statement routed) {
   if (choose_server(routed) && !has_own_link()) co_await open();
   End end = End::gone;
   if (link_) {
-    watch_.count(server_);
+    health_.count(server_);
     link_->needs_reset = link_->needs_reset || !is_harmless_;
     if (request.last == 'S') co_await prepare(request);
-    end = co_await relay(client_, request, *link_, reads(kind_) && watch_.is_replica(server_));
-    if (end == End::gone) watch_.doubt(server_);
+    end = co_await relay(client_, request, *link_, reads(kind_) && health_.is_replica(server_));
+    if (end == End::gone) health_.suspect(server_);
   }
   end_request(end == End::in_transaction);
   co_return end;
@@ -136,9 +136,9 @@ Task<End> Session::ask(Batch& request, Statement routed) {
 /// Until the position of the session's last write is known, only the primary surely has it.
 Statement Session::read_for_router() {
   if (!wrote_at_) return kind_;
-  const auto position = watch_.position_after(*wrote_at_);
+  const auto position = health_.position_after(*wrote_at_);
   if (!position) return at_primary(kind_);
-  watch_.router().written(id_, *position);
+  health_.router().written(id_, *position);
   wrote_at_.reset();
   return kind_;
 }
@@ -146,7 +146,7 @@ Statement Session::read_for_router() {
 /// Asks the router, and gets an idle connection if there is one. False if no server can take the
 /// statement.
 bool Session::choose_server(Statement routed) {
-  const std::optional<NodeId> server = watch_.router().route(id_, routed);
+  const std::optional<NodeId> server = health_.router().route(id_, routed);
   if (!server) {
     problem_ = "the transaction is lost, because another server is the primary now";
     is_in_transaction_ = false;
@@ -155,7 +155,7 @@ bool Session::choose_server(Statement routed) {
   }
   if (routed == Statement::begin || routed == Statement::begin_read_only) is_in_transaction_ = true;
   if (link_) return true;
-  if (reads(kind_) ? !watch_.is_up(*server) : !watch_.takes_writes()) {
+  if (reads(kind_) ? !health_.is_up(*server) : !health_.takes_writes()) {
     problem_ = reads(kind_) ? "no database server can answer this at the moment"
                             : "no database server takes writes at the moment";
     return false;
@@ -176,7 +176,7 @@ Task<void> Session::open() {
     refusal_ = refusal.error;
     problem_ = refusal.what();
   } catch (const std::exception& error) {
-    watch_.doubt(server_);
+    health_.suspect(server_);
     problem_ = error.what();
   }
 }
@@ -190,13 +190,13 @@ Task<void> Session::prepare(const Batch& request) {
 /// Tells the router about the transaction. Without one, other sessions can have the connection. A
 /// session that keeps its connection is like one whose transaction never ends.
 void Session::end_request(bool is_in_transaction) {
-  is_in_transaction = is_in_transaction || (keeps_link_ && link_);
+  is_in_transaction = is_in_transaction || (is_pinned_ && link_);
   if (is_in_transaction != is_in_transaction_) {
-    watch_.router().route(id_, is_in_transaction ? Statement::begin : Statement::end);
+    health_.router().route(id_, is_in_transaction ? Statement::begin : Statement::end);
   }
   is_in_transaction_ = is_in_transaction;
   if (is_in_transaction) return;
-  if (link_) pool_.give_back(server_, std::move(link_));
+  if (link_) pool_.release_link(server_, std::move(link_));
   link_.reset();
 }
 

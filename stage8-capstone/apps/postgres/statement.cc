@@ -1,89 +1,90 @@
 #include "stage8-capstone/apps/postgres/statement.h"
 
-#include <algorithm>
-#include <array>
-#include <cctype>
+#include <pg_query.h>
+
 #include <string>
+#include <vector>
 
 namespace octet::service::demo::postgres {
 namespace {
 
-constexpr std::string_view spaces = " \t\r\n";
+/// The parser needs stack for each level of an expression. A longer statement counts as a write.
+constexpr std::size_t max_parsed_bytes = 16'384;
 
-/// The first word in small letters, which is taken off the text.
-std::string take_word(std::string_view& sql) {
-  sql.remove_prefix(std::min(sql.find_first_not_of(spaces), sql.size()));
-  std::string word;
-  while (!sql.empty() && std::isalpha(static_cast<unsigned char>(sql.front())) != 0) {
-    word += static_cast<char>(std::tolower(static_cast<unsigned char>(sql.front())));
-    sql.remove_prefix(1);
+/// The parse tree of one statement as JSON, or empty after a syntax error. JSON escapes the quotes
+/// in a client's strings, so a pattern with a key matches only the structure of the tree.
+class ParseTree {
+ public:
+  explicit ParseTree(const std::string& sql) {
+    if (sql.size() > max_parsed_bytes) return;
+    const PgQueryParseResult result = pg_query_parse(sql.c_str());
+    if (result.error == nullptr) json_ = result.parse_tree;
+    pg_query_free_parse_result(result);
   }
-  return word;
-}
 
-template <std::size_t size>
-bool is_one_of(const std::string& word, const std::array<std::string_view, size>& words) {
-  return std::ranges::find(words, word) != words.end();
-}
+  bool has(std::string_view pattern) const { return json_.find(pattern) != std::string::npos; }
+  bool is(const std::string& type) const { return has(R"("stmt":{")" + type + '"'); }
+  bool calls(const std::string& prefix) const { return has(R"("String":{"sval":")" + prefix); }
 
-/// Whether the statement has this text, in small or capital letters.
-bool mentions(std::string_view sql, std::string_view text) {
-  const auto is_equal = [](char one, char other) {
-    return std::tolower(static_cast<unsigned char>(one)) == other;
-  };
-  return !std::ranges::search(sql, text, is_equal).empty();
-}
-
-/// Whether a statement with this first word, and with `rest` behind it, leaves something at its
-/// connection. "set local" and most cursors end with their transaction.
-bool leaves_something(const std::string& word, std::string_view rest) {
-  std::string_view behind = rest;
-  const std::string next = take_word(behind);
-  if (word == "set") return next != "local" && next != "transaction" && next != "constraints";
-  if (word == "create") return next.starts_with("temp") || next == "local" || next == "global";
-  if (word == "declare") return mentions(rest, "with hold");
-  return word == "prepare" || word == "listen" || word == "load" || mentions(rest, "set_config") ||
-         mentions(rest, "advisory_lock");
-}
-
-/// "begin isolation level repeatable read, read only", without its first word.
-bool is_read_only(std::string_view begin) {
-  std::string before;
-  while (!begin.empty()) {
-    const std::string word = take_word(begin);
-    if (before == "read" && word == "only") return true;
-    before = word;
-    if (word.empty() && !begin.empty()) begin.remove_prefix(1);  // a comma
+  /// The number behind the last occurrence of this key, or 0.
+  int last_number(std::string_view key) const {
+    const std::size_t at = json_.rfind(key);
+    return at == std::string::npos ? 0 : std::stoi(json_.substr(at + key.size()));
   }
-  return false;
+
+ private:
+  std::string json_;
+};
+
+/// SET LOCAL and most cursors end with their transaction.
+bool changes_connection(const ParseTree& tree) {
+  constexpr int with_hold = 0x20;  // CURSOR_OPT_HOLD
+  if (tree.is("VariableSetStmt")) {
+    return tree.has(R"("kind":"VAR_SET)") && !tree.has(R"("is_local":true)") &&
+           !tree.has(R"("name":"TRANSACTION)");
+  }
+  if (tree.is("DeclareCursorStmt")) return (tree.last_number(R"("options":)") & with_hold) != 0;
+  return tree.is("PrepareStmt") || tree.is("ListenStmt") || tree.is("LoadStmt") ||
+         tree.has(R"("relpersistence":"t")") || tree.calls("set_config") ||
+         tree.calls("pg_advisory_lock") || tree.calls("pg_try_advisory_lock");
 }
 
-/// Locks are in the memory of one server. So all sessions must ask the primary for them.
-Judgement judge_one(std::string_view sql) {
-  const std::string word = take_word(sql);
-  if (leaves_something(word, sql)) return {.changes_connection = true};
-  if (word == "begin" || word == "start") {
-    return {.kind = is_read_only(sql) ? Statement::begin_read_only : Statement::begin};
+Classification classify_one(const ParseTree& tree) {
+  if (changes_connection(tree)) return {.changes_connection = true};
+  if (tree.has(R"("kind":"TRANS_STMT_BEGIN")") || tree.has(R"("kind":"TRANS_STMT_START")")) {
+    const bool is_read_only =
+        tree.has(R"("transaction_read_only","arg":{"A_Const":{"ival":{"ival":1})");
+    return {.kind = is_read_only ? Statement::begin_read_only : Statement::begin};
   }
-  const bool reads = is_one_of(word, std::to_array<std::string_view>(
-                                         {"select", "with", "values", "table", "show", "explain"}));
-  return {.kind = reads && !mentions(sql, "advisory") ? Statement::read : Statement::write,
-          .is_harmless = reads && sql.find('(') == sql.npos && !mentions(sql, "into")};
+  const bool is_query =
+      tree.is("SelectStmt") || tree.is("VariableShowStmt") || tree.is("ExplainStmt");
+  // Only INSERT, UPDATE, DELETE and MERGE have a relation. Locks are in the memory of the primary.
+  const bool writes = tree.has(R"("relation":{)") || tree.has(R"("intoClause":)") ||
+                      tree.has(R"("lockingClause":)") || tree.calls("pg_advisory") ||
+                      tree.calls("pg_try_advisory");
+  if (!is_query || writes) return {};
+  return {.kind = Statement::read, .is_harmless = !tree.has(R"("FuncCall":)")};
+}
+
+std::vector<std::string> split(const std::string& sql) {
+  const PgQuerySplitResult result = pg_query_split_with_scanner(sql.c_str());
+  std::vector<std::string> statements;
+  for (int i = 0; result.error == nullptr && i < result.n_stmts; ++i) {
+    statements.push_back(sql.substr(result.stmts[i]->stmt_location, result.stmts[i]->stmt_len));
+  }
+  pg_query_free_split_result(result);
+  return statements;
 }
 
 }  // namespace
 
-Judgement judge(std::string_view sql) {
-  Judgement all = judge_one(sql.substr(0, sql.find(';')));
-  while (sql.find(';') != sql.npos) {
-    sql.remove_prefix(sql.find(';') + 1);
-    if (sql.find_first_not_of(" \t\r\n;") == sql.npos) break;
-    all.kind = Statement::write;
-    all.is_harmless = false;
-    const Judgement next = judge_one(sql.substr(0, sql.find(';')));
-    all.changes_connection = all.changes_connection || next.changes_connection;
+Classification classify(std::string_view sql) {
+  const std::vector<std::string> statements = split(std::string(sql));
+  if (statements.size() == 1) return classify_one(ParseTree(statements.front()));
+  for (const std::string& statement : statements) {
+    if (changes_connection(ParseTree(statement))) return {.changes_connection = true};
   }
-  return all;
+  return {};
 }
 
 }  // namespace octet::service::demo::postgres

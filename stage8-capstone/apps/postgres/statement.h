@@ -6,9 +6,8 @@
 
 namespace octet::service::demo::postgres {
 
-/// What the balancer has to know of a statement. It does not parse SQL: it looks at the first
-/// words, and for the names of a few functions.
-struct Judgement {
+/// What the balancer has to know of a statement. libpg_query, the parser of PostgreSQL, reads it.
+struct Classification {
   /// This can be wrong: a SELECT can call a function that writes. A replica refuses that, and the
   /// balancer then asks the primary. Several statements in one text count as a write.
   Statement kind = Statement::write;
@@ -22,6 +21,6 @@ struct Judgement {
   bool is_harmless = false;
 };
 
-Judgement judge(std::string_view sql);
+Classification classify(std::string_view sql);
 
 }  // namespace octet::service::demo::postgres

@@ -3,7 +3,6 @@
 #include <gtest/gtest.h>
 
 #include "tools/class/tests/desk.h"
-#include "tools/project/subprocess.h"
 
 namespace octet::classroom {
 namespace {
@@ -19,7 +18,6 @@ std::string ten_functions(const std::string& end = "\n") {
 }
 
 TEST(Likeness, OurSolutionIsNamed) {
-  if (!lab::is_installed("sim_c++")) GTEST_SKIP() << "needs the package similarity-tester";
   const Desk desk;
   write_with_folders(desk.path("stage1-x/reference") / source, ten_functions());
   const std::string other =
@@ -35,7 +33,6 @@ TEST(Likeness, OurSolutionIsNamed) {
 }
 
 TEST(Likeness, LongLinesAreShortened) {
-  if (!lab::is_installed("sim_c++")) GTEST_SKIP() << "needs the package similarity-tester";
   const Desk desk;
   const std::string text = ten_functions(std::string(100'000, ' ') + '\n');
   const Class all{.stage = desk.stage(), .students = {graded("ann", text), graded("bob", text)}};
@@ -43,7 +40,6 @@ TEST(Likeness, LongLinesAreShortened) {
 }
 
 TEST(Likeness, TheStarterDoesNotCountWithOtherLineEnds) {
-  if (!lab::is_installed("sim_c++")) GTEST_SKIP() << "needs the package similarity-tester";
   const Desk desk;
   write_with_folders(desk.path("stage1-x/starter") / source, ten_functions());
   const std::string text = ten_functions("\r\n");
@@ -52,7 +48,6 @@ TEST(Likeness, TheStarterDoesNotCountWithOtherLineEnds) {
 }
 
 TEST(Likeness, OtherNamesAndCommentsDoNotHide) {
-  if (!lab::is_installed("sim_c++")) GTEST_SKIP() << "needs the package similarity-tester";
   const Desk desk;
   const std::string code = ten_functions();
   std::string copy;

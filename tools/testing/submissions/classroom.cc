@@ -196,12 +196,8 @@ Checks check_class(const Request& request) {
                  "this machine cannot build even an empty submission"),
       {"nobody is graded twice",
        second.output.find("[1/") == std::string::npos ? "" : second.output}};
-  if (lab::is_installed("sim_c++")) {
-    checks.push_back(check_text("the class's page shows equal submissions",
-                                sample.page("class.html"), "100% of the shorter one"));
-  } else {
-    checks.push_back(skipped("similar code; it needs the package similarity-tester"));
-  }
+  checks.push_back(check_text("the class's page shows equal submissions", sample.page("class.html"),
+                              "100% of the shorter one"));
   for (const Attack& attack : attacks) checks.push_back(check_attack(sample, attack.variant.name));
   return checks;
 }

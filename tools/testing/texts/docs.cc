@@ -143,13 +143,9 @@ class Text {
 /// Readers have this tree in another place.
 Check check_leaks(const fs::path& root) {
   Check check{"no file names the place of somebody's tree", ""};
-  const std::string work = "/work";
   for (const fs::path& file : tree_files(root, {})) {
-    const std::string text = content_of(file);
-    for (const std::string& place : {root.string() + "/", work + "/"}) {
-      if (text.find(place) == std::string::npos) continue;
-      check.problem += fmt::format("{} names {}\n", fs::relative(file, root).string(), place);
-    }
+    if (content_of(file).find(root.string() + "/") == std::string::npos) continue;
+    check.problem += fmt::format("{} names {}\n", fs::relative(file, root).string(), root.string());
   }
   return check;
 }

@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "runtime/untrusted_text.h"
+#include "runtime/utf8.h"
 
 namespace octet::view {
 namespace {

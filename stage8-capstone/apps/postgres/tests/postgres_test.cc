@@ -10,39 +10,44 @@ namespace octet::service::demo::postgres {
 namespace {
 
 bool is_read(std::string_view sql) {
-  return judge(sql).kind == Statement::read;
+  return classify(sql).kind == Statement::read;
 }
 
 TEST(Statements, ReadsGoToReplicasUnlessTheyTakeLocks) {
   EXPECT_TRUE(is_read("select 1;\n"));
   EXPECT_TRUE(is_read(" WITH a AS (select 1) TABLE a"));
   EXPECT_FALSE(is_read("update notes set text = 'select'"));
+  EXPECT_FALSE(is_read("with a as (delete from notes returning id) table a"));
+  EXPECT_FALSE(is_read("select id from notes for update"));
+  EXPECT_TRUE(is_read("-- a comment\nselect ';'"));
+  EXPECT_EQ(classify("start transaction read write").kind, Statement::begin);
   EXPECT_FALSE(is_read("select 1; select 2"));
   EXPECT_FALSE(is_read("select PG_TRY_ADVISORY_XACT_LOCK(1)"));
-  EXPECT_EQ(judge("begin isolation level repeatable read, read only").kind,
+  EXPECT_EQ(classify("begin isolation level repeatable read, read only").kind,
             Statement::begin_read_only);
 }
 
 TEST(Statements, SomeChangeTheirConnection) {
   for (const char* const sql :
-       {"SET search_path = a", "select set_config('search_path', 'a', false)", "listen a",
-        "create temp table a ()", "declare a cursor with hold for select 1",
-        "prepare a as select 1", "select pg_advisory_lock(1)",
-        "insert into notes (text) values ('a'); set role a"}) {
-    EXPECT_TRUE(judge(sql).changes_connection) << sql;
+       {"/* x */ SET role a", "select 1 into temp a", "SET search_path = a",
+        "select set_config('search_path', 'a', false)", "listen a", "create temp table a ()",
+        "declare a cursor with hold for select 1", "prepare a as select 1",
+        "select pg_advisory_lock(1)", "insert into notes (text) values ('a'); set role a"}) {
+    EXPECT_TRUE(classify(sql).changes_connection) << sql;
   }
   for (const char* const sql :
        {"set local search_path = a", "SET TRANSACTION READ ONLY", "create table a ()",
-        "declare a cursor for select 1", "select pg_advisory_xact_lock(1)", "reset all", ""}) {
-    EXPECT_FALSE(judge(sql).changes_connection) << sql;
+        "declare a cursor for select 1", "select pg_advisory_xact_lock(1)", "reset all",
+        "select '; set role a'", "select 'set_config'", "no 'sql", ""}) {
+    EXPECT_FALSE(classify(sql).changes_connection) << sql;
   }
 }
 
 TEST(Statements, OnlyPlainReadsAreHarmless) {
-  EXPECT_TRUE(judge("select text from notes where id = 1").is_harmless);
+  EXPECT_TRUE(classify("select text from notes where id = 1").is_harmless);
   for (const char* const sql : {"select f()", "select 1 into temp a", "insert into a values (1)",
                                 "select 1; select 2", "call f()", ""}) {
-    EXPECT_FALSE(judge(sql).is_harmless) << sql;
+    EXPECT_FALSE(classify(sql).is_harmless) << sql;
   }
 }
 

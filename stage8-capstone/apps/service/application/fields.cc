@@ -10,6 +10,7 @@
 
 #include "runtime/http/reader.h"
 #include "runtime/untrusted_text.h"
+#include "runtime/utf8.h"
 
 namespace octet::service::demo {
 namespace {
