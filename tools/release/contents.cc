@@ -5,6 +5,7 @@
 
 #include <sstream>
 
+#include "runtime/version.h"
 #include "tools/project/files.h"
 
 namespace octet::release {
@@ -28,6 +29,7 @@ std::string described(const Contents& contents) {
 std::string message_of(const Contents& contents) {
   std::string message = fmt::format("Hand out {}\n\nOctet-stages: {}\nOctet-solutions: {}\n",
                                     described(contents), contents.through, contents.solutions);
+  message += fmt::format("Octet-version: {}\n", octet_version);
   if (!contents.left_out.empty()) {
     message += fmt::format("Octet-left-out: {}\n", fmt::join(contents.left_out, " "));
   }

@@ -9,6 +9,7 @@
 
 #include "runtime/content_of.h"
 #include "runtime/temporary_folder.h"
+#include "runtime/version.h"
 #include "tools/project/files.h"
 #include "tools/project/subprocess.h"
 
@@ -77,6 +78,12 @@ TEST(Launcher, AnswersAWrongCommandLineWithoutABuild) {
     EXPECT_EQ(answer.status, 2) << answer.output;
     EXPECT_TRUE(answer.output.starts_with("lab: ")) << answer.output;
   }
+}
+
+TEST(Launcher, PrintsTheVersionWithoutABuild) {
+  const FreshTree tree;
+  tree.copy("runtime/version.h");
+  EXPECT_EQ(tree.lab({"--version"}).output, fmt::format("octet {}\n", octet_version));
 }
 
 TEST(Launcher, FindsStagesInAFolderWithBrackets) {
