@@ -3,6 +3,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "runtime/probability.h"
+
 namespace octet {
 
 /// One step of splitmix64 (Steele et al. 2014): every bit of the result depends on all bits.
@@ -50,9 +52,10 @@ class Draws {
     return options == 0 ? at(key) : low + at(key) % options;
   }
 
-  /// True for `per_million` of a million keys.
-  constexpr bool happens(std::uint32_t per_million, std::uint64_t key) const {
-    return per_million > 0 && at(key) % 1'000'000 < per_million;
+  /// True for this share of all keys.
+  constexpr bool happens(Probability probability, std::uint64_t key) const {
+    const std::uint32_t per_million = probability.per_million();
+    return per_million > 0 && at(key) % Probability::million < per_million;
   }
 
  private:

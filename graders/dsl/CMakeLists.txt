@@ -13,6 +13,7 @@ add_library(octet_grading STATIC
   results/results_file.cc
   results/results_formats.cc
   results/scorecard.cc
+  results/violation.cc
   sandbox/allocation_watch.cc
   sandbox/crash_trace.cc
   sandbox/handler_watch.cc

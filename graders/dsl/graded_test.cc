@@ -13,6 +13,14 @@ namespace {
 
 TellsInstead::Listener listener_of_tells;
 
+void report_violation(const Failed& failed) {
+  Report* const mine = report();
+  if (mine == nullptr || mine->failures.count > 0) return;  // the first failure counts
+  mine->property.set(failed.property);
+  for (const NodeId node : failed.mentions.nodes) mine->nodes.add() = node.value;
+  for (const std::string& value : failed.mentions.values) mine->values.add().set(value);
+}
+
 }  // namespace
 
 std::vector<GradedTest>& graded_tests() {
@@ -39,8 +47,8 @@ TellsInstead::~TellsInstead() {
   listener_of_tells = std::move(before_);
 }
 
-void fail(std::string message) {
-  throw Failed(message);
+void fail(const Description& message, std::string property) {
+  throw Failed(message, std::move(property));
 }
 
 namespace detail {
@@ -53,6 +61,7 @@ void run_body(void (*body)(), const char* file, int line) {
   try {
     body();
   } catch (const Failed& failed) {
+    report_violation(failed);
     ADD_FAILURE_AT(file, line) << failed.what();
   } catch (const NotWritten& unwritten) {
     ADD_FAILURE_AT(file, line) << unwritten.what();

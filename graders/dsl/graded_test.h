@@ -9,6 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "runtime/description.h"
+
 /// A graded test is a GoogleTest test with points and a claim:
 ///
 ///     GRADED_TEST(Framing, OneByteAtATime, 3, "frames do not depend on how TCP cuts them (F1)") {
@@ -52,12 +54,16 @@ class TellsInstead {
 };
 
 /// Ends the test as failed. Helpers throw it through fail().
-class Failed : public std::runtime_error {
- public:
-  using std::runtime_error::runtime_error;
+struct Failed : std::runtime_error {
+  Failed(const Description& message, std::string violated)
+      : std::runtime_error(message), mentions(message.mentions), property(std::move(violated)) {}
+
+  Mentions mentions;
+  std::string property;
 };
 
-[[noreturn]] void fail(std::string message);
+/// The results have the nodes and values of the message, the rule that it cites, and `property`.
+[[noreturn]] void fail(const Description& message, std::string property = {});
 
 namespace detail {
 struct Registration {

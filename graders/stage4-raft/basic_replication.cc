@@ -36,7 +36,7 @@ void lead_twice(World& world, Duration replies_late_by) {
   cluster.connect_all();
   cluster.expect_agreement();
   EXPECT_FALSE(cluster.has_in_log(one, last))
-      << name(one) << " still has \"" << last << "\", which its new leader lacked";
+      << name(one) << " still has " << quote(last) << ", which its new leader lacked";
 
   cluster.elect(one, voters);
   cluster.connect({{one, voters.front()}});
@@ -45,7 +45,7 @@ void lead_twice(World& world, Duration replies_late_by) {
   const std::string here = cluster.propose(one);
   world.run_for(std::max<Duration>(acknowledged - world.now(), 500ms));
   EXPECT_FALSE(cluster.is_committed(here))
-      << "\"" << here << "\" is committed, although only two of five servers have it";
+      << quote(here) << " is committed, although only two of five servers have it";
   cluster.connect_all();
   cluster.expect_agreement();
 }
@@ -157,7 +157,7 @@ void expect_followers_to_refuse_proposals() {
       world.run_for(cluster.heartbeats(20));
       const auto refused = refusals(world, id);
       EXPECT_EQ(refused.size() + (cluster.is_committed(command) ? 1 : 0), 1)
-          << "the number of times that the proposal at server " << id.value
+          << "the number of times that the proposal at server " << mention(id)
           << " was refused or committed";
       for (const NotLeader& refusal : refused) {
         EXPECT_EQ(refusal.command, command) << "a refusal names the command that was proposed";

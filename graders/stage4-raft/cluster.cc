@@ -1,8 +1,7 @@
 #include "graders/stage4-raft/cluster.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include "runtime/describe.h"
 
 namespace octet::raft::trial {
 namespace {
@@ -55,8 +54,8 @@ Index Cluster::end_of_log(NodeId id) const {
 
 void Cluster::wait_until_in_log(const std::string& command, NodeId id, Duration within) {
   if (world_.run_until([&] { return has_in_log(id, command); }, within)) return;
-  grading::fail(fmt::format("{} lacks {}, although its leader has it and reaches it (§5.3)",
-                            name(id), in_quotes(command)));
+  grading::fail(describe("{} lacks {}, although its leader has it and reaches it (§5.3)", name(id),
+                         in_quotes(command)));
 }
 
 }  // namespace octet::raft::trial

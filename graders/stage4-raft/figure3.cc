@@ -1,11 +1,10 @@
 #include "graders/stage4-raft/figure3.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <iterator>
 
 #include "graders/stage4-raft/text.h"
+#include "runtime/describe.h"
 
 namespace octet::raft::trial {
 namespace {
@@ -16,8 +15,8 @@ std::size_t common_length(std::span<const Entry> one, std::span<const Entry> oth
   return static_cast<std::size_t>(differ.in1 - one.begin());
 }
 
-std::string lost_on_disk(NodeId id, const Committed& committed) {
-  return fmt::format(
+Description lost_on_disk(NodeId id, const Committed& committed) {
+  return describe(
       "{} restarted without {}, which is committed, and now fewer than a majority of the servers "
       "have it (Figure 2)",
       name(id), entry_at(committed));
@@ -47,21 +46,21 @@ Figure3Checker::Observed& Figure3Checker::known(NodeId id) {
   return known;
 }
 
-std::string Figure3Checker::check() {
+Description Figure3Checker::check() {
   for (const auto& [id, server] : servers_) {
     if (!world_.is_up(id) || world_.handled(id) == server.handled) continue;
-    if (std::string violation = check_node(id); !violation.empty()) return violation;
+    if (Description violation = check_node(id); !violation.empty()) return violation;
   }
   return "";
 }
 
-std::string Figure3Checker::check_node(NodeId id) {
+Description Figure3Checker::check_node(NodeId id) {
   Observed& known = this->known(id);
   known.handled = world_.handled(id);
   const View now = world_.view<View>(id);
   const std::size_t same =
       known.first == now.first ? common_length(known.log, now.log) : std::size_t{0};
-  std::string violation = check_term(id, known, now);
+  Description violation = check_term(id, known, now);
   if (violation.empty()) violation = check_vote(id, known, now);
   if (violation.empty()) violation = check_commit_index(id, known, now);
   if (violation.empty()) violation = check_truncation(id, known, now, same);
@@ -87,57 +86,57 @@ void Figure3Checker::update(Observed& known, const View& view, std::size_t same)
   std::ranges::copy(view.log.subspan(same), std::back_inserter(known.log));
 }
 
-std::string Figure3Checker::check_term(NodeId id, const Observed& known, const View& now) const {
+Description Figure3Checker::check_term(NodeId id, const Observed& known, const View& now) const {
   if (!known.is_new && now.term < known.term) {
-    return fmt::format("terms never decrease, but {} went back from term {} to term {} (§5.1)",
-                       name(id), number(known.term), number(now.term));
+    return describe("terms never decrease, but {} went back from term {} to term {} (§5.1)",
+                    name(id), number(known.term), number(now.term));
   }
   if (!now.log.empty() && now.log.back().term > now.term) {
-    return fmt::format("{} is in term {}, but its last log entry is of the later term {} (§5.1)",
-                       name(id), number(now.term), number(now.log.back().term));
+    return describe("{} is in term {}, but its last log entry is of the later term {} (§5.1)",
+                    name(id), number(now.term), number(now.log.back().term));
   }
   return "";
 }
 
-std::string Figure3Checker::check_vote(NodeId id, const Observed& known, const View& now) const {
+Description Figure3Checker::check_vote(NodeId id, const Observed& known, const View& now) const {
   if (known.is_new || known.term != now.term || !known.voted_for) return "";
   if (known.voted_for == now.voted_for) return "";
-  return fmt::format(
+  return describe(
       "a server has one vote in a term, but {} voted for {} in term {}, and now {} (§5.2)",
       name(id), name(*known.voted_for), number(now.term),
       now.voted_for ? "for " + name(*now.voted_for) : "shows no vote");
 }
 
-std::string Figure3Checker::check_commit_index(NodeId id, const Observed& known,
+Description Figure3Checker::check_commit_index(NodeId id, const Observed& known,
                                                const View& now) const {
   if (!known.is_new && now.commit_index < known.commit_index) {
-    return fmt::format(
+    return describe(
         "the commit index never decreases, but that of {} went back from {} to {} "
         "(Figure 2)",
         name(id), number(known.commit_index), number(now.commit_index));
   }
   if (now.commit_index >= now.first + now.log.size()) {
-    return fmt::format("the commit index of {} is {}, which is past the end of its log", name(id),
-                       number(now.commit_index));
+    return describe("the commit index of {} is {}, which is past the end of its log", name(id),
+                    number(now.commit_index));
   }
   return "";
 }
 
-std::string Figure3Checker::check_truncation(NodeId id, const Observed& known, const View& now,
+Description Figure3Checker::check_truncation(NodeId id, const Observed& known, const View& now,
                                              std::size_t same) const {
   if (known.is_new || known.first != now.first) return "";
   if (same == known.log.size()) return check_term_order(id, now, same);
-  const std::string entry =
-      fmt::format("{} at index {}", text_of(known.log[same]), number(known.first + same));
+  const Description entry =
+      describe("{} at index {}", text_of(known.log[same]), number(known.first + same));
   if (known.first + same <= known.commit_index) {
-    return fmt::format(
+    return describe(
         "{} removed {} from its log, although it knew that the entry is committed "
         "(§5.4)",
         name(id), entry);
   }
   const bool has_led = known.role == Role::leader && now.role == Role::leader;
   if (has_led && known.term == now.term) {
-    return fmt::format(
+    return describe(
         "{} leads in term {} and removed {} from its own log (Leader Append-Only, §5.3)", name(id),
         number(now.term), entry);
   }
@@ -146,10 +145,10 @@ std::string Figure3Checker::check_truncation(NodeId id, const Observed& known, c
 
 /// Terms never decrease along a log, because a leader appends entries of its own term to a log
 /// without later ones. The log was checked up to `from` before.
-std::string Figure3Checker::check_term_order(NodeId id, const View& now, std::size_t from) const {
+Description Figure3Checker::check_term_order(NodeId id, const View& now, std::size_t from) const {
   for (std::size_t at = std::max<std::size_t>(from, 1); at < now.log.size(); ++at) {
     if (now.log[at - 1].term <= now.log[at].term) continue;
-    return fmt::format(
+    return describe(
         "terms never decrease along a log, but {} has {} at index {} after an entry of "
         "term {} (§5.3)",
         name(id), text_of(now.log[at]), number(now.first + at), number(now.log[at - 1].term));
@@ -157,25 +156,25 @@ std::string Figure3Checker::check_term_order(NodeId id, const View& now, std::si
   return "";
 }
 
-std::string Figure3Checker::check_leader(NodeId id, const View& now) {
+Description Figure3Checker::check_leader(NodeId id, const View& now) {
   if (now.role != Role::leader) return "";
   const auto [leader, is_new] = leaders_.emplace(now.term, id);
   if (leader->second != id) {
-    return fmt::format("{} and {} both lead in term {} (Election Safety, §5.2)",
-                       name(leader->second), name(id), number(now.term));
+    return describe("{} and {} both lead in term {} (Election Safety, §5.2)", name(leader->second),
+                    name(id), number(now.term));
   }
   if (!is_new) return "";
   const auto missing =
       agreement_.first_missing(now.term, [&](const Committed& each) { return has(now, each); });
   if (!missing) return "";
-  return fmt::format(
+  return describe(
       "{} leads in term {}, but its log lacks {}, which is committed (Leader Completeness, §5.4)",
       name(id), number(now.term), entry_at(*missing));
 }
 
 /// If two logs have an entry with the same index and term, these entries are equal, and so are the
 /// terms of the entries before them. By induction the logs are equal up to that entry.
-std::string Figure3Checker::check_log_matching(NodeId id, const View& now, std::size_t same) {
+Description Figure3Checker::check_log_matching(NodeId id, const View& now, std::size_t same) {
   if (servers_.size() == 1) return "";  // it may lead before its term is durable, and then again
   for (std::size_t at = same; at < now.log.size(); ++at) {
     const Entry& entry = now.log[at];
@@ -185,7 +184,7 @@ std::string Figure3Checker::check_log_matching(NodeId id, const View& now, std::
     Seen& seen = seen_.try_emplace({index, entry.term}, Seen{id, entry, before}).first->second;
     if (!seen.before) seen.before = before;
     if (seen.entry == entry && (!before || before == seen.before)) continue;
-    return fmt::format(
+    return describe(
         "the logs of {} and {} both have an entry of term {} at index {}, but {}: {}, and {} (Log "
         "Matching, §5.3)",
         name(seen.at), name(id), number(entry.term), number(index),

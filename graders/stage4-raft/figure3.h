@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "graders/stage4-raft/any-log/agreement.h"
+#include "runtime/description.h"
 
 namespace octet::raft::trial {
 
@@ -52,20 +53,20 @@ class Figure3Checker {
   };
 
   Observed& known(NodeId id);
-  std::string check();
-  std::string check_node(NodeId id);
+  Description check();
+  Description check_node(NodeId id);
   void update(Observed& known, const View& view, std::size_t same);
 
   // Each returns what is wrong with the new View of the server, or "". The first `same` entries of
   // its log have not changed.
-  std::string check_term(NodeId id, const Observed& known, const View& now) const;
-  std::string check_vote(NodeId id, const Observed& known, const View& now) const;
-  std::string check_commit_index(NodeId id, const Observed& known, const View& now) const;
-  std::string check_truncation(NodeId id, const Observed& known, const View& now,
+  Description check_term(NodeId id, const Observed& known, const View& now) const;
+  Description check_vote(NodeId id, const Observed& known, const View& now) const;
+  Description check_commit_index(NodeId id, const Observed& known, const View& now) const;
+  Description check_truncation(NodeId id, const Observed& known, const View& now,
                                std::size_t same) const;
-  std::string check_term_order(NodeId id, const View& now, std::size_t from) const;
-  std::string check_leader(NodeId id, const View& now);
-  std::string check_log_matching(NodeId id, const View& now, std::size_t same);
+  Description check_term_order(NodeId id, const View& now, std::size_t from) const;
+  Description check_leader(NodeId id, const View& now);
+  Description check_log_matching(NodeId id, const View& now, std::size_t same);
 
   std::optional<Term> committed_term_at(Index index) const;
 

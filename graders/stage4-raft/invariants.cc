@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "graders/stage4-raft/invariant_checker.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 namespace octet::raft::trial {
@@ -8,10 +9,10 @@ namespace octet::raft::trial {
 void InvariantChecker::expect(bool holds, const Step& step, std::string_view rule,
                               std::string_view instead) {
   if (holds || !violation_.empty()) return;
-  const std::string why =
+  const Description why =
       step.cause == Step::Cause::message ? ", on a message of " + name(step.from) : "";
-  violation_ = fmt::format("{}, but {} {} (in term {} at {}{})", rule, name(step.id), instead,
-                           number(step.view.term), erase::duration_text(world_.now()), why);
+  violation_ = describe("{}, but {} {} (in term {} at {}{})", rule, name(step.id), instead,
+                        number(step.view.term), erase::duration_text(world_.now()), why);
 }
 
 void InvariantChecker::check_restart(const Change& step) {

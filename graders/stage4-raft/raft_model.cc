@@ -1,6 +1,5 @@
 #include "graders/stage4-raft/raft_model.h"
 
-#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -10,26 +9,27 @@
 
 #include "graders/dsl/world/search.h"
 #include "graders/stage4-raft/cluster.h"
+#include "runtime/describe.h"
 
 namespace octet::raft::trial {
 namespace {
 
 using search::Snapshot;
 
-std::string two_leaders(const Snapshot& at) {
+Description two_leaders(const Snapshot& at) {
   std::map<Term, NodeId> leaders;
   for (const NodeId id : at.nodes()) {
     const View* const view = at.view<View>(id);
     if (view == nullptr || view->role != Role::leader) continue;
     const auto [leader, is_new] = leaders.emplace(view->term, id);
     if (is_new) continue;
-    return fmt::format("{} and {} both lead in term {} (Election Safety, §5.2)",
-                       name(leader->second), name(id), number(view->term));
+    return describe("{} and {} both lead in term {} (Election Safety, §5.2)", name(leader->second),
+                    name(id), number(view->term));
   }
   return "";
 }
 
-std::string two_commands(const Snapshot& at) {
+Description two_commands(const Snapshot& at) {
   std::map<Index, std::pair<NodeId, Committed>> applied;
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
@@ -38,9 +38,9 @@ std::string two_commands(const Snapshot& at) {
       const auto [known, is_new] = applied.try_emplace(committed->index, id, *committed);
       const auto& [other, same] = known->second;
       if (is_new || same == *committed) continue;
-      return fmt::format("{} applies {} at index {}, and {} {} (State Machine Safety, §5.4)",
-                         name(other), text_of({same.term, same.command}), number(same.index),
-                         name(id), text_of({committed->term, committed->command}));
+      return describe("{} applies {} at index {}, and {} {} (State Machine Safety, §5.4)",
+                      name(other), text_of({same.term, same.command}), number(same.index), name(id),
+                      text_of({committed->term, committed->command}));
     }
   }
   return "";

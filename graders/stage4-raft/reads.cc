@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "graders/dsl/random.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 namespace octet::raft::trial {
@@ -88,20 +89,19 @@ void Reader::on_output(NodeId id, const Output& output) {
 void Reader::check_open(const Request& request) {
   if (before_.contains(request) && !has_ended(request)) return;
   world_.fail("each read has one answer",
-              fmt::format("{} answers read {}, which {} (4e.5)", name(request.at), request.number,
-                          has_ended(request) ? "already has an answer"
-                                             : "its application has not sent in this incarnation"));
+              describe("{} answers read {}, which {} (4e.5)", name(request.at), request.number,
+                       has_ended(request) ? "already has an answer"
+                                          : "its application has not sent in this incarnation"));
 }
 
 void Reader::check_index(const Request& request, Index index) {
   const Committed& before = before_[request];
   if (before.index <= index) return;
-  world_.fail(
-      "a read sees everything committed before it",
-      fmt::format("{} answers read {} with index {}, but {} at index {} was committed before "
-                  "the read arrived (4e.1)",
-                  name(request.at), request.number, number(index),
-                  text_of({before.term, before.command}), number(before.index)));
+  world_.fail("a read sees everything committed before it",
+              describe("{} answers read {} with index {}, but {} at index {} was committed before "
+                       "the read arrived (4e.1)",
+                       name(request.at), request.number, number(index),
+                       text_of({before.term, before.command}), number(before.index)));
 }
 
 void Reader::expect_read(const std::vector<NodeId>& among) {

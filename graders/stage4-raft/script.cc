@@ -14,7 +14,7 @@ using search::Snapshot;
 Script::Script(std::size_t size, std::vector<search::GivenInput> inputs, Config config)
     : config_(std::move(config)), servers_(servers_of_size(size)), inputs_(std::move(inputs)) {}
 
-Script& Script::until(const std::string& what, std::uint64_t last_term,
+Script& Script::until(const Description& what, std::uint64_t last_term,
                       const Predicate& predicate) {
   search::Model model = from_here(last_term);
   model.goal(what, [&](const Snapshot& at) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "graders/stage4-raft/raft_model.h"
+#include "runtime/description.h"
 
 namespace octet::raft::trial {
 
@@ -23,7 +24,7 @@ class Script {
 
   /// Continues until `predicate` holds, in no term after last_term. Fails the test if no order of
   /// events leads there.
-  Script& until(const std::string& what, std::uint64_t last_term, const Predicate& predicate);
+  Script& until(const Description& what, std::uint64_t last_term, const Predicate& predicate);
 
   /// Loses the messages in flight.
   Script& lose_all();

@@ -1,7 +1,5 @@
 #pragma once
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -15,8 +13,9 @@
 
 #include "graders/dsl/world/filters.h"
 #include "graders/dsl/world/simulate.h"
-#include "graders/stage7-crdt-bft/rogue.h"
-#include "graders/stage7-crdt-bft/scenes.h"
+#include "graders/stage7-crdt-bft/byzantine_wrapper.h"
+#include "graders/stage7-crdt-bft/scenarios.h"
+#include "runtime/describe.h"
 #include "runtime/keys/keys.h"
 
 /// What parts 7f, 7g and 7i have in common.
@@ -25,8 +24,8 @@ namespace octet::byzantine {
 using namespace std::chrono_literals;
 using grading::sent_by;
 using grading::simulate;
-using scenes::Scenes;
-using scenes::simulate_each;
+using scenarios::Scenarios;
+using scenarios::simulate_each;
 using sim::World;
 
 // Filters for World::delay() and others.
@@ -35,8 +34,9 @@ inline bool any_message(const sim::Envelope&) {
   return true;
 }
 
-/// 3f + 1 replicas with their keys. Liars are made of correct nodes, so they speak the student's
-/// own protocol. Twins see different parts of the network, and together they contradict themselves.
+/// 3f + 1 replicas with their keys. Byzantine nodes are made of correct nodes, so they speak the
+/// student's own protocol. Twins see different parts of the network, and together they contradict
+/// themselves.
 template <class Config>
 class Replicas {
  public:
@@ -48,7 +48,7 @@ class Replicas {
   const std::vector<NodeId>& replicas() const { return common_.replicas; }
   NodeId operator[](std::size_t index) const { return replicas().at(index); }
   std::size_t max_faulty() const { return (replicas().size() - 1) / 3; }
-  bool is_correct(NodeId id) const { return world_.is_up(id) && !liars_.contains(id); }
+  bool is_correct(NodeId id) const { return world_.is_up(id) && !byzantine_.contains(id); }
 
   /// All replicas except these.
   std::vector<NodeId> without(const std::vector<NodeId>& some) const {
@@ -63,43 +63,45 @@ class Replicas {
     return own;
   }
 
-  /// Adds a twin of this replica, which is a liar from now on. Returns the twin's address.
-  NodeId add_twin(NodeId liar) { return add_twin(liar, config(liar)); }
-  NodeId add_twin(NodeId liar, const Config& own) {
-    return add_liar(liar, liar, [make = make_, own] { return make(own); });
+  /// Adds a twin of this replica, which is Byzantine from now on. Returns the twin's address.
+  NodeId add_twin(NodeId faulty) { return add_twin(faulty, config(faulty)); }
+  NodeId add_twin(NodeId faulty, const Config& own) {
+    return add_byzantine(faulty, faulty, [make = make_, own] { return make(own); });
   }
 
-  /// The liar plays this replica for itself, and signs with its own key. Returns the address. Only
-  /// the liar's own messages may reach other replicas from there.
-  NodeId add_actor(NodeId liar, NodeId role) { return add_actor(liar, role, config(role)); }
-  NodeId add_actor(NodeId liar, NodeId role, Config own) {
-    own.keys = keys_.at(liar).posing_as(replicas());
-    return add_liar(liar, role, [make = make_, own] { return make(own); });
+  /// The Byzantine node plays this replica for itself, and signs with its own key. Returns the
+  /// address. Only the Byzantine node's own messages may reach other replicas from there.
+  NodeId add_sybil(NodeId faulty, NodeId role) { return add_sybil(faulty, role, config(role)); }
+  NodeId add_sybil(NodeId faulty, NodeId role, Config own) {
+    own.keys = keys_.at(faulty).posing_as(replicas());
+    return add_byzantine(faulty, role, [make = make_, own] { return make(own); });
   }
 
   /// Adds a twin of this replica that can damage or repeat messages. Returns its address.
-  NodeId add_rogue(NodeId liar, std::uint64_t pattern, Duration repeat_interval = {}) {
-    const Rogue::Habits habits{liar, pattern, without({liar}), repeat_interval};
-    return add_liar(liar, liar, [make = make_, own = config(liar), habits] {
-      return std::make_unique<Rogue>(make(own), habits);
+  NodeId add_wrapper(NodeId faulty, std::uint64_t pattern, Duration repeat_interval = {}) {
+    const ByzantineWrapper::Behaviour behaviour{faulty, pattern, without({faulty}),
+                                                repeat_interval};
+    return add_byzantine(faulty, faulty, [make = make_, own = config(faulty), behaviour] {
+      return std::make_unique<ByzantineWrapper>(make(own), behaviour);
     });
   }
 
   /// From now on, the world fails if the view of a correct replica falls without a restart.
   template <class View>
   void watch_views(const std::string& rule) {
-    using Life = std::pair<NodeId, std::uint64_t>;
-    world_.always("views never fall", [=, this, seen = std::map<Life, std::uint64_t>()]() mutable {
-      for (const NodeId id : replicas()) {
-        if (!is_correct(id)) continue;
-        const std::uint64_t view = world_.view<View>(id).view;
-        const std::uint64_t before = std::exchange(seen[{id, world_.lives(id)}], view);
-        if (view >= before) continue;
-        return fmt::format("replica {} has been in view {}, but it returns to view {} ({})",
-                           id.value, before, view, rule);
-      }
-      return std::string();
-    });
+    using Incarnation = std::pair<NodeId, std::uint64_t>;
+    world_.always(
+        "views never fall", [=, this, seen = std::map<Incarnation, std::uint64_t>()]() mutable {
+          for (const NodeId id : replicas()) {
+            if (!is_correct(id)) continue;
+            const std::uint64_t view = world_.view<View>(id).view;
+            const std::uint64_t before = std::exchange(seen[{id, world_.lives(id)}], view);
+            if (view >= before) continue;
+            return describe("replica {} has been in view {}, but it returns to view {} ({})", id,
+                            before, view, rule);
+          }
+          return std::string();
+        });
   }
 
  protected:
@@ -114,17 +116,18 @@ class Replicas {
     keys_ = make_keys(all, Signing::simulated, world.seed());
   }
 
-  /// Adds a node of this liar, which all others take for `role`. Returns its address.
-  NodeId add_liar(NodeId liar, NodeId role, sim::Factory make) {
+  /// Adds an instance of this Byzantine node, which all others take for `role`. Returns its
+  /// address.
+  NodeId add_byzantine(NodeId faulty, NodeId role, sim::Factory make) {
     const NodeId address(++last_address_);
-    liars_.insert({liar, address});
+    byzantine_.insert({faulty, address});
     world_.add_twin(address, role, std::move(make));
     return address;
   }
 
   World& world_;
   Make make_;
-  std::set<NodeId> liars_;
+  std::set<NodeId> byzantine_;
   std::uint32_t last_address_ = 100;
 
  private:

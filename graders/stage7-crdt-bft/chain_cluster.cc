@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "graders/dsl/graded_test.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 namespace octet::chain {
@@ -18,40 +19,40 @@ Cluster::Cluster(World& world, const Part& part, std::size_t size, Duration view
   for (const NodeId id : replicas()) {
     world.add(id, [make = make_, own = config(id)] { return make(own); });
     world.listen<hotstuff::Output>(id, [=, this](const hotstuff::Output& output) {
-      if (liars_.contains(id)) return;
-      const std::string wrong = commit(id, std::get<hotstuff::Committed>(output));
+      if (byzantine_.contains(id)) return;
+      const Description wrong = commit(id, std::get<hotstuff::Committed>(output));
       if (!wrong.empty()) world_.fail("all replicas commit the same", wrong + " (" + part_ + ".1)");
     });
   }
 }
 
 /// Returns what is wrong with this report of a correct replica, or an empty string.
-std::string Cluster::commit(NodeId replica, const hotstuff::Committed& committed) {
+Description Cluster::commit(NodeId replica, const hotstuff::Committed& committed) {
   const auto& [height, command] = committed;
   Progress& progress = progress_[replica];
-  const bool has_restarted = progress.life != world_.lives(replica);
+  const bool has_restarted = progress.incarnation != world_.lives(replica);
   const std::uint64_t first = has_restarted ? 1 : progress.last + 1;
   const std::uint64_t last = has_restarted ? progress.highest + 1 : progress.last + 1;
   if (height < first || height > last) {
-    return fmt::format("replica {} must commit height {} next, but it commits \"{}\" at {}",
-                       replica.value, last, command, height);
+    return describe("replica {} must commit height {} next, but it commits {} at {}", replica, last,
+                    quote(command), height);
   }
   progress = {world_.lives(replica), height, std::max(progress.highest, height)};
   if (height > log_.size()) log_.push_back({command, replica});
   const Entry& entry = log_[height - 1];
   if (entry.command != command) {
-    return fmt::format(
-        "at height {}, replica {} commits \"{}\", but replica {} has committed \"{}\"", height,
-        replica.value, command, entry.by.value, entry.command);
+    return describe("at height {}, replica {} commits {}, but replica {} has committed {}", height,
+                    replica, quote(command), entry.by, quote(entry.command));
   }
-  if (liars_.empty() && !submitted_.contains(command)) {  // liars may make up commands
-    return fmt::format("replica {} commits \"{}\", which no application has submitted",
-                       replica.value, command);
+  if (byzantine_.empty() &&
+      !submitted_.contains(command)) {  // Byzantine nodes may make up commands
+    return describe("replica {} commits {}, which no application has submitted", replica,
+                    quote(command));
   }
   const std::uint64_t before = heights_.emplace(command, height).first->second;
   if (before == height) return "";
-  return fmt::format("replica {} commits \"{}\" at height {}, and again at {}", replica.value,
-                     command, before, height);
+  return describe("replica {} commits {} at height {}, and again at {}", replica, quote(command),
+                  before, height);
 }
 
 void Cluster::divide() {
@@ -73,7 +74,9 @@ void Cluster::divide() {
 std::string Cluster::submit(NodeId at) {
   const std::string command = fmt::format("command {}", submitted_.size() + 1);
   submitted_.insert(command);
-  if (has_committed(command)) return submit(at);  // a liar has made it up, so it is not new
+  if (has_committed(command)) {
+    return submit(at);  // a Byzantine node has made it up, so it is not new
+  }
   if (world_.is_up(at)) open_.emplace(command, Submitted{at, world_.lives(at)});
   world_.input(at, hotstuff::Input(hotstuff::Submit{command}));
   return command;
@@ -83,21 +86,21 @@ void Cluster::submit_to_all() {
   for (const NodeId id : replicas()) submit(id);
 }
 
-std::string Cluster::what_is_missing() {
+Description Cluster::what_is_missing() {
   std::erase_if(open_, [this](const auto& entry) {
     const auto& [command, submitted] = entry;
     return has_committed(command) || !is_correct(submitted.at) ||
-           world_.lives(submitted.at) != submitted.life;
+           world_.lives(submitted.at) != submitted.incarnation;
   });
   if (!open_.empty()) {
     const auto& [command, submitted] = *open_.begin();
-    return fmt::format("nobody has committed \"{}\", which was submitted at replica {}", command,
-                       submitted.at.value);
+    return describe("nobody has committed {}, which was submitted at replica {}", quote(command),
+                    submitted.at);
   }
   for (const NodeId id : replicas()) {
     if (!is_correct(id) || progress_[id].last == log_.size()) continue;
-    return fmt::format("replica {} has committed {} commands, and others {}", id.value,
-                       progress_[id].last, log_.size());
+    return describe("replica {} has committed {} commands, and others {}", id, progress_[id].last,
+                    log_.size());
   }
   return "";
 }
@@ -105,8 +108,8 @@ std::string Cluster::what_is_missing() {
 void Cluster::expect_agreement(Duration within, std::string_view rule) {
   if (world_.run_until([this] { return what_is_missing().empty(); }, within)) return;
   if (!world_.failure().empty()) return;
-  grading::fail(fmt::format("expected all correct replicas to commit everything within {}; {} ({})",
-                            erase::duration_text(within), what_is_missing(), rule));
+  grading::fail(describe("expected all correct replicas to commit everything within {}; {} ({})",
+                         erase::duration_text(within), what_is_missing(), rule));
 }
 
 void Cluster::expect_progress() {
@@ -122,30 +125,31 @@ void Cluster::expect_steady_progress() {
   expect_agreement();
 }
 
-void meet_rogues(const Part& part) {
-  Scenes scenes;
-  for (std::size_t liar = 0; liar < 4; ++liar) {
-    for (const char* const order : {Rogue::damage, Rogue::repeat}) {
+void run_tampering_scenarios(const Part& part) {
+  Scenarios scenarios;
+  for (std::size_t faulty = 0; faulty < 4; ++faulty) {
+    for (const char* const order : {ByzantineWrapper::corrupt, ByzantineWrapper::repeat}) {
       for (const unsigned step : {0U, 1U, 2U, 3U}) {
-        scenes.emplace_back([=](World& world) {
+        scenarios.emplace_back([=](World& world) {
           Cluster cluster(world, part, 4);
-          const NodeId rogue = cluster.add_rogue(cluster[liar], step, Config().view_timeout / 3);
-          world.crash(cluster[liar]);
+          const NodeId wrapper =
+              cluster.add_wrapper(cluster[faulty], step, Config().view_timeout / 3);
+          world.crash(cluster[faulty]);
           cluster.submit_to_all();
-          world.run_for(latency / 2 + step * 2 * latency).input_bytes(rogue, order);
+          world.run_for(latency / 2 + step * 2 * latency).input_bytes(wrapper, order);
           for (int i = 0; i < 2; ++i) cluster.expect_progress();
         });
       }
     }
   }
-  simulate_each(even, scenes);
+  simulate_each(fixed_latency, scenarios);
 }
 
 void need_a_late_replica(const Part& part) {
-  Scenes scenes;
+  Scenarios scenarios;
   for (std::size_t late = 0; late < 4; ++late) {
     for (std::size_t distance = 1; distance < 4; ++distance) {
-      scenes.emplace_back([=](World& world) {
+      scenarios.emplace_back([=](World& world) {
         Cluster cluster(world, part, 4);
         world.isolate(cluster[late]);
         for (int i = 0; i < 3; ++i) {  // in the last round it hears the others, but cannot ask them
@@ -158,7 +162,7 @@ void need_a_late_replica(const Part& part) {
       });
     }
   }
-  simulate_each(even, scenes);
+  simulate_each(fixed_latency, scenarios);
 }
 
 }  // namespace octet::chain

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "graders/stage7-crdt-bft/byzantine.h"
+#include "runtime/description.h"
 #include "stage7-crdt-bft/api/solution.h"
 
 /// Parts 7g and 7i: replicas that agree on a chain of blocks.
@@ -20,8 +21,8 @@ inline const sim::WorldOptions limited = {.max_events = 1'000'000};
 
 /// Every message takes equally long. So a test can act between two steps of the protocol.
 constexpr Duration latency = 10ms;
-inline const sim::WorldOptions even = {.network = {.min_latency = latency, .max_latency = latency},
-                                       .max_events = 1'000'000};
+inline const sim::WorldOptions fixed_latency = {
+    .network = {.min_latency = latency, .max_latency = latency}, .max_events = 1'000'000};
 
 /// A part with such replicas. Its first rule is about their order, and its fourth about progress.
 struct Part {
@@ -45,31 +46,31 @@ class Cluster : public Replicas<Config> {
 
   /// Runs until all correct replicas have committed the same, with the commands that were submitted
   /// at correct replicas.
-  void expect_agreement() { expect_agreement(patience(), part_ + ".4"); }
+  void expect_agreement() { expect_agreement(liveness_timeout(), part_ + ".4"); }
   void expect_agreement(Duration within, std::string_view rule);
   /// Expects that new commands are committed.
   void expect_progress();
   /// Expects the same of many commands that are in flight at the same time.
   void expect_steady_progress();
-  Duration patience() const { return 40 * Config().max_view_timeout; }
+  Duration liveness_timeout() const { return 40 * Config().max_view_timeout; }
 
  private:
   struct Submitted {
     NodeId at;
-    std::uint64_t life;  // of this replica. A restart may lose the command.
+    std::uint64_t incarnation;  // of this replica. A restart may lose the command.
   };
   struct Entry {
     std::string command;
     NodeId by;  // the first replica
   };
   struct Progress {
-    std::uint64_t life = 0;
-    std::uint64_t last = 0;     // in this life
-    std::uint64_t highest = 0;  // in all lives
+    std::uint64_t incarnation = 0;
+    std::uint64_t last = 0;     // in this incarnation
+    std::uint64_t highest = 0;  // in all incarnations
   };
 
-  std::string commit(NodeId replica, const hotstuff::Committed& committed);
-  std::string what_is_missing();
+  Description commit(NodeId replica, const hotstuff::Committed& committed);
+  Description what_is_missing();
 
   std::string part_;
   std::set<std::string> submitted_;
@@ -80,7 +81,7 @@ class Cluster : public Replicas<Config> {
 };
 
 /// Each replica in turn sends damaged messages, or repeats old ones and does nothing else.
-void meet_rogues(const Part& part);
+void run_tampering_scenarios(const Part& part);
 
 /// Each replica in turn misses blocks. Then another one crashes, so the others need it.
 void need_a_late_replica(const Part& part);

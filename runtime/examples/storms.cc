@@ -40,7 +40,9 @@ void play(sim::World& world, bool is_hasty) {
 
 Experiment primary_backup_at_work(std::uint64_t seed, bool is_hasty) {
   return {.seed = seed,
-          .options = {.network = {.loss = 100'000, .duplication = 100'000, .long_delay = 10'000}},
+          .options = {.network = {.loss = 10_percent,
+                                  .duplication = 10_percent,
+                                  .long_delay = 1_percent}},
           .play = [is_hasty](sim::World& world) { play(world, is_hasty); }};
 }
 

@@ -18,7 +18,8 @@ class Client {
  public:
   Client(asio::io_context& io, const asio::ip::tcp::endpoint& server) : io_(io), server_(server) {}
 
-  /// Returns nothing if there is no response within this time.
+  /// Returns nothing if the connection is refused or breaks, if the response is malformed, or if
+  /// none arrives within `timeout`.
   asio::awaitable<std::optional<Response>> ask(const Request& request, Clock::duration timeout);
 
  private:

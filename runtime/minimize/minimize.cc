@@ -15,6 +15,24 @@ namespace {
 using sim::Fault;
 using sim::Plan;
 
+void shrink_partition(Fault& fault) {
+  auto* const partition = std::get_if<sim::faults::Partition>(&fault.what);
+  if (partition != nullptr && partition->group.size() > 1) partition->group.pop_back();
+}
+
+/// Changes the number that says how severe a fault is, if it has one.
+void change_magnitude(Fault& fault, const std::function<std::int64_t(std::int64_t)>& changed) {
+  if (auto* const crash = std::get_if<sim::faults::CrashInHandler>(&fault.what)) {
+    crash->effects = changed(crash->effects);
+  } else if (auto* const drift = std::get_if<sim::faults::ClockDrift>(&fault.what)) {
+    drift->parts_per_million = changed(drift->parts_per_million);
+  } else if (auto* const jump = std::get_if<sim::faults::ClockJump>(&fault.what)) {
+    jump->by = Duration(changed(jump->by.count()));
+  } else if (auto* const disk = std::get_if<sim::faults::SlowDisk>(&fault.what)) {
+    disk->latency = Duration(changed(disk->latency.count()));
+  }
+}
+
 class Minimizer {
  public:
   Minimizer(const Experiment& experiment, std::size_t most_runs)
@@ -33,7 +51,7 @@ class Minimizer {
     failure_ = world.failure();
     result.plan = world.faults();
     result.faults_before = result.plan.size();
-    options_.network.loss = options_.network.duplication = options_.network.long_delay = 0;
+    options_.network.loss = options_.network.duplication = options_.network.long_delay = 0_percent;
     result.is_repeatable = fails(result.plan);
     if (result.is_repeatable) {
       result.plan = simplest(without_kinds(std::move(result.plan)));
@@ -59,11 +77,11 @@ class Minimizer {
   }
 
   Plan without_kinds(Plan plan) {
-    std::set<Fault::Kind> kinds;
-    for (const Fault& fault : plan) kinds.insert(fault.kind);
-    for (const Fault::Kind kind : kinds) {
+    std::set<std::size_t> kinds;
+    for (const Fault& fault : plan) kinds.insert(fault.what.index());
+    for (const std::size_t kind : kinds) {
       Plan fewer = plan;
-      std::erase_if(fewer, [&](const Fault& fault) { return fault.kind == kind; });
+      std::erase_if(fewer, [&](const Fault& fault) { return fault.what.index() == kind; });
       if (fails(fewer)) plan = std::move(fewer);
     }
     return plan;
@@ -88,7 +106,7 @@ class Minimizer {
       plan = std::move(simpler);
       return true;
     };
-    if (is_of_message(plan[i])) return;
+    if (plan[i].message() != nullptr) return;
     // Round times first, because a round time is easier to read.
     constexpr std::array<std::int64_t, 4> grains = {1'000'000'000, 100'000'000, 10'000'000,
                                                     1'000'000};
@@ -101,14 +119,15 @@ class Minimizer {
       };
       if (plan[i].until % Duration(grain) == Duration(0) || attempt(round_up)) break;
     }
-    while (plan[i].group.size() > 1 && attempt([](Fault& fault) { fault.group.pop_back(); })) {
+    while (attempt(shrink_partition)) {
     }
     for (const std::int64_t grain : grains) {
-      const std::int64_t left = plan[i].amount % grain;
-      if (left == plan[i].amount) continue;  // the amount would become 0; halving comes later
-      if (attempt([&](Fault& fault) { fault.amount -= left; })) break;
+      // A magnitude below the grain would become 0; halving comes later.
+      const auto round = [=](std::int64_t n) { return n / grain == 0 ? n : n - n % grain; };
+      if (attempt([&](Fault& fault) { change_magnitude(fault, round); })) break;
     }
-    while (plan[i].amount != 0 && attempt([](Fault& fault) { fault.amount /= 2; })) {
+    const auto halve = [](std::int64_t n) { return n / 2; };
+    while (attempt([&](Fault& fault) { change_magnitude(fault, halve); })) {
     }
   }
 
@@ -117,7 +136,7 @@ class Minimizer {
   std::size_t most_runs_;
   std::size_t runs_ = 0;
   std::string property_;
-  std::string failure_;  // of the last run that failed
+  Description failure_;  // of the last run that failed
 };
 
 }  // namespace
@@ -137,7 +156,7 @@ trace::Trace traced(const Experiment& experiment, const Plan& plan, std::uint64_
   experiment.play(world);
   trace::Trace trace{.world = "simulator",
                      .seed = experiment.seed,
-                     .violation = printable(world.failure()),
+                     .violation = {printable(world.failure()), world.failure().mentions},
                      .nodes = world.ids(),
                      .clients = world.clients(),
                      .end = world.now(),

@@ -20,7 +20,7 @@ struct Experiment {
 
 struct Minimized {
   std::string property;           // the one that does not hold; empty if the run does not fail
-  std::string failure;            // what the smallest run violates, as a sentence
+  Description failure;            // what the smallest run violates, as a sentence
   sim::Plan plan;                 // the faults of the smallest run
   std::size_t faults_before = 0;  // number of faults in the first run
   std::size_t runs = 0;           // number of runs that the search took

@@ -50,9 +50,13 @@ RedisClient::RedisClient(std::uint16_t port, std::chrono::milliseconds patience)
   redisSetTimeout(context_.get(), {.tv_sec = seconds.count(), .tv_usec = rest.count()});
 }
 
-std::string RedisClient::ask(const std::vector<std::string>& words) {
+RedisClient::Reply RedisClient::call(const std::vector<std::string>& words) {
   append(context_.get(), words);
-  return next();
+  return receive();
+}
+
+std::string RedisClient::ask(const std::vector<std::string>& words) {
+  return call(words).text;
 }
 
 std::string RedisClient::ask(const std::string& line) {
@@ -64,10 +68,18 @@ void RedisClient::later(const std::string& line) {
 }
 
 std::string RedisClient::next() {
+  return receive().text;
+}
+
+RedisClient::Reply RedisClient::receive() {
   void* memory = nullptr;
-  if (redisGetReply(context_.get(), &memory) != REDIS_OK) return context_->errstr;
+  if (redisGetReply(context_.get(), &memory) != REDIS_OK) {
+    return {Reply::Kind::disconnected, context_->errstr};
+  }
   const std::unique_ptr<void, decltype(&freeReplyObject)> owner(memory, freeReplyObject);
-  return text_of(*static_cast<const redisReply*>(memory));
+  const auto& reply = *static_cast<const redisReply*>(memory);
+  return {reply.type == REDIS_REPLY_ERROR ? Reply::Kind::error : Reply::Kind::value,
+          text_of(reply)};
 }
 
 void RedisClient::End::operator()(redisContext* context) const {

@@ -16,8 +16,15 @@ class RedisClient {
   /// Without an answer for `patience`, the connection is broken. 0 means that it waits forever.
   explicit RedisClient(std::uint16_t port, std::chrono::milliseconds patience = {});
 
-  /// The answer as text: "OK", "nil", "1", or "[a b]" for an array of these. What went wrong with
-  /// the connection, when there is none.
+  struct Reply {
+    enum class Kind { value, error, disconnected } kind;
+    std::string text;  // "OK", "nil", "1", "[a b]"; or the error of the server or the connection
+  };
+
+  /// Sends a command and waits for its reply.
+  Reply call(const std::vector<std::string>& words);
+
+  /// Only the text of call(), so an error looks like a value. For callers that check the text.
   std::string ask(const std::vector<std::string>& words);
 
   /// The words of the line.
@@ -31,6 +38,8 @@ class RedisClient {
   struct End {
     void operator()(redisContext* context) const;
   };
+
+  Reply receive();
 
   std::unique_ptr<redisContext, End> context_;
 };

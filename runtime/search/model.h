@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "runtime/description.h"
 #include "runtime/erase/any_node.h"
 #include "runtime/search/snapshot.h"
 #include "runtime/sim/progress.h"
@@ -64,7 +65,7 @@ struct Model {
 
   struct Check {
     std::string name;
-    std::function<std::string(const Snapshot&)> broken;  // "" when it holds
+    std::function<Description(const Snapshot&)> broken;  // "" when it holds
   };
   struct Condition {
     std::string name;
@@ -106,7 +107,7 @@ struct Model {
   std::vector<Condition> prunes = {};
 
   /// Must hold in every state. `broken` returns a sentence that says what is wrong, or "".
-  Model& invariant(std::string name, std::function<std::string(const Snapshot&)> broken) {
+  Model& invariant(std::string name, std::function<Description(const Snapshot&)> broken) {
     invariants.push_back({std::move(name), std::move(broken)});
     return *this;
   }

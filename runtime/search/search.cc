@@ -164,9 +164,10 @@ class BreadthFirst {
 
   bool is_broken(const Snapshot& snapshot) {
     for (const auto& invariant : catalogue_.model.invariants) {
-      const std::string broken = guarded([&] { return invariant.broken(snapshot); },
+      const Description broken = guarded([&] { return invariant.broken(snapshot); },
                                          [&] { return "the invariant " + quoted(invariant.name); });
       if (broken.empty()) continue;
+      result_.invariant = invariant.name;
       result_.violation = quoted(invariant.name) + " does not hold: " + broken;
       return true;
     }

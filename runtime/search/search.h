@@ -73,7 +73,8 @@ struct Result {
   std::string summary() const;
 
   End end = End::exhausted;
-  std::string violation = {};
+  Description violation = {};
+  std::string invariant = {};  // the name of the one that does not hold, if that is the violation
   std::vector<Event> trace = {};                 // starts with the start of every node
   std::vector<std::string> trace_in_words = {};  // a paragraph for each event
   std::vector<Goal> goals = {};

@@ -9,6 +9,10 @@ std::string number(NodeId node) {
   return erase::id_text(node);
 }
 
+std::string node_text(NodeId id) {
+  return "node " + number(id);
+}
+
 std::string time(Duration at) {
   return erase::duration_text(at);
 }
@@ -31,44 +35,61 @@ struct Words {
   std::string ends;
 };
 
-Words words_of(const Fault& fault) {
-  const std::string node = "node " + number(fault.node);
-  switch (fault.kind) {
-    case Fault::Kind::crash:
-      return {node + " crashes", "restarts"};
-    case Fault::Kind::torn:
-      return {node + " crashes " + after_effects(fault.amount) + " of its next handler",
-              "restarts"};
-    case Fault::Kind::pause:
-      return {node + " pauses", "continues"};
-    case Fault::Kind::cut:
-      return {"the link from " + number(fault.node) + " to " + number(fault.peer) + " is cut",
-              "restored"};
-    case Fault::Kind::partition:
-      return {"nodes " + list(fault.group) + " are partitioned from the others", "reconnected"};
-    case Fault::Kind::drift:
-      return {node + "'s clock runs " + speed_text(fault.amount), "is right"};
-    case Fault::Kind::jump:
-      return {node + "'s wall clock jumps by " + time(Duration(fault.amount)), "jumps back"};
-    case Fault::Kind::slow_disk:
-      return {node + "'s disk takes " + time(Duration(fault.amount)) + " for a write", "is quick"};
-    case Fault::Kind::lose:
-      return {"is lost", ""};
-    case Fault::Kind::duplicate:
-      return {"is duplicated", ""};
-    case Fault::Kind::delay:
-      return {"is delayed by " + time(Duration(fault.amount)), ""};
-  }
-  return {};
+Words words_of(const faults::Crash& fault) {
+  return {node_text(fault.node) + " crashes", "restarts"};
+}
+Words words_of(const faults::CrashInHandler& fault) {
+  return {
+      node_text(fault.node) + " crashes " + after_effects(fault.effects) + " of its next handler",
+      "restarts"};
+}
+Words words_of(const faults::Pause& fault) {
+  return {node_text(fault.node) + " pauses", "continues"};
+}
+Words words_of(const faults::LinkCut& fault) {
+  return {"the link from " + number(fault.from) + " to " + number(fault.to) + " is cut",
+          "restored"};
+}
+Words words_of(const faults::Partition& fault) {
+  return {"nodes " + list(fault.group) + " are partitioned from the others", "reconnected"};
+}
+Words words_of(const faults::ClockDrift& fault) {
+  return {node_text(fault.node) + "'s clock runs " + speed_text(fault.parts_per_million),
+          "is right"};
+}
+Words words_of(const faults::ClockJump& fault) {
+  return {node_text(fault.node) + "'s wall clock jumps by " + time(fault.by), "jumps back"};
+}
+Words words_of(const faults::SlowDisk& fault) {
+  return {node_text(fault.node) + "'s disk takes " + time(fault.latency) + " for a write",
+          "is quick"};
+}
+Words words_of(const faults::Loss&) {
+  return {"is lost", ""};
+}
+Words words_of(const faults::Duplication&) {
+  return {"is duplicated", ""};
+}
+Words words_of(const faults::Delay& fault) {
+  return {"is delayed by " + time(fault.by), ""};
 }
 
 }  // namespace
 
+const faults::Message* Fault::message() const {
+  const auto message_of = [](const auto& kind) -> const faults::Message* {
+    if constexpr (requires { kind.message; }) return &kind.message;
+    return nullptr;
+  };
+  return std::visit(message_of, what);
+}
+
 std::string text_of(const Fault& fault) {
-  const Words words = words_of(fault);
-  if (is_of_message(fault)) {
-    return (fault.name.empty() ? "a message" : fault.name) + " from " + number(fault.node) +
-           " to " + number(fault.peer) + ", sent at " + time(fault.at) + ", " + words.begins;
+  const Words words = std::visit([](const auto& what) { return words_of(what); }, fault.what);
+  if (const faults::Message* const message = fault.message()) {
+    return (message->name.empty() ? "a message" : message->name) + " from " +
+           number(message->from) + " to " + number(message->to) + ", sent at " + time(fault.at) +
+           ", " + words.begins;
   }
   std::string text = words.begins + " at " + time(fault.at);
   if (fault.until > fault.at) text += " and " + words.ends + " at " + time(fault.until);

@@ -2,38 +2,93 @@
 
 #include <cstdint>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include "runtime/node.h"
 
 namespace octet::sim {
+namespace faults {
+
+struct Crash {
+  NodeId node;
+  bool operator==(const Crash&) const = default;
+};
+struct CrashInHandler {
+  NodeId node;
+  std::int64_t effects = 0;  // of its next handler, which happen before the crash
+  bool operator==(const CrashInHandler&) const = default;
+};
+struct Pause {
+  NodeId node;
+  bool operator==(const Pause&) const = default;
+};
+struct LinkCut {
+  NodeId from;
+  NodeId to;
+  bool operator==(const LinkCut&) const = default;
+};
+struct Partition {
+  std::vector<NodeId> group;  // against all other nodes
+  bool operator==(const Partition&) const = default;
+};
+struct ClockDrift {
+  NodeId node;
+  std::int64_t parts_per_million = 0;  // both clocks run fast, or slow if it is negative
+  bool operator==(const ClockDrift&) const = default;
+};
+struct ClockJump {
+  NodeId node;
+  Duration by{};  // of the wall clock, which jumps back at the end
+  bool operator==(const ClockJump&) const = default;
+};
+struct SlowDisk {
+  NodeId node;
+  Duration latency{};
+  bool operator==(const SlowDisk&) const = default;
+};
+
+/// The message that one of the next three faults hits.
+struct Message {
+  NodeId from;
+  NodeId to;
+  std::uint64_t key = 0;  // identifies it in every run (see Network)
+  std::string name = {};  // describes it for people
+  bool operator==(const Message&) const = default;
+};
+struct Loss {
+  Message message;
+  bool operator==(const Loss&) const = default;
+};
+struct Duplication {
+  Message message;
+  bool operator==(const Duplication&) const = default;
+};
+struct Delay {
+  Message message;
+  Duration by{};
+  bool operator==(const Delay&) const = default;
+};
+
+/// Random faults are seeded by their index in this list, so add a new kind at the end.
+using Any = std::variant<Crash, CrashInHandler, Pause, LinkCut, Partition, ClockDrift, ClockJump,
+                         SlowDisk, Loss, Duplication, Delay>;
+
+}  // namespace faults
 
 /// One fault with its end: a crash and the restart, a partition and its healing. Faults are plain
 /// data, so that a run can be repeated with fewer of them.
 struct Fault {
-  enum class Kind : std::uint8_t {
-    crash,      // of `node`, until its restart
-    torn,       // a crash in the next handler, after `amount` effects
-    pause,      // of `node`
-    cut,        // from `node` to `peer`
-    partition,  // between `group` and all other nodes
-    drift,      // the clocks of `node` run fast by `amount` millionths
-    jump,       // the wall clock of `node` jumps by `amount` nanoseconds, and back at the end
-    slow_disk,  // writes of `node` take `amount` nanoseconds
-    lose,       // one message
-    duplicate,  // one message
-    delay,      // one message, by `amount` nanoseconds
-  };
+  faults::Any what;
+  Duration at{};
+  Duration until{};  // the fault never ends if this is not after `at`. Unused for messages
 
-  Kind kind = Kind::crash;
-  Duration at{};     // the begin
-  Duration until{};  // the end; the fault never ends if this is not after `at`. Unused for messages
-  NodeId node = 0;   // for a message: its sender
-  NodeId peer = 0;   // for a message: its receiver
-  std::vector<NodeId> group = {};
-  std::int64_t amount = 0;
-  std::uint64_t message = 0;  // identifies the message in every run (see Network)
-  std::string name = {};      // describes the message for people
+  template <class Kind>
+  bool is() const {
+    return std::holds_alternative<Kind>(what);
+  }
+  /// Null unless the fault hits a single message.
+  const faults::Message* message() const;
 
   bool operator==(const Fault&) const = default;
 };
@@ -42,11 +97,6 @@ using Plan = std::vector<Fault>;
 
 /// "node 2 crashes at 1.5s and restarts at 3s".
 std::string text_of(const Fault& fault);
-
-constexpr bool is_of_message(const Fault& fault) {
-  return fault.kind == Fault::Kind::lose || fault.kind == Fault::Kind::duplicate ||
-         fault.kind == Fault::Kind::delay;
-}
 
 /// How a clock runs: "100000 millionths fast", "500000 millionths slow".
 std::string speed_text(std::int64_t parts_per_million);

@@ -25,39 +25,31 @@ Network::Fate Network::decide(const Envelope& message, Duration now) {
 }
 
 void Network::follow_chance(const Envelope& message, std::uint64_t key, Duration now, Fate& fate) {
-  const auto note = [&](Fault::Kind kind, Duration amount) {
-    faults_.push_back({.kind = kind,
-                       .at = now,
-                       .node = message.from,
-                       .peer = message.to,
-                       .amount = amount.count(),
-                       .message = key,
-                       .name = name_(message)});
-  };
+  const auto hit = [&] { return faults::Message{message.from, message.to, key, name_(message)}; };
   if (loss_.happens(options_.loss, key)) {
     fate.lost = "the network lost it";
-    return note(Fault::Kind::lose, {});
+    return faults_.push_back({faults::Loss{hit()}, now});
   }
   if (duplication_.happens(options_.duplication, key)) {
     fate.twice = true;
-    note(Fault::Kind::duplicate, {});
+    faults_.push_back({faults::Duplication{hit()}, now});
   }
   if (long_delay_.happens(options_.long_delay, key)) {
     const auto longest = static_cast<std::uint64_t>(options_.longest_delay.count());
     const Duration by(static_cast<std::int64_t>(long_delay_.between(0, longest, ~key)));
     fate.latency += by;
-    note(Fault::Kind::delay, by);
+    faults_.push_back({faults::Delay{hit(), by}, now});
   }
 }
 
 void Network::follow_script(std::uint64_t key, Fate& fate) {
-  const auto faults = script_.find(key);
-  if (faults == script_.end()) return;
-  for (const Fault& fault : faults->second) {
+  const auto planned = script_.find(key);
+  if (planned == script_.end()) return;
+  for (const Fault& fault : planned->second) {
     faults_.push_back(fault);
-    if (fault.kind == Fault::Kind::lose) fate.lost = "the network lost it";
-    if (fault.kind == Fault::Kind::duplicate) fate.twice = true;
-    if (fault.kind == Fault::Kind::delay) fate.latency += Duration(fault.amount);
+    if (fault.is<faults::Loss>()) fate.lost = "the network lost it";
+    if (fault.is<faults::Duplication>()) fate.twice = true;
+    if (const auto* const late = std::get_if<faults::Delay>(&fault.what)) fate.latency += late->by;
   }
 }
 

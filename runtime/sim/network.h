@@ -16,13 +16,14 @@
 
 namespace octet::sim {
 
-/// How a network treats messages. `loss`, `duplication` and `long_delay` are rates per million.
+/// How a network treats messages.
 struct NetworkOptions {
   Duration min_latency = std::chrono::milliseconds(1);
   Duration max_latency = std::chrono::milliseconds(10);
-  std::uint32_t loss = 0;
-  std::uint32_t duplication = 0;
-  std::uint32_t long_delay = 0;  // takes up to longest_delay, which is longer than every timer
+  Probability loss = 0_percent;
+  Probability duplication = 0_percent;
+  Probability long_delay =
+      0_percent;  // takes up to longest_delay, which is longer than every timer
   Duration longest_delay = std::chrono::seconds(10);
 };
 
@@ -56,7 +57,7 @@ class Network {
   Fate decide(const Envelope& message, Duration now);
 
   /// Applies the fault to the message that it names.
-  void script(const Fault& fault) { script_[fault.message].push_back(fault); }
+  void script(const Fault& fault) { script_[fault.message()->key].push_back(fault); }
 
   /// All faults of messages so far, by chance or by script().
   const Plan& faults() const { return faults_; }

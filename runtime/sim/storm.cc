@@ -16,46 +16,47 @@ std::int64_t either_way(Random& random, std::int64_t most) {
   return static_cast<std::int64_t>(random.below(2 * static_cast<std::uint64_t>(most) + 1)) - most;
 }
 
-void draw_targets(Random& random, const std::vector<NodeId>& nodes, Fault& fault) {
-  fault.node = nodes[random.below(nodes.size())];
-  if (fault.kind == Fault::Kind::cut && nodes.size() > 1) {
-    do fault.peer = nodes[random.below(nodes.size())];
-    while (fault.peer == fault.node);
+/// Draws the fields of a fault. `node` is one of `nodes`, drawn before.
+struct DrawFields {
+  Random& random;
+  const std::vector<NodeId>& nodes;
+  NodeId node;
+
+  void operator()(faults::Crash& fault) const { fault = {node}; }
+  void operator()(faults::CrashInHandler& fault) const {
+    fault = {node, static_cast<std::int64_t>(random.below(6))};
   }
-  if (fault.kind == Fault::Kind::partition) {
-    for (const NodeId node : nodes) {
-      if (random.below(2) == 0) fault.group.push_back(node);
+  void operator()(faults::Pause& fault) const { fault = {node}; }
+  void operator()(faults::LinkCut& fault) const {
+    fault.from = node;
+    if (nodes.size() == 1) return;
+    do fault.to = nodes[random.below(nodes.size())];
+    while (fault.to == node);
+  }
+  void operator()(faults::Partition& fault) const {
+    for (const NodeId each : nodes) {
+      if (random.below(2) == 0) fault.group.push_back(each);
     }
-    fault.node = 0;
   }
-}
-
-std::int64_t draw_amount(Random& random, Fault::Kind kind) {
-  using std::chrono::hours;
-  using std::chrono::milliseconds;
-  switch (kind) {
-    case Fault::Kind::torn:
-      return static_cast<std::int64_t>(random.below(6));
-    case Fault::Kind::drift:
-      return either_way(random, 100'000);
-    case Fault::Kind::jump:
-      return either_way(random, Duration(hours(1)).count());
-    case Fault::Kind::slow_disk:
-      return between(random, milliseconds(10), milliseconds(1000)).count();
-    default:
-      return 0;
+  void operator()(faults::ClockDrift& fault) const { fault = {node, either_way(random, 100'000)}; }
+  void operator()(faults::ClockJump& fault) const {
+    fault = {node, Duration(either_way(random, Duration(std::chrono::hours(1)).count()))};
   }
-}
+  void operator()(faults::SlowDisk& fault) const {
+    fault = {node, between(random, std::chrono::milliseconds(10), std::chrono::seconds(1))};
+  }
+};
 
-Fault draw_fault(std::uint64_t seed, const Storm& storm, Fault::Kind kind, int which) {
-  Random random(mix(seed, "storm") ^
-                    mix(static_cast<std::uint64_t>(kind) << 32 | static_cast<std::uint64_t>(which)),
+template <class Kind>
+Fault draw_fault(std::uint64_t seed, const Storm& storm, Kind kind, int which) {
+  Fault fault{std::move(kind)};
+  Random random(mix(seed, "storm") ^ mix(std::uint64_t{fault.what.index()} << 32 |
+                                         static_cast<std::uint64_t>(which)),
                 "fault");
-  Fault fault{.kind = kind};
   fault.at = between(random, storm.begin, storm.end);
   fault.until = std::min(storm.end, fault.at + between(random, Duration(1), storm.longest));
-  draw_targets(random, storm.nodes, fault);
-  fault.amount = draw_amount(random, kind);
+  const NodeId node = storm.nodes[random.below(storm.nodes.size())];
+  DrawFields{random, storm.nodes, node}(std::get<Kind>(fault.what));
   return fault;
 }
 
@@ -64,17 +65,17 @@ Fault draw_fault(std::uint64_t seed, const Storm& storm, Fault::Kind kind, int w
 Plan draw_plan(std::uint64_t seed, const Storm& storm) {
   Plan plan;
   if (storm.nodes.empty()) return plan;
-  const auto draw = [&](Fault::Kind kind, int count) {
+  const auto draw = [&](const auto& kind, int count) {
     for (int i = 0; i < count; ++i) plan.push_back(draw_fault(seed, storm, kind, i));
   };
-  draw(Fault::Kind::crash, storm.crashes);
-  draw(Fault::Kind::torn, storm.torn_handlers);
-  draw(Fault::Kind::pause, storm.pauses);
-  draw(Fault::Kind::cut, storm.cuts);
-  draw(Fault::Kind::partition, storm.partitions);
-  draw(Fault::Kind::drift, storm.drifts);
-  draw(Fault::Kind::jump, storm.jumps);
-  draw(Fault::Kind::slow_disk, storm.slow_disks);
+  draw(faults::Crash(), storm.crashes);
+  draw(faults::CrashInHandler(), storm.torn_handlers);
+  draw(faults::Pause(), storm.pauses);
+  draw(faults::LinkCut(), storm.cuts);
+  draw(faults::Partition(), storm.partitions);
+  draw(faults::ClockDrift(), storm.drifts);
+  draw(faults::ClockJump(), storm.jumps);
+  draw(faults::SlowDisk(), storm.slow_disks);
   std::ranges::stable_sort(plan, {}, &Fault::at);
   return plan;
 }

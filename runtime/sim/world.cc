@@ -112,7 +112,7 @@ World& World::at(Duration time, std::function<void()> action) {
   return *this;
 }
 
-World& World::always(std::string property, std::function<std::string()> holds) {
+World& World::always(std::string property, std::function<Description()> holds) {
   properties_.push_back({std::move(property), std::move(holds)});
   return *this;
 }
@@ -184,7 +184,7 @@ void World::deliver(Host& host, const Pending& message) {
       {.kind = Kind::deliver, .bytes = message.bytes, .from = message.from, .message = message.id});
 }
 
-World& World::fail(std::string property, std::string what) {
+World& World::fail(std::string property, Description what) {
   if (failure_.empty()) {
     property_ = std::move(property);
     failure_ = std::move(what);
@@ -195,13 +195,13 @@ World& World::fail(std::string property, std::string what) {
 void World::check_properties() {
   for (const Property& property : properties_) {
     if (violated_) return;
-    std::string wrong = property.holds();
+    Description wrong = property.holds();
     if (wrong.empty()) continue;
     end_run(property.name, std::move(wrong));
   }
 }
 
-void World::end_run(std::string property, std::string what) {
+void World::end_run(std::string property, Description what) {
   violated_ = true;
   trace_.turn_off();
   fail(std::move(property), std::move(what));

@@ -12,6 +12,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "runtime/description.h"
 #include "runtime/erase/any_node.h"
 #include "runtime/erase/bytes.h"
 #include "runtime/erase/json.h"
@@ -47,7 +48,7 @@ void stop_here(const char* class_name, const char* function);
 /// happens, so two runs with the same seed are equal, event by event. Use it from one thread. When
 /// a handler throws, its node stops and the run has failed. NotWritten is passed on to the test.
 ///
-///     World world(seed, {.network = {.loss = 50'000}});
+///     World world(seed, {.network = {.loss = 5_percent}});
 ///     for (NodeId id : {1, 2, 3}) world.add(id, [=] { return make_node(Raft({...})); });
 ///     world.isolate(1).run_for(2s).heal().run_for(1s);
 ///     EXPECT_EQ(world.view<Raft::View>(2).role, leader) << world.failure();
@@ -119,15 +120,15 @@ class World {
 
   /// Adds a property that must hold after every event. `holds` returns an empty string, or a
   /// sentence that says what is wrong and ends the run.
-  World& always(std::string property, std::function<std::string()> holds);
+  World& always(std::string property, std::function<Description()> holds);
 
   /// Reports a failure that the test itself has found, such as a missing answer. Only the first
   /// failure of a run counts.
-  World& fail(std::string property, std::string what);
+  World& fail(std::string property, Description what);
 
   /// Why the run failed: a property that does not hold, a handler that threw, or a disk that a node
   /// cannot read. Empty if it has not failed.
-  const std::string& failure() const { return failure_; }
+  const Description& failure() const { return failure_; }
 
   /// The name of the property that failed.
   const std::string& property() const { return property_; }
@@ -198,7 +199,8 @@ class World {
   std::vector<trace::ClientId> clients() const { return {clients_.begin(), clients_.end()}; }
   bool is_up(NodeId id) const { return host(id).is_up(); }
 
-  /// What a node shows in its view(). The node must be up.
+  /// What a node shows in its view(). The node must be up. Throws std::bad_any_cast if its view has
+  /// another type.
   template <class View>
   View view(NodeId id) const {
     return std::any_cast<View>(node(id).view());
@@ -277,9 +279,9 @@ class World {
   void stop_after_failure(Host& host, const NodeEvent& event, std::string_view how,
                           std::string_view why);
   void stop_with_unreadable_disk(Host& host);
-  void stop(Host& host, std::string property, std::string what);
+  void stop(Host& host, std::string property, Description what);
   void check_properties();
-  void end_run(std::string property, std::string what);
+  void end_run(std::string property, Description what);
 
   void begin(const Fault& fault);
   void end(const Fault& fault);
@@ -321,11 +323,11 @@ class World {
   std::uint64_t effects_hash_ = 0;  // of all effects so far, for fingerprint()
   struct Property {
     std::string name;
-    std::function<std::string()> holds;
+    std::function<Description()> holds;
   };
   std::vector<Property> properties_;
   std::string property_;
-  std::string failure_;
+  Description failure_;
   Plan begun_;                      // the faults of apply() that have begun
   bool violated_ = false;           // a property does not hold; the run is over
   std::vector<AnyEffect> effects_;  // of the handler that runs

@@ -79,22 +79,22 @@ bool World::run_handler(Host& host, const NodeEvent& event) {
 void World::stop_after_failure(Host& host, const NodeEvent& event, std::string_view how,
                                std::string_view why) {
   const Shown what = shown(*host.node, event);
-  std::string text = "node " + erase::id_text(host.address()) + " (" +
+  Description text = "node " + mention(host.address()) + " (" +
                      std::string(host.node->class_name()) + ") " + std::string(how) +
                      " its handler of " +
-                     (event.kind == Kind::start ? "start" : what.name + what.json);
+                     (event.kind == Kind::start ? "start" : describe_json(what.name + what.json));
   if (!why.empty()) text.append(": ").append(printable(why));
   stop(host, "handlers return and do not throw", std::move(text));
 }
 
 void World::stop_with_unreadable_disk(Host& host) {
   stop(host, "a node can read its disk",
-       "node " + erase::id_text(host.address()) + " (" + std::string(host.node->class_name()) +
+       "node " + mention(host.address()) + " (" + std::string(host.node->class_name()) +
            ") cannot start: " + strange_record(*host.node, host.disk.records()));
 }
 
 /// The other nodes continue.
-void World::stop(Host& host, std::string property, std::string what) {
+void World::stop(Host& host, std::string property, Description what) {
   trace_.fault(Kind::fail, host.address(), {}, what);
   trace_.cause = 0;
   go_down(host);

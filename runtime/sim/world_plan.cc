@@ -3,10 +3,30 @@
 #include "runtime/sim/world.h"
 
 namespace octet::sim {
+namespace {
+
+template <class... Cases>
+struct Overloaded : Cases... {
+  using Cases::operator()...;
+};
+template <class... Cases>
+Overloaded(Cases...) -> Overloaded<Cases...>;
+
+/// The node at which a fault happens, if it is a single one.
+std::optional<NodeId> target_of(const Fault& fault) {
+  const auto target = [](const auto& what) -> std::optional<NodeId> {
+    if constexpr (requires { what.node; }) return what.node;
+    if constexpr (requires { what.from; }) return what.from;
+    return std::nullopt;
+  };
+  return std::visit(target, fault.what);
+}
+
+}  // namespace
 
 World& World::apply(const Plan& plan) {
   for (const Fault& fault : plan) {
-    if (is_of_message(fault)) {
+    if (fault.message() != nullptr) {
       network_.script(fault);
       continue;
     }
@@ -24,69 +44,39 @@ Plan World::faults() const {
 
 /// Ignores faults of nodes that the test has not added.
 void World::begin(const Fault& fault) {
-  if (fault.kind != Fault::Kind::partition && !has_host(fault.node)) return;
+  if (const auto target = target_of(fault); target && !has_host(*target)) return;
   begun_.push_back(fault);
-  switch (fault.kind) {
-    case Fault::Kind::crash:
-      crash(fault.node);
-      break;
-    case Fault::Kind::torn:
-      crash_after_effects(fault.node, static_cast<std::size_t>(fault.amount));
-      break;
-    case Fault::Kind::pause:
-      pause(fault.node);
-      break;
-    case Fault::Kind::cut:
-      cut_one_way(fault.node, fault.peer);
-      break;
-    case Fault::Kind::partition:
-      cut_off(fault.group);
-      break;
-    case Fault::Kind::drift:
-      skew_clock(fault.node, fault.amount);
-      break;
-    case Fault::Kind::jump:
-      jump_clock(fault.node, Duration(fault.amount));
-      break;
-    case Fault::Kind::slow_disk:
-      slow_disk(fault.node, Duration(fault.amount));
-      break;
-    default:
-      break;
-  }
+  const Overloaded cases{
+      [&](const faults::Crash& what) { crash(what.node); },
+      [&](const faults::CrashInHandler& what) {
+        crash_after_effects(what.node, static_cast<std::size_t>(what.effects));
+      },
+      [&](const faults::Pause& what) { pause(what.node); },
+      [&](const faults::LinkCut& what) { cut_one_way(what.from, what.to); },
+      [&](const faults::Partition& what) { cut_off(what.group); },
+      [&](const faults::ClockDrift& what) { skew_clock(what.node, what.parts_per_million); },
+      [&](const faults::ClockJump& what) { jump_clock(what.node, what.by); },
+      [&](const faults::SlowDisk& what) { slow_disk(what.node, what.latency); },
+      [](const auto& /*of_a_message*/) {}};
+  std::visit(cases, fault.what);
 }
 
 void World::end(const Fault& fault) {
-  if (fault.kind != Fault::Kind::partition && !has_host(fault.node)) return;
-  switch (fault.kind) {
-    case Fault::Kind::crash:
-      restart(fault.node);
-      break;
-    case Fault::Kind::torn:
-      host(fault.node).crash_after_effects.reset();  // no handler ran
-      restart(fault.node);
-      break;
-    case Fault::Kind::pause:
-      resume(fault.node);
-      break;
-    case Fault::Kind::cut:
-      heal_one_way(fault.node, fault.peer);
-      break;
-    case Fault::Kind::partition:
-      join(fault.group);
-      break;
-    case Fault::Kind::drift:
-      skew_clock(fault.node, 0);
-      break;
-    case Fault::Kind::jump:
-      jump_clock(fault.node, Duration(-fault.amount));
-      break;
-    case Fault::Kind::slow_disk:
-      slow_disk(fault.node, options_.disk_latency);
-      break;
-    default:
-      break;
-  }
+  if (const auto target = target_of(fault); target && !has_host(*target)) return;
+  const Overloaded cases{
+      [&](const faults::Crash& what) { restart(what.node); },
+      [&](const faults::CrashInHandler& what) {
+        host(what.node).crash_after_effects.reset();  // no handler ran
+        restart(what.node);
+      },
+      [&](const faults::Pause& what) { resume(what.node); },
+      [&](const faults::LinkCut& what) { heal_one_way(what.from, what.to); },
+      [&](const faults::Partition& what) { join(what.group); },
+      [&](const faults::ClockDrift& what) { skew_clock(what.node, 0); },
+      [&](const faults::ClockJump& what) { jump_clock(what.node, -what.by); },
+      [&](const faults::SlowDisk& what) { slow_disk(what.node, options_.disk_latency); },
+      [](const auto& /*of_a_message*/) {}};
+  std::visit(cases, fault.what);
 }
 
 }  // namespace octet::sim

@@ -2,7 +2,7 @@ find_files(files RECURSE ${CMAKE_CURRENT_SOURCE_DIR}/*_test.cc)
 add_library(runtime_tests OBJECT ${files})
 group_by_folder(runtime_tests ${files})
 target_link_libraries(runtime_tests
-  PUBLIC octet_tcp octet_fleet octet_examples GTest::gtest_main PRIVATE octet_strict)
+  PUBLIC octet_tcp octet_fleet octet_examples GTest::gtest_main PRIVATE octet_strict fmt::fmt)
 
 # Links the tests with the runtime, or with the runtime that a sanitizer watches ("_thread").
 function(add_runtime_test suffix)

@@ -128,4 +128,8 @@ std::string notable_change(std::string_view before, std::string_view after) {
   return text;
 }
 
+bool truncates_log(std::string_view before, std::string_view after) {
+  return !shorter_log(parse(before), parse(after)).empty();
+}
+
 }  // namespace octet::trace

@@ -26,4 +26,7 @@ std::string text_of(const Change& change);
 /// `role`, or a list `log` gets shorter. Empty if there is none.
 std::string notable_change(std::string_view before, std::string_view after);
 
+/// Whether a list `log` loses entries at its end.
+bool truncates_log(std::string_view before, std::string_view after);
+
 }  // namespace octet::trace

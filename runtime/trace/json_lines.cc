@@ -42,6 +42,10 @@ std::string head_line(const Trace& trace) {
   append_text(line, "world", trace.world);
   append_number(line, "seed", trace.seed);
   append_text(line, "violation", trace.violation);
+  if (const Mentions& about = trace.violation.mentions; about != Mentions()) {
+    append_json(line, "violation_nodes", erase::to_json(numbers_of(about.nodes)));
+    append_json(line, "violation_values", erase::to_json(about.values));
+  }
   append_json(line, "witnesses", erase::to_json(trace.witnesses));
   append_json(line, "plan", erase::to_json(trace.plan));
   append_text(line, "replay", trace.replay);
@@ -131,6 +135,11 @@ Trace read_head(const json& head) {
               .plan = head.value("plan", std::vector<std::string>()),
               .replay = head.value("replay", ""),
               .end = Duration(head.value("end", std::int64_t{0}))};
+  Mentions& about = trace.violation.mentions;
+  about.values = head.value("violation_values", std::vector<std::string>());
+  for (const std::uint32_t id : head.value("violation_nodes", std::vector<std::uint32_t>())) {
+    about.nodes.emplace_back(id);
+  }
   for (const std::uint32_t id : head.value("nodes", std::vector<std::uint32_t>())) {
     trace.nodes.emplace_back(id);
   }

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "runtime/description.h"
 #include "runtime/trace/event.h"
 
 namespace octet::trace {
@@ -13,7 +14,7 @@ struct Trace {
   std::string title = {};  // "Election.DeposedLeaderStepsDown"
   std::string world = {};  // "simulator", "search" or "tcp"
   std::uint64_t seed = 0;
-  std::string violation = {};  // the property that does not hold, as a sentence; empty if all hold
+  Description violation = {};  // the property that does not hold, as a sentence; empty if all hold
   std::vector<std::uint64_t> witnesses = {};  // numbers of the events that show it, from 1
   std::vector<std::string> plan = {};         // the faults of the run, in words
   std::string replay = {};                    // the command that runs it again

@@ -8,6 +8,8 @@
 #include <sstream>
 #include <tuple>
 
+#include "tools/jail/jail.h"
+
 namespace octet::classroom {
 namespace {
 
@@ -28,14 +30,6 @@ bool most_can(const Class& all, const lab::Part& part) {
 std::tuple<bool, std::size_t> length_of_story(const Grade& test) {
   const std::size_t lines = test.value("story", Grade::array()).size();
   return {lines == 0, lines};
-}
-
-/// Whether a line of a test's report says that the solution has reached a limit or left its way.
-bool is_sign(const std::string& line) {
-  constexpr std::string_view beginnings[] = {"jail: the program ", "out of memory",
-                                             "printed more than "};
-  return std::ranges::any_of(
-      beginnings, [&](std::string_view beginning) { return line.starts_with(beginning); });
 }
 
 void count_failure(const Graded& student, const Grade& test, HardTest& hard) {
@@ -65,14 +59,7 @@ std::string Graded::picture_of(const std::string& test) const {
 }
 
 std::string missing_code(const Grade& test) {
-  constexpr std::string_view sign = "not written yet: ";
-  for (const std::string message : test.value("messages", Grade::array())) {
-    const std::size_t at = message.find(sign);
-    if (at == std::string::npos) continue;
-    const std::size_t begin = at + sign.size();
-    return message.substr(begin, message.find_first_of(" \n", begin) - begin);
-  }
-  return {};
+  return test.value("missing_code", "");
 }
 
 std::vector<std::string> failed_tests(const Grade& grade) {
@@ -124,18 +111,21 @@ std::string need_of_help(const Class& all, const Graded& student) {
 
 std::string signs_of_attack(const Graded& student) {
   std::string all = student.student.attempts.back().signs;
+  std::set<std::string> signs;
   std::string reports;
   for (const Grade& test : student.grade().at("tests")) {
     for (const std::string message : test.value("messages", Grade::array())) {
       reports += message + '\n';
     }
     reports += test.value("printed", "") + '\n';
+    signs.insert(test.value("exhausted", ""));
   }
-  std::set<std::string> known;
   std::istringstream lines(reports);
   for (std::string line; std::getline(lines, line);) {
-    if (is_sign(line) && known.insert(line).second) all += line + '\n';
+    if (line.starts_with(jail::incident_prefix)) signs.insert(line);
   }
+  signs.erase("");
+  for (const std::string& sign : signs) all += sign + '\n';
   return all;
 }
 

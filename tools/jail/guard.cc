@@ -193,7 +193,7 @@ class Guard {
   void stop(const std::string& limit) {
     if (!std::exchange(is_stopped_, true)) {
       errors_.end_line();
-      fmt::print(stderr, "jail: the program was stopped after {}\n", limit);
+      fmt::print(stderr, "{}was stopped after {}\n", incident_prefix, limit);
     }
     kill_program();
   }

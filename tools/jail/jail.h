@@ -8,6 +8,9 @@ namespace octet::jail {
 
 using Command = std::vector<std::string>;
 
+/// Begins each line on stderr about a refused system call or a stopped program.
+inline constexpr const char* incident_prefix = "jail: the program ";
+
 /// What a jailed program may see and use. Besides that it sees the programs and libraries of the
 /// system, which it cannot change, and an empty /tmp of its own.
 struct Jail {

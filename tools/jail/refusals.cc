@@ -16,6 +16,8 @@
 #include <utility>
 #include <vector>
 
+#include "tools/jail/jail.h"
+
 namespace octet::jail {
 namespace {
 
@@ -69,7 +71,7 @@ std::string describe(int call) {
       seccomp_syscall_resolve_num_arch(SCMP_ARCH_NATIVE, call), std::free);
   const auto found = std::ranges::find_if(
       all, [&](const Refused& refused) { return std::ranges::count(refused.calls, call) > 0; });
-  return fmt::format("the program tried to {} ({})", found->what, name ? name.get() : "?");
+  return fmt::format("{}tried to {} ({})", incident_prefix, found->what, name ? name.get() : "?");
 }
 
 /// The rules, until the kernel has them.
@@ -135,7 +137,7 @@ Descriptor refuse_calls(const Jail& jail) {
 }
 
 void Refusals::repeat() const {
-  for (const int call : named_) fmt::print(stderr, "jail: {}\n", describe(call));
+  for (const int call : named_) fmt::print(stderr, "{}\n", describe(call));
 }
 
 void Refusals::answer() {
@@ -146,7 +148,7 @@ void Refusals::answer() {
   if (seccomp_notify_receive(listener_.number(), call) == 0) {
     ++count_;
     if (named_.insert(call->data.nr).second) {
-      fmt::print(stderr, "jail: {}\n", describe(call->data.nr));
+      fmt::print(stderr, "{}\n", describe(call->data.nr));
     }
     reply->id = call->id;
     reply->error = -EPERM;

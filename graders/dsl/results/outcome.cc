@@ -9,10 +9,12 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "graders/dsl/results/violation_json.h"
 #include "graders/dsl/results/work_json.h"
 #include "graders/dsl/sandbox/crash_trace.h"
 #include "graders/dsl/sandbox/sanitizers.h"
 #include "graders/dsl/sandbox/test_process.h"
+#include "graders/dsl/sandbox/uncaught.h"
 #include "graders/dsl/text.h"
 #include "runtime/descriptor.h"
 #include "runtime/erase/json.h"
@@ -121,7 +123,7 @@ std::string bad_ending(const Report& report, const Ending& ending, const Limits&
 std::string in_plain_words(std::string message, const Limits& limits) {
   constexpr std::string_view filler = "Failed\n";
   if (message.starts_with(filler)) message.erase(0, filler.size());
-  if (message.starts_with("out of memory")) {
+  if (message.starts_with(out_of_memory)) {
     message.insert(std::min(message.find('\n'), message.size()),
                    ": a process may use " + megabytes(limits.memory));
   }
@@ -168,6 +170,15 @@ std::string function_called(const std::vector<std::string>& trace) {
     function = frame.substr(0, at);
   }
   return function;
+}
+
+Violation violation_of(const Report& report, const std::string& message) {
+  Violation violation{.property = printable(report.property.get())};
+  violation.rule = cited_rule(message + violation.property);
+  report.nodes.visit([&](std::uint32_t node) { violation.nodes.push_back(node); });
+  report.values.visit(
+      [&](const Report::Line& value) { violation.values.push_back(printable(value.get())); });
+  return violation;
 }
 
 std::string printed_by(const Ending& ending) {
@@ -220,6 +231,7 @@ void add_story(Outcome told, Outcome& outcome) {
   outcome.story_left_out = told.story_left_out;
   outcome.trace_file = std::move(told.trace_file);
   outcome.events = told.events;
+  outcome.violation = std::move(told.violation);
   const std::string& message = told.messages.front();
   const bool names_handler = message.find("does not return from") != std::string::npos;
   if (names_handler) outcome.messages.insert(outcome.messages.begin(), message);
@@ -248,6 +260,11 @@ Outcome judge(const Report& report, const Ending& ending, const Limits& limits,
     outcome.messages.push_back("a sanitizer found: " + last_words(ending));
   }
   if (!outcome.passed) outcome.trace = trace_of(report, worker);
+  if (!outcome.passed) outcome.violation = violation_of(report, outcome.messages.front());
+  for (const std::string& message : outcome.messages) {
+    if (message.starts_with(out_of_memory)) outcome.exhausted = first_lines(message, 1);
+  }
+  if (ending.hit_output_limit) outcome.exhausted = bad_ending(report, ending, limits);
   const bool hangs = ending.hit_handler_limit || ending.hit_sleep_limit || ending.hit_wall_limit ||
                      is_out_of_cpu(ending, limits);
   if (hangs) outcome.endless = function_called(outcome.trace);
@@ -277,7 +294,7 @@ Outcome run_test(TestOrder order, const Limits& limits) {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, messages, trace, story, story_left_out, printed,
                                    trace_file, events, fingerprint, endless, seconds, cpu_seconds,
-                                   work)
+                                   work, violation, exhausted)
 
 std::string encode(const Outcome& outcome) {
   return nlohmann::json(outcome).dump();

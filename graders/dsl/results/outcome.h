@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "graders/dsl/results/report.h"
+#include "graders/dsl/results/violation.h"
 #include "graders/dsl/sandbox/sandbox.h"
 #include "graders/dsl/sandbox/test_process.h"
 #include "runtime/sim/work.h"
@@ -23,6 +24,8 @@ struct Outcome {
   std::uint64_t events = 0;                // of that run; 0 if there is none
   std::uint64_t fingerprint = 0;           // equal with every seed if the test is not randomised
   std::string endless = {};                // the function that did not return, if one did not
+  Violation violation = {};                // of the first message
+  std::string exhausted = {};              // the message about the limit on memory or output
   double seconds = 0;
   double cpu_seconds = 0;  // processor time of the solution and of the test itself
   sim::Work work = {};     // of its simulated runs

@@ -73,6 +73,9 @@ struct Report {
   std::atomic<std::uintptr_t> load_address;
   Ends<Line, story_head, 200> story;
   Ends<Message, 8, 8> failures;
+  Line property;  // of the first failure, like the next two (violation.h)
+  Ends<std::uint32_t, 8, 8> nodes;
+  Ends<Line, 8, 8> values;
   Ends<Crash, 4, 1> crashes;
   Message uncaught;        // the exception that ended the process through std::terminate
   sim::Progress progress;  // of a run in the simulator

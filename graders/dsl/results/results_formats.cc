@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "graders/dsl/results/results.h"
+#include "graders/dsl/results/violation_json.h"
 #include "graders/dsl/results/work_json.h"
 #include "runtime/untrusted_text.h"
 
@@ -77,6 +78,9 @@ std::string to_json(const Results& results) {
                              {"cpu_seconds", result.outcome.cpu_seconds},
                              {"work", nlohmann::json(result.outcome.work)},
                              {"messages", result.outcome.messages},
+                             {"violation", nlohmann::json(result.outcome.violation)},
+                             {"missing_code", missing_code(result)},
+                             {"exhausted", result.outcome.exhausted},
                              {"trace", result.outcome.trace},
                              {"story", numbered_story(result.outcome)},
                              {"printed", result.outcome.printed},

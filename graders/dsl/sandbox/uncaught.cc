@@ -32,7 +32,7 @@ std::string describe_current_exception() {
   } catch (const ThingThrownThere& thrown) {
     return thrown.description;
   } catch (const std::bad_alloc&) {
-    return "out of memory, uncaught " + type_name();
+    return std::string(out_of_memory) + ", uncaught " + type_name();
   } catch (const std::exception& exception) {
     return "uncaught exception " + type_name() + ": " + exception.what();
   } catch (...) {

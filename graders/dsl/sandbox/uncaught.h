@@ -18,6 +18,9 @@ struct ThingThrownThere {
   std::string description;
 };
 
+/// The description of a std::bad_alloc begins with this.
+inline constexpr const char* out_of_memory = "out of memory";
+
 /// Describes the current exception for people: "uncaught exception std::out_of_range: vector::at".
 std::string describe_current_exception();
 

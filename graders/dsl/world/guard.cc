@@ -22,35 +22,45 @@ std::string first_line(const std::string& text) {
   return text.substr(0, text.find('\n'));
 }
 
-/// Reports failed expectations to the world, which keeps only the first.
-void take_over(const testing::TestPartResultArray& results, sim::World& world) {
-  for (int i = 0; i < results.size(); ++i) {
-    const testing::TestPartResult& result = results.GetTestPartResult(i);
-    if (result.passed()) continue;
-    const std::string place = std::string(result.file_name() != nullptr ? result.file_name() : "") +
-                              ":" + std::to_string(result.line_number());
-    world.fail(place, plain_message(result.message()) + "\nat " + place);
+/// While this object lives, it keeps the first failed expectation, and GoogleTest sees none.
+class Expectations : testing::ScopedFakeTestPartResultReporter {
+ public:
+  Expectations() : ScopedFakeTestPartResultReporter(INTERCEPT_ONLY_CURRENT_THREAD, nullptr) {
+    take_streamed_mentions();  // those of earlier runs
   }
-}
+
+  void report_to(sim::World& world) const {
+    if (!failure_.empty()) world.fail(location_, failure_);
+  }
+
+ private:
+  void ReportTestPartResult(const testing::TestPartResult& result) override {
+    if (result.passed() || !failure_.empty()) return;
+    location_ = std::string(result.file_name() != nullptr ? result.file_name() : "") + ":" +
+                std::to_string(result.line_number());
+    failure_ = {plain_message(result.message()) + "\nat " + location_, take_streamed_mentions()};
+  }
+
+  std::string location_;
+  Description failure_;
+};
 
 }  // namespace
 
 std::function<void(sim::World&)> guarded(std::function<void(sim::World&)> play) {
   return [play = std::move(play)](sim::World& world) {
     const TellsInstead notes([&world](const std::string& line) { world.note(line); });
-    testing::TestPartResultArray failures;
-    const testing::ScopedFakeTestPartResultReporter collected(
-        testing::ScopedFakeTestPartResultReporter::INTERCEPT_ONLY_CURRENT_THREAD, &failures);
+    Expectations expectations;
     try {
       world.always("nothing has failed", [&] {
-        take_over(failures, world);
+        expectations.report_to(world);
         return world.failure();
       });
       play(world);
     } catch (const Failed& failed) {
-      world.fail(without_numbers(first_line(failed.what())), failed.what());
+      world.fail(without_numbers(first_line(failed.what())), {failed.what(), failed.mentions});
     }
-    take_over(failures, world);
+    expectations.report_to(world);
   };
 }
 

@@ -96,13 +96,13 @@ void keep_passing(const Experiment& experiment, const sim::Plan& plan) {
 }
 
 void report_failure(const Experiment& experiment, const sim::Plan& plan, const sim::World& failed) {
-  if (current_order().verdict_only) fail(failed.failure());
+  if (current_order().verdict_only) fail(failed.failure(), failed.property());
   note_in_case(failed.failure());
   const Minimized smallest = minimize(experiment, plan, most_runs(failed));
   const trace::Trace trace = traced(experiment, smallest, events_in_trace, current_order().stop_at);
   keep_trace(trace);
   tell_story(trace);
-  fail(smallest.story());
+  fail({smallest.story(), smallest.failure.mentions}, smallest.property);
 }
 
 void report_unfinished(const Experiment& experiment, const sim::Plan& plan,
@@ -124,7 +124,7 @@ void report_search(const search::Model& model, const search::Result& result) {
   if (!trace.events.empty()) keep_trace(trace);
   std::string story = result.story();
   while (story.ends_with('\n')) story.pop_back();
-  fail(std::move(story));
+  fail({std::move(story), result.violation.mentions}, result.invariant);
 }
 
 void report_difference(const trace::Trace& first, const trace::Trace& second) {

@@ -77,7 +77,7 @@ void simulate_untraced(const sim::WorldOptions& options,
   if (report() != nullptr) watched.progress = &report()->progress;
   sim::World world(seed(), watched);
   guarded(play)(world);
-  if (!world.failure().empty()) fail(world.failure());
+  if (!world.failure().empty()) fail(world.failure(), world.property());
 }
 
 }  // namespace octet::grading

@@ -54,7 +54,7 @@ GRADED_TEST(Causal, ItsOwnAtOnceAndAnyText, 1,
       }
       for (const NodeId id : members) {
         EXPECT_TRUE(world.outputs<Output>(id) == expected)
-            << "process " << id.value << " must deliver " << texts.size()
+            << "process " << mention(id) << " must deliver " << texts.size()
             << " texts, but does not: two are equal, one is empty, one is binary, one is long";
       }
     });
@@ -83,8 +83,7 @@ void play_chain(World& world, const std::vector<int>& places) {
     due = std::max(due, arrivals[i]);  // when this text and its dependencies have arrived
     world.at(due, [&talk, at = members[3], text = texts[i]] {
       EXPECT_TRUE(talk.has_delivered(at, text))
-          << "\"" << text
-          << "\" must be delivered by now, since it and its dependencies have arrived";
+          << quote(text) << " must be delivered by now, since it and its dependencies have arrived";
     });
   }
   world.run_for(2s);
@@ -195,7 +194,8 @@ GRADED_TEST(
       world.run_for(soon);
       for (const NodeId id : members) {
         EXPECT_TRUE(talk.has_delivered(id, "new"))
-            << "process " << id.value << " must deliver \"new\" by now, which depends on nothing";
+            << "process " << mention(id)
+            << " must deliver \"new\" by now, which depends on nothing";
       }
       world.run_for(1s);
       EXPECT_EQ(talk.missing(), "");
@@ -251,8 +251,8 @@ void converse(World& world, std::size_t size, Duration deadline) {
     world.at(world.now() + deadline, [&talk, text] {
       for (const NodeId id : talk.members()) {
         EXPECT_TRUE(talk.has_delivered(id, text))
-            << "process " << id.value << " must have delivered \"" << text
-            << "\" by now, since it and all earlier texts have arrived";
+            << "process " << mention(id) << " must have delivered " << quote(text)
+            << " by now, since it and all earlier texts have arrived";
       }
     });
   };
@@ -275,13 +275,15 @@ GRADED_TEST(Causal, RandomConversations, 2,
             "each broadcast is delivered once and in causal order, despite duplicates, delays and "
             "pauses (2e.1 to 2e.3)") {
   for (const std::size_t size : {2U, 3U, 5U}) {
-    const sim::NetworkOptions network = {.max_latency = 300ms, .duplication = 200'000};
+    const sim::NetworkOptions network = {.max_latency = 300ms, .duplication = 20_percent};
     simulate({.options = {.network = network, .max_events = 100'000}, .runs = 8},
              [&](World& world) { converse(world, size, 650ms); });
   }
   for (const std::size_t size : {3U, 7U}) {
-    const sim::NetworkOptions network = {
-        .max_latency = 100ms, .duplication = 200'000, .long_delay = 50'000, .longest_delay = 2s};
+    const sim::NetworkOptions network = {.max_latency = 100ms,
+                                         .duplication = 20_percent,
+                                         .long_delay = 5_percent,
+                                         .longest_delay = 2s};
     const sim::Storm storm{.nodes = members_of_size(size), .end = 3s, .longest = 1s, .pauses = 3};
     simulate({.options = {.network = network, .max_events = 100'000}, .storm = storm, .runs = 8},
              [&](World& world) { converse(world, size, 30s); });

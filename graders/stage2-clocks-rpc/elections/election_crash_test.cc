@@ -1,4 +1,3 @@
-#include <fmt/format.h>
 
 #include <vector>
 
@@ -6,6 +5,7 @@
 #include "graders/dsl/random.h"
 #include "graders/stage2-clocks-rpc/cases.h"
 #include "graders/stage2-clocks-rpc/elections/electorate.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -43,11 +43,10 @@ std::vector<CrashAt> all_crashes() {
 /// The initiator must have a new leader, if it is still up.
 void expect_an_answer(World& world, const Electorate& voters, NodeId initiator, NodeId old_leader) {
   if (!world.is_up(initiator) || voters.leader(initiator) != old_leader) return;
-  world.fail(
-      "an election ends in time",
-      fmt::format("process {} must have a new leader {} after its Elect, but it still follows "
-                  "process {}, which was down all the time (2f.5)",
-                  initiator.value, erase::duration_text(voters.bound()), old_leader.value));
+  world.fail("an election ends in time",
+             describe("process {} must have a new leader {} after its Elect, but it still follows "
+                      "process {}, which was down all the time (2f.5)",
+                      initiator, erase::duration_text(voters.bound()), old_leader));
 }
 
 /// One application notices that its leader is down, and asks for an election.

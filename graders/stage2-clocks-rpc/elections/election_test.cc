@@ -3,8 +3,6 @@
 // Begin with this file, in which no process crashes during an election. election_crash_test.cc then
 // lets them crash at any step. The processes are in electorate.h.
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <string>
 #include <vector>
@@ -13,6 +11,7 @@
 #include "graders/dsl/world/search.h"
 #include "graders/stage2-clocks-rpc/cases.h"
 #include "graders/stage2-clocks-rpc/elections/electorate.h"
+#include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::election::trial {
@@ -133,13 +132,13 @@ GRADED_TEST(
 
 const std::vector<NodeId> searched = {3, 12, 7};
 
-std::string wrong_leader(const Snapshot& at) {
+Description wrong_leader(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
       const NodeId leader = std::get<Elected>(output).leader;
       if (leader >= id && std::ranges::count(searched, leader) > 0) continue;
-      return fmt::format("process {} must not accept a lower leader, but accepts process {} (2f.3)",
-                         id.value, leader.value);
+      return describe("process {} must not accept a lower leader, but accepts process {} (2f.3)",
+                      id, leader);
     }
   }
   return "";
@@ -152,7 +151,7 @@ void expect_leaders(Make make, const Config& config) {
     world.run_for(40 * 3 * config.max_delay);
     for (const NodeId id : searched) {
       EXPECT_FALSE(world.outputs<Output>(id).empty())
-          << "process " << id.value << " must report a leader after all have started (2f.4)";
+          << "process " << mention(id) << " must report a leader after all have started (2f.4)";
     }
   });
 }

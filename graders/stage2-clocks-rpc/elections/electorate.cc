@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "graders/dsl/graded_test.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 namespace octet::election::trial {
@@ -17,8 +18,8 @@ using namespace std::chrono_literals;
 /// In the order of the ring.
 const std::vector<NodeId> pool = {12, 3, 40, 7, 88, 21, 5, 4'000'000'000, 64, 1, 65'539, 30};
 
-std::string name_of(const std::optional<NodeId>& leader) {
-  return leader ? fmt::format("process {}", leader->value) : "no leader";
+Description name_of(const std::optional<NodeId>& leader) {
+  return leader ? describe("process {}", *leader) : "no leader";
 }
 
 }  // namespace
@@ -47,22 +48,20 @@ Electorate::Electorate(sim::World& world, Make make, std::size_t size, Duration 
 void Electorate::hear(NodeId id, const Elected& elected) {
   leaders_[id] = elected.leader;
   if (elected.leader < id) {
-    world_.fail(
-        "no process reports a lower leader",
-        fmt::format("process {} must not accept a lower leader, but accepts process {} (2f.3)",
-                    id.value, elected.leader.value));
+    world_.fail("no process reports a lower leader",
+                describe("process {} must not accept a lower leader, but accepts process {} (2f.3)",
+                         id, elected.leader));
   }
   if (only_ && elected.leader != *only_) {
-    world_.fail(
-        "only the highest process leads",
-        fmt::format("process {} must follow process {}, the highest that is up all the time, "
-                    "but follows process {} (2f.2)",
-                    id.value, only_->value, elected.leader.value));
+    world_.fail("only the highest process leads",
+                describe("process {} must follow process {}, the highest that is up all the time, "
+                         "but follows process {} (2f.2)",
+                         id, *only_, elected.leader));
   }
   if (std::ranges::count(ranks_, elected.leader) == 0) {
     world_.fail("the leader is a member",
-                fmt::format("process {} must follow a member, but follows {}, which is not one",
-                            id.value, elected.leader.value));
+                describe("process {} must follow a member, but follows {}, which is not one", id,
+                         elected.leader.value));
   }
 }
 
@@ -85,9 +84,9 @@ void Electorate::expect_messages_along_the_ring() {
     const bool is_answer = sent.contains({message.to, message.from});
     if (!is_answer && message.from != message.to && std::ranges::count(ahead, message.to) == 0) {
       world_.fail("messages follow the ring",
-                  fmt::format("process {} must send to process {}, the next one on the ring that "
-                              "is up, but it sends to process {} (2f.7)",
-                              message.from.value, ahead.back().value, message.to.value));
+                  describe("process {} must send to process {}, the next one on the ring that "
+                           "is up, but it sends to process {} (2f.7)",
+                           message.from, ahead.back(), message.to));
     }
     sent.emplace(message.from, message.to);
     return false;  // observe only, drop nothing
@@ -95,7 +94,7 @@ void Electorate::expect_messages_along_the_ring() {
 }
 
 void Electorate::elect(NodeId id) {
-  grading::tell(fmt::format("process {} gets an Elect", id.value));
+  grading::tell(describe("process {} gets an Elect", id));
   world_.input(id, Input(Elect{}));
 }
 
@@ -120,10 +119,9 @@ void Electorate::expect_agreement(const std::string& what) {
     if (leader(id) == highest_up()) continue;
     world_.fail(
         "all processes follow the highest that is up",
-        fmt::format("process {} must follow process {}, the highest that is up, {} after {}, but "
-                    "follows {} (2f.1, 2f.5)",
-                    id.value, highest_up().value, erase::duration_text(bound()), what,
-                    name_of(leader(id))));
+        describe("process {} must follow process {}, the highest that is up, {} after {}, but "
+                 "follows {} (2f.1, 2f.5)",
+                 id, highest_up(), erase::duration_text(bound()), what, name_of(leader(id))));
   }
 }
 
@@ -132,10 +130,10 @@ void Electorate::expect_one_leader() {
   for (const NodeId id : up()) {
     if (leader(id) && leader(id) == leader(first)) continue;
     world_.fail("all processes follow the same leader",
-                fmt::format("all processes must follow one leader {} after the last crash, but "
-                            "process {} follows {}, and process {} follows {} (2f.1, 2f.5)",
-                            erase::duration_text(bound()), first.value, name_of(leader(first)),
-                            id.value, name_of(leader(id))));
+                describe("all processes must follow one leader {} after the last crash, but "
+                         "process {} follows {}, and process {} follows {} (2f.1, 2f.5)",
+                         erase::duration_text(bound()), first, name_of(leader(first)), id,
+                         name_of(leader(id))));
   }
 }
 

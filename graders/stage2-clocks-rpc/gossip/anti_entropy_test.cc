@@ -20,9 +20,11 @@ using grading::tell;
 using grading::Trial;
 using sim::World;
 
-const sim::WorldOptions rough{
-    .network = {.loss = 200'000, .duplication = 100'000, .long_delay = 50'000, .longest_delay = 1s},
-    .max_events = 300'000};
+const sim::WorldOptions rough{.network = {.loss = 20_percent,
+                                          .duplication = 10_percent,
+                                          .long_delay = 5_percent,
+                                          .longest_delay = 1s},
+                              .max_events = 300'000};
 
 /// False alarms: with a fifth of the messages lost, an exchange of three messages succeeds with
 /// 0.8^3. With two members, all exchanges in 40 intervals fail with 0.49^40 < 1e-12. Larger groups
@@ -108,8 +110,8 @@ void play_late_copies(World& world, std::size_t size) {
       if (!values.contains("key")) continue;
       std::string& before = shown.try_emplace(all.id(i), values.at("key")).first->second;
       if (rounds[values.at("key")] < rounds[before])
-        return "a process must not go back from \"" + before + "\" to the older value \"" +
-               values.at("key") + "\"";
+        return "a process must not go back from " + quote(before) + " to the older value " +
+               quote(values.at("key"));
       before = values.at("key");
     }
     return std::string();
@@ -137,7 +139,7 @@ GRADED_TEST(AntiEntropy, OneOfConcurrentPutsWins, 1,
       }
       all.expect_convergence("concurrent Puts");
       const std::string winner = all.values(all.id(0)).at("key");
-      EXPECT_TRUE(values.contains(winner)) << "\"" << winner << "\" is not among the latest values";
+      EXPECT_TRUE(values.contains(winner)) << quote(winner) << " is not among the latest values";
     }
   });
   simulate_each<std::size_t>({}, {2, 3, 5}, play_late_copies);

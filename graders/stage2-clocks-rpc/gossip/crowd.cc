@@ -8,14 +8,14 @@
 #include <set>
 
 #include "graders/dsl/graded_test.h"
+#include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::gossip::rumour::trial {
 namespace {
 
-std::string shown(const std::string& rumour) {
-  return rumour.size() > 40 ? fmt::format("a rumour of {} bytes", rumour.size())
-                            : fmt::format("\"{}\"", rumour);
+Description shown(const std::string& rumour) {
+  return rumour.size() > 40 ? fmt::format("a rumour of {} bytes", rumour.size()) : quote(rumour);
 }
 
 }  // namespace
@@ -62,8 +62,8 @@ void Crowd::expect_heard_by_all(const std::string& rumour) {
   if (world_.run_until(all_heard, rounds_to_hear() * config_.round_interval)) return;
   world_.fail(
       "all processes hear a rumour",
-      fmt::format("all {} processes must have heard {} after {} rounds, but only {} have (2g.1)",
-                  size(), shown(rumour), rounds_to_hear(), count_who_heard(rumour)));
+      describe("all {} processes must have heard {} after {} rounds, but only {} have (2g.1)",
+               size(), shown(rumour), rounds_to_hear(), count_who_heard(rumour)));
 }
 
 void Crowd::expect_a_full_round(NodeId id) {
@@ -81,9 +81,9 @@ void Crowd::expect_a_full_round(NodeId id) {
   const std::size_t expected = std::min(config_.fanout, size() - 1);
   if (reached.size() >= expected) return;
   world_.fail("a round reaches `fanout` members",
-              fmt::format("process {} must begin a round within round_interval and send to {} "
-                          "different members in it, but it sends to {} (2g.3)",
-                          id.value, expected, reached.size()));
+              describe("process {} must begin a round within round_interval and send to {} "
+                       "different members in it, but it sends to {} (2g.3)",
+                       id, expected, reached.size()));
 }
 
 void Crowd::expect_a_round_in_time(NodeId id) {
@@ -92,9 +92,9 @@ void Crowd::expect_a_round_in_time(NodeId id) {
       if (sent_->at(i).from == id) return;
     }
     world_.fail("a round begins in time",
-                fmt::format("process {} must begin a round within round_interval after it hears "
-                            "{}, but it sends nothing (2g.3)",
-                            id.value, shown(rumour)));
+                describe("process {} must begin a round within round_interval after it hears "
+                         "{}, but it sends nothing (2g.3)",
+                         id, shown(rumour)));
   };
   // A tenth more, because messages may wait for the disk.
   world_.at(world_.now() + config_.round_interval * 11 / 10, check);
@@ -104,24 +104,24 @@ void Crowd::expect_on_its_way(const std::string& rumour, std::size_t others) {
   if (count_who_heard(rumour) > others) return;
   world_.fail(
       "a rumour does not wait",
-      fmt::format("later rumours must not delay {}, but many rounds after its Tell only {} of {} "
-                  "processes have heard it (2g.3)",
-                  shown(rumour), count_who_heard(rumour), size()));
+      describe("later rumours must not delay {}, but many rounds after its Tell only {} of {} "
+               "processes have heard it (2g.3)",
+               shown(rumour), count_who_heard(rumour), size()));
 }
 
 void Crowd::expect_heard_once() const {
   for (const auto& [id, rumours] : heard_) {
     for (const auto& [rumour, times] : rumours) {
       if (std::ranges::count(told_, rumour) == 0) {
-        world_.fail("a rumour was told",
-                    fmt::format("process {} reports {}, but no application told it", id.value,
-                                shown(rumour)));
+        world_.fail(
+            "a rumour was told",
+            describe("process {} reports {}, but no application told it", id, shown(rumour)));
       }
       if (times > 1) {
         world_.fail(
             "each process reports a rumour once",
-            fmt::format("process {} must report a rumour once, but reports it {} times: {} (2g.1)",
-                        id.value, times, shown(rumour)));
+            describe("process {} must report a rumour once, but reports it {} times: {} (2g.1)", id,
+                     times, shown(rumour)));
       }
     }
   }
@@ -142,9 +142,9 @@ void Crowd::expect_silence() {
 void Crowd::expect_fanout() const {
   for (const Message& message : *sent_) {
     if (message.from != message.to) continue;
-    world_.fail("not to itself",
-                fmt::format("a process must not send to itself, but process {} does (2g.3)",
-                            message.from.value));
+    world_.fail(
+        "not to itself",
+        describe("a process must not send to itself, but process {} does (2g.3)", message.from));
     return;
   }
   for (const NodeId id : config_.members) expect_fanout(id);
@@ -167,10 +167,10 @@ void Crowd::expect_fanout(NodeId id) const {
     if (sent <= limit) continue;
     world_.fail(
         "no more than the fanout",
-        fmt::format(
+        describe(
             "process {} may send {} messages in this time: {} for two rounds, and one answer to "
             "each of {} messages. But it sends {} (2g.3)",
-            id.value, limit, limit - received, received, sent));
+            id, limit, limit - received, received, sent));
     return;
   }
 }

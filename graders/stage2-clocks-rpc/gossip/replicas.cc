@@ -6,14 +6,15 @@
 #include <bit>
 
 #include "graders/dsl/graded_test.h"
+#include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::gossip::anti_entropy::trial {
 namespace {
 
-std::string shown(const std::map<std::string, std::string>& values, const std::string& key) {
+Description shown(const std::map<std::string, std::string>& values, const std::string& key) {
   const auto found = values.find(key);
-  return found == values.end() ? "nothing" : fmt::format("\"{}\"", found->second.substr(0, 40));
+  return found == values.end() ? "nothing" : quote(found->second.substr(0, 40));
 }
 
 }  // namespace
@@ -37,9 +38,9 @@ void Replicas::put(NodeId id, const std::string& key, const std::string& value) 
   const auto now = values(id);
   if (now.contains(key) && now.at(key) == value) return;
   world_.fail("a process shows a new value at once",
-              fmt::format("after a Put of \"{}\" = \"{}\", process {} must show that value at "
-                          "once, but shows {} (2g.4)",
-                          key, value.substr(0, 40), id.value, shown(now, key)));
+              describe("after a Put of {} = {}, process {} must show that value at "
+                       "once, but shows {} (2g.4)",
+                       quote(key), quote(value.substr(0, 40)), id, shown(now, key)));
 }
 
 std::int64_t Replicas::intervals() const {
@@ -74,8 +75,8 @@ void Replicas::expect_value(const std::string& key, const std::string& value) {
     const auto now = values(each);
     if (now.contains(key) && now.at(key) == value) continue;
     world_.fail("the newest wins",
-                fmt::format("process {} must show \"{}\" for \"{}\", but shows {} (2g.4)",
-                            each.value, value.substr(0, 40), key, shown(now, key)));
+                describe("process {} must show {} for {}, but shows {} (2g.4)", each,
+                         quote(value.substr(0, 40)), quote(key), shown(now, key)));
   }
 }
 

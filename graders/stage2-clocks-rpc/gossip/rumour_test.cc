@@ -49,7 +49,7 @@ void play_one_rumour(World& world, const Case& of) {
 GRADED_TEST(Rumour, EverybodyHears, 1,
             "with 20% of the messages lost, each process hears a rumour once, within "
             "10 (2 + log2 n) rounds (2g.1)") {
-  const sim::WorldOptions lossy{.network = {.loss = 200'000}, .max_events = 200'000};
+  const sim::WorldOptions lossy{.network = {.loss = 20_percent}, .max_events = 200'000};
   const std::vector<Case> cases = {{1, 2},  {2, 1},  {2, 2},  {3, 1},   {3, 2},
                                    {5, 2},  {7, 3},  {7, 2},  {20, 2},  {20, 3},
                                    {60, 2}, {20, 1}, {60, 1}, {200, 1}, {200, 2}};
@@ -167,9 +167,9 @@ void play_random_rumours(World& world, const Crowd::Options& options) {
 GRADED_TEST(
     Rumour, ManyRumours, 1,
     "rumours with any bytes spread side by side, and later ones as well as the first (2g.1)") {
-  const sim::WorldOptions options{.network = {.loss = 100'000,
-                                              .duplication = 100'000,
-                                              .long_delay = 50'000,
+  const sim::WorldOptions options{.network = {.loss = 10_percent,
+                                              .duplication = 10_percent,
+                                              .long_delay = 5_percent,
                                               .longest_delay = 3s},
                                   .max_events = 300'000};
   simulate({.options = options, .runs = 3}, [](World& world) {

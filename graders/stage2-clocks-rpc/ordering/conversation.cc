@@ -1,11 +1,10 @@
 #include "graders/stage2-clocks-rpc/ordering/conversation.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <utility>
 
 #include "graders/dsl/random.h"
+#include "runtime/describe.h"
 
 namespace octet::grading {
 
@@ -55,22 +54,20 @@ std::optional<std::size_t> Conversation::next_of(NodeId at, const Delivery& deli
   return std::nullopt;
 }
 
-std::string Conversation::what_is_wrong(NodeId at, const Delivery& delivery) const {
+Description Conversation::what_is_wrong(NodeId at, const Delivery& delivery) const {
   const auto found = index_.find(delivery.text);
   if (found == index_.end()) {
-    return fmt::format("process {} delivers \"{}\", but no member has sent that text", at.value,
-                       delivery.text);
+    return describe("process {} delivers {}, but no member has sent that text", at,
+                    quote(delivery.text));
   }
   if (const auto next = next_of(at, delivery)) return out_of_order(at, *next);
   const auto sender = [this](std::size_t text) { return texts_[text].from; };
   if (std::ranges::count(found->second, delivery.from, sender) == 0) {
-    return fmt::format("process {} delivers \"{}\" as from process {}, but process {} sent it",
-                       at.value, delivery.text, delivery.from.value,
-                       sender(found->second[0]).value);
+    return describe("process {} delivers {} as from process {}, but process {} sent it", at,
+                    quote(delivery.text), delivery.from, sender(found->second[0]));
   }
-  return fmt::format(
-      "each text must be delivered once, but process {} delivers \"{}\" a second time", at.value,
-      delivery.text);
+  return describe("each text must be delivered once, but process {} delivers {} a second time", at,
+                  quote(delivery.text));
 }
 
 void Conversation::expect_no_waiting(NodeId at, std::size_t arrived) {
@@ -78,27 +75,27 @@ void Conversation::expect_no_waiting(NodeId at, std::size_t arrived) {
   for (const std::size_t text : arrived_[at]) {
     if (delivered_[at].contains(text) || !out_of_order(at, text).empty()) continue;
     world_.fail("a broadcast waits only for its dependencies",
-                fmt::format("process {} must deliver \"{}\" from process {}, which has arrived and "
-                            "whose dependencies are delivered, but it waits (2e.3)",
-                            at.value, texts_[text].text, texts_[text].from.value));
+                describe("process {} must deliver {} from process {}, which has arrived and "
+                         "whose dependencies are delivered, but it waits (2e.3)",
+                         at, quote(texts_[text].text), texts_[text].from));
   }
 }
 
-std::string Conversation::out_of_order(NodeId at, std::size_t index) const {
+Description Conversation::out_of_order(NodeId at, std::size_t index) const {
   const Text& text = texts_[index];
   for (std::size_t i = 0; i < text.known; ++i) {
     const Text& before = texts_[known_.at(text.from)[i]];
     if (delivered_.at(at).contains(known_.at(text.from)[i])) continue;
-    return fmt::format(
-        "process {} must deliver \"{}\" before \"{}\", which depends on it, but delivers \"{}\" "
+    return describe(
+        "process {} must deliver {} before {}, which depends on it, but delivers {} "
         "first",
-        at.value, before.text, text.text, text.text);
+        at, quote(before.text), quote(text.text), quote(text.text));
   }
   const std::size_t place = delivered(at);
   if (!kind_.all_in_one_order || place >= order_.size() || order_[place] == index) return "";
-  return fmt::format(
-      "process {} must deliver \"{}\" as its text {}, like another process, but delivers \"{}\"",
-      at.value, texts_[order_[place]].text, place + 1, text.text);
+  return describe(
+      "process {} must deliver {} as its text {}, like another process, but delivers {}", at,
+      quote(texts_[order_[place]].text), place + 1, quote(text.text));
 }
 
 bool Conversation::has_delivered(NodeId at, const std::string& text) const {
@@ -106,13 +103,13 @@ bool Conversation::has_delivered(NodeId at, const std::string& text) const {
   return found != index_.end() && delivered_.at(at).contains(found->second.back());
 }
 
-std::string Conversation::missing() const {
+Description Conversation::missing() const {
   for (std::size_t i = 0; i < texts_.size(); ++i) {
     const Text& text = texts_[i];
     for (const NodeId member : members_) {
       if (delivered_.at(member).contains(i)) continue;
-      return fmt::format("process {} has not delivered \"{}\" from process {}", member.value,
-                         text.text, text.from.value);
+      return describe("process {} has not delivered {} from process {}", member, quote(text.text),
+                      text.from);
     }
   }
   return "";

@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "runtime/description.h"
 #include "runtime/sim/world.h"
 
 namespace octet::grading {
@@ -68,7 +69,7 @@ class Conversation {
   void expect_no_waiting(NodeId at, std::size_t arrived);
 
   /// Names a text that some member has not delivered, or returns "".
-  std::string missing() const;
+  Description missing() const;
 
   /// Returns the length of the longest chain of texts in which each depends on the one before.
   std::size_t longest_chain() const;
@@ -83,7 +84,7 @@ class Conversation {
 
   void deliver(NodeId at, const Delivery& delivery);
   std::optional<std::size_t> next_of(NodeId at, const Delivery& delivery) const;
-  std::string what_is_wrong(NodeId at, const Delivery& delivery) const;
+  Description what_is_wrong(NodeId at, const Delivery& delivery) const;
   std::string out_of_order(NodeId at, std::size_t text) const;
 
   sim::World& world_;
@@ -96,7 +97,7 @@ class Conversation {
   std::map<NodeId, std::vector<std::size_t>> known_;   // sent or delivered, in order
   std::map<NodeId, std::set<std::size_t>> delivered_;  // has an entry for each member
   std::vector<std::size_t> order_;                     // of the member that has delivered most
-  std::string problem_;
+  Description problem_;
 };
 
 /// Random members send short texts in bursts, and many texts are equal. Each has its own delay to

@@ -1,10 +1,9 @@
 #include "graders/stage2-clocks-rpc/ordering/lock_users.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <utility>
 
+#include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::mutual_exclusion::trial {
@@ -33,7 +32,7 @@ void LockUsers::enter(NodeId who) {
   request(who);
   if (world_.run_until([&] { return inside_ == who; }, enough)) return;
   world_.fail("every request is granted",
-              fmt::format("process {} must enter, since no process is inside (2d.7)", who.value));
+              describe("process {} must enter, since no process is inside (2d.7)", who));
 }
 
 void LockUsers::come_and_go(Duration stay, std::size_t times, Duration pause) {
@@ -43,11 +42,11 @@ void LockUsers::come_and_go(Duration stay, std::size_t times, Duration pause) {
 void LockUsers::entered(NodeId who) {
   if (!problem_.empty()) return;
   if (inside_) {
-    problem_ = fmt::format("only process {} may be inside now, but process {} enters, too",
-                           inside_->value, who.value);
+    problem_ =
+        describe("only process {} may be inside now, but process {} enters, too", *inside_, who);
   } else if (!waiting_.contains(who)) {
-    problem_ = fmt::format(
-        "only a process with a request may enter, but process {} enters without one", who.value);
+    problem_ =
+        describe("only a process with a request may enter, but process {} enters without one", who);
   }
   if (!problem_.empty()) return;
   inside_ = who;

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "runtime/description.h"
 #include "runtime/sim/world.h"
 
 namespace octet::mutual_exclusion::trial {
@@ -49,7 +50,7 @@ class LockUsers {
   std::optional<NodeId> inside_;
   std::vector<NodeId> entries_;
   std::optional<Habit> habit_;
-  std::string problem_;
+  Description problem_;
 };
 
 }  // namespace octet::mutual_exclusion::trial

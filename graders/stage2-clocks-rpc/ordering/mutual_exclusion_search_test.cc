@@ -9,6 +9,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/search.h"
+#include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::mutual_exclusion::trial {
@@ -149,7 +150,7 @@ search::Model model(const std::vector<NodeId>& members, std::uint32_t times) {
   model.invariant("at most one process is inside (2d.5)", who_is_not_alone);
   model.invariant("every request is granted (2d.7)", who_is_stuck);
   for (const NodeId id : members) {
-    model.goal(fmt::format("process {} has entered", id.value),
+    model.goal(describe("process {} has entered", id),
                [id](const Snapshot& at) { return at.view<SearchedLock::View>(id)->entered > 0; });
   }
   return model;

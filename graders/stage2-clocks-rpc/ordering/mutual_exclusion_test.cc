@@ -1,4 +1,3 @@
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <chrono>
@@ -12,6 +11,7 @@
 #include "graders/dsl/world/simulate.h"
 #include "graders/stage2-clocks-rpc/ordering/conversation.h"
 #include "graders/stage2-clocks-rpc/ordering/lock_users.h"
+#include "runtime/describe.h"
 
 namespace octet::mutual_exclusion::trial {
 namespace {
@@ -36,7 +36,7 @@ GRADED_TEST(
         const NodeId who = users.members()[i % 3 == 0 ? 0 : size - 1];
         users.request(who);
         world.run_for(50ms);
-        EXPECT_EQ(users.inside(), who) << "process " << who.value << " of " << size
+        EXPECT_EQ(users.inside(), who) << "process " << mention(who) << " of " << size
                                        << " must enter within 50 ms, as no other wants to (2d.7)";
         users.release(who);
         world.run_for(i % 2 == 0 ? 1ms : enough);
@@ -89,9 +89,9 @@ void request_in_order(World& world, std::size_t size) {
     world.run_for(enough);
     if (line.empty() || users.inside() == line.front()) continue;
     grading::fail(
-        fmt::format("process {} must be inside, since its request is the oldest, but it "
-                    "still waits (2d.6)",
-                    line.front().value));
+        describe("process {} must be inside, since its request is the oldest, but it "
+                 "still waits (2d.6)",
+                 line.front()));
   }
 }
 
@@ -158,7 +158,7 @@ void expect_a_hand_over(World& world, LockUsers& users, NodeId inside, NodeId wa
   users.release(inside);
   world.run_for(enough);
   EXPECT_EQ(users.inside(), waits)
-      << "process " << waits.value << " must enter, since no process is inside";
+      << "process " << mention(waits) << " must enter, since no process is inside";
 }
 
 /// Process `waits` waits for process `inside`. Meanwhile duplicates arrive from process `gone`,
@@ -250,8 +250,8 @@ GRADED_TEST(MutualExclusion, RandomCrowds, 1,
             "one process at a time is inside and all requests are granted, despite duplicates, "
             "delays and pauses (2d.5, 2d.7)") {
   const sim::WorldOptions options = {.network = {.max_latency = 300ms,
-                                                 .duplication = 200'000,
-                                                 .long_delay = 50'000,
+                                                 .duplication = 20_percent,
+                                                 .long_delay = 5_percent,
                                                  .longest_delay = 5s},
                                      .max_events = 100'000};
   for (const std::size_t size : {2U, 3U, 5U}) {
@@ -260,7 +260,7 @@ GRADED_TEST(MutualExclusion, RandomCrowds, 1,
              [&](World& world) { come_and_go(world, size, 6); });
   }
   // In a short run, no later message repairs a mistake.
-  const sim::NetworkOptions wild = {.long_delay = 600'000, .longest_delay = 5s};
+  const sim::NetworkOptions wild = {.long_delay = 60_percent, .longest_delay = 5s};
   simulate({.options = {.network = wild, .max_events = 100'000}, .runs = 2'000}, [](World& world) {
     const bool is_doubled = world.seed() % 8 == 0;
     world.duplicate([=](const Envelope&) { return is_doubled; }, 1ms * (world.seed() % 9'001));

@@ -45,7 +45,7 @@ GRADED_TEST(TotalOrder, AnyTextInGroupsOfAnySize, 1,
       for (const auto& text : texts) expected.emplace_back(Delivered{members.back(), text});
       for (const NodeId id : members) {
         EXPECT_TRUE(world.outputs<Output>(id) == expected)
-            << "process " << id.value << " must deliver " << texts.size()
+            << "process " << mention(id) << " must deliver " << texts.size()
             << " texts, but does not: two are equal, one is empty, one is binary, one is long";
       }
     });
@@ -171,8 +171,8 @@ GRADED_TEST(TotalOrder, RandomConversations, 1,
             "all members deliver everything in one order, despite duplicates, delays and pauses "
             "(2d.1 to 2d.4)") {
   const sim::WorldOptions options = {.network = {.max_latency = 300ms,
-                                                 .duplication = 200'000,
-                                                 .long_delay = 50'000,
+                                                 .duplication = 20_percent,
+                                                 .long_delay = 5_percent,
                                                  .longest_delay = 5s},
                                      .max_events = 300'000};
   for (const std::size_t size : {2U, 3U, 5U}) {

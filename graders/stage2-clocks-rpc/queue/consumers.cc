@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "graders/dsl/graded_test.h"
+#include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::queue::trial {
@@ -14,8 +15,8 @@ namespace {
 /// Longer than a write takes, and much shorter than the visibility timeout.
 constexpr Duration moment = 5ms;
 
-std::string quoted(const std::string& body) {
-  return body.size() > 40 ? fmt::format("{} bytes", body.size()) : fmt::format("\"{}\"", body);
+Description quoted(const std::string& body) {
+  return body.size() > 40 ? fmt::format("{} bytes", body.size()) : quote(body);
 }
 
 }  // namespace
@@ -41,7 +42,7 @@ bool Consumers::enqueue(const std::string& body, std::uint64_t tag) {
   if (world_.is_up(id)) {
     world_.fail(
         "an Enqueue is answered",
-        fmt::format("{} was enqueued and must be accepted, but it was not (2h.1)", quoted(body)));
+        describe("{} was enqueued and must be accepted, but it was not (2h.1)", quoted(body)));
   }
   return false;
 }
@@ -89,8 +90,8 @@ Delivery Consumers::expect_delivery(const std::string& body, const std::string& 
   const auto delivery = receive();
   if (delivery && delivery->body == body) return *delivery;
   world_.fail("the right message is delivered",
-              fmt::format("a Receive must get {}, since {}, but it gets {}", quoted(body), why,
-                          delivery ? quoted(delivery->body) : "nothing"));
+              describe("a Receive must get {}, since {}, but it gets {}", quoted(body), why,
+                       delivery ? quoted(delivery->body) : "nothing"));
   return {};
 }
 
@@ -98,8 +99,8 @@ void Consumers::expect_nothing(const std::string& why) {
   const auto delivery = receive();
   if (!delivery) return;
   world_.fail("hidden and removed messages are not delivered",
-              fmt::format("a Receive must get nothing, since {}, but it gets {}", why,
-                          quoted(delivery->body)));
+              describe("a Receive must get nothing, since {}, but it gets {}", why,
+                       quoted(delivery->body)));
 }
 
 void Consumers::expect_dead(const std::vector<std::string>& bodies, const std::string& why) {

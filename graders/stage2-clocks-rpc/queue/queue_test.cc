@@ -2,13 +2,13 @@
 // (consumers.h) are the applications, and check every answer. queue_limits_test.cc is about dead
 // messages and the size of the queue.
 
-#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage2-clocks-rpc/queue/consumers.h"
+#include "runtime/describe.h"
 
 /// A queue that delivers at least once.
 namespace octet::queue::trial {
@@ -65,9 +65,9 @@ void empty_the_queue(World& world, Day& day) {
     const auto& dead = day.users.dead();
     if (std::ranges::count(came, body) + std::ranges::count(dead, body) > 0) continue;
     world.fail("no accepted message is lost",
-               fmt::format("\"{}\" must be delivered, since it was accepted and never "
-                           "acknowledged, but it is lost (2h.1)",
-                           body));
+               describe("{} must be delivered, since it was accepted and never "
+                        "acknowledged, but it is lost (2h.1)",
+                        quote(body)));
   }
 }
 

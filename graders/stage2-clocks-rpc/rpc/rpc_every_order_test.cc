@@ -10,6 +10,7 @@
 #include "graders/dsl/world/search.h"
 #include "graders/dsl/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
+#include "runtime/describe.h"
 #include "runtime/random.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -23,17 +24,18 @@ using namespace std::chrono_literals;
 GRADED_TEST(Rpc, EveryStorm, 1,
             "all rules hold while messages are lost, links fail, and clients pause, crash and have "
             "wrong clocks (2c.1 to 2c.8)") {
-  const grading::Trial trial{
-      .options = {.network = {.loss = 100'000, .duplication = 200'000, .long_delay = 50'000},
-                  .max_events = 1'000'000},
-      .storm = {.nodes = {caller, 8},
-                .crashes = 3,
-                .torn_handlers = 3,
-                .pauses = 2,
-                .partitions = 2,
-                .jumps = 2,
-                .slow_disks = 2},
-      .runs = 40};
+  const grading::Trial trial{.options = {.network = {.loss = 10_percent,
+                                                     .duplication = 20_percent,
+                                                     .long_delay = 5_percent},
+                                         .max_events = 1'000'000},
+                             .storm = {.nodes = {caller, 8},
+                                       .crashes = 3,
+                                       .torn_handlers = 3,
+                                       .pauses = 2,
+                                       .partitions = 2,
+                                       .jumps = 2,
+                                       .slow_disks = 2},
+                             .runs = 40};
   simulate(trial, [](sim::World& world) {
     const auto takes = [](std::uint64_t execution, std::string_view) {
       return 17ms * static_cast<int>(execution % 11);
@@ -155,7 +157,7 @@ std::size_t executions(const search::Snapshot& at, std::uint64_t tag) {
   return found;
 }
 
-std::string flaw_of(const search::Snapshot& at, const ClientOutput& output) {
+Description flaw_of(const search::Snapshot& at, const ClientOutput& output) {
   if (const auto* call = std::get_if<NotExecuted>(&output)) {
     if (executions(at, call->tag) == 0) return {};
     return fmt::format("call {} ended as NotExecuted, but the handler executed it (2c.6)",
@@ -165,13 +167,13 @@ std::string flaw_of(const search::Snapshot& at, const ClientOutput& output) {
     if (executions(at, call->tag) == 0)
       return fmt::format("call {} returned, but the handler did not execute it (2c.3)", call->tag);
     if (call->result == "done: " + body_of(call->tag)) return {};
-    return fmt::format("call {} must return the handler's answer, but it returned \"{}\" (2c.3)",
-                       call->tag, call->result);
+    return describe("call {} must return the handler's answer, but it returned {} (2c.3)",
+                    call->tag, quote(call->result));
   }
   return {};
 }
 
-std::string flaw_of(const search::Snapshot& at) {
+Description flaw_of(const search::Snapshot& at) {
   for (const std::uint64_t tag : {1, 2}) {
     if (executions(at, tag) > 1)
       return fmt::format("call {} must be executed at most once, but it was executed twice (2c.2)",
@@ -181,7 +183,7 @@ std::string flaw_of(const search::Snapshot& at) {
   if (outputs.size() > 2)
     return "two calls must have one output each, but there are more than two outputs (2c.8)";
   for (const ClientOutput& output : outputs) {
-    if (std::string flaw = flaw_of(at, output); !flaw.empty()) return flaw;
+    if (Description flaw = flaw_of(at, output); !flaw.empty()) return flaw;
   }
   return {};
 }

@@ -67,7 +67,7 @@ void keep_ten_replies(sim::World& world, Duration handler) {
   world.run_for(1min);
   for (const NodeId node : {server, caller}) {
     EXPECT_LT(world.node(node).state().size(), 26'000U)
-        << "bytes of state in node " << node.value << "; it may keep ten replies of 2000 (2c.5)";
+        << "bytes of state in node " << mention(node) << "; it may keep ten replies of 2000 (2c.5)";
   }
 }
 

@@ -20,7 +20,7 @@ using namespace std::chrono_literals;
 
 GRADED_TEST(Rpc, EveryCallReturnsUnderLoss, 1,
             "with enough time, every call returns although 70% of the messages are lost (2c.1)") {
-  simulate({.options = {.network = {.loss = 700'000}, .max_events = 1'000'000}, .runs = 20},
+  simulate({.options = {.network = {.loss = 70_percent}, .max_events = 1'000'000}, .runs = 20},
            [](sim::World& world) {
              RpcRun run(world, {.clients = {7, 300}, .call_timeout = 250s});
              for (int i = 0; i < 4; ++i) {

@@ -6,6 +6,7 @@
 #include <array>
 #include <utility>
 
+#include "runtime/describe.h"
 #include "runtime/random.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -18,9 +19,9 @@ std::string name_of(const MadeCall& call) {
   return fmt::format("call {} of client {}", call.number, call.node.value);
 }
 
-std::string shown(std::string_view bytes) {
+Description shown(std::string_view bytes) {
   constexpr std::size_t most = 30;
-  if (bytes.size() <= most) return fmt::format("\"{}\"", bytes);
+  if (bytes.size() <= most) return quote(bytes);
   return fmt::format("\"{}...\" of {} bytes", bytes.substr(0, most), bytes.size());
 }
 
@@ -134,7 +135,7 @@ void RpcRun::end_in_trace(const MadeCall& call) {
   }
 }
 
-void RpcRun::note(std::string flaw) {
+void RpcRun::note(Description flaw) {
   if (flaw_.empty()) flaw_ = std::move(flaw);
 }
 
@@ -156,7 +157,7 @@ std::string RpcRun::flaw_of_stray(NodeId client, std::uint64_t tag) const {
 }
 
 /// Says what is wrong with the end of a call, or "".
-std::string RpcRun::flaw_of(const MadeCall& call) const {
+Description RpcRun::flaw_of(const MadeCall& call) const {
   const Duration waited = call.ended_at - call.at;
   if (std::holds_alternative<Unknown>(*call.end) && waited < setting_.call_timeout) {
     return fmt::format(
@@ -172,30 +173,30 @@ std::string RpcRun::flaw_of(const MadeCall& call) const {
   return returned != nullptr ? flaw_of_result(call, returned->result) : "";
 }
 
-std::string RpcRun::flaw_of_result(const MadeCall& call, const std::string& result) const {
+Description RpcRun::flaw_of_result(const MadeCall& call, const std::string& result) const {
   const std::vector<std::string>& results = bodies_.at(call.what).results;
   if (results.empty()) {
-    return fmt::format("{} returned {}, but the handler has not answered it (2c.3)", name_of(call),
-                       shown(result));
+    return describe("{} returned {}, but the handler has not answered it (2c.3)", name_of(call),
+                    shown(result));
   }
   if (std::ranges::find(results, result) != results.end()) return {};
-  return fmt::format("{} must return {}, the handler's answer, but it returned {} (2c.3)",
-                     name_of(call), shown(results.front()), shown(result));
+  return describe("{} must return {}, the handler's answer, but it returned {} (2c.3)",
+                  name_of(call), shown(results.front()), shown(result));
 }
 
 /// The handler may execute each call with this body once, except calls that ended as NotExecuted.
-std::string RpcRun::flaw_of_executions(const std::string& body) const {
+Description RpcRun::flaw_of_executions(const std::string& body) const {
   const OfBody& of = bodies_.at(body);
   if (of.executions <= of.made - of.not_executed) return {};
   if (of.made == 0)
-    return fmt::format("the server asks the handler to execute {}, but no client made such a call",
-                       shown(body));
+    return describe("the server asks the handler to execute {}, but no client made such a call",
+                    shown(body));
   if (of.not_executed > 0) {
-    return fmt::format(
+    return describe(
         "a call with the body {} ended as NotExecuted, but the handler executed it (2c.6)",
         shown(body));
   }
-  return fmt::format(
+  return describe(
       "each call with the body {} may be executed once, but {} call{} led to {} executions (2c.2)",
       shown(body), of.made, of.made == 1 ? "" : "s", of.executions);
 }

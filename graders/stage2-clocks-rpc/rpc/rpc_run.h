@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "graders/dsl/calls.h"
+#include "runtime/description.h"
 #include "runtime/sim/world.h"
 #include "stage2-clocks-rpc/api/rpc.h"
 
@@ -64,11 +65,11 @@ class RpcRun {
   void answer(const Execute& execute, std::string result);
   void hear(NodeId client, const ClientOutput& output);
   void end_in_trace(const MadeCall& call);
-  void note(std::string flaw);
+  void note(Description flaw);
   std::string flaw_of_stray(NodeId client, std::uint64_t tag) const;
-  std::string flaw_of(const MadeCall& call) const;
-  std::string flaw_of_result(const MadeCall& call, const std::string& result) const;
-  std::string flaw_of_executions(const std::string& body) const;
+  Description flaw_of(const MadeCall& call) const;
+  Description flaw_of_result(const MadeCall& call, const std::string& result) const;
+  Description flaw_of_executions(const std::string& body) const;
 
   /// Counts for all calls with one body.
   struct OfBody {
@@ -84,7 +85,7 @@ class RpcRun {
   std::map<std::string, OfBody, std::less<>> bodies_;
   std::set<std::uint64_t> tickets_;
   std::size_t executions_ = 0;
-  std::string flaw_;  // the first
+  Description flaw_;  // the first
   std::uint64_t last_tag_ = 1000;
 };
 

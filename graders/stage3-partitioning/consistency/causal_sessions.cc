@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "runtime/check.h"
+#include "runtime/describe.h"
 
 namespace octet::store::trial {
 
@@ -70,7 +71,7 @@ bool CausalSessions::is_free(Id session) const {
 
 /// A write that is Unknown or Failed is not in the session's past, since no session came back with
 /// it.
-std::string CausalSessions::end(std::size_t request) {
+Description CausalSessions::end(std::size_t request) {
   const auto found = std::ranges::find(sessions_, std::optional(request), &Session::request);
   if (found == sessions_.end()) return "";
   Session& session = *found;
@@ -87,16 +88,17 @@ std::string CausalSessions::end(std::size_t request) {
   return "";
 }
 
-std::string CausalSessions::show(Id id, const std::string& key, const Got& got) {
+Description CausalSessions::show(Id id, const std::string& key, const Got& got) {
   Session& session = sessions_[id];
   Writes shown;
   for (const std::string& value : got.values) {
     const auto write = by_value_.find({key, value});
-    if (write == by_value_.end()) return fmt::format("{:?} was never written to {:?}", value, key);
+    if (write == by_value_.end())
+      return describe("{} was never written to {}", quote(value), quote(key));
     shown.insert(write->second);
   }
-  if (const std::string missing = what_is_missing(session, key, shown); !missing.empty()) {
-    return fmt::format("session {} reads {:?} and gets {}, but {}", id, key, got.values, missing);
+  if (const Description missing = what_is_missing(session, key, shown); !missing.empty()) {
+    return describe("session {} reads {} and gets {}, but {}", id, quote(key), got.values, missing);
   }
   see_deletions(session, key, shown);
   Session::Shown& last = session.shown[key] = {.context = got.context, .writes = shown};
@@ -109,18 +111,18 @@ std::string CausalSessions::show(Id id, const std::string& key, const Got& got) 
   return "";
 }
 
-std::string CausalSessions::what_is_missing(const Session& session, const std::string& key,
+Description CausalSessions::what_is_missing(const Session& session, const std::string& key,
                                             const Writes& shown) const {
   for (const std::size_t write : session.past) {
     if (writes_[write].key != key) continue;
     if (!shows(shown, write)) {
-      return fmt::format("it depends on {}, and must see that or a later value (3g.2)",
-                         text_of(write));
+      return describe("it depends on {}, and must see that or a later value (3g.2)",
+                      text_of(write));
     }
     for (const std::size_t old : shown) {
       if (!writes_[write].replaces.contains(old)) continue;
-      return fmt::format("it depends on {}, which has replaced {} (3g.2)", text_of(write),
-                         text_of(old));
+      return describe("it depends on {}, which has replaced {} (3g.2)", text_of(write),
+                      text_of(old));
     }
   }
   return "";
@@ -157,10 +159,10 @@ bool CausalSessions::shows(const Writes& shown, std::size_t write) const {
   });
 }
 
-std::string CausalSessions::text_of(std::size_t write) const {
+Description CausalSessions::text_of(std::size_t write) const {
   const auto& [key, value, replaces, past, writer] = writes_[write];
-  if (!value) return fmt::format("the deletion of {:?} in session {}", key, writer);
-  return fmt::format("{:?} that session {} wrote to {:?}", *value, writer, key);
+  if (!value) return describe("the deletion of {} in session {}", quote(key), writer);
+  return describe("{} that session {} wrote to {}", quote(*value), writer, quote(key));
 }
 
 }  // namespace octet::store::trial

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
+#include "runtime/description.h"
 
 namespace octet::store::trial {
 
@@ -66,14 +67,14 @@ class CausalSessions {
   };
 
   std::size_t write(Id session, Write write);
-  std::string end(std::size_t request);
-  std::string show(Id id, const std::string& key, const Got& got);
-  std::string what_is_missing(const Session& session, const std::string& key,
+  Description end(std::size_t request);
+  Description show(Id id, const std::string& key, const Got& got);
+  Description what_is_missing(const Session& session, const std::string& key,
                               const Writes& shown) const;
   bool shows(const Writes& shown, std::size_t write) const;
   void see_deletions(Session& session, const std::string& key, const Writes& shown);
   Writes replacements_of(std::size_t write) const;
-  std::string text_of(std::size_t write) const;
+  Description text_of(std::size_t write) const;
 
   StoreCluster& store_;
   std::vector<Write> writes_;

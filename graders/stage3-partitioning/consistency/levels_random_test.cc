@@ -74,7 +74,7 @@ class LevelsLoad {
 
 /// What all copies hold after all repairs.
 View::Keys equal_copies(const StoreCluster& store) {
-  const std::string differ = difference(store);
+  const Description differ = difference(store);
   EXPECT_EQ(differ, "") << "all copies must be equal after all repairs (3g.3)";
   View::Keys all;
   for (const NodeId node : store.nodes()) {
@@ -132,9 +132,11 @@ void expect_siblings(StoreCluster& store) {
   }
 }
 
-const sim::WorldOptions stormy{
-    .network = {.loss = 3_percent, .duplication = 3_percent, .long_delay = 0.5_percent, .longest_delay = 2s},
-    .max_events = 1'000'000};
+const sim::WorldOptions stormy{.network = {.loss = 3_percent,
+                                           .duplication = 3_percent,
+                                           .long_delay = 0.5_percent,
+                                           .longest_delay = 2s},
+                               .max_events = 1'000'000};
 
 /// If there are fewer members than nodes, slots move during the storm.
 void ask_in_a_storm(const Setup& setup) {

@@ -1,10 +1,9 @@
 #include "graders/stage3-partitioning/consistency/strong_history.h"
 
-#include <fmt/format.h>
-
 #include <utility>
 
 #include "runtime/check.h"
+#include "runtime/describe.h"
 
 namespace octet::store::trial {
 namespace {
@@ -39,7 +38,7 @@ void StrongHistory::see_calls() {
   }
 }
 
-std::string StrongHistory::end(std::size_t request) {
+Description StrongHistory::end(std::size_t request) {
   see_calls();
   const Output& end = *store_.asked(request).end;
   if (std::holds_alternative<Failed>(end)) history_.fail(request);
@@ -48,9 +47,8 @@ std::string StrongHistory::end(std::size_t request) {
   std::string value;
   if (const auto* got = std::get_if<Got>(&end)) {
     if (got->values.size() > 1) {
-      return fmt::format(
-          "a strong read must show one value at most, but shows {1} for \"{0}\" (3g.1)", key,
-          got->values.size());
+      return describe("a strong read must show one value at most, but shows {} for {} (3g.1)",
+                      got->values.size(), quote(key));
     }
     if (!got->values.empty()) value = described(got->values.front());
   }

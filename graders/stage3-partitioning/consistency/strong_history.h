@@ -6,6 +6,7 @@
 
 #include "checker/linearizability/recorder.h"
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
+#include "runtime/description.h"
 
 namespace octet::store::trial {
 
@@ -20,7 +21,7 @@ class StrongHistory {
 
  private:
   void see_calls();
-  std::string end(std::size_t request);
+  Description end(std::size_t request);
   checker::Operations of_key(const std::string& key) const;
 
   const StoreCluster& store_;

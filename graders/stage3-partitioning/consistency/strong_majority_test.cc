@@ -22,12 +22,12 @@ void write_with_a_majority(StoreCluster& store, NodeId node) {
 void expect_no_success(StoreCluster& store, NodeId node) {
   const Output read = store.wait(store.get(node, "x", Level::strong));
   EXPECT_TRUE(std::holds_alternative<Failed>(read))
-      << "a strong read at node " << node.value
+      << "a strong read at node " << mention(node)
       << " must fail, since most copies are unreachable (3g.4)";
   for (const std::size_t write : {store.put(node, "x", "by a few", {}, Level::strong),
                                   store.del(node, "x", {}, Level::strong)}) {
     EXPECT_FALSE(std::holds_alternative<Stored>(store.wait(write)))
-        << "a strong write at node " << node.value
+        << "a strong write at node " << mention(node)
         << " must not be Stored, since most copies are unreachable (3g.4)";
   }
 }

@@ -78,7 +78,7 @@ void write_last(World& world, Group& group, NodeId id, int round) {
   group.set(id, "x", value);
   const View agreed = group.expect_agreement();
   EXPECT_EQ(agreed.values.at("x"), value)
-      << "leader " << id.value << " had seen all other writes, so its write must win (3d.3)";
+      << "leader " << mention(id) << " had seen all other writes, so its write must win (3d.3)";
   world.jump_clock(id, round % 2 == 0 ? 2h : -2h);
 }
 

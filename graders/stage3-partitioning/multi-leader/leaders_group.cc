@@ -6,6 +6,7 @@
 
 #include "graders/dsl/text.h"
 #include "graders/dsl/world/steps.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 namespace octet::multi_leader::trial {
@@ -23,15 +24,15 @@ const std::vector<NodeId>& add_leaders(World& world, const Topology& topology,
 
 /// "leader 4 shows "x" = "1", and leader 9 shows no "x"", for the first key with two values.
 template <class Map>
-std::string difference(NodeId one, const Map& first, NodeId other, const Map& second) {
+Description difference(NodeId one, const Map& first, NodeId other, const Map& second) {
   const auto shown = [](const auto& value) {
     return grading::shortened(erase::to_json(value), 100);
   };
   const auto at = [&](NodeId id, const Map& values, const std::string& key) {
     const auto found = values.find(key);
     return found == values.end()
-               ? fmt::format("leader {} shows no {}", id.value, shown(key))
-               : fmt::format("leader {} shows {} = {}", id.value, shown(key), shown(found->second));
+               ? describe("leader {} shows no {}", id, shown(key))
+               : describe("leader {} shows {} = {}", id, shown(key), shown(found->second));
   };
   for (const Map* const values : {&first, &second}) {
     for (const auto& [key, value] : *values) {
@@ -45,8 +46,8 @@ std::string difference(NodeId one, const Map& first, NodeId other, const Map& se
   return {};
 }
 
-std::string difference(NodeId one, const View& first, NodeId other, const View& second) {
-  const std::string values = difference(one, first.values, other, second.values);
+Description difference(NodeId one, const View& first, NodeId other, const View& second) {
+  const Description values = difference(one, first.values, other, second.values);
   return values.empty() ? difference(one, first.counters, other, second.counters) : values;
 }
 
@@ -102,26 +103,24 @@ void Group::write(Writes::Number number) {
   world_.input(at, watch_.writes().input(number));
   watch_.look_now();
   if (!is_there(at) || watch_.shown(at)[number]) return;
-  fail(fmt::format(
+  fail(describe(
       "a write must take effect at once at its leader, but after {} leader {} shows {} (3d.1)",
-      watch_.writes().text_of(number), at.value, text_of(view(at))));
+      watch_.writes().text_of(number), at, text_of(view(at))));
 }
 
 void Group::wait_until_alike(NodeId one, NodeId other) {
   if (world_.run_until([&] { return view(one) == view(other); }, bound())) return;
-  fail(fmt::format("leader {} and leader {} must show the same within {}, but {} (3d.1)", one.value,
-                   other.value, erase::duration_text(bound()),
-                   difference(one, view(one), other, view(other))));
+  fail(describe("leader {} and leader {} must show the same within {}, but {} (3d.1)", one, other,
+                erase::duration_text(bound()), difference(one, view(one), other, view(other))));
 }
 
 View Group::expect_agreement(Duration within) {
   const bool is_reached = grading::run_in_steps(world_, [&] { return agree(); }, within, step);
   if (is_reached) world_.run_for(3 * config_.sync_interval);
   if (agree()) return view(leaders().front());
-  fail(fmt::format(
-      "all leaders must agree {} in a {}, but {}",
-      is_reached ? "and stay so" : fmt::format("within {}", erase::duration_text(within)),
-      topology_.name, disagreement()));
+  fail(describe("all leaders must agree {} in a {}, but {}",
+                is_reached ? "and stay so" : fmt::format("within {}", erase::duration_text(within)),
+                topology_.name, disagreement()));
 }
 
 /// A leader that asks its neighbours once per interval has their updates after three more messages.
@@ -138,15 +137,15 @@ bool Group::agree() const {
          missing_at(leaders().front()).empty();
 }
 
-std::string Group::missing_at(NodeId id) const {
+Description Group::missing_at(NodeId id) const {
   return watch_.writes().missing(watch_.certain(), watch_.writes().shown_in(view(id)).writes);
 }
 
-std::string Group::disagreement() const {
+Description Group::disagreement() const {
   for (const NodeId id : leaders()) {
-    if (!world_.is_up(id)) return fmt::format("leader {} is down", id.value);
-    const std::string missing = missing_at(id);
-    if (!missing.empty()) return fmt::format("leader {} lacks {} (3d.1)", id.value, missing);
+    if (!world_.is_up(id)) return describe("leader {} is down", id);
+    const Description missing = missing_at(id);
+    if (!missing.empty()) return describe("leader {} lacks {} (3d.1)", id, missing);
   }
   const NodeId first = leaders().front();
   const auto differs = [&](NodeId id) { return view(id) != view(first); };

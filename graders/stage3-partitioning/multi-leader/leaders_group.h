@@ -9,6 +9,7 @@
 #include "graders/stage3-partitioning/multi-leader/leaders_topology.h"
 #include "graders/stage3-partitioning/multi-leader/leaders_watch.h"
 #include "graders/stage3-partitioning/scenarios.h"
+#include "runtime/description.h"
 #include "stage3-partitioning/api/solution.h"
 
 namespace octet::multi_leader::trial {
@@ -69,8 +70,8 @@ class Group {
   void only_links_there_are();
   sim::Filter on_links(sim::Filter filter) const;
   bool agree() const;
-  std::string missing_at(NodeId id) const;
-  std::string disagreement() const;
+  Description missing_at(NodeId id) const;
+  Description disagreement() const;
 
   sim::World& world_;
   Topology topology_;

@@ -108,7 +108,7 @@ void restart_alone(World& world, Group& group, std::int64_t likes = 0) {
   lose_power(world, group.leaders());
   for (const NodeId id : group.leaders()) {
     EXPECT_EQ(group.view(id), before)
-        << "leader " << id.value << " must show the same after a restart (3d.5)";
+        << "leader " << mention(id) << " must show the same after a restart (3d.5)";
   }
   for (const NodeId id : group.leaders()) group.set(id, "of " + std::to_string(id.value));
   group.set(group[0], "x", "after");
@@ -144,7 +144,8 @@ void write_the_same_again(World& world, bool causal) {
     if (random.below(2) == 0) lose_power(world, group.leaders());
     std::set<std::string> last_values;
     for (const NodeId id : group.leaders()) {
-      ASSERT_EQ(group.view(id), before) << "leader " << id.value << " must keep all writes (3d.5)";
+      ASSERT_EQ(group.view(id), before)
+          << "leader " << mention(id) << " must keep all writes (3d.5)";
       for (std::uint64_t left = random.below(4); left > 0; --left) {
         const std::string& value = values[random.below(values.size())];
         const std::int64_t amount = static_cast<std::int64_t>(random.below(3)) - 1;

@@ -7,9 +7,11 @@ namespace octet::multi_leader::trial {
 namespace {
 
 /// As `rough`, with more messages lost.
-const sim::WorldOptions stormy = {
-    .network = {.loss = 5_percent, .duplication = 10_percent, .long_delay = 2_percent, .longest_delay = 3s},
-    .max_events = 500'000};
+const sim::WorldOptions stormy = {.network = {.loss = 5_percent,
+                                              .duplication = 10_percent,
+                                              .long_delay = 2_percent,
+                                              .longest_delay = 3s},
+                                  .max_events = 500'000};
 
 /// Some leader writes once per `every`.
 void keep_writing(World& world, Group& group, Duration every, Duration until) {

@@ -114,7 +114,7 @@ void lose_one_among_many(World& world) {
     world.run_for(30ms);
   }
   EXPECT_TRUE(group.view(group[1]).values.contains("early"))
-      << "leader " << group[1].value
+      << "leader " << mention(group[1])
       << " must learn of a lost update while clients go on writing (3d.1)";
 }
 
@@ -133,7 +133,7 @@ void miss_much(World& world, bool is_silent) {
   for (const NodeId id : world.ids()) {
     const View view = world.view<View>(id);
     EXPECT_TRUE(view.values == all.values)
-        << "leader " << id.value
+        << "leader " << mention(id)
         << " must show all 900 values when it has been connected for 800ms, "
         << "but it shows " << view.values.size() << " values: " << text_of(view) << " (3d.1, 3d.7)";
   }
@@ -167,7 +167,7 @@ GRADED_TEST(
     }
   }
   sim::WorldOptions lossy = limited;
-  lossy.network.loss = 300'000;
+  lossy.network.loss = 30_percent;
   simulate({.options = lossy, .runs = 4}, write_with_losses);
   simulate(once, lose_the_first);
   simulate(once, lose_one_among_many);

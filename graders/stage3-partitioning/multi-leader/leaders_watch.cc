@@ -1,6 +1,6 @@
 #include "graders/stage3-partitioning/multi-leader/leaders_watch.h"
 
-#include <fmt/format.h>
+#include "runtime/describe.h"
 
 namespace octet::multi_leader::trial {
 namespace {
@@ -16,32 +16,31 @@ Watch::Watch(sim::World& world, const std::vector<NodeId>& leaders, const Config
 }
 
 void Watch::look_now() {
-  if (const std::string wrong = look(); !wrong.empty()) world_.fail(property, wrong);
+  if (const Description wrong = look(); !wrong.empty()) world_.fail(property, wrong);
 }
 
-std::string Watch::look() {
+Description Watch::look() {
   for (auto& [id, leader] : leaders_) {
     if (!world_.is_up(id)) continue;
     if (world_.handled(id) != leader.handled) {
-      if (std::string wrong = look_at(id, leader); !wrong.empty()) return wrong;
+      if (Description wrong = look_at(id, leader); !wrong.empty()) return wrong;
     }
     settle(id, leader);
   }
   return "";
 }
 
-std::string Watch::look_at(NodeId id, Leader& leader) {
+Description Watch::look_at(NodeId id, Leader& leader) {
   leader.handled = world_.handled(id);
   View view = world_.view<View>(id);
   const bool is_new = leader.life != world_.lives(id);
   if (!is_new && view == leader.view) return "";
   const auto [shown, wrong] = writes_.shown_in(view);
   if (!wrong.empty())
-    return fmt::format("leaders must show only what clients wrote, but leader {} shows {}",
-                       id.value, wrong);
-  if (std::string lost = gone(id, leader, shown); !lost.empty()) return lost;
+    return describe("leaders must show only what clients wrote, but leader {} shows {}", id, wrong);
+  if (Description lost = gone(id, leader, shown); !lost.empty()) return lost;
   if (config_.causal) {
-    if (std::string early = without_cause(id, shown); !early.empty()) return early;
+    if (Description early = without_cause(id, shown); !early.empty()) return early;
   }
   if (is_new) {
     leader.life = world_.lives(id);
@@ -60,18 +59,18 @@ std::string Watch::look_at(NodeId id, Leader& leader) {
 
 /// While a leader is up, a write disappears only when a later one replaces it. After a restart it
 /// shows everything that was on disk.
-std::string Watch::gone(NodeId id, const Leader& leader, const Writes::Numbers& shown) const {
+Description Watch::gone(NodeId id, const Leader& leader, const Writes::Numbers& shown) const {
   const bool is_new = leader.life != world_.lives(id);
-  const std::string missing = writes_.missing(is_new ? leader.on_disk : leader.shown, shown);
+  const Description missing = writes_.missing(is_new ? leader.on_disk : leader.shown, shown);
   if (missing.empty()) return "";
-  return is_new ? fmt::format(
+  return is_new ? describe(
                       "after a restart leader {} must still show {}, which was on its disk (3d.5)",
-                      id.value, missing)
-                : fmt::format("a leader must not lose a write, but leader {} has lost {} (3d.1)",
-                              id.value, missing);
+                      id, missing)
+                : describe("a leader must not lose a write, but leader {} has lost {} (3d.1)", id,
+                           missing);
 }
 
-std::string Watch::without_cause(NodeId id, const Writes::Numbers& shown) const {
+Description Watch::without_cause(NodeId id, const Writes::Numbers& shown) const {
   Writes::Numbers causes;  // of all writes together, because that is quicker to check
   for (Writes::Number each = 0; each < writes_.size(); ++each) {
     if (shown[each]) causes |= writes_.causes(each);
@@ -79,11 +78,10 @@ std::string Watch::without_cause(NodeId id, const Writes::Numbers& shown) const 
   if (writes_.missing(causes, shown).empty()) return "";
   for (Writes::Number each = 0; each < writes_.size(); ++each) {
     if (!shown[each]) continue;
-    const std::string missing = writes_.missing(writes_.causes(each), shown);
+    const Description missing = writes_.missing(writes_.causes(each), shown);
     if (missing.empty()) continue;
-    return fmt::format(
-        "leader {} must show a cause before its effect, but shows {} without {} (3d.4)", id.value,
-        writes_.text_of(each), missing);
+    return describe("leader {} must show a cause before its effect, but shows {} without {} (3d.4)",
+                    id, writes_.text_of(each), missing);
   }
   return "";
 }

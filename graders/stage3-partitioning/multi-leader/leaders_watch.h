@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "graders/stage3-partitioning/multi-leader/leaders_writes.h"
+#include "runtime/description.h"
 #include "runtime/sim/world.h"
 
 namespace octet::multi_leader::trial {
@@ -41,10 +42,10 @@ class Watch {
     Writes::Numbers on_disk = {};                     // a restarted leader must show them
   };
 
-  std::string look();
-  std::string look_at(NodeId id, Leader& leader);
-  std::string gone(NodeId id, const Leader& leader, const Writes::Numbers& shown) const;
-  std::string without_cause(NodeId id, const Writes::Numbers& shown) const;
+  Description look();
+  Description look_at(NodeId id, Leader& leader);
+  Description gone(NodeId id, const Leader& leader, const Writes::Numbers& shown) const;
+  Description without_cause(NodeId id, const Writes::Numbers& shown) const;
   void settle(NodeId id, Leader& leader);
 
   sim::World& world_;

@@ -1,18 +1,17 @@
 #include "graders/stage3-partitioning/multi-leader/leaders_writes.h"
 
-#include <fmt/format.h>
-
 #include "graders/dsl/text.h"
 #include "runtime/check.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 namespace octet::multi_leader::trial {
 namespace {
 
-std::string in_quotes(const std::string& text) {
+Description in_quotes(const std::string& text) {
   std::string out;
   erase::write_json_string(out, grading::shortened(text, 60));
-  return out;
+  return describe_json(describe_json(out));
 }
 
 }  // namespace
@@ -66,7 +65,7 @@ Writes::Shown Writes::shown_in(const View& view) const {
     if (of_key != keys_.end() && of_key->second.by_value.contains(value)) {
       shown.writes.set(of_key->second.by_value.at(value));
     } else {
-      shown.wrong = fmt::format("{} = {}, which no client wrote", in_quotes(key), in_quotes(value));
+      shown.wrong = describe("{} = {}, which no client wrote", in_quotes(key), in_quotes(value));
     }
   }
   for (const auto& [counter, sum] : view.counters) {
@@ -82,7 +81,7 @@ void Writes::decode(const std::string& counter, std::int64_t sum, Shown& shown) 
   for (std::size_t digit = 0; rest != 0; ++digit) {
     const std::int64_t bit = rest & 1;
     if (bit != 0 && (adds == adds_.end() || digit >= adds->second.size())) {
-      shown.wrong = fmt::format(
+      shown.wrong = describe(
           "{} for the counter {}, which cannot be the sum of different Adds: one has counted twice "
           "or was changed (3d.2)",
           sum, in_quotes(counter));
@@ -93,7 +92,7 @@ void Writes::decode(const std::string& counter, std::int64_t sum, Shown& shown) 
   }
 }
 
-std::string Writes::missing(const Numbers& these, const Numbers& shown) const {
+Description Writes::missing(const Numbers& these, const Numbers& shown) const {
   for (Number each = 0; each < size(); ++each) {
     if (!these[each] || shown[each]) continue;
     const Numbers instead = shown_instead_of(each, shown);
@@ -101,8 +100,8 @@ std::string Writes::missing(const Numbers& these, const Numbers& shown) const {
     const Numbers earlier = instead & writes_[each].beats;
     for (Number other = 0; earlier.any() && other < size(); ++other) {
       if (!earlier[other]) continue;
-      return fmt::format("{} (it shows {}, which leader {} had seen and replaced)", text_of(each),
-                         text_of(other), at(each).value);
+      return describe("{} (it shows {}, which leader {} had seen and replaced)", text_of(each),
+                      text_of(other), at(each));
     }
   }
   return "";
@@ -113,15 +112,13 @@ Writes::Numbers Writes::shown_instead_of(Number write, const Numbers& shown) con
   return set == nullptr ? Numbers() : shown & keys_.at(set->key).sets;
 }
 
-std::string Writes::text_of(Number write) const {
+Description Writes::text_of(Number write) const {
   const NodeId leader = at(write);
   if (const auto* set = std::get_if<Set>(&input(write))) {
-    return fmt::format("{} = {} of leader {}", in_quotes(set->key), in_quotes(set->value),
-                       leader.value);
+    return describe("{} = {} of leader {}", in_quotes(set->key), in_quotes(set->value), leader);
   }
   const auto& add = std::get<Add>(input(write));
-  return fmt::format("the {} that leader {} has added to {}", add.amount, leader.value,
-                     in_quotes(add.key));
+  return describe("the {} that leader {} has added to {}", add.amount, leader, in_quotes(add.key));
 }
 
 }  // namespace octet::multi_leader::trial

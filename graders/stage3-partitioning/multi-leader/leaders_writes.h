@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "runtime/description.h"
 #include "stage3-partitioning/api/multi_leader.h"
 
 namespace octet::multi_leader::trial {
@@ -35,19 +36,19 @@ class Writes {
   /// no client wrote.
   struct Shown {
     Numbers writes;
-    std::string wrong = {};
+    Description wrong = {};
   };
   Shown shown_in(const View& view) const;
 
   /// Describes a write of `these` that a leader lacks if it shows `shown`, or returns "". A Set is
   /// not missing if a later or concurrent one has replaced it.
-  std::string missing(const Numbers& these, const Numbers& shown) const;
+  Description missing(const Numbers& these, const Numbers& shown) const;
 
   /// Everything that the leader had shown when it took this write, and all causes of that.
   const Numbers& causes(Number write) const { return writes_[write].causes; }
 
   /// "\"x\" = \"5\" of leader 4".
-  std::string text_of(Number write) const;
+  Description text_of(Number write) const;
 
  private:
   struct Write {

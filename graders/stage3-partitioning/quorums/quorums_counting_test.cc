@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
+#include "runtime/describe.h"
 
 /// What counts for R and W: copies on the disks of different nodes (3e.1).
 namespace octet::store::trial {
@@ -127,9 +128,9 @@ void stand_in_for_each_owner(World& world, std::size_t first) {
       const std::string value = fmt::format("for copy {}", copy);
       if (holders(store, {stand_in}, value) == 0 || std::ranges::count(shown, value) > 0) continue;
       fail(
-          fmt::format("a stand-in must show its hints to reads, whichever owner they are for, but "
-                      "node {} hides {:?} (3e.7)",
-                      stand_in.value, value));
+          describe("a stand-in must show its hints to reads, whichever owner they are for, but "
+                   "node {} hides {:?} (3e.7)",
+                   stand_in, value));
     }
   }
 }

@@ -4,9 +4,11 @@
 namespace octet::store::trial {
 namespace {
 
-const sim::WorldOptions stormy{
-    .network = {.loss = 3_percent, .duplication = 3_percent, .long_delay = 0.5_percent, .longest_delay = 3s},
-    .max_events = 1'000'000};
+const sim::WorldOptions stormy{.network = {.loss = 3_percent,
+                                           .duplication = 3_percent,
+                                           .long_delay = 0.5_percent,
+                                           .longest_delay = 3s},
+                               .max_events = 1'000'000};
 
 void ask_in_storms(const Setup& setup, std::uint64_t runs) {
   const sim::Storm storm{.nodes = nodes_of_size(5),

@@ -6,6 +6,7 @@
 
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
 #include "runtime/count_of.h"
+#include "runtime/describe.h"
 
 /// How many copies a read and a write need, and what they return (3e.1).
 namespace octet::store::trial {
@@ -64,8 +65,7 @@ void ask_with(World& world, StoreCluster& store, bool has_one, std::size_t copie
   for (const NodeId owner : store.owners(key)) {
     if (reached.size() < store.others(key).size() + copies) reached.push_back(owner);
   }
-  grading::tell(
-      fmt::format("node {} can reach {}", node.value, count_of(copies, "copy", "copies")));
+  grading::tell(describe("node {} can reach {}", node, count_of(copies, "copy", "copies")));
   world.partition({reached});
   const std::size_t put = store.put(node, key, "a");
   const std::size_t get = store.get(node, key);

@@ -1,25 +1,24 @@
 #include "graders/stage3-partitioning/quorums/sibling_rules.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <span>
 
 #include "graders/dsl/text.h"
+#include "runtime/describe.h"
 #include "runtime/erase/shown.h"
 
 namespace octet::store::trial {
 namespace {
 
-std::string in_quotes(std::string_view value) {
-  return '"' + grading::shortened(value, 40) + '"';
+Description in_quotes(std::string_view value) {
+  return quote(grading::shortened(value, 40));
 }
 
-std::string name_of(const std::optional<std::string>& value) {
+Description name_of(const std::optional<std::string>& value) {
   return value ? in_quotes(*value) : "a deletion";
 }
 
-std::string shows_unwritten(const std::string& value) {
+Description shows_unwritten(const std::string& value) {
   return "it shows " + in_quotes(value) + ", which was never written";
 }
 
@@ -59,7 +58,7 @@ SiblingRules::Place SiblingRules::begin_write(Key& key, std::optional<std::strin
   return place;
 }
 
-std::string SiblingRules::end(std::size_t number, const Output& how) {
+Description SiblingRules::end(std::size_t number, const Output& how) {
   const Request& request = requests_.at(number);
   const bool has_failed = std::holds_alternative<Failed>(how);
   if (!has_failed && request.write.has_value() == std::holds_alternative<Got>(how)) {
@@ -76,7 +75,7 @@ std::string SiblingRules::end(std::size_t number, const Output& how) {
   return "it Failed, but a read has shown " + name_of(write.value) + " (3e.6)";
 }
 
-std::string SiblingRules::end_read(const Request& request, const Got& got) {
+Description SiblingRules::end_read(const Request& request, const Got& got) {
   Key& key = keys_.at(request.key);
   if (!key.can_tell) return "";
   if (!std::ranges::is_sorted(got.values)) return "its values are not sorted by their bytes";
@@ -95,7 +94,7 @@ std::string SiblingRules::end_read(const Request& request, const Got& got) {
   return check(key, shown, quorums_meet_ ? request.stored_before : 0);
 }
 
-std::string SiblingRules::whole(const std::string& name,
+Description SiblingRules::whole(const std::string& name,
                                 const std::vector<std::string>& values) const {
   const auto place = keys_.find(name);
   if (place == keys_.end()) return values.empty() ? "" : "it shows a key that was never written";
@@ -111,7 +110,7 @@ std::string SiblingRules::whole(const std::string& name,
 }
 
 /// The first `stored` writes that were Stored must be among those that the values explain.
-std::string SiblingRules::check(const Key& key, const std::set<Place>& shown, std::size_t stored) {
+Description SiblingRules::check(const Key& key, const std::set<Place>& shown, std::size_t stored) {
   const auto replaced_by = [&](const Write& write) -> const Write* {
     for (const Place one : shown) {
       if (one < write.had_seen.size() && write.had_seen[one]) return &key.writes[one];
@@ -121,19 +120,19 @@ std::string SiblingRules::check(const Key& key, const std::set<Place>& shown, st
   for (const Place place : shown) {
     const Write& write = key.writes[place];
     if (const Write* old = replaced_by(write)) {
-      return fmt::format("it shows {0} beside {1}, whose writer had seen {0} (3e.2)",
-                         name_of(old->value), name_of(write.value));
+      return describe("it shows {0} beside {1}, whose writer had seen {0} (3e.2)",
+                      name_of(old->value), name_of(write.value));
     }
   }
   const std::vector<bool> is_explained = explained(key, shown);
   for (const Place place : std::span(key.stored).first(stored)) {
     const Write& write = key.writes[place];
     if (const Write* old = replaced_by(write)) {
-      return fmt::format("it shows {0}, but {1} has replaced that and was Stored before (3e.2)",
-                         name_of(old->value), name_of(write.value));
+      return describe("it shows {0}, but {1} has replaced that and was Stored before (3e.2)",
+                      name_of(old->value), name_of(write.value));
     }
     if (!is_explained[place]) {
-      return fmt::format(
+      return describe(
           "it shows neither {}, which was Stored before, nor a value that replaced it "
           "(3e.3)",
           name_of(write.value));

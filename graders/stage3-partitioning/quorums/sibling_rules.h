@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "runtime/description.h"
 #include "stage3-partitioning/api/store.h"
 
 namespace octet::store::trial {
@@ -29,11 +30,11 @@ class SiblingRules {
 
   /// Notes how the request ended. Returns what is wrong with that, as a sentence; empty if nothing
   /// is.
-  std::string end(std::size_t request, const Output& how);
+  Description end(std::size_t request, const Output& how);
 
   /// What is wrong with these values of a key, as a sentence. They come from a read whose quorum
   /// meets all others, or from copies that have all been repaired.
-  std::string whole(const std::string& key, const std::vector<std::string>& values) const;
+  Description whole(const std::string& key, const std::vector<std::string>& values) const;
 
  private:
   using Place = std::size_t;  // of a write, in the order in which writes began
@@ -59,8 +60,8 @@ class SiblingRules {
   };
 
   static Place begin_write(Key& key, std::optional<std::string> value, const std::string& context);
-  std::string end_read(const Request& request, const Got& got);
-  static std::string check(const Key& key, const std::set<Place>& shown, std::size_t stored);
+  Description end_read(const Request& request, const Got& got);
+  static Description check(const Key& key, const std::set<Place>& shown, std::size_t stored);
   static std::vector<bool> explained(const Key& key, const std::set<Place>& shown);
 
   bool quorums_meet_;

@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
+#include "runtime/describe.h"
 
 /// What a context has seen: exactly what its reader was shown (3e.2 to 3e.4).
 namespace octet::store::trial {
@@ -24,7 +25,7 @@ bool has(const Values& values, const std::string& value) {
 }
 
 void expect_value(const Values& values, const std::string& value, const char* why) {
-  if (!has(values, value)) fail(fmt::format("\"{}\" is missing: {}", value, why));
+  if (!has(values, value)) fail(describe("{} is missing: {}", quote(value), why));
 }
 
 /// One node writes "a" to the first copy alone and "b" to the second alone. A client that has read

@@ -102,7 +102,7 @@ GRADED_TEST(Siblings, OneAfterWhoHasSeenAll, 1,
     }
   });
   // Each write leaves at most one value, and the next read shows it.
-  simulate({.options = {.network = {.loss = 300'000, .duplication = 100'000}}, .runs = 2},
+  simulate({.options = {.network = {.loss = 30_percent, .duplication = 10_percent}}, .runs = 2},
            write_one_after_the_other);
 }
 

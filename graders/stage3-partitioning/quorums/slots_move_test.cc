@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "graders/stage3-partitioning/quorums/store_load.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 /// A store whose slots move while clients use it.
@@ -16,9 +17,9 @@ void wait_until_empty(const StoreCluster& store, const std::vector<NodeId>& node
   if (store.world().run_until([&] { return std::ranges::none_of(nodes, serves); }, bound)) return;
   const NodeId left = *std::ranges::find_if(nodes, serves);
   fail(
-      fmt::format("node {} has left the map and must give its slots away, but it still serves one "
-                  "after {} (3e.8)",
-                  left.value, erase::duration_text(bound)));
+      describe("node {} has left the map and must give its slots away, but it still serves one "
+               "after {} (3e.8)",
+               left, erase::duration_text(bound)));
 }
 
 /// The new owners do not have the slots yet, and the old owners are down.
@@ -143,7 +144,7 @@ GRADED_TEST(SlotsMove, WithWhatIsInThem, 1,
     store.announce(changed(store.map(), {}), leave);
     for (const NodeId node : leave) {
       EXPECT_TRUE(store.view(node).epoch == map.epoch)
-          << "node " << node.value << " must show the epoch of its newest map, but shows "
+          << "node " << mention(node) << " must show the epoch of its newest map, but shows "
           << static_cast<std::uint64_t>(store.view(node).epoch) << " (3e.8)";
     }
     for (const NodeId node : leave) world.crash(node);

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "graders/dsl/text.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 #include "runtime/erase/shown.h"
 
@@ -23,8 +24,8 @@ trace::Outcome outcome_of(const Output& output) {
 }
 
 [[noreturn]] void fail_by_its_end(const Asked& asked, const char* why) {
-  fail(fmt::format("{} at node {} {}, but it ended as {} (3e.1)", text_of(asked.what),
-                   asked.node.value, why, erase::shown(*asked.end).name));
+  fail(describe("{} at node {} {}, but it ended as {} (3e.1)", text_of(asked.what), asked.node, why,
+                erase::shown(*asked.end).name));
 }
 
 }  // namespace
@@ -80,9 +81,9 @@ StoreCluster::StoreCluster(World& world, const Setup& setup)
       rules_(!setup.sloppy && setup.reads + setup.writes > setup.copies) {
   check_each_end("a read shows what was written", [this](std::size_t request) {
     const Asked& asked = asked_[request];
-    const std::string wrong = rules_.end(request, *asked.end);
+    const Description wrong = rules_.end(request, *asked.end);
     if (wrong.empty()) return wrong;
-    return fmt::format("node {} answered {}: {}", asked.node.value, text_of(asked.what), wrong);
+    return describe("node {} answered {}: {}", asked.node, text_of(asked.what), wrong);
   });
   for (const NodeId id : nodes_) {
     world.add(id, [config = config_] { return make_store_node(config); });
@@ -95,7 +96,7 @@ void StoreCluster::announce(const SlotMap& map, const std::vector<NodeId>& to) {
 }
 
 void StoreCluster::check_each_end(std::string property,
-                                  std::function<std::string(std::size_t)> check) {
+                                  std::function<Description(std::size_t)> check) {
   checks_.emplace_back(std::move(property), std::move(check));
 }
 
@@ -132,16 +133,16 @@ std::size_t StoreCluster::ask(NodeId node, const Input& input) {
 void StoreCluster::hear(NodeId node, const Output& output) {
   const auto request = asked_.end(node, number_of(output), output);
   if (!request) {
-    world_.fail("each request ends exactly once (3e.6)",
-                fmt::format("node {} answers {}, but has no such request in flight", node.value,
-                            text_of(output)));
+    world_.fail(
+        "each request ends exactly once (3e.6)",
+        describe("node {} answers {}, but has no such request in flight", node, text_of(output)));
     return;
   }
   if (is_success(output)) ++done_;
   std::visit([&](const auto& end) { world_.end(asked_[*request].bar, outcome_of(output), end); },
              output);
   for (const auto& [property, check] : checks_) {
-    if (const std::string wrong = check(*request); !wrong.empty()) world_.fail(property, wrong);
+    if (const Description wrong = check(*request); !wrong.empty()) world_.fail(property, wrong);
   }
 }
 

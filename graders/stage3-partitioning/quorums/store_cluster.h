@@ -121,7 +121,7 @@ class StoreCluster {
   void wait_for_all();
 
   /// Calls `check` with each request that ends. It returns what is wrong, or "".
-  void check_each_end(std::string property, std::function<std::string(std::size_t)> check);
+  void check_each_end(std::string property, std::function<Description(std::size_t)> check);
 
   /// How many requests have succeeded.
   std::size_t done() const { return done_; }
@@ -136,7 +136,7 @@ class StoreCluster {
   std::vector<NodeId> nodes_;
   Calls asked_;
   SiblingRules rules_;
-  std::vector<std::pair<std::string, std::function<std::string(std::size_t)>>> checks_;
+  std::vector<std::pair<std::string, std::function<Description(std::size_t)>>> checks_;
   std::size_t done_ = 0;
 };
 

@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 namespace octet::store::trial {
@@ -63,9 +64,9 @@ void expect_all_is_there(StoreCluster& store) {
   for (const std::string& key : keys_of_load) {
     for (const NodeId node : store.nodes()) {
       const Got got = store.read(node, key);
-      const std::string wrong = store.rules().whole(key, got.values);
+      const Description wrong = store.rules().whole(key, got.values);
       if (wrong.empty()) continue;
-      fail(fmt::format("after all faults node {} reads key {:?}: {}", node.value, key, wrong));
+      fail(describe("after all faults node {} reads key {}: {}", node, quote(key), wrong));
     }
   }
 }

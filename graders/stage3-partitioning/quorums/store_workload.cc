@@ -1,6 +1,7 @@
 #include "graders/stage3-partitioning/quorums/store_workload.h"
 
 #include <fmt/format.h>
+#include "runtime/describe.h"
 
 namespace octet::store::trial {
 namespace {
@@ -59,9 +60,9 @@ bool StoreWorkload::on_end(NodeId id, std::size_t call, const Output& output) {
   const Input& asked = calls()[call].what;
   const auto* get = std::get_if<Get>(&asked);
   const std::string key = get != nullptr ? get->key : std::get<Put>(asked).key;
-  if (const std::string wrong = rules_.end(call, output); !wrong.empty()) {
-    fail(fmt::format("node {} answered a {} of {:?}: {}", id.value, get != nullptr ? "Get" : "Put",
-                     key, wrong));
+  if (const Description wrong = rules_.end(call, output); !wrong.empty()) {
+    fail(describe("node {} answered a {} of {:?}: {}", id, get != nullptr ? "Get" : "Put", key,
+                  wrong));
   }
 
   const auto* got = std::get_if<Got>(&output);

@@ -4,6 +4,7 @@
 
 #include "graders/dsl/processes/workload.h"
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
+#include "runtime/describe.h"
 
 namespace octet::store::trial {
 
@@ -28,7 +29,7 @@ class StoreWorkload : public grading::Workload<Input, Output> {
 
  private:
   std::unique_ptr<AnyNode> make(NodeId) const override { return make_store_node(config_); }
-  std::string name(NodeId id) const override { return fmt::format("node {}", id.value); }
+  std::string name(NodeId id) const override { return describe("node {}", id); }
   void on_start(NodeId id) override;
   bool on_end(NodeId id, std::size_t call, const Output& output) override;
   void scale_timeouts(int factor) override;

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 #include "runtime/erase/shown.h"
 
@@ -45,27 +46,27 @@ ShardCluster::Known& ShardCluster::look_at(NodeId server) {
   return known;
 }
 
-std::string ShardCluster::forgotten_map() {
+Description ShardCluster::forgotten_map() {
   for (const NodeId id : servers_) {
     if (!world_.is_up(id)) continue;
     Known& known = look_at(id);
     if (known.epoch < known.durable) {
-      return fmt::format("{} must keep map {}, even after a restart, but it shows map {} (3b.5)",
-                         name(id), number(known.durable), number(known.epoch));
+      return describe("{} must keep map {}, even after a restart, but it shows map {} (3b.5)",
+                      name(id), number(known.durable), number(known.epoch));
     }
     if (world_.is_durable(id)) known.durable = known.epoch;
   }
   return "";
 }
 
-std::string ShardCluster::two_who_serve() {
+Description ShardCluster::two_who_serve() {
   std::map<Slot, NodeId> servers;
   for (const NodeId id : servers_) {
     if (!world_.is_up(id)) continue;
     for (const Slot slot : look_at(id).serves) {
       const auto [other, is_first] = servers.emplace(slot, id);
       if (is_first) continue;
-      return fmt::format(
+      return describe(
           "a slot must have at most one server, but {} and {} both serve slot {} (3b.2)",
           name(other->second), name(id), slots::number(slot));
     }
@@ -90,17 +91,17 @@ void ShardCluster::announce(const SlotMap& map, const std::vector<NodeId>& to) {
 
 void ShardCluster::wait_until_settled(const SlotMap& map) {
   if (world_.run_until([&] { return unsettled(map).empty(); }, bound())) return;
-  fail(fmt::format("map {}, {}, must be in place after {}, but {} (3b.7)", number(map.epoch),
-                   text_of(map), erase::duration_text(bound()), unsettled(map)));
+  fail(describe("map {}, {}, must be in place after {}, but {} (3b.7)", number(map.epoch),
+                text_of(map), erase::duration_text(bound()), unsettled(map)));
 }
 
 void ShardCluster::wait_until_serving(NodeId server, bool is_serving) {
   if (world_.run_until([&] { return serves(server, Slot{0}) == is_serving; }, bound())) return;
-  fail(fmt::format("{} must {} slot 0, but it does not (3b.7)", name(server),
-                   is_serving ? "serve" : "give away"));
+  fail(describe("{} must {} slot 0, but it does not (3b.7)", name(server),
+                is_serving ? "serve" : "give away"));
 }
 
-std::string ShardCluster::unsettled(const SlotMap& map) const {
+Description ShardCluster::unsettled(const SlotMap& map) const {
   for (const NodeId id : servers_) {
     if (!world_.is_up(id)) continue;
     const View view = this->view(id);
@@ -108,11 +109,11 @@ std::string ShardCluster::unsettled(const SlotMap& map) const {
       const auto held = view.held.find(Slot{i});
       const bool is_owner = map.owners[i] == id;
       if (is_owner && (held == view.held.end() || !held->second.serves)) {
-        return fmt::format("{} does not serve its slot {}", name(id), i);
+        return describe("{} does not serve its slot {}", name(id), i);
       }
       if (!is_owner && held != view.held.end()) {
-        return fmt::format("{} still holds slot {}, which belongs to {}", name(id), i,
-                           name(map.owners[i]));
+        return describe("{} still holds slot {}, which belongs to {}", name(id), i,
+                        name(map.owners[i]));
       }
     }
   }
@@ -172,9 +173,9 @@ void ShardCluster::hear(NodeId server, const Output& output) {
     --left;
   } else {
     world_.fail("a request has one answer",
-                fmt::format("a request must get one answer each time it is sent, but {} answers "
-                            "request {} of {} more often (3b.5)",
-                            name(server), id.number, client_name(id.client)));
+                describe("a request must get one answer each time it is sent, but {} answers "
+                         "request {} of {} more often (3b.5)",
+                         name(server), id.number, client_name(id.client)));
     return;
   }
   const auto asked = asked_.find({server, id});
@@ -203,7 +204,7 @@ void ShardCluster::end(std::size_t call, const Result& result) {
   }
   ++done_;
   history_.done(call, result);
-  if (std::string problem = history_.problem(call); !problem.empty()) {
+  if (Description problem = history_.problem(call); !problem.empty()) {
     world_.fail("nothing is lost or done twice (3b.1, 3b.3)", std::move(problem));
   }
 }
@@ -226,8 +227,8 @@ Output ShardCluster::ask(NodeId server, RequestId id, const Operation& operation
   answer.reset();
   hand_over(server, {id, operation});
   if (!world_.run_until([&] { return answer.has_value(); }, bound())) {
-    fail(fmt::format("{} must answer {}, but it does not in {} (3b.5)", name(server),
-                     text_of(operation), erase::duration_text(bound())));
+    fail(describe("{} must answer {}, but it does not in {} (3b.5)", name(server),
+                  text_of(operation), erase::duration_text(bound())));
   }
   return *answer;
 }
@@ -238,8 +239,8 @@ Result ShardCluster::ask_until_done(NodeId server, RequestId id, const Operation
     const Output answer = ask(server, id, operation);
     if (const auto* done = std::get_if<Done>(&answer)) return done->result;
     if (world_.now() >= end) {
-      fail(fmt::format("{} must do {}, but it answers NotHere for {} (3b.7)", name(server),
-                       text_of(operation), erase::duration_text(bound())));
+      fail(describe("{} must do {}, but it answers NotHere for {} (3b.7)", name(server),
+                    text_of(operation), erase::duration_text(bound())));
     }
     world_.run_for(soon);
   }

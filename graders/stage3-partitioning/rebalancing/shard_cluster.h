@@ -10,6 +10,7 @@
 
 #include "graders/stage3-partitioning/rebalancing/shard_history.h"
 #include "graders/stage3-partitioning/rebalancing/shard_maps.h"
+#include "runtime/description.h"
 #include "stage3-partitioning/api/solution.h"
 
 namespace octet::rebalancing::trial {
@@ -43,7 +44,7 @@ class ShardCluster {
   /// Runs until each slot is served by its owner, and no other running server holds any of it.
   void wait_until_settled(const SlotMap& map);
   /// Describes a slot for which this does not hold yet, or returns "".
-  std::string unsettled(const SlotMap& map) const;
+  Description unsettled(const SlotMap& map) const;
 
   /// Runs until the server serves slot 0, or until it no longer does.
   void wait_until_serving(NodeId server, bool is_serving = true);
@@ -109,8 +110,8 @@ class ShardCluster {
   };
 
   Known& look_at(NodeId server);
-  std::string forgotten_map();
-  std::string two_who_serve();
+  Description forgotten_map();
+  Description two_who_serve();
   void hand_over(NodeId server, const Request& request);
   void ask_for(std::uint64_t client);
   void ask_again_in(std::uint64_t client, Duration time);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "graders/dsl/text.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 #include "runtime/erase/shown.h"
 
@@ -33,8 +34,8 @@ std::string as_text(const Content& content, std::size_t most) {
   return grading::shortened(shown.name + shown.json, most);
 }
 
-std::string shown(const std::optional<std::string>& value) {
-  return value ? fmt::format("\"{}\"", grading::shortened(*value, 60)) : "no value";
+Description shown(const std::optional<std::string>& value) {
+  return value ? quote(grading::shortened(*value, 60)) : "no value";
 }
 
 }  // namespace
@@ -50,9 +51,9 @@ void ShardHistory::done(std::size_t call, const Result& result) {
   history_.ok(call, found != nullptr ? found->value.value_or("") : "");
 }
 
-std::string ShardHistory::problem(std::size_t call) const {
+Description ShardHistory::problem(std::size_t call) const {
   if (std::string text = problem_of_versions(call); !text.empty()) return text;
-  if (std::string text = problem_of_value(call); !text.empty()) return text;
+  if (Description text = problem_of_value(call); !text.empty()) return text;
   return history_.why_not_linearizable(history_.key(call));
 }
 
@@ -89,7 +90,7 @@ std::string ShardHistory::problem_of_versions(std::size_t index) const {
 }
 
 /// A read must find the value that the write with its version left.
-std::string ShardHistory::problem_of_value(std::size_t index) const {
+Description ShardHistory::problem_of_value(std::size_t index) const {
   const Called& call = calls_[index];
   if (!is_get(call.what)) return "";
   const auto& found = std::get<Found>(*call.result);
@@ -100,12 +101,12 @@ std::string ShardHistory::problem_of_value(std::size_t index) const {
     if (std::holds_alternative<Append>(other.what)) continue;
     const auto expected = put == nullptr ? std::nullopt : std::optional(put->value);
     if (found.value == expected) continue;
-    return fmt::format("{} must find what {} left with version {}, but it found {} (3b.3)",
-                       text_of(call.what), text_of(other.what), found.version, shown(found.value));
+    return describe("{} must find what {} left with version {}, but it found {} (3b.3)",
+                    text_of(call.what), text_of(other.what), found.version, shown(found.value));
   }
   if (found.version == 0 && found.value) {
-    return fmt::format("{} found {}, but no client has written that key (3b.1)", text_of(call.what),
-                       shown(found.value));
+    return describe("{} found {}, but no client has written that key (3b.1)", text_of(call.what),
+                    shown(found.value));
   }
   return "";
 }

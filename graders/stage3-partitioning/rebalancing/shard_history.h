@@ -7,6 +7,7 @@
 #include <string>
 
 #include "checker/linearizability/recorder.h"
+#include "runtime/description.h"
 #include "stage3-partitioning/api/rebalancing.h"
 
 namespace octet::rebalancing::trial {
@@ -23,7 +24,7 @@ class ShardHistory {
 
   /// Explains why the result is wrong: because of its version, or because the history of its key is
   /// not linearizable. Returns "" if it is right.
-  std::string problem(std::size_t call) const;
+  Description problem(std::size_t call) const;
 
  private:
   struct Called {
@@ -32,7 +33,7 @@ class ShardHistory {
   };
 
   std::string problem_of_versions(std::size_t index) const;
-  std::string problem_of_value(std::size_t index) const;
+  Description problem_of_value(std::size_t index) const;
 
   std::deque<Called> calls_;
   checker::Recorder history_{"request"};  // counts calls as calls_ does

@@ -1,6 +1,7 @@
 #include "graders/stage3-partitioning/rebalancing/shard_maps.h"
 
 #include <fmt/format.h>
+#include "runtime/describe.h"
 
 namespace octet::rebalancing::trial {
 
@@ -25,8 +26,8 @@ std::string key_in(const SlotMap& map, Slot slot, int number) {
   }
 }
 
-std::string name(NodeId id) {
-  return fmt::format("server {}", id.value);
+Description name(NodeId id) {
+  return describe("server {}", id);
 }
 
 std::string text_of(const SlotMap& map) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "graders/stage3-partitioning/scenarios.h"
+#include "runtime/description.h"
 
 /// The maps of the tests. They do not use the solution's plan().
 ///
@@ -32,7 +33,7 @@ constexpr std::uint64_t number(Epoch epoch) {
 }
 
 /// "server 21".
-std::string name(NodeId id);
+Description name(NodeId id);
 
 /// "{0: 21, 1: 4}".
 std::string text_of(const SlotMap& map);

@@ -4,6 +4,7 @@
 
 #include "graders/stage3-partitioning/rebalancing/shard_maps.h"
 #include "graders/stage3-partitioning/verdicts/verdicts.h"
+#include "runtime/describe.h"
 #include "stage3-partitioning/api/solution.h"
 
 /// Bounded searches through all orders of events while one slot moves.
@@ -19,14 +20,13 @@ bool serves(const Snapshot& at, NodeId id) {
   return held != view->held.end() && held->second.serves;
 }
 
-std::string two_who_serve(const Snapshot& at) {
+Description two_who_serve(const Snapshot& at) {
   std::optional<NodeId> first;
   for (const NodeId id : at.nodes()) {
     if (!serves(at, id)) continue;
     if (first)
-      return fmt::format(
-          "a slot must have at most one server, but {} and {} both serve slot 0 (3b.2)",
-          name(*first), name(id));
+      return describe("a slot must have at most one server, but {} and {} both serve slot 0 (3b.2)",
+                      name(*first), name(id));
     first = id;
   }
   return "";

@@ -1,6 +1,6 @@
-#include <fmt/format.h>
 
 #include "graders/stage3-partitioning/repair/repairs.h"
+#include "runtime/describe.h"
 
 /// Copies that differ in exactly one way, so that nothing else reveals the difference.
 namespace octet::store::trial {
@@ -61,9 +61,9 @@ void expect_that_it_knows_all(World& world, StoreCluster& store, NodeId here, No
   for (const auto& [key, context] : contexts) {
     store.write(there, key, "in the end", context);
     wait_until_held(store, there, key, {"in the end"},
-                    fmt::format("{} was equal to it, and so had seen every version of the key "
-                                "(3f.3: {})",
-                                name(here), difference.what));
+                    describe("{} was equal to it, and so had seen every version of the key "
+                             "(3f.3: {})",
+                             name(here), difference.what));
   }
 }
 

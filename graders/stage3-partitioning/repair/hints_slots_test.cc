@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "graders/stage3-partitioning/repair/away.h"
+#include "runtime/describe.h"
 
 /// Hints for slots that get a new owner, hints that arrive late, and hints that must not count.
 namespace octet::store::trial {
@@ -133,9 +134,9 @@ void ask_one_copy(World& world, bool sloppy, Level level) {
                                     store.del(node, key, {}, level), store.get(node, key, level)}) {
       if (!is_success(store.wait(asked))) continue;
       fail(
-          fmt::format("a request at {} must not succeed: it needs two copies and reaches one; "
-                      "hints do not count (3f.2)",
-                      name(node)));
+          describe("a request at {} must not succeed: it needs two copies and reaches one; "
+                   "hints do not count (3f.2)",
+                   name(node)));
     }
   }
   if (sloppy) store.write(owners[0], "", "by a sloppy quorum");

@@ -1,8 +1,8 @@
-#include <fmt/format.h>
 
 #include <algorithm>
 
 #include "graders/stage3-partitioning/repair/away.h"
+#include "runtime/describe.h"
 
 /// Stand-ins, and what happens to their hints.
 namespace octet::store::trial {
@@ -10,8 +10,8 @@ namespace {
 
 void expect_hinted(const OwnerAway& store, const std::string& key, const std::string& although) {
   if (!hinted_at(store, store.slot, key).empty()) return;
-  fail(fmt::format("some node must show a hint of key {} for slot {}, since {}; none does (3f.2)",
-                   in_quotes(key), slots::number(store.slot), although));
+  fail(describe("some node must show a hint of key {} for slot {}, since {}; none does (3f.2)",
+                in_quotes(key), slots::number(store.slot), although));
 }
 
 void hint_and_give_away(World& world, std::uint32_t copies, std::uint32_t others) {

@@ -2,12 +2,11 @@
 // by reads, hints_test.cc hints for nodes that are away, and anti_entropy_test.cc comparisons in
 // the background. repair_random_test.cc uses all three.
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "graders/stage3-partitioning/quorums/store_load.h"
 #include "graders/stage3-partitioning/repair/repairs.h"
+#include "runtime/describe.h"
 
 /// How reads update copies that are behind. Background comparisons are off in these tests.
 namespace octet::store::trial {
@@ -22,7 +21,7 @@ void expect_repaired(StoreCluster& store, NodeId reader, Level level,
   for (const auto& [key, values] : all) {
     for (const NodeId owner : store.owners(key)) {
       wait_until_held(store, owner, key, values,
-                      fmt::format("a read at {} has seen that it is behind (3f.6)", name(reader)),
+                      describe("a read at {} has seen that it is behind (3f.6)", name(reader)),
                       store.settled());
     }
   }
@@ -94,8 +93,8 @@ void read_on_islands(World& world, bool sloppy) {
       // The copy may have got a newer value in another way. Then the next read shows that.
       const auto* next = std::get_if<Got>(&store.wait(store.get(node, "x")));
       if (next == nullptr || next->values != got->values) break;
-      fail(fmt::format("{} has answered a read that found {}, and must get that, but has {} (3f.6)",
-                       name(owner), text_of(got->values), text_of(values)));
+      fail(describe("{} has answered a read that found {}, and must get that, but has {} (3f.6)",
+                    name(owner), text_of(got->values), text_of(values)));
     }
   }
 }

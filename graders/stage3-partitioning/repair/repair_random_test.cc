@@ -1,15 +1,17 @@
-#include <fmt/format.h>
 
 #include "graders/stage3-partitioning/quorums/store_load.h"
 #include "graders/stage3-partitioning/repair/repairs.h"
+#include "runtime/describe.h"
 
 /// Repair after storms of faults.
 namespace octet::store::trial {
 namespace {
 
-const sim::WorldOptions stormy{
-    .network = {.loss = 3_percent, .duplication = 5_percent, .long_delay = 2_percent, .longest_delay = 5s},
-    .max_events = 1'000'000};
+const sim::WorldOptions stormy{.network = {.loss = 3_percent,
+                                           .duplication = 5_percent,
+                                           .long_delay = 2_percent,
+                                           .longest_delay = 5s},
+                               .max_events = 1'000'000};
 
 const sim::Storm storm{.nodes = nodes_of_size(5),
                        .begin = 500ms,
@@ -25,8 +27,8 @@ const sim::Storm storm{.nodes = nodes_of_size(5),
 void expect_all_is_whole(const StoreCluster& store) {
   for (const std::string& key : keys_of_load) {
     const Values values = held(store, store.owners(key).front(), key);
-    const std::string wrong = store.rules().whole(key, values);
-    if (!wrong.empty()) fail(fmt::format("after all repairs a copy is wrong: {} (3f.4)", wrong));
+    const Description wrong = store.rules().whole(key, values);
+    if (!wrong.empty()) fail(describe("after all repairs a copy is wrong: {} (3f.4)", wrong));
   }
 }
 
@@ -81,9 +83,8 @@ void repair_without_one(World& world, std::uint32_t copies, std::uint32_t partit
       const std::string key = std::to_string(put);
       for (const Slot slot : slots_of(store.map(), key)) {
         if (owner_of(store.map(), slot) != node || view.slots[slot][key] == Values{"v"}) continue;
-        fail(fmt::format(
-            "{} must get key {} although another node is down, but lacks it (3f.2, 3f.4)",
-            name(node), in_quotes(key)));
+        fail(describe("{} must get key {} although another node is down, but lacks it (3f.2, 3f.4)",
+                      name(node), in_quotes(key)));
       }
     }
   }

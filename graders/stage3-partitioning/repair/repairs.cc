@@ -1,12 +1,11 @@
 #include "graders/stage3-partitioning/repair/repairs.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <functional>
 #include <map>
 
 #include "graders/dsl/text.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 namespace octet::store::trial {
@@ -32,30 +31,30 @@ Values values_of(const Copy& copy, const std::string& key) {
   return place == copy.keys.end() ? Values() : place->second;
 }
 
-std::string difference(const Copy& one, const Copy& other) {
+Description difference(const Copy& one, const Copy& other) {
   for (const auto& [key, values] : one.keys) {
     const Values others = values_of(other, key);
     if (values == others) continue;
-    return fmt::format("{} has {} for key {}, but {} has {}", name(one.node), text_of(values),
-                       in_quotes(key), name(other.node), text_of(others));
+    return describe("{} has {} for key {}, but {} has {}", name(one.node), text_of(values),
+                    in_quotes(key), name(other.node), text_of(others));
   }
   return one.keys.size() == other.keys.size() ? "" : difference(other, one);
 }
 
-std::string hints_left(const StoreCluster& store) {
+Description hints_left(const StoreCluster& store) {
   for (const NodeId node : store.nodes()) {
     if (!store.world().is_up(node)) continue;
     for (const auto& [slot, keys] : store.view(node).hints) {
       if (keys.empty()) continue;
-      return fmt::format("{} still has a hint of key {} for slot {}", name(node),
-                         in_quotes(keys.begin()->first), slots::number(slot));
+      return describe("{} still has a hint of key {} for slot {}", name(node),
+                      in_quotes(keys.begin()->first), slots::number(slot));
     }
   }
   return "";
 }
 
 /// Runs until there is no complaint. Returns the last one if there is still one after `within`.
-std::string wait(World& world, Duration within, const std::function<std::string()>& complaint) {
+std::string wait(World& world, Duration within, const std::function<Description()>& complaint) {
   std::string last = complaint();
   for (const Duration end = world.now() + within; !last.empty() && world.now() < end;) {
     world.run_for(std::max(step, within / 500));
@@ -76,7 +75,7 @@ Values held(const StoreCluster& store, NodeId node, const std::string& key) {
   return {};
 }
 
-std::string difference(const StoreCluster& store) {
+Description difference(const StoreCluster& store) {
   std::map<slots::Partition, Copy> first;
   for (const NodeId node : store.nodes()) {
     if (!store.world().is_up(node)) continue;
@@ -84,7 +83,7 @@ std::string difference(const StoreCluster& store) {
       const Copy copy{node, there(keys)};
       const auto [place, is_first] = first.try_emplace(partition_of(store.map(), slot), copy);
       if (is_first) continue;
-      if (std::string found = difference(place->second, copy); !found.empty()) return found;
+      if (Description found = difference(place->second, copy); !found.empty()) return found;
     }
   }
   return "";
@@ -102,45 +101,45 @@ std::vector<NodeId> hinted_at(const StoreCluster& store, Slot slot, const std::s
 }
 
 void wait_until_equal(const StoreCluster& store) {
-  const std::string found =
+  const Description found =
       wait(store.world(), store.repaired(), [&] { return difference(store); });
   if (found.empty()) return;
-  fail(fmt::format("all copies must be equal after {} without faults and requests, but {} (3f.4)",
-                   erase::duration_text(store.repaired()), found));
+  fail(describe("all copies must be equal after {} without faults and requests, but {} (3f.4)",
+                erase::duration_text(store.repaired()), found));
 }
 
 void wait_until_given_away(const StoreCluster& store) {
-  const std::string found =
+  const Description found =
       wait(store.world(), store.repaired(), [&] { return hints_left(store); });
   if (found.empty()) return;
-  fail(fmt::format("all hints must be handed over within {}, but {} (3f.2)",
-                   erase::duration_text(store.repaired()), found));
+  fail(describe("all hints must be handed over within {}, but {} (3f.2)",
+                erase::duration_text(store.repaired()), found));
 }
 
 void wait_until_held(const StoreCluster& store, NodeId node, const std::string& key,
-                     const Values& values, const std::string& why, std::optional<Duration> within) {
+                     const Values& values, const Description& why, std::optional<Duration> within) {
   const Duration bound = within.value_or(store.repaired());
-  const std::string found = wait(store.world(), bound, [&]() -> std::string {
+  const std::string found = wait(store.world(), bound, [&]() -> Description {
     const Values now = held(store, node, key);
     return now == values ? "" : text_of(now);
   });
   if (found.empty()) return;
-  fail(fmt::format("the copy of {} must have {} for key {} after {}, but has {}: {}", name(node),
-                   text_of(values), in_quotes(key), erase::duration_text(bound), found, why));
+  fail(describe("the copy of {} must have {} for key {} after {}, but has {}: {}", name(node),
+                text_of(values), in_quotes(key), erase::duration_text(bound), found, why));
 }
 
 void expect_to_stay(const StoreCluster& store, const std::vector<NodeId>& nodes,
                     const std::string& key, const Values& values) {
-  store.world().always("a repair undoes nothing (3f.1)", [=, &store]() -> std::string {
+  store.world().always("a repair undoes nothing (3f.1)", [=, &store]() -> Description {
     for (const NodeId node : nodes) {
       if (!store.world().is_up(node)) continue;
       const Values now = held(store, node, key);
       if (now == values) continue;
       if (values.empty()) {
-        return fmt::format("{} must not bring deleted keys back, but it has {} again for key {}",
-                           name(node), text_of(now), in_quotes(key));
+        return describe("{} must not bring deleted keys back, but it has {} again for key {}",
+                        name(node), text_of(now), in_quotes(key));
       }
-      return fmt::format(
+      return describe(
           "{} must keep {} for key {}, which replaced all other values, but has {} (3f.1)",
           name(node), text_of(values), in_quotes(key), text_of(now));
     }
@@ -148,19 +147,19 @@ void expect_to_stay(const StoreCluster& store, const std::vector<NodeId>& nodes,
   });
 }
 
-std::string name(NodeId node) {
-  return fmt::format("node {}", node.value);
+Description name(NodeId node) {
+  return describe("node {}", node);
 }
 
-std::string in_quotes(const std::string& key) {
+Description in_quotes(const std::string& key) {
   std::string text;
   erase::write_json_string(text, key);
-  return grading::shortened(text, 40);
+  return describe_json(describe_json(grading::shortened(text, 40)));
 }
 
-std::string text_of(const Values& values) {
+Description text_of(const Values& values) {
   if (values.empty()) return "nothing";
-  std::string text;
+  Description text;
   for (const std::string& value : values) text += (text.empty() ? "" : ", ") + in_quotes(value);
   return grading::shortened("[" + text + "]", 100);
 }

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
+#include "runtime/description.h"
 
 /// What copies and hints hold, seen from outside, and waiting until they hold the right values. A
 /// deleted key and one that was never written look alike here, since a solution may show deleted
@@ -15,7 +16,7 @@ Values held(const StoreCluster& store, NodeId node, const std::string& key);
 
 /// How two copies of a partition differ, as a sentence; empty if none do. Nodes that are down do
 /// not count.
-std::string difference(const StoreCluster& store);
+Description difference(const StoreCluster& store);
 
 /// The nodes that hold a hint of the key for this slot.
 std::vector<NodeId> hinted_at(const StoreCluster& store, Slot slot, const std::string& key);
@@ -25,17 +26,17 @@ void wait_until_equal(const StoreCluster& store);
 void wait_until_given_away(const StoreCluster& store);
 /// By default within the time of a repair (3f.4).
 void wait_until_held(const StoreCluster& store, NodeId node, const std::string& key,
-                     const Values& values, const std::string& why,
+                     const Values& values, const Description& why,
                      std::optional<Duration> within = {});
 
 /// From now on the world fails if one of these nodes is up and holds other values of the key.
 void expect_to_stay(const StoreCluster& store, const std::vector<NodeId>& nodes,
                     const std::string& key, const Values& values);
 
-std::string name(NodeId node);
+Description name(NodeId node);
 /// The key in quotes, shortened.
-std::string in_quotes(const std::string& key);
+Description in_quotes(const std::string& key);
 /// ["a", "b"], or "nothing".
-std::string text_of(const Values& values);
+Description text_of(const Values& values);
 
 }  // namespace octet::store::trial

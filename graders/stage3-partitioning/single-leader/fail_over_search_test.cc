@@ -6,6 +6,7 @@
 #include "graders/stage3-partitioning/single-leader/replica_model.h"
 #include "graders/stage3-partitioning/single-leader/replicas.h"
 #include "graders/stage3-partitioning/verdicts/verdicts.h"
+#include "runtime/describe.h"
 
 namespace octet::single_leader::trial {
 namespace {
@@ -26,14 +27,14 @@ bool somebody_leads_in(const Snapshot& at, std::uint64_t epoch) {
   return std::ranges::any_of(at.nodes(), [&](NodeId id) { return leads_in(at, id, epoch); });
 }
 
-std::string two_leaders(const Snapshot& at) {
+Description two_leaders(const Snapshot& at) {
   std::map<Epoch, NodeId> leaders;
   for (const NodeId id : at.nodes()) {
     const View* const view = at.view<View>(id);
     if (view == nullptr || view->role != Role::leader) continue;
     const auto [leader, is_new] = leaders.emplace(view->epoch, id);
     if (is_new) continue;
-    return fmt::format(
+    return describe(
         "an epoch must have at most one leader, but {} and {} both lead in epoch {} (3c.4)",
         name(leader->second), name(id), number(view->epoch));
   }
@@ -41,7 +42,7 @@ std::string two_leaders(const Snapshot& at) {
 }
 
 /// Each later leader must have every acknowledged write in its log.
-std::string lost_write(const Snapshot& at) {
+Description lost_write(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
       const auto* const told = std::get_if<Acknowledged>(&output);
@@ -50,7 +51,7 @@ std::string lost_write(const Snapshot& at) {
         const View* const view = at.view<View>(other);
         if (view == nullptr || view->role != Role::leader) continue;
         if (view->epoch <= told->token.epoch || has(view->log, told->token)) continue;
-        return fmt::format(
+        return describe(
             "{}, which leads in epoch {}, must have the write that {} acknowledged in epoch {} at "
             "index {}, but its log lacks it (3c.4)",
             name(other), number(view->epoch), name(id), number(told->token.epoch),

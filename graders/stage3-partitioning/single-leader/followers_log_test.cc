@@ -7,6 +7,7 @@
 #include <memory>
 
 #include "graders/stage3-partitioning/single-leader/replicas.h"
+#include "runtime/describe.h"
 
 /// How the leader's writes reach its followers (3c.2, 3c.3).
 namespace octet::single_leader::trial {
@@ -190,8 +191,8 @@ void limit_entries(World& world, const std::string& mark, std::size_t most) {
     }
     if (entries <= most) return false;
     world.fail("messages are small",
-               fmt::format("a message may have {} entries, but {} sends {} (3c.9)", most,
-                           name(message.from), entries));
+               describe("a message may have {} entries, but {} sends {} (3c.9)", most,
+                        name(message.from), entries));
     return false;
   });
 }

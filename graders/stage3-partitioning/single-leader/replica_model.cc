@@ -6,6 +6,7 @@
 #include <system_error>
 
 #include "graders/dsl/text.h"
+#include "runtime/describe.h"
 #include "runtime/untrusted_text.h"
 
 namespace octet::single_leader::trial {
@@ -30,8 +31,8 @@ void write(const Add& add, Values& values) {
   value = std::to_string(sum);
 }
 
-std::string shown(const std::string& text) {
-  return "\"" + grading::shortened(printable(text), 30) + "\"";
+Description shown(const std::string& text) {
+  return quote(grading::shortened(printable(text), 30));
 }
 
 }  // namespace
@@ -63,18 +64,18 @@ bool has(std::span<const Entry> log, Token place) {
   return at < log.size() && log[at].epoch == place.epoch;
 }
 
-std::string text_of(const Write& write) {
+Description text_of(const Write& write) {
   if (const auto* put = std::get_if<Put>(&write)) {
-    return fmt::format("put {} = {}", shown(put->key), shown(put->value));
+    return describe("put {} = {}", shown(put->key), shown(put->value));
   }
   const auto& add = std::get<Add>(write);
-  return fmt::format("add {} to {}", add.amount, shown(add.key));
+  return describe("add {} to {}", add.amount, shown(add.key));
 }
 
-std::string text_of(const Entry& entry, Index index) {
-  return fmt::format("{} of epoch {} at index {}",
-                     entry.write ? "[" + text_of(*entry.write) + "]" : "an entry without a write",
-                     number(entry.epoch), number(index));
+Description text_of(const Entry& entry, Index index) {
+  return describe("{} of epoch {} at index {}",
+                  entry.write ? "[" + text_of(*entry.write) + "]" : "an entry without a write",
+                  number(entry.epoch), number(index));
 }
 
 std::string text_of(Token token) {
@@ -82,7 +83,7 @@ std::string text_of(Token token) {
   return fmt::format("the token of index {}, epoch {}", number(token.index), number(token.epoch));
 }
 
-std::string text_of(const std::optional<std::string>& value) {
+Description text_of(const std::optional<std::string>& value) {
   return value ? shown(*value) : "no value";
 }
 

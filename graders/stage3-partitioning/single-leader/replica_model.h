@@ -1,13 +1,12 @@
 #pragma once
 
-#include <fmt/format.h>
-
 #include <map>
 #include <optional>
 #include <ostream>
 #include <span>
 #include <string>
 
+#include "runtime/describe.h"
 #include "stage3-partitioning/api/single_leader.h"
 
 /// Logs as the tests see them: which values follow from one, and how failure messages show it.
@@ -32,20 +31,20 @@ inline std::uint64_t number(Index index) {
   return static_cast<std::uint64_t>(index);
 }
 
-inline std::string name(NodeId id) {
-  return fmt::format("replica {}", id.value);
+inline Description name(NodeId id) {
+  return describe("replica {}", id);
 }
 
 /// "put x = 1", "add 3 to counter".
-std::string text_of(const Write& write);
+Description text_of(const Write& write);
 
 /// "put x = 1 of epoch 3 at index 7".
-std::string text_of(const Entry& entry, Index index);
+Description text_of(const Entry& entry, Index index);
 
 /// "index 7 of epoch 3".
 std::string text_of(Token token);
 
-std::string text_of(const std::optional<std::string>& value);
+Description text_of(const std::optional<std::string>& value);
 
 }  // namespace octet::single_leader::trial
 

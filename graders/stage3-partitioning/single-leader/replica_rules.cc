@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "runtime/describe.h"
 #include "runtime/random.h"
 
 namespace octet::single_leader::trial {
@@ -48,35 +49,35 @@ void ReplicaRules::submitted(const Write& write) {
   ++submitted_[key_of(write)];
 }
 
-std::string ReplicaRules::refused(const Write& write) {
+Description ReplicaRules::refused(const Write& write) {
   const std::size_t left = --submitted_[key_of(write)];
   for (const auto& [id, known] : known_) {
     if (known.writes.count(key_of(write)) <= left) continue;
-    return fmt::format(
+    return describe(
         "[{}] was answered NotLeader and must be in no log, but it is in the log of {} (3c.11)",
         text_of(write), name(id));
   }
   return "";
 }
 
-std::string ReplicaRules::look() {
+Description ReplicaRules::look() {
   for (auto& [id, known] : known_) {
     if (!world_.is_up(id)) continue;
     if (world_.handled(id) != known.handled) {
-      if (std::string wrong = look_at(id); !wrong.empty()) return wrong;
+      if (Description wrong = look_at(id); !wrong.empty()) return wrong;
     }
     if (world_.is_durable(id)) known.durable_epoch = known.epoch;
     // A crash may still undo what is not on disk.
     if (config_.min_copies == 1 || known.settled >= known.applied || !world_.is_durable(id)) {
       continue;
     }
-    if (std::string wrong = settle(id, known.applied); !wrong.empty()) return wrong;
+    if (Description wrong = settle(id, known.applied); !wrong.empty()) return wrong;
     known.settled = known.applied;
   }
   return "";
 }
 
-std::string ReplicaRules::look_at(NodeId id) {
+Description ReplicaRules::look_at(NodeId id) {
   Known& known = known_.at(id);
   known.handled = world_.handled(id);
   if (known.life != world_.lives(id)) {
@@ -86,7 +87,7 @@ std::string ReplicaRules::look_at(NodeId id) {
   }
   const View now = world_.view<View>(id);
   const std::size_t same = common_length(known.log, now.log);
-  std::string wrong = wrong_epoch(id, known, now);
+  Description wrong = wrong_epoch(id, known, now);
   if (wrong.empty()) wrong = wrong_applied(id, known, now);
   if (wrong.empty()) wrong = wrong_change(id, known, now, same);
   if (!wrong.empty()) return wrong;
@@ -122,23 +123,23 @@ void ReplicaRules::take_over(Known& known, const View& view, std::size_t same) {
   }
 }
 
-std::string ReplicaRules::wrong_epoch(NodeId id, const Known& known, const View& now) const {
+Description ReplicaRules::wrong_epoch(NodeId id, const Known& known, const View& now) const {
   if (!known.is_new && now.epoch < known.epoch) {
-    return fmt::format("epochs must never go back, but {} went from epoch {} to epoch {} (3c.5)",
-                       name(id), number(known.epoch), number(now.epoch));
+    return describe("epochs must never go back, but {} went from epoch {} to epoch {} (3c.5)",
+                    name(id), number(known.epoch), number(now.epoch));
   }
   if (now.epoch < known.durable_epoch) {
-    return fmt::format("a restarted replica must remember epoch {}, but {} is in epoch {} (3c.5)",
-                       number(known.durable_epoch), name(id), number(now.epoch));
+    return describe("a restarted replica must remember epoch {}, but {} is in epoch {} (3c.5)",
+                    number(known.durable_epoch), name(id), number(now.epoch));
   }
   const bool steps_down = !known.is_new && known.role == Role::leader && now.role != Role::leader;
   if (steps_down && now.epoch == known.epoch) {
-    return fmt::format(
+    return describe(
         "a leader must lead until it hears of a later epoch, but {} steps down in epoch {} (3c.5)",
         name(id), number(now.epoch));
   }
   if (!now.log.empty() && now.log.back().epoch > now.epoch) {
-    return fmt::format(
+    return describe(
         "no log may have entries of a later epoch than its replica, but {} is in epoch {} and its "
         "last entry is of epoch {} (3c.2)",
         name(id), number(now.epoch), number(now.log.back().epoch));
@@ -150,38 +151,38 @@ std::string ReplicaRules::wrong_epoch(NodeId id, const Known& known, const View&
   return "";
 }
 
-std::string ReplicaRules::wrong_applied(NodeId id, const Known& known, const View& now) const {
+Description ReplicaRules::wrong_applied(NodeId id, const Known& known, const View& now) const {
   if (number(now.applied) > now.log.size()) {
-    return fmt::format(
+    return describe(
         "a replica can apply only entries in its log, but {} has applied up to index {} and its "
         "log ends at index {} (3c.3)",
         name(id), number(now.applied), now.log.size());
   }
   if (known.is_new || now.applied >= known.applied || config_.min_copies == 1) return "";
-  return fmt::format(
+  return describe(
       "with min_copies above 1 applied must never go back, but at {} it went from index {} to "
       "index {} (3c.3)",
       name(id), number(known.applied), number(now.applied));
 }
 
-std::string ReplicaRules::wrong_change(NodeId id, const Known& known, const View& now,
+Description ReplicaRules::wrong_change(NodeId id, const Known& known, const View& now,
                                        std::size_t same) const {
   for (std::size_t at = std::max<std::size_t>(same, 1); at < now.log.size(); ++at) {
     if (now.log[at - 1].epoch <= now.log[at].epoch) continue;
-    return fmt::format(
+    return describe(
         "epochs must never decrease along a log, but {} has {} after an entry of epoch {} (3c.2)",
         name(id), text_of(now.log[at], Index{at + 1}), number(now.log[at - 1].epoch));
   }
   if (known.is_new || same == known.log.size()) return "";
-  const std::string entry = text_of(known.log[same], Index{same + 1});
+  const Description entry = text_of(known.log[same], Index{same + 1});
   if (same < number(known.applied) && config_.min_copies > 1) {
-    return fmt::format(
+    return describe(
         "with min_copies above 1 an applied entry must stay in the log, but {} has removed {} "
         "(3c.3)",
         name(id), entry);
   }
   if (known.role == Role::leader && now.role == Role::leader && known.epoch == now.epoch) {
-    return fmt::format(
+    return describe(
         "a leader must not remove entries from its log, but {} leads in epoch {} and has removed "
         "{} (3c.2)",
         name(id), number(now.epoch), entry);
@@ -189,7 +190,7 @@ std::string ReplicaRules::wrong_change(NodeId id, const Known& known, const View
   return "";
 }
 
-std::string ReplicaRules::wrong_writes(NodeId id, Known& known, std::size_t same) {
+Description ReplicaRules::wrong_writes(NodeId id, Known& known, std::size_t same) {
   for (std::size_t at = same; at < known.log.size(); ++at) {
     const Entry& entry = known.log[at];
     if (!entry.write) continue;
@@ -197,26 +198,26 @@ std::string ReplicaRules::wrong_writes(NodeId id, Known& known, std::size_t same
     known.writes.insert(key);
     const auto submitted = submitted_.find(key);
     if (submitted == submitted_.end() || submitted->second == 0) {
-      return fmt::format("a log may have only writes that a leader took, but {} has {}, {} (3c.11)",
-                         name(id), text_of(entry, Index{at + 1}),
-                         submitted == submitted_.end() ? "which no client submitted"
-                                                       : "which was answered NotLeader");
+      return describe("a log may have only writes that a leader took, but {} has {}, {} (3c.11)",
+                      name(id), text_of(entry, Index{at + 1}),
+                      submitted == submitted_.end() ? "which no client submitted"
+                                                    : "which was answered NotLeader");
     }
     if (known.writes.count(key) <= submitted->second) continue;
-    return fmt::format("a write must be in a log at most once, but {} has it twice: {} (3c.3)",
-                       name(id), text_of(entry, Index{at + 1}));
+    return describe("a write must be in a log at most once, but {} has it twice: {} (3c.3)",
+                    name(id), text_of(entry, Index{at + 1}));
   }
   return "";
 }
 
-std::string ReplicaRules::wrong_values(NodeId id, const Known& known, const View& now) const {
+Description ReplicaRules::wrong_values(NodeId id, const Known& known, const View& now) const {
   if (known.values == now.values) return "";
   for (const Values* all : {&known.values, &now.values}) {
     for (const auto& [key, value] : *all) {
       const auto there = value_of(known.values, key);
       const auto here = value_of(now.values, key);
       if (there == here) continue;
-      return fmt::format(
+      return describe(
           "{}, which has applied its log up to index {}, must show {} for {}, but shows {} (3c.3)",
           name(id), number(now.applied), text_of(there), text_of(std::optional(key)),
           text_of(here));
@@ -227,7 +228,7 @@ std::string ReplicaRules::wrong_values(NodeId id, const Known& known, const View
 
 /// Two logs that have an entry with the same index and epoch are equal up to it. It is enough to
 /// check the last such entry.
-std::string ReplicaRules::wrong_match(NodeId id) const {
+Description ReplicaRules::wrong_match(NodeId id) const {
   const Known& one = known_.at(id);
   for (const auto& [other_id, other] : known_) {
     if (other_id == id) continue;
@@ -236,7 +237,7 @@ std::string ReplicaRules::wrong_match(NodeId id) const {
     if (at == 0 || one.digests[at - 1] == other.digests[at - 1]) continue;
     const std::size_t same = common_length(one.log, other.log);
     const Index place{same + 1};
-    return fmt::format(
+    return describe(
         "{} and {} both have an entry of epoch {} at index {}, so their logs must be equal up to "
         "there, but they have {} and {} (3c.2)",
         name(id), name(other_id), number(one.log[at - 1].epoch), at, text_of(one.log[same], place),
@@ -245,11 +246,11 @@ std::string ReplicaRules::wrong_match(NodeId id) const {
   return "";
 }
 
-std::string ReplicaRules::wrong_leader(NodeId id, const Known& known) {
+Description ReplicaRules::wrong_leader(NodeId id, const Known& known) {
   if (known.role != Role::leader) return "";
   const auto [leader, is_new] = leaders_.emplace(known.epoch, id);
   if (leader->second != id) {
-    return fmt::format(
+    return describe(
         "an epoch must have at most one leader, but {} and {} both lead in epoch {} (3c.4)",
         name(leader->second), name(id), number(known.epoch));
   }
@@ -259,12 +260,12 @@ std::string ReplicaRules::wrong_leader(NodeId id, const Known& known) {
   return lacks_what_is_safe(id, known);
 }
 
-std::string ReplicaRules::lacks_what_is_safe(NodeId id, const Known& known) const {
+Description ReplicaRules::lacks_what_is_safe(NodeId id, const Known& known) const {
   for (std::size_t at = 0; at < safe_.size(); ++at) {
     const Safe& safe = safe_[at];
     if (safe.in >= known.epoch) continue;
     if (at < known.digests.size() && known.digests[at] == safe.digest) continue;
-    return fmt::format(
+    return describe(
         "{}, which leads in epoch {}, must have {}, which {} acknowledged or applied in epoch {}, "
         "but its log lacks it (3c.4)",
         name(id), number(known.epoch), text_of(safe.entry, Index{at + 1}), name(safe.by),
@@ -273,36 +274,36 @@ std::string ReplicaRules::lacks_what_is_safe(NodeId id, const Known& known) cons
   return "";
 }
 
-std::string ReplicaRules::settle(NodeId id, Index index) {
+Description ReplicaRules::settle(NodeId id, Index index) {
   const Known& known = known_.at(id);
   for (std::size_t at = 0; at < number(index); ++at) {
     if (at < safe_.size()) {
       if (safe_[at].digest == known.digests[at]) continue;
-      return fmt::format(
+      return describe(
           "replicas must apply the same entries, but {} has applied or acknowledged {}, and {} had "
           "{} there (3c.3)",
           name(id), text_of(known.log[at], Index{at + 1}), name(safe_[at].by),
           text_of(safe_[at].entry, Index{at + 1}));
     }
-    if (std::string wrong = settled_too_early(id, at); !wrong.empty()) return wrong;
+    if (Description wrong = settled_too_early(id, at); !wrong.empty()) return wrong;
     safe_.push_back({known.digests[at], known.log[at], id, known.epoch});
     for (const auto& [epoch, leader] : leaders_) {
       const Known& other = known_.at(leader);
       if (epoch <= known.epoch || other.epoch != epoch || other.role != Role::leader) continue;
-      if (std::string wrong = lacks_what_is_safe(leader, other); !wrong.empty()) return wrong;
+      if (Description wrong = lacks_what_is_safe(leader, other); !wrong.empty()) return wrong;
     }
   }
   return "";
 }
 
-std::string ReplicaRules::settled_too_early(NodeId id, std::size_t at) const {
+Description ReplicaRules::settled_too_early(NodeId id, std::size_t at) const {
   const std::uint64_t digest = known_.at(id).digests[at];
   const auto replicas = std::ranges::count_if(known_, [&](const auto& each) {
     const auto& digests = each.second.digests;
     return at < digests.size() && digests[at] == digest;
   });
   if (static_cast<std::size_t>(replicas) >= config_.min_copies) return "";
-  return fmt::format(
+  return describe(
       "{} copies must exist before an entry is acknowledged or applied, but {} did so with {}, "
       "which is in {} (3c.1)",
       config_.min_copies, name(id), text_of(known_.at(id).log[at], Index{at + 1}),

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "graders/stage3-partitioning/single-leader/replica_model.h"
+#include "runtime/description.h"
 #include "runtime/sim/world.h"
 #include "stage3-partitioning/api/single_leader.h"
 
@@ -25,7 +26,7 @@ class ReplicaRules {
 
   /// Checks what has changed. Returns the broken rule, or "". The world calls this after every
   /// event. Tests call it for outputs, which may come earlier.
-  std::string look();
+  Description look();
 
   /// The leaders so far, by epoch.
   const std::map<Epoch, NodeId>& leaders() const { return leaders_; }
@@ -42,10 +43,10 @@ class ReplicaRules {
   /// From now on this write may be in a log, once more if it equals an earlier one. After refused()
   /// it must never be.
   void submitted(const Write& write);
-  std::string refused(const Write& write);
+  Description refused(const Write& write);
 
   /// This replica shows that all entries up to `index` are safe. Returns the broken rule, or "".
-  std::string settle(NodeId id, Index index);
+  Description settle(NodeId id, Index index);
 
  private:
   struct Known {
@@ -71,17 +72,17 @@ class ReplicaRules {
     Epoch in{};  // the epoch of that replica then
   };
 
-  std::string look_at(NodeId id);
+  Description look_at(NodeId id);
   void take_over(Known& known, const View& view, std::size_t same);
-  std::string wrong_epoch(NodeId id, const Known& known, const View& now) const;
-  std::string wrong_applied(NodeId id, const Known& known, const View& now) const;
-  std::string wrong_change(NodeId id, const Known& known, const View& now, std::size_t same) const;
-  std::string wrong_writes(NodeId id, Known& known, std::size_t same);
-  std::string wrong_values(NodeId id, const Known& known, const View& now) const;
-  std::string wrong_match(NodeId id) const;
-  std::string wrong_leader(NodeId id, const Known& known);
-  std::string lacks_what_is_safe(NodeId id, const Known& known) const;
-  std::string settled_too_early(NodeId id, std::size_t at) const;
+  Description wrong_epoch(NodeId id, const Known& known, const View& now) const;
+  Description wrong_applied(NodeId id, const Known& known, const View& now) const;
+  Description wrong_change(NodeId id, const Known& known, const View& now, std::size_t same) const;
+  Description wrong_writes(NodeId id, Known& known, std::size_t same);
+  Description wrong_values(NodeId id, const Known& known, const View& now) const;
+  Description wrong_match(NodeId id) const;
+  Description wrong_leader(NodeId id, const Known& known);
+  Description lacks_what_is_safe(NodeId id, const Known& known) const;
+  Description settled_too_early(NodeId id, std::size_t at) const;
 
   sim::World& world_;
   Config config_;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 #include "runtime/erase/shown.h"
 
@@ -25,24 +26,24 @@ std::uint64_t number_of(const Output& output) {
   return std::visit([](const auto& answer) { return answer.number; }, output);
 }
 
-std::string words(const Request& request) {
+Description words(const Request& request) {
   if (const auto* submit = std::get_if<Submit>(&request.what)) {
-    return fmt::format("[{}] at {}", text_of(submit->write), name(request.node));
+    return describe("[{}] at {}", text_of(submit->write), name(request.node));
   }
   const auto& read = std::get<Read>(request.what);
-  return fmt::format("a read at {} with {}", name(request.node), text_of(read.seen));
+  return describe("a read at {} with {}", name(request.node), text_of(read.seen));
 }
 
 std::string kind_of(const Output& output) {
   return erase::shown(output).name;
 }
 
-std::string wrong_kind(const Request& request, const Output& output) {
+Description wrong_kind(const Request& request, const Output& output) {
   const bool is_for_a_write =
       std::holds_alternative<Acknowledged>(output) || std::holds_alternative<NotLeader>(output);
   if (is_for_a_write == std::holds_alternative<Submit>(request.what)) return "";
-  return fmt::format("only a {} may be answered {}, not {}", is_for_a_write ? "write" : "read",
-                     kind_of(output), words(request));
+  return describe("only a {} may be answered {}, not {}", is_for_a_write ? "write" : "read",
+                  kind_of(output), words(request));
 }
 
 }  // namespace
@@ -77,9 +78,9 @@ NodeId Replicas::wait_for_leader(Epoch epoch, NodeId asked) {
   const auto leader = leader_of(epoch);
   if (leader) return *leader;
   fail(
-      fmt::format("a replica must lead in epoch {}, which {} was handed while enough replicas "
-                  "reach each other for min_copies {}, but after {} none does (3c.10, 3c.12)",
-                  number(epoch), name(asked), config().min_copies, erase::duration_text(bound())));
+      describe("a replica must lead in epoch {}, which {} was handed while enough replicas "
+               "reach each other for min_copies {}, but after {} none does (3c.10, 3c.12)",
+               number(epoch), name(asked), config().min_copies, erase::duration_text(bound())));
 }
 
 NodeId Replicas::begin() {
@@ -113,9 +114,9 @@ void Replicas::expect_value(std::size_t read) {
   const bool is_late = requests_.is_open(read) && world_.is_durable(asked.node);
   if (!is_late && (!asked.end || answer<Value>(read) != nullptr)) return;
   world_.fail("reads wait only for their token",
-              fmt::format("{} must get a Value at once, because the replica has applied that "
-                          "token, but it gets {} (3c.7)",
-                          words(asked), asked.end ? kind_of(*asked.end) : "no answer"));
+              describe("{} must get a Value at once, because the replica has applied that "
+                       "token, but it gets {} (3c.7)",
+                       words(asked), asked.end ? kind_of(*asked.end) : "no answer"));
 }
 
 bool Replicas::has_applied(NodeId id, Token token) const {
@@ -133,12 +134,12 @@ void Replicas::hear(NodeId id, const Output& output) {
   if (!answered) {
     return (void)world_.fail(
         "answers have a request",
-        fmt::format("a replica must answer each request once, but {} gives {} for number {}, which "
-                    "is not waiting for an answer (3c.11)",
-                    name(id), kind_of(output), number_of(output)));
+        describe("a replica must answer each request once, but {} gives {} for number {}, which "
+                 "is not waiting for an answer (3c.11)",
+                 name(id), kind_of(output), number_of(output)));
   }
   const Request& request = requests_[*answered];
-  std::string problem = rules_.look();
+  Description problem = rules_.look();
   if (problem.empty()) problem = wrong_kind(request, output);
   if (problem.empty()) {
     problem = std::visit([&](const auto& answer) { return wrong(request, answer); }, output);
@@ -146,15 +147,15 @@ void Replicas::hear(NodeId id, const Output& output) {
   if (!problem.empty()) world_.fail("what replicas answer", std::move(problem));
 }
 
-std::string Replicas::wrong(const Request& request, const Acknowledged& answer) {
+Description Replicas::wrong(const Request& request, const Acknowledged& answer) {
   ++acknowledgements_;
   const auto& submit = std::get<Submit>(request.what);
-  if (std::string problem = wrong_token(request, answer.token); !problem.empty()) return problem;
+  if (Description problem = wrong_token(request, answer.token); !problem.empty()) return problem;
   const std::vector<Entry>* log = rules_.log_with(answer.token);
   if (log == nullptr) return "";
   const auto seen = std::span(*log).first(number(answer.token.index));
   if (std::ranges::find(seen, submit.write, &Entry::write) == seen.end()) {
-    return fmt::format(
+    return describe(
         "the token of an acknowledgement must have seen the write, but {} gets {}, which has not "
         "(3c.7)",
         words(request), text_of(answer.token));
@@ -163,20 +164,20 @@ std::string Replicas::wrong(const Request& request, const Acknowledged& answer) 
 }
 
 /// A replica that passes on an answer of another replica may not have the entry yet.
-std::string Replicas::not_safe(const Request& request, Token token) {
+Description Replicas::not_safe(const Request& request, Token token) {
   if (config_.min_copies == 1 || !has(rules_.log_of(request.node), token)) return "";
   return rules_.settle(request.node, token.index);
 }
 
 /// In asynchronous mode an entry that was in one log only may be gone already.
-std::string Replicas::wrong_token(const Request& request, Token token) {
+Description Replicas::wrong_token(const Request& request, Token token) {
   if (config_.min_copies == 1 || rules_.log_with(token) != nullptr) return "";
-  return fmt::format(
+  return describe(
       "a token must name an entry of a log, but {} gets {}, which no replica has (3c.7)",
       words(request), text_of(token));
 }
 
-std::string Replicas::wrong(const Request& request, const NotLeader& answer) {
+Description Replicas::wrong(const Request& request, const NotLeader& answer) {
   const auto& submit = std::get<Submit>(request.what);
   if (answer.leader == request.node) {
     return "a replica that answers NotLeader must not name itself as the leader, but it does for " +
@@ -187,13 +188,13 @@ std::string Replicas::wrong(const Request& request, const NotLeader& answer) {
 
 /// The value must be the right one at some entry between the token of the request and the token of
 /// the answer.
-std::string Replicas::wrong(const Request& request, const Value& answer) {
+Description Replicas::wrong(const Request& request, const Value& answer) {
   const auto& read = std::get<Read>(request.what);
-  if (std::string problem = wrong_token(request, answer.token); !problem.empty()) return problem;
+  if (Description problem = wrong_token(request, answer.token); !problem.empty()) return problem;
   const std::vector<Entry>* log = rules_.log_with(answer.token);
   if (log == nullptr) return "";
   if (answer.token.index < read.seen.index || !has(*log, read.seen)) {
-    return fmt::format(
+    return describe(
         "a read must show everything its token has seen, but {} gets {}, which has seen less "
         "(3c.7)",
         words(request), text_of(answer.token));
@@ -204,50 +205,50 @@ std::string Replicas::wrong(const Request& request, const Value& answer) {
     if (at == number(answer.token.index)) break;
     apply((*log)[at], values);
   }
-  return fmt::format("{} must get {}, as its log says, but gets {} with {} (3c.7)", words(request),
-                     text_of(value_of(values, read.key)), text_of(answer.value),
-                     text_of(answer.token));
+  return describe("{} must get {}, as its log says, but gets {} with {} (3c.7)", words(request),
+                  text_of(value_of(values, read.key)), text_of(answer.value),
+                  text_of(answer.token));
 }
 
-std::string Replicas::wrong(const Request& request, const Lost&) {
+Description Replicas::wrong(const Request& request, const Lost&) {
   const auto& read = std::get<Read>(request.what);
   // A replica that has crashed since may have heard of any epoch.
   const bool is_up = world_.is_up(request.node);
   const Epoch heard_of = is_up ? view(request.node).epoch : Epoch{UINT64_MAX};
   if (config_.min_copies == 1 && rules_.is_lost(read.seen, heard_of)) return "";
-  return fmt::format(
+  return describe(
       "Lost is right only if a fail-over has removed the entry of the token, but {} gets it "
       "without that (3c.7)",
       words(request));
 }
 
-std::string Replicas::wrong(const Request& request, const Busy&) {
+Description Replicas::wrong(const Request& request, const Busy&) {
   const auto waiting = std::ranges::count_if(requests_.all(), [&](const Request& other) {
     return !other.end && other.node == request.node && other.life == request.life &&
            std::holds_alternative<Read>(other.what);
   });
   if (static_cast<std::size_t>(waiting) >= config_.max_waiting_reads) return "";
-  return fmt::format(
+  return describe(
       "{} reads may wait at a replica, but {} is answered Busy when {} wait there (3c.7)",
       config_.max_waiting_reads, words(request), waiting);
 }
 
 void Replicas::wait_for_answer(std::size_t number, const std::string& kind) {
   if (world_.run_until([&] { return request(number).end.has_value(); }, bound())) return;
-  fail(fmt::format("{} must be the answer to {}, but after {} there is none (3c.12)", kind,
-                   words(request(number)), erase::duration_text(bound())));
+  fail(describe("{} must be the answer to {}, but after {} there is none (3c.12)", kind,
+                words(request(number)), erase::duration_text(bound())));
 }
 
 void Replicas::fail_with_answer(std::size_t number, const std::string& kind) const {
-  fail(fmt::format("{} must be the answer to {}, but it is {}", kind, words(request(number)),
-                   kind_of(*request(number).end)));
+  fail(describe("{} must be the answer to {}, but it is {}", kind, words(request(number)),
+                kind_of(*request(number).end)));
 }
 
 void Replicas::wait_until_applied(Token token, const std::vector<NodeId>& by) {
   const auto is_there = [&](NodeId id) { return world_.is_up(id) && has_applied(id, token); };
   if (world_.run_until([&] { return std::ranges::all_of(by, is_there); }, bound())) return;
   const NodeId behind = *std::ranges::find_if_not(by, is_there);
-  fail(fmt::format(
+  fail(describe(
       "{} must apply {} like its leader, but after {} it has applied only up to index {} (3c.12)",
       name(behind), text_of(token), erase::duration_text(bound()),
       world_.is_up(behind) ? number(view(behind).applied) : 0));
@@ -266,9 +267,9 @@ void Replicas::expect_agreement() {
     const View now = view(id);
     if (std::ranges::equal(first.log, now.log) && now.values == first.values) continue;
     fail(
-        fmt::format("all replicas must have equal logs when nothing is broken, but {} and {} "
-                    "differ (3c.2, 3c.6)",
-                    name(leader), name(id)));
+        describe("all replicas must have equal logs when nothing is broken, but {} and {} "
+                 "differ (3c.2, 3c.6)",
+                 name(leader), name(id)));
   }
   for (std::size_t number = 0; number < requests_.size(); ++number) {
     const bool is_read = std::holds_alternative<Read>(request(number).what);

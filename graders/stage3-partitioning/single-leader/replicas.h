@@ -8,6 +8,7 @@
 #include "graders/dsl/calls.h"
 #include "graders/stage3-partitioning/scenarios.h"
 #include "graders/stage3-partitioning/single-leader/replica_rules.h"
+#include "runtime/description.h"
 #include "runtime/erase/shown.h"
 #include "stage3-partitioning/api/solution.h"
 
@@ -104,13 +105,13 @@ class Replicas {
   void expect_value(std::size_t read);
   bool has_applied(NodeId id, Token token) const;
   void hear(NodeId id, const Output& output);
-  std::string wrong(const Request& request, const Acknowledged& answer);
-  std::string wrong(const Request& request, const NotLeader& answer);
-  std::string wrong(const Request& request, const Value& answer);
-  std::string wrong(const Request& request, const Lost& answer);
-  std::string wrong(const Request& request, const Busy& answer);
-  std::string wrong_token(const Request& request, Token token);
-  std::string not_safe(const Request& request, Token token);
+  Description wrong(const Request& request, const Acknowledged& answer);
+  Description wrong(const Request& request, const NotLeader& answer);
+  Description wrong(const Request& request, const Value& answer);
+  Description wrong(const Request& request, const Lost& answer);
+  Description wrong(const Request& request, const Busy& answer);
+  Description wrong_token(const Request& request, Token token);
+  Description not_safe(const Request& request, Token token);
   void wait_for_answer(std::size_t number, const std::string& kind);
   [[noreturn]] void fail_with_answer(std::size_t number, const std::string& kind) const;
 

@@ -1,12 +1,11 @@
 #include "graders/stage4-raft/any-log/agreement.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <utility>
 
 #include "graders/stage4-raft/text.h"
 #include "runtime/count_of.h"
+#include "runtime/describe.h"
 
 namespace octet::raft::trial {
 
@@ -20,8 +19,8 @@ AgreementChecker::AgreementChecker(sim::World& world, std::vector<NodeId> server
 void AgreementChecker::on_output(NodeId id, const NotLeader& refused) {
   if (proposed_[refused.command] == 0) {
     world_.fail("only proposals are refused, once each",
-                fmt::format("{} refuses {}, which was never proposed or already refused", name(id),
-                            in_quotes(refused.command)));
+                describe("{} refuses {}, which was never proposed or already refused", name(id),
+                         in_quotes(refused.command)));
     return;
   }
   --proposed_[refused.command];
@@ -34,11 +33,10 @@ void AgreementChecker::on_output(NodeId id, const Committed& committed, Term ter
   if (position >= committed_.size()) return add(id, committed, term);
   const Committed& agreed = committed_[position];
   if (agreed == committed) return;
-  world_.fail(
-      "state machine safety",
-      fmt::format("{} applies {} as command number {}, but another server has applied {} ({})",
-                  name(id), entry_at(committed), position + 1, entry_at(agreed),
-                  citations_.agreement));
+  world_.fail("state machine safety",
+              describe("{} applies {} as command number {}, but another server has applied {} ({})",
+                       name(id), entry_at(committed), position + 1, entry_at(agreed),
+                       citations_.agreement));
 }
 
 void AgreementChecker::add(NodeId id, const Committed& committed, Term term) {
@@ -46,8 +44,8 @@ void AgreementChecker::add(NodeId id, const Committed& committed, Term term) {
   committed_in_.push_back(term);
   if (!is_on_majority(committed)) {
     world_.fail("committed entries are on a majority",
-                fmt::format("{} commits {}, but fewer than a majority of the servers have it ({})",
-                            name(id), entry_at(committed), citations_.majority));
+                describe("{} commits {}, but fewer than a majority of the servers have it ({})",
+                         name(id), entry_at(committed), citations_.majority));
   }
   ++times_[committed.command];
   check_proposed(id, committed.command);
@@ -57,10 +55,10 @@ void AgreementChecker::check_proposed(NodeId id, const std::string& command) {
   if (times_[command] <= proposed_[command]) return;
   world_.fail(
       "only proposals are committed, once each",
-      fmt::format("{} is committed {}, as an output of {} shows, but was proposed only {}, not "
-                  "counting refused proposals",
-                  in_quotes(command), count_of(times_[command], "time"), name(id),
-                  count_of(proposed_[command], "time")));
+      describe("{} is committed {}, as an output of {} shows, but was proposed only {}, not "
+               "counting refused proposals",
+               in_quotes(command), count_of(times_[command], "time"), name(id),
+               count_of(proposed_[command], "time")));
 }
 
 std::size_t AgreementChecker::committed_at(NodeId id) const {

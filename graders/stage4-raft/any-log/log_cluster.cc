@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 #include "runtime/random.h"
 
@@ -78,7 +79,7 @@ NodeId LogCluster::wait_for_leader(const std::vector<NodeId>& among) {
     return latest_leader(world_, all, [this](NodeId id) { return status(id); });
   };
   if (world_.run_until([&] { return leader().has_value(); }, election_bound())) return *leader();
-  grading::fail(fmt::format(
+  grading::fail(describe(
       "expected a leader in the latest term, because {} reach each other; there was "
       "none for {}, which is time for 20 elections ({})",
       names({all.begin(), all.end()}), erase::duration_text(election_bound()), citations_.leader));
@@ -141,7 +142,7 @@ void LogCluster::wait_until_committed(const std::string& command, const std::vec
   if (world_.run_until([&] { return std::ranges::none_of(at, lacks_it); }, within)) return;
   std::set<NodeId> missing;
   std::ranges::copy_if(at, std::inserter(missing, missing.end()), lacks_it);
-  grading::fail(fmt::format(
+  grading::fail(describe(
       "expected {} to be committed, because it was proposed to a leader; {} {} not reported it "
       "within {} ({})",
       in_quotes(command), names(missing), missing.size() == 1 ? "has" : "have",
@@ -166,16 +167,15 @@ bool LogCluster::has_caught_up(NodeId id) const {
 void LogCluster::expect_to_catch_up(const std::vector<NodeId>& among) {
   const auto has = [this](NodeId id) { return has_caught_up(id); };
   if (world_.run_until([&] { return std::ranges::all_of(among, has); }, election_bound())) return;
-  std::string state;
+  Description state;
   for (const NodeId id : among) {
-    state += fmt::format("; {} has reported {}, and {}", name(id), committed_at(id),
-                         status(id).is_recovering ? "is recovering"
-                                                  : fmt::format("its log ends at index {}",
-                                                                number(status(id).last_index)));
+    state += describe("; {} has reported {}, and {}", name(id), committed_at(id),
+                      status(id).is_recovering
+                          ? "is recovering"
+                          : fmt::format("its log ends at index {}", number(status(id).last_index)));
   }
-  grading::fail(
-      fmt::format("expected connected servers to catch up with {} committed commands ({}){}",
-                  committed().size(), citations_.progress, state));
+  grading::fail(describe("expected connected servers to catch up with {} committed commands ({}){}",
+                         committed().size(), citations_.progress, state));
 }
 
 void LogCluster::expect_agreement() {

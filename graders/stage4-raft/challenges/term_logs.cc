@@ -5,25 +5,25 @@
 
 #include "graders/stage4-raft/text.h"
 #include "runtime/count_of.h"
+#include "runtime/describe.h"
 
 namespace octet::raft::trial {
 
-std::string TermLogChecker::join(NodeId id, Term term, std::span<const Entry> log) {
+Description TermLogChecker::join(NodeId id, Term term, std::span<const Entry> log) {
   const auto is_older = [=](const Entry& entry) { return entry.term < term; };
   const auto inherited = static_cast<std::size_t>(std::ranges::count_if(log, is_older));
   Log& known = terms_.try_emplace(term, Log{id, inherited}).first->second;
   const auto [own, other] = std::ranges::mismatch(log, known.entries);
   if (own != log.end() && other != known.entries.end()) {
-    return fmt::format("{} is in {} {} and has {} at index {}, but the log of that {} has {} ({})",
-                       name(id), vocabulary_.term, number(term), text_of(*own),
-                       own - log.begin() + 1, vocabulary_.term, text_of(*other),
-                       vocabulary_.one_log);
+    return describe("{} is in {} {} and has {} at index {}, but the log of that {} has {} ({})",
+                    name(id), vocabulary_.term, number(term), text_of(*own), own - log.begin() + 1,
+                    vocabulary_.term, text_of(*other), vocabulary_.one_log);
   }
   if (inherited != known.inherited) {
-    return fmt::format("{} began {} {} with {} of earlier {}s, but {} is in that {} with {} ({})",
-                       name(known.first), vocabulary_.term, number(term),
-                       count_of(known.inherited, "command"), vocabulary_.term, name(id),
-                       vocabulary_.term, inherited, vocabulary_.one_log);
+    return describe("{} began {} {} with {} of earlier {}s, but {} is in that {} with {} ({})",
+                    name(known.first), vocabulary_.term, number(term),
+                    count_of(known.inherited, "command"), vocabulary_.term, name(id),
+                    vocabulary_.term, inherited, vocabulary_.one_log);
   }
   known.entries.insert(known.entries.end(), own, log.end());
   known.lengths[id] = std::max(known.lengths[id], log.size());
@@ -34,10 +34,10 @@ std::string TermLogChecker::join(NodeId id, Term term, std::span<const Entry> lo
   return "";
 }
 
-std::string TermLogChecker::check_commit_index(NodeId id, Index commit_index) const {
+Description TermLogChecker::check_commit_index(NodeId id, Index commit_index) const {
   if (number(commit_index) <= on_majority_) return "";
-  return fmt::format("{} commits index {}, but no majority has had that entry in one {} ({})",
-                     name(id), number(commit_index), vocabulary_.term, vocabulary_.commit);
+  return describe("{} commits index {}, but no majority has had that entry in one {} ({})",
+                  name(id), number(commit_index), vocabulary_.term, vocabulary_.commit);
 }
 
 std::size_t TermLogChecker::members(Term term) const {

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "runtime/description.h"
 #include "stage4-raft/api/raft.h"
 
 namespace octet::raft::trial {
@@ -25,8 +26,8 @@ class TermLogChecker {
       : majority_(majority), vocabulary_(vocabulary) {}
 
   /// A server has joined this term, and has this log. Returns what is wrong, or "".
-  std::string join(NodeId id, Term term, std::span<const Entry> log);
-  std::string check_commit_index(NodeId id, Index commit_index) const;
+  Description join(NodeId id, Term term, std::span<const Entry> log);
+  Description check_commit_index(NodeId id, Index commit_index) const;
 
   /// How many servers have ever joined this term.
   std::size_t members(Term term) const;

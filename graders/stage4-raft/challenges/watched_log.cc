@@ -1,6 +1,7 @@
 #include "graders/stage4-raft/challenges/watched_log.h"
 
 #include <algorithm>
+#include "runtime/describe.h"
 
 namespace octet::raft::trial {
 
@@ -11,7 +12,7 @@ WatchedLog::WatchedLog(World& world, const consensus::Config& config)
   world.always("each step follows the rules", [this] { return violation_; });
 }
 
-void WatchedLog::report_violation(std::string violation) {
+void WatchedLog::report_violation(Description violation) {
   if (violation_.empty()) violation_ = std::move(violation);
 }
 
@@ -19,20 +20,20 @@ void WatchedLog::check_step(const AnyStep& step, const Status& now) {
   const Status before = std::exchange(statuses_.at(step.id), now);
   const bool is_same_incarnation = step.cause != AnyStep::Cause::start;
   if (is_same_incarnation && !before.is_recovering && now.term < before.term) {
-    report_violation(fmt::format("terms never decrease, but {} went back from {} to {} (L2)",
-                                 name(step.id), number(before.term), number(now.term)));
+    report_violation(describe("terms never decrease, but {} went back from {} to {} (L2)",
+                              name(step.id), number(before.term), number(now.term)));
   }
   if (is_same_incarnation && now.commit_index < before.commit_index) {
     report_violation(
-        fmt::format("the commit index never decreases, but that of {} went from {} to {} (L1)",
-                    name(step.id), number(before.commit_index), number(now.commit_index)));
+        describe("the commit index never decreases, but that of {} went from {} to {} (L1)",
+                 name(step.id), number(before.commit_index), number(now.commit_index)));
   }
   if (now.role == Role::leader) {
     check_elected(step.id, now.term, "leads in");
     const NodeId first = leaders_.emplace(now.term, step.id).first->second;
     if (first != step.id) {
-      report_violation(fmt::format("{} and {} both lead in term {} (L2)", name(first),
-                                   name(step.id), number(now.term)));
+      report_violation(describe("{} and {} both lead in term {} (L2)", name(first), name(step.id),
+                                number(now.term)));
     }
   }
   check_outputs(step, before, now);
@@ -45,17 +46,17 @@ void WatchedLog::check_outputs(const AnyStep& step, const Status& before, const 
     refuses = refuses || std::holds_alternative<NotLeader>(output);
     const auto* reported = std::get_if<Committed>(&output);
     if (reported == nullptr || reported->index <= now.commit_index) continue;
-    report_violation(fmt::format("{} reports {}, but shows the commit index {} (L1)", name(step.id),
-                                 entry_at(*reported), number(now.commit_index)));
+    report_violation(describe("{} reports {}, but shows the commit index {} (L1)", name(step.id),
+                              entry_at(*reported), number(now.commit_index)));
   }
   const bool led = before.role == Role::leader;
   if (step.cause != AnyStep::Cause::input || led != (now.role == Role::leader) || led != refuses) {
     return;
   }
   report_violation(
-      fmt::format(fmt::runtime(led ? "{} leads, but refuses a proposal (L2)"
-                                   : "{} does not lead, so it must refuse a proposal at once (L2)"),
-                  name(step.id)));
+      describe(fmt::runtime(led ? "{} leads, but refuses a proposal (L2)"
+                                : "{} does not lead, so it must refuse a proposal at once (L2)"),
+               name(step.id)));
 }
 
 void WatchedLog::check_nothing_is_lost(NodeId id) {
@@ -63,7 +64,7 @@ void WatchedLog::check_nothing_is_lost(NodeId id) {
       std::ranges::upper_bound(committed(), status(id).commit_index, {}, &Committed::index);
   for (const Committed& each : std::span(unreported, committed().end())) {
     if (holds(id, each) || agreement_.is_on_majority(each)) continue;
-    return report_violation(fmt::format(
+    return report_violation(describe(
         "{} has lost {}, which is committed, and now fewer than a majority of the servers have it "
         "(L3)",
         name(id), entry_at(each)));
@@ -75,10 +76,10 @@ void WatchedLog::check_elected(NodeId id, Term term, std::string_view does) {
   // The lowest view is 0, and the lowest ballot 1.
   if (term <= Term{1} || known >= majority()) return;
   report_violation(
-      fmt::format("{} {} term {}, but it can know only of {} of {} servers that they have joined "
-                  "this term{} (L2)",
-                  name(id), does, number(term), known, servers().size(),
-                  has_disks() ? " and persisted it" : ""));
+      describe("{} {} term {}, but it can know only of {} of {} servers that they have joined "
+               "this term{} (L2)",
+               name(id), does, number(term), known, servers().size(),
+               has_disks() ? " and persisted it" : ""));
 }
 
 void WatchedLog::check_leader_completeness(NodeId leader, Term term, std::string_view rule) {
@@ -86,8 +87,8 @@ void WatchedLog::check_leader_completeness(NodeId leader, Term term, std::string
   const auto missing =
       agreement_.first_missing(term, [&](const Committed& each) { return holds(leader, each); });
   if (!missing) return;
-  report_violation(fmt::format("{} leads in term {}, but its log lacks {}, which is committed ({})",
-                               name(leader), number(term), entry_at(*missing), rule));
+  report_violation(describe("{} leads in term {}, but its log lacks {}, which is committed ({})",
+                            name(leader), number(term), entry_at(*missing), rule));
 }
 
 }  // namespace octet::raft::trial

@@ -1,11 +1,11 @@
 // Bounded model checking of all orders of events in elections.
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <string>
 
 #include "graders/stage4-raft/cluster.h"
 #include "graders/stage4-raft/script.h"
+#include "runtime/describe.h"
 
 namespace octet::raft::trial {
 namespace {
@@ -31,15 +31,15 @@ GRADED_TEST(Election, ModelCheck, 1,
 
 /// Counts the servers that have reached the leader's term: a voter adopts the term of its
 /// candidate, and terms never decrease.
-std::string leader_without_quorum(const Snapshot& at) {
+Description leader_without_quorum(const Snapshot& at) {
   for (const NodeId leader : at.nodes()) {
     if (at.view<View>(leader)->role != Role::leader) continue;
     const Term term = at.view<View>(leader)->term;
     const auto are_in_it = std::ranges::count_if(
         at.nodes(), [&](NodeId id) { return at.view<View>(id)->term >= term; });
     if (static_cast<std::size_t>(are_in_it) > at.nodes().size() / 2) continue;
-    return fmt::format("{} leads in term {}, which only {} of {} servers have reached (§5.2)",
-                       name(leader), number(term), are_in_it, at.nodes().size());
+    return describe("{} leads in term {}, which only {} of {} servers have reached (§5.2)",
+                    name(leader), number(term), are_in_it, at.nodes().size());
   }
   return "";
 }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "graders/stage4-raft/text.h"
+#include "runtime/describe.h"
 
 namespace octet::paxos::trial {
 
@@ -31,7 +32,7 @@ void AcceptorChecker::note_durable_state() {
   }
 }
 
-std::string AcceptorChecker::observe(NodeId id, const multi_paxos::View& view, bool has_restarted) {
+Description AcceptorChecker::observe(NodeId id, const multi_paxos::View& view, bool has_restarted) {
   Acceptor& acceptor = acceptors_.at(id);
   State state{.promised = view.promised, .learned = view.status.commit_index};
   for (const multi_paxos::Vote& vote : view.votes) {
@@ -49,7 +50,7 @@ std::string AcceptorChecker::observe(NodeId id, const multi_paxos::View& view, b
   for (const auto& [slot, vote] : now.votes) {
     const auto old = before.votes.find(slot);
     if (old != before.votes.end() && old->second == vote) continue;
-    std::string violation = may_be_learned(slot, vote) ? "" : cast(id, slot, vote, before.promised);
+    Description violation = may_be_learned(slot, vote) ? "" : cast(id, slot, vote, before.promised);
     if (!violation.empty()) return violation;
     slots_[slot][vote].voters.insert(id);
     ++acceptor.votes;
@@ -67,11 +68,11 @@ void AcceptorChecker::withdraw_lost_votes(NodeId id, const State& now) {
   }
 }
 
-std::string AcceptorChecker::check_monotonic(NodeId id, const State& before, const State& now,
+Description AcceptorChecker::check_monotonic(NodeId id, const State& before, const State& now,
                                              std::string_view when) const {
   if (now.promised < before.promised) {
-    return fmt::format("{} has promised ballot {}, but {} it shows the promise {} ({})", name(id),
-                       number(before.promised), when, number(now.promised), rules_.promises);
+    return describe("{} has promised ballot {}, but {} it shows the promise {} ({})", name(id),
+                    number(before.promised), when, number(now.promised), rules_.promises);
   }
   for (const auto& [slot, vote] : before.votes) {
     const auto kept = now.votes.find(slot);
@@ -80,17 +81,15 @@ std::string AcceptorChecker::check_monotonic(NodeId id, const State& before, con
     if (has_one && (kept->second.ballot > vote.ballot || may_be_learned(slot, kept->second)))
       continue;
     if (may_be_learned(slot, vote)) continue;
-    return fmt::format(
-        "{} has voted for {}, but {} it shows {} ({})", name(id), text_of(slot, vote), when,
-        has_one ? "a vote for " + text_of(slot, kept->second) : "no vote", rules_.promises);
+    return describe("{} has voted for {}, but {} it shows {} ({})", name(id), text_of(slot, vote),
+                    when, has_one ? "a vote for " + text_of(slot, kept->second) : "no vote",
+                    rules_.promises);
   }
   return "";
 }
 
-std::string AcceptorChecker::cast(NodeId id, Index slot, const Vote& vote, Term promised) {
-  const auto votes_for = [&] {
-    return fmt::format("{} votes for {}", name(id), text_of(slot, vote));
-  };
+Description AcceptorChecker::cast(NodeId id, Index slot, const Vote& vote, Term promised) {
+  const auto votes_for = [&] { return describe("{} votes for {}", name(id), text_of(slot, vote)); };
   if (vote.ballot < promised) {
     return fmt::format("{}, although it has promised ballot {} ({})", votes_for(), number(promised),
                        rules_.promises);
@@ -101,13 +100,13 @@ std::string AcceptorChecker::cast(NodeId id, Index slot, const Vote& vote, Term 
   for (const auto& [other, tally] : slots_[slot]) {
     if (!tally.is_cast || other.ballot > vote.ballot || other.value == vote.value) continue;
     if (other.ballot == vote.ballot) {
-      return fmt::format("{}, but that ballot already has the value {} ({})", votes_for(),
-                         in_quotes(other.value), rules_.safe_values);
+      return describe("{}, but that ballot already has the value {} ({})", votes_for(),
+                      in_quotes(other.value), rules_.safe_values);
     }
     if (!is_majority(possible_voters(slot, other))) continue;
-    return fmt::format("{}, but {} {} in ballot {} ({})", votes_for(), in_quotes(other.value),
-                       is_majority(tally.voters.size()) ? "is chosen" : "can still be chosen",
-                       number(other.ballot), rules_.safe_values);
+    return describe("{}, but {} {} in ballot {} ({})", votes_for(), in_quotes(other.value),
+                    is_majority(tally.voters.size()) ? "is chosen" : "can still be chosen",
+                    number(other.ballot), rules_.safe_values);
   }
   return "";
 }
@@ -153,8 +152,8 @@ bool AcceptorChecker::holds(NodeId id, Index slot, const std::string& value) con
   return slot <= now.learned || (now.votes.contains(slot) && now.votes.at(slot).value == value);
 }
 
-std::string AcceptorChecker::text_of(Index slot, const Vote& vote) const {
-  return fmt::format(
+Description AcceptorChecker::text_of(Index slot, const Vote& vote) const {
+  return describe(
       "{} in {}ballot {}", vote.value.empty() ? "an empty entry" : in_quotes(vote.value),
       rules_.has_slots ? fmt::format("slot {} and ", number(slot)) : "", number(vote.ballot));
 }

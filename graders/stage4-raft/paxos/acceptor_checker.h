@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "runtime/description.h"
 #include "runtime/sim/world.h"
 #include "stage4-raft/api/multi_paxos.h"
 
@@ -30,7 +31,7 @@ class AcceptorChecker {
   AcceptorChecker& operator=(const AcceptorChecker&) = delete;
 
   /// An acceptor shows this after a step. Returns what is wrong, or "".
-  std::string observe(NodeId id, const multi_paxos::View& view, bool has_restarted);
+  Description observe(NodeId id, const multi_paxos::View& view, bool has_restarted);
 
   /// Whether a majority has voted for this value in one ballot.
   bool is_chosen(Index slot, const std::string& value) const;
@@ -73,12 +74,12 @@ class AcceptorChecker {
 
   void note_durable_state();
   void withdraw_lost_votes(NodeId id, const State& now);
-  std::string check_monotonic(NodeId id, const State& before, const State& now,
+  Description check_monotonic(NodeId id, const State& before, const State& now,
                               std::string_view when) const;
-  std::string cast(NodeId id, Index slot, const Vote& vote, Term promised);
+  Description cast(NodeId id, Index slot, const Vote& vote, Term promised);
   std::size_t possible_voters(Index slot, const Vote& vote) const;
   bool may_be_learned(Index slot, const Vote& vote) const;
-  std::string text_of(Index slot, const Vote& vote) const;
+  Description text_of(Index slot, const Vote& vote) const;
   bool is_majority(std::size_t count) const { return 2 * count > acceptors_.size(); }
 
   sim::World& world_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 namespace octet::paxos::trial {
@@ -54,18 +55,18 @@ std::unique_ptr<AnyNode> PaxosCluster::watched_acceptor() {
   return std::make_unique<WatchedNode<View>>(make_acceptor(config_), observe);
 }
 
-std::string PaxosCluster::check_step(const StepOf<View>& step) {
+Description PaxosCluster::check_step(const StepOf<View>& step) {
   const bool starts = step.cause == AnyStep::Cause::start;
-  std::string violation = acceptors_.observe(step.id, with_one_slot(step.view), starts);
+  Description violation = acceptors_.observe(step.id, with_one_slot(step.view), starts);
   if (!violation.empty() || !step.view.vote) return violation;
   const auto& [ballot, value] = *step.view.vote;
   if (!proposed_.contains(value)) {
-    return fmt::format("{} votes for {}, which nobody has proposed (4i.3)", name(step.id),
-                       in_quotes(value));
+    return describe("{} votes for {}, which nobody has proposed (4i.3)", name(step.id),
+                    in_quotes(value));
   }
   const std::size_t promises = causality_.have_joined(step.id, ballot);
   if (ballot <= Ballot{1} || promises >= config_.majority()) return "";
-  return fmt::format(
+  return describe(
       "{} votes in ballot {}, but the proposer can know only of {} of {} acceptors that they have "
       "persisted a promise for it (4i.2)",
       name(step.id), number(ballot), promises, config_.acceptors.size());
@@ -80,14 +81,13 @@ void PaxosCluster::propose(NodeId proposer) {
 void PaxosCluster::on_output(NodeId learner, const Chosen& chosen) {
   if (!acceptors_.is_chosen(only_slot, chosen.value)) {
     world_.fail("learners report chosen values",
-                fmt::format("learner {} reports {}, but no majority has voted for it in one ballot "
-                            "(4i.4)",
-                            learner.value, in_quotes(chosen.value)));
+                describe("learner {} reports {}, but no majority has voted for it in one ballot "
+                         "(4i.4)",
+                         learner, in_quotes(chosen.value)));
   }
   if (std::exchange(learned_in_[learner], world_.lives(learner)) == world_.lives(learner)) {
-    world_.fail(
-        "learners report once",
-        fmt::format("learner {} reports a value for the second time (4i.4)", learner.value));
+    world_.fail("learners report once",
+                describe("learner {} reports a value for the second time (4i.4)", learner));
   }
 }
 
@@ -96,10 +96,10 @@ void PaxosCluster::wait_until_learned(Duration within) {
   if (world_.run_until([&] { return std::ranges::none_of(config_.learners, has_not); }, within)) {
     return;
   }
-  grading::fail(fmt::format(
+  grading::fail(describe(
       "expected learner {} to report a value, because a proposer reaches a majority of the "
       "acceptors; it has reported none within {} (4i.5)",
-      std::ranges::find_if(config_.learners, has_not)->value, erase::duration_text(within)));
+      *std::ranges::find_if(config_.learners, has_not), erase::duration_text(within)));
 }
 
 void PaxosCluster::expect_a_choice() {

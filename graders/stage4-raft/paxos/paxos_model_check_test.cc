@@ -2,6 +2,7 @@
 
 #include "graders/dsl/world/search.h"
 #include "graders/stage4-raft/paxos/paxos_cluster.h"
+#include "runtime/describe.h"
 
 /// Every order of the messages of two proposers and three acceptors.
 namespace octet::paxos::trial {
@@ -24,16 +25,16 @@ bool has_majority(const std::vector<Vote>& votes, const Vote& vote) {
   return std::ranges::count(votes, vote) >= 2;
 }
 
-std::string unsafe_vote(const Snapshot& at) {
+Description unsafe_vote(const Snapshot& at) {
   const std::vector<Vote> votes = votes_in(at);
   for (const Vote& one : votes) {
     for (const Vote& other : votes) {
       if (one.value == other.value || one.ballot > other.ballot) continue;
       if (one.ballot < other.ballot && !has_majority(votes, one)) continue;
-      return fmt::format("an acceptor votes for {} in ballot {}, although {} {} ballot {} (4i.2)",
-                         in_quotes(other.value), number(other.ballot), in_quotes(one.value),
-                         one.ballot == other.ballot ? "is the value of" : "is chosen in",
-                         number(one.ballot));
+      return describe("an acceptor votes for {} in ballot {}, although {} {} ballot {} (4i.2)",
+                      in_quotes(other.value), number(other.ballot), in_quotes(one.value),
+                      one.ballot == other.ballot ? "is the value of" : "is chosen in",
+                      number(one.ballot));
     }
   }
   return "";

@@ -72,8 +72,8 @@ GRADED_TEST(Persistence, TruncationIsDurable, 1,
     cluster.expect_progress();
     world.run_for(1s).crash(old).restart(old);
     EXPECT_FALSE(cluster.has_in_log(old, removed))
-        << name(old) << " has \"" << removed
-        << "\" again, which it had removed before its restart (4c.3)";
+        << name(old) << " has " << quote(removed)
+        << " again, which it had removed before its restart (4c.3)";
     cluster.expect_progress();
   });
 }
@@ -89,8 +89,7 @@ GRADED_TEST(Persistence, PersistBeforeReply, 2,
       const std::string command = cluster.propose(leader);
       world.run_for(1s);
       EXPECT_FALSE(cluster.is_committed(command))
-          << "\"" << command << "\" is committed, although it is only on the disk of "
-          << name(leader);
+          << quote(command) << " is committed, although it is only on the disk of " << name(leader);
       for (const NodeId id : followers) {
         world.crash(id).slow_disk(id, 500us).restart(id);
       }

@@ -16,7 +16,7 @@ Leadership leadership(const Cluster& cluster) {
   return now;
 }
 
-void expect_unchanged(const Cluster& cluster, const Leadership& before, const std::string& after) {
+void expect_unchanged(const Cluster& cluster, const Leadership& before, const Description& after) {
   const Leadership now = leadership(cluster);
   for (const NodeId id : cluster.servers()) {
     EXPECT_EQ(number(now.terms.at(id)), number(before.terms.at(id)))

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "graders/stage4-raft/cluster.h"
+#include "runtime/description.h"
 
 /// Helpers for the tests of pre-vote: a server that only asks changes no terms (dissertation,
 /// §9.6).
@@ -21,7 +22,7 @@ struct Leadership {
 Leadership leadership(const Cluster& cluster);
 
 /// Expects the same terms and leaders as `before`. `after` says what happened in between.
-void expect_unchanged(const Cluster& cluster, const Leadership& before, const std::string& after);
+void expect_unchanged(const Cluster& cluster, const Leadership& before, const Description& after);
 
 /// Expects that an isolated follower changes no term when it returns. So a solution without
 /// pre-vote passes none of these tests.

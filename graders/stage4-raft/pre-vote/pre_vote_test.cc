@@ -101,14 +101,14 @@ void leave_a_worse_log(World& world, std::size_t size) {
   const std::string command = cluster.propose(leader);
   cluster.wait_until_committed(command, {leader, ahead}, cluster.heartbeats(20));
   const Term term = cluster.view(leader).term;
-  world.always("no candidate with an old log", [=, &cluster, &world]() -> std::string {
+  world.always("no candidate with an old log", [=, &cluster, &world]() -> Description {
     for (const NodeId id : behind) {
       if (!world.is_up(id) || cluster.has_in_log(id, command)) continue;
       const View now = cluster.view(id);
       if (now.term <= term || now.voted_for != id) continue;
       return name(id) + " started an election in term " + std::to_string(number(now.term)) +
-             ", although a majority could not vote for it: its log lacks \"" + command +
-             "\", which they have (4f.2)";
+             ", although a majority could not vote for it: its log lacks " + quote(command) +
+             ", which they have (4f.2)";
     }
     return "";
   });

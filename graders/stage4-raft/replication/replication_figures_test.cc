@@ -81,7 +81,7 @@ void return_with_a_tail(World& world, std::size_t theirs, bool with_a_new_leader
   cluster.expect_agreement();
   for (const NodeId id : cluster.servers()) {
     EXPECT_FALSE(cluster.has_in_log(id, gone))
-        << name(id) << " still has \"" << gone << "\", which only the old leader had";
+        << name(id) << " still has " << quote(gone) << ", which only the old leader had";
   }
 }
 
@@ -146,8 +146,7 @@ GRADED_TEST(Replication, EarlierEntriesCommitWithALaterOne, 1,
              const std::string own = cluster.propose(s[0]);
              cluster.wait_until_committed(own, most, cluster.heartbeats(20));
              EXPECT_TRUE(cluster.is_committed(old_entry))
-                 << "\"" << old_entry
-                 << "\" comes before a committed entry, so it is committed, too";
+                 << quote(old_entry) << " comes before a committed entry, so it is committed, too";
              cluster.connect({{s[1], s[3], s[4]}});
              cluster.expect_progress({s[1], s[3], s[4]});
              cluster.connect_all();

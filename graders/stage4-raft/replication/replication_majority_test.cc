@@ -69,11 +69,11 @@ GRADED_TEST(Replication, OnlyRepliesCount, 1,
     const std::string second = cluster.propose(leader);
     world.run_for(cluster.heartbeats(2));
     EXPECT_FALSE(cluster.is_committed(second))
-        << "\"" << second << "\" is committed, although no other server has received it";
+        << quote(second) << " is committed, although no other server has received it";
     cluster.connect_all();
     cluster.expect_agreement();
     EXPECT_TRUE(cluster.is_committed(first))
-        << "\"" << first << "\" is not committed, although a majority had it";
+        << quote(first) << " is not committed, although a majority had it";
   });
 }
 
@@ -91,8 +91,8 @@ void propose_before_the_first_election(World& world) {
   }
   for (const std::string& command : commands) {
     EXPECT_EQ(ends[command] + (cluster.is_committed(command) ? 1 : 0), 1)
-        << "the number of times that \"" << command
-        << "\", which was proposed before any server led, was refused or committed";
+        << "the number of times that " << quote(command)
+        << ", which was proposed before any server led, was refused or committed";
   }
 }
 
@@ -130,11 +130,11 @@ GRADED_TEST(Replication, ARefusedProposalIsInNoLog, 1,
              cluster.propose_many(old, 3);
              cluster.expect_agreement();
              EXPECT_TRUE(cluster.is_committed(taken) || !has_arrived)
-                 << "\"" << taken
-                 << "\" is not committed, although it was in the next leader's log";
+                 << quote(taken) << " is not committed, although it was in the next leader's log";
              for (const NotLeader& refusal : refusals(world, old)) {
-               EXPECT_FALSE(refusal.leader == old) << name(old) << " refuses \"" << refusal.command
-                                                   << "\", but names itself as the leader";
+               EXPECT_FALSE(refusal.leader == old)
+                   << name(old) << " refuses " << quote(refusal.command)
+                   << ", but names itself as the leader";
              }
            }));
 }

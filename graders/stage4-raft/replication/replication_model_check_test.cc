@@ -104,7 +104,7 @@ void check_late_replies() {
   search::Model model = script.from_here(3);
   model.max_duplicates = 1;
   // `two` and `five` are down, so "e" needs `three` and `four` for a majority.
-  model.invariant("committed entries are on a majority", [=](const Snapshot& at) -> std::string {
+  model.invariant("committed entries are on a majority", [=](const Snapshot& at) -> Description {
     if (!has_committed_e(at)) return "";
     if (has_in_log(at, three, "e") && has_in_log(at, four, "e")) return "";
     return name(one) + " commits \"e\", but fewer than a majority of the servers have it (§5.3)";

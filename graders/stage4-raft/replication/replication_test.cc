@@ -53,7 +53,8 @@ GRADED_TEST(Replication, CommandsAreBytes, 1,
     cluster.expect_agreement();
     for (const std::string& command : commands) {
       EXPECT_EQ(times_committed(cluster, command), 3)
-          << "the number of times that \"" << printable(command.substr(0, 40)) << "\" was applied";
+          << "the number of times that " << quote(printable(command.substr(0, 40)))
+          << " was applied";
     }
   });
 }

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "graders/dsl/text.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 #include "runtime/erase/shown.h"
 
@@ -105,10 +106,9 @@ void KvCluster::end(std::size_t call, const ClientOutput& how) {
   if (const Duration took = record.ended_at - record.at; took > client_.request_timeout + 5ms) {
     world_.fail(
         "a call ends in time",
-        fmt::format(
-            "each call ends within request_timeout, which is {}, but {} of {} took {} (4d.5)",
-            erase::duration_text(client_.request_timeout), text_of(record.what),
-            client_name(record.node), erase::duration_text(took)));
+        describe("each call ends within request_timeout, which is {}, but {} of {} took {} (4d.5)",
+                 erase::duration_text(client_.request_timeout), text_of(record.what),
+                 client_name(record.node), erase::duration_text(took)));
   }
   const auto* done = std::get_if<Done>(&how);
   if (done == nullptr) {
@@ -119,8 +119,8 @@ void KvCluster::end(std::size_t call, const ClientOutput& how) {
                done->result);
     if (!fits(record.what, done->result)) {
       world_.fail("each operation has its own kind of result",
-                  fmt::format("{} returns {} for {}", client_name(record.node),
-                              erase::shown(done->result).name, text_of(record.what)));
+                  describe("{} returns {} for {}", client_name(record.node),
+                           erase::shown(done->result).name, text_of(record.what)));
       return;
     }
     ++done_;
@@ -138,8 +138,8 @@ bool KvCluster::is_done(std::size_t call) const {
 const CallRecord& KvCluster::wait_for_end(std::size_t call) {
   const Duration most = std::max(bound(), 2 * client_.request_timeout);
   if (!world_.run_until([&] { return record(call).end.has_value(); }, most)) {
-    fail(fmt::format("{} of {} has not ended after {} (4d.5)", text_of(record(call).what),
-                     client_name(record(call).node), erase::duration_text(most)));
+    fail(describe("{} of {} has not ended after {} (4d.5)", text_of(record(call).what),
+                  client_name(record(call).node), erase::duration_text(most)));
   }
   return record(call);
 }
@@ -148,10 +148,10 @@ Result KvCluster::wait_until_done(std::size_t call) {
   world_.run_until([&] { return record(call).end.has_value(); }, bound());
   const CallRecord& it = record(call);
   if (is_done(call)) return result(call);
-  fail(fmt::format("{} of {} {} in {}, although a majority of servers is connected (4d.6)",
-                   text_of(it.what), client_name(it.node),
-                   it.end ? "has ended " + how_it_ended(*it.end) : "is not done",
-                   erase::duration_text(bound())));
+  fail(describe("{} of {} {} in {}, although a majority of servers is connected (4d.6)",
+                text_of(it.what), client_name(it.node),
+                it.end ? "has ended " + how_it_ended(*it.end) : "is not done",
+                erase::duration_text(bound())));
 }
 
 std::string KvCluster::get(NodeId client, const std::string& key) {
@@ -163,8 +163,8 @@ void KvCluster::recover(NodeId server) {
   if (ScopedAlgorithm::disks()) return;
   const auto is_back = [&] { return world_.is_durable(server) && !view(server).log.is_recovering; };
   if (world_.run_until(is_back, bound())) return;
-  fail(fmt::format("{} has not recovered within {} (4k.5)", name(server),
-                   erase::duration_text(bound())));
+  fail(describe("{} has not recovered within {} (4k.5)", name(server),
+                erase::duration_text(bound())));
 }
 
 bool KvCluster::may_crash(NodeId server) const {

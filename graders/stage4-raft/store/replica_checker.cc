@@ -1,9 +1,8 @@
 #include "graders/stage4-raft/store/replica_checker.h"
 
-#include <fmt/format.h>
-
 #include "checker/linearizability/explain/value_text.h"
 #include "graders/stage4-raft/text.h"
+#include "runtime/describe.h"
 #include "runtime/untrusted_text.h"
 
 namespace octet::kv::trial {
@@ -33,35 +32,34 @@ ReplicaChecker::ReplicaChecker(sim::World& world, std::vector<NodeId> servers)
   world.always("what servers hold", [this] { return check(); });
 }
 
-std::string ReplicaChecker::check() {
+Description ReplicaChecker::check() {
   for (const NodeId id : servers_) {
     if (!world_.is_up(id) || !world_.is_durable(id)) continue;
     if (world_.handled(id) == known_[id].handled) continue;
-    if (std::string violation = check_node(id); !violation.empty()) return violation;
+    if (Description violation = check_node(id); !violation.empty()) return violation;
   }
   return "";
 }
 
-std::string ReplicaChecker::check_node(NodeId server) {
+Description ReplicaChecker::check_node(NodeId server) {
   View now = world_.view<View>(server);
   Observed& known = known_[server];
   const bool is_same_incarnation = known.incarnation == world_.lives(server);
   const Index before = known.applied;
   known = {world_.handled(server), world_.lives(server), now.applied};
   if (is_same_incarnation && now.applied < before) {
-    return fmt::format("View::applied of {} went back from {} to {} (4d.4)", name(server),
-                       raft::trial::number(before), raft::trial::number(now.applied));
+    return describe("View::applied of {} went back from {} to {} (4d.4)", name(server),
+                    raft::trial::number(before), raft::trial::number(now.applied));
   }
   for (const auto& [key, value] : now.values) {
     if (!value.empty()) continue;
-    return fmt::format(
-        "View::values leaves out keys whose value is empty, but {} shows \"{}\" (4d.4)",
-        name(server), printable(key));
+    return describe("View::values leaves out keys whose value is empty, but {} shows {} (4d.4)",
+                    name(server), quote(printable(key)));
   }
   return compare(server, std::move(now));
 }
 
-std::string ReplicaChecker::compare(NodeId server, View now) {
+Description ReplicaChecker::compare(NodeId server, View now) {
   const auto [first, is_new] = first_.try_emplace(now.applied, server, std::move(now.values));
   if (is_new) return "";
   const auto& [other, values] = first->second;
@@ -70,11 +68,12 @@ std::string ReplicaChecker::compare(NodeId server, View now) {
   const std::string key = key_that_differs(values, now.values);
   const auto [there, here] =
       checker::short_where_they_differ(value_of(values, key), value_of(now.values, key));
-  return fmt::format(
-      "servers that have applied the log up to index {} differ: the value of \"{}\" is {} at {} "
+  return describe(
+      "servers that have applied the log up to index {} differ: the value of {} is {} at {} "
       "but "
       "{} at {} (4d.4)",
-      raft::trial::number(now.applied), printable(key), there, name(other), here, name(server));
+      raft::trial::number(now.applied), quote(printable(key)), there, name(other), here,
+      name(server));
 }
 
 }  // namespace octet::kv::trial

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "runtime/description.h"
 #include "runtime/sim/world.h"
 #include "stage4-raft/api/kv.h"
 
@@ -24,9 +25,9 @@ class ReplicaChecker {
   std::size_t compared() const { return compared_; }
 
  private:
-  std::string check();
-  std::string check_node(NodeId server);
-  std::string compare(NodeId server, View now);
+  Description check();
+  Description check_node(NodeId server);
+  Description compare(NodeId server, View now);
 
   /// The last View of a server.
   struct Observed {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 namespace octet::vr::trial {
@@ -22,7 +23,7 @@ std::vector<NodeId> VrCluster::wait_for_a_view() {
 
 void VrCluster::wait_until_recovered(NodeId id) {
   if (world_.run_until([&] { return !status(id).is_recovering; }, election_bound())) return;
-  grading::fail(fmt::format(
+  grading::fail(describe(
       "expected {} to recover, because it reaches a majority of the other replicas; it is still "
       "recovering after {} (4k.5)",
       name(id), erase::duration_text(election_bound())));
@@ -36,8 +37,7 @@ void VrCluster::observe(const StepOf<View>& step) {
   const Status& now = step.view.status;
   check_disk(step);
   if (now.is_recovering && now.role != Role::follower) {
-    report_violation(
-        fmt::format("{} takes part in a view while it recovers (4k.5)", name(step.id)));
+    report_violation(describe("{} takes part in a view while it recovers (4k.5)", name(step.id)));
   }
   if (!now.is_recovering) {
     copy_changes(step.view.log, logs_[step.id]);
@@ -54,21 +54,21 @@ void VrCluster::observe(const StepOf<View>& step) {
 void VrCluster::check_disk(const StepOf<View>& step) {
   const bool starts = step.cause == AnyStep::Cause::start;
   if (std::ranges::count_if(step.effects, is_write) > (starts ? 1 : 0)) {
-    report_violation(fmt::format(
-        "{} writes to its disk, which it may do only once, in start() (4k.1)", name(step.id)));
+    report_violation(describe("{} writes to its disk, which it may do only once, in start() (4k.1)",
+                              name(step.id)));
   }
   if (starts && world_.lives(step.id) > 1 && !step.view.status.is_recovering) {
-    report_violation(fmt::format("{} has restarted, but does not show that it is recovering (4k.5)",
-                                 name(step.id)));
+    report_violation(describe("{} has restarted, but does not show that it is recovering (4k.5)",
+                              name(step.id)));
   }
 }
 
 void VrCluster::check_primary(NodeId id, const Status& now) {
   const NodeId primary = primary_of(now.term, config_);
   if ((id == primary) != (now.role == Role::leader)) {
-    report_violation(fmt::format("the primary of view {} is {}, but {} is a {} in that view (4k.2)",
-                                 number(now.term), name(primary), name(id),
-                                 now.role == Role::leader ? "primary" : "backup"));
+    report_violation(describe("the primary of view {} is {}, but {} is a {} in that view (4k.2)",
+                              number(now.term), name(primary), name(id),
+                              now.role == Role::leader ? "primary" : "backup"));
   }
   if (now.role != Role::leader) return;
   check_leader_completeness(id, now.term, "4k.3");
@@ -85,9 +85,9 @@ void VrCluster::check_earlier_views(NodeId id, const Status& now) {
   }
   if (behind.size() < majority()) return;
   report_violation(
-      fmt::format("{} has started view {}, but {} are a majority and in earlier views; it may have "
-                  "counted a report whose sender has crashed since (4k.4)",
-                  name(primary_of(*latest_, config_)), number(*latest_), names(behind)));
+      describe("{} has started view {}, but {} are a majority and in earlier views; it may have "
+               "counted a report whose sender has crashed since (4k.4)",
+               name(primary_of(*latest_, config_)), number(*latest_), names(behind)));
 }
 
 }  // namespace octet::vr::trial

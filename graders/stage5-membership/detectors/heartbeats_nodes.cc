@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include "graders/dsl/graded_test.h"
+#include "runtime/describe.h"
 
 namespace octet::membership::trial {
 namespace {
@@ -40,11 +41,10 @@ void HeartbeatNodes::on_output(NodeId id, const HeartbeatOutput& output) {
   const bool is_new =
       suspicion != nullptr ? reported(id).insert(about).second : reported(id).erase(about) > 0;
   if (is_new) return;
-  world_.fail(
-      "a node reports changes",
-      fmt::format("node {} must report each change once, but it reports twice in a row that "
-                  "it {} node {} (5a.3)",
-                  id.value, suspicion != nullptr ? "suspects" : "trusts", about.value));
+  world_.fail("a node reports changes",
+              describe("node {} must report each change once, but it reports twice in a row that "
+                       "it {} node {} (5a.3)",
+                       id, suspicion != nullptr ? "suspects" : "trusts", about));
 }
 
 void HeartbeatNodes::expect_steady_heartbeats() {
@@ -54,29 +54,29 @@ void HeartbeatNodes::expect_steady_heartbeats() {
     const Duration pause = world_.now() - std::exchange(before, world_.now());
     if (pause > config_.heartbeat_interval * 21 / 20) {  // messages may wait for the disk
       world_.fail("a node sends in every interval",
-                  fmt::format("node {} must send to node {} once per heartbeat_interval, but it "
-                              "has paused for {} (5a.2)",
-                              sent.from.value, sent.to.value, erase::duration_text(pause)));
+                  describe("node {} must send to node {} once per heartbeat_interval, but it "
+                           "has paused for {} (5a.2)",
+                           sent.from, sent.to, erase::duration_text(pause)));
     }
     return false;  // it only watches
   });
 }
 
-void HeartbeatNodes::expect_suspected(const std::set<NodeId>& nodes, const std::string& because) {
+void HeartbeatNodes::expect_suspected(const std::set<NodeId>& nodes, const Description& because) {
   for (const NodeId id : world_.ids()) {
     if (!world_.is_up(id)) continue;
     std::set<NodeId> expected = nodes;
     expected.erase(id);
     const std::set<NodeId> shown = world_.view<HeartbeatView>(id).suspected;
     if (shown != expected) {
-      grading::fail(fmt::format("node {} must suspect {}, because {}; but it suspects {}", id.value,
-                                listed(expected), because, listed(shown)));
+      grading::fail(describe("node {} must suspect {}, because {}; but it suspects {}", id,
+                             listed(expected), because, listed(shown)));
     }
     if (reported(id) != expected) {
       grading::fail(
-          fmt::format("node {} must report that it suspects {}, as its view shows; but by "
-                      "its outputs it suspects {} (5a.3)",
-                      id.value, listed(expected), listed(reported(id))));
+          describe("node {} must report that it suspects {}, as its view shows; but by "
+                   "its outputs it suspects {} (5a.3)",
+                   id, listed(expected), listed(reported(id))));
     }
   }
 }

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "runtime/description.h"
 #include "runtime/sim/world.h"
 #include "stage5-membership/api/solution.h"
 
@@ -24,7 +25,7 @@ class HeartbeatNodes {
   const std::vector<NodeId>& ids() const { return config_.nodes; }
 
   /// Expects each node that is up to suspect these nodes and no others, except for itself.
-  void expect_suspected(const std::set<NodeId>& nodes, const std::string& because);
+  void expect_suspected(const std::set<NodeId>& nodes, const Description& because);
 
   /// Expects each node to send to each other one in every interval. None may restart from now on.
   void expect_steady_heartbeats();

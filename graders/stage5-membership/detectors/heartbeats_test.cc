@@ -1,14 +1,13 @@
 // Part 5a: two failure detectors. This file tests the one with a fixed timeout, and phi_test.cc the
 // one that learns how regular heartbeats are. Both must notice crashes and forgive slow messages.
 
-#include <fmt/format.h>
-
 #include <utility>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/cut.h"
 #include "graders/dsl/world/simulate.h"
 #include "graders/stage5-membership/detectors/heartbeats_nodes.h"
+#include "runtime/describe.h"
 
 /// A node that watches its peers with heartbeats and a fixed timeout.
 namespace octet::membership::trial {
@@ -35,9 +34,9 @@ GRADED_TEST(
         world.crash(crashed).run_for(config.timeout - config.heartbeat_interval);
         nodes.expect_suspected({}, "nobody was silent for `timeout` (5a.1)");
         world.run_for(4 * config.heartbeat_interval + 10ms);  // a heartbeat was in flight
-        nodes.expect_suspected({crashed}, fmt::format("node {} has crashed (5a.1)", crashed.value));
+        nodes.expect_suspected({crashed}, describe("node {} has crashed (5a.1)", crashed));
         world.run_for(5 * config.timeout);
-        nodes.expect_suspected({crashed}, fmt::format("node {} has crashed (5a.1)", crashed.value));
+        nodes.expect_suspected({crashed}, describe("node {} has crashed (5a.1)", crashed));
       });
     }
   }
@@ -50,7 +49,7 @@ GRADED_TEST(Heartbeats, ANodeThatNeverStarts, 1,
     const HeartbeatConfig config = {};
     HeartbeatNodes nodes(world, 3, config, true);
     const NodeId absent = nodes.ids().back();
-    const std::string why = fmt::format("node {} has never sent anything (5a.1)", absent.value);
+    const Description why = describe("node {} has never sent anything (5a.1)", absent);
     world.run_for(config.timeout - 1ns);
     nodes.expect_suspected({}, "all nodes have started less than `timeout` ago (5a.1)");
     world.run_for(3 * config.heartbeat_interval + 1ns);
@@ -58,7 +57,8 @@ GRADED_TEST(Heartbeats, ANodeThatNeverStarts, 1,
     const NodeId restarted = nodes.ids()[0];
     world.crash(restarted).restart(restarted).run_for(config.timeout - 1ns);
     EXPECT_TRUE(world.view<HeartbeatView>(restarted).suspected.empty())
-        << "node " << restarted.value << " must suspect nobody, because it has restarted less than "
+        << "node " << mention(restarted)
+        << " must suspect nobody, because it has restarted less than "
         << "`timeout` ago (5a.1)";
     world.run_for(3 * config.heartbeat_interval + 1ns);
     nodes.expect_suspected({absent}, why);
@@ -94,7 +94,8 @@ GRADED_TEST(Heartbeats, AHeartbeatEndsASuspicion, 1,
     for (int i = 0; i < 3; ++i) {
       world.run_for(1s).isolate(one).run_for(nodes.bound());
       EXPECT_EQ(world.view<HeartbeatView>(one).suspected.size(), 2U)
-          << "node " << one.value << " must suspect the two others, because it hears nobody (5a.1)";
+          << "node " << mention(one)
+          << " must suspect the two others, because it hears nobody (5a.1)";
       world.heal().run_for(300ms);
       nodes.expect_suspected({}, "the nodes hear each other again (5a.3)");
     }
@@ -143,7 +144,7 @@ GRADED_TEST(Heartbeats, WallClockJumps, 1,
       world.crash(crashed).run_for(20ms);  // its last heartbeats arrive
       for (const NodeId id : nodes.ids()) world.jump_clock(id, jump);
       world.run_for(nodes.bound());
-      nodes.expect_suspected({crashed}, fmt::format("node {} has crashed (5a.4)", crashed.value));
+      nodes.expect_suspected({crashed}, describe("node {} has crashed (5a.4)", crashed));
     });
   }
 }

@@ -2,13 +2,12 @@
 // members_guards_test.cc has changes that could lead to two majorities, and members_leave_test.cc
 // has servers that were removed. The cluster is that of ../snapshots/snapshot_cluster.h.
 
-#include <fmt/format.h>
-
 #include <set>
 #include <string>
 #include <vector>
 
 #include "graders/stage5-membership/snapshots/snapshot_cluster.h"
+#include "runtime/describe.h"
 
 /// Servers come and go (§6; dissertation, chapter 4).
 namespace octet::raft::trial {
@@ -214,7 +213,7 @@ GRADED_TEST(Members, ATruncatedChangeIsRolledBack, 1,
 
 /// Proposes `count` commands, about ten in a second. Each must be committed within 10 heartbeats.
 void expect_quick_commits(World& world, SnapshotCluster& cluster, NodeId leader, int count,
-                          const std::string& why, std::size_t bytes = 0) {
+                          const Description& why, std::size_t bytes = 0) {
   for (int i = 0; i < count; ++i) {
     const std::string command = cluster.propose(leader, bytes);
     EXPECT_TRUE(
@@ -318,8 +317,8 @@ GRADED_TEST(Members, ANewServerBlocksNothing, 2,
       const Term term = cluster.view(leader).term;
       cluster.request_change(members, leader);
       expect_quick_commits(world, cluster, leader, 30,
-                           fmt::format("{} is to be added, and {}", name(spare),
-                                       is_dead ? "is down" : "has an empty log"));
+                           describe("{} is to be added, and {}", name(spare),
+                                    is_dead ? "is down" : "has an empty log"));
       world.restart(down).restart(spare);
       expect_to_be_added_at_last(world, cluster, leader, term);
     });

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "runtime/describe.h"
 #include "runtime/trace/text.h"
 
 namespace octet::shards::trial {
@@ -120,19 +121,19 @@ std::string OwnershipChecker::check_owner_order(const std::vector<Map>& maps) co
   return "";
 }
 
-std::string OwnershipChecker::difference(const Map& map) const {
+Description OwnershipChecker::difference(const Map& map) const {
   for (const Server& server : servers_) {
     if (server.group == controller_group || !world_.is_up(server.id)) continue;
     const View view = world_.view<View>(server.id);
     for (std::uint32_t number = 0; number < map.owners.size(); ++number) {
       const bool owns = map.owners[number] == server.group;
       if (owns && !shows_served(view, Shard{number})) {
-        return fmt::format("group {} owns shard {}, but its server {} does not serve it",
-                           server.group.value, number, server.id.value);
+        return describe("group {} owns shard {}, but its server {} does not serve it",
+                        server.group.value, number, server.id);
       }
       if (!owns && view.held.contains(Shard{number})) {
-        return fmt::format("group {} owns shard {}, but server {} of group {} still holds it",
-                           map.owners[number].value, number, server.id.value, server.group.value);
+        return describe("group {} owns shard {}, but server {} of group {} still holds it",
+                        map.owners[number].value, number, server.id, server.group.value);
       }
     }
   }

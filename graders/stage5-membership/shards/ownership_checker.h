@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "graders/stage5-membership/shards/layout.h"
+#include "runtime/description.h"
 
 namespace octet::shards::trial {
 
@@ -33,7 +34,7 @@ class OwnershipChecker {
   std::string check_owner_order(const std::vector<Map>& maps) const;
 
   /// Says what a live server holds or lacks, unlike this map, or nothing (5h.6).
-  std::string difference(const Map& map) const;
+  Description difference(const Map& map) const;
 
  private:
   struct Server {

@@ -7,6 +7,7 @@
 
 #include "graders/dsl/world/steps.h"
 #include "graders/stage5-membership/shards/maps.h"
+#include "runtime/describe.h"
 
 namespace octet::shards::trial {
 namespace {
@@ -189,8 +190,8 @@ void Store::wait_for_moves() {
   const std::string check_owner_order = ownership_.check_owner_order(maps_);
   if (!check_owner_order.empty()) fail(check_owner_order + " (5h.4)");
   if (in_time) return;
-  fail(fmt::format("{} after the last fault, {} (5h.6, 5h.9)", erase::duration_text(bound),
-                   ownership_.difference(map())));
+  fail(describe("{} after the last fault, {} (5h.6, 5h.9)", erase::duration_text(bound),
+                ownership_.difference(map())));
 }
 
 void Store::move(std::uint32_t shard, Group to) {

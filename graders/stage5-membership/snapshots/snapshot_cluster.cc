@@ -1,10 +1,9 @@
 #include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "runtime/count_of.h"
+#include "runtime/describe.h"
 #include "runtime/erase/shown.h"
 #include "runtime/random.h"
 
@@ -13,8 +12,8 @@ namespace {
 
 /// A state of which every byte depends on its place, on the commands and on the server that wrote
 /// it. Real servers, too, may write one state in different ways, such as the keys in another order.
-std::string write_state(NodeId id, std::size_t commands, std::size_t bytes) {
-  std::string state = fmt::format("{} commands, written by {} ", commands, name(id));
+Description write_state(NodeId id, std::size_t commands, std::size_t bytes) {
+  Description state = describe("{} commands, written by {} ", commands, name(id));
   while (state.size() < bytes) {
     state += static_cast<char>(mix(mix(state.size()) ^ id.value ^ commands << 32) % 256);
   }
@@ -57,10 +56,10 @@ void SnapshotCluster::change_to(const std::set<NodeId>& members, const std::vect
     request_change(members, wait_for_leader(among));
     world_.run_until(is_done, election_bound() / tries);
   }
-  grading::fail(fmt::format(
-      "expected a change from {} to {}, because all of them are connected; leaders were "
-      "asked {} times (5d.1)",
-      names(this->members()), names(members), tries));
+  grading::fail(
+      describe("expected a change from {} to {}, because all of them are connected; leaders were "
+               "asked {} times (5d.1)",
+               names(this->members()), names(members), tries));
 }
 
 void SnapshotCluster::send_input(NodeId id, const AnyInput& input) {
@@ -68,8 +67,8 @@ void SnapshotCluster::send_input(NodeId id, const AnyInput& input) {
   world_.input(id, input);
   if (world_.undecodable() == before) return;
   world_.fail("a Raft of stage 4 gets the inputs of this stage",
-              fmt::format("{} does not know {}: add it to the Input of your Raft", name(id),
-                          erase::shown(input).name));
+              describe("{} does not know {}: add it to the Input of your Raft", name(id),
+                       erase::shown(input).name));
 }
 
 void SnapshotCluster::on_output(NodeId id, const Bytes& bytes) {
@@ -83,7 +82,7 @@ void SnapshotCluster::on_output(NodeId id, const Bytes& bytes) {
     application.last = committed->index;
     take_snapshot_if_due(id, application);
   }
-  std::string violation;
+  Description violation;
   if (const auto* install = std::get_if<Install>(&output)) violation = check_output(id, *install);
   if (const auto* change = std::get_if<MembersChanged>(&output))
     violation = check_output(id, *change);
@@ -110,8 +109,8 @@ void SnapshotCluster::take_snapshot_if_due(NodeId id, Application& application) 
   });
   if (std::cmp_less_equal(kept, 3 * each)) return;
   world_.fail("the log stays short",
-              fmt::format("{} may keep {} entries, but it keeps {} of its latest snapshot (5c.1)",
-                          name(id), 3 * each, kept));
+              describe("{} may keep {} entries, but it keeps {} of its latest snapshot (5c.1)",
+                       name(id), 3 * each, kept));
 }
 
 /// How many bytes the state shares with one that was saved for the same index.
@@ -125,11 +124,11 @@ std::size_t SnapshotCluster::matching_prefix(const Install& install) const {
   return longest;
 }
 
-std::string SnapshotCluster::check_output(NodeId id, const Install& install) {
+Description SnapshotCluster::check_output(NodeId id, const Install& install) {
   ++installed_;
   const Index last = std::exchange(applications_[id].last, install.index);
   if (!saved_.contains({install.index, install.state})) {
-    return fmt::format(
+    return describe(
         "{} tells its application to install {} as the state at index {}, but no application has "
         "saved this state; its first {} match one that was saved",
         name(id), count_of(install.state.size(), "byte"), number(install.index),
@@ -142,7 +141,7 @@ std::string SnapshotCluster::check_output(NodeId id, const Install& install) {
     ++executed;
   }
   if (install.index <= last) {
-    return fmt::format(
+    return describe(
         "{} tells its application to install the state after {}, although the application has "
         "already executed {} (5c.7)",
         name(id), count_of(executed, "command"), agreement_.committed_at(id));
@@ -151,29 +150,28 @@ std::string SnapshotCluster::check_output(NodeId id, const Install& install) {
   return "";
 }
 
-std::string SnapshotCluster::check_output(NodeId id, const MembersChanged& change) {
+Description SnapshotCluster::check_output(NodeId id, const MembersChanged& change) {
   if (std::ranges::binary_search(agreement_.committed(), change.index, {}, &Committed::index)) {
-    return fmt::format("{} reports a change at index {}, which has a command", name(id),
-                       number(change.index));
+    return describe("{} reports a change at index {}, which has a command", name(id),
+                    number(change.index));
   }
   const auto [agreed, is_new] = changes_.emplace(change.index, change.members);
   if (agreed->second != change.members) {
-    return fmt::format("the members from index {} on are {}, but {} reports {}",
-                       number(change.index), names(agreed->second), name(id),
-                       names(change.members));
+    return describe("the members from index {} on are {}, but {} reports {}", number(change.index),
+                    names(agreed->second), name(id), names(change.members));
   }
   members_.assign(changes_.rbegin()->second.begin(), changes_.rbegin()->second.end());
   if (!is_new || --open_changes_[change.members] >= 0) return "";
-  return fmt::format(
+  return describe(
       "{} reports a change to {} at index {}, but the application has not asked for it, or the "
       "request was refused or committed before",
       name(id), names(change.members), number(change.index));
 }
 
-std::string SnapshotCluster::check_output(NodeId id, const ChangeRefused& refused) {
+Description SnapshotCluster::check_output(NodeId id, const ChangeRefused& refused) {
   if (--open_changes_[refused.members] >= 0) return "";
-  return fmt::format("{} refuses a change to {}, but no such request is open", name(id),
-                     names(refused.members));
+  return describe("{} refuses a change to {}, but no such request is open", name(id),
+                  names(refused.members));
 }
 
 void leave_behind(World& world, SnapshotCluster& cluster, NodeId behind) {

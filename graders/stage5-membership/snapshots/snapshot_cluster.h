@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "graders/stage4-raft/cluster.h"
+#include "runtime/description.h"
 #include "stage5-membership/api/solution.h"
 
 namespace octet::raft::trial {
@@ -76,9 +77,9 @@ class SnapshotCluster : public Cluster {
   std::size_t matching_prefix(const Install& install) const;
 
   // Each takes note of an output, and returns what is wrong with it, or "".
-  std::string check_output(NodeId id, const Install& install);
-  std::string check_output(NodeId id, const MembersChanged& change);
-  std::string check_output(NodeId id, const ChangeRefused& refused);
+  Description check_output(NodeId id, const Install& install);
+  Description check_output(NodeId id, const MembersChanged& change);
+  Description check_output(NodeId id, const ChangeRefused& refused);
 
   Setup setup_;
   std::map<NodeId, Application> applications_;

@@ -21,7 +21,7 @@ void lead_with_old_entries(World& world) {
   const Index old_end = cluster.end_of_log(leader);
   world.run_until([&] { return cluster.is_committed(first); }, cluster.election_bound());
   EXPECT_TRUE(!cluster.is_committed(first) || cluster.end_of_log(follower) > old_end)
-      << name(leader) << " must not commit \"" << first << "\" of an earlier term, because "
+      << name(leader) << " must not commit " << quote(first) << " of an earlier term, because "
       << name(follower) << " has no entry of the new term yet (4b.5)";
 }
 

@@ -1,6 +1,6 @@
-#include <fmt/format.h>
 
 #include "graders/stage5-membership/swim/swim_group.h"
+#include "runtime/describe.h"
 
 /// Which update replaces which.
 namespace octet::membership::trial {
@@ -28,9 +28,9 @@ GRADED_TEST(Swim, ALiveMemberRefutes, 2,
       world.run_for(group.periods(30));
       if (const auto failed = group.first({member, Status::failed})) {
         grading::fail(
-            fmt::format("{} reports that {} has failed, although it was reachable for "
-                        "most of its 20 periods (5b.3)",
-                        name(failed->by), name(member)));
+            describe("{} reports that {} has failed, although it was reachable for "
+                     "most of its 20 periods (5b.3)",
+                     name(failed->by), name(member)));
       }
     });
   }
@@ -43,9 +43,9 @@ void expect_to_stay_away(World& world, const Group& group, NodeId victim, const 
   for (const Status status : {Status::alive, Status::suspect}) {
     if (const auto revived = group.first({victim, status}, known)) {
       grading::fail(
-          fmt::format("{} has {}, and all knew it; but after an old message {} believes that it is "
-                      "here (5b.4)",
-                      name(victim), how, name(revived->by)));
+          describe("{} has {}, and all knew it; but after an old message {} believes that it is "
+                   "here (5b.4)",
+                   name(victim), how, name(revived->by)));
     }
   }
 }

@@ -7,6 +7,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/steps.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 namespace octet::membership::trial {
@@ -15,13 +16,13 @@ namespace {
 using grading::fail;
 
 /// "believes that member 9 has failed".
-std::string belief(std::optional<Status> status, NodeId about) {
+Description belief(std::optional<Status> status, NodeId about) {
   if (!status) return "does not know " + name(about);
   if (status == Status::suspect) return "suspects " + name(about);
-  return fmt::format("believes that {} {}", name(about),
-                     status == Status::alive    ? "is alive"
-                     : status == Status::failed ? "has failed"
-                                                : "has left");
+  return describe("believes that {} {}", name(about),
+                  status == Status::alive    ? "is alive"
+                  : status == Status::failed ? "has failed"
+                                             : "has left");
 }
 
 bool is_present(std::optional<Status> status) {
@@ -30,8 +31,8 @@ bool is_present(std::optional<Status> status) {
 
 }  // namespace
 
-std::string name(NodeId id) {
-  return fmt::format("member {}", id.value);
+Description name(NodeId id) {
+  return describe("member {}", id);
 }
 
 Group::Group(sim::World& world, std::size_t size, SwimConfig config)
@@ -81,9 +82,9 @@ void Group::on_output(NodeId by, const Changed& change) {
   if (is_present(change.status) && reported.contains(change.node) &&
       reported.at(change.node) == change.status) {
     world_.fail("a member reports changes",
-                fmt::format("{} must report only changes, but it reports twice in a row that it {} "
-                            "(5b.10)",
-                            name(by), belief(change.status, change.node)));
+                describe("{} must report only changes, but it reports twice in a row that it {} "
+                         "(5b.10)",
+                         name(by), belief(change.status, change.node)));
   }
   reported[change.node] = change.status;
   unreported_.erase({by, world_.lives(by), change.node});
@@ -106,7 +107,7 @@ std::uint64_t Group::own_incarnation(NodeId id) const {
   return world_.view<SwimView>(id).members.at(id).incarnation;
 }
 
-void Group::wait_until(const std::function<std::string()>& violation, Duration within,
+void Group::wait_until(const std::function<Description()>& violation, Duration within,
                        const std::string& expected) {
   std::string what;
   const auto is_right = [&] { return (what = violation()).empty(); };
@@ -115,7 +116,7 @@ void Group::wait_until(const std::function<std::string()>& violation, Duration w
 }
 
 /// Compares the view of one member, and what it has reported, with those that are here.
-std::string Group::check_view(NodeId at) const {
+Description Group::check_view(NodeId at) const {
   const SwimView view = world_.view<SwimView>(at);
   const auto reports = reported_.find({at, world_.lives(at)});
   for (const NodeId id : ids_) {
@@ -131,7 +132,7 @@ std::string Group::check_view(NodeId at) const {
       reported = reports->second.at(id);
     }
     if (is_active(id) ? reported != Status::alive : is_present(reported)) {
-      return fmt::format("by its outputs, {} {} (5b.10)", name(at), belief(reported, id));
+      return describe("by its outputs, {} {} (5b.10)", name(at), belief(reported, id));
     }
   }
   return "";
@@ -141,7 +142,7 @@ void Group::expect_convergence(Duration within) {
   const auto violation = [this] {
     for (const NodeId id : ids_) {
       if (!is_active(id)) continue;
-      if (std::string what = check_view(id); !what.empty()) return what;
+      if (Description what = check_view(id); !what.empty()) return what;
     }
     return std::string();
   };
@@ -157,7 +158,7 @@ void Group::expect_failed(NodeId id, Duration within) {
     }
     return std::string();
   };
-  wait_until(violation, within, fmt::format("all others must know that {} has failed", name(id)));
+  wait_until(violation, within, describe("all others must know that {} has failed", name(id)));
 }
 
 void Group::expect_suspicion_timeout(NodeId id, Duration crash, std::size_t least,
@@ -166,30 +167,30 @@ void Group::expect_suspicion_timeout(NodeId id, Duration crash, std::size_t leas
   const auto failed = first({id, Status::failed}, crash);
   if (!suspected || !failed) {
     fail(
-        fmt::format("somebody must report that {} is suspected, and later that it has failed "
-                    "(5b.10)",
-                    name(id)));
+        describe("somebody must report that {} is suspected, and later that it has failed "
+                 "(5b.10)",
+                 name(id)));
   }
   const Duration time = failed->at - suspected->at;
   // A member may count its own periods, and begin in one. Its output may wait for the disk.
   const bool is_early = time <= periods(least - 1);
   if (!is_early && time <= periods(most + 1) + 10ms) return;
-  fail(fmt::format(
+  fail(describe(
       "{} must have {}{} to refute, but {} reports its failure {} after the first suspicion",
       name(id), is_early ? "" : "at most ", erase::duration_text(periods(is_early ? least : most)),
       name(failed->by), erase::duration_text(time)));
 }
 
-void Group::expect_no_change(Duration time, const std::string& because) {
+void Group::expect_no_change(Duration time, const Description& because) {
   const std::size_t before = reports_.size();
   if (!world_.run_until([&] { return reports_.size() > before; }, time)) return;
   const Report& report = reports_[before];
-  fail(fmt::format("nobody must report a change, because {}; but {} {}", because, name(report.by),
-                   belief(report.change.status, report.change.node)));
+  fail(describe("nobody must report a change, because {}; but {} {}", because, name(report.by),
+                belief(report.change.status, report.change.node)));
 }
 
 /// Compares the view of a member with its last one.
-std::string Group::check_transition(NodeId at, const SwimView& view) {
+Description Group::check_transition(NodeId at, const SwimView& view) {
   const auto before = std::exchange(shown_[{at, world_.lives(at)}], view.members);
   const auto& reported = reported_[{at, world_.lives(at)}];
   for (const auto& [id, is] : view.members) {
@@ -199,15 +200,15 @@ std::string Group::check_transition(NodeId at, const SwimView& view) {
       unreported_.try_emplace({at, world_.lives(at), id}, world_.now());
     }
     if (is_present(status) && left_.contains(id) && number > left_.at(id)) {
-      return fmt::format("{} has left with number {}, but later {} {}, with number {} (5b.9)",
-                         name(id), left_.at(id), name(at), belief(status, id), number);
+      return describe("{} has left with number {}, but later {} {}, with number {} (5b.9)",
+                      name(id), left_.at(id), name(at), belief(status, id), number);
     }
     if (!before.contains(id)) continue;
     const MemberState was = before.at(id);
     if (number > was.incarnation || (number == was.incarnation && status >= was.status)) continue;
     const auto gone = is_present(was.status) ? std::nullopt : first({id, was.status});
     if (gone && world_.now() > gone->at + periods(99)) continue;  // it may have forgotten that
-    return fmt::format(
+    return describe(
         "only a newer update may change a view. {} {}, with number {}; but then it {}, with number "
         "{} "
         "(5b.4)",
@@ -216,20 +217,20 @@ std::string Group::check_transition(NodeId at, const SwimView& view) {
   return "";
 }
 
-std::string Group::missing_report() const {
+Description Group::missing_report() const {
   for (const auto& [what, since] : unreported_) {
     const auto [at, incarnation, about] = what;
     if (!world_.is_up(at) || world_.lives(at) != incarnation) continue;
     // Outputs may wait for the disk, and then for the end of a pause.
     if (active_.at(at) < since + 50ms || active_.at(at) == world_.now()) continue;
-    return fmt::format(
+    return describe(
         "{} must report each change of its view, but it has not reported that it {} (5b.10)",
         name(at), belief(status(at, about), about));
   }
   return "";
 }
 
-std::string Group::check_incarnations() {
+Description Group::check_incarnations() {
   std::vector<std::pair<NodeId, SwimView>> changed;
   for (const NodeId id : ids_) {
     if (!world_.is_up(id) ||
@@ -244,10 +245,10 @@ std::string Group::check_incarnations() {
     changed.emplace_back(id, std::move(view));
   }
   for (const auto& [at, view] : changed) {
-    if (std::string what = check_transition(at, view); !what.empty()) return what;
+    if (Description what = check_transition(at, view); !what.empty()) return what;
     for (const auto& [id, known] : view.members) {
       if (known.incarnation <= highest_[id]) continue;
-      return fmt::format(
+      return describe(
           "only {0} may raise its incarnation number, which is {1}; but {2} knows it with number "
           "{3} (5b.4)",
           name(id), highest_[id], name(at), known.incarnation);

@@ -13,6 +13,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/simulate.h"
+#include "runtime/description.h"
 #include "stage5-membership/api/solution.h"
 
 namespace octet::membership::trial {
@@ -67,7 +68,7 @@ class Group {
   void expect_suspicion_timeout(NodeId id, Duration crash, std::size_t least,
                                 std::size_t most) const;
   /// Runs for this time. Nobody may report anything.
-  void expect_no_change(Duration time, const std::string& because);
+  void expect_no_change(Duration time, const Description& because);
 
   /// What `at` shows about `about`. Nothing if it does not know it.
   std::optional<Status> status(NodeId at, NodeId about) const;
@@ -83,15 +84,15 @@ class Group {
   const std::vector<Report>& reports() const { return reports_; }
 
   /// Runs until `violation` returns nothing. Otherwise fails with its last sentence.
-  void wait_until(const std::function<std::string()>& violation, Duration within,
+  void wait_until(const std::function<Description()>& violation, Duration within,
                   const std::string& expected);
 
  private:
   bool is_active(NodeId id) const { return world_.is_up(id) && !left_.contains(id); }
-  std::string check_view(NodeId at) const;
-  std::string check_transition(NodeId at, const SwimView& view);
-  std::string check_incarnations();
-  std::string missing_report() const;
+  Description check_view(NodeId at) const;
+  Description check_transition(NodeId at, const SwimView& view);
+  Description check_incarnations();
+  Description missing_report() const;
   void on_output(NodeId by, const Changed& change);
 
   sim::World& world_;
@@ -111,6 +112,6 @@ class Group {
   std::map<NodeId, Duration> active_;        // when the last one ran
 };
 
-std::string name(NodeId id);
+Description name(NodeId id);
 
 }  // namespace octet::membership::trial

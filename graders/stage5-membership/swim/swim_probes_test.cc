@@ -1,4 +1,3 @@
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <functional>
@@ -8,6 +7,7 @@
 
 #include "graders/dsl/world/cut.h"
 #include "graders/stage5-membership/swim/swim_group.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 /// Who probes whom, and how often.
@@ -145,9 +145,9 @@ void watch_probes(World& world, const Group& group, std::size_t n,
     const Duration pause = world.now() - std::exchange(probed.at({prober, target}), world.now());
     if (pause <= group.periods(2 * n - 1)) return;
     world.fail("every member is probed",
-               fmt::format("{} must probe each of {} others once in 2 * {} - 1 periods, but it has "
-                           "not probed {} for {} (5b.1)",
-                           name(prober), n - 1, n, name(target), erase::duration_text(pause)));
+               describe("{} must probe each of {} others once in 2 * {} - 1 periods, but it has "
+                        "not probed {} for {} (5b.1)",
+                        name(prober), n - 1, n, name(target), erase::duration_text(pause)));
   };
   world.drop([&](const sim::Envelope& sent) {
     if (probed.contains({sent.from, sent.to})) note_probe(sent.from, sent.to);

@@ -7,6 +7,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/text.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 #include "runtime/untrusted_text.h"
 
@@ -26,15 +27,15 @@ std::uint64_t transaction_of(std::string_view value) {
   return number;
 }
 
-std::string in_quotes(const std::string& text) {
-  return "\"" + grading::shortened(printable(text), 40) + "\"";
+Description in_quotes(const std::string& text) {
+  return quote(grading::shortened(printable(text), 40));
 }
 
 }  // namespace
 
-std::string name(NodeId id) {
+Description name(NodeId id) {
   if (id == coordinator) return "the coordinator";
-  return fmt::format("participant {}", id.value);
+  return describe("participant {}", id);
 }
 
 Transactions::Transactions(sim::World& world, std::size_t participants, bool three_phase,
@@ -50,7 +51,7 @@ Transactions::Transactions(sim::World& world, std::size_t participants, bool thr
   }
   const auto on_output = [this](NodeId id, const Decided& decided) {
     reported_.emplace(id, decided.number);
-    const std::string problem = decide(id, decided);
+    const Description problem = decide(id, decided);
     if (!problem.empty()) world_.fail("all nodes decide the same", problem);
   };
   for (const NodeId id : world.ids()) {
@@ -98,50 +99,49 @@ std::uint64_t Transactions::begin(const std::string& key, std::vector<Write> wri
 }
 
 /// Notes a decision. Returns what is wrong with it.
-std::string Transactions::decide(NodeId by, const Decided& decided) {
+Description Transactions::decide(NodeId by, const Decided& decided) {
   const auto& [number, committed] = decided;
   if (!begun_.contains(number)) {
-    return fmt::format("{} decides transaction {}, which never began", name(by), number);
+    return describe("{} decides transaction {}, which never began", name(by), number);
   }
   const auto [found, is_new] = decisions_.try_emplace(number, Decision{committed, {}});
   Decision& decision = found->second;
   if (decision.committed != committed) {
-    return fmt::format("{} {} transaction {}, which {} has {} (5e.1)", name(by),
-                       committed ? "commits" : "aborts", number, name(decision.by.front()),
-                       committed ? "aborted" : "committed");
+    return describe("{} {} transaction {}, which {} has {} (5e.1)", name(by),
+                    committed ? "commits" : "aborts", number, name(decision.by.front()),
+                    committed ? "aborted" : "committed");
   }
   if (std::ranges::count(decision.by, by) == 0) decision.by.push_back(by);
   return "";
 }
 
-std::string Transactions::check_values() {
+Description Transactions::check_values() {
   for (const NodeId id : participants_) {
     // Until its records are durable, a participant may still forget what it shows.
     if (!world_.is_up(id) || !world_.is_durable(id)) continue;
     if (checked_at_[id] == world_.handled(id)) continue;
     checked_at_[id] = world_.handled(id);
     for (const auto& [key, value] : world_.view<ParticipantView>(id).values) {
-      const std::string problem = check_node(id, key, value);
+      const Description problem = check_node(id, key, value);
       if (!problem.empty()) return problem;
     }
   }
   return "";
 }
 
-std::string Transactions::check_node(NodeId participant, const std::string& key,
+Description Transactions::check_node(NodeId participant, const std::string& key,
                                      const std::string& value) {
   std::vector<std::string>& shown = shown_[participant][key];
   if (!shown.empty() && shown.back() == value) return "";
   const std::uint64_t number = transaction_of(value);
   const auto begun = begun_.find(number);
   if (begun == begun_.end() || begun->second.key != key) {
-    return fmt::format("{} shows {} as the value of {}, which no transaction has written",
-                       name(participant), in_quotes(value), in_quotes(key));
+    return describe("{} shows {} as the value of {}, which no transaction has written",
+                    name(participant), in_quotes(value), in_quotes(key));
   }
   if (std::ranges::count(shown, value) != 0) {
-    return fmt::format("{} shows {} as the value of {} again, although {} has replaced it (5e.5)",
-                       name(participant), in_quotes(value), in_quotes(key),
-                       in_quotes(shown.back()));
+    return describe("{} shows {} as the value of {} again, although {} has replaced it (5e.5)",
+                    name(participant), in_quotes(value), in_quotes(key), in_quotes(shown.back()));
   }
   shown.push_back(value);
   return decide(participant, {number, true});
@@ -161,17 +161,16 @@ bool Transactions::is_locked(NodeId participant, const std::string& key) const {
 void Transactions::wait_until_locked(const std::string& key, const std::vector<NodeId>& at) {
   for (const NodeId id : at) {
     if (world_.run_until([&] { return is_locked(id, key); }, bound())) continue;
-    fail(fmt::format("expected {} to vote yes, and to show {} in View::locked; it has not (5e.4)",
-                     name(id), in_quotes(key)));
+    fail(describe("expected {} to vote yes, and to show {} in View::locked; it has not (5e.4)",
+                  name(id), in_quotes(key)));
   }
 }
 
-std::string Transactions::unfinished() const {
+Description Transactions::unfinished() const {
   for (const NodeId id : participants_) {
     if (!world_.is_up(id)) continue;
     const auto locked = world_.view<ParticipantView>(id).locked;
-    if (!locked.empty())
-      return fmt::format("{} still locks {}", name(id), in_quotes(*locked.begin()));
+    if (!locked.empty()) return describe("{} still locks {}", name(id), in_quotes(*locked.begin()));
   }
   for (const auto& [number, begun] : begun_) {
     if (!world_.is_up(coordinator) || begun.incarnation != world_.lives(coordinator)) continue;
@@ -188,8 +187,8 @@ void Transactions::wait_until_decided() {
     world_.run_for(config_.timeout);  // outputs wait for the disk
     return;
   }
-  fail(fmt::format("expected every transaction to end within {}; {} (5e.6)",
-                   erase::duration_text(bound()), unfinished()));
+  fail(describe("expected every transaction to end within {}; {} (5e.6)",
+                erase::duration_text(bound()), unfinished()));
 }
 
 bool Transactions::is_committed(std::uint64_t transaction) const {
@@ -207,10 +206,10 @@ std::size_t Transactions::count_committed() const {
       decisions_, [](const auto& decision) { return decision.second.committed; }));
 }
 
-void Transactions::expect_committed(std::uint64_t transaction, const std::string& why) const {
+void Transactions::expect_committed(std::uint64_t transaction, const Description& why) const {
   if (!is_committed(transaction)) {
-    fail(fmt::format("expected transaction {} to commit, because {}; it has aborted (5e.1)",
-                     transaction, why));
+    fail(describe("expected transaction {} to commit, because {}; it has aborted (5e.1)",
+                  transaction, why));
   }
   const auto& [key, participants, incarnation] = begun_.at(transaction);
   for (const NodeId id : participants) {
@@ -218,22 +217,22 @@ void Transactions::expect_committed(std::uint64_t transaction, const std::string
     const bool may_be_silent = world_.lives(id) > 1 || value(id, key) != value_of(transaction);
     if (!may_be_silent && !reported_.contains({id, transaction})) {
       fail(
-          fmt::format("{} must tell its application that transaction {} has committed; it only "
-                      "shows the value (5e.1)",
-                      name(id), transaction));
+          describe("{} must tell its application that transaction {} has committed; it only "
+                   "shows the value (5e.1)",
+                   name(id), transaction));
     }
     if (value(id, key) == value_of(transaction)) continue;
-    fail(fmt::format(
+    fail(describe(
         "transaction {} has committed, so {} must show {} as the value of {}; it shows {} (5e.1)",
         transaction, name(id), in_quotes(value_of(transaction)), in_quotes(key),
         in_quotes(value(id, key))));
   }
 }
 
-void Transactions::expect_aborted(std::uint64_t transaction, const std::string& why) const {
+void Transactions::expect_aborted(std::uint64_t transaction, const Description& why) const {
   if (!is_committed(transaction)) return;
-  fail(fmt::format("expected transaction {} to abort, because {}; it has committed (5e.1)",
-                   transaction, why));
+  fail(describe("expected transaction {} to abort, because {}; it has committed (5e.1)",
+                transaction, why));
 }
 
 void Transactions::expect_all_or_nothing() const {

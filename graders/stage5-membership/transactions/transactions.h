@@ -8,6 +8,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/simulate.h"
+#include "runtime/description.h"
 #include "stage5-membership/api/solution.h"
 
 namespace octet::transactions::trial {
@@ -77,8 +78,8 @@ class Transactions {
   bool has_decided(NodeId node, std::uint64_t transaction) const;
 
   /// Expects that the transaction has committed, and that all its participants show its value.
-  void expect_committed(std::uint64_t transaction, const std::string& why) const;
-  void expect_aborted(std::uint64_t transaction, const std::string& why) const;
+  void expect_committed(std::uint64_t transaction, const Description& why) const;
+  void expect_aborted(std::uint64_t transaction, const Description& why) const;
 
   /// Expects that each committed transaction shows its value at all of its participants. Looks only
   /// at keys that no other transaction writes.
@@ -102,10 +103,10 @@ class Transactions {
   };
 
   std::uint64_t begin(const std::string& key, std::vector<Write> writes);
-  std::string decide(NodeId by, const Decided& decided);
-  std::string check_values();
-  std::string check_node(NodeId participant, const std::string& key, const std::string& value);
-  std::string unfinished() const;
+  Description decide(NodeId by, const Decided& decided);
+  Description check_values();
+  Description check_node(NodeId participant, const std::string& key, const std::string& value);
+  Description unfinished() const;
 
   sim::World& world_;
   Config config_;
@@ -120,6 +121,6 @@ class Transactions {
 };
 
 /// "the coordinator" or "participant 4".
-std::string name(NodeId id);
+Description name(NodeId id);
 
 }  // namespace octet::transactions::trial

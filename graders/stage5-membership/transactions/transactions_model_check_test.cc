@@ -1,7 +1,7 @@
-#include <fmt/format.h>
 
 #include "graders/dsl/world/search.h"
 #include "graders/stage5-membership/transactions/transactions.h"
+#include "runtime/describe.h"
 #include "runtime/erase/erased_node.h"
 
 /// Bounded model checking of all orders of events, with a crash after any effect.
@@ -12,16 +12,15 @@ using search::Snapshot;
 
 const std::vector<NodeId> nodes = {coordinator, 4, 9};
 
-std::string different_decisions(const Snapshot& at) {
+Description different_decisions(const Snapshot& at) {
   std::optional<std::pair<NodeId, bool>> first;
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
       const bool committed = std::get<Decided>(output).committed;
       if (!first) first = {id, committed};
       if (first->second == committed) continue;
-      return fmt::format("{} {} the transaction, and {} {} it (5e.1)", name(first->first),
-                         committed ? "aborts" : "commits", name(id),
-                         committed ? "commits" : "aborts");
+      return describe("{} {} the transaction, and {} {} it (5e.1)", name(first->first),
+                      committed ? "aborts" : "commits", name(id), committed ? "commits" : "aborts");
     }
   }
   return "";

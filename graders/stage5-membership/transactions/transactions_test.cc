@@ -57,7 +57,7 @@ GRADED_TEST(TwoPhase, OneVotesNo, 1,
       transactions.wait_until_decided();
       transactions.expect_committed(first, "a key that was never written has the empty value");
       const std::uint64_t last = transactions.expect_progress("a");
-      const std::string why = name(no) + " has another value than expected";
+      const Description why = name(no) + " has another value than expected";
       for (const std::string& violation :
            {std::string(), std::string("value"), Transactions::value_of(last + 1)}) {
         const std::uint64_t refused = transactions.write_if("a", no, violation);

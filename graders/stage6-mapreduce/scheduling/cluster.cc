@@ -6,6 +6,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 namespace octet::mapreduce::trial {
@@ -19,8 +20,8 @@ std::string text_of(const Task& task) {
   return fmt::format("{} task {}", task.phase == Phase::map ? "map" : "reduce", task.number);
 }
 
-std::string text_of(NodeId worker) {
-  return fmt::format("worker {}", worker.value);
+Description text_of(NodeId worker) {
+  return describe("worker {}", worker);
 }
 
 std::uint64_t records_of(const Task& task) {
@@ -62,14 +63,16 @@ void Cluster::start_job(std::vector<std::set<NodeId>> splits) {
 }
 
 void Cluster::execute(NodeId worker, const Execute& what) {
-  const std::string problem = wrong_order(worker, what);
+  const Description problem = check_execute(worker, what);
   if (!problem.empty()) {
     world_.fail("workers get tasks that they can execute", problem);
     return;
   }
   const std::uint64_t attempt = ++attempts_;
   running_[worker] = {attempt, world_.lives(worker), what, world_.now()};
-  if (what.task.phase == Phase::map && splits_[what.task.number].contains(worker)) ++begun_near_;
+  if (what.task.phase == Phase::map && splits_[what.task.number].contains(worker)) {
+    ++local_attempts_;
+  }
   if (--until_stuck_[what.task] == 0) slow_down(worker, stuck);
 
   grading::Random random(world_.seed() + attempt, "task");
@@ -79,42 +82,42 @@ void Cluster::execute(NodeId worker, const Execute& what) {
   world_.at(world_.now() + time, [=, this] { finish(worker, attempt); });
 }
 
-std::string Cluster::wrong_order(NodeId worker, const Execute& what) const {
+Description Cluster::check_execute(NodeId worker, const Execute& what) const {
   const Task& task = what.task;
   if (task.number >= (task.phase == Phase::map ? splits_.size() : load_.reduces)) {
-    return fmt::format("{} begins {}, which the job does not have", text_of(worker), text_of(task));
+    return describe("{} begins {}, which the job does not have", text_of(worker), text_of(task));
   }
   if (const Running* other = running(worker)) {
-    return fmt::format("{} begins {}, although it still executes {} (6b.3)", text_of(worker),
-                       text_of(task), text_of(other->what.task));
+    return describe("{} begins {}, although it still executes {} (6b.3)", text_of(worker),
+                    text_of(task), text_of(other->what.task));
   }
   if (released_.contains(worker) && released_.at(worker) == world_.lives(worker)) {
-    return fmt::format("{} begins {}, although it has been released (6b.8)", text_of(worker),
-                       text_of(task));
+    return describe("{} begins {}, although it has been released (6b.8)", text_of(worker),
+                    text_of(task));
   }
-  return task.phase == Phase::reduce ? wrong_source(what) : "";
+  return task.phase == Phase::reduce ? check_source(what) : "";
 }
 
-std::string Cluster::wrong_source(const Execute& what) const {
+Description Cluster::check_source(const Execute& what) const {
   const std::size_t size = what.sources.size();
   if (size != load_.maps) {
-    return fmt::format("{} needs the outputs of {} map tasks, but `sources` names {} (6b.1)",
-                       text_of(what.task), load_.maps, size);
+    return describe("{} needs the outputs of {} map tasks, but `sources` names {} (6b.1)",
+                    text_of(what.task), load_.maps, size);
   }
   for (std::uint32_t map = 0; map < size; ++map) {
     if (outputs_.contains({what.sources[map], map})) continue;
-    return fmt::format(
+    return describe(
         "{} is to get the output of map task {} from {}, which has never executed it (6b.1)",
         text_of(what.task), map, text_of(what.sources[map]));
   }
   return "";
 }
 
-/// What the worker executes in its present life.
+/// What the worker executes in its present incarnation.
 const Cluster::Running* Cluster::running(NodeId worker) const {
   const auto found = running_.find(worker);
-  const bool is_running =
-      found != running_.end() && world_.is_up(worker) && found->second.life == world_.lives(worker);
+  const bool is_running = found != running_.end() && world_.is_up(worker) &&
+                          found->second.incarnation == world_.lives(worker);
   return is_running ? &found->second : nullptr;
 }
 
@@ -132,12 +135,12 @@ void Cluster::fetch(NodeId worker, std::uint64_t attempt) {
     if (has_output(now->what.sources[map], map)) continue;
     if (!may_miss_) {
       world_.fail("reduce tasks get outputs that exist",
-                  fmt::format("{} must get the new output of map task {}, but `sources` names {}, "
-                              "which crashed long ago (6b.9)",
-                              text_of(now->what.task), map, text_of(now->what.sources[map])));
+                  describe("{} must get the new output of map task {}, but `sources` names {}, "
+                           "which crashed long ago (6b.9)",
+                           text_of(now->what.task), map, text_of(now->what.sources[map])));
     }
     unreachable.map_tasks.push_back(map);
-    missed_[now->what.task] = fmt::format(
+    missed_[now->what.task] = describe(
         "it has missed the output of map task {}, which {} does "
         "not have any more (6b.5)",
         map, text_of(now->what.sources[map]));
@@ -155,7 +158,7 @@ void Cluster::finish(NodeId worker, std::uint64_t attempt) {
     return answer(worker, Failed{});
   }
   if (task.phase == Phase::map) {
-    outputs_[{worker, task.number}] = now->life;
+    outputs_[{worker, task.number}] = now->incarnation;
   } else {
     reduced_.insert(task.number);
   }
@@ -170,19 +173,18 @@ void Cluster::answer(NodeId worker, const WorkerInput& input) {
 void Cluster::release(NodeId worker) {
   released_[worker] = world_.lives(worker);
   if (end_) return;
-  world_.fail("workers stay until the end",
-              fmt::format("{} says that the job is over, but {} (6b.8)", text_of(worker),
-                          what_is_missing()));
+  world_.fail("workers stay until the end", describe("{} says that the job is over, but {} (6b.8)",
+                                                     text_of(worker), what_is_missing()));
 }
 
 void Cluster::end(const CoordinatorOutput& output) {
-  std::string problem = std::visit([this](const auto& end) { return wrong_end(end); }, output);
+  Description problem = std::visit([this](const auto& end) { return check_end(end); }, output);
   if (end_) problem = "the coordinator reports the end of the job twice (6b.2, 6b.7)";
   if (!problem.empty()) world_.fail("the coordinator reports the truth", problem);
   end_ = output;
 }
 
-std::string Cluster::wrong_end(const JobDone& done) const {
+Description Cluster::check_end(const JobDone& done) const {
   std::uint64_t records = 0;
   for (const Task& task : tasks_of(load_)) records += records_of(task);
   if (reduced_.size() < load_.reduces) {
@@ -194,9 +196,9 @@ std::string Cluster::wrong_end(const JobDone& done) const {
       done.records);
 }
 
-std::string Cluster::wrong_end(const JobFailed& failed) const {
+Description Cluster::check_end(const JobFailed& failed) const {
   if (failures(failed.task) >= config_.max_failures) return "";
-  return fmt::format(
+  return describe(
       "the coordinator reports that {} has failed, but the user's function has not "
       "failed {} times in it (6b.7)",
       text_of(failed.task), config_.max_failures);
@@ -222,7 +224,7 @@ NodeId Cluster::wait_for_attempt(const Task& task) {
   if (world_.run_until(is_running, 2 * time_without_faults() + 2 * delay())) {
     return *std::ranges::find_if(workers_, executes);
   }
-  fail(fmt::format("some worker must execute {}, but {}", text_of(task), what_is_missing()));
+  fail(describe("some worker must execute {}, but {}", text_of(task), what_is_missing()));
 }
 
 bool Cluster::is_done(const Task& task) const {
@@ -244,12 +246,12 @@ void Cluster::expect_done(std::int64_t faults) {
   const Duration within =
       time_without_faults() * 3 / 2 + 4 * config_.worker_timeout + faults * delay();
   if (!world_.run_until([this] { return end_.has_value(); }, within)) {
-    fail(fmt::format("the job must be done within {}, but {}", erase::duration_text(within),
-                     what_is_missing()));
+    fail(describe("the job must be done within {}, but {}", erase::duration_text(within),
+                  what_is_missing()));
   }
   if (const auto* failed = std::get_if<JobFailed>(&*end_)) {
-    fail(fmt::format("the job must be done, but the coordinator reports that {} has failed",
-                     text_of(failed->task)));
+    fail(describe("the job must be done, but the coordinator reports that {} has failed",
+                  text_of(failed->task)));
   }
 }
 
@@ -261,9 +263,9 @@ void Cluster::expect_failed(const Task& task) {
   const auto* failed = end_ ? std::get_if<JobFailed>(&*end_) : nullptr;
   if (failed != nullptr && failed->task == task) return;
   fail(
-      fmt::format("the job must fail within {}, because the user's function fails {} times in {} "
-                  "(6b.7)",
-                  erase::duration_text(within), config_.max_failures, text_of(task)));
+      describe("the job must fail within {}, because the user's function fails {} times in {} "
+               "(6b.7)",
+               erase::duration_text(within), config_.max_failures, text_of(task)));
 }
 
 void Cluster::expect_released() {
@@ -272,26 +274,26 @@ void Cluster::expect_released() {
   for (const NodeId worker : workers_) {
     if (!world_.is_up(worker)) continue;
     if (released_.contains(worker) && released_.at(worker) == world_.lives(worker)) continue;
-    fail(fmt::format("the job has been over for {}, but {} still waits for work (6b.8)",
-                     erase::duration_text(4 * config_.worker_timeout), text_of(worker)));
+    fail(describe("the job has been over for {}, but {} still waits for work (6b.8)",
+                  erase::duration_text(4 * config_.worker_timeout), text_of(worker)));
   }
 }
 
-std::string Cluster::what_is_missing() const {
+Description Cluster::what_is_missing() const {
   for (const Task& task : tasks_of(load_)) {
     if (is_done(task)) continue;
     for (const NodeId worker : workers_) {
       const Running* now = running(worker);
       if (now == nullptr || now->what.task != task) continue;
       const auto time = std::chrono::round<std::chrono::seconds>(world_.now() - now->since);
-      return fmt::format("{} has been executing {} for {}", text_of(worker), text_of(task),
-                         erase::duration_text(time));
+      return describe("{} has been executing {} for {}", text_of(worker), text_of(task),
+                      erase::duration_text(time));
     }
     if (missed_.contains(task)) return "nobody executes " + text_of(task) + "; " + missed_.at(task);
     const auto is_lost_at = [&](NodeId id) { return outputs_.contains({id, task.number}); };
     const bool is_lost = task.phase == Phase::map && std::ranges::any_of(workers_, is_lost_at);
-    return fmt::format("{}nobody executes {}{}", is_lost ? "an output is lost, and " : "",
-                       text_of(task), is_lost ? " again (6b.5)" : "");
+    return describe("{}nobody executes {}{}", is_lost ? "an output is lost, and " : "",
+                    text_of(task), is_lost ? " again (6b.5)" : "");
   }
   return "all tasks have been executed, and the coordinator does not report it";
 }

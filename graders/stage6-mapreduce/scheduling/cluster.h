@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "runtime/description.h"
 #include "runtime/sim/world.h"
 #include "stage6-mapreduce/api/solution.h"
 
@@ -49,11 +50,11 @@ class Cluster {
   /// From now on, tasks take this many times longer at this worker. It still gets messages.
   void slow_down(NodeId worker, std::int64_t factor) { slowness_[worker] = factor; }
   /// The worker that begins this attempt at the task, counted from 1, will be stuck from then on.
-  void let_stick(const Task& task, std::uint32_t attempt) { until_stuck_[task] = attempt; }
+  void inject_hang(const Task& task, std::uint32_t attempt) { until_stuck_[task] = attempt; }
   /// The user's function will fail this many times in this task.
-  void let_fail(const Task& task, std::uint32_t times) { to_fail_[task] = times; }
-  void let_always_fail(const Task& task) {
-    let_fail(task, std::numeric_limits<std::uint32_t>::max());
+  void inject_failures(const Task& task, std::uint32_t times) { to_fail_[task] = times; }
+  void inject_permanent_failure(const Task& task) {
+    inject_failures(task, std::numeric_limits<std::uint32_t>::max());
   }
 
   /// Runs until every map task has an output at some worker that is up.
@@ -78,20 +79,20 @@ class Cluster {
   }
   std::size_t tasks() const { return load_.maps + load_.reduces; }
   /// How many map tasks a worker with the input has begun.
-  std::size_t begun_near() const { return begun_near_; }
+  std::size_t local_attempts() const { return local_attempts_; }
 
  private:
   struct Running {
     std::uint64_t attempt = 0;
-    std::uint64_t life = 0;  // of the worker
+    std::uint64_t incarnation = 0;  // of the worker
     Execute what;
     Duration since{};
   };
 
   // The environment of a worker.
   void execute(NodeId worker, const Execute& what);
-  std::string wrong_order(NodeId worker, const Execute& what) const;
-  std::string wrong_source(const Execute& what) const;
+  Description check_execute(NodeId worker, const Execute& what) const;
+  Description check_source(const Execute& what) const;
   void fetch(NodeId worker, std::uint64_t attempt);
   void finish(NodeId worker, std::uint64_t attempt);
   void answer(NodeId worker, const WorkerInput& input);
@@ -99,14 +100,14 @@ class Cluster {
   const Running* running(NodeId worker) const;
 
   // What the coordinator reports.
-  std::string wrong_end(const JobDone& done) const;
-  std::string wrong_end(const JobFailed& failed) const;
+  Description check_end(const JobDone& done) const;
+  Description check_end(const JobFailed& failed) const;
   void end(const CoordinatorOutput& output);
 
   Duration time_without_faults() const;
   bool has_output(NodeId worker, std::uint32_t map) const;
   bool is_done(const Task& task) const;
-  std::string what_is_missing() const;
+  Description what_is_missing() const;
 
   sim::World& world_;
   Workload load_;
@@ -119,13 +120,14 @@ class Cluster {
   std::map<Task, std::uint32_t> failures_;    // so far
 
   std::map<NodeId, Running> running_;
-  std::map<std::pair<NodeId, std::uint32_t>, std::uint64_t> outputs_;  // life of the map's worker
+  std::map<std::pair<NodeId, std::uint32_t>, std::uint64_t>
+      outputs_;  // incarnation of the map's worker
   std::set<std::uint32_t> reduced_;
   std::map<Task, std::string> missed_;  // why the latest attempt at a reduce task has ended
   std::optional<CoordinatorOutput> end_;
-  std::map<NodeId, std::uint64_t> released_;  // the life in which it was
+  std::map<NodeId, std::uint64_t> released_;  // the incarnation in which it was
   std::size_t attempts_ = 0;
-  std::size_t begun_near_ = 0;
+  std::size_t local_attempts_ = 0;
   bool may_miss_ = true;
   bool may_finish_ = true;
 };

@@ -10,7 +10,7 @@ using namespace std::chrono_literals;
 using grading::simulate;
 using sim::World;
 
-GRADED_TEST(Scheduling, OldMessages, 1,
+GRADED_TEST(Scheduling, StaleMessages, 1,
             "a message that arrives a second time, even much later, changes nothing (6b.9)") {
   for (const Duration later : {Duration(0ms), Duration(300ms), Duration(6s)}) {
     simulate({.options = limited, .runs = 2}, [=](World& world) {
@@ -55,13 +55,13 @@ GRADED_TEST(Scheduling, LateReports, 1,
 /// First the orders to all workers are lost, and later the results of the last map tasks.
 GRADED_TEST(Scheduling, MessagesAreLost, 1,
             "a job is done although messages are lost and delayed (6b.9)") {
-  const sim::WorldOptions rough{
-      .network = {.loss = 50'000, .long_delay = 50'000, .longest_delay = 20s},
+  const sim::WorldOptions unreliable{
+      .network = {.loss = 5_percent, .long_delay = 5_percent, .longest_delay = 20s},
       .max_events = 300'000};
   const auto lose_all = [](World& world) {
     world.drop([](const sim::Envelope&) { return true; }).run_for(500ms).heal();
   };
-  simulate({.options = rough, .runs = 10}, [&](World& world) {
+  simulate({.options = unreliable, .runs = 10}, [&](World& world) {
     Cluster cluster(world, {.workers = 3, .maps = 12, .reduces = 9});
     world.run_for(5s);
     cluster.start_job();
@@ -69,7 +69,7 @@ GRADED_TEST(Scheduling, MessagesAreLost, 1,
     cluster.wait_for_maps();
     lose_all(world);
     cluster.expect_done(2);
-    world.run_for(10s);  // the news of the end may be lost several times
+    world.run_for(10s);  // the message about the end may be lost several times
     cluster.expect_released();
   });
 }
@@ -86,9 +86,9 @@ GRADED_TEST(Scheduling, RandomFaults, 1,
                          .partitions = 2,
                          .drifts = 2,
                          .jumps = 2};
-  const sim::WorldOptions rough{.network = {.loss = 10'000, .duplication = 50'000},
-                                .max_events = 300'000};
-  simulate({.options = rough, .storm = storm, .runs = 10}, [&](World& world) {
+  const sim::WorldOptions unreliable{.network = {.loss = 1_percent, .duplication = 5_percent},
+                                     .max_events = 300'000};
+  simulate({.options = unreliable, .storm = storm, .runs = 10}, [&](World& world) {
     Cluster cluster(world, {.workers = 4, .maps = 20, .reduces = 16});
     EXPECT_EQ(cluster.workers(), storm.nodes) << "the faults must hit workers";
     cluster.start_job();

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "graders/dsl/graded_test.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 namespace octet::topics::trial {
@@ -44,12 +45,12 @@ Partition::Partition(sim::World& world, std::size_t replicas, const ReplicaConfi
   replicas_.resize(replicas);
   for (const NodeId id : replicas_) {
     world.add(id, [config] { return make_replica(config); });
-    world.listen<Output>(id, [this, id](const Output& output) { hear(id, output); });
+    world.listen<Output>(id, [this, id](const Output& output) { on_output(id, output); });
   }
 }
 
-void Partition::appoint(NodeId leader, const std::set<NodeId>& in_sync,
-                        const std::vector<NodeId>& told) {
+void Partition::elect(NodeId leader, const std::set<NodeId>& in_sync,
+                      const std::vector<NodeId>& told) {
   decision_ = {decision_.epoch + 1, leader, all(), in_sync};
   request_.reset();
   in_sync_sets_.push_back(in_sync);
@@ -58,40 +59,41 @@ void Partition::appoint(NodeId leader, const std::set<NodeId>& in_sync,
 
 void Partition::restart(const std::vector<NodeId>& ids) {
   for (const NodeId id : ids) world_.crash(id).restart(id);
-  appoint(decision_.leader, decision_.in_sync);
+  elect(decision_.leader, decision_.in_sync);
 }
 
 void Partition::wait_for_request(NodeId id, bool with) {
   const auto asked_for = [&] { return request_.value_or(decision_.in_sync); };
-  if (world_.run_until([&] { return asked_for().contains(id) == with; }, enough())) return;
-  fail(fmt::format(
-      "expected leader {} to ask for an in-sync set {} replica {} within {}; the last set "
-      "that it has asked for is {} (6d.6)",
-      decision_.leader.value, with ? "with" : "without", id.value, erase::duration_text(enough()),
-      text_of(asked_for())));
+  if (world_.run_until([&] { return asked_for().contains(id) == with; }, liveness_timeout())) {
+    return;
+  }
+  fail(
+      describe("expected leader {} to ask for an in-sync set {} replica {} within {}; the last set "
+               "that it has asked for is {} (6d.6)",
+               decision_.leader, with ? "with" : "without", id,
+               erase::duration_text(liveness_timeout()), text_of(asked_for())));
 }
 
 void Partition::wait_for_in_sync(const std::set<NodeId>& ids) {
-  if (world_.run_until([&] { return decision_.in_sync == ids; }, enough())) return;
-  fail(fmt::format(
-      "expected leader {} to ask for the in-sync set {} within {}; the set is {} (6d.6)",
-      decision_.leader.value, text_of(ids), erase::duration_text(enough()),
-      text_of(decision_.in_sync)));
+  if (world_.run_until([&] { return decision_.in_sync == ids; }, liveness_timeout())) return;
+  fail(describe("expected leader {} to ask for the in-sync set {} within {}; the set is {} (6d.6)",
+                decision_.leader, text_of(ids), erase::duration_text(liveness_timeout()),
+                text_of(decision_.in_sync)));
 }
 
-void Partition::hear(NodeId id, const ChangeInSync& request) {
+void Partition::on_output(NodeId id, const AlterIsr& request) {
   if (request.epoch != decision_.epoch) return;
   const bool is_possible = id == decision_.leader && request.in_sync.contains(id) &&
                            std::ranges::includes(decision_.replicas, request.in_sync);
   if (!is_possible) {
     world_.fail("requests for an in-sync set make sense",
-                fmt::format("replica {} asks for the in-sync set {}, although the leader is {} and "
-                            "the replicas are {} (6d.6)",
-                            id.value, text_of(request.in_sync), decision_.leader.value,
-                            text_of(decision_.replicas)));
+                describe("replica {} asks for the in-sync set {}, although the leader is {} and "
+                         "the replicas are {} (6d.6)",
+                         id, text_of(request.in_sync), decision_.leader.value,
+                         text_of(decision_.replicas)));
   }
   request_ = request.in_sync;
-  if (!is_silent_) appoint(id, request.in_sync);
+  if (!is_silent_) elect(id, request.in_sync);
 }
 
 Batch Partition::batch(std::uint32_t count, std::size_t bytes) {
@@ -126,21 +128,20 @@ bool Partition::is_acknowledged(std::uint64_t call) const {
 }
 
 void Partition::wait_for_answer(std::uint64_t call) {
-  if (world_.run_until([&] { return answer(call).has_value(); }, enough())) return;
-  fail(fmt::format("expected replica {} to answer {} within {}; it has not (6d.7)",
-                   calls_.at(call).at.value, erase::to_json(calls_.at(call).what),
-                   erase::duration_text(enough())));
+  if (world_.run_until([&] { return answer(call).has_value(); }, liveness_timeout())) return;
+  fail(describe("expected replica {} to answer {} within {}; it has not (6d.7)", calls_.at(call).at,
+                erase::to_json(calls_.at(call).what), erase::duration_text(liveness_timeout())));
 }
 
 Offset Partition::wait_for_acknowledgement(std::uint64_t call) {
   wait_for_answer(call);
   if (is_acknowledged(call)) return std::get<Appended>(*answer(call)).offset;
-  fail(fmt::format("expected leader {} to append {}; it refuses that: {} (6d.5, 6d.8)",
-                   calls_.at(call).at.value, name(std::get<Append>(calls_.at(call).what).batch),
-                   text_of(std::get<Refused>(*answer(call)).reason)));
+  fail(describe("expected leader {} to append {}; it refuses that: {} (6d.5, 6d.8)",
+                calls_.at(call).at, name(std::get<Append>(calls_.at(call).what).batch),
+                text_of(std::get<Refused>(*answer(call)).reason)));
 }
 
-Offset Partition::append_safely(const Batch& batch) {
+Offset Partition::append_committed(const Batch& batch) {
   return wait_for_acknowledgement(append(batch, Acks::all));
 }
 
@@ -149,9 +150,8 @@ void Partition::expect_refusal(std::uint64_t call, Reason reason, const std::str
   const Answer given = *answer(call);
   const auto* const refused = std::get_if<Refused>(&given);
   if (refused != nullptr && refused->reason == reason) return;
-  fail(fmt::format("{}, so replica {} must refuse {}: {}; it answers {}", why,
-                   calls_.at(call).at.value, erase::to_json(calls_.at(call).what), text_of(reason),
-                   erase::to_json(given)));
+  fail(describe("{}, so replica {} must refuse {}: {}; it answers {}", why, calls_.at(call).at,
+                erase::to_json(calls_.at(call).what), text_of(reason), erase::to_json(given)));
 }
 
 Records Partition::read_now(Offset offset, std::size_t max_bytes) {
@@ -159,43 +159,44 @@ Records Partition::read_now(Offset offset, std::size_t max_bytes) {
   wait_for_answer(call);
   const Answer given = *answer(call);
   if (const auto* const records = std::get_if<Records>(&given)) return *records;
-  fail(fmt::format("expected leader {} to read from offset {}; it refuses that: {} (6d.3)",
-                   decision_.leader.value, offset, text_of(std::get<Refused>(given).reason)));
+  fail(describe("expected leader {} to read from offset {}; it refuses that: {} (6d.3)",
+                decision_.leader, offset, text_of(std::get<Refused>(given).reason)));
 }
 
 void Partition::expect_log(Offset start) {
-  append_safely(batch());  // so the high watermark is behind all records that clients rely on
+  append_committed(batch());  // so the high watermark is behind all records that clients rely on
   std::map<Offset, Batch> log;
   for (Offset offset = start;;) {
     const Records records = read_now(offset, 100'000);
     for (const Batch& batch : records.batches) log.emplace(batch.offset, batch);
     if (records.batches.empty()) {
-      expect_news_of(records.high_watermark);
+      expect_high_watermark(records.high_watermark);
       break;
     }
     offset = records.batches.back().offset + records.batches.back().count;
   }
-  for (const auto& [offset, batch] : seen_.batches()) {
+  for (const auto& [offset, batch] : committed_.batches()) {
     if (offset < start || log.contains(offset)) continue;
     fail(
-        fmt::format("expected {} at offset {} of leader {}, because clients rely on it; it is gone "
-                    "(6d.5)",
-                    name(batch), offset, decision_.leader.value));
+        describe("expected {} at offset {} of leader {}, because clients rely on it; it is gone "
+                 "(6d.5)",
+                 name(batch), offset, decision_.leader));
   }
 }
 
-void Partition::expect_news_of(Offset high_watermark) {
+void Partition::expect_high_watermark(Offset high_watermark) {
   const Offset told = advanced_[decision_.leader];
   if (told == high_watermark) return;
-  fail(fmt::format(
-      "expected leader {} to say with Advanced that its high watermark has risen to {}; "
-      "the last news was {} (6d.4)",
-      decision_.leader.value, high_watermark, told));
+  fail(
+      describe("expected leader {} to say with HighWatermarkAdvanced that its high watermark "
+               "has risen to {}; "
+               "the last one reported was {} (6d.4)",
+               decision_.leader, high_watermark, told));
 }
 
-void Partition::hear(NodeId id, const Output& output) {
-  if (const auto* const request = std::get_if<ChangeInSync>(&output)) hear(id, *request);
-  if (const auto* const advanced = std::get_if<Advanced>(&output)) {
+void Partition::on_output(NodeId id, const Output& output) {
+  if (const auto* const request = std::get_if<AlterIsr>(&output)) on_output(id, *request);
+  if (const auto* const advanced = std::get_if<HighWatermarkAdvanced>(&output)) {
     advanced_[id] = advanced->high_watermark;
   }
   if (const auto* const appended = std::get_if<Appended>(&output)) take(id, *appended);
@@ -207,34 +208,33 @@ void Partition::take(NodeId id, const Answer& answer) {
   const auto number = std::visit([](const auto& given) { return given.call; }, answer);
   const auto found = calls_.find(number);
   if (found == calls_.end() || found->second.at != id || found->second.answer) {
-    world_.fail(
-        "each call has one answer",
-        fmt::format("replica {} answers call {}, which it does not have", id.value, number));
+    world_.fail("each call has one answer",
+                describe("replica {} answers call {}, which it does not have", id, number));
     return;
   }
   Call& call = found->second;
   call.answer = answer;
   world_.end(call.bar, trace::Outcome::ok, answer);
-  const std::string problem = judge(call, answer);
+  const Description problem = check_response(call, answer);
   if (!problem.empty()) world_.fail("clients can rely on the log", problem);
 }
 
 /// Returns which rule the answer breaks, if any.
-std::string Partition::judge(const Call& call, const Answer& answer) {
+Description Partition::check_response(const Call& call, const Answer& answer) {
   if (const auto* const appended = std::get_if<Appended>(&answer)) {
     const auto& [number, acks, batch] = std::get<Append>(call.what);
     if (acks == Acks::leader) return "";
     Batch placed = batch;
     placed.offset = appended->offset;
-    return seen_.note(call.at, placed);
+    return committed_.note(call.at, placed);
   }
   if (const auto* const records = std::get_if<Records>(&answer)) {
-    return judge_records(call.at, std::get<Read>(call.what), *records);
+    return check_records(call.at, std::get<Read>(call.what), *records);
   }
   return "";
 }
 
-std::string Partition::judge_records(NodeId leader, const Read& read, const Records& records) {
+Description Partition::check_records(NodeId leader, const Read& read, const Records& records) {
   Offset next = read.offset;
   std::size_t bytes = 0;
   for (const Batch& batch : records.batches) {
@@ -245,7 +245,7 @@ std::string Partition::judge_records(NodeId leader, const Read& read, const Reco
           "batch with offset {} (6d.3)",
           read.offset, name(batch), batch.offset, next);
     }
-    const std::string problem = seen_.note(leader, batch);
+    const Description problem = committed_.note(leader, batch);
     if (!problem.empty()) return problem;
     next = batch.offset + batch.count;
     bytes += batch.records.size();
@@ -254,8 +254,8 @@ std::string Partition::judge_records(NodeId leader, const Read& read, const Reco
     return fmt::format("a consumer asks for at most {} bytes, and gets {} (6d.3)", read.max_bytes,
                        bytes);
   }
-  const auto more = seen_.batches().find(next);
-  if (more != seen_.batches().end() && next + more->second.count <= records.high_watermark &&
+  const auto more = committed_.batches().find(next);
+  if (more != committed_.batches().end() && next + more->second.count <= records.high_watermark &&
       bytes + more->second.records.size() <= read.max_bytes) {
     return fmt::format("a consumer asks for {} bytes, so it must get {}, too; it gets {} (6d.3)",
                        read.max_bytes, name(more->second), bytes);

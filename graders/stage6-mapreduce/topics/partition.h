@@ -8,7 +8,8 @@
 #include <variant>
 #include <vector>
 
-#include "graders/stage6-mapreduce/topics/seen_log.h"
+#include "graders/stage6-mapreduce/topics/committed_log.h"
+#include "runtime/description.h"
 #include "runtime/sim/world.h"
 #include "stage6-mapreduce/api/solution.h"
 
@@ -32,8 +33,8 @@ void drop_large_batches(sim::World& world, NodeId to);
 
 /// One partition in a world: its replicas, the controller that appoints leaders, and clients.
 ///
-/// The world fails when a record that clients rely on changes (SeenLog), or when an answer breaks a
-/// rule by itself.
+/// The world fails when a record that clients rely on changes (CommittedLog), or when an answer
+/// breaks a rule by itself.
 class Partition {
  public:
   Partition(sim::World& world, std::size_t replicas, const ReplicaConfig& config = {});
@@ -44,27 +45,25 @@ class Partition {
   std::set<NodeId> all() const { return {replicas_.begin(), replicas_.end()}; }
 
   /// How long anything may take while the replicas are up and reach each other (6d.7).
-  Duration enough() const { return 3 * config_.max_lag; }
+  Duration liveness_timeout() const { return 3 * config_.max_lag; }
 
   // The controller.
 
   /// Makes a new decision, and tells it to these replicas.
-  void appoint(NodeId leader, const std::set<NodeId>& in_sync, const std::vector<NodeId>& told);
+  void elect(NodeId leader, const std::set<NodeId>& in_sync, const std::vector<NodeId>& told);
   /// Tells it to all replicas.
-  void appoint(NodeId leader, const std::set<NodeId>& in_sync) {
-    appoint(leader, in_sync, replicas_);
-  }
-  void appoint(NodeId leader) { appoint(leader, all()); }
+  void elect(NodeId leader, const std::set<NodeId>& in_sync) { elect(leader, in_sync, replicas_); }
+  void elect(NodeId leader) { elect(leader, all()); }
   /// Restarts these replicas, and appoints the same leader again.
   void restart(const std::vector<NodeId>& ids);
-  const Appointed& decision() const { return decision_; }
+  const LeaderAndIsr& decision() const { return decision_; }
   /// All in-sync sets so far.
   const std::vector<std::set<NodeId>>& in_sync_sets() const { return in_sync_sets_; }
 
   /// From now on, the controller does not answer the leader.
-  void fall_silent() { is_silent_ = true; }
+  void pause_controller() { is_silent_ = true; }
   /// It has not heard the requests until now, and answers the next one.
-  void listen_again() { is_silent_ = false; }
+  void resume_controller() { is_silent_ = false; }
   /// Waits until the leader has asked for an in-sync set with this replica, or for one without it.
   void wait_for_request(NodeId id, bool with);
   /// Waits until these are in sync.
@@ -78,7 +77,7 @@ class Partition {
   /// Sends a batch to a replica, by default to the leader. Returns the number of the call.
   std::uint64_t append(const Batch& batch, Acks acks, std::optional<NodeId> at = {});
   /// Sends a batch to the leader, and waits until all in-sync replicas have it. Returns its offset.
-  Offset append_safely(const Batch& batch);
+  Offset append_committed(const Batch& batch);
 
   /// The answer, if there is one.
   using Answer = std::variant<Appended, Refused, Records>;
@@ -94,8 +93,8 @@ class Partition {
 
   /// Reads the whole log at the leader. Expects that it has all records that clients rely on.
   void expect_log(Offset start = 0);
-  /// Expects that the last Advanced of the leader names this high watermark.
-  void expect_news_of(Offset high_watermark);
+  /// Expects that the last HighWatermarkAdvanced of the leader names this high watermark.
+  void expect_high_watermark(Offset high_watermark);
 
  private:
   struct Call {
@@ -107,22 +106,22 @@ class Partition {
 
   std::uint64_t call(NodeId at, Input what, std::uint64_t number);
   void wait_for_answer(std::uint64_t call);
-  void hear(NodeId id, const Output& output);
-  void hear(NodeId id, const ChangeInSync& request);
+  void on_output(NodeId id, const Output& output);
+  void on_output(NodeId id, const AlterIsr& request);
   void take(NodeId id, const Answer& answer);
-  std::string judge(const Call& call, const Answer& answer);
-  std::string judge_records(NodeId leader, const Read& read, const Records& records);
+  Description check_response(const Call& call, const Answer& answer);
+  Description check_records(NodeId leader, const Read& read, const Records& records);
 
   sim::World& world_;
   ReplicaConfig config_;
   std::vector<NodeId> replicas_;
-  Appointed decision_;
+  LeaderAndIsr decision_;
   bool is_silent_ = false;
   std::optional<std::set<NodeId>> request_;  // for the latest epoch
   std::vector<std::set<NodeId>> in_sync_sets_;
-  std::map<NodeId, Offset> advanced_;  // the latest news of each replica
+  std::map<NodeId, Offset> advanced_;  // the latest one that each replica has reported
   std::map<std::uint64_t, Call> calls_;
-  SeenLog seen_;
+  CommittedLog committed_;
   std::uint64_t batches_ = 0;
 };
 

@@ -79,9 +79,9 @@ class Consumer {
 
 /// What a controller does: when a replica has crashed or restarted, it appoints a leader among
 /// those in-sync replicas that are up.
-class Supervisor {
+class Controller {
  public:
-  Supervisor(World& world, Partition& partition) : world_(world), partition_(partition) {}
+  Controller(World& world, Partition& partition) : world_(world), partition_(partition) {}
 
   void act() {
     std::vector<std::uint64_t> lives;
@@ -90,23 +90,23 @@ class Supervisor {
     }
     std::set<NodeId> up = partition_.decision().in_sync;
     std::erase_if(up, [this](NodeId id) { return !world_.is_up(id); });
-    if (lives == lives_ || up.empty()) return;
-    lives_ = lives;
+    if (lives == incarnations_ || up.empty()) return;
+    incarnations_ = lives;
     const NodeId leader = partition_.decision().leader;
-    partition_.appoint(up.contains(leader) ? leader : *up.begin(), up);
+    partition_.elect(up.contains(leader) ? leader : *up.begin(), up);
   }
 
  private:
   World& world_;
   Partition& partition_;
-  std::vector<std::uint64_t> lives_;
+  std::vector<std::uint64_t> incarnations_;
 };
 
-/// The life of a partition, one random step after another. After each step, all replicas are up and
+/// Drives a partition, one random step after another. After each step, all replicas are up and
 /// in sync, so the test knows what the leader must answer.
 class Steps {
  public:
-  explicit Steps(World& world) : world_(world) { partition_.appoint(first); }
+  explicit Steps(World& world) : world_(world) { partition_.elect(first); }
 
   void take_one() {
     partition_.expect_log(deleted_);
@@ -120,7 +120,7 @@ class Steps {
     if (random_.below(3) == 0) partition_.restart({any_replica(), any_replica()});
     expect_answers();
     for (std::uint64_t left = random_.below(3); left > 0; --left) {
-      partition_.appoint(any_follower());
+      partition_.elect(any_follower());
       expect_answers();
     }
   }
@@ -149,11 +149,12 @@ class Steps {
       calls[batches.size() - 1] = partition_.append(batches.back(), acks);
     }
     partition_.wait_for_acknowledgement(partition_.append(batches.back(), acks));
-    for (const auto& [i, call] : calls)
+    for (const auto& [i, call] : calls) {
       batches[i].offset = partition_.wait_for_acknowledgement(call);
+    }
   }
 
-  /// Each replica deletes something, up to all safe records. An isolated one may lack these
+  /// Each replica deletes something, up to all committed records. An isolated one may lack these
   /// records, and may copy them later.
   void trim(std::optional<NodeId> isolated = {}) {
     const Offset end = partition_.read_now(deleted_).high_watermark;
@@ -167,23 +168,24 @@ class Steps {
     world_.run_for(1s);
   }
 
-  /// An isolated leader appends. Its records become safe later, or another replica replaces them.
+  /// An isolated leader appends. Its records become committed later, or another replica replaces
+  /// them.
   void write_alone() {
-    const auto safe = sent_;
+    const auto committed = sent_;
     const NodeId isolated = leader();
-    partition_.fall_silent();
+    partition_.pause_controller();
     world_.isolate(isolated);
     write(Acks::leader);
     if (random_.below(3) > 0) {
-      partition_.appoint(any_follower());
-      sent_ = safe;
+      partition_.elect(any_follower());
+      sent_ = committed;
       write(Acks::leader);
     }
     if (random_.below(2) == 0) trim(isolated);
     world_.run_for(100ms).heal();
-    partition_.listen_again();
+    partition_.resume_controller();
     if (random_.below(2) == 0) partition_.restart({isolated});
-    partition_.append_safely(partition_.batch());
+    partition_.append_committed(partition_.batch());
   }
 
   void leave_a_follower_behind() {
@@ -223,7 +225,7 @@ class Steps {
                                 "this record is deleted (6d.9)");
     }
     if (last < deleted_) return;
-    EXPECT_EQ(partition_.append_safely(numbered(batch.producer, batch.sequence, batch.count)),
+    EXPECT_EQ(partition_.append_committed(numbered(batch.producer, batch.sequence, batch.count)),
               batch.offset)
         << "a retry of " << name(batch) << " must get the offset of the first attempt (6d.8)";
     partition_.read_now(batch.offset, random_.below(200));
@@ -252,21 +254,21 @@ GRADED_TEST(Replicas, RandomFaults, 1,
                          .cuts = 6,
                          .partitions = 3,
                          .slow_disks = 3};
-  const sim::WorldOptions rough{.network = {.loss = 10'000,
-                                            .duplication = 100'000,
-                                            .long_delay = 10'000,
-                                            .longest_delay = 3s},
-                                .max_events = 500'000};
+  const sim::WorldOptions unreliable{.network = {.loss = 1_percent,
+                                                 .duplication = 10_percent,
+                                                 .long_delay = 1_percent,
+                                                 .longest_delay = 3s},
+                                     .max_events = 500'000};
   std::uint64_t sent = 0;
-  simulate({.options = rough, .storm = storm, .runs = 5}, [&](World& world) {
+  simulate({.options = unreliable, .storm = storm, .runs = 5}, [&](World& world) {
     Partition partition(world, 3);
-    partition.appoint(first);
-    Supervisor supervisor(world, partition);
+    partition.elect(first);
+    Controller controller(world, partition);
     Producer one(partition, 9);
     Producer other(partition, 4);
     Consumer consumer(partition);
     const auto act = [&] {
-      supervisor.act();
+      controller.act();
       one.act();
       other.act();
       consumer.act();
@@ -284,7 +286,7 @@ GRADED_TEST(Replicas, RandomFaults, 1,
     partition.expect_log();
     sent += one.sent() + other.sent();
   });
-  EXPECT_GT(sent, 500U) << "too few records were safe for this test to prove much";
+  EXPECT_GT(sent, 500U) << "too few records were committed for this test to prove much";
 }
 
 }  // namespace

@@ -15,6 +15,7 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
 #include "graders/stage6-mapreduce/other_process.h"
+#include "runtime/describe.h"
 #include "stage6-mapreduce/api/solution.h"
 
 /// What clients do: producers choose partitions, and consumers commit positions.
@@ -50,7 +51,7 @@ std::string partitions_of_keys() {
   return text;
 }
 
-GRADED_TEST(Topics, EqualKeysMeet, 1,
+GRADED_TEST(Topics, EqualKeysShareAPartition, 1,
             "all producers send records with the same key to the same partition (6d.1)") {
   const std::string here = '\n' + partitions_of_keys();  // the solution may print before it
   if (grading::is_other_process()) {
@@ -71,10 +72,10 @@ GRADED_TEST(Topics, EqualKeysMeet, 1,
         // At random, this happens less than once in 10^20 runs.
         const std::size_t mean = keys.size() / count;
         if (sizes[partition] > mean / 4 * 3 && sizes[partition] < mean / 4 * 5) continue;
-        fail(fmt::format(
-            "{} keys such as \"{}\" must spread over {} partitions, but partition {} gets "
-            "{} of them (6d.1)",
-            keys.size(), keys.front(), count, partition, sizes[partition]));
+        fail(
+            describe("{} keys such as {} must spread over {} partitions, but partition {} gets "
+                     "{} of them (6d.1)",
+                     keys.size(), quote(keys.front()), count, partition, sizes[partition]));
       }
     }
   }
@@ -82,10 +83,10 @@ GRADED_TEST(Topics, EqualKeysMeet, 1,
 
 /// A consumer that receives records with these keys, from offset `first` on, and starts what it
 /// can. No record has the offset of a blank, and "-" stands for the empty key.
-class Consumption {
+class ConsumerFixture {
  public:
-  explicit Consumption(const std::string& keys, Offset first = 10)
-      : progress_(make_progress(first)), end_(first) {
+  explicit ConsumerFixture(const std::string& keys, Offset first = 10)
+      : tracker_(make_offset_tracker(first)), end_(first) {
     expect_position(first);
     receive(keys);
   }
@@ -95,14 +96,14 @@ class Consumption {
       const Offset offset = end_++;
       if (key == ' ') continue;
       grading::tell(fmt::format("the consumer receives record {} with key {}", offset, key));
-      progress_->received(offset, key == '-' ? "" : std::string(1, key));
+      tracker_->received(offset, key == '-' ? "" : std::string(1, key));
     }
   }
 
   /// Expects that the consumer starts exactly these records now, in any order.
   void expect_started(std::vector<Offset> expected, const std::string& why) {
     std::vector<Offset> started;
-    while (const std::optional<Offset> offset = progress_->next()) {
+    while (const std::optional<Offset> offset = tracker_->next()) {
       started.push_back(*offset);
       if (started.size() > 100) fail("next() never returns nothing (6d.13)");
     }
@@ -114,54 +115,54 @@ class Consumption {
 
   void finish(Offset offset) {
     grading::tell(fmt::format("the consumer has processed record {}", offset));
-    progress_->processed(offset);
+    tracker_->processed(offset);
   }
 
   void expect_position(Offset expected) const {
-    if (progress_->position() == expected) return;
+    if (tracker_->position() == expected) return;
     fail(fmt::format(
         "all records below {} are processed, and record {} is not, so the position is {}; "
         "the consumer commits {} (6d.13)",
-        expected, expected, expected, progress_->position()));
+        expected, expected, expected, tracker_->position()));
   }
 
  private:
-  std::unique_ptr<AnyProgress> progress_;
+  std::unique_ptr<AnyOffsetTracker> tracker_;
   Offset end_;
 };
 
 GRADED_TEST(
-    Topics, ProgressOfAConsumer, 1,
+    Topics, ConsumerOffsets, 1,
     "a consumer commits only what it has processed, keeps the order of each key, and lets no "
     "other key wait (6d.13)") {
-  Consumption consumption("aababc");
-  consumption.expect_started({10, 12, 15}, "these are the first records of their keys");
-  consumption.expect_position(10);
-  consumption.finish(15);
-  consumption.expect_started({}, "keys a and b are busy");
-  consumption.finish(12);
-  consumption.expect_started({14}, "record 12 of key b is processed");
-  consumption.finish(14);
-  consumption.expect_position(10);
-  consumption.finish(10);
-  consumption.expect_position(11);
-  consumption.expect_started({11}, "record 10 of key a is processed");
-  consumption.finish(11);
-  consumption.expect_started({13}, "record 11 of key a is processed");
-  consumption.expect_position(13);
-  consumption.finish(13);
-  consumption.expect_position(16);
-  consumption.receive("ab");
-  consumption.expect_position(16);
-  consumption.expect_started({16, 17}, "all earlier records of these keys are processed");
-  consumption.receive("a");
-  consumption.expect_started({}, "key a is busy");
-  consumption.finish(16);
-  consumption.expect_started({18}, "record 16 of key a is processed");
-  consumption.expect_position(17);
+  ConsumerFixture consumer("aababc");
+  consumer.expect_started({10, 12, 15}, "these are the first records of their keys");
+  consumer.expect_position(10);
+  consumer.finish(15);
+  consumer.expect_started({}, "keys a and b are busy");
+  consumer.finish(12);
+  consumer.expect_started({14}, "record 12 of key b is processed");
+  consumer.finish(14);
+  consumer.expect_position(10);
+  consumer.finish(10);
+  consumer.expect_position(11);
+  consumer.expect_started({11}, "record 10 of key a is processed");
+  consumer.finish(11);
+  consumer.expect_started({13}, "record 11 of key a is processed");
+  consumer.expect_position(13);
+  consumer.finish(13);
+  consumer.expect_position(16);
+  consumer.receive("ab");
+  consumer.expect_position(16);
+  consumer.expect_started({16, 17}, "all earlier records of these keys are processed");
+  consumer.receive("a");
+  consumer.expect_started({}, "key a is busy");
+  consumer.finish(16);
+  consumer.expect_started({18}, "record 16 of key a is processed");
+  consumer.expect_position(17);
 
   for (const Offset first : {0ULL, 5'000'000'000ULL}) {
-    Consumption with_gap("a b", first);
+    ConsumerFixture with_gap("a b", first);
     with_gap.expect_started({first, first + 2}, "a record is left out, and all keys are different");
     with_gap.finish(first + 2);
     with_gap.expect_position(first);
@@ -169,7 +170,7 @@ GRADED_TEST(
     with_gap.expect_position(first + 3);
   }
 
-  Consumption("--").expect_started({10}, "the empty key is a key like any other");
+  ConsumerFixture("--").expect_started({10}, "the empty key is a key like any other");
 }
 
 }  // namespace

@@ -1,6 +1,6 @@
 // Part 7d: nodes send each other only what is new in a set. The first test has a good network. Then
 // messages are lost, come late and are limited in size. Then read deltas_with_restarts_test.cc.
-// copies.h has the nodes, and checks what they show.
+// deltas_cluster.h has the nodes, and checks what they show.
 
 #include <fmt/format.h>
 
@@ -9,7 +9,8 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/simulate.h"
-#include "graders/stage7-crdt-bft/deltas/copies.h"
+#include "graders/stage7-crdt-bft/deltas/deltas_cluster.h"
+#include "runtime/describe.h"
 
 namespace octet::deltas::trial {
 namespace {
@@ -23,42 +24,42 @@ GRADED_TEST(
     Deltas, TwoNeighbours, 1,
     "a node shows its own updates at once, and its neighbour shows them soon (7d.1, 7d.2)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
-    Copies copies(world, 2, line(2));
-    const std::string element = copies.add(copies[0]);
-    copies.add(copies[1], "");
-    copies.expect_agreement();
-    for (const NodeId id : {copies[1], copies[0]}) {
-      for (int i = 0; i < 2; ++i) copies.remove(id, element);  // the second one changes nothing
-      copies.expect_agreement();
-      for (int i = 0; i < 2; ++i) copies.add(id, element);
-      copies.expect_agreement();
+    Cluster cluster(world, 2, line(2));
+    const std::string element = cluster.add(cluster[0]);
+    cluster.add(cluster[1], "");
+    cluster.expect_convergence();
+    for (const NodeId id : {cluster[1], cluster[0]}) {
+      for (int i = 0; i < 2; ++i) cluster.remove(id, element);  // the second one changes nothing
+      cluster.expect_convergence();
+      for (int i = 0; i < 2; ++i) cluster.add(id, element);
+      cluster.expect_convergence();
       world.run_for(1s);  // the second addition may be in flight, and could win against a removal
     }
   });
 }
 
-GRADED_TEST(Deltas, TheyPassItOn, 1,
+GRADED_TEST(Deltas, TransitivePropagation, 1,
             "updates reach nodes that are no neighbours, through those between them (7d.2)") {
   for (const Links& links : {line(5), ring(5)}) {
     simulate({.options = limited}, [&](World& world) {
-      Copies copies(world, 5, links);
-      for (const NodeId id : copies.ids()) copies.add(id);
-      copies.expect_agreement();
-      copies.remove(copies[4], copies.add(copies[4]));
-      copies.remove(copies[4], "element 1");
-      copies.expect_agreement();
-      for (const NodeId id : {copies[0], copies[3]}) copies.add(id, "twice");
+      Cluster cluster(world, 5, links);
+      for (const NodeId id : cluster.ids()) cluster.add(id);
+      cluster.expect_convergence();
+      cluster.remove(cluster[4], cluster.add(cluster[4]));
+      cluster.remove(cluster[4], "element 1");
+      cluster.expect_convergence();
+      for (const NodeId id : {cluster[0], cluster[3]}) cluster.add(id, "twice");
       world.run_for(3s);
-      copies.remove(copies[1], "twice");  // it has seen both additions
-      copies.expect_agreement();
+      cluster.remove(cluster[1], "twice");  // it has seen both additions
+      cluster.expect_convergence();
     });
   }
   for (const Duration interval :
        {Duration(7ms), Duration(3s)}) {  // the limit of 7d.2 depends on it
     simulate({.options = limited}, [=](World& world) {
-      Copies copies(world, 12, line(12), interval);
-      for (const NodeId end : {copies[0], copies[11]}) copies.add(end);
-      copies.expect_agreement();
+      Cluster cluster(world, 12, line(12), interval);
+      for (const NodeId end : {cluster[0], cluster[11]}) cluster.add(end);
+      cluster.expect_convergence();
     });
   }
 }
@@ -68,65 +69,65 @@ GRADED_TEST(Deltas, LostMessages, 2,
             "a neighbour gets what was in lost messages, and before later updates (7d.2, 7d.4)") {
   for (const Duration silence : {50ms, 120ms, 350ms, 1'000ms}) {
     simulate({.options = limited}, [=](World& world) {
-      Copies copies(world, 2, line(2));
-      const std::string old = copies.add(copies[0]);
-      copies.expect_agreement();
-      world.cut_one_way(copies[0], copies[1]);
+      Cluster cluster(world, 2, line(2));
+      const std::string old = cluster.add(cluster[0]);
+      cluster.expect_convergence();
+      world.cut_one_way(cluster[0], cluster[1]);
       for (int i = 0; i < 3; ++i) {
-        copies.add(copies[0]);
+        cluster.add(cluster[0]);
         world.run_for(silence / 3);
       }
-      copies.remove(copies[0], old);
+      cluster.remove(cluster[0], old);
       world.run_for(silence).heal();
-      copies.add(copies[0]);
-      copies.expect_agreement();
+      cluster.add(cluster[0]);
+      cluster.expect_convergence();
     });
   }
 }
 
-GRADED_TEST(Deltas, OldMessages, 1,
+GRADED_TEST(Deltas, StaleMessages, 1,
             "duplicates of old messages neither bring elements back nor remove them (7d.3)") {
   for (const Duration later : {0ms, 150ms, 3'000ms}) {
     simulate({.options = limited}, [=](World& world) {
-      Copies copies(world, 3, mesh(3));
+      Cluster cluster(world, 3, mesh(3));
       world.duplicate([](const sim::Envelope&) { return true; }, later);
-      const std::string element = copies.add(copies[0]);
-      const std::string again = copies.add(copies[0]);
-      copies.expect_agreement();
-      for (const std::string& old : {element, again}) copies.remove(copies[1], old);
-      copies.expect_agreement();
-      copies.add(copies[2], again);
+      const std::string element = cluster.add(cluster[0]);
+      const std::string again = cluster.add(cluster[0]);
+      cluster.expect_convergence();
+      for (const std::string& old : {element, again}) cluster.remove(cluster[1], old);
+      cluster.expect_convergence();
+      cluster.add(cluster[2], again);
       world.run_for(2 * later + 1s);
-      copies.expect_agreement();
+      cluster.expect_convergence();
     });
   }
 }
 
 GRADED_TEST(
-    Deltas, ANeighbourIsAway, 2,
+    Deltas, PartitionedNeighbour, 2,
     "a node that was isolated gets everything that the others have told each other (7d.2)") {
   for (const int updates : {1, 30, 1'500}) {
     simulate({.options = limited}, [=](World& world) {
-      Copies copies(world, 3, mesh(3));
-      const std::string old = copies.add(copies[0]);
-      copies.expect_agreement();
-      world.isolate(copies[2]);
-      copies.remove(copies[0], old);
-      for (int i = 0; i < updates; ++i) copies.update(copies[0], i % 2 == 0 ? 1 : 0);
-      copies.expect_agreement({copies[0], copies[1]});
-      copies.add(copies[2]);
+      Cluster cluster(world, 3, mesh(3));
+      const std::string old = cluster.add(cluster[0]);
+      cluster.expect_convergence();
+      world.isolate(cluster[2]);
+      cluster.remove(cluster[0], old);
+      for (int i = 0; i < updates; ++i) cluster.update(cluster[0], i % 2 == 0 ? 1 : 0);
+      cluster.expect_convergence({cluster[0], cluster[1]});
+      cluster.add(cluster[2]);
       world.run_for(updates == 30 ? 307s : 1s).heal();
-      copies.expect_agreement();
+      cluster.expect_convergence();
     });
   }
   simulate_untraced({.max_events = 2'000'000}, [](World& world) {
-    Copies copies(world, 2, line(2), 2s);
-    copies.add(copies[0]);
-    copies.expect_agreement();
-    world.isolate(copies[1]);
-    for (const NodeId id : copies.ids()) copies.add(id);
+    Cluster cluster(world, 2, line(2), 2s);
+    cluster.add(cluster[0]);
+    cluster.expect_convergence();
+    world.isolate(cluster[1]);
+    for (const NodeId id : cluster.ids()) cluster.add(id);
     world.run_for(3h).heal();
-    copies.expect_agreement();
+    cluster.expect_convergence();
   });
 }
 
@@ -134,27 +135,28 @@ GRADED_TEST(
 using Traffic = std::map<std::pair<NodeId, NodeId>, std::vector<std::size_t>>;
 
 /// The nodes that are up make one update in each interval. Measures what they send each other.
-void expect_small_messages(World& world, Copies& copies, std::size_t up, std::size_t updates) {
+void expect_small_messages(World& world, Cluster& cluster, std::size_t up, std::size_t updates) {
   Traffic traffic;
   world.drop([&](const sim::Envelope& message) {
-    if (world.is_up(message.to))
+    if (world.is_up(message.to)) {
       traffic[{message.from, message.to}].push_back(message.bytes.size());
+    }
     return false;  // it only measures
   });
   for (std::size_t i = 0; i < updates; ++i) {
-    copies.update(copies[i % up], i);
+    cluster.update(cluster[i % up], i);
     world.run_for(usual_interval);
   }
-  copies.expect_agreement({copies.ids().begin(), copies.ids().begin() + static_cast<int>(up)});
+  cluster.expect_convergence({cluster.ids().begin(), cluster.ids().begin() + static_cast<int>(up)});
   world.heal();
   for (const auto& [link, sizes] : traffic) {
     // The largest message does not count, because a node may send its whole state now and then.
     const std::size_t bytes = std::reduce(sizes.begin(), sizes.end()) - std::ranges::max(sizes);
     if (bytes <= 1'000 * updates) continue;
     grading::fail(
-        fmt::format("{} must send {} at most 1,000 bytes in an interval with one update, but it "
-                    "sends {} (7d.5)",
-                    name(link.first), name(link.second), bytes / updates));
+        describe("{} must send {} at most 1,000 bytes in an interval with one update, but it "
+                 "sends {} (7d.5)",
+                 name(link.first), name(link.second), bytes / updates));
   }
 }
 
@@ -162,23 +164,23 @@ GRADED_TEST(Deltas, SmallMessages, 1,
             "a small update of a large set needs few bytes, even while a node is down and after "
             "its restart (7d.5)") {
   simulate_untraced(limited, [](World& world) {
-    Copies copies(world, 3, mesh(3));
-    for (int i = 0; i < 1'000; ++i) copies.add(copies[0], fmt::format("a long element {:05}", i));
-    copies.expect_agreement();
-    expect_small_messages(world.run_for(1s), copies, 3, 30);
-    world.run_for(1s).crash(copies[2]);
-    for (int i = 0; i < 50; ++i) copies.add(copies[0], fmt::format("what it misses {:05}", i));
-    expect_small_messages(world.run_for(2s), copies, 2, 20);
-    world.restart(copies[2]);
-    copies.expect_agreement();
-    expect_small_messages(world.run_for(2s), copies, 3, 20);
+    Cluster cluster(world, 3, mesh(3));
+    for (int i = 0; i < 1'000; ++i) cluster.add(cluster[0], fmt::format("a long element {:05}", i));
+    cluster.expect_convergence();
+    expect_small_messages(world.run_for(1s), cluster, 3, 30);
+    world.run_for(1s).crash(cluster[2]);
+    for (int i = 0; i < 50; ++i) cluster.add(cluster[0], fmt::format("what it misses {:05}", i));
+    expect_small_messages(world.run_for(2s), cluster, 2, 20);
+    world.restart(cluster[2]);
+    cluster.expect_convergence();
+    expect_small_messages(world.run_for(2s), cluster, 3, 20);
   });
   simulate_untraced(limited, [](World& world) {  // a node misses more than others remember
-    Copies copies(world, 3, mesh(3));
-    world.crash(copies[2]);
-    for (int i = 0; i < 600; ++i) copies.remove(copies[0], copies.add(copies[0]));
-    for (int i = 0; i < 50; ++i) copies.add(copies[0], fmt::format("what it misses {:05}", i));
-    expect_small_messages(world.run_for(2s), copies, 2, 20);
+    Cluster cluster(world, 3, mesh(3));
+    world.crash(cluster[2]);
+    for (int i = 0; i < 600; ++i) cluster.remove(cluster[0], cluster.add(cluster[0]));
+    for (int i = 0; i < 50; ++i) cluster.add(cluster[0], fmt::format("what it misses {:05}", i));
+    expect_small_messages(world.run_for(2s), cluster, 2, 20);
   });
 }
 

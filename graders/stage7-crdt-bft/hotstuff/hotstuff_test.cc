@@ -1,14 +1,13 @@
 // Part 7g: replicas agree on a chain of blocks, although some of them lie. In this file nobody
-// lies. hotstuff_liars_test.cc has liars, and blocks that compete with committed ones.
+// lies. hotstuff_twins_test.cc has Byzantine nodes, and blocks that compete with committed ones.
 // ../chain_cluster.h has the replicas and checks their chains.
-
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <string>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage7-crdt-bft/hotstuff/hotstuff_cluster.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 /// Nobody lies.
@@ -18,7 +17,7 @@ namespace {
 /// A time-out that a test notices.
 constexpr Duration patient = 5s;
 
-GRADED_TEST(HotStuff, AllCommitTheSame, 1,
+GRADED_TEST(HotStuff, Agreement, 1,
             "all replicas commit each command once, in the same order (7g.1, 7g.4)") {
   for (const std::size_t size : {1U, 4U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
@@ -37,12 +36,12 @@ void expect_progress_under_load(World& world, Cluster& cluster) {
   const NodeId at = *std::ranges::find_if(replicas, is_correct);
   const std::string first = cluster.submit(at);
   const auto is_committed = [&] { return cluster.has_committed(first); };
-  const Duration end = world.now() + cluster.patience();
+  const Duration end = world.now() + cluster.liveness_timeout();
   while (!world.run_until(is_committed, 50ms) && world.failure().empty()) {
     if (world.now() > end) {
-      grading::fail(fmt::format(
-          "expected \"{}\" to be committed within {}, although new commands keep arriving (7g.4)",
-          first, erase::duration_text(cluster.patience())));
+      grading::fail(describe(
+          "expected {} to be committed within {}, although new commands keep arriving (7g.4)",
+          quote(first), erase::duration_text(cluster.liveness_timeout())));
     }
     cluster.submit(at);
   }
@@ -50,10 +49,10 @@ void expect_progress_under_load(World& world, Cluster& cluster) {
 
 GRADED_TEST(HotStuff, SilentLeaders, 1,
             "replicas commit commands although f of them have crashed (7g.4)") {
-  Scenes scenes;
+  Scenarios scenarios;
   for (const std::size_t size : {4U, 7U}) {
     for (std::size_t first = 0; first < size; first += 2) {
-      scenes.emplace_back([=](World& world) {
+      scenarios.emplace_back([=](World& world) {
         Cluster cluster(world, size);
         for (std::size_t i = 0; i < cluster.max_faulty(); ++i) {
           cluster.expect_progress();
@@ -64,7 +63,7 @@ GRADED_TEST(HotStuff, SilentLeaders, 1,
       });
     }
   }
-  simulate_each(limited, scenes);
+  simulate_each(limited, scenarios);
   need_a_late_replica(part);
 }
 
@@ -78,7 +77,7 @@ GRADED_TEST(HotStuff, ASlowNetwork, 1,
     for (int i = 0; i < 3; ++i) cluster.expect_progress();
   });
   for (const std::size_t alone : {1U, 4U}) {  // these hear nobody for a long time
-    simulate({.options = even}, [=](World& world) {
+    simulate({.options = fixed_latency}, [=](World& world) {
       Cluster cluster(world, 4, 400ms);
       for (const NodeId id : cluster.replicas()) world.isolate(id);
       for (std::size_t i = alone; i < 4; ++i) world.crash(cluster[i]);
@@ -112,11 +111,11 @@ void wait_until_it_leads(World& world, Cluster& cluster, NodeId one) {
   world.heal();
 }
 
-GRADED_TEST(HotStuff, ALeaderThatWasAway, 1,
+GRADED_TEST(HotStuff, LaggingLeader, 1,
             "a new leader proposes a block that the others can accept, even if it has missed what "
             "they have locked (7g.5)") {
   for (const std::size_t away : {0U, 1U, 2U, 3U}) {
-    simulate({.options = even}, [=](World& world) {
+    simulate({.options = fixed_latency}, [=](World& world) {
       Cluster cluster(world, 4, patient);
       cluster.submit_to_all();
       cluster.expect_agreement();
@@ -138,7 +137,7 @@ void interrupt_leaders(World& world, Cluster& cluster, Duration when) {
   world.isolate(last);
   for (int turn = 0; turn < 12; ++turn) {
     cluster.submit_to_all();  // so no two leaders propose the same
-    world.run_until([&] { return cluster.leader() != last; }, cluster.patience());
+    world.run_until([&] { return cluster.leader() != last; }, cluster.liveness_timeout());
     world.run_for(when);
     last = cluster.leader();
     world.heal().isolate(last);
@@ -149,10 +148,10 @@ void interrupt_leaders(World& world, Cluster& cluster, Duration when) {
 GRADED_TEST(HotStuff, InterruptedLeaders, 1,
             "replicas commit the same, and go on, although each leader is isolated after its first "
             "proposal (7g.1, 7g.4)") {
-  Scenes scenes;
+  Scenarios scenarios;
   for (Duration when = latency / 2; when < 5 * latency; when += latency / 2) {
     for (const std::size_t crashed : {0U, 1U, 2U, 3U}) {
-      scenes.emplace_back([=](World& world) {
+      scenarios.emplace_back([=](World& world) {
         Cluster cluster(world, 4);
         world.run_for(latency / 4);
         interrupt_leaders(world, cluster, when);
@@ -163,7 +162,7 @@ GRADED_TEST(HotStuff, InterruptedLeaders, 1,
       });
     }
   }
-  simulate_each(even, scenes);
+  simulate_each(fixed_latency, scenarios);
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage7-crdt-bft/kademlia/peers.h"
+#include "runtime/describe.h"
 
 /// Whom a node knows.
 namespace octet::kademlia::trial {
@@ -46,8 +47,8 @@ class Tables {
     }
     for (const NodeId old : missing) {
       if (!world_.is_up(old)) continue;
-      fail(fmt::format("node {} must keep its contact {}, which is up and answers (7h.3)",
-                       id_text(at), id_text(old)));
+      fail(describe("node {} must keep its contact {}, which is up and answers (7h.3)", at,
+                    id_text(old)));
     }
   }
 
@@ -57,8 +58,8 @@ class Tables {
     std::set<NodeId> contacts;
     for (const std::vector<NodeId>& bucket : world_.view<View>(at).buckets) {
       if (bucket.size() > k_) {
-        fail(fmt::format("a bucket of node {} must have at most {} contacts; it has {} (7h.3)",
-                         id_text(at), k_, list(bucket)));
+        fail(describe("a bucket of node {} must have at most {} contacts; it has {} (7h.3)", at, k_,
+                      list(bucket)));
       }
       for (const NodeId contact : bucket) {
         const bool is_new = contacts.insert(contact).second;
@@ -66,15 +67,14 @@ class Tables {
         const char* const problem = !is_new         ? "twice"
                                     : contact == at ? "although it is this node itself"
                                                     : "although it has never heard from it";
-        fail(fmt::format("node {} has the contact {} {} (7h.3)", id_text(at), id_text(contact),
-                         problem));
+        fail(describe("node {} has the contact {} {} (7h.3)", at, id_text(contact), problem));
       }
       std::vector<NodeId> in_order = heard;
       std::erase_if(in_order, [&](NodeId id) { return std::ranges::count(bucket, id) == 0; });
       if (bucket != in_order) {
-        fail(fmt::format(
-            "node {} has heard from {}, in this order; its bucket has the order {} (7h.3)",
-            id_text(at), list(in_order), list(bucket)));
+        fail(
+            describe("node {} has heard from {}, in this order; its bucket has the order {} (7h.3)",
+                     at, list(in_order), list(bucket)));
       }
     }
     expect_old_contacts(at);
@@ -121,8 +121,8 @@ void answer_too_late(World& world) {
     const auto [from, at] = links.at(next);
     const auto has_it = [id = from](const auto& ids) { return std::ranges::count(ids, id) > 0; };
     if (from == at || std::ranges::any_of(world.view<View>(at).buckets, has_it)) continue;
-    fail(fmt::format("node {} must have the contact {}, whose message has just arrived (7h.3)",
-                     id_text(at), id_text(from)));
+    fail(describe("node {} must have the contact {}, whose message has just arrived (7h.3)", at,
+                  id_text(from)));
   }
 }
 
@@ -202,12 +202,12 @@ GRADED_TEST(
 }
 
 /// Expects at most `limit` between two of these times, at which a node has done `what`.
-void expect_regular(const std::vector<Duration>& times, Duration limit, const std::string& what) {
+void expect_regular(const std::vector<Duration>& times, Duration limit, const Description& what) {
   for (std::size_t i = 1; i < times.size(); ++i) {
     if (times[i] - times[i - 1] <= limit) continue;
-    fail(fmt::format("{} at least once in {}; it does not from {} to {} (7h.2)", what,
-                     erase::duration_text(limit), erase::duration_text(times[i - 1]),
-                     erase::duration_text(times[i])));
+    fail(describe("{} at least once in {}; it does not from {} to {} (7h.2)", what,
+                  erase::duration_text(limit), erase::duration_text(times[i - 1]),
+                  erase::duration_text(times[i])));
   }
 }
 
@@ -224,14 +224,14 @@ GRADED_TEST(Kademlia, Joining, 1,
     world.drop([&](const sim::Envelope& message) {
       if (message.to == message.from) {
         world.fail("a new node sends itself nothing",
-                   fmt::format("node {} must not ask itself; it does (7h.2)", id_text(message.to)));
+                   describe("node {} must not ask itself; it does (7h.2)", message.to));
       }
       questions.push_back(world.now());
       return true;
     });
     peers.add(late, ids);
     questions.push_back(world.run_for(1min).heal().now());
-    expect_regular(questions, 510ms, fmt::format("node {} must ask a seed", id_text(late)));
+    expect_regular(questions, 510ms, describe("node {} must ask a seed", late));
     world.run_for(10s);
     peers.expect_closest({late});
   });
@@ -251,8 +251,7 @@ GRADED_TEST(Kademlia, Joining, 1,
     });
     peers.settle();
     searches.push_back(world.heal().now());
-    expect_regular(searches, 20min + 30s,
-                   fmt::format("node {} must look for contacts", id_text(ids[1])));
+    expect_regular(searches, 20min + 30s, describe("node {} must look for contacts", ids[1]));
   });
 }
 

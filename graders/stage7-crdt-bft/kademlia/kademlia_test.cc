@@ -9,6 +9,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage7-crdt-bft/kademlia/peers.h"
+#include "runtime/describe.h"
 
 /// Lookups.
 namespace octet::kademlia::trial {
@@ -38,7 +39,7 @@ GRADED_TEST(Kademlia, FewNodes, 1,
   }
 }
 
-GRADED_TEST(Kademlia, TheClosest, 1,
+GRADED_TEST(Kademlia, LookupsFindTheClosest, 1,
             "when nodes no longer come and go, each lookup finds the k closest nodes (7h.4)") {
   simulate({.runs = 5}, [](World& world) {
     Peers peers(world, {.k = 2});
@@ -73,8 +74,8 @@ void expect_few_messages(World& world, Peers& peers, NodeId at) {
   }
   world.heal();
   if (least <= 60) return;
-  grading::fail(fmt::format("a lookup must need at most 60 messages; node {} causes {} (7h.4)",
-                            id_text(at), least));
+  grading::fail(
+      describe("a lookup must need at most 60 messages; node {} causes {} (7h.4)", at, least));
 }
 
 GRADED_TEST(Kademlia, FewMessages, 1,
@@ -99,8 +100,7 @@ void expect_only_live_nodes(World& world, Peers& peers, Key key) {
     const std::vector<Output> ends = find_store_and_get(peers, at, key);
     for (const NodeId node : std::get<Found>(ends.front()).nodes) {
       if (world.is_up(node)) continue;
-      grading::fail(fmt::format("node {} finds node {}, which crashed before (7h.5)", id_text(at),
-                                id_text(node)));
+      grading::fail(describe("node {} finds node {}, which crashed before (7h.5)", at, node));
     }
   }
 }
@@ -144,16 +144,18 @@ GRADED_TEST(Kademlia, RandomFaults, 1,
                             .drifts = 2,
                             .jumps = 2,
                             .slow_disks = 2};
-  const sim::WorldOptions rough = {.network = {.duplication = 5_percent}, .max_events = 1'000'000};
-  simulate({.options = rough, .storm = storm, .runs = 5}, [&](World& world) {
+  const sim::WorldOptions unreliable = {.network = {.duplication = 5_percent},
+                                        .max_events = 1'000'000};
+  simulate({.options = unreliable, .storm = storm, .runs = 5}, [&](World& world) {
     Peers peers(world, {.k = 4, .reply_timeout = 500ms, .refresh_interval = 20s});
     std::vector<NodeId> ids = random_ids(world, 9);
     ids.insert(ids.end(), storm.nodes.begin(), storm.nodes.end());
     peers.join(ids);
     peers.settle();
     const std::vector<Key> keys = random_keys(world, 3);
-    for (const Key key : keys)
+    for (const Key key : keys) {
       peers.store(ids.front(), key, fmt::format("value of {}", id_text(key)));
+    }
     world.run_for(storm.end - world.now());
     peers.settle();
     peers.expect_closest(keys);

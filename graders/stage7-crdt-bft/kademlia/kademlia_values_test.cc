@@ -3,6 +3,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage7-crdt-bft/kademlia/peers.h"
+#include "runtime/describe.h"
 
 /// Values, and the nodes that keep them.
 namespace octet::kademlia::trial {
@@ -62,7 +63,7 @@ GRADED_TEST(Kademlia, TheClosestKeepAValue, 1,
 }
 
 /// The node asks for a value, restarts, and asks for another key when the old answers arrive again.
-void expect_no_answer_from_an_earlier_life(World& world, Peers& peers, NodeId at, Key key) {
+void expect_no_reply_from_an_earlier_incarnation(World& world, Peers& peers, NodeId at, Key key) {
   const auto is_to_it = [at](const sim::Envelope& message) { return message.to == at; };
   world.crash(at).restart(at).run_for(5s).duplicate(is_to_it, 10s);
   const Duration asked = world.now();
@@ -72,12 +73,12 @@ void expect_no_answer_from_an_earlier_life(World& world, Peers& peers, NodeId at
   const std::vector<Output> ends = peers.run({{at, Get{0, key.value ^ 1}}});
   if (!std::get<Got>(ends.front()).value) return;
   fail(
-      fmt::format("node {} must get no value for key {}, which nobody has stored; it gets one, "
-                  "while answers from before its restart arrive (7h.7)",
-                  id_text(at), id_text(key.value ^ 1)));
+      describe("node {} must get no value for key {}, which nobody has stored; it gets one, "
+               "while answers from before its restart arrive (7h.7)",
+               at, id_text(key.value ^ 1)));
 }
 
-GRADED_TEST(Kademlia, AValueOutlivesItsNodes, 1,
+GRADED_TEST(Kademlia, Republishing, 1,
             "a value survives when the closest nodes crash one after another, and others come "
             "(7h.7)") {
   simulate({.runs = 2}, [](World& world) {
@@ -120,7 +121,7 @@ GRADED_TEST(Kademlia, AValueOutlivesItsNodes, 1,
     peers.expect_value(key, "a value", "there was time to hand it to the new nodes (7h.7)");
     const NodeId far = ~key.value;
     peers.join({far});
-    expect_no_answer_from_an_earlier_life(world, peers, far, key);
+    expect_no_reply_from_an_earlier_incarnation(world, peers, far, key);
   });
 }
 

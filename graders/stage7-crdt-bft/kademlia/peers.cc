@@ -6,6 +6,7 @@
 #include <array>
 #include <utility>
 
+#include "runtime/describe.h"
 #include "runtime/random.h"
 #include "runtime/untrusted_text.h"
 
@@ -17,8 +18,8 @@ const char* name_of(const Input& call) {
   return names.at(call.index());
 }
 
-std::string text_of(const std::optional<std::string>& value) {
-  return value ? "\"" + printable(*value) + "\"" : "no value";
+Description text_of(const std::optional<std::string>& value) {
+  return value ? quote(printable(*value)) : "no value";
 }
 
 }  // namespace
@@ -64,7 +65,7 @@ void Peers::add(NodeId id, const std::vector<NodeId>& seeds) {
   config.seeds = seeds;
   ids_.push_back(id);
   world_.add(id, [config] { return make_peer(config); });
-  world_.listen<Output>(id, [this, id](const Output& output) { hear(id, output); });
+  world_.listen<Output>(id, [this, id](const Output& output) { on_output(id, output); });
 }
 
 void Peers::join(const std::vector<NodeId>& ids) {
@@ -90,16 +91,16 @@ std::vector<NodeId> Peers::by_distance(Key key) const {
   return nodes;
 }
 
-void Peers::hear(NodeId from, const Output& output) {
+void Peers::on_output(NodeId from, const Output& output) {
   const std::uint64_t number = std::visit([](const auto& end) { return end.number; }, output);
   const auto call = calls_.end(from, number, output);
   if (!call) {
     world_.fail("each call ends once",
-                fmt::format("node {} ends call {}, which is not in flight", id_text(from), number));
+                describe("node {} ends call {}, which is not in flight", from, number));
   } else if (calls_[*call].what.index() != output.index()) {
     world_.fail("each call has its own answer",
-                fmt::format("node {} must end call {} with the answer to a {}", id_text(from),
-                            number, name_of(calls_[*call].what)));
+                describe("node {} must end call {} with the answer to a {}", from, number,
+                         name_of(calls_[*call].what)));
   }
 }
 
@@ -118,9 +119,8 @@ std::vector<Output> Peers::run(const std::vector<Call>& calls) {
   std::vector<Output> ends;
   for (const std::size_t call : begun) {
     if (!ended(call)) {
-      fail(fmt::format("node {} must end its {} within {}; it has not (7h.5)",
-                       id_text(calls_[call].node), name_of(calls_[call].what),
-                       erase::duration_text(limit)));
+      fail(describe("node {} must end its {} within {}; it has not (7h.5)", calls_[call].node,
+                    name_of(calls_[call].what), erase::duration_text(limit)));
     }
     ends.push_back(*calls_[call].end);
   }
@@ -144,8 +144,8 @@ void Peers::expect_closest(const std::vector<Key>& keys) {
     right.resize(std::min(right.size(), config_.k));
     const std::vector<NodeId>& found = std::get<Found>(ends[i]).nodes;
     if (found == right) continue;
-    fail(fmt::format("the closest nodes to key {} are {}, in this order; node {} finds {} (7h.4)",
-                     id_text(key), list(right), id_text(calls[i].at), list(found)));
+    fail(describe("the closest nodes to key {} are {}, in this order; node {} finds {} (7h.4)",
+                  id_text(key), list(right), calls[i].at, list(found)));
   }
 }
 
@@ -157,8 +157,8 @@ void Peers::expect_value(Key key, const std::optional<std::string>& value,
   for (std::size_t i = 0; i < calls.size(); ++i) {
     const std::optional<std::string>& got = std::get<Got>(ends[i]).value;
     if (got == value) continue;
-    fail(fmt::format("node {} must get {} for key {}, because {}; it gets {}", id_text(calls[i].at),
-                     text_of(value), id_text(key), because, text_of(got)));
+    fail(describe("node {} must get {} for key {}, because {}; it gets {}", calls[i].at,
+                  text_of(value), id_text(key), because, text_of(got)));
   }
 }
 

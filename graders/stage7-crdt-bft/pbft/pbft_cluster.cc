@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "graders/dsl/graded_test.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 namespace octet::pbft::trial {
@@ -27,18 +28,19 @@ Cluster::Cluster(World& world, const Setup& setup)
       clients_(client_ids(setup.clients)) {
   last_address_ = 1000;  // above those of the clients
   if (clients_.size() > 2) numbers_[clients_[1]] = std::uint64_t{1000} << 32;
-  if (setup.misled) liars_.insert(replicas().at(*setup.misled));
+  if (setup.misconfigured) byzantine_.insert(replicas().at(*setup.misconfigured));
   for (const NodeId id : replicas()) {
-    const Config own = liars_.contains(id) ? setup.mislead(*this, id) : config(id);
+    const Config own = byzantine_.contains(id) ? setup.misconfigure(*this, id) : config(id);
     world.add(id, [own] { return make_replica(own); });
     world.listen<ReplicaOutput>(id, [=, this](const ReplicaOutput& output) {
-      if (!liars_.contains(id)) note(history_.execute(id, std::get<Executed>(output)));
+      if (!byzantine_.contains(id)) note(history_.execute(id, std::get<Executed>(output)));
     });
   }
   for (const NodeId id : clients_) {
     world.add(id, [own = config(id)] { return make_client(own); });
-    world.listen<ClientOutput>(
-        id, [=, this](const ClientOutput& output) { hear_client(id, std::get<Result>(output)); });
+    world.listen<ClientOutput>(id, [=, this](const ClientOutput& output) {
+      on_client_output(id, std::get<Result>(output));
+    });
   }
 }
 
@@ -47,20 +49,23 @@ NodeId Cluster::primary() const {
       std::ranges::find_if(replicas(), [this](NodeId id) { return is_correct(id); });
   const NodeId primary = world_.view<ReplicaView>(*correct).primary;
   if (std::ranges::count(replicas(), primary) == 0) {
-    fail(fmt::format("replica {} shows node {} as the primary, which is no replica", correct->value,
-                     primary.value));
+    fail(describe("replica {} shows node {} as the primary, which is no replica", *correct,
+                  primary));
   }
   return primary;
 }
 
-NodeId Cluster::add_impostor(NodeId liar, NodeId claimed, std::unique_ptr<AnyNode> node) {
+NodeId Cluster::add_impostor(NodeId faulty, NodeId claimed, std::unique_ptr<AnyNode> node) {
   const std::shared_ptr<AnyNode> first = std::move(node);
-  const Rogue::Habits habits{.claimed = claimed};
-  return add_liar(liar, liar, [=] { return std::make_unique<Rogue>(first->clone(), habits); });
+  const ByzantineWrapper::Behaviour behaviour{.claimed = claimed};
+  return add_byzantine(faulty, faulty, [=] {
+    return std::make_unique<ByzantineWrapper>(first->clone(), behaviour);
+  });
 }
 
 void Cluster::contradict(NodeId client) {
-  const NodeId twin = add_liar(client, client, [own = config(client)] { return make_client(own); });
+  const NodeId twin =
+      add_byzantine(client, client, [own = config(client)] { return make_client(own); });
   for (const NodeId id : {client, twin}) {
     const Invoke invoke{1, {"", "all", id.value}};
     history_.invoke(client, invoke);
@@ -109,8 +114,8 @@ void Cluster::drop_replies() {
   }
 }
 
-void Cluster::hear_client(NodeId client, const Result& result) {
-  if (liars_.contains(client)) return;
+void Cluster::on_client_output(NodeId client, const Result& result) {
+  if (byzantine_.contains(client)) return;
   if (open_.erase(client) == 0 || result.number != numbers_[client]) {
     return note(
         fmt::format("client {} reports a result of request {}, but it has asked for no "
@@ -122,16 +127,16 @@ void Cluster::hear_client(NodeId client, const Result& result) {
   if (world_.now() < pays_until_[client]) pay(client);
 }
 
-void Cluster::note(const std::string& problem) {
+void Cluster::note(const Description& problem) {
   if (!problem.empty()) world_.fail("replicas and clients work correctly", problem);
 }
 
 void Cluster::expect_result(NodeId client) {
-  if (world_.run_until([=, this] { return !open_.contains(client); }, patience())) return;
+  if (world_.run_until([=, this] { return !open_.contains(client); }, liveness_timeout())) return;
   fail(
       fmt::format("expected a result within {}, because at most f replicas are faulty; client {} "
                   "has no result of its request {} (7f.7)",
-                  erase::duration_text(patience()), client.value, numbers_.at(client)));
+                  erase::duration_text(liveness_timeout()), client.value, numbers_.at(client)));
 }
 
 void Cluster::expect_results() {
@@ -154,22 +159,22 @@ void Cluster::expect_same_state() {
   const auto is_complete = [this] {
     return what_differs().empty() && history_.find_invented_result().empty();
   };
-  if (world_.run_until(is_complete, patience())) return;
+  if (world_.run_until(is_complete, liveness_timeout())) return;
   if (what_differs().empty()) return note(history_.find_invented_result());
-  fail(fmt::format("expected all correct replicas to reach the same state within {}; {} (7f.6)",
-                   erase::duration_text(patience()), what_differs()));
+  fail(describe("expected all correct replicas to reach the same state within {}; {} (7f.6)",
+                erase::duration_text(liveness_timeout()), what_differs()));
 }
 
-std::string Cluster::what_differs() const {
+Description Cluster::what_differs() const {
   for (const NodeId id : replicas()) {
     if (!is_correct(id)) continue;
     const ReplicaView view = world_.view<ReplicaView>(id);
     if (view.executed < executed()) {
-      return fmt::format("replica {} has executed {} requests, and others {}", id.value,
-                         view.executed, executed());
+      return describe("replica {} has executed {} requests, and others {}", id, view.executed,
+                      executed());
     }
     if (view.executed > executed() || view.bank != history_.bank(view.executed)) {
-      return fmt::format("the accounts of replica {} are wrong", id.value);
+      return describe("the accounts of replica {} are wrong", id);
     }
   }
   return "";

@@ -12,6 +12,7 @@
 
 #include "graders/stage7-crdt-bft/byzantine.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_history.h"
+#include "runtime/description.h"
 #include "stage7-crdt-bft/api/solution.h"
 
 namespace octet::pbft::trial {
@@ -23,20 +24,21 @@ inline const sim::WorldOptions limited = {.max_events = 500'000};
 
 /// Every message takes equally long. So a new view arrives before its first proposal, and a test
 /// can act between two phases.
-inline const sim::WorldOptions even = {.network = {.min_latency = 10ms, .max_latency = 10ms},
-                                       .max_events = 2'000'000};
+inline const sim::WorldOptions fixed_latency = {
+    .network = {.min_latency = 10ms, .max_latency = 10ms}, .max_events = 2'000'000};
 
 /// The replicas and their clients in a world. The world fails when a correct replica or client does
-/// something wrong (History). Liars are twins, nodes with another configuration, and impostors.
+/// something wrong (History). Byzantine nodes are twins, nodes with another configuration, and
+/// impostors.
 class Cluster : public Replicas<Config> {
  public:
   struct Setup {
     std::size_t replicas = 4;
     std::size_t clients = 3;
     Config common = {};
-    /// The replica with this index gets another configuration, so it is a liar.
-    std::optional<std::size_t> misled = {};
-    std::function<Config(const Cluster&, NodeId)> mislead = {};
+    /// The replica with this index gets another configuration, so it is Byzantine.
+    std::optional<std::size_t> misconfigured = {};
+    std::function<Config(const Cluster&, NodeId)> misconfigure = {};
   };
 
   Cluster(sim::World& world, const Setup& setup);
@@ -49,12 +51,13 @@ class Cluster : public Replicas<Config> {
 
   /// How long a request may take when at most f replicas are faulty, and all others reach each
   /// other and the client (7f.7).
-  Duration patience() const { return 40 * Config().request_timeout; }
+  Duration liveness_timeout() const { return 40 * Config().request_timeout; }
 
-  // Liars.
+  // Byzantine nodes.
 
-  /// Adds a node of this liar that pretends to be somebody else. Returns its address.
-  NodeId add_impostor(NodeId liar, NodeId claimed, std::unique_ptr<AnyNode> node);
+  /// Adds an instance of this Byzantine node that pretends to be somebody else. Returns its
+  /// address.
+  NodeId add_impostor(NodeId faulty, NodeId claimed, std::unique_ptr<AnyNode> node);
   /// The client asks for two payments with one number. Its results do not count.
   void contradict(NodeId client);
 
@@ -84,9 +87,9 @@ class Cluster : public Replicas<Config> {
   void expect_same_state();
 
  private:
-  void hear_client(NodeId client, const Result& result);
-  void note(const std::string& problem);
-  std::string what_differs() const;
+  void on_client_output(NodeId client, const Result& result);
+  void note(const Description& problem);
+  Description what_differs() const;
 
   std::vector<NodeId> clients_;
   std::map<NodeId, std::uint64_t> numbers_;  // of each client's latest request

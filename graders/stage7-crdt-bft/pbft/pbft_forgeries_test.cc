@@ -1,4 +1,3 @@
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <cstddef>
@@ -6,71 +5,72 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
-#include "graders/stage7-crdt-bft/pbft/pbft_liars.h"
+#include "graders/stage7-crdt-bft/pbft/pbft_twins.h"
+#include "runtime/describe.h"
 
-/// Liars invent votes, proofs and views.
+/// Byzantine nodes invent votes, proofs and views.
 namespace octet::pbft::trial {
 namespace {
 
-/// One replica and one client see only the liar, who plays all other replicas for them.
-void deceive(World& world, Cluster& cluster, NodeId liar, NodeId deceived) {
-  const std::vector<NodeId> others = cluster.without({liar, deceived});
-  const Config config = posing_as(others, cluster, liar);
-  std::vector<NodeId> actors = {liar};
+/// One replica and one client see only the Byzantine node, which plays all other replicas for them.
+void deceive(World& world, Cluster& cluster, NodeId faulty, NodeId deceived) {
+  const std::vector<NodeId> others = cluster.without({faulty, deceived});
+  const Config config = posing_as(others, cluster, faulty);
+  std::vector<NodeId> sybils = {faulty};
   for (const NodeId id : others) {
-    actors.push_back(cluster.add_impostor(liar, id, make_replica(config)));
+    sybils.push_back(cluster.add_impostor(faulty, id, make_replica(config)));
   }
-  world.cut_off(joined(actors, {deceived, cluster.clients()[0]}));
+  world.cut_off(joined(sybils, {deceived, cluster.clients()[0]}));
   for (std::size_t i = 0; i < others.size(); ++i) {
     const NodeId id = others[i];
-    for (const NodeId actor : actors) world.heal_one_way(actor, id);
+    for (const NodeId sybil : sybils) world.heal_one_way(sybil, id);
     const auto is_on_stage = [=](const sim::Envelope& message) {
-      return message.to == id && std::ranges::count(actors, message.from) > 0;
+      return message.to == id && std::ranges::count(sybils, message.from) > 0;
     };
-    world.redirect(is_on_stage, actors[i + 1]);
+    world.redirect(is_on_stage, sybils[i + 1]);
   }
 }
 
-/// For one replica and one client, two lying clients take the places of the other replicas. They
-/// vote for what a twin of the primary proposes, and reply.
+/// For one replica and one client, two Byzantine clients take the places of the other replicas.
+/// They vote for what a twin of the primary proposes, and reply.
 void let_clients_vote(World& world, Cluster& cluster) {
   const NodeId primary = cluster.primary();
   const std::vector<NodeId> others = cluster.without({primary});
-  const std::vector<NodeId> liars = {primary, cluster.clients()[2], cluster.clients()[3]};
-  std::vector<NodeId> actors;
-  for (const NodeId liar : liars) {
-    Config own = cluster.config(liar);
-    std::ranges::replace(own.replicas, others[1], liars[1]);
-    std::ranges::replace(own.replicas, others[2], liars[2]);
-    actors.push_back(cluster.add_twin(liar, own));
+  const std::vector<NodeId> faulty_nodes = {primary, cluster.clients()[2], cluster.clients()[3]};
+  std::vector<NodeId> sybils;
+  for (const NodeId faulty : faulty_nodes) {
+    Config own = cluster.config(faulty);
+    std::ranges::replace(own.replicas, others[1], faulty_nodes[1]);
+    std::ranges::replace(own.replicas, others[2], faulty_nodes[2]);
+    sybils.push_back(cluster.add_twin(faulty, own));
   }
-  for (const NodeId client : {liars[1], liars[2]}) cluster.give_up(client);
-  world.cut_off(joined(actors, {others[0], cluster.clients()[0]}));
+  for (const NodeId client : {faulty_nodes[1], faulty_nodes[2]}) cluster.give_up(client);
+  world.cut_off(joined(sybils, {others[0], cluster.clients()[0]}));
   cluster.pay_all();
   world.run_for(400ms);
-  for (const NodeId id : joined(actors, {primary})) world.crash(id);
+  for (const NodeId id : joined(sybils, {primary})) world.crash(id);
   world.heal();
 }
 
 /// The primary is isolated, and a backup proposes a request in its place. With the votes of this
-/// liar, the two correct backups would be enough.
-void usurp_the_primary(World& world, Cluster& cluster) {
+/// Byzantine node, the two correct backups would be enough.
+void impersonate_primary(World& world, Cluster& cluster) {
   const NodeId primary = cluster.primary();
-  const NodeId liar = cluster.without({primary}).back();
+  const NodeId faulty = cluster.without({primary}).back();
   const NodeId usurper =
-      cluster.add_impostor(liar, primary, make_replica(posing_as({primary}, cluster, liar)));
-  world.crash(liar).drop(sent_by(primary));
+      cluster.add_impostor(faulty, primary, make_replica(posing_as({primary}, cluster, faulty)));
+  world.crash(faulty).drop(sent_by(primary));
   world.redirect([=](const sim::Envelope& message) { return message.to == primary; }, usurper);
   cluster.pay(cluster.clients()[0]);
   const auto has_left = [&](NodeId id) { return world.view<ReplicaView>(id).primary != primary; };
-  const std::vector<NodeId> backups = cluster.without({primary, liar});
+  const std::vector<NodeId> backups = cluster.without({primary, faulty});
   world.run_until([&] { return cluster.executed() > 0 || std::ranges::any_of(backups, has_left); },
                   Config().request_timeout / 2);
   if (cluster.executed() > 0) {
     grading::fail(
-        fmt::format("expected the backups to wait for a proposal of their primary, replica {}; "
-                    "they execute a request that replica {} has proposed (7f.2)",
-                    primary.value, liar.value));
+        describe("expected the backups to wait for a proposal of their primary, replica {}; "
+                 "they execute a request that replica {} has proposed (7f.2)",
+                 primary, faulty));
   }
   world.crash(usurper).heal();
 }
@@ -79,70 +79,70 @@ void usurp_the_primary(World& world, Cluster& cluster) {
 void let_execute_first(World& world, Cluster& cluster, NodeId first) {
   world.delay([=](const sim::Envelope& message) { return message.to != first; }, 50ms);
   cluster.pay(cluster.clients()[0]);
-  world.run_until([&] { return cluster.executed() > 0; }, cluster.patience());
+  world.run_until([&] { return cluster.executed() > 0; }, cluster.liveness_timeout());
   world.heal();
 }
 
-/// One replica executes a request, and is isolated at once. The liar plays all replicas except the
-/// primary for itself. So they begin the next view, where they know nothing of this request, and
-/// order another one. The correct replicas hear what the liar says there.
-void invent_view(World& world, Cluster& cluster, NodeId liar) {
+/// One replica executes a request, and is isolated at once. The Byzantine node plays all replicas
+/// except the primary for itself. So they begin the next view, where they know nothing of this
+/// request, and order another one. The correct replicas hear what the Byzantine node says there.
+void forge_view(World& world, Cluster& cluster, NodeId faulty) {
   const NodeId primary = cluster.primary();
   const NodeId client = cluster.clients()[1];
-  const std::vector<NodeId> others = cluster.without({liar, primary});
+  const std::vector<NodeId> others = cluster.without({faulty, primary});
   let_execute_first(world, cluster, others[0]);
 
-  const std::vector<NodeId> actors = {cluster.add_actor(liar, liar),
-                                      cluster.add_actor(liar, others[0]),
-                                      cluster.add_actor(liar, others[1])};
-  world.crash(liar).partition({actors, {client, primary, others[1]}});
-  for (const NodeId id : {primary, others[1]}) world.heal_one_way(actors[0], id);
-  for (const NodeId actor : actors) world.heal_one_way(client, actor);
+  const std::vector<NodeId> sybils = {cluster.add_sybil(faulty, faulty),
+                                      cluster.add_sybil(faulty, others[0]),
+                                      cluster.add_sybil(faulty, others[1])};
+  world.crash(faulty).partition({sybils, {client, primary, others[1]}});
+  for (const NodeId id : {primary, others[1]}) world.heal_one_way(sybils[0], id);
+  for (const NodeId sybil : sybils) world.heal_one_way(client, sybil);
   cluster.pay(client);
   world.run_for(3s);
-  for (const NodeId actor : actors) world.crash(actor);
+  for (const NodeId sybil : sybils) world.crash(sybil);
   world.heal();
 }
 
-/// The liar plays all replicas for itself. They hear each other so late that they leave one view
-/// after the other. The correct replicas hear that, until the liar wants a view in which it is the
-/// primary.
-void run_through_views(World& world, Cluster& cluster, NodeId liar) {
+/// The Byzantine node plays all replicas for itself. They hear each other so late that they leave
+/// one view after the other. The correct replicas hear that, until the Byzantine node wants a view
+/// in which it is the primary.
+void run_through_views(World& world, Cluster& cluster, NodeId faulty) {
   const NodeId client = cluster.clients().back();
-  std::vector<NodeId> actors;
-  for (const NodeId id : cluster.replicas()) actors.push_back(cluster.add_actor(liar, id));
+  std::vector<NodeId> sybils;
+  for (const NodeId id : cluster.replicas()) sybils.push_back(cluster.add_sybil(faulty, id));
   const NodeId own =
-      actors[std::ranges::find(cluster.replicas(), liar) - cluster.replicas().begin()];
+      sybils[std::ranges::find(cluster.replicas(), faulty) - cluster.replicas().begin()];
   const auto is_on_stage = [=](const sim::Envelope& message) {
-    return message.from != message.to && std::ranges::count(actors, message.from) > 0 &&
-           std::ranges::count(actors, message.to) > 0;
+    return message.from != message.to && std::ranges::count(sybils, message.from) > 0 &&
+           std::ranges::count(sybils, message.to) > 0;
   };
-  world.crash(liar).partition({actors, cluster.replicas()}).delay(is_on_stage, 40s);
-  for (const NodeId actor : actors) world.heal_one_way(client, actor);
+  world.crash(faulty).partition({sybils, cluster.replicas()}).delay(is_on_stage, 40s);
+  for (const NodeId sybil : sybils) world.heal_one_way(client, sybil);
   for (const NodeId id : cluster.replicas()) world.heal_one_way(own, id);
   cluster.pay(client);
   const auto is_late = [&] {
     const ReplicaView seen = world.view<ReplicaView>(own);
-    return seen.view > 5 && seen.primary == liar;
+    return seen.view > 5 && seen.primary == faulty;
   };
   world.run_until(is_late, 400s);
   world.run_for(100ms);
-  for (const NodeId actor : actors) world.crash(actor);
+  for (const NodeId sybil : sybils) world.crash(sybil);
   cluster.give_up(client);
   world.heal();
 }
 
-/// Two liars of seven replicas believe that there are only four. One of them begins the next view
-/// when three have left for it, of which none knows what the others have executed.
+/// Two Byzantine replicas of seven believe that there are only four. One of them begins the next
+/// view when three have left for it, of which none knows what the others have executed.
 void begin_view_with_few(World& world, Cluster& cluster) {
   const NodeId ignorant = cluster[3];
   const std::vector<NodeId> deceived = {cluster[0], cluster[4]};
   std::vector<NodeId> twins;
-  for (const NodeId liar : {cluster[1], cluster[2]}) {
+  for (const NodeId faulty : {cluster[1], cluster[2]}) {
     for (const NodeId fourth : deceived) {
-      Config own = cluster.config(liar);
+      Config own = cluster.config(faulty);
       own.replicas = {fourth, cluster[1], cluster[2], ignorant};
-      twins.push_back(cluster.add_twin(liar, own));
+      twins.push_back(cluster.add_twin(faulty, own));
     }
   }
   world.cut_off(joined(twins, {ignorant, cluster.clients()[0]}));
@@ -154,70 +154,70 @@ void begin_view_with_few(World& world, Cluster& cluster) {
   world.heal();
 }
 
-/// The liar plays all replicas for itself. They first execute requests that nobody else knows, and
-/// then three clients pay `rounds` times. The correct replicas hear the liar's checkpoints and
-/// proofs, and what it says when the primary fails.
-void invent_history(World& world, Cluster& cluster, NodeId liar, int rounds) {
+/// The Byzantine node plays all replicas for itself. They first execute requests that nobody else
+/// knows, and then three clients pay `rounds` times. The correct replicas hear the Byzantine node's
+/// checkpoints and proofs, and what it says when the primary fails.
+void forge_history(World& world, Cluster& cluster, NodeId faulty, int rounds) {
   const std::vector<NodeId> hidden = without_first(cluster.clients(), 3);
-  std::vector<NodeId> actors = {cluster.add_actor(liar, liar)};
-  for (const NodeId id : cluster.without({liar})) actors.push_back(cluster.add_actor(liar, id));
-  world.crash(liar).cut_off(actors);
+  std::vector<NodeId> sybils = {cluster.add_sybil(faulty, faulty)};
+  for (const NodeId id : cluster.without({faulty})) sybils.push_back(cluster.add_sybil(faulty, id));
+  world.crash(faulty).cut_off(sybils);
   grading::cut(world, hidden, cluster.replicas());
   for (const NodeId client : cluster.clients()) {
-    for (const NodeId actor : actors) world.heal_one_way(client, actor);
+    for (const NodeId sybil : sybils) world.heal_one_way(client, sybil);
   }
   for (const NodeId client : hidden) {  // one after the other, so that they share no batch
     cluster.pay(client);
     cluster.give_up(client);
     world.run_for(100ms);
   }
-  world.join(joined(cluster.replicas(), {actors[0]})).run_for(1s);
+  world.join(joined(cluster.replicas(), {sybils[0]})).run_for(1s);
   for (int i = 0; i < rounds; ++i) cluster.expect_progress();
-  world.isolate(cluster[0]).isolate(actors[1]);
+  world.isolate(cluster[0]).isolate(sybils[1]);
   cluster.pay_all();
   world.run_for(1500ms);
-  for (const NodeId actor : actors) world.crash(actor);
+  for (const NodeId sybil : sybils) world.crash(sybil);
   world.heal();
 }
 
-/// This liar signs with the key of another node, and does not notice.
-Config with_a_wrong_key(const Cluster& cluster, NodeId liar) {
-  Config config = cluster.config(liar);
-  config.keys = cluster.config(cluster.clients().back()).keys.posing_as({liar});
+/// This Byzantine node signs with the key of another node, and does not notice.
+Config with_a_wrong_key(const Cluster& cluster, NodeId faulty) {
+  Config config = cluster.config(faulty);
+  config.keys = cluster.config(cluster.clients().back()).keys.posing_as({faulty});
   return config;
 }
 
-GRADED_TEST(
-    Pbft, ForgedVotes, 1,
-    "a replica knows who has proposed, voted, left a view or signed a proof, whatever a liar says "
-    "(7f.2, 7f.3, 7f.7)") {
-  Scenes scenes;
-  Scenes timed;
+GRADED_TEST(Pbft, ForgedVotes, 1,
+            "a replica knows who has proposed, voted, left a view or signed a proof, whatever a "
+            "Byzantine node says "
+            "(7f.2, 7f.3, 7f.7)") {
+  Scenarios scenarios;
+  Scenarios timed;
   for (const std::size_t size : {4U, 7U}) {
-    scenes.emplace_back([=](World& world) {
+    scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, {.replicas = size, .clients = 4});
-      const Liars liars(cluster);
-      deceive(world, cluster, cluster.primary(), liars.correct[0]);
+      const Twins faulty_nodes(cluster);
+      deceive(world, cluster, cluster.primary(), faulty_nodes.correct[0]);
       cluster.pay_all();
       world.run_for(400ms).heal();
-      liars.crash(world);
+      faulty_nodes.crash(world);
       cluster.expect_agreement();
     });
   }
-  scenes.emplace_back([](World& world) {
+  scenarios.emplace_back([](World& world) {
     Cluster cluster(world, {.clients = 4});
     let_clients_vote(world, cluster);
     cluster.expect_agreement();
   });
   timed.emplace_back([](World& world) {
     Cluster cluster(world, {});
-    usurp_the_primary(world, cluster);
+    impersonate_primary(world, cluster);
     cluster.expect_agreement();
   });
-  for (std::size_t liar = 0; liar < 4; ++liar) {  // any replica may be the next primary
+  for (std::size_t faulty = 0; faulty < 4; ++faulty) {  // any replica may be the next primary
     timed.emplace_back([=](World& world) {
       Cluster cluster(world, {});
-      invent_view(world, cluster, cluster[liar]);
+      forge_view(world, cluster, cluster[faulty]);
       cluster.expect_agreement();
     });
   }
@@ -225,7 +225,7 @@ GRADED_TEST(
     Cluster cluster(world, {});
     run_through_views(world, cluster, cluster[2]);
     cluster.expect_agreement();
-    interrupt_primary(world, cluster, 1500ms);  // with the liar, f + 1 replicas have left
+    interrupt_primary(world, cluster, 1500ms);  // with the Byzantine node, f + 1 replicas have left
     cluster.expect_agreement();
   });
   timed.emplace_back([](World& world) {
@@ -236,20 +236,20 @@ GRADED_TEST(
   for (const std::size_t ahead : {1U, 10U, 22U}) {
     timed.emplace_back([=](World& world) {
       Cluster cluster(world, {.clients = 3 + ahead});
-      invent_history(world, cluster, cluster[3], ahead == 1 ? 4 : 0);
+      forge_history(world, cluster, cluster[3], ahead == 1 ? 4 : 0);
       cluster.expect_agreement();
     });
   }
-  for (std::size_t misled = 0; misled < 4; ++misled) {
-    scenes.emplace_back([=](World& world) {
-      Cluster cluster(world, {.misled = misled, .mislead = with_a_wrong_key});
+  for (std::size_t misconfigured = 0; misconfigured < 4; ++misconfigured) {
+    scenarios.emplace_back([=](World& world) {
+      Cluster cluster(world, {.misconfigured = misconfigured, .misconfigure = with_a_wrong_key});
       for (int i = 0; i < 3; ++i) cluster.expect_progress();
       interrupt_primary(world, cluster, 2s);
       cluster.expect_agreement();
     });
   }
-  simulate_each(limited, scenes);
-  simulate_each(even, timed);
+  simulate_each(limited, scenarios);
+  simulate_each(fixed_latency, timed);
 }
 
 }  // namespace

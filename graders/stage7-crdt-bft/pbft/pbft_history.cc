@@ -3,18 +3,19 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include "runtime/describe.h"
 
 namespace octet::pbft::trial {
 namespace {
 
-std::string text_of(const Payment& payment) {
-  const std::string from = payment.from.empty() ? "new money" : "\"" + payment.from + "\"";
-  return fmt::format("{} from {} to \"{}\"", payment.amount, from, payment.to);
+Description text_of(const Payment& payment) {
+  const Description from = payment.from.empty() ? "new money" : quote(payment.from);
+  return describe("{} from {} to {}", payment.amount, from, quote(payment.to));
 }
 
-std::string text_of(const Executed& executed) {
-  return fmt::format("request {} of client {} ({})", executed.number, executed.client.value,
-                     text_of(executed.payment));
+Description text_of(const Executed& executed) {
+  return describe("request {} of client {} ({})", executed.number, executed.client.value,
+                  text_of(executed.payment));
 }
 
 std::string text_of(const std::optional<std::uint64_t>& balance) {
@@ -27,53 +28,51 @@ void History::invoke(NodeId client, const Invoke& invoke) {
   invoked_.emplace(RequestId(client, invoke.number), invoke.payment);
 }
 
-std::string History::execute(NodeId replica, const Executed& executed) {
-  std::uint64_t& last = last_places_[replica];
-  if (executed.place <= last) {
-    return fmt::format("replica {} executes {} at place {}, after place {} (7f.1)", replica.value,
-                       text_of(executed), executed.place, last);
+Description History::execute(NodeId replica, const Executed& executed) {
+  std::uint64_t& last = last_indexes_[replica];
+  if (executed.index <= last) {
+    return describe("replica {} executes {} at index {}, after index {} (7f.1)", replica,
+                    text_of(executed), executed.index, last);
   }
-  last = executed.place;
-  if (executed.place > entries_.size()) {
-    if (std::string wrong = append(replica, executed); !wrong.empty()) return wrong;
+  last = executed.index;
+  if (executed.index > entries_.size()) {
+    if (Description wrong = append(replica, executed); !wrong.empty()) return wrong;
   }
-  const auto& [expected, by] = entries_[executed.place - 1];
+  const auto& [expected, by] = entries_[executed.index - 1];
   if (executed == expected) return "";
   const bool is_other_request =
       executed.client != expected.client || executed.number != expected.number;
   if (is_other_request || executed.payment != expected.payment) {
-    return fmt::format("at place {}, replica {} executes {}, but replica {} has executed {} (7f.1)",
-                       executed.place, replica.value, text_of(executed), by.value,
-                       text_of(expected));
+    return describe("at index {}, replica {} executes {}, but replica {} has executed {} (7f.1)",
+                    executed.index, replica, text_of(executed), by, text_of(expected));
   }
-  return fmt::format("replica {} executes {} with the result {}, but it should be {} (7f.1)",
-                     replica.value, text_of(executed), text_of(executed.balance),
-                     text_of(expected.balance));
+  return describe("replica {} executes {} with the result {}, but it should be {} (7f.1)", replica,
+                  text_of(executed), text_of(executed.balance), text_of(expected.balance));
 }
 
 /// The first replica that gets so far decides the order. It may have taken over a state, but then
 /// others have executed what is in it.
-std::string History::append(NodeId replica, const Executed& executed) {
+Description History::append(NodeId replica, const Executed& executed) {
   const RequestId request(executed.client, executed.number);
-  if (executed.place != entries_.size() + 1) {
-    return fmt::format(
-        "replica {} executes {} at place {}, but nobody has executed a request at "
-        "place {} (7f.1)",
-        replica.value, text_of(executed), executed.place, entries_.size() + 1);
+  if (executed.index != entries_.size() + 1) {
+    return describe(
+        "replica {} executes {} at index {}, but nobody has executed a request at "
+        "index {} (7f.1)",
+        replica, text_of(executed), executed.index, entries_.size() + 1);
   }
   const auto [first, end] = invoked_.equal_range(request);
   const bool is_invoked = std::any_of(
       first, end, [&](const auto& invoked) { return invoked.second == executed.payment; });
   if (!is_invoked) {
-    return fmt::format("replica {} executes {}, but this client has never asked for it (7f.2)",
-                       replica.value, text_of(executed));
+    return describe("replica {} executes {}, but this client has never asked for it (7f.2)",
+                    replica, text_of(executed));
   }
-  const auto [place, is_first_time] = places_.emplace(request, executed.place);
+  const auto [index, is_first_time] = indexes_.emplace(request, executed.index);
   if (!is_first_time) {
-    return fmt::format(
-        "replica {} executes {} at place {}, and has executed it at place {} before "
+    return describe(
+        "replica {} executes {} at index {}, and has executed it at index {} before "
         "(7f.4)",
-        replica.value, text_of(executed), executed.place, place->second);
+        replica, text_of(executed), executed.index, index->second);
   }
   Bank bank = banks_.back();
   Executed expected = executed;
@@ -83,15 +82,15 @@ std::string History::append(NodeId replica, const Executed& executed) {
   return executed == expected ? compare_results(request) : "";
 }
 
-std::string History::finish(NodeId client, const Result& result) {
+Description History::finish(NodeId client, const Result& result) {
   results_[{client, result.number}] = result.balance;
   return compare_results({client, result.number});
 }
 
-std::string History::find_invented_result() const {
+Description History::find_invented_result() const {
   for (const auto& [request, balance] : results_) {
-    if (places_.contains(request)) continue;
-    return fmt::format(
+    if (indexes_.contains(request)) continue;
+    return describe(
         "client {} reports {} for its request {}, which no correct replica has "
         "executed (7f.4)",
         request.first.value, text_of(balance), request.second);
@@ -100,15 +99,14 @@ std::string History::find_invented_result() const {
 }
 
 /// Either of the two may come first.
-std::string History::compare_results(RequestId request) const {
-  const auto place = places_.find(request);
+Description History::compare_results(RequestId request) const {
+  const auto index = indexes_.find(request);
   const auto result = results_.find(request);
-  if (place == places_.end() || result == results_.end()) return "";
-  const Executed& executed = entries_[place->second - 1].executed;
+  if (index == indexes_.end() || result == results_.end()) return "";
+  const Executed& executed = entries_[index->second - 1].executed;
   if (executed.balance == result->second) return "";
-  return fmt::format("client {} reports {} for {}, but the result is {} (7f.4)",
-                     request.first.value, text_of(result->second), text_of(executed),
-                     text_of(executed.balance));
+  return describe("client {} reports {} for {}, but the result is {} (7f.4)", request.first.value,
+                  text_of(result->second), text_of(executed), text_of(executed.balance));
 }
 
 }  // namespace octet::pbft::trial

@@ -8,21 +8,22 @@
 #include <utility>
 #include <vector>
 
+#include "runtime/description.h"
 #include "stage7-crdt-bft/api/solution.h"
 
 namespace octet::pbft::trial {
 
 /// The requests that correct replicas have executed, in order, and what should have come out of
-/// them. A function that takes news returns what is wrong with it, or "".
+/// them. A function that takes an event returns what is wrong with it, or "".
 class History {
  public:
   /// A client has asked for this payment. A client that lies may ask for several with one number.
   void invoke(NodeId client, const Invoke& invoke);
-  std::string execute(NodeId replica, const Executed& executed);
-  std::string finish(NodeId client, const Result& result);
+  Description execute(NodeId replica, const Executed& executed);
+  Description finish(NodeId client, const Result& result);
 
   /// Returns a complaint if a client has the result of a request that nobody has executed.
-  std::string find_invented_result() const;
+  Description find_invented_result() const;
 
   /// The number of requests.
   std::uint64_t size() const { return entries_.size(); }
@@ -37,14 +38,14 @@ class History {
     NodeId by;  // the first replica
   };
 
-  std::string append(NodeId replica, const Executed& executed);
-  std::string compare_results(RequestId request) const;
+  Description append(NodeId replica, const Executed& executed);
+  Description compare_results(RequestId request) const;
 
   std::multimap<RequestId, Payment> invoked_;
   std::vector<Entry> entries_;
   std::vector<Bank> banks_ = {{}};  // before the first request, and after each
-  std::map<RequestId, std::uint64_t> places_;
-  std::map<NodeId, std::uint64_t> last_places_;  // by replica
+  std::map<RequestId, std::uint64_t> indexes_;
+  std::map<NodeId, std::uint64_t> last_indexes_;  // by replica
   std::map<RequestId, std::optional<std::uint64_t>> results_;
 };
 

@@ -1,5 +1,5 @@
 // Part 7f: replicas execute the same requests, although some of them lie. In this file nobody lies.
-// Then primaries fail (pbft_view_change_*.cc), replicas lie (pbft_liars_test.cc) and forge
+// Then primaries fail (pbft_view_change_*.cc), replicas lie (pbft_twins_test.cc) and forge
 // messages (pbft_forgeries_test.cc). pbft_history.h says which replies are right.
 
 #include <gtest/gtest.h>
@@ -12,8 +12,7 @@
 namespace octet::pbft::trial {
 namespace {
 
-GRADED_TEST(Pbft, AllExecuteTheSame, 1,
-            "all replicas execute the same requests in the same order (7f.1)") {
+GRADED_TEST(Pbft, Agreement, 1, "all replicas execute the same requests in the same order (7f.1)") {
   for (const std::size_t size : {1U, 4U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.replicas = size});
@@ -24,11 +23,11 @@ GRADED_TEST(Pbft, AllExecuteTheSame, 1,
   }
 }
 
-GRADED_TEST(Pbft, ManyAtATime, 1,
+GRADED_TEST(Pbft, ConcurrentRequests, 1,
             "a replica executes no request before its turn, even if it is decided earlier (7f.1)") {
-  const sim::WorldOptions uneven{.network = {.max_latency = 60ms}, .max_events = 500'000};
+  const sim::WorldOptions varying_latency{.network = {.max_latency = 60ms}, .max_events = 500'000};
   for (const std::size_t size : {4U, 7U}) {
-    simulate({.options = uneven}, [=](World& world) {
+    simulate({.options = varying_latency}, [=](World& world) {
       Cluster cluster(world, {.replicas = size, .clients = 12});
       for (const NodeId client : cluster.clients()) cluster.keep_paying(client, 800ms);
       world.run_for(800ms);
@@ -38,7 +37,7 @@ GRADED_TEST(Pbft, ManyAtATime, 1,
   }
 }
 
-GRADED_TEST(Pbft, RepeatedRequests, 1,
+GRADED_TEST(Pbft, DuplicateRequests, 1,
             "a request is executed once, even if it arrives several times (7f.4)") {
   for (const Duration later : {Duration(5ms), Duration(300ms), Duration(3s)}) {
     simulate({.options = limited}, [=](World& world) {
@@ -65,13 +64,13 @@ GRADED_TEST(Pbft, RepeatedRequests, 1,
 }
 
 GRADED_TEST(
-    Pbft, OldMessagesAreForgotten, 1,
+    Pbft, GarbageCollection, 1,
     "a replica forgets old messages and states, and goes on even if checkpoints are lost (7f.6)") {
-  simulate({.options = even}, [](World& world) {
+  simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {.clients = 1});
     for (std::uint64_t i = 0; i < 45; ++i) {  // what replicas say right after an execution is lost
       cluster.pay_all();
-      world.run_until([&] { return cluster.executed() > i; }, cluster.patience());
+      world.run_until([&] { return cluster.executed() > i; }, cluster.liveness_timeout());
       world.run_for(1ms);
       for (const NodeId id : cluster.replicas()) grading::cut(world, {id}, cluster.without({id}));
       world.run_for(10ms).heal();
@@ -94,7 +93,7 @@ GRADED_TEST(
     const std::size_t after = largest_state(120);
     EXPECT_GT(before, 100U) << "serialize() of the replica must list its members (7f.6)";
     EXPECT_LT(after, before + before / 2)
-        << "serialize() of replica " << replica.value << " writes " << before
+        << "serialize() of replica " << mention(replica) << " writes " << before
         << " bytes at most during the first 180 requests, and up to " << after
         << " during the next 360 (7f.6)";
   });

@@ -1,6 +1,7 @@
 // Part 7i: replicas agree on one block after the other, in rounds. The first tests have honest
-// replicas, then liars and faults. tendermint_locks_test.cc builds rounds in which a careless
-// replica would forget its lock. ../chain_cluster.h has the replicas and checks their chains.
+// replicas, then Byzantine nodes and faults. tendermint_locks_test.cc builds rounds in which a
+// careless replica would forget its lock. ../chain_cluster.h has the replicas and checks their
+// chains.
 
 #include <cstddef>
 #include <ranges>
@@ -12,7 +13,7 @@
 namespace octet::tendermint::trial {
 namespace {
 
-GRADED_TEST(Tendermint, AllCommitTheSame, 1,
+GRADED_TEST(Tendermint, Agreement, 1,
             "all replicas commit each command once, in the same order (7i.1, 7i.4)") {
   for (const std::size_t size : {1U, 4U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
@@ -24,9 +25,10 @@ GRADED_TEST(Tendermint, AllCommitTheSame, 1,
   }
 }
 
-GRADED_TEST(Tendermint, LiarsAndFaults, 1,
-            "liars do not divide the others, even if messages are damaged and lost, and replicas "
-            "pause (7i.1, 7i.2)") {
+GRADED_TEST(
+    Tendermint, ByzantineAndRandomFaults, 1,
+    "Byzantine nodes do not divide the others, even if messages are damaged and lost, and replicas "
+    "pause (7i.1, 7i.2)") {
   const sim::Storm storm{.nodes = {30, 17, 9, 22, 101},
                          .begin = 3s,
                          .end = 8s,
@@ -35,11 +37,13 @@ GRADED_TEST(Tendermint, LiarsAndFaults, 1,
                          .cuts = 6,
                          .partitions = 4,
                          .drifts = 2};
-  const sim::WorldOptions rough{
-      .network = {.loss = 5'000, .duplication = 50'000, .long_delay = 10'000, .longest_delay = 2s},
-      .max_events = 1'000'000};
+  const sim::WorldOptions unreliable{.network = {.loss = 0.5_percent,
+                                                 .duplication = 5_percent,
+                                                 .long_delay = 1_percent,
+                                                 .longest_delay = 2s},
+                                     .max_events = 1'000'000};
   for (const std::size_t size : {4U, 7U}) {
-    simulate({.options = rough, .storm = storm, .runs = 3}, [&](World& world) {
+    simulate({.options = unreliable, .storm = storm, .runs = 3}, [&](World& world) {
       Cluster cluster(world, part, size);
       cluster.divide();
       world.corrupt([&](const sim::Envelope& message) {  // each may bring an invented command
@@ -53,7 +57,7 @@ GRADED_TEST(Tendermint, LiarsAndFaults, 1,
       cluster.expect_progress();
     });
   }
-  meet_rogues(part);
+  run_tampering_scenarios(part);
 }
 
 /// The proposals of 32 rounds are lost. Then the proposer of the latest round crashes.
@@ -64,35 +68,35 @@ void lose_proposals(World& world, Cluster& cluster, const std::vector<NodeId>& r
   world.run_for(latency).crash(replicas[script.round() % 4]).heal();
 }
 
-/// The liar plays 2f + 1 replicas for itself, which are too hasty to agree. So it is in another
-/// round before the correct replicas have heard each other.
-void hurry_through_rounds(World& world, Cluster& cluster, NodeId liar) {
-  std::vector<NodeId> roles = cluster.without({liar});
-  roles.push_back(liar);
-  std::vector<NodeId> actors;
+/// The Byzantine node plays 2f + 1 replicas for itself, which are too hasty to agree. So it is in
+/// another round before the correct replicas have heard each other.
+void hurry_through_rounds(World& world, Cluster& cluster, NodeId faulty) {
+  std::vector<NodeId> roles = cluster.without({faulty});
+  roles.push_back(faulty);
+  std::vector<NodeId> sybils;
   for (const NodeId role : roles | std::views::drop(std::ssize(roles) / 3)) {
     Config hasty = cluster.config(role);
     hasty.view_timeout = hasty.max_view_timeout = latency / 2;
-    actors.push_back(cluster.add_actor(liar, role, hasty));
+    sybils.push_back(cluster.add_sybil(faulty, role, hasty));
   }
-  world.crash(liar).cut_off(actors);
-  for (const NodeId actor : actors) cluster.submit(actor);
+  world.crash(faulty).cut_off(sybils);
+  for (const NodeId sybil : sybils) cluster.submit(sybil);
   for (const NodeId id : cluster.replicas()) {
-    world.heal_one_way(actors.back(), id).delay(sent_by(id), 4 * latency);
+    world.heal_one_way(sybils.back(), id).delay(sent_by(id), 4 * latency);
   }
 }
 
 GRADED_TEST(Tendermint, ASlowNetwork, 1,
             "replicas wait longer in later rounds, up to a limit, and join f + 1 others that are "
             "ahead (7i.4)") {
-  Scenes scenes;
-  scenes.emplace_back([=](World& world) {
+  Scenarios scenarios;
+  scenarios.emplace_back([=](World& world) {
     Cluster cluster(world, part, 4);
     world.delay(any_message, 290ms);
     cluster.expect_progress();
   });
   for (std::size_t late = 0; late < 4; ++late) {
-    scenes.emplace_back([=](World& world) {
+    scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, part, 4, 400ms);
       world.isolate(cluster[late]).delay(any_message, 2s);  // longer than every time-out
       cluster.submit_to_all();
@@ -101,14 +105,14 @@ GRADED_TEST(Tendermint, ASlowNetwork, 1,
     });
   }
   for (std::size_t first = 0; first < 4; ++first) {
-    scenes.emplace_back([=](World& world) {
+    scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, part, 4, Config().max_view_timeout);
       lose_proposals(world, cluster, rotated(cluster, first));
       cluster.expect_progress();
     });
   }
   for (const std::size_t size : {4U, 7U}) {
-    scenes.emplace_back([=](World& world) {
+    scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, part, size);
       for (std::size_t i = size - cluster.max_faulty(); i < size; ++i) {
         hurry_through_rounds(world, cluster, cluster[i]);
@@ -116,14 +120,14 @@ GRADED_TEST(Tendermint, ASlowNetwork, 1,
       cluster.expect_progress();
     });
   }
-  scenes.emplace_back([](World& world) {  // a replica must not run through rounds alone
+  scenarios.emplace_back([](World& world) {  // a replica must not run through rounds alone
     Cluster cluster(world, part, 4, Config().max_view_timeout);
     world.isolate(cluster[0]).crash(cluster[1]);
     cluster.submit(cluster[0]);
     world.run_for(300s).heal();
     cluster.expect_progress();
   });
-  simulate_each(even, scenes);
+  simulate_each(fixed_latency, scenarios);
   need_a_late_replica(part);
 }
 

@@ -56,7 +56,7 @@ void converse(sim::World& world) {
 }
 
 Trace conversation(std::uint64_t seed) {
-  sim::World world(seed, {.network = {.loss = 300'000}, .trace = true});
+  sim::World world(seed, {.network = {.loss = 30_percent}, .trace = true});
   converse(world);
   return {.nodes = world.ids(),
           .clients = world.clients(),
@@ -158,8 +158,8 @@ TEST(Clients, AnOperationEndsOnce) {
 
 TEST(Clients, ARunWithoutATraceIsTheSameRun) {
   for (std::uint64_t seed = 1; seed <= 10; ++seed) {
-    sim::World traced(seed, {.network = {.loss = 300'000}, .trace = true});
-    sim::World bare(seed, {.network = {.loss = 300'000}});
+    sim::World traced(seed, {.network = {.loss = 30_percent}, .trace = true});
+    sim::World bare(seed, {.network = {.loss = 30_percent}});
     converse(traced);
     converse(bare);
     EXPECT_EQ(traced.events(), bare.events());

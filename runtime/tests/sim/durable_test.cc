@@ -84,8 +84,9 @@ void add_listeners(sim::World& world) {
 TEST(Durable, EveryMessageArrivesOnceAndInOrderThroughEveryStorm) {
   std::uint64_t crashes = 0;
   for (std::uint64_t seed = 1; seed <= 50; ++seed) {
-    sim::World world(seed,
-                     {.network = {.loss = 200'000, .duplication = 200'000, .long_delay = 50'000}});
+    sim::World world(
+        seed,
+        {.network = {.loss = 20_percent, .duplication = 20_percent, .long_delay = 5_percent}});
     const sim::Plan plan = sim::draw_plan(
         seed, {.nodes = {1, 2, 3}, .crashes = 4, .torn_handlers = 8, .pauses = 3, .partitions = 3});
     world.apply(plan);
@@ -98,7 +99,7 @@ TEST(Durable, EveryMessageArrivesOnceAndInOrderThroughEveryStorm) {
     }
     world.run_for(60s);
     for (const sim::Fault& fault : world.faults()) {
-      crashes += fault.kind == sim::Fault::Kind::crash || fault.kind == sim::Fault::Kind::torn;
+      crashes += fault.is<sim::faults::Crash>() || fault.is<sim::faults::CrashInHandler>();
     }
     for (const NodeId id : {1, 2, 3}) world.restart(id);
     world.run_for(10s);

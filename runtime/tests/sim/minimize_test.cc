@@ -109,7 +109,7 @@ TEST(Minimize, TheLimitOfRunsIsKeptAndTold) {
 TEST(Minimize, ARunThatDoesNotRepeatIsToldApart) {
   int runs = 0;
   const Experiment experiment{
-      .seed = 1, .options = {.network = {.loss = 500'000}}, .play = [&runs](sim::World& world) {
+      .seed = 1, .options = {.network = {.loss = 50_percent}}, .play = [&runs](sim::World& world) {
         if (runs++ == 0) world.fail("runs are equal", "this one is not");
       }};
   const Minimized result = minimize(experiment, {});
@@ -123,7 +123,7 @@ TEST(Minimize, ARunThatDoesNotRepeatIsToldApart) {
 TEST(Minimize, LostMessagesAreFaultsThatCanBeTakenOut) {
   // Says that it fails when the first pong is lost, whatever else is.
   const Experiment experiment{
-      .seed = 3, .options = {.network = {.loss = 300'000}}, .play = [](sim::World& world) {
+      .seed = 3, .options = {.network = {.loss = 30_percent}}, .play = [](sim::World& world) {
         namespace ping = examples::ping;
         for (const NodeId id : {1, 2}) world.add(id, [] { return make_node(ping::Pinger()); });
         for (int i = 0; i < 30; ++i) world.input(1, ping::Protocol::Input(ping::Ask{2}));
@@ -135,7 +135,7 @@ TEST(Minimize, LostMessagesAreFaultsThatCanBeTakenOut) {
   ASSERT_EQ(result.property, "all are answered at once");
   EXPECT_GT(result.faults_before, 5U);
   ASSERT_EQ(result.plan.size(), 1U) << result.story();
-  EXPECT_EQ(result.plan[0].kind, sim::Fault::Kind::lose);
+  EXPECT_TRUE(result.plan[0].is<sim::faults::Loss>());
 }
 
 TEST(Minimize, OneFaultIsOne) {

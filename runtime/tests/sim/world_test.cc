@@ -86,7 +86,7 @@ TEST(Simulator, ASecondCopyMayComeMuchLater) {
 }
 
 TEST(Simulator, DuplicatesArriveTwice) {
-  World world(7, {.network = {.duplication = 1'000'000}});
+  World world(7, {.network = {.duplication = 100_percent}});
   add_pingers(world, 2);
   world.input(1, ask(2)).run_for(90ms);
   EXPECT_EQ(world.delivered(), 2U + 4U) << "two pings, and each has two pongs";
@@ -94,7 +94,7 @@ TEST(Simulator, DuplicatesArriveTwice) {
 }
 
 TEST(Simulator, ALateMessageOutlivesATimer) {
-  World world(7, {.network = {.long_delay = 1'000'000, .longest_delay = 1h}, .trace = true});
+  World world(7, {.network = {.long_delay = 100_percent, .longest_delay = 1h}, .trace = true});
   add_pingers(world, 2);
   world.input(1, ask(2)).run_for(2h);
   EXPECT_EQ(answered(world, 1), 1U);
@@ -169,7 +169,7 @@ TEST(Simulator, APropertyEndsTheRunAtItsEvent) {
 TEST(Simulator, WhatHappensElsewhereChangesNoFateOfOthers) {
   // Nodes 3 and 4 talk or do not; the messages and timers of 1 and 2 keep their times.
   const auto times_of_two = [](bool others_talk) {
-    World world(5, {.network = {.loss = 300'000, .duplication = 300'000}, .trace = true});
+    World world(5, {.network = {.loss = 30_percent, .duplication = 30_percent}, .trace = true});
     add_pingers(world, 4);
     if (others_talk) {
       for (int i = 0; i < 20; ++i) world.input(3, ask(4));
@@ -243,13 +243,19 @@ TEST(Simulator, ANodeThatCrashesWhenItResumesLosesTheRest) {
 TEST(Simulator, FaultsAreToldWhenTheyHappened) {
   World world(1);
   add_pingers(world, 2);
-  const Plan plan = {{.kind = Fault::Kind::pause, .at = 1s, .until = 2s, .node = 1},
-                     {.kind = Fault::Kind::crash, .at = 5s, .node = 2}};
+  const Plan plan = {{.what = faults::Pause{1}, .at = 1s, .until = 2s},
+                     {.what = faults::Crash{2}, .at = 5s}};
   world.apply(plan).run_for(3s);
   EXPECT_EQ(world.faults(), Plan{plan[0]});
   world.run_for(3s);
   EXPECT_EQ(world.faults(), plan);
   EXPECT_FALSE(world.is_up(2));
+}
+
+TEST(Probability, IsExactInMillionths) {
+  EXPECT_EQ((5_percent).per_million(), 50'000U);
+  EXPECT_EQ((0.57_percent).per_million(), 5'700U);
+  EXPECT_THROW(101_percent, std::out_of_range);
 }
 
 }  // namespace

@@ -1,4 +1,3 @@
-#include <cctype>
 #include <map>
 #include <optional>
 #include <random>
@@ -23,8 +22,8 @@ class Leader {
   /// Sends a command until a leader has executed it. The lock table recognises retries (5f.6).
   std::string ask(const std::vector<std::string>& command) {
     for (int attempt = 0;; ++attempt) {
-      const std::string answer = connection_.ask(command);
-      if (answer == "OK" || std::isdigit(answer[0]) != 0) return answer;
+      const auto [kind, answer] = connection_.call(command);
+      if (kind == resp::RedisClient::Reply::Kind::value) return answer;
       if (answer.starts_with("NOSESSION")) throw SessionOver(answer);
       if (answer.starts_with("WAITING")) attempt = 0;  // the lock may be taken for long
       wait_before_retry(attempt);

@@ -20,9 +20,9 @@ constexpr Duration latency = std::chrono::milliseconds(50);
 constexpr int max_events = 100'000;
 
 /// What a simulated peer sees of its machine.
-class Machine final : public Environment {
+class PeerEnvironment final : public Environment {
  public:
-  Machine(NodeId id, Duration now, Random& random) : id_(id), now_(now), random_(random) {}
+  PeerEnvironment(NodeId id, Duration now, Random& random) : id_(id), now_(now), random_(random) {}
   NodeId id() const override { return id_; }
   Time now() const override { return Time(now_); }
   WallTime wall_clock() const override { return WallTime(now_); }
@@ -35,17 +35,18 @@ class Machine final : public Environment {
 };
 
 /// Runs one peer, in virtual time, until its lookup ends. All others only answer it.
-class Search {
+class LookupRun {
  public:
-  Search(NodeId asks, AnyNode& peer, Random& random) : asks_(asks), peer_(peer), random_(random) {}
+  LookupRun(NodeId asks, AnyNode& peer, Random& random)
+      : asks_(asks), peer_(peer), random_(random) {}
 
   /// What a node does when this message arrives. A node that has left does nothing.
   using Answer =
-      std::function<std::vector<AnyEffect>(NodeId node, const Bytes& question, NodeId from)>;
+      std::function<std::vector<AnyEffect>(NodeId node, const Bytes& query, NodeId from)>;
 
   Lookup run(const kademlia::Find& find, const Answer& answer) {
     std::vector<AnyEffect> effects;
-    Machine machine(asks_, now_, random_);
+    PeerEnvironment machine(asks_, now_, random_);
     peer_.input(encode(kademlia::Input(find)), machine, effects);
     for (int i = 0; i < max_events; ++i) {
       for (const AnyEffect& effect : std::exchange(effects, {})) perform(effect, answer);
@@ -53,7 +54,7 @@ class Search {
       if (is_over_ || events_.empty()) break;
       const auto next = events_.extract(events_.begin());
       now_ = next.key();
-      happen(next.mapped(), effects);
+      handle(next.mapped(), effects);
     }
     throw std::runtime_error("a lookup does not end, or finds nobody");
   }
@@ -64,8 +65,8 @@ class Search {
     Bytes bytes;
   };
 
-  void happen(const Event& event, std::vector<AnyEffect>& effects) {
-    Machine machine(asks_, now_, random_);
+  void handle(const Event& event, std::vector<AnyEffect>& effects) {
+    PeerEnvironment machine(asks_, now_, random_);
     if (event.from) {
       peer_.deliver(event.bytes, *event.from, machine, effects);
       return;
@@ -96,10 +97,10 @@ class Search {
   /// The first message of a lookup is a question. Others, such as pings, have another name.
   void send(const AnyEffect& message, const Answer& answer) {
     const std::string name = peer_.show(List::message, message.bytes).name;
-    if (question_.empty()) question_ = name;
-    if (name == question_) {
-      if (std::exchange(last_question_, now_) != now_) ++round_;
-      lookup_.questions.push_back({message.to, round_});
+    if (query_.empty()) query_ = name;
+    if (name == query_) {
+      if (std::exchange(last_query_, now_) != now_) ++round_;
+      lookup_.queries.push_back({message.to, round_});
     }
     for (AnyEffect& effect : answer(message.to, message.bytes, asks_)) {
       if (effect.kind != AnyEffect::Kind::send || effect.to != asks_) continue;
@@ -113,8 +114,8 @@ class Search {
   Duration now_{};
   std::multimap<Duration, Event> events_;
   std::map<Bytes, Duration> timers_;  // when they fire
-  std::string question_;              // the name of the messages that belong to the lookup
-  Duration last_question_{-1};
+  std::string query_;                 // the name of the messages that belong to the lookup
+  Duration last_query_{-1};
   int round_ = 0;
   Lookup lookup_;
   bool is_over_ = false;
@@ -123,19 +124,19 @@ class Search {
 }  // namespace
 
 int Lookup::hops() const {
-  const auto closest = std::ranges::find(questions, found.front(), &Question::node);
-  return closest == questions.end() ? 0 : closest->round;  // 0 if it was known from the start
+  const auto closest = std::ranges::find(queries, found.front(), &Query::node);
+  return closest == queries.end() ? 0 : closest->round;  // 0 if it was known from the start
 }
 
 Overlay::Overlay(const Options& options)
-    : options_(options), random_(options.seed, "overlay"), leavers_(options.seed, "leavers") {
+    : options_(options), random_(options.seed, "overlay"), departed_(options.seed, "leavers") {
   std::set<NodeId> ids;
   while (ids.size() < options.nodes) ids.insert(static_cast<std::uint32_t>(random_.next()));
   nodes_.assign(ids.begin(), ids.end());
 }
 
 bool Overlay::is_gone(NodeId id) const {
-  return leavers_.happens(static_cast<std::uint32_t>(options_.gone * 1e6), id.value);
+  return departed_.happens(Probability::from_percent(100 * options_.gone), id.value);
 }
 
 NodeId Overlay::any_node() {
@@ -150,13 +151,13 @@ std::vector<std::vector<NodeId>> Overlay::buckets(NodeId id) {
 }
 
 Lookup Overlay::look_up(NodeId asks, Key key) {
-  Search search(asks, peer(asks), random_);
-  const auto answer = [this](NodeId node, const Bytes& question, NodeId from) {
+  LookupRun search(asks, peer(asks), random_);
+  const auto answer = [this](NodeId node, const Bytes& query, NodeId from) {
     std::vector<AnyEffect> effects;
     if (is_gone(node)) return effects;
     AnyNode& asked = peer(node);
-    Machine machine(node, {}, random_);
-    asked.deliver(question, from, machine, effects);
+    PeerEnvironment machine(node, {}, random_);
+    asked.deliver(query, from, machine, effects);
     return effects;
   };
   return search.run(kademlia::Find{++lookups_, key}, answer);
@@ -167,7 +168,7 @@ AnyNode& Overlay::peer(NodeId id) {
   std::unique_ptr<AnyNode>& peer = peers_[id];
   if (peer) return *peer;
   peer = make_peer(Config());
-  Machine machine(id, {}, random_);
+  PeerEnvironment machine(id, {}, random_);
   std::vector<AnyEffect> lost;
   peer->start({}, machine, lost);
   for (const NodeId contact : contacts_of(id)) introduce(contact, id, *peer);
@@ -196,7 +197,7 @@ std::vector<NodeId> Overlay::contacts_of(NodeId id) {
 /// a message knows its sender.
 void Overlay::introduce(NodeId contact, NodeId to, AnyNode& peer) {
   const auto newcomer = make_peer({.seeds = {to}});
-  Machine machine(contact, {}, random_);
+  PeerEnvironment machine(contact, {}, random_);
   std::vector<AnyEffect> effects;
   newcomer->start({}, machine, effects);
   const auto is_greeting = [&](const AnyEffect& effect) {
@@ -204,7 +205,7 @@ void Overlay::introduce(NodeId contact, NodeId to, AnyNode& peer) {
   };
   const auto greeting = std::ranges::find_if(effects, is_greeting);
   if (greeting == effects.end()) return;
-  Machine receiver(to, {}, random_);
+  PeerEnvironment receiver(to, {}, random_);
   std::vector<AnyEffect> lost;
   peer.deliver(greeting->bytes, contact, receiver, lost);
 }

@@ -42,7 +42,8 @@ std::uint64_t last_of(const trace::Events& events, Event::Kind kind) {
 /// Two replicas under loss; one crashes, and in one of the runs it comes back with an empty disk.
 Trace replicas(bool loses_its_disk) {
   using namespace examples::primary_backup;
-  sim::World world(seed, {.network = {.loss = 150'000, .duplication = 150'000}, .trace = true});
+  sim::World world(seed,
+                   {.network = {.loss = 15_percent, .duplication = 15_percent}, .trace = true});
   for (const NodeId id : {1, 2}) {
     world.add(id, [] { return make_node(Replica({.primary = 1, .backup = 2})); });
   }
@@ -123,7 +124,8 @@ class PingClients {
 /// Five nodes, three clients, and every kind of fault at the beginning.
 Trace storm(std::uint32_t requests) {
   using namespace examples::ping;
-  sim::World world(seed, {.network = {.loss = 100'000, .duplication = 100'000}, .trace = true});
+  sim::World world(seed,
+                   {.network = {.loss = 10_percent, .duplication = 10_percent}, .trace = true});
   for (const NodeId id : {1, 2, 3, 4, 5}) {
     world.add(id, [] { return make_node(Pinger()); });
   }

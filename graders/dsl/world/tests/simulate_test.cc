@@ -80,6 +80,15 @@ TEST(Simulate, EachFailureIsNamed) {
   EXPECT_FALSE(says(output("Fails.Expectation"), "a second reason")) << "the first is what counts";
 }
 
+TEST(Simulate, ResultsAndTraceHaveTheViolationAsData) {
+  const auto violation = whole().tests.at("Fails.Expectation")["violation"];
+  EXPECT_EQ(violation["rule"], "9a.1");
+  EXPECT_EQ(violation["nodes"].dump(), "[2]");
+  EXPECT_EQ(violation["values"].dump(), R"(["x"])");
+  EXPECT_EQ(trace_of("Fails.Expectation").violation.mentions, (Mentions{{2}, {"x"}}));
+  EXPECT_EQ(whole().tests.at("Fails.Storm")["violation"]["property"], "what is counted is stored");
+}
+
 TEST(Simulate, AFailureComesWithTheTraceOfItsSmallestRun) {
   const trace::Trace trace = trace_of("Fails.Storm");
   EXPECT_EQ(trace.title, "Fails.Storm");

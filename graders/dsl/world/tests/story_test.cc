@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 #include <vector>
+#include "runtime/describe.h"
 
 namespace octet::grading {
 namespace {
@@ -87,7 +88,8 @@ TEST(Story, KeepsWitnesses) {
 
 TEST(Story, ShowsWhereWhatIsMissingArrived) {
   trace::Trace trace = messages(100);
-  trace.violation = "leader 1 lacks \"x\" = \"7\" of leader 2 (it shows \"9\")";
+  trace.violation = describe("leader {} lacks {} = {} of leader {} (it shows {})", NodeId(1),
+                             quote("x"), quote("7"), NodeId(2), quote("9"));
   trace.events[20].json = "{\"key\":\"x\",\"value\":\"8\"}";
   trace.events[30].json = "{\"key\":\"x\",\"value\":\"7\"}";
   trace.events[29].state = trace.events[30].state = "{\"x\":\"8\"}";
@@ -99,7 +101,7 @@ TEST(Story, ShowsWhereWhatIsMissingArrived) {
 
 TEST(Story, ShowsThePartOfAMessageThatMatters) {
   trace::Trace trace = messages(1);
-  trace.violation = "leader 1 lacks \"lost\"";
+  trace.violation = describe("leader {} lacks {}", NodeId(1), quote("lost"));
   trace.events[0].json = "[" + std::string(1000, '1') + ",\"lost\"," + std::string(1000, '2') + "]";
   EXPECT_TRUE(has(story_of(trace)[0], "Beat ... \"lost\",222")) << story_of(trace)[0];
 }
@@ -128,7 +130,7 @@ TEST(Story, ShowsALogThatGetsShorterAndANewRole) {
 
 TEST(Story, ShowsTheLastChangeOfANamedNode) {
   trace::Trace trace = messages(100);
-  trace.violation = "node 1 must count 8, but shows 7";
+  trace.violation = describe("participant {} must count 8, but shows 7", NodeId(1));
   for (std::size_t i = 0; i < 100; ++i) {
     trace.events[i].state = i < 50 ? R"({"count":5})" : R"({"count":7})";
     if (i >= 80) trace.events[i].node = 2;

@@ -47,13 +47,14 @@ GRADED_TEST(Fails, Expectation, 10, "what the test expects") {
   simulate({}, [](sim::World& world) {
     tell("nobody says a thing");
     play_toys(world, {});
-    EXPECT_EQ(world.view<toy::Toy::View>(2).heard, 7) << "it heard nothing";
+    EXPECT_EQ(world.view<toy::Toy::View>(2).heard, 7)
+        << "it heard nothing: toy " + mention(2) << " lacks " << quote("x") << " (9a.1, 9a.2)";
     for (const Duration later : {1s, 2s, 3s}) {
       world.at(world.now() + later, [&] { world.note("this is later"); });
     }
     world.run_for(10s);
     world.note("this is after the end");
-    EXPECT_TRUE(false) << "a second reason";
+    EXPECT_TRUE(false) << "a second reason at toy " << mention(1);
   });
 }
 

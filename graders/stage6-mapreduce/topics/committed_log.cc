@@ -1,0 +1,59 @@
+#include "graders/stage6-mapreduce/topics/committed_log.h"
+
+#include <fmt/format.h>
+
+#include <iterator>
+
+#include "graders/dsl/text.h"
+#include "runtime/describe.h"
+#include "runtime/untrusted_text.h"
+
+namespace octet::topics::trial {
+
+std::string name(const Batch& batch) {
+  constexpr std::size_t liveness_timeout = 40;
+  return grading::shortened(printable(batch.records.substr(0, batch.records.find('|'))),
+                            liveness_timeout);
+}
+
+Description CommittedLog::note(NodeId leader, const Batch& batch) {
+  const auto known = batches_.find(batch.offset);
+  if (known != batches_.end() && known->second == batch) return "";
+  std::string problem = check_neighbours(batch);
+  if (problem.empty()) problem = check_producer(batch);
+  if (!problem.empty()) {
+    return describe("leader {} has {} at offset {}, but {}", leader, name(batch), batch.offset,
+                    problem);
+  }
+  batches_.emplace(batch.offset, batch);
+  offsets_.emplace(batch.records, batch.offset);
+  if (batch.producer != 0) producers_[batch.producer].emplace(batch.sequence, batch.offset);
+  return "";
+}
+
+std::string CommittedLog::check_neighbours(const Batch& batch) const {
+  const auto found = offsets_.find(batch.records);
+  if (found != offsets_.end()) {
+    return fmt::format("it was at offset {} before (6d.2)", found->second);
+  }
+  const auto next = batches_.lower_bound(batch.offset);
+  const bool hits_next = next != batches_.end() && next->first < batch.offset + batch.count;
+  const auto before = next == batches_.begin() ? batches_.end() : std::prev(next);
+  const bool hits_before =
+      before != batches_.end() && before->first + before->second.count > batch.offset;
+  if (!hits_next && !hits_before) return "";
+  return fmt::format("{} was there before, and was committed (6d.2)",
+                     name((hits_next ? next : before)->second));
+}
+
+std::string CommittedLog::check_producer(const Batch& batch) const {
+  const auto producer = producers_.find(batch.producer);
+  if (producer == producers_.end()) return "";
+  for (const auto& [sequence, offset] : producer->second) {
+    if ((sequence < batch.sequence) == (offset < batch.offset)) continue;
+    return fmt::format("{} is at offset {} (6d.8)", name(batches_.at(offset)), offset);
+  }
+  return "";
+}
+
+}  // namespace octet::topics::trial

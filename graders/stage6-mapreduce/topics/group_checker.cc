@@ -1,0 +1,240 @@
+#include "graders/stage6-mapreduce/topics/group_checker.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "graders/dsl/graded_test.h"
+#include "runtime/count_of.h"
+#include "runtime/describe.h"
+#include "runtime/erase/shown.h"
+
+namespace octet::topics::trial {
+namespace {
+
+using namespace std::chrono_literals;
+using grading::fail;
+
+template <class T>
+Description shown(const T& value) {
+  const Shown shown = erase::shown(value);
+  return describe_json(shown.name + shown.json);
+}
+
+bool contains(const std::vector<Event>& events, const Event& event) {
+  return std::ranges::find(events, event) != events.end();
+}
+
+}  // namespace
+
+GroupChecker::GroupChecker(std::uint32_t partitions, Duration session_timeout)
+    : config_{partitions, session_timeout}, group_(make_group(config_)) {
+  grading::tell(fmt::format("--- a new group for {}, with a session_timeout of {}",
+                            count_of(partitions, "partition"),
+                            erase::duration_text(session_timeout)));
+}
+
+void GroupChecker::run(const Operation& what) {
+  grading::tell(fmt::format("at {} the log has {}", erase::duration_text(now_.time_since_epoch()),
+                            shown(what)));
+  end_sessions();
+  const Command command{now_, what};
+  const std::vector<Event> events = group_->apply(command);
+  for (const Event& event : events) grading::tell("the group says " + shown(event));
+  log_.emplace_back(command, events);
+  std::visit([&](const auto& content) { follow(content, events); }, what);
+  for (const Event& event : events) {
+    if (const auto* const assigned = std::get_if<Assigned>(&event)) check(*assigned);
+    if (const auto* const rejoin = std::get_if<Rejoin>(&event)) {
+      members_[rejoin->member].must_join = true;
+    }
+  }
+}
+
+void GroupChecker::end_sessions() {
+  for (auto& [name, member] : members_) {
+    if (!member.is_waiting && now_ - member.last_heartbeat >= config_.session_timeout) {
+      member.is_in = false;
+    }
+  }
+}
+
+bool GroupChecker::works(const std::string& member) const {
+  const auto found = members_.find(member);
+  return found != members_.end() && found->second.is_in && !found->second.is_waiting;
+}
+
+bool GroupChecker::works(const std::string& member, std::uint64_t generation) const {
+  return works(member) && members_.at(member).last.generation == generation;
+}
+
+void GroupChecker::follow(const Join& join, const std::vector<Event>&) {
+  Member& member = members_[join.member];
+  if (!member.is_in && member.last.member == join.member) member.was_out = true;
+  member.is_in = true;
+  member.is_waiting = true;
+  member.must_join = false;
+}
+
+void GroupChecker::follow(const Leave& leave, const std::vector<Event>&) {
+  Member& member = members_[leave.member];
+  member.is_in = false;
+  member.must_join = true;  // if it lives on
+}
+
+void GroupChecker::follow(const Heartbeat& heartbeat, const std::vector<Event>& events) {
+  if (contains(events, Rejoin{heartbeat.member})) return;
+  if (!works(heartbeat.member, heartbeat.generation)) {
+    fail(fmt::format(
+        "member {} has lost its partitions of generation {}, so the group must answer its "
+        "heartbeat with Rejoin (6d.11)",
+        heartbeat.member, heartbeat.generation));
+  }
+  members_.at(heartbeat.member).last_heartbeat = now_;
+}
+
+void GroupChecker::follow(const Commit& commit, const std::vector<Event>& events) {
+  const bool counts = works(commit.member, commit.generation) &&
+                      partitions_of(commit.member).contains(commit.partition);
+  const Committed yes{commit.member, commit.partition, commit.position};
+  const Event expected = counts ? Event(yes) : Event(Rejoin{commit.member});
+  if (!contains(events, expected) || (!counts && contains(events, yes))) {
+    fail(
+        describe("member {} {} partition {} in generation {}, so the group must answer its commit "
+                 "with {} (6d.12)",
+                 commit.member, counts ? "owns" : "does not own", commit.partition,
+                 commit.generation, shown(expected)));
+  }
+  if (counts) positions_[commit.partition] = commit.position;
+}
+
+void GroupChecker::check(const Assigned& assigned) {
+  const std::string& name = assigned.member;
+  const auto member = members_.find(name);
+  if (member == members_.end() || !member->second.is_in) {
+    fail(fmt::format("{} gets partitions, but is no member (6d.10)", name));
+  }
+  if (!owners_.empty() && assigned.generation < owners_.rbegin()->first) {
+    fail(fmt::format("{} gets partitions with generation {} after generation {} (6d.10)", name,
+                     assigned.generation, owners_.rbegin()->first));
+  }
+  if (member->second.was_out && assigned.generation <= generation_of(name)) {
+    fail(fmt::format("{} was out, so it must get a new generation, but it gets {} again (6d.10)",
+                     name, assigned.generation));
+  }
+  for (const auto& [partition, position] : assigned.partitions) {
+    check_owner(assigned, partition);
+    const auto committed = positions_.find(partition);
+    const Offset expected = committed == positions_.end() ? 0 : committed->second;
+    if (position == expected) continue;
+    fail(fmt::format(
+        "{} gets partition {} with position {}, but its committed position is {} (6d.12)", name,
+        partition, position, expected));
+  }
+  for (const std::uint32_t partition : partitions_of(name)) {
+    if (!works(name) || assigned.partitions.contains(partition)) continue;
+    fail(fmt::format("{} loses partition {}, but has not joined again since it got it (6d.10)",
+                     name, partition));
+  }
+  for (const auto& [partition, position] : assigned.partitions) {
+    owners_[assigned.generation][partition] = name;
+  }
+  member->second = {.is_waiting = false, .last_heartbeat = now_, .last = assigned};
+}
+
+/// Expects that nobody else works, or has worked in this generation, on the partition.
+void GroupChecker::check_owner(const Assigned& assigned, std::uint32_t partition) const {
+  if (partition >= config_.partitions) {
+    fail(fmt::format("{} gets partition {}, but the topic has only {} (6d.10)", assigned.member,
+                     partition, config_.partitions));
+  }
+  for (const auto& [name, member] : members_) {
+    if (name == assigned.member || !works(name) || !member.last.partitions.contains(partition)) {
+      continue;
+    }
+    fail(fmt::format("{} gets partition {}, but {} has not given it up yet (6d.10)",
+                     assigned.member, partition, name));
+  }
+  const auto generation = owners_.find(assigned.generation);
+  if (generation == owners_.end()) return;
+  const auto owner = generation->second.find(partition);
+  if (owner == generation->second.end() || owner->second == assigned.member) return;
+  fail(fmt::format("{} and {} get partition {} in the same generation (6d.10)", owner->second,
+                   assigned.member, partition));
+}
+
+void GroupChecker::keep_alive(const std::set<std::string>& members, int seconds) {
+  for (; seconds > 0; --seconds) {
+    pass(1s);
+    run(Tick{});
+    for (const std::string& name : members) {
+      const auto member = members_.find(name);
+      if (member == members_.end() || member->second.must_join) {
+        run(Join{name});
+      } else if (!member->second.is_waiting) {
+        heartbeat(name);
+      }
+    }
+  }
+}
+
+void GroupChecker::expect_shared(const std::set<std::string>& members) {
+  constexpr int liveness_timeout = 8;  // seconds, and so heartbeats of each member
+  keep_alive(members, liveness_timeout);
+  std::set<std::uint32_t> owned;
+  std::size_t least = config_.partitions;
+  std::size_t most = 0;
+  for (const std::string& name : members) {
+    const std::set<std::uint32_t> own =
+        works(name) ? partitions_of(name) : std::set<std::uint32_t>();
+    owned.insert(own.begin(), own.end());
+    least = std::min(least, own.size());
+    most = std::max(most, own.size());
+  }
+  if (owned.size() < config_.partitions) {
+    fail(
+        fmt::format("{} members are alive, but only {} of {} partitions have an owner after {} "
+                    "heartbeats of each (6d.10)",
+                    members.size(), owned.size(), config_.partitions, liveness_timeout));
+  }
+  if (most > least + 1) {
+    fail(fmt::format("one member has {} partitions, and another one {} (6d.10)", most, least));
+  }
+  const std::size_t generations = count_generations();
+  keep_alive(members, liveness_timeout);
+  if (count_generations() == generations) return;
+  fail("the partitions are shared again, although the members are the same and alive (6d.10)");
+}
+
+void GroupChecker::heartbeat(const std::string& member) {
+  run(Heartbeat{member, generation_of(member)});
+}
+
+void GroupChecker::commit(const std::string& member, std::uint32_t partition, Offset position) {
+  run(Commit{member, generation_of(member), partition, position});
+}
+
+std::uint64_t GroupChecker::generation_of(const std::string& member) const {
+  return members_.at(member).last.generation;
+}
+
+std::set<std::uint32_t> GroupChecker::partitions_of(const std::string& member) const {
+  std::set<std::uint32_t> partitions;
+  for (const auto& [partition, position] : members_.at(member).last.partitions) {
+    partitions.insert(partition);
+  }
+  return partitions;
+}
+
+void GroupChecker::expect_equal_replica() const {
+  const auto replica = make_group(config_);
+  for (const auto& [command, events] : log_) {
+    if (replica->apply(command) == events) continue;
+    fail(
+        describe("two groups answer {} differently, although they have executed the same log "
+                 "(6d.10)",
+                 shown(command.what)));
+  }
+}
+
+}  // namespace octet::topics::trial

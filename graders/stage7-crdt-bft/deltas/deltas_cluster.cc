@@ -1,0 +1,214 @@
+#include "graders/stage7-crdt-bft/deltas/deltas_cluster.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+
+#include "graders/dsl/graded_test.h"
+#include "runtime/describe.h"
+#include "runtime/erase/json.h"
+
+namespace octet::deltas::trial {
+namespace {
+
+constexpr const char* contended = "disputed";
+
+std::vector<std::string> without(const std::set<std::string>& all,
+                                 const std::set<std::string>& some) {
+  std::vector<std::string> rest;
+  std::ranges::set_difference(all, some, std::back_inserter(rest));
+  return rest;
+}
+
+}  // namespace
+
+Description name(NodeId id) {
+  return describe("node {}", id);
+}
+
+Links line(std::size_t size) {
+  Links links;
+  for (std::size_t place = 1; place < size; ++place) links.emplace_back(place - 1, place);
+  return links;
+}
+
+Links ring(std::size_t size) {
+  Links links = line(size);
+  links.emplace_back(size - 1, 0);
+  return links;
+}
+
+Links mesh(std::size_t size) {
+  Links links;
+  for (std::size_t one = 0; one < size; ++one) {
+    for (std::size_t other = 0; other < one; ++other) links.emplace_back(one, other);
+  }
+  return links;
+}
+
+Cluster::Cluster(sim::World& world, std::size_t size, const Links& links, Duration interval)
+    : world_(world), interval_(interval) {
+  for (std::uint32_t place = 0; place < size; ++place) ids_.push_back(5 + 29 * place % 83);
+  std::map<NodeId, Config> configs;
+  for (const auto& [one, other] : links) {
+    configs[ids_[one]].neighbours.push_back(ids_[other]);
+    configs[ids_[other]].neighbours.push_back(ids_[one]);
+  }
+  for (const NodeId id : ids_) {
+    Config& config = configs[id];
+    config.interval = interval;
+    world.add(id, [config] { return make_replica(config); });
+  }
+  world.always("a copy shows what is in the set", [this] { return check_all(); });
+}
+
+std::string Cluster::add(NodeId at) {
+  const std::string element = fmt::format("element {}", causes_.size() + 1);
+  add(at, element);
+  return element;
+}
+
+void Cluster::add(NodeId at, const std::string& element) {
+  causes_[element] = latest_of_each_author(at);
+  added_by_[at].push_back(element);
+  present_.insert(element);
+  for (auto& [id, copy] : replicas_) copy.gone.erase(element);
+  world_.input(at, Input(Add{element}));
+  expect_shown(at, element, true);
+}
+
+void Cluster::remove(NodeId at, const std::string& element) {
+  present_.erase(element);
+  world_.input(at, Input(Remove{element}));
+  expect_shown(at, element, false);
+}
+
+void Cluster::update(NodeId at, std::uint64_t choice) {
+  const Elements shown = elements(at);
+  if (choice % 3 > 0 || shown.empty()) {
+    add(at);
+  } else {
+    remove(at, *std::next(shown.begin(), static_cast<std::ptrdiff_t>(choice / 3 % shown.size())));
+  }
+}
+
+void Cluster::update_contended(NodeId at, bool is_there) {
+  world_.input(at, is_there ? Input(Add{contended}) : Input(Remove{contended}));
+  expect_shown(at, contended, is_there);
+}
+
+void Cluster::expect_conflict_resolved() {
+  if (!world_.run_for(convergence_time()).failure().empty()) return;
+  for (const NodeId id : ids_) {
+    if (shows(id, contended) == shows(ids_.front(), contended)) continue;
+    grading::fail(describe(
+        "within {} all copies must be equal, but only one of {} and {} shows {} (7d.2)",
+        erase::duration_text(convergence_time()), name(ids_.front()), name(id), quote(contended)));
+  }
+}
+
+Cluster::Elements Cluster::elements(NodeId id) const {
+  Elements shown = world_.view<View>(id).elements;
+  shown.erase(contended);
+  return shown;
+}
+
+bool Cluster::shows(NodeId id, const std::string& element) const {
+  return world_.view<View>(id).elements.contains(element);
+}
+
+Duration Cluster::convergence_time() const {
+  return static_cast<std::int64_t>(ids_.size()) * (3 * interval_ + std::chrono::milliseconds(100));
+}
+
+void Cluster::expect_shown(NodeId at, const std::string& element, bool is_there) const {
+  if (!world_.failure().empty() || shows(at, element) == is_there) return;
+  grading::fail(describe("{} must show at once that {} is {} the set (7d.1)", name(at),
+                         quote(element), is_there ? "in" : "no longer in"));
+}
+
+/// If a copy shows these elements, and those on which they depend, it lacks nothing that this node
+/// shows.
+Cluster::Elements Cluster::latest_of_each_author(NodeId seen_by) const {
+  const Elements shown = elements(seen_by);
+  Elements latest;
+  for (const auto& [author, added] : added_by_) {
+    const auto last = std::find_if(added.rbegin(), added.rend(), [&](const std::string& element) {
+      return shown.contains(element);
+    });
+    if (last != added.rend()) latest.insert(*last);
+  }
+  return latest;
+}
+
+Description Cluster::check_all() {
+  for (const NodeId id : ids_) {
+    if (!world_.is_up(id)) continue;
+    ReplicaState& copy = replicas_[id];
+    if (std::exchange(copy.handled, world_.handled(id)) == world_.handled(id)) continue;
+    if (std::exchange(copy.incarnation, world_.lives(id)) != world_.lives(id)) {
+      copy.shown = copy.gone = {};
+    }
+    if (Description wrong = check_replica(id, copy); !wrong.empty()) return name(id) + " " + wrong;
+  }
+  return "";
+}
+
+Description Cluster::check_replica(NodeId id, ReplicaState& copy) {
+  Elements shown = elements(id);
+  for (const std::string& element : without(shown, copy.shown)) {
+    if (Description wrong = check_addition(element, copy, shown); !wrong.empty()) return wrong;
+  }
+  for (const std::string& element : without(copy.shown, shown)) {
+    if (present_.contains(element)) {
+      return describe("no longer shows {}, which nobody has removed (7d.3)", quote(element));
+    }
+    copy.gone.insert(element);
+  }
+  copy.shown = std::move(shown);
+  return "";
+}
+
+Description Cluster::check_addition(const std::string& element, const ReplicaState& copy,
+                                    const Elements& shown) const {
+  const auto causes = causes_.find(element);
+  if (causes == causes_.end()) {
+    return describe("shows {}, which nobody has added (7d.3)", quote(element));
+  }
+  if (copy.gone.contains(element)) {
+    return describe("shows {} again, which was removed there (7d.3)", quote(element));
+  }
+  for (const std::string& cause : causes->second) {
+    if (shown.contains(cause) || !present_.contains(cause)) continue;
+    return describe("shows {}, but not {}, which its author had seen (7d.4)", quote(element),
+                    quote(cause));
+  }
+  return "";
+}
+
+/// How this copy differs from what it must show.
+Description Cluster::difference(NodeId id) const {
+  const Elements shown = elements(id);
+  if (shown == present_) return "";
+  const std::vector<std::string> missing = without(present_, shown);
+  if (!missing.empty()) return describe("{} lacks {}", name(id), quote(missing.front()));
+  return describe("{} still has {}", name(id), quote(without(shown, present_).front()));
+}
+
+void Cluster::expect_convergence(const std::vector<NodeId>& nodes, int factor) {
+  Description wrong;
+  const auto agree = [&] {
+    wrong.clear();
+    for (const NodeId id : nodes) {
+      if (wrong.empty()) wrong = difference(id);
+    }
+    return wrong.empty();
+  };
+  const Duration limit = factor * convergence_time();
+  if (agree() || world_.run_until(agree, limit) || !world_.failure().empty()) return;
+  grading::fail(describe("within {} all copies must be equal, but {} (7d.2)",
+                         erase::duration_text(limit), wrong));
+}
+
+}  // namespace octet::deltas::trial

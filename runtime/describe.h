@@ -1,0 +1,46 @@
+#pragma once
+
+#include <fmt/format.h>
+
+#include <string>
+#include <type_traits>
+
+#include "runtime/description.h"
+
+namespace octet {
+namespace described {
+
+/// What fmt gets for an argument of describe().
+template <class T>
+using Plain = std::conditional_t<std::same_as<T, NodeId> || std::same_as<T, Description>,
+                                 std::string, const T&>;
+
+template <class T>
+Plain<T> plain(const T& argument) {
+  if constexpr (std::same_as<T, NodeId>) {
+    return mention(argument);
+  } else {
+    return argument;
+  }
+}
+
+template <class T>
+void collect(const T& argument, Mentions& into) {
+  if constexpr (std::same_as<T, NodeId>) into.add({.nodes = {argument}});
+  if constexpr (std::same_as<T, Description>) into.add(argument.mentions);
+}
+
+}  // namespace described
+
+/// Like fmt::format(), but the result knows which arguments are nodes and values:
+///
+///     describe("server {} lacks {} (4b.3)", id, quote(command))
+template <class... Arguments>
+Description describe(fmt::format_string<described::Plain<Arguments>...> format,
+                     const Arguments&... arguments) {
+  Description description = fmt::format(format, described::plain(arguments)...);
+  (described::collect(arguments, description.mentions), ...);
+  return description;
+}
+
+}  // namespace octet

@@ -1,0 +1,60 @@
+#include "runtime/description.h"
+
+#include <algorithm>
+#include <ostream>
+
+#include "runtime/erase/json.h"
+
+namespace octet {
+namespace {
+
+thread_local Mentions streamed;
+
+template <class T>
+void add_new(std::vector<T>& list, const std::vector<T>& more) {
+  for (const T& each : more) {
+    const bool is_new = std::ranges::find(list, each) == list.end();
+    if (is_new && list.size() < Mentions::max_count) list.push_back(each);
+  }
+}
+
+}  // namespace
+
+void Mentions::add(const Mentions& more) {
+  add_new(nodes, more.nodes);
+  add_new(values, more.values);
+}
+
+std::ostream& operator<<(std::ostream& out, const Description& description) {
+  streamed.add(description.mentions);
+  return out << std::string_view(description);
+}
+
+void PrintTo(const Description& description, std::ostream* out) {
+  *out << '"' << description << '"';
+}
+
+Description mention(NodeId node) {
+  return {erase::id_text(node), {.nodes = {node}}};
+}
+
+Description quote(std::string_view value) {
+  return {'"' + std::string(value) + '"', {.values = {std::string(value)}}};
+}
+
+Description describe_json(std::string json) {
+  Mentions strings;
+  for (std::size_t at = json.find('"'); at < json.size(); at = json.find('"', at + 1)) {
+    const std::size_t begin = ++at;
+    while (at < json.size() && json[at] != '"') at += json[at] == '\\' ? 2 : 1;
+    if (at < json.size() && json[at + 1] != ':')
+      strings.add({.values = {json.substr(begin, at - begin)}});
+  }
+  return {std::move(json), std::move(strings)};
+}
+
+Mentions take_streamed_mentions() {
+  return std::exchange(streamed, {});
+}
+
+}  // namespace octet
