@@ -29,7 +29,7 @@ double ms(Duration time) {
 }
 
 store::Config config_of(const Quorums& quorums) {
-  return {.founding = {.epoch = store::Epoch{1}, .copies = copies, .owners = {1, 2, 3}},
+  return {.initial_map = {.epoch = store::Epoch{1}, .copies = copies, .owners = {1, 2, 3}},
           .reads = quorums.reads,
           .writes = quorums.writes,
           .repair_interval = 1h};
@@ -40,7 +40,7 @@ class Trials {
  public:
   Trials(const Quorums& quorums, std::uint64_t seed)
       : config_(config_of(quorums)), world_(seed, {.network = network_with_a_tail}) {
-    for (const NodeId node : config_.founding.owners) {
+    for (const NodeId node : config_.initial_map.owners) {
       world_.add(node, [config = config_] { return store::make_store_node(config); });
       world_.listen<store::Output>(node, [this](const store::Output& end) { end_ = end; });
     }
@@ -63,7 +63,7 @@ class Trials {
  private:
   /// All pairs of nodes, in turn.
   std::pair<NodeId, NodeId> two_nodes() const {
-    const std::vector<NodeId>& all = config_.founding.owners;
+    const std::vector<NodeId>& all = config_.initial_map.owners;
     const std::size_t writer = number_ % copies;
     const std::size_t step = 1 + number_ / copies % (copies - 1);
     return {all[writer], all[(writer + step) % copies]};

@@ -35,11 +35,11 @@ inline const grading::Trial once = {.options = limited};
 inline const grading::Trial twice = {.options = limited, .runs = 2};
 
 /// Messages are lost, duplicated, and delayed by seconds.
-inline const sim::WorldOptions rough = {.network = {.loss = 3_percent,
-                                                    .duplication = 10_percent,
-                                                    .long_delay = 2_percent,
-                                                    .longest_delay = 3s},
-                                        .max_events = 500'000};
+inline const sim::WorldOptions unreliable = {.network = {.loss = 3_percent,
+                                                         .duplication = 10_percent,
+                                                         .long_delay = 2_percent,
+                                                         .longest_delay = 3s},
+                                             .max_events = 500'000};
 
 /// Simulates a scenario that has more arguments than its world.
 template <class Scenario, class First, class... Others>

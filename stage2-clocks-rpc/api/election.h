@@ -5,7 +5,8 @@
 
 #include "runtime/node.h"
 
-/// Leader election: the processes that are up agree on the one with the highest id.
+/// Leader election: the processes that are up agree on the one with the highest id
+/// (Garcia-Molina 1982; Chang and Roberts 1979).
 ///
 /// An election may rely on this: a message between two processes that are up arrives exactly once,
 /// in less than `max_delay`, and handlers take no time. A process may crash at any step, and

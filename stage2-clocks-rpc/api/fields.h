@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 
-/// Fields: a format for messages that other versions of a program can read.
+/// Fields: a format for messages that other versions of a program can read, after Protocol Buffers.
 ///
 ///     message = field field ... end
 ///     field   = key content                key = tag * 4 + kind, as a varint

@@ -8,7 +8,7 @@
 
 #include "runtime/node.h"
 
-/// Gossip (Demers et al. 1987): processes spread news by sending it to members that they pick at
+/// Gossip (Demers et al. 1987): processes spread updates by sending it to members that they pick at
 /// random. No process knows who has heard what. Up to a fifth of the messages may be lost, and
 /// messages may be duplicated, delayed and reordered. Processes do not crash here, but some may be
 /// isolated for a long time.
@@ -24,19 +24,19 @@ struct Config {
 };
 
 /// The application starts a rumour at this process. Equal strings are the same rumour.
-struct Tell {
+struct Broadcast {
   std::string rumour;  // any bytes; may be empty
-  bool operator==(const Tell&) const = default;
+  bool operator==(const Broadcast&) const = default;
 };
 
 /// Tells the application of a rumour: exactly once at each process, including the first one.
-struct Heard {
+struct Delivered {
   std::string rumour;
-  bool operator==(const Heard&) const = default;
+  bool operator==(const Delivered&) const = default;
 };
 
-using Input = std::variant<Tell>;
-using Output = std::variant<Heard>;
+using Input = std::variant<Broadcast>;
+using Output = std::variant<Delivered>;
 
 }  // namespace octet::gossip::rumour
 

@@ -8,7 +8,8 @@
 
 /// A message queue on one machine, for consumers that may crash. A delivered message stays in the
 /// queue, hidden, until its consumer acknowledges it. Without an acknowledgement it becomes visible
-/// again. The machine may crash between any two effects; its disk survives.
+/// again. The machine may crash between any two effects; its disk survives. The model is Amazon
+/// SQS.
 namespace octet::queue {
 
 struct Config {
@@ -57,12 +58,12 @@ struct Empty {
 };
 
 /// The message was delivered `max_deliveries` times and never acknowledged. It has left the queue.
-struct Dead {
+struct DeadLetter {
   std::string body;
-  bool operator==(const Dead&) const = default;
+  bool operator==(const DeadLetter&) const = default;
 };
 
 using Input = std::variant<Enqueue, Receive, Acknowledge>;
-using Output = std::variant<Accepted, Delivery, Empty, Dead>;
+using Output = std::variant<Accepted, Delivery, Empty, DeadLetter>;
 
 }  // namespace octet::queue

@@ -12,7 +12,7 @@
 ///
 /// - The handler executes each call at most once, however many copies of its messages arrive.
 /// - A client may crash and restart with the records that it persisted. The calls of its earlier
-///   life have no more outputs, but the handler may still execute them, each at most once.
+///   incarnation have no more outputs, but the handler may still execute them, each at most once.
 /// - A server does not crash.
 namespace octet::rpc {
 

@@ -50,7 +50,7 @@ class Person {
   HybridClock hybrid_;
 };
 
-std::vector<Stamps> story(std::int64_t skew_of_bob_us) {
+std::vector<Stamps> scenario(std::int64_t skew_of_bob_us) {
   Person ann(1, 0);
   Person bob(2, skew_of_bob_us);
   Person cem(3, 0);
@@ -114,7 +114,7 @@ int main(int argc, char** argv) {
       ->capture_default_str();
   CLI11_PARSE(app, argc, argv);
   try {
-    const auto events = story(static_cast<std::int64_t>(skew_ms * 1000));
+    const auto events = scenario(static_cast<std::int64_t>(skew_ms * 1000));
     print(events);
     fmt::print("\n         wall   Lamport    hybrid vector\n");
     print_order(events[0], events[1]);

@@ -29,7 +29,7 @@ void check(std::string_view bytes) {
 }
 
 /// Opens nested messages as long as there is one with this tag.
-void go_inwards(FieldReader reader, Tag tag) {
+void descend(FieldReader reader, Tag tag) {
   int depth = 0;
   for (auto inner = reader.message(tag); inner; inner = inner->message(tag)) ++depth;
   require(depth <= max_depth, "a reader must not open more than max_depth nested messages");
@@ -43,6 +43,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::string_view bytes(reinterpret_cast<const char*>(data), size);
   fuzz::check<v1::Order>(bytes);
   fuzz::check<v2::Order>(bytes);
-  for (Tag tag = 1; tag < 4; ++tag) fuzz::go_inwards(FieldReader(bytes), tag);
+  for (Tag tag = 1; tag < 4; ++tag) fuzz::descend(FieldReader(bytes), tag);
   return 0;
 }

@@ -23,9 +23,9 @@ struct Neighbour {
 
   void start(std::span<const Protocol::Record>, Context&) {}
   void on(const Elect&, Context& ctx) {
-    ctx.send(ours, Pass{.hop = 1,
-                        .notice = {.id = 88, .is_elected = true, .passed = {88, 12, neighbour}}});
-    ctx.send(ours, Pass{.hop = 2, .notice = {.id = ours, .passed = {ours, 7, 12, neighbour}}});
+    ctx.send(ours, Forward{.hop = 1,
+                           .token = {.id = 88, .is_elected = true, .passed = {88, 12, neighbour}}});
+    ctx.send(ours, Forward{.hop = 2, .token = {.id = ours, .passed = {ours, 7, 12, neighbour}}});
   }
   template <class Event>
   void on(const Event&, Context&) {}

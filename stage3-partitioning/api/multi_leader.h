@@ -10,7 +10,7 @@
 
 /// Part 3d: several leaders. Each of them takes writes at once, without asking the others, and
 /// sends them to its neighbours afterwards. When all writes have arrived everywhere, all leaders
-/// show the same (3d.1).
+/// show the same (3d.1), as in Bayou (Terry et al. 1995).
 ///
 /// Leaders crash and restart with what they have persisted. Messages may be lost, duplicated,
 /// delayed and reordered. Your messages and records are yours to choose. The numbers in brackets

@@ -12,7 +12,8 @@
 /// members and the key, so every process computes the same owner without asking anybody (3a.1). The
 /// numbers in brackets are the rules of 3a-placement.md.
 ///
-/// ModuloPlacement, HashRing and Rendezvous have the same functions:
+/// ModuloPlacement, HashRing (Karger et al. 1997) and Rendezvous (Thaler and Ravishankar 1998) have
+/// the same functions:
 ///
 ///     // Adds a member. If it is a member already, this sets its new weight.
 ///     void add(const Member& member);

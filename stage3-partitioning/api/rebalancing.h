@@ -10,7 +10,7 @@
 
 /// Part 3b: servers keep the slots of a map, with one copy of each partition. When the map changes,
 /// slots move to other servers while clients go on using them. At every moment at most one server
-/// serves a slot (3b.2).
+/// serves a slot (3b.2). Dynamo moves its partitions in a similar way (DeCandia et al. 2007, §4.9).
 ///
 /// The *operator* makes the maps and hands them to the servers. A server may get them late, in any
 /// order, or never. Servers crash and restart with what they have persisted. Messages may be lost,
@@ -23,7 +23,7 @@ using slots::Slot;
 using slots::SlotMap;
 
 struct Config {
-  SlotMap founding;  // the first map: it says who owns the slots while they are still empty
+  SlotMap initial_map;  // the first map: it says who owns the slots while they are still empty
   /// A server sends a message again after this long without a reply.
   Duration retry_interval = std::chrono::milliseconds(100);
   bool operator==(const Config&) const = default;
@@ -106,14 +106,14 @@ struct Done {
 };
 /// This server does not serve the key's slot. This Request has had no effect and never will. An
 /// earlier one with the same id may have taken effect.
-struct NotHere {
+struct NotOwner {
   RequestId id;
   SlotMap map;  // the latest map that this server has
-  bool operator==(const NotHere&) const = default;
+  bool operator==(const NotOwner&) const = default;
 };
 
 using Input = std::variant<NewMap, Request>;
-using Output = std::variant<Done, NotHere>;
+using Output = std::variant<Done, NotOwner>;
 
 /// What the graders see of a server.
 struct View {

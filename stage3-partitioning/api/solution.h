@@ -16,7 +16,7 @@
 #include "stage3-partitioning/api/slots.h"
 #include "stage3-partitioning/api/store.h"
 
-// The seam between this stage's graders and a solution: everything that a grader may call. The
+// The interface between this stage's graders and a solution: everything that a grader may call. The
 // files in api/seam/ connect it to the classes that a student writes, so a grader is compiled once
 // and linked with any solution.
 

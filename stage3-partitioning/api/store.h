@@ -25,14 +25,14 @@ using slots::SlotMap;
 
 struct Config {
   /// The first map. It has N copies of each partition.
-  SlotMap founding;
+  SlotMap initial_map;
   /// R: how many copies must answer a read, 1 to N. Two copies on one node count as one.
   std::size_t reads = 2;
   /// W: how many copies must have a write on disk before it is Stored, 1 to N. Two copies on one
   /// node count as one.
   std::size_t writes = 2;
   /// Whether quorums are sloppy (§4.6): then other nodes of the map stand in for owners that do not
-  /// answer. A stand-in keeps the copy as a *hint* and later hands it to the owner. Otherwise
+  /// answer. A fallback keeps the copy as a *hint* and later hands it to the owner. Otherwise
   /// quorums are strict: only the nodes that own the key's slots count.
   bool sloppy = false;
   /// Every request ends within this time.
@@ -56,7 +56,8 @@ enum class Level : std::uint8_t {
   strong,
 };
 
-// Requests. The application chooses the numbers, and uses each of them once in a life of the node.
+// Requests. The application chooses the numbers, and uses each of them once in an incarnation of
+// the node.
 
 /// Reads a key. Keys and values are any bytes. Only the causal level looks at `session`. There it
 /// is empty, or comes from an earlier answer at that level; with any other session the request ends

@@ -1,6 +1,6 @@
 // Part 2e: broadcasts that arrive after everything that their sender had seen. The first tests
 // delay single messages and look at who must wait. The last ones hold long conversations.
-// Conversation (ordering/conversation.h) checks every delivery.
+// BroadcastGroup (ordering/broadcast_group.h) checks every delivery.
 
 #include <fmt/format.h>
 
@@ -13,14 +13,14 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
 #include "graders/dsl/world/simulate.h"
-#include "graders/stage2-clocks-rpc/ordering/conversation.h"
+#include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::causal::trial {
 namespace {
 
 using namespace std::chrono_literals;
-using grading::Conversation;
+using grading::BroadcastGroup;
 using grading::members_of_size;
 using grading::simulate;
 using sim::Envelope;
@@ -30,9 +30,9 @@ using sim::World;
 constexpr Duration soon = 30ms;
 
 const auto kind =
-    Conversation::kind_of<Input, Output>(make_causal_broadcast, /*all_in_one_order=*/false);
+    BroadcastGroup::kind_of<Input, Output>(make_causal_broadcast, /*all_in_one_order=*/false);
 
-GRADED_TEST(Causal, ItsOwnAtOnceAndAnyText, 1,
+GRADED_TEST(Causal, LocalDeliveryIsImmediate, 1,
             "a member delivers its own broadcast at once, and the others deliver the same text "
             "(2e.2, 2e.3)") {
   const std::vector<std::string> texts = {"", "a", std::string("\0\xff\n\0", 4), "a",
@@ -65,7 +65,7 @@ GRADED_TEST(Causal, ItsOwnAtOnceAndAnyText, 1,
 /// of member i arrives as number `places[i]`.
 void play_chain(World& world, const std::vector<int>& places) {
   const auto members = members_of_size(4);
-  Conversation talk(world, members, kind);
+  BroadcastGroup group(world, members, kind);
   const auto delay_of = [&](std::size_t i) { return 1s + places[i] * 100ms; };
   const std::vector<std::string> texts = {"one", "two", "three"};
   std::vector<Duration> arrivals;
@@ -73,26 +73,26 @@ void play_chain(World& world, const std::vector<int>& places) {
     // From all members, since each may pass on what it gets.
     world.delay([at = members[3]](const Envelope& m) { return m.to == at; },
                 delay_of(i) - world.now());
-    talk.say(members[i], texts[i]);
+    group.broadcast(members[i], texts[i]);
     arrivals.push_back(delay_of(i) + soon);
     world.run_for(soon);
   }
-  EXPECT_EQ(talk.delivered(members[3]), 0U) << "delivered texts; no text has arrived there yet";
+  EXPECT_EQ(group.delivered(members[3]), 0U) << "delivered texts; no text has arrived there yet";
   Duration due{};
   for (std::size_t i = 0; i < texts.size(); ++i) {
     due = std::max(due, arrivals[i]);  // when this text and its dependencies have arrived
-    world.at(due, [&talk, at = members[3], text = texts[i]] {
-      EXPECT_TRUE(talk.has_delivered(at, text))
+    world.at(due, [&group, at = members[3], text = texts[i]] {
+      EXPECT_TRUE(group.has_delivered(at, text))
           << quote(text) << " must be delivered by now, since it and its dependencies have arrived";
     });
   }
   world.run_for(2s);
-  EXPECT_EQ(talk.missing(), "");
-  EXPECT_EQ(talk.longest_chain(), 3);
+  EXPECT_EQ(group.missing(), "");
+  EXPECT_EQ(group.longest_chain(), 3);
 }
 
 GRADED_TEST(
-    Causal, AChainArrivesInEveryOrder, 2,
+    Causal, CausalChainsInEveryOrder, 2,
     "a question and its answers are delivered in causal order, however they arrive (2e.1, 2e.3)") {
   std::vector<int> places = {0, 1, 2};
   do {
@@ -105,45 +105,46 @@ GRADED_TEST(
 }
 
 /// One member sends four texts at once, which arrive in this order.
-void play_row(World& world, const std::vector<int>& places) {
-  Conversation talk(world, members_of_size(2), kind);
+void play_sequence(World& world, const std::vector<int>& places) {
+  BroadcastGroup group(world, members_of_size(2), kind);
   for (std::size_t i = 0; i < places.size(); ++i) {
     world.heal().delay([](const Envelope&) { return true; }, places[i] * 20ms);
-    talk.say(talk.members().front(), fmt::format("text {}", i + 1));
+    group.broadcast(group.members().front(), fmt::format("text {}", i + 1));
   }
   world.run_for(3 * 20ms + soon);
-  EXPECT_EQ(talk.missing(), "");
+  EXPECT_EQ(group.missing(), "");
 }
 
 /// Many texts at once: they arrive in a random order, and most must wait.
-void play_long_row(World& world) {
-  Conversation talk(world, members_of_size(2), kind);
-  for (int i = 1; i <= 300; ++i) talk.say(talk.members().front(), fmt::format("text {}", i));
+void play_long_sequence(World& world) {
+  BroadcastGroup group(world, members_of_size(2), kind);
+  for (int i = 1; i <= 300; ++i)
+    group.broadcast(group.members().front(), fmt::format("text {}", i));
   world.run_for(soon);
-  EXPECT_EQ(talk.missing(), "");
+  EXPECT_EQ(group.missing(), "");
 }
 
-GRADED_TEST(Causal, ARowArrivesInEveryOrder, 1,
+GRADED_TEST(Causal, FifoOrderPerSender, 1,
             "broadcasts of one member are delivered in the order of sending, however they arrive "
             "(2e.1, 2e.3)") {
   std::vector<int> places = {0, 1, 2, 3};
   do {
-    simulate({}, [&](World& world) { play_row(world, places); });
+    simulate({}, [&](World& world) { play_sequence(world, places); });
   } while (std::ranges::next_permutation(places).found);
-  simulate({}, play_long_row);
+  simulate({}, play_long_sequence);
   simulate({}, [](World& world) { overtake_by_many(world, kind); });
 }
 
-GRADED_TEST(Causal, ToReceiveIsNotToBroadcast, 1,
+GRADED_TEST(Causal, DeliveriesAreNotCounted, 1,
             "deliveries do not count as broadcasts that others must wait for (2e.3)") {
   for (const std::size_t size : {2U, 3U, 5U}) {
     simulate({}, [&](World& world) {
-      Conversation talk(world, members_of_size(size), kind);
+      BroadcastGroup group(world, members_of_size(size), kind);
       for (int round = 1; round <= 3; ++round) {
-        for (const NodeId id : talk.members()) {
-          talk.say(id, fmt::format("{}/{}", id.value, round));
+        for (const NodeId id : group.members()) {
+          group.broadcast(id, fmt::format("{}/{}", id.value, round));
           world.run_for(soon);
-          EXPECT_EQ(talk.missing(), "");
+          EXPECT_EQ(group.missing(), "");
         }
       }
     });
@@ -155,82 +156,82 @@ GRADED_TEST(Causal, OthersDoNotWait, 1,
   const auto members = members_of_size(4);
   for (std::size_t i = 0; i < members.size(); ++i) {
     simulate({}, [&](World& world) {
-      Conversation talk(world, members, kind);
+      BroadcastGroup group(world, members, kind);
       const NodeId late = members[i];
       const NodeId answers = members[(i + 1) % 4];
       const NodeId at = members[(i + 2) % 4];
       const NodeId other = members[(i + 3) % 4];
       world.delay([&](const Envelope& m) { return m.from == late && m.to != answers; }, 10min);
-      talk.say(late, "late");
+      group.broadcast(late, "late");
       world.run_for(soon);
-      talk.say(answers, "answer");
+      group.broadcast(answers, "answer");
       world.run_for(soon);
-      talk.say(other, "unrelated");
+      group.broadcast(other, "unrelated");
       world.run_for(soon);
-      EXPECT_TRUE(talk.has_delivered(at, "unrelated"))
+      EXPECT_TRUE(group.has_delivered(at, "unrelated"))
           << "\"unrelated\" must be delivered by now, since it has arrived and depends on nothing";
       world.run_for(10min);
-      EXPECT_EQ(talk.missing(), "");
+      EXPECT_EQ(group.missing(), "");
     });
   }
 }
 
 GRADED_TEST(
-    Causal, WhatIsHeldBackIsNoDependency, 1,
+    Causal, HeldBackMessagesAreNoDependency, 1,
     "a broadcast depends on what its member has delivered, not on what it holds back (2e.3)") {
   const auto members = members_of_size(4);
   for (std::size_t i = 0; i < members.size(); ++i) {
     simulate({}, [&](World& world) {
-      Conversation talk(world, members, kind);
+      BroadcastGroup group(world, members, kind);
       const NodeId late = members[i];
       const NodeId answers = members[(i + 1) % 4];
       const NodeId holds_back = members[(i + 2) % 4];
       world.delay([&](const Envelope& m) { return m.from == late && m.to != answers; }, 1s);
-      talk.say(late, "late");
+      group.broadcast(late, "late");
       world.run_for(soon);
-      talk.say(answers, "answer");
+      group.broadcast(answers, "answer");
       world.run_for(soon);
-      talk.say(holds_back, "new");
+      group.broadcast(holds_back, "new");
       world.run_for(soon);
       for (const NodeId id : members) {
-        EXPECT_TRUE(talk.has_delivered(id, "new"))
+        EXPECT_TRUE(group.has_delivered(id, "new"))
             << "process " << mention(id)
             << " must deliver \"new\" by now, which depends on nothing";
       }
       world.run_for(1s);
-      EXPECT_EQ(talk.missing(), "");
+      EXPECT_EQ(group.missing(), "");
     });
   }
 }
 
 /// Returns the total size of all members' states while one broadcast is still missing.
 std::size_t memory_after(World& world, bool all_twice) {
-  Conversation talk(world, members_of_size(4), kind);
+  BroadcastGroup group(world, members_of_size(4), kind);
   world.delay([](const Envelope&) { return true; }, 1min);
-  talk.say(talk.members().back(), "missing");
+  group.broadcast(group.members().back(), "missing");
   world.heal();
-  talk.say(talk.members().back(), "waits for it");
+  group.broadcast(group.members().back(), "waits for it");
   // Most of these are held back, and their duplicates arrive meanwhile.
   if (all_twice) world.duplicate([](const Envelope&) { return true; });
   for (int i = 0; i < 15; ++i) {
-    talk.say(talk.members().front(), fmt::format("row {}", i) + std::string(1'000, '.'));
+    group.broadcast(group.members().front(), fmt::format("row {}", i) + std::string(1'000, '.'));
   }
   world.run_for(1s).heal();
   if (all_twice) world.duplicate([](const Envelope&) { return true; }, 200ms);
   for (int i = 0; i < 30; ++i) {
-    const NodeId who = talk.members()[static_cast<std::size_t>(i % 3)];
-    talk.say(who, fmt::format("text {}", i) + std::string(1'000, '.'));
+    const NodeId who = group.members()[static_cast<std::size_t>(i % 3)];
+    group.broadcast(who, fmt::format("text {}", i) + std::string(1'000, '.'));
     world.run_for(i % 2 == 0 ? 2ms : 90ms);
   }
   world.run_for(2s);
   std::size_t bytes = 0;
   for (const NodeId id : world.ids()) bytes += world.node(id).state().size();
   world.run_for(1min);
-  EXPECT_EQ(talk.missing(), "");
+  EXPECT_EQ(group.missing(), "");
   return bytes;
 }
 
-GRADED_TEST(Causal, CopiesLeaveNothing, 1,
+GRADED_TEST(Causal, DuplicatesAreDiscarded, 1,
             "each broadcast is delivered once, and duplicates take no memory (2e.2)") {
   const sim::WorldOptions options = {.network = {.max_latency = 100ms}, .max_events = 100'000};
   simulate({.options = options, .runs = 3}, [](World& world) {
@@ -244,34 +245,34 @@ GRADED_TEST(Causal, CopiesLeaveNothing, 1,
 
 /// Random members send texts, and some of these are answered at once.
 void converse(World& world, std::size_t size, Duration deadline) {
-  Conversation talk(world, members_of_size(size), kind);
+  BroadcastGroup group(world, members_of_size(size), kind);
   Random random(world.seed(), "conversation");
-  const auto say = [&](NodeId who, const std::string& text) {
-    talk.say(who, text);
-    world.at(world.now() + deadline, [&talk, text] {
-      for (const NodeId id : talk.members()) {
-        EXPECT_TRUE(talk.has_delivered(id, text))
+  const auto broadcast = [&](NodeId who, const std::string& text) {
+    group.broadcast(who, text);
+    world.at(world.now() + deadline, [&group, text] {
+      for (const NodeId id : group.members()) {
+        EXPECT_TRUE(group.has_delivered(id, text))
             << "process " << mention(id) << " must have delivered " << quote(text)
             << " by now, since it and all earlier texts have arrived";
       }
     });
   };
-  talk.on_delivery([&](NodeId at, const Conversation::Delivery& delivery) {
+  group.on_delivery([&](NodeId at, const BroadcastGroup::Delivery& delivery) {
     if (at == delivery.from || delivery.text.size() > 30 || random.below(2 * size) > 0) return;
-    say(at, fmt::format("{} re: {}", at.value, delivery.text));
+    broadcast(at, fmt::format("{} re: {}", at.value, delivery.text));
   });
   for (int i = 1; i <= 25; ++i) {
-    const NodeId who = talk.members()[random.below(size)];
+    const NodeId who = group.members()[random.below(size)];
     world.at(std::chrono::milliseconds(random.below(1'500)),
-             [&say, who, i] { say(who, fmt::format("text {}", i)); });
+             [&broadcast, who, i] { broadcast(who, fmt::format("text {}", i)); });
   }
   world.run_for(60s);
-  EXPECT_EQ(talk.missing(), "");
-  EXPECT_GE(talk.longest_chain(), 5)
+  EXPECT_EQ(group.missing(), "");
+  EXPECT_GE(group.longest_chain(), 5)
       << "texts in the longest chain of answers: too few for a meaningful test";
 }
 
-GRADED_TEST(Causal, RandomConversations, 2,
+GRADED_TEST(Causal, RandomFaults, 2,
             "each broadcast is delivered once and in causal order, despite duplicates, delays and "
             "pauses (2e.1 to 2e.3)") {
   for (const std::size_t size : {2U, 3U, 5U}) {
@@ -284,12 +285,13 @@ GRADED_TEST(Causal, RandomConversations, 2,
                                          .duplication = 20_percent,
                                          .long_delay = 5_percent,
                                          .longest_delay = 2s};
-    const sim::Storm storm{.nodes = members_of_size(size), .end = 3s, .longest = 1s, .pauses = 3};
-    simulate({.options = {.network = network, .max_events = 100'000}, .storm = storm, .runs = 8},
+    const sim::Storm schedule{
+        .nodes = members_of_size(size), .end = 3s, .longest = 1s, .pauses = 3};
+    simulate({.options = {.network = network, .max_events = 100'000}, .storm = schedule, .runs = 8},
              [&](World& world) { converse(world, size, 30s); });
   }
   for (const std::size_t size : {3U, 4U, 9U})
-    simulate({.runs = 12}, [&](World& world) { chatter(world, size, 40, kind); });
+    simulate({.runs = 12}, [&](World& world) { broadcast_at_random(world, size, 40, kind); });
 }
 
 }  // namespace

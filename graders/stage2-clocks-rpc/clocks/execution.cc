@@ -69,18 +69,18 @@ Execution without(Execution execution, std::size_t left_out) {
   return execution;
 }
 
-[[noreturn]] void tell_the_smallest(Execution execution, const Judge& judge) {
+[[noreturn]] void report_smallest(Execution execution, const Checker& checker) {
   for (std::size_t i = 0; i < execution.size();) {
     Execution smaller = without(execution, i);
-    const bool has_a_flaw = !judge(smaller).flaw.empty();
+    const bool has_a_flaw = !checker(smaller).violation.empty();
     if (has_a_flaw) execution = std::move(smaller);
     i = has_a_flaw ? 0 : i + 1;
   }
-  const Stamped stamped = judge(execution);
+  const Stamped stamped = checker(execution);
   for (std::size_t i = 0; i < execution.size(); ++i) {
     grading::tell(fmt::format("{}: {}", text(execution[i]), stamped.stamps[i]));
   }
-  grading::fail(stamped.flaw);
+  grading::fail(stamped.violation);
 }
 
 }  // namespace
@@ -105,7 +105,7 @@ std::vector<std::set<std::size_t>> pasts_of(const Execution& execution) {
   return pasts;
 }
 
-void expect_sound_in_random_executions(const Judge& judge) {
+void expect_sound_in_random_executions(const Checker& checker) {
   constexpr std::size_t most_events = 42;
   constexpr int executions_per_size = 4;
   Random random(grading::seed(), "executions");
@@ -114,7 +114,7 @@ void expect_sound_in_random_executions(const Judge& judge) {
   for (std::size_t events = 2; events <= most_events; ++events) {
     for (int i = 0; i < executions_per_size; ++i) {
       const Execution execution = random_execution(random, events);
-      if (!judge(execution).flaw.empty()) tell_the_smallest(execution, judge);
+      if (!checker(execution).violation.empty()) report_smallest(execution, checker);
       std::size_t earlier = 0;
       for (const auto& past : pasts_of(execution)) {
         concurrent_pairs += earlier++ - past.size();

@@ -37,14 +37,14 @@ std::vector<std::set<std::size_t>> pasts_of(const Execution& execution);
 
 /// The stamps that a solution's clocks gave to an execution.
 struct Stamped {
-  std::vector<std::string> stamps;  // one for each event, as the story shows it
-  std::string flaw;                 // what is wrong with them, or ""
+  std::vector<std::string> stamps;  // one for each event, as the counterexample shows it
+  std::string violation;            // what is wrong with them, or ""
 };
-using Judge = std::function<Stamped(const Execution&)>;
+using Checker = std::function<Stamped(const Execution&)>;
 
 /// Judges random executions of many shapes, short ones first. If one has a flaw, it removes events
 /// while the rest still has one. Then the test fails and tells the smallest execution.
-void expect_sound_in_random_executions(const Judge& judge);
+void expect_sound_in_random_executions(const Checker& checker);
 
 /// Returns the stamps that a solution's clocks give to the events. make(process) creates the clock
 /// of a process. stamp(clock, event, message) returns the stamp of an event; `message` is null

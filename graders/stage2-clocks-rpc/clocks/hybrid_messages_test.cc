@@ -38,7 +38,7 @@ void expect_no_trace_of_refused(Random& random) {
   tell("--- two processes do the same, but one also gets messages that are too far ahead");
   HybridProcess one({.max_ahead_us = limit});
   HybridProcess same({.max_ahead_us = limit});
-  same.set_tells(HybridProcess::Tells::what_fails);
+  same.set_logging(HybridProcess::Tells::what_fails);
   const auto about_noon = [&] { return noon_us + static_cast<std::int64_t>(random.below(limit)); };
   const std::vector<std::uint16_t> counters = {0, 1, 2, 3, UINT16_MAX - 1, UINT16_MAX};
   const auto counter = [&] { return counters[random.below(counters.size())]; };
@@ -74,7 +74,7 @@ GRADED_TEST(Hybrid, OnlyTheFarFutureIsRefused, 1,
   for (int i = 0; i < 200; ++i) expect_no_trace_of_refused(random);
 }
 
-std::string flaw_of(const Execution& execution, const std::vector<HybridStamp>& stamps) {
+std::string find_violation(const Execution& execution, const std::vector<HybridStamp>& stamps) {
   const auto pasts = pasts_of(execution);
   for (std::size_t i = 0; i < stamps.size(); ++i) {
     for (std::size_t j = 0; j < stamps.size(); ++j) {
@@ -99,7 +99,7 @@ std::string flaw_of(const Execution& execution, const std::vector<HybridStamp>& 
   return {};
 }
 
-Stamped judge_hybrid(const Execution& execution) {
+Stamped check_hybrid(const Execution& execution) {
   bool refused = false;
   const HybridConfig config{.max_ahead_us = max_skew_us};
   const auto stamps = stamps_of<HybridStamp>(
@@ -115,15 +115,15 @@ Stamped judge_hybrid(const Execution& execution) {
     stamped.stamps.push_back(fmt::format("{}, its clock shows {}", text(stamps[i]),
                                          text(HybridStamp{execution[i].clock_us})));
   }
-  stamped.flaw = refused ? "a message within the limit must be accepted, but it was refused"
-                         : flaw_of(execution, stamps);
+  stamped.violation = refused ? "a message within the limit must be accepted, but it was refused"
+                              : find_violation(execution, stamps);
   return stamped;
 }
 
-GRADED_TEST(Hybrid, HappenedBeforeIsInTheStamps, 1,
+GRADED_TEST(Hybrid, ClockCondition, 1,
             "if a happened before b, then a has the smaller stamp, and stamps stay close to the "
             "clocks (2a.5, 2a.6)") {
-  expect_sound_in_random_executions(judge_hybrid);
+  expect_sound_in_random_executions(check_hybrid);
 }
 
 }  // namespace

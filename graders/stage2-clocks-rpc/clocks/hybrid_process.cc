@@ -77,7 +77,7 @@ void HybridProcess::check(const char* what, const HybridStamp* message, std::int
   const std::int64_t most = std::max(now_us, known.time_us) +
                             (may_be_full ? 1 + (events_ + counted) / least_full_counter : 0);
   const bool sound = known < stamp && now_us <= stamp.time_us && stamp.time_us <= most;
-  if (tells_ == Tells::every_event || (tells_ == Tells::what_fails && !sound)) {
+  if (logs_ == Tells::every_event || (logs_ == Tells::what_fails && !sound)) {
     tell(fmt::format("event {} at {}, {}{}: {}", events_, time_text(now_us), what,
                      message == nullptr ? "" : " " + text(*message), text(stamp)));
   }

@@ -17,9 +17,9 @@ inline constexpr std::int64_t noon_us = 1'700'000'000 * second_us;
 /// "noon + 3 us, counter 7"
 std::string text(const HybridStamp& stamp);
 
-/// A process with its hybrid clock. It notes each event in the story, and fails the test unless the
-/// stamp is above every stamp that the process knows (2a.5, 2a.8), stays close to the physical time
-/// (2a.6), and is the physical time when that is ahead (2a.7).
+/// A process with its hybrid clock. It notes each event in the counterexample, and fails the test
+/// unless the stamp is above every stamp that the process knows (2a.5, 2a.8), stays close to the
+/// physical time (2a.6), and is the physical time when that is ahead (2a.7).
 class HybridProcess {
  public:
   explicit HybridProcess(HybridConfig config = {}, HybridStamp last = {});
@@ -32,7 +32,7 @@ class HybridProcess {
   void restart();
 
   enum class Tells { every_event, what_fails, nothing };
-  void set_tells(Tells tells) { tells_ = tells; }
+  void set_logging(Tells logs) { logs_ = logs; }
 
  private:
   void check(const char* what, const HybridStamp* message, std::int64_t now_us,
@@ -41,7 +41,7 @@ class HybridProcess {
   HybridConfig config_;
   HybridStamp last_;
   std::unique_ptr<AnyHybridClock> clock_;
-  Tells tells_ = Tells::every_event;
+  Tells logs_ = Tells::every_event;
   std::int64_t events_ = 0;
 };
 

@@ -42,9 +42,9 @@ GRADED_TEST(Hybrid, StampsFollowThePhysicalClock, 1,
 }
 
 /// A process after 1 + `more_events` events at this time.
-HybridProcess process_at(std::int64_t time_us, int more_events, Tells tells = Tells::every_event) {
+HybridProcess process_at(std::int64_t time_us, int more_events, Tells logs = Tells::every_event) {
   HybridProcess process;
-  process.set_tells(tells);
+  process.set_logging(logs);
   for (int i = 0; i <= more_events; ++i) process.tick(time_us);
   return process;
 }
@@ -55,13 +55,13 @@ struct ReceiveCase {
   std::int64_t now_us;
 };
 
-void receive_and_go_on(const ReceiveCase& at, Tells tells) {
-  HybridProcess process = process_at(noon_us, at.own_counter, tells);
+void receive_and_go_on(const ReceiveCase& at, Tells logs) {
+  HybridProcess process = process_at(noon_us, at.own_counter, logs);
   process.receive(at.message, at.now_us);
   process.tick(at.now_us);
 }
 
-/// Of many cases, the story tells only the one that fails.
+/// Of many cases, the counterexample shows only the one that fails.
 void expect_sound_receive(const ReceiveCase& at) {
   try {
     receive_and_go_on(at, Tells::nothing);
@@ -86,10 +86,10 @@ GRADED_TEST(Hybrid, AReceiveComesAfterItsSend, 1,
   }
 }
 
-GRADED_TEST(Hybrid, TheCounterStartsAgain, 1,
+GRADED_TEST(Hybrid, TheCounterResets, 1,
             "the counter returns to 0 each time the physical time moves ahead (2a.7)") {
   HybridProcess process;
-  process.set_tells(Tells::what_fails);
+  process.set_logging(Tells::what_fails);
   tell("one event in each microsecond; every third one receives an older message");
   for (std::int64_t now = noon_us; now < noon_us + 70'000; ++now) {
     const bool receives = now % 3 == 0;
@@ -104,12 +104,12 @@ GRADED_TEST(Hybrid, TheCounterStartsAgain, 1,
 }
 
 GRADED_TEST(
-    Hybrid, TimeDoesNotRunAway, 1,
+    Hybrid, DriftIsBounded, 1,
     "stamps stay close to the physical time, even after 100,000 events at one instant (2a.6)") {
   constexpr std::int64_t few_us = 200;
   tell("the physical clock shows the same time for 100,000 events");
   HybridProcess process;
-  process.set_tells(Tells::what_fails);
+  process.set_logging(Tells::what_fails);
   HybridStamp last;
   for (int i = 0; i < 100'000; ++i) last = process.tick(noon_us);
   expect_physical(process.tick(noon_us + few_us), noon_us + few_us);
@@ -118,8 +118,8 @@ GRADED_TEST(
       "stand still");
   HybridProcess left;
   HybridProcess right;
-  left.set_tells(Tells::what_fails);
-  right.set_tells(Tells::what_fails);
+  left.set_logging(Tells::what_fails);
+  right.set_logging(Tells::what_fails);
   HybridStamp message = left.tick(noon_us);
   for (int i = 0; i < 50'000; ++i) {
     message = left.receive(right.receive(message, noon_us), noon_us);
@@ -149,7 +149,7 @@ GRADED_TEST(Hybrid, TheCounterNeverWraps, 1,
   }
   tell("--- 140,000 events while the physical time stands still");
   HybridProcess busy;
-  busy.set_tells(Tells::what_fails);
+  busy.set_logging(Tells::what_fails);
   for (int i = 0; i < 140'000; ++i) busy.tick(noon_us);
 }
 

@@ -25,7 +25,7 @@ std::string text(const LamportStamp& stamp) {
   return fmt::format("time {} of process {}", stamp.time, stamp.process.value);
 }
 
-/// A process with its clock. It checks each stamp, and notes each event in the story.
+/// A process with its clock. It checks each stamp, and notes each event in the counterexample.
 class LamportProcess {
  public:
   explicit LamportProcess(NodeId id) : id_(id), clock_(make_lamport_clock(id)) {}
@@ -63,7 +63,7 @@ class LamportProcess {
   std::optional<LamportStamp> last_;
 };
 
-GRADED_TEST(Lamport, AProcessCountsOn, 1,
+GRADED_TEST(Lamport, LocalTimesIncrease, 1,
             "the events of one process have increasing times and carry its id (2a.1)") {
   for (const std::uint32_t id : {1U, 7U, 4'000'000'000U}) {
     LamportProcess process(id);
@@ -105,7 +105,7 @@ GRADED_TEST(
   }
 }
 
-Stamped judge_lamport(const Execution& execution) {
+Stamped check_lamport(const Execution& execution) {
   const auto stamps = stamps_of<LamportStamp>(
       execution, make_lamport_clock,
       [](AnyLamportClock& clock, const Event&, const LamportStamp* message) {
@@ -117,7 +117,7 @@ Stamped judge_lamport(const Execution& execution) {
   for (std::size_t i = 0; i < stamps.size(); ++i) {
     for (std::size_t j = 0; j < stamps.size(); ++j) {
       if (!pasts[j].contains(i) || stamps[i].time < stamps[j].time) continue;
-      stamped.flaw = fmt::format(
+      stamped.violation = fmt::format(
           "\"{}\" happened before \"{}\", so its time must be smaller, but {} is not below {}",
           text(execution[i]), text(execution[j]), stamps[i].time, stamps[j].time);
     }
@@ -125,10 +125,10 @@ Stamped judge_lamport(const Execution& execution) {
   return stamped;
 }
 
-GRADED_TEST(Lamport, HappenedBeforeIsInTheTimes, 2,
+GRADED_TEST(Lamport, ClockCondition, 2,
             "if a happened before b, then a has the smaller time, despite lost, late and "
             "duplicated messages (2a.1)") {
-  expect_sound_in_random_executions(judge_lamport);
+  expect_sound_in_random_executions(check_lamport);
 }
 
 std::vector<LamportStamp> many_stamps() {

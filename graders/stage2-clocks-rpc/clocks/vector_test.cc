@@ -119,7 +119,7 @@ std::pair<Entries, Entries> random_stamps(std::size_t below, std::size_t above, 
   return stamps;
 }
 
-GRADED_TEST(Vector, RandomComparisonsAgreeWithTheirMeaning, 1,
+GRADED_TEST(Vector, RandomComparisons, 1,
             "compare() returns the right result for any two stamps (2a.4)") {
   Random random(grading::seed(), "vectors");
   const auto some = [&] { return 1 + random.below(2); };
@@ -135,7 +135,7 @@ GRADED_TEST(Vector, RandomComparisonsAgreeWithTheirMeaning, 1,
   }
 }
 
-/// A process with its clock. It checks each stamp, and notes each event in the story.
+/// A process with its clock. It checks each stamp, and notes each event in the counterexample.
 class VectorProcess {
  public:
   explicit VectorProcess(NodeId id) : id_(id), clock_(make_vector_clock(id)) {}
@@ -176,7 +176,7 @@ GRADED_TEST(
   const VectorStamp again = idle.receive(message);
   tell("--- the sender continues without a message from that process");
   expect_order(again, sender.tick(), Order::concurrent);
-  tell("--- a message that brings no news");
+  tell("--- a message that brings nothing new");
   sender.receive(other.tick());
   sender.receive(message);
   sender.receive(sender.tick());
@@ -207,7 +207,7 @@ GRADED_TEST(
   b.receive({{{7, (std::uint64_t{1} << 40) + 5}}});
 }
 
-Stamped judge_vector(const Execution& execution) {
+Stamped check_vector(const Execution& execution) {
   const auto stamps =
       stamps_of<VectorStamp>(execution, make_vector_clock,
                              [](AnyVectorClock& clock, const Event&, const VectorStamp* message) {
@@ -223,18 +223,18 @@ Stamped judge_vector(const Execution& execution) {
       if (pasts[i].contains(j)) expected = Order::after;
       const Order got = compare_vectors(stamps[i], stamps[j]);
       if (got == expected) continue;
-      stamped.flaw = fmt::format("\"{}\" is {} \"{}\", but compare() returns that {} is {} {}",
-                                 text(execution[i]), text(expected), text(execution[j]),
-                                 text(stamps[i]), text(got), text(stamps[j]));
+      stamped.violation = fmt::format("\"{}\" is {} \"{}\", but compare() returns that {} is {} {}",
+                                      text(execution[i]), text(expected), text(execution[j]),
+                                      text(stamps[i]), text(got), text(stamps[j]));
     }
   }
   return stamped;
 }
 
-GRADED_TEST(Vector, StampsTellWhatHappenedBefore, 2,
+GRADED_TEST(Vector, StrongClockCondition, 2,
             "V(a) < V(b) exactly when a happened before b, despite lost, late and duplicated "
             "messages (2a.3)") {
-  expect_sound_in_random_executions(judge_vector);
+  expect_sound_in_random_executions(check_vector);
 }
 
 }  // namespace

@@ -4,7 +4,7 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
 #include "graders/stage2-clocks-rpc/cases.h"
-#include "graders/stage2-clocks-rpc/elections/electorate.h"
+#include "graders/stage2-clocks-rpc/elections/election_cluster.h"
 #include "runtime/describe.h"
 #include "runtime/erase/json.h"
 #include "stage2-clocks-rpc/api/solution.h"
@@ -41,86 +41,87 @@ std::vector<CrashAt> all_crashes() {
 }
 
 /// The initiator must have a new leader, if it is still up.
-void expect_an_answer(World& world, const Electorate& voters, NodeId initiator, NodeId old_leader) {
-  if (!world.is_up(initiator) || voters.leader(initiator) != old_leader) return;
+void expect_an_answer(World& world, const ElectionCluster& cluster, NodeId initiator,
+                      NodeId old_leader) {
+  if (!world.is_up(initiator) || cluster.leader(initiator) != old_leader) return;
   world.fail("an election ends in time",
              describe("process {} must have a new leader {} after its Elect, but it still follows "
                       "process {}, which was down all the time (2f.5)",
-                      initiator, erase::duration_text(voters.bound()), old_leader));
+                      initiator, erase::duration_text(cluster.bound()), old_leader));
 }
 
 /// One application notices that its leader is down, and asks for an election.
-void notice(World& world, Electorate& voters) {
-  for (const NodeId id : voters.up()) {
-    const auto leader = voters.leader(id);
-    if (!leader || !world.is_up(*leader)) return voters.elect(id);
+void notice(World& world, ElectionCluster& cluster) {
+  for (const NodeId id : cluster.up()) {
+    const auto leader = cluster.leader(id);
+    if (!leader || !world.is_up(*leader)) return cluster.elect(id);
   }
 }
 
 void play_crash(World& world, Make make, const CrashAt& at) {
-  Electorate voters(world, make, 4);
-  const NodeId old_leader = voters.highest_up();
-  const NodeId victim = voters.id(at.victim);
-  const NodeId initiator = voters.id(at.initiator);
+  ElectionCluster cluster(world, make, 4);
+  const NodeId old_leader = cluster.highest_up();
+  const NodeId victim = cluster.id(at.victim);
+  const NodeId initiator = cluster.id(at.initiator);
   world.crash(old_leader);
   if (at.events == 0) world.crash_after_effects(victim, at.effects);
-  voters.elect(initiator);
+  cluster.elect(initiator);
   const std::uint64_t begin = world.events();
-  world.run_until([&] { return world.events() >= begin + at.events; }, voters.bound());
+  world.run_until([&] { return world.events() >= begin + at.events; }, cluster.bound());
   if (at.events > 0) world.crash_after_effects(victim, at.effects);
   if (at.comes_back) {
-    world.run_until([&] { return !world.is_up(victim); }, voters.bound());
+    world.run_until([&] { return !world.is_up(victim); }, cluster.bound());
     world.crash(victim);  // it had no further handler to crash in
     world.run_for(15ms);
-    voters.restart(victim);
+    cluster.restart(victim);
   }
-  voters.run_for_an_election();
-  if (at.comes_back) return voters.expect_agreement("the restart");
-  expect_an_answer(world, voters, initiator, old_leader);
-  voters.expect_one_leader();
+  cluster.run_for_an_election();
+  if (at.comes_back) return cluster.expect_agreement("the restart");
+  expect_an_answer(world, cluster, initiator, old_leader);
+  cluster.expect_one_leader();
   world.crash(victim);
-  notice(world, voters);
-  voters.run_for_an_election();
-  voters.expect_agreement("the Elect that followed the last crash");
-  voters.expect_silence();
+  notice(world, cluster);
+  cluster.run_for_an_election();
+  cluster.expect_agreement("the Elect that followed the last crash");
+  cluster.expect_silence();
 }
 
 /// Crashes each process with a chance of one in `odds`, but never the last one.
-void crash_some(World& world, const Electorate& voters, Random& random, std::uint64_t odds) {
-  for (const NodeId id : voters.up()) {
-    if (random.below(odds) == 0 && voters.up().size() > 1) world.crash(id);
+void crash_some(World& world, const ElectionCluster& cluster, Random& random, std::uint64_t odds) {
+  for (const NodeId id : cluster.up()) {
+    if (random.below(odds) == 0 && cluster.up().size() > 1) world.crash(id);
   }
 }
 
 /// Any processes are down. More crash during one election, and all restart after the next one.
 void play_crashes(World& world, Make make, Duration max_delay) {
   Random random(world.seed(), "crashes");
-  Electorate voters(world, make, 3 + random.below(10), max_delay);
-  const auto anybody = [&] { return voters.up()[random.below(voters.up().size())]; };
+  ElectionCluster cluster(world, make, 3 + random.below(10), max_delay);
+  const auto anybody = [&] { return cluster.up()[random.below(cluster.up().size())]; };
   for (int round = 0; round < 3; ++round) {
-    const NodeId old_leader = voters.highest_up();
+    const NodeId old_leader = cluster.highest_up();
     world.crash(old_leader);
-    crash_some(world, voters, random, 2 + random.below(8));
-    const NodeId initiator = random.below(2) == 0 ? anybody() : voters.highest_up();
-    voters.elect(initiator);
-    const std::uint64_t at = world.events() + random.below(6 * voters.size());
-    world.run_until([&] { return world.events() >= at; }, voters.bound());
-    if (random.below(2) == 0 && voters.up().size() > 1) world.crash(voters.highest_up());
-    crash_some(world, voters, random, 4);
-    voters.run_for_an_election();
-    expect_an_answer(world, voters, initiator, old_leader);
-    voters.expect_one_leader();
-    voters.expect_silence();
-    voters.expect_nobody_but(voters.highest_up());
-    voters.elect(anybody());
-    voters.run_for_an_election();
-    voters.expect_agreement("the Elect that followed the last crash");
-    voters.expect_nobody_but(std::nullopt);
+    crash_some(world, cluster, random, 2 + random.below(8));
+    const NodeId initiator = random.below(2) == 0 ? anybody() : cluster.highest_up();
+    cluster.elect(initiator);
+    const std::uint64_t at = world.events() + random.below(6 * cluster.size());
+    world.run_until([&] { return world.events() >= at; }, cluster.bound());
+    if (random.below(2) == 0 && cluster.up().size() > 1) world.crash(cluster.highest_up());
+    crash_some(world, cluster, random, 4);
+    cluster.run_for_an_election();
+    expect_an_answer(world, cluster, initiator, old_leader);
+    cluster.expect_one_leader();
+    cluster.expect_silence();
+    cluster.expect_nobody_but(cluster.highest_up());
+    cluster.elect(anybody());
+    cluster.run_for_an_election();
+    cluster.expect_agreement("the Elect that followed the last crash");
+    cluster.expect_nobody_but(std::nullopt);
     for (const NodeId id : world.ids()) {
-      if (!world.is_up(id)) voters.restart(id);
+      if (!world.is_up(id)) cluster.restart(id);
     }
-    voters.run_for_an_election();
-    voters.expect_agreement("the restart of all that were down");
+    cluster.run_for_an_election();
+    cluster.expect_agreement("the restart of all that were down");
   }
 }
 
@@ -146,31 +147,31 @@ GRADED_TEST(Ring, ACrashAtAnyStep, 1,
   try_a_crash_at_any_step(make_ring);
 }
 
-void play_comeback(World& world, Make make, Duration after) {
-  Electorate voters(world, make, 5);
-  const NodeId highest = voters.highest_up();
+void play_recovery(World& world, Make make, Duration after) {
+  ElectionCluster cluster(world, make, 5);
+  const NodeId highest = cluster.highest_up();
   world.crash(highest);
-  voters.elect(voters.id(1));
+  cluster.elect(cluster.id(1));
   world.run_for(after);
-  voters.restart(highest);
-  voters.run_for_an_election();
-  voters.expect_agreement("the restart of the highest");
+  cluster.restart(highest);
+  cluster.run_for_an_election();
+  cluster.expect_agreement("the restart of the highest");
 }
 
 /// A pause breaks the timing assumption, so another process leads meanwhile. The next election must
 /// correct that.
 void play_pause(World& world, Make make, Duration after, std::size_t initiator) {
-  Electorate voters(world, make, 4);
-  const NodeId highest = voters.highest_up();
-  voters.elect(voters.id(initiator));
+  ElectionCluster cluster(world, make, 4);
+  const NodeId highest = cluster.highest_up();
+  cluster.elect(cluster.id(initiator));
   world.run_for(after);
   world.pause(highest);
-  voters.run_for_an_election();
+  cluster.run_for_an_election();
   world.resume(highest);
-  voters.run_for_an_election();
-  voters.elect(voters.id(initiator));
-  voters.run_for_an_election();
-  voters.expect_agreement("the Elect after a pause of the highest");
+  cluster.run_for_an_election();
+  cluster.elect(cluster.id(initiator));
+  cluster.run_for_an_election();
+  cluster.expect_agreement("the Elect after a pause of the highest");
 }
 
 struct Overtaking {
@@ -192,19 +193,19 @@ std::vector<Overtaking> all_overtakings() {
 
 /// One link is slow, so that old messages arrive after newer ones from other processes.
 void play_overtaking(World& world, Make make, const Overtaking& at) {
-  Electorate voters(world, make, 3);
-  const NodeId highest = voters.highest_up();
+  ElectionCluster cluster(world, make, 3);
+  const NodeId highest = cluster.highest_up();
   world.delay(
-      [from = voters.id(at.slow_from), to = voters.id(at.slow_to)](const sim::Envelope& message) {
+      [from = cluster.id(at.slow_from), to = cluster.id(at.slow_to)](const sim::Envelope& message) {
         return message.from == from && message.to == to;
       },
       8'800us);
   world.crash(highest);
-  voters.elect(voters.id(1));
+  cluster.elect(cluster.id(1));
   world.run_for(at.after);
-  voters.restart(highest);
-  voters.run_for_an_election();
-  voters.expect_agreement("the restart of the highest, over a slow link");
+  cluster.restart(highest);
+  cluster.run_for_an_election();
+  cluster.expect_agreement("the restart of the highest, over a slow link");
 }
 
 std::vector<Duration> moments() {
@@ -214,51 +215,51 @@ std::vector<Duration> moments() {
   return moments;
 }
 
-void play_storm(World& world, Make make) {
-  Electorate voters(world, make, 5);
+void play_random_faults(World& world, Make make) {
+  ElectionCluster cluster(world, make, 5);
   for (int i = 0; i < 20; ++i) {
-    const NodeId id = voters.id(static_cast<std::size_t>(i) % voters.size());
-    world.at(world.now() + i * 150ms, [&voters, id] { voters.elect(id); });
+    const NodeId id = cluster.id(static_cast<std::size_t>(i) % cluster.size());
+    world.at(world.now() + i * 150ms, [&cluster, id] { cluster.elect(id); });
   }
   world.run_for(10s);
-  voters.elect(voters.id(0));
-  voters.run_for_an_election();
-  voters.expect_agreement("the last Elect");
+  cluster.elect(cluster.id(0));
+  cluster.run_for_an_election();
+  cluster.expect_agreement("the last Elect");
 }
 
 /// The highest process restarts during or after an election; or it was only paused; or many
 /// processes crash and restart.
-void try_comebacks(Make make) {
+void try_recoveries(Make make) {
   const sim::WorldOptions options{.network = latencies()[0], .max_events = 100'000};
   simulate_each(options, moments(),
-                [&](World& world, Duration at) { play_comeback(world, make, at); });
+                [&](World& world, Duration at) { play_recovery(world, make, at); });
   // Messages are quick, so a new leader is known while a process still waits for one that is down.
   simulate_each({.network = latencies()[1]}, moments(),
-                [&](World& world, Duration at) { play_comeback(world, make, at); });
+                [&](World& world, Duration at) { play_recovery(world, make, at); });
   for (const std::size_t initiator : {0U, 2U}) {
     simulate_each(options, moments(),
                   [&](World& world, Duration at) { play_pause(world, make, at, initiator); });
   }
   simulate_each({.network = latencies()[1]}, all_overtakings(),
                 [&](World& world, const Overtaking& at) { play_overtaking(world, make, at); });
-  const sim::Storm storm{.nodes = {3, 7, 12, 40, 88},
-                         .begin = 5s,
-                         .end = 8s,
-                         .longest = 500ms,
-                         .crashes = 8,
-                         .torn_handlers = 8};
-  simulate({.options = options, .storm = storm, .runs = 30},
-           [&](World& world) { play_storm(world, make); });
+  const sim::Storm schedule{.nodes = {3, 7, 12, 40, 88},
+                            .begin = 5s,
+                            .end = 8s,
+                            .longest = 500ms,
+                            .crashes = 8,
+                            .torn_handlers = 8};
+  simulate({.options = options, .storm = schedule, .runs = 30},
+           [&](World& world) { play_random_faults(world, make); });
 }
 
-GRADED_TEST(Bully, TheRecoveredTakesOver, 1,
+GRADED_TEST(Bully, RecoveredProcessTakesOver, 1,
             "when the highest process restarts, it leads again without an Elect (2f.4)") {
-  try_comebacks(make_bully);
+  try_recoveries(make_bully);
 }
 
-GRADED_TEST(Ring, TheRecoveredTakesOver, 1,
+GRADED_TEST(Ring, RecoveredProcessTakesOver, 1,
             "when the highest process restarts, it leads again without an Elect (2f.4)") {
-  try_comebacks(make_ring);
+  try_recoveries(make_ring);
 }
 
 }  // namespace

@@ -1,7 +1,7 @@
 // Part 2f: two algorithms that elect the process with the highest id, Bully (Garcia-Molina 1982)
 // and Ring (Chang and Roberts 1979). Both must achieve the same, so each test exists for both.
 // Begin with this file, in which no process crashes during an election. election_crash_test.cc then
-// lets them crash at any step. The processes are in electorate.h.
+// lets them crash at any step. The processes are in election_cluster.h.
 
 #include <algorithm>
 #include <string>
@@ -10,7 +10,7 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/search.h"
 #include "graders/stage2-clocks-rpc/cases.h"
-#include "graders/stage2-clocks-rpc/elections/electorate.h"
+#include "graders/stage2-clocks-rpc/elections/election_cluster.h"
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -47,33 +47,33 @@ std::vector<Initiators> all_initiators() {
   return all;
 }
 
-void hold(World& world, Electorate& voters, const Initiators& by) {
-  for (std::size_t i = 0; i < by.down; ++i) world.crash(voters.highest_up());
-  voters.expect_nobody_but(voters.highest_up());
-  for (const std::size_t rank : by.ranks) voters.elect(voters.id(rank));
-  if (by.again) world.run_for(5 * voters.max_delay() / 2);
+void hold(World& world, ElectionCluster& cluster, const Initiators& by) {
+  for (std::size_t i = 0; i < by.down; ++i) world.crash(cluster.highest_up());
+  cluster.expect_nobody_but(cluster.highest_up());
+  for (const std::size_t rank : by.ranks) cluster.elect(cluster.id(rank));
+  if (by.again) world.run_for(5 * cluster.max_delay() / 2);
   for (const std::size_t rank : by.ranks) {
-    if (by.again) voters.elect(voters.id(rank));
+    if (by.again) cluster.elect(cluster.id(rank));
   }
-  voters.run_for_an_election();
+  cluster.run_for_an_election();
 }
 
 /// Any process may start the election, several may at once, and the highest ones may be down.
 void try_every_initiator(Make make) {
   for (const sim::NetworkOptions& network : latencies()) {
     simulate_each({.network = network}, all_initiators(), [&](World& world, const Initiators& by) {
-      Electorate voters(world, make, by.size);
-      hold(world, voters, by);
-      voters.expect_agreement("the Elect");
+      ElectionCluster cluster(world, make, by.size);
+      hold(world, cluster, by);
+      cluster.expect_agreement("the Elect");
     });
   }
   // All timers have to follow max_delay.
   const sim::NetworkOptions slow{.min_latency = 990ms, .max_latency = 990ms};
   simulate_each({.network = slow}, all_initiators(), [&](World& world, const Initiators& by) {
     tell("max_delay is 1 s");
-    Electorate voters(world, make, by.size, 1s);
-    hold(world, voters, by);
-    voters.expect_agreement("the Elect, with a max_delay of 1 s");
+    ElectionCluster cluster(world, make, by.size, 1s);
+    hold(world, cluster, by);
+    cluster.expect_agreement("the Elect, with a max_delay of 1 s");
   });
 }
 
@@ -90,28 +90,28 @@ GRADED_TEST(
 }
 
 /// An election sends at most `most_messages(members)` messages, and then none.
-void try_counting(Make make, std::uint64_t (*most_messages)(std::uint64_t members)) {
+void try_message_count(Make make, std::uint64_t (*most_messages)(std::uint64_t members)) {
   const auto play = [&](World& world, const Initiators& by) {
-    Electorate voters(world, make, by.size);
-    const std::uint64_t before = voters.messages();
-    hold(world, voters, by);
-    EXPECT_LE(voters.messages() - before, most_messages(by.size) * (by.again ? 2 : 1))
+    ElectionCluster cluster(world, make, by.size);
+    const std::uint64_t before = cluster.messages();
+    hold(world, cluster, by);
+    EXPECT_LE(cluster.messages() - before, most_messages(by.size) * (by.again ? 2 : 1))
         << "messages for one election (or two, after a second Elect) of " << by.size
         << " processes (2f.6)";
-    voters.expect_agreement("the Elect");
-    voters.expect_silence();
+    cluster.expect_agreement("the Elect");
+    cluster.expect_silence();
   };
   simulate_each({.network = latencies()[0]}, all_initiators(), play);
 }
 
 /// Each process sends to the next one on the ring that is up.
-void try_the_way_around(Make make) {
+void try_ring_routing(Make make) {
   const auto play = [&](World& world, const Initiators& by) {
-    Electorate voters(world, make, by.size);
-    for (std::size_t i = 0; i < by.down; ++i) world.crash(voters.highest_up());
-    voters.expect_messages_along_the_ring();
-    for (const std::size_t rank : by.ranks) voters.elect(voters.id(rank));
-    voters.run_for_an_election();
+    ElectionCluster cluster(world, make, by.size);
+    for (std::size_t i = 0; i < by.down; ++i) world.crash(cluster.highest_up());
+    cluster.expect_messages_along_the_ring();
+    for (const std::size_t rank : by.ranks) cluster.elect(cluster.id(rank));
+    cluster.run_for_an_election();
   };
   simulate_each({.network = latencies()[0]}, all_initiators(), play);
 }
@@ -119,24 +119,24 @@ void try_the_way_around(Make make) {
 GRADED_TEST(
     Bully, MessagesStop, 1,
     "an election sends at most three times the messages of the worst case, and then none (2f.6)") {
-  try_counting(make_bully, [](std::uint64_t members) { return 3 * members * members; });
+  try_message_count(make_bully, [](std::uint64_t members) { return 3 * members * members; });
 }
 
 GRADED_TEST(
     Ring, MessagesStop, 1,
     "messages stay on the ring, are at most three times those of the worst case, and stop (2f.6, "
     "2f.7)") {
-  try_counting(make_ring, [](std::uint64_t members) { return 3 * members * (members + 3); });
-  try_the_way_around(make_ring);
+  try_message_count(make_ring, [](std::uint64_t members) { return 3 * members * (members + 3); });
+  try_ring_routing(make_ring);
 }
 
-const std::vector<NodeId> searched = {3, 12, 7};
+const std::vector<NodeId> model_members = {3, 12, 7};
 
-Description wrong_leader(const Snapshot& at) {
+Description check_leader(const Snapshot& at) {
   for (const NodeId id : at.nodes()) {
     for (const Output& output : at.outputs<Output>(id)) {
       const NodeId leader = std::get<Elected>(output).leader;
-      if (leader >= id && std::ranges::count(searched, leader) > 0) continue;
+      if (leader >= id && std::ranges::count(model_members, leader) > 0) continue;
       return describe("process {} must not accept a lower leader, but accepts process {} (2f.3)",
                       id, leader);
     }
@@ -144,41 +144,42 @@ Description wrong_leader(const Snapshot& at) {
   return "";
 }
 
-/// Some designs need more messages than others, so the search may end before all follow a leader.
+/// Some designs need more messages than others, so the model checker may end before all follow a
+/// leader.
 void expect_leaders(Make make, const Config& config) {
   grading::simulate({.options = {.network = latencies()[0]}}, [&](World& world) {
-    for (const NodeId id : searched) world.add(id, [&] { return make(config); });
+    for (const NodeId id : model_members) world.add(id, [&] { return make(config); });
     world.run_for(40 * 3 * config.max_delay);
-    for (const NodeId id : searched) {
+    for (const NodeId id : model_members) {
       EXPECT_FALSE(world.outputs<Output>(id).empty())
           << "process " << mention(id) << " must report a leader after all have started (2f.4)";
     }
   });
 }
 
-/// A search: three processes, a crash at any step, every order of messages and timers.
-void try_every_order(Make make) {
-  const Config config{.members = searched, .max_delay = Electorate::usual_delay};
+/// Model checking: three processes, a crash at any step, every order of messages and timers.
+void check_model(Make make) {
+  const Config config{.members = model_members, .max_delay = ElectionCluster::usual_delay};
   expect_leaders(make, config);
-  search::Model model{.nodes = searched,
+  search::Model model{.nodes = model_members,
                       .make = [&](NodeId) { return make(config); },
                       .inputs = {{3, encode(Input(Elect{}))}},
                       .max_crashes = 1,
                       .max_copies = 1};
-  model.invariant("no process reports a lower leader (2f.3)", wrong_leader);
+  model.invariant("no process reports a lower leader (2f.3)", check_leader);
   grading::search(model, {.max_states = 20'000});
 }
 
 GRADED_TEST(
-    Bully, EveryOrder, 1,
+    Bully, ModelCheck, 1,
     "no process reports a lower leader, in any order of messages, timers and a crash (2f.3)") {
-  try_every_order(make_bully);
+  check_model(make_bully);
 }
 
 GRADED_TEST(
-    Ring, EveryOrder, 1,
+    Ring, ModelCheck, 1,
     "no process reports a lower leader, in any order of messages, timers and a crash (2f.3)") {
-  try_every_order(make_ring);
+  check_model(make_ring);
 }
 
 }  // namespace

@@ -85,7 +85,7 @@ void expect_every_bit_to_count() {
   }
 }
 
-GRADED_TEST(Fields, OnlyOneFormIsRead, 1,
+GRADED_TEST(Fields, OnlyCanonicalEncodings, 1,
             "the reader accepts only the bytes that a writer would produce (2b.5)") {
   Random random(seed(), "malformed fields");
   for (int i = 0; i < 50; ++i) expect_malformed_anywhere(random);
@@ -221,7 +221,7 @@ std::optional<Reader> inner_of(Reader& reader, Kind kind) {
 }
 
 /// Opens `steps` nested messages and returns the reader of the innermost one.
-Reader go_inwards(const std::string& bytes, Kind kind, int steps) {
+Reader descend(const std::string& bytes, Kind kind, int steps) {
   Reader reader(bytes);
   for (int step = 1; step <= steps; ++step) {
     auto inner = inner_of(reader, kind);
@@ -238,11 +238,11 @@ Reader go_inwards(const std::string& bytes, Kind kind, int steps) {
 void expect_limit_of_depth(Kind kind) {
   tell(fmt::format("nested messages {}", kind == Kind::bytes ? "as bytes" : "in lists"));
   const std::string deepest = nested(max_depth, kind);
-  EXPECT_TRUE(go_inwards(deepest, kind, max_depth).finish())
+  EXPECT_TRUE(descend(deepest, kind, max_depth).finish())
       << "the innermost allowed message is well-formed";
   for (const int depth : {max_depth + 1, 1000}) {
     const std::string too_deep = nested(depth, kind);
-    Reader last = go_inwards(too_deep, kind, max_depth);
+    Reader last = descend(too_deep, kind, max_depth);
     EXPECT_FALSE(inner_of(last, kind).has_value())
         << "a reader must not open a message inside more than " << max_depth;
     EXPECT_FALSE(last.finish()) << "a message is malformed when one inside it is too deep";
@@ -266,7 +266,7 @@ void expect_no_message_in_another_kind(int depth, Kind asked) {
   for (const char* field :
        {"04 00 00", "06 00 00", asked == Kind::bytes ? "07 00 00" : "05 00 00"}) {
     const std::string bytes = nested(depth, Kind::bytes, from_hex(field));
-    Reader reader = go_inwards(bytes, Kind::bytes, depth);
+    Reader reader = descend(bytes, Kind::bytes, depth);
     if (!inner_of(reader, asked) && !reader.finish()) continue;
     fail(
         fmt::format("{} inside {} others is malformed for a caller that asks for messages of kind "
@@ -286,7 +286,7 @@ GRADED_TEST(Fields, NestingHasALimit, 1,
   }
   tell("an empty list in the innermost message contains no message, so it is allowed");
   const std::string deepest = nested(max_depth, Kind::bytes, written({{1, Kind::blocks}}));
-  Reader innermost = go_inwards(deepest, Kind::bytes, max_depth);
+  Reader innermost = descend(deepest, Kind::bytes, max_depth);
   EXPECT_TRUE(innermost.messages(1).empty());
   EXPECT_FALSE(innermost.message(2).has_value()) << "a missing field has no reader (2b.1)";
   EXPECT_TRUE(innermost.messages(3).empty()) << "a missing field has no readers (2b.1)";

@@ -29,7 +29,7 @@ using fields::Tag;
 using namespace std::string_literals;
 
 /// The solution reads these fields from these bytes, and can skip them.
-void expect_back(const Fields& fields, const std::string& bytes) {
+void expect_round_trip(const Fields& fields, const std::string& bytes) {
   const Found back = found(bytes, fields);
   if (back.fields != fields) {
     fail(fmt::format("{}\nmust be read as {}\n   but it became {}", hex(bytes), text(fields),
@@ -46,7 +46,7 @@ void expect_form(const Fields& fields, const std::string& bytes) {
     fail(fmt::format("{}\nmust be written as {}\n      but it became {}", text(fields), hex(bytes),
                      hex(got)));
   }
-  expect_back(fields, bytes);
+  expect_round_trip(fields, bytes);
 }
 
 void expect_signed(std::int64_t value, const std::string& bytes) {
@@ -59,7 +59,7 @@ void expect_signed(std::int64_t value, const std::string& bytes) {
   EXPECT_TRUE(reader.finish()) << "after " << bytes;
 }
 
-GRADED_TEST(Fields, BytesAreThoseOfTheFormat, 1,
+GRADED_TEST(Fields, WireFormat, 1,
             "every kind of field is written as the format defines it, byte for byte (2b.1)") {
   expect_form({}, from_hex("00"));
   for (const auto& [field, bytes] : all_pieces()) expect_form({field}, bytes + '\0');
@@ -77,7 +77,7 @@ GRADED_TEST(Fields, BytesAreThoseOfTheFormat, 1,
   expect_signed(INT64_MIN, "04 FF FF FF FF FF FF FF FF FF 01 00");
 }
 
-GRADED_TEST(Fields, EveryValueComesBack, 1,
+GRADED_TEST(Fields, RoundTrip, 1,
             "the reader returns every value that was written, and no field that was not (2b.1)") {
   Fields numbers;
   for (int bit = 0; bit < 64; ++bit) {
@@ -94,7 +94,7 @@ GRADED_TEST(Fields, EveryValueComesBack, 1,
       ASSERT_EQ(reader.signed_number(tag), value) << "read from " << hex(bytes);
     }
   }
-  expect_back(numbers, written(numbers));
+  expect_round_trip(numbers, written(numbers));
 
   std::string every_byte;
   for (int byte = 0; byte < 256; ++byte) every_byte += static_cast<char>(byte);
@@ -104,7 +104,7 @@ GRADED_TEST(Fields, EveryValueComesBack, 1,
                           {4, Kind::blocks, {}, {}},
                           {5, Kind::bytes, {}, {std::string(70'000, 'x')}},
                           {6, Kind::blocks, {}, std::vector<std::string>(300, "")}};
-  expect_back(strings, written(strings));
+  expect_round_trip(strings, written(strings));
 
   tell("a field that is 0 or empty is present; a field that was not written is missing");
   Writer writer;
@@ -214,7 +214,7 @@ void expect_read_as(const From& from, const To& expected, const char* versions) 
 }
 
 /// Puts a field that the reader does not know at each place among fields that it knows.
-void expect_to_pass_over(const Field& unknown) {
+void expect_skipped(const Field& unknown) {
   const Fields known = {{10, Kind::number, {1}},
                         {20, Kind::bytes, {}, {"b"}},
                         {30, Kind::numbers, {3}},
@@ -233,7 +233,7 @@ void expect_to_pass_over(const Field& unknown) {
 }
 
 GRADED_TEST(
-    Fields, VersionsReadEachOther, 1,
+    Fields, SchemaEvolution, 1,
     "version 1 skips the new fields of version 2, and version 2 works without them (2b.6)") {
   tell("the reader skips a field of every kind, at every place");
   for (const Field& unknown : Fields{{0, Kind::number, {0}},
@@ -244,7 +244,7 @@ GRADED_TEST(
                                      {0, Kind::numbers, {0, 300, UINT64_MAX}},
                                      {0, Kind::blocks},
                                      {0, Kind::blocks, {}, {"", "\0\0"s, std::string(200, 'x')}}}) {
-    expect_to_pass_over(unknown);
+    expect_skipped(unknown);
   }
   tell("random orders travel between versions 1 and 2");
   Random random(seed(), "orders");

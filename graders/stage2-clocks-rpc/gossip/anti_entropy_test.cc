@@ -20,18 +20,18 @@ using grading::tell;
 using grading::Trial;
 using sim::World;
 
-const sim::WorldOptions rough{.network = {.loss = 20_percent,
-                                          .duplication = 10_percent,
-                                          .long_delay = 5_percent,
-                                          .longest_delay = 1s},
-                              .max_events = 300'000};
+const sim::WorldOptions unreliable{.network = {.loss = 20_percent,
+                                               .duplication = 10_percent,
+                                               .long_delay = 5_percent,
+                                               .longest_delay = 1s},
+                                   .max_events = 300'000};
 
 /// False alarms: with a fifth of the messages lost, an exchange of three messages succeeds with
 /// 0.8^3. With two members, all exchanges in 40 intervals fail with 0.49^40 < 1e-12. Larger groups
 /// need about 2 log2(n) intervals and have more time left.
 GRADED_TEST(AntiEntropy, KeysAreIndependent, 1,
             "values put under different keys at different processes reach all processes (2g.4)") {
-  simulate_each<std::size_t>(rough, {2, 3, 5, 7, 20}, [](World& world, std::size_t size) {
+  simulate_each<std::size_t>(unreliable, {2, 3, 5, 7, 20}, [](World& world, std::size_t size) {
     Replicas all(world, size);
     for (std::size_t i = 0; i < size; ++i) {
       for (std::size_t n = 0; n <= i; ++n) all.put(all.id(i), "key " + std::to_string(i), "new");
@@ -79,7 +79,7 @@ void play_random_puts(World& world, std::size_t size) {
 GRADED_TEST(
     AntiEntropy, TheNewestWins, 1,
     "a Put replaces every value that its process has seen, even if clocks are wrong (2g.4)") {
-  simulate_each<std::size_t>(rough, {2, 3, 5}, [](World& world, std::size_t size) {
+  simulate_each<std::size_t>(unreliable, {2, 3, 5}, [](World& world, std::size_t size) {
     Replicas all(world, size);
     world.jump_clock(all.id(0), 1h);
     world.jump_clock(all.id(1), -1h);
@@ -99,7 +99,7 @@ GRADED_TEST(
 }
 
 /// One process puts new values, and a duplicate of every message arrives much later.
-void play_late_copies(World& world, std::size_t size) {
+void play_late_duplicates(World& world, std::size_t size) {
   world.duplicate([](const sim::Envelope&) { return true; }, 7 * Replicas::interval);
   Replicas all(world, size);
   std::map<std::string, int> rounds;  // in which each value was put
@@ -114,7 +114,7 @@ void play_late_copies(World& world, std::size_t size) {
                quote(values.at("key"));
       before = values.at("key");
     }
-    return std::string();
+    return Description();
   });
   for (int i = 1; i <= 30; ++i) {
     const std::string value = i == 15 ? "" : std::to_string(i);
@@ -128,7 +128,7 @@ void play_late_copies(World& world, std::size_t size) {
 
 GRADED_TEST(AntiEntropy, OneOfConcurrentPutsWins, 1,
             "one of the concurrent values wins everywhere, and no old value returns (2g.4)") {
-  simulate({.options = rough, .runs = 10}, [](World& world) {
+  simulate({.options = unreliable, .runs = 10}, [](World& world) {
     Replicas all(world, 5);
     for (int round = 0; round < 4; ++round) {
       std::set<std::string> values;
@@ -142,12 +142,12 @@ GRADED_TEST(AntiEntropy, OneOfConcurrentPutsWins, 1,
       EXPECT_TRUE(values.contains(winner)) << quote(winner) << " is not among the latest values";
     }
   });
-  simulate_each<std::size_t>({}, {2, 3, 5}, play_late_copies);
+  simulate_each<std::size_t>({}, {2, 3, 5}, play_late_duplicates);
 }
 
-GRADED_TEST(AntiEntropy, TheIsolatedCatchUp, 1,
+GRADED_TEST(AntiEntropy, IsolatedProcessesCatchUp, 1,
             "a process that was isolated catches up, and the others get its values (2g.5)") {
-  simulate_each<std::size_t>(rough, {2, 3, 7, 12}, [](World& world, std::size_t size) {
+  simulate_each<std::size_t>(unreliable, {2, 3, 7, 12}, [](World& world, std::size_t size) {
     Replicas all(world, size);
     const NodeId alone = all.id(size / 2);
     world.isolate(alone);
@@ -162,7 +162,7 @@ GRADED_TEST(AntiEntropy, TheIsolatedCatchUp, 1,
     all.expect_value("mine", "yes");
     all.expect_value("key", "value 4");
   });
-  simulate_each<std::size_t>(rough, {4, 7}, [](World& world, std::size_t size) {
+  simulate_each<std::size_t>(unreliable, {4, 7}, [](World& world, std::size_t size) {
     Replicas all(world, size);
     tell("a partition into two halves, and a Put in each");
     world.partition({{all.id(0), all.id(1)}, {all.id(2), all.id(3)}});

@@ -1,6 +1,6 @@
-// Part 2g: news for 200 processes. Begin with this file, in which processes pass on single rumours.
-// In anti_entropy_test.cc they compare all their data. What depends on chance is compared with
-// limits that a correct solution practically never exceeds.
+// Part 2g: rumours for 200 processes. Begin with this file, in which processes pass on single
+// rumours. In anti_entropy_test.cc they compare all their data. What depends on chance is compared
+// with limits that a correct solution practically never exceeds.
 
 #include <cstdint>
 #include <numeric>
@@ -10,7 +10,7 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
 #include "graders/stage2-clocks-rpc/cases.h"
-#include "graders/stage2-clocks-rpc/gossip/crowd.h"
+#include "graders/stage2-clocks-rpc/gossip/rumour_cluster.h"
 
 /// Rumour spreading (Demers et al. 1987).
 namespace octet::gossip::rumour::trial {
@@ -27,17 +27,17 @@ struct Case {
   std::size_t fanout;
 };
 
-void expect_all_is_well(World& world, Crowd& crowd) {
-  world.run_for(Crowd::rounds_to_silence * Crowd::round);
-  crowd.expect_heard_once();
-  crowd.expect_silence();
+void expect_rules_hold(World& world, RumourCluster& cluster) {
+  world.run_for(RumourCluster::rounds_to_silence * RumourCluster::round);
+  cluster.expect_heard_once();
+  cluster.expect_silence();
 }
 
 void play_one_rumour(World& world, const Case& of) {
-  Crowd crowd(world, {.size = of.size, .fanout = of.fanout});
-  crowd.tell(crowd.id(of.size / 2), "tea at four");
-  crowd.expect_heard_by_all("tea at four");
-  expect_all_is_well(world, crowd);
+  RumourCluster cluster(world, {.size = of.size, .fanout = of.fanout});
+  cluster.broadcast(cluster.id(of.size / 2), "tea at four");
+  cluster.expect_heard_by_all("tea at four");
+  expect_rules_hold(world, cluster);
 }
 
 /// False alarms: with our solution, some process hears nothing in less than 3e-9 of the runs
@@ -46,7 +46,7 @@ void play_one_rumour(World& world, const Case& of) {
 /// each round leaves out a share of e^(-0.8 f) of the others. With f = 2 and n = 200 that takes 6
 /// rounds and then ln(200 * 10^7) / 1.6 = 14, of 90 allowed. With f = 1 and n = 3, the third
 /// process hears nothing in 28 rounds of the two others with 0.6^56 < 1e-12.
-GRADED_TEST(Rumour, EverybodyHears, 1,
+GRADED_TEST(Rumour, ReachesEveryProcess, 1,
             "with 20% of the messages lost, each process hears a rumour once, within "
             "10 (2 + log2 n) rounds (2g.1)") {
   const sim::WorldOptions lossy{.network = {.loss = 20_percent}, .max_events = 200'000};
@@ -64,47 +64,49 @@ GRADED_TEST(Rumour, EverybodyHears, 1,
 
 /// A process gets four new rumours in each round. It is isolated, so it has nothing to answer.
 void play_stream(World& world) {
-  world.drop([](const sim::Envelope&) { return true; });  // the Crowd still sees each message
-  Crowd crowd(world, {.size = 5, .fanout = 2});
-  const NodeId teller = crowd.id(0);
+  world.drop(
+      [](const sim::Envelope&) { return true; });  // the RumourCluster still sees each message
+  RumourCluster cluster(world, {.size = 5, .fanout = 2});
+  const NodeId teller = cluster.id(0);
   for (int i = 0; i < 200; ++i) {
-    crowd.tell(teller, std::to_string(i));
-    crowd.expect_a_round_in_time(teller);
-    world.run_for(Crowd::round / 4);
+    cluster.broadcast(teller, std::to_string(i));
+    cluster.expect_a_round_in_time(teller);
+    world.run_for(RumourCluster::round / 4);
   }
-  world.run_for(2 * Crowd::round);
-  crowd.expect_fanout();
+  world.run_for(2 * RumourCluster::round);
+  cluster.expect_fanout();
 }
 
 GRADED_TEST(Rumour, TheFanoutIsKept, 1,
             "in each round a process sends to `fanout` different members, never to itself (2g.3)") {
   simulate_each<Case>({}, {{3, 1}, {12, 2}, {12, 3}, {20, 1}}, [](World& world, const Case& of) {
-    Crowd crowd(world, {.size = of.size, .fanout = of.fanout});
-    for (const char* rumour : {"one", "two", "three", "four"}) crowd.tell(crowd.id(0), rumour);
-    crowd.tell(crowd.id(1), "five");
-    crowd.expect_heard_by_all("one");
-    crowd.expect_heard_by_all("five");
-    world.run_for(10 * Crowd::round);
-    crowd.expect_fanout();
+    RumourCluster cluster(world, {.size = of.size, .fanout = of.fanout});
+    for (const char* rumour : {"one", "two", "three", "four"})
+      cluster.broadcast(cluster.id(0), rumour);
+    cluster.broadcast(cluster.id(1), "five");
+    cluster.expect_heard_by_all("one");
+    cluster.expect_heard_by_all("five");
+    world.run_for(10 * RumourCluster::round);
+    cluster.expect_fanout();
   });
   // A fanout of at least half the group: the first round must reach `fanout` different members.
   simulate_each<Case>({}, {{4, 3}, {5, 4}, {6, 9}, {7, 6}, {20, 12}},
                       [](World& world, const Case& of) {
-                        Crowd crowd(world, {.size = of.size, .fanout = of.fanout});
+                        RumourCluster cluster(world, {.size = of.size, .fanout = of.fanout});
                         for (const char* rumour : {"one", "two", "three"}) {
-                          crowd.tell(crowd.id(of.size - 1), rumour);
-                          crowd.expect_a_full_round(crowd.id(of.size - 1));
-                          world.run_for(Crowd::rounds_to_silence * Crowd::round);
+                          cluster.broadcast(cluster.id(of.size - 1), rumour);
+                          cluster.expect_a_full_round(cluster.id(of.size - 1));
+                          world.run_for(RumourCluster::rounds_to_silence * RumourCluster::round);
                         }
-                        crowd.expect_fanout();
+                        cluster.expect_fanout();
                       });
   simulate({}, play_stream);
   simulate({}, [](World& world) {
-    Crowd crowd(world, {.size = 12, .fanout = 1, .round_interval = 7s});
-    crowd.tell(crowd.id(0), "slowly");
+    RumourCluster cluster(world, {.size = 12, .fanout = 1, .round_interval = 7s});
+    cluster.broadcast(cluster.id(0), "slowly");
     world.run_for(1min);
-    crowd.expect_heard_by_all("slowly");
-    crowd.expect_fanout();
+    cluster.expect_heard_by_all("slowly");
+    cluster.expect_fanout();
   });
 }
 
@@ -112,13 +114,14 @@ GRADED_TEST(Rumour, TrafficStops, 1,
             "messages stop after every process has heard, even if late duplicates arrive (2g.2)") {
   simulate_each<Case>({.max_events = 100'000}, {{2, 1}, {5, 2}, {20, 3}, {5, 100}},
                       [](World& world, const Case& of) {
-                        // Set before the Crowd adds its own rule, which only counts messages.
+                        // Set before the RumourCluster adds its own rule, which only counts
+                        // messages.
                         world.duplicate([](const sim::Envelope&) { return true; },
-                                        30 * Crowd::round);
-                        Crowd crowd(world, {.size = of.size, .fanout = of.fanout});
-                        crowd.tell(crowd.id(0), "tea at four");
-                        crowd.expect_heard_by_all("tea at four");
-                        expect_all_is_well(world, crowd);
+                                        30 * RumourCluster::round);
+                        RumourCluster cluster(world, {.size = of.size, .fanout = of.fanout});
+                        cluster.broadcast(cluster.id(0), "tea at four");
+                        cluster.expect_heard_by_all("tea at four");
+                        expect_rules_hold(world, cluster);
                       });
   // With this fanout, the formula for the number of rounds gives less than one.
   grading::simulate_untraced({.max_events = 1'000'000}, [](World& world) {
@@ -128,40 +131,40 @@ GRADED_TEST(Rumour, TrafficStops, 1,
 
 /// A rumour begins while its process still passes on another, and its first two messages are lost.
 void play_second_rumour(World& world, std::int64_t rounds_later) {
-  Crowd crowd(world, {.size = 2, .fanout = 1});
-  crowd.tell(crowd.id(0), "first");
-  world.run_for(rounds_later * Crowd::round);
+  RumourCluster cluster(world, {.size = 2, .fanout = 1});
+  cluster.broadcast(cluster.id(0), "first");
+  world.run_for(rounds_later * RumourCluster::round);
   int sent = 0;
-  world.drop([&sent, from = crowd.id(0)](const sim::Envelope& message) {
+  world.drop([&sent, from = cluster.id(0)](const sim::Envelope& message) {
     return message.from == from && ++sent <= 2;
   });
-  crowd.tell(crowd.id(0), "second");
-  crowd.expect_heard_by_all("second");
+  cluster.broadcast(cluster.id(0), "second");
+  cluster.expect_heard_by_all("second");
 }
 
 void play_300_rumours(World& world) {
-  Crowd crowd(world, {.size = 3, .fanout = 2});
-  for (int i = 0; i < 300; ++i) crowd.tell(crowd.id(0), std::to_string(i));
-  for (int i = 0; i < 300; ++i) crowd.expect_heard_by_all(std::to_string(i));
-  expect_all_is_well(world, crowd);
+  RumourCluster cluster(world, {.size = 3, .fanout = 2});
+  for (int i = 0; i < 300; ++i) cluster.broadcast(cluster.id(0), std::to_string(i));
+  for (int i = 0; i < 300; ++i) cluster.expect_heard_by_all(std::to_string(i));
+  expect_rules_hold(world, cluster);
 }
 
 /// Random processes tell new and old rumours. Each message arrives again after the next silence.
-void play_random_rumours(World& world, const Crowd::Options& options) {
+void play_random_rumours(World& world, const RumourCluster::Options& options) {
   world.duplicate([](const sim::Envelope&) { return true; }, 300 * options.round_interval);
-  Crowd crowd(world, options);
+  RumourCluster cluster(world, options);
   Random random(world.seed(), "rumours");
   for (int i = 1; i <= 60; ++i) {
-    const NodeId teller = crowd.id(random.below(crowd.size()));
+    const NodeId teller = cluster.id(random.below(cluster.size()));
     std::vector<std::string> rumours(1 + random.below(3));
     for (std::string& rumour : rumours) {
       rumour = std::to_string(random.below(300));
-      crowd.tell(teller, rumour);
+      cluster.broadcast(teller, rumour);
     }
-    for (const std::string& rumour : rumours) crowd.expect_heard_by_all(rumour);
+    for (const std::string& rumour : rumours) cluster.expect_heard_by_all(rumour);
     if (i % 20 == 0) world.run_for(250 * options.round_interval);
   }
-  crowd.expect_heard_once();
+  cluster.expect_heard_once();
 }
 
 GRADED_TEST(
@@ -173,43 +176,44 @@ GRADED_TEST(
                                               .longest_delay = 3s},
                                   .max_events = 300'000};
   simulate({.options = options, .runs = 3}, [](World& world) {
-    Crowd crowd(world, {.size = 10, .fanout = 3});
+    RumourCluster cluster(world, {.size = 10, .fanout = 3});
     const std::vector<std::string> rumours = {"", std::string("\0\xff\n", 3), "tea",
                                               std::string(300, 'x'), "tea at four"};
-    for (std::size_t i = 0; i < rumours.size(); ++i) crowd.tell(crowd.id(2 * i), rumours[i]);
-    crowd.tell(crowd.id(3), "tea");  // told twice, but the same rumour
+    for (std::size_t i = 0; i < rumours.size(); ++i)
+      cluster.broadcast(cluster.id(2 * i), rumours[i]);
+    cluster.broadcast(cluster.id(3), "tea");  // told twice, but the same rumour
     for (const std::string& rumour : rumours) {
-      crowd.expect_heard_by_all(rumour);
+      cluster.expect_heard_by_all(rumour);
     }
-    expect_all_is_well(world, crowd);
-    crowd.tell(crowd.id(4), "late");
+    expect_rules_hold(world, cluster);
+    cluster.broadcast(cluster.id(4), "late");
     world.run_for(150ms);
-    crowd.tell(crowd.id(4), "later");
-    crowd.expect_heard_by_all("late");
-    crowd.expect_heard_by_all("later");
-    expect_all_is_well(world, crowd);
+    cluster.broadcast(cluster.id(4), "later");
+    cluster.expect_heard_by_all("late");
+    cluster.expect_heard_by_all("later");
+    expect_rules_hold(world, cluster);
   });
   simulate({}, [](World& world) {
-    Crowd crowd(world, {.size = 5, .fanout = 2});
+    RumourCluster cluster(world, {.size = 5, .fanout = 2});
     for (int i = 0; i < 80; ++i) {  // for 20 rounds
-      crowd.tell(crowd.id(0), std::to_string(i));
-      world.run_for(Crowd::round / 4);
+      cluster.broadcast(cluster.id(0), std::to_string(i));
+      world.run_for(RumourCluster::round / 4);
     }
-    crowd.expect_on_its_way("0", 1);
-    expect_all_is_well(world, crowd);
+    cluster.expect_spreading("0", 1);
+    expect_rules_hold(world, cluster);
   });
   std::vector<std::int64_t> later(60);
   std::iota(later.begin(), later.end(), 1);
   simulate_each({}, later, play_second_rumour);
   simulate({}, play_300_rumours);
-  simulate_each<Crowd::Options>({.network = {.min_latency = 10us, .max_latency = 100us}},
-                                {{2, 1, 1'900us}, {3, 2, 7s}, {4, 3}}, play_random_rumours);
+  simulate_each<RumourCluster::Options>({.network = {.min_latency = 10us, .max_latency = 100us}},
+                                        {{2, 1, 1'900us}, {3, 2, 7s}, {4, 3}}, play_random_rumours);
   simulate(Trial{.options = options}, [](World& world) {
-    Crowd crowd(world, {.size = 3, .fanout = 2});
+    RumourCluster cluster(world, {.size = 3, .fanout = 2});
     const std::string large(50'000, 'x');
-    crowd.tell(crowd.id(1), large);
-    crowd.expect_heard_by_all(large);
-    expect_all_is_well(world, crowd);
+    cluster.broadcast(cluster.id(1), large);
+    cluster.expect_heard_by_all(large);
+    expect_rules_hold(world, cluster);
   });
 }
 

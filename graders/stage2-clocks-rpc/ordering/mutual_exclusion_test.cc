@@ -9,8 +9,8 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
 #include "graders/dsl/world/simulate.h"
-#include "graders/stage2-clocks-rpc/ordering/conversation.h"
-#include "graders/stage2-clocks-rpc/ordering/lock_users.h"
+#include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
+#include "graders/stage2-clocks-rpc/ordering/lock_clients.h"
 #include "runtime/describe.h"
 
 namespace octet::mutual_exclusion::trial {
@@ -31,7 +31,7 @@ GRADED_TEST(
   // In the large group, a process that asks one member after the other is too slow.
   for (const std::size_t size : {1U, 2U, 7U}) {
     simulate({.runs = 3}, [&](World& world) {
-      LockUsers users(world, members_of_size(size));
+      LockClients users(world, members_of_size(size));
       for (int i = 0; i < 6; ++i) {
         const NodeId who = users.members()[i % 3 == 0 ? 0 : size - 1];
         users.request(who);
@@ -48,7 +48,7 @@ GRADED_TEST(
 
 /// Each process of a large group is inside once, while the next one waits.
 void hand_over_in_a_large_group(World& world) {
-  LockUsers users(world, members_of_size(70));
+  LockClients users(world, members_of_size(70));
   for (const NodeId next : users.members()) {
     users.request(next);
     world.run_for(enough);
@@ -62,8 +62,8 @@ GRADED_TEST(MutualExclusion, SimultaneousRequests, 1,
             "after simultaneous requests, all processes enter, one at a time (2d.5, 2d.7)") {
   for (const std::size_t size : {2U, 3U, 5U, 7U}) {
     simulate({.runs = 5}, [&](World& world) {
-      LockUsers users(world, members_of_size(size));
-      users.come_and_go(100ms, 2, 50ms);
+      LockClients users(world, members_of_size(size));
+      users.run_workload(100ms, 2, 50ms);
       for (const NodeId id : users.members()) users.request(id);
       world.run_for(static_cast<int>(2 * size) * enough);
       EXPECT_EQ(users.entries().size(), 2 * size) << "entries; each process must enter twice";
@@ -74,7 +74,7 @@ GRADED_TEST(MutualExclusion, SimultaneousRequests, 1,
 
 /// Random processes make requests and release, one after the other.
 void request_in_order(World& world, std::size_t size) {
-  LockUsers users(world, members_of_size(size));
+  LockClients users(world, members_of_size(size));
   Random random(world.seed(), "requests");
   std::vector<NodeId> line;
   for (int i = 0; i < 60; ++i) {
@@ -112,8 +112,8 @@ void in_every_order(const std::function<void(World&, NodeId, NodeId, NodeId)>& p
 
 /// A request to one process is delayed, and all later messages overtake it.
 void overtake(World& world, NodeId early, NodeId late, NodeId) {
-  LockUsers users(world, members_of_size(3));
-  users.come_and_go(3s);
+  LockClients users(world, members_of_size(3));
+  users.run_workload(3s);
   bool is_slow = true;
   world.delay([&](const Envelope& m) { return is_slow && m.from == early && m.to == late; }, 10min);
   users.request(early);
@@ -133,9 +133,9 @@ GRADED_TEST(
 /// The first process's release reaches the third one very late, after later messages of the first
 /// one. Meanwhile the second process enters and leaves.
 void release_late(World& world, NodeId first, NodeId second, NodeId third) {
-  LockUsers users(world, members_of_size(3));
+  LockClients users(world, members_of_size(3));
   users.enter(first);
-  users.come_and_go(1s);
+  users.run_workload(1s);
   bool is_release = true;
   const auto takes = [&](const Envelope& m) { return m.from == first && m.to == third; };
   world.delay(takes, 5s);
@@ -153,7 +153,7 @@ GRADED_TEST(MutualExclusion, AReleaseComesLate, 1,
   in_every_order(release_late);
 }
 
-void expect_a_hand_over(World& world, LockUsers& users, NodeId inside, NodeId waits) {
+void expect_a_hand_over(World& world, LockClients& users, NodeId inside, NodeId waits) {
   EXPECT_EQ(users.inside(), inside);
   users.release(inside);
   world.run_for(enough);
@@ -163,8 +163,8 @@ void expect_a_hand_over(World& world, LockUsers& users, NodeId inside, NodeId wa
 
 /// Process `waits` waits for process `inside`. Meanwhile duplicates arrive from process `gone`,
 /// which entered and left earlier and sends nothing new.
-void copies_come_while_it_waits(World& world, NodeId gone, NodeId inside, NodeId waits) {
-  LockUsers users(world, members_of_size(3));
+void duplicates_while_waiting(World& world, NodeId gone, NodeId inside, NodeId waits) {
+  LockClients users(world, members_of_size(3));
   bool is_doubled = true;
   world.duplicate([&](const Envelope& m) { return is_doubled && m.from == gone; }, 5s);
   users.enter(gone);
@@ -178,8 +178,8 @@ void copies_come_while_it_waits(World& world, NodeId gone, NodeId inside, NodeId
 }
 
 /// A process is inside for the second time when duplicates from its first entry arrive.
-void copies_come_while_it_is_inside(World& world, NodeId inside, NodeId waits, NodeId) {
-  LockUsers users(world, members_of_size(3));
+void duplicates_while_inside(World& world, NodeId inside, NodeId waits, NodeId) {
+  LockClients users(world, members_of_size(3));
   world.duplicate([&](const Envelope& m) { return m.from == inside; }, 300ms);
   users.enter(inside);
   users.release(inside);
@@ -190,29 +190,29 @@ void copies_come_while_it_is_inside(World& world, NodeId inside, NodeId waits, N
   expect_a_hand_over(world, users, inside, waits);
 }
 
-GRADED_TEST(MutualExclusion, CopiesOfOldMessages, 1,
+GRADED_TEST(MutualExclusion, DuplicatesOfOldMessages, 1,
             "duplicates of old messages let no process in and keep none out (2d.5, 2d.7)") {
   for (const Duration later : {Duration(0ms), Duration(60ms), Duration(400ms), Duration(3s)}) {
     simulate({.runs = 5}, [&](World& world) {
-      LockUsers users(world, members_of_size(3));
-      users.come_and_go(50ms, 10, 30ms);
+      LockClients users(world, members_of_size(3));
+      users.run_workload(50ms, 10, 30ms);
       world.duplicate([](const Envelope&) { return true; }, later);
       for (const NodeId id : users.members()) users.request(id);
       world.run_for(30 * enough);
       EXPECT_EQ(users.entries().size(), 30) << "entries; each process must enter ten times";
     });
   }
-  in_every_order(copies_come_while_it_waits);
-  in_every_order(copies_come_while_it_is_inside);
+  in_every_order(duplicates_while_waiting);
+  in_every_order(duplicates_while_inside);
 }
 
-GRADED_TEST(MutualExclusion, MessagesForAnEntry, 1,
+GRADED_TEST(MutualExclusion, MessageComplexity, 1,
             "an entry among n processes costs at most 9(n - 1) messages, and idle processes send "
             "none (2d.8)") {
   simulate({.options = {.max_events = 100'000}, .runs = 2}, [](World& world) {
     constexpr std::uint64_t size = 12;
-    LockUsers users(world, members_of_size(size));
-    users.come_and_go(400ms, 2, 5ms);
+    LockClients users(world, members_of_size(size));
+    users.run_workload(400ms, 2, 5ms);
     world.run_for(60s);
     EXPECT_EQ(world.delivered(), 0) << "messages before the first request (2d.8)";
     for (const NodeId id : users.members()) {
@@ -233,11 +233,11 @@ GRADED_TEST(MutualExclusion, MessagesForAnEntry, 1,
 }
 
 /// Applications enter and leave, with random pauses.
-void come_and_go(World& world, std::size_t size, std::size_t times) {
-  LockUsers users(world, members_of_size(size));
+void run_workload(World& world, std::size_t size, std::size_t times) {
+  LockClients users(world, members_of_size(size));
   Random random(world.seed(), "lock users");
   const std::chrono::milliseconds pause(random.below(1'000));
-  users.come_and_go(std::chrono::milliseconds(random.below(100)), times, pause);
+  users.run_workload(std::chrono::milliseconds(random.below(100)), times, pause);
   for (const NodeId id : users.members()) {
     world.at(std::chrono::milliseconds(random.below(1'000)), [&users, id] { users.request(id); });
   }
@@ -246,7 +246,7 @@ void come_and_go(World& world, std::size_t size, std::size_t times) {
       << "entries; each process must enter " << times << " times";
 }
 
-GRADED_TEST(MutualExclusion, RandomCrowds, 1,
+GRADED_TEST(MutualExclusion, RandomFaults, 1,
             "one process at a time is inside and all requests are granted, despite duplicates, "
             "delays and pauses (2d.5, 2d.7)") {
   const sim::WorldOptions options = {.network = {.max_latency = 300ms,
@@ -255,16 +255,16 @@ GRADED_TEST(MutualExclusion, RandomCrowds, 1,
                                                  .longest_delay = 5s},
                                      .max_events = 100'000};
   for (const std::size_t size : {2U, 3U, 5U}) {
-    const sim::Storm storm{.nodes = members_of_size(size), .pauses = 3};
-    simulate({.options = options, .storm = storm, .runs = 15},
-             [&](World& world) { come_and_go(world, size, 6); });
+    const sim::Storm schedule{.nodes = members_of_size(size), .pauses = 3};
+    simulate({.options = options, .storm = schedule, .runs = 15},
+             [&](World& world) { run_workload(world, size, 6); });
   }
   // In a short run, no later message repairs a mistake.
   const sim::NetworkOptions wild = {.long_delay = 60_percent, .longest_delay = 5s};
   simulate({.options = {.network = wild, .max_events = 100'000}, .runs = 2'000}, [](World& world) {
     const bool is_doubled = world.seed() % 8 == 0;
     world.duplicate([=](const Envelope&) { return is_doubled; }, 1ms * (world.seed() % 9'001));
-    come_and_go(world, world.seed() % 7 == 0 ? 3 : 2, 2);
+    run_workload(world, world.seed() % 7 == 0 ? 3 : 2, 2);
   });
 }
 

@@ -1,6 +1,6 @@
 // Part 2d: processes that agree on an order without a server. Begin with this file, in which all
 // members deliver the same texts in the same order. mutual_exclusion_test.cc uses such an order for
-// a lock, and mutual_exclusion_search_test.cc tries that lock in every order of events.
+// a lock, and mutual_exclusion_model_check_test.cc tries that lock in every order of events.
 
 #include <fmt/format.h>
 
@@ -11,14 +11,14 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
 #include "graders/dsl/world/simulate.h"
-#include "graders/stage2-clocks-rpc/ordering/conversation.h"
+#include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::total_order::trial {
 namespace {
 
 using namespace std::chrono_literals;
-using grading::Conversation;
+using grading::BroadcastGroup;
 using grading::members_of_size;
 using grading::simulate;
 using sim::Envelope;
@@ -27,7 +27,8 @@ using sim::World;
 /// Much more than any algorithm needs, since messages take at most 10 ms.
 constexpr Duration enough = 2s;
 
-const auto kind = Conversation::kind_of<Input, Output>(make_total_order, /*all_in_one_order=*/true);
+const auto kind =
+    BroadcastGroup::kind_of<Input, Output>(make_total_order, /*all_in_one_order=*/true);
 
 GRADED_TEST(TotalOrder, AnyTextInGroupsOfAnySize, 1,
             "every text is delivered, in groups of any size, even to a member alone (2d.4)") {
@@ -56,11 +57,11 @@ GRADED_TEST(TotalOrder, SilentMembersDoNotStopTheOthers, 1,
             "a multicast is delivered even if the other members have nothing to say (2d.4)") {
   for (const std::size_t size : {2U, 3U, 5U}) {
     simulate({}, [&](World& world) {
-      Conversation talk(world, members_of_size(size), kind);
+      BroadcastGroup group(world, members_of_size(size), kind);
       for (int i = 1; i <= 3; ++i) {
-        talk.say(talk.members().front(), fmt::format("news {}", i));
+        group.broadcast(group.members().front(), fmt::format("news {}", i));
         world.run_for(enough);
-        EXPECT_EQ(talk.missing(), "");
+        EXPECT_EQ(group.missing(), "");
       }
     });
   }
@@ -71,30 +72,31 @@ GRADED_TEST(
     "multicasts made at the same instant are delivered in the same order everywhere (2d.1)") {
   for (const std::size_t size : {2U, 3U, 5U}) {
     simulate({.runs = 5}, [&](World& world) {
-      Conversation talk(world, members_of_size(size), kind);
+      BroadcastGroup group(world, members_of_size(size), kind);
       for (int round = 1; round <= 3; ++round) {
-        for (const NodeId id : talk.members()) talk.say(id, fmt::format("{}/{}", id.value, round));
+        for (const NodeId id : group.members())
+          group.broadcast(id, fmt::format("{}/{}", id.value, round));
         world.run_for(enough);
       }
-      EXPECT_EQ(talk.missing(), "");
+      EXPECT_EQ(group.missing(), "");
     });
   }
 }
 
 /// The multicast of `early` is delayed, and later messages of that member overtake it.
 void overtake(World& world, NodeId early, NodeId late, Duration by) {
-  Conversation talk(world, members_of_size(3), kind);
+  BroadcastGroup group(world, members_of_size(3), kind);
   bool is_slow = true;
   world.delay([&](const Envelope& message) { return is_slow && message.from == early; }, by);
-  talk.say(early, "early");
+  group.broadcast(early, "early");
   is_slow = false;
   world.run_for(20ms);
   for (int i = 1; i <= 3; ++i) {
-    talk.say(late, fmt::format("late {}", i));
+    group.broadcast(late, fmt::format("late {}", i));
     world.run_for(50ms);
   }
   world.run_for(by + enough);
-  EXPECT_EQ(talk.missing(), "");
+  EXPECT_EQ(group.missing(), "");
 }
 
 GRADED_TEST(TotalOrder, AnAcknowledgementOvertakesAMulticast, 1,
@@ -111,63 +113,64 @@ GRADED_TEST(TotalOrder, AnAcknowledgementOvertakesAMulticast, 1,
   }
 }
 
-GRADED_TEST(TotalOrder, EverythingComesTwice, 1,
+GRADED_TEST(TotalOrder, DuplicatedMessages, 1,
             "each multicast is delivered once, even if every message is duplicated (2d.2)") {
   for (const Duration later : {0ms, 20ms, 700ms}) {
     simulate({.runs = 3}, [&](World& world) {
-      Conversation talk(world, members_of_size(3), kind);
+      BroadcastGroup group(world, members_of_size(3), kind);
       world.duplicate([](const Envelope&) { return true; }, later);
       for (int i = 1; i <= 6; ++i) {
-        talk.say(talk.members()[static_cast<std::size_t>(i % 3)], fmt::format("text {}", i));
+        group.broadcast(group.members()[static_cast<std::size_t>(i % 3)],
+                        fmt::format("text {}", i));
         world.run_for(i % 2 == 0 ? 5ms : 400ms);
       }
       world.run_for(enough);
-      EXPECT_EQ(talk.missing(), "");
+      EXPECT_EQ(group.missing(), "");
     });
   }
 }
 
-GRADED_TEST(TotalOrder, ManyTextsOfOneMember, 1,
+GRADED_TEST(TotalOrder, FifoOrderPerSender, 1,
             "texts of one member are delivered in the order of sending, and answers after their "
             "questions (2d.3)") {
   const sim::WorldOptions slow = {.network = {.min_latency = 1ms, .max_latency = 1s},
                                   .max_events = 300'000};
   simulate({.options = slow, .runs = 10}, [](World& world) {
-    Conversation talk(world, members_of_size(3), kind);
-    const NodeId speaker = talk.members()[1];
-    const NodeId answerer = talk.members()[2];
-    talk.on_delivery([&](NodeId at, const Conversation::Delivery& delivery) {
-      if (at == answerer && delivery.from == speaker) talk.say(at, "re: " + delivery.text);
+    BroadcastGroup group(world, members_of_size(3), kind);
+    const NodeId speaker = group.members()[1];
+    const NodeId answerer = group.members()[2];
+    group.on_delivery([&](NodeId at, const BroadcastGroup::Delivery& delivery) {
+      if (at == answerer && delivery.from == speaker) group.broadcast(at, "re: " + delivery.text);
     });
-    for (int i = 1; i <= 12; ++i) talk.say(speaker, fmt::format("text {}", i));
+    for (int i = 1; i <= 12; ++i) group.broadcast(speaker, fmt::format("text {}", i));
     world.run_for(60s);
-    EXPECT_EQ(talk.missing(), "");
-    EXPECT_EQ(talk.said(), 24) << "texts, half of them answers";
-    EXPECT_GT(talk.longest_chain(), 12);
+    EXPECT_EQ(group.missing(), "");
+    EXPECT_EQ(group.broadcast_count(), 24) << "texts, half of them answers";
+    EXPECT_GT(group.longest_chain(), 12);
   });
   simulate({}, [](World& world) { overtake_by_many(world, kind); });
 }
 
 /// For ten seconds, random members send texts, and some of these are answered.
 void converse(World& world, std::size_t size) {
-  Conversation talk(world, members_of_size(size), kind);
+  BroadcastGroup group(world, members_of_size(size), kind);
   Random random(world.seed(), "conversation");
-  talk.on_delivery([&](NodeId at, const Conversation::Delivery& delivery) {
+  group.on_delivery([&](NodeId at, const BroadcastGroup::Delivery& delivery) {
     if (at == delivery.from || delivery.text.size() > 20 || random.below(2 * size) > 0) return;
-    talk.say(at, fmt::format("{} re: {}", at.value, delivery.text));
+    group.broadcast(at, fmt::format("{} re: {}", at.value, delivery.text));
   });
   for (int i = 1; i <= 20; ++i) {
-    const NodeId who = talk.members()[random.below(size)];
+    const NodeId who = group.members()[random.below(size)];
     world.at(std::chrono::milliseconds(random.below(10'000)),
-             [&talk, who, i] { talk.say(who, fmt::format("text {}", i)); });
+             [&group, who, i] { group.broadcast(who, fmt::format("text {}", i)); });
   }
   world.run_for(60s);
-  EXPECT_EQ(talk.missing(), "");
-  EXPECT_GE(talk.longest_chain(), 5)
+  EXPECT_EQ(group.missing(), "");
+  EXPECT_GE(group.longest_chain(), 5)
       << "texts in the longest chain of answers: too few for a meaningful test";
 }
 
-GRADED_TEST(TotalOrder, RandomConversations, 1,
+GRADED_TEST(TotalOrder, RandomFaults, 1,
             "all members deliver everything in one order, despite duplicates, delays and pauses "
             "(2d.1 to 2d.4)") {
   const sim::WorldOptions options = {.network = {.max_latency = 300ms,
@@ -176,13 +179,13 @@ GRADED_TEST(TotalOrder, RandomConversations, 1,
                                                  .longest_delay = 5s},
                                      .max_events = 300'000};
   for (const std::size_t size : {2U, 3U, 5U}) {
-    const sim::Storm storm{.nodes = members_of_size(size), .pauses = 3};
-    simulate({.options = options, .storm = storm, .runs = 7},
+    const sim::Storm schedule{.nodes = members_of_size(size), .pauses = 3};
+    simulate({.options = options, .storm = schedule, .runs = 7},
              [&](World& world) { converse(world, size); });
-    simulate({.runs = 25}, [&](World& world) { chatter(world, size, 6, kind); });
+    simulate({.runs = 25}, [&](World& world) { broadcast_at_random(world, size, 6, kind); });
   }
-  simulate({}, [](World& world) { chatter(world, 2, 600, kind); });
-  simulate({}, [](World& world) { chatter(world, 12, 10, kind); });
+  simulate({}, [](World& world) { broadcast_at_random(world, 2, 600, kind); });
+  simulate({}, [](World& world) { broadcast_at_random(world, 12, 10, kind); });
 }
 
 }  // namespace

@@ -26,7 +26,7 @@ Consumers::Consumers(sim::World& world, std::uint32_t max_deliveries, Duration t
   const Config config{.visibility_timeout = timeout, .max_deliveries = max_deliveries};
   world.add(id, [config] { return make_queue(config); });
   world.listen<Output>(id, [this](const Output& output) {
-    std::visit([this](const auto& content) { hear(content); }, output);
+    std::visit([this](const auto& content) { on_output(content); }, output);
   });
 }
 
@@ -62,7 +62,7 @@ void Consumers::acknowledge(std::uint64_t receipt) {
   ask(Acknowledge{receipt});
 }
 
-void Consumers::hear(const Delivery& delivery) {
+void Consumers::on_output(const Delivery& delivery) {
   if (delivery.receipt == 0)
     world_.fail("no receipt is 0", "no receipt may be 0, but one is (2h.3)");
   if (!receipts_.insert(delivery.receipt).second) {
@@ -74,7 +74,7 @@ void Consumers::hear(const Delivery& delivery) {
   answer(delivery.tag, delivery);
 }
 
-void Consumers::hear(const Empty& empty) {
+void Consumers::on_output(const Empty& empty) {
   answer(empty.tag, std::nullopt);
 }
 

@@ -48,10 +48,10 @@ class Consumers {
   std::uint64_t answers() const { return answers_; }
 
  private:
-  void hear(const Accepted& accepted) { accepted_.insert(accepted.tag); }
-  void hear(const Delivery& delivery);
-  void hear(const Empty& empty);
-  void hear(const Dead& dead) { dead_.push_back(dead.body); }
+  void on_output(const Accepted& accepted) { accepted_.insert(accepted.tag); }
+  void on_output(const Delivery& delivery);
+  void on_output(const Empty& empty);
+  void on_output(const DeadLetter& dead) { dead_.push_back(dead.body); }
   void answer(std::uint64_t tag, std::optional<Delivery> delivery);
   void ask(const Input& input);
 

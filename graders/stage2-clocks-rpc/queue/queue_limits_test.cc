@@ -14,7 +14,7 @@ namespace {
 using namespace std::string_literals;
 
 GRADED_TEST(
-    Queue, GivenUpOnce, 1,
+    Queue, DeadLetters, 1,
     "after max_deliveries unacknowledged deliveries a message is reported dead, once (2h.5)") {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
     Consumers users(world, 3);
@@ -76,7 +76,7 @@ void expect_small(const World& world) {
 }
 
 /// Ten messages at a time are delivered and never acknowledged.
-void let_many_die(World& world) {
+void make_dead_letters(World& world) {
   Consumers users(world, 1);
   for (int round = 0; round < 30; ++round) {
     for (int i = 0; i < 10; ++i) users.enqueue("poison");
@@ -105,7 +105,7 @@ void work_off_a_backlog(World& world) {
 }
 
 /// What the consumers know of a message in the queue.
-struct Known {
+struct ModelMessage {
   std::string body;
   std::vector<std::uint64_t> receipts = {};
   bool is_hidden = false;
@@ -117,26 +117,26 @@ void play_random_inputs(World& world, std::uint32_t max_deliveries, std::uint64_
   constexpr Duration timeout = 61'700ms;
   Consumers users(world, max_deliveries, timeout);
   grading::Random random(world.seed(), "inputs");
-  std::vector<Known> known;
+  std::vector<ModelMessage> known;
   std::vector<std::string> dead;
   bool has_restarted = false;  // since the last wait; then delivered messages may be hidden again
   const auto wait = [&] {
     world.run_for(2 * timeout + 10ms);
-    std::erase_if(known, [&](const Known& each) {
+    std::erase_if(known, [&](const ModelMessage& each) {
       if (each.receipts.size() == max_deliveries) dead.push_back(each.body);
       return each.receipts.size() == max_deliveries;
     });
-    for (Known& each : known) each.is_hidden = false;
+    for (ModelMessage& each : known) each.is_hidden = false;
     users.expect_dead(dead, "these have had all their deliveries (2h.5)");
     has_restarted = false;
   };
   for (int i = 0; i < steps && world.failure().empty(); ++i) {
     const std::uint64_t what = random.below(10);
-    const auto oldest = std::ranges::find(known, false, &Known::is_hidden);
+    const auto oldest = std::ranges::find(known, false, &ModelMessage::is_hidden);
     const auto any = known.begin() + static_cast<std::ptrdiff_t>(random.below(known.size() + 1));
     if (what < 3 && known.size() < 4) {
       const std::string body = i % 5 == 0 ? "" : std::to_string(i) + (i % 5 == 1 ? "\0 \n"s : "");
-      users.enqueue(known.emplace_back(Known{body}).body);
+      users.enqueue(known.emplace_back(ModelMessage{body}).body);
     } else if (what < 6 && oldest == known.end()) {
       users.expect_nothing("no message is visible (2h.1, 2h.2)");
     } else if (what < 6 && (oldest->receipts.empty() || !has_restarted)) {
@@ -157,7 +157,7 @@ void play_random_inputs(World& world, std::uint32_t max_deliveries, std::uint64_
   }
 }
 
-GRADED_TEST(Queue, StaysSmall, 1,
+GRADED_TEST(Queue, MemoryAndDiskAreBounded, 1,
             "memory and disk hold the messages in the queue, not its history (2h.6)") {
   simulate({}, [](World& world) {
     Consumers users(world, 3, 1min);  // so "first" stays hidden
@@ -190,7 +190,7 @@ GRADED_TEST(Queue, StaysSmall, 1,
     users.expect_dead({"bad"},
                       "it had two deliveries, and a rewritten log must still count them (2h.5)");
   });
-  simulate({}, let_many_die);
+  simulate({}, make_dead_letters);
   simulate({}, work_off_a_backlog);
   simulate({.runs = 100}, [](World& world) { play_random_inputs(world, 3, 15, 60); });
   simulate({}, [](World& world) { play_random_inputs(world, 2, 1, 5'000); });

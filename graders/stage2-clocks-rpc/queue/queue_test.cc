@@ -22,7 +22,7 @@ struct CrashAt {
 };
 
 /// The state of producers and consumers, and what the queue has promised them.
-struct Day {
+struct Ledger {
   Consumers users;
   std::vector<std::string> promised = {};  // accepted and not acknowledged
   std::optional<Delivery> in_hand = {};
@@ -38,31 +38,31 @@ struct Day {
   }
 };
 
-using Step = std::function<void(World&, Day&)>;
+using Step = std::function<void(World&, Ledger&)>;
 
-std::vector<Step> steps_of_a_day() {
+std::vector<Step> workload_steps() {
   const auto enqueue = [](const char* body) {
-    return [body](World&, Day& day) { day.enqueue(body); };
+    return [body](World&, Ledger& ledger) { ledger.enqueue(body); };
   };
-  const auto receive = [](World&, Day& day) { day.receive(); };
-  const auto acknowledge = [](World&, Day& day) { day.acknowledge(); };
-  const auto wait = [](World& world, Day&) { world.run_for(surely_visible); };
+  const auto receive = [](World&, Ledger& ledger) { ledger.receive(); };
+  const auto acknowledge = [](World&, Ledger& ledger) { ledger.acknowledge(); };
+  const auto wait = [](World& world, Ledger&) { world.run_for(surely_visible); };
   return {enqueue("a"), enqueue("b"), receive, acknowledge, receive, enqueue("c"),
           receive,      wait,         receive, wait,        receive, acknowledge};
 }
 
 /// Receives all messages that are left. None of the promised ones may be missing.
-void empty_the_queue(World& world, Day& day) {
+void empty_the_queue(World& world, Ledger& ledger) {
   std::vector<std::string> came;
   for (int i = 0; i < 10; ++i) {
-    while (const auto delivery = day.users.receive()) {
+    while (const auto delivery = ledger.users.receive()) {
       came.push_back(delivery->body);
-      day.users.acknowledge(delivery->receipt);
+      ledger.users.acknowledge(delivery->receipt);
     }
     world.run_for(surely_visible);
   }
-  for (const std::string& body : day.promised) {
-    const auto& dead = day.users.dead();
+  for (const std::string& body : ledger.promised) {
+    const auto& dead = ledger.users.dead();
     if (std::ranges::count(came, body) + std::ranges::count(dead, body) > 0) continue;
     world.fail("no accepted message is lost",
                describe("{} must be delivered, since it was accepted and never "
@@ -71,21 +71,21 @@ void empty_the_queue(World& world, Day& day) {
   }
 }
 
-void play_day(World& world, const CrashAt& at) {
-  Day day{Consumers(world, 2)};
-  for (std::size_t i = 0; i < at.earlier; ++i) day.users.restart();
-  const std::vector<Step> steps = steps_of_a_day();
+void play_workload(World& world, const CrashAt& at) {
+  Ledger ledger{Consumers(world, 2)};
+  for (std::size_t i = 0; i < at.earlier; ++i) ledger.users.restart();
+  const std::vector<Step> steps = workload_steps();
   for (std::size_t i = 0; i < steps.size(); ++i) {
     if (i == at.step && at.at_once) world.crash_after_effects(Consumers::id, at.effects);
-    steps[i](world, day);
+    steps[i](world, ledger);
     if (i == at.step) world.crash(Consumers::id).run_for(1s).restart(Consumers::id);
   }
-  empty_the_queue(world, day);
+  empty_the_queue(world, ledger);
 }
 
 std::vector<CrashAt> all_crashes() {
   std::vector<CrashAt> all = {{0, 99, 0, false}};  // none
-  for (std::size_t step = 0; step < steps_of_a_day().size(); ++step) {
+  for (std::size_t step = 0; step < workload_steps().size(); ++step) {
     all.push_back({0, step, 0, false});
     for (std::size_t earlier = 0; earlier < 12; ++earlier) {
       for (const std::size_t effects : {0U, 1U, 2U, 3U}) {
@@ -99,7 +99,7 @@ std::vector<CrashAt> all_crashes() {
 GRADED_TEST(Queue, AcceptedIsNotLost, 1,
             "an accepted message is delivered until it is acknowledged, even after a crash at any "
             "step (2h.1)") {
-  simulate_each({}, all_crashes(), play_day);
+  simulate_each({}, all_crashes(), play_workload);
   simulate({}, [](World& world) {
     Consumers users(world, 3);
     const std::string binary("\0\r\n\xff", 4);
@@ -117,7 +117,7 @@ GRADED_TEST(Queue, AcceptedIsNotLost, 1,
   });
 }
 
-GRADED_TEST(Queue, TheUnacknowledgedComesBack, 1,
+GRADED_TEST(Queue, RedeliveryAfterTimeout, 1,
             "an unacknowledged message is hidden for visibility_timeout and visible within twice "
             "that (2h.2)") {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
@@ -170,7 +170,7 @@ GRADED_TEST(Queue, TheUnacknowledgedComesBack, 1,
   });
 }
 
-GRADED_TEST(Queue, AReceiptIsOfOneDelivery, 1,
+GRADED_TEST(Queue, OneReceiptPerDelivery, 1,
             "an acknowledgement ends the delivery of its receipt, and no other (2h.3)") {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
     Consumers users(world, 9);
@@ -229,7 +229,7 @@ void keep_a_backlog(World& world) {
     users.expect_delivery(body, "only b was acknowledged (2h.3, 2h.4)");
 }
 
-GRADED_TEST(Queue, TheOrderIsOfAcceptance, 1,
+GRADED_TEST(Queue, FifoOrder, 1,
             "of the visible messages, the one accepted first is delivered, even if it was hidden "
             "before (2h.4)") {
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {

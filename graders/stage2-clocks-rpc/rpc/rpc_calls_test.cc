@@ -1,7 +1,7 @@
 // Part 2c: calls that are executed at most once. Begin with this file: the network has no faults
 // yet. Then read about retries (rpc_retries_test.cc), copies and unknown outcomes
-// (rpc_once_test.cc), restarts (rpc_lives_test.cc) and memory (rpc_memory_test.cc).
-// rpc_every_order_test.cc mixes everything. RpcRun (rpc_run.h) is the client, the server and the
+// (rpc_once_test.cc), restarts (rpc_incarnations_test.cc) and memory (rpc_memory_test.cc).
+// rpc_faults_test.cc mixes everything. RpcRun (rpc_run.h) is the client, the server and the
 // network.
 
 #include <fmt/format.h>

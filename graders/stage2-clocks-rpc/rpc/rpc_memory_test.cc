@@ -40,7 +40,7 @@ void fill_the_disk(sim::World& world) {
 }
 
 /// The handler answers each call after its client has given up.
-void give_up_often(sim::World& world) {
+void time_out_often(sim::World& world) {
   const auto too_slow = [](std::uint64_t, std::string_view) { return 400ms; };
   RpcRun run(world, {.clients = {7, 8, 200}, .call_timeout = 300ms, .takes = too_slow});
   const auto remembered = [&] {
@@ -90,12 +90,12 @@ GRADED_TEST(Rpc, MemoryIsBounded, 1,
     EXPECT_GT(run.returned(), 1500U) << "calls returned: too few for a meaningful test";
   });
   simulate({}, fill_the_disk);
-  simulate({}, give_up_often);
+  simulate({}, time_out_often);
   for (const Duration handler : {0s, 30s})
     simulate({}, [&](sim::World& world) { keep_ten_replies(world, handler); });
 }
 
-GRADED_TEST(Rpc, ASlowCallKeepsNothing, 1,
+GRADED_TEST(Rpc, ASlowCallPinsNoReplies, 1,
             "while one call is slow, the server still forgets the replies of calls that have ended "
             "(2c.5)") {
   simulate({}, [](sim::World& world) {

@@ -18,14 +18,14 @@ namespace {
 using grading::simulate;
 using namespace std::chrono_literals;
 
-GRADED_TEST(Rpc, ACopyWhileItRuns, 1,
+GRADED_TEST(Rpc, DuplicateDuringExecution, 1,
             "duplicates that arrive during the execution do not start another one (2c.4)") {
   simulate({.runs = 5}, [](sim::World& world) {
     const auto slow = [](std::uint64_t execution, std::string_view) {
       return 5s + 100ms * static_cast<int>(execution);
     };
     RpcRun run(world, {.clients = {7, 8}, .call_timeout = 60s, .takes = slow});
-    copy_everything(world);
+    duplicate_everything(world);
     for (int i = 0; i < 3; ++i) {
       run.call(7, fmt::format("{} of 7", i));
       run.call(8, fmt::format("{} of 8", i));
@@ -68,7 +68,7 @@ void lose_the_reply_of_a_slow_call(sim::World& world) {
 }
 
 GRADED_TEST(
-    Rpc, ALostReplyComesAgain, 1,
+    Rpc, ALostReplyIsResent, 1,
     "when a reply is lost, the retry gets the same reply without another execution (2c.3)") {
   simulate({.runs = 5}, [](sim::World& world) { lose_replies(world, {}, 2s); });
   simulate({}, [](sim::World& world) { lose_replies(world, {.call_timeout = 100s}, 80s); });
@@ -86,20 +86,21 @@ Duration now_and_then_long(std::uint64_t execution, std::string_view) {
 
 /// Each client makes one call. Its duplicate arrives after the calls of all the others.
 void call_from_many_clients(sim::World& world) {
-  std::vector<NodeId> crowd;
-  for (std::uint32_t id = 100; id < 400; ++id) crowd.emplace_back(id);
-  RpcRun run(world, {.clients = crowd});
+  std::vector<NodeId> many_clients;
+  for (std::uint32_t id = 100; id < 400; ++id) many_clients.emplace_back(id);
+  RpcRun run(world, {.clients = many_clients});
   world.duplicate(to(server), 5s);
-  for (const NodeId client : crowd) run.call(client, fmt::format("call of {}", client.value));
+  for (const NodeId client : many_clients)
+    run.call(client, fmt::format("call of {}", client.value));
   world.run_for(10s);
   run.expect_all_returned();
 }
 
-GRADED_TEST(Rpc, ALateCopyDoesNothing, 1,
+GRADED_TEST(Rpc, ALateDuplicateIsIgnored, 1,
             "a duplicate that arrives hundreds of calls later is not executed (2c.2, 2c.5)") {
   simulate({.runs = 2}, [](sim::World& world) {
     RpcRun run(world, {.clients = {7, 8, 200}, .call_timeout = 20s, .takes = now_and_then_long});
-    copy_everything(world);
+    duplicate_everything(world);
     for (int i = 0; i < 100; ++i) {
       for (const NodeId client : {7, 8, 200}) {
         run.call(client, fmt::format("{} of {}", i, client.value));
@@ -142,8 +143,8 @@ RpcSetting two_clients(Duration handler) {
 
 /// Each client makes three calls while requests or replies cannot arrive in time. At least
 /// `executions` of these calls are executed.
-void call_in_vain(const std::function<void(sim::World&)>& break_network, Duration handler,
-                  std::size_t executions) {
+void call_until_timeout(const std::function<void(sim::World&)>& break_network, Duration handler,
+                        std::size_t executions) {
   simulate({.runs = 5}, [=](sim::World& world) {
     RpcRun run(world, two_clients(handler));
     run.call(7, "the first");
@@ -169,13 +170,13 @@ void call_in_vain(const std::function<void(sim::World&)>& break_network, Duratio
 
 GRADED_TEST(Rpc, AnExecutedCallIsUnknown, 1,
             "a client never reports NotExecuted for a call that was executed (2c.6)") {
-  call_in_vain([](sim::World& world) { world.drop(from(server)); }, 0s, 2);
-  call_in_vain([](sim::World& world) { world.delay(from(server), 5s); }, 0s, 2);
-  call_in_vain([](sim::World&) {}, 5s, 2);
+  call_until_timeout([](sim::World& world) { world.drop(from(server)); }, 0s, 2);
+  call_until_timeout([](sim::World& world) { world.delay(from(server), 5s); }, 0s, 2);
+  call_until_timeout([](sim::World&) {}, 5s, 2);
 }
 
 /// Each call times out on its own, even if newer calls keep coming.
-void call_again_and_again_in_vain(sim::World& world, Duration retry_interval, Duration timeout) {
+void time_out_repeatedly(sim::World& world, Duration retry_interval, Duration timeout) {
   RpcRun run(world, {.retry_interval = retry_interval, .call_timeout = timeout});
   world.drop(to(server));
   for (int i = 0; i < 20; ++i) {
@@ -189,11 +190,11 @@ void call_again_and_again_in_vain(sim::World& world, Duration retry_interval, Du
 
 GRADED_TEST(Rpc, ALateRequestIsUnknown, 1,
             "a client reports NotExecuted only if the call can never be executed later (2c.6)") {
-  call_in_vain([](sim::World& world) { world.delay(to(server), 5s); }, 0s, 0);
-  call_in_vain([](sim::World& world) { world.drop(to(server)); }, 0s, 0);
+  call_until_timeout([](sim::World& world) { world.delay(to(server), 5s); }, 0s, 0);
+  call_until_timeout([](sim::World& world) { world.drop(to(server)); }, 0s, 0);
   for (const Duration retry : {100ms, 730ms, 3s + 1ms}) {
     for (const Duration timeout : {55'555us, 2'000'500us})
-      simulate({}, [&](sim::World& world) { call_again_and_again_in_vain(world, retry, timeout); });
+      simulate({}, [&](sim::World& world) { time_out_repeatedly(world, retry, timeout); });
   }
 }
 

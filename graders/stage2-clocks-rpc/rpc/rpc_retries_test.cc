@@ -144,7 +144,7 @@ void reply_to_many_others(World& world) {
          "retry_interval of 100 ms (2c.1)";
 }
 
-GRADED_TEST(Rpc, CopiesMakeNoTraffic, 1,
+GRADED_TEST(Rpc, DuplicatesAddNoTraffic, 1,
             "a slow handler and duplicated messages do not multiply requests and replies (2c.1)") {
   simulate({}, [](sim::World& world) {
     const auto slow = [](std::uint64_t, std::string_view) { return 8s; };

@@ -50,9 +50,9 @@ RpcRun::RpcRun(sim::World& world, RpcSetting setting)
   for (const NodeId client : setting_.clients) {
     world_.add(client, [config] { return make_client(config); });
     world_.listen<ClientOutput>(
-        client, [this, client](const ClientOutput& output) { hear(client, output); });
+        client, [this, client](const ClientOutput& output) { on_output(client, output); });
   }
-  world_.always("what api/rpc.h promises", [this] { return flaw_; });
+  world_.always("what api/rpc.h promises", [this] { return violation_; });
 }
 
 void RpcRun::call(NodeId client, std::string body, std::uint64_t tag) {
@@ -101,7 +101,7 @@ void RpcRun::execute(const Execute& execute) {
   if (!is_new)
     note(fmt::format("every execution needs a new ticket, but the server used ticket {} twice",
                      execute.ticket));
-  note(flaw_of_executions(execute.body));
+  note(check_executions(execute.body));
   std::string result = setting_.result ? setting_.result(executions_, execute.body)
                                        : fmt::format("{}: {}", executions_, execute.body);
   const Duration takes = setting_.takes ? setting_.takes(executions_, execute.body) : 0s;
@@ -115,14 +115,14 @@ void RpcRun::answer(const Execute& execute, std::string result) {
   world_.input(server, ServerInput(Executed{execute.ticket, std::move(result)}));
 }
 
-void RpcRun::hear(NodeId client, const ClientOutput& output) {
+void RpcRun::on_output(NodeId client, const ClientOutput& output) {
   const auto ended = calls_.end(client, tag_of(output), output);
-  if (!ended) return note(flaw_of_stray(client, tag_of(output)));
+  if (!ended) return note(check_stray_output(client, tag_of(output)));
   const MadeCall& call = calls_[*ended];
   end_in_trace(call);
-  note(flaw_of(call));
+  note(find_violation(call));
   if (std::holds_alternative<NotExecuted>(output)) ++bodies_[call.what].not_executed;
-  note(flaw_of_executions(call.what));
+  note(check_executions(call.what));
 }
 
 void RpcRun::end_in_trace(const MadeCall& call) {
@@ -135,12 +135,12 @@ void RpcRun::end_in_trace(const MadeCall& call) {
   }
 }
 
-void RpcRun::note(Description flaw) {
-  if (flaw_.empty()) flaw_ = std::move(flaw);
+void RpcRun::note(Description violation) {
+  if (violation_.empty()) violation_ = std::move(violation);
 }
 
 /// Says why no open call has this tag.
-std::string RpcRun::flaw_of_stray(NodeId client, std::uint64_t tag) const {
+std::string RpcRun::check_stray_output(NodeId client, std::uint64_t tag) const {
   const auto& calls = calls_.all();
   const auto latest = std::find_if(calls.rbegin(), calls.rend(), [&](const MadeCall& call) {
     return call.node == client && call.number == tag;
@@ -152,12 +152,13 @@ std::string RpcRun::flaw_of_stray(NodeId client, std::uint64_t tag) const {
   if (latest->end) {
     return fmt::format("{} must have one output, but it has a second one (2c.8)", name_of(*latest));
   }
-  return fmt::format("{} belongs to an earlier life of the client, but it has an output now (2c.7)",
-                     name_of(*latest));
+  return fmt::format(
+      "{} belongs to an earlier incarnation of the client, but it has an output now (2c.7)",
+      name_of(*latest));
 }
 
 /// Says what is wrong with the end of a call, or "".
-Description RpcRun::flaw_of(const MadeCall& call) const {
+Description RpcRun::find_violation(const MadeCall& call) const {
   const Duration waited = call.ended_at - call.at;
   if (std::holds_alternative<Unknown>(*call.end) && waited < setting_.call_timeout) {
     return fmt::format(
@@ -170,10 +171,10 @@ Description RpcRun::flaw_of(const MadeCall& call) const {
                        in_ms(waited));
   }
   const auto* returned = std::get_if<Returned>(&*call.end);
-  return returned != nullptr ? flaw_of_result(call, returned->result) : "";
+  return returned != nullptr ? check_result(call, returned->result) : "";
 }
 
-Description RpcRun::flaw_of_result(const MadeCall& call, const std::string& result) const {
+Description RpcRun::check_result(const MadeCall& call, const std::string& result) const {
   const std::vector<std::string>& results = bodies_.at(call.what).results;
   if (results.empty()) {
     return describe("{} returned {}, but the handler has not answered it (2c.3)", name_of(call),
@@ -185,7 +186,7 @@ Description RpcRun::flaw_of_result(const MadeCall& call, const std::string& resu
 }
 
 /// The handler may execute each call with this body once, except calls that ended as NotExecuted.
-Description RpcRun::flaw_of_executions(const std::string& body) const {
+Description RpcRun::check_executions(const std::string& body) const {
   const OfBody& of = bodies_.at(body);
   if (of.executions <= of.made - of.not_executed) return {};
   if (of.made == 0)
@@ -209,7 +210,7 @@ sim::Filter to(NodeId node) {
   return [node](const sim::Envelope& message) { return message.to == node; };
 }
 
-void copy_everything(sim::World& world) {
+void duplicate_everything(sim::World& world) {
   constexpr std::array<Duration, 4> later = {30ms, 400ms, 5s, 60s};
   for (std::size_t i = 0; i < later.size(); ++i) {
     const auto takes = [i, kinds = later.size()](const sim::Envelope& message) {

@@ -63,13 +63,13 @@ class RpcRun {
  private:
   void execute(const Execute& execute);
   void answer(const Execute& execute, std::string result);
-  void hear(NodeId client, const ClientOutput& output);
+  void on_output(NodeId client, const ClientOutput& output);
   void end_in_trace(const MadeCall& call);
-  void note(Description flaw);
-  std::string flaw_of_stray(NodeId client, std::uint64_t tag) const;
-  Description flaw_of(const MadeCall& call) const;
-  Description flaw_of_result(const MadeCall& call, const std::string& result) const;
-  Description flaw_of_executions(const std::string& body) const;
+  void note(Description violation);
+  std::string check_stray_output(NodeId client, std::uint64_t tag) const;
+  Description find_violation(const MadeCall& call) const;
+  Description check_result(const MadeCall& call, const std::string& result) const;
+  Description check_executions(const std::string& body) const;
 
   /// Counts for all calls with one body.
   struct OfBody {
@@ -85,7 +85,7 @@ class RpcRun {
   std::map<std::string, OfBody, std::less<>> bodies_;
   std::set<std::uint64_t> tickets_;
   std::size_t executions_ = 0;
-  Description flaw_;  // the first
+  Description violation_;  // the first
   std::uint64_t last_tag_ = 1000;
 };
 
@@ -94,6 +94,6 @@ sim::Filter from(NodeId node);
 sim::Filter to(NodeId node);
 
 /// Duplicates every message. The copies arrive after 30 ms to one minute.
-void copy_everything(sim::World& world);
+void duplicate_everything(sim::World& world);
 
 }  // namespace octet::rpc::trial

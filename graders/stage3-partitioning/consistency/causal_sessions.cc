@@ -76,7 +76,7 @@ Description CausalSessions::end(std::size_t request) {
   if (found == sessions_.end()) return "";
   Session& session = *found;
   session.request.reset();
-  const Asked& asked = store_.asked(request);
+  const ClientCall& asked = store_.asked(request);
   const auto write = std::exchange(session.write, {});
   if (const auto* stored = std::get_if<Stored>(&*asked.end)) {
     session.text = stored->session;
@@ -97,7 +97,7 @@ Description CausalSessions::show(Id id, const std::string& key, const Got& got) 
       return describe("{} was never written to {}", quote(value), quote(key));
     shown.insert(write->second);
   }
-  if (const Description missing = what_is_missing(session, key, shown); !missing.empty()) {
+  if (const Description missing = check_dependencies(session, key, shown); !missing.empty()) {
     return describe("session {} reads {} and gets {}, but {}", id, quote(key), got.values, missing);
   }
   see_deletions(session, key, shown);
@@ -111,8 +111,8 @@ Description CausalSessions::show(Id id, const std::string& key, const Got& got) 
   return "";
 }
 
-Description CausalSessions::what_is_missing(const Session& session, const std::string& key,
-                                            const Writes& shown) const {
+Description CausalSessions::check_dependencies(const Session& session, const std::string& key,
+                                               const Writes& shown) const {
   for (const std::size_t write : session.past) {
     if (writes_[write].key != key) continue;
     if (!shows(shown, write)) {

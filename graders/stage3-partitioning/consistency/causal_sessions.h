@@ -69,8 +69,8 @@ class CausalSessions {
   std::size_t write(Id session, Write write);
   Description end(std::size_t request);
   Description show(Id id, const std::string& key, const Got& got);
-  Description what_is_missing(const Session& session, const std::string& key,
-                              const Writes& shown) const;
+  Description check_dependencies(const Session& session, const std::string& key,
+                                 const Writes& shown) const;
   bool shows(const Writes& shown, std::size_t write) const;
   void see_deletions(Session& session, const std::string& key, const Writes& shown);
   Writes replacements_of(std::size_t write) const;

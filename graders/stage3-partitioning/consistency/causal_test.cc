@@ -151,7 +151,7 @@ std::string key_beside(const StoreCluster& store, const std::string& key) {
 
 /// The dependencies of a version are kept in hints. The owners of y that the writer can reach are
 /// down.
-void stand_ins(World& world) {
+void fallbacks(World& world) {
   StoreCluster store(world, {.nodes = 5, .partitions = 3, .reads = 1, .writes = 1, .sloppy = true});
   CausalSessions sessions(store);
   const std::vector<NodeId> owners = store.owners("x");
@@ -176,18 +176,18 @@ void stand_ins(World& world) {
 }
 
 /// Three sessions read and write three keys. Most requests reach only one copy, so copies differ. A
-/// read that reaches all owners must succeed, unless stand-ins have taken writes.
-void wander_between_islands(World& world) {
+/// read that reaches all owners must succeed, unless fallbacks have taken writes.
+void roam_across_partitions(World& world) {
   Setup setup = any_setup(world, world.seed() % 3 == 0);
   setup.reads = setup.writes = 1;
-  Islands store(world, setup);
+  PartitionedStore store(world, setup);
   CausalSessions sessions(store);
   std::vector<Id> ids = {sessions.open(), sessions.open(), sessions.open()};
   for (int round = 0; round < 60; ++round) {
     const std::string& key = keys_of_load[store.below(3)];
     Id& id = ids[store.below(3)];
     const std::uint64_t what = store.below(16);
-    const NodeId node = store.next_island(key, what < 2 ? setup.copies : 1, setup.sloppy);
+    const NodeId node = store.next_component(key, what < 2 ? setup.copies : 1, setup.sloppy);
     if (what == 2) id = sessions.open();
     if (what == 10 || what == 11) sessions.forget_context(id, key);
     const std::size_t request = what < 10   ? sessions.get(id, node, key)
@@ -208,22 +208,22 @@ void go_on(TwoSides& sides) {
   }
 }
 
-GRADED_TEST(Causal, WhatIsSeenStays, 1,
+GRADED_TEST(Causal, SessionGuarantees, 1,
             "a causal read never shows less than its session has seen or depends on, at any node "
             "and for any key (3g.2)") {
-  for (const auto story : {depends_on_its_own_key, many_other_keys, a_chain, a_deletion,
-                           a_deletion_that_depends, siblings_that_depend, nodes_that_crash,
-                           copies_that_are_repaired, copies_that_reads_repair}) {
+  for (const auto play : {depends_on_its_own_key, many_other_keys, a_chain, a_deletion,
+                          a_deletion_that_depends, siblings_that_depend, nodes_that_crash,
+                          copies_that_are_repaired, copies_that_reads_repair}) {
     simulate({}, [=](World& world) {
       TwoSides sides(world);
       write_old(sides);
       sides.part();
-      story(sides);
+      play(sides);
       go_on(sides);
     });
   }
-  simulate({}, stand_ins);
-  simulate({.runs = 30}, wander_between_islands);
+  simulate({}, fallbacks);
+  simulate({.runs = 30}, roam_across_partitions);
 }
 
 }  // namespace

@@ -74,7 +74,7 @@ void a_copy_learns_of_it(World& world) {
   EXPECT_EQ(store.got(read).values, Values{"new"});
 }
 
-/// Only a stand-in has the write. All owners answer without it, long before the request times out.
+/// Only a fallback has the write. All owners answer without it, long before the request times out.
 void a_hint_has_it(World& world) {
   StoreCluster store(world, {.nodes = 4,
                              .partitions = 4,
@@ -83,10 +83,10 @@ void a_hint_has_it(World& world) {
                              .sloppy = true,
                              .request_timeout = 30s});
   CausalSessions sessions(store);
-  const NodeId stand_in = store.others("x").front();
+  const NodeId fallback = store.others("x").front();
   const Id session = sessions.open();
-  world.isolate(stand_in);
-  store.stored(sessions.put(session, stand_in, "x", "new"));
+  world.isolate(fallback);
+  store.stored(sessions.put(session, fallback, "x", "new"));
   const std::size_t read = sessions.get(session, store.owners("x").front(), "x");
   world.run_for(1s).heal();
   EXPECT_EQ(store.got(read).values, Values{"new"});
@@ -134,16 +134,16 @@ void rubbish(World& world) {
   store.stored(store.put(node, "x", "2", {}, Level::eventual, session));
   EXPECT_EQ(store.got(store.get(node, "x", Level::strong, session)).values, Values{"2"});
   world.isolate(store.nodes().front());  // one copy is not W copies
-  store.expect_in_vain(store.put(store.nodes().front(), "x", "3", {}, Level::causal));
+  store.expect_failure(store.put(store.nodes().front(), "x", "3", {}, Level::causal));
 }
 
-GRADED_TEST(Causal, ACopyThatHasItIsFound, 1,
+GRADED_TEST(Causal, ReadsFindAFreshCopy, 1,
             "a causal read succeeds if it reaches a copy that is new enough in time, and otherwise "
             "ends as Failed (3g.4)") {
-  for (const auto story :
+  for (const auto play :
        {a_slow_copy_has_it, a_copy_is_reached_later, no_copy_has_it, a_copy_learns_of_it,
         a_hint_has_it, copies_have_it_together, any_key, rubbish}) {
-    simulate({}, story);
+    simulate({}, play);
   }
 }
 

@@ -7,7 +7,7 @@
 #include "graders/stage3-partitioning/quorums/store_load.h"
 #include "graders/stage3-partitioning/repair/repairs.h"
 
-/// All levels during storms of faults (3g.1 to 3g.3).
+/// All levels during random faults (3g.1 to 3g.3).
 namespace octet::store::trial {
 namespace {
 
@@ -83,7 +83,7 @@ View::Keys equal_copies(const StoreCluster& store) {
   return all;
 }
 
-/// Messages are still lost here, so the only answer may come from a stand-in that has nothing. A
+/// Messages are still lost here, so the only answer may come from a fallback that has nothing. A
 /// read of one copy is therefore repeated.
 void expect_shown(StoreCluster& store, const std::function<std::size_t()>& read,
                   const Values& values, const std::string& where) {
@@ -138,21 +138,21 @@ const sim::WorldOptions stormy{.network = {.loss = 3_percent,
                                            .longest_delay = 2s},
                                .max_events = 1'000'000};
 
-/// If there are fewer members than nodes, slots move during the storm.
-void ask_in_a_storm(const Setup& setup) {
-  const sim::Storm storm{.nodes = nodes_of_size(setup.nodes),
-                         .end = 6s,
-                         .longest = 1500ms,
-                         .crashes = 4,
-                         .torn_handlers = 4,
-                         .pauses = 2,
-                         .cuts = 4,
-                         .partitions = 3,
-                         .drifts = 2,
-                         .jumps = 2,
-                         .slow_disks = 2};
+/// If there are fewer members than nodes, slots move during the faults.
+void ask_under_random_faults(const Setup& setup) {
+  const sim::Storm schedule{.nodes = nodes_of_size(setup.nodes),
+                            .end = 6s,
+                            .longest = 1500ms,
+                            .crashes = 4,
+                            .torn_handlers = 4,
+                            .pauses = 2,
+                            .cuts = 4,
+                            .partitions = 3,
+                            .drifts = 2,
+                            .jumps = 2,
+                            .slow_disks = 2};
   std::size_t done = 0;
-  simulate({.options = stormy, .storm = storm}, [&](World& world) {
+  simulate({.options = stormy, .storm = schedule}, [&](World& world) {
     StoreCluster store(world, setup);
     const StrongHistory history(store);
     CausalSessions sessions(store);
@@ -172,12 +172,13 @@ void ask_in_a_storm(const Setup& setup) {
   EXPECT_GT(done, 100U) << "too few requests succeeded for the test to mean anything (3e.6)";
 }
 
-GRADED_TEST(Levels, RandomFaults, 1,
-            "in storms strong requests stay linearizable and sessions causal, and afterwards all "
-            "copies become equal (3g.1 to 3g.3)") {
-  ask_in_a_storm({.nodes = 5, .partitions = 3, .reads = 1, .writes = 1, .sloppy = true});
-  ask_in_a_storm({.nodes = 7, .copies = 5, .reads = 1, .writes = 1, .sloppy = true});
-  ask_in_a_storm(
+GRADED_TEST(
+    Levels, RandomFaults, 1,
+    "under random faults strong requests stay linearizable and sessions causal, and afterwards all "
+    "copies become equal (3g.1 to 3g.3)") {
+  ask_under_random_faults({.nodes = 5, .partitions = 3, .reads = 1, .writes = 1, .sloppy = true});
+  ask_under_random_faults({.nodes = 7, .copies = 5, .reads = 1, .writes = 1, .sloppy = true});
+  ask_under_random_faults(
       {.nodes = 6, .members = 3, .partitions = 2, .reads = 1, .writes = 1, .sloppy = true});
 }
 

@@ -33,7 +33,7 @@ void expect_no_success(StoreCluster& store, NodeId node) {
 }
 
 /// Weaker levels need fewer copies, so they go on. A read may show something older, because a
-/// stand-in may answer it.
+/// fallback may answer it.
 void expect_weaker_levels(StoreCluster& store, NodeId node) {
   for (const Level level : {Level::eventual, Level::causal}) {
     const std::string key = level == Level::eventual ? "eventual" : "causal";
@@ -114,18 +114,18 @@ void a_majority_is_enough(World& world) {
 /// Each request reaches a bare majority of the owners, or one too few. Some are cut short: all
 /// owners but one get only their first message.
 void ask_any_majority(World& world) {
-  Islands store(world, any_setup(world, world.seed() % 2 == 0));
+  PartitionedStore store(world, any_setup(world, world.seed() % 2 == 0));
   const StrongHistory history(store);
   const std::size_t too_few = store.map().copies / 2;
   for (int round = 0; round < 40; ++round) {
     const std::string key = std::to_string(round / 20);
     const bool is_enough = store.below(8) > 0;
     const bool is_cut_short = is_enough && store.below(3) == 0;
-    const NodeId node = store.next_island(key, too_few + (is_enough ? 1 : 0));
+    const NodeId node = store.next_component(key, too_few + (is_enough ? 1 : 0));
     if (is_cut_short) let_pass(world, node, first_of(store.owners_here(key), too_few), 1);
     const std::size_t request = store.below(2) == 0 ? store.get(node, key, Level::strong)
                                                     : store.any_write(node, key, Level::strong);
-    if (!is_enough) store.expect_in_vain(request);
+    if (!is_enough) store.expect_failure(request);
     if (is_enough && !is_cut_short) store.expect_success(request);
     store.wait(request);
   }

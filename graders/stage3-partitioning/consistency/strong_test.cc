@@ -147,9 +147,9 @@ void values_are_equal(World& world) {
   go_on(copies);
 }
 
-/// A write reaches only `a`, and the node that wrote crashes. In its next life the node writes
-/// again, while `a` is away. Then `a` answers some reads first, and others last.
-void write_in_two_lives(World& world) {
+/// A write reaches only `a`, and the node that wrote crashes. In its next incarnation the node
+/// writes again, while `a` is away. Then `a` answers some reads first, and others last.
+void write_across_a_restart(World& world) {
   Copies copies(world);
   auto& [_, store, history, a, b, c, writer, reader] = copies;
   copies.write("old");
@@ -180,7 +180,7 @@ void messages_are_lost(World& world, bool writes, std::size_t messages) {
   go_on(copies);
 }
 
-GRADED_TEST(Strong, WhatIsShownStays, 1,
+GRADED_TEST(Strong, NoNewOldInversion, 1,
             "once a strong read has shown a write that was cut short, no later strong read shows "
             "an older value (3g.1)") {
   for (const bool deletes : {false, true}) {
@@ -198,7 +198,7 @@ GRADED_TEST(Strong, WhatIsShownStays, 1,
     for (const bool writes : {false, true}) simulate({}, messages_are_lost, writes, messages);
   }
   simulate({}, values_are_equal);
-  simulate({}, write_in_two_lives);
+  simulate({}, write_across_a_restart);
   for (Duration by = 0ms; by <= 40ms; by += 2ms) simulate({}, an_answer_is_late, by);
 }
 

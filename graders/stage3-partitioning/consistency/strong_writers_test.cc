@@ -161,7 +161,7 @@ void levels_in_turn(World& world) {
   }
 }
 
-GRADED_TEST(Strong, WritersMeet, 1,
+GRADED_TEST(Strong, WritesAreTotallyOrdered, 1,
             "all strong reads see the writes of several nodes in one order, and each strong write "
             "replaces all earlier values (3g.1)") {
   simulate({}, writers_in_turn);

@@ -2,7 +2,7 @@
 
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
 
-/// In causal mode no leader shows an effect without its cause (3d.4). leaders_watch.h checks that
+/// In causal mode no leader shows an effect without its cause (3d.4). leaders_checker.h checks that
 /// after every event. These tests bring messages into an order that provokes the mistake.
 namespace octet::multi_leader::trial {
 namespace {
@@ -13,7 +13,7 @@ void write(Group& group, NodeId at, const std::string& name, bool is_set) {
 }
 
 /// From now on this leader gets messages only from `these`.
-void hear_only(World& world, Group& group, NodeId id, const std::vector<NodeId>& these) {
+void receive_only(World& world, Group& group, NodeId id, const std::vector<NodeId>& these) {
   group.heal();
   world.drop([=](const Envelope& message) {
     return message.to == id && std::ranges::find(these, message.from) == these.end();
@@ -27,23 +27,23 @@ void follow_each_other(World& world, Group& group, int round, bool crash, Durati
   const NodeId last = group.leaders().back();
   const NodeId writer = group[group.size() - 2];
   const std::size_t causes = round % 2 == 0 ? 1 : group.size() - 1;
-  hear_only(world, group, last, {});
+  receive_only(world, group, last, {});
   for (std::size_t place = 0; place < causes; ++place) {
     const std::string name = "cause " + std::to_string(place) + " of " + std::to_string(round);
     write(group, group[place], name, (round >> (place + 1)) % 2 == 0);
     for (const NodeId id : group.leaders()) {
-      if (id != last) group.wait_until_alike(id, group[place]);
+      if (id != last) group.wait_until_converged(id, group[place]);
     }
   }
   world.run_for(20ms);  // messages to the last leader are lost
-  hear_only(world, group, last, {writer});
+  receive_only(world, group, last, {writer});
   write(group, writer, "effect of " + std::to_string(round), (round >> 2) % 2 == 0);
   world.run_for(15ms);
   if (crash) {
     world.crash(last).restart(last);
     world.run_for(15ms);
   }
-  if (alone > Duration()) hear_only(world, group, last, {});
+  if (alone > Duration()) receive_only(world, group, last, {});
   world.run_for(alone);
   group.heal();
   group.expect_agreement();
@@ -59,14 +59,14 @@ void have_two_causes(World& world, Group& group, int round) {
   world.partition({{one, writer}, {other, last}});
   write(group, one, "one cause of " + std::to_string(round), round % 2 == 0);
   write(group, other, "other cause of " + std::to_string(round), round % 3 == 0);
-  group.wait_until_alike(one, writer);
-  group.wait_until_alike(other, last);
+  group.wait_until_converged(one, writer);
+  group.wait_until_converged(other, last);
   group.heal();
   world.partition({{one, other, writer}});
-  group.wait_until_alike(writer, one);
-  group.wait_until_alike(writer, other);
+  group.wait_until_converged(writer, one);
+  group.wait_until_converged(writer, other);
   world.run_for(20ms);
-  hear_only(world, group, last, {writer});
+  receive_only(world, group, last, {writer});
   write(group, writer, "effect of " + std::to_string(round), round % 2 == 0);
   world.run_for(15ms);
   group.heal();
@@ -78,7 +78,7 @@ void have_two_causes(World& world, Group& group, int round) {
 void crash_with_both(World& world, Group& group, int round) {
   const NodeId writer = group[1];
   group.set(group[0], "early cause of " + std::to_string(round));
-  group.wait_until_alike(group[0], writer);
+  group.wait_until_converged(group[0], writer);
   group.add(writer, "early effect of " + std::to_string(round));
   world.run_for(std::chrono::microseconds(100 * round));
   world.isolate(writer).crash(writer).restart(writer);

@@ -28,7 +28,7 @@ View agreed_upon(World& world, const Topology& topology, std::size_t late) {
   return group.expect_agreement(5s);
 }
 
-GRADED_TEST(MultiLeader, TheOrderOfArrival, 1,
+GRADED_TEST(MultiLeader, ConcurrentWritesConverge, 1,
             "of concurrent writes to a key the same one wins at every leader, in whatever order "
             "they arrive (3d.1, 3d.3)") {
   for (const Topology& topology : {line(2), line(4), ring(4), star(5), mesh(4)}) {
@@ -54,7 +54,7 @@ GRADED_TEST(MultiLeader, TheOrderOfArrival, 1,
       const NodeId third = group[(turn + 2 - turn / 3) % 3];
       world.isolate(third);
       group.set(first, "x");
-      group.wait_until_alike(first, second);
+      group.wait_until_converged(first, second);
       group.set(second, "x");
       group.set(third, "x");
       group.heal();
@@ -89,7 +89,7 @@ void write_with_gaps(World& world) {
   for (int round = 0; round < 8; ++round) {
     world.isolate(group[2]);
     for (int i = 0; i < 5; ++i) group.set(group[0], "missing " + std::to_string(i));
-    group.wait_until_alike(group[0], group[1]);
+    group.wait_until_converged(group[0], group[1]);
     group.heal();
     group.set(group[1], "x");
     world.run_for(12ms);
@@ -99,7 +99,7 @@ void write_with_gaps(World& world) {
 }
 
 GRADED_TEST(
-    MultiLeader, WhoKnewTheOther, 1,
+    MultiLeader, CausallyLaterWriteWins, 1,
     "a write wins against every write that its leader had seen, whatever the clocks show (3d.3)") {
   for (const Topology& topology : {line(2), line(3), mesh(4)}) {
     simulate(once, [&](World& world) {

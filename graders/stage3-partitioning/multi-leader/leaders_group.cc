@@ -66,8 +66,8 @@ Group::Group(World& world, Topology topology, Config config)
     : world_(world),
       topology_(std::move(topology)),
       config_(std::move(config)),
-      watch_(world, add_leaders(world, topology_, config_), config_) {
-  only_links_there_are();
+      checker_(world, add_leaders(world, topology_, config_), config_) {
+  restrict_to_topology();
 }
 
 View Group::view(NodeId id) const {
@@ -77,38 +77,38 @@ View Group::view(NodeId id) const {
 }
 
 void Group::set(NodeId at, const std::string& key) {
-  if (is_there(at)) write(watch_.writes().set(key, at, watch_.shown(at)));
+  if (is_there(at)) write(checker_.writes().set(key, at, checker_.shown(at)));
 }
 
 void Group::set(NodeId at, const std::string& key, const std::string& value) {
-  if (is_there(at)) write(watch_.writes().set(key, value, at, watch_.shown(at)));
+  if (is_there(at)) write(checker_.writes().set(key, value, at, checker_.shown(at)));
 }
 
 void Group::add(NodeId at, const std::string& counter) {
-  if (is_there(at)) write(watch_.writes().add(counter, at, watch_.shown(at)));
+  if (is_there(at)) write(checker_.writes().add(counter, at, checker_.shown(at)));
 }
 
-void Group::write_unwatched(NodeId at, const Input& write) {
-  watch_.writes().ignore(std::visit([](const auto& content) { return content.key; }, write));
+void Group::write_unchecked(NodeId at, const Input& write) {
+  checker_.writes().ignore(std::visit([](const auto& content) { return content.key; }, write));
   world_.input(at, write);
 }
 
 bool Group::is_there(NodeId id) {
-  watch_.look_now();  // what a restarted leader shows counts as seen when it writes
+  checker_.check_now();  // what a restarted leader shows counts as seen when it writes
   return world_.is_up(id) && world_.failure().empty();
 }
 
 void Group::write(Writes::Number number) {
-  const NodeId at = watch_.writes().at(number);
-  world_.input(at, watch_.writes().input(number));
-  watch_.look_now();
-  if (!is_there(at) || watch_.shown(at)[number]) return;
+  const NodeId at = checker_.writes().at(number);
+  world_.input(at, checker_.writes().input(number));
+  checker_.check_now();
+  if (!is_there(at) || checker_.shown(at)[number]) return;
   fail(describe(
       "a write must take effect at once at its leader, but after {} leader {} shows {} (3d.1)",
-      watch_.writes().text_of(number), at, text_of(view(at))));
+      checker_.writes().text_of(number), at, text_of(view(at))));
 }
 
-void Group::wait_until_alike(NodeId one, NodeId other) {
+void Group::wait_until_converged(NodeId one, NodeId other) {
   if (world_.run_until([&] { return view(one) == view(other); }, bound())) return;
   fail(describe("leader {} and leader {} must show the same within {}, but {} (3d.1)", one, other,
                 erase::duration_text(bound()), difference(one, view(one), other, view(other))));
@@ -138,7 +138,7 @@ bool Group::agree() const {
 }
 
 Description Group::missing_at(NodeId id) const {
-  return watch_.writes().missing(watch_.certain(), watch_.writes().shown_in(view(id)).writes);
+  return checker_.writes().missing(checker_.certain(), checker_.writes().shown_in(view(id)).writes);
 }
 
 Description Group::disagreement() const {
@@ -156,10 +156,10 @@ Description Group::disagreement() const {
 
 void Group::heal() {
   world_.heal();
-  only_links_there_are();
+  restrict_to_topology();
 }
 
-void Group::only_links_there_are() {
+void Group::restrict_to_topology() {
   world_.drop(
       [this](const Envelope& message) { return !topology_.are_linked(message.from, message.to); });
   traffic_ = measure(world_);

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "graders/stage3-partitioning/multi-leader/leaders_checker.h"
 #include "graders/stage3-partitioning/multi-leader/leaders_topology.h"
-#include "graders/stage3-partitioning/multi-leader/leaders_watch.h"
 #include "graders/stage3-partitioning/scenarios.h"
 #include "runtime/description.h"
 #include "stage3-partitioning/api/solution.h"
@@ -17,7 +17,8 @@ namespace octet::multi_leader::trial {
 using namespace partitioning::trial;
 
 /// Leaders in a world, their clients, and the links between them. Their views are checked after
-/// every event (leaders_watch.h). If a test waits for something that never comes, the world fails.
+/// every event (leaders_checker.h). If a test waits for something that never comes, the world
+/// fails.
 class Group {
  public:
   Group(sim::World& world, Topology topology, Config config = {});
@@ -37,13 +38,13 @@ class Group {
   void add(NodeId at, const std::string& counter);
   /// Starts a write that may equal another write. A view cannot tell them apart, so the test must
   /// check their result.
-  void write_unwatched(NodeId at, const Input& write);
+  void write_unchecked(NodeId at, const Input& write);
 
   /// The time limit of 3d.1.
   Duration bound() const;
 
   /// Runs until these two leaders show the same.
-  void wait_until_alike(NodeId one, NodeId other);
+  void wait_until_converged(NodeId one, NodeId other);
 
   /// Runs until all leaders show the same and no write is missing, and checks that this lasts.
   /// Fails after the time limit of 3d.1, or after `within`. Returns what the leaders show.
@@ -67,7 +68,7 @@ class Group {
  private:
   bool is_there(NodeId id);
   void write(Writes::Number number);
-  void only_links_there_are();
+  void restrict_to_topology();
   sim::Filter on_links(sim::Filter filter) const;
   bool agree() const;
   Description missing_at(NodeId id) const;
@@ -76,7 +77,7 @@ class Group {
   sim::World& world_;
   Topology topology_;
   Config config_;
-  Watch watch_;
+  InvariantChecker checker_;
   std::shared_ptr<const Traffic> traffic_;
 };
 

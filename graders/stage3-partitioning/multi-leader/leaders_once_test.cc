@@ -11,8 +11,8 @@ namespace {
 void write_alike(World& world, Group& group, int rounds) {
   for (int round = 0; round < rounds; ++round) {
     for (const NodeId id : group.leaders()) {
-      group.write_unwatched(id, Add{"likes", 1});
-      group.write_unwatched(id, Add{"likes", 1});
+      group.write_unchecked(id, Add{"likes", 1});
+      group.write_unchecked(id, Add{"likes", 1});
       group.set(id, "x");
       world.run_for(3ms);
     }
@@ -27,7 +27,7 @@ void expect_likes(Group& group, std::int64_t likes) {
 }
 
 /// Checks how much the leaders send while nothing is new (3d.6).
-void expect_rest(World& world, const Group& group) {
+void expect_quiescence(World& world, const Group& group) {
   constexpr int intervals = 20;
   const Traffic before = group.traffic();
   world.run_for(intervals * group.config().sync_interval);
@@ -41,7 +41,7 @@ void expect_rest(World& world, const Group& group) {
       << "too many bytes in " << messages << " messages while nothing is new (3d.6)";
 }
 
-GRADED_TEST(MultiLeader, ManyWays, 1,
+GRADED_TEST(MultiLeader, DuplicatesCountOnce, 1,
             "an update counts once, however often it arrives, and leaders with nothing new send "
             "little (3d.2, 3d.6)") {
   for (const Topology& topology : {ring(3), ring(4), mesh(3), mesh(5)}) {
@@ -56,7 +56,7 @@ GRADED_TEST(MultiLeader, ManyWays, 1,
       expect_likes(group, likes);
       world.run_for(1s);  // the last duplicates have arrived
       expect_likes(group, likes);
-      expect_rest(world, group);
+      expect_quiescence(world, group);
     });
   }
   simulate(once, [](World& world) {
@@ -65,7 +65,7 @@ GRADED_TEST(MultiLeader, ManyWays, 1,
     group.expect_agreement();
     world.run_for(1s);
     group.heal();
-    expect_rest(world, group);
+    expect_quiescence(world, group);
   });
 }
 
@@ -85,7 +85,7 @@ void crash_while_writing(World& world, Group& group, NodeId id, std::size_t effe
 }
 
 /// The leader crashes when an update of another leader arrives, or soon after.
-void crash_while_hearing(World& world, Group& group, NodeId id, std::size_t effects) {
+void crash_while_receiving(World& world, Group& group, NodeId id, std::size_t effects) {
   const NodeId writer = id == group[0] ? group[1] : group[0];
   group.add(writer, "hits");
   world.run_until([&] { return group.view(id) == group.view(writer); }, 20ms);
@@ -122,7 +122,7 @@ void restart_alone(World& world, Group& group, std::int64_t likes = 0) {
 void restart_after_much(World& world) {
   Group group(world, line(2));
   for (int i = 0; i < 500; ++i) {
-    for (const NodeId id : group.leaders()) group.write_unwatched(id, Add{"likes", 1});
+    for (const NodeId id : group.leaders()) group.write_unchecked(id, Add{"likes", 1});
     if (i % 20 == 0) world.run_for(5ms);
   }
   for (int i = 0; i < 12; ++i)
@@ -149,9 +149,9 @@ void write_the_same_again(World& world, bool causal) {
       for (std::uint64_t left = random.below(4); left > 0; --left) {
         const std::string& value = values[random.below(values.size())];
         const std::int64_t amount = static_cast<std::int64_t>(random.below(3)) - 1;
-        if (left % 2 == 0) group.write_unwatched(id, Add{"likes", amount});
+        if (left % 2 == 0) group.write_unchecked(id, Add{"likes", amount});
         if (left % 2 == 0) likes += amount;
-        group.write_unwatched(id, Set{"same", value});
+        group.write_unchecked(id, Set{"same", value});
         if (left == 1) last_values.insert(value);
       }
     }
@@ -177,7 +177,7 @@ GRADED_TEST(MultiLeader, CrashesAnywhere, 1,
   }
   for (const bool causal : {false, true}) simulate(once, write_the_same_again, causal);
   grading::simulate_untraced({}, restart_after_much);
-  for (const auto crash : {crash_while_writing, crash_while_hearing}) {
+  for (const auto crash : {crash_while_writing, crash_while_receiving}) {
     for (const Topology& topology : {line(2), line(3), ring(4)}) {
       for (std::size_t effects = 0; effects < 6; ++effects) {
         simulate(once, [&](World& world) {

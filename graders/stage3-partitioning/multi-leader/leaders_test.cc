@@ -1,7 +1,7 @@
 // Part 3d: several leaders that take writes at once and converge later. Begin with this file, which
 // tries many topologies. Then writes conflict (leaders_conflicts_test.cc), updates arrive twice
 // (leaders_once_test.cc) and effects must not overtake their causes (leaders_causal_test.cc).
-// leaders_watch.h checks all leaders after every event.
+// leaders_checker.h checks all leaders after every event.
 
 #include "graders/stage3-partitioning/multi-leader/leaders_group.h"
 
@@ -74,7 +74,7 @@ void miss_each_other(World& world, Group& group) {
   world.run_for(2s);
   world.crash(first);
   group.heal();
-  group.wait_until_alike(group[1], last);
+  group.wait_until_converged(group[1], last);
 }
 
 /// Random messages are lost all the time.
@@ -140,19 +140,19 @@ void miss_much(World& world, bool is_silent) {
 }
 
 /// Two leaders answer each other 240 times, and the third one misses it all.
-void miss_a_dialogue(World& world) {
+void miss_a_causal_chain(World& world) {
   Group group(world, line(3), {.causal = true});
   world.isolate(group[2]);
   for (std::size_t i = 0; i < 240; ++i) {
     group.set(group[i % 2], "line " + std::to_string(i % 8));
-    group.wait_until_alike(group[0], group[1]);
+    group.wait_until_converged(group[0], group[1]);
   }
   group.heal();
   group.expect_agreement();
 }
 
 GRADED_TEST(
-    MultiLeader, WhatWasMissed, 1,
+    MultiLeader, IsolatedLeadersCatchUp, 1,
     "isolated leaders still take writes, and later every leader learns what it has missed (3d.1)") {
   for (const Topology& topology : {line(3), line(4), ring(5), mesh(4)}) {
     for (const Config& config : {Config{}, Config{.causal = true, .sync_interval = 30ms}}) {
@@ -171,7 +171,7 @@ GRADED_TEST(
   simulate({.options = lossy, .runs = 4}, write_with_losses);
   simulate(once, lose_the_first);
   simulate(once, lose_one_among_many);
-  simulate(once, miss_a_dialogue);
+  simulate(once, miss_a_causal_chain);
   for (const bool is_silent : {false, true}) {
     grading::simulate_untraced(limited, [=](World& world) { miss_much(world, is_silent); });
   }

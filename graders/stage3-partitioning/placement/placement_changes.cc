@@ -84,7 +84,7 @@ void expect_lists_to_stay(const Kind& kind) {
   });
 }
 
-void expect_collisions_to_hurt_nobody(const Kind& kind) {
+void expect_collisions_harmless(const Kind& kind) {
   with_every_hash([&](HashKind hash, Random& random) {
     const std::vector<std::string> keys = odd_keys(random);
     std::vector<Member> members = some_members(random, 5);

@@ -30,7 +30,7 @@ void expect_lists_to_stay(const Kind& kind);
 
 /// Members are removed one by one and added again. The lists always have all members that are there
 /// (3a.9).
-void expect_collisions_to_hurt_nobody(const Kind& kind);
+void expect_collisions_harmless(const Kind& kind);
 
 // Helpers.
 

@@ -84,7 +84,7 @@ GRADED_TEST(Jump, BucketsAreEven, 1,
   }
 }
 
-GRADED_TEST(Jump, OneBucketMoreTakesItsShare, 1,
+GRADED_TEST(Jump, MinimalMovement, 1,
             "a new bucket takes its share from all others, and no other hash moves (3a.8)") {
   Random random(seed(), "growth");
   for (int i = 0; i < 300; ++i) {

@@ -10,18 +10,18 @@
 namespace octet::grading::placing {
 namespace {
 
-std::string place(const Range& range) {
+std::string bounds(const Range& range) {
   return fmt::format("[{}, {}) of {}", shown(range.begin),
                      range.end ? shown(*range.end) : std::string("no end"), text(range.owner));
 }
 
-std::string places(const std::vector<Range>& ranges) {
+std::string all_bounds(const std::vector<Range>& ranges) {
   std::string all;
-  for (const Range& range : ranges) all += "\n  " + place(range);
+  for (const Range& range : ranges) all += "\n  " + bounds(range);
   return all;
 }
 
-bool is_same_place(const Range& left, const Range& right) {
+bool has_same_bounds(const Range& left, const Range& right) {
   return left.begin == right.begin && left.end == right.end && left.owner == right.owner;
 }
 
@@ -38,7 +38,7 @@ bool overlap(const Range& left, const Range& right) {
 std::vector<Range> without(const std::vector<Range>& others, std::vector<Range> ranges) {
   std::erase_if(ranges, [&](const Range& range) {
     return std::ranges::any_of(others,
-                               [&](const Range& other) { return is_same_place(range, other); });
+                               [&](const Range& other) { return has_same_bounds(range, other); });
   });
   return ranges;
 }
@@ -52,11 +52,11 @@ void expect_all_keys(const std::vector<Range>& ranges, const std::string& when) 
   if (has_all) return;
   fail(
       fmt::format("{} each key must be in exactly one range, in order (3a.7), but the ranges are{}",
-                  when, places(ranges)));
+                  when, all_bounds(ranges)));
 }
 
 std::string with_epoch(const Range& range) {
-  return fmt::format("{}, epoch {}", place(range), range.epoch);
+  return fmt::format("{}, epoch {}", bounds(range), range.epoch);
 }
 
 void expect_later_epochs(const std::vector<Range>& before, const std::vector<Range>& after,
@@ -64,7 +64,7 @@ void expect_later_epochs(const std::vector<Range>& before, const std::vector<Ran
   for (const Range& now : after) {
     for (const Range& then : before) {
       if (!overlap(now, then)) continue;
-      const bool has_changed = !is_same_place(now, then);
+      const bool has_changed = !has_same_bounds(now, then);
       if (has_changed ? now.epoch > then.epoch : now.epoch == then.epoch) continue;
       fail(fmt::format(
           "{}: {}\nbecomes {},\nwhich must have {} (3a.7)", what, with_epoch(then), with_epoch(now),
@@ -76,7 +76,7 @@ void expect_later_epochs(const std::vector<Range>& before, const std::vector<Ran
 }  // namespace
 
 /// A call, and what it must do.
-struct WatchedRanges::Change {
+struct CheckedRanges::Change {
   std::string call;
   std::string_view key;
   std::function<bool(std::string_view key)> make;
@@ -86,16 +86,16 @@ struct WatchedRanges::Change {
   std::function<bool(const std::vector<Range>& old, const std::vector<Range>& now)> holds;
 };
 
-WatchedRanges::WatchedRanges(NodeId first_owner, Epochs epochs)
+CheckedRanges::CheckedRanges(NodeId first_owner, Epochs epochs)
     : map_(placement::make_range_map(first_owner)), epochs_(epochs) {
   const std::vector<Range> first = ranges();
   const Range all_keys = {.begin = {}, .end = {}, .owner = first_owner};
-  if (first.size() == 1 && is_same_place(first[0], all_keys)) return;
+  if (first.size() == 1 && has_same_bounds(first[0], all_keys)) return;
   fail(fmt::format("at first {} must have all keys in one range (3a.7), but the ranges are{}",
-                   text(first_owner), places(first)));
+                   text(first_owner), all_bounds(first)));
 }
 
-void WatchedRanges::split(std::string_view at, NodeId upper_owner) {
+void CheckedRanges::split(std::string_view at, NodeId upper_owner) {
   make({.call = fmt::format("split({}, {})", shown(at), upper_owner.value),
         .key = at,
         .make = [&](std::string_view key) { return map_->split(key, upper_owner); },
@@ -109,7 +109,7 @@ void WatchedRanges::split(std::string_view at, NodeId upper_owner) {
             }});
 }
 
-void WatchedRanges::merge(std::string_view at) {
+void CheckedRanges::merge(std::string_view at) {
   make({.call = fmt::format("merge({})", shown(at)),
         .key = at,
         .make = [&](std::string_view key) { return map_->merge(key); },
@@ -122,7 +122,7 @@ void WatchedRanges::merge(std::string_view at) {
             }});
 }
 
-void WatchedRanges::move(std::string_view begin, NodeId to) {
+void CheckedRanges::move(std::string_view begin, NodeId to) {
   make({.call = fmt::format("move({}, {})", shown(begin), to.value),
         .key = begin,
         .make = [&](std::string_view key) { return map_->move(key, to); },
@@ -136,7 +136,7 @@ void WatchedRanges::move(std::string_view begin, NodeId to) {
 }
 
 /// The key is overwritten after the call, so a solution must copy what it keeps.
-void WatchedRanges::make(const Change& change) {
+void CheckedRanges::make(const Change& change) {
   const std::vector<Range> before = ranges();
   std::string key(change.key);
   const bool result = change.make(key);
@@ -155,20 +155,20 @@ void WatchedRanges::make(const Change& change) {
   fail(
       fmt::format("{} must {} (3a.11), but the ranges were{}\nand now they are{}", change.call,
                   change.is_possible ? change.rule + ", and change nothing else" : "change nothing",
-                  places(before), places(after)));
+                  all_bounds(before), all_bounds(after)));
 }
 
-bool WatchedRanges::has_begin(std::string_view key) const {
+bool CheckedRanges::has_begin(std::string_view key) const {
   return std::ranges::count(ranges(), key, &Range::begin) > 0;
 }
 
-void WatchedRanges::look_up(const std::vector<std::string>& keys) const {
+void CheckedRanges::look_up(const std::vector<std::string>& keys) const {
   const std::vector<Range> all = ranges();
   for (const std::string& key : keys) {
     const Range got = map_->range_of(key);
     if (is_in(key, got) && std::ranges::count(all, got) > 0) continue;
     fail(fmt::format("range_of({}) must be the range that has this key, but it is {} of{} (3a.7)",
-                     shown(key), with_epoch(got), places(all)));
+                     shown(key), with_epoch(got), all_bounds(all)));
   }
 }
 

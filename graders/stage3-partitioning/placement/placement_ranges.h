@@ -13,13 +13,13 @@ using placement::Range;
 
 /// A RangeMap whose ranges are compared before and after every call. They must cover all keys, and
 /// only the ranges that the call names may change. A wrong call ends the test.
-class WatchedRanges {
+class CheckedRanges {
  public:
   /// With `checked`, a changed range must have a later epoch than all ranges that were in its
   /// place, and all other ranges must keep their epochs.
   enum class Epochs { ignored, checked };
 
-  explicit WatchedRanges(NodeId first_owner, Epochs epochs = Epochs::ignored);
+  explicit CheckedRanges(NodeId first_owner, Epochs epochs = Epochs::ignored);
 
   void split(std::string_view at, NodeId upper_owner);
   void merge(std::string_view at);

@@ -15,9 +15,9 @@ const std::vector<std::string> words = {"",  "a",  "b",  "c",  "d", "da", "dz", 
                                         "m", "ma", "mm", "mz", "n", "t",  "u",  "zz", "\xff"};
 
 GRADED_TEST(
-    Ranges, EveryKeyIsInOne, 1,
+    Ranges, EveryKeyIsInOneRange, 1,
     "every key is in exactly one range, which includes its begin but not its end (3a.2, 3a.7)") {
-  WatchedRanges map(7);
+  CheckedRanges map(7);
   map.look_up(words);
   map.split("m", 3);
   map.look_up(words);
@@ -32,10 +32,10 @@ GRADED_TEST(
   map.look_up(words);
 }
 
-GRADED_TEST(Ranges, ChangesDoWhatTheySay, 1,
+GRADED_TEST(Ranges, SplitMergeAndMove, 1,
             "split, merge and move give ranges the right owners, or return false and change "
             "nothing (3a.11)") {
-  WatchedRanges map(7);
+  CheckedRanges map(7);
   tell("nothing to split, merge or move");
   map.split("", 9);
   map.merge("");
@@ -67,7 +67,7 @@ GRADED_TEST(Ranges, ChangesDoWhatTheySay, 1,
   map.look_up(words);
 }
 
-GRADED_TEST(Ranges, BytesDecide, 1,
+GRADED_TEST(Ranges, BytewiseOrder, 1,
             "keys are ordered by all their bytes, as numbers from 0 to 255 (3a.7)") {
   const std::vector<std::string> in_order = {"",
                                              "\0"s,
@@ -97,13 +97,13 @@ GRADED_TEST(Ranges, BytesDecide, 1,
                                              "\xff\0"s,
                                              "\xff\xff",
                                              std::string(300, '\xff')};
-  WatchedRanges upwards(1);
+  CheckedRanges upwards(1);
   for (std::uint32_t i = 1; i < in_order.size(); ++i) upwards.split(in_order[i], i + 1);
   upwards.look_up(in_order);
   for (std::size_t i = 2; i < in_order.size(); i += 2) upwards.merge(in_order[i]);
   upwards.look_up(in_order);
 
-  WatchedRanges each(1);
+  CheckedRanges each(1);
   for (std::uint32_t i = 1; i < in_order.size(); ++i) {
     each.split(in_order[i], 2);
     each.look_up(in_order);
@@ -115,7 +115,7 @@ GRADED_TEST(Ranges, BytesDecide, 1,
 GRADED_TEST(Ranges, EpochsRise, 1,
             "a changed range gets a later epoch than the ranges it was made of, and others keep "
             "theirs (3a.7)") {
-  WatchedRanges map(1, WatchedRanges::Epochs::checked);
+  CheckedRanges map(1, CheckedRanges::Epochs::checked);
   map.split("m", 2);
   map.split("d", 3);  // now the upper one of the two at "m" is older
   map.merge("m");
@@ -145,7 +145,7 @@ GRADED_TEST(Ranges, EpochsRise, 1,
 void change_at_random(Random& random) {
   std::vector<std::string> keys = odd_keys(random);
   for (const char* word : {"a", "aa", "ab", "b", "ba", "x"}) keys.emplace_back(word);
-  WatchedRanges map(1, WatchedRanges::Epochs::checked);
+  CheckedRanges map(1, CheckedRanges::Epochs::checked);
   for (std::uint32_t i = 0; i < 60; ++i) {
     const std::string& key = keys[random.below(keys.size())];
     const std::vector<Range> before = map.ranges();
@@ -170,12 +170,12 @@ GRADED_TEST(Ranges, RandomChangesFollowTheRules, 1,
             "3a.7, 3a.11)") {
   Random random(seed(), "changes");
   for (int run = 0; run < 20; ++run) {
-    std::vector<std::string> story;  // of this run alone
+    std::vector<std::string> test_log;  // of this run alone
     try {
-      const TellsInstead here([&](const std::string& line) { story.push_back(line); });
+      const TellsInstead here([&](const std::string& line) { test_log.push_back(line); });
       change_at_random(random);
     } catch (const Failed&) {
-      for (const std::string& line : story) tell(line);
+      for (const std::string& line : test_log) tell(line);
       throw;
     }
   }

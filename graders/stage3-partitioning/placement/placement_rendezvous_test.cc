@@ -7,7 +7,7 @@
 namespace octet::grading::placing {
 namespace {
 
-GRADED_TEST(Rendezvous, MembersAloneDecide, 1,
+GRADED_TEST(Rendezvous, DependsOnlyOnMembers, 1,
             "every key has one owner, which depends only on the members and the key (3a.1, 3a.2)") {
   expect_one_owner(rendezvous());
   expect_members_alone_to_decide(rendezvous());
@@ -21,7 +21,7 @@ GRADED_TEST(Rendezvous, SharesAreEven, 1, "ten nodes have nearly equal shares (3
 }
 
 GRADED_TEST(
-    Rendezvous, ChangesMoveWhatTheyMust, 1,
+    Rendezvous, MinimalMovement, 1,
     "a new node takes its share, a removed node leaves its keys, and no other key moves (3a.4)") {
   expect_no_other_moves(rendezvous());
   // B(4000, 1 / 11, 0.65 / 11) = 1e-12, B(4000, 1 / 11, 1.4 / 11) = 4e-13, twice.
@@ -46,9 +46,9 @@ GRADED_TEST(Rendezvous, SharesFollowWeights, 1,
   expect_shares_far_apart(rendezvous(), random);
 }
 
-GRADED_TEST(Rendezvous, EqualScoresHurtNobody, 1,
+GRADED_TEST(Rendezvous, TiedScores, 1,
             "nodes with equal scores all stay in the lists, whichever nodes come and go (3a.9)") {
-  expect_collisions_to_hurt_nobody(rendezvous());
+  expect_collisions_harmless(rendezvous());
 }
 
 }  // namespace

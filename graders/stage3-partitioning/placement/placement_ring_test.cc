@@ -28,12 +28,12 @@ GRADED_TEST(HashRing, EveryKeyHasOneOwner, 1,
   }
 }
 
-GRADED_TEST(HashRing, MembersAloneDecide, 1,
+GRADED_TEST(HashRing, DependsOnlyOnMembers, 1,
             "the same members give the same ring, whatever happened before (3a.1)") {
   expect_members_alone_to_decide(hash_ring(few));
 }
 
-GRADED_TEST(HashRing, ManyTokensMakeItEven, 1,
+GRADED_TEST(HashRing, VirtualNodesBalanceLoad, 1,
             "with 1,000 tokens each, ten nodes have nearly equal shares (3a.3)") {
   Random random(seed(), "tokens");
   // A node has less than 0.8 of its share of the ring with probability B(9999, 0.08, 0.1) =
@@ -44,7 +44,7 @@ GRADED_TEST(HashRing, ManyTokensMakeItEven, 1,
 }
 
 GRADED_TEST(
-    HashRing, ChangesMoveWhatTheyMust, 1,
+    HashRing, MinimalMovement, 1,
     "a new node takes its share, a removed node leaves its keys, and no other key moves (3a.4)") {
   expect_no_other_moves(hash_ring(few));
   // The part of the ring of one node of eleven is below 0.6 of its share with probability
@@ -67,18 +67,18 @@ GRADED_TEST(HashRing, SharesFollowWeights, 1,
             "shares are nearly proportional to weights, even after weights change (3a.6)") {
   Random random(seed(), "weights");
   const std::vector<NodeId> ids = some_ids(random, 4);
-  // The weights add up to 10, so the node with weight 1 is one of ManyTokensMakeItEven. All others
-  // have more arcs and more keys, and smaller probabilities.
+  // The weights add up to 10, so the node with weight 1 is one of VirtualNodesBalanceLoad. All
+  // others have more arcs and more keys, and smaller probabilities.
   expect_shares_to_follow(hash_ring(1'000), ids, {{1, 2, 3, 4}, {4, 3, 2, 1}}, random, 0.35);
   // The same numbers of tokens, or more, from large weights.
   expect_shares_to_follow(hash_ring(5), ids, {{200, 400, 400, 1'000}}, random, 0.35);
   expect_shares_far_apart(hash_ring(2'000), random);  // the lightest has 2,000 arcs of 128,000
 }
 
-GRADED_TEST(HashRing, CollisionsHurtNobody, 1,
+GRADED_TEST(HashRing, TokenCollisions, 1,
             "tokens at the same point keep their nodes, whichever nodes come and go (3a.9)") {
-  expect_collisions_to_hurt_nobody(hash_ring(few));
-  expect_collisions_to_hurt_nobody(hash_ring(1));
+  expect_collisions_harmless(hash_ring(few));
+  expect_collisions_harmless(hash_ring(1));
 }
 
 }  // namespace

@@ -50,14 +50,14 @@ GRADED_TEST(Quorums, StoredIsOnDisk, 1,
   for (std::size_t effects = 0; effects < 6; ++effects) {
     simulate({}, [=](World& world) {
       StoreCluster store(world, {.nodes = 4, .members = 3, .reads = 1, .writes = 3});
-      const NodeId torn = store.owners("k").back();
-      world.crash_after_effects(torn, effects);
+      const NodeId crash_point = store.owners("k").back();
+      world.crash_after_effects(crash_point, effects);
       const std::size_t put = store.put(store.others("k").front(), "k", "a");
-      world.at(world.now() + 200ms, [&world, torn] { world.restart(torn); });
+      world.at(world.now() + 200ms, [&world, crash_point] { world.restart(crash_point); });
       store.stored(put);
       lose_power(world, store.nodes());
-      world.partition({{torn}});
-      EXPECT_EQ(store.read(torn, "k").values, Values{"a"});
+      world.partition({{crash_point}});
+      EXPECT_EQ(store.read(crash_point, "k").values, Values{"a"});
     });
   }
 }
@@ -70,11 +70,11 @@ void write_and_read(StoreCluster& store, NodeId node, bool reaches_enough) {
     return;
   }
   const std::size_t put = store.put(node, "k", fmt::format("in vain {}", store.requests()));
-  for (const std::size_t request : {put, store.get(node, "k")}) store.expect_in_vain(request);
+  for (const std::size_t request : {put, store.get(node, "k")}) store.expect_failure(request);
 }
 
 GRADED_TEST(
-    Quorums, TheSameCopyAgain, 1,
+    Quorums, DuplicateRepliesCountOnce, 1,
     "duplicated answers of one copy count once, and two copies on one node count as one (3e.1)") {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3});
@@ -114,29 +114,29 @@ std::size_t holders(const StoreCluster& store, const std::vector<NodeId>& nodes,
 
 /// The only other node stands in for one owner, and then for the next. After each write it is
 /// isolated, and so it answers a read in place of any owner.
-void stand_in_for_each_owner(World& world, std::size_t first) {
+void fallback_for_each_owner(World& world, std::size_t first) {
   StoreCluster store(world, {.nodes = 4, .partitions = 4, .reads = 1, .writes = 3, .sloppy = true});
   const std::vector<NodeId> owners = store.owners("k");
-  const NodeId stand_in = store.others("k").front();
+  const NodeId fallback = store.others("k").front();
   for (const std::size_t away : {first, (first + 1) % 3}) {
     world.heal().isolate(owners[away]);
-    cut(world, {stand_in}, {owners[first]});  // so it keeps the first hint
+    cut(world, {fallback}, {owners[first]});  // so it keeps the first hint
     store.write(owners[(first + 2) % 3], "k", fmt::format("for copy {}", away));
-    world.isolate(stand_in);
-    const Values shown = store.read(stand_in, "k").values;
+    world.isolate(fallback);
+    const Values shown = store.read(fallback, "k").values;
     for (const std::size_t copy : {first, away}) {
       const std::string value = fmt::format("for copy {}", copy);
-      if (holders(store, {stand_in}, value) == 0 || std::ranges::count(shown, value) > 0) continue;
+      if (holders(store, {fallback}, value) == 0 || std::ranges::count(shown, value) > 0) continue;
       fail(
-          describe("a stand-in must show its hints to reads, whichever owner they are for, but "
+          describe("a fallback must show its hints to reads, whichever owner they are for, but "
                    "node {} hides {:?} (3e.7)",
-                   stand_in, value));
+                   fallback, value));
     }
   }
 }
 
-/// A node joins and gets a slot of another partition. From then on it is a stand-in.
-void stand_in_after_joining(World& world) {
+/// A node joins and gets a slot of another partition. From then on it is a fallback.
+void fallback_after_joining(World& world) {
   StoreCluster store(world,
                      {.nodes = 4, .members = 3, .partitions = 2, .writes = 3, .sloppy = true});
   const Slot other{(slots::number(slots_of(store.map(), "k").front()) + 3) % 6};
@@ -145,8 +145,8 @@ void stand_in_after_joining(World& world) {
   store.write(store.owners("k").front(), "k", "a");
 }
 
-/// No owner can be reached. Two stand-ins take writes alone, and answer reads together.
-void read_two_stand_ins(World& world) {
+/// No owner can be reached. Two fallbacks take writes alone, and answer reads together.
+void read_two_fallbacks(World& world) {
   StoreCluster store(world, {.nodes = 5, .partitions = 5, .writes = 1, .sloppy = true});
   const std::vector<NodeId> two = store.others("k");
   world.partition({});
@@ -158,10 +158,10 @@ void read_two_stand_ins(World& world) {
   world.partition({});
   store.remove(two[0], "k", both.context);
   world.heal().partition({two});
-  EXPECT_EQ(store.read(two[1], "k").values, Values()) << "a stand-in has the deletion (3e.7)";
+  EXPECT_EQ(store.read(two[1], "k").values, Values()) << "a fallback has the deletion (3e.7)";
 }
 
-/// The first messages of a coordinator are lost. Then it reaches one other owner, and no stand-in.
+/// The first messages of a coordinator are lost. Then it reaches one other owner, and no fallback.
 void return_to_an_owner(World& world, std::size_t other) {
   StoreCluster store(world, {.nodes = 6, .partitions = 6, .sloppy = true, .request_timeout = 10s});
   const std::vector<NodeId> owners = store.owners("k");
@@ -169,7 +169,7 @@ void return_to_an_owner(World& world, std::size_t other) {
   const std::size_t put = store.put(owners.front(), "k", "a");
   const std::size_t get = store.get(owners.front(), "k");
   world.run_for(350ms).heal().partition({{owners.front(), owners[other]}});
-  grading::tell("no stand-in can be reached, so the coordinator must ask the owners again (3e.7)");
+  grading::tell("no fallback can be reached, so the coordinator must ask the owners again (3e.7)");
   store.stored(put);
   store.got(get);
 }
@@ -180,12 +180,12 @@ struct SloppyCase {
   std::size_t others;  // how many other nodes can be reached
 };
 
-GRADED_TEST(Quorums, OthersStandIn, 1,
+GRADED_TEST(Quorums, SloppyQuorumsUseFallbacks, 1,
             "with sloppy quorums other nodes stand in for unreachable owners; each counts once, "
             "and keeps its hint on disk (3e.7)") {
-  for (const std::size_t first : {0U, 1U, 2U}) simulate({}, stand_in_for_each_owner, first);
-  simulate({}, stand_in_after_joining);
-  simulate({}, read_two_stand_ins);
+  for (const std::size_t first : {0U, 1U, 2U}) simulate({}, fallback_for_each_owner, first);
+  simulate({}, fallback_after_joining);
+  simulate({}, read_two_fallbacks);
   for (const std::size_t other : {1U, 2U}) simulate({}, return_to_an_owner, other);
   for (const SloppyCase& asks : {SloppyCase{2, 1, 1}, SloppyCase{2, 0, 2}, SloppyCase{2, 0, 1},
                                  SloppyCase{2, 1, 0}, SloppyCase{1, 0, 1}, SloppyCase{3, 1, 2},

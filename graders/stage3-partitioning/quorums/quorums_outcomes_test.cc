@@ -19,7 +19,7 @@ void do_not_wait_for_all(World& world) {
       const std::size_t get = store.get(node, "k", level);
       store.got(get);
       for (const std::size_t request : {put, get}) {
-        const Asked& asked = store.asked(request);
+        const ClientCall& asked = store.asked(request);
         EXPECT_LT(asked.ended_at - asked.at, store.config().request_timeout / 2)
             << "two copies are enough and answer at once, so the request must not wait for the "
                "third (3e.6)";
@@ -38,7 +38,7 @@ void do_not_repeat_too_often(World& world) {
     if (message.from == node) ++*messages;
     return true;
   });
-  store.expect_in_vain(store.put(node, "k", "a"));
+  store.expect_failure(store.put(node, "k", "a"));
   EXPECT_LE(*messages, 20U * 10U)
       << "messages for one write in 20 retry intervals, with three copies: too many (3e.6)";
 }
@@ -67,14 +67,14 @@ void ask_one_after_the_other(World& world) {
   world.run_for(550ms);
   const std::size_t get = store.get(node, "k");
   const std::size_t put = store.put(node, "k", "b");
-  store.expect_in_vain(first);
+  store.expect_failure(first);
   world.heal();
   store.wait(second);
   store.got(get);
   store.stored(put);
 }
 
-GRADED_TEST(Quorums, PatienceEnds, 1,
+GRADED_TEST(Quorums, RequestsTimeOut, 1,
             "a request without enough answers ends once, after request_timeout; a write that some "
             "copy may have ends as Unknown (3e.6)") {
   simulate({}, do_not_wait_for_all);
@@ -89,7 +89,7 @@ GRADED_TEST(Quorums, PatienceEnds, 1,
     const std::size_t put = store.put(node, "k", "a");
     const std::size_t get = store.get(node, "k");
     const std::size_t del = store.del(node, "k");
-    for (const std::size_t request : {put, get, del}) store.expect_in_vain(request);
+    for (const std::size_t request : {put, get, del}) store.expect_failure(request);
     world.heal().run_for(2 * store.settled());
     store.read(store.owners("k").front(), "k");
   });
@@ -99,7 +99,7 @@ GRADED_TEST(Quorums, PatienceEnds, 1,
     cut(world, {node}, store.owners("k"));
     const std::size_t put = store.put(node, "k", "a");
     const std::size_t get = store.get(node, "k");
-    for (const std::size_t request : {put, get}) store.expect_in_vain(request);
+    for (const std::size_t request : {put, get}) store.expect_failure(request);
     world.heal().run_for(2 * store.settled());
     store.write(node, "k", "b");
     store.read(node, "k");
@@ -109,11 +109,11 @@ GRADED_TEST(Quorums, PatienceEnds, 1,
   }
 }
 
-/// Sends requests to a node that then crashes; the copies' answers arrive in its next life, which
-/// begins at the same time by its wall clock. The lists say which requests of the former and of the
-/// next life are puts.
-void ask_in_two_lives(World& world, StoreCluster& store, const std::vector<bool>& former,
-                      const std::vector<bool>& next) {
+/// Sends requests to a node that then crashes; the copies' answers arrive in its next incarnation,
+/// which begins at the same time by its wall clock. The lists say which requests of the former and
+/// of the next incarnation are puts.
+void ask_across_a_restart(World& world, StoreCluster& store, const std::vector<bool>& former,
+                          const std::vector<bool>& next) {
   const NodeId node = store.others("k").front();
   const auto ask = [&](bool writes) {
     return writes ? store.put(node, "k", fmt::format("value {}", store.requests()))
@@ -134,12 +134,13 @@ void ask_in_two_lives(World& world, StoreCluster& store, const std::vector<bool>
   }
 }
 
-GRADED_TEST(Quorums, AnswersToAFormerLife, 1,
-            "after a crash, answers to requests of the node's former life count for none of its "
-            "new requests (3e.1)") {
+GRADED_TEST(
+    Quorums, RepliesToAnOldIncarnation, 1,
+    "after a crash, answers to requests of the node's former incarnation count for none of its "
+    "new requests (3e.1)") {
   simulate({.runs = 2}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .members = 3});
-    ask_in_two_lives(world, store, {true, true, false, false}, {true, false, true, false});
+    ask_across_a_restart(world, store, {true, true, false, false}, {true, false, true, false});
     world.heal();
     store.write(store.others("k").front(), "k", "last");
   });
@@ -176,7 +177,7 @@ GRADED_TEST(Quorums, TakesEffectOnce, 1,
     const NodeId late = store.owners("k").back();
     const NodeId node = store.others("k").front();
     world.delay(sent_to(late), 2500ms);
-    store.expect_in_vain(store.put(node, "k", "a"));
+    store.expect_failure(store.put(node, "k", "a"));
     world.heal();
     cut(world, {node}, {late});
     const std::string context = store.read(node, "k").context;

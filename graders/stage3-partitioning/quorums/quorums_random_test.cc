@@ -1,6 +1,6 @@
 #include "graders/stage3-partitioning/quorums/store_load.h"
 
-/// Requests during storms of faults.
+/// Requests during random faults.
 namespace octet::store::trial {
 namespace {
 
@@ -10,18 +10,18 @@ const sim::WorldOptions stormy{.network = {.loss = 3_percent,
                                            .longest_delay = 3s},
                                .max_events = 1'000'000};
 
-void ask_in_storms(const Setup& setup, std::uint64_t runs) {
-  const sim::Storm storm{.nodes = nodes_of_size(5),
-                         .begin = 500ms,
-                         .end = 6s,
-                         .longest = 1500ms,
-                         .crashes = 4,
-                         .torn_handlers = 4,
-                         .cuts = 4,
-                         .partitions = 3,
-                         .slow_disks = 2};
+void ask_under_random_faults(const Setup& setup, std::uint64_t runs) {
+  const sim::Storm schedule{.nodes = nodes_of_size(5),
+                            .begin = 500ms,
+                            .end = 6s,
+                            .longest = 1500ms,
+                            .crashes = 4,
+                            .torn_handlers = 4,
+                            .cuts = 4,
+                            .partitions = 3,
+                            .slow_disks = 2};
   std::size_t done = 0;
-  simulate({.options = stormy, .storm = storm, .runs = runs}, [&](World& world) {
+  simulate({.options = stormy, .storm = schedule, .runs = runs}, [&](World& world) {
     StoreCluster store(world, setup);
     keep_asking(store, 30ms, 6s);
     world.run_for(7s);
@@ -29,22 +29,22 @@ void ask_in_storms(const Setup& setup, std::uint64_t runs) {
     done += store.done();
     if (!setup.sloppy) expect_all_is_there(store);
   });
-  EXPECT_GT(done, runs * 40U)
-      << "too few requests succeeded in these storms for the test to mean anything (3e.6)";
+  EXPECT_GT(done, runs * 40U) << "too few requests succeeded under these random faults for the "
+                                 "test to mean anything (3e.6)";
 }
 
 /// Each request reaches as many nodes as it needs, or one too few.
-void ask_on_islands(World& world, bool sloppy) {
-  Islands store(world, any_setup(world, sloppy));
+void ask_under_partitions(World& world, bool sloppy) {
+  PartitionedStore store(world, any_setup(world, sloppy));
   for (int round = 0; round < 30; ++round) {
     const std::string& key = keys_of_load[store.below(2)];
     const bool reads = store.below(2) == 0;
     const std::size_t needed = reads ? store.config().reads : store.config().writes;
     const bool is_enough = store.below(4) > 0 || (sloppy && needed == 1);
-    const NodeId node = store.next_island(key, is_enough ? needed : needed - 1, sloppy);
+    const NodeId node = store.next_component(key, is_enough ? needed : needed - 1, sloppy);
     const std::size_t request = reads ? store.get(node, key) : store.any_write(node, key);
-    if (!is_enough) store.expect_in_vain(request);
-    // Otherwise a stand-in may have taken the place of an owner that can be reached.
+    if (!is_enough) store.expect_failure(request);
+    // Otherwise a fallback may have taken the place of an owner that can be reached.
     const std::size_t owners = store.owners_here(key).size();
     if (is_enough && (owners == 0 || owners == needed)) store.expect_success(request);
     store.wait(request);
@@ -54,16 +54,16 @@ void ask_on_islands(World& world, bool sloppy) {
 GRADED_TEST(Quorums, StrictRandomFaults, 1,
             "with strict quorums reads show what was Stored and not replaced, despite crashes and "
             "message loss (3e.1 to 3e.4)") {
-  simulate({.runs = 30}, ask_on_islands, false);
-  ask_in_storms({.nodes = 5, .partitions = 3, .copies = 3}, 4);
-  ask_in_storms({.nodes = 5, .copies = 5, .reads = 3, .writes = 3}, 2);
+  simulate({.runs = 30}, ask_under_partitions, false);
+  ask_under_random_faults({.nodes = 5, .partitions = 3, .copies = 3}, 4);
+  ask_under_random_faults({.nodes = 5, .copies = 5, .reads = 3, .writes = 3}, 2);
 }
 
 GRADED_TEST(Quorums, SloppyRandomFaults, 1,
             "with sloppy quorums reads show only written values, and no value beside one that "
             "replaced it (3e.2, 3e.4)") {
-  simulate({.runs = 30}, ask_on_islands, true);
-  ask_in_storms({.nodes = 5, .partitions = 3, .copies = 3, .sloppy = true}, 4);
+  simulate({.runs = 30}, ask_under_partitions, true);
+  ask_under_random_faults({.nodes = 5, .partitions = 3, .copies = 3, .sloppy = true}, 4);
 }
 
 }  // namespace

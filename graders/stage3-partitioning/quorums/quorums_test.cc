@@ -12,7 +12,7 @@
 namespace octet::store::trial {
 namespace {
 
-GRADED_TEST(Quorums, WhatIsWrittenIsRead, 1,
+GRADED_TEST(Quorums, ReadAfterWrite, 1,
             "any node reads what another node has stored, for any key and value, even with many "
             "requests in flight (3e.1)") {
   for (const std::size_t nodes : {1U, 2U, 3U, 5U, 7U}) {
@@ -70,9 +70,9 @@ void ask_with(World& world, StoreCluster& store, bool has_one, std::size_t copie
   const std::size_t put = store.put(node, key, "a");
   const std::size_t get = store.get(node, key);
   if (copies >= store.config().writes) store.stored(put);
-  if (copies < store.config().writes) store.expect_in_vain(put);
+  if (copies < store.config().writes) store.expect_failure(put);
   if (copies >= store.config().reads) store.got(get);
-  if (copies < store.config().reads) store.expect_in_vain(get);
+  if (copies < store.config().reads) store.expect_failure(get);
   world.heal();
   store.read(node, key);
 }
@@ -94,7 +94,7 @@ void read_late_and_early(World& world, bool stale_is_last) {
   EXPECT_EQ(store.read(node, "k").values, (Values{"b", "c"}));
 }
 
-GRADED_TEST(Quorums, AsManyCopiesAsAsked, 1,
+GRADED_TEST(Quorums, QuorumSizes, 1,
             "a strict write is Stored on W copies, and a read merges R copies; with fewer copies a "
             "request fails (3e.1, 3e.6)") {
   for (const Case& asks : {Case{3, 1, 1}, Case{3, 1, 3}, Case{3, 3, 1}, Case{3, 2, 2},

@@ -8,8 +8,8 @@ namespace octet::store::trial {
 namespace {
 
 /// Of five nodes, three have copies and the other two coordinate.
-struct Parties {
-  explicit Parties(const StoreCluster& store)
+struct Roles {
+  explicit Roles(const StoreCluster& store)
       : copies(store.owners("k")), writer(store.others("k")[0]), reader(store.others("k")[1]) {}
   std::vector<NodeId> copies;
   NodeId writer;
@@ -32,7 +32,7 @@ void expect_value(const Values& values, const std::string& value, const char* wh
 /// the second copy writes "c". Then both copies are read, and a last write replaces everything.
 void write_past(World& world, bool restarts) {
   StoreCluster store(world, {.nodes = 5, .members = 3, .writes = 1});
-  const Parties who(store);
+  const Roles who(store);
   only(world, {who.writer, who.copies[0]});
   store.write(who.writer, "k", "a");
   if (restarts) world.crash(who.writer).restart(who.writer);
@@ -57,10 +57,10 @@ void write_past(World& world, bool restarts) {
 }
 
 /// A node reads a key while its own write is still on the way to the copies. A write with the
-/// context of that read must not replace what the read has not shown; SiblingRules check that.
+/// context of that read must not replace what the read has not shown; SiblingChecker check that.
 void read_beside_a_write(World& world) {
   StoreCluster store(world, {.nodes = 5, .members = 3});
-  const Parties who(store);
+  const Roles who(store);
   world.delay(containing("SLOW"), 50ms);
   const std::size_t put = store.put(who.writer, "k", "SLOW");
   const std::string context = store.read(who.writer, "k").context;
@@ -69,7 +69,7 @@ void read_beside_a_write(World& world) {
   store.read(who.reader, "k");
 }
 
-GRADED_TEST(Siblings, WhatNobodyWasShown, 1,
+GRADED_TEST(Siblings, ContextsCoverOnlyValuesRead, 1,
             "a context covers only what its reader was shown, not earlier versions of the same "
             "node in other copies (3e.2, 3e.3)") {
   simulate({.runs = 2}, write_past, false);
@@ -77,7 +77,7 @@ GRADED_TEST(Siblings, WhatNobodyWasShown, 1,
   simulate({}, read_beside_a_write);
 }
 
-/// The node writes in two lives, and its wall clock shows the same time in both.
+/// The node writes in two incarnations, and its wall clock shows the same time in both.
 void write_at_the_same_time(World& world) {
   StoreCluster store(world, one_node);
   const NodeId node = store.nodes().front();
@@ -89,11 +89,11 @@ void write_at_the_same_time(World& world) {
   EXPECT_EQ(store.read(node, "k").values, (Values{"a", "b"}));
 }
 
-/// A value reaches only the first copy, and the node that wrote it crashes. In its next life the
-/// node writes again, while that copy is away. Either copy may answer the next reads first.
-void write_in_two_lives(World& world) {
+/// A value reaches only the first copy, and the node that wrote it crashes. In its next incarnation
+/// the node writes again, while that copy is away. Either copy may answer the next reads first.
+void write_across_a_restart(World& world) {
   StoreCluster store(world, {.nodes = 5, .members = 3});
-  const Parties who(store);
+  const Roles who(store);
   world.drop([&](const Envelope& sent) {
     return sent.to != who.copies[0] && sent.bytes.find("HALF") != std::string_view::npos;
   });
@@ -104,8 +104,9 @@ void write_in_two_lives(World& world) {
   for (const NodeId late : {who.copies[0], who.copies[1]}) {
     only(world, {who.reader, who.copies[0], who.copies[1]});
     world.delay(sent_by(late), 30ms);
-    expect_value(store.read(who.reader, "k").values, "b",
-                 "it was Stored, and is another version than that of the former life (3e.3)");
+    expect_value(
+        store.read(who.reader, "k").values, "b",
+        "it was Stored, and is another version than that of the former incarnation (3e.3)");
   }
 }
 
@@ -120,34 +121,35 @@ void write_many_keys_between(World& world) {
   EXPECT_EQ(store.read(node, "k").values, (Values{"a", "b"}));
 }
 
-/// Nodes write 70 siblings in as many lives. A large value replaces them all, and nodes restart.
-void write_in_many_lives(World& world) {
+/// Nodes write 70 siblings in as many incarnations. A large value replaces them all, and nodes
+/// restart.
+void write_across_restarts(World& world) {
   StoreCluster store(world, {.nodes = 4});
-  for (std::size_t life = 0; life < 70; ++life) {
-    store.write(store.nodes()[life % 4], "k", fmt::format("value {}", life));
-    lose_power(world, {store.nodes()[life % 4]});
+  for (std::size_t incarnation = 0; incarnation < 70; ++incarnation) {
+    store.write(store.nodes()[incarnation % 4], "k", fmt::format("value {}", incarnation));
+    lose_power(world, {store.nodes()[incarnation % 4]});
   }
   store.replace(store.nodes().back(), "k", std::string(1'500'000, 'v'));
   lose_power(world, store.nodes());
   EXPECT_EQ(store.read(store.nodes().front(), "k").values.size(), 1U);
 }
 
-GRADED_TEST(Siblings, ANodeThatStartsAgain, 1,
+GRADED_TEST(Siblings, FreshVersionsAfterARestart, 1,
             "after a restart, a node's new versions are never taken for versions of its former "
-            "lives (3e.3)") {
+            "incarnations (3e.3)") {
   simulate({}, write_at_the_same_time);
-  simulate({}, write_in_two_lives);
+  simulate({}, write_across_a_restart);
   grading::simulate_untraced({.max_events = 1'000'000}, write_many_keys_between);
-  grading::simulate_untraced(limited, write_in_many_lives);
+  grading::simulate_untraced(limited, write_across_restarts);
 
   for (const std::size_t nodes : {1U, 5U}) {
     simulate({}, [=](World& world) {
       StoreCluster store(world, nodes == 1 ? one_node : Setup{.nodes = 5, .members = 3});
       Values written;
       for (const NodeId node : {store.nodes().back(), store.nodes().front()}) {
-        for (int life = 0; life < 3; ++life) {
+        for (int incarnation = 0; incarnation < 3; ++incarnation) {
           // Some copies may get this one.
-          world.crash_after_effects(node, 2 + static_cast<std::size_t>(life));
+          world.crash_after_effects(node, 2 + static_cast<std::size_t>(incarnation));
           store.put(node, "k", fmt::format("half {}", store.requests()));
           world.run_for(20ms).restart(node);
           written.push_back(fmt::format("value {}", written.size()));
@@ -194,7 +196,7 @@ GRADED_TEST(Siblings, Deletions, 1,
   });
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 5, .members = 3});
-    const Parties who(store);
+    const Roles who(store);
     store.write(who.writer, "k", "a");
     world.run_for(50ms);
     const Got shown = store.read(who.writer, "k");
@@ -213,12 +215,12 @@ GRADED_TEST(Siblings, Deletions, 1,
   });
   simulate({}, [](World& world) {  // only the first copy gets the deletion
     StoreCluster store(world, {.nodes = 5, .members = 3});
-    const Parties who(store);
+    const Roles who(store);
     store.write(who.writer, "k", "a");
     world.run_for(50ms);
     const Got shown = store.read(who.writer, "k");
     only(world, {who.writer, who.copies[0]});
-    store.expect_in_vain(store.del(who.writer, "k", shown.context));
+    store.expect_failure(store.del(who.writer, "k", shown.context));
     only(world, {who.reader, who.copies[0], who.copies[1]});
     const Got seen = store.read(who.reader, "k");
     EXPECT_TRUE(seen.values.empty() || seen.values == Values{"a"})

@@ -16,7 +16,7 @@ void write_two(StoreCluster& store, NodeId one, NodeId other, bool together, con
   store.stored(second);
 }
 
-GRADED_TEST(Siblings, BothAreKept, 1,
+GRADED_TEST(Siblings, ConcurrentWritesAreKept, 1,
             "two writes with the same context, or with none, are both kept, even with equal values "
             "(3e.2, 3e.3)") {
   for (const bool together : {true, false}) {
@@ -81,7 +81,7 @@ void write_one_after_the_other(World& world) {
   EXPECT_GT(store.done(), 20U) << "too few requests succeeded for the test to mean anything (3e.6)";
 }
 
-GRADED_TEST(Siblings, OneAfterWhoHasSeenAll, 1,
+GRADED_TEST(Siblings, AWriteResolvesSiblings, 1,
             "a write with a read's context replaces all values of that read, so a lone client "
             "never leaves siblings (3e.4, 3e.5)") {
   simulate({.runs = 2}, [](World& world) {
@@ -106,7 +106,7 @@ GRADED_TEST(Siblings, OneAfterWhoHasSeenAll, 1,
            write_one_after_the_other);
 }
 
-GRADED_TEST(Siblings, NoContextAtAll, 1,
+GRADED_TEST(Siblings, InvalidContextsFail, 1,
             "a write whose context is not a valid one ends as Failed and changes nothing (3e.2)") {
   simulate({}, [](World& world) {
     StoreCluster store(world, {.nodes = 4, .members = 3});

@@ -23,7 +23,7 @@ void wait_until_empty(const StoreCluster& store, const std::vector<NodeId>& node
 }
 
 /// The new owners do not have the slots yet, and the old owners are down.
-void ask_who_has_nothing(World& world) {
+void ask_empty_owner(World& world) {
   StoreCluster store(world, {.nodes = 7, .members = 3, .reads = 1, .writes = 1});
   const std::vector<NodeId> others = store.others("k");
   store.write(others.back(), "k", "a");
@@ -33,8 +33,8 @@ void ask_who_has_nothing(World& world) {
   world.run_for(50ms);
   const std::size_t put = store.put(others.back(), "k", "b");
   const std::size_t get = store.get(others.back(), "k");
-  store.expect_in_vain(put);
-  store.expect_in_vain(get);
+  store.expect_failure(put);
+  store.expect_failure(get);
   for (const NodeId owner : store.owners("k")) world.restart(owner);
   store.announce(map, store.owners("k"));
   wait_until_empty(store, store.owners("k"));
@@ -65,7 +65,7 @@ struct Promised {
 
 /// The new owner takes a write. If the old owner still answered reads, it and a copy that has
 /// missed the write would make a quorum.
-void ask_who_has_promised(World& world) {
+void ask_old_owner(World& world) {
   Promised moved(world, true);
   auto& [_, store, owners, heir, writer, reader] = moved;
   const std::string context = store.read(writer, "k").context;
@@ -75,10 +75,10 @@ void ask_who_has_promised(World& world) {
 }
 
 /// The old owner is asked to store a write. If it did, it and one other copy would make a quorum.
-void write_to_who_has_promised(World& world) {
+void write_to_old_owner(World& world) {
   Promised moved(world, false);
   world.isolate(moved.heir);
-  moved.store.expect_in_vain(moved.store.put(moved.writer, "k", "in vain"));
+  moved.store.expect_failure(moved.store.put(moved.writer, "k", "in vain"));
 }
 
 /// The old and the new owner of one slot both answer a write. They count as one copy.
@@ -93,7 +93,7 @@ void ask_both_owners(World& world) {
   world.run_for(store.config().retry_interval / 2);
   const SlotMap map = changed(store.map(), {{slots_of(store.map(), "k").at(0), heir}});
   store.announce(map, {owners[0], heir, writer});
-  store.expect_in_vain(put);
+  store.expect_failure(put);
 }
 
 /// A copy that knows of a deletion moves, and is then read beside one that does not know of it.
@@ -123,7 +123,7 @@ void tell_only_the_old_owner(World& world) {
       << "the new owner must learn of the new map, but it gives the slot back (3e.8)";
 }
 
-GRADED_TEST(SlotsMove, WithWhatIsInThem, 1,
+GRADED_TEST(SlotsMove, ValuesStayReadable, 1,
             "Stored values stay readable while their slots move, even through a node with an old "
             "map (3e.3, 3e.8)") {
   simulate({}, [](World& world) {
@@ -154,10 +154,10 @@ GRADED_TEST(SlotsMove, WithWhatIsInThem, 1,
       }
     }
   });
-  simulate({}, ask_who_has_nothing);
-  simulate({}, ask_who_has_promised);
+  simulate({}, ask_empty_owner);
+  simulate({}, ask_old_owner);
   simulate({}, ask_both_owners);
-  simulate({}, write_to_who_has_promised);
+  simulate({}, write_to_old_owner);
   simulate({}, move_a_deletion);
   simulate({}, tell_only_the_old_owner);
 }
@@ -165,18 +165,18 @@ GRADED_TEST(SlotsMove, WithWhatIsInThem, 1,
 GRADED_TEST(SlotsMove, RandomFaults, 1,
             "reads show what was Stored and not replaced while nodes join, leave and crash; nodes "
             "that left hold nothing (3e.3, 3e.8)") {
-  const sim::Storm storm{.nodes = {21, 4, 37, 9, 2, 58},
-                         .begin = 500ms,
-                         .end = 8s,
-                         .longest = 1s,
-                         .crashes = 4,
-                         .torn_handlers = 3,
-                         .cuts = 3,
-                         .partitions = 2};
+  const sim::Storm schedule{.nodes = {21, 4, 37, 9, 2, 58},
+                            .begin = 500ms,
+                            .end = 8s,
+                            .longest = 1s,
+                            .crashes = 4,
+                            .torn_handlers = 3,
+                            .cuts = 3,
+                            .partitions = 2};
   std::size_t done = 0;
   const sim::WorldOptions lossy{.network = {.loss = 2_percent, .duplication = 2_percent},
                                 .max_events = 1'000'000};
-  simulate({.options = lossy, .storm = storm, .runs = 3}, [&](World& world) {
+  simulate({.options = lossy, .storm = schedule, .runs = 3}, [&](World& world) {
     StoreCluster store(world, {.nodes = 6, .members = 3, .partitions = 3});
     const SlotMap last = keep_changing_maps(store, 2s, 8s);
     keep_asking(store, 25ms, 8s);

@@ -23,7 +23,7 @@ trace::Outcome outcome_of(const Output& output) {
   return std::holds_alternative<Unknown>(output) ? trace::Outcome::unknown : trace::Outcome::ok;
 }
 
-[[noreturn]] void fail_by_its_end(const Asked& asked, const char* why) {
+[[noreturn]] void fail_by_its_end(const ClientCall& asked, const char* why) {
   fail(describe("{} at node {} {}, but it ended as {} (3e.1)", text_of(asked.what), asked.node, why,
                 erase::shown(*asked.end).name));
 }
@@ -80,14 +80,14 @@ StoreCluster::StoreCluster(World& world, const Setup& setup)
       asked_(world),
       rules_(!setup.sloppy && setup.reads + setup.writes > setup.copies) {
   check_each_end("a read shows what was written", [this](std::size_t request) {
-    const Asked& asked = asked_[request];
+    const ClientCall& asked = asked_[request];
     const Description wrong = rules_.end(request, *asked.end);
     if (wrong.empty()) return wrong;
     return describe("node {} answered {}: {}", asked.node, text_of(asked.what), wrong);
   });
   for (const NodeId id : nodes_) {
     world.add(id, [config = config_] { return make_store_node(config); });
-    world.listen<Output>(id, [this, id](const Output& told) { hear(id, told); });
+    world.listen<Output>(id, [this, id](const Output& told) { on_output(id, told); });
   }
 }
 
@@ -130,7 +130,7 @@ std::size_t StoreCluster::ask(NodeId node, const Input& input) {
   return request;
 }
 
-void StoreCluster::hear(NodeId node, const Output& output) {
+void StoreCluster::on_output(NodeId node, const Output& output) {
   const auto request = asked_.end(node, number_of(output), output);
   if (!request) {
     world_.fail(
@@ -176,7 +176,7 @@ Stored StoreCluster::stored(std::size_t request) {
   return *stored;
 }
 
-void StoreCluster::expect_in_vain(std::size_t request) {
+void StoreCluster::expect_failure(std::size_t request) {
   if (!is_success(wait(request))) return;
   fail_by_its_end(asked(request), "reaches too few copies and must not succeed");
 }

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "graders/dsl/calls.h"
-#include "graders/stage3-partitioning/quorums/sibling_rules.h"
+#include "graders/stage3-partitioning/quorums/sibling_checker.h"
 #include "graders/stage3-partitioning/scenarios.h"
 #include "stage3-partitioning/api/solution.h"
 
@@ -17,7 +17,7 @@ using namespace partitioning::trial;
 
 /// Requests, as applications see them.
 using Calls = grading::Calls<sim::World, Input, Output>;
-using Asked = Calls::Call;
+using ClientCall = Calls::Call;
 
 using Values = std::vector<std::string>;
 
@@ -52,7 +52,7 @@ bool is_success(const Output& output);
 
 /// The nodes of one store in a world, and the applications that use them. Each application talks to
 /// one node. When that node crashes, its open requests never end, and the next application numbers
-/// its requests from 1 again. Every answer is checked against SiblingRules.
+/// its requests from 1 again. Every answer is checked against SiblingChecker.
 class StoreCluster {
  public:
   StoreCluster(World& world, const Setup& setup);
@@ -62,10 +62,10 @@ class StoreCluster {
   World& world() const { return world_; }
   const std::vector<NodeId>& nodes() const { return nodes_; }
   const Config& config() const { return config_; }
-  const SlotMap& map() const { return config_.founding; }
+  const SlotMap& map() const { return config_.initial_map; }
   View view(NodeId node) const { return world_.view<View>(node); }
 
-  /// The nodes that have a copy of the key by the founding map, and those that have none.
+  /// The nodes that have a copy of the key by the initial map, and those that have none.
   std::vector<NodeId> owners(const std::string& key) const { return owners_of(map(), key); }
   std::vector<NodeId> others(const std::string& key) const { return without(nodes_, owners(key)); }
 
@@ -87,7 +87,7 @@ class StoreCluster {
   std::size_t del(NodeId node, const std::string& key, const std::string& context = {},
                   Level level = Level::eventual, const std::string& session = {});
 
-  const Asked& asked(std::size_t request) const { return asked_[request]; }
+  const ClientCall& asked(std::size_t request) const { return asked_[request]; }
   std::size_t requests() const { return asked_.size(); }
 
   /// Runs until the request has ended. The world fails when it does not end in time.
@@ -115,7 +115,7 @@ class StoreCluster {
   void replace(NodeId node, const std::string& key, const std::optional<std::string>& value);
 
   /// Like wait(), and the world fails if the request succeeds, since it cannot reach enough copies.
-  void expect_in_vain(std::size_t request);
+  void expect_failure(std::size_t request);
 
   /// Runs until all open requests have ended. The world fails when one does not end in time.
   void wait_for_all();
@@ -125,17 +125,17 @@ class StoreCluster {
 
   /// How many requests have succeeded.
   std::size_t done() const { return done_; }
-  const SiblingRules& rules() const { return rules_; }
+  const SiblingChecker& rules() const { return rules_; }
 
  private:
   std::size_t ask(NodeId node, const Input& input);
-  void hear(NodeId node, const Output& output);
+  void on_output(NodeId node, const Output& output);
 
   sim::World& world_;
   Config config_;
   std::vector<NodeId> nodes_;
   Calls asked_;
-  SiblingRules rules_;
+  SiblingChecker rules_;
   std::vector<std::pair<std::string, std::function<Description(std::size_t)>>> checks_;
   std::size_t done_ = 0;
 };

@@ -135,7 +135,7 @@ Setup any_setup(const World& world, bool sloppy) {
           .repair_interval = 1h};
 }
 
-Islands::Islands(World& world, const Setup& setup)
+PartitionedStore::PartitionedStore(World& world, const Setup& setup)
     : StoreCluster(world, setup), random_(world.seed(), "islands"), latest_(map()) {
   check_each_end("", [this](std::size_t request) {
     if (const auto* got = std::get_if<Got>(&*asked(request).end)) {
@@ -145,7 +145,7 @@ Islands::Islands(World& world, const Setup& setup)
   });
 }
 
-NodeId Islands::next_island(const std::string& key, std::size_t copies, bool sloppy) {
+NodeId PartitionedStore::next_component(const std::string& key, std::size_t copies, bool sloppy) {
   world().run_for(50ms).heal();
   std::vector<NodeId> shuffled = nodes();
   grading::shuffle(shuffled, random_);
@@ -156,19 +156,19 @@ NodeId Islands::next_island(const std::string& key, std::size_t copies, bool slo
   }
   if (below(4) == 0) lose_power(world(), {shuffled[below(shuffled.size())]});
   const std::vector<NodeId> counted = sloppy ? latest_.owners : owners_of(latest_, key);
-  island_ = without(shuffled, counted);
-  shuffled = without(shuffled, island_);
-  if (sloppy) island_.clear();
-  for (const NodeId node : first_of(shuffled, copies)) island_.push_back(node);
-  world().partition({island_});
-  return island_[below(island_.size())];
+  component_ = without(shuffled, counted);
+  shuffled = without(shuffled, component_);
+  if (sloppy) component_.clear();
+  for (const NodeId node : first_of(shuffled, copies)) component_.push_back(node);
+  world().partition({component_});
+  return component_[below(component_.size())];
 }
 
-std::vector<NodeId> Islands::owners_here(const std::string& key) const {
-  return without(owners_of(latest_, key), without(nodes(), island_));
+std::vector<NodeId> PartitionedStore::owners_here(const std::string& key) const {
+  return without(owners_of(latest_, key), without(nodes(), component_));
 }
 
-std::size_t Islands::any_write(NodeId node, const std::string& key, Level level) {
+std::size_t PartitionedStore::any_write(NodeId node, const std::string& key, Level level) {
   const Values& known = contexts_[key];
   const std::size_t age = below(contexts + 1);
   const std::string context =
@@ -177,7 +177,7 @@ std::size_t Islands::any_write(NodeId node, const std::string& key, Level level)
   return put(node, key, fmt::format("value {}", requests()), context, level);
 }
 
-void Islands::expect_success(std::size_t request) {
+void PartitionedStore::expect_success(std::size_t request) {
   if (std::holds_alternative<Get>(asked(request).what)) return (void)got(request);
   stored(request);
 }

@@ -33,19 +33,19 @@ void answer_late(World& world, Level level, bool moved);
 /// Random numbers of nodes and copies, and random R and W. Copies are compared once an hour.
 Setup any_setup(const World& world, bool sloppy);
 
-/// A store with one request at a time. Each runs on an *island*: random nodes that reach only each
-/// other. Between requests, nodes restart and slots move.
-class Islands : public StoreCluster {
+/// A store with one request at a time. Each runs on one *component* of a partitioned network:
+/// random nodes that reach only each other. Between requests, nodes restart and slots move.
+class PartitionedStore : public StoreCluster {
  public:
-  Islands(World& world, const Setup& setup);
+  PartitionedStore(World& world, const Setup& setup);
 
   std::uint64_t below(std::uint64_t limit) { return random_.below(limit); }
 
-  /// Makes the next island, and returns one of its nodes. It has `copies` owners of the key, and
+  /// Makes the next component, and returns one of its nodes. It has `copies` owners of the key, and
   /// all nodes without a copy. If `sloppy`, it has only `copies` nodes of the map, at least one.
-  NodeId next_island(const std::string& key, std::size_t copies, bool sloppy = false);
+  NodeId next_component(const std::string& key, std::size_t copies, bool sloppy = false);
 
-  /// The owners of the key that are on the island.
+  /// The owners of the key that are in the component.
   std::vector<NodeId> owners_here(const std::string& key) const;
 
   /// A Put of a new value, or a Delete. It has the context of an earlier read, or none.
@@ -57,7 +57,7 @@ class Islands : public StoreCluster {
  private:
   grading::Random random_;
   SlotMap latest_;
-  std::vector<NodeId> island_;
+  std::vector<NodeId> component_;
   std::map<std::string, Values> contexts_;  // by key
 };
 

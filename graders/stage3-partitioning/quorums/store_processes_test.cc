@@ -71,7 +71,7 @@ void inject_fault(StoreWorkload& store, std::size_t round, grading::Random& rand
   store.processes().run_for(300ms);
 }
 
-GRADED_TEST(StoreProcesses, KilledStoppedAndMoved, 2,
+GRADED_TEST(StoreProcesses, KillsPausesAndMoves, 2,
             "six processes over TCP keep what they acknowledged through kill -9, pauses, "
             "partitions and slot moves (3e.1 to 3e.3, 3e.8)") {
   grading::Random random(grading::seed(), "processes");

@@ -18,7 +18,7 @@ StoreWorkload::StoreWorkload(std::size_t nodes, grading::Random random)
                          .request_timeout = 250ms,
                          .retry_interval = 60ms,
                          .repair_interval = 400ms})),
-      map_(config_.founding),
+      map_(config_.initial_map),
       random_(random) {}
 
 void StoreWorkload::on_start(NodeId id) {

@@ -10,7 +10,7 @@ namespace octet::store::trial {
 
 /// A store of real processes with strict quorums, and applications in the test that keep all nodes
 /// busy. Each application reads a key, and often writes it with the context of that read, or
-/// sometimes with none. They share a few keys. Every answer is checked against SiblingRules.
+/// sometimes with none. They share a few keys. Every answer is checked against SiblingChecker.
 class StoreWorkload : public grading::Workload<Input, Output> {
  public:
   StoreWorkload(std::size_t nodes, grading::Random random);
@@ -45,7 +45,7 @@ class StoreWorkload : public grading::Workload<Input, Output> {
   SlotMap map_;
   bool is_draining_ = false;  // applications start nothing new
   grading::Random random_;
-  SiblingRules rules_{true};
+  SiblingChecker rules_{true};
 };
 
 }  // namespace octet::store::trial

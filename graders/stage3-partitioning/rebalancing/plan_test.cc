@@ -91,7 +91,7 @@ void plan_from_any_map(Random& random) {
       << "only the epoch may change if the members stay the same (3b.6)";
 }
 
-GRADED_TEST(Plan, EverybodyHasAnEqualShare, 1,
+GRADED_TEST(Plan, SharesAreEqual, 1,
             "plan() gives all members equal shares, and the copies of a partition to different "
             "members (3b.6)") {
   Random random(grading::seed(), "members");

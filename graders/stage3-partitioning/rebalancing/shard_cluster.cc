@@ -9,7 +9,7 @@
 namespace octet::rebalancing::trial {
 namespace {
 
-/// A client retries after `soon` when it gets NotHere, and after `later` when it gets no answer.
+/// A client retries after `soon` when it gets NotOwner, and after `later` when it gets no answer.
 constexpr Duration soon = 20ms;
 constexpr Duration later = 200ms;
 
@@ -24,19 +24,19 @@ RequestId id_of(const Output& output) {
 }  // namespace
 
 ShardCluster::ShardCluster(World& world, const std::vector<NodeId>& servers,
-                           const SlotMap& founding, Duration retry)
-    : world_(world), servers_(servers), founding_(founding), retry_(retry) {
-  const Config config{.founding = founding, .retry_interval = retry};
+                           const SlotMap& initial_map, Duration retry)
+    : world_(world), servers_(servers), initial_map_(initial_map), retry_(retry) {
+  const Config config{.initial_map = initial_map, .retry_interval = retry};
   for (const NodeId id : servers) {
     world.add(id, [config] { return make_shard_server(config); });
-    world.listen<Output>(id, [this, id](const Output& output) { hear(id, output); });
+    world.listen<Output>(id, [this, id](const Output& output) { on_output(id, output); });
   }
-  world.always("a slot has one server at most (3b.2)", [this] { return two_who_serve(); });
-  world.always("a server keeps its latest map (3b.5)", [this] { return forgotten_map(); });
+  world.always("a slot has one server at most (3b.2)", [this] { return check_single_owner(); });
+  world.always("a server keeps its latest map (3b.5)", [this] { return check_map_epochs(); });
 }
 
-ShardCluster::Known& ShardCluster::look_at(NodeId server) {
-  Known& known = known_[server];
+ShardCluster::Observed& ShardCluster::observe(NodeId server) {
+  Observed& known = known_[server];
   if (known.handled == world_.handled(server)) return known;
   const View now = view(server);
   known = {.handled = world_.handled(server), .epoch = now.epoch, .durable = known.durable};
@@ -46,10 +46,10 @@ ShardCluster::Known& ShardCluster::look_at(NodeId server) {
   return known;
 }
 
-Description ShardCluster::forgotten_map() {
+Description ShardCluster::check_map_epochs() {
   for (const NodeId id : servers_) {
     if (!world_.is_up(id)) continue;
-    Known& known = look_at(id);
+    Observed& known = observe(id);
     if (known.epoch < known.durable) {
       return describe("{} must keep map {}, even after a restart, but it shows map {} (3b.5)",
                       name(id), number(known.durable), number(known.epoch));
@@ -59,11 +59,11 @@ Description ShardCluster::forgotten_map() {
   return "";
 }
 
-Description ShardCluster::two_who_serve() {
+Description ShardCluster::check_single_owner() {
   std::map<Slot, NodeId> servers;
   for (const NodeId id : servers_) {
     if (!world_.is_up(id)) continue;
-    for (const Slot slot : look_at(id).serves) {
+    for (const Slot slot : observe(id).serves) {
       const auto [other, is_first] = servers.emplace(slot, id);
       if (is_first) continue;
       return describe(
@@ -121,7 +121,7 @@ Description ShardCluster::unsettled(const SlotMap& map) const {
 }
 
 ShardCluster::Application& ShardCluster::application(std::uint64_t client) {
-  return applications_.try_emplace(client, Application{.map = founding_}).first->second;
+  return applications_.try_emplace(client, Application{.map = initial_map_}).first->second;
 }
 
 NodeId ShardCluster::owner(std::uint64_t client, const Operation& operation) {
@@ -167,7 +167,7 @@ void ShardCluster::hand_over(NodeId server, const Request& request) {
   world_.input(server, Input(request));
 }
 
-void ShardCluster::hear(NodeId server, const Output& output) {
+void ShardCluster::on_output(NodeId server, const Output& output) {
   const RequestId id = id_of(output);
   if (std::uint64_t& left = unanswered_[{server, id}]; left > 0) {
     --left;
@@ -185,7 +185,7 @@ void ShardCluster::hear(NodeId server, const Output& output) {
   Application& its = known->second;
   if (!its.call || calls_[*its.call].id != id) return;  // the client has gone on
   if (const auto* done = std::get_if<Done>(&output)) return end(*its.call, done->result);
-  const SlotMap& map = std::get<NotHere>(output).map;
+  const SlotMap& map = std::get<NotOwner>(output).map;
   if (map.epoch > its.map.epoch) its.map = map;
   ask_again_in(id.client, soon);
 }
@@ -239,7 +239,7 @@ Result ShardCluster::ask_until_done(NodeId server, RequestId id, const Operation
     const Output answer = ask(server, id, operation);
     if (const auto* done = std::get_if<Done>(&answer)) return done->result;
     if (world_.now() >= end) {
-      fail(describe("{} must do {}, but it answers NotHere for {} (3b.7)", name(server),
+      fail(describe("{} must do {}, but it answers NotOwner for {} (3b.7)", name(server),
                     text_of(operation), erase::duration_text(bound())));
     }
     world_.run_for(soon);

@@ -17,19 +17,19 @@ namespace octet::rebalancing::trial {
 
 /// Servers in a world, the operator that makes their maps, and their clients. A client sends a
 /// request to the owner in the latest map that it knows. It retries with the same id when it gets
-/// NotHere, or when it gets no answer for a while.
+/// NotOwner, or when it gets no answer for a while.
 ///
 /// The world fails when two servers serve one slot (3b.2), when a server forgets a map (3b.5), or
 /// when the results that clients get are not linearizable (3b.1).
 class ShardCluster {
  public:
-  ShardCluster(sim::World& world, const std::vector<NodeId>& servers, const SlotMap& founding,
+  ShardCluster(sim::World& world, const std::vector<NodeId>& servers, const SlotMap& initial_map,
                Duration retry = std::chrono::milliseconds(100));
   ShardCluster(const ShardCluster&) = delete;
   ShardCluster& operator=(const ShardCluster&) = delete;
 
   const std::vector<NodeId>& servers() const { return servers_; }
-  const SlotMap& founding() const { return founding_; }
+  const SlotMap& initial_map() const { return initial_map_; }
   View view(NodeId server) const { return world_.view<View>(server); }
   bool serves(NodeId server, Slot slot) const;
   bool holds(NodeId server, Slot slot) const;
@@ -102,34 +102,34 @@ class ShardCluster {
     std::uint64_t asked = 0;               // how many messages it has sent
   };
   /// What a server has shown after this number of handlers.
-  struct Known {
+  struct Observed {
     std::uint64_t handled = 0;
     std::set<Slot> serves = {};
     Epoch epoch{};
     Epoch durable{};  // the latest epoch that it showed while no record was in flight
   };
 
-  Known& look_at(NodeId server);
-  Description forgotten_map();
-  Description two_who_serve();
+  Observed& observe(NodeId server);
+  Description check_map_epochs();
+  Description check_single_owner();
   void hand_over(NodeId server, const Request& request);
   void ask_for(std::uint64_t client);
   void ask_again_in(std::uint64_t client, Duration time);
-  void hear(NodeId server, const Output& output);
+  void on_output(NodeId server, const Output& output);
   void end(std::size_t call, const Result& result);
   NodeId owner(std::uint64_t client, const Operation& operation);
   Application& application(std::uint64_t client);
 
   sim::World& world_;
   std::vector<NodeId> servers_;
-  SlotMap founding_;
+  SlotMap initial_map_;
   Duration retry_;
   ShardHistory history_;
   std::vector<Called> calls_;
   std::map<std::uint64_t, Application> applications_;
   std::map<std::pair<NodeId, RequestId>, std::uint64_t> unanswered_;
   std::map<std::pair<NodeId, RequestId>, std::optional<Output>> asked_;  // by ask()
-  std::map<NodeId, Known> known_;
+  std::map<NodeId, Observed> known_;
   std::uint64_t much_written_ = 0;
   std::size_t done_ = 0;
 };

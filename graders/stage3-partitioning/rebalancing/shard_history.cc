@@ -52,14 +52,14 @@ void ShardHistory::done(std::size_t call, const Result& result) {
 }
 
 Description ShardHistory::problem(std::size_t call) const {
-  if (std::string text = problem_of_versions(call); !text.empty()) return text;
-  if (Description text = problem_of_value(call); !text.empty()) return text;
+  if (std::string text = check_versions(call); !text.empty()) return text;
+  if (Description text = check_value(call); !text.empty()) return text;
   return history_.why_not_linearizable(history_.key(call));
 }
 
 /// Each write has its own version, which is at most the number of writes so far. A later write has
 /// a later version.
-std::string ShardHistory::problem_of_versions(std::size_t index) const {
+std::string ShardHistory::check_versions(std::size_t index) const {
   const Called& call = calls_[index];
   const std::uint64_t version = version_of(*call.result);
   std::uint64_t writes = 0;
@@ -90,7 +90,7 @@ std::string ShardHistory::problem_of_versions(std::size_t index) const {
 }
 
 /// A read must find the value that the write with its version left.
-Description ShardHistory::problem_of_value(std::size_t index) const {
+Description ShardHistory::check_value(std::size_t index) const {
   const Called& call = calls_[index];
   if (!is_get(call.what)) return "";
   const auto& found = std::get<Found>(*call.result);

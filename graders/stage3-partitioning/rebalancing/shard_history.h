@@ -32,8 +32,8 @@ class ShardHistory {
     std::optional<Result> result = {};
   };
 
-  std::string problem_of_versions(std::size_t index) const;
-  Description problem_of_value(std::size_t index) const;
+  std::string check_versions(std::size_t index) const;
+  Description check_value(std::size_t index) const;
 
   std::deque<Called> calls_;
   checker::Recorder history_{"request"};  // counts calls as calls_ does
@@ -65,7 +65,7 @@ namespace octet::rebalancing {
 [[maybe_unused]] static void PrintTo(const Done& done, std::ostream* out) {
   *out << trial::text_of(Output(done));
 }
-[[maybe_unused]] static void PrintTo(const NotHere& refused, std::ostream* out) {
+[[maybe_unused]] static void PrintTo(const NotOwner& refused, std::ostream* out) {
   *out << trial::text_of(Output(refused));
 }
 

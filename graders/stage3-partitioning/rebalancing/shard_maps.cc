@@ -5,14 +5,14 @@
 
 namespace octet::rebalancing::trial {
 
-SlotMap dealt_to(const std::vector<NodeId>& members, std::uint32_t slots) {
+SlotMap assigned_to(const std::vector<NodeId>& members, std::uint32_t slots) {
   SlotMap map{.epoch = Epoch{1}, .copies = 1, .owners = {}};
   for (std::uint32_t i = 0; i < slots; ++i) map.owners.push_back(members[i % members.size()]);
   return map;
 }
 
-SlotMap dealt_anew(const SlotMap& map, const std::vector<NodeId>& members) {
-  SlotMap next = dealt_to(members, static_cast<std::uint32_t>(map.owners.size()));
+SlotMap reassigned(const SlotMap& map, const std::vector<NodeId>& members) {
+  SlotMap next = assigned_to(members, static_cast<std::uint32_t>(map.owners.size()));
   next.epoch = Epoch{number(map.epoch) + 1};
   return next;
 }

@@ -20,10 +20,10 @@ using slots::Slot;
 using slots::SlotMap;
 
 /// The first map: one copy of each partition, dealt out in turn.
-SlotMap dealt_to(const std::vector<NodeId>& members, std::uint32_t slots);
+SlotMap assigned_to(const std::vector<NodeId>& members, std::uint32_t slots);
 
 /// The next map after `map`, in which all slots are dealt out in turn.
-SlotMap dealt_anew(const SlotMap& map, const std::vector<NodeId>& members);
+SlotMap reassigned(const SlotMap& map, const std::vector<NodeId>& members);
 
 /// A key in this slot. Each number gives a different key.
 std::string key_in(const SlotMap& map, Slot slot, int number = 0);

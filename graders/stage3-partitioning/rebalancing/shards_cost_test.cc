@@ -29,7 +29,7 @@ class Sent {
 /// Fills the slot with values of 2 kB. Returns the number of bytes.
 std::size_t fill(ShardCluster& cluster, Slot slot, int values) {
   for (int i = 0; i < values; ++i) {
-    cluster.done(1, Put{key_in(cluster.founding(), slot, i), std::string(2'000, 'v')});
+    cluster.done(1, Put{key_in(cluster.initial_map(), slot, i), std::string(2'000, 'v')});
   }
   return static_cast<std::size_t>(values) * 2'000;
 }
@@ -44,13 +44,13 @@ void announce_around_a_slow_disk(World& world, ShardCluster& cluster, const Slot
 
 /// The new owner is down. The old owner gets a hundred maps and requests in one retry interval.
 void repeat_only_after_an_interval(World& world) {
-  ShardCluster cluster(world, {21, 4}, dealt_to({21}, 2), 5s);
+  ShardCluster cluster(world, {21, 4}, assigned_to({21}, 2), 5s);
   const auto times = std::make_shared<std::map<std::string, int>>();
   world.crash(4).drop([=](const Envelope& message) {
     ++(*times)[std::string(message.bytes)];
     return true;
   });
-  SlotMap map = cluster.founding();
+  SlotMap map = cluster.initial_map();
   for (int i = 0; i < 100; ++i) {
     cluster.announce(map = changed(map, {{Slot{0}, 4}}));
     cluster.call(1 + i, Get{key_in(map, Slot{0}, i)});
@@ -61,28 +61,28 @@ void repeat_only_after_an_interval(World& world) {
   }
 }
 
-GRADED_TEST(Shards, LittleIsSent, 1,
+GRADED_TEST(Shards, TrafficIsBounded, 1,
             "servers send only slots that change their owner, and repeat a message about once per "
             "retry_interval (3b.8)") {
   simulate(once, repeat_only_after_an_interval);
   const auto retry = 500ms;
   simulate(once, [=](World& world) {
-    ShardCluster cluster(world, {21, 4, 9}, dealt_to({21, 4}, 4), retry);
+    ShardCluster cluster(world, {21, 4, 9}, assigned_to({21, 4}, 4), retry);
     const std::size_t content = fill(cluster, Slot{0}, 10);
     fill(cluster, Slot{1}, 10);
     fill(cluster, Slot{2}, 10);
     const Sent sent(world);
     // The slow server needs five seconds to store the slot.
-    const SlotMap map = changed(cluster.founding(), {{Slot{0}, 9}});
+    const SlotMap map = changed(cluster.initial_map(), {{Slot{0}, 9}});
     announce_around_a_slow_disk(world, cluster, map, 9, 5s);
     cluster.wait_until_settled(map);
     sent.expect_at_most(content, retry);
   });
   simulate(once, [=](World& world) {
-    ShardCluster cluster(world, {21, 4, 9}, dealt_to({21}, 4), retry);
+    ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, 4), retry);
     const std::size_t content = fill(cluster, Slot{0}, 10);
     const Sent sent(world);
-    SlotMap map = changed(cluster.founding(), {{Slot{0}, 4}});
+    SlotMap map = changed(cluster.initial_map(), {{Slot{0}, 4}});
     announce_around_a_slow_disk(world, cluster, map, 4, 2s);
     // A hundred maps, in which another slot moves to and fro.
     for (int i = 0; i < 100; ++i) {
@@ -98,19 +98,19 @@ GRADED_TEST(Shards, LittleIsSent, 1,
   simulate(once, [](World& world) {
     constexpr Duration slowly = 5s;
     constexpr std::size_t retries = 20;
-    ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1), slowly);
+    ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1), slowly);
     const auto traffic = measure(world.crash(4));
-    cluster.announce(dealt_anew(cluster.founding(), {4}));
+    cluster.announce(reassigned(cluster.initial_map(), {4}));
     world.run_for(retries * slowly);
     EXPECT_LE(traffic->messages, 10 * retries)
         << "too many messages in " << retries << " retry intervals to a server that is down (3b.8)";
   });
   // Clients send requests all the time.
   simulate(once, [=](World& world) {
-    ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1), retry);
+    ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1), retry);
     const std::size_t content = fill(cluster, Slot{0}, 10);
     const Sent sent(world);
-    const SlotMap map = dealt_anew(cluster.founding(), {4});
+    const SlotMap map = reassigned(cluster.initial_map(), {4});
     announce_around_a_slow_disk(world, cluster, map, 4, 2s);
     for (std::uint64_t i = 1; i <= 100; ++i) {
       const std::string key = key_in(map, Slot{0}, 50);
@@ -123,15 +123,16 @@ GRADED_TEST(Shards, LittleIsSent, 1,
 }
 
 GRADED_TEST(
-    Shards, OthersGoOn, 1,
+    Shards, AStuckSlotBlocksNoOther, 1,
     "a slot that cannot move does not stop other slots from being served and moved (3b.7)") {
   simulate(twice, [](World& world) {
-    ShardCluster cluster(world, {21, 4, 9, 37}, dealt_to({21, 4}, 8));
-    const SlotMap& founding = cluster.founding();
-    for (std::uint32_t i = 0; i < 8; ++i) cluster.written(1, Put{key_in(founding, Slot{i}), "a"});
+    ShardCluster cluster(world, {21, 4, 9, 37}, assigned_to({21, 4}, 8));
+    const SlotMap& initial_map = cluster.initial_map();
+    for (std::uint32_t i = 0; i < 8; ++i)
+      cluster.written(1, Put{key_in(initial_map, Slot{i}), "a"});
     // Slot 0 goes to a server that is down, slots 2 and 3 to one that is up.
     world.crash(9);
-    const SlotMap map = changed(founding, {{Slot{0}, 9}, {Slot{2}, 37}, {Slot{3}, 37}});
+    const SlotMap map = changed(initial_map, {{Slot{0}, 9}, {Slot{2}, 37}, {Slot{3}, 37}});
     cluster.announce(map);
     world.run_for(1s);
     const std::size_t call =
@@ -150,7 +151,7 @@ GRADED_TEST(
     cluster.wait_until_done(call);
     EXPECT_EQ(cluster.found(2, key_in(map, Slot{0})), (Found{"ab", 2}));
     // Two servers leave at once. One of them crashes meanwhile.
-    const SlotMap fewer = dealt_anew(map, {4, 37});
+    const SlotMap fewer = reassigned(map, {4, 37});
     cluster.announce(fewer);
     world.run_for(5ms).crash(21).run_for(300ms).restart(21);
     cluster.announce(fewer);
@@ -165,8 +166,8 @@ GRADED_TEST(
   });
   // A slow server must not delay the others.
   simulate(once, [](World& world) {
-    ShardCluster cluster(world, {21, 4, 9}, dealt_to({21}, 13));
-    const SlotMap map = changed(dealt_anew(cluster.founding(), {4, 9}), {{Slot{12}, 21}});
+    ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, 13));
+    const SlotMap map = changed(reassigned(cluster.initial_map(), {4, 9}), {{Slot{12}, 21}});
     announce_around_a_slow_disk(world, cluster, map, 4, 10s);
     const auto moved = [&] {
       for (std::uint32_t i = 1; i < 12; i += 2) {

@@ -5,7 +5,7 @@ namespace octet::rebalancing::trial {
 namespace {
 
 /// The place of a crash: in which handler of a move, and after how many of its effects.
-struct Torn {
+struct CrashPoint {
   std::uint64_t handler = 0;
   std::size_t effects = 0;
 };
@@ -15,19 +15,21 @@ struct Torn {
 class BackAndForth {
  public:
   explicit BackAndForth(World& world)
-      : world_(world), cluster_(world, {21, 4}, dealt_to({21}, 2)), map_(cluster_.founding()) {}
+      : world_(world),
+        cluster_(world, {21, 4}, assigned_to({21}, 2)),
+        map_(cluster_.initial_map()) {}
 
   ShardCluster& cluster() { return cluster_; }
   NodeId from() const { return owner_of(map_, Slot{0}); }
   NodeId to() const { return from() == NodeId(21) ? 4 : 21; }
 
   /// The victim gets the map, crashes in this handler, and is down for `down`.
-  void move(NodeId victim, Torn torn, Duration down) {
+  void move(NodeId victim, CrashPoint crash_point, Duration down) {
     const std::string key = key_in(map_, Slot{0}, ++moves_);
     EXPECT_EQ(cluster_.written(1, Put{key, "a"}), 1U);
     const std::size_t call = cluster_.call(1, Append{key, "b"});
     const SlotMap next = changed(map_, {{Slot{0}, to()}});
-    tear(victim, torn, next);
+    crash_at(victim, crash_point, next);
     world_.crash(victim).run_for(down).restart(victim);
     cluster_.announce(next);
     cluster_.wait_until_done(call);
@@ -37,13 +39,13 @@ class BackAndForth {
   }
 
  private:
-  void tear(NodeId victim, Torn torn, const SlotMap& next) {
+  void crash_at(NodeId victim, CrashPoint crash_point, const SlotMap& next) {
     const std::uint64_t first = world_.handled(victim);
-    if (torn.handler == 0) world_.crash_after_effects(victim, torn.effects);
+    if (crash_point.handler == 0) world_.crash_after_effects(victim, crash_point.effects);
     cluster_.announce(next);
-    const auto comes = [&] { return world_.handled(victim) >= first + torn.handler; };
-    if (torn.handler > 0 && world_.run_until(comes, 500ms)) {
-      world_.crash_after_effects(victim, torn.effects);
+    const auto comes = [&] { return world_.handled(victim) >= first + crash_point.handler; };
+    if (crash_point.handler > 0 && world_.run_until(comes, 500ms)) {
+      world_.crash_after_effects(victim, crash_point.effects);
     }
     world_.run_until([&] { return !world_.is_up(victim); }, 150ms);
   }
@@ -57,7 +59,7 @@ class BackAndForth {
 /// While nothing moves, a write must be on disk before the answer Done.
 void expect_done_is_durable(World& world, ShardCluster& cluster) {
   for (int i = 0; i < 30; ++i) {
-    const std::string key = key_in(cluster.founding(), Slot{1}, i);
+    const std::string key = key_in(cluster.initial_map(), Slot{1}, i);
     EXPECT_EQ(cluster.written(1, Put{key, "a"}), 1U);
     world.crash(21).restart(21);
     EXPECT_EQ(cluster.found(2, key), (Found{"a", 1}));
@@ -67,16 +69,16 @@ void expect_done_is_durable(World& world, ShardCluster& cluster) {
 /// Server 21 does not learn that the slot has arrived at server 4. The slot moves on to these
 /// servers, and each server that has given it away is stopped forever.
 void stop_the_new_owner(World& world, const std::vector<NodeId>& later_owners) {
-  ShardCluster cluster(world, {21, 4, 9, 37}, dealt_to({21}, 1));
-  const std::string key = key_in(cluster.founding(), Slot{0});
+  ShardCluster cluster(world, {21, 4, 9, 37}, assigned_to({21}, 1));
+  const std::string key = key_in(cluster.initial_map(), Slot{0});
   cluster.written(1, Put{key, "a"});
-  SlotMap map = dealt_anew(cluster.founding(), {4});
+  SlotMap map = reassigned(cluster.initial_map(), {4});
   cluster.announce(map);
   cluster.wait_until_serving(4);
   world.isolate(21);
   for (const NodeId next : later_owners) {
     const NodeId owner = owner_of(map, Slot{0});
-    cluster.announce(map = dealt_anew(map, {next}));
+    cluster.announce(map = reassigned(map, {next}));
     // A solution may keep the slot until server 21 has heard of its arrival.
     if (!world.run_until([&] { return !cluster.holds(owner, Slot{0}); }, cluster.bound())) break;
     world.crash(owner);
@@ -105,10 +107,10 @@ GRADED_TEST(Shards, CrashesAtEveryStep, 1,
   simulate(once, stop_the_new_owner, std::vector<NodeId>{9, 37});
   // The new owner has received everything, but its slow disk has not stored it.
   simulate(twice, [](World& world) {
-    ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1));
-    const std::string key = key_in(cluster.founding(), Slot{0});
+    ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1));
+    const std::string key = key_in(cluster.initial_map(), Slot{0});
     EXPECT_EQ(cluster.written(1, Put{key, "a"}), 1U);
-    const SlotMap next = dealt_anew(cluster.founding(), {4});
+    const SlotMap next = reassigned(cluster.initial_map(), {4});
     world.slow_disk(4, 2s);
     cluster.announce(next);
     for (const Duration time : {300ms, 900ms, 1500ms}) {

@@ -27,9 +27,9 @@ void write_and_read(ShardCluster& cluster, const std::string& key) {
 }
 
 /// Sends requests to the only server.
-class Asking {
+class SingleServer {
  public:
-  explicit Asking(World& world) : cluster_(world, {6}, dealt_to({6}, 3)) {}
+  explicit SingleServer(World& world) : cluster_(world, {6}, assigned_to({6}, 3)) {}
 
   Result operator()(std::uint64_t client, std::uint64_t number, const Operation& operation) {
     return cluster_.ask_until_done(6, {client, number}, operation);
@@ -43,7 +43,7 @@ class Asking {
 
 /// A client retries a request whose key has been deleted or has expired since.
 void ask_again_for_what_is_gone(World& world) {
-  Asking ask(world);
+  SingleServer ask(world);
   EXPECT_EQ(ask(901, 1, Append{"gone", "a"}), Result(Written{1}));
   EXPECT_EQ(ask(902, 1, Delete{"gone"}), Result(Written{2}));
   EXPECT_EQ(ask(901, 1, Append{"gone", "a"}), Result(Written{1}))
@@ -68,7 +68,7 @@ void ask_again_for_what_is_gone(World& world) {
 
 /// Clients and requests whose numbers differ only in their upper bits, or are 0.
 void ask_with_unusual_numbers(World& world) {
-  Asking ask(world);
+  SingleServer ask(world);
   constexpr std::uint64_t far = std::uint64_t{1} << 32;
   EXPECT_EQ(ask(901, 3, Append{"wide", "a"}), Result(Written{1}));
   EXPECT_EQ(ask(901 + far, 3, Append{"wide", "b"}), Result(Written{2}))
@@ -88,7 +88,7 @@ void ask_with_unusual_numbers(World& world) {
 
 /// Values expire by the wall clock, which is a day ahead here. Each Put sets a new expiry time.
 void change_expiry_times(World& world) {
-  Asking ask(world);
+  SingleServer ask(world);
   world.jump_clock(6, 24h);
   const WallTime begin(world.now() + 24h);
   ask(901, 1, Put{"longer", "a", begin + 1h});
@@ -114,7 +114,7 @@ GRADED_TEST(Shards, KeysHaveVersions, 1,
   for (const std::size_t size : {1U, 2U, 5U}) {
     simulate(once, [=](World& world) {
       const auto servers = ids_of_size(size);
-      ShardCluster cluster(world, servers, dealt_to(servers, 7));
+      ShardCluster cluster(world, servers, assigned_to(servers, 7));
       for (const std::string& key : {std::string(), std::string("\0k", 2), std::string(300, 'k')}) {
         write_and_read(cluster, key);
       }
@@ -126,7 +126,7 @@ GRADED_TEST(Shards, KeysHaveVersions, 1,
   simulate(once, ask_with_unusual_numbers);
   simulate(once, change_expiry_times);
   simulate(once, [](World& world) {
-    Asking ask(world);
+    SingleServer ask(world);
     EXPECT_EQ(ask(901, 1, Append{"once", "a"}), Result(Written{1}));
     EXPECT_EQ(ask(901, 1, Append{"once", "a"}), Result(Written{1}))
         << "a retry must get its first answer (3b.3)";
@@ -165,9 +165,9 @@ GRADED_TEST(Shards, KeysHaveVersions, 1,
     EXPECT_EQ(ask(902, 1, Append{"once", "b"}), Result(Written{2}))
         << "a retry must get its first answer even after hours (3b.3)";
 
-    constexpr std::uint64_t crowd = 100;
+    constexpr std::uint64_t many_clients = 100;
     for (int time = 0; time < 2; ++time) {
-      for (std::uint64_t client = 1; client <= crowd; ++client) {
+      for (std::uint64_t client = 1; client <= many_clients; ++client) {
         EXPECT_EQ(ask(client, 1, Append{"crowd", "x"}), Result(Written{client}))
             << "client " << client << " has sent only this request (3b.3)";
       }
@@ -177,25 +177,25 @@ GRADED_TEST(Shards, KeysHaveVersions, 1,
 
 void move_many_keys(World& world) {
   constexpr int many = 300;
-  ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1));
+  ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1));
   const auto key = [](int number) { return "key " + std::to_string(number); };
   for (int i = 0; i < many; ++i) cluster.written(1, Put{key(i), std::to_string(i)});
-  cluster.announce_and_settle(dealt_anew(cluster.founding(), {4}));
+  cluster.announce_and_settle(reassigned(cluster.initial_map(), {4}));
   for (int i = 0; i < many; ++i) {
     EXPECT_EQ(cluster.found(2, key(i)), (Found{std::to_string(i), 1})) << "of " << key(i);
   }
 }
 
-GRADED_TEST(Shards, AllOfAKeyMoves, 1,
+GRADED_TEST(Shards, MetadataMovesWithKeys, 1,
             "versions, deletions and expiry times are the same after a move, however long it takes "
             "(3b.3)") {
   simulate(once, move_many_keys);
   simulate(twice, [](World& world) {
     const NodeId from = 21;
     const NodeId to = 4;
-    ShardCluster cluster(world, {from, to}, dealt_to({from}, 2));
-    const SlotMap& founding = cluster.founding();
-    const auto key = [&](int number) { return key_in(founding, Slot{1}, number); };
+    ShardCluster cluster(world, {from, to}, assigned_to({from}, 2));
+    const SlotMap& initial_map = cluster.initial_map();
+    const auto key = [&](int number) { return key_in(initial_map, Slot{1}, number); };
     std::uint64_t asked = 0;
     const auto ask = [&](NodeId server, const Operation& operation) {
       return cluster.ask_until_done(server, {901, ++asked}, operation);
@@ -209,7 +209,7 @@ GRADED_TEST(Shards, AllOfAKeyMoves, 1,
     ask(from, Put{key(5), std::string("\0", 1)});
     // The move takes five seconds.
     world.crash(to);
-    const SlotMap next = dealt_anew(founding, {to});
+    const SlotMap next = reassigned(initial_map, {to});
     cluster.announce(next);
     world.run_for(5s).restart(to);
     cluster.announce(next);
@@ -236,12 +236,12 @@ GRADED_TEST(Shards, AllOfAKeyMoves, 1,
 }
 
 GRADED_TEST(
-    Shards, AskedAgainElsewhere, 1,
+    Shards, RetryAtTheNewOwner, 1,
     "a request that is retried at the new owner of its slot still takes effect only once (3b.3)") {
   simulate(twice, [](World& world) {
     const auto servers = ids_of_size(3);
-    ShardCluster cluster(world, servers, dealt_to({servers[0]}, 3));
-    SlotMap map = cluster.founding();
+    ShardCluster cluster(world, servers, assigned_to({servers[0]}, 3));
+    SlotMap map = cluster.initial_map();
     const std::string key = key_in(map, Slot{1});
     const std::string other = key_in(map, Slot{1}, 1);
     const std::string elsewhere = key_in(map, Slot{2});
@@ -273,22 +273,22 @@ GRADED_TEST(
   });
   // The old owner crashes before it answers, and the slot moves while the client retries.
   simulate(once, [](World& world) {
-    ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1));
-    SlotMap map = cluster.founding();
+    ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1));
+    SlotMap map = cluster.initial_map();
     for (int round = 0; round < 40; ++round) {
       const std::string key = key_in(map, Slot{0}, round);
       const NodeId owner = owner_of(map, Slot{0});
       world.crash_after_effects(owner, static_cast<std::size_t>(round % 4));
       const std::size_t call = cluster.call(1, Append{key, "a"});
       world.crash(owner).restart(owner);
-      map = dealt_anew(map, {owner == NodeId(21) ? 4U : 21U});
+      map = reassigned(map, {owner == NodeId(21) ? 4U : 21U});
       cluster.announce(map);
       cluster.wait_until_done(call);
       EXPECT_EQ(cluster.found(2, key), (Found{"a", 1}));
       cluster.wait_until_settled(map);
     }
     for (int move = 0; move < 260; ++move) {
-      map = dealt_anew(map, {owner_of(map, Slot{0}) == NodeId(21) ? 4U : 21U});
+      map = reassigned(map, {owner_of(map, Slot{0}) == NodeId(21) ? 4U : 21U});
       cluster.announce_and_settle(map);
     }
     EXPECT_EQ(cluster.found(2, key_in(map, Slot{0}, 0)), (Found{"a", 1}));

@@ -16,31 +16,32 @@ std::vector<std::string> keys_of(const SlotMap& map) {
 }
 
 void append_to_all(ShardCluster& cluster, const std::string& value) {
-  for (const std::string& key : keys_of(cluster.founding())) cluster.written(1, Append{key, value});
+  for (const std::string& key : keys_of(cluster.initial_map()))
+    cluster.written(1, Append{key, value});
 }
 
 void expect_all(ShardCluster& cluster, const std::string& value) {
-  for (const std::string& key : keys_of(cluster.founding())) {
+  for (const std::string& key : keys_of(cluster.initial_map())) {
     EXPECT_EQ(cluster.found(2, key).value, value) << "of " << key;
   }
 }
 
-void expect_not_here(ShardCluster& cluster, NodeId server, const SlotMap& its, std::uint64_t number,
-                     const Operation& what) {
+void expect_not_owner(ShardCluster& cluster, NodeId server, const SlotMap& its,
+                      std::uint64_t number, const Operation& what) {
   const Output output = cluster.ask(server, {902, number}, what);
-  const auto* const refused = std::get_if<NotHere>(&output);
+  const auto* const refused = std::get_if<NotOwner>(&output);
   ASSERT_NE(refused, nullptr) << name(server)
-                              << " must answer NotHere, because it does not own that slot (3b.5)";
-  EXPECT_EQ(refused->map, its) << "NotHere must have the latest map of " << name(server)
+                              << " must answer NotOwner, because it does not own that slot (3b.5)";
+  EXPECT_EQ(refused->map, its) << "NotOwner must have the latest map of " << name(server)
                                << " (3b.5)";
 }
 
-enum class Meanwhile { nothing, restart, compaction };
+enum class Interruption { nothing, restart, compaction };
 
 /// Slots move in both directions, by a map that only server 21 gets. All links break after `time`.
 /// Later maps leave slots at their new owner, take them back, or give them to server 9. Every
 /// second slot is empty.
-void interrupt_moves(World& world, Duration time, Meanwhile what) {
+void interrupt_moves(World& world, Duration time, Interruption what) {
   const SlotMap first{Epoch{1}, 1, {21, 21, 21, 21, 21, 21, 4, 4, 21, 4}};
   const SlotMap second{Epoch{2}, 1, {4, 4, 4, 4, 4, 4, 21, 21, 21, 4}};
   const SlotMap third{Epoch{UINT64_MAX - 9}, 1, {4, 4, 21, 21, 9, 9, 21, 21, 21, 4}};
@@ -50,12 +51,12 @@ void interrupt_moves(World& world, Duration time, Meanwhile what) {
   for (std::size_t i = 0; i < 8; i += 2) cluster.written(1, Append{keys[i], "a"});
   cluster.announce(second, {21});
   world.run_for(time).partition({}).run_for(20ms);
-  if (what == Meanwhile::restart) lose_power(world, cluster.servers());
+  if (what == Interruption::restart) lose_power(world, cluster.servers());
   for (const SlotMap& map : {third, last}) cluster.announce(map);
-  if (what == Meanwhile::compaction) {
+  if (what == Interruption::compaction) {
     for (const std::size_t stays : {8U, 9U}) cluster.write_much(last.owners[stays], keys[stays], 0);
   }
-  if (what != Meanwhile::nothing) lose_power(world.run_for(20ms), cluster.servers());
+  if (what != Interruption::nothing) lose_power(world.run_for(20ms), cluster.servers());
   cluster.announce(second);
   world.heal();
   for (std::uint64_t i = 0; i < 80 && !cluster.unsettled(last).empty(); ++i) {
@@ -66,7 +67,7 @@ void interrupt_moves(World& world, Duration time, Meanwhile what) {
   const std::uint64_t events = world.run_for(10 * cluster.bound()).events();
   EXPECT_EQ(world.run_for(1min).events(), events)
       << "a server with nothing to give away must set no timer, but events go on (3b.8)";
-  cluster.announce_and_settle(dealt_anew(last, {4, 4, 21, 21, 21}));
+  cluster.announce_and_settle(reassigned(last, {4, 4, 21, 21, 21}));
   for (std::size_t i = 0; i < 8; ++i) cluster.found(2, keys[i]);
 }
 
@@ -76,14 +77,14 @@ GRADED_TEST(Shards, MapsInAnyOrder, 1,
   for (const std::size_t size : {1U, 2U, 3U, 5U, 7U}) {
     simulate(once, [=](World& world) {
       const auto servers = ids_of_size(size);
-      ShardCluster cluster(world, servers, dealt_to({servers[0]}, slots_of_tests));
+      ShardCluster cluster(world, servers, assigned_to({servers[0]}, slots_of_tests));
       append_to_all(cluster, "a");
       // All join, all but the first two leave, and they come back in another order.
-      const SlotMap all = dealt_anew(cluster.founding(), servers);
+      const SlotMap all = reassigned(cluster.initial_map(), servers);
       cluster.announce_and_settle(all);
       append_to_all(cluster, "b");
-      const SlotMap few = dealt_anew(all, {servers[size - 1], servers[size / 2]});
-      SlotMap back = dealt_anew(few, servers);
+      const SlotMap few = reassigned(all, {servers[size - 1], servers[size / 2]});
+      SlotMap back = reassigned(few, servers);
       std::ranges::reverse(back.owners);
       const SlotMap last = changed(back, {{Slot{2}, servers[0]}, {Slot{3}, servers[size - 1]}});
       // Some servers miss maps, and some get them in reverse order.
@@ -106,7 +107,7 @@ GRADED_TEST(Shards, MapsInAnyOrder, 1,
       cluster.wait_until_settled(last);
       expect_all(cluster, "abc");
       // Old maps and crashes must change nothing.
-      for (const SlotMap& old : {few, cluster.founding(), all}) cluster.announce(old);
+      for (const SlotMap& old : {few, cluster.initial_map(), all}) cluster.announce(old);
       lose_power(world, servers);
       world.run_for(cluster.bound());
       EXPECT_EQ(cluster.unsettled(last), "") << "old maps and restarts must change nothing (3b.5)";
@@ -116,34 +117,35 @@ GRADED_TEST(Shards, MapsInAnyOrder, 1,
       expect_all(cluster, "abc");
     });
   }
-  // A client with an old map gets NotHere.
+  // A client with an old map gets NotOwner.
   simulate(once, [](World& world) {
-    ShardCluster cluster(world, {21, 4, 9}, dealt_to({21, 4}, 2));
-    const std::string key = key_in(cluster.founding(), Slot{0});
+    ShardCluster cluster(world, {21, 4, 9}, assigned_to({21, 4}, 2));
+    const std::string key = key_in(cluster.initial_map(), Slot{0});
     EXPECT_EQ(cluster.ask_until_done(21, {901, 1}, Put{key, "a"}), Result(Written{1}));
-    SlotMap next = changed(cluster.founding(), {{Slot{0}, 9}});
+    SlotMap next = changed(cluster.initial_map(), {{Slot{0}, 9}});
     next.epoch = Epoch{(std::uint64_t{1} << 32) + 1};  // epochs may have gaps
-    expect_not_here(cluster, 4, cluster.founding(), 1, Put{key, "b"});
-    expect_not_here(cluster, 9, cluster.founding(), 2, Append{key, "b"});
+    expect_not_owner(cluster, 4, cluster.initial_map(), 1, Put{key, "b"});
+    expect_not_owner(cluster, 9, cluster.initial_map(), 2, Append{key, "b"});
     cluster.announce_and_settle(next);
-    expect_not_here(cluster, 21, next, 3, Put{key, "b"});
-    expect_not_here(cluster, 21, next, 4, Get{key});
-    expect_not_here(cluster, 4, next, 5, Put{key, "b"});
+    expect_not_owner(cluster, 21, next, 3, Put{key, "b"});
+    expect_not_owner(cluster, 21, next, 4, Get{key});
+    expect_not_owner(cluster, 4, next, 5, Put{key, "b"});
     EXPECT_EQ(cluster.ask(9, {903, 1}, Get{key}), Output(Done{{903, 1}, Found{"a", 1}}))
-        << "a request that got NotHere must never take effect (3b.5)";
+        << "a request that got NotOwner must never take effect (3b.5)";
     // A slot that has left must not come back, even after the log was compacted.
     const std::string other = key_in(next, Slot{1});
     cluster.write_much(4, other);
     cluster.announce_and_settle(changed(next, {{Slot{1}, 21}}));
     const Found much = cluster.write_much(21, other);
     for (const NodeId id : cluster.servers()) world.crash(id).restart(id);
-    expect_not_here(cluster, 21, changed(next, {{Slot{1}, 21}}), 6, Get{key});
+    expect_not_owner(cluster, 21, changed(next, {{Slot{1}, 21}}), 6, Get{key});
     EXPECT_EQ(cluster.ask_until_done(21, {903, 2}, Get{other}), Result(much));
   });
   const sim::WorldOptions steady = {.network = {.min_latency = 10ms, .max_latency = 10ms},
                                     .max_events = 100'000};
   for (Duration time = 5ms; time < 80ms; time += 10ms) {
-    for (const Meanwhile what : {Meanwhile::nothing, Meanwhile::restart, Meanwhile::compaction}) {
+    for (const Interruption what :
+         {Interruption::nothing, Interruption::restart, Interruption::compaction}) {
       simulate({.options = steady}, interrupt_moves, time, what);
     }
   }
@@ -152,17 +154,17 @@ GRADED_TEST(Shards, MapsInAnyOrder, 1,
 /// The slot has arrived at server 4, and server 21 does not know that when the next map comes. Then
 /// the two reach each other at once, or only later.
 void move_on(World& world, NodeId next, bool is_heard) {
-  ShardCluster cluster(world, {21, 4, 9}, dealt_to({21}, 1), 1s);
-  SlotMap map = cluster.founding();
+  ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, 1), 1s);
+  SlotMap map = cluster.initial_map();
   const std::string key = key_in(map, Slot{0});
   cluster.written(1, Append{key, "a"});
-  cluster.announce(map = dealt_anew(map, {4}));
+  cluster.announce(map = reassigned(map, {4}));
   cluster.wait_until_serving(4);
   world.isolate(4);
   const std::size_t call = cluster.call(1, Append{key, "b"});
   world.run_for(400ms);
   if (is_heard) world.heal();
-  cluster.announce(map = dealt_anew(map, {next}));
+  cluster.announce(map = reassigned(map, {next}));
   world.run_for(is_heard ? 100ms : 3s).heal();
   cluster.wait_until_done(call);
   cluster.wait_until_settled(map);
@@ -172,13 +174,13 @@ void move_on(World& world, NodeId next, bool is_heard) {
 /// The slot goes to server 4 for the second time, but nothing arrives there. Then a duplicate tells
 /// server 21 that the slot has arrived: it is from the first time.
 void hear_of_the_first_time(World& world) {
-  ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1));
-  SlotMap map = cluster.founding();
+  ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1));
+  SlotMap map = cluster.initial_map();
   const std::string key = key_in(map, Slot{0});
   cluster.written(1, Append{key, "a"});
   world.duplicate(sent_by(4), 800ms);
-  for (const NodeId to : {4, 21}) cluster.announce_and_settle(map = dealt_anew(map, {to}));
-  cluster.announce(map = dealt_anew(map, {4}));
+  for (const NodeId to : {4, 21}) cluster.announce_and_settle(map = reassigned(map, {to}));
+  cluster.announce(map = reassigned(map, {4}));
   cluster.wait_until_serving(21, false);
   world.cut_one_way(21, 4).run_for(2s).heal();
   cluster.wait_until_settled(map);
@@ -187,14 +189,14 @@ void hear_of_the_first_time(World& world) {
 
 /// An answer of server 9 arrives two moves later, when the slot is to go to server 9 again.
 void hear_an_old_answer(World& world) {
-  ShardCluster cluster(world, {21, 4, 9}, dealt_to({21}, 1), 1s);
-  SlotMap map = cluster.founding();
+  ShardCluster cluster(world, {21, 4, 9}, assigned_to({21}, 1), 1s);
+  SlotMap map = cluster.initial_map();
   world.delay(sent_by(9), 700ms);
-  cluster.announce(map = dealt_anew(map, {9}));
+  cluster.announce(map = reassigned(map, {9}));
   world.run_for(50ms).heal();
-  for (const NodeId to : {4, 21}) cluster.announce_and_settle(map = dealt_anew(map, {to}));
+  for (const NodeId to : {4, 21}) cluster.announce_and_settle(map = reassigned(map, {to}));
   world.isolate(9);
-  cluster.announce(map = dealt_anew(map, {9}));
+  cluster.announce(map = reassigned(map, {9}));
   world.run_for(50ms).heal();
   cluster.wait_until_serving(9);
   cluster.written(1, Append{key_in(map, Slot{0}), "a"});
@@ -204,8 +206,8 @@ void hear_an_old_answer(World& world) {
 
 /// Server 4 has had slot 0, compacts its log and restarts. Then the content arrives again.
 void compact_before_a_late_copy(World& world) {
-  ShardCluster cluster(world, {21, 4}, dealt_to({21, 4}, 2));
-  SlotMap map = cluster.founding();
+  ShardCluster cluster(world, {21, 4}, assigned_to({21, 4}, 2));
+  SlotMap map = cluster.initial_map();
   world.duplicate(sent_to(4), 20s);
   for (const NodeId to : {4, 21}) cluster.announce_and_settle(map = changed(map, {{Slot{0}, to}}));
   cluster.write_much(4, key_in(map, Slot{1}));
@@ -215,10 +217,10 @@ void compact_before_a_late_copy(World& world) {
 
 /// For hours, server 21 does not hear whether the slot has arrived at server 4.
 void move_without_an_answer(World& world, bool arrives) {
-  ShardCluster cluster(world, {21, 4}, dealt_to({21}, 1), 1min);
-  const std::string key = key_in(cluster.founding(), Slot{0});
+  ShardCluster cluster(world, {21, 4}, assigned_to({21}, 1), 1min);
+  const std::string key = key_in(cluster.initial_map(), Slot{0});
   cluster.written(1, Append{key, "a"});
-  const SlotMap next = dealt_anew(cluster.founding(), {4});
+  const SlotMap next = reassigned(cluster.initial_map(), {4});
   cluster.announce(next);
   cluster.wait_until_serving(21, false);
   arrives ? world.cut_one_way(4, 21) : world.cut_one_way(21, 4);
@@ -228,15 +230,15 @@ void move_without_an_answer(World& world, bool arrives) {
 }
 
 GRADED_TEST(
-    Shards, LateCopies, 1,
+    Shards, LateDuplicates, 1,
     "delayed copies of old messages never bring back a slot that has moved on (3b.1, 3b.2)") {
   for (const Duration late : {30ms, 400ms, 1500ms}) {
     simulate(once, [=](World& world) {
       const std::vector<NodeId> servers = {21, 4, 9};
-      ShardCluster cluster(world, servers, dealt_to({21}, 2));
+      ShardCluster cluster(world, servers, assigned_to({21}, 2));
       world.duplicate(every_message, late);
       std::string value;
-      SlotMap map = cluster.founding();
+      SlotMap map = cluster.initial_map();
       // The slot moves to another server, back, there again, to a third one, and so on.
       for (const NodeId to : {4, 21, 4, 9, 21, 9, 4, 21}) {
         value += static_cast<char>('a' + value.size());

@@ -11,10 +11,10 @@ namespace {
 using grading::Random;
 
 /// An operator that makes random maps, and clients with random requests.
-class Unrest {
+class RandomWorkload {
  public:
-  Unrest(World& world, ShardCluster& cluster)
-      : cluster_(cluster), map_(cluster.founding()), random_(world.seed(), "unrest") {}
+  RandomWorkload(World& world, ShardCluster& cluster)
+      : cluster_(cluster), map_(cluster.initial_map()), random_(world.seed(), "unrest") {}
 
   const SlotMap& map() const { return map_; }
 
@@ -56,30 +56,30 @@ GRADED_TEST(Shards, RandomFaults, 1,
             "while slots move, messages are lost and servers crash, clients get linearizable "
             "results (3b.1 to 3b.7)") {
   for (const std::size_t size : {2U, 4U, 7U}) {
-    const sim::Storm storm{.nodes = ids_of_size(size),
-                           .end = 8s,
-                           .longest = 1500ms,
-                           .crashes = 4,
-                           .torn_handlers = 6,
-                           .pauses = 2,
-                           .cuts = 3,
-                           .partitions = 2,
-                           .slow_disks = 2};
+    const sim::Storm schedule{.nodes = ids_of_size(size),
+                              .end = 8s,
+                              .longest = 1500ms,
+                              .crashes = 4,
+                              .torn_handlers = 6,
+                              .pauses = 2,
+                              .cuts = 3,
+                              .partitions = 2,
+                              .slow_disks = 2};
     std::size_t done = 0;
-    simulate({.options = rough, .storm = storm, .runs = 4}, [&](World& world) {
-      ShardCluster cluster(world, ids_of_size(size), dealt_to({21}, 5));
-      const auto unrest = std::make_shared<Unrest>(world, cluster);
+    simulate({.options = unreliable, .storm = schedule, .runs = 4}, [&](World& world) {
+      ShardCluster cluster(world, ids_of_size(size), assigned_to({21}, 5));
+      const auto workload = std::make_shared<RandomWorkload>(world, cluster);
       for (Duration at = 300ms; at < 8s; at += 300ms) {
-        world.at(at, [unrest] { unrest->make_map(); });
+        world.at(at, [workload] { workload->make_map(); });
       }
       for (Duration at = 10ms; at < 8s; at += 50ms) {
-        world.at(at, [unrest, client = 1 + at / 50ms % 4] {
-          unrest->call(static_cast<std::uint64_t>(client));
+        world.at(at, [workload, client = 1 + at / 50ms % 4] {
+          workload->call(static_cast<std::uint64_t>(client));
         });
       }
       world.run_for(12s);
       done += cluster.done();
-      cluster.announce_and_settle(unrest->map());
+      cluster.announce_and_settle(workload->map());
       for (int i = 0; i < 6; ++i) cluster.done(9, Append{fmt::format("key {}", i), "."});
     });
     EXPECT_GT(done, 4 * 20U) << "too few requests are done for this test to mean anything";

@@ -114,7 +114,7 @@ void share_nodes(World& world, std::size_t nodes, std::uint32_t copies, std::uin
   }
 }
 
-GRADED_TEST(AntiEntropy, AnyTwoCopiesMeet, 1,
+GRADED_TEST(AntiEntropy, AnyTwoCopiesConverge, 1,
             "any two copies of a partition become equal, wherever they are and wherever they have "
             "moved (3f.4)") {
   for (std::size_t one = 0; one < 5; ++one) {

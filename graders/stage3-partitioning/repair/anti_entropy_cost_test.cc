@@ -76,7 +76,7 @@ void compare_many_keys(World& world) {
                  "after one copy has moved and another node has restarted, with equal copies");
 }
 
-GRADED_TEST(AntiEntropy, CostsWhatDiffers, 1,
+GRADED_TEST(AntiEntropy, CostFollowsTheDifference, 1,
             "comparing costs little when copies are equal, and otherwise in proportion to what "
             "differs (3f.5)") {
   grading::simulate_untraced({.max_events = 1'000'000}, compare_many_keys);

@@ -6,43 +6,43 @@ namespace {
 
 /// How the copy that missed the deletion comes back, long after it. `to_one` means that only one
 /// other copy is up then, and the other copy that knows of the deletion is down.
-enum class Back { crashed, crashed_later, cut_off, without_last, to_one };
+enum class Recovery { crashed, crashed_later, cut_off, without_last, to_one };
 
-void miss_a_deletion(World& world, Back how, Duration repair_interval) {
+void miss_a_deletion(World& world, Recovery how, Duration repair_interval) {
   StoreCluster store(world, {.nodes = 4, .repair_interval = repair_interval});
   const auto owners = store.owners("x");
   store.write(owners[0], "x", "1");
   store.write(owners[0], "y", "1");
   wait_until_equal(store);
-  if (how == Back::cut_off || how == Back::crashed_later) world.isolate(owners[2]);
-  if (how == Back::crashed || how == Back::to_one) world.crash(owners[2]);
+  if (how == Recovery::cut_off || how == Recovery::crashed_later) world.isolate(owners[2]);
+  if (how == Recovery::crashed || how == Recovery::to_one) world.crash(owners[2]);
   store.replace(owners[0], "x", std::nullopt);
   world.run_for(store.settled());
   expect_to_stay(store, {owners[0], owners[1]}, "x", {});
-  if (how == Back::without_last) world.crash(owners[2]);
-  if (how == Back::to_one) world.crash(owners[1]);
+  if (how == Recovery::without_last) world.crash(owners[2]);
+  if (how == Recovery::to_one) world.crash(owners[1]);
   world.run_for(60 * store.config().repair_interval);
-  if (how == Back::crashed_later) world.crash(owners[2]);
+  if (how == Recovery::crashed_later) world.crash(owners[2]);
   world.crash(owners[0]).restart(owners[0]);
-  if (how != Back::to_one) world.crash(owners[1]).restart(owners[1]);
+  if (how != Recovery::to_one) world.crash(owners[1]).restart(owners[1]);
   world.run_for(60 * store.config().repair_interval).heal();
-  if (how == Back::without_last) world.restart_without_last(owners[2], 1);
+  if (how == Recovery::without_last) world.restart_without_last(owners[2], 1);
   if (!world.is_up(owners[2])) world.restart(owners[2]);
   world.run_for(store.repaired());
-  if (how == Back::to_one) world.restart(owners[1]);
+  if (how == Recovery::to_one) world.restart(owners[1]);
   wait_until_equal(store);
   EXPECT_EQ(held(store, owners[2], "y"), Values{"1"}) << "\"y\" was never deleted";
 }
 
-/// A copy is away while a node writes in a hundred lives.
+/// A copy is away while a node writes in a hundred incarnations.
 void restart_again_and_again(World& world) {
   StoreCluster store(world, {.nodes = 3});
   const auto owners = store.owners("x");
   store.write(owners[0], "x", "1");
   wait_until_equal(store);
   world.isolate(owners[2]);
-  for (int life = 0; life < 100; ++life) {
-    store.replace(owners[0], "x", "of life " + std::to_string(life));
+  for (int incarnation = 0; incarnation < 100; ++incarnation) {
+    store.replace(owners[0], "x", "of life " + std::to_string(incarnation));
     world.crash(owners[0]).restart(owners[0]);
   }
   store.replace(owners[0], "x", std::nullopt);
@@ -54,11 +54,11 @@ void restart_again_and_again(World& world) {
 GRADED_TEST(AntiEntropy, DeletedKeysStayDeleted, 1,
             "a copy that missed a deletion learns of it, however long it was away, and never "
             "brings the key back (3f.4)") {
-  for (const Back how :
-       {Back::crashed, Back::crashed_later, Back::cut_off, Back::without_last, Back::to_one}) {
+  for (const Recovery how : {Recovery::crashed, Recovery::crashed_later, Recovery::cut_off,
+                             Recovery::without_last, Recovery::to_one}) {
     simulate({}, miss_a_deletion, how, 1s);
   }
-  simulate({}, miss_a_deletion, Back::cut_off, 2h);  // ten days later
+  simulate({}, miss_a_deletion, Recovery::cut_off, 2h);  // ten days later
   simulate({}, restart_again_and_again);
 }
 

@@ -7,7 +7,7 @@
 
 namespace octet::store::trial {
 
-/// Every write needs as many nodes as there are copies, so a stand-in has to replace each owner
+/// Every write needs as many nodes as there are copies, so a fallback has to replace each owner
 /// that is away. All nodes are in the map.
 inline Setup write_all(std::uint32_t copies, std::uint32_t nodes) {
   return {.nodes = nodes,
@@ -29,7 +29,7 @@ struct OwnerAway : StoreCluster {
   const NodeId writer = copies.front();
   const NodeId away = copies.back();
   const Slot slot = slots_of(map(), "").back();  // of the owner that is away
-  const NodeId stand_in = outside.front();       // if no other node is outside
+  const NodeId fallback = outside.front();       // if no other node is outside
 
   /// A key of this partition that begins with `begin`.
   std::string key(std::string begin) const {

@@ -20,10 +20,10 @@ NodeId holder_of_the_hint(const OwnerAway& store) {
 void give_away_the_slot(World& world, bool to_the_stand_in) {
   OwnerAway store(world, write_all(3, 5));
   store.miss("hinted");
-  const NodeId stand_in = holder_of_the_hint(store);
+  const NodeId fallback = holder_of_the_hint(store);
   std::vector<NodeId> others = store.outside;
   std::ranges::stable_partition(others,
-                                [&](NodeId node) { return (node == stand_in) == to_the_stand_in; });
+                                [&](NodeId node) { return (node == fallback) == to_the_stand_in; });
   const NodeId heir = others.front();
   const SlotMap map = changed(store.map(), {{store.slot, heir}});
 
@@ -32,7 +32,7 @@ void give_away_the_slot(World& world, bool to_the_stand_in) {
   // The node with the hint can reach the new owner, and no other one.
   const auto keep_apart = [&] {
     cut(world, there, here);
-    if (!to_the_stand_in) cut(world, {store.away}, {stand_in});
+    if (!to_the_stand_in) cut(world, {store.away}, {fallback});
   };
   world.heal();
   keep_apart();
@@ -41,45 +41,45 @@ void give_away_the_slot(World& world, bool to_the_stand_in) {
   world.run_for(3 * store.config().repair_interval).heal();
   keep_apart();
   wait_until_held(store, heir, "", {"hinted"},
-                  fmt::format("it now owns slot {}, and a stand-in has a hint for that (3f.2)",
+                  fmt::format("it now owns slot {}, and a fallback has a hint for that (3f.2)",
                               slots::number(store.slot)));
   store.give_all_away();
 }
 
-/// The slot has moved, but its old owner has not heard that the content has arrived. A stand-in
+/// The slot has moved, but its old owner has not heard that the content has arrived. A fallback
 /// with the old map meets that one first, and the new owner later.
 void meet_the_old_owner(World& world) {
   OwnerAway store(world, write_all(3, 5));
   const NodeId old = store.copies[2];
   store.miss("hinted");
-  const NodeId stand_in = holder_of_the_hint(store);
-  const NodeId heir = store.outside[store.outside[0] == stand_in ? 1 : 0];
+  const NodeId fallback = holder_of_the_hint(store);
+  const NodeId heir = store.outside[store.outside[0] == fallback ? 1 : 0];
   world.heal();
-  cut(world, {store.writer, store.copies[1], stand_in}, {old, heir});
+  cut(world, {store.writer, store.copies[1], fallback}, {old, heir});
   const SlotMap map = changed(store.map(), {{store.slot, heir}});
   store.announce(map, {old, heir});
   world.run_until([&] { return store.view(heir).slots.contains(store.slot); },
                   40 * store.config().retry_interval);
-  world.cut_one_way(heir, old).heal_one_way(stand_in, old).heal_one_way(old, stand_in);
+  world.cut_one_way(heir, old).heal_one_way(fallback, old).heal_one_way(old, fallback);
   world.run_for(3 * store.config().repair_interval);
-  world.heal_one_way(stand_in, heir).heal_one_way(heir, stand_in).heal_one_way(heir, old);
+  world.heal_one_way(fallback, heir).heal_one_way(heir, fallback).heal_one_way(heir, old);
   wait_until_held(store, heir, "", {"hinted"},
                   "it owns the slot, and the old owner must not confirm a hint (3f.2)");
   store.give_all_away();
 }
 
-/// The stand-in has left the map when the owner comes back.
-void let_the_stand_in_leave(World& world, bool restarts) {
+/// The fallback has left the map when the owner comes back.
+void let_the_fallback_leave(World& world, bool restarts) {
   OwnerAway store(world);
   store.miss("hinted");
   SlotMap map = changed(store.map(), {});
-  std::ranges::replace(map.owners, store.stand_in, store.writer);
+  std::ranges::replace(map.owners, store.fallback, store.writer);
   store.announce(map, store.nodes());
   world.run_for(100 * store.config().retry_interval);
-  if (restarts) lose_power(world, {store.stand_in});
+  if (restarts) lose_power(world, {store.fallback});
   store.come_back();
   wait_until_held(store, store.away, "", {"hinted"},
-                  "its stand-in has left the map and must still hand over the hint (3f.2)");
+                  "its fallback has left the map and must still hand over the hint (3f.2)");
   store.give_all_away();
 }
 
@@ -90,7 +90,7 @@ GRADED_TEST(
     simulate({}, give_away_the_slot, to_the_stand_in);
   }
   simulate({}, meet_the_old_owner);
-  for (const bool restarts : {false, true}) simulate({}, let_the_stand_in_leave, restarts);
+  for (const bool restarts : {false, true}) simulate({}, let_the_fallback_leave, restarts);
 }
 
 GRADED_TEST(

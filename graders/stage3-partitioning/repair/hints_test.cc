@@ -4,7 +4,7 @@
 #include "graders/stage3-partitioning/repair/away.h"
 #include "runtime/describe.h"
 
-/// Stand-ins, and what happens to their hints.
+/// Fallbacks, and what happens to their hints.
 namespace octet::store::trial {
 namespace {
 
@@ -34,14 +34,14 @@ void hint_and_give_away(World& world, std::uint32_t copies, std::uint32_t others
   for (const auto& [key, value] : puts) {
     store.write(writer, key, value);
     expect_hinted(store, key, "the write was Stored while the slot's owner was away");
-    if (copies > 1 || others > 1) continue;  // otherwise this read may use another stand-in or copy
+    if (copies > 1 || others > 1) continue;  // otherwise this read may use another fallback or copy
     EXPECT_EQ(store.read(writer, key).values, Values{value})
-        << "the only stand-in has a hint with that value (3e.7)";
+        << "the only fallback has a hint with that value (3e.7)";
   }
   store.write(other_writer, two, "b");
 
   store.come_back();
-  const std::string why = "a stand-in has a hint for it (3f.2)";
+  const std::string why = "a fallback has a hint for it (3f.2)";
   for (const auto& [key, value] : puts) {
     const Values all = key == two ? Values{"a", "b"} : Values{value};
     wait_until_held(store, store.away, key, all, why);
@@ -82,10 +82,10 @@ void hint_a_large_value(World& world) {
   OwnerAway store(world, write_all(1, 2));
   const std::string behind = store.key("behind");
   world.isolate(store.away);
-  store.write(store.stand_in, "", large);
-  store.write(store.stand_in, behind, "short");
+  store.write(store.fallback, "", large);
+  store.write(store.fallback, behind, "short");
   world.heal();
-  wait_until_held(store, store.away, behind, {"short"}, "a stand-in has a hint for it (3f.2)");
+  wait_until_held(store, store.away, behind, {"short"}, "a fallback has a hint for it (3f.2)");
   wait_until_given_away(store);
   EXPECT_EQ(store.read(store.away, "").values, Values{large});
 }
@@ -95,18 +95,18 @@ void compare_what_was_hinted(World& world) {
   OwnerAway store(
       world, {.nodes = 3, .partitions = 3, .copies = 2, .reads = 1, .writes = 1, .sloppy = true});
   for (const NodeId owner : store.copies) world.isolate(owner);
-  store.write(store.stand_in, "", "hinted");
+  store.write(store.fallback, "", "hinted");
   const bool is_first = !hinted_at(store, slots_of(store.map(), "").front(), "").empty();
   const NodeId gets_it = store.copies[is_first ? 0 : 1];
   const NodeId other = store.copies[is_first ? 1 : 0];
   world.heal();
-  cut(world, {store.stand_in}, {other});
-  wait_until_held(store, gets_it, "", {"hinted"}, "a stand-in has a hint for it (3f.2)");
+  cut(world, {store.fallback}, {other});
+  wait_until_held(store, gets_it, "", {"hinted"}, "a fallback has a hint for it (3f.2)");
   wait_until_held(store, other, "", {"hinted"}, "the other copy has that value (3f.4)");
 }
 
-GRADED_TEST(Hints, TheOwnerGetsThem, 1,
-            "an owner that was away gets its missed writes from the stand-ins, which then drop the "
+GRADED_TEST(Hints, HandoffToTheOwner, 1,
+            "an owner that was away gets its missed writes from the fallbacks, which then drop the "
             "hints (3f.2)") {
   for (const std::size_t first : {1U, 2U}) simulate({}, one_after_the_other, first);
   for (const std::uint32_t copies : {1U, 3U}) {
@@ -125,8 +125,8 @@ void write_many(OwnerAway& store, const std::string& begin, int keys) {
   for (const std::size_t put : puts) store.stored(put);
 }
 
-/// The stand-in has handed over some hints, then gets others, and crashes.
-void restart_the_stand_in(World& world, std::size_t after_effects) {
+/// The fallback has handed over some hints, then gets others, and crashes.
+void restart_the_fallback(World& world, std::size_t after_effects) {
   OwnerAway store(world);
   world.isolate(store.away);
   write_many(store, "early", 40);
@@ -135,28 +135,28 @@ void restart_the_stand_in(World& world, std::size_t after_effects) {
 
   world.isolate(store.away);
   write_many(store, "late", 5);
-  world.crash(store.stand_in).restart(store.stand_in);
+  world.crash(store.fallback).restart(store.fallback);
   store.come_back();
   for (int crash = 0; crash < 4; ++crash) {
-    world.crash_after_effects(store.stand_in, after_effects);
+    world.crash_after_effects(store.fallback, after_effects);
     world.run_for(2 * store.config().repair_interval);
-    world.restart(store.stand_in);
+    world.restart(store.fallback);
   }
   for (const std::string begin : {"early7", "late0", "late4"}) {
     wait_until_held(store, store.away, store.key(begin), {"v"},
-                    "its stand-in was restarted and must still have the hint (3f.2)");
+                    "its fallback was restarted and must still have the hint (3f.2)");
   }
   store.give_all_away();
 }
 
-/// The stand-in gets a hint of the empty key for the second owner, and cannot hand it over.
+/// The fallback gets a hint of the empty key for the second owner, and cannot hand it over.
 void hint_for_the_second_owner(World& world, OwnerAway& store) {
   world.isolate(store.copies[1]);
   store.write(store.writer, "", "for the second");
-  cut(world.heal(), {store.stand_in}, {store.copies[1]});
+  cut(world.heal(), {store.fallback}, {store.copies[1]});
 }
 
-/// Makes the log of a stand-in long, with many versions of a few hints or of a few own keys. It
+/// Makes the log of a fallback long, with many versions of a few hints or of a few own keys. It
 /// holds some records of the other kind, too. Then it is restarted.
 void fill_the_log(World& world, bool with_hints) {
   OwnerAway store(world);
@@ -169,13 +169,13 @@ void fill_the_log(World& world, bool with_hints) {
     const std::string key = "much" + std::to_string(i);
     keys.push_back(with_hints ? store.key(key) : own_key(key));
   }
-  const NodeId writer = with_hints ? store.writer : store.stand_in;
+  const NodeId writer = with_hints ? store.writer : store.fallback;
   const std::string own = with_hints ? own_key("own") : keys[0];
-  store.replace(store.stand_in, own, "first");
+  store.replace(store.fallback, own, "first");
   const std::string gone = store.key("gone");
   store.write(store.writer, gone, "old");
   world.run_for(store.settled());
-  // Later a stand-in that knows nothing of the key may answer this read (3e.7).
+  // Later a fallback that knows nothing of the key may answer this read (3e.7).
   const std::string context = store.read(store.writer, gone).context;
   if (with_hints) hint_for_the_second_owner(world, store);
   world.isolate(store.away);
@@ -187,30 +187,30 @@ void fill_the_log(World& world, bool with_hints) {
   for (int i = 0; i < 12; ++i) store.replace(writer, keys[i], std::string(100'000, 'v'));
   for (const std::string& key : keys) store.replace(writer, key, "last");
   const std::string last = with_hints ? "first" : "last";
-  const View before = world.run_for(store.settled()).view<View>(store.stand_in);
-  world.isolate(store.stand_in);
-  for (int i = 0; i < 2; ++i) lose_power(world.run_for(20ms), {store.stand_in});
-  View after = store.view(store.stand_in);
+  const View before = world.run_for(store.settled()).view<View>(store.fallback);
+  world.isolate(store.fallback);
+  for (int i = 0; i < 2; ++i) lose_power(world.run_for(20ms), {store.fallback});
+  View after = store.view(store.fallback);
   for (const auto& [slot, hinted] : before.hints) {
     EXPECT_TRUE(std::ranges::includes(after.hints[slot], hinted))
-        << "the stand-in must keep its hints for slot " << slots::number(slot)
+        << "the fallback must keep its hints for slot " << slots::number(slot)
         << " when it compacts its log and restarts (3f.2)";
   }
-  EXPECT_EQ(held(store, store.stand_in, own), Values{last})
-      << "the stand-in must keep its own copies when it compacts its log (3e.3)";
+  EXPECT_EQ(held(store, store.fallback, own), Values{last})
+      << "the fallback must keep its own copies when it compacts its log (3e.3)";
   store.come_back();
   for (const std::string& key : early) {
     wait_until_held(store, store.away, key, {"once"},
-                    "its stand-in was restarted and must still have the hint (3f.2)");
+                    "its fallback was restarted and must still have the hint (3f.2)");
   }
   wait_until_held(store, store.away, gone, {}, "a deletion is a hint like any other (3f.2)");
   store.give_all_away();
 }
 
 GRADED_TEST(Hints, SurviveARestart, 1,
-            "a stand-in keeps its hints through crashes, however many it had before, and hands "
+            "a fallback keeps its hints through crashes, however many it had before, and hands "
             "them over afterwards (3f.2)") {
-  for (const std::size_t effects : {0U, 1U, 2U, 4U}) simulate({}, restart_the_stand_in, effects);
+  for (const std::size_t effects : {0U, 1U, 2U, 4U}) simulate({}, restart_the_fallback, effects);
   for (const bool with_hints : {true, false}) {
     grading::simulate_untraced({}, [=](World& world) { fill_the_log(world, with_hints); });
   }
@@ -222,11 +222,11 @@ void lose_answers(World& world, Duration repair_interval) {
   OwnerAway store(world, setup);
   store.miss("hinted");
   store.come_back();
-  world.cut_one_way(store.away, store.stand_in);
+  world.cut_one_way(store.away, store.fallback);
   world.run_for(store.repaired());
   expect_hinted(store, "", "the owner has not confirmed it");
-  world.heal_one_way(store.away, store.stand_in);
-  wait_until_held(store, store.away, "", {"hinted"}, "a stand-in has a hint for it (3f.2)");
+  world.heal_one_way(store.away, store.fallback);
+  wait_until_held(store, store.away, "", {"hinted"}, "a fallback has a hint for it (3f.2)");
   store.give_all_away();
 }
 
@@ -256,8 +256,8 @@ void hint_more(World& world, const std::string& second) {
   store.miss("first");
   store.come_back();
   world.delay(sent_by(store.away), 5s);
-  wait_until_held(store, store.away, "", {"first"}, "a stand-in has a hint for it (3f.2)");
-  world.cut_one_way(store.stand_in, store.away);
+  wait_until_held(store, store.away, "", {"first"}, "a fallback has a hint for it (3f.2)");
+  world.cut_one_way(store.fallback, store.away);
   store.replace(store.writer, "", second);
   world.run_for(6s);
   expect_hinted(store, "", "the owner has confirmed only an earlier version");
@@ -267,7 +267,7 @@ void hint_more(World& world, const std::string& second) {
   store.give_all_away();
 }
 
-/// The stand-in has hints of one key for two owners, and only one of them confirms. If they miss
+/// The fallback has hints of one key for two owners, and only one of them confirms. If they miss
 /// the same write, both hints may be equal.
 void confirm_one_of_two(World& world, bool same_write) {
   OwnerAway store(world,
@@ -284,7 +284,7 @@ void confirm_one_of_two(World& world, bool same_write) {
 }
 
 GRADED_TEST(Hints, StayUntilTheOwnerHasThem, 1,
-            "a stand-in keeps a hint until the owner confirms that exactly this copy is on its "
+            "a fallback keeps a hint until the owner confirms that exactly this copy is on its "
             "disk (3f.2)") {
   for (const Duration interval : {Duration(1s), Duration(1h)}) simulate({}, lose_answers, interval);
   simulate({}, crash_the_owner);

@@ -74,20 +74,20 @@ void repair_what_looks_equal(World& world, bool deletes) {
                   store.settled());
 }
 
-/// Random writes reach few copies or stand-ins. A read reaches exactly R, so all of them answer it.
-void read_on_islands(World& world, bool sloppy) {
-  Islands store(world, any_setup(world, sloppy));
+/// Random writes reach few copies or fallbacks. A read reaches exactly R, so all of them answer it.
+void read_under_partitions(World& world, bool sloppy) {
+  PartitionedStore store(world, any_setup(world, sloppy));
   for (int round = 0; round < 12; ++round) {
     for (int i = 0; i < 2; ++i) {
-      store.wait(store.any_write(store.next_island("x", store.config().writes, sloppy), "x"));
+      store.wait(store.any_write(store.next_component("x", store.config().writes, sloppy), "x"));
     }
-    const NodeId node = store.next_island("x", store.config().reads, sloppy);
+    const NodeId node = store.next_component("x", store.config().reads, sloppy);
     const auto* got = std::get_if<Got>(&store.wait(store.get(node, "x")));
     world.run_for(store.settled());
     for (const NodeId owner : store.owners_here("x")) {
       const Values values = held(store, owner, "x");
       if (got == nullptr || values == got->values) continue;
-      // A former stand-in may have answered with its hints, too. Then it did not look behind.
+      // A former fallback may have answered with its hints, too. Then it did not look behind.
       const auto has_it = [](const auto& slot) { return slot.second.contains("x"); };
       if (std::ranges::any_of(store.view(owner).hints, has_it)) continue;
       // The copy may have got a newer value in another way. Then the next read shows that.
@@ -124,7 +124,7 @@ GRADED_TEST(ReadRepair, BringsCopiesUpToDate, 1,
   }
   for (const bool deletes : {false, true}) simulate({}, repair_what_looks_equal, deletes);
   for (const bool sloppy : {false, true})
-    simulate({.runs = sloppy ? 40U : 10U}, read_on_islands, sloppy);
+    simulate({.runs = sloppy ? 40U : 10U}, read_under_partitions, sloppy);
 }
 
 /// What the read sends to the last copy arrives after everything else.

@@ -3,7 +3,7 @@
 #include "graders/stage3-partitioning/repair/repairs.h"
 #include "runtime/describe.h"
 
-/// Repair after storms of faults.
+/// Repair after random faults.
 namespace octet::store::trial {
 namespace {
 
@@ -13,18 +13,18 @@ const sim::WorldOptions stormy{.network = {.loss = 3_percent,
                                            .longest_delay = 5s},
                                .max_events = 1'000'000};
 
-const sim::Storm storm{.nodes = nodes_of_size(5),
-                       .begin = 500ms,
-                       .end = 6s,
-                       .longest = 3s,
-                       .crashes = 5,
-                       .torn_handlers = 5,
-                       .cuts = 4,
-                       .partitions = 3,
-                       .slow_disks = 2};
+const sim::Storm schedule{.nodes = nodes_of_size(5),
+                          .begin = 500ms,
+                          .end = 6s,
+                          .longest = 3s,
+                          .crashes = 5,
+                          .torn_handlers = 5,
+                          .cuts = 4,
+                          .partitions = 3,
+                          .slow_disks = 2};
 
 /// Checks one copy of each key, since all copies are equal.
-void expect_all_is_whole(const StoreCluster& store) {
+void expect_nothing_lost(const StoreCluster& store) {
   for (const std::string& key : keys_of_load) {
     const Values values = held(store, store.owners(key).front(), key);
     const Description wrong = store.rules().whole(key, values);
@@ -32,10 +32,10 @@ void expect_all_is_whole(const StoreCluster& store) {
   }
 }
 
-void repair_after_storms(const Setup& setup) {
+void repair_after_random_faults(const Setup& setup) {
   constexpr std::uint64_t runs = 4;
   std::size_t done = 0;
-  simulate({.options = stormy, .storm = storm, .runs = runs}, [&](World& world) {
+  simulate({.options = stormy, .storm = schedule, .runs = runs}, [&](World& world) {
     StoreCluster store(world, setup);
     keep_asking(store, 40ms, 6s);
     world.run_for(7s);
@@ -43,9 +43,9 @@ void repair_after_storms(const Setup& setup) {
     done += store.done();
     wait_until_given_away(store);
     wait_until_equal(store);
-    world.run_for(5s);  // messages of the storm that are still delayed
+    world.run_for(5s);  // messages from the time of faults that are still delayed
     wait_until_equal(store);
-    expect_all_is_whole(store);
+    expect_nothing_lost(store);
   });
   EXPECT_GT(done, runs * 30U) << "too few requests succeeded for the test to mean anything (3e.6)";
 }
@@ -90,11 +90,12 @@ void repair_without_one(World& world, std::uint32_t copies, std::uint32_t partit
   }
 }
 
-GRADED_TEST(AntiEntropy, RandomFaults, 1,
-            "after a storm, copies become equal and hold all that was Stored and not replaced "
-            "(3f.1 to 3f.4)") {
+GRADED_TEST(
+    AntiEntropy, RandomFaults, 1,
+    "after random faults, copies become equal and hold all that was Stored and not replaced "
+    "(3f.1 to 3f.4)") {
   for (const bool sloppy : {false, true}) {
-    repair_after_storms({.nodes = 5, .partitions = 5, .copies = 3, .sloppy = sloppy});
+    repair_after_random_faults({.nodes = 5, .partitions = 5, .copies = 3, .sloppy = sloppy});
   }
   simulate({}, repair_without_one, 1U, 100U);
   simulate({}, repair_without_one, 3U, 8U);

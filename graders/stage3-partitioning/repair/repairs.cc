@@ -54,12 +54,12 @@ Description hints_left(const StoreCluster& store) {
 }
 
 /// Runs until there is no complaint. Returns the last one if there is still one after `within`.
-std::string wait(World& world, Duration within, const std::function<Description()>& complaint) {
-  std::string last = complaint();
+std::string wait(World& world, Duration within, const std::function<Description()>& check) {
+  std::string last = check();
   for (const Duration end = world.now() + within; !last.empty() && world.now() < end;) {
     world.run_for(std::max(step, within / 500));
     if (!world.failure().empty()) return "";
-    last = complaint();
+    last = check();
   }
   return last;
 }

@@ -46,7 +46,7 @@ void lose_messages_while_busy(World& world, std::size_t silent, Duration after, 
 }
 
 GRADED_TEST(
-    FailOver, WhoHasTheWritesLeads, 1,
+    FailOver, LeaderCompleteness, 1,
     "the next leader has every acknowledged write, whichever replica gets the FailOver (3c.4)") {
   for (const Duration after : {0ms, 1ms, 10ms, 20ms, 30ms, 45ms}) {
     for (const std::size_t silent : {0U, 1U, 2U}) {
@@ -224,7 +224,7 @@ void promise_after_a_refusal(World& world) {
   replicas.expect_agreement();
 }
 
-GRADED_TEST(FailOver, EnoughAreAsked, 1,
+GRADED_TEST(FailOver, QuorumOfPromises, 1,
             "a replica leads when enough replicas have promised, and it needs no more than that "
             "(3c.4, 3c.10)") {
   for (const Size& size : {Size{3, 2}, Size{4, 2}, Size{5, 2}, Size{7, 2}, Size{7, 3}}) {

@@ -90,7 +90,7 @@ void let_a_better_log_come_late(World& world) {
 }
 
 /// The order to lead arrives late, in a later epoch that has another leader.
-void let_what_is_said_last_come_late(World& world) {
+void delay_the_last_message(World& world) {
   Replicas replicas(world, 3, {.min_copies = 2});
   const NodeId first = replicas.elect(replicas.ids().front());
   const NodeId lags = replicas.others({first}).front();
@@ -162,7 +162,7 @@ void ask_for_many(World& world) {
 }
 
 /// All replicas get an epoch that has a leader already.
-void hand_over_what_is_known(World& world) {
+void repeat_a_known_epoch(World& world) {
   Replicas replicas(world, 3, {.min_copies = 2});
   const NodeId leader = replicas.begin();
   const Epoch epoch = replicas.view(leader).epoch;
@@ -184,17 +184,17 @@ GRADED_TEST(FailOver, OneLeaderInAnEpoch, 1,
   }
   for (const bool who_asked : {false, true}) simulate(twice, ask_again_after_a_crash, who_asked);
   simulate(once, ask_the_same_again);
-  simulate(once, hand_over_what_is_known);
+  simulate(once, repeat_a_known_epoch);
   simulate(once, ask_twice);
   grading::simulate_untraced({}, ask_for_many);
   simulate(twice, let_a_later_one_overtake);
   simulate(twice, let_a_better_log_come_late);
-  simulate(twice, let_what_is_said_last_come_late);
+  simulate(twice, delay_the_last_message);
 }
 
 /// Two of three replicas have a new leader. The old leader still reaches its follower, which may
 /// have restarted meanwhile.
-void let_the_old_leader_speak(World& world, bool crash) {
+void let_the_old_leader_send(World& world, bool crash) {
   Replicas replicas(world, 3, {.min_copies = 2});
   const NodeId old = replicas.begin();
   const auto others = replicas.others({old});
@@ -268,10 +268,10 @@ void let_old_answers_count(World& world, bool are_late) {
   replicas.acknowledged(put);
 }
 
-GRADED_TEST(FailOver, TheOldLeaderIsOver, 1,
+GRADED_TEST(FailOver, TheOldLeaderIsFenced, 1,
             "replicas that know a later epoch refuse the old leader, which acknowledges nothing "
             "more (3c.1, 3c.5)") {
-  for (const bool crash : {false, true}) simulate(twice, let_the_old_leader_speak, crash);
+  for (const bool crash : {false, true}) simulate(twice, let_the_old_leader_send, crash);
   for (const std::size_t min_copies : {1U, 2U, 3U}) {
     simulate(twice, let_old_messages_come_late, min_copies);
   }
@@ -320,7 +320,7 @@ void let_it_rejoin(World& world, const Absence& absence) {
   replicas.expect_agreement();
 }
 
-GRADED_TEST(FailOver, WhoRejoinsDiscards, 1,
+GRADED_TEST(FailOver, ARejoiningLeaderTruncates, 1,
             "an old leader that rejoins removes the entries that no other replica has (3c.6)") {
   for (const std::size_t min_copies : {1U, 2U}) {
     for (const bool restart : {false, true}) {

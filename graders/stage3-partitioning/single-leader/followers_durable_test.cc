@@ -30,7 +30,7 @@ void expect_that_it_waits(World& world, const Replicas& replicas, std::size_t pu
 
 /// The leader reaches one follower too few, and every reply arrives twice. Then it reaches one
 /// more.
-void let_one_too_few_hear(World& world, const Setup& size) {
+void reach_one_too_few(World& world, const Setup& size) {
   Replicas replicas(world, size.replicas,
                     {.min_copies = size.min_copies, .retry_interval = size.retry_interval});
   const NodeId leader = replicas.elect(replicas.ids().front());
@@ -69,13 +69,13 @@ void let_too_many_crash(World& world, const Setup& size) {
   replicas.expect_agreement();
 }
 
-GRADED_TEST(Followers, WaitsForEnough, 1,
+GRADED_TEST(Followers, WritesWaitForMinCopies, 1,
             "a leader acknowledges a write once at least min_copies replicas have it on disk, not "
             "earlier (3c.1, 3c.8)") {
   for (const Setup& size :
        {Setup{1, 1}, Setup{2, 2}, Setup{3, 1}, Setup{3, 2}, Setup{3, 3}, Setup{4, 3}, Setup{5, 2},
         Setup{5, 3}, Setup{7, 4}, Setup{3, 2, long_retry}}) {
-    simulate(once, let_one_too_few_hear, size);
+    simulate(once, reach_one_too_few, size);
   }
   for (const Setup& size : {Setup{2, 2}, Setup{3, 2}, Setup{5, 3}}) {
     simulate(once, let_too_many_crash, size);
@@ -145,7 +145,7 @@ void crash_after_much(World& world, bool many_entries) {
   replicas.expect_agreement();
 }
 
-GRADED_TEST(Followers, OnDisksNotInMemory, 1,
+GRADED_TEST(Followers, AcknowledgedIsDurable, 1,
             "an acknowledged write survives when the leader and its follower crash at that moment "
             "(3c.1, 3c.5)") {
   for (const bool many_entries : {false, true}) {

@@ -1,6 +1,6 @@
 // Part 3c: a leader, its followers, and what happens when the leader fails. Begin with this file
 // and followers_durable_test.cc, in which the leader stays. Then read fail_over_choice_test.cc,
-// fail_over_epochs_test.cc and sessions_test.cc. replica_rules.h has the rules that hold after
+// fail_over_epochs_test.cc and sessions_test.cc. replica_checker.h has the rules that hold after
 // every event.
 
 #include <limits>
@@ -134,7 +134,7 @@ void name_the_leader_while_behind(World& world) {
   }
 }
 
-GRADED_TEST(Followers, EveryoneFollows, 1,
+GRADED_TEST(Followers, ReplicasConverge, 1,
             "only the leader takes writes, and all replicas soon show the same values (3c.3, 3c.9, "
             "3c.11)") {
   for (const std::size_t size : {1U, 2U, 3U, 4U, 5U, 7U}) {
@@ -226,7 +226,7 @@ void catch_up(World& world, std::size_t most) {
   replicas.expect_agreement();
 }
 
-GRADED_TEST(Followers, FarBehind, 1,
+GRADED_TEST(Followers, CatchUp, 1,
             "a follower that was away for long catches up soon, with at most max_entries entries "
             "per message (3c.9, 3c.12)") {
   for (const std::size_t most : {10U, 3U}) simulate(once, catch_up, most);

@@ -38,7 +38,7 @@ std::string kind_of(const Output& output) {
   return erase::shown(output).name;
 }
 
-Description wrong_kind(const Request& request, const Output& output) {
+Description unexpected_answer(const Request& request, const Output& output) {
   const bool is_for_a_write =
       std::holds_alternative<Acknowledged>(output) || std::holds_alternative<NotLeader>(output);
   if (is_for_a_write == std::holds_alternative<Submit>(request.what)) return "";
@@ -54,7 +54,7 @@ Replicas::Replicas(World& world, std::size_t size, Config config)
       rules_(world, add_replicas(world, config_)),
       requests_(world) {
   for (const NodeId id : ids()) {
-    world.listen<Output>(id, [this, id](const Output& output) { hear(id, output); });
+    world.listen<Output>(id, [this, id](const Output& output) { on_output(id, output); });
   }
 }
 
@@ -129,7 +129,7 @@ std::size_t Replicas::ask(NodeId at, std::uint64_t number, const Input& input) {
   return requests_.begin(at, number, input);
 }
 
-void Replicas::hear(NodeId id, const Output& output) {
+void Replicas::on_output(NodeId id, const Output& output) {
   const auto answered = requests_.end(id, number_of(output), output);
   if (!answered) {
     return (void)world_.fail(
@@ -139,18 +139,18 @@ void Replicas::hear(NodeId id, const Output& output) {
                  name(id), kind_of(output), number_of(output)));
   }
   const Request& request = requests_[*answered];
-  Description problem = rules_.look();
-  if (problem.empty()) problem = wrong_kind(request, output);
+  Description problem = rules_.check_all();
+  if (problem.empty()) problem = unexpected_answer(request, output);
   if (problem.empty()) {
-    problem = std::visit([&](const auto& answer) { return wrong(request, answer); }, output);
+    problem = std::visit([&](const auto& answer) { return check_answer(request, answer); }, output);
   }
   if (!problem.empty()) world_.fail("what replicas answer", std::move(problem));
 }
 
-Description Replicas::wrong(const Request& request, const Acknowledged& answer) {
+Description Replicas::check_answer(const Request& request, const Acknowledged& answer) {
   ++acknowledgements_;
   const auto& submit = std::get<Submit>(request.what);
-  if (Description problem = wrong_token(request, answer.token); !problem.empty()) return problem;
+  if (Description problem = check_token(request, answer.token); !problem.empty()) return problem;
   const std::vector<Entry>* log = rules_.log_with(answer.token);
   if (log == nullptr) return "";
   const auto seen = std::span(*log).first(number(answer.token.index));
@@ -160,24 +160,24 @@ Description Replicas::wrong(const Request& request, const Acknowledged& answer) 
         "(3c.7)",
         words(request), text_of(answer.token));
   }
-  return not_safe(request, answer.token);
+  return check_durable(request, answer.token);
 }
 
 /// A replica that passes on an answer of another replica may not have the entry yet.
-Description Replicas::not_safe(const Request& request, Token token) {
+Description Replicas::check_durable(const Request& request, Token token) {
   if (config_.min_copies == 1 || !has(rules_.log_of(request.node), token)) return "";
   return rules_.settle(request.node, token.index);
 }
 
 /// In asynchronous mode an entry that was in one log only may be gone already.
-Description Replicas::wrong_token(const Request& request, Token token) {
+Description Replicas::check_token(const Request& request, Token token) {
   if (config_.min_copies == 1 || rules_.log_with(token) != nullptr) return "";
   return describe(
       "a token must name an entry of a log, but {} gets {}, which no replica has (3c.7)",
       words(request), text_of(token));
 }
 
-Description Replicas::wrong(const Request& request, const NotLeader& answer) {
+Description Replicas::check_answer(const Request& request, const NotLeader& answer) {
   const auto& submit = std::get<Submit>(request.what);
   if (answer.leader == request.node) {
     return "a replica that answers NotLeader must not name itself as the leader, but it does for " +
@@ -188,9 +188,9 @@ Description Replicas::wrong(const Request& request, const NotLeader& answer) {
 
 /// The value must be the right one at some entry between the token of the request and the token of
 /// the answer.
-Description Replicas::wrong(const Request& request, const Value& answer) {
+Description Replicas::check_answer(const Request& request, const Value& answer) {
   const auto& read = std::get<Read>(request.what);
-  if (Description problem = wrong_token(request, answer.token); !problem.empty()) return problem;
+  if (Description problem = check_token(request, answer.token); !problem.empty()) return problem;
   const std::vector<Entry>* log = rules_.log_with(answer.token);
   if (log == nullptr) return "";
   if (answer.token.index < read.seen.index || !has(*log, read.seen)) {
@@ -201,7 +201,7 @@ Description Replicas::wrong(const Request& request, const Value& answer) {
   }
   Values values = replay(std::span(*log).first(number(read.seen.index)));
   for (std::uint64_t at = number(read.seen.index);; ++at) {
-    if (value_of(values, read.key) == answer.value) return not_safe(request, answer.token);
+    if (value_of(values, read.key) == answer.value) return check_durable(request, answer.token);
     if (at == number(answer.token.index)) break;
     apply((*log)[at], values);
   }
@@ -210,7 +210,7 @@ Description Replicas::wrong(const Request& request, const Value& answer) {
                   text_of(answer.token));
 }
 
-Description Replicas::wrong(const Request& request, const Lost&) {
+Description Replicas::check_answer(const Request& request, const Lost&) {
   const auto& read = std::get<Read>(request.what);
   // A replica that has crashed since may have heard of any epoch.
   const bool is_up = world_.is_up(request.node);
@@ -222,7 +222,7 @@ Description Replicas::wrong(const Request& request, const Lost&) {
       words(request));
 }
 
-Description Replicas::wrong(const Request& request, const Busy&) {
+Description Replicas::check_answer(const Request& request, const Busy&) {
   const auto waiting = std::ranges::count_if(requests_.all(), [&](const Request& other) {
     return !other.end && other.node == request.node && other.life == request.life &&
            std::holds_alternative<Read>(other.what);

@@ -7,7 +7,7 @@
 
 #include "graders/dsl/calls.h"
 #include "graders/stage3-partitioning/scenarios.h"
-#include "graders/stage3-partitioning/single-leader/replica_rules.h"
+#include "graders/stage3-partitioning/single-leader/replica_checker.h"
 #include "runtime/description.h"
 #include "runtime/erase/shown.h"
 #include "stage3-partitioning/api/solution.h"
@@ -16,7 +16,7 @@ namespace octet::single_leader::trial {
 
 using namespace partitioning::trial;
 
-/// A retry interval with which hours pass in few events. Some solutions lose patience only then.
+/// A retry interval with which hours pass in few events. Some solutions time out only then.
 inline constexpr Duration long_retry = std::chrono::minutes(5);
 
 /// Requests of clients to replicas.
@@ -24,8 +24,8 @@ using Requests = grading::Calls<sim::World, Input, Output>;
 using Request = Requests::Call;
 
 /// The replicas of one log in a world, their operator, and clients. It checks the rules of
-/// replica_rules.h after every event, and each answer when it comes. If a test waits for something
-/// that never comes, the world fails.
+/// replica_checker.h after every event, and each answer when it comes. If a test waits for
+/// something that never comes, the world fails.
 class Replicas {
  public:
   Replicas(sim::World& world, std::size_t size, Config config = {});
@@ -36,7 +36,7 @@ class Replicas {
   const Config& config() const { return config_; }
   View view(NodeId id) const { return world_.view<View>(id); }
   std::vector<NodeId> others(const std::vector<NodeId>& than) const { return without(ids(), than); }
-  const ReplicaRules& rules() const { return rules_; }
+  const ReplicaChecker& rules() const { return rules_; }
 
   /// Once the network is whole, everything that must happen happens within this time (3c.12).
   Duration bound() const { return 40 * config_.retry_interval; }
@@ -104,20 +104,20 @@ class Replicas {
   std::size_t ask(NodeId at, std::uint64_t number, const Input& input);
   void expect_value(std::size_t read);
   bool has_applied(NodeId id, Token token) const;
-  void hear(NodeId id, const Output& output);
-  Description wrong(const Request& request, const Acknowledged& answer);
-  Description wrong(const Request& request, const NotLeader& answer);
-  Description wrong(const Request& request, const Value& answer);
-  Description wrong(const Request& request, const Lost& answer);
-  Description wrong(const Request& request, const Busy& answer);
-  Description wrong_token(const Request& request, Token token);
-  Description not_safe(const Request& request, Token token);
+  void on_output(NodeId id, const Output& output);
+  Description check_answer(const Request& request, const Acknowledged& answer);
+  Description check_answer(const Request& request, const NotLeader& answer);
+  Description check_answer(const Request& request, const Value& answer);
+  Description check_answer(const Request& request, const Lost& answer);
+  Description check_answer(const Request& request, const Busy& answer);
+  Description check_token(const Request& request, Token token);
+  Description check_durable(const Request& request, Token token);
   void wait_for_answer(std::size_t number, const std::string& kind);
   [[noreturn]] void fail_with_answer(std::size_t number, const std::string& kind) const;
 
   sim::World& world_;
   Config config_;
-  ReplicaRules rules_;
+  ReplicaChecker rules_;
   std::uint64_t number_of_last_epoch_ = 0;
   std::uint64_t last_value_ = 0;
   Requests requests_;

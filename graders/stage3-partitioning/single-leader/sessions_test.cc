@@ -7,7 +7,7 @@ namespace octet::single_leader::trial {
 namespace {
 
 /// Reads with a token that the isolated replica has not applied. There must be no answer yet.
-std::size_t read_in_vain(World& world, Replicas& replicas, NodeId at, Token seen) {
+std::size_t read_without_answer(World& world, Replicas& replicas, NodeId at, Token seen) {
   const std::size_t read = replicas.read(at, "x", seen);
   world.run_for(10 * replicas.config().retry_interval);
   EXPECT_FALSE(replicas.request(read).end.has_value())
@@ -28,7 +28,7 @@ void read_where_it_lags(World& world, std::size_t size, Duration retry) {
   EXPECT_EQ(replicas.value(replicas.read(leader, "x", token)).value, value);
   EXPECT_EQ(replicas.value(replicas.read(lags, "x")).value, "value 1")
       << "an empty token must get what " << name(lags) << " has (3c.7)";
-  const std::size_t read = read_in_vain(world, replicas, lags, token);
+  const std::size_t read = read_without_answer(world, replicas, lags, token);
   world.heal();
   EXPECT_EQ(replicas.value(read).value, value);
   for (const NodeId id : replicas.ids()) {
@@ -59,7 +59,7 @@ void read_here_and_there(World& world, std::size_t size) {
   }
 }
 
-GRADED_TEST(Sessions, NeverLessThanSeen, 1,
+GRADED_TEST(Sessions, MonotonicReadsAndOwnWrites, 1,
             "at every replica, a client reads its own writes and nothing older than it has read "
             "before (3c.7)") {
   for (const std::size_t size : {2U, 3U, 5U}) simulate(once, read_where_it_lags, size, 100ms);
@@ -137,7 +137,7 @@ void lag_with_another_log(World& world) {
   const NodeId leader = replicas.elect(replicas.others({old}).front());
   replicas.put_done(leader);
   const Token token = replicas.put_done(leader);
-  const std::size_t read = read_in_vain(world, replicas, old, token);
+  const std::size_t read = read_without_answer(world, replicas, old, token);
   world.heal();
   replicas.value(read);
 }
@@ -191,7 +191,7 @@ void read_too_often(World& world) {
   }
 }
 
-GRADED_TEST(Sessions, LostOrLate, 1,
+GRADED_TEST(Sessions, LaggingOrLostTokens, 1,
             "a read waits while its replica lags, and gets Lost if a fail-over has removed what "
             "its token has seen (3c.7)") {
   for (const int newer : {0, 3}) simulate(once, lose_what_was_seen, newer);

@@ -5,7 +5,7 @@
 
 namespace octet::partitioning::trial {
 
-void search_to_all_goals(const search::Model& model, std::uint64_t max_states) {
+void check_to_all_goals(const search::Model& model, std::uint64_t max_states) {
   const search::Result result = grading::search(model, {.max_states = max_states});
   for (const search::Result::Goal& goal : result.goals) {
     EXPECT_TRUE(goal.reached || !result.is_complete())

@@ -6,8 +6,8 @@
 
 namespace octet::partitioning::trial {
 
-/// A goal that was not reached fails the test only if the search has seen all states. A design with
-/// more states may need longer.
-void search_to_all_goals(const search::Model& model, std::uint64_t max_states);
+/// A goal that was not reached fails the test only if the model checker has seen all states. A
+/// design with more states may need longer.
+void check_to_all_goals(const search::Model& model, std::uint64_t max_states);
 
 }  // namespace octet::partitioning::trial

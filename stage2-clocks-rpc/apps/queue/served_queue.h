@@ -27,7 +27,7 @@ class ServedQueue final : public AnyNode {
     std::vector<AnyEffect> asked;
     if (!server_->start({}, world, asked)) return false;
     serve(asked, world, effects);
-    return tell_queue(effects, [&](auto& out) { return queue_->start({}, world, out); }).second;
+    return send_to_queue(effects, [&](auto& out) { return queue_->start({}, world, out); }).second;
   }
   bool deliver(std::string_view message, NodeId from, Environment& world,
                std::vector<AnyEffect>& effects) override {
@@ -39,7 +39,8 @@ class ServedQueue final : public AnyNode {
   bool fire(std::string_view timer, Environment& world, std::vector<AnyEffect>& effects) override {
     const std::string_view inner = timer.substr(1);
     if (timer.starts_with(of_queue)) {
-      return tell_queue(effects, [&](auto& out) { return queue_->fire(inner, world, out); }).second;
+      return send_to_queue(effects, [&](auto& out) { return queue_->fire(inner, world, out); })
+          .second;
     }
     std::vector<AnyEffect> asked;
     if (!server_->fire(inner, world, asked)) return false;
@@ -89,8 +90,8 @@ class ServedQueue final : public AnyNode {
                         std::vector<AnyEffect>& effects) {
     const auto input = parse(body);
     if (!input) return "say enqueue TEXT, receive, or ack RECEIPT";
-    const auto [result, understood] =
-        tell_queue(effects, [&](auto& out) { return queue_->input(encode(*input), world, out); });
+    const auto [result, understood] = send_to_queue(
+        effects, [&](auto& out) { return queue_->input(encode(*input), world, out); });
     return result.empty() ? "done" : result;
   }
 
@@ -110,12 +111,12 @@ class ServedQueue final : public AnyNode {
     return acknowledge;
   }
 
-  /// Returns the queue's answer as a sentence, and whether the queue understood the input. A Dead
-  /// becomes an output of this node.
-  template <class Tell>
-  std::pair<std::string, bool> tell_queue(std::vector<AnyEffect>& effects, Tell tell) {
+  /// Returns the queue's answer as a sentence, and whether the queue understood the input. A
+  /// DeadLetter becomes an output of this node.
+  template <class Send>
+  std::pair<std::string, bool> send_to_queue(std::vector<AnyEffect>& effects, Send send) {
     std::vector<AnyEffect> asked;
-    const bool understood = tell(asked);
+    const bool understood = send(asked);
     std::string result;
     for (AnyEffect& effect : asked) {
       const bool is_answer = effect.kind == AnyEffect::Kind::emit;

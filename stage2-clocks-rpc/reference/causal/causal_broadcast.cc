@@ -11,39 +11,42 @@ CausalBroadcast::CausalBroadcast(Config config) : config_(std::move(config)) {}
 void CausalBroadcast::start(std::span<const Protocol::Record>, Context&) {}
 
 void CausalBroadcast::on(const Broadcast& broadcast, Context& ctx) {
-  const Told told{
-      .number = delivered_.entries[ctx.id()] + 1, .after = delivered_, .text = broadcast.text};
+  const CausalMessage message{.number = delivered_.entries[ctx.id()] + 1,
+                              .dependencies = delivered_,
+                              .text = broadcast.text};
   for (const NodeId member : config_.members) {
-    if (member != ctx.id()) ctx.send(member, told);
+    if (member != ctx.id()) ctx.send(member, message);
   }
-  deliver(ctx.id(), told, ctx);
+  deliver(ctx.id(), message, ctx);
 }
 
-void CausalBroadcast::on(const Told& told, NodeId from, Context& ctx) {
-  if (told.number <= delivered_.entries[from]) return;  // a duplicate
-  held_back_.emplace(Name(from, told.number), told);
+void CausalBroadcast::on(const CausalMessage& message, NodeId from, Context& ctx) {
+  if (message.number <= delivered_.entries[from]) return;  // a duplicate
+  held_back_.emplace(MessageId(from, message.number), message);
   deliver_held_back(ctx);
 }
 
-void CausalBroadcast::deliver(NodeId from, const Told& told, Context& ctx) {
-  delivered_.entries[from] = told.number;
-  ctx.emit(Delivered{.from = from, .text = told.text});
+void CausalBroadcast::deliver(NodeId from, const CausalMessage& message, Context& ctx) {
+  delivered_.entries[from] = message.number;
+  ctx.emit(Delivered{.from = from, .text = message.text});
 }
 
 /// Each delivery may complete what another broadcast waits for, so the search starts again after
 /// it.
 void CausalBroadcast::deliver_held_back(Context& ctx) {
-  const auto is_due = [this](const auto& held) { return this->is_due(held.second); };
+  const auto is_deliverable = [this](const auto& held) {
+    return this->is_deliverable(held.second);
+  };
   for (;;) {
-    const auto due = std::ranges::find_if(held_back_, is_due);
+    const auto due = std::ranges::find_if(held_back_, is_deliverable);
     if (due == held_back_.end()) return;
     deliver(due->first.first, due->second, ctx);
     held_back_.erase(due);
   }
 }
 
-bool CausalBroadcast::is_due(const Told& told) const {
-  const clocks::Order order = clocks::compare(told.after, delivered_);
+bool CausalBroadcast::is_deliverable(const CausalMessage& message) const {
+  const clocks::Order order = clocks::compare(message.dependencies, delivered_);
   return order == clocks::Order::before || order == clocks::Order::equal;
 }
 

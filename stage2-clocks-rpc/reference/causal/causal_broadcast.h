@@ -14,15 +14,15 @@ namespace octet::causal {
 
 using clocks::VectorStamp;
 
-struct Told {
+struct CausalMessage {
   std::uint64_t number = 0;  // counts the broadcasts of its sender, from 1
-  VectorStamp after;         // how many broadcasts of each member the sender had delivered
+  VectorStamp dependencies;  // how many broadcasts of each member the sender had delivered
   std::string text;
-  bool operator==(const Told&) const = default;
+  bool operator==(const CausalMessage&) const = default;
 };
 
 struct Protocol : ProtocolDefaults {
-  using Message = std::variant<Told>;
+  using Message = std::variant<CausalMessage>;
   using Input = causal::Input;
   using Output = causal::Output;
 };
@@ -46,7 +46,7 @@ class CausalBroadcast {
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
   void on(const Broadcast& broadcast, Context& ctx);
-  void on(const Told& told, NodeId from, Context& ctx);
+  void on(const CausalMessage& message, NodeId from, Context& ctx);
 
   View view() const { return {.delivered = delivered_.entries, .held_back = held_back_.size()}; }
   bool operator==(const CausalBroadcast&) const = default;
@@ -56,15 +56,15 @@ class CausalBroadcast {
   }
 
  private:
-  using Name = std::pair<NodeId, std::uint64_t>;  // a broadcast's sender and number
+  using MessageId = std::pair<NodeId, std::uint64_t>;  // a broadcast's sender and number
 
-  void deliver(NodeId from, const Told& told, Context& ctx);
+  void deliver(NodeId from, const CausalMessage& message, Context& ctx);
   void deliver_held_back(Context& ctx);
-  bool is_due(const Told& told) const;
+  bool is_deliverable(const CausalMessage& message) const;
 
   Config config_;
   VectorStamp delivered_;  // how many broadcasts of each member
-  std::map<Name, Told> held_back_;
+  std::map<MessageId, CausalMessage> held_back_;
 };
 
 }  // namespace octet::causal

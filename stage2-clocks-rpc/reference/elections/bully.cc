@@ -20,7 +20,7 @@ void Bully::hold_election(Context& ctx) {
     ctx.send(member, AreYouUp{});
   }
   if (is_highest) return halt_all_below(ctx);
-  ctx.set_timer(NobodyAbove{}, 2 * config_.max_delay);
+  ctx.set_timer(AnswerTimeout{}, 2 * config_.max_delay);
 }
 
 void Bully::on(const AreYouUp&, NodeId from, Context& ctx) {
@@ -30,12 +30,12 @@ void Bully::on(const AreYouUp&, NodeId from, Context& ctx) {
 
 void Bully::on(const IAmUp&, NodeId, Context& ctx) {
   if (status_ != Status::asking) return;
-  ctx.cancel_timer(NobodyAbove{});
+  ctx.cancel_timer(AnswerTimeout{});
   // We asked the highest process too: one delay to reach it, and five for its own election.
   wait_for_coordinator(6 * config_.max_delay, ctx);
 }
 
-void Bully::on(const NobodyAbove&, Context& ctx) {
+void Bully::on(const AnswerTimeout&, Context& ctx) {
   halt_all_below(ctx);
 }
 
@@ -46,7 +46,7 @@ void Bully::halt_all_below(Context& ctx) {
   }
   // One delay until Halt arrives, another until everything sent before that has arrived. Otherwise
   // an older Coordinator, still in flight, could arrive after ours.
-  ctx.set_timer(AllBelowHalted{}, 2 * config_.max_delay);
+  ctx.set_timer(HaltTimeout{}, 2 * config_.max_delay);
 }
 
 void Bully::on(const Halt&, NodeId, Context& ctx) {
@@ -54,7 +54,7 @@ void Bully::on(const Halt&, NodeId, Context& ctx) {
   wait_for_coordinator(3 * config_.max_delay, ctx);
 }
 
-void Bully::on(const AllBelowHalted&, Context& ctx) {
+void Bully::on(const HaltTimeout&, Context& ctx) {
   status_ = Status::normal;
   leader_ = ctx.id();
   ctx.emit(Elected{ctx.id()});
@@ -72,17 +72,17 @@ void Bully::on(const Coordinator&, NodeId from, Context& ctx) {
 /// A higher process takes over, so this one ends its own election.
 void Bully::stop(Context& ctx) {
   status_ = Status::normal;
-  ctx.cancel_timer(NobodyAbove{});
-  ctx.cancel_timer(AllBelowHalted{});
-  ctx.cancel_timer(NoCoordinator{});
+  ctx.cancel_timer(AnswerTimeout{});
+  ctx.cancel_timer(HaltTimeout{});
+  ctx.cancel_timer(CoordinatorTimeout{});
 }
 
 void Bully::wait_for_coordinator(Duration time, Context& ctx) {
   status_ = Status::waiting;
-  ctx.set_timer(NoCoordinator{}, time);
+  ctx.set_timer(CoordinatorTimeout{}, time);
 }
 
-void Bully::on(const NoCoordinator&, Context& ctx) {
+void Bully::on(const CoordinatorTimeout&, Context& ctx) {
   status_ = Status::normal;
   hold_election(ctx);
 }

@@ -16,13 +16,13 @@ struct IAmUp {};        // the answer: I will take over the election
 struct Halt {};         // to all lower processes: stop your elections
 struct Coordinator {};  // to all lower processes: I am the leader
 
-struct NobodyAbove {};     // no higher process has answered
-struct AllBelowHalted {};  // and their earlier messages have arrived
-struct NoCoordinator {};   // a higher process has crashed: begin again
+struct AnswerTimeout {};       // no higher process has answered
+struct HaltTimeout {};         // and their earlier messages have arrived
+struct CoordinatorTimeout {};  // a higher process has crashed: begin again
 
 struct Protocol : ProtocolDefaults {
   using Message = std::variant<AreYouUp, IAmUp, Halt, Coordinator>;
-  using Timer = std::variant<NobodyAbove, AllBelowHalted, NoCoordinator>;
+  using Timer = std::variant<AnswerTimeout, HaltTimeout, CoordinatorTimeout>;
   using Input = election::Input;
   using Output = election::Output;
 };
@@ -45,11 +45,11 @@ class Bully {
   void on(const Elect& elect, Context& ctx);
   void on(const AreYouUp& question, NodeId from, Context& ctx);
   void on(const IAmUp& answer, NodeId from, Context& ctx);
-  void on(const NobodyAbove& timer, Context& ctx);
+  void on(const AnswerTimeout& timer, Context& ctx);
   void on(const Halt& halt, NodeId from, Context& ctx);
-  void on(const AllBelowHalted& timer, Context& ctx);
+  void on(const HaltTimeout& timer, Context& ctx);
   void on(const Coordinator& coordinator, NodeId from, Context& ctx);
-  void on(const NoCoordinator& timer, Context& ctx);
+  void on(const CoordinatorTimeout& timer, Context& ctx);
 
   View view() const { return {.status = status_, .leader = leader_}; }
   bool operator==(const Bully& other) const = default;

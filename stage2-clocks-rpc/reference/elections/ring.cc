@@ -6,8 +6,8 @@
 namespace octet::election::ring {
 namespace {
 
-bool has_passed_us(const Notice& notice, const Context& ctx) {
-  return std::ranges::count(notice.passed, ctx.id()) > 0;
+bool has_passed_us(const Token& token, const Context& ctx) {
+  return std::ranges::count(token.passed, ctx.id()) > 0;
 }
 
 }  // namespace
@@ -23,63 +23,63 @@ void Ring::on(const Elect&, Context& ctx) {
 void Ring::hold_election(Context& ctx) {
   if (participates_) return;  // our candidate or a higher one is in flight
   participate(ctx);
-  pass_on({.id = ctx.id()}, ctx);
+  forward({.id = ctx.id()}, ctx);
 }
 
-/// A notice is lost when the process that holds it crashes. So a process that waits for a leader
+/// A token is lost when the process that holds it crashes. So a process that waits for a leader
 /// begins again after three rounds of the ring: one for our candidate, one for the highest
 /// candidate, and one for the leader. A hop takes at most two delays.
 void Ring::participate(Context& ctx) {
   participates_ = true;
   leader_.reset();
   const auto members = static_cast<std::int64_t>(config_.members.size());
-  ctx.set_timer(NotElected{}, 6 * members * config_.max_delay);
+  ctx.set_timer(ElectionTimeout{}, 6 * members * config_.max_delay);
 }
 
-void Ring::on(const NotElected&, Context& ctx) {
+void Ring::on(const ElectionTimeout&, Context& ctx) {
   participates_ = false;
   hold_election(ctx);
 }
 
-void Ring::on(const Pass& pass, NodeId from, Context& ctx) {
-  ctx.send(from, Received{pass.hop});
-  take(pass.notice, ctx);
+void Ring::on(const Forward& pass, NodeId from, Context& ctx) {
+  ctx.send(from, Ack{pass.hop});
+  handle(pass.token, ctx);
 }
 
-void Ring::take(Notice notice, Context& ctx) {
+void Ring::handle(Token token, Context& ctx) {
   // This process is higher, or it knows a higher leader, which was skipped while it was down.
-  const bool is_low = notice.id < ctx.id() || (notice.is_elected && notice.id < leader_);
+  const bool is_low = token.id < ctx.id() || (token.is_elected && token.id < leader_);
   if (is_low) return hold_election(ctx);
-  if (notice.is_elected) return take_leader(std::move(notice), ctx);
-  take_candidate(std::move(notice), ctx);
+  if (token.is_elected) return handle_leader(std::move(token), ctx);
+  handle_candidate(std::move(token), ctx);
 }
 
-void Ring::take_candidate(Notice notice, Context& ctx) {
-  if (notice.id == ctx.id()) return win(ctx);
+void Ring::handle_candidate(Token token, Context& ctx) {
+  if (token.id == ctx.id()) return become_leader(ctx);
   // It has been all around, so its own process is down. Nobody else would stop it.
-  if (has_passed_us(notice, ctx)) return;
+  if (has_passed_us(token, ctx)) return;
   participate(ctx);
-  pass_on(std::move(notice), ctx);
+  forward(std::move(token), ctx);
 }
 
 /// All processes that were up have passed on our candidate. A process that was skipped may have
 /// restarted since, and may lead.
-void Ring::win(Context& ctx) {
+void Ring::become_leader(Context& ctx) {
   if (leader_ > ctx.id()) return hold_election(ctx);
   set_leader(ctx.id(), ctx);
-  pass_on({.id = ctx.id(), .is_elected = true}, ctx);
+  forward({.id = ctx.id(), .is_elected = true}, ctx);
 }
 
-void Ring::take_leader(Notice notice, Context& ctx) {
-  const bool is_own = notice.id == ctx.id();
-  if (!is_own && has_passed_us(notice, ctx)) return;
-  // The leader participates, too, until its notice returns. If the notice does not return, it may
+void Ring::handle_leader(Token token, Context& ctx) {
+  const bool is_own = token.id == ctx.id();
+  if (!is_own && has_passed_us(token, ctx)) return;
+  // The leader participates, too, until its token returns. If the token does not return, it may
   // have met a higher process.
   participates_ = false;
-  ctx.cancel_timer(NotElected{});
+  ctx.cancel_timer(ElectionTimeout{});
   if (is_own) return;
-  set_leader(notice.id, ctx);
-  pass_on(std::move(notice), ctx);
+  set_leader(token.id, ctx);
+  forward(std::move(token), ctx);
 }
 
 void Ring::set_leader(NodeId leader, Context& ctx) {
@@ -87,29 +87,29 @@ void Ring::set_leader(NodeId leader, Context& ctx) {
   ctx.emit(Elected{leader});
 }
 
-void Ring::pass_on(Notice notice, Context& ctx) {
-  notice.passed.push_back(ctx.id());
-  hops_[++last_hop_] = {.to = successor(ctx.id()), .notice = std::move(notice)};
+void Ring::forward(Token token, Context& ctx) {
+  token.passed.push_back(ctx.id());
+  hops_[++last_hop_] = {.to = successor(ctx.id()), .token = std::move(token)};
   send(last_hop_, ctx);
 }
 
 void Ring::send(std::uint64_t hop, Context& ctx) {
   const Hop& of = hops_.at(hop);
   if (of.to != ctx.id()) {
-    ctx.send(of.to, Pass{hop, of.notice});
-    return ctx.set_timer(NotReceived{hop}, 2 * config_.max_delay);
+    ctx.send(of.to, Forward{hop, of.token});
+    return ctx.set_timer(AckTimeout{hop}, 2 * config_.max_delay);
   }
-  const Notice back = of.notice;  // no other process is up, so the notice is back
+  const Token back = of.token;  // no other process is up, so the token is back
   hops_.erase(hop);
-  take(back, ctx);
+  handle(back, ctx);
 }
 
-void Ring::on(const Received& received, NodeId, Context& ctx) {
-  ctx.cancel_timer(NotReceived{received.hop});
+void Ring::on(const Ack& received, NodeId, Context& ctx) {
+  ctx.cancel_timer(AckTimeout{received.hop});
   hops_.erase(received.hop);
 }
 
-void Ring::on(const NotReceived& timer, Context& ctx) {
+void Ring::on(const AckTimeout& timer, Context& ctx) {
   Hop& hop = hops_.at(timer.hop);
   hop.to = successor(hop.to);
   send(timer.hop, ctx);

@@ -14,31 +14,31 @@
 namespace octet::election::ring {
 
 /// What travels around the ring.
-struct Notice {
+struct Token {
   NodeId id;
   bool is_elected = false;          // false: a candidate; true: the leader
   std::vector<NodeId> passed = {};  // the processes that have passed it on
-  bool operator==(const Notice&) const = default;
+  bool operator==(const Token&) const = default;
 };
 
-struct Pass {
-  std::uint64_t hop = 0;  // chosen by the sender; Received repeats it
-  Notice notice;
+struct Forward {
+  std::uint64_t hop = 0;  // chosen by the sender; Ack repeats it
+  Token token;
 };
 
-struct Received {
+struct Ack {
   std::uint64_t hop = 0;
 };
 
-struct NotReceived {
+struct AckTimeout {
   std::uint64_t hop = 0;
 };
 
-struct NotElected {};
+struct ElectionTimeout {};
 
 struct Protocol : ProtocolDefaults {
-  using Message = std::variant<Pass, Received>;
-  using Timer = std::variant<NotReceived, NotElected>;
+  using Message = std::variant<Forward, Ack>;
+  using Timer = std::variant<AckTimeout, ElectionTimeout>;
   using Input = election::Input;
   using Output = election::Output;
 };
@@ -58,10 +58,10 @@ class Ring {
   /// A process that starts holds an election, since it may be the highest.
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
   void on(const Elect& elect, Context& ctx);
-  void on(const Pass& pass, NodeId from, Context& ctx);
-  void on(const Received& received, NodeId from, Context& ctx);
-  void on(const NotReceived& timer, Context& ctx);
-  void on(const NotElected& timer, Context& ctx);
+  void on(const Forward& pass, NodeId from, Context& ctx);
+  void on(const Ack& received, NodeId from, Context& ctx);
+  void on(const AckTimeout& timer, Context& ctx);
+  void on(const ElectionTimeout& timer, Context& ctx);
 
   View view() const { return {.participates = participates_, .leader = leader_}; }
   bool operator==(const Ring& other) const = default;
@@ -71,20 +71,20 @@ class Ring {
   }
 
  private:
-  /// A notice in flight to `to`, which has not confirmed it yet.
+  /// A token in flight to `to`, which has not confirmed it yet.
   struct Hop {
     NodeId to;
-    Notice notice;
+    Token token;
     bool operator==(const Hop&) const = default;
   };
 
   void hold_election(Context& ctx);
   void participate(Context& ctx);
-  void take(Notice notice, Context& ctx);
-  void take_candidate(Notice notice, Context& ctx);
-  void win(Context& ctx);
-  void take_leader(Notice notice, Context& ctx);
-  void pass_on(Notice notice, Context& ctx);
+  void handle(Token token, Context& ctx);
+  void handle_candidate(Token token, Context& ctx);
+  void become_leader(Context& ctx);
+  void handle_leader(Token token, Context& ctx);
+  void forward(Token token, Context& ctx);
   void send(std::uint64_t hop, Context& ctx);
   NodeId successor(NodeId of) const;
   void set_leader(NodeId leader, Context& ctx);

@@ -104,7 +104,7 @@ std::optional<std::vector<std::uint64_t>> FieldReader::numbers(Tag tag) {
   if (!find(tag, Kind::numbers)) return std::nullopt;
   const std::uint64_t count = read_varint();
   std::vector<std::uint64_t> values;
-  values.reserve(room_for(count));
+  values.reserve(safe_capacity(count));
   while (values.size() < count && !malformed_) values.push_back(read_varint());
   if (malformed_) return std::nullopt;
   read_key();
@@ -115,7 +115,7 @@ std::optional<std::vector<std::string_view>> FieldReader::blocks(Tag tag) {
   if (!find(tag, Kind::blocks)) return std::nullopt;
   const std::uint64_t count = read_varint();
   std::vector<std::string_view> values;
-  values.reserve(room_for(count));
+  values.reserve(safe_capacity(count));
   while (values.size() < count && !malformed_) values.push_back(read_block());
   if (malformed_) return std::nullopt;
   read_key();
@@ -124,27 +124,27 @@ std::optional<std::vector<std::string_view>> FieldReader::blocks(Tag tag) {
 
 std::optional<FieldReader> FieldReader::message(Tag tag) {
   const auto inner = bytes(tag);
-  if (!inner || !may_go_deeper()) return std::nullopt;
+  if (!inner || !check_depth()) return std::nullopt;
   return FieldReader(*inner, depth_ + 1);
 }
 
 std::vector<FieldReader> FieldReader::messages(Tag tag) {
   std::vector<FieldReader> readers;
   const auto inner = blocks(tag);
-  if (!inner || inner->empty() || !may_go_deeper()) return readers;
+  if (!inner || inner->empty() || !check_depth()) return readers;
   readers.reserve(inner->size());
   for (const std::string_view bytes : *inner) readers.push_back(FieldReader(bytes, depth_ + 1));
   return readers;
 }
 
 bool FieldReader::finish() {
-  while (next_tag_ != 0) pass_over();
+  while (next_tag_ != 0) skip_field();
   return !malformed_;
 }
 
 /// Skips the fields with smaller tags, and returns whether the next one has this tag.
 bool FieldReader::find(Tag tag, Kind kind) {
-  while (next_tag_ != 0 && next_tag_ < tag) pass_over();
+  while (next_tag_ != 0 && next_tag_ < tag) skip_field();
   if (next_tag_ != tag || tag == 0) return false;
   if (next_kind_ != kind) fail();
   return !malformed_;
@@ -165,7 +165,7 @@ void FieldReader::read_key() {
 }
 
 /// Skips a field, but checks it like every other field.
-void FieldReader::pass_over() {
+void FieldReader::skip_field() {
   const bool is_list = next_kind_ == Kind::numbers || next_kind_ == Kind::blocks;
   const bool is_number = next_kind_ == Kind::number || next_kind_ == Kind::numbers;
   const std::uint64_t count = is_list ? read_varint() : 1;
@@ -182,9 +182,9 @@ std::uint64_t FieldReader::read_varint() {
     rest_.remove_prefix(1);
     value |= (byte & low_bits) << shift;
     if (byte >= more) continue;
-    const bool could_be_left_out = byte == 0 && shift > 0;
+    const bool is_overlong = byte == 0 && shift > 0;
     const bool has_65_bits = shift == 63 && byte > 1;
-    return could_be_left_out || has_65_bits ? fail() : value;
+    return is_overlong || has_65_bits ? fail() : value;
   }
   return fail();
 }
@@ -199,13 +199,13 @@ std::string_view FieldReader::read_block() {
 }
 
 /// Each item takes at least one byte, so there cannot be more items than remaining bytes.
-std::size_t FieldReader::room_for(std::uint64_t count) const {
+std::size_t FieldReader::safe_capacity(std::uint64_t count) const {
   return static_cast<std::size_t>(std::min<std::uint64_t>(count, rest_.size()));
 }
 
 /// Programs read nested messages by recursion. Without a limit, a short message could exhaust the
 /// stack.
-bool FieldReader::may_go_deeper() {
+bool FieldReader::check_depth() {
   if (depth_ == max_depth) fail();
   return !malformed_;
 }

@@ -67,11 +67,11 @@ class FieldReader {
 
   bool find(Tag tag, Kind kind);
   void read_key();
-  void pass_over();
+  void skip_field();
   std::uint64_t read_varint();
   std::string_view read_block();
-  std::size_t room_for(std::uint64_t count) const;
-  bool may_go_deeper();
+  std::size_t safe_capacity(std::uint64_t count) const;
+  bool check_depth();
   std::uint64_t fail();
 
   std::string_view rest_;  // the bytes after the key of the next field

@@ -42,7 +42,7 @@ void AntiEntropy::on(const Digest& digest, NodeId from, Context& ctx) {
 
 void AntiEntropy::on(const Difference& difference, NodeId from, Context& ctx) {
   merge(difference.newer);
-  Newer newer;
+  Push newer;
   for (const std::string& key : difference.wanted) {
     const auto ours = entries_.find(key);
     if (ours != entries_.end()) newer.entries.insert(*ours);
@@ -50,7 +50,7 @@ void AntiEntropy::on(const Difference& difference, NodeId from, Context& ctx) {
   if (!newer.entries.empty()) ctx.send(from, std::move(newer));
 }
 
-void AntiEntropy::on(const Newer& newer, NodeId, Context&) {
+void AntiEntropy::on(const Push& newer, NodeId, Context&) {
   merge(newer.entries);
 }
 

@@ -40,14 +40,14 @@ struct Difference {
 };
 
 /// The answer to a Difference: the values that it asked for.
-struct Newer {
+struct Push {
   Entries entries;
 };
 
 struct ExchangeDue {};
 
 struct Protocol : ProtocolDefaults {
-  using Message = std::variant<Digest, Difference, Newer>;
+  using Message = std::variant<Digest, Difference, Push>;
   using Timer = std::variant<ExchangeDue>;
   using Input = anti_entropy::Input;
 };
@@ -64,7 +64,7 @@ class AntiEntropy {
   void on(const ExchangeDue& timer, Context& ctx);
   void on(const Digest& digest, NodeId from, Context& ctx);
   void on(const Difference& difference, NodeId from, Context& ctx);
-  void on(const Newer& newer, NodeId from, Context& ctx);
+  void on(const Push& newer, NodeId from, Context& ctx);
 
   Contents view() const;
   bool operator==(const AntiEntropy& other) const = default;

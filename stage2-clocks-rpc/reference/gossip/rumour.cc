@@ -22,17 +22,17 @@ std::vector<NodeId> pick_peers(std::vector<NodeId> members, std::size_t count, C
 
 void Rumour::start(std::span<const Protocol::Record>, Context&) {}
 
-void Rumour::on(const Tell& tell, Context& ctx) {
-  hear(tell.rumour, ctx);
+void Rumour::on(const Broadcast& tell, Context& ctx) {
+  receive(tell.rumour, ctx);
 }
 
 void Rumour::on(const Rumours& rumours, NodeId, Context& ctx) {
-  for (const std::string& rumour : rumours.rumours) hear(rumour, ctx);
+  for (const std::string& rumour : rumours.rumours) receive(rumour, ctx);
 }
 
-void Rumour::hear(const std::string& rumour, Context& ctx) {
-  if (!heard_.insert(rumour).second) return;
-  ctx.emit(Heard{rumour});
+void Rumour::receive(const std::string& rumour, Context& ctx) {
+  if (!seen_.insert(rumour).second) return;
+  ctx.emit(Delivered{rumour});
   // At a random time within a round. Otherwise all that heard from one process would send at once.
   if (hot_.empty()) ctx.set_timer(RoundDue{}, Duration::zero(), config_.round_interval);
   hot_[rumour] = rounds();
@@ -53,11 +53,11 @@ void Rumour::on(const RoundDue&, Context& ctx) {
   Rumours all;
   for (const auto& [rumour, rounds] : hot_) all.rumours.push_back(rumour);
   for (const NodeId peer : pick_peers(config_.members, config_.fanout, ctx)) ctx.send(peer, all);
-  cool_down();
+  age_rumours();
   if (!hot_.empty()) ctx.set_timer(RoundDue{}, config_.round_interval);
 }
 
-void Rumour::cool_down() {
+void Rumour::age_rumours() {
   for (auto& [rumour, rounds] : hot_) --rounds;
   std::erase_if(hot_, [](const auto& rumour) { return rumour.second == 0; });
 }

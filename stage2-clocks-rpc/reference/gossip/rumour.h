@@ -40,24 +40,24 @@ class Rumour {
   explicit Rumour(const Config& config) : config_(config) {}
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
-  void on(const Tell& tell, Context& ctx);
+  void on(const Broadcast& tell, Context& ctx);
   void on(const Rumours& rumours, NodeId from, Context& ctx);
   void on(const RoundDue& timer, Context& ctx);
 
-  View view() const { return {.heard = heard_.size(), .hot = hot_}; }
+  View view() const { return {.heard = seen_.size(), .hot = hot_}; }
   bool operator==(const Rumour& other) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(heard_, hot_);
+    archive(seen_, hot_);
   }
 
  private:
-  void hear(const std::string& rumour, Context& ctx);
+  void receive(const std::string& rumour, Context& ctx);
   std::uint64_t rounds() const;
-  void cool_down();
+  void age_rumours();
 
   Config config_;
-  std::set<std::string> heard_;
+  std::set<std::string> seen_;
   std::map<std::string, std::uint64_t> hot_;  // how many more rounds to pass each one on
 };
 

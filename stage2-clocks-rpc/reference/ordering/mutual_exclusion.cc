@@ -17,18 +17,18 @@ void MutualExclusion::start(std::span<const Protocol::Record>, Context& ctx) {
 /// Rule 1.
 void MutualExclusion::on(const Request&, Context& ctx) {
   request_ = clock_.tick();
-  for (const auto& [other, heard] : others_) ctx.send(other, RequestsResource{*request_});
+  for (const auto& [other, last_seen] : others_) ctx.send(other, LockRequest{*request_});
   enter_if_granted(ctx);  // a member without others has nobody to ask
 }
 
 /// Rule 2.
-void MutualExclusion::on(const RequestsResource& message, NodeId from, Context& ctx) {
-  hear(from, {.stamp = message.stamp, .request = message.stamp}, ctx);
+void MutualExclusion::on(const LockRequest& message, NodeId from, Context& ctx) {
+  update_peer(from, {.stamp = message.stamp, .request = message.stamp}, ctx);
   ctx.send(from, Acknowledgment{.stamp = clock_.tick(), .request = request_});
 }
 
 void MutualExclusion::on(const Acknowledgment& message, NodeId from, Context& ctx) {
-  hear(from, {.stamp = message.stamp, .request = message.request}, ctx);
+  update_peer(from, {.stamp = message.stamp, .request = message.request}, ctx);
 }
 
 /// Rule 3.
@@ -36,19 +36,19 @@ void MutualExclusion::on(const Release&, Context& ctx) {
   request_.reset();
   is_inside_ = false;
   const LamportStamp stamp = clock_.tick();
-  for (const auto& [other, heard] : others_) ctx.send(other, ReleasesResource{stamp});
+  for (const auto& [other, last_seen] : others_) ctx.send(other, LockRelease{stamp});
 }
 
 /// Rule 4.
-void MutualExclusion::on(const ReleasesResource& message, NodeId from, Context& ctx) {
-  hear(from, {.stamp = message.stamp, .request = std::nullopt}, ctx);
+void MutualExclusion::on(const LockRelease& message, NodeId from, Context& ctx) {
+  update_peer(from, {.stamp = message.stamp, .request = std::nullopt}, ctx);
 }
 
-void MutualExclusion::hear(NodeId from, const Heard& news, Context& ctx) {
-  clock_.receive(news.stamp);
-  Heard& heard = others_.at(from);
-  if (!clocks::comes_before(heard.stamp, news.stamp)) return;  // old, or a duplicate
-  heard = news;
+void MutualExclusion::update_peer(NodeId from, const PeerState& update, Context& ctx) {
+  clock_.receive(update.stamp);
+  PeerState& last_seen = others_.at(from);
+  if (!clocks::comes_before(last_seen.stamp, update.stamp)) return;  // old, or a duplicate
+  last_seen = update;
   enter_if_granted(ctx);
 }
 
@@ -62,7 +62,7 @@ void MutualExclusion::enter_if_granted(Context& ctx) {
 }
 
 /// Whether the other member has sent something later than our request, and has no earlier request.
-bool MutualExclusion::is_granted_by(const Heard& other) const {
+bool MutualExclusion::is_granted_by(const PeerState& other) const {
   return clocks::comes_before(*request_, other.stamp) &&
          (!other.request || clocks::comes_before(*request_, *other.request));
 }

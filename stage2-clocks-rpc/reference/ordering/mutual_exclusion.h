@@ -14,7 +14,7 @@ using clocks::LamportStamp;
 
 /// The three messages of Lamport's algorithm. Each carries the stamp of its sending.
 
-struct RequestsResource {
+struct LockRequest {
   LamportStamp stamp;  // the stamp of the request
 };
 
@@ -23,12 +23,12 @@ struct Acknowledgment {
   std::optional<LamportStamp> request;  // the sender's own request, if it has one
 };
 
-struct ReleasesResource {
+struct LockRelease {
   LamportStamp stamp;
 };
 
 struct Protocol : ProtocolDefaults {
-  using Message = std::variant<RequestsResource, Acknowledgment, ReleasesResource>;
+  using Message = std::variant<LockRequest, Acknowledgment, LockRelease>;
   using Input = mutual_exclusion::Input;
   using Output = mutual_exclusion::Output;
 };
@@ -52,9 +52,9 @@ class MutualExclusion {
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
   void on(const Request&, Context& ctx);
   void on(const Release&, Context& ctx);
-  void on(const RequestsResource& message, NodeId from, Context& ctx);
+  void on(const LockRequest& message, NodeId from, Context& ctx);
   void on(const Acknowledgment& message, NodeId from, Context& ctx);
-  void on(const ReleasesResource& message, NodeId from, Context& ctx);
+  void on(const LockRelease& message, NodeId from, Context& ctx);
 
   View view() const { return {.waits = request_ && !is_inside_, .is_inside = is_inside_}; }
   bool operator==(const MutualExclusion&) const = default;
@@ -65,21 +65,21 @@ class MutualExclusion {
 
  private:
   /// The content of the latest message from another member.
-  struct Heard {
+  struct PeerState {
     LamportStamp stamp;
     std::optional<LamportStamp> request;
-    bool operator==(const Heard&) const = default;
+    bool operator==(const PeerState&) const = default;
   };
 
-  void hear(NodeId from, const Heard& news, Context& ctx);
+  void update_peer(NodeId from, const PeerState& update, Context& ctx);
   void enter_if_granted(Context& ctx);
-  bool is_granted_by(const Heard& other) const;
+  bool is_granted_by(const PeerState& other) const;
 
   Config config_;
   clocks::LamportClock clock_{NodeId()};  // start() sets the id
   std::optional<LamportStamp> request_;   // of this node, from Request to Release
   bool is_inside_ = false;
-  std::map<NodeId, Heard> others_;  // together with request_: the paper's request queue
+  std::map<NodeId, PeerState> others_;  // together with request_: the paper's request queue
 };
 
 }  // namespace octet::mutual_exclusion

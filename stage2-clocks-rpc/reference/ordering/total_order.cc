@@ -13,19 +13,19 @@ void TotalOrder::start(std::span<const Protocol::Record>, Context& ctx) {
 }
 
 void TotalOrder::on(const Multicast& multicast, Context& ctx) {
-  say(multicast.text, ctx);
+  send_to_all(multicast.text, ctx);
   deliver(ctx);  // a member without others does not wait
 }
 
-void TotalOrder::on(const Letter& letter, NodeId from, Context& ctx) {
+void TotalOrder::on(const Envelope& envelope, NodeId from, Context& ctx) {
   Member& member = members_.at(from);
-  if (letter.number <= member.taken) return;  // a duplicate
-  member.held_back.emplace(letter.number, letter);
-  while (const auto next = member.held_back.extract(member.taken + 1)) {
+  if (envelope.number <= member.accepted) return;  // a duplicate
+  member.held_back.emplace(envelope.number, envelope);
+  while (const auto next = member.held_back.extract(member.accepted + 1)) {
     clock_.receive(next.mapped().stamp);
-    take(next.mapped(), from);
+    accept(next.mapped(), from);
     // Acknowledge every text. Otherwise the others would wait forever for a silent member.
-    if (next.mapped().text) say(std::nullopt, ctx);
+    if (next.mapped().text) send_to_all(std::nullopt, ctx);
   }
   deliver(ctx);
 }
@@ -36,32 +36,32 @@ TotalOrder::View TotalOrder::view() const {
   return view;
 }
 
-void TotalOrder::say(std::optional<std::string> text, Context& ctx) {
-  const Letter letter{.number = ++said_, .stamp = clock_.tick(), .text = std::move(text)};
+void TotalOrder::send_to_all(std::optional<std::string> text, Context& ctx) {
+  const Envelope envelope{.number = ++last_sent_, .stamp = clock_.tick(), .text = std::move(text)};
   for (const NodeId member : config_.members) {
-    if (member != ctx.id()) ctx.send(member, letter);
+    if (member != ctx.id()) ctx.send(member, envelope);
   }
-  take(letter, ctx.id());
+  accept(envelope, ctx.id());
 }
 
-void TotalOrder::take(const Letter& letter, NodeId from) {
-  members_.at(from).taken = letter.number;
-  members_.at(from).heard = letter.stamp;
-  if (letter.text) queue_.emplace(letter.stamp, *letter.text);
+void TotalOrder::accept(const Envelope& envelope, NodeId from) {
+  members_.at(from).accepted = envelope.number;
+  members_.at(from).last_seen = envelope.stamp;
+  if (envelope.text) queue_.emplace(envelope.stamp, *envelope.text);
 }
 
 void TotalOrder::deliver(Context& ctx) {
-  while (!queue_.empty() && is_settled(queue_.begin()->first)) {
+  while (!queue_.empty() && is_stable(queue_.begin()->first)) {
     const auto first = queue_.extract(queue_.begin());
     ctx.emit(Delivered{.from = first.key().process, .text = first.mapped()});
   }
 }
 
-/// Whether no member can still send something earlier. Stamps of a member increase and its letters
-/// are taken in order. So once it has sent a later stamp, no earlier one can follow.
-bool TotalOrder::is_settled(const LamportStamp& stamp) const {
+/// Whether no member can still send something earlier. Stamps of a member increase and its
+/// envelopes are taken in order. So once it has sent a later stamp, no earlier one can follow.
+bool TotalOrder::is_stable(const LamportStamp& stamp) const {
   return std::ranges::all_of(config_.members, [&](NodeId member) {
-    return member == stamp.process || clocks::comes_before(stamp, members_.at(member).heard);
+    return member == stamp.process || clocks::comes_before(stamp, members_.at(member).last_seen);
   });
 }
 

@@ -16,15 +16,15 @@ using clocks::LamportStamp;
 
 /// A message from one member to all others. With a text it is a multicast. Without a text it is an
 /// acknowledgement: it shows how far the sender's clock has advanced.
-struct Letter {
-  std::uint64_t number = 0;  // counts the letters of its sender, from 1
+struct Envelope {
+  std::uint64_t number = 0;  // counts the envelopes of its sender, from 1
   LamportStamp stamp;        // of its sending
   std::optional<std::string> text;
-  bool operator==(const Letter&) const = default;
+  bool operator==(const Envelope&) const = default;
 };
 
 struct Protocol : ProtocolDefaults {
-  using Message = std::variant<Letter>;
+  using Message = std::variant<Envelope>;
   using Input = total_order::Input;
   using Output = total_order::Output;
 };
@@ -32,7 +32,7 @@ using Context = octet::Context<Protocol>;
 
 /// One member, after Lamport (1978). It delivers multicasts in the order of their stamps, each as
 /// soon as no earlier one can arrive. The paper assumes that messages arrive in the order in which
-/// they were sent. This class restores that order by numbering the letters.
+/// they were sent. This class restores that order by numbering the envelopes.
 class TotalOrder {
  public:
   using Protocol = total_order::Protocol;
@@ -47,13 +47,13 @@ class TotalOrder {
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
   void on(const Multicast& multicast, Context& ctx);
-  void on(const Letter& letter, NodeId from, Context& ctx);
+  void on(const Envelope& envelope, NodeId from, Context& ctx);
 
   View view() const;
   bool operator==(const TotalOrder&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(clock_, said_, members_, queue_);
+    archive(clock_, last_sent_, members_, queue_);
   }
 
  private:
@@ -65,20 +65,20 @@ class TotalOrder {
 
   /// What this node knows of one member.
   struct Member {
-    std::uint64_t taken = 0;                    // the number of its last letter taken in order
-    LamportStamp heard;                         // the stamp of that letter
-    std::map<std::uint64_t, Letter> held_back;  // letters that arrived too early
+    std::uint64_t accepted = 0;                   // the number of its last envelope taken in order
+    LamportStamp last_seen;                       // the stamp of that envelope
+    std::map<std::uint64_t, Envelope> held_back;  // envelopes that arrived too early
     bool operator==(const Member&) const = default;
   };
 
-  void say(std::optional<std::string> text, Context& ctx);
-  void take(const Letter& letter, NodeId from);
+  void send_to_all(std::optional<std::string> text, Context& ctx);
+  void accept(const Envelope& envelope, NodeId from);
   void deliver(Context& ctx);
-  bool is_settled(const LamportStamp& stamp) const;
+  bool is_stable(const LamportStamp& stamp) const;
 
   Config config_;
   clocks::LamportClock clock_{NodeId()};  // start() sets the id
-  std::uint64_t said_ = 0;                // letters that this node has sent
+  std::uint64_t last_sent_ = 0;           // envelopes that this node has sent
   std::map<NodeId, Member> members_;
   std::map<LamportStamp, std::string, Earlier> queue_;  // multicasts not yet delivered
 };

@@ -11,8 +11,8 @@ void MessageQueue::start(std::span<const Protocol::Record> recovered, Context& c
     std::visit([this](const auto& content) { recover(content); }, record);
   }
   records_ = recovered.size();
-  for (const auto& [receipt, number] : out_) {
-    ctx.set_timer(VisibleAgain{receipt}, config_.visibility_timeout);
+  for (const auto& [receipt, number] : in_flight_) {
+    ctx.set_timer(VisibilityTimeout{receipt}, config_.visibility_timeout);
   }
 }
 
@@ -28,11 +28,11 @@ void MessageQueue::recover(const Delivered& delivered) {
 }
 
 void MessageQueue::recover(const Removed& removed) {
-  out_.erase(messages_.at(removed.number).receipt);
+  in_flight_.erase(messages_.at(removed.number).receipt);
   messages_.erase(removed.number);
 }
 
-void MessageQueue::recover(const LastNumbers& last) {
+void MessageQueue::recover(const Counters& last) {
   last_number_ = last.number;
   last_receipt_ = last.receipt;
 }
@@ -52,29 +52,29 @@ void MessageQueue::on(const Receive& receive, Context& ctx) {
   hide(number, ++last_receipt_);
   // Durable, because no receipt may be used twice and every delivery counts.
   write(Delivered{number, message.receipt, message.deliveries}, ctx);
-  ctx.set_timer(VisibleAgain{message.receipt}, config_.visibility_timeout);
+  ctx.set_timer(VisibilityTimeout{message.receipt}, config_.visibility_timeout);
   ctx.emit(Delivery{receive.tag, message.receipt, message.body});
 }
 
 void MessageQueue::hide(std::uint64_t number, std::uint64_t receipt) {
   Message& message = messages_.at(number);
-  out_.erase(std::exchange(message.receipt, receipt));
-  if (receipt != 0) out_[receipt] = number;
+  in_flight_.erase(std::exchange(message.receipt, receipt));
+  if (receipt != 0) in_flight_[receipt] = number;
 }
 
 void MessageQueue::on(const Acknowledge& acknowledge, Context& ctx) {
-  const auto delivery = out_.find(acknowledge.receipt);
-  if (delivery == out_.end()) return;  // too late, or an unknown receipt
-  ctx.cancel_timer(VisibleAgain{acknowledge.receipt});
+  const auto delivery = in_flight_.find(acknowledge.receipt);
+  if (delivery == in_flight_.end()) return;  // too late, or an unknown receipt
+  ctx.cancel_timer(VisibilityTimeout{acknowledge.receipt});
   remove(delivery->second, ctx);
 }
 
-void MessageQueue::on(const VisibleAgain& timer, Context& ctx) {
-  const std::uint64_t number = out_.at(timer.receipt);
+void MessageQueue::on(const VisibilityTimeout& timer, Context& ctx) {
+  const std::uint64_t number = in_flight_.at(timer.receipt);
   const Message& message = messages_.at(number);
   if (message.deliveries < config_.max_deliveries) return hide(number, 0);
   // Emit before the record: after a crash in between, the message is reported twice, not never.
-  ctx.emit(Dead{message.body});
+  ctx.emit(DeadLetter{message.body});
   remove(number, ctx);
 }
 
@@ -87,11 +87,11 @@ void MessageQueue::remove(std::uint64_t number, Context& ctx) {
 void MessageQueue::write(Protocol::Record record, Context& ctx) {
   ctx.persist(std::move(record));
   // Rarely, so that rewriting adds little to the cost of each record.
-  if (++records_ > 64 + 8 * messages_.size()) write_anew(ctx);
+  if (++records_ > 64 + 8 * messages_.size()) compact_log(ctx);
 }
 
-void MessageQueue::write_anew(Context& ctx) {
-  std::vector<Protocol::Record> records = {LastNumbers{last_number_, last_receipt_}};
+void MessageQueue::compact_log(Context& ctx) {
+  std::vector<Protocol::Record> records = {Counters{last_number_, last_receipt_}};
   for (const auto& [number, message] : messages_) {
     records.push_back(Enqueued{number, message.body});
     if (message.deliveries == 0) continue;

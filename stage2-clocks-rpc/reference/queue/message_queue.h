@@ -13,7 +13,7 @@
 namespace octet::queue {
 
 /// The visibility timeout of a delivery is over.
-struct VisibleAgain {
+struct VisibilityTimeout {
   std::uint64_t receipt = 0;
 };
 
@@ -36,16 +36,16 @@ struct Removed {
 };
 
 /// The first record of a rewritten log: the last numbers in use. Their messages may be gone.
-struct LastNumbers {
+struct Counters {
   std::uint64_t number = 0;
   std::uint64_t receipt = 0;
 };
 
 struct Protocol : ProtocolDefaults {
-  using Timer = std::variant<VisibleAgain>;
+  using Timer = std::variant<VisibilityTimeout>;
   using Input = queue::Input;
   using Output = queue::Output;
-  using Record = std::variant<Enqueued, Delivered, Removed, LastNumbers>;
+  using Record = std::variant<Enqueued, Delivered, Removed, Counters>;
 };
 using Context = octet::Context<Protocol>;
 
@@ -65,13 +65,13 @@ class MessageQueue {
   void on(const Enqueue& enqueue, Context& ctx);
   void on(const Receive& receive, Context& ctx);
   void on(const Acknowledge& acknowledge, Context& ctx);
-  void on(const VisibleAgain& timer, Context& ctx);
+  void on(const VisibilityTimeout& timer, Context& ctx);
 
-  View view() const { return {.messages = messages_.size(), .out_of_sight = out_.size()}; }
+  View view() const { return {.messages = messages_.size(), .out_of_sight = in_flight_.size()}; }
   bool operator==(const MessageQueue& other) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(messages_, out_, last_number_, last_receipt_, records_);
+    archive(messages_, in_flight_, last_number_, last_receipt_, records_);
   }
 
  private:
@@ -85,15 +85,15 @@ class MessageQueue {
   void recover(const Enqueued& enqueued);
   void recover(const Delivered& delivered);
   void recover(const Removed& removed);
-  void recover(const LastNumbers& last);
+  void recover(const Counters& last);
   void hide(std::uint64_t number, std::uint64_t receipt);
   void remove(std::uint64_t number, Context& ctx);
   void write(Protocol::Record record, Context& ctx);
-  void write_anew(Context& ctx);
+  void compact_log(Context& ctx);
 
   Config config_;
-  std::map<std::uint64_t, Message> messages_;   // by number
-  std::map<std::uint64_t, std::uint64_t> out_;  // hidden messages: receipt to number
+  std::map<std::uint64_t, Message> messages_;         // by number
+  std::map<std::uint64_t, std::uint64_t> in_flight_;  // hidden messages: receipt to number
   std::uint64_t last_number_ = 0;
   std::uint64_t last_receipt_ = 0;
   std::size_t records_ = 0;  // how many records the log has

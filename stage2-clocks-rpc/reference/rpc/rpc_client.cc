@@ -8,20 +8,20 @@ Client::Client(ClientConfig config) : config_(config) {}
 
 void Client::start(std::span<const Protocol::Record> recovered, Context& ctx) {
   incarnation_ = recovered.empty() ? 1 : std::get<Incarnation>(recovered.back()).number + 1;
-  // Requests leave only after this is durable. So no two lives use the same number.
+  // Requests leave only after this is durable. So no two incarnations use the same number.
   ctx.compact({Incarnation{incarnation_}});
 }
 
 void Client::on(const Call& call, Context& ctx) {
-  open_.emplace(++newest_, Open{call.tag, call.body});
-  ctx.set_timer(GiveUpDue{newest_}, config_.call_timeout);
+  open_.emplace(++newest_, PendingCall{call.tag, call.body});
+  ctx.set_timer(CallTimeout{newest_}, config_.call_timeout);
   send_request(newest_, ctx);
 }
 
 void Client::on(const Request&, NodeId, Context&) {}
 
 void Client::on(const Reply& reply, NodeId, Context& ctx) {
-  if (reply.incarnation != incarnation_) return;  // for an earlier life
+  if (reply.incarnation != incarnation_) return;  // for an earlier incarnation
   const auto call = open_.find(reply.sequence);
   if (call == open_.end()) return;  // a duplicate, or too late
   end(reply.sequence, Returned{call->second.tag, reply.result}, ctx);
@@ -31,7 +31,7 @@ void Client::on(const RetryDue& timer, Context& ctx) {
   send_request(timer.sequence, ctx);
 }
 
-void Client::on(const GiveUpDue& timer, Context& ctx) {
+void Client::on(const CallTimeout& timer, Context& ctx) {
   // The client cannot know whether the request was executed: perhaps only the reply was lost.
   end(timer.sequence, Unknown{open_.at(timer.sequence).tag}, ctx);
 }
@@ -54,7 +54,7 @@ void Client::send_request(std::uint64_t sequence, Context& ctx) {
 void Client::end(std::uint64_t sequence, const ClientOutput& output, Context& ctx) {
   open_.erase(sequence);
   ctx.cancel_timer(RetryDue{sequence});
-  ctx.cancel_timer(GiveUpDue{sequence});
+  ctx.cancel_timer(CallTimeout{sequence});
   ctx.emit(output);
 }
 

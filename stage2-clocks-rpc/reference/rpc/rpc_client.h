@@ -15,7 +15,7 @@ struct RetryDue {
   std::uint64_t sequence = 0;
 };
 
-struct GiveUpDue {
+struct CallTimeout {
   std::uint64_t sequence = 0;
 };
 
@@ -26,7 +26,7 @@ struct Incarnation {
 
 struct ClientProtocol : ProtocolDefaults {
   using Message = rpc::Message;
-  using Timer = std::variant<RetryDue, GiveUpDue>;
+  using Timer = std::variant<RetryDue, CallTimeout>;
   using Input = ClientInput;
   using Output = ClientOutput;
   using Record = std::variant<Incarnation>;
@@ -50,7 +50,7 @@ class Client {
   void on(const Request& request, NodeId from, Context& ctx);  // never happens
   void on(const Reply& reply, NodeId from, Context& ctx);
   void on(const RetryDue& timer, Context& ctx);
-  void on(const GiveUpDue& timer, Context& ctx);
+  void on(const CallTimeout& timer, Context& ctx);
 
   View view() const;
   bool operator==(const Client&) const = default;
@@ -63,16 +63,16 @@ class Client {
   void send_request(std::uint64_t sequence, Context& ctx);
   void end(std::uint64_t sequence, const ClientOutput& output, Context& ctx);
 
-  struct Open {
+  struct PendingCall {
     std::uint64_t tag = 0;
     std::string body;
-    bool operator==(const Open&) const = default;
+    bool operator==(const PendingCall&) const = default;
   };
 
   ClientConfig config_;
   std::uint64_t incarnation_ = 0;
   std::uint64_t newest_ = 0;
-  std::map<std::uint64_t, Open> open_;  // by sequence number
+  std::map<std::uint64_t, PendingCall> open_;  // by sequence number
 };
 
 }  // namespace octet::rpc

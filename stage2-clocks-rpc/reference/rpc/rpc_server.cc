@@ -11,17 +11,17 @@ void Server::start(std::span<const Protocol::Record>, Context&) {}
 void Server::on(const Request& request, NodeId from, Context& ctx) {
   Session& session = sessions_[from];
   if (request.incarnation > session.incarnation) session = {.incarnation = request.incarnation};
-  // The client no longer waits for calls of an earlier life.
+  // The client no longer waits for calls of an earlier incarnation.
   if (request.incarnation < session.incarnation) return;
-  keep_what_is_open(session, request);
+  forget_finished_calls(session, request);
 
-  const Caller caller{from, request.incarnation, request.sequence};
-  Remembered* call = find(caller);
+  const CallId call_id{from, request.incarnation, request.sequence};
+  CallState* call = find(call_id);
   if (call == nullptr) return;  // a late duplicate: the call has ended
-  if (call->result) return send_reply(caller, *call->result, ctx);
-  if (call->is_begun) return;  // a duplicate during the execution, which will send the reply
-  call->is_begun = true;
-  executing_.emplace(++last_ticket_, caller);
+  if (call->result) return send_reply(call_id, *call->result, ctx);
+  if (call->has_started) return;  // a duplicate during the execution, which will send the reply
+  call->has_started = true;
+  executing_.emplace(++last_ticket_, call_id);
   ctx.emit(Execute{last_ticket_, request.body});
 }
 
@@ -30,12 +30,12 @@ void Server::on(const Reply&, NodeId, Context&) {}
 void Server::on(const Executed& executed, Context& ctx) {
   const auto found = executing_.find(executed.ticket);
   if (found == executing_.end()) return;
-  const Caller caller = found->second;
+  const CallId call_id = found->second;
   executing_.erase(found);
-  Remembered* call = find(caller);
+  CallState* call = find(call_id);
   if (call == nullptr) return;  // the client has given up or restarted
   call->result = executed.result;
-  send_reply(caller, executed.result, ctx);
+  send_reply(call_id, executed.result, ctx);
 }
 
 Server::View Server::view() const {
@@ -46,7 +46,7 @@ Server::View Server::view() const {
 
 /// Forgets the calls that the client no longer lists as open. A delayed request knows nothing of
 /// calls above its `newest`, so these stay.
-void Server::keep_what_is_open(Session& session, const Request& request) {
+void Server::forget_finished_calls(Session& session, const Request& request) {
   std::erase_if(session.calls, [&](const auto& call) {
     const bool is_known = call.first <= request.newest;
     return is_known && !std::ranges::binary_search(request.open, call.first);
@@ -58,15 +58,15 @@ void Server::keep_what_is_open(Session& session, const Request& request) {
 }
 
 /// Returns the call, or null when it has ended.
-Server::Remembered* Server::find(const Caller& caller) {
-  Session& session = sessions_[caller.client];
-  if (caller.incarnation != session.incarnation) return nullptr;
-  const auto call = session.calls.find(caller.sequence);
+Server::CallState* Server::find(const CallId& call_id) {
+  Session& session = sessions_[call_id.client];
+  if (call_id.incarnation != session.incarnation) return nullptr;
+  const auto call = session.calls.find(call_id.sequence);
   return call == session.calls.end() ? nullptr : &call->second;
 }
 
-void Server::send_reply(const Caller& caller, const std::string& result, Context& ctx) {
-  ctx.send(caller.client, Reply{caller.incarnation, caller.sequence, result});
+void Server::send_reply(const CallId& call_id, const std::string& result, Context& ctx) {
+  ctx.send(call_id.client, Reply{call_id.incarnation, call_id.sequence, result});
 }
 
 }  // namespace octet::rpc

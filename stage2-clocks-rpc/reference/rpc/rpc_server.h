@@ -62,10 +62,10 @@ class Server {
   }
 
  private:
-  struct Remembered {
-    bool is_begun = false;
+  struct CallState {
+    bool has_started = false;
     std::optional<std::string> result;
-    bool operator==(const Remembered&) const = default;
+    bool operator==(const CallState&) const = default;
   };
 
   /// What the server remembers of one client: the calls in flight of its latest incarnation. All
@@ -74,24 +74,24 @@ class Server {
   struct Session {
     std::uint64_t incarnation = 0;
     std::uint64_t newest = 0;
-    std::map<std::uint64_t, Remembered> calls = {};  // by sequence number
+    std::map<std::uint64_t, CallState> calls = {};  // by sequence number
     bool operator==(const Session&) const = default;
   };
 
   /// Identifies a call, so that the reply can be sent to its client.
-  struct Caller {
+  struct CallId {
     NodeId client;
     std::uint64_t incarnation = 0;
     std::uint64_t sequence = 0;
-    bool operator==(const Caller&) const = default;
+    bool operator==(const CallId&) const = default;
   };
 
-  static void keep_what_is_open(Session& session, const Request& request);
-  Remembered* find(const Caller& caller);
-  static void send_reply(const Caller& caller, const std::string& result, Context& ctx);
+  static void forget_finished_calls(Session& session, const Request& request);
+  CallState* find(const CallId& call_id);
+  static void send_reply(const CallId& call_id, const std::string& result, Context& ctx);
 
   std::map<NodeId, Session> sessions_;
-  std::map<std::uint64_t, Caller> executing_;  // by ticket
+  std::map<std::uint64_t, CallId> executing_;  // by ticket
   std::uint64_t last_ticket_ = 0;
 };
 

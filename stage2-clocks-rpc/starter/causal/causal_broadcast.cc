@@ -16,7 +16,7 @@ void CausalBroadcast::on(const Broadcast& broadcast, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void CausalBroadcast::on(const Told& told, NodeId from, Context& ctx) {
+void CausalBroadcast::on(const CausalMessage& message, NodeId from, Context& ctx) {
   YOUR_CODE_HERE;
 }
 

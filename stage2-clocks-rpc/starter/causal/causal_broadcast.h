@@ -11,12 +11,12 @@ namespace octet::causal {
 // The messages between members: a proposal. Change their fields or add others. Each one must be
 // listed in Message and needs an on() below.
 
-struct Told {
+struct CausalMessage {
   std::string text;
 };
 
 struct Protocol : ProtocolDefaults {
-  using Message = std::variant<Told>;
+  using Message = std::variant<CausalMessage>;
   using Input = causal::Input;
   using Output = causal::Output;
 };
@@ -35,7 +35,7 @@ class CausalBroadcast {
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
   void on(const Broadcast& broadcast, Context& ctx);
-  void on(const Told& told, NodeId from, Context& ctx);
+  void on(const CausalMessage& message, NodeId from, Context& ctx);
 
   View view() const;
   bool operator==(const CausalBroadcast&) const = default;

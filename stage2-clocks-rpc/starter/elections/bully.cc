@@ -20,7 +20,7 @@ void Bully::on(const IAmUp& answer, NodeId from, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Bully::on(const NobodyAbove& timer, Context& ctx) {
+void Bully::on(const AnswerTimeout& timer, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
@@ -28,7 +28,7 @@ void Bully::on(const Halt& halt, NodeId from, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Bully::on(const AllBelowHalted& timer, Context& ctx) {
+void Bully::on(const HaltTimeout& timer, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
@@ -36,7 +36,7 @@ void Bully::on(const Coordinator& coordinator, NodeId from, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Bully::on(const NoCoordinator& timer, Context& ctx) {
+void Bully::on(const CoordinatorTimeout& timer, Context& ctx) {
   YOUR_CODE_HERE;
 }
 

@@ -12,19 +12,19 @@ void Ring::on(const Elect& elect, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Ring::on(const Pass& pass, NodeId from, Context& ctx) {
+void Ring::on(const Forward& pass, NodeId from, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Ring::on(const Received& received, NodeId from, Context& ctx) {
+void Ring::on(const Ack& received, NodeId from, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Ring::on(const NotReceived& timer, Context& ctx) {
+void Ring::on(const AckTimeout& timer, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Ring::on(const NotElected& timer, Context& ctx) {
+void Ring::on(const ElectionTimeout& timer, Context& ctx) {
   YOUR_CODE_HERE;
 }
 

@@ -24,7 +24,7 @@ void AntiEntropy::on(const Difference& difference, NodeId from, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void AntiEntropy::on(const Newer& newer, NodeId from, Context& ctx) {
+void AntiEntropy::on(const Push& newer, NodeId from, Context& ctx) {
   YOUR_CODE_HERE;
 }
 

@@ -40,7 +40,7 @@ struct Difference {
 };
 
 /// The answer to a Difference: the values that it asked for.
-struct Newer {
+struct Push {
   Entries entries;
 };
 
@@ -48,7 +48,7 @@ struct ExchangeDue {};
 
 /// Input is given. Message and Timer are a proposal.
 struct Protocol : ProtocolDefaults {
-  using Message = std::variant<Digest, Difference, Newer>;
+  using Message = std::variant<Digest, Difference, Push>;
   using Timer = std::variant<ExchangeDue>;
   using Input = anti_entropy::Input;
 };
@@ -65,7 +65,7 @@ class AntiEntropy {
   void on(const ExchangeDue& timer, Context& ctx);
   void on(const Digest& digest, NodeId from, Context& ctx);
   void on(const Difference& difference, NodeId from, Context& ctx);
-  void on(const Newer& newer, NodeId from, Context& ctx);
+  void on(const Push& newer, NodeId from, Context& ctx);
 
   Contents view() const;
   bool operator==(const AntiEntropy& other) const = default;

@@ -8,7 +8,7 @@ void Rumour::start(std::span<const Protocol::Record> recovered, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Rumour::on(const Tell& tell, Context& ctx) {
+void Rumour::on(const Broadcast& tell, Context& ctx) {
   YOUR_CODE_HERE;
 }
 

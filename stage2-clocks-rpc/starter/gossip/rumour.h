@@ -40,20 +40,20 @@ class Rumour {
   explicit Rumour(const Config& config) : config_(config) {}
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
-  void on(const Tell& tell, Context& ctx);
+  void on(const Broadcast& tell, Context& ctx);
   void on(const Rumours& rumours, NodeId from, Context& ctx);
   void on(const RoundDue& timer, Context& ctx);
 
-  View view() const { return {.heard = heard_.size()}; }
+  View view() const { return {.heard = seen_.size()}; }
   bool operator==(const Rumour& other) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(heard_);  // add your members that change
+    archive(seen_);  // add your members that change
   }
 
  private:
   Config config_;
-  std::set<std::string> heard_;
+  std::set<std::string> seen_;
   // Your members.
 };
 

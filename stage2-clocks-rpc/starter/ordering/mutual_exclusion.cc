@@ -20,7 +20,7 @@ void MutualExclusion::on(const Release& release, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void MutualExclusion::on(const RequestsResource& message, NodeId from, Context& ctx) {
+void MutualExclusion::on(const LockRequest& message, NodeId from, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
@@ -28,7 +28,7 @@ void MutualExclusion::on(const Acknowledgment& message, NodeId from, Context& ct
   YOUR_CODE_HERE;
 }
 
-void MutualExclusion::on(const ReleasesResource& message, NodeId from, Context& ctx) {
+void MutualExclusion::on(const LockRelease& message, NodeId from, Context& ctx) {
   YOUR_CODE_HERE;
 }
 

@@ -11,14 +11,14 @@ namespace octet::mutual_exclusion {
 // The messages between members: a proposal. Change their fields or add others. Each one must be
 // listed in Message and needs an on() below.
 
-struct RequestsResource {};
+struct LockRequest {};
 
 struct Acknowledgment {};
 
-struct ReleasesResource {};
+struct LockRelease {};
 
 struct Protocol : ProtocolDefaults {
-  using Message = std::variant<RequestsResource, Acknowledgment, ReleasesResource>;
+  using Message = std::variant<LockRequest, Acknowledgment, LockRelease>;
   using Input = mutual_exclusion::Input;
   using Output = mutual_exclusion::Output;
 };
@@ -38,9 +38,9 @@ class MutualExclusion {
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
   void on(const Request& request, Context& ctx);
   void on(const Release& release, Context& ctx);
-  void on(const RequestsResource& message, NodeId from, Context& ctx);
+  void on(const LockRequest& message, NodeId from, Context& ctx);
   void on(const Acknowledgment& message, NodeId from, Context& ctx);
-  void on(const ReleasesResource& message, NodeId from, Context& ctx);
+  void on(const LockRelease& message, NodeId from, Context& ctx);
 
   View view() const;
   bool operator==(const MutualExclusion&) const = default;

@@ -16,7 +16,7 @@ void TotalOrder::on(const Multicast& multicast, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void TotalOrder::on(const Told& told, NodeId from, Context& ctx) {
+void TotalOrder::on(const Data& data, NodeId from, Context& ctx) {
   YOUR_CODE_HERE;
 }
 

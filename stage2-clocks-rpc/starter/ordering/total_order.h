@@ -12,14 +12,14 @@ namespace octet::total_order {
 // The messages between members: a proposal. Change their fields or add others. Each one must be
 // listed in Message and needs an on() below.
 
-struct Told {
+struct Data {
   std::string text;
 };
 
 struct Acknowledged {};
 
 struct Protocol : ProtocolDefaults {
-  using Message = std::variant<Told, Acknowledged>;
+  using Message = std::variant<Data, Acknowledged>;
   using Input = total_order::Input;
   using Output = total_order::Output;
 };
@@ -38,7 +38,7 @@ class TotalOrder {
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
   void on(const Multicast& multicast, Context& ctx);
-  void on(const Told& told, NodeId from, Context& ctx);
+  void on(const Data& data, NodeId from, Context& ctx);
   void on(const Acknowledged& acknowledged, NodeId from, Context& ctx);
 
   View view() const;

@@ -20,7 +20,7 @@ void MessageQueue::on(const Acknowledge& acknowledge, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void MessageQueue::on(const VisibleAgain& timer, Context& ctx) {
+void MessageQueue::on(const VisibilityTimeout& timer, Context& ctx) {
   YOUR_CODE_HERE;
 }
 

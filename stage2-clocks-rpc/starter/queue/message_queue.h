@@ -13,7 +13,7 @@
 namespace octet::queue {
 
 /// The visibility timeout of a delivery is over.
-struct VisibleAgain {
+struct VisibilityTimeout {
   std::uint64_t receipt = 0;
 };
 
@@ -36,17 +36,17 @@ struct Removed {
 };
 
 /// The first record of a rewritten log: the last numbers in use. Their messages may be gone.
-struct LastNumbers {
+struct Counters {
   std::uint64_t number = 0;
   std::uint64_t receipt = 0;
 };
 
 /// Input and Output are given. Timer and Record are a proposal.
 struct Protocol : ProtocolDefaults {
-  using Timer = std::variant<VisibleAgain>;
+  using Timer = std::variant<VisibilityTimeout>;
   using Input = queue::Input;
   using Output = queue::Output;
-  using Record = std::variant<Enqueued, Delivered, Removed, LastNumbers>;
+  using Record = std::variant<Enqueued, Delivered, Removed, Counters>;
 };
 using Context = octet::Context<Protocol>;
 
@@ -65,7 +65,7 @@ class MessageQueue {
   void on(const Enqueue& enqueue, Context& ctx);
   void on(const Receive& receive, Context& ctx);
   void on(const Acknowledge& acknowledge, Context& ctx);
-  void on(const VisibleAgain& timer, Context& ctx);
+  void on(const VisibilityTimeout& timer, Context& ctx);
 
   View view() const { return {.last_receipt = last_receipt_}; }
   bool operator==(const MessageQueue& other) const = default;

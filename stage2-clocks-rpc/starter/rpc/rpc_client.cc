@@ -28,7 +28,7 @@ void Client::on(const RetryDue& timer, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Client::on(const GiveUpDue& timer, Context& ctx) {
+void Client::on(const CallTimeout& timer, Context& ctx) {
   YOUR_CODE_HERE;
 }
 

@@ -10,17 +10,17 @@ namespace octet::rpc {
 
 struct RetryDue {};
 
-struct GiveUpDue {};
+struct CallTimeout {};
 
 /// A record on disk: what a client must know after a restart.
-struct Remembered {};
+struct CallState {};
 
 struct ClientProtocol : ProtocolDefaults {
   using Message = rpc::Message;
-  using Timer = std::variant<RetryDue, GiveUpDue>;
+  using Timer = std::variant<RetryDue, CallTimeout>;
   using Input = ClientInput;
   using Output = ClientOutput;
-  using Record = std::variant<Remembered>;
+  using Record = std::variant<CallState>;
 };
 
 /// Sends the request of each call until a reply arrives or the call times out. Then it gives the
@@ -35,18 +35,19 @@ class Client {
 
   explicit Client(ClientConfig config);
 
-  /// `recovered` has the records of this client's earlier lives. It is empty at the first start.
+  /// `recovered` has the records of this client's earlier incarnations. It is empty at the first
+  /// start.
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
 
   /// Every Call is a new call, even with a tag or body that was used before.
   void on(const Call& call, Context& ctx);
   void on(const Request& request, NodeId from, Context& ctx);  // never happens
 
-  /// The reply may be a duplicate, too late, or for a call of an earlier life.
+  /// The reply may be a duplicate, too late, or for a call of an earlier incarnation.
   void on(const Reply& reply, NodeId from, Context& ctx);
 
   void on(const RetryDue& timer, Context& ctx);
-  void on(const GiveUpDue& timer, Context& ctx);
+  void on(const CallTimeout& timer, Context& ctx);
 
   View view() const { return {}; }
   bool operator==(const Client&) const = default;

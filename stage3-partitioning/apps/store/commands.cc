@@ -27,7 +27,7 @@ resp::Wanted<Operation> set(const Request& command) {
 }
 
 resp::Wanted<Operation> level(const Request& command) {
-  if (command.size() == 1) return Operation(TellLevel{});
+  if (command.size() == 1) return Operation(ShowLevel{});
   const std::string name = resp::in_capitals(command[1]);
   const auto found = std::ranges::find_if(levels, [&](const auto& known) {
     return resp::in_capitals(std::string(known.first)) == name;

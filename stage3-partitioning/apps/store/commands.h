@@ -35,10 +35,10 @@ struct UseLevel {
   Level level{};
   bool operator==(const UseLevel&) const = default;
 };
-struct TellLevel {
-  bool operator==(const TellLevel&) const = default;
+struct ShowLevel {
+  bool operator==(const ShowLevel&) const = default;
 };
-using Operation = std::variant<Read, Overwrite, Replace, UseLevel, TellLevel>;
+using Operation = std::variant<Read, Overwrite, Replace, UseLevel, ShowLevel>;
 
 /// What a command asks for. It has at least one word.
 ///

@@ -24,94 +24,96 @@ Gateway::Gateway(asio::io_context& io, const asio::ip::tcp::endpoint& listen, tc
                 return set(std::move(key), std::move(values));
               }),
       server_(io, listen, [this] {
-        return [this, talk = Talk()](const resp::Request& request) mutable {
-          return answer_to(request, talk);
+        return [this, connection = Connection()](const resp::Request& request) mutable {
+          return answer_to(request, connection);
         };
       }) {}
 
-asio::awaitable<std::string> Gateway::answer_to(const resp::Request& request, Talk& talk) {
+asio::awaitable<std::string> Gateway::answer_to(const resp::Request& request,
+                                                Connection& connection) {
   const auto what = wanted(request);
   if (const auto* ready = std::get_if<std::string>(&what)) co_return *ready;
-  co_return co_await std::visit([&](const auto& operation) { return act(operation, talk); },
+  co_return co_await std::visit([&](const auto& operation) { return act(operation, connection); },
                                 std::get<Operation>(what));
 }
 
-asio::awaitable<std::string> Gateway::act(const Read& read, Talk& talk) {
-  const Output end = co_await this->read(read.key, talk);
+asio::awaitable<std::string> Gateway::act(const Read& read, Connection& connection) {
+  const Output end = co_await this->read(read.key, connection);
   const auto* got = std::get_if<Got>(&end);
   co_return got == nullptr ? failure(end) : answer(read, *got);
 }
 
-asio::awaitable<std::string> Gateway::act(const Overwrite& what, Talk& talk) {
-  if (talk.level == Level::eventual && what.value) {
+asio::awaitable<std::string> Gateway::act(const Overwrite& what, Connection& connection) {
+  if (connection.level == Level::eventual && what.value) {
     co_return co_await values_.reply_to(what.key, *what.value);
   }
-  co_return co_await overwrite(what, talk);
+  co_return co_await overwrite(what, connection);
 }
 
 /// Each value replaces the one before it, so only the last one has to be written.
 asio::awaitable<std::vector<std::string>> Gateway::set(std::string key,
                                                        std::vector<std::string> values) {
   const Overwrite last{std::move(key), values.back()};
-  Talk talk;
-  const std::string reply = co_await overwrite(last, talk);
+  Connection connection;
+  const std::string reply = co_await overwrite(last, connection);
   co_return std::vector(values.size(), reply);
 }
 
 /// A strong write needs no context. A deletion reads first all the same, to tell whether there was
 /// a value.
-asio::awaitable<std::string> Gateway::overwrite(const Overwrite& what, Talk& talk) {
+asio::awaitable<std::string> Gateway::overwrite(const Overwrite& what, Connection& connection) {
   const bool deletes = !what.value;
   std::string context;
-  if (talk.level == Level::strong && !deletes) co_return co_await write(what, context, talk);
-  const Output end = co_await read(what.key, talk);
+  if (connection.level == Level::strong && !deletes)
+    co_return co_await write(what, context, connection);
+  const Output end = co_await read(what.key, connection);
   const auto* got = std::get_if<Got>(&end);
   if (got == nullptr)
     co_return resp::error("FAILED nothing was written, because the read before it failed");
   if (deletes && got->values.empty()) co_return resp::integer(0);
-  if (talk.level != Level::strong) context = got->context;
-  const std::string written = co_await write(what, context, talk);
+  if (connection.level != Level::strong) context = got->context;
+  const std::string written = co_await write(what, context, connection);
   const bool is_deleted = deletes && written == resp::simple("OK");
   co_return is_deleted ? resp::integer(1) : written;
 }
 
-asio::awaitable<std::string> Gateway::act(const Replace& replace, Talk& talk) {
-  if (talk.level == Level::strong) {
+asio::awaitable<std::string> Gateway::act(const Replace& replace, Connection& connection) {
+  if (connection.level == Level::strong) {
     co_return resp::error("ERR a strong write replaces everything and takes no context");
   }
   const Overwrite what{replace.key, replace.value};
-  co_return co_await write(what, replace.context, talk);
+  co_return co_await write(what, replace.context, connection);
 }
 
 /// A new level starts with an empty session.
-asio::awaitable<std::string> Gateway::act(const UseLevel& use, Talk& talk) {
-  talk.level = use.level;
-  talk.session.clear();
+asio::awaitable<std::string> Gateway::act(const UseLevel& use, Connection& connection) {
+  connection.level = use.level;
+  connection.session.clear();
   co_return resp::simple("OK");
 }
 
-asio::awaitable<std::string> Gateway::act(const TellLevel&, Talk& talk) {
-  co_return resp::bulk(name_of(talk.level));
+asio::awaitable<std::string> Gateway::act(const ShowLevel&, Connection& connection) {
+  co_return resp::bulk(name_of(connection.level));
 }
 
-asio::awaitable<Output> Gateway::read(const std::string& key, Talk& talk) {
+asio::awaitable<Output> Gateway::read(const std::string& key, Connection& connection) {
   const auto get = [&](std::uint64_t number) {
-    return Input(Get{number, key, talk.level, talk.session});
+    return Input(Get{number, key, connection.level, connection.session});
   };
   const Output end = (co_await calls_.call(get)).value_or(Unknown{});
-  if (const auto* got = std::get_if<Got>(&end)) talk.session = got->session;
+  if (const auto* got = std::get_if<Got>(&end)) connection.session = got->session;
   co_return end;
 }
 
 asio::awaitable<std::string> Gateway::write(const Overwrite& what, const std::string& context,
-                                            Talk& talk) {
+                                            Connection& connection) {
   const auto put = [&](std::uint64_t number) {
-    return write_of(number, what, context, talk.level, talk.session);
+    return write_of(number, what, context, connection.level, connection.session);
   };
   const Output end = (co_await calls_.call(put)).value_or(Unknown{});
   const auto* stored = std::get_if<Stored>(&end);
   if (stored == nullptr) co_return failure(end);
-  talk.session = stored->session;
+  connection.session = stored->session;
   co_return resp::simple("OK");
 }
 

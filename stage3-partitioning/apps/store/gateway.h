@@ -26,22 +26,23 @@ class Gateway {
 
  private:
   /// A connection.
-  struct Talk {
+  struct Connection {
     Level level = Level::eventual;
     std::string session = {};
   };
 
-  asio::awaitable<std::string> answer_to(const resp::Request& request, Talk& talk);
-  asio::awaitable<std::string> act(const Read& read, Talk& talk);
-  asio::awaitable<std::string> act(const Overwrite& overwrite, Talk& talk);
-  asio::awaitable<std::string> act(const Replace& replace, Talk& talk);
-  asio::awaitable<std::string> act(const UseLevel& use, Talk& talk);
-  asio::awaitable<std::string> act(const TellLevel&, Talk& talk);
+  asio::awaitable<std::string> answer_to(const resp::Request& request, Connection& connection);
+  asio::awaitable<std::string> act(const Read& read, Connection& connection);
+  asio::awaitable<std::string> act(const Overwrite& overwrite, Connection& connection);
+  asio::awaitable<std::string> act(const Replace& replace, Connection& connection);
+  asio::awaitable<std::string> act(const UseLevel& use, Connection& connection);
+  asio::awaitable<std::string> act(const ShowLevel&, Connection& connection);
 
-  asio::awaitable<std::string> overwrite(const Overwrite& what, Talk& talk);
+  asio::awaitable<std::string> overwrite(const Overwrite& what, Connection& connection);
   asio::awaitable<std::vector<std::string>> set(std::string key, std::vector<std::string> values);
-  asio::awaitable<Output> read(const std::string& key, Talk& talk);
-  asio::awaitable<std::string> write(const Overwrite& what, const std::string& context, Talk& talk);
+  asio::awaitable<Output> read(const std::string& key, Connection& connection);
+  asio::awaitable<std::string> write(const Overwrite& what, const std::string& context,
+                                     Connection& connection);
 
   resp::Calls<Output> calls_;
   resp::Batches<std::string> values_;

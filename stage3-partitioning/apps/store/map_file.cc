@@ -18,15 +18,16 @@ std::optional<SlotMap> next_map(std::istream& in) {
 
 }  // namespace
 
-MapFile::MapFile(std::filesystem::path folder, const SlotMap& founding)
-    : folder_(std::move(folder)), maps_{founding, founding} {
+MapFile::MapFile(std::filesystem::path folder, const SlotMap& initial_map)
+    : folder_(std::move(folder)), maps_{initial_map, initial_map} {
   std::filesystem::create_directories(folder_);
   std::ifstream in(folder_ / "maps");
   if (!in) return;
   const auto before = next_map(in);
   const auto now = next_map(in);
   const auto fits = [&](const std::optional<SlotMap>& map) {
-    return map && map->copies == founding.copies && map->owners.size() == founding.owners.size();
+    return map && map->copies == initial_map.copies &&
+           map->owners.size() == initial_map.owners.size();
   };
   if (!fits(before) || !fits(now)) {
     throw std::runtime_error("the maps in " + (folder_ / "maps").string() +

@@ -10,9 +10,9 @@ namespace octet::store::demo {
 /// any node gets it.
 class MapFile {
  public:
-  /// Reads the maps, or starts with the founding map. Throws std::runtime_error when the file has
+  /// Reads the maps, or starts with the initial map. Throws std::runtime_error when the file has
   /// another format, or maps with other slots.
-  MapFile(std::filesystem::path folder, const SlotMap& founding);
+  MapFile(std::filesystem::path folder, const SlotMap& initial_map);
 
   const Maps& maps() const { return maps_; }
 

@@ -22,7 +22,7 @@ bool read(std::istream& in, Number& number) {
 
 }  // namespace
 
-SlotMap founding_map(const std::vector<NodeId>& members) {
+SlotMap make_initial_map(const std::vector<NodeId>& members) {
   const auto count = static_cast<std::uint32_t>(members.size());
   const std::uint32_t copies = std::min(most_copies_in_demo, count);
   SlotMap map{.epoch = Epoch{1}, .copies = copies, .owners = {}};

@@ -14,7 +14,7 @@ constexpr std::uint32_t partitions_in_demo = 16;
 constexpr std::uint32_t most_copies_in_demo = 3;
 
 /// The map of epoch 1, with three copies of each partition, or as many as there are members.
-SlotMap founding_map(const std::vector<NodeId>& members);
+SlotMap make_initial_map(const std::vector<NodeId>& members);
 
 /// The nodes that own slots, sorted by id.
 std::vector<NodeId> members_of(const SlotMap& map);

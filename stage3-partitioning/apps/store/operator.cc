@@ -47,9 +47,9 @@ std::uint64_t number(Epoch epoch) {
 Operator::Operator(asio::io_context& io, OperatorOptions options)
     : io_(io),
       options_(std::move(options)),
-      file_(options_.data, slots::demo::founding_map(options_.founders)) {
+      file_(options_.data, slots::demo::make_initial_map(options_.founders)) {
   for (const auto& [id, at] : options_.controls) {
-    lines_[id] = std::make_unique<tcp::NodeLine>(io_, at, [this, id = id] { hand_out(id); });
+    lines_[id] = std::make_unique<tcp::NodeLine>(io_, at, [this, id = id] { distribute(id); });
   }
 }
 
@@ -58,7 +58,7 @@ void Operator::obey(std::string_view line) {
   if (words.empty()) {
     is_watching_ = false;
   } else if (words[0] == "status" && words.size() == 1) {
-    asio::co_spawn(io_, [this] { return tell_status(); }, tcp::rethrow);
+    asio::co_spawn(io_, [this] { return print_status(); }, tcp::rethrow);
   } else if (words[0] == "watch" && words.size() == 1) {
     is_watching_ = true;
     asio::co_spawn(io_, watch(++watches_), tcp::rethrow);
@@ -74,7 +74,7 @@ void Operator::obey(std::string_view line) {
 }
 
 void Operator::change(Change how, NodeId node) {
-  if (says_what_is_wrong(how, node)) return;
+  if (reporting_errors(how, node)) return;
   std::vector<NodeId> members = slots::demo::members_of(maps().now);
   if (how == Change::join) members.push_back(node);
   if (how == Change::leave) std::erase(members, node);
@@ -89,14 +89,14 @@ void Operator::change(Change how, NodeId node) {
         "plan() must return a map that can follow this one: check its epoch and slots");
   }
   file_.add(next);
-  for (const auto& [id, line] : lines_) hand_out(id);
+  for (const auto& [id, line] : lines_) distribute(id);
   const std::string what = fmt::format("map {} (node {} {})", number(next.epoch), node.value,
                                        how == Change::join ? "joins" : "leaves");
   options_.print(what + " is sent to all nodes");
   asio::co_spawn(io_, follow(what), tcp::rethrow);
 }
 
-bool Operator::says_what_is_wrong(Change how, NodeId node) {
+bool Operator::reporting_errors(Change how, NodeId node) {
   const bool is_in = is_member(maps().now, node);
   const auto print = [&](std::string_view what) {
     options_.print(fmt::format("node {} {}", node.value, what));
@@ -111,8 +111,8 @@ bool Operator::says_what_is_wrong(Change how, NodeId node) {
 }
 
 /// Nodes know the first map already.
-void Operator::hand_out(NodeId node) {
-  if (maps().now.epoch > slots::demo::founding_map(options_.founders).epoch) {
+void Operator::distribute(NodeId node) {
+  if (maps().now.epoch > slots::demo::make_initial_map(options_.founders).epoch) {
     lines_.at(node)->ask("input " + slots::demo::text_of(maps().now));
   }
 }

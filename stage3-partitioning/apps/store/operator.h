@@ -44,12 +44,12 @@ class Operator {
 
   // operator.cc
   void change(Change how, NodeId node);
-  void hand_out(NodeId node);
-  bool says_what_is_wrong(Change how, NodeId node);
+  void distribute(NodeId node);
+  bool reporting_errors(Change how, NodeId node);
 
   // operator_views.cc
   asio::awaitable<void> follow(std::string what);
-  asio::awaitable<void> tell_status();
+  asio::awaitable<void> print_status();
   asio::awaitable<void> watch(std::uint64_t which);
   asio::awaitable<States> look();
   asio::awaitable<void> wait(Duration time);

@@ -38,7 +38,7 @@ asio::awaitable<void> Operator::follow(std::string what) {
   }
 }
 
-asio::awaitable<void> Operator::tell_status() {
+asio::awaitable<void> Operator::print_status() {
   const Report report = report_of(maps(), co_await look());
   options_.print(text_of(report, maps(), options_.on_terminal));
 }
@@ -56,12 +56,13 @@ asio::awaitable<void> Operator::watch(std::uint64_t which) {
 
 /// Asks all nodes for their views at the same time.
 asio::awaitable<States> Operator::look() {
-  struct Look {
+  struct Observation {
     asio::steady_timer over;
     States states = {};
     std::size_t waiting = 0;
   };
-  const auto look = std::make_shared<Look>(Look{asio::steady_timer(io_, longest_look)});
+  const auto look =
+      std::make_shared<Observation>(Observation{asio::steady_timer(io_, longest_look)});
   for (const auto& [id, line] : lines_) {
     look->states[id].is_up = line->is_up();
     if (!line->is_up() || line->is_waiting()) continue;

@@ -30,15 +30,15 @@ std::size_t StoreNode::wanted(const Pending& request) const {
 /// Whether a read may show what it has found. A strong read needs a majority of copies that have
 /// it; otherwise a later read could miss it, because a write that was cut short may be in a single
 /// copy.
-bool StoreNode::may_be_shown(const Pending& request) const {
+bool StoreNode::can_answer(const Pending& request) const {
   if (request.level != Level::strong) return true;
-  const auto have_it = std::ranges::count_if(
+  const auto up_to_date_count = std::ranges::count_if(
       request.answers, [&](const auto& answer) { return answer.second == request.copy; });
-  return static_cast<std::size_t>(have_it) >= wanted(request);
+  return static_cast<std::size_t>(up_to_date_count) >= wanted(request);
 }
 
 /// A strong write first reads what was written before it, so that its version is later.
-bool Pending::reads_before_it_writes() const {
+bool Pending::needs_read_phase() const {
   return write && level == Level::strong;
 }
 

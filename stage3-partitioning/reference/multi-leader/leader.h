@@ -21,11 +21,11 @@ class Leader {
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
 
-  void on(const Set& write, Context& ctx) { write_down(write, ctx); }
-  void on(const Add& write, Context& ctx) { write_down(write, ctx); }
+  void on(const Set& write, Context& ctx) { accept_write(write, ctx); }
+  void on(const Add& write, Context& ctx) { accept_write(write, ctx); }
 
-  void on(const TalkDue& timer, Context& ctx);
-  void on(const Have& theirs, NodeId neighbour, Context& ctx);
+  void on(const SyncDue& timer, Context& ctx);
+  void on(const SyncRequest& theirs, NodeId neighbour, Context& ctx);
   void on(const Updates& message, NodeId neighbour, Context& ctx);
 
   View view() const { return values_.view(); }
@@ -39,9 +39,9 @@ class Leader {
   /// Updates in one answer. A larger message would block the link.
   static constexpr std::size_t max_updates = 100;
 
-  void write_down(const Input& write, Context& ctx);
-  bool take(const Update& update);
-  void tell_all_but(NodeId neighbour, const Updates& news, Context& ctx) const;
+  void accept_write(const Input& write, Context& ctx);
+  bool accept(const Update& update);
+  void send_to_all_but(NodeId neighbour, const Updates& fresh, Context& ctx) const;
 
   Config config_;
   LeaderLog log_;

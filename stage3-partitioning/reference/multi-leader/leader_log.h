@@ -13,15 +13,15 @@ namespace octet::multi_leader {
 class LeaderLog {
  public:
   /// Whether the update is the next one of its origin, and all its causes are here.
-  bool can_take(const Update& update) const;
+  bool can_accept(const Update& update) const;
 
-  /// Appends an update for which can_take() is true.
-  void take(Update update);
+  /// Appends an update for which can_accept() is true.
+  void accept(Update update);
 
   /// The updates that a leader lacks if it has only `known`: the first `most` of them.
-  Updates lacking(const Known& known, std::size_t most) const;
+  Updates missing_from(const VersionVector& known, std::size_t most) const;
 
-  const Known& known() const { return known_; }
+  const VersionVector& known() const { return known_; }
 
   /// How many updates of this origin are here.
   std::uint64_t count(NodeId origin) const;
@@ -34,7 +34,7 @@ class LeaderLog {
 
  private:
   std::vector<Update> updates_;
-  Known known_;
+  VersionVector known_;
 };
 
 }  // namespace octet::multi_leader

@@ -11,22 +11,22 @@
 namespace octet::multi_leader {
 
 /// How many writes of each leader somebody has. These are always the first ones.
-using Known = std::map<NodeId, std::uint64_t>;
+using VersionVector = std::map<NodeId, std::uint64_t>;
 
 /// A write with its identity (`origin` and `number`) and its place among all writes (`time`). The
 /// leader that took the write makes the update, and nobody changes it.
 struct Update {
-  NodeId origin;             // the leader that took it
-  std::uint64_t number = 0;  // among the writes of its origin
-  std::uint64_t time = 0;    // by the Lamport clock of its origin
-  Known after;               // its causes: a leader must show these first
+  NodeId origin;               // the leader that took it
+  std::uint64_t number = 0;    // among the writes of its origin
+  std::uint64_t time = 0;      // by the Lamport clock of its origin
+  VersionVector dependencies;  // its causes: a leader must show these first
   Input write;
   bool operator==(const Update&) const = default;
 };
 
 /// What the sender has. A neighbour that has more answers with Updates.
-struct Have {
-  Known known;
+struct SyncRequest {
+  VersionVector known;
 };
 
 /// New updates, in an order in which they can be shown.
@@ -35,11 +35,11 @@ struct Updates {
   bool more = false;  // the receiver lacks further ones
 };
 
-struct TalkDue {};  // time to compare with the neighbours
+struct SyncDue {};  // time to compare with the neighbours
 
 struct Protocol : ProtocolDefaults {
-  using Message = std::variant<Have, Updates>;
-  using Timer = std::variant<TalkDue>;
+  using Message = std::variant<SyncRequest, Updates>;
+  using Timer = std::variant<SyncDue>;
   using Input = multi_leader::Input;
   using Record = std::variant<Update>;
 };

@@ -7,9 +7,9 @@ namespace octet::store {
 namespace {
 
 /// Only the causal level has sessions. At other levels the session is empty.
-template <class Asked>
-std::optional<Session> session_in(const Asked& asked) {
-  return asked.level == Level::causal ? session_of(asked.session) : Session();
+template <class ClientRequest>
+std::optional<Session> session_in(const ClientRequest& client_request) {
+  return client_request.level == Level::causal ? session_of(client_request.session) : Session();
 }
 
 }  // namespace
@@ -28,19 +28,21 @@ void StoreNode::on(const Delete& del, Context& ctx) {
   begin_write(del, std::nullopt, ctx);
 }
 
-template <class Asked>
-void StoreNode::begin_write(const Asked& asked, std::optional<std::string> value, Context& ctx) {
-  const auto context = context_of(asked.context);
-  const auto session = session_in(asked);
-  if (!context || !session) return ctx.emit(Failed{asked.number});
+template <class ClientRequest>
+void StoreNode::begin_write(const ClientRequest& client_request, std::optional<std::string> value,
+                            Context& ctx) {
+  const auto context = context_of(client_request.context);
+  const auto session = session_in(client_request);
+  if (!context || !session) return ctx.emit(Failed{client_request.number});
   Write write{std::move(value), *context};
-  begin(asked.number, {asked.key, asked.level, *session, std::move(write)}, ctx);
+  begin(client_request.number,
+        {client_request.key, client_request.level, *session, std::move(write)}, ctx);
 }
 
 void StoreNode::begin(std::uint64_t number, Pending request, Context& ctx) {
   const Pending& begun = pending_[number] = std::move(request);
   ctx.set_timer(RequestTimedOut{number}, config_.request_timeout);
-  if (begun.write && !begun.reads_before_it_writes()) return make_version(number, ctx);
+  if (begun.write && !begun.needs_read_phase()) return make_version(number, ctx);
   ask_all(number, ctx);
 }
 
@@ -56,13 +58,13 @@ void StoreNode::ask_all(std::uint64_t number, Context& ctx) {
 }
 
 void StoreNode::ask(const Target& target, std::uint64_t number, Context& ctx) {
-  const RequestId id{life_, number};
+  const RequestId id{incarnation_, number};
   const Pending& request = pending_.at(number);
-  const auto& [node, slot, stand_in] = target;
+  const auto& [node, slot, fallback] = target;
   if (request.step == Pending::Step::reading) {
-    tell(node, ReadCopy{id, slot, request.key, stand_in}, ctx);
+    send(node, ReadCopy{id, slot, request.key, fallback}, ctx);
   } else {
-    tell(node, StoreCopy{id, slot, request.key, request.copy, stand_in}, ctx);
+    send(node, StoreCopy{id, slot, request.key, request.copy, fallback}, ctx);
   }
 }
 

@@ -6,27 +6,27 @@
 /// How a coordinator handles the answers of copies (§4.5).
 namespace octet::store {
 
-/// Null when the request has ended or belongs to another life of this node.
+/// Null when the request has ended or belongs to another incarnation of this node.
 Pending* StoreNode::find(const RequestId& id) {
   const auto request = pending_.find(id.number);
-  return id.life == life_ && request != pending_.end() ? &request->second : nullptr;
+  return id.incarnation == incarnation_ && request != pending_.end() ? &request->second : nullptr;
 }
 
-void StoreNode::on(const CopyRead& answer, NodeId node, Context& ctx) {
+void StoreNode::on(const ReadCopyReply& answer, NodeId node, Context& ctx) {
   Pending* request = find(answer.id);
   if (request == nullptr || request->step == Pending::Step::storing) return;
   request->copy.merge(answer.copy);
-  if (!answer.stand_in) request->answers[answer.slot] = answer.copy;
+  if (!answer.fallback) request->answers[answer.slot] = answer.copy;
   if (request->step == Pending::Step::repairing) return repair(answer.id.number, ctx);
   request->quorum.add(answer.slot, node);
-  if (request->quorum.size() >= wanted(*request)) have_read(answer.id.number, ctx);
+  if (request->quorum.size() >= wanted(*request)) finish_read(answer.id.number, ctx);
 }
 
-void StoreNode::have_read(std::uint64_t number, Context& ctx) {
+void StoreNode::finish_read(std::uint64_t number, Context& ctx) {
   const Pending& request = pending_.at(number);
   if (request.write) return make_version(number, ctx);
   if (!request.session.allows(request.key, request.copy)) return;  // other copies may know more
-  if (!may_be_shown(request)) return store(number, ctx);
+  if (!can_answer(request)) return store(number, ctx);
   succeed(number, ctx);
 }
 
@@ -34,30 +34,30 @@ void StoreNode::have_read(std::uint64_t number, Context& ctx) {
 /// once, however often its messages are sent.
 void StoreNode::make_version(std::uint64_t number, Context& ctx) {
   Pending& request = pending_.at(number);
-  Author& author = author_of(request.key, ctx);
-  author.knows.merge(request.copy);
-  if (request.reads_before_it_writes()) request.write->context = author.knows.seen();
+  ActorState& actor_state = actor_for(request.key, ctx);
+  actor_state.own_versions.merge(request.copy);
+  if (request.needs_read_phase()) request.write->context = actor_state.own_versions.seen();
   const bool is_causal = request.level == Level::causal;
   const VersionVector& context = request.write->context;
-  const Dot dot = author.knows.write(context, author.actor, request.write->value,
-                                     is_causal ? text_of(request.session) : "");
+  const Dot dot = actor_state.own_versions.write(context, actor_state.actor, request.write->value,
+                                                 is_causal ? text_of(request.session) : "");
   request.session.write(request.key, context, dot);
-  request.copy = author.knows;
+  request.copy = actor_state.own_versions;
   store(number, ctx);
 }
 
-StoreNode::Author& StoreNode::author_of(const std::string& key, Context& ctx) {
-  constexpr std::size_t max_authors = 10'000;
+StoreNode::ActorState& StoreNode::actor_for(const std::string& key, Context& ctx) {
+  constexpr std::size_t max_actors = 10'000;
   constexpr std::uint64_t any = std::uint64_t{1} << 63;
-  const auto [place, is_new] = authors_.try_emplace(key);
-  if (!is_new) return place->second;
-  place->second.actor = ctx.choose(any);
-  if (authors_.size() > max_authors) {
-    // Any other author may go. As keys change, it is not always the same one.
-    const auto next = std::next(place);
-    authors_.erase(next == authors_.end() ? authors_.begin() : next);
+  const auto [position, is_new] = actors_.try_emplace(key);
+  if (!is_new) return position->second;
+  position->second.actor = ctx.choose(any);
+  if (actors_.size() > max_actors) {
+    // Any other actor may go. As keys change, it is not always the same one.
+    const auto next = std::next(position);
+    actors_.erase(next == actors_.end() ? actors_.begin() : next);
   }
-  return place->second;
+  return position->second;
 }
 
 /// Asks the copies to store the version, until enough of them have it on disk.
@@ -69,7 +69,7 @@ void StoreNode::store(std::uint64_t number, Context& ctx) {
   ask_all(number, ctx);
 }
 
-void StoreNode::on(const CopyStored& answer, NodeId node, Context& ctx) {
+void StoreNode::on(const StoreCopyReply& answer, NodeId node, Context& ctx) {
   Pending* request = find(answer.id);
   if (request == nullptr || request->step != Pending::Step::storing) return;
   request->quorum.add(answer.slot, node);

@@ -6,25 +6,25 @@
 namespace octet::store {
 
 void StoreNode::on(const ReadCopy& ask, NodeId coordinator, Context& ctx) {
-  if (ask.stand_in) {
-    tell(coordinator, CopyRead{ask.id, ask.slot, hints_of(ask.key), true}, ctx);
+  if (ask.fallback) {
+    send(coordinator, ReadCopyReply{ask.id, ask.slot, hints_of(ask.key), true}, ctx);
   } else if (slots_.serves(ask.slot)) {
-    tell(coordinator, CopyRead{ask.id, ask.slot, copy_of(ask.slot, ask.key)}, ctx);
+    send(coordinator, ReadCopyReply{ask.id, ask.slot, copy_of(ask.slot, ask.key)}, ctx);
   } else {
-    tell(coordinator, NotServed{slots_.map()}, ctx);
+    send(coordinator, NotServed{slots_.map()}, ctx);
   }
 }
 
 /// The answer leaves when the record is on disk, like every message that is sent after persist().
 void StoreNode::on(const StoreCopy& ask, NodeId coordinator, Context& ctx) {
-  if (ask.stand_in) {
+  if (ask.fallback) {
     hint(KeepHint{ask.slot, ask.key, ask.copy}, ctx);
   } else if (slots_.serves(ask.slot)) {
-    take_in(ask.slot, ask.key, ask.copy, ctx);
+    merge_copy(ask.slot, ask.key, ask.copy, ctx);
   } else {
-    return tell(coordinator, NotServed{slots_.map()}, ctx);
+    return send(coordinator, NotServed{slots_.map()}, ctx);
   }
-  tell(coordinator, CopyStored{ask.id, ask.slot}, ctx);
+  send(coordinator, StoreCopyReply{ask.id, ask.slot}, ctx);
 }
 
 std::vector<Slot> StoreNode::slots_of(const std::string& key) const {
@@ -39,7 +39,8 @@ std::vector<Slot> StoreNode::slots_of(const std::string& key) const {
 Siblings StoreNode::copy_of(Slot slot, const std::string& key) const {
   Siblings copy;
   const slots::SlotStore::Contents& contents = slots_.contents(slot);
-  if (const auto place = contents.find(key); place != contents.end()) decode(place->second, copy);
+  if (const auto position = contents.find(key); position != contents.end())
+    decode(position->second, copy);
   return copy;
 }
 
@@ -52,17 +53,17 @@ Siblings StoreNode::hints_of(const std::string& key) const {
 }
 
 /// Merges and never overwrites, since the copy here may be newer or concurrent (3f.1).
-void StoreNode::take_in(Slot slot, const std::string& key, const Siblings& copy, Context& ctx) {
+void StoreNode::merge_copy(Slot slot, const std::string& key, const Siblings& copy, Context& ctx) {
   const slots::SlotStore::Contents& contents = slots_.contents(slot);
-  const auto place = contents.find(key);
+  const auto position = contents.find(key);
   Siblings merged = copy_of(slot, key);
   merged.merge(copy);
   std::string state = encode(merged);
-  if (place != contents.end() && place->second == state) return;
-  const Digest before = place == contents.end() ? Digest{} : digest_of(key, place->second);
+  if (position != contents.end() && position->second == state) return;
+  const Digest before = position == contents.end() ? Digest{} : digest_of(key, position->second);
   trees_[slot].change(key, before, digest_of(key, state));
-  const slots::SlotStoreProtocol::Input input = slots::Keep{slot, key, std::move(state)};
-  act_upon(octet::inside(slots_, ctx, input));
+  const slots::SlotStoreProtocol::Input input = slots::StoreKey{slot, key, std::move(state)};
+  handle_slot_events(octet::inside(slots_, ctx, input));
 }
 
 StoreNode::Keys StoreNode::copies_in(Slot slot) const {
@@ -71,8 +72,8 @@ StoreNode::Keys StoreNode::copies_in(Slot slot) const {
   return copies;
 }
 
-void StoreNode::plant_tree(Slot slot) {
-  HashTree& tree = trees_[slot] = {};
+void StoreNode::build_tree(Slot slot) {
+  MerkleTree& tree = trees_[slot] = {};
   for (const auto& [key, state] : slots_.contents(slot)) {
     tree.change(key, Digest{}, digest_of(key, state));
   }

@@ -37,12 +37,12 @@ struct Pending {
   Step step = Step::reading;
   Quorum quorum = {};  // the copies that have answered in this step
   std::uint32_t attempts = 0;
-  std::map<Slot, Siblings> answers = {};  // of copies, not of stand-ins
+  std::map<Slot, Siblings> answers = {};  // of copies, not of fallbacks
   Siblings copy = {};  // everything that was read, merged; or what is being stored
   bool operator==(const Pending&) const = default;
 
   // levels.cc
-  bool reads_before_it_writes() const;
+  bool needs_read_phase() const;
   std::vector<std::string> shown() const;
 };
 

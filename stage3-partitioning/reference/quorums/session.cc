@@ -21,8 +21,8 @@ std::optional<T> read(std::string_view text) {
 
 /// A copy that has seen all versions of a vector holds them, or versions that replaced them.
 bool Session::allows(const std::string& key, const Siblings& copy) const {
-  const auto place = seen.find(key);
-  return place == seen.end() || copy.seen().covers(place->second);
+  const auto position = seen.find(key);
+  return position == seen.end() || copy.seen().covers(position->second);
 }
 
 void Session::see(const std::string& key, const Siblings& copy) {

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "repair/hash_tree.h"
+#include "repair/merkle_tree.h"
 #include "stage3-partitioning/api/store.h"
 #include "versions.h"
 
@@ -16,25 +16,25 @@
 namespace octet::store {
 
 /// Names a request of a coordinator. After a crash the coordinator numbers its requests from 1
-/// again, in another life.
+/// again, in another incarnation.
 struct RequestId {
-  std::uint64_t life = 0;
+  std::uint64_t incarnation = 0;
   std::uint64_t number = 0;
   auto operator<=>(const RequestId&) const = default;
 };
 
-/// Asks for a copy of the key, from the owner of the slot or from a stand-in for it.
+/// Asks for a copy of the key, from the owner of the slot or from a fallback for it.
 struct ReadCopy {
   RequestId id;
   Slot slot{};
   std::string key;
-  bool stand_in = false;
+  bool fallback = false;
 };
-struct CopyRead {
+struct ReadCopyReply {
   RequestId id;
   Slot slot{};
   Siblings copy;
-  bool stand_in = false;
+  bool fallback = false;
 };
 
 /// Asks the receiver to merge this copy into its own, and to answer when that is on disk.
@@ -43,9 +43,9 @@ struct StoreCopy {
   Slot slot{};
   std::string key;
   Siblings copy;
-  bool stand_in = false;
+  bool fallback = false;
 };
-struct CopyStored {
+struct StoreCopyReply {
   RequestId id;
   Slot slot{};
 };
@@ -58,38 +58,38 @@ struct NotServed {
 /// A message stops taking copies when it has this many bytes.
 constexpr std::size_t max_bytes = 1024 * 1024;
 
-/// A stand-in offers these copies to the owner of the slot.
+/// A fallback offers these copies to the owner of the slot.
 struct HandOff {
   Slot slot{};
   std::map<std::string, Siblings> copies;
 };
 /// The owner has the copies with these digests on disk.
-struct HandedOff {
+struct HandOffAck {
   Slot slot{};
   std::map<std::string, Digest> copies;
 };
 
 /// The two copies of a partition that are compared: `to` is the receiver's slot, `from` the
 /// sender's.
-struct Pair {
+struct SlotPair {
   Slot to{};
   Slot from{};
 };
 
 /// Parts of the sender's tree.
-struct CompareParts {
-  Pair slots;
-  std::vector<HashTree::Part> parts;
+struct CompareSubtrees {
+  SlotPair slots;
+  std::vector<MerkleTree::Subtree> subtrees;
 };
 /// All keys that the sender has in these leaves of its tree.
 struct CompareKeys {
-  Pair slots;
+  SlotPair slots;
   std::set<std::uint32_t> leaves;  // by place
   std::map<std::string, Digest> keys;
 };
 /// Copies that the sender has, and the keys whose copies it wants.
 struct Exchange {
-  Pair slots;
+  SlotPair slots;
   std::map<std::string, Siblings> copies;
   std::vector<std::string> wanted;
 };

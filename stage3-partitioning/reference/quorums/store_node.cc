@@ -9,34 +9,34 @@ namespace octet::store {
 
 void StoreNode::start(std::span<const Protocol::Record> recovered, Context& ctx) {
   octet::start_inside(hints_, ctx, recovered);
-  act_upon(octet::start_inside(slots_, ctx, recovered));
-  for (const Slot slot : slots_.served()) plant_tree(slot);
-  life_ = ctx.choose(std::numeric_limits<std::uint64_t>::max());
+  handle_slot_events(octet::start_inside(slots_, ctx, recovered));
+  for (const Slot slot : slots_.served()) build_tree(slot);
+  incarnation_ = ctx.choose(std::numeric_limits<std::uint64_t>::max());
   ctx.set_timer(RepairDue{}, config_.repair_interval / 2, config_.repair_interval);
 }
 
-void StoreNode::on(const NewMap& news, Context& ctx) {
-  const slots::SlotStoreProtocol::Input input = slots::NewMap{news.map};
-  act_upon(octet::inside(slots_, ctx, input));
+void StoreNode::on(const NewMap& update, Context& ctx) {
+  const slots::SlotStoreProtocol::Input input = slots::NewMap{update.map};
+  handle_slot_events(octet::inside(slots_, ctx, input));
 }
 
 /// Nodes also learn of maps from refusals, since the operator may not have reached them.
-void StoreNode::on(const NotServed& news, NodeId, Context& ctx) {
-  on(NewMap{news.map}, ctx);
+void StoreNode::on(const NotServed& update, NodeId, Context& ctx) {
+  on(NewMap{update.map}, ctx);
 }
 
 void StoreNode::on(const slots::SlotStoreProtocol::Message& message, NodeId node, Context& ctx) {
-  act_upon(octet::inside(slots_, ctx, message, node));
+  handle_slot_events(octet::inside(slots_, ctx, message, node));
 }
 
 void StoreNode::on(const slots::SlotStoreProtocol::Timer& timer, Context& ctx) {
-  act_upon(octet::inside(slots_, ctx, timer));
+  handle_slot_events(octet::inside(slots_, ctx, timer));
 }
 
-void StoreNode::act_upon(const std::vector<slots::SlotStoreProtocol::Output>& told) {
-  for (const auto& output : told) {
-    if (const auto* arrived = std::get_if<slots::Arrived>(&output)) plant_tree(arrived->slot);
-    if (const auto* left = std::get_if<slots::Left>(&output)) trees_.erase(left->slot);
+void StoreNode::handle_slot_events(const std::vector<slots::SlotStoreProtocol::Output>& events) {
+  for (const auto& output : events) {
+    if (const auto* arrived = std::get_if<slots::SlotGained>(&output)) build_tree(arrived->slot);
+    if (const auto* left = std::get_if<slots::SlotLost>(&output)) trees_.erase(left->slot);
   }
 }
 

@@ -12,8 +12,8 @@
 
 #include "pending.h"
 #include "rebalancing/slot_store.h"
-#include "repair/hash_tree.h"
 #include "repair/hints.h"
+#include "repair/merkle_tree.h"
 #include "stage3-partitioning/api/store.h"
 #include "store_protocol.h"
 #include "versions.h"
@@ -28,7 +28,7 @@ class StoreNode {
   using View = store::View;
 
   explicit StoreNode(const Config& config)
-      : config_(config), slots_(config.founding, config.retry_interval) {}
+      : config_(config), slots_(config.initial_map, config.retry_interval) {}
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
 
@@ -36,8 +36,8 @@ class StoreNode {
   void on(const Get& get, Context& ctx);
   void on(const Put& put, Context& ctx);
   void on(const Delete& del, Context& ctx);
-  void on(const CopyRead& answer, NodeId node, Context& ctx);
-  void on(const CopyStored& answer, NodeId node, Context& ctx);
+  void on(const ReadCopyReply& answer, NodeId node, Context& ctx);
+  void on(const StoreCopyReply& answer, NodeId node, Context& ctx);
   void on(const RetryDue& timer, Context& ctx);
   void on(const RequestTimedOut& timer, Context& ctx);
 
@@ -46,18 +46,18 @@ class StoreNode {
   void on(const StoreCopy& ask, NodeId coordinator, Context& ctx);
 
   // Hints (hand_off.cc).
-  void on(const HandOff& offer, NodeId stand_in, Context& ctx);
-  void on(const HandedOff& answer, NodeId owner, Context& ctx);
+  void on(const HandOff& offer, NodeId fallback, Context& ctx);
+  void on(const HandOffAck& answer, NodeId owner, Context& ctx);
 
   // Anti-entropy (anti_entropy.cc).
   void on(const RepairDue& timer, Context& ctx);
-  void on(const CompareParts& theirs, NodeId node, Context& ctx);
+  void on(const CompareSubtrees& theirs, NodeId node, Context& ctx);
   void on(const CompareKeys& theirs, NodeId node, Context& ctx);
   void on(const Exchange& theirs, NodeId node, Context& ctx);
 
   // The map, and slots that move (store_node.cc).
-  void on(const NewMap& news, Context& ctx);
-  void on(const NotServed& news, NodeId node, Context& ctx);
+  void on(const NewMap& update, Context& ctx);
+  void on(const NotServed& update, NodeId node, Context& ctx);
   void on(const slots::SlotStoreProtocol::Message& message, NodeId node, Context& ctx);
   void on(const slots::SlotStoreProtocol::Timer& timer, Context& ctx);
 
@@ -65,7 +65,7 @@ class StoreNode {
   bool operator==(const StoreNode&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(slots_, trees_, hints_, life_, pending_, authors_, repairs_);
+    archive(slots_, trees_, hints_, incarnation_, pending_, actors_, repairs_);
   }
 
  private:
@@ -75,20 +75,20 @@ class StoreNode {
   struct Target {
     NodeId node;
     Slot slot{};
-    bool stand_in = false;
+    bool fallback = false;
   };
 
-  /// This node as an author of versions of a key, with all versions that it has made. It may be
-  /// forgotten; then another actor continues.
-  struct Author {
+  /// This node as the actor that makes versions of a key, with all versions that it has made. It
+  /// may be forgotten; then another actor continues.
+  struct ActorState {
     Actor actor = 0;
-    Siblings knows = {};
-    bool operator==(const Author&) const = default;
+    Siblings own_versions = {};
+    bool operator==(const ActorState&) const = default;
   };
 
   /// Sends a message. A node handles a message to itself at once.
   template <class Message>
-  void tell(NodeId node, const Message& message, Context& ctx) {
+  void send(NodeId node, const Message& message, Context& ctx) {
     if (node == ctx.id()) {
       on(message, node, ctx);
     } else {
@@ -97,11 +97,12 @@ class StoreNode {
   }
 
   // store_node.cc
-  void act_upon(const std::vector<slots::SlotStoreProtocol::Output>& told);
+  void handle_slot_events(const std::vector<slots::SlotStoreProtocol::Output>& events);
 
   // coordinator.cc
-  template <class Asked>
-  void begin_write(const Asked& asked, std::optional<std::string> value, Context& ctx);
+  template <class ClientRequest>
+  void begin_write(const ClientRequest& client_request, std::optional<std::string> value,
+                   Context& ctx);
   void begin(std::uint64_t number, Pending request, Context& ctx);
   void ask_all(std::uint64_t number, Context& ctx);
   void ask(const Target& target, std::uint64_t number, Context& ctx);
@@ -109,21 +110,21 @@ class StoreNode {
 
   // coordinator_answers.cc
   Pending* find(const RequestId& id);
-  void have_read(std::uint64_t number, Context& ctx);
+  void finish_read(std::uint64_t number, Context& ctx);
   void make_version(std::uint64_t number, Context& ctx);
-  Author& author_of(const std::string& key, Context& ctx);
+  ActorState& actor_for(const std::string& key, Context& ctx);
   void store(std::uint64_t number, Context& ctx);
   void succeed(std::uint64_t number, Context& ctx);
   void repair(std::uint64_t number, Context& ctx);
 
   // targets.cc
   std::vector<Target> targets(const Pending& request, NodeId self) const;
-  std::vector<NodeId> stand_ins(const Pending& request) const;
+  std::vector<NodeId> fallbacks(const Pending& request) const;
 
   // levels.cc
   bool is_strict(const Pending& request) const;
   std::size_t wanted(const Pending& request) const;
-  bool may_be_shown(const Pending& request) const;
+  bool can_answer(const Pending& request) const;
 
   // read_repair.cc
   void repair_copies(Pending& request, Context& ctx);
@@ -133,8 +134,8 @@ class StoreNode {
   Siblings copy_of(Slot slot, const std::string& key) const;
   Siblings hints_of(const std::string& key) const;
   Keys copies_in(Slot slot) const;
-  void take_in(Slot slot, const std::string& key, const Siblings& copy, Context& ctx);
-  void plant_tree(Slot slot);
+  void merge_copy(Slot slot, const std::string& key, const Siblings& copy, Context& ctx);
+  void build_tree(Slot slot);
 
   // hand_off.cc
   void hint(const HintsProtocol::Input& input, Context& ctx);
@@ -142,17 +143,17 @@ class StoreNode {
 
   // anti_entropy.cc
   void compare(Slot slot, Context& ctx);
-  void compare(const Pair& slots, NodeId with, Context& ctx);
-  CompareKeys keys_in(const std::set<std::uint32_t>& leaves, const Pair& slots) const;
-  Keys some_copies(Slot slot, const std::vector<std::string>& keys) const;
+  void compare(const SlotPair& slots, NodeId with, Context& ctx);
+  CompareKeys keys_in(const std::set<std::uint32_t>& leaves, const SlotPair& slots) const;
+  Keys batch_of_copies(Slot slot, const std::vector<std::string>& keys) const;
 
   Config config_;
-  slots::SlotStore slots_;          // the copies in this node's slots
-  std::map<Slot, HashTree> trees_;  // of the slots that this node serves
-  Hints hints_;                     // copies for the slots of others
-  std::uint64_t life_ = 0;
+  slots::SlotStore slots_;            // the copies in this node's slots
+  std::map<Slot, MerkleTree> trees_;  // of the slots that this node serves
+  Hints hints_;                       // copies for the slots of others
+  std::uint64_t incarnation_ = 0;
   std::map<std::uint64_t, Pending> pending_;
-  std::map<std::string, Author> authors_;
+  std::map<std::string, ActorState> actors_;
   std::uint64_t repairs_ = 0;  // how often RepairDue has fired
 };
 

@@ -22,9 +22,9 @@ struct RequestTimedOut {
 struct RepairDue {};
 
 struct Protocol : ProtocolDefaults {
-  using Message =
-      std::variant<ReadCopy, CopyRead, StoreCopy, CopyStored, NotServed, HandOff, HandedOff,
-                   CompareParts, CompareKeys, Exchange, slots::SlotStoreProtocol::Message>;
+  using Message = std::variant<ReadCopy, ReadCopyReply, StoreCopy, StoreCopyReply, NotServed,
+                               HandOff, HandOffAck, CompareSubtrees, CompareKeys, Exchange,
+                               slots::SlotStoreProtocol::Message>;
   using Timer = std::variant<RetryDue, RequestTimedOut, RepairDue, slots::SlotStoreProtocol::Timer>;
   using Input = store::Input;
   using Output = store::Output;

@@ -8,11 +8,11 @@ namespace octet::store {
 
 /// The owners of the slots that have not answered. If enough have answered but their copies may not
 /// be shown, all owners are asked again, since they may know more by now. After a failed attempt,
-/// and if quorums are sloppy, a stand-in is asked for each missing owner, too. This node comes
+/// and if quorums are sloppy, a fallback is asked for each missing owner, too. This node comes
 /// last, because its own answer may end the request.
 std::vector<StoreNode::Target> StoreNode::targets(const Pending& request, NodeId self) const {
   std::vector<Target> targets;
-  const std::vector<NodeId> instead = stand_ins(request);
+  const std::vector<NodeId> instead = fallbacks(request);
   const bool again = request.quorum.size() >= wanted(request);
   for (const Slot slot : slots_of(request.key)) {
     if (request.quorum.has(slot) && !again) continue;
@@ -26,7 +26,7 @@ std::vector<StoreNode::Target> StoreNode::targets(const Pending& request, NodeId
   return targets;
 }
 
-std::vector<NodeId> StoreNode::stand_ins(const Pending& request) const {
+std::vector<NodeId> StoreNode::fallbacks(const Pending& request) const {
   if (is_strict(request) || request.attempts == 0) return {};
   const SlotMap& map = slots_.map();
   std::set<NodeId> others(map.owners.begin(), map.owners.end());

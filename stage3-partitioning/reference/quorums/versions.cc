@@ -6,8 +6,8 @@
 namespace octet::store {
 
 bool VersionVector::covers(const Dot& dot) const {
-  const auto place = up_to.find(dot.actor);
-  return place != up_to.end() && dot.number <= place->second;
+  const auto position = up_to.find(dot.actor);
+  return position != up_to.end() && dot.number <= position->second;
 }
 
 bool VersionVector::covers(const VersionVector& other) const {

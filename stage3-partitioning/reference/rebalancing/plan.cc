@@ -13,29 +13,29 @@ namespace octet::slots {
 namespace {
 
 /// A map that is being changed step by step.
-class Draft {
+class Planner {
  public:
-  Draft(const SlotMap& now, const std::set<NodeId>& members)
+  Planner(const SlotMap& now, const std::set<NodeId>& members)
       : now_(now), map_(now), members_(members) {
     for (const NodeId id : members) slots_[id] = std::ranges::count(now.owners, id);
   }
 
   SlotMap finished() {
     map_.epoch = Epoch{static_cast<std::uint64_t>(now_.epoch) + 1};
-    give_homes_to_orphans();
+    assign_orphans();
     spread_copies();
-    level();
+    balance();
     return map_;
   }
 
  private:
-  void give_homes_to_orphans();
+  void assign_orphans();
   void spread_copies();
-  void level();
+  void balance();
 
   std::size_t copies_at(NodeId member, Partition partition) const;
-  NodeId who_has_fewest(Partition partition) const;
-  void pass_one(NodeId from, NodeId to);
+  NodeId least_loaded(Partition partition) const;
+  void move_one(NodeId from, NodeId to);
   void give(Slot slot, NodeId to);
 
   const SlotMap& now_;
@@ -45,39 +45,39 @@ class Draft {
 };
 
 /// Gives an owner to each slot whose owner is no member.
-void Draft::give_homes_to_orphans() {
+void Planner::assign_orphans() {
   for (std::uint32_t i = 0; i < map_.owners.size(); ++i) {
     const Slot slot{i};
     if (members_.contains(owner_of(map_, slot))) continue;
-    give(slot, who_has_fewest(partition_of(map_, slot)));
+    give(slot, least_loaded(partition_of(map_, slot)));
   }
 }
 
 /// Afterwards the members' numbers of copies of a partition differ by at most one.
-void Draft::spread_copies() {
+void Planner::spread_copies() {
   for (std::uint32_t i = 0; i < map_.owners.size(); ++i) {
     const Slot slot{i};
     const Partition partition = partition_of(map_, slot);
-    const NodeId fewest = who_has_fewest(partition);
+    const NodeId fewest = least_loaded(partition);
     const std::size_t copies = copies_at(owner_of(map_, slot), partition);
     if (copies > copies_at(fewest, partition) + 1) give(slot, fewest);
   }
 }
 
 /// Each step moves a slot from the member with most slots to the member with fewest.
-void Draft::level() {
+void Planner::balance() {
   for (;;) {
     const auto [least, most] =
         std::ranges::minmax_element(members_, {}, [&](NodeId id) { return slots_.at(id); });
     if (slots_.at(*most) <= slots_.at(*least) + 1) return;
-    pass_one(*most, *least);
+    move_one(*most, *least);
   }
 }
 
 /// `from` has more slots than `to`, so it has more copies of some partition: exactly one more,
 /// since copies are spread evenly. When it gives that copy away, copies are still spread evenly. A
 /// slot that has to move anyway is preferred, because it costs nothing.
-void Draft::pass_one(NodeId from, NodeId to) {
+void Planner::move_one(NodeId from, NodeId to) {
   std::optional<Slot> passed;
   for (std::uint32_t i = 0; i < map_.owners.size(); ++i) {
     const Slot slot{i};
@@ -92,7 +92,7 @@ void Draft::pass_one(NodeId from, NodeId to) {
   give(*passed, to);
 }
 
-std::size_t Draft::copies_at(NodeId member, Partition partition) const {
+std::size_t Planner::copies_at(NodeId member, Partition partition) const {
   std::size_t copies = 0;
   for (std::uint32_t copy = 0; copy < map_.copies; ++copy) {
     if (owner_of(map_, slot_of(map_, partition, copy)) == member) ++copies;
@@ -101,12 +101,12 @@ std::size_t Draft::copies_at(NodeId member, Partition partition) const {
 }
 
 /// The member with fewest copies of the partition. Between equal ones, the one with fewest slots.
-NodeId Draft::who_has_fewest(Partition partition) const {
+NodeId Planner::least_loaded(Partition partition) const {
   return *std::ranges::min_element(
       members_, {}, [&](NodeId id) { return std::tuple(copies_at(id, partition), slots_.at(id)); });
 }
 
-void Draft::give(Slot slot, NodeId to) {
+void Planner::give(Slot slot, NodeId to) {
   NodeId& owner = map_.owners.at(number(slot));
   if (members_.contains(owner)) --slots_.at(owner);
   ++slots_.at(to);
@@ -117,7 +117,7 @@ void Draft::give(Slot slot, NodeId to) {
 
 SlotMap plan(const SlotMap& now, const std::vector<NodeId>& members) {
   const std::set<NodeId> distinct(members.begin(), members.end());
-  return distinct.empty() ? now : Draft(now, distinct).finished();
+  return distinct.empty() ? now : Planner(now, distinct).finished();
 }
 
 }  // namespace octet::slots

@@ -15,7 +15,7 @@ void ShardServer::on(const NewMap& input, Context& ctx) {
 
 void ShardServer::on(const Request& request, Context& ctx) {
   if (!slots_.serves(slot_of(key_of(request.operation)))) {
-    return ctx.emit(NotHere{request.id, slots_.map()});
+    return ctx.emit(NotOwner{request.id, slots_.map()});
   }
   ctx.emit(Done{request.id, result_of(request, ctx)});
 }
@@ -36,8 +36,8 @@ Slot ShardServer::slot_of(const std::string& key) const {
 KeyState ShardServer::state_of(const std::string& key) const {
   KeyState state;
   const slots::Contents& contents = slots_.contents(slot_of(key));
-  const auto place = contents.find(key);
-  if (place != contents.end()) decode(place->second, state);
+  const auto position = contents.find(key);
+  if (position != contents.end()) decode(position->second, state);
   return state;
 }
 
@@ -52,7 +52,7 @@ Result ShardServer::result_of(const Request& request, Context& ctx) {
 }
 
 void ShardServer::keep(const std::string& key, const KeyState& state, Context& ctx) {
-  const slots::Keep input{slot_of(key), key, encode(state)};
+  const slots::StoreKey input{slot_of(key), key, encode(state)};
   octet::inside(slots_, ctx, slots::SlotStoreProtocol::Input(input));
 }
 

@@ -6,11 +6,12 @@
 
 namespace octet::slots {
 
-SlotStore::SlotStore(SlotMap founding, Duration retry) : map_(std::move(founding)), retry_(retry) {}
+SlotStore::SlotStore(SlotMap initial_map, Duration retry)
+    : map_(std::move(initial_map)), retry_(retry) {}
 
 void SlotStore::start(std::span<const Protocol::Record> recovered, SlotStoreContext& ctx) {
   for (std::uint32_t i = 0; i < map_.owners.size(); ++i) {
-    if (map_.owners[i] == ctx.id()) apply(Came{.slot = Slot{i}});
+    if (map_.owners[i] == ctx.id()) apply(SlotInstalled{.slot = Slot{i}});
   }
   recover(recovered);
   for (const Slot slot : held()) offer(slot, ctx);
@@ -20,61 +21,61 @@ void SlotStore::on(const NewMap& input, SlotStoreContext& ctx) {
   take(input.map, ctx);
 }
 
-void SlotStore::on(const Keep& input, SlotStoreContext& ctx) {
+void SlotStore::on(const StoreKey& input, SlotStoreContext& ctx) {
   OCTET_CHECK(serves(input.slot), "a promised slot must not change: it may have arrived");
-  write(Kept{input.slot, input.key, input.state}, ctx);
+  write(KeyStored{input.slot, input.key, input.state}, ctx);
 }
 
 /// If this slot store has had the slot since that move, the sender missed the confirmation. Then it
 /// gets another one.
 void SlotStore::on(const Offer& offer, NodeId from, SlotStoreContext& ctx) {
   if (offer.moves > moves_of(offer.slot)) {
-    ctx.send(from, Wanted{offer.slot, offer.moves});
+    ctx.send(from, Pull{offer.slot, offer.moves});
   } else {
-    ctx.send(from, Received{offer.slot, offer.moves});
+    ctx.send(from, TransferAck{offer.slot, offer.moves});
   }
 }
 
-void SlotStore::on(const Wanted& wanted, NodeId from, SlotStoreContext& ctx) {
+void SlotStore::on(const Pull& wanted, NodeId from, SlotStoreContext& ctx) {
   const Slot slot = wanted.slot;
-  const auto place = held_.find(slot);
-  if (place == held_.end() || wanted.moves != moves_of(slot) + 1) return;
+  const auto position = held_.find(slot);
+  if (position == held_.end() || wanted.moves != moves_of(slot) + 1) return;
   // A newer map may have given the slot to another node since the offer.
-  if (from != goes_to(slot)) return;
-  Held& held = place->second;
+  if (from != destination_of(slot)) return;
+  Held& held = position->second;
   if (held.sent) return;  // the answer to a delayed or duplicated offer
   if (!held.promised_to) {
     write(Promised{slot, from}, ctx);
-    ctx.emit(Left{slot});
+    ctx.emit(SlotLost{slot});
   }
   held.sent = true;
-  ctx.send(from, Content{slot, wanted.moves, map_, held.contents});
+  ctx.send(from, Transfer{slot, wanted.moves, map_, held.contents});
 }
 
-void SlotStore::on(const Content& content, NodeId from, SlotStoreContext& ctx) {
+void SlotStore::on(const Transfer& content, NodeId from, SlotStoreContext& ctx) {
   take(content.map, ctx);
   const bool is_new = content.moves > moves_of(content.slot);
   if (is_new) {
-    write(Came{content.slot, content.moves, content.contents}, ctx);
-    ctx.emit(Arrived{content.slot});
+    write(SlotInstalled{content.slot, content.moves, content.contents}, ctx);
+    ctx.emit(SlotGained{content.slot});
   }
-  ctx.send(from, Received{content.slot, content.moves});
+  ctx.send(from, TransferAck{content.slot, content.moves});
   if (is_new) offer(content.slot, ctx);
 }
 
 /// Any slot store may confirm a move: if it has had the slot since, the content must have arrived.
-void SlotStore::on(const Received& received, NodeId, SlotStoreContext& ctx) {
-  const auto place = held_.find(received.slot);
-  if (place == held_.end() || !place->second.promised_to) return;
+void SlotStore::on(const TransferAck& received, NodeId, SlotStoreContext& ctx) {
+  const auto position = held_.find(received.slot);
+  if (position == held_.end() || !position->second.promised_to) return;
   const Moves moves = moves_of(received.slot);
   if (received.moves != moves + 1) return;  // from an earlier move
-  write(Gone{received.slot, moves}, ctx);
+  write(SlotDropped{received.slot, moves}, ctx);
 }
 
 void SlotStore::on(const OfferDue& due, SlotStoreContext& ctx) {
-  const auto place = held_.find(due.slot);
-  if (place == held_.end()) return;
-  place->second.sent = false;
+  const auto position = held_.find(due.slot);
+  if (position == held_.end()) return;
+  position->second.sent = false;
   offer(due.slot, ctx);
 }
 
@@ -82,19 +83,19 @@ void SlotStore::take(const SlotMap& map, SlotStoreContext& ctx) {
   if (map.epoch <= map_.epoch) return;
   if (map.copies != map_.copies || map.owners.size() != map_.owners.size()) return;
   const SlotMap before = map_;
-  write(MapTaken{map}, ctx);
+  write(MapAdopted{map}, ctx);
   for (const Slot slot : served()) {
     // Otherwise the slot stays, or OfferDue offers it again (3b.8).
     if (owner_of(map, slot) != owner_of(before, slot)) offer(slot, ctx);
   }
 }
 
-NodeId SlotStore::goes_to(Slot slot) const {
+NodeId SlotStore::destination_of(Slot slot) const {
   return held_.at(slot).promised_to.value_or(owner_of(map_, slot));
 }
 
 void SlotStore::offer(Slot slot, SlotStoreContext& ctx) {
-  const NodeId to = goes_to(slot);
+  const NodeId to = destination_of(slot);
   if (to == ctx.id()) return;
   ctx.send(to, Offer{slot, moves_of(slot) + 1});
   ctx.set_timer(OfferDue{slot}, retry_);
@@ -109,8 +110,8 @@ Moves SlotStore::moves_of(Slot slot) const {
 }
 
 bool SlotStore::serves(Slot slot) const {
-  const auto place = held_.find(slot);
-  return place != held_.end() && !place->second.promised_to;
+  const auto position = held_.find(slot);
+  return position != held_.end() && !position->second.promised_to;
 }
 
 std::vector<Slot> SlotStore::served() const {

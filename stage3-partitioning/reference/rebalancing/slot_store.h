@@ -28,17 +28,17 @@ class SlotStore {
   using Protocol = SlotStoreProtocol;
   using Contents = slots::Contents;
 
-  SlotStore(SlotMap founding, Duration retry);
+  SlotStore(SlotMap initial_map, Duration retry);
 
   void start(std::span<const Protocol::Record> recovered, SlotStoreContext& ctx);
 
   void on(const NewMap& input, SlotStoreContext& ctx);
-  void on(const Keep& input, SlotStoreContext& ctx);
+  void on(const StoreKey& input, SlotStoreContext& ctx);
 
   void on(const Offer& offer, NodeId from, SlotStoreContext& ctx);
-  void on(const Wanted& wanted, NodeId from, SlotStoreContext& ctx);
-  void on(const Content& content, NodeId from, SlotStoreContext& ctx);
-  void on(const Received& received, NodeId from, SlotStoreContext& ctx);
+  void on(const Pull& wanted, NodeId from, SlotStoreContext& ctx);
+  void on(const Transfer& content, NodeId from, SlotStoreContext& ctx);
+  void on(const TransferAck& received, NodeId from, SlotStoreContext& ctx);
   void on(const OfferDue& due, SlotStoreContext& ctx);
 
   /// The newest map this node has seen.
@@ -68,19 +68,19 @@ class SlotStore {
 
   // Moving (slot_store.cc).
   void take(const SlotMap& map, SlotStoreContext& ctx);
-  NodeId goes_to(Slot slot) const;
+  NodeId destination_of(Slot slot) const;
   void offer(Slot slot, SlotStoreContext& ctx);
   Moves moves_of(Slot slot) const;
 
   // Records (slot_store_records.cc).
   void recover(std::span<const Protocol::Record> records);
   void write(const Protocol::Record& record, SlotStoreContext& ctx);
-  void apply(const MapTaken& taken) { map_ = taken.map; }
-  void apply(const Kept& kept) { held_.at(kept.slot).contents[kept.key] = kept.state; }
-  void apply(const Came& came);
+  void apply(const MapAdopted& taken) { map_ = taken.map; }
+  void apply(const KeyStored& kept) { held_.at(kept.slot).contents[kept.key] = kept.state; }
+  void apply(const SlotInstalled& installed);
   void apply(const Promised& promised) { held_.at(promised.slot).promised_to = promised.to; }
-  void apply(const Gone& gone);
-  std::vector<Protocol::Record> shortest_log() const;
+  void apply(const SlotDropped& gone);
+  std::vector<Protocol::Record> compacted_log() const;
   std::size_t live_size() const;
 
   SlotMap map_;

@@ -25,19 +25,19 @@ struct Offer {
   Moves moves = 0;
 };
 /// The new owner asks for the content.
-struct Wanted {
+struct Pull {
   Slot slot{};
   Moves moves = 0;
 };
 /// The whole slot in one message, with the latest map of the sender.
-struct Content {
+struct Transfer {
   Slot slot{};
   Moves moves = 0;
   SlotMap map;
   Contents contents;
 };
 /// The content is on the disk of the new owner, or was there and has moved on.
-struct Received {
+struct TransferAck {
   Slot slot{};
   Moves moves = 0;
 };
@@ -54,7 +54,7 @@ struct NewMap {
   SlotMap map;
 };
 /// Stores the new state of a key. This slot store must serve the slot.
-struct Keep {
+struct StoreKey {
   Slot slot{};
   std::string key;
   std::string state;
@@ -63,25 +63,25 @@ struct Keep {
 // Outputs.
 
 /// This slot store now serves the slot. There is no output for slots that it has when it starts.
-struct Arrived {
+struct SlotGained {
   Slot slot{};
 };
 /// This slot store no longer serves the slot.
-struct Left {
+struct SlotLost {
   Slot slot{};
 };
 
-// Records. The state of a slot store follows from the founding map and these records, in order.
+// Records. The state of a slot store follows from the initial map and these records, in order.
 
-struct MapTaken {
+struct MapAdopted {
   SlotMap map;
 };
-struct Kept {
+struct KeyStored {
   Slot slot{};
   std::string key;
   std::string state;
 };
-struct Came {
+struct SlotInstalled {
   Slot slot{};
   Moves moves = 0;
   Contents contents = {};
@@ -92,17 +92,17 @@ struct Promised {
   NodeId to;
 };
 /// The content has arrived at the new owner. `moves` is the number it had here.
-struct Gone {
+struct SlotDropped {
   Slot slot{};
   Moves moves = 0;
 };
 
 struct SlotStoreProtocol : ProtocolDefaults {
-  using Message = std::variant<Offer, Wanted, Content, Received>;
+  using Message = std::variant<Offer, Pull, Transfer, TransferAck>;
   using Timer = std::variant<OfferDue>;
-  using Input = std::variant<NewMap, Keep>;
-  using Output = std::variant<Arrived, Left>;
-  using Record = std::variant<MapTaken, Kept, Came, Promised, Gone>;
+  using Input = std::variant<NewMap, StoreKey>;
+  using Output = std::variant<SlotGained, SlotLost>;
+  using Record = std::variant<MapAdopted, KeyStored, SlotInstalled, Promised, SlotDropped>;
 };
 using SlotStoreContext = octet::Context<SlotStoreProtocol>;
 

@@ -8,8 +8,8 @@ namespace {
 constexpr std::size_t small_log = 64;
 
 std::size_t size_of(const SlotStoreProtocol::Record& record) {
-  const auto* came = std::get_if<Came>(&record);
-  return 1 + (came == nullptr ? 0 : came->contents.size());
+  const auto* installed = std::get_if<SlotInstalled>(&record);
+  return 1 + (installed == nullptr ? 0 : installed->contents.size());
 }
 
 }  // namespace
@@ -26,30 +26,30 @@ void SlotStore::write(const Protocol::Record& record, SlotStoreContext& ctx) {
   ctx.persist(record);
   log_size_ += size_of(record);
   if (log_size_ < small_log + 4 * live_size()) return;
-  ctx.compact(shortest_log());
+  ctx.compact(compacted_log());
   log_size_ = live_size();
 }
 
-void SlotStore::apply(const Came& came) {
-  moves_[came.slot] = came.moves;
-  held_[came.slot] = Held{.contents = came.contents};
+void SlotStore::apply(const SlotInstalled& installed) {
+  moves_[installed.slot] = installed.moves;
+  held_[installed.slot] = Held{.contents = installed.contents};
 }
 
-void SlotStore::apply(const Gone& gone) {
+void SlotStore::apply(const SlotDropped& gone) {
   moves_[gone.slot] = gone.moves;
   held_.erase(gone.slot);
 }
 
-std::vector<SlotStoreProtocol::Record> SlotStore::shortest_log() const {
-  std::vector<Protocol::Record> log = {MapTaken{map_}};
+std::vector<SlotStoreProtocol::Record> SlotStore::compacted_log() const {
+  std::vector<Protocol::Record> log = {MapAdopted{map_}};
   for (const auto& [slot, moves] : moves_) {
-    const auto place = held_.find(slot);
-    if (place == held_.end()) {
-      log.emplace_back(Gone{slot, moves});
+    const auto position = held_.find(slot);
+    if (position == held_.end()) {
+      log.emplace_back(SlotDropped{slot, moves});
       continue;
     }
-    const Held& held = place->second;
-    log.emplace_back(Came{slot, moves, held.contents});
+    const Held& held = position->second;
+    log.emplace_back(SlotInstalled{slot, moves, held.contents});
     if (held.promised_to) log.emplace_back(Promised{slot, *held.promised_to});
   }
   return log;

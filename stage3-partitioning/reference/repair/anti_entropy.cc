@@ -12,16 +12,16 @@ namespace octet::store {
 namespace {
 
 /// The limit for one message. Further parts follow when these are equal.
-constexpr std::size_t max_parts = 4096;
+constexpr std::size_t max_subtrees = 4096;
 
 using Digests = std::map<std::string, Digest>;
 
-Pair back(const Pair& slots) {
+SlotPair back(const SlotPair& slots) {
   return {.to = slots.from, .from = slots.to};
 }
 
 /// The keys of `one` that `other` lacks or has with another digest.
-std::vector<std::string> keys_apart(const Digests& one, const Digests& other) {
+std::vector<std::string> differing_keys(const Digests& one, const Digests& other) {
   std::vector<std::string> keys;
   for (const auto& [key, digest] : one) {
     const auto same = other.find(key);
@@ -50,35 +50,35 @@ void StoreNode::compare(Slot slot, Context& ctx) {
   compare({.to = other, .from = slot}, slots::owner_of(map, other), ctx);
 }
 
-void StoreNode::compare(const Pair& slots, NodeId with, Context& ctx) {
-  tell(with, CompareParts{slots, {trees_.at(slots.from).root()}}, ctx);
+void StoreNode::compare(const SlotPair& slots, NodeId with, Context& ctx) {
+  send(with, CompareSubtrees{slots, {trees_.at(slots.from).root()}}, ctx);
 }
 
 /// Goes one level down where digests differ.
-void StoreNode::on(const CompareParts& theirs, NodeId node, Context& ctx) {
+void StoreNode::on(const CompareSubtrees& theirs, NodeId node, Context& ctx) {
   const Slot slot = theirs.slots.to;
-  if (!slots_.serves(slot)) return tell(node, NotServed{slots_.map()}, ctx);
-  const HashTree& tree = trees_.at(slot);
-  CompareParts below{back(theirs.slots), {}};
+  if (!slots_.serves(slot)) return send(node, NotServed{slots_.map()}, ctx);
+  const MerkleTree& tree = trees_.at(slot);
+  CompareSubtrees below{back(theirs.slots), {}};
   std::set<std::uint32_t> leaves;
-  for (const HashTree::Part& part : theirs.parts) {
-    if (!tree.differs(part)) continue;
-    if (part.is_leaf()) {
-      leaves.insert(part.place);
-    } else if (below.parts.size() < max_parts) {
-      std::ranges::copy(tree.children(part), std::back_inserter(below.parts));
+  for (const MerkleTree::Subtree& subtree : theirs.subtrees) {
+    if (!tree.differs(subtree)) continue;
+    if (subtree.is_leaf()) {
+      leaves.insert(subtree.position);
+    } else if (below.subtrees.size() < max_subtrees) {
+      std::ranges::copy(tree.children(subtree), std::back_inserter(below.subtrees));
     }
   }
-  if (!below.parts.empty()) tell(node, below, ctx);
-  if (!leaves.empty()) tell(node, keys_in(leaves, back(theirs.slots)), ctx);
+  if (!below.subtrees.empty()) send(node, below, ctx);
+  if (!leaves.empty()) send(node, keys_in(leaves, back(theirs.slots)), ctx);
 }
 
 /// All keys of each leaf, for as many leaves as fit into a message.
-CompareKeys StoreNode::keys_in(const std::set<std::uint32_t>& leaves, const Pair& slots) const {
+CompareKeys StoreNode::keys_in(const std::set<std::uint32_t>& leaves, const SlotPair& slots) const {
   std::map<std::uint32_t, Digests> found;
   for (const std::uint32_t leaf : leaves) found[leaf];
   for (const auto& [key, state] : slots_.contents(slots.from)) {
-    const auto leaf = found.find(HashTree::leaf_of(key));
+    const auto leaf = found.find(MerkleTree::leaf_of(key));
     if (leaf != found.end()) leaf->second[key] = digest_of(key, state);
   }
   CompareKeys keys{slots, {}, {}};
@@ -96,23 +96,23 @@ CompareKeys StoreNode::keys_in(const std::set<std::uint32_t>& leaves, const Pair
 void StoreNode::on(const CompareKeys& theirs, NodeId node, Context& ctx) {
   const Slot slot = theirs.slots.to;
   if (!slots_.serves(slot)) return;
-  const Pair slots = back(theirs.slots);
+  const SlotPair slots = back(theirs.slots);
   const CompareKeys ours = keys_in(theirs.leaves, slots);
-  const Keys copies = some_copies(slot, keys_apart(ours.keys, theirs.keys));
-  const std::vector<std::string> wanted = keys_apart(theirs.keys, ours.keys);
-  if (!copies.empty() || !wanted.empty()) tell(node, Exchange{slots, copies, wanted}, ctx);
+  const Keys copies = batch_of_copies(slot, differing_keys(ours.keys, theirs.keys));
+  const std::vector<std::string> wanted = differing_keys(theirs.keys, ours.keys);
+  if (!copies.empty() || !wanted.empty()) send(node, Exchange{slots, copies, wanted}, ctx);
 }
 
 /// As many copies as fit into a message.
-StoreNode::Keys StoreNode::some_copies(Slot slot, const std::vector<std::string>& keys) const {
+StoreNode::Keys StoreNode::batch_of_copies(Slot slot, const std::vector<std::string>& keys) const {
   Keys copies;
   std::size_t bytes = 0;
   const slots::SlotStore::Contents& contents = slots_.contents(slot);
   for (const std::string& key : keys) {
-    const auto place = contents.find(key);
-    if (place == contents.end()) continue;
+    const auto position = contents.find(key);
+    if (position == contents.end()) continue;
     if (bytes >= max_bytes) break;
-    bytes += key.size() + place->second.size();
+    bytes += key.size() + position->second.size();
     copies[key] = copy_of(slot, key);
   }
   return copies;
@@ -123,11 +123,11 @@ StoreNode::Keys StoreNode::some_copies(Slot slot, const std::vector<std::string>
 void StoreNode::on(const Exchange& theirs, NodeId node, Context& ctx) {
   const Slot slot = theirs.slots.to;
   if (!slots_.serves(slot)) return;
-  const HashTree::Part before = trees_.at(slot).root();
-  for (const auto& [key, copy] : theirs.copies) take_in(slot, key, copy, ctx);
-  const Pair slots = back(theirs.slots);
+  const MerkleTree::Subtree before = trees_.at(slot).root();
+  for (const auto& [key, copy] : theirs.copies) merge_copy(slot, key, copy, ctx);
+  const SlotPair slots = back(theirs.slots);
   if (!theirs.wanted.empty()) {
-    tell(node, Exchange{slots, some_copies(slot, theirs.wanted), {}}, ctx);
+    send(node, Exchange{slots, batch_of_copies(slot, theirs.wanted), {}}, ctx);
   } else if (trees_.at(slot).differs(before)) {
     compare(slots, node, ctx);
   }

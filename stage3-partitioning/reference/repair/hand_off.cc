@@ -21,20 +21,20 @@ void StoreNode::offer_hints(Slot slot, Context& ctx) {
     bytes += key.size() + encode(copy).size();
     offer.copies.emplace(key, copy);
   }
-  tell(slots::owner_of(slots_.map(), slot), offer, ctx);
+  send(slots::owner_of(slots_.map(), slot), offer, ctx);
 }
 
-void StoreNode::on(const HandOff& offer, NodeId stand_in, Context& ctx) {
-  if (!slots_.serves(offer.slot)) return tell(stand_in, NotServed{slots_.map()}, ctx);
-  HandedOff answer{offer.slot, {}};
+void StoreNode::on(const HandOff& offer, NodeId fallback, Context& ctx) {
+  if (!slots_.serves(offer.slot)) return send(fallback, NotServed{slots_.map()}, ctx);
+  HandOffAck answer{offer.slot, {}};
   for (const auto& [key, copy] : offer.copies) {
-    take_in(offer.slot, key, copy, ctx);
+    merge_copy(offer.slot, key, copy, ctx);
     answer.copies[key] = digest_of(key, copy);
   }
-  tell(stand_in, answer, ctx);
+  send(fallback, answer, ctx);
 }
 
-void StoreNode::on(const HandedOff& answer, NodeId, Context& ctx) {
+void StoreNode::on(const HandOffAck& answer, NodeId, Context& ctx) {
   const std::size_t before = hints_.size();
   for (const auto& [key, digest] : answer.copies) hint(DropHint{answer.slot, key, digest}, ctx);
   if (hints_.size() < before) offer_hints(answer.slot, ctx);

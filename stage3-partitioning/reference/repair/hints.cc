@@ -32,8 +32,8 @@ void Hints::on(const DropHint& input, HintsContext& ctx) {
 Siblings Hints::copy_of(slots::Slot slot, const std::string& key) const {
   const auto hinted = hints_.find(slot);
   if (hinted == hints_.end()) return {};
-  const auto place = hinted->second.find(key);
-  return place == hinted->second.end() ? Siblings() : place->second;
+  const auto position = hinted->second.find(key);
+  return position == hinted->second.end() ? Siblings() : position->second;
 }
 
 std::vector<slots::Slot> Hints::slots() const {
@@ -52,7 +52,7 @@ void Hints::write(const Hint& hint, HintsContext& ctx) {
   apply(hint);
   ctx.persist(hint);
   if (++log_size_ < small_log + 4 * size()) return;
-  ctx.compact(shortest_log());
+  ctx.compact(compacted_log());
   log_size_ = size();
 }
 
@@ -66,7 +66,7 @@ void Hints::apply(const Hint& hint) {
   if (keys.empty()) hints_.erase(hint.slot);
 }
 
-std::vector<HintsProtocol::Record> Hints::shortest_log() const {
+std::vector<HintsProtocol::Record> Hints::compacted_log() const {
   std::vector<Protocol::Record> log;
   for (const auto& [slot, keys] : hints_) {
     for (const auto& [key, copy] : keys) log.emplace_back(Hint{slot, key, copy});

@@ -8,7 +8,7 @@
 #include <variant>
 #include <vector>
 
-#include "hash_tree.h"
+#include "merkle_tree.h"
 #include "quorums/versions.h"
 #include "runtime/node.h"
 #include "stage3-partitioning/api/slots.h"
@@ -72,7 +72,7 @@ class Hints {
  private:
   void write(const Hint& hint, HintsContext& ctx);
   void apply(const Hint& hint);
-  std::vector<Protocol::Record> shortest_log() const;
+  std::vector<Protocol::Record> compacted_log() const;
 
   std::map<slots::Slot, Keys> hints_;
   std::size_t log_size_ = 0;  // records on disk

@@ -5,12 +5,12 @@ namespace octet::store {
 /// Sends everything that was read, merged, to the copies that were behind. The reader does not wait
 /// for this, and copies that answer late are repaired as well.
 void StoreNode::repair_copies(Pending& request, Context& ctx) {
-  constexpr RequestId nobody_waits = {};
+  constexpr RequestId no_request = {};
   for (auto& [slot, answer] : request.answers) {
     if (answer == request.copy) continue;
     answer = request.copy;
-    tell(slots::owner_of(slots_.map(), slot),
-         StoreCopy{nobody_waits, slot, request.key, request.copy}, ctx);
+    send(slots::owner_of(slots_.map(), slot),
+         StoreCopy{no_request, slot, request.key, request.copy}, ctx);
   }
 }
 

@@ -10,33 +10,33 @@ namespace octet::single_leader {
 void Replica::on(const FailOver& order, Context& ctx) {
   if (order.epoch <= promise_.epoch) return;
   promise({order.epoch, ctx.id()}, ctx);
-  run_ = Run{.ends = {{ctx.id(), log_.end()}}};
-  ask_again(ctx);
-  choose(ctx);  // its own promise may be enough
+  fail_over_ = FailOverRound{.ends = {{ctx.id(), log_.end()}}};
+  retry_fail_over(ctx);
+  choose_leader(ctx);  // its own promise may be enough
 }
 
-void Replica::ask_again(Context& ctx) {
-  if (run_->chosen) {
-    ctx.send(*run_->chosen, Lead{promise_.epoch});
+void Replica::retry_fail_over(Context& ctx) {
+  if (fail_over_->chosen) {
+    ctx.send(*fail_over_->chosen, BecomeLeader{promise_.epoch});
   } else {
     for (const NodeId replica : config_.replicas) {
-      if (!run_->ends.contains(replica)) ctx.send(replica, Fence{promise_.epoch});
+      if (!fail_over_->ends.contains(replica)) ctx.send(replica, Fence{promise_.epoch});
     }
   }
   ctx.set_timer(RetryDue{}, config_.retry_interval);
 }
 
 void Replica::on(const Fence& fence, NodeId runner, Context& ctx) {
-  if (is_over(fence.epoch)) return ctx.send(runner, Refused{promise_.epoch});
+  if (is_stale(fence.epoch)) return ctx.send(runner, Refused{promise_.epoch});
   if (promise_.epoch < fence.epoch || !promise_.to) promise({fence.epoch, runner}, ctx);
   if (promise_.to != runner) return;
   ctx.send(runner, Promised{promise_.epoch, log_.end()});
 }
 
 void Replica::on(const Promised& promised, NodeId replica, Context& ctx) {
-  if (!run_ || run_->chosen || promised.epoch != promise_.epoch) return;
-  run_->ends[replica] = promised.end;
-  choose(ctx);
+  if (!fail_over_ || fail_over_->chosen || promised.epoch != promise_.epoch) return;
+  fail_over_->ends[replica] = promised.end;
+  choose_leader(ctx);
 }
 
 /// Two fail-overs in one epoch must ask a common replica, which promises to only one of them: that
@@ -52,31 +52,31 @@ std::size_t Replica::promises_needed() const {
 /// The best log has the last entry with the latest epoch, and is the longest one of those (Raft,
 /// §5.4.1). A leader of that epoch had every write that was acknowledged before. A log with an
 /// earlier last entry may be longer, but what it has in addition was never acknowledged.
-void Replica::choose(Context& ctx) {
-  if (run_->ends.size() < promises_needed()) return;
-  const auto best = std::ranges::max_element(run_->ends, {}, [&](const auto& promised) {
+void Replica::choose_leader(Context& ctx) {
+  if (fail_over_->ends.size() < promises_needed()) return;
+  const auto best = std::ranges::max_element(fail_over_->ends, {}, [&](const auto& promised) {
     const auto& [replica, end] = promised;
     return std::pair(end, replica == ctx.id());  // itself if logs are equal
   });
-  if (best->first == ctx.id()) return lead(ctx);
-  run_->chosen = best->first;
-  ask_again(ctx);
+  if (best->first == ctx.id()) return become_leader(ctx);
+  fail_over_->chosen = best->first;
+  retry_fail_over(ctx);
 }
 
-void Replica::on(const Lead& order, NodeId runner, Context& ctx) {
-  if (is_over(order.epoch)) return ctx.send(runner, Refused{promise_.epoch});
+void Replica::on(const BecomeLeader& order, NodeId runner, Context& ctx) {
+  if (is_stale(order.epoch)) return ctx.send(runner, Refused{promise_.epoch});
   if (promise_ != Promise{order.epoch, runner}) return;
   // This replica has led in this epoch already, possibly before a restart.
   if (log_.end().epoch == order.epoch) return;
-  lead(ctx);
+  become_leader(ctx);
 }
 
 /// A leader begins with an entry of its own. When that is safe, so are all entries before it (see
-/// commit_what_is_durable).
-void Replica::lead(Context& ctx) {
+/// advance_commit_index).
+void Replica::become_leader(Context& ctx) {
   role_ = Role::leader;
   leader_ = ctx.id();
-  run_.reset();
+  fail_over_.reset();
   for (const NodeId replica : config_.replicas) {
     if (replica != ctx.id()) followers_[replica] = {.next = log_.last() + 1};
   }

@@ -4,16 +4,16 @@
 
 namespace octet::single_leader {
 
-void Follower::has(Index index) {
+void Follower::on_ack(Index index) {
   if (index <= match) return;
   match = index;
   next = match + 1;
   in_flight = false;
 }
 
-void Follower::lacks(Index place) {
-  if (place <= match || place >= next) return;
-  next = place;
+void Follower::on_mismatch(Index position) {
+  if (position <= match || position >= next) return;
+  next = position;
   in_flight = false;
 }
 

@@ -12,8 +12,8 @@ struct Follower {
 
   // What a reply says. A duplicated or delayed reply changes nothing, so the leader does not send
   // the same entries again.
-  void has(Index index);
-  void lacks(Index place);
+  void on_ack(Index index);
+  void on_mismatch(Index position);
 
   bool operator==(const Follower&) const = default;
 };

@@ -12,7 +12,7 @@ void Replica::recover(const Promise& promise) {
   promise_ = promise;
 }
 
-void Replica::recover(const LogFrom& record) {
+void Replica::recover(const LogSuffix& record) {
   log_.replace(record.index, record.entries);
 }
 
@@ -21,7 +21,7 @@ void Replica::promise(Promise promise, Context& ctx) {
   if (promise_.epoch != promise.epoch) {
     role_ = Role::follower;
     leader_.reset();
-    run_.reset();
+    fail_over_.reset();
     followers_.clear();
     submitted_.clear();
   }
@@ -34,7 +34,7 @@ void Replica::on(const Refused& refused, NodeId, Context& ctx) {
 }
 
 void Replica::on(const RetryDue&, Context& ctx) {
-  if (run_) ask_again(ctx);
+  if (fail_over_) retry_fail_over(ctx);
   if (role_ == Role::follower) return;
   for (const auto& [follower, state] : followers_) send_entries(follower, ctx);
   ctx.set_timer(RetryDue{}, config_.retry_interval);

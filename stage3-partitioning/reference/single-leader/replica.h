@@ -29,7 +29,7 @@ class Replica {
   void on(const FailOver& order, Context& ctx);
   void on(const Fence& fence, NodeId runner, Context& ctx);
   void on(const Promised& promised, NodeId replica, Context& ctx);
-  void on(const Lead& order, NodeId runner, Context& ctx);
+  void on(const BecomeLeader& order, NodeId runner, Context& ctx);
 
   // Writes (replication.cc).
   void on(const Submit& submit, Context& ctx);
@@ -48,42 +48,42 @@ class Replica {
   bool operator==(const Replica& other) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(promise_, log_, role_, leader_, values_, run_, followers_, submitted_, reads_);
+    archive(promise_, log_, role_, leader_, values_, fail_over_, followers_, submitted_, reads_);
   }
 
  private:
   /// A fail-over that this replica runs.
-  struct Run {
+  struct FailOverRound {
     std::map<NodeId, Token> ends;       // the last entries of the replicas that have promised
     std::optional<NodeId> chosen = {};  // the next leader
-    bool operator==(const Run&) const = default;
+    bool operator==(const FailOverRound&) const = default;
   };
 
-  enum class Shows : std::uint8_t { all, not_yet, never };
+  enum class Freshness : std::uint8_t { fresh, not_yet, never };
 
   // replica.cc
   void recover(const Promise& promise);
-  void recover(const LogFrom& record);
+  void recover(const LogSuffix& record);
   void promise(Promise promise, Context& ctx);
-  bool is_over(Epoch epoch) const { return epoch < promise_.epoch; }
+  bool is_stale(Epoch epoch) const { return epoch < promise_.epoch; }
   bool leads(Epoch epoch) const { return role_ == Role::leader && epoch == promise_.epoch; }
 
   // fail_over.cc
   std::size_t promises_needed() const;
-  void ask_again(Context& ctx);
-  void choose(Context& ctx);
-  void lead(Context& ctx);
+  void retry_fail_over(Context& ctx);
+  void choose_leader(Context& ctx);
+  void become_leader(Context& ctx);
 
   // replication.cc
   void append(Entry entry, Context& ctx);
   void write(Index from, std::span<const Entry> entries, Context& ctx);
-  void send_what_is_new(Context& ctx);
+  void replicate(Context& ctx);
   void send_entries(NodeId to, Context& ctx);
-  void commit_what_is_durable(Context& ctx);
+  void advance_commit_index(Context& ctx);
   void apply_up_to(Index index);
 
   // replica_reads.cc
-  Shows shows(Token seen) const;
+  Freshness freshness(Token seen) const;
   bool answer(const Read& read, Context& ctx) const;
   void serve_reads(Context& ctx);
 
@@ -96,7 +96,7 @@ class Replica {
   Role role_ = Role::follower;
   std::optional<NodeId> leader_;  // in the epoch of the promise
   ReplicaValues values_;
-  std::optional<Run> run_;
+  std::optional<FailOverRound> fail_over_;
   std::map<NodeId, Follower> followers_;      // used by a leader
   std::map<Index, std::uint64_t> submitted_;  // used by a leader: request numbers by index
   std::deque<Read> reads_;                    // waiting

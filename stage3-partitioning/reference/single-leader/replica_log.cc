@@ -15,8 +15,8 @@ Epoch ReplicaLog::epoch_at(Index index) const {
   return index < first ? Epoch{0} : (*this)[index].epoch;
 }
 
-bool ReplicaLog::has(Token place) const {
-  return place.index <= last() && epoch_at(place.index) == place.epoch;
+bool ReplicaLog::has(Token position) const {
+  return position.index <= last() && epoch_at(position.index) == position.epoch;
 }
 
 Index ReplicaLog::retry_from(Index mismatch) const {

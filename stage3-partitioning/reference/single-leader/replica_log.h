@@ -12,14 +12,14 @@ namespace octet::single_leader {
 class ReplicaLog {
  public:
   Index last() const { return Index{entries_.size()}; }
-  Token end() const { return place(last()); }
+  Token end() const { return position(last()); }
 
   /// The epoch of an entry. The log must have it.
   Epoch epoch_at(Index index) const;
-  Token place(Index index) const { return {epoch_at(index), index}; }
+  Token position(Index index) const { return {epoch_at(index), index}; }
 
   /// Whether the log has this entry. All logs that have it are equal up to it (3c.2).
-  bool has(Token place) const;
+  bool has(Token position) const;
 
   /// Where the leader should try next if the logs differ at `mismatch`: at the first entry of the
   /// epoch that this log has there, or after the end of this log.

@@ -22,7 +22,7 @@ struct Promised {
   Token end;  // the last entry of the log
 };
 /// The receiver has the best log, and leads from now on.
-struct Lead {
+struct BecomeLeader {
   Epoch epoch{};
 };
 
@@ -65,17 +65,18 @@ struct Promise {
 };
 
 /// These entries replace everything from `index` on.
-struct LogFrom {
+struct LogSuffix {
   Index index{};
   std::vector<Entry> entries;
 };
 
 struct Protocol : ProtocolDefaults {
-  using Message = std::variant<Fence, Promised, Lead, Replicate, Replicated, Mismatch, Refused>;
+  using Message =
+      std::variant<Fence, Promised, BecomeLeader, Replicate, Replicated, Mismatch, Refused>;
   using Timer = std::variant<RetryDue>;
   using Input = single_leader::Input;
   using Output = single_leader::Output;
-  using Record = std::variant<Promise, LogFrom>;
+  using Record = std::variant<Promise, LogSuffix>;
 };
 using Context = octet::Context<Protocol>;
 

@@ -16,12 +16,12 @@ void Replica::serve_reads(Context& ctx) {
 
 /// Returns false if the read has to wait.
 bool Replica::answer(const Read& read, Context& ctx) const {
-  const Shows shows = this->shows(read.seen);
-  if (shows == Shows::not_yet) return false;
-  if (shows == Shows::never) {
+  const Freshness freshness = this->freshness(read.seen);
+  if (freshness == Freshness::not_yet) return false;
+  if (freshness == Freshness::never) {
     ctx.emit(Lost{read.number});
   } else {
-    ctx.emit(Value{read.number, values_.get(read.key), log_.place(values_.applied())});
+    ctx.emit(Value{read.number, values_.get(read.key), log_.position(values_.applied())});
   }
   return true;
 }
@@ -30,10 +30,10 @@ bool Replica::answer(const Read& read, Context& ctx) const {
 /// not the token's entry, that one is lost. An entry of an earlier epoch at the token's index
 /// proves nothing by itself. With min_copies 1 this replica may have applied it alone, and a leader
 /// may still replace it (3c.7).
-Replica::Shows Replica::shows(Token seen) const {
+Replica::Freshness Replica::freshness(Token seen) const {
   const Index applied = values_.applied();
-  if (seen.index <= applied && log_.has(seen)) return Shows::all;
-  return seen.epoch < log_.epoch_at(applied) ? Shows::never : Shows::not_yet;
+  if (seen.index <= applied && log_.has(seen)) return Freshness::fresh;
+  return seen.epoch < log_.epoch_at(applied) ? Freshness::never : Freshness::not_yet;
 }
 
 }  // namespace octet::single_leader

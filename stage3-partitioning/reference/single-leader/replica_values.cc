@@ -30,9 +30,9 @@ void ReplicaValues::apply(const Entry& entry) {
 }
 
 std::optional<std::string> ReplicaValues::get(const std::string& key) const {
-  const auto place = values_.find(key);
-  if (place == values_.end()) return std::nullopt;
-  return place->second;
+  const auto position = values_.find(key);
+  if (position == values_.end()) return std::nullopt;
+  return position->second;
 }
 
 void ReplicaValues::write(const Put& put) {

@@ -15,8 +15,8 @@ void Replica::on(const Submit& submit, Context& ctx) {
 
 void Replica::append(Entry entry, Context& ctx) {
   write(log_.last() + 1, std::vector{std::move(entry)}, ctx);
-  send_what_is_new(ctx);
-  commit_what_is_durable(ctx);  // its own copy is enough with min_copies 1
+  replicate(ctx);
+  advance_commit_index(ctx);  // its own copy is enough with min_copies 1
 }
 
 void Replica::write(Index from, std::span<const Entry> entries, Context& ctx) {
@@ -25,12 +25,12 @@ void Replica::write(Index from, std::span<const Entry> entries, Context& ctx) {
     apply_up_to(from - 1);
   }
   log_.replace(from, entries);
-  ctx.persist(LogFrom{from, {entries.begin(), entries.end()}});
+  ctx.persist(LogSuffix{from, {entries.begin(), entries.end()}});
 }
 
 /// One batch is in flight to each follower. Writes that arrive meanwhile go together in the next
 /// one.
-void Replica::send_what_is_new(Context& ctx) {
+void Replica::replicate(Context& ctx) {
   for (const auto& [id, follower] : followers_) {
     if (!follower.in_flight && follower.next <= log_.last()) send_entries(id, ctx);
   }
@@ -41,16 +41,16 @@ void Replica::send_entries(NodeId to, Context& ctx) {
   std::vector<Entry> entries = log_.read(follower.next, config_.max_entries);
   follower.in_flight = !entries.empty();
   ctx.send(to, Replicate{.epoch = promise_.epoch,
-                         .prev = log_.place(follower.next - 1),
+                         .prev = log_.position(follower.next - 1),
                          .entries = std::move(entries),
                          .committed = values_.applied()});
 }
 
 void Replica::on(const Replicate& request, NodeId leader, Context& ctx) {
-  if (is_over(request.epoch)) return ctx.send(leader, Refused{promise_.epoch});
+  if (is_stale(request.epoch)) return ctx.send(leader, Refused{promise_.epoch});
   if (promise_.epoch < request.epoch) promise({request.epoch}, ctx);
   leader_ = leader;
-  run_.reset();
+  fail_over_.reset();
   const Index prev = request.prev.index;
   if (!log_.has(request.prev)) {
     return ctx.send(leader, Mismatch{promise_.epoch, log_.retry_from(prev)});
@@ -68,21 +68,21 @@ void Replica::on(const Replicate& request, NodeId leader, Context& ctx) {
 
 void Replica::on(const Replicated& reply, NodeId follower, Context& ctx) {
   if (!leads(reply.epoch)) return;
-  followers_.at(follower).has(reply.index);
-  commit_what_is_durable(ctx);
-  send_what_is_new(ctx);
+  followers_.at(follower).on_ack(reply.index);
+  advance_commit_index(ctx);
+  replicate(ctx);
 }
 
 void Replica::on(const Mismatch& reply, NodeId follower, Context& ctx) {
   if (!leads(reply.epoch)) return;
-  followers_.at(follower).lacks(reply.next);
-  send_what_is_new(ctx);
+  followers_.at(follower).on_mismatch(reply.next);
+  replicate(ctx);
 }
 
 /// An entry of this epoch is safe when it is on min_copies disks (3c.1): every later fail-over asks
 /// one of these replicas, and no log without the entry is better. An entry of an earlier epoch can
 /// be on as many disks and still lose against a log with a later last entry (Raft, Figure 8).
-void Replica::commit_what_is_durable(Context& ctx) {
+void Replica::advance_commit_index(Context& ctx) {
   std::vector<Index> disks = {log_.last()};  // its own: what it sends waits for its disk
   for (const auto& [id, follower] : followers_) disks.push_back(follower.match);
   std::ranges::sort(disks, std::greater());
@@ -93,7 +93,7 @@ void Replica::commit_what_is_durable(Context& ctx) {
   while (!submitted_.empty() && submitted_.begin()->first <= durable) {
     const auto [index, number] = *submitted_.begin();
     submitted_.erase(submitted_.begin());
-    ctx.emit(Acknowledged{number, log_.place(index)});
+    ctx.emit(Acknowledged{number, log_.position(index)});
   }
 }
 

@@ -4,7 +4,7 @@
 
 namespace octet::multi_leader {
 
-bool LeaderLog::take(const Update& update) {
+bool LeaderLog::accept(const Update& update) {
   YOUR_CODE_HERE;
 }
 

@@ -10,7 +10,7 @@ namespace octet::multi_leader {
 class LeaderLog {
  public:
   /// Keeps the update if it is new and can be shown now. Returns whether it did.
-  bool take(const Update& update);
+  bool accept(const Update& update);
 
   // Add what else you need to know: how many updates of each leader are here, which of them a
   // neighbour lacks, ...

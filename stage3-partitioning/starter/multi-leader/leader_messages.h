@@ -21,11 +21,11 @@ struct Updates {
   std::vector<Update> updates;
 };
 
-struct TalkDue {};  // time to talk to the neighbours
+struct SyncDue {};  // time to talk to the neighbours
 
 struct Protocol : ProtocolDefaults {
   using Message = std::variant<Updates>;
-  using Timer = std::variant<TalkDue>;
+  using Timer = std::variant<SyncDue>;
   using Input = multi_leader::Input;
   using Record = std::variant<Update>;
 };

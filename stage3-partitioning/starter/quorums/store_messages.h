@@ -15,7 +15,7 @@ struct ReadCopy {
   Slot slot{};
   std::string key;
 };
-struct CopyRead {
+struct ReadCopyReply {
   Slot slot{};
   Siblings copy;
 };
@@ -26,7 +26,7 @@ struct StoreCopy {
   std::string key;
   Siblings copy;
 };
-struct CopyStored {
+struct StoreCopyReply {
   Slot slot{};
 };
 

@@ -6,23 +6,23 @@
 namespace octet::store {
 
 void StoreNode::start(std::span<const Protocol::Record> recovered, Context& ctx) {
-  act_upon(octet::start_inside(slots_, ctx, recovered));
+  handle_slot_events(octet::start_inside(slots_, ctx, recovered));
 }
 
-void StoreNode::on(const NewMap& news, Context& ctx) {
-  const slots::SlotStoreProtocol::Input input = slots::NewMap{news.map};
-  act_upon(octet::inside(slots_, ctx, input));
+void StoreNode::on(const NewMap& update, Context& ctx) {
+  const slots::SlotStoreProtocol::Input input = slots::NewMap{update.map};
+  handle_slot_events(octet::inside(slots_, ctx, input));
 }
 
 void StoreNode::on(const slots::SlotStoreProtocol::Message& message, NodeId node, Context& ctx) {
-  act_upon(octet::inside(slots_, ctx, message, node));
+  handle_slot_events(octet::inside(slots_, ctx, message, node));
 }
 
 void StoreNode::on(const slots::SlotStoreProtocol::Timer& timer, Context& ctx) {
-  act_upon(octet::inside(slots_, ctx, timer));
+  handle_slot_events(octet::inside(slots_, ctx, timer));
 }
 
-void StoreNode::act_upon(const std::vector<slots::SlotStoreProtocol::Output>& told) {
+void StoreNode::handle_slot_events(const std::vector<slots::SlotStoreProtocol::Output>& events) {
   // Part 3f keeps a tree for each slot, which begins or ends here.
 }
 

@@ -5,8 +5,8 @@
 
 #include "pending.h"
 #include "rebalancing/slot_store.h"
-#include "repair/hash_tree.h"
 #include "repair/hints.h"
+#include "repair/merkle_tree.h"
 #include "stage3-partitioning/api/store.h"
 #include "store_protocol.h"
 #include "versions.h"
@@ -21,7 +21,7 @@ class StoreNode {
   using View = store::View;
 
   explicit StoreNode(const Config& config)
-      : config_(config), slots_(config.founding, config.retry_interval) {}
+      : config_(config), slots_(config.initial_map, config.retry_interval) {}
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
 
@@ -29,8 +29,8 @@ class StoreNode {
   void on(const Get& get, Context& ctx);
   void on(const Put& put, Context& ctx);
   void on(const Delete& del, Context& ctx);
-  void on(const CopyRead& answer, NodeId node, Context& ctx);
-  void on(const CopyStored& answer, NodeId node, Context& ctx);
+  void on(const ReadCopyReply& answer, NodeId node, Context& ctx);
+  void on(const StoreCopyReply& answer, NodeId node, Context& ctx);
   void on(const RetryDue& timer, Context& ctx);
   void on(const RequestTimedOut& timer, Context& ctx);
 
@@ -39,7 +39,7 @@ class StoreNode {
   void on(const StoreCopy& ask, NodeId coordinator, Context& ctx);
 
   // The map, and slots that move (store_node.cc).
-  void on(const NewMap& news, Context& ctx);
+  void on(const NewMap& update, Context& ctx);
   void on(const slots::SlotStoreProtocol::Message& message, NodeId node, Context& ctx);
   void on(const slots::SlotStoreProtocol::Timer& timer, Context& ctx);
 
@@ -52,7 +52,7 @@ class StoreNode {
 
  private:
   // Handles what the slot store reports. octet::inside returns these reports.
-  void act_upon(const std::vector<slots::SlotStoreProtocol::Output>& told);
+  void handle_slot_events(const std::vector<slots::SlotStoreProtocol::Output>& events);
 
   Config config_;
   slots::SlotStore slots_;  // the copies in this node's slots

@@ -22,8 +22,8 @@ struct RequestTimedOut {
 /// These lists are a proposal. The slot store's messages, timers and records are one alternative
 /// each (runtime/inside.h).
 struct Protocol : ProtocolDefaults {
-  using Message =
-      std::variant<ReadCopy, CopyRead, StoreCopy, CopyStored, slots::SlotStoreProtocol::Message>;
+  using Message = std::variant<ReadCopy, ReadCopyReply, StoreCopy, StoreCopyReply,
+                               slots::SlotStoreProtocol::Message>;
   using Timer = std::variant<RetryDue, RequestTimedOut, slots::SlotStoreProtocol::Timer>;
   using Input = store::Input;
   using Output = store::Output;

@@ -24,7 +24,7 @@ class ShardServer {
   using Protocol = rebalancing::Protocol;
   using View = rebalancing::View;
 
-  explicit ShardServer(const Config& config) : slots_(config.founding, config.retry_interval) {}
+  explicit ShardServer(const Config& config) : slots_(config.initial_map, config.retry_interval) {}
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
 

@@ -12,15 +12,15 @@ void SlotStore::on(const NewMap& input, SlotStoreContext& ctx) {
   YOUR_CODE_HERE;
 }
 
-void SlotStore::on(const Keep& input, SlotStoreContext& ctx) {
+void SlotStore::on(const StoreKey& input, SlotStoreContext& ctx) {
   YOUR_CODE_HERE;
 }
 
-void SlotStore::on(const Content& content, NodeId from, SlotStoreContext& ctx) {
+void SlotStore::on(const Transfer& content, NodeId from, SlotStoreContext& ctx) {
   YOUR_CODE_HERE;
 }
 
-void SlotStore::on(const Received& received, NodeId from, SlotStoreContext& ctx) {
+void SlotStore::on(const TransferAck& received, NodeId from, SlotStoreContext& ctx) {
   YOUR_CODE_HERE;
 }
 

@@ -16,16 +16,16 @@ class SlotStore {
   using Protocol = SlotStoreProtocol;
   using Contents = slots::Contents;
 
-  SlotStore(SlotMap founding, Duration retry) : map_(std::move(founding)), retry_(retry) {}
+  SlotStore(SlotMap initial_map, Duration retry) : map_(std::move(initial_map)), retry_(retry) {}
 
-  /// Slots that the founding map gives to this node are here from the beginning, and empty.
+  /// Slots that the initial map gives to this node are here from the beginning, and empty.
   void start(std::span<const Protocol::Record> recovered, SlotStoreContext& ctx);
 
   void on(const NewMap& input, SlotStoreContext& ctx);
-  void on(const Keep& input, SlotStoreContext& ctx);
+  void on(const StoreKey& input, SlotStoreContext& ctx);
 
-  void on(const Content& content, NodeId from, SlotStoreContext& ctx);
-  void on(const Received& received, NodeId from, SlotStoreContext& ctx);
+  void on(const Transfer& content, NodeId from, SlotStoreContext& ctx);
+  void on(const TransferAck& received, NodeId from, SlotStoreContext& ctx);
   void on(const RetryDue& due, SlotStoreContext& ctx);
 
   /// The newest map this node has seen.

@@ -21,7 +21,7 @@ struct NewMap {
   SlotMap map;
 };
 /// Stores the new state of a key. This slot store must serve the slot.
-struct Keep {
+struct StoreKey {
   Slot slot{};
   std::string key;
   std::string state;
@@ -30,23 +30,23 @@ struct Keep {
 // Outputs.
 
 /// This slot store now serves the slot. There is no output for slots that it has when it starts.
-struct Arrived {
+struct SlotGained {
   Slot slot{};
 };
 /// This slot store no longer serves the slot.
-struct Left {
+struct SlotLost {
   Slot slot{};
 };
 
 // Messages.
 
 /// The whole slot in one message.
-struct Content {
+struct Transfer {
   Slot slot{};
   Contents contents;
 };
 /// The content is on the disk of the new owner.
-struct Received {
+struct TransferAck {
   Slot slot{};
 };
 
@@ -55,21 +55,21 @@ struct RetryDue {};
 
 // Records.
 
-struct MapTaken {
+struct MapAdopted {
   SlotMap map;
 };
-struct Kept {
+struct KeyStored {
   Slot slot{};
   std::string key;
   std::string state;
 };
 
 struct SlotStoreProtocol : ProtocolDefaults {
-  using Message = std::variant<Content, Received>;
+  using Message = std::variant<Transfer, TransferAck>;
   using Timer = std::variant<RetryDue>;
-  using Input = std::variant<NewMap, Keep>;
-  using Output = std::variant<Arrived, Left>;
-  using Record = std::variant<MapTaken, Kept>;
+  using Input = std::variant<NewMap, StoreKey>;
+  using Output = std::variant<SlotGained, SlotLost>;
+  using Record = std::variant<MapAdopted, KeyStored>;
 };
 using SlotStoreContext = octet::Context<SlotStoreProtocol>;
 

@@ -28,7 +28,7 @@ struct Replicated {
 struct RetryDue {};
 
 /// These entries replace everything from `index` on.
-struct LogFrom {
+struct LogSuffix {
   Index index{};
   std::vector<Entry> entries;
 };
@@ -38,7 +38,7 @@ struct Protocol : ProtocolDefaults {
   using Timer = std::variant<RetryDue>;
   using Input = single_leader::Input;
   using Output = single_leader::Output;
-  using Record = std::variant<LogFrom>;
+  using Record = std::variant<LogSuffix>;
 };
 using Context = octet::Context<Protocol>;
 

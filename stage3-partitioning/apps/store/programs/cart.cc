@@ -52,7 +52,7 @@ class Shop {
  public:
   Shop() {
     const std::vector<NodeId> nodes = {1, 2, 3, 4, 5};
-    const Config config{.founding = slots::demo::founding_map(nodes), .sloppy = true};
+    const Config config{.initial_map = slots::demo::make_initial_map(nodes), .sloppy = true};
     for (const NodeId id : nodes) {
       world_.add(id, [=] { return make_store_node(config); });
       world_.listen<Output>(id, [this](const Output& output) { ended_ = output; });
@@ -124,7 +124,7 @@ auto removes(const std::string& thing) {
   return [=](Cart& cart) { cart.erase(thing); };
 }
 
-void tell_what_the_last_writer_does(const Cart& all, const Cart& last) {
+void print_last_writer_wins(const Cart& all, const Cart& last) {
   Cart lost = all;
   for (const std::string& thing : last) lost.erase(thing);
   fmt::print(
@@ -147,7 +147,7 @@ int main() {
 
   shop.heal_network();
   const Got siblings = shop.read(phone, 2);
-  tell_what_the_last_writer_does(merged(siblings.values), shop.last_written());
+  print_last_writer_wins(merged(siblings.values), shop.last_written());
   fmt::print("  The application merges both carts and writes the result:\n");
   shop.write(phone, 2, merged(siblings.values), siblings.context);
   shop.read(laptop, 5);

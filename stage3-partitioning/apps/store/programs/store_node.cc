@@ -21,7 +21,7 @@ struct Settings {
 
 /// R and W cannot be more than the number of members.
 store::Config config_of(const Settings& settings, const std::vector<NodeId>& members) {
-  return {.founding = slots::demo::founding_map(members),
+  return {.initial_map = slots::demo::make_initial_map(members),
           .reads = std::min(settings.reads, members.size()),
           .writes = std::min(settings.writes, members.size()),
           .sloppy = settings.sloppy,

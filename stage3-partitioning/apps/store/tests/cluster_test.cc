@@ -96,7 +96,7 @@ TEST(Store, AConnectionHasALevel) {
   EXPECT_EQ(RedisClient(store.resp(1)).ask("LEVEL"), "eventual");
 }
 
-TEST(Store, KeepsWhatItWasToldThroughTheKillOfAll) {
+TEST(Store, WritesSurviveKillingAllNodes) {
   Store store;
   RedisClient client(store.resp(1));
   store.type("kill 2");
@@ -120,12 +120,12 @@ int stored_at_the_smaller_side(Store& store) {
   return stored;
 }
 
-TEST(Store, WhoIsCutOffFails) {
+TEST(Store, AnIsolatedNodeFails) {
   Store store({"--timeout=1"});
   EXPECT_LT(stored_at_the_smaller_side(store), 5) << "some keys have two copies on the other side";
 }
 
-TEST(Store, OthersMayStandIn) {
+TEST(Store, SloppyQuorumsUseFallbacks) {
   Store store({"--timeout=60", "--sloppy=true"});
   EXPECT_EQ(stored_at_the_smaller_side(store), 5);
 }

@@ -20,7 +20,7 @@ TEST(StoreCommands, AreOperationsOfTheStore) {
             Operation(Replace{"x", "1", std::string("\0\xff", 2)}));
   EXPECT_EQ(operation({"SET", "x", "1", "CONTEXT", ""}), Operation(Replace{"x", "1", ""}));
   EXPECT_EQ(operation({"LEVEL", "Strong"}), Operation(UseLevel{Level::strong}));
-  EXPECT_EQ(operation({"LEVEL"}), Operation(TellLevel{}));
+  EXPECT_EQ(operation({"LEVEL"}), Operation(ShowLevel{}));
 }
 
 TEST(StoreCommands, OthersAreErrors) {

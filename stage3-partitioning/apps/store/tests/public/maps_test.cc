@@ -14,7 +14,7 @@ namespace {
 TEST(Maps, TheFirstOneSpreadsTheCopies) {
   for (const std::vector<NodeId>& members :
        std::vector<std::vector<NodeId>>{{1, 2}, {1, 2, 3}, {1, 2, 3, 4, 5, 6}}) {
-    const SlotMap map = founding_map(members);
+    const SlotMap map = make_initial_map(members);
     EXPECT_EQ(members_of(map), members);
     EXPECT_EQ(partitions_of(map), partitions_in_demo);
     for (std::uint32_t partition = 0; partition < partitions_in_demo; ++partition) {
@@ -40,7 +40,7 @@ TEST(Maps, TravelAsText) {
 
 TEST(Maps, TheFileRemembersTheLastTwo) {
   const TemporaryFolder folder;
-  const SlotMap first = founding_map({1, 2, 3});
+  const SlotMap first = make_initial_map({1, 2, 3});
   SlotMap second = first;
   second.epoch = Epoch{2};
   second.owners[0] = 3;
@@ -48,7 +48,7 @@ TEST(Maps, TheFileRemembersTheLastTwo) {
   const store::demo::MapFile again(folder.path(), first);
   EXPECT_EQ(again.maps().now, second);
   EXPECT_EQ(again.maps().before, first);
-  EXPECT_THROW(store::demo::MapFile(folder.path(), founding_map({1, 2})), std::runtime_error);
+  EXPECT_THROW(store::demo::MapFile(folder.path(), make_initial_map({1, 2})), std::runtime_error);
   std::ofstream(folder.path() / "maps") << "something else\n";
   EXPECT_THROW(store::demo::MapFile(folder.path(), first), std::runtime_error);
 }

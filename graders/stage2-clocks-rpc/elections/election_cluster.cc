@@ -1,4 +1,4 @@
-#include "graders/stage2-clocks-rpc/elections/electorate.h"
+#include "graders/stage2-clocks-rpc/elections/election_cluster.h"
 
 #include <fmt/format.h>
 
@@ -24,7 +24,7 @@ Description name_of(const std::optional<NodeId>& leader) {
 
 }  // namespace
 
-Electorate::Electorate(sim::World& world, Make make, std::size_t size, Duration max_delay)
+ElectionCluster::ElectionCluster(sim::World& world, Make make, std::size_t size, Duration max_delay)
     : world_(world),
       config_{.members = {pool.begin(), pool.begin() + static_cast<std::ptrdiff_t>(size)},
               .max_delay = max_delay},
@@ -36,7 +36,9 @@ Electorate::Electorate(sim::World& world, Make make, std::size_t size, Duration 
   });
   for (const NodeId id : config_.members) {
     world.add(id, [make, config = config_] { return make(config); });
-    const auto listen = [this, id](const Output& output) { hear(id, std::get<Elected>(output)); };
+    const auto listen = [this, id](const Output& output) {
+      on_output(id, std::get<Elected>(output));
+    };
     for (const Output& output : world.outputs<Output>(id)) listen(output);  // outputs of start()
     world.listen<Output>(id, listen);
   }
@@ -45,7 +47,7 @@ Electorate::Electorate(sim::World& world, Make make, std::size_t size, Duration 
   expect_silence();
 }
 
-void Electorate::hear(NodeId id, const Elected& elected) {
+void ElectionCluster::on_output(NodeId id, const Elected& elected) {
   leaders_[id] = elected.leader;
   if (elected.leader < id) {
     world_.fail("no process reports a lower leader",
@@ -66,7 +68,7 @@ void Electorate::hear(NodeId id, const Elected& elected) {
 }
 
 /// The processes that follow on the ring, up to the first one that is up.
-std::vector<NodeId> Electorate::ahead_of(NodeId id) const {
+std::vector<NodeId> ElectionCluster::ahead_of(NodeId id) const {
   const std::vector<NodeId>& ring = config_.members;
   auto next = std::ranges::find(ring, id);
   std::vector<NodeId> ahead;
@@ -77,7 +79,7 @@ std::vector<NodeId> Electorate::ahead_of(NodeId id) const {
   return ahead;
 }
 
-void Electorate::expect_messages_along_the_ring() {
+void ElectionCluster::expect_messages_along_the_ring() {
   std::set<std::pair<NodeId, NodeId>> sent;
   world_.drop([this, sent](const sim::Envelope& message) mutable {
     const std::vector<NodeId> ahead = ahead_of(message.from);
@@ -93,28 +95,28 @@ void Electorate::expect_messages_along_the_ring() {
   });
 }
 
-void Electorate::elect(NodeId id) {
+void ElectionCluster::elect(NodeId id) {
   grading::tell(describe("process {} gets an Elect", id));
   world_.input(id, Input(Elect{}));
 }
 
-void Electorate::restart(NodeId id) {
+void ElectionCluster::restart(NodeId id) {
   leaders_.erase(id);
   world_.restart(id);
 }
 
-std::optional<NodeId> Electorate::leader(NodeId id) const {
+std::optional<NodeId> ElectionCluster::leader(NodeId id) const {
   const auto known = leaders_.find(id);
   return known == leaders_.end() ? std::nullopt : std::optional(known->second);
 }
 
-std::vector<NodeId> Electorate::up() const {
+std::vector<NodeId> ElectionCluster::up() const {
   std::vector<NodeId> up = ranks_;
   std::erase_if(up, [&](NodeId id) { return !world_.is_up(id); });
   return up;
 }
 
-void Electorate::expect_agreement(const std::string& what) {
+void ElectionCluster::expect_agreement(const std::string& what) {
   for (const NodeId id : up()) {
     if (leader(id) == highest_up()) continue;
     world_.fail(
@@ -125,7 +127,7 @@ void Electorate::expect_agreement(const std::string& what) {
   }
 }
 
-void Electorate::expect_one_leader() {
+void ElectionCluster::expect_one_leader() {
   const NodeId first = up().front();
   for (const NodeId id : up()) {
     if (leader(id) && leader(id) == leader(first)) continue;
@@ -137,7 +139,7 @@ void Electorate::expect_one_leader() {
   }
 }
 
-void Electorate::expect_silence() {
+void ElectionCluster::expect_silence() {
   const std::uint64_t before = messages();
   run_for_an_election();
   if (messages() == before) return;

@@ -1,4 +1,4 @@
-// Bounded searches through all orders of events in a fail-over.
+// Bounded model checking of all orders of events in a fail-over.
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -73,7 +73,7 @@ search::Model three_replicas(const std::vector<GivenInput>& inputs) {
   return model;
 }
 
-/// Opens the search with the shortest run to a leader in epoch 1, and returns that leader.
+/// Opens the model with the shortest run to a leader in epoch 1, and returns that leader.
 NodeId open_with_a_leader(search::Model& model) {
   std::optional<NodeId> leader;
   search::Model way = model;
@@ -92,7 +92,7 @@ NodeId open_with_a_leader(search::Model& model) {
   return *leader;
 }
 
-void search_one_epoch() {
+void check_one_epoch() {
   const auto ids = ids_of_size(3);
   search::Model model =
       three_replicas({given(ids[0], FailOver{Epoch{1}}), given(ids[1], FailOver{Epoch{1}}),
@@ -102,11 +102,11 @@ void search_one_epoch() {
     return somebody_leads_in(at, 1) &&
            std::ranges::any_of(at.nodes(), [&](NodeId id) { return !at.is_up(id); });
   });
-  search_to_all_goals(model, 60'000);
+  check_to_all_goals(model, 60'000);
 }
 
 /// A write is in flight when the next epoch begins.
-void search_two_epochs() {
+void check_two_epochs() {
   const auto ids = ids_of_size(3);
   search::Model model = three_replicas({given(ids[0], FailOver{Epoch{1}})});
   const NodeId leader = open_with_a_leader(model);
@@ -121,14 +121,14 @@ void search_two_epochs() {
              });
     });
   });
-  search_to_all_goals(model, 60'000);
+  check_to_all_goals(model, 60'000);
 }
 
-GRADED_TEST(FailOver, EveryOrder, 1,
+GRADED_TEST(FailOver, ModelCheck, 1,
             "in every order of messages, timers and a crash, an epoch has one leader, with every "
             "acknowledged write (3c.4, 3c.5)") {
-  search_one_epoch();
-  search_two_epochs();
+  check_one_epoch();
+  check_two_epochs();
 }
 
 }  // namespace

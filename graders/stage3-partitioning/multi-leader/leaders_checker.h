@@ -12,15 +12,15 @@ namespace octet::multi_leader::trial {
 
 /// Checks what all leaders show, after every event. The world fails when a leader shows something
 /// that no client wrote, loses a write, or (in causal mode) shows an effect without its cause.
-class Watch {
+class InvariantChecker {
  public:
   /// The leaders must be in the world already.
-  Watch(sim::World& world, const std::vector<NodeId>& leaders, const Config& config);
-  Watch(const Watch&) = delete;
-  Watch& operator=(const Watch&) = delete;
+  InvariantChecker(sim::World& world, const std::vector<NodeId>& leaders, const Config& config);
+  InvariantChecker(const InvariantChecker&) = delete;
+  InvariantChecker& operator=(const InvariantChecker&) = delete;
 
   /// Checks now, for a test that has just done something.
-  void look_now();
+  void check_now();
 
   Writes& writes() { return writes_; }
   const Writes& writes() const { return writes_; }
@@ -34,7 +34,7 @@ class Watch {
 
  private:
   struct Leader {
-    std::uint64_t life = 0;
+    std::uint64_t incarnation = 0;
     std::uint64_t handled = 0;
     View view = {};
     Writes::Numbers shown = {};                       // since its last restart
@@ -42,10 +42,10 @@ class Watch {
     Writes::Numbers on_disk = {};                     // a restarted leader must show them
   };
 
-  Description look();
-  Description look_at(NodeId id, Leader& leader);
+  Description check_all();
+  Description check_node(NodeId id, Leader& leader);
   Description gone(NodeId id, const Leader& leader, const Writes::Numbers& shown) const;
-  Description without_cause(NodeId id, const Writes::Numbers& shown) const;
+  Description check_causality(NodeId id, const Writes::Numbers& shown) const;
   void settle(NodeId id, Leader& leader);
 
   sim::World& world_;

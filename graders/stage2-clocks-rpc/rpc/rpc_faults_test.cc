@@ -21,7 +21,7 @@ namespace {
 using grading::simulate;
 using namespace std::chrono_literals;
 
-GRADED_TEST(Rpc, EveryStorm, 1,
+GRADED_TEST(Rpc, RandomFaults, 1,
             "all rules hold while messages are lost, links fail, and clients pause, crash and have "
             "wrong clocks (2c.1 to 2c.8)") {
   const grading::Trial trial{.options = {.network = {.loss = 10_percent,
@@ -57,43 +57,47 @@ constexpr std::uint64_t many = 1'000'000'000;  // more than a pause has nanoseco
 
 /// No record of a node begins like this: it would be the 256th kind in its list. It has an owner of
 /// its own, so it stays when the node compacts its log.
-const Bytes one_life = "\xff";
+const Bytes restart_marker = "\xff";
 
-/// The environment of a node during one life.
-class Distinct final : public Environment {
+/// The environment of a node during one incarnation.
+class DistinctEnvironment final : public Environment {
  public:
-  Distinct(Environment& environment, std::uint64_t life, std::uint64_t& drawn)
-      : environment_(environment), life_(life), drawn_(drawn) {}
+  DistinctEnvironment(Environment& environment, std::uint64_t incarnation, std::uint64_t& drawn)
+      : environment_(environment), incarnation_(incarnation), drawn_(drawn) {}
   NodeId id() const override { return environment_.id(); }
   Time now() const override { return environment_.now(); }
   WallTime wall_clock() const override { return environment_.wall_clock(); }
   std::uint64_t choose(std::uint64_t options) override {
     if (options <= few) return environment_.choose(options);
-    if (options < many) return mix(life_) % options;
-    return mix(mix(life_) ^ ++drawn_) % options;
+    if (options < many) return mix(incarnation_) % options;
+    return mix(mix(incarnation_) ^ ++drawn_) % options;
   }
 
  private:
   Environment& environment_;
-  std::uint64_t life_;
+  std::uint64_t incarnation_;
   std::uint64_t& drawn_;
 };
 
-/// Wraps a node for the search, so that no two of its lives draw the same large number.
+/// Wraps a node for the model checker, so that no two of its incarnations draw the same large
+/// number.
 ///
 /// A client may draw a number of 64 bits with ctx.choose() as its identity. In practice two such
-/// numbers are never equal. But the search tries every value, so it would find two equal ones at
-/// once. Draws from few options stay as they are. The wrapper writes a record at each start, to
-/// count the lives of the node.
+/// numbers are never equal. But the model checker tries every value, so it would find two equal
+/// ones at once. Draws from few options stay as they are. The wrapper writes a record at each
+/// start, to count the incarnations of the node.
 ///
 /// A node may also draw a random pause for each retry. If all pauses were different numbers, each
 /// retry would lead to a new state. So draws from fewer than a billion options are equal within one
-/// life.
+/// incarnation.
 class DistinctDraws final : public AnyNode {
  public:
   explicit DistinctDraws(std::unique_ptr<AnyNode> node) : node_(std::move(node)) {}
   DistinctDraws(const DistinctDraws& other)
-      : AnyNode(), node_(other.node_->clone()), life_(other.life_), drawn_(other.drawn_) {}
+      : AnyNode(),
+        node_(other.node_->clone()),
+        incarnation_(other.incarnation_),
+        drawn_(other.drawn_) {}
 
   std::unique_ptr<AnyNode> clone() const override { return std::make_unique<DistinctDraws>(*this); }
 
@@ -101,46 +105,47 @@ class DistinctDraws final : public AnyNode {
              std::vector<AnyEffect>& effects) override {
     std::vector<Bytes> own;
     for (const Bytes& record : records) {
-      if (record != one_life) own.push_back(record);
+      if (record != restart_marker) own.push_back(record);
     }
-    life_ = records.size() - own.size() + 1;
-    effects.push_back({.kind = AnyEffect::Kind::persist, .bytes = one_life, .owner = "lives"});
-    Distinct distinct(environment, life_, drawn_);
+    incarnation_ = records.size() - own.size() + 1;
+    effects.push_back(
+        {.kind = AnyEffect::Kind::persist, .bytes = restart_marker, .owner = "lives"});
+    DistinctEnvironment distinct(environment, incarnation_, drawn_);
     return node_->start(own, distinct, effects);
   }
   bool deliver(std::string_view message, NodeId from, Environment& environment,
                std::vector<AnyEffect>& effects) override {
-    Distinct distinct(environment, life_, drawn_);
+    DistinctEnvironment distinct(environment, incarnation_, drawn_);
     return node_->deliver(message, from, distinct, effects);
   }
   bool fire(std::string_view timer, Environment& environment,
             std::vector<AnyEffect>& effects) override {
-    Distinct distinct(environment, life_, drawn_);
+    DistinctEnvironment distinct(environment, incarnation_, drawn_);
     return node_->fire(timer, distinct, effects);
   }
   bool input(std::string_view input, Environment& environment,
              std::vector<AnyEffect>& effects) override {
-    Distinct distinct(environment, life_, drawn_);
+    DistinctEnvironment distinct(environment, incarnation_, drawn_);
     return node_->input(input, distinct, effects);
   }
 
-  Bytes state() const override { return node_->state() + encode(life_) + encode(drawn_); }
+  Bytes state() const override { return node_->state() + encode(incarnation_) + encode(drawn_); }
   bool equals(const AnyNode& other) const override {
     const auto* same = dynamic_cast<const DistinctDraws*>(&other);
-    return same != nullptr && life_ == same->life_ && drawn_ == same->drawn_ &&
+    return same != nullptr && incarnation_ == same->incarnation_ && drawn_ == same->drawn_ &&
            node_->equals(*same->node_);
   }
   std::any view() const override { return node_->view(); }
   std::string view_json() const override { return node_->view_json(); }
   Shown show(List list, std::string_view bytes) const override {
-    if (list == List::record && bytes == one_life) return {"OneMoreLife", "{}"};
+    if (list == List::record && bytes == restart_marker) return {"OneMoreLife", "{}"};
     return node_->show(list, bytes);
   }
   std::string_view class_name() const override { return node_->class_name(); }
 
  private:
   std::unique_ptr<AnyNode> node_;
-  std::uint64_t life_ = 0;
+  std::uint64_t incarnation_ = 0;
   std::uint64_t drawn_ = 0;
 };
 
@@ -157,7 +162,7 @@ std::size_t executions(const search::Snapshot& at, std::uint64_t tag) {
   return found;
 }
 
-Description flaw_of(const search::Snapshot& at, const ClientOutput& output) {
+Description find_violation(const search::Snapshot& at, const ClientOutput& output) {
   if (const auto* call = std::get_if<NotExecuted>(&output)) {
     if (executions(at, call->tag) == 0) return {};
     return fmt::format("call {} ended as NotExecuted, but the handler executed it (2c.6)",
@@ -173,7 +178,7 @@ Description flaw_of(const search::Snapshot& at, const ClientOutput& output) {
   return {};
 }
 
-Description flaw_of(const search::Snapshot& at) {
+Description find_violation(const search::Snapshot& at) {
   for (const std::uint64_t tag : {1, 2}) {
     if (executions(at, tag) > 1)
       return fmt::format("call {} must be executed at most once, but it was executed twice (2c.2)",
@@ -183,7 +188,7 @@ Description flaw_of(const search::Snapshot& at) {
   if (outputs.size() > 2)
     return "two calls must have one output each, but there are more than two outputs (2c.8)";
   for (const ClientOutput& output : outputs) {
-    if (Description flaw = flaw_of(at, output); !flaw.empty()) return flaw;
+    if (Description violation = find_violation(at, output); !violation.empty()) return violation;
   }
   return {};
 }
@@ -211,12 +216,13 @@ search::Model two_calls(std::uint32_t crashes) {
       .max_duplicates = 1,
       .max_copies = 2};
   model.invariant("calls are executed at most once, and their outputs are true",
-                  [](const search::Snapshot& at) { return flaw_of(at); });
+                  [](const search::Snapshot& at) { return find_violation(at); });
   return model.prune("a server does not crash",
                      [](const search::Snapshot& at) { return !at.is_up(server); });
 }
 
-/// Some designs need more messages than others, so the search may end before both calls return.
+/// Some designs need more messages than others, so the model checker may end before both calls
+/// return.
 void expect_both_return() {
   simulate({}, [](sim::World& world) {
     RpcRun run(world, {});
@@ -226,7 +232,7 @@ void expect_both_return() {
   });
 }
 
-GRADED_TEST(Rpc, EveryOrder, 1,
+GRADED_TEST(Rpc, ModelCheck, 1,
             "a call is executed at most once in every order of messages, timers and a client crash "
             "(2c.2)") {
   expect_both_return();

@@ -16,35 +16,36 @@ namespace {
 using grading::simulate;
 using namespace std::chrono_literals;
 
-/// Restarts the client. Its wall clock may show a time of its earlier life.
-void live_again(RpcRun& run, sim::World& world, int life) {
+/// Restarts the client. Its wall clock may show a time of its earlier incarnation.
+void restart_client(RpcRun& run, sim::World& world, int incarnation) {
   run.crash(caller, 10ms);
-  world.jump_clock(caller, life % 2 == 0 ? -1h : 30min);
+  world.jump_clock(caller, incarnation % 2 == 0 ? -1h : 30min);
 }
 
-/// Everything that the client hears comes again a second later, when its next life makes its call.
-void hear_it_again(sim::World& world) {
+/// Everything that the client hears comes again a second later, when its next incarnation makes its
+/// call.
+void replay_old_messages(sim::World& world) {
   RpcRun run(world, {});
   world.duplicate(to(caller), 1s);
-  for (int life = 1; life <= 20; ++life) {
-    run.call(caller, fmt::format("call of life {}", life), 1);
+  for (int incarnation = 1; incarnation <= 20; ++incarnation) {
+    run.call(caller, fmt::format("call of life {}", incarnation), 1);
     world.run_for(990ms);
     run.crash(caller, 10ms);
   }
   run.expect_all_returned();
 }
 
-/// Most lives make no call. Meanwhile, another client makes slow calls.
-void live_many_lives(sim::World& world) {
+/// Most incarnations make no call. Meanwhile, another client makes slow calls.
+void restart_many_times(sim::World& world) {
   const auto takes = [](std::uint64_t, std::string_view body) {
     return body == "slow" ? 500ms : 0ms;
   };
   RpcRun run(world, {.clients = {caller, 8}, .takes = takes});
   Random random(world.seed(), "lives");
-  for (int life = 1; life <= 1'100; ++life) {
-    if (life % 100 == 1) run.call(8, "slow");
-    if (life == 1 || random.below(8) == 0) {
-      run.call(caller, fmt::format("call of life {}", life));
+  for (int incarnation = 1; incarnation <= 1'100; ++incarnation) {
+    if (incarnation % 100 == 1) run.call(8, "slow");
+    if (incarnation == 1 || random.below(8) == 0) {
+      run.call(caller, fmt::format("call of life {}", incarnation));
       world.run_until([&] { return run.calls().all().back().end.has_value(); }, 11s);
     }
     world.run_for(5ms);
@@ -58,46 +59,47 @@ GRADED_TEST(
     Rpc, ARestartedClientIsNew, 1,
     "a restarted client's calls get their own replies, while old messages still arrive (2c.7)") {
   simulate({.runs = 5}, [](sim::World& world) {
-    // Delayed messages of one life arrive while the next life waits for slow calls.
+    // Delayed messages of one incarnation arrive while the next incarnation waits for slow calls.
     const auto takes = [](std::uint64_t, std::string_view body) {
       return (body.back() - '0') % 2 == 0 ? 700ms : 0ms;
     };
     RpcRun run(world, {.clients = {caller, 8}, .takes = takes});
-    copy_everything(world);
-    for (int life = 1; life <= 6; ++life) {
+    duplicate_everything(world);
+    for (int incarnation = 1; incarnation <= 6; ++incarnation) {
       for (std::uint64_t tag = 1; tag <= 3; ++tag) {
-        run.call(caller, fmt::format("call {} of life {}", tag, life), tag);
-        run.call(8, fmt::format("call {} beside life {}", tag, life));
-        world.run_for(life % 3 == 0 ? 400ms : 30ms);
+        run.call(caller, fmt::format("call {} of life {}", tag, incarnation), tag);
+        run.call(8, fmt::format("call {} beside life {}", tag, incarnation));
+        world.run_for(incarnation % 3 == 0 ? 400ms : 30ms);
       }
       run.run_to_the_end(10s);
       run.expect_all_returned();
-      live_again(run, world, life);
+      restart_client(run, world, incarnation);
     }
     world.run_for(70s);
   });
-  simulate({.runs = 2}, hear_it_again);
-  simulate({}, live_many_lives);
+  simulate({.runs = 2}, replay_old_messages);
+  simulate({}, restart_many_times);
 }
 
-/// The handler still executes calls of an earlier life when the next life makes its own.
+/// The handler still executes calls of an earlier incarnation when the next incarnation makes its
+/// own.
 void answers_come_late(sim::World& world) {
   constexpr std::size_t calls = 3;
-  constexpr int lives = 4;
+  constexpr int incarnations = 4;
   RpcRun run(world, {.takes = [](std::uint64_t, std::string_view) { return 500ms; }});
-  for (int life = 1; life <= lives; ++life) {
+  for (int incarnation = 1; incarnation <= incarnations; ++incarnation) {
     for (std::uint64_t tag = 1; tag <= calls; ++tag) {
-      run.call(caller, fmt::format("call {} of life {}", tag, life), tag);
+      run.call(caller, fmt::format("call {} of life {}", tag, incarnation), tag);
     }
-    if (life == lives) break;
+    if (incarnation == incarnations) break;
     world.run_for(100ms);
-    live_again(run, world, life);
+    restart_client(run, world, incarnation);
   }
   run.run_to_the_end(10s);
-  EXPECT_EQ(run.returned(), calls) << "returned calls; those of the last life must return";
+  EXPECT_EQ(run.returned(), calls) << "returned calls; those of the last incarnation must return";
 }
 
-GRADED_TEST(Rpc, AnEarlierLifeIsOver, 1,
+GRADED_TEST(Rpc, OldIncarnationsGetNoReplies, 1,
             "a restarted client gets no replies to earlier calls, which are executed at most once "
             "(2c.2, 2c.7)") {
   simulate({.runs = 3}, answers_come_late);
@@ -110,32 +112,32 @@ GRADED_TEST(Rpc, AnEarlierLifeIsOver, 1,
     world.delay(
         [&](const sim::Envelope& message) { return message.to == server && ++requests % 3 == 1; },
         700ms);
-    for (int life = 1; life <= 8; ++life) {
+    for (int incarnation = 1; incarnation <= 8; ++incarnation) {
       for (std::uint64_t tag = 1; tag <= 4; ++tag) {
-        run.call(caller, fmt::format("call {} of life {}", tag, life), tag);
-        world.run_for(5ms * life);
+        run.call(caller, fmt::format("call {} of life {}", tag, incarnation), tag);
+        world.run_for(5ms * incarnation);
       }
-      if (life < 8) live_again(run, world, life);
+      if (incarnation < 8) restart_client(run, world, incarnation);
     }
     run.run_to_the_end(10s);
     world.run_for(20s);
-    EXPECT_GE(run.returned(), 4U) << "returned calls; those of the last life must return";
+    EXPECT_GE(run.returned(), 4U) << "returned calls; those of the last incarnation must return";
     EXPECT_GT(run.executions(), 4U) << "executions: too few for a meaningful test";
   });
 }
 
 /// The client crashes before its disk has written anything.
-GRADED_TEST(Rpc, AShortLifeIsALife, 1,
+GRADED_TEST(Rpc, CrashBeforeTheFirstRecord, 1,
             "a client that crashes before its first record is durable is still a new client "
             "afterwards (2c.7)") {
   simulate({.runs = 10}, [](sim::World& world) {
     RpcRun run(world, {});
-    copy_everything(world);
-    for (int life = 1; life <= 12; ++life) {
-      run.call(caller, fmt::format("call of life {}", life), 1);
-      world.run_for(100us * life);
-      if (life % 3 == 0) world.run_for(20ms);
-      live_again(run, world, life);
+    duplicate_everything(world);
+    for (int incarnation = 1; incarnation <= 12; ++incarnation) {
+      run.call(caller, fmt::format("call of life {}", incarnation), 1);
+      world.run_for(100us * incarnation);
+      if (incarnation % 3 == 0) world.run_for(20ms);
+      restart_client(run, world, incarnation);
     }
     run.call(caller, "the last call", 1);
     run.run_to_the_end(10s);

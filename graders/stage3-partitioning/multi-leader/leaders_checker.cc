@@ -1,4 +1,4 @@
-#include "graders/stage3-partitioning/multi-leader/leaders_watch.h"
+#include "graders/stage3-partitioning/multi-leader/leaders_checker.h"
 
 #include "runtime/describe.h"
 
@@ -9,41 +9,42 @@ constexpr const char* property = "what leaders show";
 
 }  // namespace
 
-Watch::Watch(sim::World& world, const std::vector<NodeId>& leaders, const Config& config)
+InvariantChecker::InvariantChecker(sim::World& world, const std::vector<NodeId>& leaders,
+                                   const Config& config)
     : world_(world), config_(config) {
   for (const NodeId id : leaders) leaders_[id];
-  world.always(property, [this] { return look(); });
+  world.always(property, [this] { return check_all(); });
 }
 
-void Watch::look_now() {
-  if (const Description wrong = look(); !wrong.empty()) world_.fail(property, wrong);
+void InvariantChecker::check_now() {
+  if (const Description wrong = check_all(); !wrong.empty()) world_.fail(property, wrong);
 }
 
-Description Watch::look() {
+Description InvariantChecker::check_all() {
   for (auto& [id, leader] : leaders_) {
     if (!world_.is_up(id)) continue;
     if (world_.handled(id) != leader.handled) {
-      if (Description wrong = look_at(id, leader); !wrong.empty()) return wrong;
+      if (Description wrong = check_node(id, leader); !wrong.empty()) return wrong;
     }
     settle(id, leader);
   }
   return "";
 }
 
-Description Watch::look_at(NodeId id, Leader& leader) {
+Description InvariantChecker::check_node(NodeId id, Leader& leader) {
   leader.handled = world_.handled(id);
   View view = world_.view<View>(id);
-  const bool is_new = leader.life != world_.lives(id);
+  const bool is_new = leader.incarnation != world_.lives(id);
   if (!is_new && view == leader.view) return "";
   const auto [shown, wrong] = writes_.shown_in(view);
   if (!wrong.empty())
     return describe("leaders must show only what clients wrote, but leader {} shows {}", id, wrong);
   if (Description lost = gone(id, leader, shown); !lost.empty()) return lost;
   if (config_.causal) {
-    if (Description early = without_cause(id, shown); !early.empty()) return early;
+    if (Description early = check_causality(id, shown); !early.empty()) return early;
   }
   if (is_new) {
-    leader.life = world_.lives(id);
+    leader.incarnation = world_.lives(id);
     leader.shown.reset();
     leader.arrived.clear();
   }
@@ -59,8 +60,9 @@ Description Watch::look_at(NodeId id, Leader& leader) {
 
 /// While a leader is up, a write disappears only when a later one replaces it. After a restart it
 /// shows everything that was on disk.
-Description Watch::gone(NodeId id, const Leader& leader, const Writes::Numbers& shown) const {
-  const bool is_new = leader.life != world_.lives(id);
+Description InvariantChecker::gone(NodeId id, const Leader& leader,
+                                   const Writes::Numbers& shown) const {
+  const bool is_new = leader.incarnation != world_.lives(id);
   const Description missing = writes_.missing(is_new ? leader.on_disk : leader.shown, shown);
   if (missing.empty()) return "";
   return is_new ? describe(
@@ -70,7 +72,7 @@ Description Watch::gone(NodeId id, const Leader& leader, const Writes::Numbers& 
                            missing);
 }
 
-Description Watch::without_cause(NodeId id, const Writes::Numbers& shown) const {
+Description InvariantChecker::check_causality(NodeId id, const Writes::Numbers& shown) const {
   Writes::Numbers causes;  // of all writes together, because that is quicker to check
   for (Writes::Number each = 0; each < writes_.size(); ++each) {
     if (shown[each]) causes |= writes_.causes(each);
@@ -87,7 +89,7 @@ Description Watch::without_cause(NodeId id, const Writes::Numbers& shown) const 
 }
 
 /// A leader has two intervals to put an update on disk (3d.5).
-void Watch::settle(NodeId id, Leader& leader) {
+void InvariantChecker::settle(NodeId id, Leader& leader) {
   if (leader.arrived.empty() || !world_.is_durable(id)) return;
   std::erase_if(leader.arrived, [&](const auto& entry) {
     if (world_.now() < entry.second + 2 * config_.sync_interval) return false;

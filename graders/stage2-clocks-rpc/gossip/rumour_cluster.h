@@ -12,7 +12,7 @@
 namespace octet::gossip::rumour::trial {
 
 /// The processes of one group, and the rumours and messages of each.
-class Crowd {
+class RumourCluster {
  public:
   static constexpr Duration round = std::chrono::milliseconds(100);  // in most tests
 
@@ -22,29 +22,29 @@ class Crowd {
     Duration round_interval = round;
   };
 
-  Crowd(sim::World& world, const Options& options);
+  RumourCluster(sim::World& world, const Options& options);
 
   NodeId id(std::size_t index) const { return config_.members.at(index); }
   std::size_t size() const { return config_.members.size(); }
 
-  void tell(NodeId id, const std::string& rumour);
+  void broadcast(NodeId id, const std::string& rumour);
 
   /// How many rounds a rumour may take to reach all processes: at most 10 (2 + log2 n). Our
   /// solution needs a third of that in all but one of 10^6 runs.
   std::int64_t rounds_to_hear() const;
-  /// How many rounds after the last Tell messages must have stopped.
+  /// How many rounds after the last Broadcast messages must have stopped.
   static constexpr std::int64_t rounds_to_silence = 200;
 
   /// Runs until all processes have heard the rumour. Fails the run when that takes too many rounds.
   void expect_heard_by_all(const std::string& rumour);
-  /// Runs for two rounds after a Tell. This process must begin a round within round_interval, and
-  /// send to `fanout` others in it.
+  /// Runs for two rounds after a Broadcast. This process must begin a round within round_interval,
+  /// and send to `fanout` others in it.
   void expect_a_full_round(NodeId id);
 
-  /// Fails the run later, unless this process sends within round_interval after the last Tell.
+  /// Fails the run later, unless this process sends within round_interval after the last Broadcast.
   void expect_a_round_in_time(NodeId id);
   /// Checks that at least `others` processes have heard the rumour, besides its first one.
-  void expect_on_its_way(const std::string& rumour, std::size_t others);
+  void expect_spreading(const std::string& rumour, std::size_t others);
 
   /// Checks that no process reports a rumour twice, or an unknown one.
   void expect_heard_once() const;
@@ -62,13 +62,13 @@ class Crowd {
   };
 
   bool has_heard(NodeId id, const std::string& rumour) const;
-  std::size_t count_who_heard(const std::string& rumour) const;
+  std::size_t count_reached(const std::string& rumour) const;
   void expect_fanout(NodeId id) const;
 
   sim::World& world_;
   Config config_;
   std::vector<std::string> told_;
-  std::size_t sent_before_ = 0;  // messages before the last Tell
+  std::size_t sent_before_ = 0;  // messages before the last Broadcast
   std::map<NodeId, std::map<std::string, int>> heard_;
   std::shared_ptr<std::vector<Message>> sent_ = std::make_shared<std::vector<Message>>();
 };

@@ -1,4 +1,4 @@
-#include "graders/stage3-partitioning/single-leader/replica_rules.h"
+#include "graders/stage3-partitioning/single-leader/replica_checker.h"
 
 #include <algorithm>
 #include <functional>
@@ -23,20 +23,20 @@ std::uint64_t digest(std::uint64_t before, const Entry& entry) {
 
 }  // namespace
 
-ReplicaRules::ReplicaRules(sim::World& world, const Config& config)
+ReplicaChecker::ReplicaChecker(sim::World& world, const Config& config)
     : world_(world), config_(config) {
   for (const NodeId id : config.replicas) known_[id];
-  world.always("the rules of replicas", [this] { return look(); });
+  world.always("the rules of replicas", [this] { return check_all(); });
 }
 
-const std::vector<Entry>* ReplicaRules::log_with(Token place) const {
+const std::vector<Entry>* ReplicaChecker::log_with(Token place) const {
   for (const auto& [id, known] : known_) {
     if (has(known.log, place)) return &known.log;
   }
   return nullptr;
 }
 
-bool ReplicaRules::is_lost(Token place, Epoch until) const {
+bool ReplicaChecker::is_lost(Token place, Epoch until) const {
   return std::ranges::any_of(beginnings_, [&](const auto& beginning) {
     const auto& [epoch, epochs] = beginning;
     if (epoch <= place.epoch || until < epoch) return false;
@@ -45,11 +45,11 @@ bool ReplicaRules::is_lost(Token place, Epoch until) const {
   });
 }
 
-void ReplicaRules::submitted(const Write& write) {
+void ReplicaChecker::submitted(const Write& write) {
   ++submitted_[key_of(write)];
 }
 
-Description ReplicaRules::refused(const Write& write) {
+Description ReplicaChecker::refused(const Write& write) {
   const std::size_t left = --submitted_[key_of(write)];
   for (const auto& [id, known] : known_) {
     if (known.writes.count(key_of(write)) <= left) continue;
@@ -60,11 +60,11 @@ Description ReplicaRules::refused(const Write& write) {
   return "";
 }
 
-Description ReplicaRules::look() {
+Description ReplicaChecker::check_all() {
   for (auto& [id, known] : known_) {
     if (!world_.is_up(id)) continue;
     if (world_.handled(id) != known.handled) {
-      if (Description wrong = look_at(id); !wrong.empty()) return wrong;
+      if (Description wrong = check_node(id); !wrong.empty()) return wrong;
     }
     if (world_.is_durable(id)) known.durable_epoch = known.epoch;
     // A crash may still undo what is not on disk.
@@ -77,29 +77,29 @@ Description ReplicaRules::look() {
   return "";
 }
 
-Description ReplicaRules::look_at(NodeId id) {
-  Known& known = known_.at(id);
+Description ReplicaChecker::check_node(NodeId id) {
+  Observed& known = known_.at(id);
   known.handled = world_.handled(id);
-  if (known.life != world_.lives(id)) {
-    known.life = world_.lives(id);
+  if (known.incarnation != world_.lives(id)) {
+    known.incarnation = world_.lives(id);
     known.is_new = true;
     known.settled = {};
   }
   const View now = world_.view<View>(id);
   const std::size_t same = common_length(known.log, now.log);
-  Description wrong = wrong_epoch(id, known, now);
-  if (wrong.empty()) wrong = wrong_applied(id, known, now);
-  if (wrong.empty()) wrong = wrong_change(id, known, now, same);
+  Description wrong = check_epoch(id, known, now);
+  if (wrong.empty()) wrong = check_applied(id, known, now);
+  if (wrong.empty()) wrong = check_log_change(id, known, now, same);
   if (!wrong.empty()) return wrong;
-  take_over(known, now, same);
-  wrong = wrong_writes(id, known, same);
-  if (wrong.empty()) wrong = wrong_values(id, known, now);
-  if (wrong.empty()) wrong = wrong_match(id);
-  if (wrong.empty()) wrong = wrong_leader(id, known);
+  remember(known, now, same);
+  wrong = check_writes(id, known, same);
+  if (wrong.empty()) wrong = check_values(id, known, now);
+  if (wrong.empty()) wrong = check_log_matching(id);
+  if (wrong.empty()) wrong = check_leader(id, known);
   return wrong;
 }
 
-void ReplicaRules::take_over(Known& known, const View& view, std::size_t same) {
+void ReplicaChecker::remember(Observed& known, const View& view, std::size_t same) {
   if (view.applied < known.applied || same < number(known.applied)) {
     known.values = replay(view.log.first(number(view.applied)));
   } else {
@@ -123,7 +123,7 @@ void ReplicaRules::take_over(Known& known, const View& view, std::size_t same) {
   }
 }
 
-Description ReplicaRules::wrong_epoch(NodeId id, const Known& known, const View& now) const {
+Description ReplicaChecker::check_epoch(NodeId id, const Observed& known, const View& now) const {
   if (!known.is_new && now.epoch < known.epoch) {
     return describe("epochs must never go back, but {} went from epoch {} to epoch {} (3c.5)",
                     name(id), number(known.epoch), number(now.epoch));
@@ -151,7 +151,7 @@ Description ReplicaRules::wrong_epoch(NodeId id, const Known& known, const View&
   return "";
 }
 
-Description ReplicaRules::wrong_applied(NodeId id, const Known& known, const View& now) const {
+Description ReplicaChecker::check_applied(NodeId id, const Observed& known, const View& now) const {
   if (number(now.applied) > now.log.size()) {
     return describe(
         "a replica can apply only entries in its log, but {} has applied up to index {} and its "
@@ -165,8 +165,8 @@ Description ReplicaRules::wrong_applied(NodeId id, const Known& known, const Vie
       name(id), number(known.applied), number(now.applied));
 }
 
-Description ReplicaRules::wrong_change(NodeId id, const Known& known, const View& now,
-                                       std::size_t same) const {
+Description ReplicaChecker::check_log_change(NodeId id, const Observed& known, const View& now,
+                                             std::size_t same) const {
   for (std::size_t at = std::max<std::size_t>(same, 1); at < now.log.size(); ++at) {
     if (now.log[at - 1].epoch <= now.log[at].epoch) continue;
     return describe(
@@ -190,7 +190,7 @@ Description ReplicaRules::wrong_change(NodeId id, const Known& known, const View
   return "";
 }
 
-Description ReplicaRules::wrong_writes(NodeId id, Known& known, std::size_t same) {
+Description ReplicaChecker::check_writes(NodeId id, Observed& known, std::size_t same) {
   for (std::size_t at = same; at < known.log.size(); ++at) {
     const Entry& entry = known.log[at];
     if (!entry.write) continue;
@@ -210,7 +210,7 @@ Description ReplicaRules::wrong_writes(NodeId id, Known& known, std::size_t same
   return "";
 }
 
-Description ReplicaRules::wrong_values(NodeId id, const Known& known, const View& now) const {
+Description ReplicaChecker::check_values(NodeId id, const Observed& known, const View& now) const {
   if (known.values == now.values) return "";
   for (const Values* all : {&known.values, &now.values}) {
     for (const auto& [key, value] : *all) {
@@ -228,8 +228,8 @@ Description ReplicaRules::wrong_values(NodeId id, const Known& known, const View
 
 /// Two logs that have an entry with the same index and epoch are equal up to it. It is enough to
 /// check the last such entry.
-Description ReplicaRules::wrong_match(NodeId id) const {
-  const Known& one = known_.at(id);
+Description ReplicaChecker::check_log_matching(NodeId id) const {
+  const Observed& one = known_.at(id);
   for (const auto& [other_id, other] : known_) {
     if (other_id == id) continue;
     std::size_t at = std::min(one.log.size(), other.log.size());
@@ -246,7 +246,7 @@ Description ReplicaRules::wrong_match(NodeId id) const {
   return "";
 }
 
-Description ReplicaRules::wrong_leader(NodeId id, const Known& known) {
+Description ReplicaChecker::check_leader(NodeId id, const Observed& known) {
   if (known.role != Role::leader) return "";
   const auto [leader, is_new] = leaders_.emplace(known.epoch, id);
   if (leader->second != id) {
@@ -257,10 +257,10 @@ Description ReplicaRules::wrong_leader(NodeId id, const Known& known) {
   if (!is_new) return "";
   std::vector<Epoch>& beginning = beginnings_[known.epoch];
   for (const Entry& entry : known.log) beginning.push_back(entry.epoch);
-  return lacks_what_is_safe(id, known);
+  return check_leader_completeness(id, known);
 }
 
-Description ReplicaRules::lacks_what_is_safe(NodeId id, const Known& known) const {
+Description ReplicaChecker::check_leader_completeness(NodeId id, const Observed& known) const {
   for (std::size_t at = 0; at < safe_.size(); ++at) {
     const Safe& safe = safe_[at];
     if (safe.in >= known.epoch) continue;
@@ -274,8 +274,8 @@ Description ReplicaRules::lacks_what_is_safe(NodeId id, const Known& known) cons
   return "";
 }
 
-Description ReplicaRules::settle(NodeId id, Index index) {
-  const Known& known = known_.at(id);
+Description ReplicaChecker::settle(NodeId id, Index index) {
+  const Observed& known = known_.at(id);
   for (std::size_t at = 0; at < number(index); ++at) {
     if (at < safe_.size()) {
       if (safe_[at].digest == known.digests[at]) continue;
@@ -288,15 +288,16 @@ Description ReplicaRules::settle(NodeId id, Index index) {
     if (Description wrong = settled_too_early(id, at); !wrong.empty()) return wrong;
     safe_.push_back({known.digests[at], known.log[at], id, known.epoch});
     for (const auto& [epoch, leader] : leaders_) {
-      const Known& other = known_.at(leader);
+      const Observed& other = known_.at(leader);
       if (epoch <= known.epoch || other.epoch != epoch || other.role != Role::leader) continue;
-      if (Description wrong = lacks_what_is_safe(leader, other); !wrong.empty()) return wrong;
+      if (Description wrong = check_leader_completeness(leader, other); !wrong.empty())
+        return wrong;
     }
   }
   return "";
 }
 
-Description ReplicaRules::settled_too_early(NodeId id, std::size_t at) const {
+Description ReplicaChecker::settled_too_early(NodeId id, std::size_t at) const {
   const std::uint64_t digest = known_.at(id).digests[at];
   const auto replicas = std::ranges::count_if(known_, [&](const auto& each) {
     const auto& digests = each.second.digests;

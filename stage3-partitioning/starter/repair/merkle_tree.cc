@@ -1,3 +1,3 @@
-#include "hash_tree.h"
+#include "merkle_tree.h"
 
 namespace octet::store {}

@@ -19,7 +19,7 @@ namespace octet::grading {
 /// text must have been sent by the named member, must be delivered once, and only after every text
 /// that its sender had sent or delivered before it. With `all_in_one_order`, all members must also
 /// deliver in the same order.
-class Conversation {
+class BroadcastGroup {
  public:
   struct Delivery {
     NodeId from;
@@ -50,17 +50,17 @@ class Conversation {
   }
 
   /// Adds the members to the world.
-  Conversation(sim::World& world, const std::vector<NodeId>& members, const Kind& kind);
-  Conversation(const Conversation&) = delete;
-  Conversation& operator=(const Conversation&) = delete;
+  BroadcastGroup(sim::World& world, const std::vector<NodeId>& members, const Kind& kind);
+  BroadcastGroup(const BroadcastGroup&) = delete;
+  BroadcastGroup& operator=(const BroadcastGroup&) = delete;
 
-  void say(NodeId who, const std::string& text);
+  void broadcast(NodeId who, const std::string& text);
 
   /// Calls `listener` for each delivery at member `at`. The listener may send texts.
   void on_delivery(std::function<void(NodeId at, const Delivery&)> listener);
 
   const std::vector<NodeId>& members() const { return members_; }
-  std::size_t said() const { return texts_.size(); }
+  std::size_t broadcast_count() const { return texts_.size(); }
   std::size_t delivered(NodeId at) const { return delivered_.at(at).size(); }
   bool has_delivered(NodeId at, const std::string& text) const;
 
@@ -84,8 +84,8 @@ class Conversation {
 
   void deliver(NodeId at, const Delivery& delivery);
   std::optional<std::size_t> next_of(NodeId at, const Delivery& delivery) const;
-  Description what_is_wrong(NodeId at, const Delivery& delivery) const;
-  std::string out_of_order(NodeId at, std::size_t text) const;
+  Description check_delivery(NodeId at, const Delivery& delivery) const;
+  Description out_of_order(NodeId at, std::size_t text) const;
 
   sim::World& world_;
   std::vector<NodeId> members_;
@@ -102,11 +102,11 @@ class Conversation {
 
 /// Random members send short texts in bursts, and many texts are equal. Each has its own delay to
 /// each member. In the end all must be delivered; without `all_in_one_order`, as early as possible.
-void chatter(sim::World& world, std::size_t size, std::size_t count,
-             const Conversation::Kind& kind);
+void broadcast_at_random(sim::World& world, std::size_t size, std::size_t count,
+                         const BroadcastGroup::Kind& kind);
 
 /// More than a thousand texts of one member overtake its first one. All must be delivered.
-void overtake_by_many(sim::World& world, const Conversation::Kind& kind);
+void overtake_by_many(sim::World& world, const BroadcastGroup::Kind& kind);
 
 /// Returns `size` ids, with gaps and not sorted.
 std::vector<NodeId> members_of_size(std::size_t size);

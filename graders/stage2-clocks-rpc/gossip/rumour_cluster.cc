@@ -1,4 +1,4 @@
-#include "graders/stage2-clocks-rpc/gossip/crowd.h"
+#include "graders/stage2-clocks-rpc/gossip/rumour_cluster.h"
 
 #include <fmt/format.h>
 
@@ -20,7 +20,7 @@ Description shown(const std::string& rumour) {
 
 }  // namespace
 
-Crowd::Crowd(sim::World& world, const Options& options) : world_(world) {
+RumourCluster::RumourCluster(sim::World& world, const Options& options) : world_(world) {
   config_.fanout = options.fanout;
   config_.round_interval = options.round_interval;
   for (std::size_t i = 0; i < options.size; ++i) {
@@ -33,40 +33,40 @@ Crowd::Crowd(sim::World& world, const Options& options) : world_(world) {
   for (const NodeId id : config_.members) {
     world.add(id, [config = config_] { return make_rumour(config); });
     world.listen<Output>(
-        id, [this, id](const Output& output) { ++heard_[id][std::get<Heard>(output).rumour]; });
+        id, [this, id](const Output& output) { ++heard_[id][std::get<Delivered>(output).rumour]; });
   }
 }
 
-void Crowd::tell(NodeId id, const std::string& rumour) {
+void RumourCluster::broadcast(NodeId id, const std::string& rumour) {
   told_.push_back(rumour);
   sent_before_ = sent_->size();
-  world_.input(id, Input(Tell{rumour}));
+  world_.input(id, Input(Broadcast{rumour}));
 }
 
-std::int64_t Crowd::rounds_to_hear() const {
+std::int64_t RumourCluster::rounds_to_hear() const {
   return 10 * static_cast<std::int64_t>(std::bit_width(size()) + 1);
 }
 
-bool Crowd::has_heard(NodeId id, const std::string& rumour) const {
+bool RumourCluster::has_heard(NodeId id, const std::string& rumour) const {
   const auto by = heard_.find(id);
   return by != heard_.end() && by->second.contains(rumour);
 }
 
-std::size_t Crowd::count_who_heard(const std::string& rumour) const {
+std::size_t RumourCluster::count_reached(const std::string& rumour) const {
   return static_cast<std::size_t>(
       std::ranges::count_if(config_.members, [&](NodeId id) { return has_heard(id, rumour); }));
 }
 
-void Crowd::expect_heard_by_all(const std::string& rumour) {
-  const auto all_heard = [&] { return count_who_heard(rumour) == size(); };
+void RumourCluster::expect_heard_by_all(const std::string& rumour) {
+  const auto all_heard = [&] { return count_reached(rumour) == size(); };
   if (world_.run_until(all_heard, rounds_to_hear() * config_.round_interval)) return;
   world_.fail(
       "all processes hear a rumour",
       describe("all {} processes must have heard {} after {} rounds, but only {} have (2g.1)",
-               size(), shown(rumour), rounds_to_hear(), count_who_heard(rumour)));
+               size(), shown(rumour), rounds_to_hear(), count_reached(rumour)));
 }
 
-void Crowd::expect_a_full_round(NodeId id) {
+void RumourCluster::expect_a_full_round(NodeId id) {
   const Duration latest = world_.now() + config_.round_interval;
   world_.run_for(2 * config_.round_interval);
   std::optional<Duration> begin;
@@ -86,7 +86,7 @@ void Crowd::expect_a_full_round(NodeId id) {
                        id, expected, reached.size()));
 }
 
-void Crowd::expect_a_round_in_time(NodeId id) {
+void RumourCluster::expect_a_round_in_time(NodeId id) {
   const auto check = [this, id, before = sent_before_, rumour = told_.back()] {
     for (std::size_t i = before; i < sent_->size(); ++i) {
       if (sent_->at(i).from == id) return;
@@ -100,16 +100,16 @@ void Crowd::expect_a_round_in_time(NodeId id) {
   world_.at(world_.now() + config_.round_interval * 11 / 10, check);
 }
 
-void Crowd::expect_on_its_way(const std::string& rumour, std::size_t others) {
-  if (count_who_heard(rumour) > others) return;
+void RumourCluster::expect_spreading(const std::string& rumour, std::size_t others) {
+  if (count_reached(rumour) > others) return;
   world_.fail(
       "a rumour does not wait",
-      describe("later rumours must not delay {}, but many rounds after its Tell only {} of {} "
+      describe("later rumours must not delay {}, but many rounds after its Broadcast only {} of {} "
                "processes have heard it (2g.3)",
-               shown(rumour), count_who_heard(rumour), size()));
+               shown(rumour), count_reached(rumour), size()));
 }
 
-void Crowd::expect_heard_once() const {
+void RumourCluster::expect_heard_once() const {
   for (const auto& [id, rumours] : heard_) {
     for (const auto& [rumour, times] : rumours) {
       if (std::ranges::count(told_, rumour) == 0) {
@@ -127,7 +127,7 @@ void Crowd::expect_heard_once() const {
   }
 }
 
-void Crowd::expect_silence() {
+void RumourCluster::expect_silence() {
   const std::size_t before = sent_->size();
   if (before == 0 && size() > 1)
     world_.fail("processes send messages",
@@ -139,7 +139,7 @@ void Crowd::expect_silence() {
                           sent_->size() - before));
 }
 
-void Crowd::expect_fanout() const {
+void RumourCluster::expect_fanout() const {
   for (const Message& message : *sent_) {
     if (message.from != message.to) continue;
     world_.fail(
@@ -150,7 +150,7 @@ void Crowd::expect_fanout() const {
   for (const NodeId id : config_.members) expect_fanout(id);
 }
 
-void Crowd::expect_fanout(NodeId id) const {
+void RumourCluster::expect_fanout(NodeId id) const {
   std::vector<Duration> sends;  // their times, in order
   std::vector<Duration> arrivals;
   for (const Message& message : *sent_) {

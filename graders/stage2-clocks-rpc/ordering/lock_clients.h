@@ -13,12 +13,12 @@ namespace octet::mutual_exclusion::trial {
 
 /// Processes with applications that use their lock. After every event this class checks that at
 /// most one application is inside, and that it had made a request.
-class LockUsers {
+class LockClients {
  public:
   /// Adds the processes to the world.
-  LockUsers(sim::World& world, const std::vector<NodeId>& members);
-  LockUsers(const LockUsers&) = delete;
-  LockUsers& operator=(const LockUsers&) = delete;
+  LockClients(sim::World& world, const std::vector<NodeId>& members);
+  LockClients(const LockClients&) = delete;
+  LockClients& operator=(const LockClients&) = delete;
 
   void request(NodeId who);
   void release(NodeId who);
@@ -28,14 +28,14 @@ class LockUsers {
 
   /// From now on every application that enters releases after `stay`. It requests again after
   /// `pause`, until it has entered `times` times.
-  void come_and_go(Duration stay, std::size_t times = 1, Duration pause = {});
+  void run_workload(Duration stay, std::size_t times = 1, Duration pause = {});
 
   const std::vector<NodeId>& members() const { return members_; }
   std::optional<NodeId> inside() const { return inside_; }
   const std::vector<NodeId>& entries() const { return entries_; }  // who entered, in order
 
  private:
-  struct Habit {
+  struct Workload {
     Duration stay;
     std::size_t times;
     Duration pause;
@@ -49,7 +49,7 @@ class LockUsers {
   std::set<NodeId> waiting_;
   std::optional<NodeId> inside_;
   std::vector<NodeId> entries_;
-  std::optional<Habit> habit_;
+  std::optional<Workload> workload_;
   Description problem_;
 };
 

@@ -7,7 +7,7 @@
 #include "runtime/describe.h"
 #include "stage3-partitioning/api/solution.h"
 
-/// Bounded searches through all orders of events while one slot moves.
+/// Bounded model checking of all orders of events while one slot moves.
 namespace octet::rebalancing::trial {
 namespace {
 
@@ -20,7 +20,7 @@ bool serves(const Snapshot& at, NodeId id) {
   return held != view->held.end() && held->second.serves;
 }
 
-Description two_who_serve(const Snapshot& at) {
+Description check_single_owner(const Snapshot& at) {
   std::optional<NodeId> first;
   for (const NodeId id : at.nodes()) {
     if (!serves(at, id)) continue;
@@ -72,7 +72,7 @@ search::GivenInput append(NodeId server, std::uint64_t number) {
 /// has got its maps. The first owner gets one before, too.
 search::Model one_slot(const std::vector<NodeId>& servers,
                        const std::map<NodeId, std::vector<SlotMap>>& maps) {
-  const Config config{.founding = dealt_to({servers.front()}, 1)};
+  const Config config{.initial_map = assigned_to({servers.front()}, 1)};
   search::Model model{.nodes = servers,
                       .make = [config](NodeId) { return make_shard_server(config); },
                       .max_crashes = 1,
@@ -82,17 +82,17 @@ search::Model one_slot(const std::vector<NodeId>& servers,
     for (const SlotMap& map : maps.at(id)) model.inputs.push_back({id, encode(Input(NewMap{map}))});
     model.inputs.push_back(append(id, 2));
   }
-  model.invariant("a slot has one server at most (3b.2)", two_who_serve);
+  model.invariant("a slot has one server at most (3b.2)", check_single_owner);
   model.invariant("nothing acknowledged is lost (3b.1)", one_is_lost);
   model.invariant("somebody has the content (3b.4)", nobody_has_it);
   return model;
 }
 
-GRADED_TEST(Shards, EveryOrder, 1,
+GRADED_TEST(Shards, ModelCheck, 1,
             "in every order of events, with a crash, a slot has one server and no acknowledged "
             "write is lost (3b.1, 3b.2, 3b.4)") {
-  const SlotMap founding = dealt_to({21}, 1);
-  const SlotMap second = dealt_anew(founding, {4});
+  const SlotMap initial_map = assigned_to({21}, 1);
+  const SlotMap second = reassigned(initial_map, {4});
   search::Model there = one_slot({21, 4}, {{21, {second}}, {4, {}}});
   there.max_duplicates = 1;
   there.goal("the slot moves, and the new owner has done a request",
@@ -101,18 +101,18 @@ GRADED_TEST(Shards, EveryOrder, 1,
              [](const Snapshot& at) { return count_done(at, 4) > 0 && count_done(at, 21) > 0; });
   there.goal("the old owner has crashed, and the slot moves",
              [](const Snapshot& at) { return !at.is_up(21) && serves(at, 4); });
-  search_to_all_goals(there, 30'000);
+  check_to_all_goals(there, 30'000);
 
-  const SlotMap third = dealt_anew(second, {21});
+  const SlotMap third = reassigned(second, {21});
   search::Model back = one_slot({21, 4}, {{21, {second, third}}, {4, {second, third}}});
   back.goal("the slot moves", [](const Snapshot& at) { return serves(at, 4); });
-  search_to_all_goals(back, 30'000);
+  check_to_all_goals(back, 30'000);
 
   search::Model on =
-      one_slot({21, 4, 9}, {{21, {second, dealt_anew(second, {9})}}, {4, {}}, {9, {}}});
+      one_slot({21, 4, 9}, {{21, {second, reassigned(second, {9})}}, {4, {}}, {9, {}}});
   on.goal("the slot goes to the one", [](const Snapshot& at) { return serves(at, 4); });
   on.goal("the slot goes to the other", [](const Snapshot& at) { return serves(at, 9); });
-  search_to_all_goals(on, 30'000);
+  check_to_all_goals(on, 30'000);
 }
 
 }  // namespace

@@ -21,10 +21,10 @@ namespace octet::store::trial {
 ///   what was replaced by a client that had seen it (3e.1, 3e.3). It shows no replaced value.
 ///
 /// Keys with strong requests, or with the same value written twice, are not checked.
-class SiblingRules {
+class SiblingChecker {
  public:
-  /// `quorums_meet`: any R copies and any W copies have one in common.
-  explicit SiblingRules(bool quorums_meet) : quorums_meet_(quorums_meet) {}
+  /// `quorums_overlap`: any R copies and any W copies have one in common.
+  explicit SiblingChecker(bool quorums_overlap) : quorums_overlap_(quorums_overlap) {}
 
   void begin(std::size_t request, const Input& asked);
 
@@ -37,34 +37,35 @@ class SiblingRules {
   Description whole(const std::string& key, const std::vector<std::string>& values) const;
 
  private:
-  using Place = std::size_t;  // of a write, in the order in which writes began
+  using WriteIndex = std::size_t;  // of a write, in the order in which writes began
 
   struct Write {
-    std::optional<std::string> value;     // nothing: a deletion
-    std::vector<bool> had_seen = {};      // by place: what its writer had seen, even indirectly
-    std::vector<Place> replaced_by = {};  // writes whose context had seen this one
+    std::optional<std::string> value;  // nothing: a deletion
+    std::vector<bool> had_seen = {};   // by place: what its writer had seen, even indirectly
+    std::vector<WriteIndex> replaced_by = {};  // writes whose context had seen this one
     bool has_failed = false;
     bool was_read = false;
   };
   struct Key {
     std::vector<Write> writes;
-    std::vector<Place> stored;  // in the order of their answers
-    std::map<std::string, Place> by_value;
-    std::map<std::string, std::set<Place>> shown_with;  // by context
+    std::vector<WriteIndex> stored;  // in the order of their answers
+    std::map<std::string, WriteIndex> by_value;
+    std::map<std::string, std::set<WriteIndex>> shown_with;  // by context
     bool can_tell = true;
   };
   struct Request {
     std::string key;
-    std::optional<Place> write = {};  // nothing: a read
-    std::size_t stored_before = 0;    // how many writes of the key
+    std::optional<WriteIndex> write = {};  // nothing: a read
+    std::size_t stored_before = 0;         // how many writes of the key
   };
 
-  static Place begin_write(Key& key, std::optional<std::string> value, const std::string& context);
+  static WriteIndex begin_write(Key& key, std::optional<std::string> value,
+                                const std::string& context);
   Description end_read(const Request& request, const Got& got);
-  static Description check(const Key& key, const std::set<Place>& shown, std::size_t stored);
-  static std::vector<bool> explained(const Key& key, const std::set<Place>& shown);
+  static Description check(const Key& key, const std::set<WriteIndex>& shown, std::size_t stored);
+  static std::vector<bool> explained(const Key& key, const std::set<WriteIndex>& shown);
 
-  bool quorums_meet_;
+  bool quorums_overlap_;
   std::map<std::string, Key> keys_;
   std::map<std::size_t, Request> requests_;
 };

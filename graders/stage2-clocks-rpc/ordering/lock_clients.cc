@@ -1,4 +1,4 @@
-#include "graders/stage2-clocks-rpc/ordering/lock_users.h"
+#include "graders/stage2-clocks-rpc/ordering/lock_clients.h"
 
 #include <algorithm>
 #include <utility>
@@ -8,7 +8,7 @@
 
 namespace octet::mutual_exclusion::trial {
 
-LockUsers::LockUsers(sim::World& world, const std::vector<NodeId>& members)
+LockClients::LockClients(sim::World& world, const std::vector<NodeId>& members)
     : world_(world), members_(members) {
   for (const NodeId id : members_) {
     world_.add(id, [this] { return make_mutual_exclusion({members_}); });
@@ -17,17 +17,17 @@ LockUsers::LockUsers(sim::World& world, const std::vector<NodeId>& members)
   world_.always("at most one process is inside (2d.5)", [this] { return problem_; });
 }
 
-void LockUsers::request(NodeId who) {
+void LockClients::request(NodeId who) {
   waiting_.insert(who);
   world_.input(who, Input(Request{}));
 }
 
-void LockUsers::release(NodeId who) {
+void LockClients::release(NodeId who) {
   if (inside_ == who) inside_.reset();
   world_.input(who, Input(Release{}));
 }
 
-void LockUsers::enter(NodeId who) {
+void LockClients::enter(NodeId who) {
   constexpr Duration enough = std::chrono::minutes(1);  // even if a message is delayed
   request(who);
   if (world_.run_until([&] { return inside_ == who; }, enough)) return;
@@ -35,11 +35,11 @@ void LockUsers::enter(NodeId who) {
               describe("process {} must enter, since no process is inside (2d.7)", who));
 }
 
-void LockUsers::come_and_go(Duration stay, std::size_t times, Duration pause) {
-  habit_ = {stay, times, pause};
+void LockClients::run_workload(Duration stay, std::size_t times, Duration pause) {
+  workload_ = {stay, times, pause};
 }
 
-void LockUsers::entered(NodeId who) {
+void LockClients::entered(NodeId who) {
   if (!problem_.empty()) return;
   if (inside_) {
     problem_ =
@@ -52,14 +52,14 @@ void LockUsers::entered(NodeId who) {
   inside_ = who;
   waiting_.erase(who);
   entries_.push_back(who);
-  if (habit_) world_.at(world_.now() + habit_->stay, [this, who] { leave(who); });
+  if (workload_) world_.at(world_.now() + workload_->stay, [this, who] { leave(who); });
 }
 
-void LockUsers::leave(NodeId who) {
+void LockClients::leave(NodeId who) {
   release(who);
   const auto times = static_cast<std::size_t>(std::ranges::count(entries_, who));
-  if (times >= habit_->times) return;
-  world_.at(world_.now() + habit_->pause, [this, who] { request(who); });
+  if (times >= workload_->times) return;
+  world_.at(world_.now() + workload_->pause, [this, who] { request(who); });
 }
 
 }  // namespace octet::mutual_exclusion::trial

@@ -1,4 +1,4 @@
-#include "graders/stage3-partitioning/quorums/sibling_rules.h"
+#include "graders/stage3-partitioning/quorums/sibling_checker.h"
 
 #include <algorithm>
 #include <span>
@@ -24,14 +24,14 @@ Description shows_unwritten(const std::string& value) {
 
 }  // namespace
 
-void SiblingRules::begin(std::size_t request, const Input& asked) {
+void SiblingChecker::begin(std::size_t request, const Input& asked) {
   const auto begin_one = [&](const auto& what) -> Key& {
     Key& key = keys_[what.key];
     if (what.level == Level::strong) key.can_tell = false;
     requests_[request] = {.key = what.key, .stored_before = key.stored.size()};
     return key;
   };
-  std::optional<Place> write;
+  std::optional<WriteIndex> write;
   if (const auto* get = std::get_if<Get>(&asked)) begin_one(*get);
   if (const auto* put = std::get_if<Put>(&asked)) {
     write = begin_write(begin_one(*put), put->value, put->context);
@@ -42,23 +42,23 @@ void SiblingRules::begin(std::size_t request, const Input& asked) {
   requests_.at(request).write = write;
 }
 
-SiblingRules::Place SiblingRules::begin_write(Key& key, std::optional<std::string> value,
-                                              const std::string& context) {
-  const Place place = key.writes.size();
+SiblingChecker::WriteIndex SiblingChecker::begin_write(Key& key, std::optional<std::string> value,
+                                                       const std::string& context) {
+  const WriteIndex place = key.writes.size();
   if (value && !key.by_value.emplace(*value, place).second) key.can_tell = false;
   Write& write = key.writes.emplace_back(Write{std::move(value), std::vector<bool>(place)});
   if (context.empty()) return place;
-  for (const Place seen : key.shown_with[context]) {
+  for (const WriteIndex seen : key.shown_with[context]) {
     key.writes[seen].replaced_by.push_back(place);
     write.had_seen[seen] = true;
-    for (Place earlier = 0; earlier < seen; ++earlier) {
+    for (WriteIndex earlier = 0; earlier < seen; ++earlier) {
       if (key.writes[seen].had_seen[earlier]) write.had_seen[earlier] = true;
     }
   }
   return place;
 }
 
-Description SiblingRules::end(std::size_t number, const Output& how) {
+Description SiblingChecker::end(std::size_t number, const Output& how) {
   const Request& request = requests_.at(number);
   const bool has_failed = std::holds_alternative<Failed>(how);
   if (!has_failed && request.write.has_value() == std::holds_alternative<Got>(how)) {
@@ -75,11 +75,11 @@ Description SiblingRules::end(std::size_t number, const Output& how) {
   return "it Failed, but a read has shown " + name_of(write.value) + " (3e.6)";
 }
 
-Description SiblingRules::end_read(const Request& request, const Got& got) {
+Description SiblingChecker::end_read(const Request& request, const Got& got) {
   Key& key = keys_.at(request.key);
   if (!key.can_tell) return "";
   if (!std::ranges::is_sorted(got.values)) return "its values are not sorted by their bytes";
-  std::set<Place> shown;
+  std::set<WriteIndex> shown;
   for (const std::string& value : got.values) {
     const auto place = key.by_value.find(value);
     if (place == key.by_value.end()) return shows_unwritten(value);
@@ -91,16 +91,16 @@ Description SiblingRules::end_read(const Request& request, const Got& got) {
     }
   }
   key.shown_with[got.context].insert(shown.begin(), shown.end());
-  return check(key, shown, quorums_meet_ ? request.stored_before : 0);
+  return check(key, shown, quorums_overlap_ ? request.stored_before : 0);
 }
 
-Description SiblingRules::whole(const std::string& name,
-                                const std::vector<std::string>& values) const {
+Description SiblingChecker::whole(const std::string& name,
+                                  const std::vector<std::string>& values) const {
   const auto place = keys_.find(name);
   if (place == keys_.end()) return values.empty() ? "" : "it shows a key that was never written";
   const Key& key = place->second;
   if (!key.can_tell) return "";
-  std::set<Place> shown;
+  std::set<WriteIndex> shown;
   for (const std::string& value : values) {
     const auto write = key.by_value.find(value);
     if (write == key.by_value.end()) return shows_unwritten(value);
@@ -110,14 +110,15 @@ Description SiblingRules::whole(const std::string& name,
 }
 
 /// The first `stored` writes that were Stored must be among those that the values explain.
-Description SiblingRules::check(const Key& key, const std::set<Place>& shown, std::size_t stored) {
+Description SiblingChecker::check(const Key& key, const std::set<WriteIndex>& shown,
+                                  std::size_t stored) {
   const auto replaced_by = [&](const Write& write) -> const Write* {
-    for (const Place one : shown) {
+    for (const WriteIndex one : shown) {
       if (one < write.had_seen.size() && write.had_seen[one]) return &key.writes[one];
     }
     return nullptr;
   };
-  for (const Place place : shown) {
+  for (const WriteIndex place : shown) {
     const Write& write = key.writes[place];
     if (const Write* old = replaced_by(write)) {
       return describe("it shows {0} beside {1}, whose writer had seen {0} (3e.2)",
@@ -125,7 +126,7 @@ Description SiblingRules::check(const Key& key, const std::set<Place>& shown, st
     }
   }
   const std::vector<bool> is_explained = explained(key, shown);
-  for (const Place place : std::span(key.stored).first(stored)) {
+  for (const WriteIndex place : std::span(key.stored).first(stored)) {
     const Write& write = key.writes[place];
     if (const Write* old = replaced_by(write)) {
       return describe("it shows {0}, but {1} has replaced that and was Stored before (3e.2)",
@@ -142,12 +143,12 @@ Description SiblingRules::check(const Key& key, const std::set<Place>& shown, st
 }
 
 /// A write is explained if it is shown, is a deletion, or was replaced by one that is explained.
-std::vector<bool> SiblingRules::explained(const Key& key, const std::set<Place>& shown) {
+std::vector<bool> SiblingChecker::explained(const Key& key, const std::set<WriteIndex>& shown) {
   std::vector<bool> is_explained(key.writes.size());
-  for (Place place = key.writes.size(); place-- > 0;) {  // only later writes replace this one
+  for (WriteIndex place = key.writes.size(); place-- > 0;) {  // only later writes replace this one
     const Write& write = key.writes[place];
     const bool is_replaced = std::ranges::any_of(
-        write.replaced_by, [&](Place later) -> bool { return is_explained[later]; });
+        write.replaced_by, [&](WriteIndex later) -> bool { return is_explained[later]; });
     is_explained[place] =
         !write.has_failed && (!write.value || shown.contains(place) || is_replaced);
   }

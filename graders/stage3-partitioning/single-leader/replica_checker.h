@@ -17,16 +17,16 @@ namespace octet::single_leader::trial {
 /// and values follow from the log (3c.3). With min_copies above 1, an entry that was applied or
 /// acknowledged is on enough replicas (3c.1) and in the log of every later leader (3c.4). A broken
 /// rule fails the world.
-class ReplicaRules {
+class ReplicaChecker {
  public:
   /// Watches the replicas, which must be in the world already.
-  ReplicaRules(sim::World& world, const Config& config);
-  ReplicaRules(const ReplicaRules&) = delete;
-  ReplicaRules& operator=(const ReplicaRules&) = delete;
+  ReplicaChecker(sim::World& world, const Config& config);
+  ReplicaChecker(const ReplicaChecker&) = delete;
+  ReplicaChecker& operator=(const ReplicaChecker&) = delete;
 
   /// Checks what has changed. Returns the broken rule, or "". The world calls this after every
   /// event. Tests call it for outputs, which may come earlier.
-  Description look();
+  Description check_all();
 
   /// The leaders so far, by epoch.
   const std::map<Epoch, NodeId>& leaders() const { return leaders_; }
@@ -49,8 +49,8 @@ class ReplicaRules {
   Description settle(NodeId id, Index index);
 
  private:
-  struct Known {
-    std::uint64_t life = 0;
+  struct Observed {
+    std::uint64_t incarnation = 0;
     std::uint64_t handled = 0;
     bool is_new = true;  // nothing is known since its last restart
     Role role = Role::follower;
@@ -72,21 +72,22 @@ class ReplicaRules {
     Epoch in{};  // the epoch of that replica then
   };
 
-  Description look_at(NodeId id);
-  void take_over(Known& known, const View& view, std::size_t same);
-  Description wrong_epoch(NodeId id, const Known& known, const View& now) const;
-  Description wrong_applied(NodeId id, const Known& known, const View& now) const;
-  Description wrong_change(NodeId id, const Known& known, const View& now, std::size_t same) const;
-  Description wrong_writes(NodeId id, Known& known, std::size_t same);
-  Description wrong_values(NodeId id, const Known& known, const View& now) const;
-  Description wrong_match(NodeId id) const;
-  Description wrong_leader(NodeId id, const Known& known);
-  Description lacks_what_is_safe(NodeId id, const Known& known) const;
+  Description check_node(NodeId id);
+  void remember(Observed& known, const View& view, std::size_t same);
+  Description check_epoch(NodeId id, const Observed& known, const View& now) const;
+  Description check_applied(NodeId id, const Observed& known, const View& now) const;
+  Description check_log_change(NodeId id, const Observed& known, const View& now,
+                               std::size_t same) const;
+  Description check_writes(NodeId id, Observed& known, std::size_t same);
+  Description check_values(NodeId id, const Observed& known, const View& now) const;
+  Description check_log_matching(NodeId id) const;
+  Description check_leader(NodeId id, const Observed& known);
+  Description check_leader_completeness(NodeId id, const Observed& known) const;
   Description settled_too_early(NodeId id, std::size_t at) const;
 
   sim::World& world_;
   Config config_;
-  std::map<NodeId, Known> known_;
+  std::map<NodeId, Observed> known_;
   std::map<Epoch, NodeId> leaders_;
   std::map<Epoch, std::vector<Epoch>>
       beginnings_;  // epochs of the entries in each leader's first log

@@ -6,7 +6,7 @@
 namespace octet::multi_leader::trial {
 namespace {
 
-/// As `rough`, with more messages lost.
+/// As `unreliable`, with more messages lost.
 const sim::WorldOptions stormy = {.network = {.loss = 5_percent,
                                               .duplication = 10_percent,
                                               .long_delay = 2_percent,
@@ -31,17 +31,17 @@ GRADED_TEST(MultiLeader, RandomFaults, 1,
             "taken effect once (3d.1 to 3d.5)") {
   for (const std::size_t size : {4U, 7U}) {
     for (const bool causal : {false, true}) {
-      const sim::Storm storm{.nodes = mesh(size).leaders,
-                             .end = 8s,
-                             .longest = 2s,
-                             .crashes = 4,
-                             .torn_handlers = 4,
-                             .cuts = 4,
-                             .partitions = 2,
-                             .drifts = 2,
-                             .jumps = 2,
-                             .slow_disks = 2};
-      simulate({.options = stormy, .storm = storm, .runs = 2}, [&](World& world) {
+      const sim::Storm schedule{.nodes = mesh(size).leaders,
+                                .end = 8s,
+                                .longest = 2s,
+                                .crashes = 4,
+                                .torn_handlers = 4,
+                                .cuts = 4,
+                                .partitions = 2,
+                                .drifts = 2,
+                                .jumps = 2,
+                                .slow_disks = 2};
+      simulate({.options = stormy, .storm = schedule, .runs = 2}, [&](World& world) {
         Group group(world, random_graph(size, world.seed()), {.causal = causal});
         keep_writing(world, group, 60ms, 7s);
         world.run_for(8s);

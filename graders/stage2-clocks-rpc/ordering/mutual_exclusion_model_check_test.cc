@@ -18,10 +18,10 @@ namespace {
 using search::Snapshot;
 using AnyEffects = std::vector<AnyEffect>;
 
-/// A process with its application, for the search. The application requests and releases at any
-/// time, until it has entered `times` times. Its next step is a timer of this node. So the search
-/// tries that step in every order with all other events.
-class SearchedLock final : public AnyNode {
+/// A process with its application, for the model checker. The application requests and releases at
+/// any time, until it has entered `times` times. Its next step is a timer of this node. So the
+/// model checker tries that step in every order with all other events.
+class LockModel final : public AnyNode {
  public:
   struct View {
     std::uint32_t entered = 0;
@@ -32,11 +32,11 @@ class SearchedLock final : public AnyNode {
     bool operator==(const View&) const = default;
   };
 
-  SearchedLock(std::unique_ptr<AnyNode> process, std::uint32_t times, View view)
+  LockModel(std::unique_ptr<AnyNode> process, std::uint32_t times, View view)
       : process_(std::move(process)), times_(times), view_(view) {}
 
   std::unique_ptr<AnyNode> clone() const override {
-    return std::make_unique<SearchedLock>(process_->clone(), times_, view_);
+    return std::make_unique<LockModel>(process_->clone(), times_, view_);
   }
 
   bool start(std::span<const Bytes> records, Environment& world, AnyEffects& effects) override {
@@ -59,7 +59,7 @@ class SearchedLock final : public AnyNode {
 
   Bytes state() const override { return process_->state() + encode(view_); }
   bool equals(const AnyNode& other) const override {
-    const auto* same = dynamic_cast<const SearchedLock*>(&other);
+    const auto* same = dynamic_cast<const LockModel*>(&other);
     return same != nullptr && view_ == same->view_ && process_->equals(*same->process_);
   }
   std::any view() const override { return view_; }
@@ -111,13 +111,13 @@ class SearchedLock final : public AnyNode {
   View view_;
 };
 
-std::vector<SearchedLock::View> views(const Snapshot& at) {
-  std::vector<SearchedLock::View> all;
-  for (const NodeId id : at.nodes()) all.push_back(*at.view<SearchedLock::View>(id));
+std::vector<LockModel::View> views(const Snapshot& at) {
+  std::vector<LockModel::View> all;
+  for (const NodeId id : at.nodes()) all.push_back(*at.view<LockModel::View>(id));
   return all;
 }
 
-std::string who_is_not_alone(const Snapshot& at) {
+std::string check_exclusion(const Snapshot& at) {
   int inside = 0;
   for (const auto& view : views(at)) {
     if (view.entered_unasked)
@@ -128,7 +128,7 @@ std::string who_is_not_alone(const Snapshot& at) {
 }
 
 /// With no message in flight and no process inside, a waiting process would wait forever.
-std::string who_is_stuck(const Snapshot& at) {
+std::string check_deadlock(const Snapshot& at) {
   bool somebody_waits = false;
   for (const auto& view : views(at)) {
     if (view.is_inside || view.uses_timers) return "";
@@ -144,31 +144,31 @@ std::string who_is_stuck(const Snapshot& at) {
 search::Model model(const std::vector<NodeId>& members, std::uint32_t times) {
   search::Model model{.nodes = members};
   model.make = [members, times](NodeId id) {
-    return std::make_unique<SearchedLock>(make_mutual_exclusion({members}),
-                                          id == members.front() ? times : 1, SearchedLock::View{});
+    return std::make_unique<LockModel>(make_mutual_exclusion({members}),
+                                       id == members.front() ? times : 1, LockModel::View{});
   };
-  model.invariant("at most one process is inside (2d.5)", who_is_not_alone);
-  model.invariant("every request is granted (2d.7)", who_is_stuck);
+  model.invariant("at most one process is inside (2d.5)", check_exclusion);
+  model.invariant("every request is granted (2d.7)", check_deadlock);
   for (const NodeId id : members) {
     model.goal(describe("process {} has entered", id),
-               [id](const Snapshot& at) { return at.view<SearchedLock::View>(id)->entered > 0; });
+               [id](const Snapshot& at) { return at.view<LockModel::View>(id)->entered > 0; });
   }
   return model;
 }
 
-void search_all(const search::Model& model) {
+void check_exhaustively(const search::Model& model) {
   const search::Result result = grading::search(model, {.max_states = 20'000});
   for (const auto& goal : result.goals) {
     EXPECT_TRUE(goal.reached) << "in no order of events: " << goal.name;
   }
 }
 
-GRADED_TEST(MutualExclusion, EveryOrder, 1,
+GRADED_TEST(MutualExclusion, ModelCheck, 1,
             "one process at a time is inside, and none waits forever, in every order of events "
             "(2d.5, 2d.7)") {
-  search_all(model({7, 4}, 2));
-  search_all(model({4, 9}, 2));
-  search_all(model({30, 4, 9}, 1));
+  check_exhaustively(model({7, 4}, 2));
+  check_exhaustively(model({4, 9}, 2));
+  check_exhaustively(model({30, 4, 9}, 1));
 }
 
 }  // namespace

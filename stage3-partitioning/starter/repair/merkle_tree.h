@@ -4,9 +4,9 @@ namespace octet::store {
 
 /// The keys of one slot as a tree of digests (3f; §4.7). Two equal slots have equal roots. Where
 /// two slots differ, the tree leads to the difference without looking at the rest.
-class HashTree {
+class MerkleTree {
  public:
-  bool operator==(const HashTree&) const = default;
+  bool operator==(const MerkleTree&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
     // Lists your members that change: archive(one_, another_).

@@ -1,4 +1,4 @@
-#include "graders/stage2-clocks-rpc/ordering/conversation.h"
+#include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
 
 #include <algorithm>
 #include <utility>
@@ -8,7 +8,8 @@
 
 namespace octet::grading {
 
-Conversation::Conversation(sim::World& world, const std::vector<NodeId>& members, const Kind& kind)
+BroadcastGroup::BroadcastGroup(sim::World& world, const std::vector<NodeId>& members,
+                               const Kind& kind)
     : world_(world), members_(members), kind_(kind) {
   for (const NodeId id : members_) {
     delivered_.try_emplace(id);
@@ -22,7 +23,7 @@ Conversation::Conversation(sim::World& world, const std::vector<NodeId>& members
   world_.always(rule, [this] { return problem_; });
 }
 
-void Conversation::say(NodeId who, const std::string& text) {
+void BroadcastGroup::broadcast(NodeId who, const std::string& text) {
   auto& known = known_[who];
   std::size_t chain = 1;
   for (const std::size_t each : known) chain = std::max(chain, texts_[each].chain + 1);
@@ -32,12 +33,12 @@ void Conversation::say(NodeId who, const std::string& text) {
   world_.input_bytes(who, kind_.input(text));
 }
 
-void Conversation::on_delivery(std::function<void(NodeId, const Delivery&)> listener) {
+void BroadcastGroup::on_delivery(std::function<void(NodeId, const Delivery&)> listener) {
   listener_ = std::move(listener);
 }
 
-void Conversation::deliver(NodeId at, const Delivery& delivery) {
-  if (problem_.empty()) problem_ = what_is_wrong(at, delivery);
+void BroadcastGroup::deliver(NodeId at, const Delivery& delivery) {
+  if (problem_.empty()) problem_ = check_delivery(at, delivery);
   if (!problem_.empty()) return;
   const std::size_t text = next_of(at, delivery).value();
   known_[at].push_back(text);
@@ -47,14 +48,14 @@ void Conversation::deliver(NodeId at, const Delivery& delivery) {
 }
 
 /// Of equal texts of one sender, a member must deliver the earliest one first.
-std::optional<std::size_t> Conversation::next_of(NodeId at, const Delivery& delivery) const {
+std::optional<std::size_t> BroadcastGroup::next_of(NodeId at, const Delivery& delivery) const {
   for (const std::size_t text : index_.at(delivery.text)) {
     if (texts_[text].from == delivery.from && !delivered_.at(at).contains(text)) return text;
   }
   return std::nullopt;
 }
 
-Description Conversation::what_is_wrong(NodeId at, const Delivery& delivery) const {
+Description BroadcastGroup::check_delivery(NodeId at, const Delivery& delivery) const {
   const auto found = index_.find(delivery.text);
   if (found == index_.end()) {
     return describe("process {} delivers {}, but no member has sent that text", at,
@@ -70,7 +71,7 @@ Description Conversation::what_is_wrong(NodeId at, const Delivery& delivery) con
                   quote(delivery.text));
 }
 
-void Conversation::expect_no_waiting(NodeId at, std::size_t arrived) {
+void BroadcastGroup::expect_no_waiting(NodeId at, std::size_t arrived) {
   arrived_[at].push_back(arrived);
   for (const std::size_t text : arrived_[at]) {
     if (delivered_[at].contains(text) || !out_of_order(at, text).empty()) continue;
@@ -81,7 +82,7 @@ void Conversation::expect_no_waiting(NodeId at, std::size_t arrived) {
   }
 }
 
-Description Conversation::out_of_order(NodeId at, std::size_t index) const {
+Description BroadcastGroup::out_of_order(NodeId at, std::size_t index) const {
   const Text& text = texts_[index];
   for (std::size_t i = 0; i < text.known; ++i) {
     const Text& before = texts_[known_.at(text.from)[i]];
@@ -98,12 +99,12 @@ Description Conversation::out_of_order(NodeId at, std::size_t index) const {
       quote(texts_[order_[place]].text), place + 1, quote(text.text));
 }
 
-bool Conversation::has_delivered(NodeId at, const std::string& text) const {
+bool BroadcastGroup::has_delivered(NodeId at, const std::string& text) const {
   const auto found = index_.find(text);
   return found != index_.end() && delivered_.at(at).contains(found->second.back());
 }
 
-Description Conversation::missing() const {
+Description BroadcastGroup::missing() const {
   for (std::size_t i = 0; i < texts_.size(); ++i) {
     const Text& text = texts_[i];
     for (const NodeId member : members_) {
@@ -115,46 +116,46 @@ Description Conversation::missing() const {
   return "";
 }
 
-std::size_t Conversation::longest_chain() const {
+std::size_t BroadcastGroup::longest_chain() const {
   std::size_t longest = 0;
   for (const Text& text : texts_) longest = std::max(longest, text.chain);
   return longest;
 }
 
-void chatter(sim::World& world, std::size_t size, std::size_t count,
-             const Conversation::Kind& kind) {
+void broadcast_at_random(sim::World& world, std::size_t size, std::size_t count,
+                         const BroadcastGroup::Kind& kind) {
   using namespace std::chrono_literals;
-  Conversation talk(world, members_of_size(size), kind);
+  BroadcastGroup group(world, members_of_size(size), kind);
   Random random(world.seed(), "chatter");
   const std::vector<std::string> words = {"", "ok", "yes"};
   const bool one_lags = random.below(2) == 0;  // it gets the first texts after a long dialogue
   for (std::size_t i = 0; i < count; ++i) {
     world.heal();
-    for (const NodeId at : talk.members()) {
+    for (const NodeId at : group.members()) {
       Duration delay = std::chrono::milliseconds(random.below(5) == 0 ? random.below(900) : 0);
-      if (one_lags) delay = i < 2 && at == talk.members().back() ? 3s : 0s;
+      if (one_lags) delay = i < 2 && at == group.members().back() ? 3s : 0s;
       world.delay([at](const sim::Envelope& message) { return message.to == at; }, delay);
       if (kind.all_in_one_order) continue;
-      world.at(world.now() + delay + 30ms, [&talk, at, i] { talk.expect_no_waiting(at, i); });
+      world.at(world.now() + delay + 30ms, [&group, at, i] { group.expect_no_waiting(at, i); });
     }
-    const NodeId who = talk.members()[random.below(size)];
-    talk.say(who, words[random.below(words.size())]);
+    const NodeId who = group.members()[random.below(size)];
+    group.broadcast(who, words[random.below(words.size())]);
     world.run_for(random.below(2) == 0 ? 2ms : 40ms);
   }
   world.heal().run_for(1min);  // the delays may have left a long backlog
-  if (!talk.missing().empty()) world.fail("every text is delivered", talk.missing());
+  if (!group.missing().empty()) world.fail("every text is delivered", group.missing());
 }
 
-void overtake_by_many(sim::World& world, const Conversation::Kind& kind) {
+void overtake_by_many(sim::World& world, const BroadcastGroup::Kind& kind) {
   using namespace std::chrono_literals;
-  Conversation talk(world, members_of_size(2), kind);
+  BroadcastGroup group(world, members_of_size(2), kind);
   world.delay([](const sim::Envelope&) { return true; }, 10s);
   for (int i = 1; i <= 1'100; ++i) {
-    talk.say(talk.members().front(), std::to_string(i));
+    group.broadcast(group.members().front(), std::to_string(i));
     world.heal().run_for(1ms);
   }
   world.run_for(2min);
-  if (!talk.missing().empty()) world.fail("every text is delivered", talk.missing());
+  if (!group.missing().empty()) world.fail("every text is delivered", group.missing());
 }
 
 std::vector<NodeId> members_of_size(std::size_t size) {

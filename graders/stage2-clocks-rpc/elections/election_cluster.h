@@ -16,12 +16,12 @@ using Make = std::unique_ptr<AnyNode> (*)(const Config&);
 
 /// The processes of one election, and the leaders that their applications know. The ids have gaps
 /// and are not sorted along the ring.
-class Electorate {
+class ElectionCluster {
  public:
   static constexpr Duration usual_delay = std::chrono::milliseconds(10);
 
   /// Adds `size` processes and lets them hold their first election.
-  Electorate(sim::World& world, Make make, std::size_t size, Duration max_delay = usual_delay);
+  ElectionCluster(sim::World& world, Make make, std::size_t size, Duration max_delay = usual_delay);
 
   /// By rank: 0 is the lowest id.
   NodeId id(std::size_t rank) const { return ranks_.at(rank); }
@@ -61,7 +61,7 @@ class Electorate {
   Duration bound() const { return 40 * static_cast<std::int64_t>(size()) * max_delay(); }
 
  private:
-  void hear(NodeId id, const Elected& elected);
+  void on_output(NodeId id, const Elected& elected);
   std::vector<NodeId> ahead_of(NodeId id) const;
 
   sim::World& world_;
