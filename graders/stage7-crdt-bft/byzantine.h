@@ -100,7 +100,7 @@ class Replicas {
             return describe("replica {} has been in view {}, but it returns to view {} ({})", id,
                             before, view, rule);
           }
-          return std::string();
+          return Description();
         });
   }
 

@@ -144,7 +144,7 @@ void Group::expect_convergence(Duration within) {
       if (!is_active(id)) continue;
       if (Description what = check_view(id); !what.empty()) return what;
     }
-    return std::string();
+    return Description();
   };
   wait_until(violation, within, "all members must know who is here");
 }
@@ -156,7 +156,7 @@ void Group::expect_failed(NodeId id, Duration within) {
       const std::optional<Status> shown = status(at, id);
       if (is_present(shown)) return name(at) + " " + belief(shown, id);
     }
-    return std::string();
+    return Description();
   };
   wait_until(violation, within, describe("all others must know that {} has failed", name(id)));
 }
