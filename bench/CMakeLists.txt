@@ -3,7 +3,6 @@ set(CMAKE_UNITY_BUILD OFF)  # what is measured is compiled as it is elsewhere: e
 add_library(octet_bench STATIC
   ../graders/dsl/net/proc.cc
   ../graders/dsl/sandbox/process_tree.cc
-  bars.cc
   flushes.cc
   foreign.cc
   interrupt.cc
@@ -14,7 +13,7 @@ add_library(octet_bench STATIC
   program.cc
   samples.cc
   tables.cc)
-target_link_libraries(octet_bench PUBLIC octet_fleet octet_runtime PRIVATE octet_strict CLI11::CLI11 fmt::fmt)
+target_link_libraries(octet_bench PUBLIC octet_fleet octet_runtime octet_text_table PRIVATE octet_strict CLI11::CLI11 fmt::fmt)
 
 foreach(stage histories runtime stage1 stage2 stage3 stage4 stage5 stage6 stage7 stage8)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${stage})  # a released tree lacks later stages

@@ -6,30 +6,21 @@
 #include <stdexcept>
 #include <string_view>
 
-#include "bench/plot.h"
-
 namespace octet::bench {
 namespace {
 
 constexpr std::string_view beginning = "<!DOCTYPE html>\n<!-- by ./lab bench";
 
 constexpr const char* style =
-    R"(body { background: var(--paper); color: var(--ink); font: 15px/1.45 system-ui, sans-serif;
+    R"(body { font: 15px/1.45 system-ui, sans-serif;
   max-width: 1080px; margin: 2rem auto; padding: 0 1rem; }
 h1 { font-size: 1.4rem; } h2 { font-size: 1.05rem; margin: 0; }
-section + section { border-top: 1px solid var(--grid); margin-top: 3rem; padding-top: 1.5rem; }
-figure p { color: var(--faint); margin: 0 0 .4rem; font-size: .9rem; }
+section + section { border-top: 1px solid #e3e7eb; margin-top: 3rem; padding-top: 1.5rem; }
+figure p { color: #5c6670; margin: 0 0 .4rem; font-size: .9rem; }
 .plots { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 430px), 1fr));
   gap: 1.6rem 2rem; }
 figure { margin: 0; }
-.plots > div { display: grid; gap: 1.6rem; align-content: space-between; }
-.wide { overflow-x: auto; margin: 2rem 0; }
-table { border-collapse: collapse; margin: 2rem 0; width: 100%; font-variant-numeric: tabular-nums; }
-th, td { text-align: right; padding: .2rem .6rem; border-bottom: 1px solid var(--grid); }
-th { color: var(--faint); font-weight: 600; }
-.wide table { margin: 0; white-space: nowrap; }
-.left { text-align: left; }
-caption { text-align: left; color: var(--faint); padding: 0 .6rem .4rem; }
+pre { overflow-x: auto; }
 )";
 
 std::string page_of(const std::string& title, const std::vector<std::string>& sections) {
@@ -37,9 +28,9 @@ std::string page_of(const std::string& title, const std::vector<std::string>& se
       "{} -->\n<html xmlns=\"http://www.w3.org/1999/xhtml\" lang=\"en\">\n<head>\n"
       "<meta charset=\"utf-8\"/>\n"
       "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"/>\n"
-      "<title>{}</title>\n<style>\n{}{}</style>\n</head>\n"
+      "<title>{}</title>\n<style>\n{}</style>\n</head>\n"
       "<body>\n",
-      beginning, title, plot_style(), style);
+      beginning, title, style);
   for (const std::string& section : sections) page += "<section>\n" + section + "</section>\n";
   return page + "</body>\n</html>\n";
 }

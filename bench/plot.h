@@ -3,6 +3,8 @@
 #include <string>
 #include <vector>
 
+#include "bench/samples.h"
+
 namespace octet::bench {
 
 /// One line of a plot.
@@ -18,26 +20,28 @@ struct Series {
 
 struct Axis {
   std::string label;
-  bool is_logarithmic = false;            // then all values are above 0
-  std::string (*text)(double) = nullptr;  // of a value on the axis, or beside a mark
+  bool is_logarithmic = false;  // then all values are above 0
 };
 
 struct Plot {
   std::string title;
   Axis x;
   Axis y;
-  std::vector<Series> series;  // has the colours and marks of plot_style(), in this order
+  std::vector<Series> series;
 };
 
-/// As an SVG element for a page that has plot_style(). Each line has its name at its right end, and
-/// each mark shows its value under the pointer.
+/// A bar from 0 to a median, with a line from the minimum to the maximum.
+struct Bar {
+  std::string name;
+  Summary value;
+  std::string text = {};  // beside it
+};
+
+/// An SVG element, which gnuplot draws. Throws std::runtime_error if that fails.
 std::string svg(const Plot& plot);
+std::string svg(const std::vector<Bar>& bars);
 
 /// A whole SVG file, with the plots side by side below their titles.
 std::string picture(const std::vector<Plot>& plots);
-
-/// The rules of CSS for plots, for light and dark pages. They define --paper, --ink, --faint and
-/// --grid, which the page can use as well.
-std::string plot_style();
 
 }  // namespace octet::bench

@@ -7,6 +7,7 @@
 #include <set>
 #include <stdexcept>
 
+#include "bench/interrupt.h"
 #include "bench/page.h"
 #include "bench/program.h"
 
@@ -30,7 +31,9 @@ int run_tables(CLI::App& app, int argc, char** argv, const std::string& title,
       try {
         const std::string section = table.measure();
         if (!section.empty()) sections.push_back(section);
-      } catch (const std::runtime_error& problem) {
+      } catch (const Interrupted&) {
+        throw;
+      } catch (const std::exception& problem) {
         fmt::print(stderr, "{}\n", problem.what());
         all_measured = false;
       }

@@ -8,6 +8,9 @@ target_include_directories(octet_runtime PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(octet_runtime PUBLIC octet_asio PRIVATE octet_strict Utf8proc::Utf8proc)
 optimise(octet_runtime)  # the worlds show each state as text
 
+add_library(octet_text_table STATIC text_table.cc)
+target_link_libraries(octet_text_table PUBLIC fmt::fmt octet_runtime PRIVATE octet_strict)
+
 # Programs that we start.
 add_library(octet_process STATIC process/child_process.cc)
 target_include_directories(octet_process PUBLIC ${CMAKE_SOURCE_DIR})

@@ -23,6 +23,7 @@
 #include "bench/samples.h"
 #include "runtime/process/fleet.h"
 #include "runtime/process/ports.h"
+#include "runtime/text_table.h"
 
 namespace octet::bench {
 namespace {
@@ -106,8 +107,9 @@ void measure(const Subject& subject, const std::string& operation, int pipeline,
                  std::to_string(pipeline), "-d", "64", "-r", "100000", "--csv"});
   const std::string start = "\"" + operation + "\",\"";
   const std::size_t found = csv.find(start);
-  if (found == std::string::npos)
+  if (found == std::string::npos) {
     throw std::runtime_error("redis-benchmark printed no " + operation);
+  }
   speed.per_second.push_back(std::stod(csv.substr(found + start.size())));
   speed.processor_us.push_back(used.us_for_each(static_cast<double>(requests)));
 }
@@ -119,25 +121,27 @@ struct Measured {
   Speed ours;
 };
 
-/// Requests per second, the processor time for each, and how busy that keeps the server.
+/// Requests per second, the CPU time for each, and how busy that keeps the server.
 std::string columns_of(const Speed& speed) {
   const double per_second = summarise(speed.per_second).median;
   const double processor_us = summarise(speed.processor_us).median;
-  return fmt::format("{:>10.0f} {:>5.2f} {:>3.0f} %", per_second, processor_us,
+  return fmt::format("\t{:.0f}\t{:.2f}\t{:.0f} %", per_second, processor_us,
                      per_second * processor_us / 1e4);
 }
 
 void print_throughput(const std::map<Case, Measured>& all) {
-  fmt::print("\nµs is the processor time of the server for one request.\n");
-  fmt::print("{0:<20} {1:>10} {3:>5} {4:>5} {2:>10} {3:>5} {4:>5}   {5}\n", "50 clients, 64 bytes",
-             "redis /s", "octet /s", "µs", "busy", "octet / redis, median (min to max)");
+  fmt::print("\nµs is the CPU time of the server for one request.\n");
+  TextTable table;
+  table.add("\t{0}\t{1}\t{3}\t{4}\t{2}\t{3}\t{4}\t{5}\n", "50 clients, 64 bytes", "redis /s",
+            "octet /s", "µs", "busy", "octet / redis, median (min to max)");
   for (const auto& [which, measured] : all) {
     const Summary times = ratio(measured.ours.per_second, measured.redis.per_second);
-    fmt::print("{:<20} {} {}   {:.2f} ({:.2f} to {:.2f}) {}\n",
-               fmt::format("{}, pipeline of {}", which.second, which.first),
-               columns_of(measured.redis), columns_of(measured.ours), times.median, times.min,
-               times.max, bar(times.median, 2.0, 20));
+    table.add("\t{}{}{}\t{:.2f} ({:.2f} to {:.2f})\t{}\n",
+              fmt::format("{}, pipeline of {}", which.second, which.first),
+              columns_of(measured.redis), columns_of(measured.ours), times.median, times.min,
+              times.max, bar(times.median, 2.0, 20));
   }
+  table.print();
   point_to_limits("stage1-sockets");
 }
 

@@ -10,6 +10,7 @@
 #include "bench/program.h"
 #include "bench/samples.h"
 #include "bench/stage2/encodings.h"
+#include "runtime/text_table.h"
 
 namespace octet::bench {
 namespace {
@@ -67,8 +68,9 @@ std::vector<Times> measure(const std::vector<Encoding>& encodings, int rounds) {
   return times;
 }
 
-void print_times(const std::vector<double>& times, const std::vector<double>& others) {
-  fmt::print(" {:>9.0f} ns {:>6.2f}", summarise(times).median, ratio(times, others).median);
+void add_times(TextTable& table, const std::vector<double>& times,
+               const std::vector<double>& others) {
+  table.add("\t{:.0f} ns\t{:.2f}", summarise(times).median, ratio(times, others).median);
 }
 
 void bench_order(const std::string& what, const Order& order, int rounds) {
@@ -79,18 +81,19 @@ void bench_order(const std::string& what, const Order& order, int rounds) {
   }
   const std::vector<Times> times = measure(encodings, rounds);
   const auto least = static_cast<double>(encodings[0].encode().size());
-  fmt::print("\n{:<24}{:>8} {:>6} {:>12} {:>6} {:>12} {:>6}\n", what, "bytes", "ratio", "encode",
-             "ratio", "decode", "ratio");
+  TextTable table;
+  table.add("\n\t{}\t{}\t{}\t{}\t{}\t{}\t{}\n", what, "bytes", "ratio", "encode", "ratio", "decode",
+            "ratio");
   for (std::size_t i = 0; i < encodings.size(); ++i) {
     const std::size_t size = encodings[i].encode().size();
-    fmt::print("{:<24}{:>8} {:>6.2f}", encodings[i].name, size, static_cast<double>(size) / least);
-    print_times(times[i].encode, times[0].encode);
-    print_times(times[i].decode, times[0].decode);
-    fmt::print("\n");
+    table.add("\t{}\t{}\t{:.2f}", encodings[i].name, size, static_cast<double>(size) / least);
+    add_times(table, times[i].encode, times[0].encode);
+    add_times(table, times[i].decode, times[0].decode);
+    table.add("\n");
   }
   const std::size_t avro = avro_size(order);
-  fmt::print("{:<24}{:>8} {:>6.2f}\n", "Avro, by its rules", avro,
-             static_cast<double>(avro) / least);
+  table.add("\t{}\t{}\t{:.2f}\n", "Avro, by its rules", avro, static_cast<double>(avro) / least);
+  table.print();
 }
 
 bool bench_stage2(int rounds) {

@@ -4,7 +4,6 @@ add_library(bench_3_parts OBJECT EXCLUDE_FROM_ALL
   placement_measure.cc
   placement_memory.cc
   placement_section.cc
-  sections.cc
   staleness.cc
   store_load.cc
   store_measure.cc

@@ -1,47 +1,8 @@
 // Measures stage 3: placements of keys, and what different R and W cost and buy.
-#include <fmt/format.h>
-
 #include <CLI/CLI.hpp>
-#include <cstdio>
-#include <exception>
-#include <filesystem>
-#include <string>
-#include <vector>
 
-#include "bench/flushes.h"
-#include "bench/interrupt.h"
-#include "bench/page.h"
-#include "bench/program.h"
 #include "bench/stage3/sections.h"
-
-namespace octet::bench {
-namespace {
-
-/// A student may have written only one of the two. Returns false when either cannot be measured.
-bool bench_stage3(const Options& options) {
-  refuse_other_file(options.page);
-  refuse_memory(options.folder);
-  std::vector<std::string> sections;
-  bool is_whole = true;
-  for (const auto& part : {bench_placements, bench_store}) {
-    try {
-      sections.push_back(part(options));
-      fmt::print("\n");
-    } catch (const Interrupted&) {
-      throw;
-    } catch (const std::exception& error) {
-      fmt::print(stderr, "{}\n", error.what());
-      is_whole = false;
-    }
-  }
-  if (sections.empty()) return false;
-  write_page(options.page, "Partitioning and replication, measured", sections);
-  fmt::print("plots: {}\n", std::filesystem::absolute(options.page).string());
-  return is_whole;
-}
-
-}  // namespace
-}  // namespace octet::bench
+#include "bench/tables.h"
 
 int main(int argc, char** argv) {
   octet::bench::Options options;
@@ -62,7 +23,7 @@ int main(int argc, char** argv) {
       ->capture_default_str();
   app.add_option("--node", options.node, "The program of one node of a solution's store")
       ->required();
-  app.add_option("--page", options.page, "The file for the plots")->capture_default_str();
-  return octet::bench::run_program(app, argc, argv,
-                                   [&] { return octet::bench::bench_stage3(options); });
+  return octet::bench::run_tables(app, argc, argv, "Partitioning and replication, measured",
+                                  {{"placements", [&] { return bench_placements(options); }},
+                                   {"quorums", [&] { return bench_store(options); }}});
 }

@@ -2,10 +2,11 @@
 
 #include <fmt/format.h>
 
-#include "bench/bars.h"
 #include "bench/page.h"
+#include "bench/plot.h"
 #include "bench/samples.h"
 #include "runtime/count_of.h"
+#include "runtime/text_table.h"
 
 namespace octet::bench {
 namespace {
@@ -16,9 +17,9 @@ std::string text(const Summary& summary, int decimals) {
                      decimals, summary.max, decimals);
 }
 
-void print_row(const std::string& first, const std::string& name, const std::string& a,
-               const std::string& b, const std::string& c) {
-  fmt::print("{:<12} {:<14} {:<26} {:<26} {}\n", first, name, a, b, c);
+void add_row(TextTable& table, const std::string& first, const std::string& name,
+             const std::string& a, const std::string& b, const std::string& c) {
+  table.add("\t{}\t{}\t{}\t{}\t{}\n", first, name, a, b, c);
 }
 
 std::string beside(const Results& store, const Results& first) {
@@ -29,31 +30,31 @@ std::string ratio_text(const std::vector<double>& of, const std::vector<double>&
   return text(ratio(of, to), 2);
 }
 
-void print_loads(int clients, const std::vector<Results>& stores) {
+void add_loads(TextTable& table, int clients, const std::vector<Results>& stores) {
   std::string label = count_of(clients, "client");
   for (const Results& store : stores) {
     const Results::Loads& loads = store.loads.at(clients);
-    print_row(label, store.name, text(summarise(loads.puts_per_second), 0),
-              text(summarise(loads.p50_ms), 2), text(summarise(loads.p99_ms), 2));
+    add_row(table, label, store.name, text(summarise(loads.puts_per_second), 0),
+            text(summarise(loads.p50_ms), 2), text(summarise(loads.p99_ms), 2));
     label.clear();
   }
   const Results::Loads& first = stores[0].loads.at(clients);
   for (std::size_t i = 1; i < stores.size(); ++i) {
     const Results::Loads& loads = stores[i].loads.at(clients);
-    print_row("", beside(stores[i], stores[0]),
-              ratio_text(loads.puts_per_second, first.puts_per_second),
-              ratio_text(loads.p50_ms, first.p50_ms), ratio_text(loads.p99_ms, first.p99_ms));
+    add_row(table, "", beside(stores[i], stores[0]),
+            ratio_text(loads.puts_per_second, first.puts_per_second),
+            ratio_text(loads.p50_ms, first.p50_ms), ratio_text(loads.p99_ms, first.p99_ms));
   }
 }
 
-void print_outages(const std::vector<Results>& stores) {
-  fmt::print("\nafter kill -9 of the leader, until a later put through another member succeeds\n");
+void add_outages(TextTable& table, const std::vector<Results>& stores) {
+  table.add("\nafter kill -9 of the leader, until a later put through another member succeeds\n");
   for (const Results& store : stores) {
-    print_row("", store.name, text(summarise(store.outages_s), 2) + " s", "", "");
+    add_row(table, "", store.name, text(summarise(store.outages_s), 2) + " s", "", "");
   }
   for (std::size_t i = 1; i < stores.size(); ++i) {
-    print_row("", beside(stores[i], stores[0]),
-              ratio_text(stores[i].outages_s, stores[0].outages_s), "", "");
+    add_row(table, "", beside(stores[i], stores[0]),
+            ratio_text(stores[i].outages_s, stores[0].outages_s), "", "");
   }
 }
 
@@ -65,26 +66,28 @@ void print_failures(const std::vector<Results>& stores) {
 
 /// A row with a column for each store.
 template <class Cell>
-void print_across(const std::string& label, const std::vector<Results>& stores, Cell cell) {
-  fmt::print("{:<32}", label);
-  for (const Results& store : stores) fmt::print("{:>13}", cell(store));
-  fmt::print("\n");
+void add_across(TextTable& table, const std::string& label, const std::vector<Results>& stores,
+                Cell cell) {
+  table.add("\t{}", label);
+  for (const Results& store : stores) table.add("\t{}", cell(store));
+  table.add("\n");
 }
 
-void print_protocols_with(int clients, const std::vector<Results>& stores, const AllCosts& costs) {
+void add_protocols_with(TextTable& table, int clients, const std::vector<Results>& stores,
+                        const AllCosts& costs) {
   const auto counted = [&](const char* label, double Costs::* what, int decimals) {
-    print_across(label, stores, [&](const Results& store) {
+    add_across(table, label, stores, [&](const Results& store) {
       const auto known = costs.find({store.name, clients});
       return known == costs.end() ? "" : fmt::format("{:.{}f}", known->second.*what, decimals);
     });
   };
   const auto measured = [&](const char* label, std::vector<double> Results::Loads::* what,
                             int decimals) {
-    print_across(label, stores, [&](const Results& store) {
+    add_across(table, label, stores, [&](const Results& store) {
       return fmt::format("{:.{}f}", summarise(store.loads.at(clients).*what).median, decimals);
     });
   };
-  fmt::print("{}\n", count_of(clients, "client"));
+  table.add("\t{}\n", count_of(clients, "client"));
   counted("  messages for a command", &Costs::messages, 2);
   counted("  bytes for a command", &Costs::bytes, 0);
   counted("  flushes for a command", &Costs::flushes, 2);
@@ -92,7 +95,7 @@ void print_protocols_with(int clients, const std::vector<Results>& stores, const
   measured("  p99, ms", &Results::Loads::p99_ms, 2);
   measured("  puts/s", &Results::Loads::puts_per_second, 0);
   const std::vector<double>& first = stores[0].loads.at(clients).puts_per_second;
-  print_across("  puts/s beside " + stores[0].name, stores, [&](const Results& store) {
+  add_across(table, "  puts/s beside " + stores[0].name, stores, [&](const Results& store) {
     return fmt::format("{:.2f}", ratio(store.loads.at(clients).puts_per_second, first).median);
   });
 }
@@ -100,11 +103,10 @@ void print_protocols_with(int clients, const std::vector<Results>& stores, const
 template <class Samples>
 std::string plot(const std::string& title, const std::string& about, int decimals,
                  const std::vector<Results>& stores, Samples samples) {
-  Bars bars{.title = title, .bars = {}};
+  std::vector<Bar> bars;
   for (const Results& store : stores) {
     const Summary summary = summarise(samples(store));
-    bars.bars.push_back(
-        {store.name, summary, fmt::format("{:.{}f}", summary.median, decimals), bars.bars.size()});
+    bars.push_back({store.name, summary, fmt::format("{:.{}f}", summary.median, decimals)});
   }
   return figure(title, about, svg(bars));
 }
@@ -121,20 +123,25 @@ void Results::add(int clients, const LoadResult& load) {
 
 void print_tables(const std::vector<Results>& stores) {
   fmt::print("\n");
-  print_row("", "", "puts/s, median (min to max)", "p50, ms", "p99, ms");
-  for (const auto& [clients, loads] : stores[0].loads) print_loads(clients, stores);
-  print_outages(stores);
+  TextTable table;
+  add_row(table, "", "", "puts/s, median (min to max)", "p50, ms", "p99, ms");
+  for (const auto& [clients, loads] : stores[0].loads) add_loads(table, clients, stores);
+  add_outages(table, stores);
+  table.print();
   print_failures(stores);
 }
 
 void print_protocols(const std::vector<Results>& stores, const AllCosts& costs) {
   fmt::print(
       "messages, bytes and flushes are those of all three servers, counted in the simulator\n\n");
-  print_across("", stores, [](const Results& store) { return store.name; });
-  for (const auto& [clients, loads] : stores[0].loads) print_protocols_with(clients, stores, costs);
-  print_across("kill -9 of the leader: outage, s", stores, [](const Results& store) {
+  TextTable table;
+  add_across(table, "", stores, [](const Results& store) { return store.name; });
+  for (const auto& [clients, loads] : stores[0].loads)
+    add_protocols_with(table, clients, stores, costs);
+  add_across(table, "kill -9 of the leader: outage, s", stores, [](const Results& store) {
     return fmt::format("{:.2f}", summarise(store.outages_s).median);
   });
+  table.print();
   print_failures(stores);
 }
 

@@ -14,6 +14,7 @@
 #include "bench/samples.h"
 #include "bench/stage5/table.h"
 #include "runtime/process/child_process.h"
+#include "runtime/text_table.h"
 #include "stage5-membership/apps/locks/servers.h"
 
 namespace octet::bench {
@@ -116,12 +117,12 @@ double freed_after(const std::string& service, const LockServers& servers,
   return std::chrono::duration<double>(taken.get() - killed).count();
 }
 
-void print_speed(const std::string& clients, const std::string& service, const Speed& own,
-                 const Speed& first) {
+void add_speed(TextTable& table, const std::string& clients, const std::string& service,
+               const Speed& own, const Speed& first) {
   const Summary beside = ratio(own.per_second, first.per_second);
-  fmt::print("{:<13} {:<10} {:>8.0f} {:>8.1f}   {:.2f} ({:.2f} to {:.2f})\n", clients, service,
-             summarise(own.per_second).median, summarise(own.p99_ms).median, beside.median,
-             beside.min, beside.max);
+  table.add("\t{}\t{}\t{:.0f}\t{:.1f}\t{:.2f} ({:.2f} to {:.2f})\n", clients, service,
+            summarise(own.per_second).median, summarise(own.p99_ms).median, beside.median,
+            beside.min, beside.max);
 }
 
 }  // namespace
@@ -147,20 +148,21 @@ std::string measure_locks(const Stage5& options) {
       freed_s[service].push_back(freed_after(service, *fleet.at(service), options.locks));
     }
   }
-  fmt::print("\n{:<13} {:<10} {:>8} {:>8}   {}\n", "clients", "", "locks/s", "p99 ms",
-             "locks / zookeeper, median (min to max)");
+  TextTable table;
+  table.add("\n\tclients\t\tlocks/s\tp99 ms\tlocks / zookeeper, median (min to max)\n");
   for (const Clients& clients : cases) {
     for (const std::string& service : services) {
-      print_speed(clients.label, service, speeds[{clients, service}],
-                  speeds[{clients, services.front()}]);
+      add_speed(table, clients.label, service, speeds[{clients, service}],
+                speeds[{clients, services.front()}]);
     }
   }
-  fmt::print("\nuntil another client has the lock of a killed one, with a lease of 3 s\n");
+  table.add("\nuntil another client has the lock of a killed one, with a lease of 3 s\n");
   for (const std::string& service : services) {
     const Summary seconds = summarise(freed_s[service]);
-    fmt::print("{:<10} {:.1f} s ({:.1f} to {:.1f})\n", service, seconds.median, seconds.min,
-               seconds.max);
+    table.add("\t{}\t{:.1f} s ({:.1f} to {:.1f})\n", service, seconds.median, seconds.min,
+              seconds.max);
   }
+  table.print();
   return "";
 }
 

@@ -12,6 +12,7 @@
 #include "runtime/cluster/setup.h"
 #include "runtime/process/ports.h"
 #include "runtime/temporary_folder.h"
+#include "runtime/text_table.h"
 
 namespace octet::bench {
 namespace {
@@ -82,30 +83,24 @@ std::string text_of(const Summary& times) {
 }
 
 void print_table(const std::vector<Result>& results) {
-  fmt::print(
+  TextTable table;
+  table.add(
       "\nMembers as processes. One is killed, and the others notice it: median (min to max).\n"
       "A message is a UDP datagram, or a TCP segment with data.\n\n"
-      "{:>7}  {:<7} {:>20} {:>20} {:>20} {:>14}\n",
-      "members", "", "first suspicion", "failed for one", "failed for all", "each sends");
+      "\tmembers\t\tfirst suspicion\tfailed for one\tfailed for all\teach sends\n");
   for (const Result& result : results) {
-    fmt::print("{:>7}  {:<7} {:>20} {:>20} {:>20} {:>12.1f}/s\n", result.members, result.system,
-               text_of(result.of(&Detection::suspected)), text_of(result.of(&Detection::failed)),
-               text_of(result.of(&Detection::known)), result.messages);
+    table.add("\t{}\t{}\t{}\t{}\t{}\t{:.1f}/s\n", result.members, result.system,
+              text_of(result.of(&Detection::suspected)), text_of(result.of(&Detection::failed)),
+              text_of(result.of(&Detection::known)), result.messages);
   }
-}
-
-std::string text(double value) {
-  return fmt::format("{:g}", value);
+  table.print();
 }
 
 /// A plot with a line for each system.
 std::string plot(const std::string& title, const std::string& unit, const std::string& about,
                  const std::vector<Result>& results,
                  const std::function<double(const Result&)>& value) {
-  Plot plot{.title = title,
-            .x = {.label = "members", .text = text},
-            .y = {.label = unit, .text = text},
-            .series = {}};
+  Plot plot{.title = title, .x = {.label = "members"}, .y = {.label = unit}, .series = {}};
   for (const char* const system : {"octet", "serf"}) {
     Series line{.name = system, .points = {}};
     for (const Result& result : results) {

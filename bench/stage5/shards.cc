@@ -14,6 +14,7 @@
 #include "bench/stage5/table.h"
 #include "runtime/sim/work.h"
 #include "runtime/sim/world.h"
+#include "runtime/text_table.h"
 #include "stage5-membership/api/solution.h"
 
 namespace octet::bench {
@@ -160,26 +161,28 @@ double puts_per_second(std::uint32_t groups, std::uint64_t hot_percent) {
 }
 
 void print_throughput() {
-  fmt::print(
+  TextTable table;
+  table.add(
       "\n500 clients write values of 100 bytes. A batch has at most 1 KB, and flushes take no "
       "time.\n"
-      "{:>6} {:>28} {:>28}\n{:>6} {:>11} {:>16} {:>11} {:>16}\n",
-      "", "random keys", "20% of Puts to one key", "groups", "Puts/s", "of proportional", "Puts/s",
-      "of proportional");
+      "\t\t\trandom keys\t\t20% of Puts to one key\n\tgroups\tPuts/s\tof proportional\tPuts/s\tof "
+      "proportional\n");
   std::map<std::uint64_t, double> of_one_group;
   for (const std::uint32_t groups : {1U, 2U, 4U, 8U, 16U}) {
-    fmt::print("{:>6}", groups);
+    table.add("\t{}", groups);
     for (const std::uint64_t hot_percent : {0U, 20U}) {
       const double speed = puts_per_second(groups, hot_percent);
       if (groups == 1) of_one_group[hot_percent] = speed;
-      fmt::print(" {:>11.0f} {:>16.2f}", speed, speed / (groups * of_one_group[hot_percent]));
+      table.add("\t{:.0f}\t{:.2f}", speed, speed / (groups * of_one_group[hot_percent]));
     }
-    fmt::print("\n");
+    table.add("\n");
   }
+  table.print();
 }
 
 /// Shard 0 moves back and forth between two groups. Shard 2 stays in one of them.
-void print_pauses(const char* label, const sim::NetworkOptions& network, std::uint32_t moves) {
+void add_pauses(TextTable& table, const char* label, const sim::NetworkOptions& network,
+                std::uint32_t moves) {
   ShardedStore store(config_with(2), network, flush_time);
   auto& admin = store.add_client();
   auto& moving = store.add_busy_client([write = put_into(Shard{0})] { return write; });
@@ -195,11 +198,11 @@ void print_pauses(const char* label, const sim::NetworkOptions& network, std::ui
     store.await_arrival(move);
     store.run_for(250ms);
   }
-  fmt::print("{:<14} {:>5}", label, moves);
+  table.add("\t{}\t{}", label, moves);
   for (const Milliseconds pause : {usual, staying.longest, moving.longest}) {
-    fmt::print(" {:>16}", fmt::format("{:.1f} ms ({:.1f})", pause.count(), pause / round_trip));
+    table.add("\t{:.1f} ms ({:.1f})", pause.count(), pause / round_trip);
   }
-  fmt::print("\n");
+  table.add("\n");
 }
 
 struct Price {
@@ -227,12 +230,12 @@ Price price_of(const shards::Operation& operation, Duration flush) {
 }
 
 /// With disks that take no time, a call waits only for messages. The rest is its wait for flushes.
-void print_price(const char* label, const shards::Operation& operation) {
+void add_price(TextTable& table, const char* label, const shards::Operation& operation) {
   const Price price = price_of(operation, flush_time);
   const Milliseconds on_the_network = price_of(operation, 0ms).time;
-  fmt::print("{:<25} {:>5.1f} {:>12.1f} {:>8.0f} {:>10.0f} {:>9.0f}\n", label, price.time.count(),
-             on_the_network / round_trip, (price.time - on_the_network) / flush_time, price.flushes,
-             price.messages);
+  table.add("\t{}\t{:.1f}\t{:.1f}\t{:.0f}\t{:.0f}\t{:.0f}\n", label, price.time.count(),
+            on_the_network / round_trip, (price.time - on_the_network) / flush_time, price.flushes,
+            price.messages);
 }
 
 shards::Transaction puts_into(std::initializer_list<std::uint32_t> shard_numbers) {
@@ -249,18 +252,18 @@ std::string measure_shards(const Stage5&) {
   print_throughput();
 
   fmt::print("\nThe longest Put (and that time in round trips)\n");
-  fmt::print("{:<14} {:>5} {:>16} {:>16} {:>16}\n", "latency", "moves", "before them",
-             "shard stays", "shard moves");
-  print_pauses("1 ms", steady, 30);
-  print_pauses("0.1 to 1.9 ms", uneven, 150);  // enough to see a rare order of messages
+  TextTable table;
+  table.add("\tlatency\tmoves\tbefore them\tshard stays\tshard moves\n");
+  add_pauses(table, "1 ms", steady, 30);
+  add_pauses(table, "0.1 to 1.9 ms", uneven, 150);  // enough to see a rare order of messages
 
-  fmt::print("\n{:<25} {:>27} {:>20}\n", "One call in an idle store", "until the result", "in all");
-  fmt::print("{:<25} {:>5} {:>12} {:>8} {:>10} {:>9}\n", "", "ms", "round trips", "flushes",
-             "flushes", "messages");
-  print_price("Put", put_into(Shard{0}));
-  print_price("2 Puts in 1 group", puts_into({0, 4}));
-  print_price("2 Puts in 2 groups", puts_into({0, 1}));
-  print_price("4 Puts in 4 groups", puts_into({0, 1, 2, 3}));
+  table.add("\n\tOne call in an idle store\tuntil the result\t\t\tin all\n");
+  table.add("\t\tms\tround trips\tflushes\tflushes\tmessages\n");
+  add_price(table, "Put", put_into(Shard{0}));
+  add_price(table, "2 Puts in 1 group", puts_into({0, 4}));
+  add_price(table, "2 Puts in 2 groups", puts_into({0, 1}));
+  add_price(table, "4 Puts in 4 groups", puts_into({0, 1, 2, 3}));
+  table.print();
   return {};
 }
 

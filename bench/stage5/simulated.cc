@@ -10,6 +10,7 @@
 #include "bench/plot.h"
 #include "bench/stage5/simulated_group.h"
 #include "bench/stage5/table.h"
+#include "runtime/text_table.h"
 
 namespace octet::bench {
 namespace {
@@ -65,27 +66,27 @@ Row measure(SimulatedGroup& group, std::uint32_t members) {
   return row;
 }
 
-void print_head() {
-  fmt::print(
+void add_head(TextTable& table) {
+  table.add(
       "\nSWIM in the simulator. A period takes 1 s, and a suspected member has 5 s to refute. "
       "What\n"
-      "the formulas of the paper say is in brackets.\n\n"
-      "{0:>8}  {1:<34}{2:<15}{3}\n{0:>8}  {4:<17}{5:<17}{6:<15}{7:<15}{8}\n",
-      "", "after a crash", "a member", "mistakes in an hour, with 5 % of the messages lost",
-      "first suspicion", "until all know", "sends in 1 s", "suspected", "failed");
+      "the formulas of the paper say is in brackets. For the mistakes, 5 % of the messages are "
+      "lost.\n\n"
+      "\t{0}\t{1}\t\t{2}\t{3}\n\t{0}\t{4}\t{5}\t{6}\t{7}\t{8}\n",
+      "", "after a crash", "a member", "mistakes in an hour", "first suspicion", "until all know",
+      "sends in 1 s", "suspected", "failed");
 }
 
-void print(const Row& row) {
+void add_row(TextTable& table, const Row& row) {
   const Detection& detection = row.detection;
-  fmt::print(
-      "{:>8}  {:<17}{:<17}{:<15}{:<15}{:.2f}\n", row.members,
+  table.add(
+      "\t{}\t{}\t{}\t{}\t{}\t{:.2f}\n", row.members,
       fmt::format("{:.1f} s ({:.1f})", detection.suspected, periods_until_probed(row.members)),
       fmt::format("+{:.1f} s ({:.1f})", detection.known - detection.failed,
                   dissemination_periods(row.members)),
       fmt::format("{:.1f} (2)", row.load),
       fmt::format("{:.2f} ({:.2f})", row.mistakes.suspicions, suspicions_in_an_hour()),
       row.mistakes.failures);
-  std::fflush(stdout);
 }
 
 std::string section(const std::vector<Row>& rows) {
@@ -96,10 +97,9 @@ std::string section(const std::vector<Row>& rows) {
     }
     return series;
   };
-  const auto text = [](double value) { return fmt::format("{:g}", value); };
   const Plot plot{.title = "Until a crash is known",
-                  .x = {.label = "members", .is_logarithmic = true, .text = text},
-                  .y = {.label = "seconds", .text = text},
+                  .x = {.label = "members", .is_logarithmic = true},
+                  .y = {.label = "seconds"},
                   .series = {line("first suspicion", &Detection::suspected),
                              line("first: it failed", &Detection::failed),
                              line("all know", &Detection::known)}};
@@ -113,13 +113,15 @@ std::string section(const std::vector<Row>& rows) {
 
 std::string simulate_swim(const Stage5&) {
   std::vector<Row> rows;
-  print_head();
+  TextTable table;
+  add_head(table);
   for (const std::uint32_t members : {5U, 10U, 100U, 1'000U}) {
     fmt::print(stderr, "{} members\n", members);
     SimulatedGroup group(members);
     rows.push_back(measure(group, members));
-    print(rows.back());
+    add_row(table, rows.back());
   }
+  table.print();
   return section(rows);
 }
 

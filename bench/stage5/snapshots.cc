@@ -16,7 +16,9 @@
 #include "runtime/storage/file_disk.h"
 #include "runtime/tcp/runner.h"
 #include "runtime/temporary_folder.h"
+#include "runtime/text_table.h"
 #include "stage5-membership/api/solution.h"
+#include "stage5-membership/demo/replicated.h"
 
 namespace octet::bench {
 namespace {
@@ -38,36 +40,38 @@ class Store {
  public:
   /// Saves a snapshot after this number of writes, or never if it is 0.
   Store(const std::filesystem::path& folder, std::uint64_t snapshot_interval)
-      : snapshot_interval_(snapshot_interval),
+      : replica_{{}, snapshot_interval},
         runner_(io_, {.id = 1, .protocol = protocol, .listen = {}, .peers = {}},
                 raft::make_server(config), std::make_unique<FileDisk>(folder, protocol)) {
     runner_.on_output = [this](const Bytes& bytes) {
       raft::AnyOutput output;
       decode(bytes, output);
-      hear(output);
+      replica_.handle(output, [](const auto&...) {});
     };
     runner_.start();
   }
 
-  /// Writes values of 100 bytes until there were `count` writes in all lives of the store. Returns
-  /// when they are durable.
+  /// Writes values of 100 bytes until there were `count` writes in all incarnations of the store.
+  /// Returns when they are durable.
   void write_up_to(std::uint64_t count) {
     run_until([this] { return leads(); });
-    std::uint64_t proposed = state_.writes;
-    while (state_.writes < count) {
-      while (proposed < count && proposed < state_.writes + max_in_flight) {
+    std::uint64_t proposed = applied();
+    while (applied() < count) {
+      while (proposed < count && proposed < applied() + max_in_flight) {
         const auto command = std::pair(proposed++ % keys, std::string(100, 'x'));
         runner_.input(encode(raft::AnyInput(raft::Propose{encode(command)})));
       }
-      const std::uint64_t before = state_.writes;
-      run_until([&] { return state_.writes > before; });
-      if (snapshot_interval_ > 0 && state_.writes >= saved_ + snapshot_interval_) save_snapshot();
+      const std::uint64_t before = applied();
+      run_until([&] { return applied() > before; });
+      if (const auto save = replica_.snapshot_if_due()) {
+        runner_.input(encode(raft::AnyInput(*save)));
+      }
     }
   }
 
   /// Returns when the store has its state after `count` writes again.
   void recover(std::uint64_t count) {
-    run_until([&] { return state_.writes == count; });
+    run_until([&] { return applied() == count; });
   }
 
  private:
@@ -75,25 +79,18 @@ class Store {
   struct State {
     std::uint64_t writes = 0;  // number of writes so far
     std::map<std::uint64_t, std::string> values;
+
+    std::uint64_t apply(const raft::Committed& entry) {
+      std::pair<std::uint64_t, std::string> write;
+      decode(entry.command, write);
+      values[write.first] = std::move(write.second);
+      return ++writes;
+    }
+    Bytes snapshot() const { return encode(*this); }
+    void restore(const Bytes& snapshot) { decode(snapshot, *this); }
   };
 
-  void hear(const raft::AnyOutput& output) {
-    if (const auto* entry = std::get_if<raft::Committed>(&output)) {
-      std::pair<std::uint64_t, std::string> write;
-      decode(entry->command, write);
-      state_.values[write.first] = std::move(write.second);
-      ++state_.writes;
-      applied_ = entry->index;
-    } else if (const auto* snapshot = std::get_if<raft::Install>(&output)) {
-      decode(snapshot->state, state_);
-      saved_ = state_.writes;
-    }
-  }
-
-  void save_snapshot() {
-    saved_ = state_.writes;
-    runner_.input(encode(raft::AnyInput(raft::SaveSnapshot{applied_, encode(state_)})));
-  }
+  std::uint64_t applied() const { return replica_.machine.writes; }
 
   bool leads() const {
     return std::any_cast<raft::View>(runner_.node().view()).role == raft::Role::leader;
@@ -110,10 +107,7 @@ class Store {
     }
   }
 
-  std::uint64_t snapshot_interval_;
-  State state_;
-  raft::Index applied_{};
-  std::uint64_t saved_ = 0;  // number of writes in the latest snapshot
+  raft::demo::Replicated<State> replica_;
   asio::io_context io_{1};
   tcp::Runner runner_;
 };
@@ -154,19 +148,20 @@ std::string measure_snapshots(const Stage5& options) {
   const Result log = measure(options, 0);
   fmt::print(stderr, "a million writes, with snapshots\n");
   const Result snapshots = measure(options, interval);
-  fmt::print(
+  TextTable table;
+  table.add(
       "\nA server has executed a million writes of 100 bytes, to 10,000 keys.\n\n"
-      "{:<32} {:>10} {:>10} {:>10}\n",
-      "", "on disk", "restart", "writes/s");
-  const auto print = [](const char* what, const Result& result) {
-    fmt::print("{:<32} {:>7.1f} MB {:>8.2f} s {:>10.0f}\n", what, result.megabytes,
-               result.restart.median, result.writes_per_second);
+      "\t\ton disk\trestart\twrites/s\n");
+  const auto add = [&](const char* what, const Result& result) {
+    table.add("\t{}\t{:.1f} MB\t{:.2f} s\t{:.0f}\n", what, result.megabytes, result.restart.median,
+              result.writes_per_second);
   };
-  print("the whole log", log);
-  print("a snapshot every 10,000 writes", snapshots);
-  fmt::print("{:<32} {:>10.0f} {:>10.0f} {:>10.2f}\n", "ratio", log.megabytes / snapshots.megabytes,
-             log.restart.median / snapshots.restart.median,
-             log.writes_per_second / snapshots.writes_per_second);
+  add("the whole log", log);
+  add("a snapshot every 10,000 writes", snapshots);
+  table.add("\t{}\t{:.0f}\t{:.0f}\t{:.2f}\n", "ratio", log.megabytes / snapshots.megabytes,
+            log.restart.median / snapshots.restart.median,
+            log.writes_per_second / snapshots.writes_per_second);
+  table.print();
   return {};
 }
 

@@ -13,6 +13,7 @@
 #include "runtime/cluster/setup.h"
 #include "runtime/process/fleet.h"
 #include "runtime/temporary_folder.h"
+#include "runtime/text_table.h"
 
 namespace octet::bench {
 namespace {
@@ -120,22 +121,24 @@ std::string measure_log(const Stage6& options) {
       }
     }
   }
-  fmt::print(
+  TextTable table;
+  table.add(
       "\nkcat writes records of 100 bytes to four partitions, and reads them again. Each broker "
       "writes\nthem to its disk. This machine's disk writes {:.0f} MB/s, with a flush after each "
       "MB.\n\n"
-      "{:<8} {:>8} {:>12} {:>18} {:>8} {:>15} {:>8}\n",
+      "\t{}\t{}\t{}\t{}\t{}\t{}\t{}\n",
       summarise(disk).median, "brokers", "batches", "compression", "written: records/s", "MB/s",
       "read: records/s", "MB/s");
   for (std::size_t i = 0; i < broker_counts.size(); ++i) {
     for (std::size_t j = 0; j < cases.size(); ++j) {
       const double written = summarise(all[i][j].written).median;
       const double read = summarise(all[i][j].read).median;
-      fmt::print("{:<8} {:>8} {:>12} {:>18.0f} {:>8.1f} {:>15.0f} {:>8.1f}\n", broker_counts[i],
-                 cases[j].batch_records, cases[j].compression, written,
-                 written * megabytes_per_record, read, read * megabytes_per_record);
+      table.add("\t{}\t{}\t{}\t{:.0f}\t{:.1f}\t{:.0f}\t{:.1f}\n", broker_counts[i],
+                cases[j].batch_records, cases[j].compression, written,
+                written * megabytes_per_record, read, read * megabytes_per_record);
     }
   }
+  table.print();
   return "";
 }
 

@@ -8,6 +8,7 @@
 #include "bench/interrupt.h"
 #include "bench/stage6/table.h"
 #include "runtime/sim/world.h"
+#include "runtime/text_table.h"
 #include "stage6-mapreduce/api/solution.h"
 
 namespace octet::bench {
@@ -68,20 +69,23 @@ class SimulatedCluster {
 }  // namespace
 
 std::string simulate_schedulers(const Stage6&) {
-  fmt::print(
+  TextTable table;
+  table.add(
       "\nSimulated jobs: two map tasks for each worker, and a reduce task for every tenth one.\n"
-      "Slow workers take {} times as long.\n\n{:>8} {:>6} {:>18} {:>16} {:>14}\n",
+      "Slow workers take {} times as long.\n\n\t{}\t{}\t{}\t{}\t{}\n",
       slowness, "workers", "slow", "time / best plan", "attempts / task", "simulated in");
   for (const std::uint32_t workers : {10, 100, 1'000, 10'000}) {
+    fmt::print(stderr, "{} workers\n", workers);
     for (const bool has_stragglers : {false, true}) {
       stop_if_interrupted();
       SimulatedCluster cluster(workers, has_stragglers);
       const double seconds = seconds_of([&] { cluster.run_job(); });
       const std::uint32_t slow = has_stragglers ? (workers + 90) / 100 : 0;
-      fmt::print("{:>8} {:>6} {:>18.2f} {:>16.3f} {:>12.1f} s\n", workers, slow, cluster.slowdown(),
-                 static_cast<double>(cluster.attempts()) / cluster.tasks(), seconds);
+      table.add("\t{}\t{}\t{:.2f}\t{:.3f}\t{:.1f} s\n", workers, slow, cluster.slowdown(),
+                static_cast<double>(cluster.attempts()) / cluster.tasks(), seconds);
     }
   }
+  table.print();
   return {};
 }
 

@@ -16,6 +16,7 @@
 #include "bench/samples.h"
 #include "bench/stage6/table.h"
 #include "bench/stage6/text.h"
+#include "runtime/text_table.h"
 
 namespace octet::bench {
 namespace {
@@ -64,14 +65,16 @@ std::function<void()> shell(const std::string& line, const std::filesystem::path
 }
 
 void print(const std::vector<Contestant>& contestants, std::uint64_t bytes) {
-  fmt::print("\n{:<24} {:>8} {:>8}   time / loop, median (min to max)\n", "", "seconds", "MB/s");
+  TextTable table;
+  table.add("\n\t\tseconds\tMB/s\ttime / loop, median (min to max)\n");
   for (const Contestant& each : contestants) {
     const std::vector<double>& loop = contestants.front().seconds;
     const Summary beside = ratio(each.seconds, {loop.begin(), loop.begin() + each.rounds});
     const double seconds = summarise(each.seconds).median;
-    fmt::print("{:<24} {:>8.2f} {:>8.0f}   {:.2f} ({:.2f} to {:.2f})\n", each.name, seconds,
-               static_cast<double>(bytes) / 1e6 / seconds, beside.median, beside.min, beside.max);
+    table.add("\t{}\t{:.2f}\t{:.0f}\t{:.2f} ({:.2f} to {:.2f})\n", each.name, seconds,
+              static_cast<double>(bytes) / 1e6 / seconds, beside.median, beside.min, beside.max);
   }
+  table.print();
 }
 
 constexpr std::array<unsigned, 4> worker_counts = {1, 2, 4, 8};
@@ -98,14 +101,10 @@ Row measure(const Stage6& options, std::uint64_t size) {
   return row;
 }
 
-std::string tick(double value) {
-  return fmt::format("{:g}", value);
-}
-
 std::string section(const std::map<std::uint64_t, Row>& rows) {
   Plot plot{.title = "Word count of longer and longer texts",
-            .x = {.label = "MB of text", .is_logarithmic = true, .text = tick},
-            .y = {.label = "seconds", .is_logarithmic = true, .text = tick},
+            .x = {.label = "MB of text", .is_logarithmic = true},
+            .y = {.label = "seconds", .is_logarithmic = true},
             .series = {}};
   for (const unsigned workers : worker_counts) {
     Series line{.name = fmt::format("{} workers", workers), .points = {}};
@@ -164,13 +163,15 @@ std::string measure_growth(const Stage6& options) {
   for (std::uint64_t size = 1 << 20; size <= options.size; size *= 8) {
     rows[size] = measure(options, size);
   }
-  fmt::print("\nSeconds of a word count, with the start of all processes\n\n{:>8}", "MB");
-  for (const unsigned workers : worker_counts) fmt::print("{:>6} workers", workers);
+  TextTable table;
+  table.add("\nSeconds of a word count, with the start of all processes\n\n\tMB");
+  for (const unsigned workers : worker_counts) table.add("\t{} workers", workers);
   for (const auto& [size, row] : rows) {
-    fmt::print("\n{:>8}", size >> 20);
-    for (const auto& [workers, seconds] : row) fmt::print("{:>14.2f}", seconds);
+    table.add("\n\t{}", size >> 20);
+    for (const auto& [workers, seconds] : row) table.add("\t{:.2f}", seconds);
   }
-  fmt::print("\n");
+  table.add("\n");
+  table.print();
   return section(rows);
 }
 

@@ -20,6 +20,7 @@
 #include "bench/samples.h"
 #include "bench/stage7/service.h"
 #include "bench/stage7/table.h"
+#include "runtime/text_table.h"
 
 namespace octet::bench {
 namespace {
@@ -111,21 +112,20 @@ class ClosedLoop {
 
 using Case = std::pair<std::size_t, std::size_t>;  // an index of `systems`, and the clients
 
-void print(std::size_t max_faulty, const std::map<Case, Speed>& speeds) {
+void add_row(TextTable& table, std::size_t max_faulty, const std::map<Case, Speed>& speeds) {
   for (std::size_t i = 0; i < systems.size(); ++i) {
-    fmt::print("{:<10}{:>3} of{:>3}", systems[i].name, max_faulty,
-               systems[i].per_faulty * max_faulty + 1);
+    table.add("\t{}\t{} of {}", systems[i].name, max_faulty,
+              systems[i].per_faulty * max_faulty + 1);
     for (const std::size_t clients : client_counts) {
       const Speed& speed = speeds.at({i, clients});
-      fmt::print("{:>12.0f}{:>12.1f}", summarise(speed.per_second).median,
-                 summarise(speed.p99_ms).median);
+      table.add("\t{:.0f}\t{:.1f}", summarise(speed.per_second).median,
+                summarise(speed.p99_ms).median);
     }
     const Summary beside = ratio(speeds.at({i, client_counts.back()}).per_second,
                                  speeds.at({0, client_counts.back()}).per_second);
-    fmt::print("{:>10.2f}{:>8.0f}\n", beside.median,
-               summarise(speeds.at({i, client_counts.back()}).processor_us).median);
+    table.add("\t{:.2f}\t{:.0f}\n", beside.median,
+              summarise(speeds.at({i, client_counts.back()}).processor_us).median);
   }
-  std::fflush(stdout);
 }
 
 }  // namespace
@@ -133,14 +133,14 @@ void print(std::size_t max_faulty, const std::map<Case, Speed>& speeds) {
 std::string compare_agreement(const Stage7& options) {
   refuse_memory(options.folder);
   const ForeignWork foreign;
-  fmt::print(
+  TextTable table;
+  table.add(
       "Requests over TCP, with all replicas on this machine. Replicas of PBFT and HotStuff\n"
       "sign with Ed25519, and so do clients of PBFT. Raft and HotStuff flush records to the disk.\n"
-      "Of 100 requests at a time, many share a batch. µs is the processor time of all nodes for "
+      "Of 100 requests at a time, many share a batch. µs is the CPU time of all nodes for "
       "one.\n\n"
-      "{:<19}{:>24}{:>24}\n{:<19}{:>12}{:>12}{:>12}{:>12}{:>10}{:>8}\n",
-      "", "1 at a time", "100 at a time", "          may fail", "requests/s", "p99 ms",
-      "requests/s", "p99 ms", "/ raft", "µs");
+      "\t\t\t1 at a time\t\t100 at a time\n\t\tmay fail\trequests/s\tp99 ms\trequests/s\tp99 ms\t/ "
+      "raft\tµs\n");
   for (const std::size_t max_faulty : faulty_counts) {
     std::map<Case, Speed> speeds;
     for (int round = 1; round <= options.rounds; ++round) {
@@ -154,8 +154,9 @@ std::string compare_agreement(const Stage7& options) {
         }
       }
     }
-    print(max_faulty, speeds);
+    add_row(table, max_faulty, speeds);
   }
+  table.print();
   fmt::print("\nMeanwhile others kept {:.1f} of {:.0f} processors busy.\n", foreign.processors(),
              ForeignWork::all_processors());
   point_to_limits("stage7-crdt-bft");

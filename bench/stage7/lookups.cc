@@ -12,6 +12,7 @@
 #include "bench/page.h"
 #include "bench/plot.h"
 #include "bench/stage7/table.h"
+#include "runtime/text_table.h"
 #include "stage7-crdt-bft/apps/overlay/overlay.h"
 
 namespace octet::bench {
@@ -23,7 +24,7 @@ constexpr std::array<double, 3> gone_shares = {0, 0.25, 0.5};
 /// Means of several lookups.
 struct Mean {
   double hops = 0;
-  double questions = 0;
+  double queries = 0;
   double seconds = 0;
 };
 
@@ -35,7 +36,7 @@ Mean measure(std::uint32_t nodes, double gone) {
     const NodeId asks = overlay.any_node();
     const overlay::Lookup lookup = overlay.look_up(asks, overlay.any_key());
     mean.hops += static_cast<double>(lookup.hops()) / lookups;
-    mean.questions += static_cast<double>(lookup.questions.size()) / lookups;
+    mean.queries += static_cast<double>(lookup.queries.size()) / lookups;
     mean.seconds += std::chrono::duration<double>(lookup.took).count() / lookups;
   }
   return mean;
@@ -46,10 +47,9 @@ using Row = std::map<double, Mean>;  // by the share of nodes that have left
 /// A plot with a line for each share of nodes that have left.
 Plot plot_of(const std::map<std::uint32_t, Row>& rows, const std::string& title,
              const std::string& unit, double Mean::* value) {
-  const auto text = [](double number) { return fmt::format("{:g}", number); };
   Plot plot{.title = title,
-            .x = {.label = "nodes", .is_logarithmic = true, .text = text},
-            .y = {.label = unit, .text = text},
+            .x = {.label = "nodes", .is_logarithmic = true},
+            .y = {.label = unit},
             .series = {}};
   for (const double gone : gone_shares) {
     Series line{.name = fmt::format("{:.0f} % gone", 100 * gone), .points = {}};
@@ -74,26 +74,27 @@ std::string section(const std::map<std::uint32_t, Row>& rows) {
 }  // namespace
 
 std::string simulate_lookups(const Stage7&) {
-  fmt::print(
+  TextTable table;
+  table.add(
       "Lookups in simulated networks, with 20 contacts in a bucket. A message takes 50 ms, and a "
       "node\nwaits 1 s for an answer. Some of the nodes that others know have left.\n\n"
-      "{:>8}{:>9}{:>27}{:>27}{:>27}\n{:>8}{:>9}",
-      "", "", "nobody has left", "a quarter has left", "half have left", "nodes", "log2(n)");
+      "\t\t\tnobody has left\t\t\ta quarter has left\t\t\thalf have left\n\tnodes\tlog2(n)");
   for (std::size_t i = 0; i < gone_shares.size(); ++i) {
-    fmt::print("{:>11}{:>8}{:>8}", "rounds", "asked", "time");
+    table.add("\trounds\tasked\ttime");
   }
-  fmt::print("\n");
+  table.add("\n");
   std::map<std::uint32_t, Row> rows;
   for (const std::uint32_t nodes : {100U, 1'000U, 10'000U, 100'000U}) {
-    fmt::print("{:>8}{:>9.1f}", nodes, std::log2(nodes));
+    fmt::print(stderr, "{} nodes\n", nodes);
+    table.add("\t{}\t{:.1f}", nodes, std::log2(nodes));
     for (const double gone : gone_shares) {
       const Mean mean = measure(nodes, gone);
       rows[nodes][gone] = mean;
-      fmt::print("{:>11.1f}{:>8.0f}{:>6.1f} s", mean.hops, mean.questions, mean.seconds);
-      std::fflush(stdout);
+      table.add("\t{:.1f}\t{:.0f}\t{:.1f} s", mean.hops, mean.queries, mean.seconds);
     }
-    fmt::print("\n");
+    table.add("\n");
   }
+  table.print();
   return section(rows);
 }
 

@@ -1,5 +1,5 @@
-// Measures stage 7: a shared text, replicas that agree despite liars, and lookups among very many
-// nodes.
+// Measures stage 7: a shared text, replicas that agree despite Byzantine nodes, and lookups among
+// very many nodes.
 #include <CLI/CLI.hpp>
 
 #include "bench/stage7/table.h"
@@ -8,7 +8,7 @@
 int main(int argc, char** argv) {
   using namespace octet::bench;
   Stage7 options;
-  CLI::App app("A shared text, replicas among liars, and lookups.", "bench_7");
+  CLI::App app("A shared text, replicas among Byzantine nodes, and lookups.", "bench_7");
   app.add_option("--typing", options.typing, "Recorded sessions of typing");
   app.add_option("--others", options.others, "The script that measures other libraries")
       ->required();

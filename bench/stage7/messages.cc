@@ -8,6 +8,7 @@
 #include "bench/stage7/service.h"
 #include "bench/stage7/table.h"
 #include "runtime/sim/world.h"
+#include "runtime/text_table.h"
 #include "stage7-crdt-bft/api/solution.h"
 
 namespace octet::bench {
@@ -68,16 +69,17 @@ double messages_of_hotstuff(std::uint32_t size) {
 }  // namespace
 
 std::string count_messages(const Stage7&) {
-  fmt::print(
+  TextTable table;
+  table.add(
       "Messages for a decision, without lies and lost messages. In brackets is the number of the\n"
       "papers: 2n² - n + 1 for a request of PBFT, and 2n for a block of HotStuff.\n\n"
-      "{:>8}{:>16}{:>16}\n",
-      "replicas", "pbft", "hotstuff");
+      "\treplicas\tpbft\thotstuff\n");
   for (const std::uint32_t size : {4U, 7U, 13U, 31U}) {
-    fmt::print("{:>8}{:>16}{:>16}\n", size,
-               fmt::format("{:.1f} ({})", messages_of_pbft(size), 2 * size * size - size + 1),
-               fmt::format("{:.1f} ({})", messages_of_hotstuff(size), 2 * size));
+    table.add("\t{}\t{}\t{}\n", size,
+              fmt::format("{:.1f} ({})", messages_of_pbft(size), 2 * size * size - size + 1),
+              fmt::format("{:.1f} ({})", messages_of_hotstuff(size), 2 * size));
   }
+  table.print();
   return "";
 }
 

@@ -78,7 +78,7 @@ function type(text, edits) {
   }
 }
 
-// Returns a result and its processor time in seconds.
+// Returns a result and its CPU time in seconds.
 function timed(work) {
   const start = process.cpuUsage()
   const result = work()

@@ -20,7 +20,7 @@ namespace octet::bench {
 namespace {
 
 /// For time-outs of nodes. On a busy machine, nobody should take a slow leader for a dead one.
-constexpr auto patience = std::chrono::seconds(10);
+constexpr auto reply_timeout = std::chrono::seconds(10);
 
 using Nodes = std::map<NodeId, std::unique_ptr<AnyNode>>;
 
@@ -93,11 +93,13 @@ class Pbft final : public Machines {
  public:
   explicit Pbft(const ServiceOptions& options) : Machines(options) {
     const bank::Setup setup{.common = {.replicas = first_ids(3 * options.max_faulty + 1),
-                                       .request_timeout = patience,
+                                       .request_timeout = reply_timeout,
                                        .max_batch = options.clients},
                             .clients = static_cast<std::uint32_t>(options.clients)};
     Nodes nodes;
-    for (const NodeId id : setup.common.replicas) nodes[id] = bank::make_lying_replica(id, setup);
+    for (const NodeId id : setup.common.replicas) {
+      nodes[id] = bank::make_byzantine_replica(id, setup);
+    }
     nodes[bank::branch] = bank::make_branch(setup);
     start<bank::BranchOutput>("pbft", std::move(nodes), [this](const bank::BranchOutput& output) {
       const auto* paid = std::get_if<bank::Paid>(&output);
@@ -119,8 +121,8 @@ class HotStuff final : public Machines {
     for (const auto& [id, keys] : make_keys(replicas_, Signing::ed25519, 1)) {
       nodes[id] = hotstuff::make_replica({.replicas = replicas_,
                                           .keys = keys,
-                                          .view_timeout = patience,
-                                          .max_view_timeout = patience});
+                                          .view_timeout = reply_timeout,
+                                          .max_view_timeout = reply_timeout});
     }
     start<hotstuff::Output>("hotstuff", std::move(nodes), [this](const hotstuff::Output& output) {
       const std::string& command = std::get<hotstuff::Committed>(output).command;
@@ -144,8 +146,9 @@ class Raft final : public Machines {
   explicit Raft(const ServiceOptions& options) : Machines(options) {
     const std::vector<NodeId> servers = first_ids(2 * options.max_faulty + 1);
     Nodes nodes;
-    for (const NodeId id : servers)
+    for (const NodeId id : servers) {
       nodes[id] = kv::make_kv_server({.servers = servers}, consensus::Algorithm::raft);
+    }
     nodes[client_node] = kv::make_kv_client({.servers = servers});
     start<kv::ClientOutput>("raft", std::move(nodes), [this](const kv::ClientOutput& output) {
       const auto number = std::visit([](const auto& end) { return end.number; }, output);

@@ -15,6 +15,7 @@
 #include "bench/samples.h"
 #include "bench/stage7/table.h"
 #include "bench/stage7/typing.h"
+#include "runtime/text_table.h"
 #include "stage7-crdt-bft/api/solution.h"
 
 namespace octet::bench {
@@ -99,12 +100,13 @@ void measure_other(const Stage7& options, const std::string& library, const std:
   costs.memory_bytes.push_back(result.at("memory_bytes"));
 }
 
-void print(const std::string& name, const Costs& costs, std::size_t characters) {
+void add_row(TextTable& table, const std::string& name, const Costs& costs,
+             std::size_t characters) {
   const Summary edits = summarise(costs.edit_s);
-  fmt::print("{:<15}{:<28}{:>7.3f} s{:>9.0f} kB{:>12.0f}\n", name,
-             fmt::format("{:.3f} s ({:.3f} to {:.3f})", edits.median, edits.min, edits.max),
-             summarise(costs.restore_s).median, summarise(costs.backup_bytes).median / 1000,
-             summarise(costs.memory_bytes).median / static_cast<double>(characters));
+  table.add("\t{}\t{}\t{:.3f} s\t{:.0f} kB\t{:.0f}\n", name,
+            fmt::format("{:.3f} s ({:.3f} to {:.3f})", edits.median, edits.min, edits.max),
+            summarise(costs.restore_s).median, summarise(costs.backup_bytes).median / 1000,
+            summarise(costs.memory_bytes).median / static_cast<double>(characters));
 }
 
 bool is_installed(const Library& library, const Stage7& options) {
@@ -149,10 +151,12 @@ Table measure(const Typing& typing, const Stage7& options) {
 
 void print(const Typing& typing, const Table& all) {
   const std::size_t characters = count_characters(typing.end);
-  fmt::print("\nA text after {} edits ({}), with {} characters. Seconds are processor time.\n\n",
+  fmt::print("\nA text after {} edits ({}), with {} characters. Seconds are CPU time.\n\n",
              typing.edits.size(), typing.name, characters);
-  fmt::print("{:<15}{:<28}{:>9}{:>12}{:>12}\n", "", "all edits", "restore", "backup", "bytes/char");
-  for (const auto& [name, costs] : all) print(name, costs, characters);
+  TextTable table;
+  table.add("\t\tall edits\trestore\tbackup\tbytes/char\n");
+  for (const auto& [name, costs] : all) add_row(table, name, costs, characters);
+  table.print();
   const auto [sending, receiving] = measure_changes(counted_in(Unit::bytes, typing));
   fmt::print(
       "\nWith a message for each edit, octet needs {:.3f} s to write and {:.3f} s to read.\n",
@@ -161,20 +165,22 @@ void print(const Typing& typing, const Table& all) {
 
 /// One line for each session.
 void print_ratios(const std::map<std::string, Table>& tables) {
-  fmt::print("\nAll edits take this many times as long as with octet:\n\n{:<22}", "");
-  for (const auto& [name, library] : libraries) fmt::print("{:>15}", name);
+  TextTable table;
+  table.add("\nAll edits take this many times as long as with octet:\n\n\t");
+  for (const auto& [name, library] : libraries) table.add("\t{}", name);
   for (const auto& [session, all] : tables) {
-    fmt::print("\n{:<22}", session);
+    table.add("\n\t{}", session);
     for (const auto& [name, library] : libraries) {
       const auto costs = all.find(name);
-      fmt::print(
-          "{:>15}",
+      table.add(
+          "\t{}",
           costs == all.end()
               ? "-"
               : fmt::format("{:.1f}", ratio(costs->second.edit_s, all.at("octet").edit_s).median));
     }
   }
-  fmt::print("\n");
+  table.add("\n");
+  table.print();
 }
 
 }  // namespace

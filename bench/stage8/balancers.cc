@@ -13,6 +13,7 @@
 #include "bench/stage8/table.h"
 #include "runtime/process/fleet.h"
 #include "runtime/process/ports.h"
+#include "runtime/text_table.h"
 
 namespace octet::bench {
 namespace {
@@ -103,8 +104,9 @@ Words haproxy(const Scratch& scratch, std::uint16_t port, const Ports& ports) {
       "frontend f\n  bind 127.0.0.1:{} backlog 4096\n  default_backend b\n"
       "backend b\n  balance roundrobin\n",
       port);
-  for (const std::uint16_t server : ports)
+  for (const std::uint16_t server : ports) {
     config += fmt::format("  server s{0} 127.0.0.1:{0}\n", server);
+  }
   return {"haproxy", "-db", "-f", scratch.write("haproxy.cfg", config)};
 }
 
@@ -142,19 +144,21 @@ std::string compare_balancers(const Stage8& options) {
       }
     }
   }
-  fmt::print("\nµs is the processor time of the balancer for one request.\n");
-  fmt::print("{:<8} {:<8} {:>11} {:>9} {:>6} {:>7}   {}\n", "clients", "", "requests/s", "p99 ms",
-             "µs", "errors", "requests / haproxy, median (min to max)");
+  fmt::print("\nµs is the CPU time of the balancer for one request.\n");
+  TextTable table;
+  table.add(
+      "\tclients\t\trequests/s\tp99 ms\tµs\terrors\trequests / haproxy, median (min to max)\n");
   for (const int clients : options.clients) {
     for (const auto& [name, port] : balancers) {
       const Figures& figures = all.at({clients, name});
       const Summary beside = ratio(figures.requests, all.at({clients, "haproxy"}).requests);
-      fmt::print("{:<8} {:<8} {:>11.0f} {:>9.1f} {:>6.1f} {:>7}   {:.2f} ({:.2f} to {:.2f})\n",
-                 clients, name, summarise(figures.requests).median, summarise(figures.p99).median,
-                 summarise(figures.processor_us).median, figures.errors, beside.median, beside.min,
-                 beside.max);
+      table.add("\t{}\t{}\t{:.0f}\t{:.1f}\t{:.1f}\t{}\t{:.2f} ({:.2f} to {:.2f})\n", clients, name,
+                summarise(figures.requests).median, summarise(figures.p99).median,
+                summarise(figures.processor_us).median, figures.errors, beside.median, beside.min,
+                beside.max);
     }
   }
+  table.print();
   point_to_limits("stage8-capstone");
   return {};
 }

@@ -11,6 +11,7 @@
 #include "bench/page.h"
 #include "bench/plot.h"
 #include "bench/samples.h"
+#include "runtime/text_table.h"
 
 namespace octet::bench {
 namespace {
@@ -23,10 +24,6 @@ constexpr std::size_t servers_per_tier = 3;
 
 double seconds(Clock::duration time) {
   return std::chrono::duration<double>(time).count();
-}
-
-std::string tick(double value) {
-  return fmt::format("{:.4g}", value);
 }
 
 /// The requests that were due or ended in this time.
@@ -101,8 +98,8 @@ Series line(const BreakingReport& report, const std::string& name,
 
 std::string tier(const BreakingReport& report, const std::string& server) {
   Plot plot{.title = fmt::format("Requests through each {}", server),
-            .x = {.label = "seconds", .text = tick},
-            .y = {.label = "in one second", .text = tick},
+            .x = {.label = "seconds"},
+            .y = {.label = "in one second"},
             .series = {}};
   for (std::size_t i = 1; i <= servers_per_tier; ++i) {
     const std::string name = fmt::format("{}-{}", server, i);
@@ -115,8 +112,8 @@ std::string tier(const BreakingReport& report, const std::string& server) {
 
 std::string latencies(const BreakingReport& report) {
   const Plot plot{.title = "The 99th percentile of each second",
-                  .x = {.label = "seconds", .text = tick},
-                  .y = {.label = "ms", .is_logarithmic = true, .text = tick},
+                  .x = {.label = "seconds"},
+                  .y = {.label = "ms", .is_logarithmic = true},
                   .series = {line(report, "p99", [](const std::vector<Sent>& second) {
                     return latency_ms(second, 0.99);
                   })}};
@@ -126,26 +123,28 @@ std::string latencies(const BreakingReport& report) {
 }  // namespace
 
 void print_tables(const BreakingReport& report) {
-  fmt::print(
+  TextTable table;
+  table.add(
       "\nThe whole service gets {} requests/s. Four of five read. One server after the other is\n"
       "killed with SIGKILL, and restarted after a while.\n\n"
-      "{:<11} {:>8} {:>12} {:>13} {:>11} {:>18}\n",
+      "\t{}\t{}\t{}\t{}\t{}\t{}\n",
       report.per_second, "killed", "requests", "failed reads", "failed writes", "slowest",
       "even after restart");
   for (const Phase& phase : phases(report)) {
     const std::vector<Sent> all = within(report, &Sent::end, phase.begin, phase.end);
-    fmt::print("{:<11} {:>8} {:>12} {:>13} {:>8.0f} ms {:>18}\n", phase.killed, all.size(),
-               failed(all, false), failed(all, true), latency_ms(all, 1), phase.even_after);
+    table.add("\t{}\t{}\t{}\t{}\t{:.0f} ms\t{}\n", phase.killed, all.size(), failed(all, false),
+              failed(all, true), latency_ms(all, 1), phase.even_after);
   }
-  fmt::print("\np99 in ms, in each second after that\n");
+  table.add("\np99 in ms, in each second after that\n");
   for (const Phase& phase : phases(report)) {
-    fmt::print("{:<11}", phase.killed);
+    table.add("\t{}", phase.killed);
     const Time end = std::min(phase.end, report.end);
     for (Time begin = phase.begin; begin + 1s <= end; begin += 1s) {
-      fmt::print(" {:>4.0f}", latency_ms(within(report, &Sent::due, begin, begin + 1s), 0.99));
+      table.add("\t{:.0f}", latency_ms(within(report, &Sent::due, begin, begin + 1s), 0.99));
     }
-    fmt::print("\n");
+    table.add("\n");
   }
+  table.print();
   print_problems(report.sent);
 }
 

@@ -21,6 +21,7 @@
 #include "runtime/process/child_process.h"
 #include "runtime/process/fleet.h"
 #include "runtime/process/ports.h"
+#include "runtime/text_table.h"
 
 namespace octet::bench {
 namespace {
@@ -139,14 +140,15 @@ void measure(const PostgresSystems& systems, const System& system, int clients, 
   }
 }
 
-void print(int clients, const std::string& name, const Speeds& speeds, const Speeds& bouncer) {
+void add_row(TextTable& table, int clients, const std::string& name, const Speeds& speeds,
+             const Speeds& bouncer) {
   if (!speeds.refusal.empty()) {
-    fmt::print("{:<8} {:<10} {:>15}   {}\n", clients, name, "refused", speeds.refusal);
+    table.add("\t{}\t{}\t{}\t{}\n", clients, name, "refused", speeds.refusal);
     return;
   }
   const Summary beside = ratio(speeds.transactions, bouncer.transactions);
-  fmt::print("{:<8} {:<10} {:>15.0f}   {:.2f} ({:.2f} to {:.2f})\n", clients, name,
-             summarise(speeds.transactions).median, beside.median, beside.min, beside.max);
+  table.add("\t{}\t{}\t{:.0f}\t{:.2f} ({:.2f} to {:.2f})\n", clients, name,
+            summarise(speeds.transactions).median, beside.median, beside.min, beside.max);
 }
 
 constexpr int analysts = 500;  // clients
@@ -189,13 +191,17 @@ std::string compare_poolers(const Stage8& options) {
       }
     }
   }
-  fmt::print("\nshort reads on PostgreSQL\n{:<8} {:<10} {:>15}   {}\n", "clients", "",
-             "transactions/s", "beside pgbouncer, median (min to max)");
+  TextTable table;
+  table.add(
+      "\nshort reads on PostgreSQL\n\tclients\t\ttransactions/s\tbeside pgbouncer, median (min to "
+      "max)\n");
   for (const int clients : options.clients) {
     for (const System& system : systems.all()) {
-      print(clients, system.name, all[{clients, system.name}], all[{clients, "pgbouncer"}]);
+      add_row(table, clients, system.name, all[{clients, system.name}],
+              all[{clients, "pgbouncer"}]);
     }
   }
+  table.print();
   point_to_limits("stage8-capstone");
   return {};
 }
@@ -211,16 +217,17 @@ std::string analyse_in_parallel(const Stage8& options) {
     }
   }
   fmt::print("\n{} clients, each with one statement that reads 100,000 rows\n", analysts);
-  fmt::print("{:<10} {:>9} {:>8} {:>8}   {}\n", "", "answered", "refused", "seconds",
-             "beside pgbouncer, median (min to max)");
+  TextTable table;
+  table.add("\t\tanswered\trefused\tseconds\tbeside pgbouncer, median (min to max)\n");
   for (const System& system : systems.all()) {
     const Runs& runs = all[system.name];
     const double answered = summarise(runs.answered).median;
     const Summary beside = ratio(runs.seconds, all["pgbouncer"].seconds);
-    fmt::print("{:<10} {:>9.0f} {:>8.0f} {:>8.1f}   {:.2f} ({:.2f} to {:.2f})\n", system.name,
-               answered, analysts - answered, summarise(runs.seconds).median, beside.median,
-               beside.min, beside.max);
+    table.add("\t{}\t{:.0f}\t{:.0f}\t{:.1f}\t{:.2f} ({:.2f} to {:.2f})\n", system.name, answered,
+              analysts - answered, summarise(runs.seconds).median, beside.median, beside.min,
+              beside.max);
   }
+  table.print();
   return {};
 }
 

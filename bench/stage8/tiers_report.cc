@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "bench/bars.h"
 #include "bench/page.h"
 #include "bench/plot.h"
 #include "bench/samples.h"
+#include "runtime/text_table.h"
 
 namespace octet::bench {
 namespace {
@@ -38,7 +38,7 @@ int most_clients(const Setups& setups) {
   return setups[0].runs.rbegin()->first;
 }
 
-void print_row(const Setup& setup, int clients, const Setup& single) {
+void add_row(TextTable& table, const Setup& setup, int clients, const Setup& single) {
   const std::vector<Run> rounds = slowest_first(setup.runs.at(clients));
   const Run run = median(rounds);
   const double gain = per_second(run) / per_second(median(single.runs.at(clients)));
@@ -47,73 +47,70 @@ void print_row(const Setup& setup, int clients, const Setup& single) {
   for (const Run& round : rounds) {
     failed.insert(failed.end(), round.served.failed.begin(), round.served.failed.end());
   }
-  fmt::print("{:>7} {:>7} {:>6.0f} {:<16} {:>4} {:>5.0f} {:>6.0f}",
-             is_single ? std::to_string(clients) : "", setup.servers, per_second(run),
-             fmt::format("({:.0f} to {:.0f})", per_second(rounds[0]), per_second(rounds.back())),
-             is_single ? "" : fmt::format("{:.2f}", gain), run.served.kilobytes_per_second,
-             run.served.mean_ms);
+  table.add("\t{}\t{}\t{:.0f}\t{}\t{}\t{:.0f}\t{:.0f}", is_single ? std::to_string(clients) : "",
+            setup.servers, per_second(run),
+            fmt::format("({:.0f} to {:.0f})", per_second(rounds[0]), per_second(rounds.back())),
+            is_single ? "" : fmt::format("{:.2f}", gain), run.served.kilobytes_per_second,
+            run.served.mean_ms);
   for (const double share : {0.5, 0.9, 0.95, 0.99}) {
-    fmt::print(" {:>6.0f}", percentile(run.served.latencies_ms, share));
+    table.add("\t{:.0f}", percentile(run.served.latencies_ms, share));
   }
-  fmt::print(" {:>6.0f} {:>6}\n", 100 * total(run).processors, failed.size());
+  table.add("\t{:.0f}\t{}\n", 100 * total(run).processors, failed.size());
   print_problems(failed);
 }
 
 void print_speeds(const std::string& title, const Setup& single, const Setup& tripled) {
-  fmt::print("\n{:<53}{:─^32}\n", title, " latency, ms ");
-  fmt::print("clients servers {:<23} {:>4} {:>5} {:>6} {:>6} {:>6} {:>6} {:>6} {:>6} {:>6}\n",
-             "  requests/s", "gain", "KB/s", "mean", "median", "p90", "p95", "p99", "CPU %",
-             "failed");
+  fmt::print("\n{}; latencies are in ms\n", title);
+  TextTable table;
+  table.add(
+      "\tclients\tservers\trequests/s\t\tgain\tKB/s\tmean\tmedian\tp90\tp95\tp99\tCPU %\tfailed\n");
   for (const auto& [clients, rounds] : single.runs) {
-    print_row(single, clients, single);
-    print_row(tripled, clients, single);
+    add_row(table, single, clients, single);
+    add_row(table, tripled, clients, single);
   }
+  table.print();
 }
 
 /// Empty if the run has no process of this name.
 std::string cell(const Run& run, const std::string& name) {
   const auto found = std::ranges::find(run.uses, name, &Use::name);
-  if (found == run.uses.end() && name != "all") return "";
+  if (found == run.uses.end() && name != "all") return "\t\t";
   const Use use = name == "all" ? total(run) : *found;
-  return fmt::format("{:>6.0f} {:>6.0f} {:>5.0f}", 100 * use.processors,
+  return fmt::format("{:.0f}\t{:.0f}\t{:.0f}", 100 * use.processors,
                      1e6 * use.processors / per_second(run), use.megabytes);
 }
 
 template <class Cell>
-void print_across(const std::string& label, const Setups& setups, Cell text) {
-  fmt::print("{:<11}", label);
-  for (const Setup& setup : setups) fmt::print("{:>22}", text(setup));
-  fmt::print("\n");
+void add_across(TextTable& table, const std::string& label, const Setups& setups, Cell text) {
+  table.add("\t{}", label);
+  for (const Setup& setup : setups) table.add("\t{}", text(setup));
+  table.add("\n");
 }
 
 void print_uses(const Setups& setups) {
   const int clients = most_clients(setups);
   fmt::print(
-      "\nEach process, with {} clients. 100 % is one processor. µs is its processor time, divided "
+      "\nEach process, with {} clients. 100 % is one processor. µs is its CPU time, divided "
       "by all\nrequests of the service. MB is its resident memory.\n\n",
       clients);
-  print_across("", setups,
-               [](const Setup& setup) { return fmt::format("{:─^18}", " " + setup.name() + " "); });
-  print_across("", setups, [](const Setup&) { return "CPU %     µs    MB"; });
+  TextTable table;
+  add_across(table, "", setups, [](const Setup& setup) { return setup.name() + "\t\t"; });
+  add_across(table, "", setups, [](const Setup&) { return "CPU %\tµs\tMB"; });
   std::vector<Use> rows = setups.back().runs.at(clients)[0].uses;
   rows.push_back({.name = "all"});
   for (const Use& row : rows) {
-    print_across(row.name, setups, [&](const Setup& setup) {
-      return cell(median(setup.runs.at(clients)), row.name);
-    });
+    add_across(table, row.name, setups,
+               [&](const Setup& setup) { return cell(median(setup.runs.at(clients)), row.name); });
   }
-}
-
-std::string tick(double value) {
-  return fmt::format("{:.5g}", value);
+  table.print();
 }
 
 /// A line for each setup.
 Plot by_clients(const Setups& setups, const std::string& title, const std::string& unit,
                 double (*value)(const Run&)) {
   Plot plot{.title = title,
-            .x = {.label = "clients", .is_logarithmic = true, .text = tick},
-            .y = {.label = unit, .is_logarithmic = true, .text = tick},
+            .x = {.label = "clients", .is_logarithmic = true},
+            .y = {.label = unit, .is_logarithmic = true},
             .series = {}};
   for (const Setup& setup : setups) {
     plot.series.push_back({.name = setup.name(), .points = {}});
@@ -136,14 +133,13 @@ std::vector<Plot> plots(const Setups& setups) {
 
 std::string processes(const Setups& setups, std::size_t number) {
   const Run run = median(setups[number].runs.at(most_clients(setups)));
-  Bars bars{.title = "Each process: " + setups[number].name(), .bars = {}};
+  std::vector<Bar> bars;
   for (const Use& use : run.uses) {
-    bars.bars.push_back({use.name, summarise({use.processors}),
-                         fmt::format("{:.0f} %, {:.0f} MB", 100 * use.processors, use.megabytes),
-                         number});
+    bars.push_back({use.name, summarise({100 * use.processors}),
+                    fmt::format("{:.0f} %, {:.0f} MB", 100 * use.processors, use.megabytes)});
   }
   return figure(
-      bars.title,
+      "Each process: " + setups[number].name(),
       fmt::format("Share of one processor, and memory, with {} clients.", most_clients(setups)),
       svg(bars));
 }

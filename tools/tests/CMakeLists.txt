@@ -8,8 +8,9 @@ add_unit_tests(tools_test
   steps_test.cc
   submission_test.cc
   syllabus_test.cc
+  text_table_test.cc
   verbs_test.cc
-  LIBRARIES octet_lab octet_chaos octet_plan_formats octet_release octet_replay
+  LIBRARIES octet_lab octet_chaos octet_plan_formats octet_release octet_replay octet_text_table
   PROGRAMS OCTET_LAB=lab_staff
   TIMEOUT 60)
 target_compile_definitions(tools_test PRIVATE OCTET_ROOT="${CMAKE_SOURCE_DIR}" OCTET_BUILD="${CMAKE_BINARY_DIR}")
