@@ -17,7 +17,7 @@ grading::StartServer chat_server(ChatConfig config = {});
 
 /// In most tests a server must have less memory than this, whatever its clients do. What it takes
 /// at its start counts, too.
-inline constexpr std::size_t modest_memory = 16 << 20;
+inline constexpr std::size_t memory_limit = 16 << 20;
 
 /// A client that pauses for this long must stay connected (rule 1a.6).
 inline constexpr std::chrono::seconds almost_a_minute{59};

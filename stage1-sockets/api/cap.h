@@ -46,22 +46,23 @@ struct Versioned {
   bool operator==(const Versioned&) const = default;
 };
 
-// The messages between replicas. `request` is copied from a question into its answer.
-struct Ask {  // "What do you hold?"
+// The messages between replicas (Attiya, Bar-Noy and Dolev 1995). `request` is copied from a
+// question into its answer.
+struct Query {  // "What do you hold?"
   RequestId request = 0;
 };
-struct Tell {  // answers Ask
+struct QueryReply {  // answers Query
   RequestId request = 0;
-  Versioned held;
+  Versioned stored;
 };
-struct Offer {  // "Hold this, unless you hold something newer."
+struct Update {  // "Hold this, unless you hold something newer."
   RequestId request = 0;
-  Versioned held;
+  Versioned stored;
 };
-struct Accepted {  // answers Offer
+struct UpdateAck {  // answers Update
   RequestId request = 0;
 };
-using PeerMessage = std::variant<Ask, Tell, Offer, Accepted>;
+using PeerMessage = std::variant<Query, QueryReply, Update, UpdateAck>;
 
 /// What a client gets, exactly once for each request.
 struct Answer {

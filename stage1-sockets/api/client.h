@@ -55,7 +55,7 @@ struct ClientConfig {
 
   /// If set, it is called with a sentence about each attempt, failure and pause. Demos print these.
   /// It is not graded.
-  std::function<void(const std::string&)> tell = {};
+  std::function<void(const std::string&)> log = {};
 };
 
 }  // namespace octet::sockets

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-/// RESP2 is the protocol of Redis clients. These are its values:
+/// The values of RESP2, as the Redis serialization protocol specification defines them:
 ///
 ///     +OK\r\n                      simple string        -ERR no such\r\n   error
 ///     :-7\r\n                      integer              $5\r\nhello\r\n    bulk string, any bytes

@@ -90,7 +90,7 @@ class AnyRegister {
   virtual void read(RequestId request, RegisterEffects& effects) = 0;
   virtual void write(RequestId request, std::string value, RegisterEffects& effects) = 0;
   virtual void receive(const PeerMessage& message, RegisterEffects& effects) = 0;
-  virtual void peer_is_silent(RequestId request, RegisterEffects& effects) = 0;
+  virtual void on_peer_timeout(RequestId request, RegisterEffects& effects) = 0;
   virtual void exchange(RegisterEffects& effects) = 0;
 };
 std::unique_ptr<AnyRegister> make_register(RegisterConfig config);

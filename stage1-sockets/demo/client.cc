@@ -35,7 +35,7 @@ struct Options {
   int count = 0;     // 0: no limit
 };
 
-void tell(const std::string& event) {
+void log(const std::string& event) {
   static const Clock::time_point start = Clock::now();
   const std::chrono::duration<double> time = Clock::now() - start;
   fmt::print("{:8.3f} s  {}\n", time.count(), event);
@@ -55,31 +55,31 @@ std::string text(const Reply& reply) {
 }
 
 /// Sends requests until there are no more, and closes the client after the last has ended.
-class Asker {
+class Requester {
  public:
-  Asker(asio::io_context& io, const Options& options)
+  Requester(asio::io_context& io, const Options& options)
       : options_(options),
         client_(io, {asio::ip::make_address(options.host), options.port}, config()),
         next_(io) {}
 
-  void ask(std::string body) {
-    const int number = ++asked_;
+  void send(std::string body) {
+    const int number = ++sent_;
     const Clock::time_point start = Clock::now();
-    tell(fmt::format("request {}: {}", number, body));
+    log(fmt::format("request {}: {}", number, body));
     client_.request(std::move(body), milliseconds(options_.timeout_ms), [=, this](Reply reply) {
       const auto took = (Clock::now() - start) / milliseconds(1);
-      tell(fmt::format("request {} after {} ms {}", number, took, text(reply)));
+      log(fmt::format("request {} after {} ms {}", number, took, text(reply)));
       ++ended_;
       close_if_done();
     });
   }
 
   /// One request now, and one more after each interval.
-  void ask_steadily() {
-    ask(fmt::format("hello {}", asked_ + 1));
-    if (asked_ == options_.count) return no_more();
+  void send_periodically() {
+    send(fmt::format("hello {}", sent_ + 1));
+    if (sent_ == options_.count) return no_more();
     next_.expires_after(milliseconds(options_.every_ms));
-    next_.async_wait([this](asio::error_code) { ask_steadily(); });
+    next_.async_wait([this](asio::error_code) { send_periodically(); });
   }
 
   void no_more() {
@@ -91,34 +91,34 @@ class Asker {
   static ClientConfig config() {
     ClientConfig config;
     config.seed = static_cast<std::uint64_t>(Clock::now().time_since_epoch().count());
-    config.tell = [](const std::string& event) { tell("        client: " + event); };
+    config.log = [](const std::string& event) { log("        client: " + event); };
     return config;
   }
 
   void close_if_done() {
-    if (no_more_ && ended_ == asked_) client_.close();
+    if (no_more_ && ended_ == sent_) client_.close();
   }
 
   Options options_;
   Client client_;
   Timer next_;
-  int asked_ = 0;
+  int sent_ = 0;
   int ended_ = 0;
   bool no_more_ = false;
 };
 
 void run(const Options& options) {
   asio::io_context io(1);
-  Asker asker(io, options);
+  Requester requester(io, options);
   std::thread keyboard;
   if (options.every_ms > 0) {
-    asker.ask_steadily();
+    requester.send_periodically();
   } else {
-    keyboard = std::thread([&io, &asker, until_typed = asio::make_work_guard(io)] {
+    keyboard = std::thread([&io, &requester, until_typed = asio::make_work_guard(io)] {
       for (std::string line; std::getline(std::cin, line);) {
-        asio::post(io, [&asker, line] { asker.ask(line); });
+        asio::post(io, [&requester, line] { requester.send(line); });
       }
-      asio::post(io, [&asker] { asker.no_more(); });
+      asio::post(io, [&requester] { requester.no_more(); });
     });
   }
   io.run();

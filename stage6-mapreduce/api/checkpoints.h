@@ -22,10 +22,10 @@
 ///     std::vector<Step> receive(std::size_t input, const std::string& item);
 ///     std::vector<Step> barrier(std::size_t input, std::uint64_t checkpoint);
 ///
-/// Checkpoints is the coordinator of the job. It does not crash, because it is a state machine on a
-/// replicated log, like the lock table of part 5f:
+/// CheckpointCoordinator serves the whole job. It does not crash, because it is a state machine on
+/// a replicated log, like the lock table of part 5f:
 ///
-///     explicit Checkpoints(const std::set<std::string>& tasks);
+///     explicit CheckpointCoordinator(const std::set<std::string>& tasks);
 ///     // Begins a checkpoint. Returns its number, which is greater than all earlier ones.
 ///     std::uint64_t begin();
 ///     // A task confirms a checkpoint. This may be duplicated, delayed and reordered.
@@ -70,7 +70,7 @@ struct SaveItem {
 struct SendBarrier {
   std::uint64_t checkpoint = 0;
 };
-/// Tells Checkpoints that this task has saved everything.
+/// Tells CheckpointCoordinator that this task has saved everything.
 struct Confirm {
   std::uint64_t checkpoint = 0;
 };

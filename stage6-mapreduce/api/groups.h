@@ -9,7 +9,7 @@
 #include "runtime/node.h"
 #include "stage6-mapreduce/api/topics.h"
 
-/// Part 6d: consumers that share the partitions of a topic.
+/// Part 6d: consumer groups, which share the partitions of a topic (Kreps et al. 2011, §3.2).
 ///
 /// A group is a state machine, and its commands are records of a log. So another broker can
 /// continue it at any time:
@@ -17,10 +17,10 @@
 ///     // Executes the next command. Returns what members must be told, in order.
 ///     std::vector<Event> apply(const Command& command);
 ///
-/// Progress belongs to a consumer. It decides which records the consumer processes now, and which
-/// position it can commit:
+/// OffsetTracker belongs to a consumer. It decides which records the consumer processes now, and
+/// which position it can commit:
 ///
-///     explicit Progress(Offset position);  // the first record that the consumer will receive
+///     explicit OffsetTracker(Offset position);  // the first record that the consumer will receive
 ///     // The next record of the partition has arrived. Offsets rise, with or without gaps.
 ///     void received(Offset offset, const std::string& key);
 ///     // Returns a record that the consumer starts to process now, or nothing if there is none.

@@ -43,7 +43,7 @@ struct Declare {
   /// Its partitions are also written to storage that survives all executors (6c.4).
   bool is_checkpointed = false;
   /// A partition has other contents when it is computed again (6c.7).
-  bool varies = false;
+  bool is_nondeterministic = false;
   bool operator==(const Declare&) const = default;
 };
 /// The program wants this dataset. The answer is Collected. The program waits for it before it asks

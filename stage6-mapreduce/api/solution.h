@@ -66,16 +66,16 @@ class AnyGroup {
 };
 std::unique_ptr<AnyGroup> make_group(const GroupConfig& config);
 
-/// A Progress (starter/topics/progress.h).
-class AnyProgress {
+/// An OffsetTracker (starter/topics/offset_tracker.h).
+class AnyOffsetTracker {
  public:
-  virtual ~AnyProgress() = default;
+  virtual ~AnyOffsetTracker() = default;
   virtual void received(Offset offset, const std::string& key) = 0;
   virtual std::optional<Offset> next() = 0;
   virtual void processed(Offset offset) = 0;
   virtual Offset position() const = 0;
 };
-std::unique_ptr<AnyProgress> make_progress(Offset position);
+std::unique_ptr<AnyOffsetTracker> make_offset_tracker(Offset position);
 }  // namespace octet::topics
 
 namespace octet::streams {
@@ -100,16 +100,17 @@ class AnyTask {
 };
 std::unique_ptr<AnyTask> make_task(std::size_t inputs);
 
-/// A Checkpoints (starter/checkpoints/checkpoints.h).
-class AnyCheckpoints {
+/// A CheckpointCoordinator (starter/checkpoints/checkpoint_coordinator.h).
+class AnyCheckpointCoordinator {
  public:
-  virtual ~AnyCheckpoints() = default;
+  virtual ~AnyCheckpointCoordinator() = default;
   virtual std::uint64_t begin() = 0;
   virtual void confirmed(const std::string& task, std::uint64_t checkpoint) = 0;
   virtual std::uint64_t latest() const = 0;
   virtual void restarted() = 0;
 };
-std::unique_ptr<AnyCheckpoints> make_checkpoints(const std::set<std::string>& tasks);
+std::unique_ptr<AnyCheckpointCoordinator> make_checkpoint_coordinator(
+    const std::set<std::string>& tasks);
 
 /// A Sink (starter/checkpoints/sink.h).
 class AnySink {

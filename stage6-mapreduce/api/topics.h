@@ -19,7 +19,7 @@
 /// share the partitions of a topic. Students choose the contents of messages and records on disk.
 namespace octet::topics {
 
-/// The place of a record in its partition.
+/// The position of a record in its partition.
 using Offset = std::uint64_t;
 
 /// Numbers the decisions of the controller, from 1.
@@ -54,14 +54,15 @@ struct ReplicaConfig {
 
 // Inputs from the controller, a service that knows which brokers are up. It is given.
 
-/// The latest decision of the controller. Each one has a greater epoch than all earlier ones. A
-/// replica may miss some of them, but after a restart it always gets a new one.
-struct Appointed {
+/// The latest decision of the controller: the leader and the in-sync replicas (ISR). Each one has a
+/// greater epoch than all earlier ones. A replica may miss some of them, but after a restart it
+/// always gets a new one.
+struct LeaderAndIsr {
   Epoch epoch = 0;
   NodeId leader;              // a member of the last in-sync set
   std::set<NodeId> replicas;  // all replicas of this partition
   std::set<NodeId> in_sync;   // includes the leader
-  bool operator==(const Appointed&) const = default;
+  bool operator==(const LeaderAndIsr&) const = default;
 };
 
 // Inputs from clients. `call` identifies the answer.
@@ -92,7 +93,7 @@ struct Trim {
   bool operator==(const Trim&) const = default;
 };
 
-using Input = std::variant<Appointed, Append, Read, Trim>;
+using Input = std::variant<LeaderAndIsr, Append, Read, Trim>;
 
 // Outputs to clients.
 
@@ -111,10 +112,10 @@ struct Records {
 };
 
 enum class Reason : std::uint8_t {
-  not_leader,        // the records of an Append may still be in the log, now or later
-  too_few_replicas,  // the same
-  out_of_order,      // the producer has to send earlier records first (6d.8)
-  out_of_range,      // before the first record, or beyond the end of the log (6d.3)
+  not_leader,           // the records of an Append may still be in the log, now or later
+  not_enough_replicas,  // the same
+  out_of_order,         // the producer has to send earlier records first (6d.8)
+  out_of_range,         // before the first record, or beyond the end of the log (6d.3)
 };
 
 /// The answer to an Append or a Read that the replica does not fulfil.
@@ -124,20 +125,20 @@ struct Refused {
 };
 
 /// The leader's high watermark has risen: consumers can read all records below it (6d.4).
-struct Advanced {
+struct HighWatermarkAdvanced {
   Offset high_watermark = 0;
 };
 
 // An output to the controller.
 
-/// The leader asks for another in-sync set. The controller answers with Appointed. It ignores the
-/// request if `epoch` is not its latest one. The request or the answer may be lost (6d.6).
-struct ChangeInSync {
+/// The leader asks for another in-sync set. The controller answers with LeaderAndIsr. It ignores
+/// the request if `epoch` is not its latest one. The request or the answer may be lost (6d.6).
+struct AlterIsr {
   Epoch epoch = 0;
   std::set<NodeId> in_sync;
 };
 
-using Output = std::variant<Appended, Records, Refused, Advanced, ChangeInSync>;
+using Output = std::variant<Appended, Records, Refused, HighWatermarkAdvanced, AlterIsr>;
 
 /// The log of a replica. Consumers can read the records from `start` to `high_watermark`.
 struct ReplicaView {

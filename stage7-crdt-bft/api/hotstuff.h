@@ -9,13 +9,14 @@
 #include "runtime/keys/keys.h"
 #include "runtime/node.h"
 
-/// Part 7g: replicas that agree on a chain of blocks although some of them lie (Yin et al. 2019).
-/// The numbers in brackets are the rules of 7g-hotstuff.md. Students choose the contents of
-/// messages and records.
+/// Part 7g: replicas that agree on a chain of blocks although some of them are Byzantine (Yin et
+/// al. 2019). The numbers in brackets are the rules of 7g-hotstuff.md. Students choose the contents
+/// of messages and records.
 namespace octet::hotstuff {
 
 struct Config {
-  /// All replicas: 3 f + 1 of them, where up to f may lie. The order is the same everywhere.
+  /// All replicas: 3 f + 1 of them, where up to f may be Byzantine. The order is the same
+  /// everywhere.
   std::vector<NodeId> replicas = {};
   /// This replica's secret key, and the public keys of all.
   Keys keys = {};

@@ -15,7 +15,7 @@
 /// 7h-kademlia.md. Students choose the contents of messages.
 namespace octet::kademlia {
 
-/// A place in the key space. The id of a node is one, too. The distance between two places is the
+/// A point in the key space. The id of a node is one, too. The distance between two keys is the
 /// XOR of their values, as a number (7h.1).
 using Key = NodeId;
 
@@ -28,7 +28,7 @@ struct Config {
   std::size_t alpha = 3;
   /// A node that does not answer within this time may be dead (7h.5).
   Duration reply_timeout = std::chrono::seconds(1);
-  /// Each node looks for new contacts, and for new places for its values, at least this often
+  /// Each node looks for new contacts, and for closer nodes for its values, at least this often
   /// (7h.2, 7h.7).
   Duration refresh_interval = std::chrono::hours(1);
   /// A value disappears this long after it was stored (7h.8).

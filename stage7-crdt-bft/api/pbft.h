@@ -11,15 +11,16 @@
 #include "runtime/node.h"
 #include "stage7-crdt-bft/api/bank.h"
 
-/// Part 7f: replicas that work correctly although some of them lie (Castro and Liskov 1999). The
-/// numbers in brackets are the rules of 7f-pbft.md. Students choose the contents of messages.
+/// Part 7f: replicas that work correctly although some of them are Byzantine (Castro and Liskov
+/// 1999). The numbers in brackets are the rules of 7f-pbft.md. Students choose the contents of
+/// messages.
 ///
-/// Replicas and clients are nodes. A replica that crashes counts as a liar from then on, so nobody
-/// needs a disk.
+/// Replicas and clients are nodes. A replica that crashes counts as Byzantine from then on, so
+/// nobody needs a disk.
 namespace octet::pbft {
 
 struct Config {
-  /// All replicas: 3 f + 1 of them, where up to f may lie.
+  /// All replicas: 3 f + 1 of them, where up to f may be Byzantine.
   std::vector<NodeId> replicas = {};
   /// This node's secret key, and the public keys of all replicas and clients.
   Keys keys = {};
@@ -56,7 +57,7 @@ using ClientOutput = std::variant<Result>;
 struct Executed {
   /// 1 for the first request that was ever executed, then 2, 3 and so on. A replica that takes over
   /// the state of others reports no request that this state contains (7f.6).
-  std::uint64_t place = 0;
+  std::uint64_t index = 0;
   NodeId client = {};
   std::uint64_t number = 0;  // of the client
   Payment payment = {};
@@ -69,7 +70,7 @@ struct ReplicaView {
   std::uint64_t view = 0;
   /// The replica that orders the next request, as far as this one knows.
   NodeId primary = {};
-  /// The place of the last executed request.
+  /// The index of the last executed request.
   std::uint64_t executed = 0;
   /// The state after it.
   Bank bank = {};

@@ -2,8 +2,8 @@
 
 #include "stage7-crdt-bft/api/text.h"  // ReplicaId
 
-/// Part 7b: sets and maps that replicas change without asking each other. The numbers in brackets
-/// are the rules of 7b-sets.md.
+/// Part 7b: observed-remove sets and maps (Shapiro et al. 2011; Bieniusa et al. 2012). The numbers
+/// in brackets are the rules of 7b-sets.md.
 ///
 ///     class AddWinsSet  void add(const std::string& element);
 ///                       void remove(const std::string& element);

@@ -6,7 +6,7 @@
 /// Inputs, outputs and the configuration are those of part 7g. The numbers in brackets are the
 /// rules of 7i-tendermint.md. Students choose the contents of messages.
 ///
-/// A replica that crashes counts as a liar from then on, so nobody needs a disk.
+/// A replica that crashes counts as Byzantine from then on, so nobody needs a disk.
 namespace octet::tendermint {
 
 /// `view_timeout` is how long a replica waits in each step of the first round of a height. It waits

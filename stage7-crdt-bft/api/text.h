@@ -2,8 +2,8 @@
 
 #include <cstdint>
 
-/// Part 7c: a text that several people edit at the same time. The numbers in brackets are the rules
-/// of 7c-text.md.
+/// Part 7c: a sequence CRDT for collaborative editing (Attiya et al. 2016). The numbers in brackets
+/// are the rules of 7c-text.md.
 ///
 /// Each person edits a replica, which shows their own edits at once. Replicas exchange changes, and
 /// end with the same text:

@@ -7,19 +7,10 @@
 
 #include "runtime/node.h"
 
-/// Part 8a: algorithms that decide which host gets the next request. The numbers in brackets are
-/// the rules of 8a-balancing.md.
+/// Part 8a: algorithms that decide which host gets the next request (Site Reliability Engineering,
+/// chapter 20). The numbers in brackets are the rules of 8a-balancing.md.
 ///
-/// RoundRobin, Weighted, LeastConnections, TwoChoices and BoundedHash have the same functions:
-///
-///     // These hosts can get requests from now on. Requests in progress at other hosts go on.
-///     void set_hosts(const std::vector<Host>& hosts);
-///     // Chooses a host for a request of this client. The request is in progress from now on.
-///     // Returns nothing if no host can get requests.
-///     std::optional<NodeId> pick(const Client& client);
-///     // A request at this host has ended: with a response, with an error, or because its client
-///     // has gone.
-///     void finished(NodeId host);
+/// All five classes have the same functions. starter/balancing/round_robin.h documents them.
 namespace octet::service {
 
 /// A server behind a balancer. A host without weight gets no requests (8a.1).

@@ -10,9 +10,9 @@
 
 #include "runtime/clock.h"
 
-/// Part 8f: responses that are kept, and clients that ask too often. The numbers in brackets are
-/// the rules of 8f-caching.md. Neither class has a clock of its own: each call says what time it
-/// is.
+/// Part 8f: an HTTP cache (RFC 9111) that coalesces requests (Nishtala et al. 2013, §3.2.1), and a
+/// rate limiter with token buckets. The numbers in brackets are the rules of 8f-caching.md. Neither
+/// class has a clock: each call says what time it is.
 namespace octet::service {
 
 using Headers = std::map<std::string, std::string>;  // names in lower case
@@ -44,8 +44,8 @@ using Decision = std::variant<Hit, Fetch, Wait>;
 
 /// What to do with the callers that wait for a fetch.
 struct Fetched {
-  std::vector<std::uint64_t> respond;    // with the same response
-  std::vector<std::uint64_t> ask_again;  // call Cache::look_up() for them again
+  std::vector<std::uint64_t> respond;  // with the same response
+  std::vector<std::uint64_t> retry;    // call Cache::look_up() for them again
 };
 
 struct CacheConfig {

@@ -7,9 +7,9 @@
 #include "runtime/clock.h"
 #include "runtime/node.h"
 
-/// Part 8g: one primary database server and its replicas. The primary takes all writes. A write is
-/// acknowledged when a majority of the servers has it. The numbers in brackets are the rules of
-/// 8g-database.md.
+/// Part 8g: one primary database server and its replicas (Kleppmann 2017, chapters 5 and 8). The
+/// primary takes all writes. A write is acknowledged when a majority of the servers has it. The
+/// numbers in brackets are the rules of 8g-database.md.
 namespace octet::service {
 
 /// How many writes a server has. The writes of a server are a prefix of those of the primary.
@@ -35,7 +35,7 @@ enum class Statement : std::uint8_t {
 struct MonitorConfig {
   std::vector<NodeId> servers;  // the first one is the primary at the start
   /// A server can be replaced when it was silent for this time (8g.6).
-  Clock::duration patience = std::chrono::seconds(3);
+  Clock::duration failover_timeout = std::chrono::seconds(3);
   /// How far the clocks of two servers can be apart (8g.5).
   Clock::duration max_clock_error = std::chrono::milliseconds(100);
 };

@@ -8,29 +8,10 @@
 #include "runtime/clock.h"
 #include "stage8-capstone/api/balancing.h"
 
-/// Part 8b: which hosts are healthy. Two classes decide it. They have no clock of their own: each
-/// call says what time it is. The numbers in brackets are the rules of 8b-health.md.
+/// Part 8b: health checks, with `rise` and `fall` as in HAProxy and a panic threshold as in Envoy,
+/// and a circuit breaker (Nygard 2007). The numbers in brackets are the rules of 8b-health.md.
 ///
-/// Health knows all hosts of a tier. A proxy asks each host now and then whether it is well (a
-/// *check*), and reports that here, together with the results of requests:
-///
-///     explicit Health(const HealthConfig& config);
-///     // The hosts of the tier. New ones are healthy.
-///     void set_hosts(const std::vector<Host>& hosts);
-///     // The result of a check. Checks of a host have rising numbers, but their results may
-///     // arrive in any order.
-///     void checked(NodeId host, std::uint64_t number, bool passed, Clock::time_point now);
-///     // The result of a request.
-///     void responded(NodeId host, Outcome outcome, Clock::time_point now);
-///     // The hosts that can get requests now, for a balancer.
-///     std::vector<Host> usable(Clock::time_point now) const;
-///
-/// CircuitBreaker stands before one host, and stops requests that would probably fail:
-///
-///     explicit CircuitBreaker(const BreakerConfig& config);
-///     // Whether a request may go to the host. If so, finished() must be called with the ticket.
-///     std::optional<Ticket> admit(Clock::time_point now);
-///     void finished(Ticket ticket, Outcome outcome, Clock::time_point now);
+/// starter/health/ declares both classes. They have no clock: each call says what time it is.
 namespace octet::service {
 
 /// What the result of a request says about its host.

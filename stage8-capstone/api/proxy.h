@@ -12,6 +12,8 @@
 #include "stage8-capstone/api/observing.h"
 #include "stage8-capstone/api/retries.h"
 
+/// Part 8d: a reverse proxy for HTTP/1.1 (RFC 9110, §7.6; RFC 9112). The numbers in brackets are
+/// the rules of 8d-proxy.md.
 namespace octet::service {
 
 /// A server to which a proxy passes requests.

@@ -8,32 +8,14 @@
 
 #include "runtime/clock.h"
 
-/// Part 8c: when a failed request is sent again. The numbers in brackets are the rules of
-/// 8c-retries.md.
+/// Part 8c: retry budgets (Site Reliability Engineering, chapter 21), backoff with jitter (Brooker
+/// 2015), hedged requests (Dean and Barroso 2013) and deadline propagation. The numbers in brackets
+/// are the rules of 8c-retries.md.
 ///
-/// One RetryPolicy serves all requests of a proxy, because only together can they overload a host:
-///
-///     RetryPolicy(const RetryConfig& config, std::uint64_t seed);
-///     // A new request has come.
-///     void begin(Clock::time_point now);
-///     // An attempt has failed. Returns how long to wait before the next one. Nothing: give up.
-///     std::optional<Clock::duration> retry(const FailedAttempt& attempt, Clock::time_point now);
-///     // An attempt has got its response after this time.
-///     void responded(Clock::duration time);
-///     // If an attempt has no response after this time, the proxy calls retry(), as if the attempt
-///     // had failed, but goes on waiting for it, too. Nothing: the proxy just waits.
-///     std::optional<Clock::duration> hedge_after() const;
-///
-/// A request carries its deadline through all tiers, as the time that is left:
-///
-///     // What the header of a request to an upstream says. Nothing if less than 1 ms is left.
-///     std::optional<std::string> time_left(Clock::time_point deadline, Clock::time_point now);
-///     // The deadline of a request with this header.
-///     Clock::time_point deadline_of(const std::optional<std::string>& header,
-///                                   Clock::duration max_time, Clock::time_point now);
+/// starter/retries/ declares RetryPolicy and the functions for deadlines.
 namespace octet::service {
 
-/// The name of that header. Its value is a number of milliseconds (8c.5).
+/// Carries the deadline of a request through all tiers, as the milliseconds that are left (8c.5).
 constexpr std::string_view time_left_header = "Time-Left-Ms";
 
 struct RetryConfig {

@@ -8,8 +8,8 @@
 
 #include "runtime/clock.h"
 
-/// Part 8h: names that change their addresses, and as many servers as the load needs. The numbers
-/// in brackets are the rules of 8h-scaling.md.
+/// Part 8h: a DNS cache that serves stale addresses (RFC 8767), and an autoscaler like Kubernetes'
+/// Horizontal Pod Autoscaler. The numbers in brackets are the rules of 8h-scaling.md.
 namespace octet::service {
 
 /// The answer of a name server.
@@ -20,7 +20,7 @@ struct DnsAnswer {
 
 struct Resolved {
   std::vector<std::string> addresses;
-  bool ask = false;  // ask the name server now, and call answered()
+  bool should_query = false;  // ask the name server now, and call answered()
 };
 
 struct ScalingConfig {
@@ -28,7 +28,7 @@ struct ScalingConfig {
   std::uint32_t max_servers = 20;
   std::uint32_t target_percent = 60;  // how busy a server should be
   /// Servers are removed only when the load was low for this time (8h.4).
-  Clock::duration patience = std::chrono::minutes(5);
+  Clock::duration stabilization_window = std::chrono::minutes(5);
 };
 
 struct LoadReport {

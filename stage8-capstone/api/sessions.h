@@ -7,8 +7,8 @@
 
 #include "stage8-capstone/api/balancing.h"
 
-/// Part 8e: clients that stay with their host. A host may keep something for its clients, such as a
-/// half-filled form, and a cookie says which host that is. The numbers in brackets are the rules of
+/// Part 8e: sticky sessions. A host may keep something for its clients, such as a half-filled form,
+/// and a cookie (RFC 6265) says which host that is. The numbers in brackets are the rules of
 /// 8e-sessions.md.
 namespace octet::service {
 

@@ -147,7 +147,7 @@ std::unique_ptr<AnyRouter> make_router(const Roles& roles);
 class AnyMonitor {
  public:
   virtual ~AnyMonitor() = default;
-  virtual void heard(NodeId server, Position position, Clock::time_point now) = 0;
+  virtual void on_heartbeat(NodeId server, Position position, Clock::time_point now) = 0;
   virtual std::vector<Lease> tick(Clock::time_point now) = 0;
   virtual Position acknowledged() const = 0;
 };
@@ -157,7 +157,7 @@ std::unique_ptr<AnyMonitor> make_monitor(const MonitorConfig& config);
 class AnyPooler {
  public:
   virtual ~AnyPooler() = default;
-  virtual bool want(SessionId session) = 0;
+  virtual bool acquire(SessionId session) = 0;
   virtual std::optional<SessionId> release(SessionId session) = 0;
 };
 std::unique_ptr<AnyPooler> make_pooler(std::size_t max_connections);

@@ -16,16 +16,16 @@ using grading::tell;
 
 /// Makes the choices of each run, so that the runs together try every combination. It works like an
 /// odometer that gets a new digit whenever a run needs another choice.
-class EveryChoice {
+class ChoiceEnumerator {
  public:
   /// Returns a number from 0 to options - 1.
   std::size_t choose(std::size_t options) {
-    if (place_ == digits_.size()) digits_.push_back({0, options});
-    return digits_[place_++].value;
+    if (index_ == digits_.size()) digits_.push_back({0, options});
+    return digits_[index_++].value;
   }
 
   /// Repeats the same choices.
-  void rewind() { place_ = 0; }
+  void rewind() { index_ = 0; }
 
   /// Goes to the next combination. Returns false if there is none.
   bool advance() {
@@ -40,11 +40,11 @@ class EveryChoice {
     std::size_t options;
   };
   std::vector<Digit> digits_;
-  std::size_t place_ = 0;
+  std::size_t index_ = 0;
 };
 
 // The runs of one scenario. If a design has more orders of messages, only the first ones are tried.
-constexpr int most_runs = 10'000;
+constexpr int max_runs = 10'000;
 
 enum class Kind { read, write };
 
@@ -64,7 +64,7 @@ Request start(RegisterPair& pair, Side at, Kind kind) {
 void run_alone(RegisterPair& pair, Side at, Kind kind) {
   const Request request = start(pair, at, kind);
   while (!pair.answer(request) && pair.in_flight() > 0) pair.deliver(0);
-  if (!pair.answer(request)) pair.report_silence(request);
+  if (!pair.answer(request)) pair.report_timeout(request);
 }
 
 /// Runs a write until its version is known, and loses what follows. It may take effect later.
@@ -72,7 +72,7 @@ void run_half_a_write(RegisterPair& pair, Side at) {
   const Request write = start(pair, at, Kind::write);
   for (int i = 0; i < 2 && pair.in_flight() > 0; ++i) pair.deliver(0);
   pair.drop_all();
-  if (!pair.answer(write)) pair.report_silence(write);
+  if (!pair.answer(write)) pair.report_timeout(write);
 }
 
 std::vector<Request> unanswered(const RegisterPair& pair) {
@@ -84,7 +84,7 @@ std::vector<Request> unanswered(const RegisterPair& pair) {
 }
 
 /// Any message may be the next one to arrive. One request may give up too early.
-void interleave(RegisterPair& pair, EveryChoice& choice) {
+void interleave(RegisterPair& pair, ChoiceEnumerator& choice) {
   bool all_patient = true;
   for (auto open = unanswered(pair); !open.empty(); open = unanswered(pair)) {
     const std::size_t messages = pair.in_flight();
@@ -93,13 +93,14 @@ void interleave(RegisterPair& pair, EveryChoice& choice) {
     if (chosen < messages) {
       pair.deliver(chosen);
     } else {
-      pair.report_silence(open[chosen - messages]);
+      pair.report_timeout(open[chosen - messages]);
       all_patient = false;
     }
   }
 }
 
-RegisterPair run(const Scenario& scenario, RegisterPair::Options options, EveryChoice& choice) {
+RegisterPair run(const Scenario& scenario, RegisterPair::Options options,
+                 ChoiceEnumerator& choice) {
   RegisterPair pair(options);
   run_alone(pair, left, Kind::write);
   if (scenario.after_half_a_write) run_half_a_write(pair, right);
@@ -114,10 +115,10 @@ RegisterPair run(const Scenario& scenario, RegisterPair::Options options, EveryC
   return pair;
 }
 
-/// Repeats a run that is not linearizable, tells it in the story, and fails the test.
-[[noreturn]] void tell_wrong_run(const Scenario& scenario, RegisterPair::Options options,
-                                 EveryChoice& choice) {
-  options.told = true;
+/// Repeats a run that is not linearizable, logs it, and fails the test.
+[[noreturn]] void report_counterexample(const Scenario& scenario, RegisterPair::Options options,
+                                        ChoiceEnumerator& choice) {
+  options.is_logged = true;
   choice.rewind();
   const RegisterPair pair = run(scenario, options, choice);
   std::string lines;
@@ -134,13 +135,13 @@ void expect_every_run_to_be_linearizable(const Scenario& scenario, RegisterPair:
   tell(fmt::format("votes {} to {}", options.left_votes, options.right_votes));
   int runs = 0;
   bool all_were_answered = false;  // in some run; half a write may be refused
-  EveryChoice choice;
+  ChoiceEnumerator choice;
   do {
     const RegisterPair pair = run(scenario, options, choice);
-    if (!pair.is_linearizable()) tell_wrong_run(scenario, options, choice);
+    if (!pair.is_linearizable()) report_counterexample(scenario, options, choice);
     const auto refused = std::ranges::count(pair.history(), false, &Operation::has_succeeded);
     all_were_answered |= refused <= (scenario.after_half_a_write ? 1 : 0);
-  } while (++runs < most_runs && choice.advance());
+  } while (++runs < max_runs && choice.advance());
   tell(fmt::format("{}: {} runs, all linearizable", scenario.name, runs));
   EXPECT_TRUE(all_were_answered) << scenario.name << ": at least one run must answer all requests";
 }
@@ -158,7 +159,7 @@ GRADED_TEST(Cap, EveryOrderOfMessagesIsLinearizable, 1,
   for (const Scenario& scenario : scenarios) {
     for (const auto& [of_left, of_right] : {std::pair(1u, 1u), {2u, 1u}, {1u, 2u}}) {
       expect_every_run_to_be_linearizable(
-          scenario, {.left_votes = of_left, .right_votes = of_right, .told = false});
+          scenario, {.left_votes = of_left, .right_votes = of_right, .is_logged = false});
     }
   }
 }

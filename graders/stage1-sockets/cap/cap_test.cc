@@ -1,5 +1,5 @@
 // Part 1e: a register with two replicas, and what it costs to keep it consistent or available when
-// the link between them is cut. Read this file first: it tells single stories. cap_orders_test.cc
+// the link between them is cut. Read this file first: it has single scenarios. cap_orders_test.cc
 // then tries every order of messages, and register_pair.h has the replicas and their network.
 
 #include <string>
@@ -32,7 +32,7 @@ RegisterPair::Options consistent_with_majority(Side side) {
 /// Runs the same requests in the same order for any options, and returns the answers.
 std::vector<Answer> answers_to_script(RegisterPair::Options options, std::uint64_t script) {
   Random random(script, "script");
-  options.told = false;
+  options.is_logged = false;
   RegisterPair pair(options);
   std::vector<Answer> answers;
   std::string last;
@@ -149,7 +149,7 @@ void expect_a_write_to_outlast_a_partition(Side side, int messages) {
     EXPECT_EQ(pair.read(other(side)), reads("new"))
         << "the write was acknowledged before the partition, so both copies must include it";
   } else {
-    pair.report_silence(write);
+    pair.report_timeout(write);
   }
   EXPECT_EQ(pair.answer(write), done) << "with availability a replica accepts every write";
   EXPECT_EQ(pair.read(side), reads("new")) << "a replica must return its own last write";
@@ -161,18 +161,18 @@ Versioned write_on_both_sides(RegisterPair& pair, Random& random, int round) {
     // In the first round the counters are equal, so the writers decide.
     const std::uint64_t writes = round == 1 ? 1 : 1 + random.below(3);
     for (std::uint64_t i = 0; i < writes; ++i) {
-      const Version before = pair.held(side).version;
+      const Version before = pair.stored(side).version;
       // A write gets a new version even if the replica holds its value already, or if it is empty.
       const std::string value =
           round > 5 ? "" : name(side) + (" " + std::to_string(round * 10 + int(i)));
       EXPECT_EQ(pair.write(side, value), done) << "with availability both sides must accept writes";
       EXPECT_EQ(pair.read(side), reads(value)) << "a replica must return its own last write";
-      EXPECT_LT(before, pair.held(side).version)
+      EXPECT_LT(before, pair.stored(side).version)
           << "each write must have a newer version than the one before it";
     }
   }
-  const Versioned one = pair.held(left);
-  const Versioned another = pair.held(right);
+  const Versioned one = pair.stored(left);
+  const Versioned another = pair.stored(right);
   EXPECT_NE(one.version, another.version) << "two writes must not have the same version";
   return one.version < another.version ? another : one;
 }
@@ -186,7 +186,7 @@ void expect_an_exchange_while_requests_wait(Side newer) {
   pair.heal();
   pair.exchange();
   pair.deliver_all();
-  EXPECT_EQ(pair.held(other(newer)).value, "new")
+  EXPECT_EQ(pair.stored(other(newer)).value, "new")
       << "after exchange() both must hold the newest version, even while requests wait (1e.2)";
 }
 
@@ -194,8 +194,9 @@ GRADED_TEST(Cap, BothSidesGoOnAndAgreeAfterwards, 1,
             "with availability, both sides answer, and after exchange() both hold the newest "
             "version (1e.2)") {
   for (const Side side : {left, right}) {
-    for (const int messages : {0, 1, 2, 3, 4, 100})
+    for (const int messages : {0, 1, 2, 3, 4, 100}) {
       expect_a_write_to_outlast_a_partition(side, messages);
+    }
     expect_an_exchange_while_requests_wait(side);
   }
   Random random(grading::seed(), "partitions");
@@ -211,10 +212,10 @@ GRADED_TEST(Cap, BothSidesGoOnAndAgreeAfterwards, 1,
       pair.exchange();
       pair.deliver_shuffled(random);
       for (const Side side : {left, right}) {
-        ASSERT_EQ(pair.held(side), newest)
+        ASSERT_EQ(pair.stored(side), newest)
             << "after the partition and exchange() the " << name(side)
             << " must hold the newest write, \"" << newest.value << "\"; it holds \""
-            << pair.held(side).value << '"';
+            << pair.stored(side).value << '"';
         EXPECT_EQ(pair.read(side), reads(newest.value));
       }
     }
@@ -245,15 +246,15 @@ void expect_the_newer_write_to_stay(Random& random) {
       << "late messages of the older write must not undo the newer one";
 }
 
-/// The first read still waits for its Tell when the second one begins.
-void expect_a_tell_to_answer_only_its_own_read(bool numbers_fall) {
+/// The first read still waits for its QueryReply when the second one begins.
+void expect_a_reply_to_match_only_its_own_query(bool numbers_fall) {
   RegisterPair pair({.left_votes = 2, .numbers_fall = numbers_fall});
   pair.begin(right);
   if (pair.in_flight() > 0) pair.deliver(0);
   pair.cut();
   EXPECT_EQ(pair.write(left, "new"), done);
   pair.heal();
-  EXPECT_EQ(pair.read(right), reads("new")) << "the first Tell is older than this read";
+  EXPECT_EQ(pair.read(right), reads("new")) << "the first QueryReply is older than this read";
 }
 
 /// A write loses all but its first messages. So the peer may hold it, and its own replica may not.
@@ -262,7 +263,7 @@ void expect_a_write_to_replace_half_a_write(Side side, int messages) {
   const Request half = pair.begin(other(side), "half");
   for (int i = 0; i < messages && pair.in_flight() > 0; ++i) pair.deliver(0);
   pair.drop_all();
-  pair.report_silence(half);
+  pair.report_timeout(half);
   pair.read(side);
   EXPECT_EQ(pair.write(side, "whole"), done);
   pair.read(side);
@@ -279,9 +280,9 @@ GRADED_TEST(Cap, LateMessagesAnswerNothing, 1,
   const Request slow = pair.begin(minority);
   ASSERT_GT(pair.in_flight(), 0U) << "a minority must ask its peer before it answers";
   pair.deliver(0);
-  ASSERT_GT(pair.in_flight(), 0U) << "a replica must answer Ask at once";
+  ASSERT_GT(pair.in_flight(), 0U) << "a replica must answer Query at once";
   tell("the peer's answer to request " + std::to_string(slow.number) + " is delayed");
-  pair.report_silence(slow);
+  pair.report_timeout(slow);
   EXPECT_EQ(*pair.answer(slow), not_available);
 
   pair.cut();
@@ -296,8 +297,8 @@ GRADED_TEST(Cap, LateMessagesAnswerNothing, 1,
   EXPECT_EQ(*pair.answer(next), reads("new"));
 
   tell("late silence is reported, and later messages are reordered and duplicated");
-  pair.report_silence(next);
-  pair.report_silence(slow);
+  pair.report_timeout(next);
+  pair.report_timeout(slow);
   Random random(grading::seed(), "doubled");
   for (int i = 0; i < 10; ++i) {
     const Request write = pair.begin(minority, "write " + std::to_string(i));
@@ -310,7 +311,7 @@ GRADED_TEST(Cap, LateMessagesAnswerNothing, 1,
   for (int run = 0; run < 100 && !testing::Test::HasFailure(); ++run) {
     expect_the_newer_write_to_stay(random);
   }
-  for (const bool fall : {false, true}) expect_a_tell_to_answer_only_its_own_read(fall);
+  for (const bool fall : {false, true}) expect_a_reply_to_match_only_its_own_query(fall);
   for (const Side side : {left, right}) {
     for (const int messages : {1, 2, 3, 4}) expect_a_write_to_replace_half_a_write(side, messages);
   }

@@ -17,10 +17,11 @@ Side any_side(Random& random) {
   return random.below(2) == 0 ? left : right;
 }
 
-void disturb(RegisterPair& pair, Random& random) {
+void inject_fault(RegisterPair& pair, Random& random) {
   const std::uint64_t event = random.below(12);
-  if (event == 0)
-    return pair.report_silence(pair.history()[random.below(pair.history().size())].request);
+  if (event == 0) {
+    return pair.report_timeout(pair.history()[random.below(pair.history().size())].request);
+  }
   if (pair.in_flight() == 0) return;
   const std::size_t message = random.below(pair.in_flight());
   if (event == 1) return pair.drop(message);
@@ -33,19 +34,20 @@ void make_requests(RegisterPair& pair, Choice choice, Random& random) {
   for (int i = 1; i <= 6; ++i) {
     const Side at = any_side(random);
     pair.begin(at, random.below(2) == 0 ? std::optional(fmt::format("w{}", i)) : std::nullopt);
-    for (std::uint64_t events = random.below(8); events > 0; --events) disturb(pair, random);
+    for (std::uint64_t events = random.below(8); events > 0; --events) inject_fault(pair, random);
     if (choice == Choice::availability && random.below(8) == 0) pair.exchange();
   }
   for (const Operation& each : pair.history()) {
-    if (!each.answer) pair.report_silence(each.request);
+    if (!each.answer) pair.report_timeout(each.request);
   }
 }
 
 void expect_one_register(RegisterPair& pair, Random& random) {
   const Side first = any_side(random);
   for (const Side at : {first, other(first)}) {
-    if (!pair.read(at).available)
+    if (!pair.read(at).available) {
       fail("expected an answer; the replica refuses without a partition");
+    }
   }
   if (pair.is_linearizable()) return;
   fail("expected answers as from one register, but no order of the requests explains them (1e.1)");
@@ -71,8 +73,8 @@ void expect_agreement(RegisterPair& pair, Random& random) {
   }
   pair.exchange();
   pair.deliver_shuffled(random);
-  const Versioned one = pair.held(left);
-  const Versioned another = pair.held(right);
+  const Versioned one = pair.stored(left);
+  const Versioned another = pair.stored(right);
   if (one == another && one.version >= pair.newest_sent()) return;
   fail(
       fmt::format("expected both replicas to hold the newest version after exchange(); they hold "

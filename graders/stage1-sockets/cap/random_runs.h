@@ -5,7 +5,7 @@
 namespace octet::sockets::trial {
 
 /// Runs concurrent requests with different votes, while messages are lost, duplicated, delayed and
-/// reordered. Fails the test with the story of the first run that breaks a rule of this choice.
+/// reordered. Fails the test with the log of the first run that breaks a rule of this choice.
 void expect_random_runs_to_hold(Choice choice);
 
 }  // namespace octet::sockets::trial

@@ -14,10 +14,10 @@ using grading::fail;
 using grading::tell;
 
 // More than any correct solution needs for one request, duplicates included.
-constexpr int most_deliveries = 1000;
+constexpr int max_deliveries = 1000;
 
 void expect_an_end(int delivered) {
-  if (delivered < most_deliveries) return;
+  if (delivered < max_deliveries) return;
   fail("expected the replicas to finish the request; they still send messages after 1000");
 }
 
@@ -26,12 +26,12 @@ std::string text(Request request) {
 }
 
 std::string text(const PeerMessage& message) {
-  constexpr std::array kinds = {"Ask", "Tell", "Offer", "Accepted"};
+  constexpr std::array kinds = {"Query", "QueryReply", "Update", "UpdateAck"};
   const auto content = [](const auto& known) {
     std::string shown = std::to_string(known.request);
-    if constexpr (requires { known.held; }) {
-      const Version version = known.held.version;
-      shown += fmt::format(": \"{}\" of version {} by {}", known.held.value, version.counter,
+    if constexpr (requires { known.stored; }) {
+      const Version version = known.stored.version;
+      shown += fmt::format(": \"{}\" of version {} by {}", known.stored.value, version.counter,
                            version.writer);
     }
     return shown;
@@ -71,7 +71,7 @@ bool has_an_order(const std::vector<const Operation*>& open, const std::string& 
 }  // namespace
 
 RegisterPair::RegisterPair(Options options)
-    : numbers_fall_(options.numbers_fall), told_(options.told) {
+    : numbers_fall_(options.numbers_fall), is_logged_(options.is_logged) {
   replicas_[left] = make_register({.id = options.left_id,
                                    .choice = options.choice,
                                    .votes = options.left_votes,
@@ -80,7 +80,7 @@ RegisterPair::RegisterPair(Options options)
                                     .choice = options.choice,
                                     .votes = options.right_votes,
                                     .peer_votes = options.left_votes});
-  if (!told_) return;
+  if (!is_logged_) return;
   tell(fmt::format("{}: the left has id {} and {} of the votes, the right id {} and {}",
                    options.choice == Choice::consistency ? "consistency" : "availability",
                    options.left_id, options.left_votes, options.right_id, options.right_votes));
@@ -90,14 +90,14 @@ Request RegisterPair::begin(Side at, std::optional<std::string> value) {
   const RequestId count = ++last_request_[at];
   const Request request{at, numbers_fall_ ? (100 - count) << 32 : count};
   history_.push_back({.request = request, .written = value, .began = ++step_});
-  if (told_) tell(text(request) + (value ? ": write \"" + *value + '"' : ": read"));
+  if (is_logged_) tell(text(request) + (value ? ": write \"" + *value + '"' : ": read"));
   RegisterEffects effects;
   if (value) {
     replicas_[at]->write(request.number, *value, effects);
   } else {
     replicas_[at]->read(request.number, effects);
   }
-  carry_out(at, effects);
+  apply_effects(at, effects);
   return request;
 }
 
@@ -105,31 +105,31 @@ std::optional<Answer> RegisterPair::answer(Request request) const {
   return std::ranges::find(history_, request, &Operation::request)->answer;
 }
 
-void RegisterPair::report_silence(Request request) {
-  if (told_) tell(text(request) + ": the peer is silent");
+void RegisterPair::report_timeout(Request request) {
+  if (is_logged_) tell(text(request) + ": the peer is silent");
   RegisterEffects effects;
-  replicas_[request.at]->peer_is_silent(request.number, effects);
-  carry_out(request.at, effects);
+  replicas_[request.at]->on_peer_timeout(request.number, effects);
+  apply_effects(request.at, effects);
   if (answer(request)) return;
-  fail("expected an answer to " + text(request) + " in peer_is_silent(); none has come");
+  fail("expected an answer to " + text(request) + " in on_peer_timeout(); none has come");
 }
 
 void RegisterPair::deliver(std::size_t index) {
   const auto [to, message] = in_flight_[index];
   in_flight_.erase(in_flight_.begin() + static_cast<std::ptrdiff_t>(index));
-  if (told_) tell(fmt::format("the {} receives {}", name(to), text(message)));
+  if (is_logged_) tell(fmt::format("the {} receives {}", name(to), text(message)));
   RegisterEffects effects;
   replicas_[to]->receive(message, effects);
-  carry_out(to, effects);
-  expect_response<Ask, Tell>(to, message, effects);
-  // No client waits for the answer to an Offer of exchange().
-  const auto* offer = std::get_if<Offer>(&message);
-  if (offer && offer->request != 0) expect_response<Offer, Accepted>(to, message, effects);
+  apply_effects(to, effects);
+  expect_response<Query, QueryReply>(to, message, effects);
+  // No client waits for the answer to an Update of exchange().
+  const auto* offer = std::get_if<Update>(&message);
+  if (offer && offer->request != 0) expect_response<Update, UpdateAck>(to, message, effects);
 }
 
 void RegisterPair::drop(std::size_t index) {
   const auto& [to, message] = in_flight_[index];
-  if (told_) tell("lost: " + text(message) + " of the " + name(other(to)));
+  if (is_logged_) tell("lost: " + text(message) + " of the " + name(other(to)));
   in_flight_.erase(in_flight_.begin() + static_cast<std::ptrdiff_t>(index));
 }
 
@@ -158,34 +158,35 @@ void RegisterPair::deliver_shuffled(Random& random) {
 }
 
 void RegisterPair::cut() {
-  if (told_) tell("the network between the replicas is cut");
+  if (is_logged_) tell("the network between the replicas is cut");
   cut_ = true;
 }
 
 void RegisterPair::heal() {
-  if (told_) tell("the network is whole again");
+  if (is_logged_) tell("the network is whole again");
   cut_ = false;
 }
 
 void RegisterPair::exchange() {
   for (const Side side : {left, right}) {
-    if (told_) tell(fmt::format("the {} calls exchange()", name(side)));
+    if (is_logged_) tell(fmt::format("the {} calls exchange()", name(side)));
     RegisterEffects effects;
     replicas_[side]->exchange(effects);
-    carry_out(side, effects);
+    apply_effects(side, effects);
   }
 }
 
-Versioned RegisterPair::held(Side at) {
+Versioned RegisterPair::stored(Side at) {
   // The test acts as the peer. No client's request has this number.
   constexpr RequestId question = 1'000'000;
   RegisterEffects effects;
-  replicas_[at]->receive(Ask{question}, effects);
+  replicas_[at]->receive(Query{question}, effects);
   for (const PeerMessage& message : effects.to_peer) {
-    const auto* told = std::get_if<Tell>(&message);
-    if (told && told->request == question) return told->held;
+    const auto* is_logged = std::get_if<QueryReply>(&message);
+    if (is_logged && is_logged->request == question) return is_logged->stored;
   }
-  fail(fmt::format("expected the {} to answer Ask with Tell at once; it does not", name(at)));
+  fail(fmt::format("expected the {} to answer Query with QueryReply at once; it does not",
+                   name(at)));
 }
 
 bool RegisterPair::is_linearizable() const {
@@ -196,18 +197,18 @@ bool RegisterPair::is_linearizable() const {
 
 Answer RegisterPair::finish(Request request) {
   if (!cut_) deliver_all();
-  if (cut_ && !answer(request)) report_silence(request);
+  if (cut_ && !answer(request)) report_timeout(request);
   if (answer(request)) return *answer(request);
   fail("expected an answer to " + text(request) +
        ", since every message was delivered; none has come");
 }
 
-void RegisterPair::carry_out(Side from, const RegisterEffects& effects) {
+void RegisterPair::apply_effects(Side from, const RegisterEffects& effects) {
   for (const PeerMessage& message : effects.to_peer) {
-    if (const auto* told = std::get_if<Tell>(&message)) note(told->held);
-    if (const auto* offer = std::get_if<Offer>(&message)) note(offer->held);
+    if (const auto* is_logged = std::get_if<QueryReply>(&message)) note(is_logged->stored);
+    if (const auto* offer = std::get_if<Update>(&message)) note(offer->stored);
     if (!cut_) in_flight_.push_back({other(from), message});
-    if (cut_ && told_) tell("lost: " + text(message) + " of the " + name(from));
+    if (cut_ && is_logged_) tell("lost: " + text(message) + " of the " + name(from));
   }
   for (const auto& [number, given] : effects.to_clients) record({from, number}, given);
 }
@@ -221,13 +222,14 @@ void RegisterPair::note(const Versioned& sent) {
 }
 
 void RegisterPair::record(Request request, const Answer& answer) {
-  if (told_) tell(text(request) + " is answered: " + testing::PrintToString(answer));
+  if (is_logged_) tell(text(request) + " is answered: " + testing::PrintToString(answer));
   const auto operation = std::ranges::find(history_, request, &Operation::request);
   if (operation == history_.end()) {
     fail("expected answers to clients' requests only; no client has made " + text(request));
   }
-  if (operation->answer)
+  if (operation->answer) {
     fail("expected one answer; " + text(request) + " is answered a second time");
+  }
   if ((operation->written || !answer.available) && !answer.value.empty()) {
     fail("expected an empty value for a write or a refusal; " + text(request) + " gets \"" +
          answer.value + "\" (1e.5)");

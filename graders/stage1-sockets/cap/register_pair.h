@@ -63,7 +63,7 @@ class RegisterPair {
     std::uint32_t left_id = 3;
     std::uint32_t right_id = 7;
     bool numbers_fall = false;  // the numbers of requests; then they differ only above 32 bits
-    bool told = true;           // in the story; false for thousands of runs
+    bool is_logged = true;      // in the test log; false for thousands of runs
   };
 
   explicit RegisterPair(Options options);
@@ -76,7 +76,7 @@ class RegisterPair {
   // These are the single steps. A request without a value is a read.
   Request begin(Side at, std::optional<std::string> value = {});
   std::optional<Answer> answer(Request request) const;
-  void report_silence(Request request);
+  void report_timeout(Request request);
 
   std::size_t in_flight() const { return in_flight_.size(); }
   void deliver(std::size_t index);
@@ -94,7 +94,7 @@ class RegisterPair {
   void exchange();
 
   /// Asks a replica what it holds, as its peer would.
-  Versioned held(Side at);
+  Versioned stored(Side at);
 
   /// The newest version that any message has carried.
   Version newest_sent() const { return sent_.empty() ? Version() : sent_.rbegin()->first; }
@@ -113,12 +113,12 @@ class RegisterPair {
   };
 
   Answer finish(Request request);
-  void carry_out(Side from, const RegisterEffects& effects);
+  void apply_effects(Side from, const RegisterEffects& effects);
   void note(const Versioned& sent);
   void record(Request request, const Answer& answer);
 
   bool numbers_fall_;
-  bool told_;
+  bool is_logged_;
   bool cut_ = false;
   int step_ = 0;
   std::array<std::unique_ptr<AnyRegister>, 2> replicas_;  // by side

@@ -9,7 +9,7 @@ namespace octet::sockets::trial {
 namespace {
 
 constexpr std::size_t longest_text = 4000;
-constexpr std::size_t most_bytes = 64 << 20;  // more than the buffers of any system hold
+constexpr std::size_t max_bytes = 64 << 20;  // more than the buffers of any system hold
 
 /// The text of line `number`. Lengths differ, so a server that counts lines instead of bytes fails.
 std::string text_of(int number) {
@@ -21,50 +21,51 @@ std::string text_of(int number) {
 
 }  // namespace
 
-void Flood::say_round(std::initializer_list<Guest*> readers) {
+void Flood::say_round(std::initializer_list<ChatClient*> readers) {
   const std::size_t start = text_.size();
   std::string said;
   for (int i = 0; i < lines_per_round; ++i) {
     const std::string text = text_of(lines_++);
     said += "SAY den " + text + "\n";
-    text_ += "MSG den " + speaker_->name() + " " + text + "\n";
+    text_ += "MSG den " + sender_->name() + " " + text + "\n";
   }
-  speaker_->wire().send(said);
-  for (Guest* reader : readers) expect_round(*reader, std::string_view(text_).substr(start));
+  sender_->wire().send(said);
+  for (ChatClient* reader : readers) expect_round(*reader, std::string_view(text_).substr(start));
 }
 
-void Flood::expect_round(Guest& reader, std::string_view expected) {
-  std::string heard;
-  while (heard.size() < expected.size()) {
-    heard += reader.wire().receive(expected.size() - heard.size());
-    for (std::size_t at = heard.find("LEFT "); at != heard.npos; at = heard.find("LEFT ")) {
-      while (heard.find('\n', at) == heard.npos) heard += reader.wire().receive(1);
-      const std::size_t end = heard.find('\n', at);
-      note_leave(reader, heard.substr(at, end - at), text_.size() - expected.size() + at);
-      heard.erase(at, end + 1 - at);
+void Flood::expect_round(ChatClient& reader, std::string_view expected) {
+  std::string received;
+  while (received.size() < expected.size()) {
+    received += reader.wire().receive(expected.size() - received.size());
+    for (std::size_t at = received.find("LEFT "); at != received.npos;
+         at = received.find("LEFT ")) {
+      while (received.find('\n', at) == received.npos) received += reader.wire().receive(1);
+      const std::size_t end = received.find('\n', at);
+      note_leave(reader, received.substr(at, end - at), text_.size() - expected.size() + at);
+      received.erase(at, end + 1 - at);
     }
   }
-  if (heard == expected) return;
+  if (received == expected) return;
   fail("expected " + reader.name() + ", who reads all the time, to receive the lines of " +
-       speaker_->name() + " whole and in order; line " + std::to_string(lines_ - lines_per_round) +
+       sender_->name() + " whole and in order; line " + std::to_string(lines_ - lines_per_round) +
        " or a later one is lost or damaged");
 }
 
-void Flood::note_leave(const Guest& reader, const std::string& line, std::size_t place) {
+void Flood::note_leave(const ChatClient& reader, const std::string& line, std::size_t position) {
   leaves_.push_back(line);
-  if (places_.try_emplace(line, place).first->second == place) return;
+  if (positions_.try_emplace(line, position).first->second == position) return;
   fail("all members must see \"" + line + "\" at the same place among the lines of " +
-       speaker_->name() + "; " + reader.name() + " sees it at another place (1c.2)");
+       sender_->name() + "; " + reader.name() + " sees it at another place (1c.2)");
 }
 
-std::size_t Flood::held_back_from(const Guest& slow) const {
+std::size_t Flood::held_back_from(const ChatClient& slow) const {
   const std::size_t written = slow.wire().written_by_server();
   return text_.size() - std::min(text_.size(), written);
 }
 
-void Flood::leave_behind(ServerProcess& server, Guest& slow, std::size_t bytes,
-                         std::initializer_list<Guest*> readers) {
-  while (text_.size() < most_bytes) {
+void Flood::leave_behind(ServerProcess& server, ChatClient& slow, std::size_t bytes,
+                         std::initializer_list<ChatClient*> readers) {
+  while (text_.size() < max_bytes) {
     say_round(readers);
     if (held_back_from(slow) <= bytes) continue;
     // The system may still take more.
@@ -74,15 +75,15 @@ void Flood::leave_behind(ServerProcess& server, Guest& slow, std::size_t bytes,
   fail("the system's buffers never fill up, although " + slow.name() + " does not read");
 }
 
-std::vector<int> Flood::numbers_of(const Guest& guest, std::string_view heard) const {
-  const std::string start = "MSG den " + speaker_->name() + " ";
+std::vector<int> Flood::numbers_of(const ChatClient& user, std::string_view received) const {
+  const std::string start = "MSG den " + sender_->name() + " ";
   std::vector<int> numbers;
-  for (const std::string& line : lines_of(heard)) {
+  for (const std::string& line : lines_of(received)) {
     if (line.starts_with("LEFT den ")) continue;
     const int number = line.starts_with(start) ? std::atoi(line.c_str() + start.size()) : -1;
     const bool is_next = number > (numbers.empty() ? -1 : numbers.back()) && number < lines_;
     if (!is_next || line != start + text_of(number)) {
-      fail("expected whole lines in order, each once; " + guest.name() + " received \"" +
+      fail("expected whole lines in order, each once; " + user.name() + " received \"" +
            line.substr(0, 40) + "\" (" + std::to_string(line.size()) + " bytes)");
     }
     numbers.push_back(number);

@@ -8,18 +8,18 @@
 #include <vector>
 
 #include "graders/dsl/net/server_process.h"
-#include "graders/stage1-sockets/chat/chat_guest.h"
+#include "graders/stage1-sockets/chat/chat_client.h"
 
 namespace octet::sockets::trial {
 
-/// Numbered lines that one guest sends to the room "den", and what the members receive. Create it
+/// Numbered lines that one user sends to the room "den", and what the members receive. Create it
 /// when all members have joined.
 class Flood {
  public:
   /// One round has fewer bytes than the default limit of a queue. The speaker receives them, too.
   static constexpr int lines_per_round = 30;
 
-  explicit Flood(Guest& speaker) : speaker_(&speaker) {}
+  explicit Flood(ChatClient& speaker) : sender_(&speaker) {}
 
   int lines() const { return lines_; }
   /// All lines so far, as a member receives them.
@@ -27,31 +27,31 @@ class Flood {
 
   /// Sends one round. Fails the test unless each of `readers` receives it at once, complete and in
   /// order. The speaker has to be one of them.
-  void say_round(std::initializer_list<Guest*> readers);
+  void say_round(std::initializer_list<ChatClient*> readers);
 
   /// Sends rounds until the system has refused more than `bytes` bytes for `slow`, who does not
   /// read. The server then has to queue or drop them.
-  void leave_behind(ServerProcess& server, Guest& slow, std::size_t bytes,
-                    std::initializer_list<Guest*> readers);
+  void leave_behind(ServerProcess& server, ChatClient& slow, std::size_t bytes,
+                    std::initializer_list<ChatClient*> readers);
 
   /// All LEFT lines that the readers received between the other lines. The test fails if two
   /// readers receive one at different places.
   const std::vector<std::string>& leaves() const { return leaves_; }
 
-  /// Returns the numbers of the lines in `heard`. Fails the test unless the lines are whole, in
+  /// Returns the numbers of the lines in `received`. Fails the test unless the lines are whole, in
   /// order, and without duplicates. LEFT lines may be between them.
-  std::vector<int> numbers_of(const Guest& guest, std::string_view heard) const;
+  std::vector<int> numbers_of(const ChatClient& user, std::string_view received) const;
 
  private:
-  std::size_t held_back_from(const Guest& slow) const;
-  void expect_round(Guest& reader, std::string_view expected);
-  void note_leave(const Guest& reader, const std::string& line, std::size_t place);
+  std::size_t held_back_from(const ChatClient& slow) const;
+  void expect_round(ChatClient& reader, std::string_view expected);
+  void note_leave(const ChatClient& reader, const std::string& line, std::size_t position);
 
-  Guest* speaker_;
+  ChatClient* sender_;
   int lines_ = 0;
   std::string text_;
   std::vector<std::string> leaves_;
-  std::map<std::string, std::size_t> places_;  // of each LEFT: the bytes of text_ before it
+  std::map<std::string, std::size_t> positions_;  // of each LEFT: the bytes of text_ before it
 };
 
 }  // namespace octet::sockets::trial

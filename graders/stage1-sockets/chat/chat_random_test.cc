@@ -6,7 +6,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
-#include "graders/stage1-sockets/chat/chat_guest.h"
+#include "graders/stage1-sockets/chat/chat_client.h"
 #include "graders/stage1-sockets/servers.h"
 
 namespace octet::sockets::trial {
@@ -21,16 +21,16 @@ const std::vector<std::string> all_rooms = {"a", "A", "a-" + std::string(30, '0'
 const std::vector<std::string> all_texts = {"",   " ",  "QUIT ",   "a a ",
                                             "\t", "\r", "%s\\n{}", "\xc3"};
 
-/// Guests, and the lines that each should receive. After each action all members read its line
+/// Clients, and the lines that each should receive. After each action all members read its line
 /// before the next action, so the order of all lines is known.
-class Party {
+class ChatModel {
  public:
-  explicit Party(ServerProcess& server) : server_(&server) {}
+  explicit ChatModel(ServerProcess& server) : server_(&server) {}
 
-  bool is_there(const std::string& name) const { return guests_.contains(name); }
+  bool is_there(const std::string& name) const { return users_.contains(name); }
 
   void arrive(const std::string& name) {
-    guests_.emplace(name, std::make_unique<Guest>(*server_, name));
+    users_.emplace(name, std::make_unique<ChatClient>(*server_, name));
   }
 
   void join(const std::string& name, const std::string& room) {
@@ -50,36 +50,38 @@ class Party {
     rooms_[room].erase(name);
   }
 
-  /// Ends a connection. It ends abruptly only if another guest will receive a LEFT for it.
+  /// Ends a connection. It ends abruptly only if another user will receive a LEFT for it.
   /// Otherwise the test could not know when the server has noticed.
   void depart(const std::string& name, bool reset) {
-    std::map<std::string, std::vector<std::string>> to_hear;
+    std::map<std::string, std::vector<std::string>> to_receive;
     for (auto& [room, members] : rooms_) {
       if (members.erase(name) == 0) continue;
-      for (const std::string& member : members)
-        to_hear[member].push_back("LEFT " + room + " " + name);
+      for (const std::string& member : members) {
+        to_receive[member].push_back("LEFT " + room + " " + name);
+      }
     }
-    Guest& guest = *guests_.at(name);
-    if (to_hear.empty()) {
-      guest.say("QUIT");
-      guest.wire().expect_close_after("BYE\n");
+    ChatClient& user = *users_.at(name);
+    if (to_receive.empty()) {
+      user.say("QUIT");
+      user.wire().expect_close_after("BYE\n");
     } else if (reset) {
-      guest.wire().reset();
+      user.wire().reset();
     } else {
-      guest.wire().close();
+      user.wire().close();
     }
-    guests_.erase(name);
-    for (const auto& [member, lines] : to_hear) expect_in_any_order(*guests_.at(member), lines);
+    users_.erase(name);
+    for (const auto& [member, lines] : to_receive) expect_in_any_order(*users_.at(member), lines);
   }
 
-  /// Fails the test if a guest has received any other line, or sees other members in a room.
+  /// Fails the test if a user has received any other line, or sees other members in a room.
   void check() {
-    for (auto& [name, guest] : guests_) {
+    for (auto& [name, user] : users_) {
       for (const auto& [room, members] : rooms_) {
         std::string expected;
-        for (const std::string& member : members)
+        for (const std::string& member : members) {
           expected += (expected.empty() ? "" : " ") + member;
-        guest->expect_only(room, expected);
+        }
+        user->expect_only(room, expected);
       }
     }
   }
@@ -88,54 +90,54 @@ class Party {
   /// Sends a line. All members receive `follows`. If it is empty, the sender gets an ERROR.
   void act(const std::string& name, const std::string& room, const std::string& line,
            const std::string& follows) {
-    guests_.at(name)->say(line);
-    if (follows.empty()) return guests_.at(name)->expect_error(line);
-    for (const std::string& member : rooms_[room]) guests_.at(member)->expect(follows);
+    users_.at(name)->say(line);
+    if (follows.empty()) return users_.at(name)->expect_error(line);
+    for (const std::string& member : rooms_[room]) users_.at(member)->expect(follows);
   }
 
-  static void expect_in_any_order(Guest& guest, const std::vector<std::string>& lines) {
+  static void expect_in_any_order(ChatClient& user, const std::vector<std::string>& lines) {
     std::multiset<std::string> missing(lines.begin(), lines.end());
     while (!missing.empty()) {
-      const std::string heard = guest.hear();
-      if (missing.erase(heard) > 0) continue;
-      fail(guest.name() + " expected \"" + *missing.begin() + "\" and received \"" + heard + '"');
+      const std::string received = user.receive();
+      if (missing.erase(received) > 0) continue;
+      fail(user.name() + " expected \"" + *missing.begin() + "\" and received \"" + received + '"');
     }
   }
 
   ServerProcess* server_;
-  std::map<std::string, std::unique_ptr<Guest>> guests_;
+  std::map<std::string, std::unique_ptr<ChatClient>> users_;
   std::map<std::string, std::set<std::string>> rooms_;
 };
 
 GRADED_TEST(
-    Chat, RandomPartiesFollowTheModel, 1,
+    Chat, RandomClientsFollowTheModel, 1,
     "in random runs each member gets exactly the lines that it should get (1c.2, 1c.5, 1c.6)") {
   Random random(grading::seed(), "party");
   // max_line does not limit the lines of the server, and some of them are longer.
   ServerProcess server(chat_server({.max_line = 48, .max_rooms = all_rooms.size()}));
-  Party party(server);
+  ChatModel model(server);
   for (int step = 0; step < 400; ++step) {
     const std::string& name = all_names[random.below(all_names.size())];
     const std::string& room = all_rooms[random.below(all_rooms.size())];
     const std::uint64_t choice = random.below(20);
-    if (!party.is_there(name)) {
-      party.arrive(name);
+    if (!model.is_there(name)) {
+      model.arrive(name);
     } else if (choice < 6) {
-      party.join(name, room);
+      model.join(name, room);
     } else if (choice < 15) {
-      party.talk(name, room, all_texts[random.below(all_texts.size())] + std::to_string(step));
+      model.talk(name, room, all_texts[random.below(all_texts.size())] + std::to_string(step));
     } else if (choice < 18) {
-      party.leave(name, room);
+      model.leave(name, room);
     } else {
-      party.depart(name, choice == 18);
+      model.depart(name, choice == 18);
     }
-    if (step % 50 == 49) party.check();
+    if (step % 50 == 49) model.check();
   }
   for (const std::string& name : all_names) {
-    if (!party.is_there(name)) party.arrive(name);
-    for (const std::string& room : all_rooms) party.join(name, room);
+    if (!model.is_there(name)) model.arrive(name);
+    for (const std::string& room : all_rooms) model.join(name, room);
   }
-  party.check();
+  model.check();
 }
 
 }  // namespace

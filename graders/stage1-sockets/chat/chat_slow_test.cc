@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/stage1-sockets/chat/chat_client.h"
 #include "graders/stage1-sockets/chat/chat_flood.h"
-#include "graders/stage1-sockets/chat/chat_guest.h"
 #include "graders/stage1-sockets/servers.h"
 
 namespace octet::sockets::trial {
@@ -17,48 +17,49 @@ namespace {
 /// solution need not count the write in flight.
 constexpr std::size_t too_much = 2 * ChatConfig().max_queued_bytes + (32 << 10);
 
-/// Returns all lines that wait for a guest who begins to read now. Fails the test if too many of
+/// Returns all lines that wait for a user who begins to read now. Fails the test if too many of
 /// them wait inside the server. `members` are in the room "den".
-std::string catch_up(ServerProcess& server, Guest& slow, const std::string& members) {
+std::string catch_up(ServerProcess& server, ChatClient& slow, const std::string& members) {
   server.settle();
   const std::size_t outside = slow.wire().unreceived();
   // This leaves the last bytes unread: the system may count bytes in flight twice.
   constexpr std::size_t doubtful = 16 << 10;
-  std::string heard;
+  std::string received;
   for (;;) {
     server.settle();
     const std::size_t there = slow.wire().unreceived();
     if (there <= doubtful) break;
-    heard += slow.wire().receive(there - doubtful);
+    received += slow.wire().receive(there - doubtful);
   }
-  for (const std::string& line : slow.hear_until_now("den", members)) heard += line + '\n';
-  EXPECT_LT(heard.size(), outside + too_much)
+  for (const std::string& line : slow.receive_pending("den", members)) received += line + '\n';
+  EXPECT_LT(received.size(), outside + too_much)
       << "bytes that wait for " << slow.name() << "; the system holds " << outside
       << " of them, and the server must not queue more than max_queued_bytes";
-  return heard;
+  return received;
 }
 
-void expect_all_of(const Flood& flood, Guest& guest) {
-  if (guest.wire().receive(flood.text().size()) == flood.text()) return;
-  fail(guest.name() + " expected all " + std::to_string(flood.lines()) +
+void expect_all_of(const Flood& flood, ChatClient& user) {
+  if (user.wire().receive(flood.text().size()) == flood.text()) return;
+  fail(user.name() + " expected all " + std::to_string(flood.lines()) +
        " lines whole and in order; some are lost or damaged");
 }
 
 /// Checks the lines that a slow member got before the server reset its connection. The last line
 /// may be cut.
-void expect_prefix(const Flood& flood, Guest& guest) {
-  std::string came = guest.wire().receive_all();
-  // After a reset, only the guest's own buffer is left, which has at most 8 KB. After an ordinary
+void expect_prefix(const Flood& flood, ChatClient& user) {
+  std::string came = user.wire().receive_all();
+  // After a reset, only the user's own buffer is left, which has at most 8 KB. After an ordinary
   // close, the server's buffer follows. Its size varies, but it has more than 16 KB.
-  EXPECT_LT(came.size(), 16u << 10) << "the server must reset the connection of " << guest.name()
+  EXPECT_LT(came.size(), 16u << 10) << "the server must reset the connection of " << user.name()
                                     << "; it has closed it in the ordinary way";
   came.erase(came.rfind('\n') + 1);
-  flood.numbers_of(guest, came);
+  flood.numbers_of(user, came);
 }
 
 /// Fails the test unless a slow member missed exactly those lines that the declared policy drops.
-void expect_what_the_policy_leaves(const Flood& flood, Guest& slow, std::string_view heard) {
-  const std::vector<int> numbers = flood.numbers_of(slow, heard);
+void expect_what_the_policy_leaves(const Flood& flood, ChatClient& slow,
+                                   std::string_view received) {
+  const std::vector<int> numbers = flood.numbers_of(slow, received);
   tell(slow.name() + " receives " + std::to_string(numbers.size()) + " of " +
        std::to_string(flood.lines()) + " lines");
   // The system has taken the first lines under every policy. So this looks at the last ones. They
@@ -78,17 +79,18 @@ void expect_what_the_policy_leaves(const Flood& flood, Guest& slow, std::string_
 /// The lines are so long that the same one is too much for several members.
 void expect_several_to_be_disconnected_at_once() {
   ServerProcess server(chat_server({.max_line = 250'000}), {.name = "a server for long lines"});
-  Guests guests;
-  Guest& ann = add_to_the_den(guests, server, "ann");
+  ChatClients users;
+  ChatClient& ann = add_to_the_den(users, server, "ann");
   for (const char* name : {"bob", "cat", "dan"}) {
-    add_to_the_den(guests, server, name, {.receive_buffer = 4096});
+    add_to_the_den(users, server, name, {.receive_buffer = 4096});
   }
   const std::string text(200'000, 'x');
   std::vector<std::string> leaves;
   for (int line = 0; line < 300 && leaves.size() < 3; ++line) {
     ann.say("SAY den " + text);
-    for (std::string heard = ann.hear(); heard != "MSG den ann " + text; heard = ann.hear()) {
-      leaves.push_back(heard.substr(0, 40));
+    for (std::string received = ann.receive(); received != "MSG den ann " + text;
+         received = ann.receive()) {
+      leaves.push_back(received.substr(0, 40));
     }
     server.settle();  // ann's queue is empty
   }
@@ -103,9 +105,9 @@ void expect_several_to_be_disconnected_at_once() {
 void expect_a_chain_of_leaves_to_be_announced() {
   ServerProcess server(chat_server({.max_queued_bytes = 500}),
                        {.name = "a server with short queues"});
-  Guest ann(server, "ann");
-  Guest bob(server, "bob");
-  Guest cat(server, "cat");
+  ChatClient ann(server, "ann");
+  ChatClient bob(server, "bob");
+  ChatClient cat(server, "cat");
   ann.join("den");
   cat.join("den", {&ann});
   for (char letter = 'a'; letter <= 'z'; ++letter) {
@@ -116,9 +118,9 @@ void expect_a_chain_of_leaves_to_be_announced() {
   bob.say("SAY alone " + std::string(1000, 'x'));
   server.settle();
   ann.say("WHO den");
-  const std::string heard = ann.hear();
-  if (heard == "LEFT den cat" || heard == "MEMBERS den ann cat") return;
-  fail("cat must stay, or ann must receive its LEFT; she receives \"" + heard + "\" (1c.5)");
+  const std::string received = ann.receive();
+  if (received == "LEFT den cat" || received == "MEMBERS den ann cat") return;
+  fail("cat must stay, or ann must receive its LEFT; she receives \"" + received + "\" (1c.5)");
 }
 
 GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
@@ -127,14 +129,14 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
   const bool disconnects = chat_slow_consumer_policy() == SlowConsumer::disconnect;
   tell(disconnects ? "the declared policy: disconnect" : "the declared policy: drop lines");
   ServerProcess server(chat_server());
-  Guest ann(server, "ann");
+  ChatClient ann(server, "ann");
   ann.join("den");
   // The slow members are between the others in the list of members, by name and by arrival.
-  Guest bob(server, "bob", {.receive_buffer = 4096});
+  ChatClient bob(server, "bob", {.receive_buffer = 4096});
   bob.join("den", {&ann});
-  Guest cat(server, "cat", {.receive_buffer = 4096});
+  ChatClient cat(server, "cat", {.receive_buffer = 4096});
   cat.join("den", {&ann, &bob});
-  Guest dan(server, "dan");
+  ChatClient dan(server, "dan");
   dan.join("den", {&ann, &bob, &cat});
   ann.join("two");
   bob.join("two", {&ann});
@@ -152,7 +154,7 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
       << "ann and dan see who leaves; more than max_queued_bytes wait for bob and for cat";
   constexpr int more_rounds = 170;  // 19 MB for each of the two
   for (int round = 0; round < more_rounds; ++round) flood.say_round({&ann, &dan});
-  EXPECT_LT(server.memory(), modest_memory)
+  EXPECT_LT(server.memory(), memory_limit)
       << "the server must not keep all lines for two members that do not read";
   EXPECT_EQ(flood.leaves().size(), leaves.size()) << "nobody may leave later";
   if (testing::Test::HasFailure()) return;
@@ -160,15 +162,15 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
     ann.expect_only("den", "ann dan");
     expect_prefix(flood, bob);
     expect_prefix(flood, cat);
-    Guest next(server, "bob");
+    ChatClient next(server, "bob");
     next.join("den", {&ann});
     expect_several_to_be_disconnected_at_once();
     expect_a_chain_of_leaves_to_be_announced();
   } else {
     ann.expect_only("den", "ann bob cat dan");
-    for (Guest* slow : {&bob, &cat}) {
-      const std::string heard = catch_up(server, *slow, "ann bob cat dan");
-      expect_what_the_policy_leaves(flood, *slow, heard);
+    for (ChatClient* slow : {&bob, &cat}) {
+      const std::string received = catch_up(server, *slow, "ann bob cat dan");
+      expect_what_the_policy_leaves(flood, *slow, received);
       slow->expect_only("den", "ann bob cat dan");
     }
   }
@@ -179,22 +181,22 @@ void expect_a_line_to_fill_the_queue() {
   const std::string line = "MSG den ann " + text;
   ServerProcess server(chat_server({.max_queued_bytes = line.size() + 1}),
                        {.name = "a server whose queues hold exactly one long line"});
-  Guest ann(server, "ann");
+  ChatClient ann(server, "ann");
   ann.join("den");
-  Guest bob(server, "bob");
+  ChatClient bob(server, "bob");
   bob.join("den", {&ann});
   server.settle();  // both queues are empty
   ann.say("SAY den " + text);
-  for (Guest* member : {&ann, &bob}) member->expect(line);
+  for (ChatClient* member : {&ann, &bob}) member->expect(line);
 }
 
 GRADED_TEST(Chat, SlowWithinTheLimitLosesNothing, 1,
             "a slow reader loses nothing while at most max_queued_bytes wait for it (1c.3)") {
   constexpr std::size_t limit = 1 << 20;
   ServerProcess server(chat_server({.max_queued_bytes = limit}));
-  Guest ann(server, "ann");
+  ChatClient ann(server, "ann");
   ann.join("den");
-  Guest bob(server, "bob", {.receive_buffer = 4096});
+  ChatClient bob(server, "bob", {.receive_buffer = 4096});
   bob.join("den", {&ann});
   Flood flood(ann);
   flood.leave_behind(server, bob, limit * 6 / 10, {&ann});
@@ -210,76 +212,79 @@ GRADED_TEST(Chat, SlowWithinTheLimitLosesNothing, 1,
 GRADED_TEST(
     Chat, ASlowMemberMayEnd, 1,
     "a slow member that ends leaves at once and still gets the lines queued for it (1c.5, 1c.8)") {
-  struct LateEnding {
+  struct LateDisconnect {
     std::string name;
-    std::function<void(Guest&)> happen;
-    std::function<void(Guest&)> expect_last_words;
+    std::function<void(ChatClient&)> perform;
+    std::function<void(ChatClient&)> expect_final_lines;
   };
   // A server that closes a socket with unread bytes resets it, and queued lines are lost (1a.2).
   std::string ignored;
   for (int i = 0; i < 300; ++i) ignored += std::string(999, 'x') + '\n';
-  const std::vector<LateEnding> endings = {
-      {"QUIT", [&](Guest& guest) { guest.wire().send_until_full("QUIT\n" + ignored); },
-       [](Guest& guest) { guest.wire().expect_close_after("BYE\n"); }},
-      {"end of stream", [](Guest& guest) { guest.wire().shut_down_sending(); },
-       [](Guest& guest) { guest.wire().expect_close(); }},
+  const std::vector<LateDisconnect> disconnect_kinds = {
+      {"QUIT", [&](ChatClient& user) { user.wire().send_until_full("QUIT\n" + ignored); },
+       [](ChatClient& user) { user.wire().expect_close_after("BYE\n"); }},
+      {"end of stream", [](ChatClient& user) { user.wire().shut_down_sending(); },
+       [](ChatClient& user) { user.wire().expect_close(); }},
       {"a line that is too long",
-       [&](Guest& guest) { guest.wire().send_until_full(std::string(5000, 'x') + '\n' + ignored); },
-       [](Guest& guest) {
-         guest.expect_error("a line of 5000 bytes");
-         guest.wire().expect_close();
+       [&](ChatClient& user) {
+         user.wire().send_until_full(std::string(5000, 'x') + '\n' + ignored);
+       },
+       [](ChatClient& user) {
+         user.expect_error("a line of 5000 bytes");
+         user.wire().expect_close();
        }}};
   constexpr std::size_t limit = 1 << 20;
   ServerProcess server(chat_server({.max_queued_bytes = limit}));
-  Guest ann(server, "ann");
+  ChatClient ann(server, "ann");
   ann.join("den");
-  for (const LateEnding& ending : endings) {
-    Guest bob(server, "bob", {.receive_buffer = 4096});
+  for (const LateDisconnect& disconnect : disconnect_kinds) {
+    ChatClient bob(server, "bob", {.receive_buffer = 4096});
     bob.join("den", {&ann});
     Flood flood(ann);
     flood.leave_behind(server, bob, limit * 6 / 10, {&ann});
     bob.say("SAY den I do not read");
     ann.expect("MSG den bob I do not read");
-    tell("bob ends by " + ending.name + " before he reads the lines that wait for him");
-    ending.happen(bob);
+    tell("bob ends by " + disconnect.name + " before he reads the lines that wait for him");
+    disconnect.perform(bob);
     ann.expect("LEFT den bob");
     server.advance(almost_a_minute);
     ann.expect_only("den", "ann");
     expect_all_of(flood, bob);
     bob.expect("MSG den bob I do not read");
-    ending.expect_last_words(bob);
+    disconnect.expect_final_lines(bob);
   }
 }
 
 /// The system's buffers for bob are full. Then `cause` makes more than twice `max_queued_bytes` of
 /// short lines for him.
 void expect_the_limit_to_count(const std::string& what,
-                               void (&cause)(ServerProcess& server, Guest& ann, Guest& bob)) {
+                               void (&cause)(ServerProcess& server, ChatClient& ann,
+                                             ChatClient& bob)) {
   ServerProcess server(chat_server());
-  Guest ann(server, "ann");
+  ChatClient ann(server, "ann");
   ann.join("den");
-  Guest bob(server, "bob", {.receive_buffer = 4096});
+  ChatClient bob(server, "bob", {.receive_buffer = 4096});
   bob.join("den", {&ann});
   Flood(ann).leave_behind(server, bob, 0, {&ann});
   tell("bob does not read, and more than max_queued_bytes of " + what + " follow for him");
   cause(server, ann, bob);
   server.settle();
   if (chat_slow_consumer_policy() == SlowConsumer::disconnect) {
-    ann.hear_until_now("den", "ann");
+    ann.receive_pending("den", "ann");
   } else {
     catch_up(server, bob, "ann bob");
   }
 }
 
-void cause_errors(ServerProcess& server, Guest&, Guest& bob) {
-  constexpr std::size_t steps = 8;  // a server may use only so much processor time for each
+void cause_errors(ServerProcess& server, ChatClient&, ChatClient& bob) {
+  constexpr std::size_t steps = 8;  // a server may use only so much CPU time for each
   for (std::size_t step = 0; step < steps; ++step) {
     bob.wire().send_until_full(std::string(too_much / std::size("ERROR x") / steps, '\n'));
     server.settle();
   }
 }
 
-void cause_notices(ServerProcess&, Guest& ann, Guest& bob) {
+void cause_notices(ServerProcess&, ChatClient& ann, ChatClient& bob) {
   const std::string room(32, 'r');
   bob.say("JOIN " + room);
   bob.say("SAY den here");
@@ -295,23 +300,25 @@ void cause_notices(ServerProcess&, Guest& ann, Guest& bob) {
 GRADED_TEST(Chat, RepliesAreBoundedToo, 1,
             "the limit of a queue counts replies and notices, too (1c.3, 1a.6)") {
   ServerProcess server(chat_server());
-  Guests crowd;
+  ChatClients many_clients;
   std::string members;
   for (char letter = 'a'; letter <= 't'; ++letter) {
-    add_to_the_den(crowd, server, std::string(32, letter));
-    members += (members.empty() ? "" : " ") + crowd.back()->name();
+    add_to_the_den(many_clients, server, std::string(32, letter));
+    members += (members.empty() ? "" : " ") + many_clients.back()->name();
   }
   std::string questions;
   for (int i = 0; i < 100'000; ++i) questions += "WHO den\n";
-  Guest greedy(server, "greedy", {.receive_buffer = 4096});
+  ChatClient greedy(server, "greedy", {.receive_buffer = 4096});
   const std::size_t sent = greedy.wire().send_until_full(questions);
   server.settle();
   EXPECT_GT(sent, 0u);
-  EXPECT_LT(server.memory(), modest_memory)
+  EXPECT_LT(server.memory(), memory_limit)
       << "the server must not keep the replies, of 660 bytes each, to " << sent / 8 << " requests";
-  crowd.front()->say("SAY den and me?");
-  for (auto& member : crowd) member->expect("MSG den " + crowd.front()->name() + " and me?");
-  crowd.back()->expect_only("den", members);
+  many_clients.front()->say("SAY den and me?");
+  for (auto& member : many_clients) {
+    member->expect("MSG den " + many_clients.front()->name() + " and me?");
+  }
+  many_clients.back()->expect_only("den", members);
   expect_the_limit_to_count("ERROR lines", cause_errors);
   expect_the_limit_to_count("JOINED and LEFT lines", cause_notices);
 }

@@ -1,6 +1,6 @@
 // Part 1c: a chat server, tested as its members see it. Begin with this file, where people only
-// talk. Then members leave in every way (chat_endings_test.cc), read slowly (chat_slow_test.cc) and
-// talk all at once (chat_crowd_test.cc). chat_random_test.cc mixes everything.
+// talk. Then members leave in every way (chat_disconnect_test.cc), read slowly (chat_slow_test.cc)
+// and talk all at once (chat_concurrent_test.cc). chat_random_test.cc mixes everything.
 
 #include <algorithm>
 #include <string>
@@ -8,30 +8,30 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage1-sockets/chat/chat_guest.h"
+#include "graders/stage1-sockets/chat/chat_client.h"
 #include "graders/stage1-sockets/servers.h"
 
 namespace octet::sockets::trial {
 namespace {
 
-GRADED_TEST(Chat, TalkReachesEveryMember, 2,
+GRADED_TEST(Chat, BroadcastReachesEveryMember, 2,
             "JOIN, SAY and LEAVE reach every member, the sender included (1c.2)") {
   ServerProcess server(chat_server());
-  Guest cat(server, "cat");
-  Guest ann(server, "ann");
-  Guest bob(server, "Bob-2_");
+  ChatClient cat(server, "cat");
+  ChatClient ann(server, "ann");
+  ChatClient bob(server, "Bob-2_");
   cat.join("den");
   ann.join("den", {&cat});
   bob.join("den", {&cat, &ann});
   ann.say("SAY den  hello,  world ");
-  for (Guest* member : {&cat, &ann, &bob}) member->expect("MSG den ann  hello,  world ");
+  for (ChatClient* member : {&cat, &ann, &bob}) member->expect("MSG den ann  hello,  world ");
   tell("ann sends a text with a zero byte and other bytes that are not letters");
   const std::string odd("\x00\x01\xff \0 end", 9);
   ann.say("SAY den " + odd);
-  for (Guest* member : {&cat, &ann, &bob}) member->expect("MSG den ann " + odd);
+  for (ChatClient* member : {&cat, &ann, &bob}) member->expect("MSG den ann " + odd);
   ann.say("SAY den  ");
-  for (Guest* member : {&cat, &ann, &bob}) member->expect("MSG den ann  ");
-  Guest other_ann(server, "ANN");  // capital letters make another name
+  for (ChatClient* member : {&cat, &ann, &bob}) member->expect("MSG den ann  ");
+  ChatClient other_ann(server, "ANN");  // capital letters make another name
 
   tell("ann and cat join a second room without bob");
   ann.join("7");
@@ -47,9 +47,9 @@ GRADED_TEST(Chat, TalkReachesEveryMember, 2,
   ann.expect_only("DEN", "");
 
   ann.say("LEAVE den");
-  for (Guest* member : {&cat, &ann, &bob}) member->expect("LEFT den ann");
+  for (ChatClient* member : {&cat, &ann, &bob}) member->expect("LEFT den ann");
   cat.say("SAY den still here");
-  for (Guest* member : {&cat, &bob}) member->expect("MSG den cat still here");
+  for (ChatClient* member : {&cat, &bob}) member->expect("MSG den cat still here");
   ann.expect_only("7", "ann cat");
   cat.wire().send("QUIT\nNAME cat\n" + std::string(5000, 'x'));
   cat.wire().expect_close_after("BYE\n");
@@ -62,7 +62,7 @@ GRADED_TEST(Chat, TalkReachesEveryMember, 2,
 GRADED_TEST(Chat, LinesDoNotDependOnReads, 2,
             "the server finds the same lines however TCP cuts the stream (1a.1)") {
   ServerProcess server(chat_server({.max_line = 100}));
-  Guest ann = Guest::without_name(server, "ann");
+  ChatClient ann = ChatClient::without_name(server, "ann");
   ann.wire().send_in_pieces("NAME ann\r\nJOIN den\n", 1);
   ann.expect({"WELCOME ann", "JOINED den ann"});
   const std::string three = "SAY den a\rb\r\nSAY den c\nSAY den d\r\r\n";
@@ -100,8 +100,8 @@ GRADED_TEST(Chat, LinesDoNotDependOnReads, 2,
 }
 
 /// These bytes are the neighbours of letters, digits, '-' and '_' in ASCII, and a few others.
-void expect_other_bytes_to_be_refused(ServerProcess& server, Guest& member) {
-  Guest nameless = Guest::without_name(server, "client without a name");
+void expect_other_bytes_to_be_refused(ServerProcess& server, ChatClient& member) {
+  ChatClient nameless = ChatClient::without_name(server, "client without a name");
   for (const char byte : std::string_view("\0\t\r,./:@[^`{\x7f", 13)) {
     const std::string word = {'a', byte, 'z'};
     nameless.say("NAME " + word);
@@ -135,9 +135,9 @@ GRADED_TEST(Chat, MistakesChangeNothing, 2, "a wrong line gets ERROR and changes
       "WHO own ", "JOIN\tother", "SAY own\tx",
       // Invalid rooms.
       "JOIN d.n", "WHO d.n", "JOIN t\xc3\xa9", "JOIN " + longest + "n"};
-  Guest ann(server, "ann");
+  ChatClient ann(server, "ann");
   ann.join("den");
-  Guest bob = Guest::without_name(server, "bob");
+  ChatClient bob = ChatClient::without_name(server, "bob");
   for (const std::string& line : without_name) {
     bob.say(line);
     bob.expect_error(line);
@@ -156,16 +156,16 @@ GRADED_TEST(Chat, MistakesChangeNothing, 2, "a wrong line gets ERROR and changes
   bob.say("SAY own fine");
   bob.expect("MSG own bob fine");
   expect_other_bytes_to_be_refused(server, bob);
-  Guest nobody = Guest::without_name(server, "nobody");
+  ChatClient nobody = ChatClient::without_name(server, "nobody");
   nobody.say("QUIT");
   nobody.wire().expect_close_after("BYE\n");
 
   tell("a server that allows each client two rooms");
   ServerProcess small(chat_server({.max_rooms = 2}), {.name = "the small server"});
-  Guest cat(small, "cat");
+  ChatClient cat(small, "cat");
   cat.join("one");
   cat.join("two");
-  Guest dan(small, "dan");
+  ChatClient dan(small, "dan");
   dan.join("four");
   for (const std::string line : {"JOIN three", "JOIN four"}) {
     cat.say(line);
@@ -182,32 +182,32 @@ GRADED_TEST(Chat, MistakesChangeNothing, 2, "a wrong line gets ERROR and changes
 GRADED_TEST(Chat, AnEndlessLineEndsItsSender, 2,
             "a line longer than max_line gets ERROR, and the server closes (1c.3)") {
   ServerProcess server(chat_server());
-  Guest ann(server, "ann");
+  ChatClient ann(server, "ann");
   ann.join("den");
   const std::string start = "SAY den ";
   const std::string too_long = start + std::string(4097 - start.size(), 'x');
   for (const std::string& line :
        {std::string(4097, 'x'), too_long, too_long + "\n", too_long + "\r\nSAY den after\n"}) {
-    Guest bob(server, "bob");
+    ChatClient bob(server, "bob");
     bob.join("den", {&ann});
     bob.wire().send("SAY den before\n" + line);
-    for (Guest* member : {&ann, &bob}) member->expect("MSG den bob before");
+    for (ChatClient* member : {&ann, &bob}) member->expect("MSG den bob before");
     bob.expect_error("a line of 4097 bytes, with or without its ending");
     bob.wire().expect_close();
     ann.expect("LEFT den bob");
   }
-  Guest flood(server, "flood");
+  ChatClient flood(server, "flood");
   flood.wire().send_until_full(std::string(64 << 20, 'x'));
   server.settle();
-  EXPECT_LT(server.memory(), modest_memory) << "the server must not keep a line that is too long";
+  EXPECT_LT(server.memory(), memory_limit) << "the server must not keep a line that is too long";
   ann.expect_only("den", "ann");
-  Guest again(server, "bob");
+  ChatClient again(server, "bob");
   again.join("den", {&ann});
 }
 
 /// Ann talks while bob joins, and while he leaves. Fails the test unless he hears every line that
 /// she hears between his JOINED and his LEFT.
-void expect_no_gap(ServerProcess& server, Guest& ann, Guest& bob, bool ann_is_first) {
+void expect_no_gap(ServerProcess& server, ChatClient& ann, ChatClient& bob, bool ann_is_first) {
   const auto while_ann_talks = [&](std::string_view line) {
     std::string talk;
     for (int i = 0; i < 20; ++i) talk += "SAY den " + std::to_string(i) + "\n";
@@ -220,24 +220,24 @@ void expect_no_gap(ServerProcess& server, Guest& ann, Guest& bob, bool ann_is_fi
   };
   tell("ann's lines and bob's JOIN reach the server at the same time");
   while_ann_talks("JOIN den");
-  std::vector<std::string> heard = ann.hear_until_now("den", "ann bob");
-  heard.erase(heard.begin(), std::ranges::find(heard, "JOINED den bob"));
-  EXPECT_EQ(bob.hear_until_now("den", "ann bob"), heard)
+  std::vector<std::string> received = ann.receive_pending("den", "ann bob");
+  received.erase(received.begin(), std::ranges::find(received, "JOINED den bob"));
+  EXPECT_EQ(bob.receive_pending("den", "ann bob"), received)
       << "from his JOINED on, bob must get the lines that ann gets";
 
   tell("ann's lines and bob's LEAVE reach the server at the same time");
   while_ann_talks("LEAVE den");
-  heard = ann.hear_until_now("den", "ann");
-  while (!heard.empty() && heard.back() != "LEFT den bob") heard.pop_back();
-  EXPECT_EQ(bob.hear_until_now("den", "ann"), heard)
+  received = ann.receive_pending("den", "ann");
+  while (!received.empty() && received.back() != "LEFT den bob") received.pop_back();
+  EXPECT_EQ(bob.receive_pending("den", "ann"), received)
       << "until his LEFT, bob must get the lines that ann gets";
 }
 
 GRADED_TEST(Chat, NothingBeforeJoinOrAfterLeave, 1,
             "a member gets all lines between its JOINED and its LEFT, and no others (1c.2, 1c.6)") {
   ServerProcess server(chat_server());
-  Guest ann(server, "ann");
-  Guest bob(server, "bob");
+  ChatClient ann(server, "ann");
+  ChatClient bob(server, "bob");
   ann.join("den");
   for (int round = 0; round < 5; ++round) {
     const std::string number = std::to_string(round);
@@ -245,7 +245,7 @@ GRADED_TEST(Chat, NothingBeforeJoinOrAfterLeave, 1,
     ann.expect("MSG den ann before " + number);
     bob.join("den", {&ann});
     ann.say("SAY den between " + number);
-    for (Guest* member : {&ann, &bob}) member->expect("MSG den ann between " + number);
+    for (ChatClient* member : {&ann, &bob}) member->expect("MSG den ann between " + number);
     bob.wire().send("SAY den last " + number + "\nLEAVE den\nSAY den too late\n");
     bob.expect({"MSG den bob last " + number, "LEFT den bob"});
     bob.expect_error("SAY den too late");

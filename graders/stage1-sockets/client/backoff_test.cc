@@ -36,7 +36,7 @@ std::vector<Clock::duration> first_delays(BackoffConfig config, std::uint64_t se
 }
 
 /// Fails the test unless the range is valid. Every formula has to satisfy this.
-void expect_sound(DelayRange range, BackoffConfig config, std::uint64_t attempt) {
+void expect_valid(DelayRange range, BackoffConfig config, std::uint64_t attempt) {
   const bool is_ordered = zero <= range.min && range.min < range.max && range.max <= config.cap;
   if (is_ordered && range.max - range.min >= range.max / 11) return;  // a tenth, but for rounding
   grading::fail("expected 0 <= min < max <= cap, and a tenth of max between min and max; range(" +
@@ -48,7 +48,7 @@ void expect_sound(DelayRange range, BackoffConfig config, std::uint64_t attempt)
 void expect_delays_in_range(AnyBackoff& backoff, BackoffConfig config, std::uint64_t attempts) {
   for (std::uint64_t attempt = 1; attempt <= attempts; ++attempt) {
     const DelayRange range = backoff.range(attempt);
-    expect_sound(range, config, attempt);
+    expect_valid(range, config, attempt);
     const Clock::duration next_max = backoff.range(attempt + 1).max;
     if (next_max != config.cap && next_max / 2 < range.max) {
       grading::fail(fmt::format("expected range({}).max to be the cap, or twice {}; it is {}",
@@ -108,13 +108,13 @@ GRADED_TEST(Backoff, HugeAttemptsDoNotOverflow, 1,
       const std::uint64_t power = std::uint64_t{1} << bit;
       for (const std::uint64_t attempt : {power - 1, power, power + 1}) {
         const DelayRange range = backoff->range(attempt);
-        expect_sound(range, config, attempt);
+        expect_valid(range, config, attempt);
         ASSERT_LE(before, range.max)
             << "range(" << attempt << ").max must not be below that of an earlier attempt";
         before = range.max;
       }
     }
-    expect_sound(backoff->range(UINT64_MAX), config, UINT64_MAX);
+    expect_valid(backoff->range(UINT64_MAX), config, UINT64_MAX);
     EXPECT_GE(backoff->range(UINT64_MAX).max, config.cap / 2);
     expect_delays_in_range(*make_backoff(config, grading::seed()), config, 200);
   }

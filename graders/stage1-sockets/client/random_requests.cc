@@ -5,7 +5,7 @@
 #include <set>
 
 #include "graders/dsl/random.h"
-#include "graders/stage1-sockets/client/client_rig.h"
+#include "graders/stage1-sockets/client/client_fixture.h"
 
 namespace octet::sockets::trial {
 
@@ -14,7 +14,8 @@ void expect_random_requests_to_end_correctly() {
   tell("a client with a max_waiting of 4 meets random events");
   grading::Random random(grading::seed(), "random requests");
   const auto time_up_to = [&](nanoseconds most) { return most * (1 + random.below(997)) / 997; };
-  ClientRig rig({.backoff = {milliseconds(3), milliseconds(31)}, .max_waiting = max_waiting});
+  ClientFixture fixture(
+      {.backoff = {milliseconds(3), milliseconds(31)}, .max_waiting = max_waiting});
   std::size_t made = 0;  // the body of a request is its index
   std::set<std::size_t> open;
   std::vector<ScriptedPeer::Request> unanswered;
@@ -23,37 +24,39 @@ void expect_random_requests_to_end_correctly() {
     const std::uint64_t event = random.below(20);
     if (event < 8) {
       if (open.size() == max_waiting) due[made] = lost;
-      open.insert(rig.request(std::to_string(made++), time_up_to(milliseconds(100))));
+      open.insert(fixture.request(std::to_string(made++), time_up_to(milliseconds(100))));
     } else if (event < 13 && !unanswered.empty()) {
       grading::shuffle(unanswered, random);
       const ScriptedPeer::Request& chosen = unanswered.back();
-      rig.peer.reply(chosen, "answer to " + chosen.body);
+      fixture.peer.reply(chosen, "answer to " + chosen.body);
       due[std::stoul(chosen.body)] = ok("answer to " + chosen.body);
       unanswered.pop_back();
-    } else if (event == 13 && rig.peer.accepted() > 0) {
-      rig.peer.close(rig.peer.newest());
+    } else if (event == 13 && fixture.peer.accepted() > 0) {
+      fixture.peer.close(fixture.peer.newest());
     } else {
-      rig.advance(time_up_to(milliseconds(30)));
+      fixture.advance(time_up_to(milliseconds(30)));
     }
-    rig.settle();
-    for (const auto& request : rig.peer.take_requests()) unanswered.push_back(request);
+    fixture.settle();
+    for (const auto& request : fixture.peer.take_requests()) unanswered.push_back(request);
     for (const auto& request : unanswered) {
-      if (!rig.peer.is_open(request.connection)) due.emplace(std::stoul(request.body), lost);
+      if (!fixture.peer.is_open(request.connection)) due.emplace(std::stoul(request.body), lost);
     }
-    // The rig checks the deadlines. After a timeout, the client may end the connection, even with
-    // requests that the server has not received yet.
-    const auto is_late = [&](std::size_t place) { return rig.outcome(place) == timed_out; };
+    // The fixture checks the deadlines. After a timeout, the client may end the connection, even
+    // with requests that the server has not received yet.
+    const auto is_late = [&](std::size_t request_id) {
+      return fixture.outcome(request_id) == timed_out;
+    };
     const bool may_lose = std::ranges::any_of(open, is_late);
-    for (const std::size_t place : open) {
-      if (is_late(place) || (may_lose && rig.outcome(place) == lost)) continue;
-      ASSERT_EQ(rig.outcome(place), due[place])
-          << "the outcome of request " << place << " after the last event (1d.1, 1d.3, 1d.7)";
+    for (const std::size_t request_id : open) {
+      if (is_late(request_id) || (may_lose && fixture.outcome(request_id) == lost)) continue;
+      ASSERT_EQ(fixture.outcome(request_id), due[request_id])
+          << "the outcome of request " << request_id << " after the last event (1d.1, 1d.3, 1d.7)";
     }
-    std::erase_if(open, [&](std::size_t place) { return rig.has_ended(place); });
+    std::erase_if(open, [&](std::size_t request_id) { return fixture.has_ended(request_id); });
   }
-  rig.advance(seconds(1));
-  rig.peer.take_requests();
-  rig.expect_that_it_still_works("after random events");
+  fixture.advance(seconds(1));
+  fixture.peer.take_requests();
+  fixture.expect_that_it_still_works("after random events");
 }
 
 }  // namespace octet::sockets::trial

@@ -110,7 +110,7 @@ void ScriptedPeer::listen_again() {
 void ScriptedPeer::ignore_attempts() {
   tell("the server's queue is full: attempts to connect get no answer");
   ignores_ = true;
-  while (attempts_under_way() == 0) {
+  while (attempts_in_flight() == 0) {
     const int filler = fillers_.emplace_back(new_socket()).number();
     if (connect(filler, endpoint().data(), sizeof(sockaddr_in)) != 0 && errno != EINPROGRESS) {
       system_failed("connect");
@@ -122,7 +122,7 @@ void ScriptedPeer::ignore_attempts() {
   fillers_.pop_back();
 }
 
-std::size_t ScriptedPeer::attempts_under_way() const {
+std::size_t ScriptedPeer::attempts_in_flight() const {
   const auto waits = [this](const grading::TcpEnd& end) {
     return end.remote_port == port_ && end.state == state_syn_sent;
   };
@@ -144,7 +144,7 @@ void ScriptedPeer::expect(std::string body) {
   expected_.push_back({header(payload), std::move(body)});
 }
 
-bool ScriptedPeer::look() {
+bool ScriptedPeer::pump() {
   bool something = !ignores_ && listener_.is_open() && accept_all();
   for (std::size_t i = 0; i < connections_.size(); ++i) {
     if (!is_open(i)) continue;

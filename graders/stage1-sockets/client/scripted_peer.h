@@ -40,7 +40,7 @@ class ScriptedPeer {
   /// now on the server accepts nothing.
   void ignore_attempts();
   /// The number of attempts that wait for an answer now.
-  std::size_t attempts_under_way() const;
+  std::size_t attempts_in_flight() const;
 
   /// Stops reading until read_again(). Until then the server does not notice that the client ends a
   /// connection.
@@ -51,7 +51,7 @@ class ScriptedPeer {
   void expect(std::string body);
 
   /// Accepts, reads and writes what it can. Returns true if it did anything.
-  bool look();
+  bool pump();
 
   /// Fails the test if the client has more than one connection. It is exact while nothing is in
   /// flight.

@@ -86,7 +86,7 @@ std::string send_until_replies_queue(ServerProcess& server, Wire& wire) {
   fail("the system's buffers never fill up, although the client reads no replies");
 }
 
-GRADED_TEST(Echo, PeerThatSendsNoMore, 2,
+GRADED_TEST(Echo, HalfClose, 2,
             "after a client ends its side, the server answers every frame and then closes (1a.4)") {
   ServerProcess server(echo_server());
   expect_served(server, "first client");
@@ -154,7 +154,7 @@ GRADED_TEST(Echo, IncompleteFrameAtTheEnd, 1,
     wire.expect_close();
   }
   expect_descriptors(server, at_start);
-  EXPECT_LT(server.memory(), modest_memory) << "the server must not keep the frames of 100 clients";
+  EXPECT_LT(server.memory(), memory_limit) << "the server must not keep the frames of 100 clients";
   expect_served(server, "last client");
 }
 
@@ -166,30 +166,30 @@ GRADED_TEST(Echo, OthersDoNotWait, 1,
   stalled.send(header(10) + "four");
   stalled.expect_silence();
   Wire silent(server, {.name = "client that says nothing"});
-  Wire deaf(server, {.name = "client that does not read", .receive_buffer = 32 * kilobyte});
+  Wire non_reader(server, {.name = "client that does not read", .receive_buffer = 32 * kilobyte});
   const std::string frames = numbered_frames(60, big);
-  const std::size_t sent = deaf.send_until_full(frames);
+  const std::size_t sent = non_reader.send_until_full(frames);
   Wire ended(server, {.name = "client that ends its side only"});
   ended.shut_down_sending();
   server.expect_at_rest();
 
-  std::vector<Wire> crowd;
-  for (int i = 0; i < 100; ++i) crowd.emplace_back(server);
-  for (Wire& wire : crowd) wire.send(frame("quick"));
-  for (Wire& wire : crowd) wire.expect(frame("quick"));
+  std::vector<Wire> many_clients;
+  for (int i = 0; i < 100; ++i) many_clients.emplace_back(server);
+  for (Wire& wire : many_clients) wire.send(frame("quick"));
+  for (Wire& wire : many_clients) wire.expect(frame("quick"));
   tell("59 seconds pass; a server may close an idle connection after a minute");
   server.advance(almost_a_minute);
   stalled.send("and six");
   stalled.expect(header(10) + "fourand si");
   silent.send(frame("at last"));
   silent.expect(frame("at last"));
-  expect_same(deaf.send_and_receive(frames.substr(sent), frames.size()), frames);
+  expect_same(non_reader.send_and_receive(frames.substr(sent), frames.size()), frames);
   tell("each pause counts by itself");
-  const std::size_t sent_again = deaf.send_until_full(frames);
+  const std::size_t sent_again = non_reader.send_until_full(frames);
   server.advance(almost_a_minute);
   silent.send(frame("once more"));
   silent.expect(frame("once more"));
-  expect_same(deaf.send_and_receive(frames.substr(sent_again), frames.size()), frames);
+  expect_same(non_reader.send_and_receive(frames.substr(sent_again), frames.size()), frames);
   expect_pauses_to_be_allowed(server, frame("in pieces"), frame("in pieces"));
 }
 
@@ -197,11 +197,11 @@ void expect_reading_to_stop(std::size_t payload) {
   constexpr std::size_t offered = 64 * megabyte;
   ServerProcess server(echo_server());
   expect_served(server, "first client");
-  Wire deaf(server, {.name = "client that never reads", .receive_buffer = 32 * kilobyte});
+  Wire non_reader(server, {.name = "client that never reads", .receive_buffer = 32 * kilobyte});
   const std::string frames = numbered_frames(offered / payload, payload);
-  const std::size_t sent = deaf.send_until_full(frames);
+  const std::size_t sent = non_reader.send_until_full(frames);
   const std::size_t memory = server.memory();
-  if (memory > modest_memory) {
+  if (memory > memory_limit) {
     fail("expected the server to have at most 16 MB of memory; it has " +
          std::to_string(memory / megabyte) + " MB, and one client that does not read");
   }
@@ -210,12 +210,12 @@ void expect_reading_to_stop(std::size_t payload) {
   const std::size_t frame_size = payload + 4;
   const std::size_t rest = (frame_size - sent % frame_size) % frame_size;
   const std::string_view more = std::string_view(frames).substr(sent, rest);
-  expect_same(deaf.send_and_receive(more, sent + rest),
+  expect_same(non_reader.send_and_receive(more, sent + rest),
               std::string_view(frames).substr(0, sent + rest));
-  deaf.expect_silence();
+  non_reader.expect_silence();
 }
 
-GRADED_TEST(Echo, MemoryDoesNotGrowForWhoNeverReads, 1,
+GRADED_TEST(Echo, Backpressure, 1,
             "the server stops reading from a client that does not read its replies (1a.6)") {
   expect_reading_to_stop(16 * kilobyte);
   expect_reading_to_stop(megabyte);  // a limit on the number of replies is not enough
@@ -274,8 +274,8 @@ GRADED_TEST(Echo, StopWithOperationsPending, 1,
   Wire silent(server, {.name = "client that says nothing"});
   Wire stalled(server, {.name = "client that stalls in a frame"});
   stalled.send_cut(header(10) + "four", {6});
-  Wire deaf(server, {.name = "client that never reads", .receive_buffer = 32 * kilobyte});
-  deaf.send_until_full(numbered_frames(40, big));
+  Wire non_reader(server, {.name = "client that never reads", .receive_buffer = 32 * kilobyte});
+  non_reader.send_until_full(numbered_frames(40, big));
   Wire ended(server, {.name = "client that ends its side and never reads",
                       .receive_buffer = 32 * kilobyte});
   ended.send_until_full(numbered_frames(40, big));

@@ -82,7 +82,7 @@ void expect_decoded(std::string_view bytes, const std::vector<std::size_t>& cuts
   fail("expected " + describe(frames) + "\nbut next() returned " + describe(decoded));
 }
 
-GRADED_TEST(Framing, LengthIsFourBytesMostSignificantFirst, 1,
+GRADED_TEST(Framing, LengthIsFourBytesBigEndian, 1,
             "a frame is the payload's length in four bytes, most significant first, and then the "
             "payload (1a.1)") {
   const std::vector<std::pair<std::size_t, std::string>> lengths = {
@@ -219,7 +219,7 @@ GRADED_TEST(Framing, HostileLengthTakesNoMemory, 2,
   EXPECT_LE(watch.largest(), modest) << "the decoder must take no memory for an announced length";
 }
 
-GRADED_TEST(Framing, FramesTakenAreForgotten, 1,
+GRADED_TEST(Framing, DecodedFramesAreFreed, 1,
             "the decoder frees the bytes of frames that it has returned (1a.2)") {
   constexpr std::size_t modest = 4 << 20;
   constexpr int chunks = 1024;

@@ -4,9 +4,10 @@
 
 namespace octet::grading {
 
-Decoding::Decoding(sockets::RespLimits limits) : decoder_(sockets::make_resp_decoder(limits)) {}
+DecoderFixture::DecoderFixture(sockets::RespLimits limits)
+    : decoder_(sockets::make_resp_decoder(limits)) {}
 
-std::vector<RespValue> Decoding::feed(std::string_view bytes) {
+std::vector<RespValue> DecoderFixture::feed(std::string_view bytes) {
   std::string read_buffer(bytes);
   fed_ += bytes.size();
   decoder_->feed(read_buffer);
@@ -21,7 +22,7 @@ std::vector<RespValue> Decoding::feed(std::string_view bytes) {
   return values;
 }
 
-void Decoding::expect(std::string_view bytes, const std::vector<RespValue>& values) {
+void DecoderFixture::expect(std::string_view bytes, const std::vector<RespValue>& values) {
   const std::vector<RespValue> got = feed(bytes);
   if (const auto error = decoder_->error()) {
     fail("fed " + escaped(bytes) + "\nexpected " + shown(values) +
@@ -32,7 +33,8 @@ void Decoding::expect(std::string_view bytes, const std::vector<RespValue>& valu
   }
 }
 
-void Decoding::expect_refused(std::string_view bytes, const std::vector<RespValue>& values_before) {
+void DecoderFixture::expect_refused(std::string_view bytes,
+                                    const std::vector<RespValue>& values_before) {
   const std::vector<RespValue> got = feed(bytes);
   if (got != values_before) {
     fail("fed " + escaped(bytes) + "\nexpected " + shown(values_before) +

@@ -11,9 +11,9 @@
 namespace octet::grading {
 
 /// A solution's RESP decoder, fed as a socket would feed it.
-class Decoding {
+class DecoderFixture {
  public:
-  explicit Decoding(sockets::RespLimits limits = {});
+  explicit DecoderFixture(sockets::RespLimits limits = {});
 
   /// Feeds the bytes and returns every complete value. It then overwrites the memory of the bytes,
   /// as a server does with its read buffer.

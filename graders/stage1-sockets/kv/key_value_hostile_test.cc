@@ -134,11 +134,11 @@ GRADED_TEST(KeyValue, MalformedBytesEndTheirConnection, 1,
 
 /// A few bytes can request hundreds of megabytes. `k` holds one megabyte.
 void expect_bounded_replies(ServerProcess& server, KeyValueClient& client) {
-  KeyValueClient deaf(server, {.name = "client that requests 400 MB and does not read",
-                               .receive_buffer = 32 * kibibyte});
+  KeyValueClient non_reader(server, {.name = "client that requests 400 MB and does not read",
+                                     .receive_buffer = 32 * kibibyte});
   std::string commands;
   for (int i = 0; i < 400; ++i) commands += wire_form(Words("GET k"));
-  deaf.wire().send(commands);
+  non_reader.wire().send(commands);
   server.settle();
   const std::size_t memory = server.memory();
   if (memory > 100 * mebibyte) {

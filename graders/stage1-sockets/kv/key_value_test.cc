@@ -51,11 +51,11 @@ struct Conversation {
 
 /// The positions between each CR and its LF.
 std::vector<std::size_t> inside_line_ends(const std::string& bytes) {
-  std::vector<std::size_t> places;
+  std::vector<std::size_t> positions;
   for (std::size_t i = 1; i < bytes.size(); ++i) {
-    if (bytes[i - 1] == '\r' && bytes[i] == '\n') places.push_back(i);
+    if (bytes[i - 1] == '\r' && bytes[i] == '\n') positions.push_back(i);
   }
-  return places;
+  return positions;
 }
 
 /// A client must not be able to forge a reply with line ends in a name or an argument.

@@ -14,7 +14,7 @@ namespace octet::grading {
 /// A solution's keyspace with its commands, without sockets, at a time that the test sets.
 class Keys {
  public:
-  /// Runs a command and tells it in the story with its reply.
+  /// Runs a command and logs it with its reply.
   RespValue run(const Words& command) {
     RespValue reply = store_->execute(command, now_);
     tell(shown(command) + " -> " + shown(reply));

@@ -44,7 +44,7 @@ std::vector<std::string> numbers_too_large(char type, std::size_t limit) {
 }
 
 /// Feeds the bytes and returns the largest amount of memory that the decoder requested at once.
-std::size_t largest_request(Decoding& decoding, std::string_view bytes) {
+std::size_t largest_request(DecoderFixture& decoding, std::string_view bytes) {
   const AllocationWatch watch;
   try {
     decoding.feed(bytes);
@@ -56,7 +56,7 @@ std::size_t largest_request(Decoding& decoding, std::string_view bytes) {
 }
 
 void expect_cheap(std::string_view bytes, std::size_t at_most) {
-  Decoding decoding;
+  DecoderFixture decoding;
   const std::size_t largest = largest_request(decoding, bytes);
   if (largest > at_most) {
     fail(
@@ -81,9 +81,9 @@ GRADED_TEST(
       "*abc\r\n", "*\r\n", "*-2\r\n", "*1x\r\n", "*1\r\n@x\r\n", "*2\r\n:1\r\n@x\r\n",
       "*1\r\n*1\r\n$x\r\n", "*1\r\n@4\r\n"};
   for (const std::string& bytes : malformed) {
-    Decoding().expect_refused(bytes);
-    Decoding().expect_refused("+OK\r\n$2\r\nhi\r\n" + bytes + ":1\r\n", {ok(), bulk("hi")});
-    Decoding in_pieces;
+    DecoderFixture().expect_refused(bytes);
+    DecoderFixture().expect_refused("+OK\r\n$2\r\nhi\r\n" + bytes + ":1\r\n", {ok(), bulk("hi")});
+    DecoderFixture in_pieces;
     for (const char byte : bytes.substr(0, bytes.size() - 1)) {
       ASSERT_TRUE(in_pieces.feed({&byte, 1}).empty())
           << "fed " << escaped(bytes) << " byte by byte; expected an error, and got a value";
@@ -95,9 +95,10 @@ GRADED_TEST(
 
 void expect_nesting_to_end_at_the_limit() {
   const RespLimits limits;
-  Decoding().expect(repeated("*1\r\n", limits.max_depth) + ":1\r\n", {nested(limits.max_depth)});
-  Decoding().expect_refused("+OK\r\n" + repeated("*1\r\n", limits.max_depth + 2), {ok()});
-  Decoding().expect_refused("+OK\r\n" + repeated("*1\r\n", 200'000), {ok()});
+  DecoderFixture().expect(repeated("*1\r\n", limits.max_depth) + ":1\r\n",
+                          {nested(limits.max_depth)});
+  DecoderFixture().expect_refused("+OK\r\n" + repeated("*1\r\n", limits.max_depth + 2), {ok()});
+  DecoderFixture().expect_refused("+OK\r\n" + repeated("*1\r\n", 200'000), {ok()});
 }
 
 /// Solutions may count the memory of a value differently, so no value here is close to the limit.
@@ -106,25 +107,26 @@ void expect_values_to_end_at_the_limit() {
   const std::string item = bulk_form(std::string(100, 'x'));
   const std::string pair = "*2\r\n" + item + item;
   const RespValue value = list({bulk(std::string(100, 'x')), bulk(std::string(100, 'x'))});
-  Decoding(limits).expect(repeated(pair, 100), std::vector<RespValue>(100, value));
-  Decoding(limits).expect_refused("*1000\r\n" + repeated(item, 50));
-  Decoding(limits).expect_refused("*2\r\n*500\r\n" + repeated(item, 50));
+  DecoderFixture(limits).expect(repeated(pair, 100), std::vector<RespValue>(100, value));
+  DecoderFixture(limits).expect_refused("*1000\r\n" + repeated(item, 50));
+  DecoderFixture(limits).expect_refused("*2\r\n*500\r\n" + repeated(item, 50));
   // Few values with long texts take memory, and so do many values without a text.
-  Decoding(limits).expect(bulk_form(std::string(1500, 'x')) + pair,
-                          {bulk(std::string(1500, 'x')), value});
+  DecoderFixture(limits).expect(bulk_form(std::string(1500, 'x')) + pair,
+                                {bulk(std::string(1500, 'x')), value});
   const std::string half = bulk_form(std::string(3000, 'x'));
-  Decoding(limits).expect_refused("*2\r\n" + half + half);
-  Decoding(limits).expect_refused(bulk_form(std::string(6000, 'x')));
-  Decoding(limits).expect_refused("*2\r\n" + repeated('+' + std::string(3000, 'x') + "\r\n", 2));
-  Decoding in_pieces(limits);
+  DecoderFixture(limits).expect_refused("*2\r\n" + half + half);
+  DecoderFixture(limits).expect_refused(bulk_form(std::string(6000, 'x')));
+  DecoderFixture(limits).expect_refused("*2\r\n" +
+                                        repeated('+' + std::string(3000, 'x') + "\r\n", 2));
+  DecoderFixture in_pieces(limits);
   in_pieces.expect("*9\r\n", {});
   for (int i = 0; i < 7; ++i) in_pieces.feed(bulk_form(std::string(1000, 'x')));
   EXPECT_TRUE(in_pieces.in_error())
       << "7000 bytes of one array have come in 7 pieces, and max_value is 4096";
-  Decoding(limits).expect_refused("*2\r\n*1\r\n" + half + half);
-  Decoding(limits).expect_refused("*1000\r\n" + repeated(":1\r\n", 1000));
-  Decoding(limits).expect_refused("*2\r\n*500\r\n" + repeated("$-1\r\n", 500) + "*500\r\n" +
-                                  repeated("*0\r\n", 500));
+  DecoderFixture(limits).expect_refused("*2\r\n*1\r\n" + half + half);
+  DecoderFixture(limits).expect_refused("*1000\r\n" + repeated(":1\r\n", 1000));
+  DecoderFixture(limits).expect_refused("*2\r\n*500\r\n" + repeated("$-1\r\n", 500) + "*500\r\n" +
+                                        repeated("*0\r\n", 500));
 }
 
 GRADED_TEST(Resp, LimitsHold, 1,
@@ -132,40 +134,40 @@ GRADED_TEST(Resp, LimitsHold, 1,
   const std::string ten(10, 'x');
   const std::string line(36, 'x');
   const RespValue three = list({ok(), ok(), ok()});
-  Decoding(small).expect("$10\r\n" + ten + "\r\n+OK\r\n", {bulk(ten), ok()});
-  Decoding(small).expect("*3\r\n$10\r\n" + ten + "\r\n$0\r\n\r\n$-1\r\n+OK\r\n",
-                         {list({bulk(ten), bulk(""), null()}), ok()});
-  Decoding(small).expect("*1\r\n*1\r\n:1\r\n+OK\r\n", {nested(2), ok()});
-  Decoding(small).expect(
+  DecoderFixture(small).expect("$10\r\n" + ten + "\r\n+OK\r\n", {bulk(ten), ok()});
+  DecoderFixture(small).expect("*3\r\n$10\r\n" + ten + "\r\n$0\r\n\r\n$-1\r\n+OK\r\n",
+                               {list({bulk(ten), bulk(""), null()}), ok()});
+  DecoderFixture(small).expect("*1\r\n*1\r\n:1\r\n+OK\r\n", {nested(2), ok()});
+  DecoderFixture(small).expect(
       "*3\r\n*3\r\n+OK\r\n+OK\r\n+OK\r\n:1\r\n*3\r\n+OK\r\n+OK\r\n+OK\r\n+OK\r\n",
       {list({three, integer(1), three}), ok()});
-  Decoding(small).expect("+" + line + "\r\n+OK\r\n", {RespValue::make_simple(line), ok()});
-  Decoding(small).expect(":-9223372036854775808\r\n+OK\r\n",
-                         {integer(-9223372036854775807 - 1), ok()});
+  DecoderFixture(small).expect("+" + line + "\r\n+OK\r\n", {RespValue::make_simple(line), ok()});
+  DecoderFixture(small).expect(":-9223372036854775808\r\n+OK\r\n",
+                               {integer(-9223372036854775807 - 1), ok()});
   for (const std::string& header : numbers_too_large('$', small.max_bulk)) {
-    Decoding(small).expect_refused("+OK\r\n" + header, {ok()});
-    Decoding(small).expect_refused("*2\r\n:1\r\n" + header);
+    DecoderFixture(small).expect_refused("+OK\r\n" + header, {ok()});
+    DecoderFixture(small).expect_refused("*2\r\n:1\r\n" + header);
   }
   for (const std::string& header : numbers_too_large('*', small.max_items)) {
-    Decoding(small).expect_refused("+OK\r\n" + header, {ok()});
-    Decoding(small).expect_refused("*2\r\n:1\r\n" + header);
+    DecoderFixture(small).expect_refused("+OK\r\n" + header, {ok()});
+    DecoderFixture(small).expect_refused("*2\r\n:1\r\n" + header);
   }
   for (const char type : {'+', '-', ':', '$', '*'}) {
-    Decoding(small).expect_refused("+OK\r\n" + (type + std::string(44, '1')), {ok()});
+    DecoderFixture(small).expect_refused("+OK\r\n" + (type + std::string(44, '1')), {ok()});
   }
-  Decoding(small).expect_refused("+" + std::string(44, 'x') + "\r\n");
-  Decoding in_pieces(small);
+  DecoderFixture(small).expect_refused("+" + std::string(44, 'x') + "\r\n");
+  DecoderFixture in_pieces(small);
   in_pieces.expect("+" + line, {});
   in_pieces.expect_refused("12345678");
-  Decoding(small).expect_refused(repeated("*1\r\n", 4));
+  DecoderFixture(small).expect_refused(repeated("*1\r\n", 4));
   expect_nesting_to_end_at_the_limit();
   expect_values_to_end_at_the_limit();
 }
 
-GRADED_TEST(Resp, AnAnnouncementTakesNoMemory, 1,
+GRADED_TEST(Resp, ALengthAloneTakesNoMemory, 1,
             "the decoder takes memory for bytes that came, not for an announced length (1b.5)") {
   const std::size_t items = RespLimits().max_items;
-  Decoding().expect(wire_form(Words("GET key")), {list({bulk("GET"), bulk("key")})});
+  DecoderFixture().expect(wire_form(Words("GET key")), {list({bulk("GET"), bulk("key")})});
   const std::size_t bulk_size = RespLimits().max_bulk;
   expect_cheap(fmt::format("${}\r\nx", bulk_size), mebibyte);
   expect_cheap(fmt::format("*2\r\n$3\r\nGET\r\n${}\r\nx", bulk_size), mebibyte);
@@ -177,11 +179,11 @@ GRADED_TEST(Resp, AnAnnouncementTakesNoMemory, 1,
   expect_cheap("+" + std::string(mebibyte, 'x'), 4 * mebibyte);
 }
 
-GRADED_TEST(Resp, WhatWasReadIsForgotten, 1,
+GRADED_TEST(Resp, DecodedValuesAreFreed, 1,
             "the decoder frees the bytes of values that it has returned (1b.5)") {
   const std::string value = bulk_form(std::string(8000, 'x'));
   const std::string stream = repeated(value, 2000);
-  Decoding decoding;
+  DecoderFixture decoding;
   const AllocationWatch watch;
   std::size_t values = 0;
   for (std::size_t begin = 0; begin < stream.size(); begin += 9000) {

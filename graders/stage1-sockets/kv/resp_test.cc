@@ -41,7 +41,7 @@ std::vector<Coded> look_alikes() {
 }
 
 /// Contents that look like RESP.
-std::vector<Coded> treacherous_texts() {
+std::vector<Coded> tricky_texts() {
   std::string every_byte;
   for (int byte = 0; byte < 256; ++byte) every_byte += static_cast<char>(byte);
   std::string line_ends;
@@ -57,7 +57,7 @@ std::vector<Coded> treacherous_texts() {
 
 std::vector<Coded> all_values() {
   std::vector<Coded> all = look_alikes();
-  for (const Coded& text : treacherous_texts()) all.push_back(text);
+  for (const Coded& text : tricky_texts()) all.push_back(text);
   return all;
 }
 
@@ -95,7 +95,7 @@ struct Stream {
 
   /// Feeds the stream in these pieces. Each value must come with the piece that completes it.
   void expect_decoded(const std::vector<std::size_t>& cuts) const {
-    Decoding decoding;
+    DecoderFixture decoding;
     std::size_t begin = 0;
     for (std::size_t i = 0; i <= cuts.size(); ++i) {
       const std::size_t end = i < cuts.size() ? cuts[i] : bytes.size();
@@ -120,7 +120,7 @@ Stream long_stream() {
 
 /// The decoder must return each value with its last byte, not with the byte after it.
 void expect_decoded_byte_by_byte(const Stream& stream) {
-  Decoding decoding;
+  DecoderFixture decoding;
   for (std::size_t i = 0; i < stream.bytes.size(); ++i) {
     const auto expected = stream.complete_between(i, i + 1);
     if (decoding.feed(std::string_view(stream.bytes).substr(i, 1)) == expected) continue;
@@ -133,23 +133,23 @@ GRADED_TEST(Resp, EveryKindTakesExactlyItsOwnBytes, 1,
             "the decoder tells null from empty and takes exactly the bytes of each value (1b.2)") {
   for (const Coded& first : look_alikes()) {
     for (const Coded& second : look_alikes()) {
-      Decoding().expect(first.bytes + second.bytes + "+next\r\n",
-                        {first.value, second.value, RespValue::make_simple("next")});
+      DecoderFixture().expect(first.bytes + second.bytes + "+next\r\n",
+                              {first.value, second.value, RespValue::make_simple("next")});
     }
   }
 }
 
 GRADED_TEST(Resp, BulkStringsAreReadByLength, 1,
             "the decoder reads a bulk string by its length, whatever bytes it holds (1b.1)") {
-  for (const auto& [text, bytes] : treacherous_texts()) {
-    Decoding().expect(bytes + "*2\r\n$3\r\nGET\r\n" + bytes + "+OK\r\n",
-                      {text, list({bulk("GET"), text}), ok()});
+  for (const auto& [text, bytes] : tricky_texts()) {
+    DecoderFixture().expect(bytes + "*2\r\n$3\r\nGET\r\n" + bytes + "+OK\r\n",
+                            {text, list({bulk("GET"), text}), ok()});
   }
   Random random(seed(), "bulk strings");
   for (int i = 0; i < 300; ++i) {
     const Coded first = random_text(random);
     const Coded second = random_text(random);
-    Decoding().expect(first.bytes + second.bytes, {first.value, second.value});
+    DecoderFixture().expect(first.bytes + second.bytes, {first.value, second.value});
   }
 }
 

@@ -15,7 +15,7 @@ namespace {
 
 const std::set<std::string> tasks = {"source 1", "source 2", "counter", "sink"};
 
-void expect_latest(const AnyCheckpoints& checkpoints, std::uint64_t latest,
+void expect_latest(const AnyCheckpointCoordinator& checkpoints, std::uint64_t latest,
                    const std::string& why) {
   if (checkpoints.latest() == latest) return;
   grading::fail(fmt::format("{}, so latest() must be {}, but it is {} (6f.5)", why, latest,
@@ -23,7 +23,7 @@ void expect_latest(const AnyCheckpoints& checkpoints, std::uint64_t latest,
 }
 
 /// Begins a checkpoint, and expects that its number is new.
-std::uint64_t begin_after(AnyCheckpoints& checkpoints, std::uint64_t last) {
+std::uint64_t begin_after(AnyCheckpointCoordinator& checkpoints, std::uint64_t last) {
   const std::uint64_t checkpoint = checkpoints.begin();
   if (checkpoint > last) return checkpoint;
   grading::fail(
@@ -34,7 +34,7 @@ std::uint64_t begin_after(AnyCheckpoints& checkpoints, std::uint64_t last) {
 
 GRADED_TEST(Checkpoints, EveryTaskConfirms, 1,
             "a checkpoint is complete when every task has confirmed this one (6f.5)") {
-  const auto checkpoints = make_checkpoints(tasks);
+  const auto checkpoints = make_checkpoint_coordinator(tasks);
   expect_latest(*checkpoints, 0, "no checkpoint has begun");
   std::uint64_t latest = 0;
   std::uint64_t next = begin_after(*checkpoints, 0);
@@ -61,7 +61,7 @@ GRADED_TEST(Checkpoints, EveryTaskConfirms, 1,
 void confirm_at_random(std::size_t task_count, grading::Random& random) {
   std::set<std::string> names;
   while (names.size() < task_count) names.insert(fmt::format("task {}", names.size()));
-  const auto checkpoints = make_checkpoints(names);
+  const auto checkpoints = make_checkpoint_coordinator(names);
   std::uint64_t last = 0;
   std::uint64_t latest = 0;
   for (int round = 0; round < 3; ++round) {

@@ -11,7 +11,7 @@
 namespace octet::streams::trial {
 namespace {
 
-constexpr std::size_t room = 3;  // of a channel
+constexpr std::size_t channel_capacity = 3;  // of a channel
 
 }  // namespace
 
@@ -33,7 +33,7 @@ Job::Job(std::uint64_t seed) : random_(seed, "job") {
   workers_.push_back({.name = "sink", .inputs = counters});
   for (const Worker& worker : workers_) names.insert(worker.name);
   grading::tell(fmt::format("--- a new job: {}", fmt::join(names, ", ")));
-  checkpoints_ = make_checkpoints(names);
+  checkpoints_ = make_checkpoint_coordinator(names);
   start();
 }
 
@@ -47,7 +47,7 @@ void Job::run_with_crashes(int events) {
     } else if (what < 35) {
       deliver_confirmation();
     } else if (what < 40) {
-      tell_sink();
+      notify_sink();
     } else {
       work();
     }
@@ -66,7 +66,7 @@ void Job::finish() {
         "all confirmations have arrived, so latest() must be {}, but it is {} (6f.4, 6f.5)", begun_,
         latest_));
   }
-  outside_.take(sink_->completed(latest_));
+  external_.take(sink_->completed(latest_));
   expect_each_letter_once();
 }
 
@@ -89,7 +89,7 @@ void Job::start() {
     worker.fetched = 0;
     if (latest_ > 0) restore(worker, saved_.at({latest_, worker.name}));
   }
-  if (latest_ > 0) outside_.take(sink_->completed(latest_));
+  if (latest_ > 0) external_.take(sink_->completed(latest_));
 }
 
 void Job::restore(Worker& worker, const Saved& saved) {
@@ -121,11 +121,11 @@ void Job::deliver_confirmation() {
   const auto [task, checkpoint] = *next;
   if (random_.below(4) > 0) confirmations_.erase(next);
   checkpoints_->confirmed(task, checkpoint);
-  look_at_latest();
+  check_latest();
 }
 
 /// Expects that the solution is right if another checkpoint is complete now.
-void Job::look_at_latest() {
+void Job::check_latest() {
   const std::uint64_t latest = checkpoints_->latest();
   if (latest == latest_) return;
   if (!open_.contains(latest)) {
@@ -146,10 +146,10 @@ void Job::look_at_latest() {
 }
 
 /// The job may crash when some of the batches are outside.
-void Job::tell_sink() {
+void Job::notify_sink() {
   const std::vector<Batch> batches = sink_->completed(latest_);
   const std::size_t written = random_.below(2 * batches.size() + 2);
-  for (std::size_t i = 0; i < std::min(written, batches.size()); ++i) outside_.take(batches[i]);
+  for (std::size_t i = 0; i < std::min(written, batches.size()); ++i) external_.take(batches[i]);
   if (written < batches.size()) crash();
 }
 
@@ -193,7 +193,7 @@ bool Job::read(Worker& worker) {
 
 bool Job::has_room(const Worker& worker) const {
   return std::ranges::all_of(worker.outputs, [this](const auto& output) {
-    return workers_[output.first].channels[output.second].size() < room;
+    return workers_[output.first].channels[output.second].size() < channel_capacity;
   });
 }
 
@@ -250,7 +250,7 @@ void Job::expect_all_read() const {
 void Job::expect_each_letter_once() const {
   std::map<std::string, int> lines;
   std::map<char, int> letters;
-  for (const std::string& line : outside_.lines()) ++lines[line];
+  for (const std::string& line : external_.lines()) ++lines[line];
   for (const Worker& worker : workers_) {
     for (const char letter : worker.log) {
       const std::string line = fmt::format("{} {}", letter, ++letters[letter]);
@@ -263,9 +263,9 @@ void Job::expect_each_letter_once() const {
   }
   std::size_t records = 0;
   for (const auto& [letter, count] : letters) records += static_cast<std::size_t>(count);
-  if (outside_.lines().size() == records) return;
+  if (external_.lines().size() == records) return;
   grading::fail(fmt::format("the logs have {} records, but {} lines are outside (6f.1 to 6f.6)",
-                            records, outside_.lines().size()));
+                            records, external_.lines().size()));
 }
 
 }  // namespace octet::streams::trial

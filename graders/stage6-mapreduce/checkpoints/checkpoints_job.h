@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "graders/dsl/random.h"
-#include "graders/stage6-mapreduce/checkpoints/checkpoints_outside.h"
+#include "graders/stage6-mapreduce/checkpoints/external_system.h"
 #include "stage6-mapreduce/api/solution.h"
 
 namespace octet::streams::trial {
@@ -60,8 +60,8 @@ class Job {
   void restore(Worker& worker, const Saved& saved);
   void begin_checkpoint();
   void deliver_confirmation();
-  void look_at_latest();
-  void tell_sink();
+  void check_latest();
+  void notify_sink();
 
   bool work();
   bool work(Worker& worker);
@@ -80,8 +80,8 @@ class Job {
   grading::Random random_;
   std::vector<Worker> workers_;
   std::unique_ptr<AnySink> sink_;
-  std::unique_ptr<AnyCheckpoints> checkpoints_;
-  Outside outside_;
+  std::unique_ptr<AnyCheckpointCoordinator> checkpoints_;
+  ExternalSystem external_;
   std::map<std::pair<std::uint64_t, std::string>, Saved> saved_;      // by checkpoint and worker
   std::vector<std::pair<std::string, std::uint64_t>> confirmations_;  // in flight
 

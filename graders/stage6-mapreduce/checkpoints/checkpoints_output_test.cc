@@ -7,16 +7,16 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage6-mapreduce/checkpoints/checkpoints_outside.h"
+#include "graders/stage6-mapreduce/checkpoints/external_system.h"
 #include "stage6-mapreduce/api/solution.h"
 
 namespace octet::streams::trial {
 namespace {
 
 /// Expects these lines outside, in any order.
-void expect_lines(const Outside& outside, const std::vector<std::string>& expected,
+void expect_lines(const ExternalSystem& external, const std::vector<std::string>& expected,
                   const std::string& when) {
-  std::vector<std::string> lines = outside.lines();
+  std::vector<std::string> lines = external.lines();
   std::ranges::sort(lines);
   if (lines == expected) return;
   grading::fail(fmt::format("{}, the outside must have the lines [{}], but it has [{}] (6f.6)",
@@ -26,34 +26,34 @@ void expect_lines(const Outside& outside, const std::vector<std::string>& expect
 GRADED_TEST(Checkpoints, OutputWaits, 1,
             "a line leaves when a checkpoint that has it is complete, and not before (6f.6)") {
   const auto sink = make_sink();
-  Outside outside;
+  ExternalSystem external;
   sink->write("a");
   sink->write("b");
   sink->barrier(1);
   sink->write("c");
-  expect_lines(outside, {}, "before checkpoint 1 is complete");
-  outside.take(sink->completed(1));
-  expect_lines(outside, {"a", "b"}, "when checkpoint 1 is complete");
+  expect_lines(external, {}, "before checkpoint 1 is complete");
+  external.take(sink->completed(1));
+  expect_lines(external, {"a", "b"}, "when checkpoint 1 is complete");
   for (const std::uint64_t checkpoint : {2U, 3U, 4U}) {
     sink->barrier(checkpoint);
     sink->write("d" + std::to_string(checkpoint));
   }
-  outside.take(sink->completed(3));
-  expect_lines(outside, {"a", "b", "c", "d2"},
+  external.take(sink->completed(3));
+  expect_lines(external, {"a", "b", "c", "d2"},
                "when checkpoint 3 is complete, and 2 has never been complete");
-  outside.take(sink->completed(3));
-  outside.take(sink->completed(4));
-  expect_lines(outside, {"a", "b", "c", "d2", "d3"}, "when checkpoint 4 is complete");
+  external.take(sink->completed(3));
+  external.take(sink->completed(4));
+  expect_lines(external, {"a", "b", "c", "d2", "d3"}, "when checkpoint 4 is complete");
   for (const char* const line : {"a", "a", ""}) sink->write(line);
   sink->barrier(5);
-  outside.take(sink->completed(5));
-  expect_lines(outside, {"", "a", "a", "a", "b", "c", "d2", "d3", "d4"},
+  external.take(sink->completed(5));
+  expect_lines(external, {"", "a", "a", "a", "b", "c", "d2", "d3", "d4"},
                "when checkpoint 5 is complete, which has equal lines and an empty one");
   sink->write("e");
   constexpr std::uint64_t far = 5'000'000'000;
   for (std::uint64_t i = 0; i < 100; ++i) sink->barrier(far + 10 * i);
-  outside.take(sink->completed(far + 990));
-  expect_lines(outside, {"", "a", "a", "a", "b", "c", "d2", "d3", "d4", "e"},
+  external.take(sink->completed(far + 990));
+  expect_lines(external, {"", "a", "a", "a", "b", "c", "d2", "d3", "d4", "e"},
                "when only the last of 100 more checkpoints is complete, which has no new line");
 }
 
@@ -63,7 +63,7 @@ enum class CrashPoint { before_completion, before_writing, after_writing };
 /// and the third is lost.
 void crash_each_time(CrashPoint point, const std::string& when) {
   auto sink = make_sink();
-  Outside outside;
+  ExternalSystem external;
   std::vector<std::string> lines;
   for (std::uint64_t checkpoint = 10; checkpoint < 100; checkpoint += 10) {
     for (const std::uint64_t number : {checkpoint, checkpoint + 1}) {
@@ -74,15 +74,15 @@ void crash_each_time(CrashPoint point, const std::string& when) {
     const std::string state = sink->save();
     sink->write("a line that the restarted job repeats");
     sink->barrier(checkpoint + 2);
-    outside.take(sink->completed(checkpoint));
+    external.take(sink->completed(checkpoint));
     if (point != CrashPoint::before_completion) {
       const std::vector<Batch> batches = sink->completed(checkpoint + 1);
-      if (point == CrashPoint::after_writing) outside.take(batches);
+      if (point == CrashPoint::after_writing) external.take(batches);
     }
     sink = make_sink();
     sink->restore(state);
-    outside.take(sink->completed(checkpoint + 1));
-    expect_lines(outside, lines,
+    external.take(sink->completed(checkpoint + 1));
+    expect_lines(external, lines,
                  fmt::format("when the sink crashes {}, and restarts from checkpoint {}", when,
                              checkpoint + 1));
   }

@@ -6,17 +6,17 @@
 #include <cstddef>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage6-mapreduce/checkpoints/checkpoints_trial.h"
+#include "graders/stage6-mapreduce/checkpoints/task_fixture.h"
 
-/// Each test is what arrives at one task. TaskTrial checks every checkpoint.
+/// Each test is what arrives at one task. TaskFixture checks every checkpoint.
 namespace octet::streams::trial {
 namespace {
 
-GRADED_TEST(Checkpoints, ACutThroughAllInputs, 2,
+GRADED_TEST(Checkpoints, ConsistentCut, 2,
             "a checkpoint has all items that come before its barrier, and no others (6f.1 to "
             "6f.3)") {
   for (const std::size_t inputs : {2U, 1U, 5U, 70U}) {
-    TaskTrial trial(inputs);
+    TaskFixture trial(inputs);
     for (std::size_t input = 0; input < inputs; ++input) {  // the first input is far ahead
       trial.send(input, 2 + input % 5);
       trial.send_barrier(input, 1);
@@ -34,7 +34,7 @@ GRADED_TEST(Checkpoints, ACutThroughAllInputs, 2,
 
 GRADED_TEST(Checkpoints, BarriersOverlap, 1,
             "an input may reach the next barriers before another one reaches the first (6f.1)") {
-  TaskTrial trial(3);
+  TaskFixture trial(3);
   for (const std::size_t input : {1U, 0U, 2U}) {
     for (const std::uint64_t checkpoint : {3ULL, 4ULL, 5ULL, 6ULL, 5'000'000'000ULL}) {
       trial.send_barrier(input, checkpoint);
@@ -47,7 +47,7 @@ GRADED_TEST(Checkpoints, BarriersOverlap, 1,
 
 GRADED_TEST(Checkpoints, AFastInput, 1,
             "a task reads its slow inputs, however much comes from a fast one (6f.4)") {
-  TaskTrial trial(2);
+  TaskFixture trial(2);
   for (const std::uint64_t checkpoint : {1U, 2U}) {
     trial.send_barrier(0, checkpoint);
     trial.send(0, 10'000);

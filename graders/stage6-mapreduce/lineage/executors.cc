@@ -38,7 +38,7 @@ DatasetId Executors::declare(Declare dataset) {
   const DatasetId id = datasets_.empty() ? 7 : datasets_.rbegin()->first + 3;
   dataset.dataset = id;
   datasets_[id] = dataset;
-  something_varies_ = something_varies_ || dataset.varies;
+  has_nondeterminism_ = has_nondeterminism_ || dataset.is_nondeterministic;
   world_.input(driver, Input(dataset));
   return id;
 }
@@ -69,8 +69,9 @@ void Executors::expect_collected() {
   Duration rounds{};
   const auto up = static_cast<std::size_t>(
       std::ranges::count_if(executors_, [](const auto& entry) { return entry.second.is_up; }));
-  for (const auto& [id, dataset] : datasets_)
+  for (const auto& [id, dataset] : datasets_) {
     rounds += (1s + result_delay_) * (1 + dataset.partitions / std::max<std::size_t>(up, 1));
+  }
   const Duration within = 2 * rounds + 10s;
   if (world_.run_until([this] { return wanted_.empty(); }, within)) return;
   const DatasetId dataset = *wanted_.begin();
@@ -93,12 +94,12 @@ void Executors::expect_all_used() const {
   }
 }
 
-void Executors::lose(ExecutorId id, Duration told_after) {
+void Executors::lose(ExecutorId id, Duration report_delay) {
   executors_[id].is_up = false;
   has_lost_ = true;
   for (const DatasetId dataset : wanted_) add_needs(dataset);
-  world_.at(world_.now() + told_after, [this, id] {
-    executors_[id].reported = executors_[id].life;
+  world_.at(world_.now() + report_delay, [this, id] {
+    executors_[id].reported = executors_[id].incarnation;
     world_.input(driver, Input(Lost{id}));
   });
 }
@@ -106,19 +107,19 @@ void Executors::lose(ExecutorId id, Duration told_after) {
 void Executors::join(ExecutorId id) {
   Executor& executor = executors_[id];
   executor.is_up = true;
-  ++executor.life;
+  ++executor.incarnation;
   executor.busy_until = world_.now();
   world_.input(driver, Input(Joined{id}));
 }
 
 void Executors::begin(const Compute& order) {
-  const std::string problem = wrong_order(order);
+  const std::string problem = check_compute(order);
   if (!problem.empty()) {
     world_.fail("the driver computes what is needed and possible", problem);
     return;
   }
   Executor& executor = executors_.at(order.executor);
-  attempts_[order.attempt] = {order.what, order.executor, executor.life, attempts_.size()};
+  attempts_[order.attempt] = {order.what, order.executor, executor.incarnation, attempts_.size()};
   latest_[order.what] = order.attempt;
   if (!executor.is_up) return;  // the driver will hear of that
   grading::Random random(world_.seed() + attempts_.size(), "time");
@@ -128,7 +129,7 @@ void Executors::begin(const Compute& order) {
   world_.at(begins, [=, this] { read_inputs(order.attempt, time); });
 }
 
-std::string Executors::wrong_order(const Compute& order) const {
+std::string Executors::check_compute(const Compute& order) const {
   const std::string what = text_of(order.what);
   const auto dataset = datasets_.find(order.what.dataset);
   if (dataset == datasets_.end() || order.what.number >= dataset->second.partitions) {
@@ -138,7 +139,7 @@ std::string Executors::wrong_order(const Compute& order) const {
     return fmt::format("two attempts have the number {}", order.attempt);
   }
   const auto executor = executors_.find(order.executor);
-  if (executor == executors_.end() || executor->second.life == executor->second.reported) {
+  if (executor == executors_.end() || executor->second.incarnation == executor->second.reported) {
     return fmt::format("the driver computes {} at executor {}, which is not there (6c.3)", what,
                        order.executor);
   }
@@ -147,7 +148,7 @@ std::string Executors::wrong_order(const Compute& order) const {
     return fmt::format("the driver computes {} although an input, {}, is not there (6c.2)", what,
                        text_of(input));
   }
-  if (something_varies_ && has_lost_) return "";  // it may have to compute more (6c.7)
+  if (has_nondeterminism_ && has_lost_) return "";  // it may have to compute more (6c.7)
   const auto needs_it = [&](DatasetId id) { return needs_.at(id).contains(order.what); };
   if (std::ranges::none_of(wanted_, needs_it)) {
     return fmt::format(
@@ -184,11 +185,11 @@ std::vector<Partition> Executors::inputs_of(const Partition& partition) const {
 
 bool Executors::is_alive(const Attempt& attempt) const {
   const Executor& executor = executors_.at(attempt.executor);
-  return executor.is_up && executor.life == attempt.life;
+  return executor.is_up && executor.incarnation == attempt.incarnation;
 }
 
 bool Executors::is_reported(const Attempt& attempt) const {
-  return attempt.life <= executors_.at(attempt.executor).reported;
+  return attempt.incarnation <= executors_.at(attempt.executor).reported;
 }
 
 bool Executors::exists(const Partition& partition) const {
@@ -201,7 +202,7 @@ bool Executors::exists(const Partition& partition) const {
 bool Executors::is_known(const Partition& partition) const {
   if (!exists(partition)) return false;
   const Attempt& attempt = attempts_.at(copies_.at(partition).attempt);
-  return attempt.is_settled || (attempt.is_told && is_alive(attempt));
+  return attempt.is_settled || (attempt.is_delivered && is_alive(attempt));
 }
 
 /// Whether the partition exists, or did until a loss that the driver has not heard of.
@@ -215,10 +216,10 @@ void Executors::read_inputs(std::uint64_t number, Duration time) {
   const Attempt& attempt = attempts_.at(number);
   if (!is_alive(attempt)) return;
   Versions versions;
-  if (datasets_.at(attempt.what.dataset).varies) versions[attempt.what] = {number};
+  if (datasets_.at(attempt.what.dataset).is_nondeterministic) versions[attempt.what] = {number};
   for (const Partition& input : inputs_of(attempt.what)) {
     if (!exists(input)) {
-      world_.at(world_.now() + result_delay_, [=, this] { tell_missing(number, input); });
+      world_.at(world_.now() + result_delay_, [=, this] { report_missing(number, input); });
       return;
     }
     copies_.at(input).is_used = true;
@@ -236,17 +237,17 @@ void Executors::finish(std::uint64_t number, const Versions& versions) {
   const bool is_replaced =
       copy != copies_.end() && attempt.order < attempts_.at(copy->second.attempt).order;
   if (!is_replaced) copies_[attempt.what] = {number, versions};
-  world_.at(world_.now() + result_delay_, [=, this] { tell_computed(number); });
+  world_.at(world_.now() + result_delay_, [=, this] { report_computed(number); });
 }
 
-void Executors::tell_computed(std::uint64_t number) {
+void Executors::report_computed(std::uint64_t number) {
   Attempt& attempt = attempts_.at(number);
-  attempt.is_told = true;
+  attempt.is_delivered = true;
   attempt.is_settled = datasets_.at(attempt.what.dataset).is_checkpointed && is_alive(attempt);
   world_.input(driver, Input(Computed{number}));
 }
 
-void Executors::tell_missing(std::uint64_t number, const Partition& input) {
+void Executors::report_missing(std::uint64_t number, const Partition& input) {
   attempts_.at(number).has_missed = true;
   const auto copy = copies_.find(input);
   // Only of a copy that the attempt could have found. A later one may be lost, too, but nobody has
@@ -254,18 +255,18 @@ void Executors::tell_missing(std::uint64_t number, const Partition& input) {
   const bool is_of_before = copy != copies_.end() &&
                             attempts_.at(copy->second.attempt).order < attempts_.at(number).order;
   // The driver may ignore an attempt that it has given up.
-  const bool must_listen = is_alive(attempts_.at(number)) && !something_varies_;
+  const bool must_listen = is_alive(attempts_.at(number)) && !has_nondeterminism_;
   if (must_listen && is_of_before && !exists(input)) copies_.erase(copy);
   world_.input(driver, Input(Missing{number, input}));
 }
 
 void Executors::end(DatasetId dataset) {
-  const std::string problem = wrong_end(dataset);
+  const std::string problem = check_collected(dataset);
   if (!problem.empty()) world_.fail("a collected dataset is there", problem);
   wanted_.erase(dataset);
 }
 
-std::string Executors::wrong_end(DatasetId dataset) {
+std::string Executors::check_collected(DatasetId dataset) {
   if (!wanted_.contains(dataset)) {
     return fmt::format("the driver reports dataset {}, which nobody wants to collect", dataset);
   }

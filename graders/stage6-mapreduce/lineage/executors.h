@@ -39,7 +39,7 @@ class Executors {
 
   const std::vector<ExecutorId>& ids() const { return ids_; }
   /// An executor is gone. The driver hears of it after this time.
-  void lose(ExecutorId id, Duration told_after = std::chrono::milliseconds(500));
+  void lose(ExecutorId id, Duration report_delay = std::chrono::milliseconds(500));
   /// An executor is back, without its partitions.
   void join(ExecutorId id);
   /// From now on, the results of attempts reach the driver after this time.
@@ -51,21 +51,21 @@ class Executors {
   std::size_t attempts_at(ExecutorId id) const;
 
  private:
-  /// An executor has a life for each time that it has joined.
+  /// An executor has a new incarnation each time that it joins.
   struct Executor {
     bool is_up = false;
-    std::uint64_t life = 0;
-    std::uint64_t reported = 0;  // the driver has heard that this life is over
+    std::uint64_t incarnation = 0;
+    std::uint64_t reported = 0;  // the driver has heard that this incarnation is over
     Duration busy_until{};
   };
   struct Attempt {
     Partition what;
     ExecutorId executor = 0;
-    std::uint64_t life = 0;
-    std::size_t order = 0;    // the driver has ordered this many attempts before
-    bool is_told = false;     // the driver has heard of its result
-    bool is_settled = false;  // the driver has heard of a result that cannot be lost
-    bool has_missed = false;  // the driver has heard that an input was missing
+    std::uint64_t incarnation = 0;
+    std::size_t order = 0;      // the driver has ordered this many attempts before
+    bool is_delivered = false;  // the driver has heard of its result
+    bool is_settled = false;    // the driver has heard of a result that cannot be lost
+    bool has_missed = false;    // the driver has heard that an input was missing
   };
   /// From which attempts at partitions that vary something was computed.
   using Versions = std::map<Partition, std::set<std::uint64_t>>;
@@ -79,12 +79,12 @@ class Executors {
   void begin(const Compute& order);
   void read_inputs(std::uint64_t attempt, Duration time);
   void finish(std::uint64_t attempt, const Versions& versions);
-  void tell_computed(std::uint64_t attempt);
-  void tell_missing(std::uint64_t attempt, const Partition& input);
+  void report_computed(std::uint64_t attempt);
+  void report_missing(std::uint64_t attempt, const Partition& input);
   void end(DatasetId dataset);
 
-  std::string wrong_order(const Compute& order) const;
-  std::string wrong_end(DatasetId dataset);
+  std::string check_compute(const Compute& order) const;
+  std::string check_collected(DatasetId dataset);
   bool is_alive(const Attempt& attempt) const;
   bool is_reported(const Attempt& attempt) const;
   bool exists(const Partition& partition) const;
@@ -95,7 +95,7 @@ class Executors {
 
   sim::World& world_;
   std::map<DatasetId, Declare> datasets_;
-  bool something_varies_ = false;
+  bool has_nondeterminism_ = false;
   bool has_lost_ = false;
   std::set<DatasetId> wanted_;
   std::map<DatasetId, std::set<Partition>> needs_;  // at any time since its last Collect

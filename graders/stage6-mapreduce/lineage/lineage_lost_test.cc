@@ -69,12 +69,12 @@ GRADED_TEST(Lineage, AnExecutorIsLostInTheMiddle, 2,
             "a dataset is computed although executors are lost in the middle, and the driver hears "
             "of it late (6c.5)") {
   for (Duration moment = 500ms; moment < 10s; moment += 1s) {
-    for (const Duration told_after : {Duration(10ms), Duration(3s)}) {
+    for (const Duration report_delay : {Duration(10ms), Duration(3s)}) {
       simulate({.options = limited}, [=](World& world) {
         Executors executors(world, 3);
         executors.collect(declare_word_count(executors, 6, false));
         world.run_for(moment);
-        executors.lose(executors.ids()[1], told_after);
+        executors.lose(executors.ids()[1], report_delay);
         executors.expect_collected();
         executors.expect_all_used();
       });
@@ -83,9 +83,10 @@ GRADED_TEST(Lineage, AnExecutorIsLostInTheMiddle, 2,
 }
 
 /// The driver hears of the loss after 1 second, and of all results after 2 seconds.
-GRADED_TEST(Lineage, LateResults, 2,
-            "results of a lost executor do not count, and old news about a missing input does not "
-            "touch the new copy (6c.6)") {
+GRADED_TEST(
+    Lineage, LateResults, 2,
+    "results of a lost executor do not count, and an old report of a missing input does not "
+    "touch the new copy (6c.6)") {
   for (Duration moment = 500ms; moment < 15s; moment += 500ms) {
     simulate({.options = limited}, [=](World& world) {
       Executors executors(world, 3);
@@ -104,14 +105,14 @@ GRADED_TEST(Lineage, LateResults, 2,
   }
 }
 
-GRADED_TEST(Lineage, DataThatVaries, 1,
+GRADED_TEST(Lineage, NondeterministicData, 1,
             "a collected dataset is never computed from two versions of one partition (6c.7)") {
   for (const bool checkpoint : {false, true}) {
     simulate({.options = limited, .runs = 10}, [=](World& world) {
       Executors executors(world, 4);
       const DatasetId file = executors.declare({.partitions = 8});
       const DatasetId sample =
-          executors.declare({.partitions = 8, .parents = {{file}}, .varies = true});
+          executors.declare({.partitions = 8, .parents = {{file}}, .is_nondeterministic = true});
       const DatasetId groups = executors.declare({.partitions = 8,
                                                   .parents = {{.parent = sample, .is_wide = true}},
                                                   .is_checkpointed = checkpoint});
@@ -152,14 +153,14 @@ void collect_between_losses(World& world, bool may_vary) {
   std::vector<DatasetId> datasets;
   while (datasets.size() < 6) {
     Declare dataset = draw_dataset(random, datasets);
-    dataset.varies = may_vary && datasets.size() < 3 && random.below(2) == 0;
+    dataset.is_nondeterministic = may_vary && datasets.size() < 3 && random.below(2) == 0;
     datasets.push_back(executors.declare(dataset));
   }
   for (int i = 0; i < 10; ++i) {
     const ExecutorId lost = executors.ids()[random.below(executors.ids().size())];
-    const Duration told_after = 1ms + random.below(3'000) * 1ms;
-    executors.lose(lost, told_after);
-    world.at(world.now() + told_after + 1ms, [&executors, lost] { executors.join(lost); });
+    const Duration report_delay = 1ms + random.below(3'000) * 1ms;
+    executors.lose(lost, report_delay);
+    world.at(world.now() + report_delay + 1ms, [&executors, lost] { executors.join(lost); });
     for (int wishes = 0; wishes < 3; ++wishes) {
       world.run_for(1s + random.below(1'000) * 1ms);
       executors.collect(datasets[random.below(datasets.size())]);
@@ -181,7 +182,7 @@ GRADED_TEST(Lineage, RandomGraphs, 1,
       std::vector<DatasetId> datasets;
       for (int i = 0; i < 8; ++i) {
         Declare dataset = draw_dataset(random, datasets);
-        dataset.varies = may_vary && random.below(2) == 0;
+        dataset.is_nondeterministic = may_vary && random.below(2) == 0;
         datasets.push_back(executors.declare(dataset));
         executors.collect(datasets.back());
         world.run_for(random.below(8'000) * 1ms);

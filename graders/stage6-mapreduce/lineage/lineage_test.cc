@@ -44,7 +44,7 @@ GRADED_TEST(Lineage, ParentsFirst, 2,
   });
 }
 
-GRADED_TEST(Lineage, OnlyWhatIsWanted, 1,
+GRADED_TEST(Lineage, LazyEvaluation, 1,
             "nothing is computed before the program collects a dataset, and nothing that this "
             "dataset does not need (6c.1)") {
   simulate({.options = limited}, [](World& world) {

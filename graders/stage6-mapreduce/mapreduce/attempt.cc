@@ -108,7 +108,7 @@ Attempt::~Attempt() {
   waitpid(pid_, nullptr, 0);
 }
 
-void Attempt::go_on() {
+void Attempt::resume() {
   kill(pid_, SIGCONT);
   wait();
 }

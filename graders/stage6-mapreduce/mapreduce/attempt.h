@@ -27,7 +27,7 @@ class Attempt {
   Attempt& operator=(const Attempt&) = delete;
 
   /// Lets it go on until it is stopped again, or ends.
-  void go_on();
+  void resume();
 
   bool has_ended() const { return has_ended_; }
 

@@ -26,8 +26,8 @@ void expect_error(const std::string& what, const std::string& path,
 }
 
 /// Expects that a reduce task that has failed has left nothing in the folder of its output.
-void expect_empty(const fs::path& place) {
-  for (const auto& entry : fs::directory_iterator(place)) {
+void expect_empty(const fs::path& output_folder) {
+  for (const auto& entry : fs::directory_iterator(output_folder)) {
     fail(fmt::format("a reduce task that fails must leave no file, but it leaves {} (6a.6, 6a.8)",
                      entry.path().filename().string()));
   }
@@ -46,11 +46,11 @@ GRADED_TEST(MapReduce, MissingFiles, 1,
   expect_error("a reduce task without a folder for its output", missing,
                [&] { run_reduce(run.job, files, missing + "/output"); });
   files.push_back(missing);
-  const fs::path place = folder.path() / "place";
-  fs::create_directory(place);
+  const fs::path output_folder = folder.path() / "place";
+  fs::create_directory(output_folder);
   expect_error("a reduce task without one of its files", missing,
-               [&] { run_reduce(run.job, files, place / "output"); });
-  expect_empty(place);
+               [&] { run_reduce(run.job, files, output_folder / "output"); });
+  expect_empty(output_folder);
 }
 
 GRADED_TEST(MapReduce, AFullDisk, 1,
@@ -79,12 +79,13 @@ GRADED_TEST(MapReduce, AFullDisk, 1,
   const fs::path whole = folder.path() / "whole";
   run_reduce(run.job, files, whole);
   expect_output(run, 0, whole);
-  const fs::path place = folder.path() / "place";
-  fs::create_directory(place);
+  const fs::path output_folder = folder.path() / "place";
+  fs::create_directory(output_folder);
   for (const std::size_t size : {full.file_size, fs::file_size(whole) - 1}) {  // or at the very end
-    expect_error("a reduce task on a full disk", place,
-                 [&] { run_reduce(run.job, files, place / "output"); }, {.file_size = size});
-    expect_empty(place);
+    expect_error("a reduce task on a full disk", output_folder,
+                 [&] { run_reduce(run.job, files, output_folder / "output"); },
+                 {.file_size = size});
+    expect_empty(output_folder);
   }
   grading::tell("a later attempt finds the output of an earlier one, and a full disk");
   const Attempt later([&] { run_reduce(run.job, files, whole); }, full);

@@ -66,7 +66,7 @@ class SlowTask {
   }
 
   void expect_no_other_file() const {
-    for (const auto& entry : fs::directory_iterator(place_)) {
+    for (const auto& entry : fs::directory_iterator(output_folder_)) {
       if (entry.path() == output()) continue;
       fail(fmt::format("all attempts have ended, but one has left {} beside the output (6a.6)",
                        entry.path().filename().string()));
@@ -88,11 +88,11 @@ class SlowTask {
     return path;
   }
 
-  fs::path output() const { return place_ / "output"; }
+  fs::path output() const { return output_folder_ / "output"; }
 
   grading::SharedFolder folder_;
-  fs::path place_ = make_folder(folder_.path() / "outputs");
-  WriteWatch writes_{place_};
+  fs::path output_folder_ = make_folder(folder_.path() / "outputs");
+  WriteWatch writes_{output_folder_};
   JobRun run_ = make_run();
   std::vector<std::string> files_;
 };
@@ -112,14 +112,14 @@ GRADED_TEST(MapReduce, ACrashLeavesNoOutput, 1,
   {
     Attempt first([&] { task.execute(); });
     task.expect_no_output("after a third of the task");
-    first.go_on();
+    first.resume();
     task.expect_no_output("after two thirds of the task");
     tell("the process of the first attempt is killed");
   }
   task.expect_no_output("after a crash of the only attempt");
   Attempt second([&] { task.execute(); });
-  second.go_on();
-  second.go_on();
+  second.resume();
+  second.resume();
   expect_success("an attempt after a crash", second);
   task.expect_whole_output("after the second attempt");
 }
@@ -128,21 +128,21 @@ GRADED_TEST(MapReduce, TwoAttemptsAtOnce, 1,
             "two attempts of a reduce task at the same time do not disturb each other (6a.6)") {
   const SlowTask task;
   Attempt first([&] { task.execute(); });
-  first.go_on();
+  first.resume();
   tell("the first attempt has done two thirds");
   Attempt second([&] { task.execute(); });
   tell("the second attempt has done one third");
-  first.go_on();
+  first.resume();
   expect_success("the first attempt", first);
   task.expect_whole_output("when the first attempt has ended");
-  second.go_on();
+  second.resume();
   task.expect_whole_output("when the second attempt has done two thirds");
-  second.go_on();
+  second.resume();
   expect_success("the second attempt", second);
   task.expect_whole_output("when both attempts have ended");
   Attempt third([&] { task.execute(); });  // the coordinator may not know yet that the task is done
-  third.go_on();
-  third.go_on();
+  third.resume();
+  third.resume();
   expect_success("a later attempt", third);
   task.expect_whole_output("after a later attempt");
   task.expect_no_other_file();

@@ -41,7 +41,7 @@ std::vector<std::string> greatest(const Times& values) {
 }
 
 /// Draws the values of each key, and lays out their lines in any order.
-JobRun drawn_run(const std::string& job, grading::Random& random) {
+JobRun random_run(const std::string& job, grading::Random& random) {
   JobRun run{.job = job};
   std::vector<std::string> lines(random.below(8));  // these are empty
   const std::uint64_t keys = 1 + random.below(40);
@@ -68,7 +68,7 @@ GRADED_TEST(MapReduce, AnyNumberOfTasks, 1,
             "the output does not depend on splits, partitions and memory (6a.3)") {
   grading::Random random(grading::seed(), "jobs");
   for (int i = 0; i < 60; ++i) {
-    JobRun run = drawn_run("checksums", random);
+    JobRun run = random_run("checksums", random);
     run.split_bytes = 1 + random.below(200);
     run.partitions = 1 + random.below(9);
     run.max_memory = 1 + random.below(2'000);
@@ -129,7 +129,7 @@ GRADED_TEST(MapReduce, Combiners, 1,
             "a combiner gets values of one key, and they are replaced by what it emits (6a.7)") {
   grading::Random random(grading::seed(), "combiners");
   for (int i = 0; i < 40; ++i) {
-    JobRun run = drawn_run("greatest", random);
+    JobRun run = random_run("greatest", random);
     run.split_bytes = 1 + random.below(500);
     run.partitions = 1 + random.below(3);
     run.max_memory = 1 + random.below(5'000);

@@ -28,18 +28,18 @@ Lines lines_of(std::istream& text) {
 
 /// Asks the solution once for each key. A new answer to each question could leave a key out of all
 /// partitions, and so out of all outputs.
-std::size_t place_of(const std::string& key, std::size_t partitions) {
-  static std::map<std::pair<std::string, std::size_t>, std::size_t> places;
-  const auto [place, is_new] = places.try_emplace(std::pair(key, partitions));
-  if (is_new) place->second = partition_of(key, partitions);
-  if (place->second < partitions) return place->second;
-  fail(fmt::format("there is no partition {} of {} (6a.2)", place->second, partitions));
+std::size_t cached_partition_of(const std::string& key, std::size_t partitions) {
+  static std::map<std::pair<std::string, std::size_t>, std::size_t> cache;
+  const auto [cached, is_new] = cache.try_emplace(std::pair(key, partitions));
+  if (is_new) cached->second = partition_of(key, partitions);
+  if (cached->second < partitions) return cached->second;
+  fail(fmt::format("there is no partition {} of {} (6a.2)", cached->second, partitions));
 }
 
 Lines lines_of_partition(const JobRun& run, std::size_t partition) {
   Lines lines = run.output;
   std::erase_if(lines, [&](const std::string& line) {
-    return place_of(line.substr(0, line.find('\t')), run.partitions) != partition;
+    return cached_partition_of(line.substr(0, line.find('\t')), run.partitions) != partition;
   });
   return lines;
 }

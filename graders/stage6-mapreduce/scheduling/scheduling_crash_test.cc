@@ -91,10 +91,10 @@ GRADED_TEST(Scheduling, NewWorkersTakeOver, 1,
 }
 
 /// The task runs again, because its function fails or an output is lost. One attempt is stuck.
-void stick_in_attempt(World& world, const Task& task, std::uint32_t attempt, bool is_lost) {
+void hang_in_attempt(World& world, const Task& task, std::uint32_t attempt, bool is_lost) {
   Cluster cluster(world, {.workers = 4, .maps = 8, .reduces = 8, .max_failures = 5});
-  cluster.let_stick(task, attempt);
-  if (!is_lost) cluster.let_fail(task, attempt - 1);
+  cluster.inject_hang(task, attempt);
+  if (!is_lost) cluster.inject_failures(task, attempt - 1);
   cluster.start_job();
   if (is_lost) {
     const NodeId worker = cluster.wait_for_attempt({Phase::map, 0});
@@ -127,13 +127,13 @@ GRADED_TEST(Scheduling, AWorkerIsStuck, 2,
     }
   }
   for (const Task& task : {Task{Phase::map, 0}, Task{Phase::reduce, 0}}) {
-    simulate({.options = limited}, [=](World& world) { stick_in_attempt(world, task, 2, true); });
-    simulate({.options = limited}, [=](World& world) { stick_in_attempt(world, task, 5, false); });
+    simulate({.options = limited}, [=](World& world) { hang_in_attempt(world, task, 2, true); });
+    simulate({.options = limited}, [=](World& world) { hang_in_attempt(world, task, 5, false); });
   }
 }
 
 /// Its late results come while the others are already further.
-GRADED_TEST(Scheduling, AWorkerIsSlow, 1,
+GRADED_TEST(Scheduling, Stragglers, 1,
             "a slow worker does not delay the job, and its late results count only once (6b.2, "
             "6b.6)") {
   for (const std::int64_t factor : {4, 10, 100}) {

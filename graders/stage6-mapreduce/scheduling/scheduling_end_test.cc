@@ -14,7 +14,7 @@ using sim::World;
 void fail_at_new_workers(World& world) {
   const Task task{Phase::map, 0};
   Cluster cluster(world, {.workers = 1, .maps = 1, .reduces = 1, .task_time = 10s});
-  cluster.let_fail(task, 4);
+  cluster.inject_failures(task, 4);
   cluster.start_job();
   for (std::uint32_t failures = 1; failures < 4; ++failures) {
     const NodeId worker = cluster.wait_for_attempt(task);
@@ -29,7 +29,9 @@ void fail_at_new_workers(World& world) {
 void fail_in_all_tasks(World& world) {
   Cluster cluster(world,
                   {.workers = 3, .maps = 3, .reduces = 1, .task_time = 100ms, .max_failures = 1});
-  for (const std::uint32_t number : {0U, 1U, 2U}) cluster.let_always_fail({Phase::map, number});
+  for (const std::uint32_t number : {0U, 1U, 2U}) {
+    cluster.inject_permanent_failure({Phase::map, number});
+  }
   cluster.start_job();
   world.run_for(2 * cluster.delay());
   cluster.expect_released();
@@ -44,8 +46,8 @@ GRADED_TEST(Scheduling, AFunctionFails, 1,
       simulate({.options = limited}, [=](World& world) {
         world.duplicate([](const sim::Envelope&) { return true; }, 20ms);
         Cluster cluster(world, {.workers = 3, .maps = 6, .reduces = 4});
-        always ? cluster.let_always_fail(task) : cluster.let_fail(task, 3);
-        cluster.let_fail({Phase::map, 1}, 2);
+        always ? cluster.inject_permanent_failure(task) : cluster.inject_failures(task, 3);
+        cluster.inject_failures({Phase::map, 1}, 2);
         cluster.start_job();
         always ? cluster.expect_failed(task) : cluster.expect_done(4);
         cluster.expect_released();
@@ -59,13 +61,13 @@ GRADED_TEST(Scheduling, AFunctionFails, 1,
       const NodeId worker = cluster.wait_for_attempt({Phase::map, 0});
       world.crash(worker).run_for(2s).restart(worker);
     }
-    cluster.let_fail({Phase::map, 0}, 3);
+    cluster.inject_failures({Phase::map, 0}, 3);
     cluster.expect_done(7);
   });
   for (const Task& task : {Task{Phase::map, 0}, Task{Phase::reduce, 0}}) {
     simulate({.options = limited}, [=](World& world) {  // free workers may begin backups
       Cluster cluster(world, {.workers = 4, .maps = 1, .reduces = 1, .max_failures = 3});
-      cluster.let_always_fail(task);
+      cluster.inject_permanent_failure(task);
       cluster.start_job();
       cluster.expect_failed(task);
     });
@@ -73,7 +75,7 @@ GRADED_TEST(Scheduling, AFunctionFails, 1,
   for (const std::uint32_t max_failures : {4U, 1U, 7U}) {
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.workers = 1, .maps = 1, .reduces = 1, .max_failures = max_failures});
-      cluster.let_always_fail({Phase::map, 0});
+      cluster.inject_permanent_failure({Phase::map, 0});
       cluster.start_job();
       cluster.expect_failed({Phase::map, 0});
       EXPECT_EQ(cluster.failures({Phase::map, 0}), max_failures)
@@ -104,7 +106,7 @@ GRADED_TEST(Scheduling, AllAreReleased, 1,
     Cluster cluster(world, {.workers = 3, .maps = 6, .reduces = 4});
     cluster.start_job();
     world.run_for(2s);
-    world.drop([](const sim::Envelope&) { return true; }).run_for(20s).heal();  // no sign of life
+    world.drop([](const sim::Envelope&) { return true; }).run_for(20s).heal();  // no heartbeat
     cluster.expect_done(1);
     cluster.expect_released();
   });

@@ -78,11 +78,11 @@ void return_to_the_input(World& world, bool after_all_maps) {
   for (const NodeId worker : near) world.restart(worker);
   cluster.expect_done(4);
   // Outputs that are missed only later leave less choice, because their inputs are at one worker.
-  EXPECT_GE(cluster.begun_near(), after_all_maps ? maps * 2 / 3 : maps / 2)
+  EXPECT_GE(cluster.local_attempts(), after_all_maps ? maps * 2 / 3 : maps / 2)
       << "map tasks of " << maps << " ran at the worker that has their input, after crashes (6b.4)";
 }
 
-GRADED_TEST(Scheduling, WorkNearTheInput, 2,
+GRADED_TEST(Scheduling, DataLocality, 2,
             "most map tasks run at a worker that has their input (6b.4)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     const std::uint32_t maps = 60;
@@ -96,14 +96,14 @@ GRADED_TEST(Scheduling, WorkNearTheInput, 2,
     world.run_for(5s);
     cluster.start_job(splits);
     cluster.expect_done();
-    EXPECT_GE(cluster.begun_near(), maps * 2 / 3)
+    EXPECT_GE(cluster.local_attempts(), maps * 2 / 3)
         << "map tasks of " << maps << " ran at one of the two workers that have their input";
   });
   simulate({.options = limited}, [](World& world) { return_to_the_input(world, false); });
   simulate({.options = limited}, [](World& world) { return_to_the_input(world, true); });
 }
 
-GRADED_TEST(Scheduling, NobodyIsNear, 1,
+GRADED_TEST(Scheduling, NoLocalWorker, 1,
             "a map task does not wait long for the workers that have its input, when they are busy "
             "or gone (6b.4)") {
   const std::uint32_t maps = 24;

@@ -5,9 +5,9 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
-#include "graders/stage6-mapreduce/topics/watched_group.h"
+#include "graders/stage6-mapreduce/topics/group_checker.h"
 
-/// Each test writes a log. WatchedGroup checks every event.
+/// Each test writes a log. GroupChecker checks every event.
 namespace octet::topics::trial {
 namespace {
 
@@ -17,7 +17,7 @@ using grading::fail;
 GRADED_TEST(Groups, EveryPartitionHasAnOwner, 1,
             "the members of a group share all partitions evenly, whoever joins or leaves (6d.10)") {
   for (const std::uint32_t partitions : {1U, 5U, 12U}) {
-    WatchedGroup group(partitions);
+    GroupChecker group(partitions);
     std::set<std::string> members;
     for (const char* const name : {"ann", "bob", "cem", "dora", "eli", "fay"}) {
       members.insert(name);
@@ -38,12 +38,13 @@ GRADED_TEST(Groups, EveryPartitionHasAnOwner, 1,
 
 GRADED_TEST(Groups, HandoversDoNotOverlap, 1,
             "a member gets a partition only after the last owner has given it up (6d.10)") {
-  WatchedGroup group(4);
+  GroupChecker group(4);
   group.expect_shared({"ann", "bob"});
   group.run(Join{"cem"});
-  group.live({"bob", "cem"}, 5);  // ann still works on an old record
-  for (const std::uint32_t partition : group.partitions_of("ann"))
+  group.keep_alive({"bob", "cem"}, 5);  // ann still works on an old record
+  for (const std::uint32_t partition : group.partitions_of("ann")) {
     group.commit("ann", partition, 7);
+  }
   group.expect_shared({"ann", "bob", "cem"});
   group.run(Join{"bob"});  // has restarted
   group.run(Join{"bob"});
@@ -53,7 +54,7 @@ GRADED_TEST(Groups, HandoversDoNotOverlap, 1,
 GRADED_TEST(Groups, SilentMembersLoseTheirPartitions, 1,
             "a member that is silent or does not join again loses its partitions after "
             "session_timeout (6d.11)") {
-  WatchedGroup group(5);
+  GroupChecker group(5);
   group.expect_shared({"ann", "bob", "cem"});
   group.heartbeat("cem");
   group.pass(10s - 1ns);
@@ -67,7 +68,7 @@ GRADED_TEST(Groups, SilentMembersLoseTheirPartitions, 1,
   group.expect_shared({"cem"});
   group.run(Join{"dora"});
   for (int second = 0; second < 20; ++second) {
-    group.live({"dora"}, 1);
+    group.keep_alive({"dora"}, 1);
     group.heartbeat("cem");  // it is alive, but does not join again
   }
   group.expect_shared({"dora"});
@@ -86,14 +87,14 @@ GRADED_TEST(Groups, SilentMembersLoseTheirPartitions, 1,
 GRADED_TEST(Groups, OldGenerationsCannotCommit, 1,
             "only the owner of a partition can move its position, where the next owner begins "
             "(6d.12)") {
-  WatchedGroup group(2);
+  GroupChecker group(2);
   group.expect_shared({"ann", "bob"});
   const std::uint32_t partition = *group.partitions_of("ann").begin();
   const Commit old{"ann", group.generation_of("ann"), partition, 43};
   group.commit("ann", partition, 40);
   group.commit("bob", partition, 50);
   group.commit("ann", partition, 41);
-  group.live({"bob"}, 10);  // ann stands still
+  group.keep_alive({"bob"}, 10);  // ann stands still
   group.expect_shared({"bob"});
   group.commit("bob", partition, 60);
   group.commit("ann", partition, 42);  // and wakes up
@@ -112,10 +113,10 @@ GRADED_TEST(Groups, OldGenerationsCannotCommit, 1,
 }
 
 /// Members join, leave, stand still, wake up, and commit.
-void live_at_random(WatchedGroup& group, grading::Random& random) {
+void run_random_members(GroupChecker& group, grading::Random& random) {
   const std::array<std::string, 4> names = {"ann", "anna", "bob", "cem"};
   std::set<std::string> alive = {names.begin(), names.end()};
-  group.live(alive, 3);
+  group.keep_alive(alive, 3);
   for (int i = 0; i < 100; ++i) {
     const std::string& name = names[random.below(names.size())];
     const std::uint64_t what = random.below(20);
@@ -123,7 +124,7 @@ void live_at_random(WatchedGroup& group, grading::Random& random) {
     if (what < 6) alive.erase(name);
     if (what > 12) alive.insert(name);
     group.pass(random.below(1'500) * 1ms);
-    group.live(alive, 1);
+    group.keep_alive(alive, 1);
     const auto partition = static_cast<std::uint32_t>(random.below(5));
     const std::uint64_t other = group.generation_of(name) + (what % 2 == 0 ? 1 : -1);
     if (random.below(4) == 0) group.run(Commit{name, other, partition, 1});
@@ -139,9 +140,9 @@ GRADED_TEST(Groups, RandomMembers, 1,
   std::size_t generations = 0;
   for (std::uint64_t run = 0; run < 30; ++run) {
     grading::Random random(grading::seed() + run, "members");
-    WatchedGroup group(std::array{5U, 2U, 4U, 11U}.at(run % 4),
+    GroupChecker group(std::array{5U, 2U, 4U, 11U}.at(run % 4),
                        std::array{10'000ms, 6'500ms, 15'000ms}.at(run % 3));
-    live_at_random(group, random);
+    run_random_members(group, random);
     group.expect_equal_replica();
     generations += group.count_generations();
   }

@@ -20,14 +20,14 @@ using sim::World;
 ///
 /// The numbers are the epochs of the records.
 void lead_alone(World& world, Partition& partition) {
-  partition.appoint(first);
-  partition.append_safely(partition.batch());
-  partition.fall_silent();
+  partition.elect(first);
+  partition.append_committed(partition.batch());
+  partition.pause_controller();
   world.partition({{first}, {second}, {third}});
   const std::vector<std::pair<NodeId, int>> leaders = {
       {first, 4}, {second, 2}, {first, 1}, {third, 3}};
   for (const auto& [leader, batches] : leaders) {
-    partition.appoint(leader, partition.all(), {leader});
+    partition.elect(leader, partition.all(), {leader});
     for (int i = 0; i < batches; ++i) {
       partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));
     }
@@ -42,37 +42,37 @@ GRADED_TEST(Replicas, ReplicasDiverge, 1,
       Partition partition(world, 3);
       lead_alone(world, partition);
       for (const std::size_t next : {0U, 1U, 2U}) {
-        partition.appoint(partition.replicas()[(begin + next) % 3]);
+        partition.elect(partition.replicas()[(begin + next) % 3]);
         partition.expect_log();
       }
     });
   }
 }
 
-GRADED_TEST(Replicas, AFollowerKeepsSafeRecords, 1,
+GRADED_TEST(Replicas, AFollowerKeepsCommittedRecords, 1,
             "a follower removes no record before it knows that the leader lacks it (6d.5)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 2);
-    partition.appoint(first);
-    for (int i = 0; i < 3; ++i) partition.append_safely(partition.batch());
+    partition.elect(first);
+    for (int i = 0; i < 3; ++i) partition.append_committed(partition.batch());
     world.isolate(second);
     partition.restart({second});
     world.run_for(500ms).crash(first);
-    partition.appoint(second, {second}, {second});
+    partition.elect(second, {second}, {second});
     partition.expect_log();
   });
   // The follower has one record too many. The leader crashes before it can send any.
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 2);
-    partition.appoint(first);
-    for (int i = 0; i < 3; ++i) partition.append_safely(partition.batch(1, large_batch));
+    partition.elect(first);
+    for (int i = 0; i < 3; ++i) partition.append_committed(partition.batch(1, large_batch));
     world.isolate(first);
-    partition.appoint(first);
+    partition.elect(first);
     partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));
-    partition.appoint(second);
+    partition.elect(second);
     drop_large_batches(world.heal(), first);
     world.run_for(500ms).crash(second);
-    partition.appoint(first, {first}, {first});
+    partition.elect(first, {first}, {first});
     partition.expect_log();
   });
   // The first messages of the leader arrive again when the follower has records.
@@ -80,24 +80,24 @@ GRADED_TEST(Replicas, AFollowerKeepsSafeRecords, 1,
     simulate({.options = limited}, [=](World& world) {
       Partition partition(world, 2);
       world.duplicate([](const sim::Envelope&) { return true; }, later);
-      partition.appoint(first);
+      partition.elect(first);
       world.run_for(50ms).heal();
-      for (int i = 0; i < 3; ++i) partition.append_safely(partition.batch());
+      for (int i = 0; i < 3; ++i) partition.append_committed(partition.batch());
       world.run_for(later).crash(first);
-      partition.appoint(second, {second}, {second});
+      partition.elect(second, {second}, {second});
       partition.expect_log();
     });
     // They arrive in a later epoch, whose leader has not said anything yet.
     simulate({.options = limited}, [=](World& world) {
       Partition partition(world, 3);
       world.duplicate([](const sim::Envelope&) { return true; }, later);
-      partition.appoint(first);
+      partition.elect(first);
       world.run_for(50ms).heal();
-      for (int i = 0; i < 3; ++i) partition.append_safely(partition.batch(1, large_batch));
+      for (int i = 0; i < 3; ++i) partition.append_committed(partition.batch(1, large_batch));
       drop_large_batches(world.crash(third), second);
-      partition.appoint(third, partition.all(), {first, second});
+      partition.elect(third, partition.all(), {first, second});
       world.run_for(later).crash(first);
-      partition.appoint(second, {second}, {second});
+      partition.elect(second, {second}, {second});
       partition.expect_log();
     });
     // What made the logs equal arrives again, when the leader cannot repair them any more.
@@ -105,11 +105,11 @@ GRADED_TEST(Replicas, AFollowerKeepsSafeRecords, 1,
       Partition partition(world, 3);
       lead_alone(world, partition);
       world.duplicate([](const sim::Envelope&) { return true; }, later);
-      partition.appoint(first);
+      partition.elect(first);
       world.run_for(50ms).heal();
-      for (int i = 0; i < 3; ++i) partition.append_safely(partition.batch());
+      for (int i = 0; i < 3; ++i) partition.append_committed(partition.batch());
       world.crash(first).run_for(later);
-      partition.appoint(third, {second, third}, {second, third});
+      partition.elect(third, {second, third}, {second, third});
       partition.expect_log();
     });
   }

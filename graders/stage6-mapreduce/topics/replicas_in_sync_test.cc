@@ -4,7 +4,7 @@
 #include "graders/dsl/world/simulate.h"
 #include "graders/stage6-mapreduce/topics/partition.h"
 
-/// Which records are safe, and who decides it.
+/// Which records are committed, and who decides it.
 namespace octet::topics::trial {
 namespace {
 
@@ -15,7 +15,7 @@ using sim::World;
 
 void expect_open(const Partition& partition, std::uint64_t call, const std::string& why) {
   if (!partition.is_acknowledged(call)) return;
-  fail("the leader acknowledges a record as safe, but " + why);
+  fail("the leader acknowledges a record as committed, but " + why);
 }
 
 GRADED_TEST(Replicas, AcknowledgedRecordsSurvive, 1,
@@ -23,38 +23,38 @@ GRADED_TEST(Replicas, AcknowledgedRecordsSurvive, 1,
             "in-sync replicas (6d.4)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 3);
-    partition.fall_silent();
+    partition.pause_controller();
     for (const NodeId id : partition.replicas()) world.slow_disk(id, 50ms);
     for (std::size_t i = 0; i < 6; ++i) {
-      partition.appoint(partition.replicas()[i % 3]);
-      partition.append_safely(partition.batch());
+      partition.elect(partition.replicas()[i % 3]);
+      partition.append_committed(partition.batch());
       partition.append(partition.batch(), Acks::all);
-      partition.append_safely(partition.batch());
+      partition.append_committed(partition.batch());
       for (const NodeId id : partition.replicas()) world.crash(id).restart(id);
     }
-    partition.appoint(first);
+    partition.elect(first);
     partition.expect_log();
   });
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 3);
-    partition.appoint(first);
-    partition.append_safely(partition.batch());
-    partition.fall_silent();
+    partition.elect(first);
+    partition.append_committed(partition.batch());
+    partition.pause_controller();
     world.cut_one_way(first, second);
     world.delay([](const sim::Envelope& message) { return message.from == first; }, 1s);
     partition.append(partition.batch(), Acks::all);
     world.run_for(200ms);
-    partition.appoint(second, {second, third});
+    partition.elect(second, {second, third});
     world.run_for(2s);  // records of the first leader arrive, and the second one does not have them
-    partition.append_safely(partition.batch());
+    partition.append_committed(partition.batch());
     world.crash(first).crash(second);
-    partition.appoint(third, {third});
+    partition.elect(third, {third});
     partition.expect_log();
   });
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 1);
     world.slow_disk(first, 50ms);
-    partition.appoint(first);
+    partition.elect(first);
     for (int crashes = 0; crashes < 10; ++crashes) {
       Offset end = 0;
       for (int i = 0; i < 5; ++i) {
@@ -62,7 +62,7 @@ GRADED_TEST(Replicas, AcknowledgedRecordsSurvive, 1,
         end = partition.wait_for_acknowledgement(call) + 1;
       }
       partition.restart({first});
-      if (partition.append_safely(partition.batch()) == end) continue;
+      if (partition.append_committed(partition.batch()) == end) continue;
       fail("the leader has lost records in a crash, although it had acknowledged them (6d.4)");
     }
   });
@@ -70,18 +70,18 @@ GRADED_TEST(Replicas, AcknowledgedRecordsSurvive, 1,
   // arrives when the first leader leads again.
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 3);
-    partition.appoint(first);
-    partition.append_safely(partition.batch());
+    partition.elect(first);
+    partition.append_committed(partition.batch());
     world.cut_one_way(first, second);
     world.delay([](const sim::Envelope& message) { return message.from == third; }, 20s);
     partition.append(partition.batch(10), Acks::all);
     world.run_for(200ms).heal();
-    partition.appoint(second, {second, third});
-    partition.append_safely(partition.batch());
+    partition.elect(second, {second, third});
+    partition.append_committed(partition.batch());
     partition.wait_for_in_sync(partition.all());
-    partition.appoint(first);
-    partition.append_safely(partition.batch());
-    partition.fall_silent();
+    partition.elect(first);
+    partition.append_committed(partition.batch());
+    partition.pause_controller();
     world.cut_one_way(first, third).cut_one_way(second, third);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     world.run_for(25s);
@@ -90,35 +90,35 @@ GRADED_TEST(Replicas, AcknowledgedRecordsSurvive, 1,
   // The confirmation arrives at once. It is just as worthless when the first leader leads again.
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 3);
-    partition.appoint(first);
-    partition.append_safely(partition.batch());
-    partition.fall_silent();
+    partition.elect(first);
+    partition.append_committed(partition.batch());
+    partition.pause_controller();
     world.isolate(third);
     partition.append(partition.batch(10), Acks::all);
-    world.run_for(partition.enough());
-    partition.appoint(third);
+    world.run_for(partition.liveness_timeout());
+    partition.elect(third);
     world.heal();
-    partition.append_safely(partition.batch());
+    partition.append_committed(partition.batch());
     world.isolate(second);
-    partition.appoint(first, {first, second});
+    partition.elect(first, {first, second});
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
-    world.run_for(partition.enough());
+    world.run_for(partition.liveness_timeout());
     expect_open(partition, call, "an in-sync replica does not have it (6d.4)");
   });
 }
 
-GRADED_TEST(Replicas, ConsumersSeeOnlySafeRecords, 1,
+GRADED_TEST(Replicas, ConsumersSeeOnlyCommittedRecords, 1,
             "consumers do not see a record that an in-sync follower lacks (6d.4)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 3);
-    partition.appoint(first);
-    const Offset end = partition.append_safely(partition.batch()) + 1;
-    partition.fall_silent();
+    partition.elect(first);
+    const Offset end = partition.append_committed(partition.batch()) + 1;
+    partition.pause_controller();
     world.isolate(third);
     partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));
     const std::uint64_t risky = partition.append(partition.batch(), Acks::all);
     for (int i = 0; i < 10; ++i) {
-      world.run_for(partition.enough() / 10);
+      world.run_for(partition.liveness_timeout() / 10);
       const bool sees_next = !partition.read_now(end).batches.empty();
       const bool sees_last = !partition.read_now(end + 1).batches.empty();
       if (!sees_next && !sees_last) continue;
@@ -126,9 +126,9 @@ GRADED_TEST(Replicas, ConsumersSeeOnlySafeRecords, 1,
            " does not have (6d.4)");
     }
     expect_open(partition, risky, "an in-sync replica does not have it (6d.4)");
-    partition.expect_news_of(end);
+    partition.expect_high_watermark(end);
     world.crash(first).heal();
-    partition.appoint(third, {second, third});
+    partition.elect(third, {second, third});
     partition.expect_log();
   });
 }
@@ -137,24 +137,24 @@ GRADED_TEST(Replicas, TheControllerRemovesAFollower, 1,
             "a follower that lags counts until the controller has removed it (6d.6)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 2);
-    partition.appoint(first);
-    partition.append_safely(partition.batch());
-    partition.fall_silent();
+    partition.elect(first);
+    partition.append_committed(partition.batch());
+    partition.pause_controller();
     world.isolate(second);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     partition.wait_for_request(second, false);
-    world.run_for(partition.enough());
+    world.run_for(partition.liveness_timeout());
     expect_open(partition, call,
                 "the controller may still appoint a follower that lacks it (6d.6)");
-    partition.listen_again();
+    partition.resume_controller();
     partition.wait_for_in_sync({first});
     partition.wait_for_acknowledgement(call);
     partition.expect_log();
   });
   simulate({.options = limited}, [](World& world) {  // the leader still hears the follower
     Partition partition(world, 2);
-    partition.appoint(first);
-    partition.append_safely(partition.batch());
+    partition.elect(first);
+    partition.append_committed(partition.batch());
     world.cut_one_way(first, second);
     partition.append(partition.batch(), Acks::leader);
     partition.wait_for_in_sync({first});
@@ -165,58 +165,59 @@ GRADED_TEST(Replicas, ANewMemberCountsAtOnce, 1,
             "a follower counts from the moment when the leader asks to add it (6d.6)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 2);
-    partition.appoint(first);
+    partition.elect(first);
     world.isolate(second);
     partition.wait_for_in_sync({first});
-    partition.append_safely(partition.batch());
-    partition.fall_silent();
+    partition.append_committed(partition.batch());
+    partition.pause_controller();
     world.heal();
     partition.wait_for_request(second, true);
     world.isolate(second);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
-    world.run_for(partition.enough());
+    world.run_for(partition.liveness_timeout());
     expect_open(partition, call, "the controller may have added the follower that lacks it (6d.6)");
     world.crash(first);
-    partition.appoint(second, {second}, {second});
+    partition.elect(second, {second}, {second});
     partition.expect_log();
   });
   simulate({.options = limited}, [](World& world) {  // the leader has a reason for another request
     Partition partition(world, 3);
-    partition.appoint(first);
+    partition.elect(first);
     world.isolate(first);
-    partition.append_safely(partition.batch());
+    partition.append_committed(partition.batch());
     partition.wait_for_in_sync({first});
-    partition.fall_silent();
+    partition.pause_controller();
     world.heal().isolate(third);
     partition.wait_for_request(second, true);
     world.heal().isolate(second);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
-    world.run_for(partition.enough());
+    world.run_for(partition.liveness_timeout());
     expect_open(partition, call, "the controller may have accepted the first request (6d.6)");
   });
 }
 
-GRADED_TEST(Replicas, ANewMemberHasEverything, 1,
-            "a new leader adds a follower only when it has all records that may be safe (6d.6)") {
+GRADED_TEST(
+    Replicas, ANewMemberHasEverything, 1,
+    "a new leader adds a follower only when it has all records that may be committed (6d.6)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     constexpr std::size_t max_bytes = 50'000;
     Partition partition(world, 3, {.max_bytes = max_bytes});
-    partition.appoint(first);
+    partition.elect(first);
     world.isolate(third);
     partition.wait_for_in_sync({first, second});
-    for (int i = 0; i < 10; ++i) partition.append_safely(partition.batch(1, max_bytes - 1));
+    for (int i = 0; i < 10; ++i) partition.append_committed(partition.batch(1, max_bytes - 1));
     world.crash(first).crash(second).restart(second).heal();
     std::size_t largest = 0;
     world.drop([&largest](const sim::Envelope& message) {
       largest = std::max(largest, message.bytes.size());
       return false;
     });
-    partition.appoint(second, {first, second});
+    partition.elect(second, {first, second});
     partition.wait_for_request(third, true);
     EXPECT_LE(largest, max_bytes * 3 / 2)
         << "bytes are in one message, but max_bytes is " << max_bytes << " (6d.5)";
     world.crash(second);
-    partition.appoint(third, {third});
+    partition.elect(third, {third});
     partition.expect_log();
   });
 }
@@ -233,8 +234,8 @@ GRADED_TEST(
     "(6d.6)") {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 3, {.max_lag = 500ms});
-    partition.appoint(first);
-    const Duration end = 2 * partition.enough();
+    partition.elect(first);
+    const Duration end = 2 * partition.liveness_timeout();
     // A record comes more often than a follower can ask.
     for (Duration at{}; at < end; at += 1ms) {
       world.at(at, [&] { partition.append(partition.batch(), Acks::leader); });
@@ -249,52 +250,53 @@ GRADED_TEST(
   });
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 2);
-    partition.appoint(first);
-    partition.append_safely(partition.batch());
+    partition.elect(first);
+    partition.append_committed(partition.batch());
     world.isolate(second);
     partition.append(partition.batch(), Acks::leader);
-    world.run_for(1200ms).heal().run_for(partition.enough());
+    world.run_for(1200ms).heal().run_for(partition.liveness_timeout());
     expect_never_removed(partition, second, "which was away for 1.2s, and max_lag is 2s");
   });
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 2, {.max_bytes = 100});
-    partition.appoint(first);
-    partition.append_safely(partition.batch(1, 1'000));
+    partition.elect(first);
+    partition.append_committed(partition.batch(1, 1'000));
     expect_never_removed(partition, second, "which must get a batch larger than max_bytes, too");
   });
 }
 
 GRADED_TEST(Replicas, TooFewReplicas, 1,
-            "with fewer than min_in_sync replicas in sync, no record becomes safe (6d.4)") {
+            "with fewer than min_in_sync replicas in sync, no record becomes committed (6d.4)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 3, {.min_in_sync = 2});
-    partition.appoint(first);
-    const Offset end = partition.append_safely(numbered(9, 0)) + 1;
+    partition.elect(first);
+    const Offset end = partition.append_committed(numbered(9, 0)) + 1;
     world.isolate(first);
     const std::uint64_t early = partition.append(partition.batch(), Acks::all);
     partition.wait_for_in_sync({first});
     for (const std::uint64_t sequence : {0U, 1U}) {  // a retry, and a new batch
       partition.expect_refusal(partition.append(numbered(9, sequence), Acks::all),
-                               Reason::too_few_replicas, "only the leader is in sync (6d.4)");
+                               Reason::not_enough_replicas, "only the leader is in sync (6d.4)");
     }
     EXPECT_EQ(partition.read_now(0).high_watermark, end)
-        << "the high watermark must stay at the end of the safe records (6d.4)";
+        << "the high watermark must stay at the end of the committed records (6d.4)";
     partition.wait_for_acknowledgement(partition.append(partition.batch(), Acks::leader));
-    partition.fall_silent();
+    partition.pause_controller();
     world.heal();
-    world.run_for(partition.enough());  // the leader asks for a larger set, and gets no answer
+    world.run_for(
+        partition.liveness_timeout());  // the leader asks for a larger set, and gets no answer
     expect_open(partition, early, "only one replica is in sync, and min_in_sync is 2 (6d.4)");
     if (!partition.read_now(end).batches.empty()) {
       fail("a consumer sees a new record with one replica in sync, but min_in_sync is 2 (6d.4)");
     }
-    partition.listen_again();
+    partition.resume_controller();
     partition.wait_for_in_sync(partition.all());
-    partition.append_safely(numbered(9, 1));
+    partition.append_committed(numbered(9, 1));
     partition.expect_log();
   });
   simulate({.options = limited}, [](World& world) {  // exactly min_in_sync replicas are enough
     Partition partition(world, 3, {.min_in_sync = 2});
-    partition.appoint(first);
+    partition.elect(first);
     world.crash(third);
     partition.wait_for_in_sync({first, second});
     partition.expect_log();

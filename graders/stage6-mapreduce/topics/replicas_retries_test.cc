@@ -23,7 +23,7 @@ std::vector<Placed> append_numbered(Partition& partition) {
   for (const auto& [sequence, count] : batches) {
     for (const std::uint64_t producer : {9U, 4U}) {
       const Batch batch = numbered(producer, sequence, count);
-      placed.emplace_back(batch, partition.append_safely(batch));
+      placed.emplace_back(batch, partition.append_committed(batch));
     }
   }
   return placed;
@@ -48,39 +48,40 @@ GRADED_TEST(Replicas, RetriesAndGaps, 1,
             "(6d.8)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 2);
-    partition.appoint(first);
+    partition.elect(first);
     partition.expect_refusal(partition.append(numbered(9, 1), Acks::all), Reason::out_of_order,
                              "record 0 of producer 9 is missing (6d.8)");
     const std::vector<Placed> placed = append_numbered(partition);
     expect_recognised(partition, placed);
     world.crash(first);
-    partition.appoint(second, {second}, {second});
+    partition.elect(second, {second}, {second});
     expect_recognised(partition, placed);
     partition.restart({second});
     expect_recognised(partition, placed);
-    partition.append_safely(numbered(9, 8, 1));
-    partition.append_safely(numbered(9, 9, 1));
+    partition.append_committed(numbered(9, 8, 1));
+    partition.append_committed(numbered(9, 9, 1));
     partition.append(numbered(9, 0), Acks::all);  // the leader may refuse a retry that is this old
     partition.expect_log();
   });
 }
 
-GRADED_TEST(Replicas, ARetryIsNoProof, 1,
-            "a retry is acknowledged only if its first attempt is in the log, and is safe (6d.8)") {
+GRADED_TEST(
+    Replicas, ARetryWaitsForTheCommit, 1,
+    "a retry is acknowledged only if its first attempt is in the log, and is committed (6d.8)") {
   simulate({.options = limited, .runs = 3}, [](World& world) {
     Partition partition(world, 3);
-    partition.appoint(first);
-    partition.append_safely(partition.batch());
-    partition.fall_silent();
+    partition.elect(first);
+    partition.append_committed(partition.batch());
+    partition.pause_controller();
     world.isolate(first);
     for (int i = 0; i < 3; ++i) partition.append(numbered(9, 0), Acks::all);
     world.run_for(1s);
-    partition.appoint(second, partition.all(), {second, third});
+    partition.elect(second, partition.all(), {second, third});
     world.heal();
-    partition.appoint(second);
-    partition.append_safely(partition.batch());  // takes its place at the old leader, too
-    partition.appoint(first);
-    partition.append_safely(numbered(9, 0));
+    partition.elect(second);
+    partition.append_committed(partition.batch());  // takes its place at the old leader, too
+    partition.elect(first);
+    partition.append_committed(numbered(9, 0));
     partition.restart(partition.replicas());  // what the old leader has removed must not return
     partition.expect_log();
   });

@@ -22,12 +22,12 @@ GRADED_TEST(Replicas, OffsetsAndReads, 1,
             "6d.3)") {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 1);
-    partition.appoint(first);
+    partition.elect(first);
     expect_nothing(partition, 0, "the log is empty");
     Offset end = 0;
     for (const std::uint32_t count : {1U, 3U, 1U, 100U, 2U, 1U}) {
       if (count == 100) partition.restart({first});
-      const Offset offset = partition.append_safely(partition.batch(count));
+      const Offset offset = partition.append_committed(partition.batch(count));
       EXPECT_EQ(offset, end) << "records must have consecutive offsets (6d.2)";
       end += count;
     }
@@ -42,10 +42,10 @@ GRADED_TEST(Replicas, OffsetsAndReads, 1,
   for (const std::size_t replicas : {1U, 3U}) {  // no producer waits for the high watermark
     simulate({.options = limited}, [=](World& world) {
       Partition partition(world, replicas);
-      partition.appoint(first);
+      partition.elect(first);
       for (int i = 0; i < 3; ++i) partition.append(partition.batch(1, 20), Acks::leader);
-      world.run_for(partition.enough());
-      partition.expect_news_of(3);
+      world.run_for(partition.liveness_timeout());
+      partition.expect_high_watermark(3);
       for (const std::size_t max_bytes : {99U, 60U, 40U, 39U}) partition.read_now(0, max_bytes);
     });
   }
@@ -60,8 +60,8 @@ GRADED_TEST(Replicas, OnlyTheLeaderAnswers, 1,
                              Reason::not_leader, too_early);
     partition.expect_refusal(partition.read(0, 100, first), Reason::not_leader, too_early);
     for (const NodeId leader : partition.replicas()) {
-      partition.appoint(leader);
-      partition.append_safely(partition.batch());
+      partition.elect(leader);
+      partition.append_committed(partition.batch());
       for (const NodeId id : partition.replicas()) {
         if (id == leader) continue;
         const std::string why = "replica " + std::to_string(leader.value) + " leads (6d.5)";
@@ -81,23 +81,23 @@ void trim(World& world, const std::vector<NodeId>& ids, Offset offset) {
 /// The leader deletes the records that a follower is waiting for, and no new epoch begins.
 void trim_ahead_of_a_follower(World& world) {
   Partition partition(world, 2);
-  partition.appoint(first);
-  partition.append_safely(numbered(7, 0));
+  partition.elect(first);
+  partition.append_committed(numbered(7, 0));
   drop_large_batches(world, second);
   for (int i = 0; i < 4; ++i) {
-    partition.append_safely(i == 1 ? numbered(7, 1) : partition.batch(1, large_batch));
+    partition.append_committed(i == 1 ? numbered(7, 1) : partition.batch(1, large_batch));
   }
   world.run_for(1s);
   trim(world, {first}, 3);
   world.run_for(1s).heal();
-  partition.fall_silent();
+  partition.pause_controller();
   partition.wait_for_request(second, true);
-  partition.listen_again();
+  partition.resume_controller();
   world.crash(first);
-  partition.appoint(second, {second}, {second});
+  partition.elect(second, {second}, {second});
   partition.expect_refusal(partition.read(2), Reason::out_of_range,
                            "this record was deleted before the follower got it (6d.9)");
-  partition.append_safely(numbered(7, 2));
+  partition.append_committed(numbered(7, 2));
   partition.expect_log(3);
 }
 
@@ -105,10 +105,10 @@ GRADED_TEST(Replicas, OldRecordsAreDeleted, 1,
             "all other records keep their offsets when old ones are deleted (6d.9)") {
   simulate({.options = limited}, [](World& world) {
     Partition partition(world, 3);
-    partition.appoint(first);
+    partition.elect(first);
     world.isolate(third);
     partition.wait_for_in_sync({first, second});
-    for (int i = 0; i < 5; ++i) partition.append_safely(numbered(7, 2 * i, 2));
+    for (int i = 0; i < 5; ++i) partition.append_committed(numbered(7, 2 * i, 2));
     trim(world, {first, second}, 5);  // within a batch
     partition.expect_refusal(partition.read(3), Reason::out_of_range,
                              "this record is deleted (6d.9)");
@@ -120,12 +120,12 @@ GRADED_TEST(Replicas, OldRecordsAreDeleted, 1,
     expect_nothing(partition, end, "all records are deleted");
     partition.expect_refusal(partition.read(3), Reason::out_of_range,
                              "this record is deleted, even after a restart (6d.9)");
-    const Offset next = partition.append_safely(partition.batch());
+    const Offset next = partition.append_committed(partition.batch());
     EXPECT_EQ(next, end) << "no record may get the offset of a deleted one (6d.9)";
     world.heal();
     partition.wait_for_in_sync(partition.all());
-    partition.appoint(third);
-    partition.append_safely(numbered(7, 10));
+    partition.elect(third);
+    partition.append_committed(numbered(7, 10));
     partition.expect_log(end);
   });
   simulate({.options = limited}, trim_ahead_of_a_follower);

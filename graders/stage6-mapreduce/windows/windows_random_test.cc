@@ -21,9 +21,9 @@ using std::chrono::milliseconds;
 ///
 /// Window n ends at n * slide + size, and this holds for sessions, too. A window is complete before
 /// `next_`, and over `lateness_` windows before that.
-class DrawnStream {
+class RandomStream {
  public:
-  explicit DrawnStream(std::uint64_t run) : random_(grading::seed() + run, "stream") {}
+  explicit RandomStream(std::uint64_t run) : random_(grading::seed() + run, "stream") {}
 
   void send_event() {
     const std::string key = std::array{"", "a", "b"}.at(random_.below(3));
@@ -127,7 +127,7 @@ GRADED_TEST(Windows, RandomStreams, 1,
             "in any order of events and restarts, each result is that of a batch computation (6e.1 "
             "to 6e.8)") {
   for (std::size_t run = 0; run < 100; ++run) {
-    DrawnStream stream(run);
+    RandomStream stream(run);
     for (int round = 0; round < 30; ++round) {
       stream.complete_windows();
       for (int i = 0; i < 10; ++i) stream.send_event();

@@ -23,11 +23,12 @@ inline std::uint64_t random_amount(grading::Random& random) {
 }
 
 struct GCounterType {
-  using What = Increment;
+  using Operation = Increment;
   static auto make(ReplicaId id) { return make_g_counter(id); }
   static void update(AnyGCounter& counter, const Increment& what) { counter.increment(what.by); }
   static std::uint64_t shown(const AnyGCounter& counter) { return counter.value(); }
-  static std::vector<std::uint64_t> after(std::uint64_t sum, const std::vector<What>& updates) {
+  static std::vector<std::uint64_t> after(std::uint64_t sum,
+                                          const std::vector<Operation>& updates) {
     for (const Increment& what : updates) sum += what.by;
     return {sum};
   }
@@ -37,9 +38,9 @@ struct GCounterType {
 };
 
 struct PnCounterType {
-  using What = std::variant<Increment, Decrement>;
+  using Operation = std::variant<Increment, Decrement>;
   static auto make(ReplicaId id) { return make_pn_counter(id); }
-  static void update(AnyPnCounter& counter, const What& what) {
+  static void update(AnyPnCounter& counter, const Operation& what) {
     if (const auto* const increment = std::get_if<Increment>(&what)) {
       counter.increment(increment->by);
     } else {
@@ -47,16 +48,16 @@ struct PnCounterType {
     }
   }
   static std::int64_t shown(const AnyPnCounter& counter) { return counter.value(); }
-  static std::vector<std::int64_t> after(std::int64_t sum, const std::vector<What>& updates) {
-    for (const What& what : updates) {
+  static std::vector<std::int64_t> after(std::int64_t sum, const std::vector<Operation>& updates) {
+    for (const Operation& what : updates) {
       const auto by = static_cast<std::int64_t>(std::visit([](auto one) { return one.by; }, what));
       sum += std::holds_alternative<Increment>(what) ? by : -by;
     }
     return {sum};
   }
-  static What random(grading::Random& random) {
+  static Operation random(grading::Random& random) {
     const std::uint64_t by = random_amount(random);
-    return random.below(2) == 0 ? What(Increment{by}) : What(Decrement{by});
+    return random.below(2) == 0 ? Operation(Increment{by}) : Operation(Decrement{by});
   }
   static constexpr bool commutes = true;
   static constexpr const char* rule = "7a.2";

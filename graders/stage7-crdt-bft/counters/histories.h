@@ -39,9 +39,10 @@ struct Bounds {
 
 /// Plays every history within these bounds. In a step, a replica makes one of these updates, or
 /// merges the state of another one. Short histories come first, so a failure has the shortest
-/// story. A long one begins with an update, since a shorter one has shown what a merge does there.
+/// trace. A long one begins with an update, since a shorter one has shown what a merge does there.
 template <class Type>
-void play_all_histories(const std::vector<typename Type::What>& updates, const Bounds& bounds) {
+void play_all_histories(const std::vector<typename Type::Operation>& updates,
+                        const Bounds& bounds) {
   const std::size_t size = bounds.replicas;
   const std::size_t all_updates = size * updates.size();
   std::vector<ReplicaId> ids = {0, 300, ReplicaId{1} << 63};
@@ -100,13 +101,13 @@ void play_random_histories(std::size_t runs) {
 /// From a common state on, people act alone for a while, and then meet. Each of these updates makes
 /// up for everything that the same person did before, so only the last ones count.
 template <class Type>
-void play_last_words(const std::vector<typename Type::What>& updates) {
+void play_final_updates(const std::vector<typename Type::Operation>& updates) {
   for (std::size_t run = 0; run < 100; ++run) {
     grading::Random random(grading::seed() + run, "last words");
     Replicas<Type> replicas({random.next(), random.next(), random.next()});
     typename Replicas<Type>::Value value;
     for (int meeting = 0; meeting < 3; ++meeting) {
-      std::vector<typename Type::What> last;
+      std::vector<typename Type::Operation> last;
       for (const std::size_t person : {ann, bob, cem}) {
         for (std::uint64_t left = random.below(4); left > 0; --left) {
           const auto& update = updates[random.below(updates.size())];

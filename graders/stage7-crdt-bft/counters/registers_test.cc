@@ -15,14 +15,14 @@ struct TimedWrite {
 };
 
 struct LastWriterWinsType {
-  using What = TimedWrite;
+  using Operation = TimedWrite;
   static auto make(ReplicaId id) { return make_last_writer_wins(id); }
   static void update(AnyLastWriterWins& cell, const TimedWrite& what) {
     cell.write(what.value, WallTime(what.time));
   }
   static std::string shown(const AnyLastWriterWins& cell) { return cell.read(); }
   /// Any of the values, because clocks may be wrong.
-  static std::vector<std::string> after(const std::string&, const std::vector<What>& writes) {
+  static std::vector<std::string> after(const std::string&, const std::vector<Operation>& writes) {
     std::vector<std::string> values;
     for (const TimedWrite& write : writes) values.push_back(write.value);
     return values;
@@ -36,7 +36,7 @@ struct LastWriterWinsType {
 
 /// Here all clocks are right, and each write is later than the one before it.
 struct RightClocksType : LastWriterWinsType {
-  static std::vector<std::string> after(const std::string&, const std::vector<What>& writes) {
+  static std::vector<std::string> after(const std::string&, const std::vector<Operation>& writes) {
     return {writes.back().value};
   }
   TimedWrite random(grading::Random& random) {
@@ -52,12 +52,12 @@ struct Write {
 };
 
 struct MultiValueType {
-  using What = Write;
+  using Operation = Write;
   using Values = std::set<std::string>;
   static auto make(ReplicaId id) { return make_multi_value(id); }
   static void update(AnyMultiValue& cell, const Write& what) { cell.write(what.value); }
   static Values shown(const AnyMultiValue& cell) { return cell.read(); }
-  static std::vector<Values> after(const Values&, const std::vector<What>& writes) {
+  static std::vector<Values> after(const Values&, const std::vector<Operation>& writes) {
     Values values;
     for (const Write& write : writes) values.insert(write.value);
     return {values};
@@ -86,7 +86,7 @@ GRADED_TEST(Registers, TheLatestWriteWins, 1,
 }
 
 /// Here most writes have the time of another one, or an earlier one.
-GRADED_TEST(Registers, ClocksAreWrong, 1,
+GRADED_TEST(Registers, ClockSkew, 1,
             "a write replaces the shown value even if the clock is behind, and all replicas choose "
             "the same one of concurrent values (7a.3, 7a.5)") {
   play_all_histories<LastWriterWinsType>({{"a", 5s}, {"b", 5s}}, {.steps = 4});
@@ -107,12 +107,12 @@ GRADED_TEST(Registers, ConcurrentValues, 2,
   replicas.expect({"a", "b"});
 }
 
-GRADED_TEST(Registers, AnyHistory, 1,
+GRADED_TEST(Registers, RandomHistories, 1,
             "replicas are right after any updates, late states and crashes (7a.2 to 7a.6)") {
   play_random_histories<GCounterType>(100);
   play_random_histories<PnCounterType>(100);
   play_random_histories<MultiValueType>(200);
-  play_last_words<MultiValueType>({{"a"}, {"b"}, {"c"}});
+  play_final_updates<MultiValueType>({{"a"}, {"b"}, {"c"}});
 }
 
 }  // namespace

@@ -31,18 +31,18 @@ inline constexpr std::size_t cem = 2;
 ///
 /// `Type` describes the replicated type:
 ///
-///     using What = ...;                          // an update
+///     using Operation = ...;                          // an update
 ///     static auto make(ReplicaId id);            // a replica
-///     static void update(Replica&, const What&);
+///     static void update(Replica&, const Operation&);
 ///     static Value shown(const Replica&);
 ///     // What a replica may show if it has shown `before`, and people then did all this at once.
-///     static std::vector<Value> after(const Value& before, const std::vector<What>& updates);
+///     static std::vector<Value> after(const Value& before, const std::vector<Operation>& updates);
 ///     static constexpr bool commutes;            // the order of updates never matters
 ///     static constexpr const char* rule = "7a.2";
 template <class Type>
 class Replicas {
  public:
-  using What = typename Type::What;
+  using Operation = typename Type::Operation;
   using Replica = decltype(Type::make(ReplicaId{}));
   using Value = decltype(Type::shown(*std::declval<Replica>()));
 
@@ -51,27 +51,27 @@ class Replicas {
     for (std::size_t i = 0; i < ids.size(); ++i) people_.push_back({names.at(i), ids[i]});
     for (const Person& person : people_) expect_same(person);
   }
-  /// Tells the story only if it ends with an exception, because a test plays thousands of them.
+  /// Logs the trace only if it ends with an exception, because a test plays thousands of them.
   ~Replicas() {
     if (std::uncaught_exceptions() == 0) return;
-    for (const std::string& line : story_) grading::tell(line);
+    for (const std::string& line : trace_) grading::tell(line);
   }
 
-  void update(std::size_t person, const What& what) {
+  void update(std::size_t person, const Operation& what) {
     Person& who = people_.at(person);
     const Shown shown = erase::shown(what);
-    story_.push_back(
+    trace_.push_back(
         fmt::format("{} shows {}, and does {}{}", who.name, text(who), shown.name, shown.json));
     updates_.push_back({what, who.seen});
     who.seen.insert(updates_.size() - 1);
     Type::update(*who.replica, what);
-    look(who);
+    observe(who);
   }
 
   /// Copies the state of a replica. Returns the number of the copy.
   std::size_t save(std::size_t person) {
     const Person& who = people_.at(person);
-    story_.push_back(
+    trace_.push_back(
         fmt::format("{} shows {}, and sends state {}", who.name, text(who), states_.size()));
     states_.push_back({who.replica->state(), who.seen});
     if (states_.back().bytes.empty()) {
@@ -83,16 +83,16 @@ class Replicas {
 
   void merge(std::size_t person, std::size_t state) {
     Person& who = people_.at(person);
-    story_.push_back(fmt::format("{} shows {}, and merges state {}", who.name, text(who), state));
+    trace_.push_back(fmt::format("{} shows {}, and merges state {}", who.name, text(who), state));
     who.replica->merge(states_.at(state).bytes);
     who.seen.insert(states_[state].seen.begin(), states_[state].seen.end());
-    look(who);
+    observe(who);
   }
 
   /// The person's replica crashes. A new one, with this id, merges a copy.
   void restore(std::size_t person, std::size_t state, ReplicaId id) {
     people_.at(person) = {people_.at(person).name, id};
-    story_.push_back(fmt::format("{} crashes, and has a new replica {}", people_[person].name, id));
+    trace_.push_back(fmt::format("{} crashes, and has a new replica {}", people_[person].name, id));
     merge(person, state);
   }
 
@@ -116,7 +116,7 @@ class Replicas {
   /// Numbers of updates.
   using Updates = std::set<std::size_t>;
   struct Update {
-    What what;
+    Operation what;
     Updates seen;  // what its replica had seen before
   };
   struct Person {
@@ -135,7 +135,7 @@ class Replicas {
     return erase::to_json(Type::shown(*person.replica));
   }
 
-  void look(const Person& person) {
+  void observe(const Person& person) {
     expect_latest(person);
     expect_same(person);
   }
@@ -145,7 +145,7 @@ class Replicas {
   void expect_latest(const Person& person) const {
     if (person.seen.empty()) return;
     const Updates before = Type::commutes ? Updates{} : updates_[*person.seen.rbegin()].seen;
-    std::vector<What> latest;
+    std::vector<Operation> latest;
     for (const std::size_t number : person.seen) {
       if (before.contains(number)) continue;
       if (!Type::commutes && updates_[number].seen != before) return;
@@ -173,7 +173,7 @@ class Replicas {
                     person.name, name, erase::to_json(before), erase::to_json(shown), Type::rule));
   }
 
-  std::vector<std::string> story_;
+  std::vector<std::string> trace_;
   std::vector<Person> people_;
   std::vector<Update> updates_;
   std::vector<State> states_;

@@ -29,7 +29,7 @@ Description name(NodeId id) {
 
 Links line(std::size_t size) {
   Links links;
-  for (std::size_t place = 1; place < size; ++place) links.emplace_back(place - 1, place);
+  for (std::size_t index = 1; index < size; ++index) links.emplace_back(index - 1, index);
   return links;
 }
 
@@ -49,7 +49,7 @@ Links mesh(std::size_t size) {
 
 Cluster::Cluster(sim::World& world, std::size_t size, const Links& links, Duration interval)
     : world_(world), interval_(interval) {
-  for (std::uint32_t place = 0; place < size; ++place) ids_.push_back(5 + 29 * place % 83);
+  for (std::uint32_t index = 0; index < size; ++index) ids_.push_back(5 + 29 * index % 83);
   std::map<NodeId, Config> configs;
   for (const auto& [one, other] : links) {
     configs[ids_[one]].neighbours.push_back(ids_[other]);

@@ -18,7 +18,7 @@ inline const sim::WorldOptions limited = {.max_events = 200'000};
 
 inline constexpr Duration usual_interval = std::chrono::milliseconds(100);
 
-/// Links between nodes, by their places.
+/// Links between nodes, by their indexes.
 using Links = std::vector<std::pair<std::size_t, std::size_t>>;
 Links line(std::size_t size);
 Links ring(std::size_t size);
@@ -34,7 +34,7 @@ class Cluster {
   Cluster& operator=(const Cluster&) = delete;
 
   const std::vector<NodeId>& ids() const { return ids_; }
-  NodeId operator[](std::size_t place) const { return ids_.at(place); }
+  NodeId operator[](std::size_t index) const { return ids_.at(index); }
 
   /// Adds a new element, and returns it.
   std::string add(NodeId at);

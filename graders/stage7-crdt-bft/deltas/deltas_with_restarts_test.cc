@@ -49,7 +49,7 @@ void work_and_restart(World& world, Work work, std::size_t author, bool is_isola
   if (is_isolated) world.isolate(cluster[author]);
   work(world, cluster, cluster[author]);
   world.run_for(1100ms).heal();
-  for (const std::size_t place : restarted) world.crash(cluster[place]).restart(cluster[place]);
+  for (const std::size_t index : restarted) world.crash(cluster[index]).restart(cluster[index]);
   cluster.add(cluster[author]);
   cluster.expect_convergence();
   world.run_for(2500ms);

@@ -1,12 +1,12 @@
 // Part 7e: loyal lieutenants agree although some generals lie. The first test has no traitor, and
-// the next ones have one or two. A test says what each traitor tells whom (generals_council.h).
+// the next ones have one or two. A test says what each traitor tells whom (generals_scenario.h).
 
 #include <algorithm>
 #include <array>
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
-#include "graders/stage7-crdt-bft/generals/generals_council.h"
+#include "graders/stage7-crdt-bft/generals/generals_scenario.h"
 
 namespace octet::generals::trial {
 namespace {
@@ -17,13 +17,13 @@ GRADED_TEST(Generals, AllAreLoyal, 1, "lieutenants obey when nobody is a traitor
   for (const Order order : orders) {
     for (const std::size_t size : {2U, 3U, 4U, 6U, 7U}) {
       for (std::size_t traitors = 0; 3 * traitors < size; ++traitors) {
-        hold({.generals = generals(size), .max_traitors = traitors, .order = order});
+        run_scenario({.generals = generals(size), .max_traitors = traitors, .order = order});
       }
     }
   }
 }
 
-std::size_t place_of(GeneralId id, const std::vector<GeneralId>& all) {
+std::size_t index_of(GeneralId id, const std::vector<GeneralId>& all) {
   return static_cast<std::size_t>(std::ranges::find(all, id) - all.begin());
 }
 
@@ -35,10 +35,10 @@ void try_all_lies(std::size_t size, const std::vector<std::optional<Order>>& wor
   while (powers.size() < size) powers.push_back(powers.back() * words.size());
   for (const GeneralId traitor : all) {
     for (std::size_t combination = 0; combination < powers.back(); ++combination) {
-      const Lies lies = [&](const auto&, GeneralId to) {
-        return words[combination / powers[size - 1 - place_of(to, all)] % words.size()];
+      const TraitorStrategy lies = [&](const auto&, GeneralId to) {
+        return words[combination / powers[size - 1 - index_of(to, all)] % words.size()];
       };
-      for (const Order order : orders) hold({all, 1, {traitor}, order, lies});
+      for (const Order order : orders) run_scenario({all, 1, {traitor}, order, lies});
     }
   }
 }
@@ -51,31 +51,34 @@ GRADED_TEST(Generals, OneTraitor, 2,
 
 /// The commander says nothing to one lieutenant. Its accomplice tells only some of the others what
 /// that one has heard.
-Lies pass_over_one(const std::vector<GeneralId>& all, std::size_t passed_over, std::size_t told) {
+TraitorStrategy pass_over_one(const std::vector<GeneralId>& all, std::size_t passed_over,
+                              std::size_t told) {
   return [=](const std::vector<GeneralId>& path, GeneralId to) -> std::optional<Order> {
-    const std::size_t place = place_of(to, all);
+    const std::size_t index = index_of(to, all);
     if (path.size() == 2) return Order::attack;
-    if (place == passed_over || (path.size() == 3 && place > told)) return std::nullopt;
-    return place < passed_over || path.size() == 3 ? Order::attack : Order::retreat;
+    if (index == passed_over || (path.size() == 3 && index > told)) return std::nullopt;
+    return index < passed_over || path.size() == 3 ? Order::attack : Order::retreat;
   };
 }
 
-GRADED_TEST(Generals, Silence, 1,
+GRADED_TEST(Generals, OmittedMessages, 1,
             "the loyal lieutenants agree even if traitors send no message to some of them (7e.3)") {
   try_all_lies(4, {Order::attack, Order::retreat, std::nullopt});
   const std::vector<GeneralId> all = generals(7);
   for (const std::size_t passed_over : {3U, 4U, 5U}) {
     for (const std::size_t told : {2U, 3U, 4U, 5U}) {
-      const Lies lies = pass_over_one(all, passed_over, told);
-      hold({.generals = all, .max_traitors = 2, .traitors = {all[0], all[1]}, .lies = lies});
+      const TraitorStrategy lies = pass_over_one(all, passed_over, told);
+      run_scenario(
+          {.generals = all, .max_traitors = 2, .traitors = {all[0], all[1]}, .lies = lies});
     }
   }
 }
 
 /// In each round, the traitors say "attack" to the first few generals, and "retreat" to the others.
-Lies divide(const std::vector<GeneralId>& all, const std::vector<std::size_t>& attackers) {
+TraitorStrategy divide(const std::vector<GeneralId>& all,
+                       const std::vector<std::size_t>& attackers) {
   return [=](const std::vector<GeneralId>& path, GeneralId to) {
-    return place_of(to, all) <= attackers.at(path.size() - 1) ? Order::attack : Order::retreat;
+    return index_of(to, all) <= attackers.at(path.size() - 1) ? Order::attack : Order::retreat;
   };
 }
 
@@ -87,8 +90,8 @@ GRADED_TEST(Generals, TwoTraitors, 2,
       {all[0], all[1]}, {all[0], all[6]}, {all[1], all[2]}, {all[3], all[6]}};
   for (const std::set<GeneralId>& traitors : pairs) {
     for (std::size_t plan = 0; plan < 4 * 4 * 4; ++plan) {  // 2 to 5 attackers in each round
-      const Lies lies = divide(all, {2 + plan / 16, 2 + plan / 4 % 4, 2 + plan % 4});
-      for (const Order order : orders) hold({all, 2, traitors, order, lies});
+      const TraitorStrategy lies = divide(all, {2 + plan / 16, 2 + plan / 4 % 4, 2 + plan % 4});
+      for (const Order order : orders) run_scenario({all, 2, traitors, order, lies});
     }
   }
 }
@@ -97,40 +100,40 @@ GRADED_TEST(Generals, TwoTraitors, 2,
 void lie_at_random(std::size_t size, std::size_t traitors, int councils) {
   grading::Random random(grading::seed(), "traitors");
   const std::vector<GeneralId> all = generals(size);
-  const Lies lies = [&](const auto&, GeneralId) -> std::optional<Order> {
+  const TraitorStrategy lies = [&](const auto&, GeneralId) -> std::optional<Order> {
     const std::size_t choice = random.below(5);
     if (choice == 4) return std::nullopt;
     return orders[choice % 2];
   };
   for (int i = 0; i < councils; ++i) {
-    Council council{.generals = all, .max_traitors = traitors, .lies = lies};
-    while (council.traitors.size() < traitors) council.traitors.insert(all[random.below(size)]);
-    council.order = orders[random.below(2)];
-    hold(council);
+    Scenario scenario{.generals = all, .max_traitors = traitors, .lies = lies};
+    while (scenario.traitors.size() < traitors) scenario.traitors.insert(all[random.below(size)]);
+    scenario.order = orders[random.below(2)];
+    run_scenario(scenario);
   }
 }
 
 /// Traitors who stick to their lies: in each round, they tell a general one thing, or one thing
 /// about each lieutenant.
-Council conspiracy(std::size_t size, std::size_t traitors, grading::Random& random) {
-  Council council{.generals = generals(size), .max_traitors = traitors};
-  if (random.below(8) > 0) council.traitors.insert(council.generals.front());
-  while (council.traitors.size() < traitors) {
-    council.traitors.insert(council.generals[random.below(size)]);
+Scenario colluding_traitors(std::size_t size, std::size_t traitors, grading::Random& random) {
+  Scenario scenario{.generals = generals(size), .max_traitors = traitors};
+  if (random.below(8) > 0) scenario.traitors.insert(scenario.generals.front());
+  while (scenario.traitors.size() < traitors) {
+    scenario.traitors.insert(scenario.generals[random.below(size)]);
   }
-  council.order = orders[random.below(2)];
+  scenario.order = orders[random.below(2)];
   const std::uint64_t plan = random.next();
-  council.lies = [plan](const std::vector<GeneralId>& path, GeneralId to) -> std::optional<Order> {
+  scenario.lies = [plan](const std::vector<GeneralId>& path, GeneralId to) -> std::optional<Order> {
     const std::uint64_t round = mix(plan + path.size());
     const GeneralId about = round % 2 == 0 && path.size() > 1 ? path[1] : 0;
     const std::uint64_t word = mix(mix(round ^ to) ^ about);
     if (word % 2 == 0) return Order::attack;
     return word / 2 % 4 < plan % 4 ? std::nullopt : std::optional(Order::retreat);
   };
-  return council;
+  return scenario;
 }
 
-GRADED_TEST(Generals, RandomLies, 1,
+GRADED_TEST(Generals, RandomTraitors, 1,
             "up to three traitors who say anything to anybody do not divide the others (7e.1 to "
             "7e.3)") {
   lie_at_random(7, 1, 50);
@@ -139,14 +142,14 @@ GRADED_TEST(Generals, RandomLies, 1,
   lie_at_random(9, 2, 50);
   lie_at_random(10, 3, 20);
   grading::Random random(grading::seed(), "conspiracies");
-  for (std::size_t i = 0; i < 600; ++i) hold(conspiracy(7 + i % 2, 2, random));
-  for (std::size_t i = 0; i < 20; ++i) hold(conspiracy(10, 3, random));
+  for (std::size_t i = 0; i < 600; ++i) run_scenario(colluding_traitors(7 + i % 2, 2, random));
+  for (std::size_t i = 0; i < 20; ++i) run_scenario(colluding_traitors(10, 3, random));
 }
 
 GRADED_TEST(Generals, NoNeedlessMessages, 1,
             "a lieutenant passes an order on once, to those who are not on its path (7e.4)") {
-  const auto expect_right_messages = [](const Council& council) {
-    const std::string wrong = hold(council);
+  const auto expect_right_messages = [](const Scenario& scenario) {
+    const std::string wrong = run_scenario(scenario);
     if (!wrong.empty()) grading::fail(wrong);
   };
   for (const std::size_t size : {2U, 4U, 7U, 10U}) {
@@ -157,7 +160,7 @@ GRADED_TEST(Generals, NoNeedlessMessages, 1,
   const std::vector<GeneralId> all = generals(7);  // some hear nothing in the first round
   expect_right_messages({all, 2, {all[0], all[1]}, Order::attack, pass_over_one(all, 4, 3)});
   grading::Random random(grading::seed(), "conspiracies");
-  for (int i = 0; i < 100; ++i) expect_right_messages(conspiracy(7, 2, random));
+  for (int i = 0; i < 100; ++i) expect_right_messages(colluding_traitors(7, 2, random));
 }
 
 }  // namespace

@@ -57,7 +57,7 @@ class Peers {
   void expect_value(Key key, const std::optional<std::string>& value, const std::string& because);
 
  private:
-  void hear(NodeId from, const Output& output);
+  void on_output(NodeId from, const Output& output);
 
   sim::World& world_;
   Config config_;

@@ -5,14 +5,14 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/cut.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
-#include "graders/stage7-crdt-bft/pbft/pbft_liars.h"
+#include "graders/stage7-crdt-bft/pbft/pbft_twins.h"
 
 /// One replica executes a request, and the others go on in a later view without it.
 namespace octet::pbft::trial {
 namespace {
 
 /// For a moment, only this replica receives anything. Then it is isolated.
-void let_only_hear(World& world, NodeId one) {
+void deliver_only_to(World& world, NodeId one) {
   for (const NodeId from : world.ids()) {
     for (const NodeId to : world.ids()) {
       if (to != one) world.cut_one_way(from, to);
@@ -32,7 +32,7 @@ void approach_decision(World& world, const sim::WorldOptions& options, Cluster& 
                {.replicas = cluster.replicas().size(), .clients = cluster.clients().size()});
   begin(rehearsal, same);
   const std::uint64_t before = same.executed();
-  rehearsal.run_until([&] { return same.executed() > before; }, same.patience());
+  rehearsal.run_until([&] { return same.executed() > before; }, same.liveness_timeout());
   begin(world, cluster);
   world.run_for(std::max(Duration(), rehearsal.now() - world.now() - earlier));
 }
@@ -43,36 +43,37 @@ void separate_replicas(World& world, const Cluster& cluster, NodeId one) {
   world.run_for(3s).heal().isolate(one);
 }
 
-/// One replica executes a request, of which `deaf` has not even heard. The others leave the view
-/// before they can repeat their votes. So only their proofs say what is decided.
-void leave_after_decision(World& world, Cluster& cluster, NodeId one, NodeId deaf) {
+/// One replica executes a request, of which `isolated` has not even heard. The others leave the
+/// view before they can repeat their votes. So only their proofs say what is decided.
+void leave_after_decision(World& world, Cluster& cluster, NodeId one, NodeId isolated) {
   const NodeId client = cluster.clients()[0];
-  approach_decision(world, even, cluster, 5ms, [=](World& any, Cluster& its) {
-    any.isolate(deaf);
+  approach_decision(world, fixed_latency, cluster, 5ms, [=](World& any, Cluster& its) {
+    any.isolate(isolated);
     its.pay(client);
   });
-  let_only_hear(world, one);
+  deliver_only_to(world, one);
   cluster.give_up(client);
   cluster.pay_all();
   separate_replicas(world, cluster, one);
 }
 
 /// The same, but the next view begins and decides nothing. So the proofs must last for two views.
-void leave_twice(World& world, Cluster& cluster, NodeId one, NodeId deaf) {
-  approach_decision(world, even, cluster, 15ms,
-                    [=](World& any, Cluster& its) { leave_after_decision(any, its, one, deaf); });
+void leave_twice(World& world, Cluster& cluster, NodeId one, NodeId isolated) {
+  approach_decision(world, fixed_latency, cluster, 15ms, [=](World& any, Cluster& its) {
+    leave_after_decision(any, its, one, isolated);
+  });
   separate_replicas(world, cluster, one);
 }
 
 /// The votes for a request are so slow that replicas leave the view before they have a proof. So
-/// they must not commit it there. `deaf` knows only another request.
-void leave_before_decision(World& world, Cluster& cluster, NodeId one, NodeId deaf) {
-  approach_decision(world, even, cluster, 5ms, [=](World& any, Cluster& its) {
+/// they must not commit it there. `isolated` knows only another request.
+void leave_before_decision(World& world, Cluster& cluster, NodeId one, NodeId isolated) {
+  approach_decision(world, fixed_latency, cluster, 5ms, [=](World& any, Cluster& its) {
     const NodeId other = its.clients()[1];
-    any.isolate(deaf).isolate(other).heal_one_way(other, deaf).delay(any_message, 700ms);
+    any.isolate(isolated).isolate(other).heal_one_way(other, isolated).delay(any_message, 700ms);
     its.pay_all(first_of(its.clients(), 2));
   });
-  let_only_hear(world, one);
+  deliver_only_to(world, one);
 }
 
 /// Lets one replica execute a request of which nobody else knows that it is decided. Then the
@@ -82,7 +83,7 @@ auto let_one_decide(const Cluster::Setup& setup, Duration earlier, const Beginni
   return [=](World& world) {
     Cluster cluster(world, setup);
     approach_decision(world, limited, cluster, earlier, begin);
-    let_only_hear(world, cluster[2]);
+    deliver_only_to(world, cluster[2]);
     const NodeId primary = world.view<ReplicaView>(cluster[3]).primary;
     if (cluster.max_faulty() > 1) world.isolate(primary);
     cluster.expect_progress();
@@ -96,11 +97,11 @@ auto let_one_decide(const Cluster::Setup& setup, Duration earlier, const Beginni
 void propose_to_some(World& world, Cluster& cluster, NodeId one) {
   cluster.expect_progress();
   const NodeId primary = cluster.primary();
-  const std::vector<NodeId> deaf = {cluster[3], cluster[4]};
+  const std::vector<NodeId> isolated = {cluster[3], cluster[4]};
   for (const NodeId from : cluster.replicas()) {
     for (const NodeId to : cluster.replicas()) {
-      const bool is_deaf = std::ranges::count(deaf, to) > 0;
-      if (to != one && (from != primary || is_deaf)) world.cut_one_way(from, to);
+      const bool is_isolated = std::ranges::count(isolated, to) > 0;
+      if (to != one && (from != primary || is_isolated)) world.cut_one_way(from, to);
     }
   }
   cluster.pay_all(first_of(cluster.clients(), 4));
@@ -108,37 +109,37 @@ void propose_to_some(World& world, Cluster& cluster, NodeId one) {
   cluster.pay_all(without_first(cluster.clients(), 4));
 }
 
-GRADED_TEST(Pbft, DecisionsSurvive, 1,
-            "if one replica has executed a request, all later views order it at the same place "
+GRADED_TEST(Pbft, CommitsSurviveViewChanges, 1,
+            "if one replica has executed a request, all later views order it at the same index "
             "(7f.5)") {
-  Scenes scenes;
-  for (std::size_t deaf = 0; deaf < 4; ++deaf) {  // any replica may be the next primary
+  Scenarios scenarios;
+  for (std::size_t isolated = 0; isolated < 4; ++isolated) {  // any replica may be the next primary
     for (const auto leave : {leave_after_decision, leave_twice, leave_before_decision}) {
-      scenes.emplace_back([=](World& world) {
+      scenarios.emplace_back([=](World& world) {
         Cluster cluster(world, {});
-        leave(world, cluster, cluster[(deaf + 1) % 4], cluster[deaf]);
+        leave(world, cluster, cluster[(isolated + 1) % 4], cluster[isolated]);
         cluster.expect_results();
         world.heal();
         cluster.expect_agreement();
       });
     }
   }
-  simulate_each(even, std::exchange(scenes, {}));
+  simulate_each(fixed_latency, std::exchange(scenarios, {}));
   for (const std::size_t size : {4U, 7U}) {
     for (const Duration earlier : {1ms, 3ms, 5ms}) {
-      scenes.emplace_back(
+      scenarios.emplace_back(
           let_one_decide({.replicas = size, .clients = 8}, earlier, [](World&, Cluster& cluster) {
             cluster.expect_progress();
             cluster.pay_all();
           }));
     }
   }
-  simulate_each(limited, scenes);
+  simulate_each(limited, scenarios);
 }
 
 /// Only the witness prepares a request in the first view. It is so slow that the next view begins
-/// without its proof, and orders another request there. `deaf` hears nothing of that.
-void prepare_in_two_views(World& world, Cluster& cluster, NodeId witness, NodeId deaf) {
+/// without its proof, and orders another request there. `isolated` hears nothing of that.
+void prepare_in_two_views(World& world, Cluster& cluster, NodeId witness, NodeId isolated) {
   const std::vector<NodeId>& clients = cluster.clients();
   world.partition({{cluster[0], clients[0]}, {cluster[1], clients[1]}, {cluster[2]}, {cluster[3]}});
   for (const NodeId id : cluster.without({cluster[1]})) {
@@ -146,44 +147,44 @@ void prepare_in_two_views(World& world, Cluster& cluster, NodeId witness, NodeId
   }
   cluster.pay_all(first_of(clients, 2));
   world.run_for(Config().request_timeout + 5ms).heal().delay(sent_by(witness), 30ms);
-  for (const NodeId id : cluster.without({deaf})) world.cut_one_way(id, deaf);
+  for (const NodeId id : cluster.without({isolated})) world.cut_one_way(id, isolated);
 }
 
-/// The second primary executes the second request, and is isolated. Another replica is a liar, and
-/// forgets everything. So only one replica can prove what is decided.
-void leave_one_proof(World& world, Cluster& cluster, NodeId witness, NodeId deaf) {
-  const NodeId liar = cluster.without({cluster[1], witness, deaf}).front();
-  approach_decision(world, even, cluster, 5ms, [=](World& any, Cluster& its) {
-    prepare_in_two_views(any, its, witness, deaf);
+/// The second primary executes the second request, and is isolated. Another replica is Byzantine,
+/// and forgets everything. So only one replica can prove what is decided.
+void leave_one_proof(World& world, Cluster& cluster, NodeId witness, NodeId isolated) {
+  const NodeId faulty = cluster.without({cluster[1], witness, isolated}).front();
+  approach_decision(world, fixed_latency, cluster, 5ms, [=](World& any, Cluster& its) {
+    prepare_in_two_views(any, its, witness, isolated);
   });
-  let_only_hear(world, cluster[1]);
-  cluster.add_twin(liar);
-  world.crash(liar).isolate(cluster[1]).run_for(5s).heal();
+  deliver_only_to(world, cluster[1]);
+  cluster.add_twin(faulty);
+  world.crash(faulty).isolate(cluster[1]).run_for(5s).heal();
 }
 
 /// A replica returns that remembers other proposals from an earlier view.
 GRADED_TEST(
-    Pbft, TheLatestProofCounts, 1,
-    "a request keeps its place, even if an earlier view has prepared another one there (7f.5)") {
-  Scenes scenes;
+    Pbft, TheLatestCertificateWins, 1,
+    "a request keeps its index, even if an earlier view has prepared another one there (7f.5)") {
+  Scenarios scenarios;
   for (const std::size_t witness : {0U, 2U, 3U}) {
     const std::size_t other = witness == 2 ? 3 : 2;
-    for (const std::size_t deaf : {other, witness}) {
-      scenes.emplace_back([=](World& world) {
+    for (const std::size_t isolated : {other, witness}) {
+      scenarios.emplace_back([=](World& world) {
         Cluster cluster(world, {});
-        leave_one_proof(world, cluster, cluster[witness], cluster[deaf]);
+        leave_one_proof(world, cluster, cluster[witness], cluster[isolated]);
         cluster.expect_agreement();
       });
     }
   }
-  simulate_each(even, std::exchange(scenes, {}));
-  for (const std::size_t place : {5U, 6U}) {
-    const auto begin = [=](World& any, Cluster& its) { propose_to_some(any, its, its[place]); };
+  simulate_each(fixed_latency, std::exchange(scenarios, {}));
+  for (const std::size_t index : {5U, 6U}) {
+    const auto begin = [=](World& any, Cluster& its) { propose_to_some(any, its, its[index]); };
     for (const Duration earlier : {2ms, 4ms}) {
-      scenes.emplace_back(let_one_decide({.replicas = 7, .clients = 8}, earlier, begin));
+      scenarios.emplace_back(let_one_decide({.replicas = 7, .clients = 8}, earlier, begin));
     }
   }
-  simulate_each(limited, scenes);
+  simulate_each(limited, scenarios);
 }
 
 }  // namespace

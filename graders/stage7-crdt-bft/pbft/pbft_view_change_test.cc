@@ -5,7 +5,7 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/cut.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
-#include "graders/stage7-crdt-bft/pbft/pbft_liars.h"
+#include "graders/stage7-crdt-bft/pbft/pbft_twins.h"
 
 /// Primaries fail, and messages are lost.
 namespace octet::pbft::trial {
@@ -13,9 +13,9 @@ namespace {
 
 GRADED_TEST(Pbft, PrimariesFail, 1,
             "clients get their results although f primaries crash, one after the other (7f.7)") {
-  Scenes scenes;
+  Scenarios scenarios;
   for (const std::size_t size : {4U, 7U}) {
-    scenes.emplace_back([=](World& world) {
+    scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, {.replicas = size});
       for (std::size_t i = 0; i < cluster.max_faulty(); ++i) {
         for (int round = 0; round < 5; ++round) cluster.expect_progress();
@@ -32,7 +32,7 @@ GRADED_TEST(Pbft, PrimariesFail, 1,
     });
   }
   for (std::size_t ahead = 1; ahead < 4; ++ahead) {
-    scenes.emplace_back([=](World& world) {
+    scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, {});
       // Only this replica hears that 2f + 1 have left, so it alone goes on to the next view.
       world.crash(cluster[0]).drop(sent_by(cluster[ahead]));
@@ -42,7 +42,7 @@ GRADED_TEST(Pbft, PrimariesFail, 1,
     });
   }
   // Two replicas have left the second view. Then they hear again how it began.
-  simulate({.options = even}, [](World& world) {
+  simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {});
     cluster.watch_views<ReplicaView>("7f.5");
     world.isolate(cluster[0]).duplicate(any_message, 5s);
@@ -52,7 +52,7 @@ GRADED_TEST(Pbft, PrimariesFail, 1,
     world.run_for(6s).heal();
     cluster.expect_agreement();
   });
-  simulate_each(limited, scenes);
+  simulate_each(limited, scenarios);
 }
 
 GRADED_TEST(Pbft, GapsAreFilled, 1,
@@ -85,7 +85,7 @@ GRADED_TEST(Pbft, ASlowNetwork, 1,
     for (int i = 0; i < 3; ++i) cluster.expect_progress();
   });
   // A request is executed while the replicas leave its view. Then nobody pays for a long time.
-  simulate({.options = even}, [](World& world) {
+  simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, {.clients = 1});
     world.delay(any_message, 300ms);
     cluster.expect_progress();
@@ -114,7 +114,8 @@ void miss_views(World& world, Cluster& cluster, NodeId away) {
     const auto has_left = [&](NodeId id) { return world.view<ReplicaView>(id).primary != old; };
     world.isolate(away).isolate(old);
     cluster.pay(cluster.clients()[0]);
-    world.run_until([&] { return std::ranges::all_of(others, has_left); }, cluster.patience());
+    world.run_until([&] { return std::ranges::all_of(others, has_left); },
+                    cluster.liveness_timeout());
     world.heal().isolate(away);
     cluster.expect_results();
   }
@@ -124,9 +125,9 @@ void miss_views(World& world, Cluster& cluster, NodeId away) {
 GRADED_TEST(Pbft, ALongPartition, 1,
             "after a long time without 2f + 1 connected replicas, clients soon get their results "
             "(7f.7)") {
-  Scenes scenes;
+  Scenarios scenarios;
   for (const std::size_t size : {4U, 7U}) {
-    scenes.emplace_back([=](World& world) {
+    scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, {.replicas = size, .clients = 4});
       cluster.expect_progress();
       const std::vector<NodeId> half = first_of(cluster.replicas(), (size + 1) / 2);
@@ -135,7 +136,7 @@ GRADED_TEST(Pbft, ALongPartition, 1,
       world.run_for(size == 4 ? 200s : 70s).crash(cluster.primary()).heal();
       cluster.expect_agreement();
     });
-    scenes.emplace_back([=](World& world) {
+    scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, {.replicas = size});
       interrupt_primary(world, cluster, 1500ms);  // so replicas know old view changes
       cluster.expect_agreement();
@@ -143,12 +144,12 @@ GRADED_TEST(Pbft, ALongPartition, 1,
       cluster.expect_agreement();
     });
   }
-  scenes.emplace_back([](World& world) {
+  scenarios.emplace_back([](World& world) {
     Cluster cluster(world, {});
     miss_views(world, cluster, cluster[3]);
     cluster.expect_agreement();
   });
-  simulate_each(limited, scenes);
+  simulate_each(limited, scenarios);
 }
 
 }  // namespace

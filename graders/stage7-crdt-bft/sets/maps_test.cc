@@ -24,10 +24,10 @@ struct WriteKey {
 };
 
 struct MapType {
-  using What = std::variant<AddValue, RemoveValue, RemoveKey, WriteKey>;
+  using Operation = std::variant<AddValue, RemoveValue, RemoveKey, WriteKey>;
   using Contents = std::map<std::string, std::set<std::string>>;
   static auto make(ReplicaId id) { return make_map(id); }
-  static void update(AnyMap& map, const What& what) {
+  static void update(AnyMap& map, const Operation& what) {
     if (const auto* add = std::get_if<AddValue>(&what)) map.add(add->key, add->value);
     if (const auto* drop = std::get_if<RemoveValue>(&what)) map.remove(drop->key, drop->value);
     if (const auto* drop = std::get_if<RemoveKey>(&what)) map.remove_key(drop->key);
@@ -35,20 +35,20 @@ struct MapType {
   }
   static Contents shown(const AnyMap& map) { return map.contents(); }
   /// Removals remove only what was there before. A write is a removal of the key, and an addition.
-  static std::vector<Contents> after(Contents map, const std::vector<What>& updates) {
-    for (const What& what : updates) {
+  static std::vector<Contents> after(Contents map, const std::vector<Operation>& updates) {
+    for (const Operation& what : updates) {
       if (const auto* drop = std::get_if<RemoveValue>(&what)) map[drop->key].erase(drop->value);
       if (const auto* drop = std::get_if<RemoveKey>(&what)) map.erase(drop->key);
       if (const auto* write = std::get_if<WriteKey>(&what)) map.erase(write->key);
     }
-    for (const What& what : updates) {
+    for (const Operation& what : updates) {
       if (const auto* add = std::get_if<AddValue>(&what)) map[add->key].insert(add->value);
       if (const auto* write = std::get_if<WriteKey>(&what)) map[write->key].insert(write->value);
     }
     std::erase_if(map, [](const auto& key) { return key.second.empty(); });
     return {map};
   }
-  static What random(grading::Random& random) {
+  static Operation random(grading::Random& random) {
     const std::string key = random.below(2) == 0 ? "k" : random_word(random, 3);
     const std::string value = random_word(random, 3);
     const std::uint64_t what = random.below(10);
@@ -118,7 +118,7 @@ void expect_small(const Bytes& state, std::size_t updates) {
                   updates, limit, state.size()));
 }
 
-GRADED_TEST(Maps, NothingIsLeftBehind, 2,
+GRADED_TEST(Maps, NoTombstones, 2,
             "the state of a map does not grow with the number of updates (7b.7)") {
   const std::array<std::unique_ptr<AnyMap>, 3> maps = {make_map(1), make_map(2), make_map(3)};
   for (std::size_t round = 0; round < 3'000; ++round) {
@@ -140,10 +140,10 @@ GRADED_TEST(Maps, NothingIsLeftBehind, 2,
   EXPECT_EQ(maps.front()->contents(), expected) << "the test means nothing if updates are missing";
 }
 
-GRADED_TEST(Maps, AnyHistory, 1,
+GRADED_TEST(Maps, RandomHistories, 1,
             "replicas are right after any updates, late states and crashes (7b.1 to 7b.6)") {
   play_random_histories<MapType>(200);
-  play_last_words<MapType>({WriteKey{"k", "a"}, WriteKey{"k", "b"}, RemoveKey{"k"}});
+  play_final_updates<MapType>({WriteKey{"k", "a"}, WriteKey{"k", "b"}, RemoveKey{"k"}});
 }
 
 }  // namespace

@@ -15,27 +15,27 @@ struct Remove {
 };
 
 struct SetType {
-  using What = std::variant<Add, Remove>;
+  using Operation = std::variant<Add, Remove>;
   using Elements = std::set<std::string>;
   static auto make(ReplicaId id) { return make_set(id); }
-  static void update(AnySet& set, const What& what) {
+  static void update(AnySet& set, const Operation& what) {
     if (const auto* addition = std::get_if<Add>(&what)) set.add(addition->element);
     if (const auto* removal = std::get_if<Remove>(&what)) set.remove(removal->element);
   }
   static Elements shown(const AnySet& set) { return set.elements(); }
   /// Additions win.
-  static std::vector<Elements> after(Elements elements, const std::vector<What>& updates) {
-    for (const What& what : updates) {
+  static std::vector<Elements> after(Elements elements, const std::vector<Operation>& updates) {
+    for (const Operation& what : updates) {
       if (const auto* removal = std::get_if<Remove>(&what)) elements.erase(removal->element);
     }
-    for (const What& what : updates) {
+    for (const Operation& what : updates) {
       if (const auto* addition = std::get_if<Add>(&what)) elements.insert(addition->element);
     }
     return {elements};
   }
-  static What random(grading::Random& random) {
+  static Operation random(grading::Random& random) {
     const std::string element = random_word(random, 4);
-    return random.below(2) == 0 ? What(Add{element}) : What(Remove{element});
+    return random.below(2) == 0 ? Operation(Add{element}) : Operation(Remove{element});
   }
   static constexpr bool commutes = false;
   static constexpr const char* rule = "7b.2";
@@ -82,7 +82,7 @@ GRADED_TEST(Sets, AdditionsWin, 2,
 
 /// Ann and Bob have both added milk. Ann removes it before she hears of Bob's addition. Cem still
 /// has hers.
-GRADED_TEST(Sets, OldCopies, 2,
+GRADED_TEST(Sets, StaleStates, 2,
             "a removed element does not return with copies that other replicas have (7b.2)") {
   Replicas<SetType> replicas({1, 2, 3});
   replicas.update(ann, Add{"milk"});
@@ -103,10 +103,10 @@ GRADED_TEST(Sets, EveryShortHistory, 2,
   play_all_histories<SetType>({Add{"a"}, Remove{"a"}}, {.replicas = 2, .steps = 5});
 }
 
-GRADED_TEST(Sets, AnyHistory, 1,
+GRADED_TEST(Sets, RandomHistories, 1,
             "replicas are right after any updates, late states and crashes (7b.1 to 7b.6)") {
   play_random_histories<SetType>(200);
-  play_last_words<SetType>({Add{"a"}, Remove{"a"}});
+  play_final_updates<SetType>({Add{"a"}, Remove{"a"}});
 }
 
 }  // namespace

@@ -9,66 +9,66 @@ namespace octet::tendermint::trial {
 namespace {
 
 /// From now on, only `one` of these nodes hears the others.
-void let_one_hear(World& world, const std::vector<NodeId>& these, NodeId one) {
-  for (const NodeId deaf : these) {
+void deliver_to_one(World& world, const std::vector<NodeId>& these, NodeId one) {
+  for (const NodeId isolated : these) {
     for (const NodeId other : these) {
-      if (deaf != one && deaf != other) world.cut_one_way(other, deaf);
+      if (isolated != one && isolated != other) world.cut_one_way(other, isolated);
     }
   }
 }
 
-/// One replica commits a block, and the others have only helped with that. Meanwhile the liar plays
-/// all replicas except this one for itself. What it says there also reaches the others.
-void propose_from_elsewhere(World& world, Cluster& cluster, NodeId one, NodeId liar,
+/// One replica commits a block, and the others have only helped with that. Meanwhile the Byzantine
+/// node plays all replicas except this one for itself. What it says there also reaches the others.
+void propose_from_elsewhere(World& world, Cluster& cluster, NodeId one, NodeId faulty,
                             Duration when) {
-  const std::vector<NodeId> others = cluster.without({one, liar});
-  const NodeId actor = cluster.add_actor(liar, liar);
-  std::vector<NodeId> actors = {actor};
-  for (const NodeId id : others) actors.push_back(cluster.add_actor(liar, id));
-  world.partition({actors, {actor, others[0], others[1]}, cluster.without({liar})});
+  const std::vector<NodeId> others = cluster.without({one, faulty});
+  const NodeId sybil = cluster.add_sybil(faulty, faulty);
+  std::vector<NodeId> sybils = {sybil};
+  for (const NodeId id : others) sybils.push_back(cluster.add_sybil(faulty, id));
+  world.partition({sybils, {sybil, others[0], others[1]}, cluster.without({faulty})});
   for (const NodeId id : world.ids()) cluster.submit(id);
   world.run_for(when);
-  let_one_hear(world, cluster.replicas(), one);
+  deliver_to_one(world, cluster.replicas(), one);
   world.run_for(2 * latency).isolate(one);
   world.heal_one_way(others[0], others[1]).heal_one_way(others[1], others[0]);
   world.run_for(1s);
-  for (const NodeId id : actors) world.crash(id);
+  for (const NodeId id : sybils) world.crash(id);
   world.heal();
 }
 
-/// One replica commits a block, as above. The liar plays all replicas for itself. There only the
-/// liar hears 2f + 1 prevotes for another block, because one actor misses the proposal. In a later
-/// round it proposes this block again, and the correct replicas hear that.
-void invent_prevotes(World& world, Cluster& cluster, NodeId one, NodeId liar) {
-  const NodeId actor = cluster.add_actor(liar, liar);
-  const NodeId late = cluster.add_actor(liar, one);
-  const std::vector<NodeId> others = cluster.without({one, liar});
-  const std::vector<NodeId> actors = {actor, late, cluster.add_actor(liar, others[0]),
-                                      cluster.add_actor(liar, others[1])};
-  world.crash(liar).partition({actors, cluster.replicas()});
-  for (const NodeId id : actors) world.cut_one_way(actor, id).cut_one_way(id, late);
+/// One replica commits a block, as above. The Byzantine node plays all replicas for itself. There
+/// only the Byzantine node hears 2f + 1 prevotes for another block, because one sybil misses the
+/// proposal. In a later round it proposes this block again, and the correct replicas hear that.
+void forge_prevotes(World& world, Cluster& cluster, NodeId one, NodeId faulty) {
+  const NodeId sybil = cluster.add_sybil(faulty, faulty);
+  const NodeId late = cluster.add_sybil(faulty, one);
+  const std::vector<NodeId> others = cluster.without({one, faulty});
+  const std::vector<NodeId> sybils = {sybil, late, cluster.add_sybil(faulty, others[0]),
+                                      cluster.add_sybil(faulty, others[1])};
+  world.crash(faulty).partition({sybils, cluster.replicas()});
+  for (const NodeId id : sybils) world.cut_one_way(sybil, id).cut_one_way(id, late);
   for (const NodeId id : world.ids()) cluster.submit(id);
   world.run_for(5 * latency / 2);
-  let_one_hear(world, cluster.replicas(), one);
+  deliver_to_one(world, cluster.replicas(), one);
   world.run_for(2 * latency).isolate(one);
   world.heal_one_way(others[0], others[1]).heal_one_way(others[1], others[0]);
   world.run_for(6 * latency);
-  world.heal_one_way(actors[2], late).heal_one_way(actors[3], late);
+  world.heal_one_way(sybils[2], late).heal_one_way(sybils[3], late);
   world.run_for(15 * latency);
   for (const NodeId id : world.ids()) {
-    if (id != one) world.heal_one_way(actor, id);
+    if (id != one) world.heal_one_way(sybil, id);
   }
   world.run_for(1s);
-  for (const NodeId id : actors) world.crash(id);
+  for (const NodeId id : sybils) world.crash(id);
   world.heal();
 }
 
 /// Plays these rounds with each replica as A. Then C and its twin crash, so the others need each
 /// other.
 void play(const std::vector<Round>& rounds) {
-  Scenes scenes;
+  Scenarios scenarios;
   for (std::size_t first = 0; first < 4; ++first) {
-    scenes.emplace_back([&rounds, first](World& world) {
+    scenarios.emplace_back([&rounds, first](World& world) {
       Cluster cluster(world, part, 4);
       std::vector<NodeId> nodes = rotated(cluster, first);
       nodes.push_back(cluster.add_twin(nodes[2]));
@@ -77,7 +77,7 @@ void play(const std::vector<Round>& rounds) {
       cluster.expect_progress();
     });
   }
-  simulate_each(even, scenes);
+  simulate_each(fixed_latency, scenarios);
 }
 
 // In the first round, A proposes x.
@@ -89,8 +89,8 @@ constexpr Round nobody_proposes = {"", "ACD>ACD", "ACD>ACD"};
 constexpr Round b_locks_y = {"B>ACDc", "BCD>BC ABD>ADc", "ABD>ABD"};
 constexpr Round a_and_b_lock_y = {"B>ACDc", "BCD>ABC AB>Dc", ""};
 constexpr Round b_commits_y = {"B>ACDc", "BCD>ABC AB>Dc", "ABC>B ADc>ADc"};
-// In the third round, the liar proposes. Only its twin has heard 2f + 1 prevotes for x.
-constexpr Round liar_proposes_z = {"C>AD", "ACD>ACD", "ACD>ACD"};
+// In the third round, the Byzantine node proposes. Only its twin has heard 2f + 1 prevotes for x.
+constexpr Round faulty_proposes_z = {"C>AD", "ACD>ACD", "ACD>ACD"};
 constexpr Round twin_proposes_x = {"c>AD", "ADc>ADc", "ADc>ADc", "c>AD"};
 constexpr Round proposal_is_lost = {"", "ABCDc>ABCDc", "ABCDc>ABCDc"};
 
@@ -98,10 +98,10 @@ constexpr Round proposal_is_lost = {"", "ABCDc>ABCDc", "ABCDc>ABCDc"};
 /// of them ends the lock.
 void test_one_lock() {
   constexpr Round d_commits_x = {"A>Dc", "ADc>ADc ABC>BC", "ADc>D ABC>ABC"};
-  constexpr Round liar_tempts_a = {"C>AB", "ABC>ABC", "ABC>ABC"};
+  constexpr Round faulty_proposes_to_a = {"C>AB", "ABC>ABC", "ABC>ABC"};
   for (const char* const proposal : {"", "B>C", "B>AC"}) {
     for (const char* const precommits : {"ABC>ABC", "ABC>BC"}) {
-      play({d_commits_x, {proposal, "ABC>ABC", precommits}, liar_tempts_a});
+      play({d_commits_x, {proposal, "ABC>ABC", precommits}, faulty_proposes_to_a});
     }
   }
 }
@@ -119,104 +119,104 @@ void lock_again() {
 
 GRADED_TEST(Tendermint, OnlyOneHasCommitted, 1,
             "a replica that has helped to commit a block votes for no other one (7i.3)") {
-  Scenes scenes;
+  Scenarios scenarios;
   for (std::size_t one = 0; one < 4; ++one) {
-    for (std::size_t liar = 0; liar < 4; ++liar) {
-      if (liar == one) continue;
+    for (std::size_t faulty = 0; faulty < 4; ++faulty) {
+      if (faulty == one) continue;
       for (Duration when = latency / 2; when < 5 * latency; when += latency) {
-        scenes.emplace_back([=](World& world) {
+        scenarios.emplace_back([=](World& world) {
           Cluster cluster(world, part, 4);
-          propose_from_elsewhere(world, cluster, cluster[one], cluster[liar], when);
+          propose_from_elsewhere(world, cluster, cluster[one], cluster[faulty], when);
           cluster.expect_progress();
         });
       }
-      scenes.emplace_back([=](World& world) {
+      scenarios.emplace_back([=](World& world) {
         Cluster cluster(world, part, 4);
-        invent_prevotes(world, cluster, cluster[one], cluster[liar]);
+        forge_prevotes(world, cluster, cluster[one], cluster[faulty]);
         cluster.expect_progress();
       });
     }
   }
-  play({b_commits_x, nobody_proposes, liar_proposes_z});
+  play({b_commits_x, nobody_proposes, faulty_proposes_z});
   play({a_and_twin_lock_x, b_commits_y, twin_proposes_x});
   play({twin_locks_x, b_commits_y, twin_proposes_x});
-  simulate_each(even, scenes);
+  simulate_each(fixed_latency, scenarios);
   test_one_lock();
   lock_again();
 }
 
 /// Only the first replica sees the votes for a block, and only the second one those for a later
-/// block. The last one is a liar, which has voted for the first block, but its twin has not. Then
-/// it falls silent, so the others need each other.
+/// block. The last one is Byzantine. It has voted for the first block, but its twin has not.
+/// Then it falls silent, so the others need each other.
 void lock_different_blocks(World& world, Cluster& cluster, const std::vector<NodeId>& replicas,
                            Duration when) {
-  const NodeId liar = replicas[3];
-  const NodeId twin = cluster.add_twin(liar);
+  const NodeId faulty = replicas[3];
+  const NodeId twin = cluster.add_twin(faulty);
   world.isolate(replicas[2]).isolate(twin);
   for (const NodeId id : world.ids()) cluster.submit(id);
   world.run_for(3 * latency / 2);
-  let_one_hear(world, world.ids(), replicas[0]);
-  world.run_for(latency).heal().isolate(replicas[0]).isolate(liar);
+  deliver_to_one(world, world.ids(), replicas[0]);
+  world.run_for(latency).heal().isolate(replicas[0]).isolate(faulty);
   world.run_for(when);
-  let_one_hear(world, world.ids(), replicas[1]);
-  world.run_for(latency).crash(liar).crash(twin).heal();
+  deliver_to_one(world, world.ids(), replicas[1]);
+  world.run_for(latency).crash(faulty).crash(twin).heal();
 }
 
-void listen(World& world, NodeId listener, const std::vector<NodeId>& speakers) {
-  for (const NodeId id : speakers) world.heal_one_way(id, listener);
+void listen(World& world, NodeId receiver, const std::vector<NodeId>& speakers) {
+  for (const NodeId id : speakers) world.heal_one_way(id, receiver);
 }
 
-/// Adds an actor of the liar that is rounds ahead. So two replicas that hear it wait for no third
-/// one, but they never have 2f + 1 equal votes.
-NodeId run_ahead(World& world, Cluster& cluster, NodeId liar) {
-  const std::vector<NodeId> others = cluster.without({liar});
-  const std::vector<NodeId> actors = {cluster.add_actor(liar, liar),
-                                      cluster.add_actor(liar, others[0]),
-                                      cluster.add_actor(liar, others[1])};
-  world.partition({actors}).delay(any_message, 600ms);
-  for (const NodeId id : actors) cluster.submit(id);
+/// Adds a sybil of the Byzantine node that is rounds ahead. So two replicas that hear it wait for
+/// no third one, but they never have 2f + 1 equal votes.
+NodeId run_ahead(World& world, Cluster& cluster, NodeId faulty) {
+  const std::vector<NodeId> others = cluster.without({faulty});
+  const std::vector<NodeId> sybils = {cluster.add_sybil(faulty, faulty),
+                                      cluster.add_sybil(faulty, others[0]),
+                                      cluster.add_sybil(faulty, others[1])};
+  world.partition({sybils}).delay(any_message, 600ms);
+  for (const NodeId id : sybils) cluster.submit(id);
   world.run_for(10s - 1ms);  // so it repeats its vote next
-  world.crash(actors[1]).crash(actors[2]).heal();
-  return actors[0];
+  world.crash(sybils[1]).crash(sybils[2]).heal();
+  return sybils[0];
 }
 
-/// These replicas propose in turn, and the last one is a liar. In each round, two replicas prevote,
-/// and only those that listen to both precommit. So the first block has three precommits in rounds
-/// 1 and 3 together. The block of round 2 is committed in round 4.
+/// These replicas propose in turn, and the last one is Byzantine. In each round, two replicas
+/// prevote, and only those that listen to both precommit. So the first block has three precommits
+/// in rounds 1 and 3 together. The block of round 2 is committed in round 4.
 void precommit_in_two_rounds(World& world, Cluster& cluster, const std::vector<NodeId>& replicas) {
   const NodeId first = replicas[0];
   const NodeId second = replicas[1];
   const NodeId third = replicas[2];
-  const NodeId liar = replicas[3];
-  const NodeId twin = cluster.add_twin(liar);
-  const NodeId ahead = run_ahead(world, cluster, liar);
+  const NodeId faulty = replicas[3];
+  const NodeId twin = cluster.add_twin(faulty);
+  const NodeId ahead = run_ahead(world, cluster, faulty);
   world.partition({{first, second}});
   for (const NodeId id : {first, second, third}) listen(world, id, {ahead});
   listen(world, third, {first, second});
-  listen(world, liar, {first, third});
+  listen(world, faulty, {first, third});
   cluster.submit(first);
-  world.run_for(50ms).isolate(liar).run_for(200ms);  // round 2 has begun
+  world.run_for(50ms).isolate(faulty).run_for(200ms);  // round 2 has begun
   listen(world, twin, {first, second});
   world.run_for(300ms).heal().partition({{first, third}});  // round 3 begins soon
   for (const NodeId id : {second, twin}) listen(world, id, {first, third});
   world.run_for(200ms);
-  listen(world, second, {liar});  // which repeats the precommits of round 1
+  listen(world, second, {faulty});  // which repeats the precommits of round 1
   for (const NodeId id : {first, third}) listen(world, id, {twin});
-  world.run_for(1s).crash(liar).crash(twin).crash(ahead).heal();
+  world.run_for(1s).crash(faulty).crash(twin).crash(ahead).heal();
 }
 
 GRADED_TEST(Tendermint, DifferentLocks, 1,
             "replicas agree again after each has seen the votes for another block (7i.2, 7i.4)") {
-  Scenes scenes;
+  Scenarios scenarios;
   for (std::size_t first = 0; first < 4; ++first) {
     for (Duration when = 250ms; when < 330ms; when += latency / 2) {
-      scenes.emplace_back([=](World& world) {
+      scenarios.emplace_back([=](World& world) {
         Cluster cluster(world, part, 4);
         lock_different_blocks(world, cluster, rotated(cluster, first), when);
         cluster.expect_progress();
       });
     }
-    scenes.emplace_back([=](World& world) {
+    scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, part, 4);
       precommit_in_two_rounds(world, cluster, rotated(cluster, first));
       cluster.expect_progress();
@@ -224,7 +224,7 @@ GRADED_TEST(Tendermint, DifferentLocks, 1,
   }
   play({a_and_twin_lock_x, b_locks_y});
   play({a_and_twin_lock_x, a_and_b_lock_y});
-  simulate_each(even, scenes);
+  simulate_each(fixed_latency, scenarios);
 }
 
 }  // namespace

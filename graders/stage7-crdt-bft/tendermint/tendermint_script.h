@@ -41,7 +41,7 @@ struct Round {
 class Script {
  public:
   /// Submits a command at each of the nodes A, B, C, D and perhaps c. The world must be new, and
-  /// have the options `even`.
+  /// have the options `fixed_latency`.
   Script(World& world, Cluster& cluster, const std::vector<NodeId>& nodes,
          std::vector<Round> rounds)
       : world_(world), rounds_(std::move(rounds)) {
@@ -58,7 +58,7 @@ class Script {
 
  private:
   /// The next message on a link.
-  struct Place {
+  struct LinkState {
     std::size_t round = 0;
     std::size_t sent = 0;  // in this round
     bool has_begun = false;
@@ -69,31 +69,31 @@ class Script {
 
   bool passes(NodeId from, NodeId to) {
     if (from == to) return true;
-    const char speaker = names_.at(from);
-    Place& place = places_[{from, to}];
+    const char sender = names_.at(from);
+    LinkState& state = link_states_[{from, to}];
     std::string_view Round::* step = &Round::gossip;
     if (!is_gossip()) {
-      if (!std::exchange(place.has_begun, true)) return false;  // the submitted command
-      step = next_step(speaker, place);
+      if (!std::exchange(state.has_begun, true)) return false;  // the submitted command
+      step = next_step(sender, state);
     }
-    return place.round < rounds_.size() &&
-           allows(rounds_[place.round].*step, speaker, names_.at(to));
+    return state.round < rounds_.size() &&
+           allows(rounds_[state.round].*step, sender, names_.at(to));
   }
 
-  std::string_view Round::* next_step(char speaker, Place& place) {
-    if (place.sent == 3) place = {place.round + 1, 0, true};
-    if (place.sent == 0 && std::toupper(speaker) != "ABCD"[place.round % 4]) ++place.sent;
-    latest_ = std::max(latest_, place.round);
-    ++place.sent;
-    if (place.sent == 1) return &Round::proposal;
-    return place.sent == 2 ? &Round::prevotes : &Round::precommits;
+  std::string_view Round::* next_step(char sender, LinkState& state) {
+    if (state.sent == 3) state = {state.round + 1, 0, true};
+    if (state.sent == 0 && std::toupper(sender) != "ABCD"[state.round % 4]) ++state.sent;
+    latest_ = std::max(latest_, state.round);
+    ++state.sent;
+    if (state.sent == 1) return &Round::proposal;
+    return state.sent == 2 ? &Round::prevotes : &Round::precommits;
   }
 
-  static bool allows(std::string_view links, char speaker, char listener) {
+  static bool allows(std::string_view links, char sender, char receiver) {
     for (const auto word : std::views::split(links, ' ')) {
       const std::string_view link(word.begin(), word.end());
       const std::size_t arrow = link.find('>');
-      if (link.find(speaker) < arrow && link.find(listener, arrow) != link.npos) return true;
+      if (link.find(sender) < arrow && link.find(receiver, arrow) != link.npos) return true;
     }
     return false;
   }
@@ -101,7 +101,7 @@ class Script {
   World& world_;
   std::map<NodeId, char> names_;
   std::vector<Round> rounds_;
-  std::map<std::pair<NodeId, NodeId>, Place> places_;
+  std::map<std::pair<NodeId, NodeId>, LinkState> link_states_;
   std::size_t latest_ = 0;
 };
 

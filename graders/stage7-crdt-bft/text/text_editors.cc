@@ -22,9 +22,9 @@ TextEditors::TextEditors(const std::vector<ReplicaId>& ids) {
   tell(fmt::format("a new text begins, with replicas {}", fmt::join(ids, ", ")));
 }
 
-void TextEditors::insert(Editor editor, const std::string& place, const std::string& text) {
+void TextEditors::insert(Editor editor, const std::string& anchor, const std::string& text) {
   Person& person = people_.at(editor);
-  const std::size_t index = person.text.find(place) + place.size();
+  const std::size_t index = person.text.find(anchor) + anchor.size();
   tell(fmt::format("{} inserts \"{}\" at {} into \"{}\"", person.name, text, index, person.text));
   for (std::string& character : characters_of(text)) inserted_.insert(std::move(character));
   std::string expected = person.text;
@@ -33,8 +33,8 @@ void TextEditors::insert(Editor editor, const std::string& place, const std::str
   finish_edit(editor, expected);
 }
 
-void TextEditors::type(Editor editor, const std::string& place, const std::string& text) {
-  std::string last = place;
+void TextEditors::type(Editor editor, const std::string& anchor, const std::string& text) {
+  std::string last = anchor;
   for (const std::string& character : characters_of(text)) {
     insert(editor, std::exchange(last, character), character);
   }
@@ -59,7 +59,7 @@ void TextEditors::finish_edit(Editor editor, const std::string& expected) {
     fail(fmt::format("{} must show \"{}\" after this edit, but shows \"{}\" (7c.1)", person.name,
                      expected, shown));
   }
-  look(editor);
+  observe(editor);
 }
 
 std::size_t TextEditors::send(Editor editor) {
@@ -76,7 +76,7 @@ void TextEditors::receive(Editor editor, std::size_t changes) {
   tell(fmt::format("{} sees \"{}\", and receives changes {}", person.name, person.text, changes));
   person.replica->receive(sent_.at(changes));
   person.received.insert(changes);
-  look(editor);
+  observe(editor);
 }
 
 void TextEditors::exchange() {
@@ -112,8 +112,9 @@ void TextEditors::expect_order(const std::vector<std::size_t>& order,
     replica->receive(sent_[order[i]]);
   }
   if (replica->text() == people_[ann].text) return;
-  if (crash_after)
+  if (crash_after) {
     tell(fmt::format("a new replica is saved and restored after {} changes (7c.7)", *crash_after));
+  }
   fail(
       fmt::format("a new replica that receives the changes in the order {} must show \"{}\", as "
                   "Ann does; but it shows \"{}\" (7c.2, 7c.6)",
@@ -131,7 +132,7 @@ void TextEditors::restore(Editor editor, const Backup& backup, ReplicaId id) {
   const std::string name = people_.at(editor).name;
   tell(fmt::format("{} crashes, and restores \"{}\" with replica {}", name, backup.text, id));
   people_[editor] = {.name = name, .replica = restore_text(id, backup.bytes)};
-  look(editor);
+  observe(editor);
   if (people_[editor].text == backup.text) return;
   fail(fmt::format(
       "a replica that is restored from \"{}\" must show the same, but shows \"{}\" (7c.7)",
@@ -139,7 +140,7 @@ void TextEditors::restore(Editor editor, const Backup& backup, ReplicaId id) {
 }
 
 /// Checks what the editor sees now.
-void TextEditors::look(Editor editor) {
+void TextEditors::observe(Editor editor) {
   Person& person = people_[editor];
   const std::string text = person.replica->text();
   std::set<std::string> shown;

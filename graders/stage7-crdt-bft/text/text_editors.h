@@ -26,10 +26,10 @@ class TextEditors {
   /// One editor for each of these ids.
   explicit TextEditors(const std::vector<ReplicaId>& ids);
 
-  /// Inserts a text behind `place`, which the editor sees. "" is the beginning of the text.
-  void insert(Editor editor, const std::string& place, const std::string& text);
+  /// Inserts a text behind `anchor`, which the editor sees. "" is the beginning of the text.
+  void insert(Editor editor, const std::string& anchor, const std::string& text);
   /// The same, but one character after the other.
-  void type(Editor editor, const std::string& place, const std::string& text);
+  void type(Editor editor, const std::string& anchor, const std::string& text);
   void erase(Editor editor, const std::string& text);
 
   /// Takes the editor's changes, if there are new ones. Returns the number of the latest changes,
@@ -65,7 +65,7 @@ class TextEditors {
   };
 
   void finish_edit(Editor editor, const std::string& expected);
-  void look(Editor editor);
+  void observe(Editor editor);
   void expect_one_order(const Person& person);
   std::string proof(const std::string& first, const std::string& second) const;
   void expect_all_characters(const Person& person) const;

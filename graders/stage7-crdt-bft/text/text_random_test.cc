@@ -45,9 +45,9 @@ class RandomEditors {
   void insert(TextEditors::Editor editor) {
     std::string text;
     for (std::uint64_t count = 1 + random_.below(3); count > 0; --count) text += new_character();
-    const std::vector<std::string> places = characters_of(editors_.text(editor));
-    const std::uint64_t place = random_.below(places.size() + 1);
-    editors_.insert(editor, place == 0 ? "" : places[place - 1], text);
+    const std::vector<std::string> anchors = characters_of(editors_.text(editor));
+    const std::uint64_t anchor = random_.below(anchors.size() + 1);
+    editors_.insert(editor, anchor == 0 ? "" : anchors[anchor - 1], text);
   }
 
   void erase(TextEditors::Editor editor) {

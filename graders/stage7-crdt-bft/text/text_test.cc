@@ -1,4 +1,4 @@
-// Part 7c: several people edit one text. Begin with this file, which has short scenes.
+// Part 7c: several people edit one text. Begin with this file, which has short scenarios.
 // text_random_test.cc has long ones. TextEditors (text_editors.h) checks the place of every
 // character.
 
@@ -29,7 +29,7 @@ GRADED_TEST(Text, OneEditor, 1,
   editors.type(ann, "", "12345");
 }
 
-GRADED_TEST(Text, TheyExchangeChanges, 1,
+GRADED_TEST(Text, ReplicasConverge, 1,
             "replicas that have received the same changes show the same text (7c.2)") {
   with_all_ids([](TextEditors& editors) {
     editors.insert(ann, "", "abcdef");
@@ -49,7 +49,7 @@ GRADED_TEST(Text, TheyExchangeChanges, 1,
   });
 }
 
-GRADED_TEST(Text, OnePlaceInEveryOrder, 2,
+GRADED_TEST(Text, ConcurrentInsertsCommute, 2,
             "replicas show the same text after concurrent edits at one place, in whatever order "
             "changes arrive (7c.2, 7c.6)") {
   with_all_ids([](TextEditors& editors) {
@@ -124,9 +124,9 @@ GRADED_TEST(Text, TheOrderStays, 1,
 }
 
 /// Three people type a word each, one letter after the other, without seeing each other.
-void expect_whole_words(TextEditors& editors, const std::string& place) {
+void expect_whole_words(TextEditors& editors, const std::string& anchor) {
   const std::vector<std::string> words = {"tea", "MILK", "123"};
-  for (std::size_t i = 0; i < words.size(); ++i) editors.type(i, place, words[i]);
+  for (std::size_t i = 0; i < words.size(); ++i) editors.type(i, anchor, words[i]);
   editors.exchange();
   for (const std::string& word : words) {
     if (editors.text(ann).find(word) != std::string::npos) continue;
@@ -136,13 +136,13 @@ void expect_whole_words(TextEditors& editors, const std::string& place) {
   }
 }
 
-GRADED_TEST(Text, WordsStayWhole, 2,
+GRADED_TEST(Text, NoInterleaving, 2,
             "words that people type at the same place are not interleaved (7c.4)") {
-  for (const char* const place : {"(", ")", ""}) {
+  for (const char* const anchor : {"(", ")", ""}) {
     with_all_ids([&](TextEditors& editors) {
       editors.insert(bob, "", "()");
       editors.exchange();
-      expect_whole_words(editors, place);
+      expect_whole_words(editors, anchor);
     });
   }
   with_all_ids([](TextEditors& editors) { expect_whole_words(editors, ""); });

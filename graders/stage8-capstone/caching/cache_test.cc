@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage8-capstone/caching/cache_rig.h"
+#include "graders/stage8-capstone/caching/cache_fixture.h"
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
@@ -21,101 +21,103 @@ namespace {
 
 using namespace std::chrono_literals;
 
-GRADED_TEST(Cache, OneFetchForAll, 1,
+GRADED_TEST(Cache, RequestCoalescing, 1,
             "100 clients that ask for the same at once cause one request to an upstream (8f.1)") {
-  CacheRig rig;
-  rig.expect({.target = "/top"}, "fetch", "nothing is kept yet (8f.1)");
-  const std::uint64_t fetch = rig.latest;
+  CacheFixture fixture;
+  fixture.expect({.target = "/top"}, "fetch", "nothing is kept yet (8f.1)");
+  const std::uint64_t fetch = fixture.latest;
   for (int i = 0; i < 99; ++i) {
-    rig.expect({.target = "/top"}, "wait", "the first client's request is in flight (8f.1)");
+    fixture.expect({.target = "/top"}, "wait", "the first client's request is in flight (8f.1)");
   }
-  rig.expect({.target = "/other"}, "fetch", "only /top is in flight (8f.1)");
-  require(rig.answer(page("other")).respond.empty(), "nobody has waited for /other (8f.1)");
-  const Fetched fetched = rig.cache().fetched(fetch, page("top"), rig.now);
-  require(fetched.respond.size() == 99 && fetched.ask_again.empty(),
+  fixture.expect({.target = "/other"}, "fetch", "only /top is in flight (8f.1)");
+  require(fixture.answer(page("other")).respond.empty(), "nobody has waited for /other (8f.1)");
+  const Fetched fetched = fixture.cache().fetched(fetch, page("top"), fixture.now);
+  require(fetched.respond.size() == 99 && fetched.retry.empty(),
           "99 clients wait for /top and must get its response, but {} do (8f.1)",
           fetched.respond.size());
   const std::set<std::uint64_t> callers(fetched.respond.begin(), fetched.respond.end());
   require(callers.size() == 99 && *callers.begin() == 2 && *callers.rbegin() == 100,
           "callers 2 to 100 wait for /top, but the response goes to others (8f.1)");
-  rig.expect({.target = "/top"}, "top", "the response may be kept for 60 s (8f.2)");
-  rig.expect({.target = "/top", .headers = {{"user-agent", "curl"}}}, "top",
-             "the response is for everybody (8f.3)");
+  fixture.expect({.target = "/top"}, "top", "the response may be kept for 60 s (8f.2)");
+  fixture.expect({.target = "/top", .headers = {{"user-agent", "curl"}}}, "top",
+                 "the response is for everybody (8f.3)");
   const Headers kept = page("top").headers;  // the cache may add others, such as Age
-  require(rig.served.status == 200 && std::ranges::includes(rig.served.headers, kept),
+  require(fixture.served.status == 200 && std::ranges::includes(fixture.served.headers, kept),
           "a kept response must keep its status and headers (8f.2)");
   for (const char* const target : {"/top?page=2", "/Top", "/top/", "/to"}) {
-    rig.expect({.target = target}, "fetch", "only /top and /other are kept (8f.1)");
+    fixture.expect({.target = target}, "fetch", "only /top and /other are kept (8f.1)");
   }
 }
 
-GRADED_TEST(Cache, AFailureIsNobodyElses, 1,
+GRADED_TEST(Cache, FailuresAreNotShared, 1,
             "when a fetch fails, those who wait for it ask again, and one of them fetches (8f.1)") {
-  CacheRig rig;
-  rig.ask({.target = "/top"});
-  for (int i = 0; i < 3; ++i) rig.ask({.target = "/top"});
+  CacheFixture fixture;
+  fixture.ask({.target = "/top"});
+  for (int i = 0; i < 3; ++i) fixture.ask({.target = "/top"});
   for (const auto& bad :
        {std::optional<CacheResponse>(), std::optional(CacheResponse{.status = 503})}) {
-    const Fetched fetched = rig.answer(bad);
+    const Fetched fetched = fixture.answer(bad);
     require(
-        fetched.respond.empty() && fetched.ask_again.size() >= 2,
+        fetched.respond.empty() && fetched.retry.size() >= 2,
         "a fetch has failed; the others that wait must ask again, and not get its error (8f.1)");
-    rig.expect({.target = "/top"}, "fetch", "the first one that asks again (8f.1)");
-    for (std::size_t i = 1; i < fetched.ask_again.size(); ++i) {
-      rig.expect({.target = "/top"}, "wait", "the others that ask again (8f.1)");
+    fixture.expect({.target = "/top"}, "fetch", "the first one that asks again (8f.1)");
+    for (std::size_t i = 1; i < fetched.retry.size(); ++i) {
+      fixture.expect({.target = "/top"}, "wait", "the others that ask again (8f.1)");
     }
   }
 }
 
-GRADED_TEST(Cache, ResponsesGrowOld, 1,
-            "a response is kept for its max-age, and no longer (8f.2)") {
-  CacheRig rig;
-  rig.ask({.target = "/top"});
-  rig.answer(page("old"));
-  rig.now += 50s;  // somebody may renew the response before it is too old
-  rig.expect({.target = "/top"}, "old", "50 of 60 s have passed (8f.2)");
-  rig.now += 11s;
-  rig.expect({.target = "/top"}, "fetch", "61 s have passed, and max-age is 60 (8f.2)");
-  rig.answer(page("new"));
-  rig.expect({.target = "/top"}, "new", "there is a new response (8f.2)");
-  rig.now += 58s;
-  const bool is_renewed = rig.ask({.target = "/top"}) == "fetch";
-  rig.now += 3s;
-  rig.expect({.target = "/top"}, is_renewed ? "wait" : "fetch",
-             "61 s have passed, and max-age is 60 (8f.2)");
+GRADED_TEST(Cache, ResponsesExpire, 1, "a response is kept for its max-age, and no longer (8f.2)") {
+  CacheFixture fixture;
+  fixture.ask({.target = "/top"});
+  fixture.answer(page("old"));
+  fixture.now += 50s;  // somebody may renew the response before it is too old
+  fixture.expect({.target = "/top"}, "old", "50 of 60 s have passed (8f.2)");
+  fixture.now += 11s;
+  fixture.expect({.target = "/top"}, "fetch", "61 s have passed, and max-age is 60 (8f.2)");
+  fixture.answer(page("new"));
+  fixture.expect({.target = "/top"}, "new", "there is a new response (8f.2)");
+  fixture.now += 58s;
+  const bool is_renewed = fixture.ask({.target = "/top"}) == "fetch";
+  fixture.now += 3s;
+  fixture.expect({.target = "/top"}, is_renewed ? "wait" : "fetch",
+                 "61 s have passed, and max-age is 60 (8f.2)");
   for (const std::int64_t seconds : {0, 1, 5, 100'000, 31'536'000}) {
     for (const std::string others : {"public, ", "", "stale-if-error=77,must-revalidate,"}) {
       const std::string control = fmt::format("{}Max-Age={}, immutable", others, seconds);
       const CacheRequest request{.target = fmt::format("/{}/{}", seconds, others.size())};
-      rig.now += 777'777us;
-      rig.ask(request);
-      rig.answer(page("kept", control));
-      rig.now += seconds * 890ms;
-      if (seconds > 0) rig.expect(request, "kept", "89 % of " + control + " have passed (8f.2)");
-      rig.now += seconds * 110ms + 1us;
-      rig.expect(request, "fetch", "the response is too old for " + control + " (8f.2)");
+      fixture.now += 777'777us;
+      fixture.ask(request);
+      fixture.answer(page("kept", control));
+      fixture.now += seconds * 890ms;
+      if (seconds > 0) {
+        fixture.expect(request, "kept", "89 % of " + control + " have passed (8f.2)");
+      }
+      fixture.now += seconds * 110ms + 1us;
+      fixture.expect(request, "fetch", "the response is too old for " + control + " (8f.2)");
     }
   }
 }
 
 /// Otherwise a write would disappear.
 void expect_a_write_to_reach_an_upstream(const std::string& method) {
-  CacheRig rig;
+  CacheFixture fixture;
   const CacheRequest write{.method = method, .target = "/top"};
-  rig.ask(write);
-  const std::uint64_t early = rig.latest;
-  rig.expect({.target = "/top"}, "fetch", "only a " + method + " is in flight (8f.3)");
-  const std::uint64_t fetch = rig.latest;
-  rig.expect(write, "fetch",
-             "a GET for this target is in flight, but this is a " + method + " (8f.3)");
-  rig.cache().fetched(early, page("written"), rig.now);
-  require(rig.ask({.target = "/top"}) != "written", "a GET gets the response to a {} (8f.3)",
+  fixture.ask(write);
+  const std::uint64_t early = fixture.latest;
+  fixture.expect({.target = "/top"}, "fetch", "only a " + method + " is in flight (8f.3)");
+  const std::uint64_t fetch = fixture.latest;
+  fixture.expect(write, "fetch",
+                 "a GET for this target is in flight, but this is a " + method + " (8f.3)");
+  fixture.cache().fetched(early, page("written"), fixture.now);
+  require(fixture.ask({.target = "/top"}) != "written", "a GET gets the response to a {} (8f.3)",
           method);
-  rig.cache().fetched(fetch, page("top"), rig.now);
-  rig.expect(write, "fetch", "the response to a GET is kept, but this is a " + method + " (8f.3)");
+  fixture.cache().fetched(fetch, page("top"), fixture.now);
+  fixture.expect(write, "fetch",
+                 "the response to a GET is kept, but this is a " + method + " (8f.3)");
 }
 
-GRADED_TEST(Cache, PersonalResponsesStayPersonal, 2,
+GRADED_TEST(Cache, PrivateResponsesAreNotShared, 2,
             "only responses for everybody are kept and shared (8f.3)") {
   struct Case {
     std::string what;
@@ -147,31 +149,33 @@ GRADED_TEST(Cache, PersonalResponsesStayPersonal, 2,
        page("mine", "public, max-age=60"),
        {.method = "POST", .target = "/me"}}};
   for (const Case& each : cases) {
-    CacheRig rig;
-    rig.ask(each.request);
-    const std::uint64_t fetch = rig.latest;
-    std::size_t waiting = rig.ask(each.request) == "wait" ? 1 : 0;
-    if (rig.ask({.target = "/me"}) == "wait") ++waiting;
-    const Fetched fetched = rig.cache().fetched(fetch, each.response, rig.now);
-    require(fetched.respond.empty() && fetched.ask_again.size() == waiting,
+    CacheFixture fixture;
+    fixture.ask(each.request);
+    const std::uint64_t fetch = fixture.latest;
+    std::size_t waiting = fixture.ask(each.request) == "wait" ? 1 : 0;
+    if (fixture.ask({.target = "/me"}) == "wait") ++waiting;
+    const Fetched fetched = fixture.cache().fetched(fetch, each.response, fixture.now);
+    require(fetched.respond.empty() && fetched.retry.size() == waiting,
             "{}, so the clients that wait must ask again, and not get it (8f.3)", each.what);
-    CacheRig later;
+    CacheFixture later;
     later.ask(each.request);
     later.answer(each.response);
     later.expect(each.request, "fetch", each.what + " (8f.3)");
   }
-  for (const char* const method : {"POST", "PUT", "DELETE"})
+  for (const char* const method : {"POST", "PUT", "DELETE"}) {
     expect_a_write_to_reach_an_upstream(method);
-  CacheRig rig;
+  }
+  CacheFixture fixture;
   const CacheRequest logged_in{.target = "/top", .headers = {{"authorization", "Basic eDp5"}}};
-  rig.ask(logged_in);
-  const std::uint64_t fetch = rig.latest;
-  const std::size_t waiting = rig.ask(logged_in) == "wait" ? 1 : 0;
-  const Fetched fetched = rig.cache().fetched(fetch, page("top", "max-age=60, Public"), rig.now);
+  fixture.ask(logged_in);
+  const std::uint64_t fetch = fixture.latest;
+  const std::size_t waiting = fixture.ask(logged_in) == "wait" ? 1 : 0;
+  const Fetched fetched =
+      fixture.cache().fetched(fetch, page("top", "max-age=60, Public"), fixture.now);
   require(fetched.respond.size() == waiting,
           "a response says public, so the client that waits must get it, but it does not (8f.3)");
   for (const CacheRequest& request : {{.target = "/top"}, logged_in}) {
-    rig.expect(request, "top", "a client has logged in, but its response says public (8f.3)");
+    fixture.expect(request, "top", "a client has logged in, but its response says public (8f.3)");
   }
 }
 
@@ -186,13 +190,13 @@ CacheResponse varying(const std::string& body) {
 /// The response to `one` must not reach `other`, whether it waits or asks later.
 void expect_to_differ(const Headers& one, const Headers& other) {
   for (const bool is_early : {false, true}) {
-    CacheRig rig;
-    rig.ask({.target = "/top", .headers = one});
-    const std::uint64_t fetch = rig.latest;
-    if (is_early) rig.ask({.target = "/top", .headers = other});
+    CacheFixture fixture;
+    fixture.ask({.target = "/top", .headers = one});
+    const std::uint64_t fetch = fixture.latest;
+    if (is_early) fixture.ask({.target = "/top", .headers = other});
     const CacheResponse response = with_header(page("one"), "vary", "A,b , Cookie");
-    const bool is_shared = !rig.cache().fetched(fetch, response, rig.now).respond.empty();
-    require(!is_shared && rig.ask({.target = "/top", .headers = other}) != "one",
+    const bool is_shared = !fixture.cache().fetched(fetch, response, fixture.now).respond.empty();
+    require(!is_shared && fixture.ask({.target = "/top", .headers = other}) != "one",
             "with \"Vary: A,b , Cookie\", a request with {} gets the response for {} (8f.3)", other,
             one);
   }
@@ -200,26 +204,26 @@ void expect_to_differ(const Headers& one, const Headers& other) {
 
 GRADED_TEST(Cache, ResponsesVary, 1,
             "a response is kept for requests with equal headers, where it says so (8f.3)") {
-  CacheRig rig;
-  rig.ask(request_in("en"));
-  const std::uint64_t fetch = rig.latest;
-  rig.expect(request_in("en"), "wait", "an equal request is in flight (8f.1)");
-  const std::vector<std::uint64_t> english = {rig.caller};
-  const bool waits = rig.ask(request_in("fr")) == "wait";
-  const Fetched fetched = rig.cache().fetched(fetch, varying("hello"), rig.now);
-  require(!waits || fetched.ask_again.size() == 1,
+  CacheFixture fixture;
+  fixture.ask(request_in("en"));
+  const std::uint64_t fetch = fixture.latest;
+  fixture.expect(request_in("en"), "wait", "an equal request is in flight (8f.1)");
+  const std::vector<std::uint64_t> english = {fixture.caller};
+  const bool waits = fixture.ask(request_in("fr")) == "wait";
+  const Fetched fetched = fixture.cache().fetched(fetch, varying("hello"), fixture.now);
+  require(!waits || fetched.retry.size() == 1,
           "a client that wants French must not get the English response for which it has waited "
           "(8f.3)");
   require(
       fetched.respond == english,
       "one client waits for the English response and must get it, but it goes to {} clients (8f.1)",
       fetched.respond.size());
-  if (waits) rig.expect(request_in("fr"), "fetch", "only the English response is kept (8f.3)");
-  rig.answer(varying("bonjour"));
-  rig.expect(request_in("en"), "hello", "the response varies with Accept-Language (8f.3)");
-  rig.expect(request_in("fr"), "bonjour", "the response varies with Accept-Language (8f.3)");
-  rig.expect({.target = "/top", .headers = {{"accept-language", "en"}}}, "hello",
-             "only the headers that Vary names count (8f.3)");
+  if (waits) fixture.expect(request_in("fr"), "fetch", "only the English response is kept (8f.3)");
+  fixture.answer(varying("bonjour"));
+  fixture.expect(request_in("en"), "hello", "the response varies with Accept-Language (8f.3)");
+  fixture.expect(request_in("fr"), "bonjour", "the response varies with Accept-Language (8f.3)");
+  fixture.expect({.target = "/top", .headers = {{"accept-language", "en"}}}, "hello",
+                 "only the headers that Vary names count (8f.3)");
   const std::vector<Headers> all{{},
                                  {{"a", "x"}},
                                  {{"b", "x"}},

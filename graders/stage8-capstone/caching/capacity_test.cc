@@ -4,7 +4,7 @@
 #include <string>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage8-capstone/caching/cache_rig.h"
+#include "graders/stage8-capstone/caching/cache_fixture.h"
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
@@ -18,11 +18,11 @@ std::string long_target(int number) {
 }
 
 /// Asks for all targets, and adds up what is kept.
-void expect_to_fit(CacheRig& rig) {
+void expect_to_fit(CacheFixture& fixture) {
   std::size_t bytes = 0;
   for (int i = 0; i < 300; ++i) {
     const std::string target = long_target(i);
-    const std::string body = rig.ask({.target = target});
+    const std::string body = fixture.ask({.target = target});
     if (body.starts_with('x')) bytes += target.size() + body.size() + 5'000;
   }
   require(bytes <= 100'000,
@@ -31,54 +31,54 @@ void expect_to_fit(CacheRig& rig) {
 
 /// Responses that have grown old or changed leave their room to others.
 void expect_room_to_return() {
-  CacheRig rig({.max_bytes = 100'000});
+  CacheFixture fixture({.max_bytes = 100'000});
   const std::string body(30'000, 'x');
   for (int i = 0; i < 40; ++i) {
-    rig.expect({.target = "/top"}, "fetch", "the last response is gone (8f.2, 8f.4)");
-    rig.answer(page(body));
-    rig.expect({.target = "/top"}, body, "the cache must make room for a new response (8f.5)");
+    fixture.expect({.target = "/top"}, "fetch", "the last response is gone (8f.2, 8f.4)");
+    fixture.answer(page(body));
+    fixture.expect({.target = "/top"}, body, "the cache must make room for a new response (8f.5)");
     if (i % 2 == 0) {
-      rig.cache().invalidate("/top");
+      fixture.cache().invalidate("/top");
     } else {
-      rig.now += 61s;
+      fixture.now += 61s;
     }
   }
 }
 
 GRADED_TEST(Cache, BytesAreLimited, 1, "all responses together have at most max_bytes (8f.5)") {
-  CacheRig rig({.max_bytes = 100'000});
+  CacheFixture fixture({.max_bytes = 100'000});
   for (int i = 0; i < 300; ++i) {
     const std::string target = long_target(i);
-    rig.ask({.target = target});
+    fixture.ask({.target = target});
     const std::string body(i % 3 == 0 ? 20'000 : 500, 'x');
-    rig.answer(with_header(page(body), "large", std::string(5'000, 'x')));
-    require(rig.cache().size() <= 100'000, "the cache has {} bytes; max_bytes is 100,000 (8f.5)",
-            rig.cache().size());
+    fixture.answer(with_header(page(body), "large", std::string(5'000, 'x')));
+    require(fixture.cache().size() <= 100'000,
+            "the cache has {} bytes; max_bytes is 100,000 (8f.5)", fixture.cache().size());
   }
-  expect_to_fit(rig);
-  require(rig.cache().size() >= 25'000,
+  expect_to_fit(fixture);
+  require(fixture.cache().size() >= 25'000,
           "the cache must keep what fits, but it is nearly empty (8f.5)");
-  rig.ask({.target = "/new"});
+  fixture.ask({.target = "/new"});
   const std::string body(20'000, 'n');
-  rig.answer(page(body));
-  rig.expect({.target = "/new"}, body, "the cache must make room for a new response (8f.5)");
+  fixture.answer(page(body));
+  fixture.expect({.target = "/new"}, body, "the cache must make room for a new response (8f.5)");
   const std::string half(60'000, 'x');
-  for (int i = 0; i < 2; ++i) rig.ask({.target = "/huge"});
-  require(rig.answer(with_header(page(half), "large", half)).respond.size() == 1,
+  for (int i = 0; i < 2; ++i) fixture.ask({.target = "/huge"});
+  require(fixture.answer(with_header(page(half), "large", half)).respond.size() == 1,
           "a client that waits must get a response that is too large to be kept, but it does not "
           "(8f.1)");
-  require(rig.cache().size() <= 100'000, "a response of 120,000 bytes must not be kept (8f.5)");
-  require(rig.cache().size() >= 25'000,
+  require(fixture.cache().size() <= 100'000, "a response of 120,000 bytes must not be kept (8f.5)");
+  require(fixture.cache().size() >= 25'000,
           "a response that is too large by itself must displace no others (8f.5)");
   const std::string large(95'000, 'l');
   for (const char* const language : {"en", "fr", "en"}) {  // each displaces all others
     const CacheRequest request{.target = "/large", .headers = {{"accept-language", language}}};
-    rig.expect(request, "fetch", "only one response of 95,000 bytes fits (8f.5)");
-    rig.answer(with_header(page(large), "vary", "accept-language"));
-    rig.expect(request, large, "the cache must make room for a new response (8f.5)");
+    fixture.expect(request, "fetch", "only one response of 95,000 bytes fits (8f.5)");
+    fixture.answer(with_header(page(large), "vary", "accept-language"));
+    fixture.expect(request, large, "the cache must make room for a new response (8f.5)");
   }
   expect_room_to_return();
-  CacheRig small({.max_bytes = 40});
+  CacheFixture small({.max_bytes = 40});
   small.ask({.target = "/a"});
   small.answer(with_header(page("body"), "a-long-name", "1"));
   small.expect({.target = "/a"}, "fetch", "a response has 41 bytes, and max_bytes is 40 (8f.5)");

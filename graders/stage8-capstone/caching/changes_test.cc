@@ -6,7 +6,7 @@
 #include <string>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage8-capstone/caching/cache_rig.h"
+#include "graders/stage8-capstone/caching/cache_fixture.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/random.h"
 
@@ -18,21 +18,21 @@ using namespace std::chrono_literals;
 /// Clients ask for two targets in two languages, while the targets change and fetches end in any
 /// order. The body of a response names its target, its version and its language.
 struct Site {
-  struct Asker {
+  struct Caller {
     std::string target;
     std::string page;  // the body that was current when it asked
     Clock::time_point at;
   };
 
   void ask(const std::string& target, const std::string& language) {
-    const Asker asker{target, fmt::format("{} {:04} {}", target, versions[target], language),
-                      rig.now};
+    const Caller asker{target, fmt::format("{} {:04} {}", target, versions[target], language),
+                       fixture.now};
     const bool is_in_flight = is_fetched(asker.page);
-    const std::string got = rig.ask({.target = target, .headers = {{"language", language}}});
-    grading::tell(fmt::format("client {} asks for {}: {}", rig.caller, asker.page, got));
+    const std::string got = fixture.ask({.target = target, .headers = {{"language", language}}});
+    grading::tell(fmt::format("client {} asks for {}: {}", fixture.caller, asker.page, got));
     // The age may count from the beginning of the fetch, or from its end.
-    const bool may_be_kept = rig.now - came_at[asker.page] <= 60s;
-    const bool may_be_old = rig.now - began_at[asker.page] > 53s;
+    const bool may_be_kept = fixture.now - came_at[asker.page] <= 60s;
+    const bool may_be_old = fixture.now - began_at[asker.page] > 53s;
     const bool is_hit = got != "fetch" && got != "wait";
     require(is_hit ? got == asker.page && may_be_kept : may_be_old,
             "a client must get \"{}\" if it is kept, and nothing else; but the cache says \"{}\" "
@@ -40,8 +40,8 @@ struct Site {
             asker.page, got);
     require(got != "fetch" || !is_in_flight, "\"{}\" is fetched twice at a time (8f.1)",
             asker.page);
-    if (got == "fetch") fetches[rig.latest] = asker;
-    if (got == "wait") waiting[rig.caller] = asker;
+    if (got == "fetch") fetches[fixture.latest] = asker;
+    if (got == "wait") waiting[fixture.caller] = asker;
     require(got != "wait" || is_fetched(asker.page.substr(0, asker.page.rfind(' '))),
             "no fetch of {} has begun since it changed, but a client waits (8f.4)", target);
   }
@@ -57,20 +57,21 @@ struct Site {
     const std::string& body = node.mapped().page;
     grading::tell(fmt::format("the fetch of {} {}", body, fails ? "fails" : "succeeds"));
     const std::optional response = with_header(page(body), "vary", "Language");
-    const Fetched told = rig.cache().fetched(node.key(), fails ? std::nullopt : response, rig.now);
+    const Fetched told =
+        fixture.cache().fetched(node.key(), fails ? std::nullopt : response, fixture.now);
     if (!fails) {
       began_at[body] = node.mapped().at;
-      came_at[body] = rig.now;
+      came_at[body] = fixture.now;
     }
     for (const std::uint64_t caller : told.respond) {
-      const Asker& asker = waiting[caller];
+      const Caller& asker = waiting[caller];
       const bool fits = !fails && asker.target == node.mapped().target && body >= asker.page &&
                         body.back() == asker.page.back();
       require(fits, "client {} waits for \"{}\", but gets \"{}\" (8f.3, 8f.4)", caller, asker.page,
               body);
       waiting.erase(caller);
     }
-    for (const std::uint64_t caller : told.ask_again) {
+    for (const std::uint64_t caller : told.retry) {
       require(waiting.erase(caller) == 1, "client {} does not wait, but must ask again (8f.1)",
               caller);
     }
@@ -81,10 +82,10 @@ struct Site {
     }
   }
 
-  CacheRig rig;
+  CacheFixture fixture;
   std::map<std::string, int> versions;
-  std::map<std::uint64_t, Asker> fetches;
-  std::map<std::uint64_t, Asker> waiting;
+  std::map<std::uint64_t, Caller> fetches;
+  std::map<std::uint64_t, Caller> waiting;
   std::map<std::string, Clock::time_point> began_at;
   std::map<std::string, Clock::time_point> came_at;
 };
@@ -96,10 +97,10 @@ void expect_any_order_to_work() {
     const std::string target = random.below(2) == 0 ? "/top" : "/topic";
     const std::uint64_t what = random.below(11);
     if (what < 6) site.ask(target, what % 2 == 0 ? "en" : "fr");
-    if (what == 6) site.rig.now += random.below(50) * 1s;
+    if (what == 6) site.fixture.now += random.below(50) * 1s;
     if (what == 7) {
       grading::tell(target + " changes");
-      site.rig.cache().invalidate(target);
+      site.fixture.cache().invalidate(target);
       ++site.versions[target];
     }
     if (what > 7 && !site.fetches.empty()) {
@@ -109,13 +110,13 @@ void expect_any_order_to_work() {
   }
 }
 
-GRADED_TEST(Cache, NothingOldAfterAChange, 2,
+GRADED_TEST(Cache, Invalidation, 2,
             "after invalidate(), no new request gets an older response (8f.4)") {
-  CacheRig rig;
-  rig.ask({.target = "/top"});
-  rig.answer(page("old"));
-  rig.cache().invalidate("/top");
-  rig.expect({.target = "/top"}, "fetch", "/top has changed (8f.4)");
+  CacheFixture fixture;
+  fixture.ask({.target = "/top"});
+  fixture.answer(page("old"));
+  fixture.cache().invalidate("/top");
+  fixture.expect({.target = "/top"}, "fetch", "/top has changed (8f.4)");
   expect_any_order_to_work();
 }
 

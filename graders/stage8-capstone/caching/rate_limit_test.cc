@@ -88,7 +88,7 @@ GRADED_TEST(RateLimit, NeverMoreThanTheBucketHolds, 1,
 }
 
 GRADED_TEST(
-    RateLimit, WhoAsksOftenStillGetsItsShare, 1,
+    RateLimit, BusyClientsGetTheirRate, 1,
     "a client that asks all the time gets its share, and one that rests saves a burst (8f.6)") {
   for (const Clock::duration pause :
        {Clock::duration(1ms), Clock::duration(333us), Clock::duration(70ms)}) {
@@ -120,8 +120,9 @@ GRADED_TEST(
   for (const std::uint32_t rate : {7, 600, 4'000, 7'000}) {
     const auto limiter = make_rate_limiter({.burst = 5, .per_second = rate});
     std::uint32_t admitted = 0;
-    for (int i = 0; i < 10'000; ++i)
+    for (int i = 0; i < 10'000; ++i) {
       admitted += limiter->admits("a", Clock::time_point(1h) + i * 100us);
+    }
     require(admitted >= rate && admitted <= rate + 5,
             "a client asks all the time for 1 s; with a burst of 5 and {} per second, about {} "
             "requests "

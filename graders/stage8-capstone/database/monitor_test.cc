@@ -17,7 +17,7 @@ using namespace std::chrono_literals;
 
 constexpr Clock::time_point start = Clock::time_point(1h);
 
-/// Three database servers that send signs of life ten times a second, as long as they are up.
+/// Three database servers that send heartbeats ten times a second, as long as they are up.
 class Databases {
  public:
   explicit Databases(MonitorConfig config = {.servers = {5, 2, 9}})
@@ -32,16 +32,18 @@ class Databases {
     for (const Clock::time_point end = now + time; now < end; now += 100ms) {
       for (const NodeId server : config_.servers) {
         if (!is_up[server]) continue;
-        monitor_->heard(server, position[server], now);
-        heard_at_[server] = now;
+        monitor_->on_heartbeat(server, position[server], now);
+        last_heartbeat_[server] = now;
       }
-      if (latest && now - heard_at_[latest->server] + 100ms >= config_.patience) {  // one tick
-        may_fail_over_ |= is_majority_heard(config_.patience + config_.max_clock_error + 100ms);
+      if (latest &&
+          now - last_heartbeat_[latest->server] + 100ms >= config_.failover_timeout) {  // one tick
+        may_fail_over_ |=
+            is_majority_alive(config_.failover_timeout + config_.max_clock_error + 100ms);
       }
       for (const Lease& lease : monitor_->tick(now)) receive(lease);
       const bool is_served = primary() && is_up[*primary()];
-      if (is_served || !is_majority_heard(0s)) waits_since_ = now;
-      require(config_.patience != 3s || now - waits_since_ <= 10s,
+      if (is_served || !is_majority_alive(0s)) waits_since_ = now;
+      require(config_.failover_timeout != 3s || now - waits_since_ <= 10s,
               "a majority has been heard for 10 s, but none of them has a lease (8g.6)");
     }
   }
@@ -78,10 +80,10 @@ class Databases {
   int changes = 0;
 
  private:
-  bool is_majority_heard(Clock::duration within) const {
-    const auto heard = std::ranges::count_if(
-        heard_at_, [&](const auto& each) { return now - each.second <= within; });
-    return 2 * heard > std::ssize(config_.servers);
+  bool is_majority_alive(Clock::duration within) const {
+    const auto alive = std::ranges::count_if(
+        last_heartbeat_, [&](const auto& each) { return now - each.second <= within; });
+    return 2 * alive > std::ssize(config_.servers);
   }
 
   void take_over(const Lease& lease) {
@@ -93,7 +95,8 @@ class Databases {
             lease.server.value);
     require(lease.epoch > latest->epoch, "another primary needs a later epoch (8g.5)");
     require(may_fail_over_,
-            "server {} must stay until it is silent for patience while a majority is heard, but "
+            "server {} must stay until it is silent for failover_timeout while a majority is "
+            "heard, but "
             "server {} replaces it (8g.6, 8g.7)",
             latest->server.value, lease.server.value);
     const Position last = position[lease.server];
@@ -123,7 +126,7 @@ class Databases {
 
   MonitorConfig config_;
   std::unique_ptr<AnyMonitor> monitor_;
-  std::map<NodeId, Clock::time_point> heard_at_;
+  std::map<NodeId, Clock::time_point> last_heartbeat_;
   bool may_fail_over_ = false;             // at some moment since the last lease
   Clock::time_point waits_since_ = start;  // a majority, for a primary that works
 };
@@ -144,7 +147,7 @@ void stop_and_return(const MonitorConfig& config, Position unit = 0) {
       }
     }
     databases.run((unit > 0 ? 10s : 100ms) +
-                  random.below(1 + (i % 3 == 0 ? 50 : 10)) * config.patience / 10);
+                  random.below(1 + (i % 3 == 0 ? 50 : 10)) * config.failover_timeout / 10);
     if (unit > 0) databases.expect_a_majority();
   }
   require(databases.changes >= 2,
@@ -155,9 +158,10 @@ void stop_and_return(const MonitorConfig& config, Position unit = 0) {
 GRADED_TEST(Monitor, OnePrimaryAtATime, 2,
             "two servers never have a lease at the same time, whatever stops and returns (8g.5)") {
   stop_and_return({.servers = {5, 2, 9}});
-  stop_and_return({.servers = {5, 2, 9, 7, 1}, .patience = 1s, .max_clock_error = 700ms});
-  stop_and_return({.servers = {5, 2, 9, 7, 1}, .patience = 2'500ms, .max_clock_error = 0ms});
-  stop_and_return({.servers = {5, 2, 9}, .patience = 700ms, .max_clock_error = 1'900ms});
+  stop_and_return({.servers = {5, 2, 9, 7, 1}, .failover_timeout = 1s, .max_clock_error = 700ms});
+  stop_and_return(
+      {.servers = {5, 2, 9, 7, 1}, .failover_timeout = 2'500ms, .max_clock_error = 0ms});
+  stop_and_return({.servers = {5, 2, 9}, .failover_timeout = 700ms, .max_clock_error = 1'900ms});
   for (Clock::duration time = 0s; time < 10s; time += 100ms) {  // the best successor stops, too
     Databases five({.servers = {5, 2, 9, 7, 1}});
     five.position[5] = five.position[2] = 101;
@@ -169,7 +173,7 @@ GRADED_TEST(Monitor, OnePrimaryAtATime, 2,
   }
 }
 
-GRADED_TEST(Monitor, OnlyAfterLongSilence, 2,
+GRADED_TEST(Monitor, FailoverOnlyAfterTheTimeout, 2,
             "a primary stays while it is heard, and is replaced soon after it has stopped (8g.6)") {
   Databases databases;
   databases.run(10s);
@@ -177,7 +181,8 @@ GRADED_TEST(Monitor, OnlyAfterLongSilence, 2,
   databases.is_up[5] = false;
   databases.run(10s);
   require(databases.primary() && databases.primary() != NodeId(5),
-          "server 5 has stopped 10 s ago, and patience is 3 s, so another server must have a lease "
+          "server 5 has stopped 10 s ago, and failover_timeout is 3 s, so another server must have "
+          "a lease "
           "(8g.6)");
   const auto next = databases.primary();
   databases.is_up[5] = true;
@@ -194,7 +199,7 @@ GRADED_TEST(Monitor, OnlyAfterLongSilence, 2,
   headless.run(10s);
   require(headless.primary() && headless.primary() != NodeId(5),
           "server 5 was never heard in 10 s, so another server must have a lease (8g.6)");
-  stop_and_return({.servers = {5, 2, 9}, .patience = 7s});
+  stop_and_return({.servers = {5, 2, 9}, .failover_timeout = 7s});
 }
 
 /// Of five servers, some join late, and two stay down.

@@ -17,7 +17,7 @@ constexpr std::size_t connections = 20;
 constexpr std::size_t patient = 400;  // the others leave while they wait, and come again
 
 void come(AnyPooler& pooler, SessionId session, bool gets_one) {
-  require(pooler.want(session) == gets_one, "{}, so session {} must {} (8g.8)",
+  require(pooler.acquire(session) == gets_one, "{}, so session {} must {} (8g.8)",
           gets_one ? "a connection is free" : "all 20 connections are in use", session,
           gets_one ? "get one" : "wait");
 }
@@ -62,12 +62,12 @@ GRADED_TEST(Pooler, ManySessionsAndFewConnections, 2,
   Random random(grading::seed(), "sessions");
   for (int round = 0; round < 20; ++round) serve_all(*pooler, random);
   const auto small = make_pooler(1);
-  require(small->want(0) && !small->want(7),
+  require(small->acquire(0) && !small->acquire(7),
           "there is one connection, so the first session must get it, and the second one must wait "
           "(8g.8)");
   leave(*small, 0, 7);
   for (const SessionId idle : {0, 9}) leave(*small, idle, std::nullopt);  // they have no connection
-  require(!small->want(0), "session 7 has the only connection, so session 0 must wait (8g.8)");
+  require(!small->acquire(0), "session 7 has the only connection, so session 0 must wait (8g.8)");
   leave(*small, 9, std::nullopt);
   leave(*small, 7, 0);
 }

@@ -16,9 +16,9 @@ namespace {
 using namespace std::chrono_literals;
 
 /// A breaker and the time.
-class Rig {
+class BreakerFixture {
  public:
-  explicit Rig(BreakerConfig config = {}) : breaker_(make_breaker(config)) {}
+  explicit BreakerFixture(BreakerConfig config = {}) : breaker_(make_breaker(config)) {}
 
   /// Requests that end at once: '+' is a success, '-' a failure, '4' an error of the client.
   void run(const std::string& results) {
@@ -66,15 +66,15 @@ class Rig {
 
 GRADED_TEST(Breaker, OpensWhenManyRequestsFail, 2,
             "the breaker opens when enough requests fail, and not before (8b.5)") {
-  Rig one;
+  BreakerFixture one;
   one.run("---------");
   one.expect_admitted(100, "9 requests have failed, and min_requests is 10 (8b.5)");
-  Rig many;
+  BreakerFixture many;
   many.run("+-+-+-+-+-");
   many.expect_admitted(0, "half of 10 requests have failed (8b.5)");
   many.now += 4s;
   many.expect_admitted(0, "open_time is 5 s, and 4 s have passed (8b.6)");
-  Rig nearly;
+  BreakerFixture nearly;
   nearly.run("++++++----");
   nearly.expect_admitted(100, "4 of 10 requests have failed, and failure_percent is 50 (8b.5)");
   nearly.run(std::string(45, '+') + std::string(46, '-'));
@@ -85,13 +85,15 @@ GRADED_TEST(Breaker, OpensWhenManyRequestsFail, 2,
 
 /// 100 requests end within each window. For a long time all succeed, and then all fail.
 void expect_steady_traffic_to_be_forgotten(Clock::duration window) {
-  Rig rig({.window = window});
-  for (int i = 0; i < 337; ++i, rig.now += window / 100) rig.finish(rig.admitted(), '+');
+  BreakerFixture fixture({.window = window});
+  for (int i = 0; i < 337; ++i, fixture.now += window / 100) {
+    fixture.finish(fixture.admitted(), '+');
+  }
   int failures = 0;
-  for (; failures < 100; ++failures, rig.now += window / 100) {
-    const std::vector<Ticket> tickets = rig.admit_100();
+  for (; failures < 100; ++failures, fixture.now += window / 100) {
+    const std::vector<Ticket> tickets = fixture.admit_100();
     if (tickets.size() < 100) break;
-    rig.finish(tickets[0], '-');
+    fixture.finish(tickets[0], '-');
   }
   require(failures >= 44 && failures <= 57,
           "100 requests end in each window of {} ms. After many successes, about 50 failures must "
@@ -100,7 +102,7 @@ void expect_steady_traffic_to_be_forgotten(Clock::duration window) {
 }
 
 GRADED_TEST(Breaker, OldResultsDoNotCount, 1, "results older than the window do not count (8b.5)") {
-  Rig idle({.min_requests = 2});
+  BreakerFixture idle({.min_requests = 2});
   for (int second = 0; second < 10; ++second, idle.now += 1s) idle.run("+++");
   const Ticket slow = idle.admitted();
   idle.now += 20s;
@@ -113,16 +115,17 @@ GRADED_TEST(Breaker, OldResultsDoNotCount, 1, "results older than the window do 
   }
 }
 
-GRADED_TEST(Breaker, ClientsMakeErrors, 1, "errors of clients say nothing about the host (8b.5)") {
-  Rig rig;
-  rig.run(std::string(200, '4'));
-  rig.run("-----");
-  rig.expect_admitted(100, "200 requests were wrong and 5 have failed (8b.5)");
-  rig.run("44444----");
-  rig.expect_admitted(100, "9 requests have failed, and all others were wrong (8b.5)");
-  rig.run("-");
-  rig.expect_admitted(0, "10 requests have failed, and all others were wrong (8b.5)");
-  Rig trial;
+GRADED_TEST(Breaker, ClientErrorsDoNotCount, 1,
+            "errors of clients say nothing about the host (8b.5)") {
+  BreakerFixture fixture;
+  fixture.run(std::string(200, '4'));
+  fixture.run("-----");
+  fixture.expect_admitted(100, "200 requests were wrong and 5 have failed (8b.5)");
+  fixture.run("44444----");
+  fixture.expect_admitted(100, "9 requests have failed, and all others were wrong (8b.5)");
+  fixture.run("-");
+  fixture.expect_admitted(0, "10 requests have failed, and all others were wrong (8b.5)");
+  BreakerFixture trial;
   trial.run("----------");
   trial.now += 6s;
   for (int i = 0; i < 10; ++i) {
@@ -134,16 +137,16 @@ GRADED_TEST(Breaker, ClientsMakeErrors, 1, "errors of clients say nothing about 
 /// Closes and opens a breaker again and again. Of `min_requests` results, `enough` failures open
 /// it. Before each step, a request of an earlier state ends.
 void expect_rounds(const BreakerConfig& config, std::size_t enough) {
-  Rig rig(config);
+  BreakerFixture fixture(config);
   Random random(grading::seed(), "breaker");
   std::vector<Ticket> old;
   const auto expect = [&](std::size_t count, const char* why) {
     if (!old.empty()) {
       std::swap(old[random.below(old.size())], old.back());
-      rig.finish(old.back(), "+-4"[random.below(3)]);
+      fixture.finish(old.back(), "+-4"[random.below(3)]);
       old.pop_back();
     }
-    return rig.expect_admitted(count, why);
+    return fixture.expect_admitted(count, why);
   };
   for (int round = 0; round < 20; ++round) {
     const bool opens = random.below(3) != 0;
@@ -151,59 +154,61 @@ void expect_rounds(const BreakerConfig& config, std::size_t enough) {
     std::fill_n(results.begin(), opens ? enough : enough - 1, '-');
     grading::shuffle(results, random);
     std::vector<Ticket> slow = expect(100, "the breaker is closed (8b.5 to 8b.7)");
-    rig.run({results.begin(), results.end() - 1});
-    rig.now += config.window * 89 / 100;
+    fixture.run({results.begin(), results.end() - 1});
+    fixture.now += config.window * 89 / 100;
     expect(100, "one result is missing for min_requests (8b.5 to 8b.7)");
-    rig.run({results.back()});
-    if (!opens) rig.now += config.window * 111 / 100;
+    fixture.run({results.back()});
+    if (!opens) fixture.now += config.window * 111 / 100;
     for (bool is_open = opens; is_open;) {
       slow.resize(std::min<std::size_t>(slow.size(), 20));
       old.insert(old.end(), slow.begin(), slow.end());
       expect(0, "enough requests or a trial have failed (8b.5 to 8b.7)");
-      rig.now += config.open_time - 1ms;
+      fixture.now += config.open_time - 1ms;
       expect(0, "1 ms of open_time is left (8b.6, 8b.7)");
-      rig.now += 2ms + random.below(2) * 1h;
+      fixture.now += 2ms + random.below(2) * 1h;
       slow = expect(config.trial_requests, "open_time is over (8b.6, 8b.7)");
       for (is_open = false; !is_open && !slow.empty(); slow.pop_back()) {
-        rig.now += random.below(2) * 1h;
+        fixture.now += random.below(2) * 1h;
         expect(0, "the breaker waits for its trials (8b.6, 8b.7)");
         if (random.below(3) == 0) {
-          rig.finish(slow.back(), '4');
+          fixture.finish(slow.back(), '4');
           slow.back() = expect(1, "a trial has ended with an error of the client (8b.6)")[0];
         }
         is_open = random.below(2 * config.trial_requests) == 0;
-        rig.finish(slow.back(), is_open ? '-' : '+');
+        fixture.finish(slow.back(), is_open ? '-' : '+');
       }
     }
   }
 }
 
-GRADED_TEST(Breaker, AFewTrials, 2,
+GRADED_TEST(Breaker, HalfOpen, 2,
             "a half-open breaker admits a few requests, whose results close or open it (8b.6)") {
-  Rig rig({.trial_requests = 3});
-  rig.run("----------");
-  rig.now += 6s;
-  std::vector<Ticket> trials = rig.expect_admitted(3, "open_time is over (8b.6)");
-  rig.finish(trials[0], '+');
-  rig.finish(trials[1], '-');
-  rig.expect_admitted(0, "a trial request has failed, so the breaker is open again (8b.6)");
-  rig.now += 6s;
+  BreakerFixture fixture({.trial_requests = 3});
+  fixture.run("----------");
+  fixture.now += 6s;
+  std::vector<Ticket> trials = fixture.expect_admitted(3, "open_time is over (8b.6)");
+  fixture.finish(trials[0], '+');
+  fixture.finish(trials[1], '-');
+  fixture.expect_admitted(0, "a trial request has failed, so the breaker is open again (8b.6)");
+  fixture.now += 6s;
   const Ticket late = trials[2];
-  trials = rig.expect_admitted(3, "another open_time is over (8b.6)");
-  rig.finish(late, '-');
-  rig.finish(trials[0], '+');
-  rig.finish(trials[1], '+');
-  rig.expect_admitted(0,
-                      "a request of the first trial has failed late, which changes nothing, and "
-                      "one of the second one is still in flight (8b.7)");
-  rig.finish(trials[2], '+');
-  rig.expect_admitted(100, "all trial requests have succeeded, so the breaker is closed (8b.6)");
-  rig.run("---------");
-  rig.expect_admitted(100, "9 requests have failed since the breaker closed (8b.6)");
+  trials = fixture.expect_admitted(3, "another open_time is over (8b.6)");
+  fixture.finish(late, '-');
+  fixture.finish(trials[0], '+');
+  fixture.finish(trials[1], '+');
+  fixture.expect_admitted(
+      0,
+      "a request of the first trial has failed late, which changes nothing, and "
+      "one of the second one is still in flight (8b.7)");
+  fixture.finish(trials[2], '+');
+  fixture.expect_admitted(100,
+                          "all trial requests have succeeded, so the breaker is closed (8b.6)");
+  fixture.run("---------");
+  fixture.expect_admitted(100, "9 requests have failed since the breaker closed (8b.6)");
 }
 
 GRADED_TEST(
-    Breaker, ResultsOfEarlierTimes, 1,
+    Breaker, StaleResults, 1,
     "in every round, only results of the present state open or close the breaker (8b.5 to 8b.7)") {
   expect_rounds({}, 5);
   expect_rounds({7, 30, 700ms, 1'900ms, 3}, 3);

@@ -106,7 +106,7 @@ struct Rounds {
 };
 
 GRADED_TEST(
-    Health, FailuresInARow, 2,
+    Health, ConsecutiveFailures, 2,
     "a host goes out after `fall` failures in a row, and comes back after `rise` passed checks "
     "(8b.1)") {
   for (const auto& [fall, rise] : {std::pair(3U, 2U), {1, 1}, {2, 5}, {4, 1}, {1, 3}, {300, 260}}) {
@@ -172,7 +172,7 @@ void expect_hosts_to_be_counted(std::uint32_t size, std::uint32_t percent, std::
   }
 }
 
-GRADED_TEST(Health, SomebodyMustWork, 2,
+GRADED_TEST(Health, PanicThreshold, 2,
             "when too few hosts are healthy, all of them get requests (8b.3)") {
   for (const auto& [size, percent, enough] : {std::array{10U, 50U, 5U},
                                               {3, 50, 2},
@@ -220,7 +220,7 @@ void expect_slow_starts(Clock::duration time, std::uint32_t weight) {
 }
 
 GRADED_TEST(
-    Health, AReturningHostStartsSlowly, 2,
+    Health, SlowStart, 2,
     "a host that is back gets more requests step by step, until it has its full weight (8b.4)") {
   for (const Clock::duration time : {10'000ms, 0ms, 300ms, 7'200'000ms}) {
     for (const std::uint32_t weight : {2, 1, 0, 700}) expect_slow_starts(time, weight);

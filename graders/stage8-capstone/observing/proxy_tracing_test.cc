@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage8-capstone/proxy/proxy_remote.h"
-#include "graders/stage8-capstone/proxy/proxy_rig.h"
+#include "graders/stage8-capstone/proxy/proxy_control.h"
+#include "graders/stage8-capstone/proxy/proxy_fixture.h"
 #include "graders/stage8-capstone/require.h"
 
 /// What a proxy reports about its attempts.
@@ -34,7 +34,7 @@ std::string span_of(const Request& request) {
 std::vector<Attempt> two_attempts(const std::string& lines) {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
-  ProxyRemote remote;
+  ProxyControl remote;
   ProxyProcess proxy(remote.start({&left, &right}, {}, {.check_interval = 1h}), {&left, &right});
   Wire client(proxy);
   const Request lost = proxy.ask(client, "/", lines);
@@ -72,7 +72,7 @@ std::vector<Attempt> two_attempts(const std::string& lines) {
 /// to a trace that is not sampled.
 void expect_waiting_to_count() {
   ScriptedUpstream upstream("the upstream");
-  ProxyRemote remote;
+  ProxyControl remote;
   const ProxyConfig config{.check_interval = 1h, .max_connections = 1};
   ProxyProcess proxy(remote.start({&upstream}, {}, config), {&upstream});
   Wire first(proxy, {.name = "the first client"});
@@ -103,7 +103,7 @@ void expect_waiting_to_count() {
 void expect_every_end_to_be_reported() {
   ScriptedUpstream upstream("the upstream");
   ScriptedUpstream down("the upstream that is down", true);
-  ProxyRemote remote;
+  ProxyControl remote;
   const ProxyConfig config{.health = {.fall = 100}, .check_interval = 1h, .response_timeout = 5s};
   ProxyProcess proxy(remote.start({&upstream}, {&down}, config), {&upstream});
   std::set<std::string> spans;

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage8-capstone/proxy/proxy_remote.h"
-#include "graders/stage8-capstone/proxy/proxy_rig.h"
+#include "graders/stage8-capstone/proxy/proxy_control.h"
+#include "graders/stage8-capstone/proxy/proxy_fixture.h"
 #include "graders/stage8-capstone/require.h"
 
 /// Upstreams that come and go while the proxy runs.
@@ -18,7 +18,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-void expect_state(ProxyProcess& proxy, ProxyRemote& remote, const std::string& expected,
+void expect_state(ProxyProcess& proxy, ProxyControl& remote, const std::string& expected,
                   const std::string& why) {
   const std::string state = remote.state(proxy);
   require(state == expected, "{}, so upstreams() must say \"{}\", but it says \"{}\" (8d.8)", why,
@@ -46,7 +46,7 @@ void expect_another_algorithm() {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
   const Upstreams both{&left, &right};
-  ProxyRemote remote;
+  ProxyControl remote;
   ProxyProcess proxy(remote.start(both, both, {}, Algorithm::least_connections), both);
   remote.change(proxy);
   Wire patient(proxy, {.name = "a client that waits"});
@@ -66,7 +66,7 @@ void expect_hosts_to_drain() {
   ScriptedUpstream drained("the upstream without weight");
   drained.address = upstream.address;
   drained.address.host.weight = 0;
-  ProxyRemote remote;
+  ProxyControl remote;
   ProxyProcess proxy(remote.start({&upstream}, {&drained}), {&upstream});
   Wire first(proxy, {.name = "the first client"});
   const Request slow = proxy.ask(first, "/slow");
@@ -90,7 +90,7 @@ void expect_hosts_to_change() {
   ScriptedUpstream moved("the right upstream at its new address", right.address);
   drained.address = left.address;
   drained.address.host.weight = 0;
-  ProxyRemote remote;
+  ProxyControl remote;
   ProxyProcess proxy(remote.start({&left, &right}, {&drained, &moved}), {&left, &right, &moved});
   Wire client(proxy);
   expect_turns(proxy, client, {&left, &right}, "two upstreams are usable");
@@ -108,7 +108,7 @@ GRADED_TEST(Proxy, UpstreamsComeAndGo, 1,
             "requests in progress go on when their upstream has to leave (8d.8)") {
   ScriptedUpstream old("the old upstream");
   ScriptedUpstream next("the new upstream");
-  ProxyRemote remote;
+  ProxyControl remote;
   ProxyProcess proxy(remote.start({&old}, {&next}), {&old, &next});
   Wire first(proxy, {.name = "the first client"});
   Wire second(proxy, {.name = "the second client"});
@@ -135,7 +135,7 @@ GRADED_TEST(Proxy, UpstreamsComeAndGo, 1,
 
 /// Sends a request that ends in each of the ways in which it can fail. Only two of them are
 /// failures of the upstream, which is one too few to take it out.
-void fail_in_every_way(ProxyProcess& proxy, ProxyRemote& remote) {
+void fail_in_every_way(ProxyProcess& proxy, ProxyControl& remote) {
   const std::string idle = remote.state(proxy);
   Wire client(proxy, {.name = "a client whose upstream closes"});
   proxy.ask(client, "/closed").close();
@@ -198,7 +198,7 @@ void expect_checks() {
 /// Checks go on while the only connection is busy and the list is set again. Answers are slow.
 void expect_checks_to_keep_their_interval() {
   ScriptedUpstream upstream("the upstream");
-  ProxyRemote remote;
+  ProxyControl remote;
   const ProxyConfig config{.health = {.fall = 1, .rise = 9, .min_healthy_percent = 0},
                            .check_interval = 4s,
                            .max_connections = 1,
@@ -256,7 +256,7 @@ void expect_clients_that_leave_not_to_count() {
   expect_response(last, 503);
 }
 
-GRADED_TEST(Proxy, UpstreamsAreKnown, 1,
+GRADED_TEST(Proxy, UpstreamHealthAndLoad, 1,
             "the proxy says which upstreams get requests, and how many they have (8d.8)") {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
@@ -264,10 +264,10 @@ GRADED_TEST(Proxy, UpstreamsAreKnown, 1,
                            .health = {.fall = 3, .min_healthy_percent = 0},
                            .retries = {.max_attempts = 1},
                            .check_interval = 1h};
-  ProxyRemote remote;
+  ProxyControl remote;
   ProxyProcess proxy(remote.start({&left}, {&left, &right}, config), {&left, &right});
   fail_in_every_way(proxy, remote);
-  left.look();
+  left.poll();
   require(left.checks <= 1, "check_interval is 1 h, but {} checks have come (8d.8)", left.checks);
   remote.change(proxy);
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage8-capstone/proxy/proxy_rig.h"
+#include "graders/stage8-capstone/proxy/proxy_fixture.h"
 #include "graders/stage8-capstone/require.h"
 
 /// Upstreams that fail or are slow.
@@ -32,7 +32,7 @@ void expect_three_attempts(ProxyProcess& proxy) {
 
 /// With this algorithm, all requests of one client go to the same upstream, as long as it is
 /// usable.
-void expect_failures_to_move_on() {
+void expect_failover() {
   ScriptedUpstream first("the first upstream");
   ScriptedUpstream second("the second upstream");
   ScriptedUpstream third("the third upstream");
@@ -61,7 +61,7 @@ void expect_failures_to_move_on() {
 }
 
 /// Nobody has received a request whose connection was refused, so it can be sent again.
-void expect_refused_orders_to_move_on() {
+void expect_refused_posts_to_fail_over() {
   ScriptedUpstream down("the upstream that is down", true);
   ScriptedUpstream up("the other upstream");
   ProxyProcess proxy({&down, &up}, {.check_interval = 1h});
@@ -255,10 +255,10 @@ void expect_hedged_requests_to_fail() {
   proxy.stop();  // both attempts are in flight
 }
 
-GRADED_TEST(Proxy, AnotherUpstreamHelps, 1,
+GRADED_TEST(Proxy, RetriesAndHedging, 1,
             "when an upstream fails or is slow, the next attempt goes to another one (8d.9)") {
-  expect_failures_to_move_on();
-  expect_refused_orders_to_move_on();
+  expect_failover();
+  expect_refused_posts_to_fail_over();
   expect_slow_attempts_to_be_hedged();
   expect_one_whole_response();
   expect_hedged_requests_to_fail();

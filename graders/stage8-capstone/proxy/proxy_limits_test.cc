@@ -9,8 +9,8 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/net/leaks.h"
-#include "graders/stage8-capstone/proxy/proxy_remote.h"
-#include "graders/stage8-capstone/proxy/proxy_rig.h"
+#include "graders/stage8-capstone/proxy/proxy_control.h"
+#include "graders/stage8-capstone/proxy/proxy_fixture.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/random.h"
 
@@ -52,9 +52,9 @@ void expect_limits_not_to_be_shared() {
 }
 
 /// The request of a client that leaves the line ends, and does not get its turn.
-void expect_lines_to_move_on() {
+void expect_queues_to_advance() {
   ScriptedUpstream upstream("the upstream");
-  ProxyRemote remote;
+  ProxyControl remote;
   ProxyProcess proxy(remote.start({&upstream}, {}, {.max_connections = 1}), {&upstream});
   Wire busy(proxy, {.name = "the first client"});
   const Request request = proxy.ask(busy, "/busy");
@@ -81,7 +81,7 @@ void expect_any_mix_to_keep_the_limit() {
   ScriptedUpstream heavier("the upstream with another weight");
   heavier.address = upstream.address;
   heavier.address.host.weight = 3;
-  ProxyRemote remote;
+  ProxyControl remote;
   const ProxyConfig config{.check_interval = 1h, .max_connections = 2, .response_timeout = 1h};
   ProxyProcess proxy(remote.start({&upstream}, {&heavier}, config), {&upstream});
   Random random(grading::seed(), "requests");
@@ -136,7 +136,7 @@ GRADED_TEST(Proxy, ConnectionsHaveALimit, 1,
   expect_any_mix_to_keep_the_limit();
   expect_failed_connections_to_count_no_more();
   expect_limits_not_to_be_shared();
-  expect_lines_to_move_on();
+  expect_queues_to_advance();
 }
 
 /// Sends bytes until the proxy takes no more. Returns their number.
@@ -208,7 +208,7 @@ void expect_closed_connections_to_be_forgotten() {
   });
 }
 
-GRADED_TEST(Proxy, BodiesFlow, 1,
+GRADED_TEST(Proxy, BodiesAreStreamed, 1,
             "a body of any size takes little memory in the proxy, and an ended connection leaves "
             "none behind (8d.6, 8d.7)") {
   expect_heads_to_wait();

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage8-capstone/proxy/proxy_rig.h"
+#include "graders/stage8-capstone/proxy/proxy_fixture.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/http/reader.h"
 
@@ -64,7 +64,7 @@ void expect_responses_to_pass(ProxyProcess& proxy) {
 }
 
 /// The same lines pass in both directions. The value of each header says what must happen to it.
-void expect_headers_of_one_connection_to_stop(ProxyProcess& proxy) {
+void expect_hop_by_hop_headers_to_stop(ProxyProcess& proxy) {
   const std::string lines =
       "X-First: stops\r\nConnection: x-listed , X-First,  X-Token-Id,keep-alive\r\n"
       "connection: X-Secret\r\nX-Secret: stops\r\nX-Listed: stops\r\nX-Listed: stops\r\n"
@@ -120,7 +120,7 @@ void expect_lengths_to_stay(ProxyProcess& proxy) {
 }
 
 /// An upstream may ask for the body of a request before it responds.
-void expect_announcements_to_pass(ProxyProcess& proxy) {
+void expect_interim_responses_to_pass(ProxyProcess& proxy) {
   Wire client(proxy);
   client.send(
       "POST /upload HTTP/1.1\r\nHost: notes\r\nContent-Length: 4\r\nExpect: 100-continue\r\n\r\n");
@@ -156,7 +156,7 @@ void expect_connections_to_end(ProxyProcess& proxy) {
 }
 
 /// An upstream says that it will close its connection, but has not done so yet.
-void expect_no_request_after_a_farewell(ProxyProcess& proxy) {
+void expect_no_request_after_connection_close(ProxyProcess& proxy) {
   for (const char* const farewell : {"Connection: close", "connection: X-Hop, Close"}) {
     Wire client(proxy);
     const Request last = proxy.ask(client, "/last");
@@ -176,15 +176,15 @@ GRADED_TEST(
   ScriptedUpstream upstream("the upstream");
   ProxyProcess proxy({&upstream});
   expect_responses_to_pass(proxy);
-  expect_headers_of_one_connection_to_stop(proxy);
+  expect_hop_by_hop_headers_to_stop(proxy);
   expect_lengths_to_stay(proxy);
-  expect_announcements_to_pass(proxy);
+  expect_interim_responses_to_pass(proxy);
   expect_connections_to_end(proxy);
-  expect_no_request_after_a_farewell(proxy);
+  expect_no_request_after_connection_close(proxy);
 }
 
 GRADED_TEST(
-    Proxy, InvalidRequestsEndHere, 1,
+    Proxy, InvalidRequestsAreRejected, 1,
     "a request that is no valid HTTP/1.1 gets 400, reaches no upstream, and disturbs nobody "
     "(8d.11)") {
   ScriptedUpstream upstream("the upstream");

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage8-capstone/proxy/proxy_rig.h"
+#include "graders/stage8-capstone/proxy/proxy_fixture.h"
 #include "graders/stage8-capstone/require.h"
 
 /// Which response reaches whom, and how messages look behind the proxy.
@@ -129,7 +129,7 @@ GRADED_TEST(Proxy, ExtraBytesReachNobody, 1,
   expect_a_reset_to_be_noticed(proxy);
 }
 
-GRADED_TEST(Proxy, ConnectionsAreUsedAgain, 1,
+GRADED_TEST(Proxy, ConnectionsAreReused, 1,
             "an idle connection to an upstream serves the next request (8d.2)") {
   ScriptedUpstream upstream("the upstream");
   ProxyProcess proxy({&upstream});
@@ -177,7 +177,7 @@ void expect_long_body(ProxyProcess& proxy, const Request& request) {
   do {
     before = request.body().size();
     proxy.settle();
-    request.upstream->look();
+    request.upstream->poll();
   } while (request.body().size() > before);
   require(before == long_body,
           "{} must receive the whole body of a PUT, {} bytes, but it receives {} (8d.3)",
@@ -223,7 +223,7 @@ void expect_other_methods_to_be_known() {
   expect_response(client, 502);
 }
 
-GRADED_TEST(Proxy, AnOrderIsNotRepeated, 1,
+GRADED_TEST(Proxy, APostIsNotRetried, 1,
             "a POST that an upstream may have carried out is not sent again (8d.3)") {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage8-capstone/proxy/proxy_rig.h"
+#include "graders/stage8-capstone/proxy/proxy_fixture.h"
 #include "graders/stage8-capstone/require.h"
 
 /// Clients that wait or leave.
@@ -25,7 +25,7 @@ void expect_time_left(const Request& request, long most) {
 }
 
 /// The upstream has one connection. The time in which a request waits for it counts, too.
-void expect_lines_to_end() {
+void expect_queued_requests_to_time_out() {
   ScriptedUpstream upstream("the upstream");
   ProxyProcess proxy({&upstream},
                      {.check_interval = 1h, .max_connections = 1, .response_timeout = 10s});
@@ -101,7 +101,7 @@ void expect_hanging_connections_to_end() {
   proxy.stop();
 }
 
-GRADED_TEST(Proxy, NobodyWaitsInVain, 1,
+GRADED_TEST(Proxy, DeadlinesAndCancellation, 1,
             "a request ends at its deadline, or when its client has gone (8d.10)") {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
@@ -156,7 +156,7 @@ GRADED_TEST(Proxy, NobodyWaitsInVain, 1,
           "for it (8d.10)");
   proxy.advance(1s);
   proxy.expect_no_request("nobody waits for this request any more (8d.10)");
-  expect_lines_to_end();
+  expect_queued_requests_to_time_out();
   expect_used_connections_to_have_deadlines();
   expect_exact_deadlines();
   expect_hanging_connections_to_end();

@@ -64,7 +64,7 @@ void ScriptedUpstream::Request::reset() const {
 }
 
 bool ScriptedUpstream::Request::has_ended() const {
-  upstream->look();
+  upstream->poll();
   return upstream->connections_.at(connection).has_ended;
 }
 
@@ -102,7 +102,7 @@ void ScriptedUpstream::Connection::receive() {
   has_ended = count == 0 || errno != EAGAIN;
 }
 
-std::vector<ScriptedUpstream::Request> ScriptedUpstream::look() {
+std::vector<ScriptedUpstream::Request> ScriptedUpstream::poll() {
   for (;;) {
     Descriptor socket(accept4(listener_.number(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC));
     if (!socket.is_open()) break;
@@ -131,8 +131,9 @@ std::vector<ScriptedUpstream::Request> ScriptedUpstream::look() {
 /// The proxy may have closed the connection because it has waited too long.
 void ScriptedUpstream::answer_check(const Request& check) {
   ++checks;
-  if (health)
+  if (health) {
     check.send_some(fmt::format("HTTP/1.1 {} Checked\r\nContent-Length: 0\r\n\r\n", *health));
+  }
 }
 
 std::size_t ScriptedUpstream::open() const {

@@ -13,7 +13,7 @@
 
 namespace octet::service::trial {
 
-/// An upstream that does only what the test says, but answers GET /health itself. Call look() after
+/// An upstream that does only what the test says, but answers GET /health itself. Call poll() after
 /// the proxy has settled. It uses non-blocking sockets and no parser: a request ends with the empty
 /// line behind its head.
 class ScriptedUpstream {
@@ -26,7 +26,7 @@ class ScriptedUpstream {
 
     /// The value of a header, or nothing.
     std::optional<std::string> header(std::string_view name) const;
-    /// The bytes that have come behind the head, as far as look() knows.
+    /// The bytes that have come behind the head, as far as poll() knows.
     std::string& body() const { return upstream->connections_.at(connection).received; }
 
     void send(std::string_view bytes) const;
@@ -46,16 +46,16 @@ class ScriptedUpstream {
   /// The same host as `before`, with the same port at another address.
   ScriptedUpstream(std::string name, const Upstream& before);
 
-  /// The system lets at most `backlog` + 1 connections wait for look(). Further ones hang.
+  /// The system lets at most `backlog` + 1 connections wait for poll(). Further ones hang.
   void listen(int backlog = 128);
 
   /// Accepts connections, reads what has come, and answers checks. Returns the other requests that
   /// are complete since the last call.
-  std::vector<Request> look();
+  std::vector<Request> poll();
 
   const std::string& name() const { return name_; }
   std::size_t accepted() const { return connections_.size(); }
-  /// The connections that the proxy has not closed, as far as look() knows, without those for
+  /// The connections that the proxy has not closed, as far as poll() knows, without those for
   /// checks.
   std::size_t open() const;
 

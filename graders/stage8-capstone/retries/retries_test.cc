@@ -24,7 +24,7 @@ using namespace std::chrono_literals;
 constexpr Clock::time_point now = Clock::time_point(1h);
 constexpr Clock::time_point later = now + 100h;
 
-GRADED_TEST(Retries, OnlyWhatIsSafe, 2,
+GRADED_TEST(Retries, OnlyIdempotentOrUnsent, 2,
             "a request is repeated only if it is idempotent or no host has received it (8c.1)") {
   auto policy = make_retry_policy({.max_attempts = 3}, grading::seed());
   const auto expect = [&](FailedAttempt attempt, bool is_repeated, const std::string& why) {
@@ -41,8 +41,9 @@ GRADED_TEST(Retries, OnlyWhatIsSafe, 2,
     policy = make_retry_policy({.max_attempts = most, .budget_percent = 200}, grading::seed());
     for (std::uint32_t number = 1; number <= most + 1; ++number) {
       const std::string why = fmt::format("{} of {} attempts have failed", number, most);
-      for (const bool was_sent : {false, true})
+      for (const bool was_sent : {false, true}) {
         expect({number, was_sent, was_sent}, number < most, why);
+      }
       expect({.number = number, .was_sent = true}, false,
              "a host may have carried out the request");
     }
@@ -152,7 +153,7 @@ void expect_delays(Clock::duration first_delay, Clock::duration max_delay) {
   }
 }
 
-GRADED_TEST(Retries, DelaysGrowAndDiffer, 2,
+GRADED_TEST(Retries, BackoffWithJitter, 2,
             "the delay before a retry is random, and its limit doubles up to max_delay (8c.3)") {
   expect_delays(25ms, 1s);
   expect_delays(700ms, 1min);

@@ -80,7 +80,7 @@ GRADED_TEST(Retries, SlowAttemptsAreHedged, 1,
   require(!never->hedge_after(), "hedge_percentile is 0, so no attempt must be hedged (8c.6)");
 }
 
-GRADED_TEST(Deadlines, TravelAsTheTimeThatIsLeft, 2,
+GRADED_TEST(Deadlines, Propagation, 2,
             "each tier tells the next how much time is left, and gives nobody more time (8c.5)") {
   static constexpr Clock::time_point start = Clock::time_point(1h + 900us);
   const auto expect = [](const std::optional<std::string>& header, Clock::duration left) {

@@ -64,7 +64,10 @@ struct Tier {
 /// tolerance.
 void expect_to_settle(std::uint32_t from, double load, std::uint32_t target, std::uint32_t needed) {
   for (const bool lossy : {false, true}) {
-    Tier tier({.min_servers = 1, .max_servers = 300, .target_percent = target, .patience = 90s});
+    Tier tier({.min_servers = 1,
+               .max_servers = 300,
+               .target_percent = target,
+               .stabilization_window = 90s});
     tier.running = from;
     tier.lossy = lossy;
     tier.run(2h, [&](auto) { return load; });
@@ -77,24 +80,25 @@ void expect_to_settle(std::uint32_t from, double load, std::uint32_t target, std
 
 /// The load rises and falls while servers are starting, which takes an hour.
 void expect_starting_servers_to_count() {
-  Tier tier({.target_percent = 25, .patience = 40min});
+  Tier tier({.target_percent = 25, .stabilization_window = 40min});
   tier.start_time = 1h;
   for (const auto& [load, needed] : {std::pair(1.4, 6U), {2.9, 12}, {0.1, 12}}) {
     tier.run(15min, [load = load](auto) { return load; });
     const std::size_t present = tier.running + tier.starting.size();
-    require(
-        present + 1 >= needed && present <= needed + 1,
-        "the load has needed up to {} servers within patience, but {} run or start (8h.2, 8h.4)",
-        needed, present);
+    require(present + 1 >= needed && present <= needed + 1,
+            "the load has needed up to {} servers within stabilization_window, but {} run or start "
+            "(8h.2, 8h.4)",
+            needed, present);
   }
 }
 
 GRADED_TEST(
-    Autoscaler, EnoughAndNotMore, 2,
+    Autoscaler, TargetUtilization, 2,
     "the number of servers follows the load; starting servers and missing reports count (8h.2, "
     "8h.3)") {
   for (const bool lossy : {false, true}) {
-    Tier tier({.min_servers = 2, .max_servers = 20, .target_percent = 50, .patience = 5min});
+    Tier tier(
+        {.min_servers = 2, .max_servers = 20, .target_percent = 50, .stabilization_window = 5min});
     tier.lossy = lossy;
     tier.run(30min, [](auto) { return 4.9; });  // needs 10 servers that are half busy
     const std::uint32_t settled = tier.running;
@@ -119,7 +123,7 @@ GRADED_TEST(
             tier.running);
   }
   Tier growing({.target_percent = 25});
-  growing.start_time = 8min;  // longer than patience
+  growing.start_time = 8min;  // longer than stabilization_window
   growing.run(15s, [](auto) { return 2.0; });
   growing.changes = 0;
   growing.silent = true;
@@ -138,16 +142,17 @@ GRADED_TEST(
 }
 
 /// The time of a low load begins anew after a high load, and after servers were removed.
-void expect_patience_each_time() {
-  Tier tier({.min_servers = 3, .max_servers = 15, .target_percent = 50, .patience = 20min});
+void expect_stabilization_each_time() {
+  Tier tier(
+      {.min_servers = 3, .max_servers = 15, .target_percent = 50, .stabilization_window = 20min});
   const auto expect_to_stay = [&](const std::string& before) {
     const std::uint32_t needed = tier.running;
     tier.run(15min, [](auto) { return 0.1; });
-    require(
-        tier.running >= needed,
-        "patience is 20 minutes, and the load was low for 15 minutes {}; so {} servers must stay, "
-        "but {} do (8h.4)",
-        before, needed, tier.running);
+    require(tier.running >= needed,
+            "stabilization_window is 20 minutes, and the load was low for 15 minutes {}; so {} "
+            "servers must stay, "
+            "but {} do (8h.4)",
+            before, needed, tier.running);
   };
   expect_to_stay("at the start");
   tier.run(15min, [](auto) { return 19.0; });
@@ -168,7 +173,8 @@ void expect_patience_each_time() {
     tier.run(time, [](auto) { return 3.9; });
     tier.run(15min, [](auto) { return 0.1; });
     require(tier.fewest >= 8,
-            "the load needed 8 servers 15 minutes ago, and patience is 20 minutes; so these must "
+            "the load needed 8 servers 15 minutes ago, and stabilization_window is 20 minutes; so "
+            "these must "
             "stay, but only {} did (8h.4)",
             tier.fewest);
   }
@@ -176,9 +182,10 @@ void expect_patience_each_time() {
   require(tier.running == 3, "min_servers = 3 must be left, but {} are (8h.2)", tier.running);
 }
 
-GRADED_TEST(Autoscaler, CalmWhenTheLoadIsNot, 1,
+GRADED_TEST(Autoscaler, NoFlapping, 1,
             "a load that goes up and down does not start and stop servers all the time (8h.4)") {
-  Tier tier({.min_servers = 2, .max_servers = 20, .target_percent = 50, .patience = 5min});
+  Tier tier(
+      {.min_servers = 2, .max_servers = 20, .target_percent = 50, .stabilization_window = 5min});
   const auto waves = [](Clock::duration time) { return time / 1min % 2 == 0 ? 1.6 : 2.4; };
   tier.run(30min, waves);
   tier.changes = 0;
@@ -191,7 +198,8 @@ GRADED_TEST(Autoscaler, CalmWhenTheLoadIsNot, 1,
   const std::uint32_t needed = tier.running;
   tier.run(285s, [](auto) { return 0.1; });
   require(tier.running == needed,
-          "the load was high for an hour and low for less than patience, so {} servers must stay, "
+          "the load was high for an hour and low for less than stabilization_window, so {} servers "
+          "must stay, "
           "but {} do (8h.4)",
           needed, tier.running);
   tier.run(1h, [](auto) { return 4.9; });
@@ -203,7 +211,7 @@ GRADED_TEST(Autoscaler, CalmWhenTheLoadIsNot, 1,
       tier.changes == 0,
       "the load was low for 30 s, and then no server has reported; so the number must stay, but it "
       "has changed (8h.3)");
-  expect_patience_each_time();
+  expect_stabilization_each_time();
 }
 
 }  // namespace

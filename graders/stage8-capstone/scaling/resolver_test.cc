@@ -25,15 +25,15 @@ GRADED_TEST(
   const std::string name = "backends.notes.example";
   auto resolver = make_resolver(5s);
   Clock::time_point now = Clock::time_point(1h);
-  const auto expect = [&](const std::vector<std::string>& addresses, bool ask,
+  const auto expect = [&](const std::vector<std::string>& addresses, bool should_query,
                           const std::string& when) {
     Resolved resolved = resolver->resolve(name, now);
     std::ranges::sort(resolved.addresses);  // their order is a free choice
     require(resolved.addresses == addresses,
             "{}, the name must have the addresses {}, but it has {} (8h.1)", when, addresses,
             resolved.addresses);
-    require(resolved.ask == ask, "{}, the proxy must {}ask the name server (8h.1)", when,
-            ask ? "" : "not ");
+    require(resolved.should_query == should_query,
+            "{}, the proxy must {}ask the name server (8h.1)", when, should_query ? "" : "not ");
   };
   const std::vector<std::string> old = {"10.0.0.1", "10.0.0.2"};
   const std::vector<std::string> fresh = {"10.0.0.3"};
@@ -42,7 +42,8 @@ GRADED_TEST(
   resolver->answered(name, DnsAnswer{old, 30s}, now);
   expect(old, false, "after the answer");
   const Resolved other = resolver->resolve("notes.example", now);
-  require(other.addresses.empty() && other.ask, "another name needs a question of its own (8h.1)");
+  require(other.addresses.empty() && other.should_query,
+          "another name needs a question of its own (8h.1)");
   now += 31s;
   expect(old, true, "after 31 of 30 s");
   expect(old, false, "while the name server is being asked again");
@@ -62,14 +63,15 @@ GRADED_TEST(
           DnsAnswer{old, ttl}, DnsAnswer{fresh, ttl}, DnsAnswer{{old[0]}, ttl}, DnsAnswer{{}, ttl},
           std::nullopt};
       const auto& answer = answers[round == 0 ? 4 : random.below(5)];
-      const bool is_news = answer && !answer->addresses.empty();
-      if (is_news) known = answer->addresses;
-      const Clock::duration time = is_news ? ttl : retry_interval;
-      grading::tell(fmt::format(
-          "a question {} {} ms",
-          is_news ? "is answered with a TTL of" : "fails, and retry_interval is", time / 1ms));
+      const bool has_addresses = answer && !answer->addresses.empty();
+      if (has_addresses) known = answer->addresses;
+      const Clock::duration time = has_addresses ? ttl : retry_interval;
+      grading::tell(
+          fmt::format("a question {} {} ms",
+                      has_addresses ? "is answered with a TTL of" : "fails, and retry_interval is",
+                      time / 1ms));
       resolver->answered(name, answer, now);
-      if (resolver->resolve("notes.example", now).ask) {
+      if (resolver->resolve("notes.example", now).should_query) {
         resolver->answered("notes.example", answers[random.below(5)], now);
       }
       now += std::max<Clock::duration>(time - 1ms, 0ms);

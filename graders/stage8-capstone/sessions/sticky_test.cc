@@ -75,7 +75,7 @@ GRADED_TEST(Sticky, ASessionMovesOnce, 2,
   }
 }
 
-GRADED_TEST(Sticky, NobodyMakesUpACookie, 2,
+GRADED_TEST(Sticky, ForgedCookies, 2,
             "a cookie that no balancer has made leads to no host (8e.3)") {
   const auto sessions = make_sessions(config);
   sessions->set_hosts(hosts(1, 9));

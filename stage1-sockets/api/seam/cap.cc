@@ -16,8 +16,8 @@ class ErasedRegister final : public AnyRegister {
   void receive(const PeerMessage& message, RegisterEffects& effects) override {
     register_.receive(message, effects);
   }
-  void peer_is_silent(RequestId request, RegisterEffects& effects) override {
-    register_.peer_is_silent(request, effects);
+  void on_peer_timeout(RequestId request, RegisterEffects& effects) override {
+    register_.on_peer_timeout(request, effects);
   }
   void exchange(RegisterEffects& effects) override { register_.exchange(effects); }
 

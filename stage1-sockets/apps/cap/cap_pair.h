@@ -29,11 +29,11 @@ using asio::ip::tcp;
 inline std::string encode(const PeerMessage& message) {
   return std::visit(
       [&](const auto& known) {
-        Versioned held;
-        if constexpr (requires { known.held; }) held = known.held;
+        Versioned stored;
+        if constexpr (requires { known.stored; }) stored = known.stored;
         std::ostringstream out;
-        out << message.index() << ' ' << known.request << ' ' << held.version.counter << ' '
-            << held.version.writer << ' ' << held.value;
+        out << message.index() << ' ' << known.request << ' ' << stored.version.counter << ' '
+            << stored.version.writer << ' ' << stored.value;
         return out.str();
       },
       message);
@@ -43,19 +43,19 @@ inline PeerMessage decode(const std::string& bytes) {
   std::istringstream in(bytes);
   std::size_t kind = 0;
   RequestId request = 0;
-  Versioned held;
-  in >> kind >> request >> held.version.counter >> held.version.writer;
+  Versioned stored;
+  in >> kind >> request >> stored.version.counter >> stored.version.writer;
   in.ignore(1);
-  std::getline(in, held.value);
+  std::getline(in, stored.value);
   switch (kind) {
     case 0:
-      return Ask{request};
+      return Query{request};
     case 1:
-      return Tell{request, held};
+      return QueryReply{request, stored};
     case 2:
-      return Offer{request, held};
+      return Update{request, stored};
     default:
-      return Accepted{request};
+      return UpdateAck{request};
   }
 }
 
@@ -70,8 +70,9 @@ class FrameSocket : public std::enable_shared_from_this<FrameSocket> {
                             [self = shared_from_this()](asio::error_code error, std::size_t count) {
                               if (error) return;
                               self->decoder_.feed({self->bytes_.data(), count});
-                              while (const auto payload = self->decoder_.next())
+                              while (const auto payload = self->decoder_.next()) {
                                 self->on_frame_(*payload);
+                              }
                               self->read();
                             });
   }
@@ -134,7 +135,7 @@ class Replica {
     timeout_.expires_after(answer_timeout);
     timeout_.async_wait([this, request = request_](asio::error_code cancelled) {
       if (cancelled) return;
-      act([&](RegisterEffects& effects) { register_.peer_is_silent(request, effects); });
+      act([&](RegisterEffects& effects) { register_.on_peer_timeout(request, effects); });
     });
     while (!answers_.contains(request_)) io_.run_one();
     timeout_.cancel();

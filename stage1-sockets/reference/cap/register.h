@@ -31,32 +31,32 @@ class Register {
 
   /// The caller has waited long enough for the peer. The replica answers `request` in this call,
   /// unless it has answered it before (rule 1e.5).
-  void peer_is_silent(RequestId request, RegisterEffects& effects);
+  void on_peer_timeout(RequestId request, RegisterEffects& effects);
 
   /// The partition may be over: sends the peer what this replica holds (anti-entropy).
   void exchange(RegisterEffects& effects);
 
  private:
   /// A client's request that waits for a message of the peer.
-  struct Waiting {
-    enum class For { read, version_for_write, acceptance };
-    For what = For::read;
+  struct PendingRequest {
+    enum class Phase { read, write_query, update_ack };
+    Phase phase = Phase::read;
     Versioned write = {};  // it has a version once it is offered
   };
 
-  void on(const Ask& message, RegisterEffects& effects);
-  void on(const Tell& message, RegisterEffects& effects);
-  void on(const Offer& message, RegisterEffects& effects);
-  void on(const Accepted& message, RegisterEffects& effects);
+  void on(const Query& message, RegisterEffects& effects);
+  void on(const QueryReply& message, RegisterEffects& effects);
+  void on(const Update& message, RegisterEffects& effects);
+  void on(const UpdateAck& message, RegisterEffects& effects);
 
-  bool may_act_alone() const;
+  bool is_majority_alone() const;
   void adopt_if_newer(const Versioned& other);
   Version next_version();
 
   RegisterConfig config_;
-  Versioned held_;
+  Versioned stored_;
   std::uint64_t last_counter_ = 0;  // the highest one that this replica gave to a write
-  std::map<RequestId, Waiting> waiting_;
+  std::map<RequestId, PendingRequest> pending_;
 };
 
 }  // namespace octet::sockets

@@ -58,40 +58,40 @@ class Chat {
   asio::awaitable<void> serve(std::shared_ptr<Connection> connection) {
     const ConnectionId id = next_id_++;
     connections_.emplace(id, connection);
-    co_await converse(id, *connection);
+    co_await read_lines(id, *connection);
     connections_.erase(id);
-    carry_out(rooms_.left(id).outgoing);
+    send_all(rooms_.on_disconnect(id).outgoing);
   }
 
  private:
   /// Handles the lines of one client until it ends, sends QUIT, or is disconnected.
-  asio::awaitable<void> converse(ConnectionId id, Connection& connection) {
+  asio::awaitable<void> read_lines(ConnectionId id, Connection& connection) {
     LineDecoder lines(config_.max_line);
     for (;;) {
       const std::string_view bytes = co_await connection.read();
       if (bytes.empty()) co_return;
       lines.feed(bytes);
       while (const auto line = lines.next()) {
-        ChatEffects effects = rooms_.said(id, *line);
-        carry_out(std::move(effects.outgoing));
+        ChatEffects effects = rooms_.on_line(id, *line);
+        send_all(std::move(effects.outgoing));
         if (effects.close) co_return;
         // After each line the other connections have their turn. So their queues are written
         // between two lines, and no queue is full merely because the server was busy.
         co_await asio::post(co_await asio::this_coro::executor, asio::use_awaitable);
         if (!connections_.contains(id)) co_return;  // the server has disconnected it
       }
-      if (lines.too_long()) co_return carry_out({{"ERROR that line is too long\n", {id}}});
+      if (lines.too_long()) co_return send_all({{"ERROR that line is too long\n", {id}}});
     }
   }
 
-  void carry_out(std::vector<Outgoing> todo) {
+  void send_all(std::vector<Outgoing> todo) {
     // To disconnect a slow member creates more lines to send. They go to the end of the list. So
     // all members get the lines in the same order, and no list changes while a loop reads it.
     for (std::size_t i = 0; i < todo.size(); ++i) {
       const Outgoing now = std::move(todo[i]);
       for (const ConnectionId id : now.to) {
         if (deliver(id, now.line)) continue;
-        for (Outgoing& notice : rooms_.left(id).outgoing) todo.push_back(std::move(notice));
+        for (auto& notice : rooms_.on_disconnect(id).outgoing) todo.push_back(std::move(notice));
       }
     }
   }

@@ -31,97 +31,99 @@ std::string line_of(std::initializer_list<std::string_view> words) {
   return line;
 }
 
-ChatEffects reply(ConnectionId who, std::string line) {
-  return {.outgoing = {{.line = std::move(line), .to = {who}}}};
+ChatEffects reply(ConnectionId client, std::string line) {
+  return {.outgoing = {{.line = std::move(line), .to = {client}}}};
 }
 
-ChatEffects error(ConnectionId who, std::string_view reason) {
-  return reply(who, line_of({"ERROR", reason}));
+ChatEffects error(ConnectionId client, std::string_view reason) {
+  return reply(client, line_of({"ERROR", reason}));
 }
 
 }  // namespace
 
 Rooms::Rooms(ChatConfig config) : config_(config) {}
 
-ChatEffects Rooms::said(ConnectionId who, std::string_view line) {
-  const auto [verb, rest] = split(line);
-  if (line == "QUIT") return quit(who);
-  if (verb == "NAME") return name(who, rest);
+ChatEffects Rooms::on_line(ConnectionId client, std::string_view line) {
+  const auto [command, rest] = split(line);
+  if (line == "QUIT") return quit(client);
+  if (command == "NAME") return name(client, rest);
 
-  const auto found = people_.find(who);
-  if (found == people_.end()) return error(who, "first say who you are: NAME <name>");
-  Person& person = found->second;
-  if (verb == "SAY") return say(who, person, rest);
+  const auto found = users_.find(client);
+  if (found == users_.end()) return error(client, "first say who you are: NAME <name>");
+  User& user = found->second;
+  if (command == "SAY") return say(client, user, rest);
 
-  if (verb != "JOIN" && verb != "LEAVE" && verb != "WHO") return error(who, "no such command");
-  if (!is_name(rest)) return error(who, "a room is 1 to 32 letters, digits, '-' or '_'");
+  if (command != "JOIN" && command != "LEAVE" && command != "WHO") {
+    return error(client, "no such command");
+  }
+  if (!is_name(rest)) return error(client, "a room is 1 to 32 letters, digits, '-' or '_'");
   const std::string room(rest);
-  if (verb == "JOIN") return join(who, person, room);
-  if (verb == "LEAVE") return leave(who, person, room);
-  return list(who, room);
+  if (command == "JOIN") return join(client, user, room);
+  if (command == "LEAVE") return leave(client, user, room);
+  return list(client, room);
 }
 
-ChatEffects Rooms::left(ConnectionId who) {
-  const auto person = people_.extract(who);
-  if (person.empty()) return {};
+ChatEffects Rooms::on_disconnect(ConnectionId client) {
+  const auto user = users_.extract(client);
+  if (user.empty()) return {};
 
-  names_.erase(person.mapped().name);
+  names_.erase(user.mapped().name);
   ChatEffects effects;
-  for (const std::string& room : person.mapped().rooms) {
-    take_out(person.mapped(), room);
-    effects.outgoing.push_back(to_members(room, line_of({"LEFT", room, person.mapped().name})));
+  for (const std::string& room : user.mapped().rooms) {
+    remove_member(user.mapped(), room);
+    effects.outgoing.push_back(to_members(room, line_of({"LEFT", room, user.mapped().name})));
   }
   return effects;
 }
 
-ChatEffects Rooms::name(ConnectionId who, std::string_view wanted) {
-  if (people_.contains(who)) return error(who, "you have a name already");
-  if (!is_name(wanted)) return error(who, "a name is 1 to 32 letters, digits, '-' or '_'");
-  if (names_.contains(wanted)) return error(who, "that name is taken");
+ChatEffects Rooms::name(ConnectionId client, std::string_view wanted) {
+  if (users_.contains(client)) return error(client, "you have a name already");
+  if (!is_name(wanted)) return error(client, "a name is 1 to 32 letters, digits, '-' or '_'");
+  if (names_.contains(wanted)) return error(client, "that name is taken");
 
   names_.emplace(wanted);
-  people_.emplace(who, Person{.name = std::string(wanted), .rooms = {}});
-  return reply(who, line_of({"WELCOME", wanted}));
+  users_.emplace(client, User{.name = std::string(wanted), .rooms = {}});
+  return reply(client, line_of({"WELCOME", wanted}));
 }
 
-ChatEffects Rooms::join(ConnectionId who, Person& person, const std::string& room) {
-  if (person.rooms.contains(room)) return error(who, "you are in that room already");
-  if (person.rooms.size() >= config_.max_rooms) return error(who, "you are in too many rooms");
+ChatEffects Rooms::join(ConnectionId client, User& user, const std::string& room) {
+  if (user.rooms.contains(room)) return error(client, "you are in that room already");
+  if (user.rooms.size() >= config_.max_rooms) return error(client, "you are in too many rooms");
 
-  person.rooms.insert(room);
-  rooms_[room].emplace(person.name, who);
-  return {.outgoing = {to_members(room, line_of({"JOINED", room, person.name}))}};
+  user.rooms.insert(room);
+  rooms_[room].emplace(user.name, client);
+  return {.outgoing = {to_members(room, line_of({"JOINED", room, user.name}))}};
 }
 
-ChatEffects Rooms::say(ConnectionId who, const Person& person, std::string_view room_and_text) {
+ChatEffects Rooms::say(ConnectionId client, const User& user, std::string_view room_and_text) {
   const auto [room, text] = split(room_and_text);
-  const auto joined = person.rooms.find(std::string(room));
-  if (joined == person.rooms.end()) return error(who, "you are not in that room");
-  if (text.empty()) return error(who, "there is nothing to say");
-  return {.outgoing = {to_members(*joined, line_of({"MSG", room, person.name, text}))}};
+  const auto joined = user.rooms.find(std::string(room));
+  if (joined == user.rooms.end()) return error(client, "you are not in that room");
+  if (text.empty()) return error(client, "there is nothing to say");
+  return {.outgoing = {to_members(*joined, line_of({"MSG", room, user.name, text}))}};
 }
 
-ChatEffects Rooms::leave(ConnectionId who, Person& person, const std::string& room) {
-  if (!person.rooms.contains(room)) return error(who, "you are not in that room");
+ChatEffects Rooms::leave(ConnectionId client, User& user, const std::string& room) {
+  if (!user.rooms.contains(room)) return error(client, "you are not in that room");
 
   // The leaving member receives this line, too, so it is addressed before the removal.
-  ChatEffects effects{.outgoing = {to_members(room, line_of({"LEFT", room, person.name}))}};
-  take_out(person, room);
-  person.rooms.erase(room);
+  ChatEffects effects{.outgoing = {to_members(room, line_of({"LEFT", room, user.name}))}};
+  remove_member(user, room);
+  user.rooms.erase(room);
   return effects;
 }
 
-ChatEffects Rooms::list(ConnectionId who, const std::string& room) const {
+ChatEffects Rooms::list(ConnectionId client, const std::string& room) const {
   std::string line = "MEMBERS " + room;
   if (const auto members = rooms_.find(room); members != rooms_.end()) {
     for (const auto& [name, id] : members->second) line += ' ' + name;
   }
-  return reply(who, line + '\n');
+  return reply(client, line + '\n');
 }
 
-ChatEffects Rooms::quit(ConnectionId who) {
-  ChatEffects effects = left(who);
-  effects.outgoing.push_back({.line = line_of({"BYE"}), .to = {who}});
+ChatEffects Rooms::quit(ConnectionId client) {
+  ChatEffects effects = on_disconnect(client);
+  effects.outgoing.push_back({.line = line_of({"BYE"}), .to = {client}});
   effects.close = true;
   return effects;
 }
@@ -134,9 +136,9 @@ Outgoing Rooms::to_members(const std::string& room, std::string line) const {
   return outgoing;
 }
 
-void Rooms::take_out(const Person& person, const std::string& room) {
+void Rooms::remove_member(const User& user, const std::string& room) {
   const auto members = rooms_.find(room);
-  members->second.erase(person.name);
+  members->second.erase(user.name);
   if (members->second.empty()) rooms_.erase(members);
 }
 

@@ -33,33 +33,33 @@ class Rooms {
  public:
   explicit Rooms(ChatConfig config);
 
-  /// Connection `who` has sent this line. `line` has no line ending.
-  ChatEffects said(ConnectionId who, std::string_view line);
+  /// Connection `client` has sent this line. `line` has no line ending.
+  ChatEffects on_line(ConnectionId client, std::string_view line);
 
-  /// Connection `who` has ended or is about to end: it leaves its rooms, and its name is free. A
+  /// Connection `client` has ended or is about to end: it leaves its rooms, and its name is free. A
   /// second call for the same connection does nothing.
-  ChatEffects left(ConnectionId who);
+  ChatEffects on_disconnect(ConnectionId client);
 
  private:
-  struct Person {
+  struct User {
     std::string name;
     std::set<std::string> rooms;
   };
   /// Members by name, in byte order.
   using Members = std::map<std::string, ConnectionId>;
 
-  ChatEffects name(ConnectionId who, std::string_view wanted);
-  ChatEffects join(ConnectionId who, Person& person, const std::string& room);
-  ChatEffects say(ConnectionId who, const Person& person, std::string_view room_and_text);
-  ChatEffects leave(ConnectionId who, Person& person, const std::string& room);
-  ChatEffects list(ConnectionId who, const std::string& room) const;
-  ChatEffects quit(ConnectionId who);
+  ChatEffects name(ConnectionId client, std::string_view wanted);
+  ChatEffects join(ConnectionId client, User& user, const std::string& room);
+  ChatEffects say(ConnectionId client, const User& user, std::string_view room_and_text);
+  ChatEffects leave(ConnectionId client, User& user, const std::string& room);
+  ChatEffects list(ConnectionId client, const std::string& room) const;
+  ChatEffects quit(ConnectionId client);
 
   Outgoing to_members(const std::string& room, std::string line) const;
-  void take_out(const Person& person, const std::string& room);
+  void remove_member(const User& user, const std::string& room);
 
   ChatConfig config_;
-  std::map<ConnectionId, Person> people_;  // those with a name
+  std::map<ConnectionId, User> users_;  // those with a name
   std::set<std::string, std::less<>> names_;
   std::map<std::string, Members> rooms_;  // has no empty rooms
 };

@@ -25,7 +25,7 @@ using asio::ip::tcp;
 using Number = std::uint64_t;
 constexpr std::size_t number_bytes = sizeof(Number);
 
-constexpr std::size_t enough_for_one_write = 64 << 10;  // bytes
+constexpr std::size_t max_write_bytes = 64 << 10;  // bytes
 
 std::string number_and_body(Number number, std::string_view body) {
   std::string payload;
@@ -70,15 +70,15 @@ struct Client::State : std::enable_shared_from_this<Client::State> {
 
   asio::awaitable<void> stay_connected();
   asio::awaitable<void> send_requests();
-  asio::awaitable<void> receive_answers();
+  asio::awaitable<void> receive_replies();
   void disconnect();
-  void tell(const std::string& event) const {
-    if (config.tell) config.tell(event);
+  void log(const std::string& event) const {
+    if (config.log) config.log(event);
   }
 
   bool has_unsent() const { return requests.lower_bound(first_unsent) != requests.end(); }
   std::string take_unsent();
-  bool take_answer(std::string_view payload);
+  bool handle_reply(std::string_view payload);
   bool end(Number number, Reply reply);
   void end_as_lost(Number before);
 
@@ -145,10 +145,10 @@ asio::awaitable<void> Client::State::stay_connected() {
   const auto self = shared_from_this();
   while (!closed && has_unsent()) {
     asio::error_code error;
-    tell("connecting");
+    log("connecting");
     co_await socket.async_connect(server, asio::redirect_error(asio::use_awaitable, error));
-    tell(error ? error.message() : "connected");
-    if (!error && !closed) co_await (send_requests() && receive_answers());
+    log(error ? error.message() : "connected");
+    if (!error && !closed) co_await (send_requests() && receive_replies());
     disconnect();
     end_as_lost(first_unsent);
     if (closed) break;
@@ -156,7 +156,7 @@ asio::awaitable<void> Client::State::stay_connected() {
     // The client pauses even if nothing is left to send. Otherwise the next request would connect
     // without a pause.
     const Clock::duration delay = backoff.next_delay();
-    tell("no connection; waiting " + std::to_string(delay / std::chrono::milliseconds(1)) + " ms");
+    log("no connection; waiting " + std::to_string(delay / std::chrono::milliseconds(1)) + " ms");
     pause.expires_after(delay);
     co_await pause.async_wait(asio::redirect_error(asio::use_awaitable, error));
   }
@@ -180,18 +180,18 @@ asio::awaitable<void> Client::State::send_requests() {
 }
 
 /// Reads replies until the connection ends or the server breaks the protocol.
-asio::awaitable<void> Client::State::receive_answers() {
+asio::awaitable<void> Client::State::receive_replies() {
   FrameDecoder decoder(config.max_payload);
   std::array<char, 16 << 10> buffer;
   asio::error_code error;
-  bool is_sound = true;
-  while (is_sound) {
+  bool is_valid = true;
+  while (is_valid) {
     const std::size_t count = co_await socket.async_read_some(
         asio::buffer(buffer), asio::redirect_error(asio::use_awaitable, error));
     if (error) break;
     decoder.feed({buffer.data(), count});
-    while (const auto payload = decoder.next()) is_sound = is_sound && take_answer(*payload);
-    is_sound = is_sound && !decoder.too_long();
+    while (const auto payload = decoder.next()) is_valid = is_valid && handle_reply(*payload);
+    is_valid = is_valid && !decoder.too_long();
   }
   disconnect();
 }
@@ -205,7 +205,7 @@ void Client::State::disconnect() {
 std::string Client::State::take_unsent() {
   std::string frames;
   auto request = requests.lower_bound(first_unsent);
-  for (; request != requests.end() && frames.size() < enough_for_one_write; ++request) {
+  for (; request != requests.end() && frames.size() < max_write_bytes; ++request) {
     auto& [number, content] = *request;
     append_frame(frames, number_and_body(number, std::exchange(content.body, {})));
     first_unsent = number + 1;
@@ -214,7 +214,7 @@ std::string Client::State::take_unsent() {
 }
 
 /// Returns false if the payload is too short for a number.
-bool Client::State::take_answer(std::string_view payload) {
+bool Client::State::handle_reply(std::string_view payload) {
   if (payload.size() < number_bytes) return false;
   const Number number = number_of(payload);
   if (number >= first_unsent) return true;  // no such request was sent

@@ -19,7 +19,7 @@ asio::awaitable<void> echo(std::shared_ptr<Connection> connection, EchoConfig co
     while (const auto payload = decoder.next()) append_frame(replies, *payload);
     connection->send(replies);
     // Limits the memory that a peer costs which sends frames and does not read the replies.
-    co_await connection->drain(Connection::enough_queued);
+    co_await connection->drain(Connection::high_watermark);
   }
 }
 

@@ -15,7 +15,7 @@ namespace {
 using asio::ip::tcp;
 
 /// The pause after a failed accept: too short for a client to notice, long enough not to spin.
-constexpr Clock::duration pause_after_failure = std::chrono::milliseconds(20);
+constexpr Clock::duration accept_backoff = std::chrono::milliseconds(20);
 
 using ReusePort = asio::detail::socket_option::boolean<SOL_SOCKET, SO_REUSEPORT>;
 
@@ -84,7 +84,7 @@ asio::awaitable<void> Listener::accept(std::shared_ptr<State> state) {
     if (error) {
       // Usually no descriptor is left, and the new connection still waits. To accept again at once
       // would spin. The end of a connection frees a descriptor, so it ends this pause.
-      state->pause.expires_after(pause_after_failure);
+      state->pause.expires_after(accept_backoff);
       co_await state->pause.async_wait(asio::redirect_error(asio::use_awaitable, error));
       continue;
     }

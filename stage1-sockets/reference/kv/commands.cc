@@ -25,7 +25,7 @@ using std::chrono::seconds;
 constexpr std::size_t max_string = 512 << 20;  // bytes in a value after APPEND
 constexpr std::size_t max_reply = 512 << 20;   // bytes of all values in one reply of MGET
 
-/// What a function of the menu gets.
+/// What the handler of a command gets.
 struct Call {
   Keyspace& keys;
   std::string_view name;                   // of the command, as the client wrote it
@@ -80,8 +80,8 @@ RespValue get(const Call& call) {
 
 struct SetOptions {
   Clock::time_point expiry = Keyspace::never;
-  bool only_new = false;
-  bool only_old = false;
+  bool if_absent = false;
+  bool if_exists = false;
 };
 
 /// Reads the options behind SET key value. Returns the options or an error reply.
@@ -90,9 +90,9 @@ std::variant<SetOptions, RespValue> parse_set_options(const Call& call) {
   for (auto rest = call.args.subspan(2); !rest.empty(); rest = rest.subspan(1)) {
     const bool in_seconds = equal_ignoring_case(rest[0], "EX");
     if (equal_ignoring_case(rest[0], "NX")) {
-      options.only_new = true;
+      options.if_absent = true;
     } else if (equal_ignoring_case(rest[0], "XX")) {
-      options.only_old = true;
+      options.if_exists = true;
     } else if (in_seconds || equal_ignoring_case(rest[0], "PX")) {
       if (rest.size() < 2 || options.expiry != Keyspace::never) return syntax_error;
       const auto count = parse_integer(rest[1]);
@@ -106,7 +106,7 @@ std::variant<SetOptions, RespValue> parse_set_options(const Call& call) {
       return syntax_error;
     }
   }
-  if (options.only_new && options.only_old) return syntax_error;
+  if (options.if_absent && options.if_exists) return syntax_error;
   return options;
 }
 
@@ -114,9 +114,9 @@ RespValue set(const Call& call) {
   const auto parsed = parse_set_options(call);
   if (const auto* error = std::get_if<RespValue>(&parsed)) return *error;
   const auto& options = std::get<SetOptions>(parsed);
-  if (options.only_new || options.only_old) {
+  if (options.if_absent || options.if_exists) {
     const bool exists = call.keys.find(call.args[0], call.now) != nullptr;
-    if (exists != options.only_old) return RespValue::make_null_bulk();
+    if (exists != options.if_exists) return RespValue::make_null_bulk();
   }
   call.keys.set(call.args[0], call.args[1], options.expiry, call.now);
   return ok;
@@ -238,11 +238,11 @@ RespValue time_left(const Call& call) {
   return integer((expiry - call.now + unit / 2) / unit);
 }
 
-// The menu.
+// The command table.
 
 struct Command {
   std::string_view name;
-  std::size_t fewest;  // arguments, without the name of the command
+  std::size_t min_args;  // arguments, without the name of the command
   std::size_t most;
   RespValue (*run)(const Call&);
 };
@@ -250,7 +250,7 @@ struct Command {
 constexpr std::size_t any = std::numeric_limits<std::size_t>::max();
 
 // Clients send GET and SET most often, so these come first.
-constexpr Command menu[] = {
+constexpr Command command_table[] = {
     {"GET", 1, 1, get},
     {"SET", 2, any, set},
     {"APPEND", 2, 2, append},
@@ -275,14 +275,15 @@ RespValue execute(Keyspace& keys, std::span<const std::string_view> command,
                   Clock::time_point now) {
   OCTET_CHECK(!command.empty(), "a command starts with its name");
   const auto args = command.subspan(1);
-  const auto found = std::ranges::find_if(
-      menu, [&](const Command& entry) { return equal_ignoring_case(command[0], entry.name); });
-  if (found == std::end(menu)) {
+  const auto found = std::ranges::find_if(command_table, [&](const Command& entry) {
+    return equal_ignoring_case(command[0], entry.name);
+  });
+  if (found == std::end(command_table)) {
     if (auto reply = resp::usual_reply<RespValue>(command)) return *std::move(reply);
     return RespValue::make_error("ERR unknown command '" + std::string(command[0].substr(0, 64)) +
                                  "'");
   }
-  if (args.size() < found->fewest || args.size() > found->most) {
+  if (args.size() < found->min_args || args.size() > found->most) {
     return wrong_number_of_arguments(command[0]);
   }
   return found->run({keys, command[0], args, now});

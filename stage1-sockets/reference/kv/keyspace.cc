@@ -5,7 +5,7 @@ namespace {
 
 /// How many expired keys each change of a key deletes. It is more than one, so that expired keys go
 /// faster than new ones come. It is small, so that no single command takes long.
-constexpr std::size_t taken_along = 4;
+constexpr std::size_t expirations_per_write = 4;
 
 }  // namespace
 
@@ -27,7 +27,7 @@ Keyspace::Time Keyspace::expiry(std::string_view key, Time now) const {
 }
 
 void Keyspace::set(std::string_view key, std::string_view value, Time expiry, Time now) {
-  reclaim(now, taken_along);
+  reclaim(now, expirations_per_write);
   auto found = entries_.find(key);
   if (found == entries_.end()) found = entries_.try_emplace(std::string(key)).first;
   // A value of the old length stays where it is, near its key. A shorter one frees memory.
@@ -36,7 +36,7 @@ void Keyspace::set(std::string_view key, std::string_view value, Time expiry, Ti
 }
 
 bool Keyspace::expire(std::string_view key, Time expiry, Time now) {
-  reclaim(now, taken_along);
+  reclaim(now, expirations_per_write);
   const auto found = entries_.find(key);
   if (found == entries_.end() || found->second.expiry <= now) return false;
   if (expiry <= now) {

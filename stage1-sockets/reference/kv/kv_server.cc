@@ -16,28 +16,28 @@ namespace {
 asio::awaitable<void> serve(std::shared_ptr<Connection> connection, std::shared_ptr<Keyspace> keys,
                             RespLimits limits) {
   CommandDecoder decoder(limits);
-  bool goes_on = true;
-  while (goes_on) {
+  bool keep_open = true;
+  while (keep_open) {
     const std::string_view bytes = co_await connection->read();
     if (bytes.empty()) break;
     decoder.feed(bytes);
     std::string replies;
-    while (const auto command = goes_on ? decoder.next() : std::nullopt) {
+    while (const auto command = keep_open ? decoder.next() : std::nullopt) {
       if (command->empty()) continue;
       append_resp(replies, execute(*keys, *command, Clock::now()));
-      goes_on = !is_quit(*command);
+      keep_open = !is_quit(*command);
       // A short command can have a long reply. So memory is limited within one read, too.
-      if (replies.size() > Connection::enough_queued) {
+      if (replies.size() > Connection::high_watermark) {
         connection->send(std::exchange(replies, {}));
-        co_await connection->drain(Connection::enough_queued);
+        co_await connection->drain(Connection::high_watermark);
       }
     }
     if (const auto error = decoder.error()) {
       append_resp(replies, RespValue::make_error("ERR " + *error));
-      goes_on = false;
+      keep_open = false;
     }
     connection->send(replies);
-    co_await connection->drain(Connection::enough_queued);
+    co_await connection->drain(Connection::high_watermark);
   }
 }
 

@@ -18,7 +18,7 @@ void Register::receive(const PeerMessage& message, RegisterEffects& effects) {
   YOUR_CODE_HERE;
 }
 
-void Register::peer_is_silent(RequestId request, RegisterEffects& effects) {
+void Register::on_peer_timeout(RequestId request, RegisterEffects& effects) {
   YOUR_CODE_HERE;
 }
 

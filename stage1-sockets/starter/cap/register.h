@@ -29,7 +29,7 @@ class Register {
 
   /// The caller has waited long enough for the peer. The replica answers `request` in this call,
   /// unless it has answered it before (rule 1e.5).
-  void peer_is_silent(RequestId request, RegisterEffects& effects);
+  void on_peer_timeout(RequestId request, RegisterEffects& effects);
 
   /// The partition may be over: sends the peer what this replica holds (anti-entropy).
   void exchange(RegisterEffects& effects);

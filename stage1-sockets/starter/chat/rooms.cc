@@ -6,11 +6,11 @@ namespace octet::sockets {
 
 Rooms::Rooms(ChatConfig config) {}
 
-ChatEffects Rooms::said(ConnectionId who, std::string_view line) {
+ChatEffects Rooms::on_line(ConnectionId client, std::string_view line) {
   YOUR_CODE_HERE;
 }
 
-ChatEffects Rooms::left(ConnectionId who) {
+ChatEffects Rooms::on_disconnect(ConnectionId client) {
   YOUR_CODE_HERE;
 }
 

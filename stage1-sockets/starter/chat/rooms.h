@@ -30,12 +30,12 @@ class Rooms {
  public:
   explicit Rooms(ChatConfig config);
 
-  /// Connection `who` has sent this line. `line` has no line ending.
-  ChatEffects said(ConnectionId who, std::string_view line);
+  /// Connection `client` has sent this line. `line` has no line ending.
+  ChatEffects on_line(ConnectionId client, std::string_view line);
 
-  /// Connection `who` has ended or is about to end: it leaves its rooms, and its name is free. A
+  /// Connection `client` has ended or is about to end: it leaves its rooms, and its name is free. A
   /// second call for the same connection does nothing.
-  ChatEffects left(ConnectionId who);
+  ChatEffects on_disconnect(ConnectionId client);
 
  private:
   // Your members.

@@ -22,7 +22,7 @@ namespace octet::sockets {
 class Connection : public std::enable_shared_from_this<Connection> {
  public:
   /// A server should wait in drain() when more bytes than this are queued.
-  static constexpr std::size_t enough_queued = 256 << 10;
+  static constexpr std::size_t high_watermark = 256 << 10;
 
   explicit Connection(asio::ip::tcp::socket socket);
 

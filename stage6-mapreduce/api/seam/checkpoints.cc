@@ -1,4 +1,4 @@
-#include "checkpoints/checkpoints.h"
+#include "checkpoints/checkpoint_coordinator.h"
 
 #include "checkpoints/sink.h"
 #include "checkpoints/task.h"
@@ -23,9 +23,9 @@ class ErasedTask final : public AnyTask {
   Task task_;
 };
 
-class ErasedCheckpoints final : public AnyCheckpoints {
+class ErasedCheckpointCoordinator final : public AnyCheckpointCoordinator {
  public:
-  explicit ErasedCheckpoints(const std::set<std::string>& tasks) : checkpoints_(tasks) {}
+  explicit ErasedCheckpointCoordinator(const std::set<std::string>& tasks) : checkpoints_(tasks) {}
   std::uint64_t begin() override { return checkpoints_.begin(); }
   void confirmed(const std::string& task, std::uint64_t checkpoint) override {
     checkpoints_.confirmed(task, checkpoint);
@@ -34,7 +34,7 @@ class ErasedCheckpoints final : public AnyCheckpoints {
   void restarted() override { checkpoints_.restarted(); }
 
  private:
-  Checkpoints checkpoints_;
+  CheckpointCoordinator checkpoints_;
 };
 
 class ErasedSink final : public AnySink {
@@ -57,8 +57,9 @@ std::unique_ptr<AnyTask> make_task(std::size_t inputs) {
   return std::make_unique<ErasedTask>(inputs);
 }
 
-std::unique_ptr<AnyCheckpoints> make_checkpoints(const std::set<std::string>& tasks) {
-  return std::make_unique<ErasedCheckpoints>(tasks);
+std::unique_ptr<AnyCheckpointCoordinator> make_checkpoint_coordinator(
+    const std::set<std::string>& tasks) {
+  return std::make_unique<ErasedCheckpointCoordinator>(tasks);
 }
 
 std::unique_ptr<AnySink> make_sink() {

@@ -3,7 +3,7 @@
 #include "runtime/erase/erased_node.h"
 #include "stage6-mapreduce/api/solution.h"
 #include "topics/group.h"
-#include "topics/progress.h"
+#include "topics/offset_tracker.h"
 #include "topics/replica.h"
 
 namespace octet::topics {
@@ -22,16 +22,16 @@ class ErasedGroup final : public AnyGroup {
   Group group_;
 };
 
-class ErasedProgress final : public AnyProgress {
+class ErasedOffsetTracker final : public AnyOffsetTracker {
  public:
-  explicit ErasedProgress(Offset position) : progress_(position) {}
-  void received(Offset offset, const std::string& key) override { progress_.received(offset, key); }
-  std::optional<Offset> next() override { return progress_.next(); }
-  void processed(Offset offset) override { progress_.processed(offset); }
-  Offset position() const override { return progress_.position(); }
+  explicit ErasedOffsetTracker(Offset position) : tracker_(position) {}
+  void received(Offset offset, const std::string& key) override { tracker_.received(offset, key); }
+  std::optional<Offset> next() override { return tracker_.next(); }
+  void processed(Offset offset) override { tracker_.processed(offset); }
+  Offset position() const override { return tracker_.position(); }
 
  private:
-  Progress progress_;
+  OffsetTracker tracker_;
 };
 
 }  // namespace
@@ -44,8 +44,8 @@ std::unique_ptr<AnyGroup> make_group(const GroupConfig& config) {
   return std::make_unique<ErasedGroup>(config);
 }
 
-std::unique_ptr<AnyProgress> make_progress(Offset position) {
-  return std::make_unique<ErasedProgress>(position);
+std::unique_ptr<AnyOffsetTracker> make_offset_tracker(Offset position) {
+  return std::make_unique<ErasedOffsetTracker>(position);
 }
 
 }  // namespace octet::topics

@@ -61,7 +61,7 @@ std::runtime_error wrong(const std::filesystem::path& file, std::uint64_t line,
 
 /// Reads what follows a place. An editor may be saving the file: then it is missing or too short
 /// for a moment.
-std::string read_bytes(const std::filesystem::path& file, const Place& from, std::size_t most) {
+std::string read_bytes(const std::filesystem::path& file, const Position& from, std::size_t most) {
   std::ifstream in(file, std::ios::binary | std::ios::ate);
   if (!in) throw Incomplete("cannot read " + file.string());
   const auto size = static_cast<std::uint64_t>(in.tellg());
@@ -78,7 +78,7 @@ std::string read_bytes(const std::filesystem::path& file, const Place& from, std
 }
 
 /// Returns the place of the first record.
-Place skip_mark(const std::filesystem::path& file, const Place& from, std::string& bytes) {
+Position skip_mark(const std::filesystem::path& file, const Position& from, std::string& bytes) {
   if (from.byte > 0) return from;
   constexpr std::string_view only_in_utf16("\xff\xfe\0", 3);
   if (bytes.find_first_of(only_in_utf16) < 2) {
@@ -90,36 +90,36 @@ Place skip_mark(const std::filesystem::path& file, const Place& from, std::strin
 }
 
 /// The place behind the next line.
-Place behind(const Place& place, std::string_view line) {
-  constexpr std::size_t most_known = 100;
-  std::string before = place.before + std::string(line);
-  if (before.size() > most_known) before.erase(0, before.size() - most_known);
-  return {place.byte + line.size(), place.line + 1, std::move(before)};
+Position position_after(const Position& position, std::string_view line) {
+  constexpr std::size_t max_known = 100;
+  std::string before = position.before + std::string(line);
+  if (before.size() > max_known) before.erase(0, before.size() - max_known);
+  return {position.byte + line.size(), position.line + 1, std::move(before)};
 }
 
 /// Finds the records in complete lines. `end` is the end of the file, if the last line break is not
 /// in the file.
-Piece parse(const std::filesystem::path& file, std::string_view lines, const Place& from,
-            std::size_t most_records, std::uint64_t end) {
+Chunk parse(const std::filesystem::path& file, std::string_view lines, const Position& from,
+            std::size_t max_records, std::uint64_t end) {
   Parser parser;
-  Piece piece{.records = {}, .end = from, .is_open = false};
-  Place next = from;
-  while (piece.records.size() < most_records) {
+  Chunk chunk{.records = {}, .end = from, .is_open = false};
+  Position next = from;
+  while (chunk.records.size() < max_records) {
     const std::size_t size = lines.find('\n') + 1;
     if (size == 0) break;
-    next = behind(next, lines.substr(0, std::min<std::uint64_t>(size, end - next.byte)));
+    next = position_after(next, lines.substr(0, std::min<std::uint64_t>(size, end - next.byte)));
     const auto state = parser.add(lines.substr(0, size));
     if (state == Parser::State::invalid) {
-      if (!piece.records.empty()) return piece;  // these are sent first
-      throw wrong(file, piece.end.line,
+      if (!chunk.records.empty()) return chunk;  // these are sent first
+      throw wrong(file, chunk.end.line,
                   "a quote is in the wrong place; write \"\" for a quote inside quotes");
     }
-    if (state == Parser::State::complete) piece.records.push_back(parser.take());
-    if (state != Parser::State::inside) piece.end = next;
+    if (state == Parser::State::complete) chunk.records.push_back(parser.take());
+    if (state != Parser::State::inside) chunk.end = next;
     lines.remove_prefix(size);
   }
-  piece.is_open = next != piece.end;
-  return piece;
+  chunk.is_open = next != chunk.end;
+  return chunk;
 }
 
 void complete_last_line(std::string& bytes) {
@@ -128,32 +128,33 @@ void complete_last_line(std::string& bytes) {
 
 }  // namespace
 
-Piece read_csv(const std::filesystem::path& file, const Place& from, const PieceLimits& limits,
+Chunk read_csv(const std::filesystem::path& file, const Position& from, const ChunkLimits& limits,
                bool is_whole) {
   std::string bytes = read_bytes(file, from, limits.bytes);
   const std::uint64_t end = from.byte + bytes.size();
   const bool is_cut = bytes.size() == limits.bytes;  // the last line goes on
-  const Place first = skip_mark(file, from, bytes);
+  const Position first = skip_mark(file, from, bytes);
   if (is_whole && !is_cut) complete_last_line(bytes);
-  Piece piece = parse(file, bytes, first, limits.records, end);
-  if (is_cut && piece.end == first) {
+  Chunk chunk = parse(file, bytes, first, limits.records, end);
+  if (is_cut && chunk.end == first) {
     throw wrong(
         file, from.line,
         fmt::format("a record has more than {} bytes; maybe a quote is not closed", limits.bytes));
   }
-  if (piece.records.empty() && piece.is_open) {
-    throw Incomplete(wrong(file, piece.end.line, "a quote is not closed").what());
+  if (chunk.records.empty() && chunk.is_open) {
+    throw Incomplete(wrong(file, chunk.end.line, "a quote is not closed").what());
   }
-  return piece;
+  return chunk;
 }
 
-Piece read_csv_between(const std::filesystem::path& file, const Place& from, const Place& to) {
+Chunk read_csv_between(const std::filesystem::path& file, const Position& from,
+                       const Position& to) {
   std::string bytes = read_bytes(file, from, to.byte - from.byte);
-  const Place first = skip_mark(file, from, bytes);
+  const Position first = skip_mark(file, from, bytes);
   complete_last_line(bytes);
-  Piece piece = parse(file, bytes, first, bytes.size(), to.byte);
-  if (piece.end != to) throw wrong(file, from.line, "this line or a later one has changed");
-  return piece;
+  Chunk chunk = parse(file, bytes, first, bytes.size(), to.byte);
+  if (chunk.end != to) throw wrong(file, from.line, "this line or a later one has changed");
+  return chunk;
 }
 
 }  // namespace octet::connect

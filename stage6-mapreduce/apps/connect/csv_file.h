@@ -14,11 +14,11 @@ namespace octet::connect {
 constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
 
 /// A place between two records.
-struct Place {
+struct Position {
   std::uint64_t byte = 0;
   std::uint64_t line = 1;
   std::string before;  // the last bytes before it
-  bool operator==(const Place&) const = default;
+  bool operator==(const Position&) const = default;
 };
 
 struct CsvRecord {
@@ -27,9 +27,9 @@ struct CsvRecord {
 };
 
 /// Some records of a file, and the place behind them.
-struct Piece {
+struct Chunk {
   std::vector<CsvRecord> records;
-  Place end;
+  Position end;
   bool is_open = false;  // the next record has begun, and its quotes are not closed yet
 };
 
@@ -38,7 +38,7 @@ struct Incomplete : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-struct PieceLimits {
+struct ChunkLimits {
   std::size_t records = 10'000;
   std::size_t bytes = 512U << 10;
 };
@@ -50,10 +50,10 @@ struct PieceLimits {
 /// Throws Incomplete if the file ends before `from` or within the next record, and
 /// std::runtime_error if the next record is invalid or too long, or if the file has changed before
 /// `from`.
-Piece read_csv(const std::filesystem::path& file, const Place& from, const PieceLimits& limits,
+Chunk read_csv(const std::filesystem::path& file, const Position& from, const ChunkLimits& limits,
                bool is_whole);
 
 /// Reads the records between two places again. Throws std::runtime_error if they have changed.
-Piece read_csv_between(const std::filesystem::path& file, const Place& from, const Place& to);
+Chunk read_csv_between(const std::filesystem::path& file, const Position& from, const Position& to);
 
 }  // namespace octet::connect

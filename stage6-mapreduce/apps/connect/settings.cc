@@ -14,7 +14,7 @@ namespace octet::connect {
 namespace {
 
 /// A mistake in a value.
-struct Wrong : std::runtime_error {
+struct InvalidValue : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
@@ -22,7 +22,7 @@ std::size_t number(const std::string& text) {
   std::size_t value = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
   if (error != std::errc() || end != text.data() + text.size() || value == 0) {
-    throw Wrong("\"" + text + "\" is no number above 0");
+    throw InvalidValue("\"" + text + "\" is no number above 0");
   }
   return value;
 }
@@ -32,7 +32,7 @@ kafka::Compression compression(const std::string& text) {
                                                                 {"lz4", kafka::Compression::lz4},
                                                                 {"zstd", kafka::Compression::zstd}};
   const auto found = all.find(text);
-  if (found == all.end()) throw Wrong("\"" + text + "\" is unknown; use none, lz4 or zstd");
+  if (found == all.end()) throw InvalidValue("\"" + text + "\" is unknown; use none, lz4 or zstd");
   return found->second;
 }
 
@@ -66,10 +66,10 @@ std::string trimmed(const std::string& text) {
 void use_line(const std::map<std::string, Use>& properties, const std::string& line) {
   if (line.empty() || line.front() == '#' || line.front() == '!') return;
   const std::size_t equals = line.find('=');
-  if (equals == std::string::npos) throw Wrong("write NAME=VALUE");
+  if (equals == std::string::npos) throw InvalidValue("write NAME=VALUE");
   const std::string name = trimmed(line.substr(0, equals));
   const auto property = properties.find(name);
-  if (property == properties.end()) throw Wrong("there is no property \"" + name + "\"");
+  if (property == properties.end()) throw InvalidValue("there is no property \"" + name + "\"");
   property->second(trimmed(line.substr(equals + 1)));
 }
 
@@ -85,7 +85,7 @@ Settings read_settings(const std::filesystem::path& file) {
     if (number++ == 0 && line.starts_with(byte_order_mark)) line.erase(0, byte_order_mark.size());
     try {
       use_line(properties, trimmed(line));
-    } catch (const Wrong& wrong) {
+    } catch (const InvalidValue& wrong) {
       throw std::runtime_error(fmt::format("{}:{}: {}", file.string(), number, wrong.what()));
     }
   }

@@ -61,10 +61,10 @@ std::int64_t new_producer() {
 
 }  // namespace
 
-Source::Source(const Settings& settings, Say say)
+Source::Source(const Settings& settings, Logger log)
     : settings_(settings),
-      say_(std::move(say)),
-      producer_(settings.servers, settings.topic, say_),
+      log_(std::move(log)),
+      producer_(settings.servers, settings.topic, log_),
       round_(first_round()) {
   if (round_.sequences.size() != producer_.partitions()) {
     throw std::runtime_error(fmt::format(
@@ -89,23 +89,23 @@ void Source::send_all(bool is_whole) {
 
 /// False if the file has no complete record more.
 bool Source::send_next(bool is_whole) try {
-  const PieceLimits limits{.records = settings_.batch_records};
-  const Piece piece = read_csv(settings_.file, round_.begin, limits, is_whole);
-  if (piece.records.empty()) return false;
-  round_.end = piece.end;
+  const ChunkLimits limits{.records = settings_.batch_records};
+  const Chunk chunk = read_csv(settings_.file, round_.begin, limits, is_whole);
+  if (chunk.records.empty()) return false;
+  round_.end = chunk.end;
   round_.key_column = settings_.key_column;
   save_round(settings_.offsets, round_);
-  send(piece);
+  send(chunk);
   return true;
 } catch (const Incomplete& problem) {
   if (is_whole) throw;
-  if (std::exchange(problem_, problem.what()) != problem.what()) say_(problem_ + "; waiting");
+  if (std::exchange(problem_, problem.what()) != problem.what()) log_(problem_ + "; waiting");
   return false;
 }
 
-void Source::send(const Piece& piece) {
+void Source::send(const Chunk& chunk) {
   std::vector<kafka::BatchWriter> batches(round_.sequences.size());
-  for (const auto& [text, columns] : piece.records) {
+  for (const auto& [text, columns] : chunk.records) {
     std::optional<std::string> key;
     if (round_.key_column && *round_.key_column <= columns.size()) {
       key = columns[*round_.key_column - 1];
@@ -116,7 +116,7 @@ void Source::send(const Piece& piece) {
   for (std::size_t partition = 0; partition < batches.size(); ++partition) {
     if (batches[partition].count() == 0) continue;
     std::int32_t& sequence = round_.sequences[partition];
-    const kafka::Numbering numbering{round_.producer, sequence};
+    const kafka::ProducerSequence numbering{round_.producer, sequence};
     producer_.send(static_cast<std::int32_t>(partition),
                    batches[partition].finish(numbering, settings_.compression));
     sequence += batches[partition].count();

@@ -16,8 +16,8 @@ namespace octet::connect {
 struct Round {
   std::int64_t producer = 0;
   std::vector<std::int32_t> sequences;  // of the next record, by partition
-  Place begin;
-  Place end;
+  Position begin;
+  Position end;
   std::optional<std::size_t> key_column;
 };
 
@@ -28,9 +28,9 @@ struct Round {
 /// sends the same records with the same numbers again. The leaders recognise those that they have.
 class Source {
  public:
-  using Say = std::function<void(const std::string&)>;
+  using Logger = std::function<void(const std::string&)>;
 
-  Source(const Settings& settings, Say say);
+  Source(const Settings& settings, Logger log);
 
   /// Sends what is in the file. With `is_whole`, a last line without a line break is complete.
   void send_all(bool is_whole);
@@ -41,10 +41,10 @@ class Source {
  private:
   Round first_round();
   bool send_next(bool is_whole);
-  void send(const Piece& piece);
+  void send(const Chunk& chunk);
 
   Settings settings_;
-  Say say_;
+  Logger log_;
   kafka::Producer producer_;
   Round round_;          // its end is its beginning when all of it is in the topic
   std::string problem_;  // the last one that it said

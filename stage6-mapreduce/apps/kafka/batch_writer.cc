@@ -58,7 +58,7 @@ void BatchWriter::add(const std::optional<std::string>& key, const std::string& 
   write_text(records_, record);
 }
 
-std::string BatchWriter::finish(const Numbering& numbering, Compression compression) const {
+std::string BatchWriter::finish(const ProducerSequence& numbering, Compression compression) const {
   using namespace std::chrono;
   const auto now = duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count();
   BatchSummary summary{.attributes = static_cast<std::int16_t>(compression),

@@ -9,7 +9,7 @@ namespace octet::kafka {
 enum class Compression : std::int16_t { none = 0, lz4 = 3, zstd = 4 };
 
 /// The producer of a batch, and its number for the first record. -1: the records have no numbers.
-struct Numbering {
+struct ProducerSequence {
   std::int64_t producer = -1;
   std::int32_t sequence = -1;
 };
@@ -22,7 +22,7 @@ class BatchWriter {
   std::int32_t count() const { return count_; }
 
   /// The batch, with the wall clock's time.
-  std::string finish(const Numbering& numbering, Compression compression) const;
+  std::string finish(const ProducerSequence& numbering, Compression compression) const;
 
  private:
   std::string records_;

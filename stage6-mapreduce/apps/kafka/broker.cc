@@ -19,7 +19,7 @@ std::string name_of(const std::string& topic, std::size_t partition) {
 }
 
 void Broker::start(std::span<const Protocol::Record> recovered, Context& ctx) {
-  start_ = ctx.choose(std::numeric_limits<StartId>::max());
+  start_ = ctx.choose(std::numeric_limits<IncarnationId>::max());
   std::map<PartitionId, std::vector<Bytes>> records;
   for (const auto& any : recovered) {
     const auto& [id, record] = std::get<ReplicaRecord>(any);
@@ -48,14 +48,14 @@ void Broker::add_replica(PartitionId id, const std::vector<Bytes>& records, Cont
 /// that they had in that epoch.
 void Broker::on(const ClusterMap& map, NodeId from, Context& ctx) {
   controller_ = from;
-  Alive alive{start_, {}};
+  BrokerHeartbeat alive{start_, {}};
   for (const auto& [id, replica] : replicas_) alive.ends[id] = view_of(replica).end;
   ctx.send(from, std::move(alive));
   const auto known = map.brokers.find(ctx.id());
   if (known == map.brokers.end() || known->second != start_ || map.version <= map_.version) return;
   map_ = map;
   for (const auto& [id, decision] : map_.partitions) {
-    if (decision.replicas.contains(ctx.id())) on(Ask{id, decision}, ctx);
+    if (decision.replicas.contains(ctx.id())) on(ReplicaRequest{id, decision}, ctx);
   }
   ctx.emit(map_);
 }
@@ -72,7 +72,7 @@ void Broker::on(const ReplicaTimer& timer, Context& ctx) {
   perform(timer.partition, std::move(effects), ctx);
 }
 
-void Broker::on(const Ask& ask, Context& ctx) {
+void Broker::on(const ReplicaRequest& ask, Context& ctx) {
   Effects effects;
   replica(ask.partition, ctx).input(encode(ask.what), ctx.environment(), effects);
   perform(ask.partition, std::move(effects), ctx);
@@ -108,19 +108,19 @@ void Broker::perform(PartitionId id, Effects effects, Context& ctx) {
         break;
       }
       case AnyEffect::Kind::emit:
-        tell(id, effect.bytes, ctx);
+        send_input(id, effect.bytes, ctx);
         break;
     }
   }
 }
 
-void Broker::tell(PartitionId id, std::string_view output, Context& ctx) {
+void Broker::send_input(PartitionId id, std::string_view output, Context& ctx) {
   topics::Output what;
   decode(output, what);
-  if (const auto* const change = std::get_if<topics::ChangeInSync>(&what)) {
-    return ctx.send(controller_, Propose{id, *change});
+  if (const auto* const change = std::get_if<topics::AlterIsr>(&what)) {
+    return ctx.send(controller_, AlterPartition{id, *change});
   }
-  ctx.emit(Told{id, std::move(what)});
+  ctx.emit(ReplicaResponse{id, std::move(what)});
 }
 
 Broker::View Broker::view() const {

@@ -25,11 +25,11 @@ struct ReplicaTimer {
 };
 
 /// A request to this broker's replica of a partition, and what the replica says.
-struct Ask {
+struct ReplicaRequest {
   PartitionId partition = 0;
   topics::Input what;
 };
-struct Told {
+struct ReplicaResponse {
   PartitionId partition = 0;
   topics::Output what;
 };
@@ -63,8 +63,8 @@ class Broker {
   struct Protocol : ProtocolDefaults {
     using Message = kafka::Message;
     using Timer = std::variant<ReplicaTimer>;
-    using Input = std::variant<Ask, CreateTopic>;
-    using Output = std::variant<Told, ClusterMap>;  // the map, when it has changed
+    using Input = std::variant<ReplicaRequest, CreateTopic>;
+    using Output = std::variant<ReplicaResponse, ClusterMap>;  // the map, when it has changed
     using Record = std::variant<ReplicaRecord>;
   };
   using Context = octet::Context<Protocol>;
@@ -77,11 +77,11 @@ class Broker {
   void on(const ClusterMap& map, NodeId from, Context& ctx);
   void on(const ForReplica& message, NodeId from, Context& ctx);
   void on(const ReplicaTimer& timer, Context& ctx);
-  void on(const Ask& ask, Context& ctx);
+  void on(const ReplicaRequest& ask, Context& ctx);
   void on(const CreateTopic& topic, Context& ctx);
-  void on(const Alive&, NodeId, Context&) {}        // only for the controller
-  void on(const CreateTopic&, NodeId, Context&) {}  // the same
-  void on(const Propose&, NodeId, Context&) {}      // the same
+  void on(const BrokerHeartbeat&, NodeId, Context&) {}  // only for the controller
+  void on(const CreateTopic&, NodeId, Context&) {}      // the same
+  void on(const AlterPartition&, NodeId, Context&) {}   // the same
 
   View view() const;
   bool operator==(const Broker& other) const {
@@ -98,10 +98,10 @@ class Broker {
   AnyNode& replica(PartitionId id, Context& ctx);
   void add_replica(PartitionId id, const std::vector<Bytes>& records, Context& ctx);
   void perform(PartitionId id, Effects effects, Context& ctx);
-  void tell(PartitionId id, std::string_view output, Context& ctx);
+  void send_input(PartitionId id, std::string_view output, Context& ctx);
 
   MakeReplica make_replica_;
-  StartId start_ = 0;
+  IncarnationId start_ = 0;
   NodeId controller_;
   ClusterMap map_;
   std::map<PartitionId, ReplicaNode> replicas_;

@@ -14,18 +14,18 @@
 namespace octet::kafka {
 namespace {
 
-constexpr auto pause_between_tries = std::chrono::milliseconds(200);
+constexpr auto retry_backoff = std::chrono::milliseconds(200);
 
-std::string place_of(const Metadata::Broker& broker) {
+std::string endpoint_of(const Metadata::Broker& broker) {
   return fmt::format("{}:{}", broker.host, broker.port);
 }
 
-std::unique_ptr<Connection> connect(const std::string& place) {
-  const std::size_t colon = place.rfind(':');
+std::unique_ptr<Connection> connect(const std::string& address) {
+  const std::size_t colon = address.rfind(':');
   if (colon == std::string::npos) {
-    throw std::runtime_error("\"" + place + "\" is no server; write HOST:PORT");
+    throw std::runtime_error("\"" + address + "\" is no server; write HOST:PORT");
   }
-  return std::make_unique<Connection>(place.substr(0, colon), place.substr(colon + 1));
+  return std::make_unique<Connection>(address.substr(0, colon), address.substr(colon + 1));
 }
 
 }  // namespace
@@ -33,22 +33,22 @@ std::unique_ptr<Connection> connect(const std::string& place) {
 Connection::Connection(const std::string& host, const std::string& port) {
   asio::error_code error;
   asio::ip::tcp::resolver resolver(io_);
-  const auto places = resolver.resolve(host, port, error);
-  if (error) throw NoAnswer(fmt::format("there is no host {}", host));
-  asio::async_connect(socket_, places, [&](asio::error_code end, const auto&) { error = end; });
+  const auto endpoints = resolver.resolve(host, port, error);
+  if (error) throw RequestTimeout(fmt::format("there is no host {}", host));
+  asio::async_connect(socket_, endpoints, [&](asio::error_code end, const auto&) { error = end; });
   run("connect");
-  if (error) throw NoAnswer(fmt::format("nothing listens at {}:{}", host, port));
+  if (error) throw RequestTimeout(fmt::format("nothing listens at {}:{}", host, port));
   socket_.set_option(asio::ip::tcp::no_delay(true), error);
 }
 
 /// Waits for the end of an operation.
 void Connection::run(const char* what) {
   io_.restart();
-  io_.run_for(longest_wait);
+  io_.run_for(request_timeout);
   if (io_.stopped()) return;
   socket_.close();
   io_.run();
-  throw NoAnswer(fmt::format("a broker takes too long to {}", what));
+  throw RequestTimeout(fmt::format("a broker takes too long to {}", what));
 }
 
 std::string Connection::exchange(const std::string& request) {
@@ -60,19 +60,19 @@ std::string Connection::exchange(const std::string& request) {
   std::string head(2 * sizeof(std::uint32_t), '\0');  // the size, and the number of the request
   if (!error) asio::async_read(socket_, asio::buffer(head), note);
   run("answer");
-  if (error) throw NoAnswer("a broker closes the connection");
+  if (error) throw RequestTimeout("a broker closes the connection");
   const auto left = read<std::uint32_t>(head) - sizeof(std::uint32_t);
-  if (left > 100U << 20) throw NoAnswer("a server is no Kafka broker");
+  if (left > 100U << 20) throw RequestTimeout("a server is no Kafka broker");
   std::string reply(left, '\0');
   asio::async_read(socket_, asio::buffer(reply), note);
   run("answer");
-  if (error) throw NoAnswer("a broker closes the connection");
+  if (error) throw RequestTimeout("a broker closes the connection");
   return reply;
 }
 
 Producer::Producer(std::string servers, std::string topic,
-                   std::function<void(const std::string&)> say)
-    : servers_(std::move(servers)), topic_(std::move(topic)), say_(std::move(say)) {}
+                   std::function<void(const std::string&)> log)
+    : servers_(std::move(servers)), topic_(std::move(topic)), log_(std::move(log)) {}
 
 std::size_t Producer::partitions() {
   while (leaders_.empty()) find_leaders();
@@ -89,10 +89,10 @@ void Producer::find_leaders() {
   for (const Metadata::Partition& partition : topic.partitions) {
     for (const Metadata::Broker& broker : cluster.brokers) {
       if (broker.id != partition.leader) continue;
-      leaders_.at(static_cast<std::size_t>(partition.number)) = place_of(broker);
+      leaders_.at(static_cast<std::size_t>(partition.number)) = endpoint_of(broker);
     }
   }
-  if (leaders_.empty()) std::this_thread::sleep_for(pause_between_tries);
+  if (leaders_.empty()) std::this_thread::sleep_for(retry_backoff);
 }
 
 /// Asks any broker that answers.
@@ -103,21 +103,21 @@ Metadata::Reply Producer::look_up() {
   while (true) {
     std::string problem;
     std::istringstream servers(servers_);
-    for (std::string place; std::getline(servers, place, ',');) {
+    for (std::string address; std::getline(servers, address, ',');) {
       try {
-        return connect(place)->ask(request);
-      } catch (const NoAnswer& error) {
+        return connect(address)->ask(request);
+      } catch (const RequestTimeout& error) {
         problem = error.what();
       }
     }
-    say_(problem + "; trying again");
-    std::this_thread::sleep_for(pause_between_tries);
+    log_(problem + "; trying again");
+    std::this_thread::sleep_for(retry_backoff);
   }
 }
 
 void Producer::send(std::int32_t partition, const std::string& batch) {
   while (!try_to_send(partition, batch)) {
-    std::this_thread::sleep_for(pause_between_tries);
+    std::this_thread::sleep_for(retry_backoff);
     find_leaders();
   }
 }
@@ -141,8 +141,8 @@ bool Producer::try_to_send(std::int32_t partition, const std::string& batch) {
       throw std::runtime_error(
           fmt::format("{} refuses a batch with error {}", leader, static_cast<int>(error)));
     }
-  } catch (const NoAnswer& error) {
-    say_(fmt::format("{} is gone: {}", leader, error.what()));
+  } catch (const RequestTimeout& error) {
+    log_(fmt::format("{} is gone: {}", leader, error.what()));
     brokers_.erase(leader);
   }
   return false;

@@ -16,16 +16,16 @@
 namespace octet::kafka {
 
 /// A broker does not answer, or not in time.
-struct NoAnswer : std::runtime_error {
+struct RequestTimeout : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
 /// A connection to a broker, which waits for each reply.
 class Connection {
  public:
-  static constexpr std::chrono::seconds longest_wait{10};
+  static constexpr std::chrono::seconds request_timeout{10};
 
-  /// Throws NoAnswer, as ask() does.
+  /// Throws RequestTimeout, as ask() does.
   Connection(const std::string& host, const std::string& port);
 
   template <class Request>
@@ -47,9 +47,9 @@ class Connection {
 /// Sends batches to a topic. It finds the leaders, and retries until they have the records.
 class Producer {
  public:
-  /// `servers` is a list such as "127.0.0.1:9092,127.0.0.1:9093". `say` gets a sentence when
+  /// `servers` is a list such as "127.0.0.1:9092,127.0.0.1:9093". `log` gets a sentence when
   /// something takes longer than usual.
-  Producer(std::string servers, std::string topic, std::function<void(const std::string&)> say);
+  Producer(std::string servers, std::string topic, std::function<void(const std::string&)> log);
 
   /// Returns the number of partitions. Creates the topic if it does not exist.
   std::size_t partitions();
@@ -65,7 +65,7 @@ class Producer {
 
   std::string servers_;
   std::string topic_;
-  std::function<void(const std::string&)> say_;
+  std::function<void(const std::string&)> log_;
   std::vector<std::string> leaders_;                            // by partition: HOST:PORT, or ""
   std::map<std::string, std::unique_ptr<Connection>> brokers_;  // by HOST:PORT
 };

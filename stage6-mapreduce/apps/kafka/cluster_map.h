@@ -17,23 +17,23 @@ namespace octet::kafka {
 using PartitionId = std::uint32_t;
 
 /// A broker chooses a new one each time it starts.
-using StartId = std::uint64_t;
+using IncarnationId = std::uint64_t;
 
 /// All decisions of the controller. It repeats them many times per second, so a lost message does
 /// no harm.
 struct ClusterMap {
-  std::uint64_t version = 0;          // each content has a new one
-  std::map<NodeId, StartId> brokers;  // those that are up
+  std::uint64_t version = 0;                // each content has a new one
+  std::map<NodeId, IncarnationId> brokers;  // those that are up
   std::map<std::string, std::vector<PartitionId>> topics;
-  std::map<PartitionId, topics::Appointed> partitions;
+  std::map<PartitionId, topics::LeaderAndIsr> partitions;
   bool operator==(const ClusterMap& other) const { return version == other.version; }
 };
 
 /// The answer of a broker.
-struct Alive {
-  StartId start = 0;
+struct BrokerHeartbeat {
+  IncarnationId start = 0;
   std::map<PartitionId, topics::Offset> ends;  // of its logs
-  bool operator==(const Alive&) const = default;
+  bool operator==(const BrokerHeartbeat&) const = default;
 };
 
 /// A broker asks for a new topic. Nothing happens if there is one with this name.
@@ -43,9 +43,9 @@ struct CreateTopic {
 };
 
 /// A leader asks for another in-sync set.
-struct Propose {
+struct AlterPartition {
   PartitionId partition = 0;
-  topics::ChangeInSync change;
+  topics::AlterIsr change;
 };
 
 /// A message between two replicas of a partition.
@@ -54,6 +54,6 @@ struct ForReplica {
   Bytes message;
 };
 
-using Message = std::variant<ClusterMap, Alive, CreateTopic, Propose, ForReplica>;
+using Message = std::variant<ClusterMap, BrokerHeartbeat, CreateTopic, AlterPartition, ForReplica>;
 
 }  // namespace octet::kafka

@@ -17,23 +17,23 @@ NodeId choose(PartitionId partition, const std::set<NodeId>& brokers) {
 void Controller::start(std::span<const Protocol::Record> recovered, Context& ctx) {
   if (!recovered.empty()) map_ = std::get<ClusterMap>(recovered.back());
   started_at_ = ctx.now();
-  ctx.set_timer(ReviewDue{}, review_interval);
+  ctx.set_timer(ReconcileDue{}, reconcile_interval);
 }
 
 /// After its own start, the controller first waits until it has heard from all brokers. Otherwise
 /// it would take the others for crashed.
-void Controller::on(const ReviewDue&, Context& ctx) {
-  ctx.set_timer(ReviewDue{}, review_interval);
-  const std::map<NodeId, StartId> found = find_brokers(ctx.now());
+void Controller::on(const ReconcileDue&, Context& ctx) {
+  ctx.set_timer(ReconcileDue{}, reconcile_interval);
+  const std::map<NodeId, IncarnationId> found = find_brokers(ctx.now());
   const bool knows_all =
       found.size() == brokers_.size() || ctx.now() - started_at_ >= broker_timeout;
-  if (knows_all && review(found, ctx.now())) return publish(ctx);
+  if (knows_all && reconcile(found, ctx.now())) return publish(ctx);
   for (const NodeId id : brokers_) ctx.send(id, map_);
 }
 
-std::map<NodeId, StartId> Controller::find_brokers(Time now) const {
-  std::map<NodeId, StartId> found;
-  for (const auto& [id, heard] : heard_) {
+std::map<NodeId, IncarnationId> Controller::find_brokers(Time now) const {
+  std::map<NodeId, IncarnationId> found;
+  for (const auto& [id, heard] : sessions_) {
     if (now - heard.at < broker_timeout) found[id] = heard.alive.start;
   }
   return found;
@@ -41,7 +41,7 @@ std::map<NodeId, StartId> Controller::find_brokers(Time now) const {
 
 /// Replaces leaders that are down. A broker that has restarted gets a new epoch for all its
 /// partitions. Returns whether anything has changed.
-bool Controller::review(const std::map<NodeId, StartId>& found, Time now) {
+bool Controller::reconcile(const std::map<NodeId, IncarnationId>& found, Time now) {
   const auto last = std::exchange(map_.brokers, found);
   bool has_changed = found != last;
   std::set<NodeId> steady;  // those that have not restarted
@@ -51,7 +51,7 @@ bool Controller::review(const std::map<NodeId, StartId>& found, Time now) {
   }
   for (auto& [id, decision] : map_.partitions) {
     const bool had_leader = last.contains(decision.leader);
-    topics::Appointed next = successor(id, had_leader ? steady : std::set<NodeId>(), now);
+    topics::LeaderAndIsr next = elect_leader(id, had_leader ? steady : std::set<NodeId>(), now);
     if (found == last && next.leader == decision.leader) continue;
     next.epoch = decision.epoch + 1;
     decision = next;
@@ -65,9 +65,9 @@ bool Controller::review(const std::map<NodeId, StartId>& found, Time now) {
 /// If all have crashed, the partition waits until one of them returns. If several have crashed
 /// together, it waits for a while until all are back, and takes the one with the longest log.
 /// Meanwhile it has a leader that is down.
-topics::Appointed Controller::successor(PartitionId id, const std::set<NodeId>& steady,
-                                        Time now) const {
-  topics::Appointed next = map_.partitions.at(id);
+topics::LeaderAndIsr Controller::elect_leader(PartitionId id, const std::set<NodeId>& steady,
+                                              Time now) const {
+  topics::LeaderAndIsr next = map_.partitions.at(id);
   std::set<NodeId> left;
   std::ranges::set_intersection(next.in_sync, steady, std::inserter(left, left.end()));
   if (left.empty()) {
@@ -86,29 +86,29 @@ topics::Appointed Controller::successor(PartitionId id, const std::set<NodeId>& 
 }
 
 bool Controller::may_return(NodeId broker, Time now) const {
-  const auto heard = heard_.find(broker);
-  const Time last = heard == heard_.end() ? started_at_ : heard->second.at;
+  const auto heard = sessions_.find(broker);
+  const Time last = heard == sessions_.end() ? started_at_ : heard->second.at;
   return now - last < return_timeout;
 }
 
-/// All in-sync replicas have the safe records. Only a damaged file has fewer.
+/// All in-sync replicas have the committed records. Only a damaged file has fewer.
 std::set<NodeId> Controller::with_longest_log(PartitionId id, const std::set<NodeId>& among) const {
   std::map<topics::Offset, std::set<NodeId>> by_end;
   for (const NodeId broker : up_among(among)) {
-    const auto& ends = heard_.at(broker).alive.ends;
+    const auto& ends = sessions_.at(broker).alive.ends;
     const auto end = ends.find(id);
     by_end[end == ends.end() ? 0 : end->second].insert(broker);
   }
   return by_end.empty() ? std::set<NodeId>() : by_end.rbegin()->second;
 }
 
-void Controller::on(const Alive& alive, NodeId from, Context& ctx) {
-  heard_[from] = {ctx.now(), alive};
+void Controller::on(const BrokerHeartbeat& alive, NodeId from, Context& ctx) {
+  sessions_[from] = {ctx.now(), alive};
 }
 
 void Controller::on(const CreateTopic& topic, NodeId, Context& ctx) {
   const bool is_possible = !map_.brokers.empty() && topic.partitions > 0 &&
-                           map_.partitions.size() + topic.partitions <= most_partitions;
+                           map_.partitions.size() + topic.partitions <= max_partitions;
   if (!is_possible || map_.topics.contains(topic.name)) return;
   for (std::uint32_t number = 0; number < topic.partitions; ++number) {
     const auto id = static_cast<PartitionId>(map_.partitions.size());
@@ -118,10 +118,10 @@ void Controller::on(const CreateTopic& topic, NodeId, Context& ctx) {
   publish(ctx);
 }
 
-topics::Appointed Controller::first_decision(PartitionId id) const {
-  topics::Appointed decision;
+topics::LeaderAndIsr Controller::first_decision(PartitionId id) const {
+  topics::LeaderAndIsr decision;
   decision.epoch = 1;
-  for (std::size_t i = 0; i < std::min(most_replicas, brokers_.size()); ++i) {
+  for (std::size_t i = 0; i < std::min(max_replicas, brokers_.size()); ++i) {
     decision.replicas.insert(brokers_[(id + i) % brokers_.size()]);
   }
   decision.in_sync = up_among(decision.replicas);
@@ -138,11 +138,11 @@ std::set<NodeId> Controller::up_among(const std::set<NodeId>& brokers) const {
   return up;
 }
 
-void Controller::on(const Propose& proposal, NodeId from, Context& ctx) {
+void Controller::on(const AlterPartition& proposal, NodeId from, Context& ctx) {
   const auto found = map_.partitions.find(proposal.partition);
   if (found == map_.partitions.end()) return;
-  topics::Appointed& decision = found->second;
-  const topics::ChangeInSync& change = proposal.change;
+  topics::LeaderAndIsr& decision = found->second;
+  const topics::AlterIsr& change = proposal.change;
   if (change.epoch != decision.epoch || from != decision.leader) return;
   const std::set<NodeId> in_sync = up_among(change.in_sync);
   if (!in_sync.contains(from) || in_sync == decision.in_sync) return;

@@ -10,7 +10,7 @@
 
 namespace octet::kafka {
 
-struct ReviewDue {};
+struct ReconcileDue {};
 
 /// Decides who leads each partition. It is one process. If it is down, the brokers go on with its
 /// last decisions, but nobody replaces a leader that crashes. Kafka has several controllers, which
@@ -19,25 +19,25 @@ class Controller {
  public:
   struct Protocol : ProtocolDefaults {
     using Message = kafka::Message;
-    using Timer = std::variant<ReviewDue>;
+    using Timer = std::variant<ReconcileDue>;
     using Record = std::variant<ClusterMap>;  // the disk holds only the latest one
   };
   using Context = octet::Context<Protocol>;
   using View = ClusterMap;
 
-  static constexpr Duration review_interval = std::chrono::milliseconds(200);
+  static constexpr Duration reconcile_interval = std::chrono::milliseconds(200);
   static constexpr Duration broker_timeout = std::chrono::seconds(2);
   static constexpr Duration return_timeout = std::chrono::seconds(10);
-  static constexpr std::size_t most_replicas = 3;  // of a partition
-  static constexpr std::size_t most_partitions = 1'000;
+  static constexpr std::size_t max_replicas = 3;  // of a partition
+  static constexpr std::size_t max_partitions = 1'000;
 
   explicit Controller(const std::vector<NodeId>& brokers) : brokers_(brokers) {}
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
-  void on(const ReviewDue&, Context& ctx);
-  void on(const Alive& alive, NodeId from, Context& ctx);
+  void on(const ReconcileDue&, Context& ctx);
+  void on(const BrokerHeartbeat& alive, NodeId from, Context& ctx);
   void on(const CreateTopic& topic, NodeId from, Context& ctx);
-  void on(const Propose& proposal, NodeId from, Context& ctx);
+  void on(const AlterPartition& proposal, NodeId from, Context& ctx);
   void on(const ClusterMap&, NodeId, Context&) {}  // only for brokers
   void on(const ForReplica&, NodeId, Context&) {}  // the same
 
@@ -45,28 +45,28 @@ class Controller {
   bool operator==(const Controller&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(map_, heard_, started_at_);
+    archive(map_, sessions_, started_at_);
   }
 
  private:
-  struct Heard {
+  struct BrokerSession {
     Time at{};
-    Alive alive;
-    bool operator==(const Heard&) const = default;
+    BrokerHeartbeat alive;
+    bool operator==(const BrokerSession&) const = default;
   };
 
-  std::map<NodeId, StartId> find_brokers(Time now) const;
-  bool review(const std::map<NodeId, StartId>& found, Time now);
-  topics::Appointed successor(PartitionId id, const std::set<NodeId>& steady, Time now) const;
+  std::map<NodeId, IncarnationId> find_brokers(Time now) const;
+  bool reconcile(const std::map<NodeId, IncarnationId>& found, Time now);
+  topics::LeaderAndIsr elect_leader(PartitionId id, const std::set<NodeId>& steady, Time now) const;
   bool may_return(NodeId broker, Time now) const;
   std::set<NodeId> with_longest_log(PartitionId id, const std::set<NodeId>& among) const;
-  topics::Appointed first_decision(PartitionId id) const;
+  topics::LeaderAndIsr first_decision(PartitionId id) const;
   std::set<NodeId> up_among(const std::set<NodeId>& brokers) const;
   void publish(Context& ctx);
 
   std::vector<NodeId> brokers_;
   ClusterMap map_;
-  std::map<NodeId, Heard> heard_;  // the last answer of each broker
+  std::map<NodeId, BrokerSession> sessions_;  // the last answer of each broker
   Time started_at_{};
 };
 

@@ -17,7 +17,7 @@ namespace {
 using std::chrono::seconds;
 using std::chrono::steady_clock;
 
-constexpr seconds longest_command(10);
+constexpr seconds max_command_bytes(10);
 
 std::uint64_t random_number() {
   std::random_device random;
@@ -123,7 +123,7 @@ TopicSizes Coordinator::sizes_now(TopicSizes sizes) const {
 /// same.
 asio::awaitable<std::optional<Coordinator::Events>> Coordinator::execute(std::string group,
                                                                          TopicSizes about,
-                                                                         What what) {
+                                                                         Operation what) {
   const auto log = partitions_.find(topic, 0);
   if (problem() != Error::none) co_return std::nullopt;
   const std::uint64_t call = ++calls_;
@@ -131,8 +131,8 @@ asio::awaitable<std::optional<Coordinator::Events>> Coordinator::execute(std::st
   results_[call];
   topics::Batch batch{.records = encode(command)};
   const auto end = co_await partitions_.append(std::get<PartitionId>(log), std::move(batch),
-                                               topics::Acks::all, longest_command);
-  const auto latest = steady_clock::now() + longest_command;
+                                               topics::Acks::all, max_command_bytes);
+  const auto latest = steady_clock::now() + max_command_bytes;
   while (std::holds_alternative<topics::Offset>(end) && !results_[call]) {
     if (steady_clock::now() >= latest || problem() == Error::not_coordinator) break;
     const std::uint64_t seen = executed_.count();
@@ -150,7 +150,7 @@ asio::awaitable<JoinGroup::Reply> Coordinator::join(JoinGroup request) {
   if (reply.error != Error::none) co_return reply;
   const TopicSizes wanted = sizes_now(topics_of(request));
   if (reply.member.empty()) reply.member = fmt::format("consumer-{:016x}", random_number());
-  What what = topics::Join{reply.member};
+  Operation what = topics::Join{reply.member};
   auto events = co_await execute(request.group, wanted, std::move(what));
   while (events) {
     const Groups::Member* const member = groups_.find(request.group, reply.member);
@@ -163,7 +163,7 @@ asio::awaitable<JoinGroup::Reply> Coordinator::join(JoinGroup request) {
     const std::uint64_t seen = executed_.count();
     co_await executed_.wait(seen, steady_clock::now() + seconds(1));
     if (executed_.count() != seen) continue;
-    What tick = topics::Tick{};
+    Operation tick = topics::Tick{};
     events = co_await execute(request.group, wanted, std::move(tick));
   }
   reply.error = events ? Error::unknown_member : Error::not_coordinator;
@@ -198,7 +198,7 @@ asio::awaitable<Heartbeat::Reply> Coordinator::heartbeat(Heartbeat request) {
     reply.error = Error::rebalance_in_progress;
     co_return reply;
   }
-  What what = topics::Heartbeat{request.member};
+  Operation what = topics::Heartbeat{request.member};
   const auto events = co_await execute(request.group, member->wanted, std::move(what));
   if (!events) reply.error = Error::not_coordinator;
   if (events && tells_to_rejoin(*events, request.member)) {
@@ -213,7 +213,7 @@ asio::awaitable<LeaveGroup::Reply> Coordinator::leave(LeaveGroup request) {
   reply.error = problem();
   if (reply.error == Error::none && member == nullptr) reply.error = Error::unknown_member;
   if (reply.error != Error::none) co_return reply;
-  What what = topics::Leave{request.member};
+  Operation what = topics::Leave{request.member};
   const auto events = co_await execute(request.group, member->wanted, std::move(what));
   if (!events) reply.error = Error::not_coordinator;
   co_return reply;
@@ -242,7 +242,7 @@ asio::awaitable<Error> Coordinator::commit_one(const OffsetCommit& request, std:
   const TopicSizes sizes = sizes_now({{of, 0}});
   const auto number = static_cast<std::uint32_t>(position.number);
   if (number >= sizes.at(of)) co_return Error::unknown_topic_or_partition;
-  What what =
+  Operation what =
       topics::Commit{request.member, 0, number, static_cast<topics::Offset>(position.offset)};
   const auto events = co_await execute(request.group, sizes, std::move(what));
   if (!events) co_return Error::not_coordinator;

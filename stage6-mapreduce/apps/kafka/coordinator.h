@@ -31,12 +31,13 @@ class Coordinator {
   asio::awaitable<OffsetFetch::Reply> fetch_offsets(OffsetFetch request);
 
  private:
-  using What = decltype(topics::Command::what);
+  using Operation = decltype(topics::Command::what);
   using Events = std::vector<topics::Event>;
 
   asio::awaitable<void> follow_log();
   asio::awaitable<bool> read_log(PartitionId log);
-  asio::awaitable<std::optional<Events>> execute(std::string group, TopicSizes about, What what);
+  asio::awaitable<std::optional<Events>> execute(std::string group, TopicSizes about,
+                                                 Operation what);
   asio::awaitable<Error> commit_one(const OffsetCommit& request, std::string topic,
                                     OffsetCommit::Partition what);
   Error problem() const;

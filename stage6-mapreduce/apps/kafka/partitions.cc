@@ -13,7 +13,7 @@ Error error_of(topics::Reason reason) {
   switch (reason) {
     case topics::Reason::not_leader:
       return Error::not_leader;
-    case topics::Reason::too_few_replicas:
+    case topics::Reason::not_enough_replicas:
       return Error::not_enough_replicas;
     case topics::Reason::out_of_order:
       return Error::out_of_order_sequence_number;
@@ -39,7 +39,7 @@ Partitions::Partitions(asio::io_context& io, tcp::Runner& runner)
   runner_.on_output = [this](const Bytes& bytes) {
     Broker::Protocol::Output output;
     decode(bytes, output);
-    std::visit([this](auto& news) { hear(std::move(news)); }, output);
+    std::visit([this](auto& event) { handle(std::move(event)); }, output);
   };
 }
 
@@ -47,7 +47,7 @@ void Partitions::create(const std::string& topic, std::uint32_t partitions) {
   runner_.input(encode(Broker::Protocol::Input(CreateTopic{topic, partitions})));
 }
 
-bool Partitions::leads(PartitionId id) const {
+bool Partitions::is_leader(PartitionId id) const {
   return map_.partitions.at(id).leader == runner_.id();
 }
 
@@ -58,7 +58,7 @@ Result<PartitionId> Partitions::find(const std::string& topic, std::int32_t numb
     return Error::unknown_topic_or_partition;
   }
   const PartitionId id = found->second[static_cast<std::size_t>(number)];
-  if (!leads(id)) return Error::not_leader;
+  if (!is_leader(id)) return Error::not_leader;
   if (unsure_.contains(id)) return Error::leader_not_available;
   return id;
 }
@@ -71,15 +71,16 @@ topics::ReplicaView Partitions::view(const std::string& topic, std::int32_t numb
 asio::awaitable<Result<topics::Output>> Partitions::ask(PartitionId id, std::uint64_t call,
                                                         topics::Input what, Duration longest) {
   co_await runner_.room();
-  Open& open = open_.try_emplace(call, Open{id, asio::steady_timer(io_, longest)}).first->second;
-  runner_.input(encode(Broker::Protocol::Input(Ask{id, std::move(what)})));
+  PendingCall& open =
+      open_.try_emplace(call, PendingCall{id, asio::steady_timer(io_, longest)}).first->second;
+  runner_.input(encode(Broker::Protocol::Input(ReplicaRequest{id, std::move(what)})));
   if (!open.answer) {
     asio::error_code is_over;  // cancelling the timer wakes this coroutine
     co_await open.ended.async_wait(asio::redirect_error(asio::use_awaitable, is_over));
   }
   std::optional<topics::Output> answer = std::move(open.answer);
   open_.erase(call);
-  if (!answer) co_return leads(id) ? Error::request_timed_out : Error::not_leader;
+  if (!answer) co_return is_leader(id) ? Error::request_timed_out : Error::not_leader;
   if (const auto* const refused = std::get_if<topics::Refused>(&*answer)) {
     co_return error_of(refused->reason);
   }
@@ -105,7 +106,7 @@ asio::awaitable<Result<topics::Records>> Partitions::read(PartitionId id, topics
 }
 
 /// A replica may leave calls open when it stops to lead, so they end here.
-void Partitions::hear(ClusterMap map) {
+void Partitions::handle(ClusterMap map) {
   const ClusterMap last = std::exchange(map_, std::move(map));
   const auto views = std::any_cast<Broker::View>(runner_.node().view());
   for (const auto& [topic, ids] : map_.topics) {
@@ -113,29 +114,29 @@ void Partitions::hear(ClusterMap map) {
       const PartitionId id = ids[number];
       const auto before = last.partitions.find(id);
       const bool has_led = before != last.partitions.end() && before->second.leader == runner_.id();
-      if (!leads(id)) unsure_.erase(id);
-      if (!leads(id) || has_led) continue;
+      if (!is_leader(id)) unsure_.erase(id);
+      if (!is_leader(id) || has_led) continue;
       const topics::ReplicaView& view = views.at(name_of(topic, number));
       if (view.high_watermark < view.end) unsure_[id] = view.end;
     }
   }
   for (auto& [call, open] : open_) {
-    if (!leads(open.partition)) open.ended.cancel();
+    if (!is_leader(open.partition)) open.ended.cancel();
   }
   changes_.raise();
 }
 
-void Partitions::hear(Told told) {
-  if (const auto* const advanced = std::get_if<topics::Advanced>(&told.what)) {
-    const auto unsure = unsure_.find(told.partition);
+void Partitions::handle(ReplicaResponse response) {
+  if (const auto* const advanced = std::get_if<topics::HighWatermarkAdvanced>(&response.what)) {
+    const auto unsure = unsure_.find(response.partition);
     if (unsure != unsure_.end() && advanced->high_watermark >= unsure->second) {
       unsure_.erase(unsure);
     }
     return changes_.raise();
   }
-  const auto open = open_.find(call_of(told.what));
+  const auto open = open_.find(call_of(response.what));
   if (open == open_.end() || open->second.answer) return;
-  open->second.answer = std::move(told.what);
+  open->second.answer = std::move(response.what);
   open->second.ended.cancel();
 }
 

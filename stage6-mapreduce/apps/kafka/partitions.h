@@ -46,7 +46,7 @@ class Partitions {
   Signal& changes() { return changes_; }
 
  private:
-  struct Open {
+  struct PendingCall {
     PartitionId partition;
     asio::steady_timer ended;  // cancelled by the answer; expires when the call takes too long
     std::optional<topics::Output> answer = {};
@@ -54,18 +54,18 @@ class Partitions {
 
   asio::awaitable<Result<topics::Output>> ask(PartitionId id, std::uint64_t call,
                                               topics::Input what, Duration longest);
-  bool leads(PartitionId id) const;
-  void hear(ClusterMap map);
-  void hear(Told told);
+  bool is_leader(PartitionId id) const;
+  void handle(ClusterMap map);
+  void handle(ReplicaResponse response);
 
   asio::io_context& io_;
   tcp::Runner& runner_;
   ClusterMap map_;
   Signal changes_;
   std::uint64_t calls_ = 0;
-  std::map<std::uint64_t, Open> open_;
+  std::map<std::uint64_t, PendingCall> open_;
   /// For partitions that this broker has begun to lead: the end of the log at that time. Clients
-  /// may know all records below, so they wait until the new leader knows that these are safe.
+  /// may know all records below, so they wait until the new leader knows that these are committed.
   std::map<PartitionId, topics::Offset> unsure_;
 };
 

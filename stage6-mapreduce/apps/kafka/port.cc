@@ -33,7 +33,7 @@ std::vector<std::int32_t> numbers_of(const std::set<NodeId>& brokers) {
 }
 
 Metadata::Partition describe_partition(const ClusterMap& map, PartitionId id, std::size_t number) {
-  const topics::Appointed& decision = map.partitions.at(id);
+  const topics::LeaderAndIsr& decision = map.partitions.at(id);
   Metadata::Partition partition;
   partition.number = static_cast<std::int32_t>(number);
   partition.replicas = numbers_of(decision.replicas);
@@ -69,7 +69,7 @@ class Port {
     server_.add<Metadata>(own(&Port::describe));
     server_.add<CreateTopics>(own(&Port::create));
     server_.add<FindCoordinator>(own(&Port::find_coordinator));
-    server_.add<InitProducerId>(own(&Port::name_producer));
+    server_.add<InitProducerId>(own(&Port::init_producer_id));
     server_.add<Produce>(of_records(produce));
     server_.add<Fetch>(of_records(fetch));
     server_.add<ListOffsets>(of_records(list_offsets));
@@ -182,7 +182,7 @@ class Port {
   }
 
   /// A random number of 46 bits: Kafka's controller counts instead.
-  asio::awaitable<InitProducerId::Reply> name_producer(InitProducerId request) {
+  asio::awaitable<InitProducerId::Reply> init_producer_id(InitProducerId request) {
     InitProducerId::Reply reply;
     if (request.transaction) {
       reply.error = Error::transactions_not_supported;

@@ -10,7 +10,7 @@
 namespace octet::kafka {
 namespace {
 
-bool is_sound(const BatchStart& start, std::string_view batch) {
+bool is_valid(const BatchStart& start, std::string_view batch) {
   return start.format == 2 && batch.size() <= std::numeric_limits<std::int32_t>::max() &&
          start.size == static_cast<std::int32_t>(batch.size() - uncounted_bytes) &&
          start.checksum == crc32c(batch.substr(start_bytes));
@@ -33,7 +33,7 @@ std::optional<topics::Batch> batch_of(std::string records) try {
   const bool is_plain = (summary.attributes & transaction_bits) == 0;
   const bool is_counted = summary.count > 0 && summary.last_offset == summary.count - 1;
   const bool is_numbered = summary.producer >= 0;
-  if (!is_sound(start, records) || !is_plain || !is_counted) return std::nullopt;
+  if (!is_valid(start, records) || !is_plain || !is_counted) return std::nullopt;
   if (is_numbered && (summary.epoch < 0 || summary.sequence < 0)) return std::nullopt;
   topics::Batch batch;
   batch.count = static_cast<std::uint32_t>(summary.count);
@@ -47,7 +47,7 @@ std::optional<topics::Batch> batch_of(std::string records) try {
   return std::nullopt;
 }
 
-std::string placed(topics::Batch batch) {
+std::string with_base_offset(topics::Batch batch) {
   const std::string offset = write(static_cast<std::int64_t>(batch.offset));
   batch.records.replace(0, offset.size(), offset);
   return std::move(batch.records);

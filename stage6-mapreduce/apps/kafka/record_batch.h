@@ -40,6 +40,6 @@ constexpr std::int16_t transaction_bits = 0x30;  // of the attributes
 std::optional<topics::Batch> batch_of(std::string records);
 
 /// The bytes for a consumer, with the offset of the first record.
-std::string placed(topics::Batch batch);
+std::string with_base_offset(topics::Batch batch);
 
 }  // namespace octet::kafka

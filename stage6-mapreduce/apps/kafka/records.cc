@@ -13,7 +13,7 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
-constexpr std::int32_t longest_wait_ms = 60'000;
+constexpr std::int32_t max_fetch_wait_ms = 60'000;
 
 asio::awaitable<Produce::Done> append(Partitions& partitions, const Produce& request,
                                       const std::string& topic, Produce::Partition& what) {
@@ -29,7 +29,7 @@ asio::awaitable<Produce::Done> append(Partitions& partitions, const Produce& req
     done.error = Error::corrupt_message;
   } else {
     const auto acks = request.acks == -1 ? topics::Acks::all : topics::Acks::leader;
-    const milliseconds longest(std::clamp(request.timeout_ms, 0, longest_wait_ms));
+    const milliseconds longest(std::clamp(request.timeout_ms, 0, max_fetch_wait_ms));
     const auto end =
         co_await partitions.append(std::get<PartitionId>(found), std::move(*batch), acks, longest);
     if (const auto* const offset = std::get_if<topics::Offset>(&end)) {
@@ -41,8 +41,8 @@ asio::awaitable<Produce::Done> append(Partitions& partitions, const Produce& req
   co_return done;
 }
 
-asio::awaitable<Fetch::Found> look(Partitions& partitions, const std::string& topic,
-                                   const Fetch::Partition& what, std::size_t max_bytes) {
+asio::awaitable<Fetch::Found> fetch_partition(Partitions& partitions, const std::string& topic,
+                                              const Fetch::Partition& what, std::size_t max_bytes) {
   Fetch::Found found;
   found.number = what.number;
   const auto id = partitions.find(topic, what.number);
@@ -59,24 +59,26 @@ asio::awaitable<Fetch::Found> look(Partitions& partitions, const std::string& to
   }
   auto& records = std::get<topics::Records>(end);
   found.high_watermark = found.last_stable = static_cast<std::int64_t>(records.high_watermark);
-  for (topics::Batch& batch : records.batches) found.records.bytes += placed(std::move(batch));
+  for (topics::Batch& batch : records.batches) {
+    found.records.bytes += with_base_offset(std::move(batch));
+  }
   co_return found;
 }
 
 /// What is there now.
-struct Look {
+struct FetchResult {
   Fetch::Reply reply;
   std::size_t bytes = 0;
   bool has_error = false;
 };
-asio::awaitable<Look> look_once(Partitions& partitions, const Fetch& request) {
+asio::awaitable<FetchResult> try_fetch(Partitions& partitions, const Fetch& request) {
   const auto max_bytes = static_cast<std::size_t>(std::max(request.max_bytes, 0));
-  Look all;
+  FetchResult all;
   for (const auto& [topic, wanted] : request.topics) {
     all.reply.topics.push_back({topic, {}});
     for (const Fetch::Partition& what : wanted) {
       const std::size_t left = max_bytes - std::min(max_bytes, all.bytes);
-      Fetch::Found found = co_await look(partitions, topic, what, left);
+      Fetch::Found found = co_await fetch_partition(partitions, topic, what, left);
       all.bytes += found.records.bytes.size();
       all.has_error = all.has_error || found.error != Error::none;
       all.reply.topics.back().partitions.push_back(std::move(found));
@@ -101,11 +103,11 @@ asio::awaitable<Produce::Reply> produce(Partitions& partitions, Produce request)
 
 asio::awaitable<Fetch::Reply> fetch(Partitions& partitions, Fetch request) {
   const auto min_bytes = static_cast<std::size_t>(std::max(request.min_bytes, 0));
-  const milliseconds longest(std::clamp(request.max_wait_ms, 0, longest_wait_ms));
+  const milliseconds longest(std::clamp(request.max_wait_ms, 0, max_fetch_wait_ms));
   const auto end = steady_clock::now() + longest;
   while (true) {
     const std::uint64_t seen = partitions.changes().count();
-    Look now = co_await look_once(partitions, request);
+    FetchResult now = co_await try_fetch(partitions, request);
     if (now.bytes >= min_bytes || now.has_error || steady_clock::now() >= end) {
       co_return std::move(now.reply);
     }

@@ -38,13 +38,13 @@ asio::awaitable<void> Server::accept() {
 }
 
 asio::awaitable<void> Server::serve(asio::ip::tcp::socket socket) {
-  if (connections_ == most_connections) {
+  if (connections_ == max_connections) {
     refused_(fmt::format("refused a Kafka client: {} others are connected", connections_));
     co_return;
   }
   ++connections_;
   try {
-    co_await converse(socket);
+    co_await serve_connection(socket);
   } catch (const Undecodable& error) {
     refused_(fmt::format("refused a Kafka client: {}", error.what()));
   }
@@ -52,7 +52,7 @@ asio::awaitable<void> Server::serve(asio::ip::tcp::socket socket) {
 }
 
 /// Takes memory for bytes that have arrived, not for announced ones.
-asio::awaitable<void> Server::converse(asio::ip::tcp::socket& socket) {
+asio::awaitable<void> Server::serve_connection(asio::ip::tcp::socket& socket) {
   asio::error_code error;
   socket.set_option(asio::ip::tcp::no_delay(true), error);
   while (true) {
@@ -61,7 +61,7 @@ asio::awaitable<void> Server::converse(asio::ip::tcp::socket& socket) {
                               asio::redirect_error(asio::use_awaitable, error));
     if (error) co_return;
     const std::size_t size = read<std::uint32_t>(head);
-    if (size > longest_request) throw Undecodable("the request is too long");
+    if (size > max_request_bytes) throw Undecodable("the request is too long");
     std::string request;
     co_await asio::async_read(socket, asio::dynamic_buffer(request, size),
                               asio::transfer_exactly(size),

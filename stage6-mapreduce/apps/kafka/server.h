@@ -18,8 +18,8 @@ namespace octet::kafka {
 /// invalid request closes its connection, and somebody is told why.
 class Server {
  public:
-  static constexpr std::size_t most_connections = 500;
-  static constexpr std::size_t longest_request = 16U << 20;  // bytes
+  static constexpr std::size_t max_connections = 500;
+  static constexpr std::size_t max_request_bytes = 16U << 20;  // bytes
 
   using Refused = std::function<void(const std::string& why)>;
 
@@ -53,7 +53,7 @@ class Server {
 
   asio::awaitable<void> accept();
   asio::awaitable<void> serve(asio::ip::tcp::socket socket);
-  asio::awaitable<void> converse(asio::ip::tcp::socket& socket);
+  asio::awaitable<void> serve_connection(asio::ip::tcp::socket& socket);
   asio::awaitable<std::string> answer(std::string_view request) const;
   std::string versions(int version) const;
 

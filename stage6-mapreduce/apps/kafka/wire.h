@@ -81,7 +81,7 @@ void write_to(std::string& out, const T& value, int version) {
 /// Reads a message, never past its end. Throws Undecodable if the bytes are no such message.
 class Reader {
  public:
-  static constexpr std::int32_t most_elements = 10'000;  // of an array
+  static constexpr std::int32_t max_elements = 10'000;  // of an array
 
   Reader(std::string_view in, int version) : left_(in), version_(version) {}
 
@@ -137,7 +137,7 @@ class Reader {
 
   template <class T>
   void read_elements(std::vector<T>& elements, std::size_t count) {
-    if (count > most_elements) throw Undecodable("an array is too long");
+    if (count > max_elements) throw Undecodable("an array is too long");
     elements.clear();
     for (; count > 0; --count) read(elements.emplace_back());
   }

@@ -39,25 +39,25 @@ class CsvLines {
  public:
   explicit CsvLines(std::filesystem::path file) : file_(std::move(file)) {
     read();
-    const bool has_names = !piece_.records.empty() && !time_of(piece_.records[0].columns.at(0));
+    const bool has_names = !chunk_.records.empty() && !time_of(chunk_.records[0].columns.at(0));
     if (has_names) ++next_;
-    if (next_ == piece_.records.size()) throw std::runtime_error(file_.string() + " has no lines");
+    if (next_ == chunk_.records.size()) throw std::runtime_error(file_.string() + " has no lines");
   }
 
   std::optional<Line> operator()(double /*rate*/) {
-    if (next_ == piece_.records.size()) read();
-    if (piece_.records.empty()) return std::nullopt;
-    return line_of(file_, piece_.records[next_++]);
+    if (next_ == chunk_.records.size()) read();
+    if (chunk_.records.empty()) return std::nullopt;
+    return line_of(file_, chunk_.records[next_++]);
   }
 
  private:
   void read() {
-    piece_ = connect::read_csv(file_, piece_.end, {}, true);
+    chunk_ = connect::read_csv(file_, chunk_.end, {}, true);
     next_ = 0;
   }
 
   std::filesystem::path file_;
-  connect::Piece piece_ = {};
+  connect::Chunk chunk_ = {};
   std::size_t next_ = 0;  // of the piece's records
 };
 

@@ -21,10 +21,10 @@ Job::Job(std::uint32_t workers) : workers_(workers) {
     tasks.insert(task_of(partition));
     reports_[partition].partition = partition;
   }
-  checkpoints_ = streams::make_checkpoints(tasks);
+  checkpoints_ = streams::make_checkpoint_coordinator(tasks);
 }
 
-Orders Job::hear(const std::vector<Report>& reports) {
+Instructions Job::receive(const std::vector<Report>& reports) {
   for (const Report& report : reports) {
     for (const std::uint64_t checkpoint : report.confirmed) {
       checkpoints_->confirmed(task_of(report.partition), checkpoint);

@@ -12,13 +12,13 @@
 
 namespace octet::live {
 
-/// Coordinates the workers with your Checkpoints (part 6f). Its tasks are the partitions, so a
-/// checkpoint fits any number of workers.
+/// Coordinates the workers with your CheckpointCoordinator (part 6f). Its tasks are the partitions,
+/// so a checkpoint fits any number of workers.
 class Job {
  public:
   explicit Job(std::uint32_t workers);
 
-  Orders hear(const std::vector<Report>& reports);
+  Instructions receive(const std::vector<Report>& reports);
 
   /// This many workers begin anew from the latest complete checkpoint, after a crash or to rescale.
   void restart(std::uint32_t workers);
@@ -40,7 +40,7 @@ class Job {
   const Counts& counts() const { return counts_; }
 
  private:
-  std::unique_ptr<streams::AnyCheckpoints> checkpoints_;
+  std::unique_ptr<streams::AnyCheckpointCoordinator> checkpoints_;
   std::uint32_t workers_;
   std::uint64_t latest_ = 0;
   std::uint64_t start_ = 1;                  // counts the starts of all workers

@@ -156,12 +156,12 @@ class Live {
     if (request.target == "/report") {
       std::vector<Report> reports;
       decode(request.body, reports);
-      response.body = encode(job_.hear(reports));
+      response.body = encode(job_.receive(reports));
     } else if (request.target == "/state") {
       if (!is_watched_) begin();
       response.headers.emplace_back("Content-Type", "application/json");
       const auto brokers = std::any_cast<kafka::ClusterMap>(controller_.node().view());
-      response.body = json_of({source_, job_, processes_, brokers, meter_, news_, verdict_});
+      response.body = json_of({source_, job_, processes_, brokers, meter_, events_, verdict_});
     } else if (request.target == "/") {
       response.headers.emplace_back("Content-Type", "text/html; charset=utf-8");
       response.body = live_page;
@@ -183,7 +183,7 @@ class Live {
       return {.status = 400, .body = fmt::format("choose a rate from 1 to {}\n", max_rate)};
     }
     source_.set_rate(rate);
-    say(fmt::format("the source sends {} lines per second", rate));
+    log(fmt::format("the source sends {} lines per second", rate));
     return {};
   }
 
@@ -220,10 +220,11 @@ class Live {
   /// Spare workers end first. Otherwise one could overwrite a file of a partition's new owner.
   void rescale(std::uint32_t workers) {
     const std::uint32_t before = job_.workers();
-    for (std::uint32_t spare = before; spare > workers; --spare)
+    for (std::uint32_t spare = before; spare > workers; --spare) {
       processes_.kill(worker_name(spare));
+    }
     job_.restart(workers);
-    say(fmt::format("the number of workers goes from {} to {}, at checkpoint {}", before, workers,
+    log(fmt::format("the number of workers goes from {} to {}, at checkpoint {}", before, workers,
                     job_.latest()));
   }
 
@@ -235,10 +236,10 @@ class Live {
   void lose(std::string name) {
     const bool is_worker = name.starts_with("worker");
     std::ranges::replace(name, '-', ' ');
-    say(name + " was killed");
+    log(name + " was killed");
     if (!is_worker) return;
     job_.restart(job_.workers());
-    say(fmt::format("all workers continue from checkpoint {}", job_.latest()));
+    log(fmt::format("all workers continue from checkpoint {}", job_.latest()));
   }
 
   double now() const {
@@ -250,8 +251,8 @@ class Live {
     std::fflush(stdout);
   }
 
-  void say(const std::string& text) {
-    news_.push_back({now(), text});
+  void log(const std::string& text) {
+    events_.push_back({now(), text});
     print(text);
   }
 
@@ -263,7 +264,7 @@ class Live {
   Source source_;
   Job job_;
   Meter meter_;
-  std::vector<News> news_;
+  std::vector<LogEntry> events_;
   bool is_watched_ = false;
   std::optional<Verdict> verdict_;
   http::Server server_;

@@ -8,7 +8,7 @@
 #include "stage6-mapreduce/apps/live/item.h"
 
 /// What the workers and the job tell each other: POST /report has a Report for each partition of
-/// the worker, and is answered with Orders.
+/// the worker, and is answered with Instructions.
 namespace octet::live {
 
 /// How far a worker has come in a partition.
@@ -27,7 +27,7 @@ struct Report {
   Progress progress = {};
 };
 
-struct Orders {
+struct Instructions {
   std::uint64_t start = 0;       // if it is a new one, the worker begins anew from `checkpoint`
   std::uint64_t checkpoint = 0;  // the newest complete one
   std::uint32_t workers = 0;     // that share the partitions in this start

@@ -24,7 +24,7 @@ struct Load {
 /// calm time, because each change restarts the job.
 class Scaler {
  public:
-  static constexpr int calm_seconds = 5;
+  static constexpr int cooldown_seconds = 5;
   static constexpr double catch_up_seconds = 5;  // for reading the lag
   static constexpr double target = 0.7;          // leaves room for the lag that a restart causes
 
@@ -33,10 +33,10 @@ class Scaler {
     // It doubles, because three workers cannot share four partitions evenly.
     std::uint32_t enough = 1;
     while (2 * enough <= loads.size() && utilization(loads, enough) > target) enough *= 2;
-    calm_ = enough < workers_ ? calm_ + 1 : 0;
-    if (utilization(loads, workers_) > 1 || calm_ == calm_seconds) {
+    low_load_seconds_ = enough < workers_ ? low_load_seconds_ + 1 : 0;
+    if (utilization(loads, workers_) > 1 || low_load_seconds_ == cooldown_seconds) {
       workers_ = enough;
-      calm_ = 0;
+      low_load_seconds_ = 0;
     }
     return workers_;
   }
@@ -53,7 +53,7 @@ class Scaler {
   }
 
   std::uint32_t workers_ = 1;
-  int calm_ = 0;  // for this many seconds, fewer workers would have been enough
+  int low_load_seconds_ = 0;  // for this many seconds, fewer workers would have been enough
 };
 
 }  // namespace octet::live

@@ -11,7 +11,7 @@
 namespace octet::live {
 namespace {
 
-constexpr std::size_t most_waiting = 50'000;  // records
+constexpr std::size_t max_unacknowledged = 50'000;  // records
 
 }  // namespace
 
@@ -19,16 +19,16 @@ Source::Source(const std::string& servers, Arrivals arrivals, double rate)
     : topic_(servers), arrivals_(std::move(arrivals)), rate_(rate), next_(arrivals_(rate)) {}
 
 void Source::send_due() {
-  topic_.hear();
+  topic_.receive();
   if (is_done()) return;
   const Instant before = newest_;
   const auto now = Clock::now();
-  due_ += rate_ * std::chrono::duration<double>(now - std::exchange(looked_at_, now)).count();
-  for (; next_ && due_ >= 1 && topic_.waiting() < most_waiting; next_ = arrivals_(rate_)) {
+  due_ += rate_ * std::chrono::duration<double>(now - std::exchange(polled_at_, now)).count();
+  for (; next_ && due_ >= 1 && topic_.waiting() < max_unacknowledged; next_ = arrivals_(rate_)) {
     send(*next_);
     --due_;
   }
-  if (newest_ > before) send_to_all(text_of(streams::Watermark{newest_ - disorder}));
+  if (newest_ > before) send_to_all(text_of(streams::Watermark{newest_ - max_out_of_orderness}));
   if (is_done()) send_to_all(text_of(streams::Watermark{newest_ + std::chrono::days(1)}));
 }
 

@@ -17,7 +17,7 @@ namespace octet::live {
 class Source {
  public:
   /// A watermark is this much older than the newest line.
-  static constexpr std::chrono::seconds disorder{5};
+  static constexpr std::chrono::seconds max_out_of_orderness{5};
 
   struct Partition {
     std::uint64_t lines = 0;
@@ -27,7 +27,7 @@ class Source {
   Source(const std::string& servers, Arrivals arrivals, double rate);
 
   /// Lets the first line leave now.
-  void begin() { looked_at_ = Clock::now(); }
+  void begin() { polled_at_ = Clock::now(); }
 
   /// Lines per second.
   double rate() const { return rate_; }
@@ -53,7 +53,7 @@ class Source {
   TopicWriter topic_;
   Arrivals arrivals_;
   double rate_;
-  Clock::time_point looked_at_;
+  Clock::time_point polled_at_;
   double due_ = 0;  // lines that should have left by then, and have not
   std::optional<Line> next_;
   Instant newest_ = Instant::min();

@@ -15,7 +15,7 @@ namespace {
 
 using nlohmann::json;
 
-constexpr std::size_t most_minutes = 30;
+constexpr std::size_t max_minutes = 30;
 
 /// The time of the day.
 std::string short_name(Instant time, std::size_t length) {
@@ -65,7 +65,7 @@ void add_counts(json& all, const State& state) {
     counts["passed"] = std::clamp(passed.count(), 0.0, 1.0);
     minutes.push_back(std::move(counts));
   }
-  const std::size_t dropped = minutes.size() - std::min(minutes.size(), most_minutes);
+  const std::size_t dropped = minutes.size() - std::min(minutes.size(), max_minutes);
   minutes.erase(minutes.begin(), minutes.begin() + static_cast<std::ptrdiff_t>(dropped));
   all["minutes"] = std::move(minutes);
   all["totals"] = counts_json(all_sent, all_seen, state.job.counts().sum());
@@ -84,7 +84,7 @@ json partition_json(const State& state, std::uint32_t number) {
               {"worker", worker_of(number, state.job.workers())}};
   const auto known = state.brokers.topics.find(topic_name);
   if (known == state.brokers.topics.end()) return all;
-  const topics::Appointed& decision = state.brokers.partitions.at(known->second.at(number));
+  const topics::LeaderAndIsr& decision = state.brokers.partitions.at(known->second.at(number));
   // The controller notices only after a while that a broker is down.
   const auto is_up = [&](NodeId broker) {
     return state.brokers.brokers.contains(broker) &&
@@ -112,8 +112,10 @@ std::string json_of(const State& state) {
   for (std::uint32_t partition = 0; partition < partition_count; ++partition) {
     partitions.push_back(partition_json(state, partition));
   }
-  json news = json::array();
-  for (const News& each : state.news) news.push_back({{"at", each.at}, {"text", each.text}});
+  json events = json::array();
+  for (const LogEntry& each : state.events) {
+    events.push_back({{"at", each.at}, {"text", each.text}});
+  }
   json samples = json::array();
   for (const auto& [load, workers] : state.meter.samples()) {
     samples.push_back({{"load", load.rate}, {"lag", load.lag}, {"workers", workers}});
@@ -125,7 +127,7 @@ std::string json_of(const State& state) {
               {"capacity", worker_capacity},
               {"samples", samples},
               {"checkpoint", state.job.latest()},
-              {"news", news}};
+              {"events", events}};
   if (state.verdict) {
     all["verdict"] = {{"isRight", state.verdict->is_right}, {"text", state.verdict->text}};
   }

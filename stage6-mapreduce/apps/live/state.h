@@ -14,7 +14,7 @@
 namespace octet::live {
 
 /// Something that happened, with the seconds since the start.
-struct News {
+struct LogEntry {
   double at = 0;
   std::string text;
 };
@@ -26,7 +26,7 @@ struct State {
   const Fleet& processes;  // "broker-1", "worker-1" and so on
   kafka::ClusterMap brokers;
   const Meter& meter;
-  const std::vector<News>& news;
+  const std::vector<LogEntry>& events;
   const std::optional<Verdict>& verdict;  // at the end
 };
 
@@ -43,7 +43,7 @@ struct State {
 ///      "rate": 200, "capacity": 1000,
 ///      "samples": [{"load": 199.6, "lag": 21, "workers": 1}],
 ///      "checkpoint": 41,
-///      "news": [{"at": 12.3, "text": "broker 2 was killed"}],
+///      "events": [{"at": 12.3, "text": "broker 2 was killed"}],
 ///      "verdict": {"isRight": true, "text": "..."}}
 ///
 /// - `passed` is the part of the minute that is before the watermark.

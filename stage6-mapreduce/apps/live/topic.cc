@@ -9,8 +9,9 @@ namespace {
 
 void set(RdKafka::Conf& settings, const std::string& name, const std::string& value) {
   std::string problem;
-  if (settings.set(name, value, problem) != RdKafka::Conf::CONF_OK)
+  if (settings.set(name, value, problem) != RdKafka::Conf::CONF_OK) {
     throw std::runtime_error(problem);
+  }
 }
 
 /// It tries again soon, because a broker that was killed returns soon. It writes nothing to stderr.
@@ -50,7 +51,7 @@ void TopicWriter::send(std::uint32_t partition, const std::string& key, const st
   ++sent_.at(partition);
 }
 
-void TopicWriter::hear() {
+void TopicWriter::receive() {
   producer_->poll(0);
   if (!refusal_.empty()) throw std::runtime_error(refusal_);
 }

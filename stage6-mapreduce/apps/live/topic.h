@@ -25,7 +25,7 @@ class TopicWriter : private RdKafka::DeliveryReportCb {
   void send(std::uint32_t partition, const std::string& key, const std::string& text);
 
   /// Looks at the answers of the leaders. Throws std::runtime_error if they refuse a record.
-  void hear();
+  void receive();
 
   /// The numbers of a partition's records.
   std::uint64_t sent(std::uint32_t partition) const { return sent_.at(partition); }

@@ -29,7 +29,7 @@ using std::chrono::steady_clock;
 constexpr milliseconds report_interval(100);
 constexpr std::chrono::microseconds time_per_record(static_cast<int>(1e6 / worker_capacity));
 
-Orders ask(std::uint16_t port, const std::vector<Report>& reports) {
+Instructions ask(std::uint16_t port, const std::vector<Report>& reports) {
   asio::io_context io(1);
   http::Client client(io, {asio::ip::address_v4::loopback(), port});
   const http::Request request{.method = "POST", .target = "/report", .body = encode(reports)};
@@ -40,23 +40,23 @@ Orders ask(std::uint16_t port, const std::vector<Report>& reports) {
   if (response->status != 200) {
     throw std::runtime_error("the job refuses the results of a worker: " + response->body);
   }
-  Orders orders;
-  decode(response->body, orders);
-  return orders;
+  Instructions instructions;
+  decode(response->body, instructions);
+  return instructions;
 }
 
 /// Runs your Task (part 6f) from one start of the job to the next. Each partition of the worker is
 /// an input, and their Counters are the operator.
 class Worker {
  public:
-  Worker(const Options& options, std::uint32_t number, const Orders& orders)
-      : options_(options), start_(orders.start) {
+  Worker(const Options& options, std::uint32_t number, const Instructions& instructions)
+      : options_(options), start_(instructions.start) {
     std::map<std::uint32_t, std::uint64_t> offsets;
     for (std::uint32_t partition = 0; partition < partition_count; ++partition) {
-      if (worker_of(partition, orders.workers) != number) continue;
+      if (worker_of(partition, instructions.workers) != number) continue;
       Input& input = inputs_.emplace_back();
       input.report = {.partition = partition, .start = start_};
-      if (orders.checkpoint > 0) restore(input, orders.checkpoint);
+      if (instructions.checkpoint > 0) restore(input, instructions.checkpoint);
       offsets[partition] = input.counter.progress().offset;
     }
     task_ = streams::make_task(inputs_.size());
@@ -65,14 +65,14 @@ class Worker {
 
   /// Works until the job restarts, and returns the orders for the next start. The outside gets
   /// the batches of a checkpoint before the worker does anything else.
-  Orders run() {
+  Instructions run() {
     while (true) {
-      const Orders orders = tell();
-      if (orders.start != start_) return orders;
-      if (orders.checkpoint == inputs_.front().report.written) {
+      const Instructions instructions = send_report();
+      if (instructions.start != start_) return instructions;
+      if (instructions.checkpoint == inputs_.front().report.written) {
         work();
       } else {
-        for (Input& input : inputs_) complete(input, orders.checkpoint);
+        for (Input& input : inputs_) complete(input, instructions.checkpoint);
       }
     }
   }
@@ -106,7 +106,7 @@ class Worker {
     input.report.batches = input.counter.completed(checkpoint);
   }
 
-  Orders tell() {
+  Instructions send_report() {
     std::vector<Report> reports;
     for (Input& input : inputs_) {
       input.report.progress = input.counter.progress();
@@ -202,8 +202,8 @@ class Worker {
 }  // namespace
 
 void run_worker(const Options& options, std::uint32_t number) {
-  Orders orders = ask(options.port, {});
-  while (true) orders = Worker(options, number, orders).run();
+  Instructions instructions = ask(options.port, {});
+  while (true) instructions = Worker(options, number, instructions).run();
 }
 
 }  // namespace octet::live

@@ -37,12 +37,13 @@ namespace fs = std::filesystem;
 namespace {
 
 /// Finds a free port for each node.
-std::vector<std::string> free_places(std::uint32_t workers) {
+std::vector<std::string> free_endpoints(std::uint32_t workers) {
   const std::vector<std::uint16_t> ports = free_ports(workers + 1);
-  std::vector<std::string> places = {fmt::format("{}={}", coordinator.value, ports[0])};
-  for (std::uint32_t id = 1; id <= workers; ++id)
-    places.push_back(fmt::format("{}={}", id, ports[id]));
-  return places;
+  std::vector<std::string> endpoints = {fmt::format("{}={}", coordinator.value, ports[0])};
+  for (std::uint32_t id = 1; id <= workers; ++id) {
+    endpoints.push_back(fmt::format("{}={}", id, ports[id]));
+  }
+  return endpoints;
 }
 
 /// A worker runs this program, too.
@@ -54,7 +55,7 @@ Launch launch_of(const Job& job, NodeId worker) {
                                       "--reduce-tasks=" + std::to_string(job.reduce_tasks),
                                       "--folder=" + job.folder,
                                       "--nodes"};
-  command.insert(command.end(), job.places.begin(), job.places.end());
+  command.insert(command.end(), job.endpoints.begin(), job.endpoints.end());
   return {.command = std::move(command), .output = Launch::Output::pipe, .own_group = true};
 }
 
@@ -66,8 +67,9 @@ class Cluster {
       : job_(options.job),
         splits_(mapreduce::make_splits(job_.input, job_.split_bytes).size()),
         node_(connect(io_, job_, coordinator, mapreduce::make_coordinator(cluster_config))) {
-    for (std::uint32_t id = 1; id <= options.workers; ++id)
+    for (std::uint32_t id = 1; id <= options.workers; ++id) {
       workers_.try_emplace(id, launch_of(job_, id));
+    }
     for (auto& [worker, process] : workers_) {
       process.read_line();  // "ready"
       asio::co_spawn(io_, listen(worker), tcp::rethrow);
@@ -77,19 +79,19 @@ class Cluster {
       kill_all();
     };
     if (!options.kill_after) return;
-    victim_due_.expires_after(std::chrono::duration_cast<std::chrono::nanoseconds>(
+    kill_timer_.expires_after(std::chrono::duration_cast<std::chrono::nanoseconds>(
         std::chrono::duration<double>(*options.kill_after)));
-    victim_due_.async_wait([this](asio::error_code) {
+    kill_timer_.async_wait([this](asio::error_code) {
       if (workers_.contains(1)) workers_.at(1).signal(SIGKILL);
     });
   }
 
   /// Returns when the last worker has ended.
   void run() {
-    say(fmt::format("{} map tasks and {} reduce tasks", splits_, job_.reduce_tasks));
+    log(fmt::format("{} map tasks and {} reduce tasks", splits_, job_.reduce_tasks));
     std::set<NodeId> everybody;  // all workers have the input on their disk
     for (const auto& [worker, process] : workers_) {
-      say(fmt::format("worker {} is process {}", worker.value, process.pid()));
+      log(fmt::format("worker {} is process {}", worker.value, process.pid()));
       everybody.insert(worker);
     }
     asio::signal_set interrupts(io_, SIGINT, SIGTERM);
@@ -125,13 +127,13 @@ class Cluster {
 
   asio::awaitable<void> listen(NodeId worker) {
     asio::posix::stream_descriptor output(io_, workers_.at(worker).take_output().release());
-    const auto on_line = [&](const std::string& line) { hear(worker, line); };
+    const auto on_line = [&](const std::string& line) { on_worker_line(worker, line); };
     co_await each_line(output, on_line);
     lose(worker);
   }
 
   /// A worker tells what it does (worker.cc).
-  void hear(NodeId worker, const std::string& line) {
+  void on_worker_line(NodeId worker, const std::string& line) {
     std::istringstream words(line);
     std::string verb;
     std::string phase;
@@ -142,10 +144,10 @@ class Cluster {
     } else if (verb == "done") {
       timeline_.succeed(worker, now());
     } else if (verb == "failed") {
-      timeline_.end(worker, Attempt::Fate::failed, now());
+      timeline_.end(worker, Attempt::Status::failed, now());
       problem_ = line.substr(verb.size() + 1);
     } else {
-      timeline_.end(worker, Attempt::Fate::wasted, now());
+      timeline_.end(worker, Attempt::Status::wasted, now());
     }
   }
 
@@ -153,9 +155,9 @@ class Cluster {
     workers_.erase(worker);
     fs::remove_all(disk_of(job_, worker));
     if (workers_.empty()) io_.stop();
-    if (outcome_) return timeline_.end(worker, Attempt::Fate::wasted, now());
+    if (outcome_) return timeline_.end(worker, Attempt::Status::wasted, now());
     timeline_.crash(worker, now());
-    say(fmt::format("worker {} has ended, and its files are gone", worker.value));
+    log(fmt::format("worker {} has ended, and its files are gone", worker.value));
   }
 
   asio::awaitable<void> show_progress() {
@@ -163,14 +165,14 @@ class Cluster {
     while (true) {
       second.expires_after(std::chrono::seconds(1));
       co_await second.async_wait(asio::use_awaitable);
-      say(fmt::format("{} of {} map tasks and {} of {} reduce tasks are done",
+      log(fmt::format("{} of {} map tasks and {} of {} reduce tasks are done",
                       timeline_.finished(Phase::map), splits_, timeline_.finished(Phase::reduce),
                       job_.reduce_tasks));
     }
   }
 
-  void say(const std::string& news) const {
-    fmt::print("{:5.1f} s  {}\n", now(), news);
+  void log(const std::string& text) const {
+    fmt::print("{:5.1f} s  {}\n", now(), text);
     std::fflush(stdout);
   }
 
@@ -178,7 +180,7 @@ class Cluster {
   Job job_;
   std::size_t splits_;
   asio::io_context io_{1};
-  asio::steady_timer victim_due_{io_};
+  asio::steady_timer kill_timer_{io_};
   tcp::Runner node_;
   std::map<NodeId, ChildProcess> workers_;  // those that have not ended
   Timeline timeline_;
@@ -227,7 +229,7 @@ void run_job(Options options) {
   const TemporaryFolder folder(options.output);
   options.job.folder = folder.path();
   if (options.job.split_bytes == 0) options.job.split_bytes = usual_split(options);
-  options.job.places = free_places(options.workers);
+  options.job.endpoints = free_endpoints(options.workers);
   Cluster cluster(options);
   cluster.run();
   const std::uint64_t bytes = cluster.result().records;

@@ -30,8 +30,10 @@ class NoDisk final : public Disk {
 /// A node with its connections to all others. Its port is open, and start() starts it.
 inline tcp::Runner connect(asio::io_context& io, const Job& job, NodeId id,
                            std::unique_ptr<AnyNode> node) {
-  tcp::RunnerOptions options{
-      .id = id, .protocol = "octet word count", .listen = {}, .peers = tcp::places_of(job.places)};
+  tcp::RunnerOptions options{.id = id,
+                             .protocol = "octet word count",
+                             .listen = {},
+                             .peers = tcp::places_of(job.endpoints)};
   options.listen = options.peers.extract(id).mapped();
   return {io, std::move(options), std::move(node), std::make_unique<NoDisk>()};
 }

@@ -21,8 +21,8 @@ constexpr std::string_view style =
     "rect{stroke:#fff}line{stroke:#ddd}";
 
 std::string kind_of(const Attempt& attempt) {
-  if (attempt.fate == Attempt::Fate::failed) return "failed";
-  if (attempt.fate != Attempt::Fate::useful) return "wasted";
+  if (attempt.status == Attempt::Status::failed) return "failed";
+  if (attempt.status != Attempt::Status::useful) return "wasted";
   return attempt.task.phase == mapreduce::Phase::map ? "map" : "reduce";
 }
 

@@ -11,13 +11,13 @@ namespace octet::wordcount {
 
 /// An attempt to execute a task. Times are in seconds since the start of the job.
 struct Attempt {
-  enum class Fate { runs, useful, failed, wasted };
+  enum class Status { runs, useful, failed, wasted };
 
   NodeId worker;
   mapreduce::Task task;
   double begin = 0;
   double end = 0;
-  Fate fate = Fate::runs;
+  Status status = Status::runs;
 };
 
 /// Remembers who executed what.
@@ -29,7 +29,7 @@ class Timeline {
   /// new result replaces one that is lost, because its worker has crashed.
   void succeed(NodeId worker, double now);
   /// Ends the attempt that the worker executes, if there is one.
-  void end(NodeId worker, Attempt::Fate fate, double now);
+  void end(NodeId worker, Attempt::Status status, double now);
 
   void crash(NodeId worker, double now);
 

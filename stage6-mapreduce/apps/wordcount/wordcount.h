@@ -13,8 +13,8 @@ struct Job {
   std::string input;
   std::uint64_t split_bytes = 0;  // 0: choose a size
   std::uint32_t reduce_tasks = 0;
-  std::string folder;               // for everything that the job writes before its end
-  std::vector<std::string> places;  // the port of each node, such as "3=40123"
+  std::string folder;                  // for everything that the job writes before its end
+  std::vector<std::string> endpoints;  // the port of each node, such as "3=40123"
 };
 
 struct Options {

@@ -13,7 +13,7 @@
 namespace octet::wordcount {
 namespace {
 
-void say(const std::string& line) {
+void log(const std::string& line) {
   fmt::print("{}\n", line);
   std::fflush(stdout);
 }
@@ -43,12 +43,12 @@ class Executor {
   /// Returns when the attempt has ended.
   mapreduce::WorkerInput execute(const mapreduce::Execute& what) const try {
     const bool is_map = what.task.phase == mapreduce::Phase::map;
-    say(fmt::format("begin {} {}", is_map ? "map" : "reduce", what.task.number));
+    log(fmt::format("begin {} {}", is_map ? "map" : "reduce", what.task.number));
     const mapreduce::WorkerInput result = is_map ? map(what.task.number) : reduce(what);
-    say(std::holds_alternative<mapreduce::Executed>(result) ? "done" : "unreachable");
+    log(std::holds_alternative<mapreduce::Executed>(result) ? "done" : "unreachable");
     return result;
   } catch (const std::exception& error) {
-    say(fmt::format("failed {}", error.what()));
+    log(fmt::format("failed {}", error.what()));
     return mapreduce::Failed();
   }
 
@@ -113,7 +113,7 @@ void run_worker(const Job& job, std::uint32_t number) {
     asio::post(second_thread,
                [&execute, what = std::get<mapreduce::Execute>(output)] { execute(what); });
   };
-  say("ready");
+  log("ready");
   node.start();
   io.run();
 }

@@ -3,7 +3,7 @@
 namespace octet::streams {
 
 bool Task::reads(std::size_t input) const {
-  return !ahead_.contains(input);
+  return !blocked_inputs_.contains(input);
 }
 
 std::vector<Step> Task::receive(std::size_t input, const std::string& item) {
@@ -11,9 +11,9 @@ std::vector<Step> Task::receive(std::size_t input, const std::string& item) {
 }
 
 std::vector<Step> Task::barrier(std::size_t input, std::uint64_t checkpoint) {
-  ahead_.insert(input);
-  if (ahead_.size() < inputs_) return {};
-  ahead_.clear();
+  blocked_inputs_.insert(input);
+  if (blocked_inputs_.size() < inputs_) return {};
+  blocked_inputs_.clear();
   return {SaveState{checkpoint}, SendBarrier{checkpoint}, Confirm{checkpoint}};
 }
 

@@ -8,50 +8,50 @@ void Driver::on(const Declare& dataset, Context&) {
   datasets_[dataset.dataset] = dataset;
 }
 
-void Driver::on(const Collect& wish, Context& ctx) {
-  wanted_.insert(wish.dataset);
-  advance(ctx);
+void Driver::on(const Collect& request, Context& ctx) {
+  requested_.insert(request.dataset);
+  schedule(ctx);
 }
 
-void Driver::on(const Joined& news, Context& ctx) {
-  executors_.insert(news.executor);
-  advance(ctx);
+void Driver::on(const Joined& event, Context& ctx) {
+  executors_.insert(event.executor);
+  schedule(ctx);
 }
 
-void Driver::on(const Lost& news, Context& ctx) {
-  executors_.erase(news.executor);
-  std::erase_if(places_, [&](const auto& entry) {
-    const auto& [partition, place] = entry;
-    const bool is_safe = place.is_stored && datasets_.at(partition.dataset).is_checkpointed;
-    return place.executor == news.executor && !is_safe;
+void Driver::on(const Lost& event, Context& ctx) {
+  executors_.erase(event.executor);
+  std::erase_if(locations_, [&](const auto& entry) {
+    const auto& [partition, location] = entry;
+    const bool is_durable = location.is_stored && datasets_.at(partition.dataset).is_checkpointed;
+    return location.executor == event.executor && !is_durable;
   });
-  advance(ctx);
+  schedule(ctx);
 }
 
 void Driver::on(const Computed& result, Context& ctx) {
-  const auto place = running(result.attempt);
-  if (place == places_.end()) return;  // its executor has been lost since
-  place->second.is_stored = true;
-  advance(ctx);
+  const auto location = running(result.attempt);
+  if (location == locations_.end()) return;  // its executor has been lost since
+  location->second.is_stored = true;
+  schedule(ctx);
 }
 
 void Driver::on(const Missing& result, Context& ctx) {
-  const auto place = running(result.attempt);
-  if (place == places_.end()) return;
-  places_.erase(place);
+  const auto location = running(result.attempt);
+  if (location == locations_.end()) return;
+  locations_.erase(location);
   // If the input has been computed again since, it is somewhere else by now.
-  const auto input = places_.find(result.input);
-  if (input != places_.end() && input->second.attempt < result.attempt) places_.erase(input);
-  advance(ctx);
+  const auto input = locations_.find(result.input);
+  if (input != locations_.end() && input->second.attempt < result.attempt) locations_.erase(input);
+  schedule(ctx);
 }
 
 /// Does everything that can be done now for the datasets that the program wants.
-void Driver::advance(Context& ctx) {
+void Driver::schedule(Context& ctx) {
   std::set<Partition> seen;
-  std::erase_if(wanted_, [&](DatasetId dataset) {
+  std::erase_if(requested_, [&](DatasetId dataset) {
     bool is_complete = true;
     for (std::uint32_t number = 0; number < datasets_.at(dataset).partitions; ++number) {
-      provide({dataset, number}, seen, ctx);
+      materialize({dataset, number}, seen, ctx);
       is_complete = is_complete && is_stored({dataset, number});
     }
     if (is_complete) ctx.emit(Collected{dataset});
@@ -61,11 +61,11 @@ void Driver::advance(Context& ctx) {
 
 /// Computes a partition if its inputs are there, and otherwise provides these first. Several
 /// partitions may need the same input, so it looks at each of them once.
-void Driver::provide(const Partition& wanted, std::set<Partition>& seen, Context& ctx) {
-  if (places_.contains(wanted) || !seen.insert(wanted).second) return;
+void Driver::materialize(const Partition& wanted, std::set<Partition>& seen, Context& ctx) {
+  if (locations_.contains(wanted) || !seen.insert(wanted).second) return;
   bool is_ready = true;
   for (const Partition& input : inputs_of(wanted)) {
-    provide(input, seen, ctx);
+    materialize(input, seen, ctx);
     is_ready = is_ready && is_stored(input);
   }
   if (is_ready) compute(wanted, ctx);
@@ -73,8 +73,8 @@ void Driver::provide(const Partition& wanted, std::set<Partition>& seen, Context
 
 void Driver::compute(const Partition& what, Context& ctx) {
   if (executors_.empty()) return;
-  if (datasets_.at(what.dataset).varies) forget_descendants(what);
-  places_[what] = {++last_attempt_, next_executor(), false};
+  if (datasets_.at(what.dataset).is_nondeterministic) invalidate_descendants(what);
+  locations_[what] = {++last_attempt_, next_executor(), false};
   ctx.emit(Compute{last_attempt_, what, last_executor_});
 }
 
@@ -98,20 +98,20 @@ std::vector<Partition> Driver::inputs_of(const Partition& partition) const {
 }
 
 bool Driver::is_stored(const Partition& partition) const {
-  const auto place = places_.find(partition);
-  return place != places_.end() && place->second.is_stored;
+  const auto location = locations_.find(partition);
+  return location != locations_.end() && location->second.is_stored;
 }
 
 /// The place of the partition that this attempt computes. The end if the attempt is over, or was
 /// given up.
-Driver::Places::iterator Driver::running(std::uint64_t attempt) {
-  return std::ranges::find_if(places_, [&](const auto& entry) {
+Driver::Locations::iterator Driver::running(std::uint64_t attempt) {
+  return std::ranges::find_if(locations_, [&](const auto& entry) {
     return entry.second.attempt == attempt && !entry.second.is_stored;
   });
 }
 
 /// Everything that was computed from an earlier version of this partition is out of date.
-void Driver::forget_descendants(const Partition& changed) {
+void Driver::invalidate_descendants(const Partition& changed) {
   std::set<Partition> stale = {changed};
   const auto is_stale = [&](const Partition& input) { return stale.contains(input); };
   for (const auto& [id, dataset] : datasets_) {
@@ -119,7 +119,7 @@ void Driver::forget_descendants(const Partition& changed) {
       const Partition partition{id, number};
       if (!std::ranges::any_of(inputs_of(partition), is_stale)) continue;
       stale.insert(partition);
-      places_.erase(partition);
+      locations_.erase(partition);
     }
   }
 }

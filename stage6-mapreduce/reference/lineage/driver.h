@@ -26,11 +26,11 @@ class Driver {
 
   // The program.
   void on(const Declare& dataset, Context& ctx);
-  void on(const Collect& wish, Context& ctx);
+  void on(const Collect& request, Context& ctx);
 
   // The executors.
-  void on(const Joined& news, Context& ctx);
-  void on(const Lost& news, Context& ctx);
+  void on(const Joined& event, Context& ctx);
+  void on(const Lost& event, Context& ctx);
   void on(const Computed& result, Context& ctx);
   void on(const Missing& result, Context& ctx);
 
@@ -38,32 +38,32 @@ class Driver {
   bool operator==(const Driver&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(datasets_, wanted_, places_, last_attempt_, executors_, last_executor_);
+    archive(datasets_, requested_, locations_, last_attempt_, executors_, last_executor_);
   }
 
  private:
   /// Where a partition is, or will be when the attempt is over.
-  struct Place {
+  struct Location {
     std::uint64_t attempt = 0;
     ExecutorId executor = 0;
     bool is_stored = false;
-    bool operator==(const Place&) const = default;
+    bool operator==(const Location&) const = default;
   };
-  using Places = std::map<Partition, Place>;
+  using Locations = std::map<Partition, Location>;
 
-  void advance(Context& ctx);
-  void provide(const Partition& wanted, std::set<Partition>& seen, Context& ctx);
+  void schedule(Context& ctx);
+  void materialize(const Partition& wanted, std::set<Partition>& seen, Context& ctx);
   void compute(const Partition& what, Context& ctx);
   ExecutorId next_executor();
 
   std::vector<Partition> inputs_of(const Partition& partition) const;
   bool is_stored(const Partition& partition) const;
-  Places::iterator running(std::uint64_t attempt);
-  void forget_descendants(const Partition& changed);
+  Locations::iterator running(std::uint64_t attempt);
+  void invalidate_descendants(const Partition& changed);
 
   std::map<DatasetId, Declare> datasets_;  // parents before children
-  std::set<DatasetId> wanted_;             // by the program, which has no answer yet
-  Places places_;
+  std::set<DatasetId> requested_;          // by the program, which has no answer yet
+  Locations locations_;
   std::uint64_t last_attempt_ = 0;
   std::set<ExecutorId> executors_;
   ExecutorId last_executor_ = 0;

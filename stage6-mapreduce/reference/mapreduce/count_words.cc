@@ -92,9 +92,9 @@ class WordTable {
   void emit_counts() {
     for (Slot& slot : slots_) {
       if (slot.count == 0) continue;
-      std::array<char, sizeof(ShortWord)> letters;
-      std::memcpy(letters.data(), &slot.word, letters.size());
-      emit_(letters.data(), std::to_string(slot.count));  // the last letter is a zero byte
+      std::array<char, sizeof(ShortWord)> characters;
+      std::memcpy(characters.data(), &slot.word, characters.size());
+      emit_(characters.data(), std::to_string(slot.count));  // the last letter is a zero byte
       slot = {};
     }
     used_ = 0;

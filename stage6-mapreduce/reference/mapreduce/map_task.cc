@@ -3,11 +3,11 @@
 #include <memory_resource>
 #include <utility>
 
+#include "length_prefixed.h"
 #include "mapped_file.h"
 #include "output_file.h"
 #include "runs.h"
 #include "stage6-mapreduce/api/mapreduce.h"
-#include "texts.h"
 
 namespace octet::mapreduce {
 namespace {
@@ -25,13 +25,13 @@ class MapOutput {
   void add(std::string_view key, std::string_view value) {
     Partition& partition = partitions_[partition_of(key, partitions_.size())];
     partition.pairs.push_back({copy(key), copy(value)});
-    held_ += sizeof(Pair) + key.size() + value.size();
-    if (held_ >= max_memory_) write_runs();
+    buffered_bytes_ += sizeof(Pair) + key.size() + value.size();
+    if (buffered_bytes_ >= max_memory_) spill();
   }
 
   /// Returns the names of the files.
   std::vector<std::string> finish() {
-    write_runs();
+    spill();
     std::vector<std::string> files;
     for (Partition& partition : partitions_) {
       partition.file.close();
@@ -53,14 +53,14 @@ class MapOutput {
     return {memory, text.size()};
   }
 
-  void write_runs() {
+  void spill() {
     for (Partition& partition : partitions_) {
       std::string run;
-      append_text(combined(sorted_run(std::exchange(partition.pairs, {}))), run);
+      append_length_prefixed(combined(sorted_run(std::exchange(partition.pairs, {}))), run);
       partition.file.write(run);
     }
     memory_.release();
-    held_ = 0;
+    buffered_bytes_ = 0;
   }
 
   /// Takes the vector, so its memory is free afterwards. clear() would keep it in each partition.
@@ -83,7 +83,7 @@ class MapOutput {
 
   const Job& job_;
   std::size_t max_memory_;
-  std::size_t held_ = 0;                        // bytes of the pairs in memory
+  std::size_t buffered_bytes_ = 0;              // bytes of the pairs in memory
   std::pmr::monotonic_buffer_resource memory_;  // for their keys and values
   std::deque<Partition> partitions_;
 };

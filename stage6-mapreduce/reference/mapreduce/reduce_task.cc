@@ -1,11 +1,11 @@
 #include <filesystem>
 
+#include "length_prefixed.h"
 #include "mapped_file.h"
 #include "output_file.h"
 #include "runs.h"
 #include "runtime/temporary_folder.h"
 #include "stage6-mapreduce/api/mapreduce.h"
-#include "texts.h"
 
 namespace octet::mapreduce {
 namespace {
@@ -13,7 +13,9 @@ namespace {
 void write_output(const Job& job, const std::vector<MappedFile>& files, OutputFile output) {
   std::vector<std::string_view> runs;
   for (const MappedFile& file : files) {
-    for (std::string_view rest = file.bytes(); !rest.empty();) runs.push_back(take_text(rest));
+    for (std::string_view rest = file.bytes(); !rest.empty();) {
+      runs.push_back(take_length_prefixed(rest));
+    }
   }
   Merge pairs(runs);
   reduce_all(pairs, job.reduce, [&](std::string_view key, std::string_view value) {
@@ -32,9 +34,9 @@ void write_output(const Job& job, const std::vector<MappedFile>& files, OutputFi
 void run_reduce(const Job& job, const std::vector<std::string>& files, const std::string& output) {
   const std::filesystem::path path = std::filesystem::absolute(output);
   const TemporaryFolder folder(path.parent_path());  // a file cannot move to another file system
-  const std::filesystem::path draft = folder.path() / path.filename();
-  write_output(job, {files.begin(), files.end()}, OutputFile(draft));
-  std::filesystem::rename(draft, path);
+  const std::filesystem::path temporary = folder.path() / path.filename();
+  write_output(job, {files.begin(), files.end()}, OutputFile(temporary));
+  std::filesystem::rename(temporary, path);
 }
 
 }  // namespace octet::mapreduce

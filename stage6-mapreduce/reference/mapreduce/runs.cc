@@ -1,12 +1,12 @@
 #include "runs.h"
 
-#include "texts.h"
+#include "length_prefixed.h"
 
 namespace octet::mapreduce {
 
 void append(const Pair& pair, std::string& run) {
-  append_text(pair.key, run);
-  append_text(pair.value, run);
+  append_length_prefixed(pair.key, run);
+  append_length_prefixed(pair.value, run);
 }
 
 Merge::Merge(const std::vector<std::string_view>& runs) {
@@ -14,17 +14,17 @@ Merge::Merge(const std::vector<std::string_view>& runs) {
 }
 
 Pair Merge::pop() {
-  const Rest rest = rests_.top();
-  rests_.pop();
+  const Cursor rest = heap_.top();
+  heap_.pop();
   add(rest.others);
   return rest.first;
 }
 
 void Merge::add(std::string_view run) {
   if (run.empty()) return;
-  const std::string_view key = take_text(run);
-  const std::string_view value = take_text(run);
-  rests_.push({{key, value}, run});
+  const std::string_view key = take_length_prefixed(run);
+  const std::string_view value = take_length_prefixed(run);
+  heap_.push({{key, value}, run});
 }
 
 void reduce_all(Merge& pairs, const Reduce& function, const Emit& emit) {

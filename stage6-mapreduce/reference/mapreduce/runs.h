@@ -26,21 +26,21 @@ class Merge {
   /// The memory of the runs must live longer than this object and its pairs.
   explicit Merge(const std::vector<std::string_view>& runs);
 
-  bool is_empty() const { return rests_.empty(); }
-  const Pair& front() const { return rests_.top().first; }
+  bool is_empty() const { return heap_.empty(); }
+  const Pair& front() const { return heap_.top().first; }
   Pair pop();
 
  private:
   /// What is left of a run.
-  struct Rest {
+  struct Cursor {
     Pair first;
     std::string_view others;
-    bool operator<(const Rest& other) const { return first.key > other.first.key; }
+    bool operator<(const Cursor& other) const { return first.key > other.first.key; }
   };
 
   void add(std::string_view run);
 
-  std::priority_queue<Rest> rests_;  // the one with the smallest key is on top
+  std::priority_queue<Cursor> heap_;  // the one with the smallest key is on top
 };
 
 /// Calls `function` once for each key, with all its values.

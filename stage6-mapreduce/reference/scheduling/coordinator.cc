@@ -9,54 +9,54 @@ void Coordinator::on(const StartJob& job, CoordinatorContext& ctx) {
   const std::vector<std::set<NodeId>> anywhere(job.reduce_tasks);
   maps_ = Tasks(job.splits, config_.worker_timeout);
   reduces_ = Tasks(anywhere, config_.worker_timeout);
-  employ_free_workers(ctx);
+  assign_idle_workers(ctx);
 }
 
-void Coordinator::on(const Report& report, NodeId worker, CoordinatorContext& ctx) {
-  if (is_over_) return ctx.send(worker, JobOver{});
-  ctx.set_timer(Silence{worker}, config_.worker_timeout);
+void Coordinator::on(const Heartbeat& heartbeat, NodeId worker, CoordinatorContext& ctx) {
+  if (is_over_) return ctx.send(worker, Shutdown{});
+  ctx.set_timer(WorkerTimeout{worker}, config_.worker_timeout);
   const auto found = attempts_.find(worker);
   if (found == attempts_.end()) {
-    if (report.attempt == 0 || report.outcome) free_.insert(worker);
-  } else if (report.attempt != found->second.number) {
-    send_order(found->second, ctx);  // the order was lost, or the worker has restarted
-  } else if (report.outcome) {
+    if (heartbeat.attempt == 0 || heartbeat.outcome) idle_workers_.insert(worker);
+  } else if (heartbeat.attempt != found->second.number) {
+    send_assignment(found->second, ctx);  // the order was lost, or the worker has restarted
+  } else if (heartbeat.outcome) {
     const Attempt attempt = attempts_.extract(found).mapped();
-    free_.insert(worker);
-    std::visit([&](const auto& outcome) { end(attempt, outcome, ctx); }, *report.outcome);
+    idle_workers_.insert(worker);
+    std::visit([&](const auto& outcome) { end(attempt, outcome, ctx); }, *heartbeat.outcome);
   }
-  employ_free_workers(ctx);
+  assign_idle_workers(ctx);
 }
 
 /// The worker has crashed, or nobody can reach it. Others do its work (§3.3).
-void Coordinator::on(const Silence& timer, CoordinatorContext& ctx) {
-  free_.erase(timer.worker);
+void Coordinator::on(const WorkerTimeout& timer, CoordinatorContext& ctx) {
+  idle_workers_.erase(timer.worker);
   maps_.lose_outputs_at(timer.worker);
   if (const auto lost = attempts_.extract(timer.worker)) {
     const Task task = lost.mapped().task;
     tasks(task.phase).retry(task.number);
   }
-  employ_free_workers(ctx);
+  assign_idle_workers(ctx);
 }
 
 /// Reduce tasks begin when all map tasks are done.
-void Coordinator::employ_free_workers(CoordinatorContext& ctx) {
-  while (!free_.empty()) {
-    const NodeId worker = *free_.begin();
+void Coordinator::assign_idle_workers(CoordinatorContext& ctx) {
+  while (!idle_workers_.empty()) {
+    const NodeId worker = *idle_workers_.begin();
     const Phase phase = maps_.are_done() ? Phase::reduce : Phase::map;
     const auto task = tasks(phase).next_for(worker, ctx.now());
     if (!task) return;
     tasks(phase).begin(*task, ctx.now());
-    free_.erase(worker);
+    idle_workers_.erase(worker);
     attempts_[worker] = {++last_attempt_, {phase, *task}, worker, ctx.now()};
-    send_order(attempts_[worker], ctx);
+    send_assignment(attempts_[worker], ctx);
   }
 }
 
-void Coordinator::send_order(const Attempt& attempt, CoordinatorContext& ctx) {
+void Coordinator::send_assignment(const Attempt& attempt, CoordinatorContext& ctx) {
   Execute what{attempt.task, {}};
   if (attempt.task.phase == Phase::reduce) what.sources = maps_.executed_by();
-  ctx.send(attempt.worker, Order{attempt.number, std::move(what)});
+  ctx.send(attempt.worker, AssignTask{attempt.number, std::move(what)});
 }
 
 void Coordinator::end(const Attempt& attempt, const Executed& result, CoordinatorContext& ctx) {
@@ -81,7 +81,7 @@ void Coordinator::end(const Attempt& attempt, const Failed&, CoordinatorContext&
 /// From now on, each report gets the answer that the job is over.
 void Coordinator::end_job(const CoordinatorOutput& outcome, CoordinatorContext& ctx) {
   is_over_ = true;
-  free_.clear();
+  idle_workers_.clear();
   attempts_.clear();
   ctx.emit(outcome);
 }

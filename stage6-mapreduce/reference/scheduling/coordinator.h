@@ -12,13 +12,13 @@
 namespace octet::mapreduce {
 
 /// A worker has sent no report for too long.
-struct Silence {
+struct WorkerTimeout {
   NodeId worker;
 };
 
 struct CoordinatorProtocol : ProtocolDefaults {
   using Message = mapreduce::Message;
-  using Timer = std::variant<Silence>;
+  using Timer = std::variant<WorkerTimeout>;
   using Input = CoordinatorInput;
   using Output = CoordinatorOutput;
 };
@@ -34,18 +34,18 @@ class Coordinator {
 
   void start(std::span<const Protocol::Record>, CoordinatorContext&) {}
   void on(const StartJob& job, CoordinatorContext& ctx);
-  void on(const Report& report, NodeId worker, CoordinatorContext& ctx);
-  void on(const Silence& timer, CoordinatorContext& ctx);
+  void on(const Heartbeat& heartbeat, NodeId worker, CoordinatorContext& ctx);
+  void on(const WorkerTimeout& timer, CoordinatorContext& ctx);
 
   // Messages for workers.
-  void on(const Order&, NodeId, CoordinatorContext&) {}
-  void on(const JobOver&, NodeId, CoordinatorContext&) {}
+  void on(const AssignTask&, NodeId, CoordinatorContext&) {}
+  void on(const Shutdown&, NodeId, CoordinatorContext&) {}
 
   View view() const { return {}; }
   bool operator==(const Coordinator&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(maps_, reduces_, free_, attempts_, last_attempt_, failures_, is_over_);
+    archive(maps_, reduces_, idle_workers_, attempts_, last_attempt_, failures_, is_over_);
   }
 
  private:
@@ -58,8 +58,8 @@ class Coordinator {
   };
 
   Tasks& tasks(Phase phase) { return phase == Phase::map ? maps_ : reduces_; }
-  void employ_free_workers(CoordinatorContext& ctx);
-  void send_order(const Attempt& attempt, CoordinatorContext& ctx);
+  void assign_idle_workers(CoordinatorContext& ctx);
+  void send_assignment(const Attempt& attempt, CoordinatorContext& ctx);
 
   void end(const Attempt& attempt, const Executed& result, CoordinatorContext& ctx);
   void end(const Attempt& attempt, const Unreachable& result, CoordinatorContext& ctx);
@@ -69,7 +69,7 @@ class Coordinator {
   ClusterConfig config_;
   Tasks maps_;
   Tasks reduces_;
-  std::set<NodeId> free_;               // workers that have nothing to do
+  std::set<NodeId> idle_workers_;       // workers that have nothing to do
   std::map<NodeId, Attempt> attempts_;  // what the others execute
   std::uint64_t last_attempt_ = 0;
   std::map<Task, std::uint32_t> failures_;

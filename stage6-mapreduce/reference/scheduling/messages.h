@@ -10,7 +10,7 @@
 /// the coordinator answers if the worker should do something else. So a lost message does no harm.
 namespace octet::mapreduce {
 
-struct Report {
+struct Heartbeat {
   /// The latest attempt that this worker has begun; 0 if it has begun none since its start.
   std::uint64_t attempt = 0;
   /// How the attempt has ended. Empty while the worker executes it.
@@ -18,13 +18,13 @@ struct Report {
 };
 
 /// Tells a worker to begin an attempt. A later attempt has a greater number.
-struct Order {
+struct AssignTask {
   std::uint64_t attempt = 0;
   Execute what;
 };
 
-struct JobOver {};
+struct Shutdown {};
 
-using Message = std::variant<Report, Order, JobOver>;
+using Message = std::variant<Heartbeat, AssignTask, Shutdown>;
 
 }  // namespace octet::mapreduce

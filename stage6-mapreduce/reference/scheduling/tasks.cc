@@ -2,11 +2,11 @@
 
 namespace octet::mapreduce {
 
-Tasks::Tasks(const std::vector<std::set<NodeId>>& holders, Duration worker_timeout)
-    : worker_timeout_(worker_timeout), entries_(holders.size()) {
-  for (std::uint32_t task = 0; task < holders.size(); ++task) {
-    entries_[task].holders = holders[task];
-    wait(task);
+Tasks::Tasks(const std::vector<std::set<NodeId>>& locations, Duration worker_timeout)
+    : worker_timeout_(worker_timeout), entries_(locations.size()) {
+  for (std::uint32_t task = 0; task < locations.size(); ++task) {
+    entries_[task].locations = locations[task];
+    enqueue(task);
   }
 }
 
@@ -23,68 +23,68 @@ std::vector<NodeId> Tasks::executed_by() const {
 }
 
 std::optional<std::uint32_t> Tasks::next_for(NodeId worker, Time now) const {
-  const auto near = near_.find(worker);
-  if (near != near_.end() && !near->second.empty()) return *near->second.begin();
+  const auto local = local_tasks_.find(worker);
+  if (local != local_tasks_.end() && !local->second.empty()) return *local->second.begin();
   if (!waiting_.empty()) return *waiting_.begin();
   if (running_.empty()) return std::nullopt;
-  const auto& [slow_at, task] = *running_.begin();
-  return slow_at <= now ? std::optional(task) : std::nullopt;
+  const auto& [backup_at, task] = *running_.begin();
+  return backup_at <= now ? std::optional(task) : std::nullopt;
 }
 
 void Tasks::begin(std::uint32_t task, Time now) {
-  take_out(task);
+  dequeue(task);
   Entry& entry = entries_[task];
   ++entry.attempts;
-  entry.slow_at = now + patience(entry);
-  running_.emplace(entry.slow_at, task);
+  entry.backup_at = now + straggler_timeout(entry);
+  running_.emplace(entry.backup_at, task);
 }
 
 /// Twice the usual time. While nobody knows what is usual, each attempt gets more than the last
 /// one.
-Duration Tasks::patience(const Entry& entry) const {
-  return finished_ == 0 ? entry.attempts * worker_timeout_ : 2 * time_ / finished_;
+Duration Tasks::straggler_timeout(const Entry& entry) const {
+  return finished_ == 0 ? entry.attempts * worker_timeout_ : 2 * total_time_ / finished_;
 }
 
 void Tasks::finish(std::uint32_t task, const Result& result) {
   Entry& entry = entries_[task];
   if (entry.is_done) return;  // another attempt was faster
-  take_out(task);
+  dequeue(task);
   entry.is_done = true;
   entry.result = result;
   ++finished_;
-  time_ += result.ended - result.began;
+  total_time_ += result.ended - result.began;
 }
 
 void Tasks::retry(std::uint32_t task) {
-  if (!entries_[task].is_done) wait(task);
+  if (!entries_[task].is_done) enqueue(task);
 }
 
 /// If the task has been executed again since, the output is elsewhere by now.
 void Tasks::lose_output(std::uint32_t task, Time began) {
   const Entry& entry = entries_[task];
-  if (entry.is_done && entry.result.ended <= began) wait(task);
+  if (entry.is_done && entry.result.ended <= began) enqueue(task);
 }
 
 /// Looks at all tasks, which only a crash is worth.
 void Tasks::lose_outputs_at(NodeId worker) {
   for (std::uint32_t task = 0; task < entries_.size(); ++task) {
     const Entry& entry = entries_[task];
-    if (entry.is_done && entry.result.worker == worker) wait(task);
+    if (entry.is_done && entry.result.worker == worker) enqueue(task);
   }
 }
 
-void Tasks::wait(std::uint32_t task) {
-  take_out(task);
+void Tasks::enqueue(std::uint32_t task) {
+  dequeue(task);
   entries_[task].is_done = false;
   waiting_.insert(task);
-  for (const NodeId holder : entries_[task].holders) near_[holder].insert(task);
+  for (const NodeId location : entries_[task].locations) local_tasks_[location].insert(task);
 }
 
-void Tasks::take_out(std::uint32_t task) {
+void Tasks::dequeue(std::uint32_t task) {
   const Entry& entry = entries_[task];
   waiting_.erase(task);
-  running_.erase({entry.slow_at, task});
-  for (const NodeId holder : entry.holders) near_[holder].erase(task);
+  running_.erase({entry.backup_at, task});
+  for (const NodeId location : entry.locations) local_tasks_[location].erase(task);
 }
 
 }  // namespace octet::mapreduce

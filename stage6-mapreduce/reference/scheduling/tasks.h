@@ -16,8 +16,8 @@ namespace octet::mapreduce {
 class Tasks {
  public:
   Tasks() = default;
-  /// `holders` has the workers near the input of each task. They are only a preference.
-  Tasks(const std::vector<std::set<NodeId>>& holders, Duration worker_timeout);
+  /// `locations` has the workers near the input of each task. They are only a preference.
+  Tasks(const std::vector<std::set<NodeId>>& locations, Duration worker_timeout);
 
   bool are_done() const { return waiting_.empty() && running_.empty(); }
   bool is_done(std::uint32_t task) const { return entries_[task].is_done; }
@@ -48,30 +48,30 @@ class Tasks {
   bool operator==(const Tasks&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(worker_timeout_, entries_, waiting_, near_, running_, finished_, time_);
+    archive(worker_timeout_, entries_, waiting_, local_tasks_, running_, finished_, total_time_);
   }
 
  private:
   struct Entry {
-    std::set<NodeId> holders;
+    std::set<NodeId> locations;
     std::uint32_t attempts = 0;
-    Time slow_at{};        // when the latest attempt becomes slow
+    Time backup_at{};      // when the latest attempt becomes slow
     bool is_done = false;  // false again when its output is lost
     Result result = {};    // the latest one
     bool operator==(const Entry&) const = default;
   };
 
-  void wait(std::uint32_t task);
-  void take_out(std::uint32_t task);
-  Duration patience(const Entry& entry) const;
+  void enqueue(std::uint32_t task);
+  void dequeue(std::uint32_t task);
+  Duration straggler_timeout(const Entry& entry) const;
 
   Duration worker_timeout_{};
   std::vector<Entry> entries_;
   std::set<std::uint32_t> waiting_;
-  std::map<NodeId, std::set<std::uint32_t>> near_;    // those that wait, by holder
-  std::set<std::pair<Time, std::uint32_t>> running_;  // with slow_at, so the slowest is first
+  std::map<NodeId, std::set<std::uint32_t>> local_tasks_;  // those that wait, by holder
+  std::set<std::pair<Time, std::uint32_t>> running_;  // with backup_at, so the slowest is first
   std::int64_t finished_ = 0;                         // how many attempts had a result
-  Duration time_{};                                   // how long these took together
+  Duration total_time_{};                             // how long these took together
 };
 
 }  // namespace octet::mapreduce

@@ -3,32 +3,32 @@
 namespace octet::mapreduce {
 
 void Worker::start(std::span<const Protocol::Record>, WorkerContext& ctx) {
-  report(ctx);
+  send_heartbeat(ctx);
 }
 
-void Worker::on(const Order& order, NodeId, WorkerContext& ctx) {
-  if (is_released_ || is_busy() || order.attempt <= attempt_) return;  // a duplicate, or too late
-  attempt_ = order.attempt;
+void Worker::on(const AssignTask& assignment, NodeId, WorkerContext& ctx) {
+  if (is_released_ || is_busy() || assignment.attempt <= attempt_) return;  // duplicated or late
+  attempt_ = assignment.attempt;
   outcome_.reset();
-  ctx.emit(order.what);
+  ctx.emit(assignment.what);
 }
 
 void Worker::end_attempt(const WorkerInput& outcome, WorkerContext& ctx) {
   outcome_ = outcome;
-  report(ctx);
+  send_heartbeat(ctx);
 }
 
-void Worker::on(const ReportDue&, WorkerContext& ctx) {
-  report(ctx);
+void Worker::on(const HeartbeatDue&, WorkerContext& ctx) {
+  send_heartbeat(ctx);
 }
 
-void Worker::report(WorkerContext& ctx) {
+void Worker::send_heartbeat(WorkerContext& ctx) {
   if (is_released_) return;
-  ctx.send(config_.coordinator, Report{attempt_, outcome_});
-  ctx.set_timer(ReportDue{}, config_.worker_timeout / 4);
+  ctx.send(config_.coordinator, Heartbeat{attempt_, outcome_});
+  ctx.set_timer(HeartbeatDue{}, config_.worker_timeout / 4);
 }
 
-void Worker::on(const JobOver&, NodeId, WorkerContext& ctx) {
+void Worker::on(const Shutdown&, NodeId, WorkerContext& ctx) {
   if (is_released_) return;
   is_released_ = true;
   ctx.emit(Released{});

@@ -9,11 +9,11 @@
 
 namespace octet::mapreduce {
 
-struct ReportDue {};
+struct HeartbeatDue {};
 
 struct WorkerProtocol : ProtocolDefaults {
   using Message = mapreduce::Message;
-  using Timer = std::variant<ReportDue>;
+  using Timer = std::variant<HeartbeatDue>;
   using Input = WorkerInput;
   using Output = WorkerOutput;
 };
@@ -28,9 +28,9 @@ class Worker {
   explicit Worker(const ClusterConfig& config) : config_(config) {}
 
   void start(std::span<const Protocol::Record> recovered, WorkerContext& ctx);
-  void on(const Order& order, NodeId coordinator, WorkerContext& ctx);
-  void on(const JobOver& news, NodeId coordinator, WorkerContext& ctx);
-  void on(const ReportDue& timer, WorkerContext& ctx);
+  void on(const AssignTask& assignment, NodeId coordinator, WorkerContext& ctx);
+  void on(const Shutdown& message, NodeId coordinator, WorkerContext& ctx);
+  void on(const HeartbeatDue& timer, WorkerContext& ctx);
 
   // How the attempt has ended.
   void on(const Executed& result, WorkerContext& ctx) { end_attempt(result, ctx); }
@@ -38,7 +38,7 @@ class Worker {
   void on(const Failed& result, WorkerContext& ctx) { end_attempt(result, ctx); }
 
   // A message for the coordinator.
-  void on(const Report&, NodeId, WorkerContext&) {}
+  void on(const Heartbeat&, NodeId, WorkerContext&) {}
 
   View view() const { return {}; }
   bool operator==(const Worker&) const = default;
@@ -50,7 +50,7 @@ class Worker {
  private:
   bool is_busy() const { return attempt_ != 0 && !outcome_; }
   void end_attempt(const WorkerInput& outcome, WorkerContext& ctx);
-  void report(WorkerContext& ctx);
+  void send_heartbeat(WorkerContext& ctx);
 
   ClusterConfig config_;
   std::uint64_t attempt_ = 0;           // the latest one

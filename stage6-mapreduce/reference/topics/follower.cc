@@ -4,41 +4,41 @@
 
 namespace octet::topics {
 
-void Replica::follow(Context& ctx) {
-  refuse_waiting(Reason::not_leader, ctx);
-  has_compared_ = false;
-  ask(ctx);
+void Replica::become_follower(Context& ctx) {
+  refuse_pending(Reason::not_leader, ctx);
+  has_truncated_ = false;
+  send_request(ctx);
 }
 
-void Replica::ask(Context& ctx) {
-  if (has_compared_) {
+void Replica::send_request(Context& ctx) {
+  if (has_truncated_) {
     ctx.send(*leader_, Fetch{epoch_, log_.end()});
   } else {
-    ctx.send(*leader_, Compare{epoch_, log_.epoch_ends()});
+    ctx.send(*leader_, OffsetForLeaderEpoch{epoch_, log_.epoch_ends()});
   }
-  ctx.set_timer(AskDue{}, config_.retry_interval);
+  ctx.set_timer(FetchTimeout{}, config_.retry_interval);
 }
 
-void Replica::on(const AskDue&, Context& ctx) {
-  if (!leads(ctx)) ask(ctx);
+void Replica::on(const FetchTimeout&, Context& ctx) {
+  if (!is_leader(ctx)) send_request(ctx);
 }
 
-void Replica::on(const Compared& answer, NodeId, Context& ctx) {
-  if (answer.epoch != epoch_ || has_compared_) return;
-  has_compared_ = true;
-  keep(answer.start, answer.end, ctx);
-  ask(ctx);
+void Replica::on(const EpochEndOffset& response, NodeId, Context& ctx) {
+  if (response.epoch != epoch_ || has_truncated_) return;
+  has_truncated_ = true;
+  truncate(response.start, response.end, ctx);
+  send_request(ctx);
 }
 
-void Replica::on(const Fetched& answer, NodeId, Context& ctx) {
-  if (answer.epoch != epoch_ || answer.offset < log_.end()) return;  // late, or a duplicate
-  if (answer.offset > log_.end()) keep(answer.offset, answer.offset, ctx);
-  for (const Entry& entry : answer.entries) {
+void Replica::on(const FetchResponse& response, NodeId, Context& ctx) {
+  if (response.epoch != epoch_ || response.offset < log_.end()) return;  // late, or a duplicate
+  if (response.offset > log_.end()) truncate(response.offset, response.offset, ctx);
+  for (const Entry& entry : response.entries) {
     log_.append(entry);
     ctx.persist(entry);
   }
-  high_watermark_ = std::max(high_watermark_, std::min(answer.high_watermark, log_.end()));
-  ask(ctx);
+  high_watermark_ = std::max(high_watermark_, std::min(response.high_watermark, log_.end()));
+  send_request(ctx);
 }
 
 }  // namespace octet::topics

@@ -7,33 +7,33 @@ namespace octet::topics {
 
 std::vector<Event> Group::apply(const Command& command) {
   now_ = command.now;
-  end_sessions();
+  expire_sessions();
   std::visit([this](const auto& what) { execute(what); }, command.what);
   const auto is_waiting = [](const auto& member) { return member.second.is_waiting; };
-  if (is_changing_ && std::ranges::all_of(members_, is_waiting)) begin_generation();
+  if (is_rebalancing_ && std::ranges::all_of(members_, is_waiting)) begin_generation();
   return std::exchange(events_, {});
 }
 
-void Group::end_sessions() {
+void Group::expire_sessions() {
   const auto is_over = [this](const auto& member) {
     return !member.second.is_waiting && member.second.ends <= now_;
   };
-  if (std::erase_if(members_, is_over) > 0) is_changing_ = true;
+  if (std::erase_if(members_, is_over) > 0) is_rebalancing_ = true;
 }
 
 void Group::execute(const Join& join) {
   members_[join.member].is_waiting = true;
-  is_changing_ = true;
+  is_rebalancing_ = true;
 }
 
 void Group::execute(const Leave& leave) {
-  if (members_.erase(leave.member) > 0) is_changing_ = true;
+  if (members_.erase(leave.member) > 0) is_rebalancing_ = true;
 }
 
 /// A member that has to rejoin does not prolong its session, so the others do not wait forever.
 void Group::execute(const Heartbeat& heartbeat) {
-  Member* const member = worker(heartbeat.member, heartbeat.generation);
-  if (member == nullptr || is_changing_) {
+  Member* const member = active_member(heartbeat.member, heartbeat.generation);
+  if (member == nullptr || is_rebalancing_) {
     events_.push_back(Rejoin{heartbeat.member});
   } else {
     member->ends = now_ + config_.session_timeout;
@@ -43,7 +43,7 @@ void Group::execute(const Heartbeat& heartbeat) {
 /// A member that has to rejoin can still commit what it has processed.
 void Group::execute(const Commit& commit) {
   const auto owner = owners_.find(commit.partition);
-  if (worker(commit.member, commit.generation) == nullptr || owner == owners_.end() ||
+  if (active_member(commit.member, commit.generation) == nullptr || owner == owners_.end() ||
       owner->second != commit.member) {
     events_.push_back(Rejoin{commit.member});
     return;
@@ -52,7 +52,7 @@ void Group::execute(const Commit& commit) {
   events_.push_back(Committed{commit.member, commit.partition, commit.position});
 }
 
-Group::Member* Group::worker(const std::string& name, std::uint64_t generation) {
+Group::Member* Group::active_member(const std::string& name, std::uint64_t generation) {
   const auto member = members_.find(name);
   const bool works =
       member != members_.end() && !member->second.is_waiting && generation == generation_;
@@ -61,7 +61,7 @@ Group::Member* Group::worker(const std::string& name, std::uint64_t generation) 
 
 /// Deals out the partitions like cards.
 void Group::begin_generation() {
-  is_changing_ = false;
+  is_rebalancing_ = false;
   ++generation_;
   std::uint32_t first = 0;
   for (auto& [name, member] : members_) {

@@ -29,14 +29,14 @@ class Group {
   void execute(const Commit& commit);
   void execute(const Tick&) {}
 
-  void end_sessions();
+  void expire_sessions();
   void begin_generation();
   /// The member, if it works on the partitions of this generation.
-  Member* worker(const std::string& name, std::uint64_t generation);
+  Member* active_member(const std::string& name, std::uint64_t generation);
 
   GroupConfig config_;
   std::map<std::string, Member> members_;
-  bool is_changing_ = false;  // the members are not those of the generation
+  bool is_rebalancing_ = false;  // the members are not those of the generation
   std::uint64_t generation_ = 0;
   std::map<std::uint32_t, std::string> owners_;  // in this generation
   std::map<std::uint32_t, Offset> positions_;    // committed ones

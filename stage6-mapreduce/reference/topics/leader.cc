@@ -6,30 +6,31 @@
 namespace octet::topics {
 
 /// Followers may have removed records in the epochs between, so the leader knows nothing about
-/// them. If too few are in sync, nobody knows when open appends will be safe.
-void Replica::lead(const std::set<NodeId>& replicas, Context& ctx) {
+/// them. If too few are in sync, nobody knows when open appends will be committed.
+void Replica::become_leader(const std::set<NodeId>& replicas, Context& ctx) {
   followers_.clear();
-  proposed_.clear();
+  pending_isr_.clear();
   for (const NodeId id : replicas) {
     if (id == ctx.id()) continue;
     const Duration lag = in_sync_.contains(id) ? Duration() : config_.max_lag;
-    followers_[id] = {.asked_at = ctx.now(), .goal = log_.end(), .caught_up_at = ctx.now() - lag};
+    followers_[id] = {
+        .last_fetch_at = ctx.now(), .leader_end = log_.end(), .caught_up_at = ctx.now() - lag};
   }
-  if (in_sync_.size() < config_.min_in_sync) refuse_waiting(Reason::too_few_replicas, ctx);
-  advance(ctx);
-  ctx.set_timer(ReviewDue{}, config_.max_lag / 4);
+  if (in_sync_.size() < config_.min_in_sync) refuse_pending(Reason::not_enough_replicas, ctx);
+  advance_high_watermark(ctx);
+  ctx.set_timer(IsrCheckDue{}, config_.max_lag / 4);
 }
 
-void Replica::refuse_waiting(Reason reason, Context& ctx) {
-  for (const auto& [end, answer] : waiting_) ctx.emit(Refused{answer.call, reason});
-  waiting_.clear();
+void Replica::refuse_pending(Reason reason, Context& ctx) {
+  for (const auto& [end, response] : pending_acks_) ctx.emit(Refused{response.call, reason});
+  pending_acks_.clear();
 }
 
 void Replica::on(const Append& append, Context& ctx) {
   const auto refuse = [&](Reason reason) { ctx.emit(Refused{append.call, reason}); };
-  if (!leads(ctx)) return refuse(Reason::not_leader);
+  if (!is_leader(ctx)) return refuse(Reason::not_leader);
   if (append.acks == Acks::all && in_sync_.size() < config_.min_in_sync) {
-    return refuse(Reason::too_few_replicas);
+    return refuse(Reason::not_enough_replicas);
   }
   std::optional<Offset> offset = log_.producers().offset_of(append.batch);
   if (!offset) {
@@ -37,13 +38,13 @@ void Replica::on(const Append& append, Context& ctx) {
     if (!log_.producers().is_next(append.batch, has_deleted)) return refuse(Reason::out_of_order);
     offset = add(append.batch, ctx);
   }
-  const Appended answer{append.call, *offset};
+  const Appended response{append.call, *offset};
   if (append.acks == Acks::leader) {
-    ctx.emit(answer);
+    ctx.emit(response);
   } else {
-    waiting_.emplace(*offset + append.batch.count, answer);
+    pending_acks_.emplace(*offset + append.batch.count, response);
   }
-  advance(ctx);
+  advance_high_watermark(ctx);
 }
 
 /// Followers get the records first, so that all disks write at the same time. If the leader crashes
@@ -52,13 +53,13 @@ Offset Replica::add(Batch batch, Context& ctx) {
   const Offset offset = batch.offset = log_.end();
   Entry entry{epoch_, std::move(batch)};
   log_.append(entry);
-  for (auto& [id, follower] : followers_) feed(id, follower, ctx);
+  for (auto& [id, follower] : followers_) send_records(id, follower, ctx);
   ctx.persist(std::move(entry));
   return offset;
 }
 
 void Replica::on(const Read& read, Context& ctx) {
-  if (!leads(ctx)) return ctx.emit(Refused{read.call, Reason::not_leader});
+  if (!is_leader(ctx)) return ctx.emit(Refused{read.call, Reason::not_leader});
   if (read.offset < log_.start() || read.offset > log_.end()) {
     return ctx.emit(Refused{read.call, Reason::out_of_range});
   }
@@ -69,9 +70,9 @@ void Replica::on(const Read& read, Context& ctx) {
   ctx.emit(std::move(records));
 }
 
-void Replica::on(const Compare& question, NodeId follower, Context& ctx) {
-  if (question.epoch != epoch_) return;
-  ctx.send(follower, Compared{epoch_, log_.start(), log_.common_end(question.ends)});
+void Replica::on(const OffsetForLeaderEpoch& request, NodeId follower, Context& ctx) {
+  if (request.epoch != epoch_) return;
+  ctx.send(follower, EpochEndOffset{epoch_, log_.start(), log_.common_end(request.ends)});
 }
 
 void Replica::on(const Fetch& fetch, NodeId from, Context& ctx) {
@@ -79,22 +80,22 @@ void Replica::on(const Fetch& fetch, NodeId from, Context& ctx) {
   Follower& follower = followers_.at(from);
   if (fetch.end < follower.end) return;  // a late duplicate
   follower.end = fetch.end;
-  if (follower.end >= follower.goal) follower.caught_up_at = follower.asked_at;
-  follower.asked_at = ctx.now();
-  follower.goal = log_.end();
+  if (follower.end >= follower.leader_end) follower.caught_up_at = follower.last_fetch_at;
+  follower.last_fetch_at = ctx.now();
+  follower.leader_end = log_.end();
   follower.is_idle = true;
-  advance(ctx);
-  feed(from, follower, ctx);
-  if (proposed_.empty()) review(ctx);
+  advance_high_watermark(ctx);
+  send_records(from, follower, ctx);
+  if (pending_isr_.empty()) maybe_alter_isr(ctx);
 }
 
 /// Sends the next records to a follower that waits for them.
-void Replica::feed(NodeId id, Follower& follower, Context& ctx) {
+void Replica::send_records(NodeId id, Follower& follower, Context& ctx) {
   if (!follower.is_idle || follower.end >= log_.end()) return;
   follower.is_idle = false;
   const Offset offset = std::max(follower.end, log_.start());
-  ctx.send(id, Fetched{epoch_, offset, log_.read(offset, log_.end(), config_.max_bytes),
-                       high_watermark_});
+  ctx.send(id, FetchResponse{epoch_, offset, log_.read(offset, log_.end(), config_.max_bytes),
+                             high_watermark_});
 }
 
 }  // namespace octet::topics

@@ -11,13 +11,13 @@
 namespace octet::topics {
 
 /// A new follower asks which of its records the leader has.
-struct Compare {
+struct OffsetForLeaderEpoch {
   Epoch epoch = 0;
   EpochEnds ends;
 };
 
 /// The follower may keep only its records from `start` to `end`.
-struct Compared {
+struct EpochEndOffset {
   Epoch epoch = 0;
   Offset start = 0;  // of the leader's log
   Offset end = 0;
@@ -29,28 +29,28 @@ struct Fetch {
   Offset end = 0;
 };
 
-struct Fetched {
+struct FetchResponse {
   Epoch epoch = 0;
   Offset offset = 0;  // higher than `end` if the leader has deleted the records between
   std::vector<Entry> entries;
   Offset high_watermark = 0;
 };
 
-struct AskDue {};     // the leader has not answered its follower
-struct ReviewDue {};  // the leader must look for followers that lag behind
+struct FetchTimeout {};  // the leader has not answered its follower
+struct IsrCheckDue {};   // the leader must look for followers that lag behind
 
 /// The log has only these records left.
-struct Kept {
+struct Truncation {
   Offset start = 0;
   Offset end = 0;
 };
 
 struct Protocol : ProtocolDefaults {
-  using Message = std::variant<Compare, Compared, Fetch, Fetched>;
-  using Timer = std::variant<AskDue, ReviewDue>;
+  using Message = std::variant<OffsetForLeaderEpoch, EpochEndOffset, Fetch, FetchResponse>;
+  using Timer = std::variant<FetchTimeout, IsrCheckDue>;
   using Input = topics::Input;
   using Output = topics::Output;
-  using Record = std::variant<Entry, Kept>;
+  using Record = std::variant<Entry, Truncation>;
 };
 using Context = octet::Context<Protocol>;
 

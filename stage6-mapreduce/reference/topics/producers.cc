@@ -4,10 +4,10 @@
 
 namespace octet::topics {
 
-void Producers::note(const Batch& batch) {
+void Producers::remember(const Batch& batch) {
   constexpr std::size_t max_in_flight = 5;  // batches of a producer (6d.8)
   if (batch.producer == 0) return;
-  std::deque<Sent>& sent = latest_[batch.producer];
+  std::deque<BatchMetadata>& sent = latest_[batch.producer];
   sent.push_back({batch.sequence, batch.sequence + batch.count, batch.offset});
   if (sent.size() > max_in_flight) sent.pop_front();
 }
@@ -15,7 +15,7 @@ void Producers::note(const Batch& batch) {
 std::optional<Offset> Producers::offset_of(const Batch& batch) const {
   const auto sent = latest_.find(batch.producer);
   if (sent == latest_.end()) return std::nullopt;
-  const auto found = std::ranges::find(sent->second, batch.sequence, &Sent::sequence);
+  const auto found = std::ranges::find(sent->second, batch.sequence, &BatchMetadata::sequence);
   if (found == sent->second.end()) return std::nullopt;
   return found->offset;
 }

@@ -13,7 +13,7 @@ namespace octet::topics {
 class Producers {
  public:
   /// Notes a batch that is in the log.
-  void note(const Batch& batch);
+  void remember(const Batch& batch);
 
   /// Where this batch is in the log, if it is a retry.
   std::optional<Offset> offset_of(const Batch& batch) const;
@@ -29,14 +29,14 @@ class Producers {
   }
 
  private:
-  struct Sent {
+  struct BatchMetadata {
     std::uint64_t sequence = 0;
     std::uint64_t end = 0;  // the sequence after the last record
     Offset offset = 0;
-    bool operator==(const Sent&) const = default;
+    bool operator==(const BatchMetadata&) const = default;
   };
 
-  std::map<std::uint64_t, std::deque<Sent>> latest_;  // by producer
+  std::map<std::uint64_t, std::deque<BatchMetadata>> latest_;  // by producer
 };
 
 }  // namespace octet::topics

@@ -11,30 +11,30 @@ void Replica::start(std::span<const Protocol::Record> recovered, Context&) {
     if (const auto* const entry = std::get_if<Entry>(&record)) {
       log_.append(*entry);
     } else {
-      const auto& [start, end] = std::get<Kept>(record);
-      log_.keep(start, end);
+      const auto& [start, end] = std::get<Truncation>(record);
+      log_.truncate(start, end);
     }
   }
   high_watermark_ = log_.start();
 }
 
-void Replica::on(const Appointed& decision, Context& ctx) {
+void Replica::on(const LeaderAndIsr& decision, Context& ctx) {
   if (decision.epoch <= epoch_) return;
   epoch_ = decision.epoch;
   leader_ = decision.leader;
   in_sync_ = decision.in_sync;
-  if (leads(ctx)) {
-    lead(decision.replicas, ctx);
+  if (is_leader(ctx)) {
+    become_leader(decision.replicas, ctx);
   } else {
-    follow(ctx);
+    become_follower(ctx);
   }
 }
 
 /// Writes the rest of the log again, to free the space of the deleted records.
 void Replica::on(const Trim& trim, Context& ctx) {
-  log_.keep(trim.offset, log_.end());
+  log_.truncate(trim.offset, log_.end());
   high_watermark_ = std::max(high_watermark_, log_.start());
-  std::vector<Protocol::Record> records = {Kept{log_.start(), log_.start()}};
+  std::vector<Protocol::Record> records = {Truncation{log_.start(), log_.start()}};
   constexpr std::size_t all = std::numeric_limits<std::size_t>::max();
   for (Entry& entry : log_.read(log_.start(), log_.end(), all)) {
     records.emplace_back(std::move(entry));
@@ -42,10 +42,10 @@ void Replica::on(const Trim& trim, Context& ctx) {
   ctx.compact(std::move(records));
 }
 
-void Replica::keep(Offset start, Offset end, Context& ctx) {
+void Replica::truncate(Offset start, Offset end, Context& ctx) {
   if (start <= log_.start() && end >= log_.end()) return;
-  log_.keep(start, end);
-  ctx.persist(Kept{start, end});
+  log_.truncate(start, end);
+  ctx.persist(Truncation{start, end});
   high_watermark_ = std::max(high_watermark_, log_.start());
 }
 

@@ -20,54 +20,54 @@ class Replica {
   explicit Replica(const ReplicaConfig& config) : config_(config) {}
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
-  void on(const Appointed& decision, Context& ctx);
+  void on(const LeaderAndIsr& decision, Context& ctx);
   void on(const Trim& trim, Context& ctx);
 
   // A leader.
   void on(const Append& append, Context& ctx);
   void on(const Read& read, Context& ctx);
-  void on(const Compare& question, NodeId follower, Context& ctx);
+  void on(const OffsetForLeaderEpoch& request, NodeId follower, Context& ctx);
   void on(const Fetch& fetch, NodeId follower, Context& ctx);
-  void on(const ReviewDue&, Context& ctx);
+  void on(const IsrCheckDue&, Context& ctx);
 
   // A follower.
-  void on(const Compared& answer, NodeId leader, Context& ctx);
-  void on(const Fetched& answer, NodeId leader, Context& ctx);
-  void on(const AskDue&, Context& ctx);
+  void on(const EpochEndOffset& response, NodeId leader, Context& ctx);
+  void on(const FetchResponse& response, NodeId leader, Context& ctx);
+  void on(const FetchTimeout&, Context& ctx);
 
   View view() const { return {log_.start(), log_.end(), high_watermark_}; }
   bool operator==(const Replica&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(log_, high_watermark_, epoch_, leader_, in_sync_, has_compared_, followers_, proposed_,
-            waiting_);
+    archive(log_, high_watermark_, epoch_, leader_, in_sync_, has_truncated_, followers_,
+            pending_isr_, pending_acks_);
   }
 
  private:
   /// What the leader knows about a follower in this epoch.
   struct Follower {
-    Offset end = 0;        // it has all records below
-    bool is_idle = false;  // it waits for new records
-    Time asked_at{};       // when it last asked
-    Offset goal = 0;       // the end of the leader's log at that time
-    Time caught_up_at{};   // the latest time of which it has the whole log
+    Offset end = 0;         // it has all records below
+    bool is_idle = false;   // it waits for new records
+    Time last_fetch_at{};   // when it last asked
+    Offset leader_end = 0;  // the end of the leader's log at that time
+    Time caught_up_at{};    // the latest time of which it has the whole log
     bool operator==(const Follower&) const = default;
   };
 
-  bool leads(const Context& ctx) const { return leader_ == ctx.id(); }
-  void keep(Offset start, Offset end, Context& ctx);
+  bool is_leader(const Context& ctx) const { return leader_ == ctx.id(); }
+  void truncate(Offset start, Offset end, Context& ctx);
 
-  void lead(const std::set<NodeId>& replicas, Context& ctx);
-  void refuse_waiting(Reason reason, Context& ctx);
+  void become_leader(const std::set<NodeId>& replicas, Context& ctx);
+  void refuse_pending(Reason reason, Context& ctx);
   Offset add(Batch batch, Context& ctx);
-  void feed(NodeId id, Follower& follower, Context& ctx);
+  void send_records(NodeId id, Follower& follower, Context& ctx);
 
-  bool keeps_up(const Follower& follower, Time now) const;
-  void review(Context& ctx);
-  void advance(Context& ctx);
+  bool is_caught_up(const Follower& follower, Time now) const;
+  void maybe_alter_isr(Context& ctx);
+  void advance_high_watermark(Context& ctx);
 
-  void follow(Context& ctx);
-  void ask(Context& ctx);
+  void become_follower(Context& ctx);
+  void send_request(Context& ctx);
 
   ReplicaConfig config_;
   ReplicaLog log_;
@@ -78,12 +78,13 @@ class Replica {
   std::optional<NodeId> leader_;
   std::set<NodeId> in_sync_;
 
-  bool has_compared_ = false;  // this follower's log is the beginning of the leader's
+  bool has_truncated_ = false;  // this follower's log is the beginning of the leader's
 
   // Only a leader uses these.
   std::map<NodeId, Follower> followers_;
-  std::set<NodeId> proposed_;                // the in-sync set that it asks for, if any
-  std::multimap<Offset, Appended> waiting_;  // answers to send when the high watermark is there
+  std::set<NodeId> pending_isr_;  // the in-sync set that it asks for, if any
+  std::multimap<Offset, Appended>
+      pending_acks_;  // answers to send when the high watermark is there
 };
 
 }  // namespace octet::topics

@@ -19,15 +19,15 @@ Offset ReplicaLog::end() const {
 void ReplicaLog::append(const Entry& entry) {
   if (entries_.empty()) start_ = entry.batch.offset;
   entries_.push_back(entry);
-  producers_.note(entry.batch);
+  producers_.remember(entry.batch);
 }
 
-void ReplicaLog::keep(Offset start, Offset end) {
+void ReplicaLog::truncate(Offset start, Offset end) {
   if (end < this->end()) {
     while (!entries_.empty() && end_of(entries_.back()) > end) entries_.pop_back();
     // A producer may send the removed records again.
     producers_ = {};
-    for (const Entry& entry : entries_) producers_.note(entry.batch);
+    for (const Entry& entry : entries_) producers_.remember(entry.batch);
   }
   // A producer may have gone on in the records that this log skips.
   if (start > this->end()) producers_ = {};

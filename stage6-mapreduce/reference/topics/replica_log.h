@@ -31,7 +31,7 @@ class ReplicaLog {
   void append(const Entry& entry);
 
   /// Keeps only the records from `start` to `end`. If there are none, the log begins at `start`.
-  void keep(Offset start, Offset end);
+  void truncate(Offset start, Offset end);
 
   /// The batches from the one with this offset up to `end`: at most `max_bytes`, but at least one.
   std::vector<Entry> read(Offset offset, Offset end, std::size_t max_bytes) const;

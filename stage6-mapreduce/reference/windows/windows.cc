@@ -20,17 +20,17 @@ std::vector<Output> Windows::receive(std::size_t input, const Item& item) {
   if (watermarks_.empty()) return {};
   const Instant slowest = std::ranges::min(watermarks_ | std::views::values);
   // An input that was idle may return with an old watermark.
-  return advance(std::max(now_, slowest));
+  return advance_watermark(std::max(watermark_, slowest));
 }
 
 std::vector<Output> Windows::add(const Event& event) {
   std::vector<Output> outputs;
   bool is_too_late = true;
-  for (Result& window : windows_of(event)) {
-    merge_known(window);
-    if (is_over(window)) continue;
+  for (Result& window : assign_windows(event)) {
+    merge_existing(window);
+    if (is_expired(window)) continue;
     is_too_late = false;
-    if (window.end <= now_) {
+    if (window.end <= watermark_) {
       window.pane = Pane::late;
       outputs.emplace_back(window);
     }
@@ -41,11 +41,11 @@ std::vector<Output> Windows::add(const Event& event) {
 }
 
 /// Moves what is known of this window into it. The event of a session can join two of them.
-void Windows::merge_known(Result& window) {
+void Windows::merge_existing(Result& window) {
   const auto entry = windows_.find(window.key);
   if (entry == windows_.end()) return;
   const auto parts = std::ranges::partition(
-      entry->second, [&](const Result& other) { return !are_one(window, other); });
+      entry->second, [&](const Result& other) { return !should_merge(window, other); });
   for (const Result& part : parts) {
     window.begin = std::min(window.begin, part.begin);
     window.end = std::max(window.end, part.end);
@@ -56,21 +56,21 @@ void Windows::merge_known(Result& window) {
 }
 
 /// Returns the windows that are complete now, and forgets those that are over.
-std::vector<Output> Windows::advance(Instant now) {
-  const Instant before = std::exchange(now_, now);
+std::vector<Output> Windows::advance_watermark(Instant now) {
+  const Instant before = std::exchange(watermark_, now);
   std::vector<Output> outputs;
   for (auto& [key, windows] : windows_) {
     for (const Result& window : windows) {
-      if (before < window.end && window.end <= now_) outputs.emplace_back(window);
+      if (before < window.end && window.end <= watermark_) outputs.emplace_back(window);
     }
-    std::erase_if(windows, [this](const Result& window) { return is_over(window); });
+    std::erase_if(windows, [this](const Result& window) { return is_expired(window); });
   }
   std::erase_if(windows_, [](const auto& entry) { return entry.second.empty(); });
   return outputs;
 }
 
 /// The windows that hold the event, as if there were no other events.
-std::vector<Result> Windows::windows_of(const Event& event) const {
+std::vector<Result> Windows::assign_windows(const Event& event) const {
   if (const auto* const sessions = std::get_if<Sessions>(&config_.windows)) {
     return {{event.key, event.time, event.time + sessions->gap, event.value, 1}};
   }
@@ -84,14 +84,14 @@ std::vector<Result> Windows::windows_of(const Event& event) const {
   return windows;
 }
 
-bool Windows::are_one(const Result& window, const Result& other) const {
+bool Windows::should_merge(const Result& window, const Result& other) const {
   if (std::holds_alternative<Sliding>(config_.windows)) return window.begin == other.begin;
   return window.begin < other.end && other.begin < window.end;
 }
 
 /// Whether no event can change the window any more.
-bool Windows::is_over(const Result& window) const {
-  return window.end + config_.allowed_lateness <= now_;
+bool Windows::is_expired(const Result& window) const {
+  return window.end + config_.allowed_lateness <= watermark_;
 }
 
 }  // namespace octet::streams

@@ -18,21 +18,21 @@ class Windows {
 
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(watermarks_, now_, windows_);
+    archive(watermarks_, watermark_, windows_);
   }
 
  private:
   std::vector<Output> add(const Event& event);
-  void merge_known(Result& window);
-  std::vector<Output> advance(Instant now);
+  void merge_existing(Result& window);
+  std::vector<Output> advance_watermark(Instant now);
 
-  std::vector<Result> windows_of(const Event& event) const;
-  bool are_one(const Result& window, const Result& other) const;
-  bool is_over(const Result& window) const;
+  std::vector<Result> assign_windows(const Event& event) const;
+  bool should_merge(const Result& window, const Result& other) const;
+  bool is_expired(const Result& window) const;
 
   WindowConfig config_;
   std::map<std::size_t, Instant> watermarks_;  // of each active input
-  Instant now_ = Instant::min();               // the smallest of them, but it never goes back
+  Instant watermark_ = Instant::min();         // the smallest of them, but it never goes back
   std::map<std::string, std::vector<Result>> windows_;  // of each key, while events can change them
 };
 

@@ -8,15 +8,15 @@ void Driver::on(const Declare& dataset, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Driver::on(const Collect& wish, Context& ctx) {
+void Driver::on(const Collect& request, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Driver::on(const Joined& news, Context& ctx) {
+void Driver::on(const Joined& event, Context& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Driver::on(const Lost& news, Context& ctx) {
+void Driver::on(const Lost& event, Context& ctx) {
   YOUR_CODE_HERE;
 }
 

@@ -22,11 +22,11 @@ class Driver {
 
   // The program.
   void on(const Declare& dataset, Context& ctx);
-  void on(const Collect& wish, Context& ctx);
+  void on(const Collect& request, Context& ctx);
 
   // The executors.
-  void on(const Joined& news, Context& ctx);
-  void on(const Lost& news, Context& ctx);
+  void on(const Joined& event, Context& ctx);
+  void on(const Lost& event, Context& ctx);
   void on(const Computed& result, Context& ctx);
   void on(const Missing& result, Context& ctx);
 

@@ -12,7 +12,7 @@ void Coordinator::on(const StartJob& job, CoordinatorContext& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Coordinator::on(const AskForWork& question, NodeId worker, CoordinatorContext& ctx) {
+void Coordinator::on(const RequestTask& request, NodeId worker, CoordinatorContext& ctx) {
   YOUR_CODE_HERE;
 }
 

@@ -24,11 +24,11 @@ class Coordinator {
 
   void start(std::span<const Protocol::Record> recovered, CoordinatorContext& ctx);
   void on(const StartJob& job, CoordinatorContext& ctx);
-  void on(const AskForWork& question, NodeId worker, CoordinatorContext& ctx);
+  void on(const RequestTask& request, NodeId worker, CoordinatorContext& ctx);
   void on(const TaskDone& result, NodeId worker, CoordinatorContext& ctx);
 
   // A message for workers.
-  void on(const Order&, NodeId, CoordinatorContext&) {}
+  void on(const AssignTask&, NodeId, CoordinatorContext&) {}
 
   View view() const { return {}; }
   bool operator==(const Coordinator&) const = default;

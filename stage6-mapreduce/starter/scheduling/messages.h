@@ -10,10 +10,10 @@
 namespace octet::mapreduce {
 
 /// A worker has nothing to do.
-struct AskForWork {};
+struct RequestTask {};
 
 /// Tells a worker what to execute.
-struct Order {
+struct AssignTask {
   std::uint64_t attempt = 0;  // why does an attempt need a number?
   Execute what;
 };
@@ -25,6 +25,6 @@ struct TaskDone {
 };
 
 /// Add how an attempt ends otherwise (6b.5, 6b.7).
-using Message = std::variant<AskForWork, Order, TaskDone>;
+using Message = std::variant<RequestTask, AssignTask, TaskDone>;
 
 }  // namespace octet::mapreduce

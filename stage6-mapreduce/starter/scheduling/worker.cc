@@ -8,7 +8,7 @@ void Worker::start(std::span<const Protocol::Record> recovered, WorkerContext& c
   YOUR_CODE_HERE;
 }
 
-void Worker::on(const Order& order, NodeId coordinator, WorkerContext& ctx) {
+void Worker::on(const AssignTask& assignment, NodeId coordinator, WorkerContext& ctx) {
   YOUR_CODE_HERE;
 }
 

@@ -23,7 +23,7 @@ class Worker {
   explicit Worker(const ClusterConfig& config) : config_(config) {}
 
   void start(std::span<const Protocol::Record> recovered, WorkerContext& ctx);
-  void on(const Order& order, NodeId coordinator, WorkerContext& ctx);
+  void on(const AssignTask& assignment, NodeId coordinator, WorkerContext& ctx);
 
   // How the attempt has ended.
   void on(const Executed& result, WorkerContext& ctx);
@@ -31,7 +31,7 @@ class Worker {
   void on(const Failed& result, WorkerContext& ctx);
 
   // Messages for the coordinator.
-  void on(const AskForWork&, NodeId, WorkerContext&) {}
+  void on(const RequestTask&, NodeId, WorkerContext&) {}
   void on(const TaskDone&, NodeId, WorkerContext&) {}
 
   View view() const { return {}; }

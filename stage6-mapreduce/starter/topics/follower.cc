@@ -3,7 +3,7 @@
 
 namespace octet::topics {
 
-void Replica::on(const Fetched& answer, NodeId leader, Context& ctx) {
+void Replica::on(const FetchResponse& response, NodeId leader, Context& ctx) {
   YOUR_CODE_HERE;
 }
 

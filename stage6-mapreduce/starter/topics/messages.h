@@ -15,14 +15,14 @@ struct Fetch {
   Offset end = 0;
 };
 
-struct Fetched {
+struct FetchResponse {
   Epoch epoch = 0;
   std::vector<Batch> batches;
 };
 
 /// A Batch does not say in which epoch it was appended. If you need that, wrap it.
 struct Protocol : ProtocolDefaults {
-  using Message = std::variant<Fetch, Fetched>;
+  using Message = std::variant<Fetch, FetchResponse>;
   using Input = topics::Input;
   using Output = topics::Output;
   using Record = std::variant<Batch>;

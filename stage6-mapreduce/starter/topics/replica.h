@@ -15,7 +15,7 @@ class Replica {
   explicit Replica(const ReplicaConfig& config) : config_(config) {}
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
-  void on(const Appointed& decision, Context& ctx);
+  void on(const LeaderAndIsr& decision, Context& ctx);
   void on(const Trim& trim, Context& ctx);
 
   // A leader.
@@ -24,7 +24,7 @@ class Replica {
   void on(const Fetch& fetch, NodeId follower, Context& ctx);
 
   // A follower.
-  void on(const Fetched& answer, NodeId leader, Context& ctx);
+  void on(const FetchResponse& response, NodeId leader, Context& ctx);
 
   View view() const;
   bool operator==(const Replica&) const = default;

@@ -9,7 +9,7 @@
 namespace octet::bank {
 namespace {
 
-std::set<std::string> accounts_in(const std::map<NodeId, Seen>& replicas) {
+std::set<std::string> accounts_in(const std::map<NodeId, ReplicaStatus>& replicas) {
   std::set<std::string> names;
   for (const auto& [id, seen] : replicas) {
     if (!seen.view) continue;
@@ -18,23 +18,23 @@ std::set<std::string> accounts_in(const std::map<NodeId, Seen>& replicas) {
   return names;
 }
 
-bool agree(const std::map<NodeId, Seen>& replicas) {
+bool agree(const std::map<NodeId, ReplicaStatus>& replicas) {
   std::map<std::uint64_t, pbft::Bank> states;  // by the number of executed payments
   return std::ranges::all_of(replicas, [&](const auto& replica) {
-    const Seen& seen = replica.second;
-    if (!seen.lie.empty() || !seen.view) return true;
+    const ReplicaStatus& seen = replica.second;
+    if (!seen.behaviour.empty() || !seen.view) return true;
     return states.emplace(seen.view->executed, seen.view->bank).first->second == seen.view->bank;
   });
 }
 
 }  // namespace
 
-std::string table_of(const std::map<NodeId, Seen>& replicas) {
+std::string table_of(const std::map<NodeId, ReplicaStatus>& replicas) {
   const std::set<std::string> names = accounts_in(replicas);
   std::string table = fmt::format("{:<26}{:>8}{:>10}", "", "primary", "payments");
   for (const std::string& name : names) table += fmt::format(" {:>9}", name);
   for (const auto& [id, seen] : replicas) {
-    table += fmt::format("\nreplica {:<3}{:<15}", id.value, seen.lie);
+    table += fmt::format("\nreplica {:<3}{:<15}", id.value, seen.behaviour);
     if (!seen.view) {
       table += "  does not answer";
       continue;

@@ -11,14 +11,14 @@ namespace octet::bank {
 using pbft::ReplicaView;
 
 /// A replica as its operator sees it.
-struct Seen {
-  std::string lie = {};                  // "silent"; empty if it is correct
+struct ReplicaStatus {
+  std::string behaviour = {};            // "silent"; empty if it is correct
   std::optional<ReplicaView> view = {};  // nothing if it does not answer
 };
 
 /// A row for each replica and a column for each account. Says whether correct replicas that have
 /// executed equally many payments have the same accounts.
-std::string table_of(const std::map<NodeId, Seen>& replicas);
+std::string table_of(const std::map<NodeId, ReplicaStatus>& replicas);
 
 /// Reads a view as a replica's control port shows it.
 ReplicaView view_in(std::string_view json);

@@ -5,7 +5,7 @@
 
 #include "runtime/erase/erased_node.h"
 #include "stage7-crdt-bft/api/solution.h"
-#include "stage7-crdt-bft/apps/bank/contained.h"
+#include "stage7-crdt-bft/apps/bank/nested_node.h"
 #include "stage7-crdt-bft/apps/bank/nodes.h"
 
 namespace octet::bank {
@@ -37,7 +37,7 @@ class OwnId final : public Environment {
   NodeId id_;
 };
 
-/// The message as people read it. A liar may have sent anything.
+/// The message as people read it. A Byzantine node may have sent anything.
 static std::string text_of(const AnyNode& client, const Bytes& message) {
   try {
     const Shown shown = client.show(List::message, message);
@@ -57,7 +57,7 @@ class Branch {
   explicit Branch(const Setup& setup) {
     const std::map<NodeId, pbft::Config> configs = setup.configs();
     for (std::uint32_t id = first_client; id < first_client + setup.clients; ++id) {
-      clients_.emplace(id, Client{Contained(pbft::make_client(configs.at(id)))});
+      clients_.emplace(id, Client{NestedNode(pbft::make_client(configs.at(id)))});
     }
   }
 
@@ -83,7 +83,7 @@ class Branch {
   void on(const Envelope& envelope, NodeId from, Context& ctx) {
     const auto client = clients_.find(envelope.client);
     if (client == clients_.end()) return;
-    ctx.emit(Heard{envelope.client, from, text_of(*client->second.node, envelope.message)});
+    ctx.emit(Received{envelope.client, from, text_of(*client->second.node, envelope.message)});
     run(envelope.client, ctx, &AnyNode::deliver, envelope.message, from);
   }
 
@@ -100,7 +100,7 @@ class Branch {
 
  private:
   struct Client {
-    Contained node;
+    NestedNode node;
     std::uint64_t number = 0;               // of its latest payment
     std::optional<Payment> waits_for = {};  // the result of this one
     bool operator==(const Client&) const = default;

@@ -22,24 +22,24 @@ inline constexpr std::uint32_t first_client = 201;
 
 /// A message of your protocol on its way between two processes.
 struct Envelope {
-  NodeId client;            // that has written `message` or gets it; 0 between replicas
-  std::uint32_t story = 0;  // of a liar for its accomplices; 0 for everybody else
+  NodeId client;           // that has written `message` or gets it; 0 between replicas
+  std::uint32_t twin = 0;  // of a Byzantine node for its colluders; 0 for everybody else
   Bytes message;
 };
 
 /// How a replica lies from now on.
-struct Lie {
+struct Behaviour {
   enum class Kind : std::uint8_t {
     honest,
     silent,         // it sends nothing
     wrong_replies,  // it tells clients wrong balances
-    equivocate,     // it tells two stories, each to half of the others
+    equivocate,     // it runs two twins, and each talks to half of the others
   };
   Kind kind = Kind::honest;
-  std::vector<NodeId> accomplices = {};  // all that tell these two stories, with this replica
-  bool operator==(const Lie&) const = default;
+  std::vector<NodeId> colluders = {};  // all that equivocate together, with this replica
+  bool operator==(const Behaviour&) const = default;
 };
-using ReplicaInput = std::variant<Lie>;
+using ReplicaInput = std::variant<Behaviour>;
 
 /// Somebody wants these payments at the same time, each from another client.
 struct Pay {
@@ -48,7 +48,7 @@ struct Pay {
 using BranchInput = std::variant<Pay>;
 
 /// A client has got this message from a replica.
-struct Heard {
+struct Received {
   NodeId client;
   NodeId replica;
   std::string message;
@@ -63,6 +63,6 @@ struct Paid {
 struct Refused {
   Payment payment;
 };
-using BranchOutput = std::variant<Heard, Paid, Refused>;
+using BranchOutput = std::variant<Received, Paid, Refused>;
 
 }  // namespace octet::bank

@@ -9,10 +9,11 @@
 namespace octet::bank {
 namespace {
 
-const std::map<std::string, Lie::Kind> lies = {{"honest", Lie::Kind::honest},
-                                               {"silent", Lie::Kind::silent},
-                                               {"wrong-replies", Lie::Kind::wrong_replies},
-                                               {"equivocate", Lie::Kind::equivocate}};
+const std::map<std::string, Behaviour::Kind> behaviours = {
+    {"honest", Behaviour::Kind::honest},
+    {"silent", Behaviour::Kind::silent},
+    {"wrong-replies", Behaviour::Kind::wrong_replies},
+    {"equivocate", Behaviour::Kind::equivocate}};
 
 std::vector<std::string> words_of(std::string_view text) {
   std::istringstream in{std::string(text)};
@@ -22,7 +23,7 @@ std::vector<std::string> words_of(std::string_view text) {
 }
 
 template <class Number>
-std::optional<Number> number_in(const std::string& word) {
+std::optional<Number> parse_number(const std::string& word) {
   Number number = 0;
   const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), number);
   if (error != std::errc() || end != word.data() + word.size()) return std::nullopt;
@@ -30,9 +31,9 @@ std::optional<Number> number_in(const std::string& word) {
 }
 
 /// "till 100" or "till bob 100".
-std::optional<Payment> payment_in(const std::vector<std::string>& words) {
+std::optional<Payment> parse_payment(const std::vector<std::string>& words) {
   if (words.size() < 2 || words.size() > 3) return std::nullopt;
-  const auto amount = number_in<std::uint32_t>(words.back());
+  const auto amount = parse_number<std::uint32_t>(words.back());
   if (!amount) return std::nullopt;
   return Payment{words.size() == 3 ? words[0] : "", words[words.size() - 2], *amount};
 }
@@ -44,28 +45,28 @@ std::string text_of(const Payment& payment) {
 
 }  // namespace
 
-std::optional<Lie> lie_in(std::string_view text) {
+std::optional<Behaviour> parse_behaviour(std::string_view text) {
   const std::vector<std::string> words = words_of(text);
-  if (words.empty() || !lies.contains(words[0])) return std::nullopt;
-  Lie lie{lies.at(words[0]), {}};
+  if (words.empty() || !behaviours.contains(words[0])) return std::nullopt;
+  Behaviour behaviour{behaviours.at(words[0]), {}};
   for (std::size_t i = 1; i < words.size(); ++i) {
-    const auto id = number_in<std::uint32_t>(words[i]);
+    const auto id = parse_number<std::uint32_t>(words[i]);
     if (!id) return std::nullopt;
-    lie.accomplices.emplace_back(*id);
+    behaviour.colluders.emplace_back(*id);
   }
-  return lie;
+  return behaviour;
 }
 
-std::string text_of(const Lie& lie) {
+std::string text_of(const Behaviour& behaviour) {
   std::string text;
-  for (const auto& [name, kind] : lies) {
-    if (kind == lie.kind) text = name;
+  for (const auto& [name, kind] : behaviours) {
+    if (kind == behaviour.kind) text = name;
   }
-  for (const NodeId id : lie.accomplices) text += fmt::format(" {}", id.value);
+  for (const NodeId id : behaviour.colluders) text += fmt::format(" {}", id.value);
   return text;
 }
 
-std::optional<Pay> payments_in(std::string_view text) {
+std::optional<Pay> parse_payments(std::string_view text) {
   std::vector<std::string> words = words_of(text);
   if (words.empty() || words[0] != "pay") return std::nullopt;
   words.emplace_back("and");
@@ -76,7 +77,7 @@ std::optional<Pay> payments_in(std::string_view text) {
       some.push_back(words[i]);
       continue;
     }
-    const auto payment = payment_in(some);
+    const auto payment = parse_payment(some);
     if (!payment) return std::nullopt;
     pay.payments.push_back(*payment);
     some.clear();
@@ -84,9 +85,9 @@ std::optional<Pay> payments_in(std::string_view text) {
   return pay;
 }
 
-std::string text_of(const Heard& heard, std::size_t) {
-  return fmt::format("client {} hears from replica {}: {}", heard.client.value, heard.replica.value,
-                     heard.message);
+std::string text_of(const Received& received, std::size_t) {
+  return fmt::format("client {} hears from replica {}: {}", received.client.value,
+                     received.replica.value, received.message);
 }
 
 std::string text_of(const Paid& paid, std::size_t enough) {

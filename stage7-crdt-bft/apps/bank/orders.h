@@ -13,15 +13,15 @@ namespace octet::bank {
 
 /// "silent", "wrong-replies", "honest", or "equivocate" with all replicas that do so: "equivocate 1
 /// 2".
-std::optional<Lie> lie_in(std::string_view text);
-std::string text_of(const Lie& lie);
+std::optional<Behaviour> parse_behaviour(std::string_view text);
+std::string text_of(const Behaviour& behaviour);
 
 /// "pay till 100" pays new money in, and "pay till bob 100" moves it. "and" separates payments at
 /// the same time: "pay till bob 100 and till dan 100".
-std::optional<Pay> payments_in(std::string_view text);
+std::optional<Pay> parse_payments(std::string_view text);
 
 /// What a client has heard or knows, in a sentence. `enough` equal replies decide.
-std::string text_of(const Heard& heard, std::size_t enough);
+std::string text_of(const Received& received, std::size_t enough);
 std::string text_of(const Paid& paid, std::size_t enough);
 std::string text_of(const Refused& refused, std::size_t enough);
 

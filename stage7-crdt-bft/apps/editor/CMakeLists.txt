@@ -2,7 +2,7 @@
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS page/overview.html)
 file(READ page/overview.html overview)
 embed_page(. text paper history undo main)
-add_library(app_editor STATIC browser_page.cc document.cc letters.cc link.cc merge.cc server.cc
+add_library(app_editor STATIC browser_page.cc document.cc characters.cc link.cc merge.cc server.cc
                                 ${CMAKE_CURRENT_BINARY_DIR}/embedded_page.cc)
 target_link_libraries(app_editor
   PUBLIC octet_http octet_worlds nlohmann_json::nlohmann_json

@@ -23,8 +23,8 @@ void BrowserPage::edit(std::uint32_t first, const std::vector<Typed>& edits, Doc
   }
 }
 
-/// The page's letters have the document's stamps. So an edit finds its place between them, whatever
-/// others have done in the meantime.
+/// The page's characters have the document's stamps. So an edit finds its place between them,
+/// whatever others have done in the meantime.
 void BrowserPage::edit(const Typed& typed, Document& document) {
   if (typed.at > shown_.size() || typed.erased > shown_.size() - typed.at) {
     throw std::runtime_error("an edit is outside of the text");
@@ -33,7 +33,7 @@ void BrowserPage::edit(const Typed& typed, Document& document) {
   const auto end = begin + static_cast<std::ptrdiff_t>(typed.erased);
   document.erase({begin, end});
   const std::size_t index = moved(typed.at, shown_, document.text());
-  const Letters inserted = document.insert(index, typed.inserted);
+  const Characters inserted = document.insert(index, typed.inserted);
   shown_.insert(shown_.erase(begin, end), inserted.begin(), inserted.end());
 }
 

@@ -6,25 +6,25 @@
 #include <vector>
 
 #include "runtime/clock.h"
+#include "stage7-crdt-bft/apps/editor/characters.h"
 #include "stage7-crdt-bft/apps/editor/document.h"
-#include "stage7-crdt-bft/apps/editor/letters.h"
 
 namespace octet::editor {
 
 /// What somebody has done in a page.
 struct Typed {
   std::size_t at = 0;      // in the text that the page shows
-  std::size_t erased = 0;  // letters
+  std::size_t erased = 0;  // characters
   std::u32string inserted = {};
 };
 
 /// A page in a browser, which shows a text that may be older than the document's.
 class BrowserPage {
  public:
-  /// News for the page. If it accepts them, it shows the document's text.
+  /// Updates for the page. If it accepts them, it shows the document's text.
   struct Offer {
     std::uint32_t number = 0;
-    std::vector<Edit> news;
+    std::vector<Edit> updates;
   };
   Offer make_offer(const Document& document);
 
@@ -44,8 +44,8 @@ class BrowserPage {
  private:
   void edit(const Typed& typed, Document& document);
 
-  Letters shown_;
-  Letters offered_;
+  Characters shown_;
+  Characters offered_;
   std::uint32_t offers_ = 0;
   std::uint32_t edits_ = 0;
 };

@@ -6,18 +6,18 @@
 #include <vector>
 
 #include "runtime/erase/bytes.h"
-#include "stage7-crdt-bft/apps/editor/letters.h"
+#include "stage7-crdt-bft/apps/editor/characters.h"
 
 namespace octet::editor {
 
 /// A vector clock: how many changes of each author a replica has.
-using Known = std::array<std::uint32_t, people.size()>;
+using VectorClock = std::array<std::uint32_t, people.size()>;
 
 /// What take_changes() has returned after an edit.
 struct Change {
   Author author = 0;
-  Known known = {};           // by its author, this change included
-  std::uint32_t letters = 0;  // that its author had written by then, erased ones included
+  VectorClock known = {};        // by its author, this change included
+  std::uint32_t characters = 0;  // that its author had written by then, erased ones included
   Bytes bytes;
 };
 
@@ -26,7 +26,7 @@ struct Message {
   Author from = 0;
   std::vector<Change> changes;  // in order, and only the sender's own
   bool was_delayed = false;     // because the two were not connected
-  std::optional<Stamp> cursor;  // the letter to the left of the author's cursor, 0 for none
+  std::optional<Stamp> cursor;  // the character to the left of the author's cursor, 0 for none
 };
 
 }  // namespace octet::editor

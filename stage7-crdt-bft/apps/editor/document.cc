@@ -8,9 +8,9 @@
 namespace octet::editor {
 namespace {
 
-constexpr std::size_t max_piece = 500;  // letters of one change
+constexpr std::size_t max_piece = 500;  // characters of one change
 
-bool includes(const Known& more, const Known& less) {
+bool includes(const VectorClock& more, const VectorClock& less) {
   return std::ranges::equal(more, less, std::ranges::greater_equal());
 }
 
@@ -19,15 +19,15 @@ bool includes(const Known& more, const Known& less) {
 Document::Document(Author self) : self_(self), newest_replica_(self), replica_(replay({})) {}
 
 /// A long text becomes several changes, so that each fits into a message.
-Letters Document::insert(std::size_t index, std::u32string_view typed) {
-  if (typed.size() > max_letters - letters_) {
+Characters Document::insert(std::size_t index, std::u32string_view typed) {
+  if (typed.size() > max_characters - characters_) {
     throw std::runtime_error("the editor has run out of stamps for you; start it again");
   }
-  Letters inserted;
+  Characters inserted;
   while (!typed.empty()) {
-    Letters piece;
+    Characters piece;
     for (const char32_t code : typed.substr(0, max_piece)) {
-      piece.push_back({is_stamp(code) ? U'\ufffd' : code, stamp_of(self_, letters_++)});
+      piece.push_back({is_stamp(code) ? U'\ufffd' : code, stamp_of(self_, characters_++)});
     }
     typed.remove_prefix(piece.size());
     replica_->insert(offset(index + inserted.size()), with_stamps(piece));
@@ -37,12 +37,12 @@ Letters Document::insert(std::size_t index, std::u32string_view typed) {
   return inserted;
 }
 
-void Document::erase(std::span<const Letter> letters) {
-  while (!letters.empty()) {
-    const auto begin = std::ranges::find(text_, letters.front());
-    const auto end = std::mismatch(begin, text_.end(), letters.begin(), letters.end()).first;
+void Document::erase(std::span<const Character> characters) {
+  while (!characters.empty()) {
+    const auto begin = std::ranges::find(text_, characters.front());
+    const auto end = std::mismatch(begin, text_.end(), characters.begin(), characters.end()).first;
     const auto count = static_cast<std::size_t>(end - begin);
-    letters = letters.subspan(std::max<std::size_t>(count, 1));
+    characters = characters.subspan(std::max<std::size_t>(count, 1));
     if (count == 0) continue;  // somebody else has erased it
     const std::size_t index = offset(static_cast<std::size_t>(begin - text_.begin()));
     replica_->erase(index, with_stamps({begin, end}).size());
@@ -58,12 +58,12 @@ std::size_t Document::offset(std::size_t index) const {
 /// Makes a change of what was edited here.
 void Document::publish() {
   ++known_[self_];
-  remember({self_, known_, letters_, replica_->take_changes()});
+  remember({self_, known_, characters_, replica_->take_changes()});
 }
 
 void Document::receive(const Message& message) {
-  const Known ours = known_;
-  Known theirs = ours;
+  const VectorClock ours = known_;
+  VectorClock theirs = ours;
   for (const Change& change : message.changes) {
     if (change.author != message.from || change.author == self_ || change.author >= people.size()) {
       throw std::runtime_error("a server sends only its own changes");
@@ -78,7 +78,7 @@ void Document::receive(const Message& message) {
     merges_.push_back({message.from, ours, theirs});
   }
   if (!message.cursor || message.from >= people.size()) return;
-  const auto left = std::ranges::find(text_, *message.cursor, &Letter::stamp);
+  const auto left = std::ranges::find(text_, *message.cursor, &Character::stamp);
   if (*message.cursor == 0) cursors_[message.from] = 0;
   if (left != text_.end()) {
     cursors_[message.from] = static_cast<std::size_t>(left - text_.begin()) + 1;
@@ -90,7 +90,7 @@ void Document::receive(const Message& message) {
 void Document::take(const Change& change) {
   try {
     replica_->receive(change.bytes);
-    read_letters(replica_->text());
+    read_characters(replica_->text());
   } catch (const std::exception&) {
     replica_ = replay(known_);
     throw;
@@ -100,7 +100,7 @@ void Document::take(const Change& change) {
 }
 
 void Document::remember(const Change& change) {
-  const Letters before = std::exchange(text_, read_letters(replica_->text()));
+  const Characters before = std::exchange(text_, read_characters(replica_->text()));
   changes_.push_back(change);
   std::vector<Edit> edits = difference(before, text_);
   if (edits.empty()) return;  // it waits for a change that it builds on, or had no effect
@@ -117,7 +117,7 @@ std::optional<Stamp> Document::own_cursor() const {
 }
 
 /// A new replica that has received these changes.
-Document::Replica Document::replay(const Known& known) {
+Document::Replica Document::replay(const VectorClock& known) {
   Replica replica = crdt::make_text(newest_replica_ += people.size());
   for (const Change& change : changes_) {
     if (change.known[change.author] <= known[change.author]) replica->receive(change.bytes);
@@ -126,7 +126,7 @@ Document::Replica Document::replay(const Known& known) {
 }
 
 /// Leaves out the changes that waited for others, because no text shows them.
-Known Document::shown(Known known) const {
+VectorClock Document::shown(VectorClock known) const {
   const auto waits = [&](const Change& change) {
     return change.known[change.author] <= known[change.author] && !includes(known, change.known);
   };
@@ -140,14 +140,16 @@ Known Document::shown(Known known) const {
 /// Each side had its own changes and those that it had received. So the same replica type can show
 /// what each side has seen.
 Explanation Document::explain(const Merge& merge) {
-  const Known ours = shown(merge.ours);
-  Known both = {};
-  Known all = {};
+  const VectorClock ours = shown(merge.ours);
+  VectorClock both = {};
+  VectorClock all = {};
   for (Author author = 0; author < people.size(); ++author) {
     both[author] = std::min(ours[author], merge.theirs[author]);
     all[author] = std::max(ours[author], merge.theirs[author]);
   }
-  const auto text_with = [&](const Known& known) { return read_letters(replay(known)->text()); };
+  const auto text_with = [&](const VectorClock& known) {
+    return read_characters(replay(known)->text());
+  };
   return {text_with(both), text_with(ours), text_with(merge.theirs), text_with(all)};
 }
 

@@ -12,7 +12,7 @@
 
 #include "stage7-crdt-bft/api/solution.h"
 #include "stage7-crdt-bft/apps/editor/changes.h"
-#include "stage7-crdt-bft/apps/editor/letters.h"
+#include "stage7-crdt-bft/apps/editor/characters.h"
 
 namespace octet::editor {
 
@@ -25,16 +25,16 @@ struct Step {
 /// Changes of another author that came late, and had to be merged with what this side had edited.
 struct Merge {
   Author from = 0;
-  Known ours = {};
-  Known theirs = {};
+  VectorClock ours = {};
+  VectorClock theirs = {};
 };
 
 /// A merge as texts.
 struct Explanation {
-  Letters before;  // what both sides had
-  Letters ours;
-  Letters theirs;
-  Letters together;
+  Characters before;  // what both sides had
+  Characters ours;
+  Characters theirs;
+  Characters together;
 };
 
 /// Says in which order two texts stand that both sides have written at one place.
@@ -46,12 +46,12 @@ class Document {
   explicit Document(Author self);
 
   Author self() const { return self_; }
-  const Letters& text() const { return text_; }
+  const Characters& text() const { return text_; }
 
   /// Inserts what this server's author has typed, and returns it with its stamps.
-  Letters insert(std::size_t index, std::u32string_view typed);
-  /// Erases those of these letters that are still there.
-  void erase(std::span<const Letter> letters);
+  Characters insert(std::size_t index, std::u32string_view typed);
+  /// Erases those of these characters that are still there.
+  void erase(std::span<const Character> characters);
 
   /// Takes what another server has sent. Throws std::runtime_error, and forgets the change, if it
   /// is not valid.
@@ -77,16 +77,16 @@ class Document {
   void publish();
   void take(const Change& change);
   void remember(const Change& change);
-  Replica replay(const Known& known);
-  Known shown(Known known) const;
+  Replica replay(const VectorClock& known);
+  VectorClock shown(VectorClock known) const;
 
   Author self_;
   std::vector<Change> changes_;
   crdt::ReplicaId newest_replica_;
   Replica replica_;
-  Letters text_;  // what replica_ shows
-  Known known_ = {};
-  std::uint32_t letters_ = 0;  // that its author has written
+  Characters text_;  // what replica_ shows
+  VectorClock known_ = {};
+  std::uint32_t characters_ = 0;  // that its author has written
   Cursors cursors_ = {};
   std::vector<Step> history_;
   std::vector<Merge> merges_;

@@ -21,7 +21,7 @@ constexpr std::size_t max_bytes = 64 << 10;  // a message may exceed it by one c
 }  // namespace
 
 Link::Link(asio::io_context& io, const Document& document, const asio::ip::tcp::endpoint& peer)
-    : document_(document), peer_(io, peer), rest_(io) {
+    : document_(document), peer_(io, peer), idle_timer_(io) {
   asio::co_spawn(io, run(), asio::detached);
 }
 
@@ -39,12 +39,12 @@ std::size_t Link::unsent() const {
 
 asio::awaitable<void> Link::run() {
   for (;;) {
-    if (has_failed_ || !has_news()) {
+    if (has_failed_ || !has_updates()) {
       asio::error_code woken;
-      rest_.expires_after(retry_interval);
-      co_await rest_.async_wait(asio::redirect_error(asio::use_awaitable, woken));
+      idle_timer_.expires_after(retry_interval);
+      co_await idle_timer_.async_wait(asio::redirect_error(asio::use_awaitable, woken));
     }
-    if (has_news()) co_await send();
+    if (has_updates()) co_await send();
   }
 }
 
@@ -70,7 +70,7 @@ asio::awaitable<void> Link::send() {
   if (has_failed_) co_return;
   confirmed_ = next;
   cursor_ = message.cursor;
-  if (!message.changes.empty()) letters_ = message.changes.back().letters;
+  if (!message.changes.empty()) characters_ = message.changes.back().characters;
 }
 
 }  // namespace octet::editor

@@ -11,13 +11,13 @@ namespace {
 
 constexpr std::size_t max_quoted = 40;
 
-std::set<Stamp> stamps_of(const Letters& letters) {
+std::set<Stamp> stamps_of(const Characters& characters) {
   std::set<Stamp> stamps;
-  for (const Letter& letter : letters) stamps.insert(letter.stamp);
+  for (const Character& character : characters) stamps.insert(character.stamp);
   return stamps;
 }
 
-std::string quoted(Letters::const_iterator begin, Letters::const_iterator end) {
+std::string quoted(Characters::const_iterator begin, Characters::const_iterator end) {
   std::u32string codes;
   for (; begin != end && codes.size() < max_quoted; ++begin) codes += begin->code;
   return "“" + utf8(codes) + (begin == end ? "”" : "…”");
@@ -28,20 +28,23 @@ std::string quoted(Letters::const_iterator begin, Letters::const_iterator end) {
 std::string order_of(const Explanation& merge) {
   const std::set<Stamp> ours = stamps_of(merge.ours);
   const std::set<Stamp> theirs = stamps_of(merge.theirs);
-  const auto side = [&](const Letter& letter) {
-    const int is_ours = ours.contains(letter.stamp) ? 1 : 0;
-    return is_ours - (theirs.contains(letter.stamp) ? 1 : 0);
+  const auto side = [&](const Character& character) {
+    const int is_ours = ours.contains(character.stamp) ? 1 : 0;
+    return is_ours - (theirs.contains(character.stamp) ? 1 : 0);
   };
-  const Letters& text = merge.together;
-  const auto meet = [&](const Letter& a, const Letter& b) { return side(a) * side(b) < 0; };
+  const Characters& text = merge.together;
+  const auto meet = [&](const Character& a, const Character& b) { return side(a) * side(b) < 0; };
   const auto last = std::ranges::adjacent_find(text, meet);
-  if (last == text.end())
+  if (last == text.end()) {
     return "Both sides edited different places, and all replicas keep both edits.";
+  }
 
   const auto second = std::next(last);
   auto first = last;
   while (first != text.begin() && side(*std::prev(first)) == side(*last)) --first;
-  const auto is_second = [&](const Letter& letter) { return side(letter) == side(*second); };
+  const auto is_second = [&](const Character& character) {
+    return side(character) == side(*second);
+  };
   const auto end = std::find_if_not(second, text.end(), is_second);
   return fmt::format(
       "{0} wrote {1} and {2} wrote {3} at the same place. All replicas put {0}'s text first, "

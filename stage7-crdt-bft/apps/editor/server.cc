@@ -26,12 +26,14 @@ std::size_t number_in(std::string_view text) {
 }
 
 /// A text as a page gets it, without stamps: [[author, "what they wrote"], ...]
-json runs_of(const Letters& letters) {
+json runs_of(const Characters& characters) {
   json runs = json::array();
-  for (auto begin = letters.begin(); begin != letters.end();) {
+  for (auto begin = characters.begin(); begin != characters.end();) {
     const Author author = author_of(begin->stamp);
-    const auto is_same = [&](const Letter& letter) { return author_of(letter.stamp) == author; };
-    const auto end = std::find_if_not(begin, letters.end(), is_same);
+    const auto is_same = [&](const Character& character) {
+      return author_of(character.stamp) == author;
+    };
+    const auto end = std::find_if_not(begin, characters.end(), is_same);
     std::u32string codes;
     for (; begin != end; ++begin) codes += begin->code;
     runs.push_back(json::array({author, utf8(codes)}));
@@ -39,7 +41,7 @@ json runs_of(const Letters& letters) {
   return runs;
 }
 
-/// [[index, how many letters are erased, runs], ...]
+/// [[index, how many characters are erased, runs], ...]
 json json_of(const std::vector<Edit>& edits) {
   json list = json::array();
   for (const Edit& edit : edits) {
@@ -102,7 +104,7 @@ json Server::exchange(const json& request) {
   const BrowserPage::Offer offer = page.make_offer(document_);
   json reply = state();
   reply["offer"] = offer.number;
-  reply["news"] = json_of(offer.news);
+  reply["updates"] = json_of(offer.updates);
   return reply;
 }
 
@@ -116,8 +118,9 @@ json Server::state() const {
   std::string problem;
   for (const auto& [author, link] : links_) {
     if (link.waiting() > 0) waiting.push_back(json::array({author, link.waiting()}));
-    if (!link.refusal().empty())
+    if (!link.refusal().empty()) {
       problem = people[author] + (" refuses a change: " + link.refusal());
+    }
   }
   json merges = json::array();
   for (const Merge& merge : document_.merges()) merges.push_back(merge.from);
@@ -126,23 +129,24 @@ json Server::state() const {
           {"cursors", cursors},
           {"isCut", is_cut_},
           {"waiting", waiting},
-          {"unsent", unsent_letters()},
+          {"unsent", unsent_characters()},
           {"steps", document_.history().size()},
           {"merges", merges},
           {"problem", problem}};
 }
 
-/// [[begin, end], ...] of the letters that another server lacks because the two are not connected.
-json Server::unsent_letters() const {
-  std::uint32_t received = max_letters;  // by all other servers
+/// [[begin, end], ...] of the characters that another server lacks because the two are not
+/// connected.
+json Server::unsent_characters() const {
+  std::uint32_t received = max_characters;  // by all other servers
   for (const auto& [author, link] : links_) {
-    if (link.waiting() > 0) received = std::min(received, link.letters());
+    if (link.waiting() > 0) received = std::min(received, link.characters());
   }
-  const auto is_unsent = [&](const Letter& letter) {
-    return author_of(letter.stamp) == document_.self() && number_of(letter.stamp) >= received;
+  const auto is_unsent = [&](const Character& character) {
+    return author_of(character.stamp) == document_.self() && number_of(character.stamp) >= received;
   };
   json ranges = json::array();
-  const Letters& text = document_.text();
+  const Characters& text = document_.text();
   for (auto end = text.begin(); end != text.end();) {
     const auto begin = std::find_if(end, text.end(), is_unsent);
     end = std::find_if_not(begin, text.end(), is_unsent);

@@ -20,7 +20,7 @@ namespace octet::editor {
 /// One of the servers. README.md describes its protocol:
 ///
 ///     GET /                the page
-///     POST /exchange       the edits of a page, and news for it
+///     POST /exchange       the edits of a page, and updates for it
 ///     POST /changes        a Message of another server
 ///     POST /cut            "true" cuts this server off from the others, "false" heals that
 ///     GET /history/40      all steps from number 40 on
@@ -40,7 +40,7 @@ class Server {
  private:
   nlohmann::json exchange(const nlohmann::json& request);
   nlohmann::json state() const;
-  nlohmann::json unsent_letters() const;
+  nlohmann::json unsent_characters() const;
   nlohmann::json history(std::size_t first) const;
   nlohmann::json merge(std::size_t number);
   BrowserPage& page(const std::string& name);

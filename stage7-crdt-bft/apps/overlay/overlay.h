@@ -16,12 +16,12 @@ using kademlia::Key;
 
 /// What a lookup has done.
 struct Lookup {
-  struct Question {
+  struct Query {
     NodeId node;
     int round = 1;  // questions at the same time have the same number
   };
-  std::vector<Question> questions;  // in order
-  std::vector<NodeId> found;        // the closest first
+  std::vector<Query> queries;  // in order
+  std::vector<NodeId> found;   // the closest first
   Duration took{};
 
   /// The round in which the closest node was asked.
@@ -61,7 +61,7 @@ class Overlay {
 
   Options options_;
   Random random_;
-  Draws leavers_;
+  Draws departed_;
   std::vector<NodeId> nodes_;
   std::map<NodeId, std::unique_ptr<AnyNode>> peers_;  // those that lookups have reached
   std::uint64_t lookups_ = 0;

@@ -40,8 +40,9 @@ struct Region {
   std::string beginning() const {
     constexpr int most = 16;
     std::string same;
-    for (int bit = 31; bit >= bits && bit > 31 - most; --bit)
+    for (int bit = 31; bit >= bits && bit > 31 - most; --bit) {
       same += (first >> bit & 1) != 0 ? '1' : '0';
+    }
     return same + (32 - bits > most ? "..." : "");
   }
 };
@@ -71,8 +72,9 @@ std::string drawn(const Line& line, const std::vector<NodeId>& nodes) {
   for (const NodeId id : nodes) {
     if (!line.region.contains(id)) continue;
     const double x = std::round(line.x(id));
-    if (x > last)
+    if (x > last) {
       ticks += fmt::format("M{} {}v{}", x, line.y, thickness);  // one for all at this place
+    }
     last = x;
   }
   return fmt::format(
@@ -138,8 +140,8 @@ std::string buckets_above(Overlay& overlay, const Line& line, NodeId asks) {
 
 std::vector<NodeId> asked_in(const Lookup& lookup, int round) {
   std::vector<NodeId> nodes;
-  for (const auto& question : lookup.questions) {
-    if (question.round == round) nodes.push_back(question.node);
+  for (const auto& query : lookup.queries) {
+    if (query.round == round) nodes.push_back(query.node);
   }
   return nodes;
 }
@@ -171,11 +173,11 @@ std::string picture_of(Overlay& overlay, NodeId asks, Key key, const Lookup& loo
     line = lower;
   }
   const double end = line.y + thickness + 30;
-  drawing += text(
-      left, end,
-      fmt::format("One of them is the closest node of all. The lookup goes on until the {} "
-                  "closest nodes have answered: {} questions in {} rounds.",
-                  lookup.found.size(), lookup.questions.size(), lookup.questions.back().round));
+  drawing +=
+      text(left, end,
+           fmt::format("One of them is the closest node of all. The lookup goes on until the {} "
+                       "closest nodes have answered: {} questions in {} rounds.",
+                       lookup.found.size(), lookup.queries.size(), lookup.queries.back().round));
   const std::string title = fmt::format("A lookup among {} nodes", overlay.nodes().size());
   return fmt::format("{}<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {} {}\">\n{}",
                      first_line, width + 2 * left, end + 20, style) +

@@ -18,19 +18,19 @@ class LastWriterWins {
   void merge(const LastWriterWins& other);
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(stamp_, value_);
+    archive(timestamp_, value_);
   }
 
  private:
   /// Orders all writes. No two writes have the same stamp.
-  struct Stamp {
+  struct Timestamp {
     WallTime time;
     ReplicaId replica = 0;
-    auto operator<=>(const Stamp&) const = default;
+    auto operator<=>(const Timestamp&) const = default;
   };
 
   ReplicaId replica_;
-  Stamp stamp_;  // of the write that wins
+  Timestamp timestamp_;  // of the write that wins
   std::string value_;
 };
 

@@ -5,9 +5,9 @@
 namespace octet::crdt {
 
 void MultiValue::write(const std::string& value) {
-  Replaced all;
-  for (const auto& [replaced, old] : values_) {
-    for (const auto& [replica, count] : replaced) all[replica] = std::max(all[replica], count);
+  VersionVector all;
+  for (const auto& [version, old] : values_) {
+    for (const auto& [replica, count] : version) all[replica] = std::max(all[replica], count);
   }
   ++all[replica_];
   values_ = {{all, value}};
@@ -15,7 +15,7 @@ void MultiValue::write(const std::string& value) {
 
 std::set<std::string> MultiValue::read() const {
   std::set<std::string> values;
-  for (const auto& [replaced, value] : values_) values.insert(value);
+  for (const auto& [version, value] : values_) values.insert(value);
   return values;
 }
 
@@ -24,11 +24,11 @@ void MultiValue::merge(const MultiValue& other) {
   const auto all = values_;
   std::erase_if(values_, [&](const auto& value) {
     return std::ranges::any_of(
-        all, [&](const auto& newer) { return is_older(value.first, newer.first); });
+        all, [&](const auto& newer) { return is_dominated_by(value.first, newer.first); });
   });
 }
 
-bool MultiValue::is_older(const Replaced& one, const Replaced& other) {
+bool MultiValue::is_dominated_by(const VersionVector& one, const VersionVector& other) {
   return one != other && std::ranges::all_of(one, [&](const auto& entry) {
            const auto count = other.find(entry.first);
            return count != other.end() && entry.second <= count->second;

@@ -25,12 +25,12 @@ class MultiValue {
 
  private:
   /// How many writes of each replica a write has replaced, with itself: a version vector.
-  using Replaced = std::map<ReplicaId, std::uint64_t>;
+  using VersionVector = std::map<ReplicaId, std::uint64_t>;
 
-  static bool is_older(const Replaced& one, const Replaced& other);
+  static bool is_dominated_by(const VersionVector& one, const VersionVector& other);
 
   ReplicaId replica_;
-  std::map<Replaced, std::string> values_;  // none of them has replaced another one
+  std::map<VersionVector, std::string> values_;  // none of them has replaced another one
 };
 
 }  // namespace octet::crdt

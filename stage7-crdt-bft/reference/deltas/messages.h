@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <variant>
 
-#include "sets/additions.h"
+#include "sets/dot_kernel.h"
 #include "stage7-crdt-bft/api/deltas.h"
 
 /// The messages between neighbours. Each node numbers the changes of its own copy, wherever they
@@ -11,30 +11,30 @@
 namespace octet::deltas {
 
 /// What the receiver may not have yet: some changes, or the whole state.
-struct Changes {
+struct DeltaInterval {
   std::uint64_t up_to = 0;  // the number of the latest change
-  crdt::Additions what;
+  crdt::DotKernel payload;
 };
 
 /// The sender has all changes of the receiver up to this one.
-struct Confirm {
+struct Ack {
   std::uint64_t up_to = 0;
 };
 
 struct SendDue {};
 
 /// A change of the copy, on disk.
-struct Change {
+struct Delta {
   std::uint64_t number = 0;
-  crdt::Additions what;
-  bool operator==(const Change&) const = default;
+  crdt::DotKernel payload;
+  bool operator==(const Delta&) const = default;
 };
 
 struct ReplicaProtocol : ProtocolDefaults {
-  using Message = std::variant<Changes, Confirm>;
+  using Message = std::variant<DeltaInterval, Ack>;
   using Timer = std::variant<SendDue>;
   using Input = deltas::Input;
-  using Record = std::variant<Change>;
+  using Record = std::variant<Delta>;
 };
 using ReplicaContext = octet::Context<ReplicaProtocol>;
 

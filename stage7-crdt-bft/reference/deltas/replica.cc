@@ -6,75 +6,75 @@ namespace octet::deltas {
 namespace {
 
 /// A neighbour that lacks more changes than this gets the whole state.
-constexpr std::size_t max_changes = 1'000;
+constexpr std::size_t max_deltas = 1'000;
 
 }  // namespace
 
 void Replica::start(std::span<const Protocol::Record> recovered, ReplicaContext& ctx) {
   for (const auto& record : recovered) {
-    const Change& change = std::get<Change>(record);
-    state_.merge(change.what);
-    last_ = change.number;
+    const Delta& delta = std::get<Delta>(record);
+    state_.merge(delta.payload);
+    sequence_ = delta.number;
   }
-  for (const NodeId neighbour : config_.neighbours) confirmed_[neighbour] = 0;
+  for (const NodeId neighbour : config_.neighbours) acked_[neighbour] = 0;
   ctx.set_timer(SendDue{}, Duration::zero(), config_.interval);
 }
 
 void Replica::on(const Add& addition, ReplicaContext& ctx) {
-  keep(state_.add({}, addition.element, ctx.id().value), ctx);
+  record_delta(state_.add({}, addition.element, ctx.id().value), ctx);
 }
 
 void Replica::on(const Remove& removal, ReplicaContext& ctx) {
-  keep(state_.remove({}, removal.element), ctx);
+  record_delta(state_.remove({}, removal.element), ctx);
 }
 
 /// The state has changed, and the neighbours must hear of it.
-void Replica::keep(const crdt::Additions& what, ReplicaContext& ctx) {
-  changes_.push_back({++last_, what});
-  if (last_ % max_changes == 0) {
-    ctx.compact({Change{last_, state_}});
+void Replica::record_delta(const crdt::DotKernel& payload, ReplicaContext& ctx) {
+  deltas_.push_back({++sequence_, payload});
+  if (sequence_ % max_deltas == 0) {
+    ctx.compact({Delta{sequence_, state_}});
   } else {
-    ctx.persist(changes_.back());
+    ctx.persist(deltas_.back());
   }
-  forget_old_changes();
+  collect_garbage();
 }
 
 void Replica::on(const SendDue&, ReplicaContext& ctx) {
-  for (const auto& [neighbour, number] : confirmed_) {
-    if (number < last_) ctx.send(neighbour, Changes{last_, changes_after(number)});
+  for (const auto& [neighbour, number] : acked_) {
+    if (number < sequence_) ctx.send(neighbour, DeltaInterval{sequence_, deltas_after(number)});
   }
   ctx.set_timer(SendDue{}, config_.interval);
 }
 
 /// The neighbour has everything up to this change. So the message leaves no gap, even if earlier
 /// ones were lost.
-crdt::Additions Replica::changes_after(std::uint64_t number) const {
-  if (changes_.empty() || changes_.front().number > number + 1) return state_;
-  crdt::Additions joined;
-  for (const Change& change : changes_) {
-    if (change.number > number) joined.merge(change.what);
+crdt::DotKernel Replica::deltas_after(std::uint64_t number) const {
+  if (deltas_.empty() || deltas_.front().number > number + 1) return state_;
+  crdt::DotKernel joined;
+  for (const Delta& delta : deltas_) {
+    if (delta.number > number) joined.merge(delta.payload);
   }
   return joined;
 }
 
-void Replica::on(const Changes& changes, NodeId from, ReplicaContext& ctx) {
-  if (state_.merge(changes.what)) keep(changes.what, ctx);
-  ctx.send(from, Confirm{changes.up_to});
+void Replica::on(const DeltaInterval& message, NodeId from, ReplicaContext& ctx) {
+  if (state_.merge(message.payload)) record_delta(message.payload, ctx);
+  ctx.send(from, Ack{message.up_to});
 }
 
-void Replica::on(const Confirm& confirmation, NodeId from, ReplicaContext&) {
-  std::uint64_t& confirmed = confirmed_[from];
-  confirmed = std::max(confirmed, confirmation.up_to);
-  forget_old_changes();
+void Replica::on(const Ack& ack, NodeId from, ReplicaContext&) {
+  std::uint64_t& acked = acked_[from];
+  acked = std::max(acked, ack.up_to);
+  collect_garbage();
 }
 
-void Replica::forget_old_changes() {
+void Replica::collect_garbage() {
   const auto is_known = [this](const auto& neighbour) {
-    return neighbour.second >= changes_.front().number;
+    return neighbour.second >= deltas_.front().number;
   };
-  while (changes_.size() > max_changes ||
-         (!changes_.empty() && std::ranges::all_of(confirmed_, is_known))) {
-    changes_.pop_front();
+  while (deltas_.size() > max_deltas ||
+         (!deltas_.empty() && std::ranges::all_of(acked_, is_known))) {
+    deltas_.pop_front();
   }
 }
 

@@ -24,26 +24,26 @@ class Replica {
   void on(const Remove& removal, ReplicaContext& ctx);
 
   void on(const SendDue& timer, ReplicaContext& ctx);
-  void on(const Changes& changes, NodeId from, ReplicaContext& ctx);
-  void on(const Confirm& confirmation, NodeId from, ReplicaContext& ctx);
+  void on(const DeltaInterval& message, NodeId from, ReplicaContext& ctx);
+  void on(const Ack& ack, NodeId from, ReplicaContext& ctx);
 
   View view() const;
   bool operator==(const Replica&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(state_, last_, changes_, confirmed_);
+    archive(state_, sequence_, deltas_, acked_);
   }
 
  private:
-  void keep(const crdt::Additions& what, ReplicaContext& ctx);
-  void forget_old_changes();
-  crdt::Additions changes_after(std::uint64_t number) const;
+  void record_delta(const crdt::DotKernel& payload, ReplicaContext& ctx);
+  void collect_garbage();
+  crdt::DotKernel deltas_after(std::uint64_t number) const;
 
   Config config_;
-  crdt::Additions state_;
-  std::uint64_t last_ = 0;                     // the number of the latest change
-  std::deque<Change> changes_;                 // the latest ones, without gaps
-  std::map<NodeId, std::uint64_t> confirmed_;  // up to which change a neighbour has them
+  crdt::DotKernel state_;
+  std::uint64_t sequence_ = 0;             // the number of the latest change
+  std::deque<Delta> deltas_;               // the latest ones, without gaps
+  std::map<NodeId, std::uint64_t> acked_;  // up to which change a neighbour has them
 };
 
 }  // namespace octet::deltas

@@ -6,20 +6,20 @@
 namespace octet::generals {
 
 std::vector<Message> General::command(Order order) {
-  return pass_on({}, order);
+  return relay({}, order);
 }
 
 std::vector<Message> General::receive(const std::vector<Message>& messages) {
   std::vector<Message> next;
   for (const Message& message : messages) {
-    heard_[message.path] = message.order;
+    received_[message.path] = message.order;
     if (message.path.size() > config_.max_traitors) continue;  // this was the last round
-    std::ranges::move(pass_on(message.path, message.order), std::back_inserter(next));
+    std::ranges::move(relay(message.path, message.order), std::back_inserter(next));
   }
   return next;
 }
 
-std::vector<Message> General::pass_on(Path path, Order order) const {
+std::vector<Message> General::relay(Path path, Order order) const {
   path.push_back(id_);
   std::vector<Message> messages;
   for (const GeneralId to : others(path)) messages.push_back({to, path, order});
@@ -27,20 +27,20 @@ std::vector<Message> General::pass_on(Path path, Order order) const {
 }
 
 Order General::decide() const {
-  return vote_on({config_.generals.front()});
+  return majority_for({config_.generals.front()});
 }
 
 /// What the last general of this path has said. It may have told each of the others something else,
 /// so they vote. The word of each voter needs a vote, too, with one more general on the path.
-Order General::vote_on(const Path& path) const {
-  const auto heard = heard_.find(path);
-  const Order own = heard == heard_.end() ? Order::retreat : heard->second;
+Order General::majority_for(const Path& path) const {
+  const auto received = received_.find(path);
+  const Order own = received == received_.end() ? Order::retreat : received->second;
   if (path.size() > config_.max_traitors) return own;
   std::vector<Order> votes = {own};
   for (const GeneralId other : others(path)) {
     Path longer = path;
     longer.push_back(other);
-    votes.push_back(vote_on(longer));
+    votes.push_back(majority_for(longer));
   }
   const auto attacks = static_cast<std::size_t>(std::ranges::count(votes, Order::attack));
   return 2 * attacks > votes.size() ? Order::attack : Order::retreat;

@@ -19,13 +19,13 @@ class General {
  private:
   using Path = std::vector<GeneralId>;
 
-  std::vector<Message> pass_on(Path path, Order order) const;
-  Order vote_on(const Path& path) const;
+  std::vector<Message> relay(Path path, Order order) const;
+  Order majority_for(const Path& path) const;
   std::vector<GeneralId> others(const Path& path) const;
 
   Config config_;
   GeneralId id_;
-  std::map<Path, Order> heard_;
+  std::map<Path, Order> received_;
 };
 
 }  // namespace octet::generals

@@ -8,33 +8,33 @@ namespace octet::hotstuff {
 
 /// The certificate is for b'' in §5, whose ancestors are b' and b. It locks b', and commits b if
 /// the three have consecutive views. Returns false while b'' is missing.
-bool Replica::follow(const Certificate& certificate, ReplicaContext& ctx) {
+bool Replica::update(const QuorumCertificate& certificate, ReplicaContext& ctx) {
   const Block* last = find_or_fetch(certificate, ctx);
   if (last == nullptr) return false;
-  if (last->parent.vote.view > locked_.view) locked_ = last->parent.vote;
-  const Block* middle = find_or_fetch(last->parent, ctx);
+  if (last->justify.vote.view > locked_.view) locked_ = last->justify.vote;
+  const Block* middle = find_or_fetch(last->justify, ctx);
   if (middle == nullptr) return true;
   // Views rise along the chain, so these three leave none out.
-  if (last->view == middle->parent.vote.view + 2) commit(middle->parent, ctx);
+  if (last->view == middle->justify.vote.view + 2) commit(middle->justify, ctx);
   return true;
 }
 
 /// Commits a block with its ancestors, unless one of them is missing.
-void Replica::commit(const Certificate& certificate, ReplicaContext& ctx) {
+void Replica::commit(const QuorumCertificate& certificate, ReplicaContext& ctx) {
   std::vector<const Block*> chain;
-  for (const Certificate* next = &certificate; next->vote.view > committed_;
-       next = &chain.back()->parent) {
+  for (const QuorumCertificate* next = &certificate; next->vote.view > committed_view_;
+       next = &chain.back()->justify) {
     const Block* block = find_or_fetch(*next, ctx);
     if (block == nullptr) return;
     chain.push_back(block);
   }
   if (chain.empty()) return;
-  committed_ = certificate.vote.view;
-  patience_ = std::max(patience_ / 2, config_.view_timeout);
+  committed_view_ = certificate.vote.view;
+  timeout_ = std::max(timeout_ / 2, config_.view_timeout);
   for (const Block* block : chain | std::views::reverse) {
     for (const std::string& command : block->commands) execute(command, ctx);
   }
-  std::erase_if(waiting_, [this](const std::string& command) { return log_.contains(command); });
+  std::erase_if(pending_, [this](const std::string& command) { return log_.contains(command); });
 }
 
 /// Two leaders may have proposed the same command. Only the first time counts.
@@ -43,17 +43,18 @@ void Replica::execute(const std::string& command, ReplicaContext& ctx) {
   ctx.emit(Committed{log_.size(), command});
 }
 
-const Block* Replica::find(const Certificate& certificate) const {
+const Block* Replica::find(const QuorumCertificate& certificate) const {
   const auto found = blocks_.find(certificate.vote.block);
   return found == blocks_.end() ? nullptr : &found->second;
 }
 
 /// Those who have voted for a block have it on disk.
-const Block* Replica::find_or_fetch(const Certificate& certificate, ReplicaContext& ctx) const {
+const Block* Replica::find_or_fetch(const QuorumCertificate& certificate,
+                                    ReplicaContext& ctx) const {
   const Block* block = find(certificate);
   if (block != nullptr) return block;
   for (const auto& [replica, signature] : certificate.signatures) {
-    ctx.send(replica, Fetch{certificate.vote.block, committed_});
+    ctx.send(replica, Fetch{certificate.vote.block, committed_view_});
   }
   return nullptr;
 }
@@ -63,7 +64,7 @@ void Replica::on(const Fetch& fetch, NodeId from, ReplicaContext& ctx) {
   auto next = blocks_.find(fetch.block);
   while (next != blocks_.end() && next->second.view > fetch.known) {
     chain.blocks.push_back(next->second);
-    next = blocks_.find(next->second.parent.vote.block);
+    next = blocks_.find(next->second.justify.vote.block);
   }
   if (!chain.blocks.empty()) ctx.send(from, chain);
 }
@@ -71,7 +72,7 @@ void Replica::on(const Fetch& fetch, NodeId from, ReplicaContext& ctx) {
 void Replica::on(const Chain& chain, NodeId, ReplicaContext& ctx) {
   // The oldest first, so that nothing is missing.
   for (const Block& block : chain.blocks | std::views::reverse) store(block, ctx);
-  follow(newest_, ctx);
+  update(high_qc_, ctx);
   vote(ctx);
 }
 

@@ -28,16 +28,16 @@ struct SignedVote {
 /// Proves that 2f + 1 replicas have cast the same vote (QC in the paper). So no other block has a
 /// certificate of this view. The block at the beginning of the chain has view 0, and needs no
 /// signatures.
-struct Certificate {
+struct QuorumCertificate {
   Vote vote;
   std::map<NodeId, Signature> signatures;
-  bool operator==(const Certificate&) const = default;
+  bool operator==(const QuorumCertificate&) const = default;
 };
 
 /// The leader of a view proposes a block, and proves with its parent that others can accept it.
 struct Block {
   std::uint64_t view = 0;
-  Certificate parent;
+  QuorumCertificate justify;  // of its parent
   std::vector<std::string> commands;
   bool operator==(const Block&) const = default;
 };
@@ -47,10 +47,10 @@ struct Command {
   std::string text;
 };
 
-/// The sender wants this turn to begin (NEW-VIEW in the paper).
-struct NextTurn {
+/// The sender wants this turn to begin.
+struct NewView {
   std::uint64_t turn = 0;
-  Certificate newest;
+  QuorumCertificate high_qc;
 };
 
 /// The sender lacks this block, and perhaps its ancestors of views after `known`.
@@ -64,7 +64,7 @@ struct Chain {
 };
 
 /// The leader has made no progress in time.
-struct ProgressDue {};
+struct ViewTimeout {};
 
 /// On disk: this replica has voted in this view.
 struct Voted {
@@ -72,8 +72,8 @@ struct Voted {
 };
 
 struct ReplicaProtocol : ProtocolDefaults {
-  using Message = std::variant<Command, Block, SignedVote, NextTurn, Fetch, Chain>;
-  using Timer = std::variant<ProgressDue>;
+  using Message = std::variant<Command, Block, SignedVote, NewView, Fetch, Chain>;
+  using Timer = std::variant<ViewTimeout>;
   using Input = hotstuff::Input;
   using Output = hotstuff::Output;
   using Record = std::variant<Block, Voted>;

@@ -10,10 +10,10 @@ void Replica::start(std::span<const Protocol::Record> recovered, ReplicaContext&
     if (const auto* block = std::get_if<Block>(&record)) blocks_.emplace(digest_of(*block), *block);
     if (const auto* voted = std::get_if<Voted>(&record)) view_ = voted->view + 1;
   }
-  patience_ = config_.view_timeout;
-  watch_leader(ctx);
+  timeout_ = config_.view_timeout;
+  reset_view_timer(ctx);
   for (const auto& record : recovered) {
-    if (const auto* block = std::get_if<Block>(&record)) learn(block->parent, ctx);
+    if (const auto* block = std::get_if<Block>(&record)) update_high_qc(block->justify, ctx);
   }
   propose(ctx);
 }
@@ -21,30 +21,30 @@ void Replica::start(std::span<const Protocol::Record> recovered, ReplicaContext&
 void Replica::on(const Submit& submit, ReplicaContext& ctx) {
   const Command command{submit.command};
   on(command, ctx.id(), ctx);  // even a message to itself can be lost
-  tell_all(command, ctx);
+  broadcast(command, ctx);
 }
 
 void Replica::on(const Command& command, NodeId, ReplicaContext&) {
-  const bool is_waiting = std::ranges::find(waiting_, command.text) != waiting_.end();
-  if (!is_waiting && !log_.contains(command.text)) waiting_.push_back(command.text);
+  const bool is_pending = std::ranges::find(pending_, command.text) != pending_.end();
+  if (!is_pending && !log_.contains(command.text)) pending_.push_back(command.text);
 }
 
 /// Proposes a child of the newest certified block, even if there are no commands: it also confirms
 /// its ancestors.
 void Replica::propose(ReplicaContext& ctx) {
-  if (leader_of(view_) != ctx.id() || proposed_ >= view_) return;
-  proposed_ = view_;
-  tell_all(Block{view_, newest_, new_commands()}, ctx);
+  if (leader_of(view_) != ctx.id() || proposed_view_ >= view_) return;
+  proposed_view_ = view_;
+  broadcast(Block{view_, high_qc_, new_commands()}, ctx);
 }
 
 /// The commands that are in no ancestor of the next block.
 std::vector<std::string> Replica::new_commands() const {
   std::set<std::string> proposed;
-  for (const Block* block = find(newest_); block != nullptr && block->view > committed_;
-       block = find(block->parent)) {
+  for (const Block* block = find(high_qc_); block != nullptr && block->view > committed_view_;
+       block = find(block->justify)) {
     proposed.insert(block->commands.begin(), block->commands.end());
   }
-  std::vector<std::string> commands = waiting_;
+  std::vector<std::string> commands = pending_;
   std::erase_if(commands, [&](const std::string& command) { return proposed.contains(command); });
   return commands;
 }
@@ -58,9 +58,9 @@ void Replica::on(const Block& block, NodeId from, ReplicaContext& ctx) {
 
 /// Keeps a block and learns from its certificate. Returns false if the block is not valid.
 bool Replica::store(const Block& block, ReplicaContext& ctx) {
-  if (!is_valid(block.parent) || block.view <= block.parent.vote.view) return false;
+  if (!is_valid(block.justify) || block.view <= block.justify.vote.view) return false;
   if (blocks_.emplace(digest_of(block), block).second) ctx.persist(block);
-  learn(block.parent, ctx);
+  update_high_qc(block.justify, ctx);
   return true;
 }
 
@@ -70,20 +70,20 @@ void Replica::vote(ReplicaContext& ctx) {
   if (proposal == proposals_.end() || proposal->second.view != view_) return;
   const Block& block = proposal->second;
   // Without the parent, it would not know what to lock.
-  if (!follow(block.parent, ctx) || !is_safe(block)) return;
+  if (!update(block.justify, ctx) || !safe_node(block)) return;
   const Vote vote{view_, digest_of(block)};
   ctx.persist(Voted{view_});
   ++view_;
   ctx.send(leader_of(view_), SignedVote{vote, config_.keys.sign(vote)});
   // The leader may have missed a command. The oldest one is enough, because the others follow.
-  if (!waiting_.empty()) ctx.send(leader_of(view_), Command{waiting_.front()});
-  watch_leader(ctx);
+  if (!pending_.empty()) ctx.send(leader_of(view_), Command{pending_.front()});
+  reset_view_timer(ctx);
 }
 
 /// The rule safeNode of §4. Either the block extends the locked one, or 2f + 1 replicas have voted
 /// for something newer, so the locked block was not committed.
-bool Replica::is_safe(const Block& block) const {
-  return block.parent.vote.view >= locked_.view;
+bool Replica::safe_node(const Block& block) const {
+  return block.justify.vote.view >= locked_.view;
 }
 
 void Replica::on(const SignedVote& message, NodeId from, ReplicaContext& ctx) {
@@ -91,35 +91,35 @@ void Replica::on(const SignedVote& message, NodeId from, ReplicaContext& ctx) {
   if (!config_.keys.is_signed(vote, from, signature)) return;
   SignedVote& latest = votes_[from];
   if (latest.vote.view <= vote.view) latest = message;
-  Certificate certificate{vote, {}};
+  QuorumCertificate certificate{vote, {}};
   for (const auto& [replica, other] : votes_) {
     if (other.vote == vote) certificate.signatures.emplace(replica, other.signature);
   }
-  if (certificate.signatures.size() >= quorum()) learn(certificate, ctx);
+  if (certificate.signatures.size() >= quorum()) update_high_qc(certificate, ctx);
 }
 
 /// A certificate ends its view, and the next leader can begin.
-void Replica::learn(const Certificate& certificate, ReplicaContext& ctx) {
-  follow(certificate, ctx);
+void Replica::update_high_qc(const QuorumCertificate& certificate, ReplicaContext& ctx) {
+  update(certificate, ctx);
   const std::uint64_t view = certificate.vote.view;
-  if (view <= newest_.vote.view) return;
-  newest_ = certificate;
+  if (view <= high_qc_.vote.view) return;
+  high_qc_ = certificate;
   if (view + 1 < view_) return;
   view_ = view + 1;
-  watch_leader(ctx);
+  reset_view_timer(ctx);
   propose(ctx);
 }
 
-bool Replica::is_valid(const Certificate& certificate) const {
+bool Replica::is_valid(const QuorumCertificate& certificate) const {
   const auto& [vote, signatures] = certificate;
-  if (vote.view == 0) return certificate == Certificate();
+  if (vote.view == 0) return certificate == QuorumCertificate();
   return signatures.size() >= quorum() &&
          std::ranges::all_of(signatures, [&](const auto& signature) {
            return config_.keys.is_signed(vote, signature.first, signature.second);
          });
 }
 
-void Replica::tell_all(const Protocol::Message& message, ReplicaContext& ctx) const {
+void Replica::broadcast(const Protocol::Message& message, ReplicaContext& ctx) const {
   for (const NodeId id : config_.replicas) ctx.send(id, message);
 }
 

@@ -29,9 +29,9 @@ class Replica {
   void on(const Block& block, NodeId from, ReplicaContext& ctx);
   void on(const SignedVote& message, NodeId from, ReplicaContext& ctx);
 
-  // turns.cc: who may propose.
-  void on(const ProgressDue& timer, ReplicaContext& ctx);
-  void on(const NextTurn& next, NodeId from, ReplicaContext& ctx);
+  // pacemaker.cc: who may propose.
+  void on(const ViewTimeout& timer, ReplicaContext& ctx);
+  void on(const NewView& next, NodeId from, ReplicaContext& ctx);
 
   // chain.cc: locks and commits, and blocks that a replica has missed.
   void on(const Fetch& fetch, NodeId from, ReplicaContext& ctx);
@@ -41,53 +41,53 @@ class Replica {
   bool operator==(const Replica&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(waiting_, view_, proposed_, proposals_, votes_, newest_, locked_, blocks_, committed_,
-            log_, patience_, wanted_);
+    archive(pending_, view_, proposed_view_, proposals_, votes_, high_qc_, locked_, blocks_,
+            committed_view_, log_, timeout_, requested_turns_);
   }
 
  private:
   std::size_t max_faulty() const { return (config_.replicas.size() - 1) / 3; }
   std::size_t quorum() const { return 2 * max_faulty() + 1; }
   NodeId leader_of(std::uint64_t view) const;
-  void tell_all(const Protocol::Message& message, ReplicaContext& ctx) const;
-  bool is_valid(const Certificate& certificate) const;
+  void broadcast(const Protocol::Message& message, ReplicaContext& ctx) const;
+  bool is_valid(const QuorumCertificate& certificate) const;
 
   // Proposals and votes.
   std::vector<std::string> new_commands() const;
   void propose(ReplicaContext& ctx);
   bool store(const Block& block, ReplicaContext& ctx);
   void vote(ReplicaContext& ctx);
-  bool is_safe(const Block& block) const;
-  void learn(const Certificate& certificate, ReplicaContext& ctx);
+  bool safe_node(const Block& block) const;
+  void update_high_qc(const QuorumCertificate& certificate, ReplicaContext& ctx);
 
   // Locks and commits.
-  const Block* find(const Certificate& certificate) const;
-  const Block* find_or_fetch(const Certificate& certificate, ReplicaContext& ctx) const;
-  bool follow(const Certificate& certificate, ReplicaContext& ctx);
-  void commit(const Certificate& certificate, ReplicaContext& ctx);
+  const Block* find(const QuorumCertificate& certificate) const;
+  const Block* find_or_fetch(const QuorumCertificate& certificate, ReplicaContext& ctx) const;
+  bool update(const QuorumCertificate& certificate, ReplicaContext& ctx);
+  void commit(const QuorumCertificate& certificate, ReplicaContext& ctx);
   void execute(const std::string& command, ReplicaContext& ctx);
 
   // Turns.
-  void watch_leader(ReplicaContext& ctx) const;
-  void want(std::uint64_t turn, ReplicaContext& ctx);
-  std::uint64_t wanted_by(std::size_t count) const;
+  void reset_view_timer(ReplicaContext& ctx) const;
+  void send_new_view(std::uint64_t turn, ReplicaContext& ctx);
+  std::uint64_t turn_requested_by(std::size_t count) const;
 
   Config config_;
-  std::vector<std::string> waiting_;  // commands that are not committed
+  std::vector<std::string> pending_;  // commands that are not committed
 
   std::uint64_t view_ = 1;              // it has voted in none from this one on
-  std::uint64_t proposed_ = 0;          // the last view in which it has proposed a block
+  std::uint64_t proposed_view_ = 0;     // the last view in which it has proposed a block
   std::map<NodeId, Block> proposals_;   // the latest one of each replica
   std::map<NodeId, SignedVote> votes_;  // the latest one of each replica
-  Certificate newest_;                  // the one with the highest view
+  QuorumCertificate high_qc_;           // the one with the highest view
 
   std::map<Digest, Block> blocks_ = {{Digest(), Block()}};  // with the beginning
-  Vote locked_;                  // it votes for no block with an older parent than this one
-  std::uint64_t committed_ = 0;  // the view of the last committed block
-  std::set<std::string> log_;    // all committed commands
+  Vote locked_;                       // it votes for no block with an older parent than this one
+  std::uint64_t committed_view_ = 0;  // the view of the last committed block
+  std::set<std::string> log_;         // all committed commands
 
-  Duration patience_{};                     // for the leader
-  std::map<NodeId, std::uint64_t> wanted_;  // the latest turn that each replica wants
+  Duration timeout_{};                               // for the leader
+  std::map<NodeId, std::uint64_t> requested_turns_;  // the latest turn that each replica wants
 };
 
 }  // namespace octet::hotstuff

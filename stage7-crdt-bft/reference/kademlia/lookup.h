@@ -17,13 +17,13 @@ class Lookup {
  public:
   Lookup() = default;
   /// `self` is the node that searches. It never asks itself.
-  Lookup(Key key, std::size_t k, NodeId self) : key_(key), k_(k), out_{self} {}
+  Lookup(Key key, std::size_t k, NodeId self) : key_(key), k_(k), excluded_{self} {}
 
   Key key() const { return key_; }
 
   /// Somebody has named these nodes.
-  void hear_of(const std::vector<NodeId>& nodes);
-  void answered(NodeId node) { nodes_[node] = State::answered; }
+  void add_candidates(const std::vector<NodeId>& nodes);
+  void answered(NodeId node) { shortlist_[node] = State::answered; }
   /// The node may be dead, whatever others say about it.
   void failed(NodeId node);
 
@@ -31,13 +31,13 @@ class Lookup {
   std::vector<NodeId> next(std::size_t alpha);
 
   /// Whether the k closest nodes have answered.
-  bool is_over() const;
+  bool is_done() const;
   std::vector<NodeId> closest() const;
 
   bool operator==(const Lookup&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(key_, k_, nodes_, out_);
+    archive(key_, k_, shortlist_, excluded_);
   }
 
  private:
@@ -45,8 +45,8 @@ class Lookup {
 
   Key key_ = 0;
   std::size_t k_ = 0;
-  std::map<NodeId, State, CloserTo> nodes_{CloserTo{key_}};
-  std::set<NodeId> out_;  // never ask them again
+  std::map<NodeId, State, CloserTo> shortlist_{CloserTo{key_}};
+  std::set<NodeId> excluded_;  // never ask them again
 };
 
 }  // namespace octet::kademlia

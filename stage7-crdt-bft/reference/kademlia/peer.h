@@ -29,36 +29,36 @@ class Peer {
   void on(const RefreshDue& timer, PeerContext& ctx);
   void on(const Ping& ping, NodeId from, PeerContext& ctx);
   void on(const Pong& pong, NodeId from, PeerContext& ctx);
-  void on(const Question& question, NodeId from, PeerContext& ctx);
-  void on(const Answer& answer, NodeId from, PeerContext& ctx);
-  void on(const NoAnswer& timer, PeerContext& ctx);
+  void on(const FindRequest& request, NodeId from, PeerContext& ctx);
+  void on(const FindReply& reply, NodeId from, PeerContext& ctx);
+  void on(const RpcTimeout& timer, PeerContext& ctx);
   void on(const Find& find, PeerContext& ctx);
 
   // Values.
   void on(const Store& store, PeerContext& ctx);
   void on(const Get& get, PeerContext& ctx);
-  void on(const Keep& keep, NodeId from, PeerContext& ctx);
-  void on(const Kept& kept, NodeId from, PeerContext& ctx);
+  void on(const StoreRequest& request, NodeId from, PeerContext& ctx);
+  void on(const StoreReply& ack, NodeId from, PeerContext& ctx);
 
   View view() const { return {table_.view()}; }
   bool operator==(const Peer&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(table_, searches_, deliveries_, values_, requests_);
+    archive(table_, lookups_, pending_stores_, values_, last_request_);
   }
 
  private:
   // Why a node looks something up, besides the calls of its application.
-  struct Neighbours {
-    bool operator==(const Neighbours&) const = default;
+  struct SelfLookup {
+    bool operator==(const SelfLookup&) const = default;
   };
-  struct Contacts {
-    bool operator==(const Contacts&) const = default;
+  struct BucketRefresh {
+    bool operator==(const BucketRefresh&) const = default;
   };
   struct Republish {
     bool operator==(const Republish&) const = default;
   };
-  using Purpose = std::variant<Neighbours, Contacts, Republish, Find, Store, Get>;
+  using Purpose = std::variant<SelfLookup, BucketRefresh, Republish, Find, Store, Get>;
 
   /// Of two values of a key, the larger one counts. It has the higher version.
   struct Value {
@@ -68,46 +68,46 @@ class Peer {
     auto operator<=>(const Value&) const = default;
   };
 
-  struct Search {
+  struct PendingLookup {
     Lookup lookup;
     Purpose purpose;
     std::optional<Value> newest;  // of all answers
-    bool operator==(const Search&) const = default;
+    bool operator==(const PendingLookup&) const = default;
   };
 
   /// A value on its way to the nodes that are to keep it.
-  struct Delivery {
+  struct PendingStore {
     std::optional<std::uint64_t> call;  // of the application
     std::set<NodeId> receivers;         // that have not confirmed it yet
-    bool operator==(const Delivery&) const = default;
+    bool operator==(const PendingStore&) const = default;
   };
 
-  void hear(NodeId from, PeerContext& ctx);
+  void update_contact(NodeId from, PeerContext& ctx);
   void look_up(Key key, const Purpose& purpose, PeerContext& ctx);
-  void proceed(std::uint64_t number, PeerContext& ctx);
+  void continue_lookup(std::uint64_t number, PeerContext& ctx);
 
   // What happens after a search, by its purpose.
-  void finish(const Neighbours&, const Search& search, PeerContext& ctx);
-  void finish(const Contacts&, const Search&, PeerContext&) {}
-  void finish(const Republish&, const Search& search, PeerContext& ctx);
-  void finish(const Find& find, const Search& search, PeerContext& ctx);
-  void finish(const Store& store, const Search& search, PeerContext& ctx);
-  void finish(const Get& get, const Search& search, PeerContext& ctx);
+  void finish(const SelfLookup&, const PendingLookup& search, PeerContext& ctx);
+  void finish(const BucketRefresh&, const PendingLookup&, PeerContext&) {}
+  void finish(const Republish&, const PendingLookup& search, PeerContext& ctx);
+  void finish(const Find& find, const PendingLookup& search, PeerContext& ctx);
+  void finish(const Store& store, const PendingLookup& search, PeerContext& ctx);
+  void finish(const Get& get, const PendingLookup& search, PeerContext& ctx);
 
   void republish_values(PeerContext& ctx);
   std::optional<Value> value_of(Key key, const PeerContext& ctx) const;
   static Copy copy_of(const Value& value, const PeerContext& ctx);
   static Value value_of(const Copy& copy, const PeerContext& ctx);
-  void keep(Key key, const Value& value, const PeerContext& ctx);
-  void deliver(const Search& search, const Value& value, std::optional<std::uint64_t> call,
-               PeerContext& ctx);
-  void cross_off(std::uint64_t number, NodeId receiver, PeerContext& ctx);
+  void store_locally(Key key, const Value& value, const PeerContext& ctx);
+  void replicate(const PendingLookup& search, const Value& value, std::optional<std::uint64_t> call,
+                 PeerContext& ctx);
+  void finish_store_at(std::uint64_t number, NodeId receiver, PeerContext& ctx);
 
   Config config_;
   RoutingTable table_;
-  std::uint64_t requests_ = 0;  // how many searches and deliveries have begun
-  std::map<std::uint64_t, Search> searches_;
-  std::map<std::uint64_t, Delivery> deliveries_;
+  std::uint64_t last_request_ = 0;  // how many searches and deliveries have begun
+  std::map<std::uint64_t, PendingLookup> lookups_;
+  std::map<std::uint64_t, PendingStore> pending_stores_;
   std::map<Key, Value> values_;
 };
 

@@ -11,12 +11,12 @@ int RoutingTable::bucket_of(NodeId node) const {
   return std::bit_width(distance(node, self_.value)) - 1;
 }
 
-std::optional<NodeId> RoutingTable::hear(NodeId from) {
+std::optional<NodeId> RoutingTable::update_contact(NodeId from) {
   std::vector<Contact>& bucket = buckets_[bucket_of(from)];
   const auto known = std::ranges::find(bucket, from, &Contact::node);
   if (known != bucket.end()) {
     std::rotate(known, known + 1, bucket.end());
-    bucket.back().rival.reset();
+    bucket.back().replacement.reset();
     return std::nullopt;
   }
   if (bucket.size() < k_) {
@@ -25,24 +25,24 @@ std::optional<NodeId> RoutingTable::hear(NodeId from) {
   }
   // Nodes that have been there for long will probably stay (§2.2). So a new one has to wait.
   const auto oldest =
-      std::ranges::find_if(bucket, [](const Contact& contact) { return !contact.rival; });
+      std::ranges::find_if(bucket, [](const Contact& contact) { return !contact.replacement; });
   if (oldest == bucket.end()) return std::nullopt;
-  oldest->rival = from;
+  oldest->replacement = from;
   return oldest->node;
 }
 
 void RoutingTable::remove(NodeId node) {
-  const auto place = buckets_.find(bucket_of(node));
-  if (place == buckets_.end()) return;
-  std::vector<Contact>& bucket = place->second;
+  const auto found = buckets_.find(bucket_of(node));
+  if (found == buckets_.end()) return;
+  std::vector<Contact>& bucket = found->second;
   const auto known = std::ranges::find(bucket, node, &Contact::node);
   if (known == bucket.end()) return;
-  const std::optional<NodeId> rival = known->rival;
+  const std::optional<NodeId> replacement = known->replacement;
   bucket.erase(known);
-  if (rival) {
-    hear(*rival);
+  if (replacement) {
+    update_contact(*replacement);
   } else if (bucket.empty()) {
-    buckets_.erase(place);
+    buckets_.erase(found);
   }
 }
 

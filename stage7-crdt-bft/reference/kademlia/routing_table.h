@@ -17,8 +17,8 @@ class RoutingTable {
   RoutingTable(NodeId self, std::size_t k) : self_(self), k_(k) {}
 
   /// A message from this node has arrived. Returns a contact that the node could replace. Ask that
-  /// one whether it is still there, and call hear() or remove().
-  std::optional<NodeId> hear(NodeId from);
+  /// one whether it is still there, and call update_contact() or remove().
+  std::optional<NodeId> update_contact(NodeId from);
 
   /// This node does not answer.
   void remove(NodeId node);
@@ -42,7 +42,7 @@ class RoutingTable {
  private:
   struct Contact {
     NodeId node;
-    std::optional<NodeId> rival = {};  // takes its place if the contact does not answer
+    std::optional<NodeId> replacement = {};  // takes its place if the contact does not answer
     bool operator==(const Contact&) const = default;
   };
 

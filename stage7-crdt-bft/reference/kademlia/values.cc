@@ -10,9 +10,9 @@ void Peer::on(const Store& store, PeerContext& ctx) {
   look_up(store.key, store, ctx);
 }
 
-void Peer::finish(const Store& store, const Search& search, PeerContext& ctx) {
+void Peer::finish(const Store& store, const PendingLookup& search, PeerContext& ctx) {
   const std::uint64_t version = search.newest ? search.newest->version + 1 : 1;
-  deliver(search, {version, store.value, ctx.now()}, store.number, ctx);
+  replicate(search, {version, store.value, ctx.now()}, store.number, ctx);
 }
 
 void Peer::on(const Get& get, PeerContext& ctx) {
@@ -20,7 +20,7 @@ void Peer::on(const Get& get, PeerContext& ctx) {
 }
 
 /// Some nodes may still have an old value.
-void Peer::finish(const Get& get, const Search& search, PeerContext& ctx) {
+void Peer::finish(const Get& get, const PendingLookup& search, PeerContext& ctx) {
   Got got{get.number, std::nullopt};
   if (search.newest) got.value = search.newest->text;
   ctx.emit(std::move(got));
@@ -39,57 +39,57 @@ void Peer::republish_values(PeerContext& ctx) {
   }
 }
 
-void Peer::finish(const Republish&, const Search& search, PeerContext& ctx) {
-  if (search.newest) deliver(search, *search.newest, std::nullopt, ctx);
+void Peer::finish(const Republish&, const PendingLookup& search, PeerContext& ctx) {
+  if (search.newest) replicate(search, *search.newest, std::nullopt, ctx);
 }
 
 /// Hands the value to the k closest nodes. This node may be one of them.
-void Peer::deliver(const Search& search, const Value& value, std::optional<std::uint64_t> call,
-                   PeerContext& ctx) {
+void Peer::replicate(const PendingLookup& search, const Value& value,
+                     std::optional<std::uint64_t> call, PeerContext& ctx) {
   const Key key = search.lookup.key();
-  std::vector<NodeId> keepers = search.lookup.closest();
-  keepers.insert(std::ranges::upper_bound(keepers, ctx.id(), CloserTo{key}), ctx.id());
-  keepers.resize(std::min(keepers.size(), config_.k));
-  if (std::erase(keepers, ctx.id()) > 0) {
-    keep(key, value, ctx);
+  std::vector<NodeId> replicas = search.lookup.closest();
+  replicas.insert(std::ranges::upper_bound(replicas, ctx.id(), CloserTo{key}), ctx.id());
+  replicas.resize(std::min(replicas.size(), config_.k));
+  if (std::erase(replicas, ctx.id()) > 0) {
+    store_locally(key, value, ctx);
   } else {
     values_.erase(key);
   }
-  const std::uint64_t number = ++requests_;  // late copies of answers have that of the search
-  for (const NodeId node : keepers) {
-    ctx.send(node, Keep{number, key, copy_of(value, ctx)});
-    ctx.set_timer(NoAnswer{number, node}, config_.reply_timeout);
+  const std::uint64_t number = ++last_request_;  // late copies of answers have that of the search
+  for (const NodeId node : replicas) {
+    ctx.send(node, StoreRequest{number, key, copy_of(value, ctx)});
+    ctx.set_timer(RpcTimeout{number, node}, config_.reply_timeout);
   }
-  deliveries_[number] = {call, {keepers.begin(), keepers.end()}};
-  cross_off(number, ctx.id(), ctx);
+  pending_stores_[number] = {call, {replicas.begin(), replicas.end()}};
+  finish_store_at(number, ctx.id(), ctx);
 }
 
-void Peer::on(const Keep& message, NodeId from, PeerContext& ctx) {
-  hear(from, ctx);
-  keep(message.key, value_of(message.copy, ctx), ctx);
-  ctx.send(from, Kept{message.number});
+void Peer::on(const StoreRequest& message, NodeId from, PeerContext& ctx) {
+  update_contact(from, ctx);
+  store_locally(message.key, value_of(message.copy, ctx), ctx);
+  ctx.send(from, StoreReply{message.number});
 }
 
 /// A value that has expired may still be here. It counts no more, whatever its version is.
-void Peer::keep(Key key, const Value& value, const PeerContext& ctx) {
+void Peer::store_locally(Key key, const Value& value, const PeerContext& ctx) {
   values_[key] = std::max(value_of(key, ctx).value_or(value), value);
 }
 
-void Peer::on(const Kept& kept, NodeId from, PeerContext& ctx) {
-  hear(from, ctx);
-  ctx.cancel_timer(NoAnswer{kept.number, from});
-  cross_off(kept.number, from, ctx);
+void Peer::on(const StoreReply& ack, NodeId from, PeerContext& ctx) {
+  update_contact(from, ctx);
+  ctx.cancel_timer(RpcTimeout{ack.number, from});
+  finish_store_at(ack.number, from, ctx);
 }
 
 /// The receiver has confirmed the value, or it is dead.
-void Peer::cross_off(std::uint64_t number, NodeId receiver, PeerContext& ctx) {
-  const auto found = deliveries_.find(number);
-  if (found == deliveries_.end()) return;
-  Delivery& delivery = found->second;
-  delivery.receivers.erase(receiver);
-  if (!delivery.receivers.empty()) return;
-  if (delivery.call) ctx.emit(Stored{*delivery.call});
-  deliveries_.erase(found);
+void Peer::finish_store_at(std::uint64_t number, NodeId receiver, PeerContext& ctx) {
+  const auto found = pending_stores_.find(number);
+  if (found == pending_stores_.end()) return;
+  PendingStore& pending = found->second;
+  pending.receivers.erase(receiver);
+  if (!pending.receivers.empty()) return;
+  if (pending.call) ctx.emit(Stored{*pending.call});
+  pending_stores_.erase(found);
 }
 
 std::optional<Peer::Value> Peer::value_of(Key key, const PeerContext& ctx) const {

@@ -4,10 +4,10 @@
 namespace octet::pbft {
 
 void Replica::take_checkpoint(ReplicaContext& ctx) {
-  snapshots_[executed_] = service_;
-  const Checkpoint checkpoint{executed_, digest_of(service_)};
+  snapshots_[last_executed_] = service_;
+  const Checkpoint checkpoint{last_executed_, digest_of(service_)};
   const SignedCheckpoint message{checkpoint, config_.keys.sign(checkpoint)};
-  tell_others(message, ctx);
+  multicast(message, ctx);
   on(message, ctx.id(), ctx);
 }
 
@@ -22,21 +22,21 @@ void Replica::on(const SignedCheckpoint& message, NodeId from, ReplicaContext& c
     if (other.checkpoint == checkpoint) stable.signatures.emplace(replica, other.signature);
   }
   if (stable.signatures.size() < quorum()) return;
-  forget_until(stable);
+  collect_garbage(stable);
   propose(ctx);  // there is room for more
 }
 
 /// Another replica knows a later checkpoint. The messages that prove it may have been lost here.
-void Replica::learn(const StableCheckpoint& stable, ReplicaContext& ctx) {
+void Replica::adopt_checkpoint(const StableCheckpoint& stable, ReplicaContext& ctx) {
   const bool is_later = stable.checkpoint.sequence > stable_.checkpoint.sequence;
   if (!is_later || !is_valid(stable)) return;
-  forget_until(stable);
+  collect_garbage(stable);
   propose(ctx);
 }
 
 /// Forgets what is older than this checkpoint. The messages of the last interval stay, because this
 /// replica or another one may not have got so far.
-void Replica::forget_until(const StableCheckpoint& stable) {
+void Replica::collect_garbage(const StableCheckpoint& stable) {
   const std::uint64_t sequence = stable.checkpoint.sequence;
   if (sequence <= stable_.checkpoint.sequence) return;
   stable_ = stable;
@@ -45,7 +45,7 @@ void Replica::forget_until(const StableCheckpoint& stable) {
 }
 
 bool Replica::is_valid(const StableCheckpoint& stable) const {
-  return stable.checkpoint.sequence == 0 || is_proven(stable.checkpoint, stable.signatures);
+  return stable.checkpoint.sequence == 0 || has_quorum(stable.checkpoint, stable.signatures);
 }
 
 }  // namespace octet::pbft

@@ -8,7 +8,7 @@ void Client::on(const Invoke& invoke, ClientContext& ctx) {
   const Request request{invoke.number, invoke.payment};
   const Authenticator codes = config_.keys.authenticate(request, config_.replicas);
   request_ = {ctx.id(), request, config_.keys.sign(AuthenticatedRequest{request, codes}), codes};
-  answers_.clear();
+  replies_.clear();
   ctx.send(config_.replicas[view_ % config_.replicas.size()], *request_);
   ctx.set_timer(RetryDue{}, config_.request_timeout);
 }
@@ -21,11 +21,11 @@ void Client::on(const RetryDue& timer, ClientContext& ctx) {
 
 /// One of f + 1 replicas is correct, so their common answer is.
 void Client::on(const Reply& reply, NodeId replica, ClientContext& ctx) {
-  const Answer& answer = reply.answer;
+  const LastReply& answer = reply.answer;
   if (!request_ || answer.number != request_->request.number || !is_replica(replica)) return;
-  answers_[replica] = answer;
+  replies_[replica] = answer;
   const auto equal =
-      std::ranges::count_if(answers_, [&](const auto& other) { return other.second == answer; });
+      std::ranges::count_if(replies_, [&](const auto& other) { return other.second == answer; });
   const auto max_faulty = static_cast<std::ptrdiff_t>((config_.replicas.size() - 1) / 3);
   if (equal <= max_faulty) return;
   view_ = reply.view;

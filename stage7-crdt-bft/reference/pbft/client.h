@@ -39,7 +39,7 @@ class Client {
   bool operator==(const Client&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(view_, request_, answers_);
+    archive(view_, request_, replies_);
   }
 
  private:
@@ -48,7 +48,7 @@ class Client {
   Config config_;
   std::uint64_t view_ = 0;                // the latest one that it knows
   std::optional<SignedRequest> request_;  // without a result
-  std::map<NodeId, Answer> answers_;      // to this request, by replica
+  std::map<NodeId, LastReply> replies_;   // to this request, by replica
 };
 
 }  // namespace octet::pbft

@@ -30,8 +30,8 @@ struct AuthenticatedRequest {
 };
 
 /// The primary checks the signature. Its backups check the authenticator, which is much faster
-/// (§5.2). If a lying client has spoiled that, the signature still convinces them. Otherwise such a
-/// client could make every primary look like a liar (Clement et al. 2009).
+/// (§5.2). If a Byzantine client has spoiled that, the signature still convinces them. Otherwise
+/// such a client could make every primary look faulty (Clement et al. 2009).
 struct SignedRequest {
   NodeId client;
   Request request;
@@ -42,7 +42,7 @@ struct SignedRequest {
 
 struct Reply {
   std::uint64_t view = 0;
-  Answer answer;
+  LastReply answer;
 };
 
 // The normal case (§4.2).
@@ -50,8 +50,8 @@ struct Reply {
 /// The requests of one sequence number, in order. An empty batch fills a gap.
 using Batch = std::vector<SignedRequest>;
 
-/// PRE-PREPARE: the primary of this view proposes a batch. It also votes for it.
-struct Proposal {
+/// The primary of this view proposes a batch. It also votes for it.
+struct PrePrepare {
   std::uint64_t view = 0;
   std::uint64_t sequence = 0;
   Batch batch;
@@ -90,7 +90,7 @@ struct Certificate {
 
 // Checkpoints (§4.3).
 
-/// CHECKPOINT: a replica's state after this sequence number.
+/// A replica's state after this sequence number.
 struct Checkpoint {
   std::uint64_t sequence = 0;
   Digest state;
@@ -112,7 +112,7 @@ struct StableCheckpoint {
 
 // View changes (§4.4).
 
-/// VIEW-CHANGE: a replica leaves its view, and says what may have been decided there.
+/// A replica leaves its view, and says what may have been decided there.
 struct ViewChange {
   std::uint64_t view = 0;  // the next one
   StableCheckpoint stable;
@@ -126,7 +126,7 @@ struct SignedViewChange {
   bool operator==(const SignedViewChange&) const = default;
 };
 
-/// NEW-VIEW: the next primary shows that 2f + 1 replicas have left for its view.
+/// The next primary shows that 2f + 1 replicas have left for its view.
 struct NewView {
   std::uint64_t view = 0;
   std::map<NodeId, SignedViewChange> changes;
@@ -135,7 +135,7 @@ struct NewView {
 // For replicas that have missed messages. Certificates of commits are for them, too.
 
 /// A replica tells how far it has got. The others answer with what it lacks.
-struct Progress {
+struct Status {
   std::uint64_t executed = 0;  // the last sequence number
   StableCheckpoint stable;
   SignedCheckpoint latest;  // of this replica; it may not be stable yet
@@ -147,7 +147,7 @@ struct Snapshot {
   Service service;
 };
 
-using Message = std::variant<SignedRequest, Reply, Proposal, SignedVote, SignedCheckpoint,
-                             SignedViewChange, NewView, Progress, Certificate, Snapshot>;
+using Message = std::variant<SignedRequest, Reply, PrePrepare, SignedVote, SignedCheckpoint,
+                             SignedViewChange, NewView, Status, Certificate, Snapshot>;
 
 }  // namespace octet::pbft

@@ -5,18 +5,19 @@
 namespace octet::pbft {
 
 void Replica::start(std::span<const Protocol::Record>, ReplicaContext& ctx) {
-  ctx.set_timer(ProgressDue{}, config_.request_timeout / 2);
+  ctx.set_timer(StatusDue{}, config_.request_timeout / 2);
 }
 
-void Replica::on(const Proposal& proposal, NodeId from, ReplicaContext& ctx) {
-  const bool is_expected = from == primary_of(view_) && proposal.view == view_ && !is_changing_;
-  if (!is_expected || !are_authentic(proposal.batch)) return;
-  accept(proposal.sequence, proposal.batch, ctx);
+void Replica::on(const PrePrepare& pre_prepare, NodeId from, ReplicaContext& ctx) {
+  const bool is_expected =
+      from == primary_of(view_) && pre_prepare.view == view_ && !is_changing_view_;
+  if (!is_expected || !are_authentic(pre_prepare.batch)) return;
+  accept(pre_prepare.sequence, pre_prepare.batch, ctx);
 }
 
 /// Whether the log has room for this sequence number, near the stable checkpoint. Without a limit,
-/// a liar could fill the memory.
-bool Replica::is_near(std::uint64_t sequence) const {
+/// a Byzantine node could fill the memory.
+bool Replica::is_within_watermarks(std::uint64_t sequence) const {
   const std::uint64_t low = stable_.checkpoint.sequence;
   const std::uint64_t interval = config_.checkpoint_interval;
   return low < sequence + interval && sequence <= low + 3 * interval;
@@ -27,27 +28,27 @@ void Replica::accept(std::uint64_t sequence, const Batch& batch, ReplicaContext&
   for (const SignedRequest& request : batch) {
     std::uint64_t& latest = proposed_[request.client];
     latest = std::max(latest, request.request.number);
-    wait_for(request, ctx);
+    add_pending(request, ctx);
   }
-  if (!is_near(sequence) || sequence <= stable_.checkpoint.sequence) return;
+  if (!is_within_watermarks(sequence) || sequence <= stable_.checkpoint.sequence) return;
   Slot& slot = log_[sequence];
   if (slot.own && slot.own->view == view_) return;
   slot.batch = batch;
   slot.own = Vote{Phase::prepare, view_, sequence, digest_of(batch)};
-  cast(*slot.own, ctx);
+  cast_vote(*slot.own, ctx);
 }
 
-void Replica::cast(const Vote& vote, ReplicaContext& ctx) {
+void Replica::cast_vote(const Vote& vote, ReplicaContext& ctx) {
   const SignedVote message{vote, config_.keys.sign(vote)};
-  tell_others(message, ctx);
+  multicast(message, ctx);
   log_[vote.sequence].add(ctx.id(), message);
   count_votes(vote.sequence, ctx);
 }
 
 void Replica::on(const SignedVote& message, NodeId from, ReplicaContext& ctx) {
   const Vote& vote = message.vote;
-  if (!is_near(vote.sequence) || !is_replica(from)) return;
-  if (log_[vote.sequence].has_proof_of(vote)) return;  // to check a signature takes long
+  if (!is_within_watermarks(vote.sequence) || !is_replica(from)) return;
+  if (log_[vote.sequence].has_certificate_for(vote)) return;  // to check a signature takes long
   if (!config_.keys.is_signed(vote, from, message.signature)) return;
   log_[vote.sequence].add(from, message);
   count_votes(vote.sequence, ctx);
@@ -64,7 +65,7 @@ void Replica::count_votes(std::uint64_t sequence, ReplicaContext& ctx) {
     const Signatures prepares = slot.signatures_of(prepare);
     if (prepares.size() >= quorum()) {
       slot.prepared = Certificate{prepare, slot.batch, prepares};
-      return cast(commit, ctx);  // which counts the votes again
+      return cast_vote(commit, ctx);  // which counts the votes again
     }
   }
   const Signatures commits = slot.signatures_of(commit);
@@ -75,25 +76,25 @@ void Replica::count_votes(std::uint64_t sequence, ReplicaContext& ctx) {
 
 /// Executes all batches that are committed, up to the first gap.
 void Replica::execute(ReplicaContext& ctx) {
-  for (auto next = log_.find(executed_ + 1); next != log_.end() && next->second.committed;
-       next = log_.find(executed_ + 1)) {
-    ++executed_;
+  for (auto next = log_.find(last_executed_ + 1); next != log_.end() && next->second.committed;
+       next = log_.find(last_executed_ + 1)) {
+    ++last_executed_;
     for (const auto& [client, request, signature, authenticator] : next->second.committed->batch) {
       if (service_.has_executed(client, request.number)) continue;
       ctx.emit(service_.execute(client, request.number, request.payment));
-      ctx.send(client, Reply{view_, service_.answers.at(client)});
+      ctx.send(client, Reply{view_, service_.last_replies.at(client)});
     }
-    if (executed_ % config_.checkpoint_interval == 0) take_checkpoint(ctx);
+    if (last_executed_ % config_.checkpoint_interval == 0) take_checkpoint(ctx);
   }
   finish_requests(ctx);
 }
 
 void Replica::finish_requests(ReplicaContext& ctx) {
-  const std::size_t finished = std::erase_if(waiting_, [this](const SignedRequest& request) {
+  const std::size_t finished = std::erase_if(pending_, [this](const SignedRequest& request) {
     return service_.has_executed(request.client, request.request.number);
   });
-  if (finished > 0 && !is_changing_) busy_view_ = view_;
-  watch_primary(ctx);
+  if (finished > 0 && !is_changing_view_) last_active_view_ = view_;
+  update_request_timer(ctx);
   propose(ctx);
 }
 
@@ -101,7 +102,7 @@ bool Replica::is_replica(NodeId id) const {
   return std::ranges::find(config_.replicas, id) != config_.replicas.end();
 }
 
-void Replica::tell_others(const Message& message, ReplicaContext& ctx) const {
+void Replica::multicast(const Message& message, ReplicaContext& ctx) const {
   for (const NodeId id : config_.replicas) {
     if (id != ctx.id()) ctx.send(id, message);
   }
@@ -109,7 +110,7 @@ void Replica::tell_others(const Message& message, ReplicaContext& ctx) const {
 
 bool Replica::is_valid(const Certificate& certificate) const {
   const auto& [vote, batch, signatures] = certificate;
-  return vote.batch == digest_of(batch) && is_proven(vote, signatures);
+  return vote.batch == digest_of(batch) && has_quorum(vote, signatures);
 }
 
 Replica::View Replica::view() const {

@@ -15,14 +15,14 @@
 namespace octet::pbft {
 
 /// The primary has not done its work in time.
-struct SuspectDue {};
+struct ViewChangeTimeout {};
 
 /// Time to tell the others how far this replica has got.
-struct ProgressDue {};
+struct StatusDue {};
 
 struct ReplicaProtocol : ProtocolDefaults {
   using Message = pbft::Message;
-  using Timer = std::variant<SuspectDue, ProgressDue>;
+  using Timer = std::variant<ViewChangeTimeout, StatusDue>;
   using Output = ReplicaOutput;
 };
 using ReplicaContext = octet::Context<ReplicaProtocol>;
@@ -41,20 +41,20 @@ class Replica {
   void on(const SignedRequest& request, NodeId from, ReplicaContext& ctx);
 
   // The normal case.
-  void on(const Proposal& proposal, NodeId from, ReplicaContext& ctx);
+  void on(const PrePrepare& pre_prepare, NodeId from, ReplicaContext& ctx);
   void on(const SignedVote& vote, NodeId from, ReplicaContext& ctx);
 
   // view_change.cc: another primary.
-  void on(const SuspectDue& timer, ReplicaContext& ctx);
+  void on(const ViewChangeTimeout& timer, ReplicaContext& ctx);
   void on(const SignedViewChange& change, NodeId from, ReplicaContext& ctx);
   void on(const NewView& next, NodeId from, ReplicaContext& ctx);
 
   // checkpoints.cc: what may be forgotten.
   void on(const SignedCheckpoint& checkpoint, NodeId from, ReplicaContext& ctx);
 
-  // catch_up.cc: what this replica or another one has missed.
-  void on(const ProgressDue& timer, ReplicaContext& ctx);
-  void on(const Progress& progress, NodeId from, ReplicaContext& ctx);
+  // state_transfer.cc: what this replica or another one has missed.
+  void on(const StatusDue& timer, ReplicaContext& ctx);
+  void on(const Status& status, NodeId from, ReplicaContext& ctx);
   void on(const Certificate& committed, NodeId from, ReplicaContext& ctx);
   void on(const Snapshot& snapshot, NodeId from, ReplicaContext& ctx);
 
@@ -65,8 +65,9 @@ class Replica {
   bool operator==(const Replica&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(service_, executed_, waiting_, watched_, log_, next_, proposed_, stable_, checkpoints_,
-            snapshots_, view_, is_changing_, busy_view_, changes_);
+    archive(service_, last_executed_, pending_, timed_request_, log_, next_sequence_, proposed_,
+            stable_, checkpoints_, snapshots_, view_, is_changing_view_, last_active_view_,
+            view_changes_);
   }
 
  private:
@@ -76,11 +77,11 @@ class Replica {
   NodeId primary_of(std::uint64_t view) const {
     return config_.replicas[view % config_.replicas.size()];
   }
-  void tell_others(const Message& message, ReplicaContext& ctx) const;
+  void multicast(const Message& message, ReplicaContext& ctx) const;
 
   /// Whether enough replicas have signed this.
   template <class Statement>
-  bool is_proven(const Statement& statement, const Signatures& signatures) const {
+  bool has_quorum(const Statement& statement, const Signatures& signatures) const {
     std::size_t valid = 0;
     for (const auto& [id, signature] : signatures) {
       if (is_replica(id) && config_.keys.is_signed(statement, id, signature)) ++valid;
@@ -94,41 +95,41 @@ class Replica {
   // Requests.
   bool is_signed(const SignedRequest& request) const;
   bool are_authentic(const Batch& batch) const;
-  void wait_for(const SignedRequest& request, ReplicaContext& ctx);
+  void add_pending(const SignedRequest& request, ReplicaContext& ctx);
   void propose(ReplicaContext& ctx);
 
   // The normal case.
-  bool is_near(std::uint64_t sequence) const;
+  bool is_within_watermarks(std::uint64_t sequence) const;
   void accept(std::uint64_t sequence, const Batch& batch, ReplicaContext& ctx);
-  void cast(const Vote& vote, ReplicaContext& ctx);
+  void cast_vote(const Vote& vote, ReplicaContext& ctx);
   void count_votes(std::uint64_t sequence, ReplicaContext& ctx);
   void execute(ReplicaContext& ctx);
   void finish_requests(ReplicaContext& ctx);
 
   // View changes.
-  void watch_primary(ReplicaContext& ctx);
-  Duration patience() const;
-  void leave_for(std::uint64_t view, ReplicaContext& ctx);
-  void follow_others(ReplicaContext& ctx);
-  void open_view(ReplicaContext& ctx);
-  void enter(const NewView& next, ReplicaContext& ctx);
+  void update_request_timer(ReplicaContext& ctx);
+  Duration view_change_timeout() const;
+  void start_view_change(std::uint64_t view, ReplicaContext& ctx);
+  void join_view_change(ReplicaContext& ctx);
+  void try_new_view(ReplicaContext& ctx);
+  void enter_view(const NewView& next, ReplicaContext& ctx);
 
   // Checkpoints.
   void take_checkpoint(ReplicaContext& ctx);
-  void learn(const StableCheckpoint& stable, ReplicaContext& ctx);
-  void forget_until(const StableCheckpoint& stable);
+  void adopt_checkpoint(const StableCheckpoint& stable, ReplicaContext& ctx);
+  void collect_garbage(const StableCheckpoint& stable);
 
-  void repeat(const Slot& slot, NodeId to, ReplicaContext& ctx);
+  void retransmit(const Slot& slot, NodeId to, ReplicaContext& ctx);
 
   Config config_;
 
   Service service_;
-  std::uint64_t executed_ = 0;            // the last sequence number
-  std::vector<SignedRequest> waiting_;    // to be executed, the oldest first; one of each client
-  std::optional<SignedRequest> watched_;  // the one for which SuspectDue is set
+  std::uint64_t last_executed_ = 0;     // the last sequence number
+  std::vector<SignedRequest> pending_;  // to be executed, the oldest first; one of each client
+  std::optional<SignedRequest> timed_request_;  // the one for which ViewChangeTimeout is set
 
-  std::map<std::uint64_t, Slot> log_;         // by sequence number; see is_near()
-  std::uint64_t next_ = 1;                    // the primary's next sequence number
+  std::map<std::uint64_t, Slot> log_;         // by sequence number; see is_within_watermarks()
+  std::uint64_t next_sequence_ = 1;           // the primary's next sequence number
   std::map<NodeId, std::uint64_t> proposed_;  // in this view: each client's latest request
 
   StableCheckpoint stable_;
@@ -136,9 +137,9 @@ class Replica {
   std::map<std::uint64_t, Service> snapshots_;      // at checkpoints, from the stable one on
 
   std::uint64_t view_ = 0;
-  bool is_changing_ = false;                    // it has left for view_, which has not begun
-  std::uint64_t busy_view_ = 0;                 // the last one in which it has executed requests
-  std::map<NodeId, SignedViewChange> changes_;  // the latest one of each replica
+  bool is_changing_view_ = false;       // it has left for view_, which has not begun
+  std::uint64_t last_active_view_ = 0;  // the last one in which it has executed requests
+  std::map<NodeId, SignedViewChange> view_changes_;  // the latest one of each replica
 };
 
 }  // namespace octet::pbft

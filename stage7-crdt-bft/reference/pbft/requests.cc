@@ -14,9 +14,10 @@ void Replica::on(const SignedRequest& request, NodeId from, ReplicaContext& ctx)
   if (!is_signed(request)) return;
   const NodeId client = request.client;
   if (service_.has_executed(client, request.request.number)) {
-    return ctx.send(client, Reply{view_, service_.answers.at(client)});  // it may have been lost
+    return ctx.send(client,
+                    Reply{view_, service_.last_replies.at(client)});  // it may have been lost
   }
-  wait_for(request, ctx);
+  add_pending(request, ctx);
   propose(ctx);
   const NodeId primary = primary_of(view_);
   if (from == client && primary != ctx.id()) ctx.send(primary, request);
@@ -37,31 +38,32 @@ bool Replica::are_authentic(const Batch& batch) const {
 
 /// A client has one request at a time. So when it sends the next one, others have executed the one
 /// before, or it lies.
-void Replica::wait_for(const SignedRequest& request, ReplicaContext& ctx) {
+void Replica::add_pending(const SignedRequest& request, ReplicaContext& ctx) {
   const auto& [client, content, signature, authenticator] = request;
-  const auto known = std::ranges::find(waiting_, client, &SignedRequest::client);
-  const bool is_old = known != waiting_.end() && known->request.number >= content.number;
+  const auto known = std::ranges::find(pending_, client, &SignedRequest::client);
+  const bool is_old = known != pending_.end() && known->request.number >= content.number;
   if (is_old || service_.has_executed(client, content.number)) return;
-  if (known != waiting_.end()) waiting_.erase(known);
-  waiting_.push_back(request);
-  watch_primary(ctx);
+  if (known != pending_.end()) pending_.erase(known);
+  pending_.push_back(request);
+  update_request_timer(ctx);
 }
 
 /// The primary proposes what it has not yet proposed in this view. The votes for a batch cost the
 /// same for any size. So requests collect while enough batches are in flight.
 void Replica::propose(ReplicaContext& ctx) {
-  if (primary_of(view_) != ctx.id() || is_changing_) return;
+  if (primary_of(view_) != ctx.id() || is_changing_view_) return;
   // The others may know only the checkpoint before the stable one.
-  while (is_near(next_ + config_.checkpoint_interval)) {
+  while (is_within_watermarks(next_sequence_ + config_.checkpoint_interval)) {
     Batch batch;
-    for (const SignedRequest& request : waiting_) {
+    for (const SignedRequest& request : pending_) {
       const bool is_new = proposed_[request.client] < request.request.number;
       if (is_new && batch.size() < config_.max_batch) batch.push_back(request);
     }
-    const bool can_grow = batch.size() < config_.max_batch && next_ > executed_ + max_in_flight;
+    const bool can_grow =
+        batch.size() < config_.max_batch && next_sequence_ > last_executed_ + max_in_flight;
     if (batch.empty() || can_grow) return;
-    const std::uint64_t sequence = next_++;
-    tell_others(Proposal{view_, sequence, batch}, ctx);
+    const std::uint64_t sequence = next_sequence_++;
+    multicast(PrePrepare{view_, sequence, batch}, ctx);
     accept(sequence, batch, ctx);
   }
 }

@@ -7,7 +7,7 @@ void Slot::add(NodeId replica, const SignedVote& vote) {
   if (latest.vote.view <= vote.vote.view) latest = vote;
 }
 
-bool Slot::has_proof_of(const Vote& vote) const {
+bool Slot::has_certificate_for(const Vote& vote) const {
   const std::optional<Certificate>& proof = vote.phase == Phase::prepare ? prepared : committed;
   return proof && proof->vote == vote;
 }

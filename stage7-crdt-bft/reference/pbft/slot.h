@@ -21,7 +21,7 @@ struct Slot {
   void add(NodeId replica, const SignedVote& vote);
 
   /// Whether one of its certificates is for this vote.
-  bool has_proof_of(const Vote& vote) const;
+  bool has_certificate_for(const Vote& vote) const;
 
   /// The signatures of all replicas that have cast exactly this vote.
   Signatures signatures_of(const Vote& vote) const;

@@ -7,93 +7,93 @@ namespace octet::pbft {
 
 /// Sets the timer for the oldest request, until that one is executed. So a primary cannot ignore a
 /// client, even if it serves all others.
-void Replica::watch_primary(ReplicaContext& ctx) {
-  if (is_changing_) return;  // the timer runs for the next view
-  const auto oldest = waiting_.empty() ? std::nullopt : std::optional(waiting_.front());
-  if (watched_ == oldest) return;
-  watched_ = oldest;
-  if (!oldest) return ctx.cancel_timer(SuspectDue{});
-  ctx.set_timer(SuspectDue{}, patience());
+void Replica::update_request_timer(ReplicaContext& ctx) {
+  if (is_changing_view_) return;  // the timer runs for the next view
+  const auto oldest = pending_.empty() ? std::nullopt : std::optional(pending_.front());
+  if (timed_request_ == oldest) return;
+  timed_request_ = oldest;
+  if (!oldest) return ctx.cancel_timer(ViewChangeTimeout{});
+  ctx.set_timer(ViewChangeTimeout{}, view_change_timeout());
 }
 
 /// Doubles with each view in which nothing is executed. At some point it is long enough for the
 /// network.
-Duration Replica::patience() const {
-  const std::uint64_t failures = std::min<std::uint64_t>(view_ - busy_view_, 20);
+Duration Replica::view_change_timeout() const {
+  const std::uint64_t failures = std::min<std::uint64_t>(view_ - last_active_view_, 20);
   return config_.request_timeout * (1 << failures);
 }
 
-void Replica::on(const SuspectDue&, ReplicaContext& ctx) {
-  leave_for(view_ + 1, ctx);
+void Replica::on(const ViewChangeTimeout&, ReplicaContext& ctx) {
+  start_view_change(view_ + 1, ctx);
 }
 
 /// From now on, this replica accepts nothing in earlier views. So the others can rely on what it
 /// says about them.
-void Replica::leave_for(std::uint64_t view, ReplicaContext& ctx) {
+void Replica::start_view_change(std::uint64_t view, ReplicaContext& ctx) {
   view_ = view;
-  is_changing_ = true;
-  watched_.reset();
-  ctx.cancel_timer(SuspectDue{});
+  is_changing_view_ = true;
+  timed_request_.reset();
+  ctx.cancel_timer(ViewChangeTimeout{});
   ViewChange change{view, stable_, {}};
   for (const auto& [sequence, slot] : log_) {
     const bool is_open = sequence > stable_.checkpoint.sequence;
     if (is_open && slot.prepared) change.prepared.push_back(*slot.prepared);
   }
   const SignedViewChange message{change, config_.keys.sign(change)};
-  tell_others(message, ctx);
+  multicast(message, ctx);
   on(message, ctx.id(), ctx);
 }
 
 void Replica::on(const SignedViewChange& message, NodeId from, ReplicaContext& ctx) {
   const std::uint64_t view = message.change.view;
-  const auto known = changes_.find(from);
-  const std::uint64_t before = known == changes_.end() ? 0 : known->second.change.view;
+  const auto known = view_changes_.find(from);
+  const std::uint64_t before = known == view_changes_.end() ? 0 : known->second.change.view;
   if (view <= before || !is_valid(message, from)) return;
-  changes_[from] = message;
-  follow_others(ctx);
-  if (is_changing_ && before < view_ && view_ <= view) open_view(ctx);
+  view_changes_[from] = message;
+  join_view_change(ctx);
+  if (is_changing_view_ && before < view_ && view_ <= view) try_new_view(ctx);
 }
 
 /// If f + 1 replicas have left for later views, one of them is correct. So this replica does not
 /// wait for its own timer.
-void Replica::follow_others(ReplicaContext& ctx) {
+void Replica::join_view_change(ReplicaContext& ctx) {
   std::vector<std::uint64_t> later;
-  for (const auto& [replica, message] : changes_) {
+  for (const auto& [replica, message] : view_changes_) {
     if (message.change.view > view_) later.push_back(message.change.view);
   }
-  if (later.size() > max_faulty()) leave_for(std::ranges::min(later), ctx);
+  if (later.size() > max_faulty()) start_view_change(std::ranges::min(later), ctx);
 }
 
 /// When 2f + 1 replicas have left for this view, its primary can begin, and the timer starts. It
 /// also starts if some of them are ahead by now, because they never come back. With fewer replicas,
 /// it does not: one without a connection would run through the views alone.
-void Replica::open_view(ReplicaContext& ctx) {
+void Replica::try_new_view(ReplicaContext& ctx) {
   NewView next{view_, {}};
   std::size_t left = 0;
-  for (const auto& [replica, message] : changes_) {
+  for (const auto& [replica, message] : view_changes_) {
     if (message.change.view >= view_) ++left;
     if (message.change.view == view_) next.changes.emplace(replica, message);
   }
   if (left < quorum()) return;
-  ctx.set_timer(SuspectDue{}, patience());
+  ctx.set_timer(ViewChangeTimeout{}, view_change_timeout());
   if (next.changes.size() < quorum() || primary_of(view_) != ctx.id()) return;
-  tell_others(next, ctx);
-  enter(next, ctx);
+  multicast(next, ctx);
+  enter_view(next, ctx);
 }
 
 void Replica::on(const NewView& next, NodeId from, ReplicaContext& ctx) {
-  const bool is_later = next.view > view_ || (next.view == view_ && is_changing_);
+  const bool is_later = next.view > view_ || (next.view == view_ && is_changing_view_);
   if (!is_later || from != primary_of(next.view) || next.changes.size() < quorum()) return;
   const bool are_valid = std::ranges::all_of(next.changes, [&](const auto& change) {
     const auto& [replica, message] = change;
     return message.change.view == next.view && is_valid(message, replica);
   });
-  if (are_valid) enter(next, ctx);
+  if (are_valid) enter_view(next, ctx);
 }
 
 /// Proposes again what may have been decided in earlier views. All replicas find the same batches
 /// in the messages, so the primary need not send them.
-void Replica::enter(const NewView& next, ReplicaContext& ctx) {
+void Replica::enter_view(const NewView& next, ReplicaContext& ctx) {
   StableCheckpoint stable;
   std::map<std::uint64_t, Certificate> latest;  // by sequence number
   for (const auto& [replica, message] : next.changes) {
@@ -104,20 +104,20 @@ void Replica::enter(const NewView& next, ReplicaContext& ctx) {
       if (best.vote.view <= prepared.vote.view) best = prepared;
     }
   }
-  forget_until(stable);
+  collect_garbage(stable);
   view_ = next.view;
-  is_changing_ = false;
+  is_changing_view_ = false;
   proposed_.clear();
-  watched_.reset();
-  ctx.cancel_timer(SuspectDue{});
+  timed_request_.reset();
+  ctx.cancel_timer(ViewChangeTimeout{});
   const std::uint64_t first = stable.checkpoint.sequence + 1;
-  next_ = latest.empty() ? first : std::max(first, latest.rbegin()->first + 1);
-  for (std::uint64_t sequence = first; sequence < next_; ++sequence) {
+  next_sequence_ = latest.empty() ? first : std::max(first, latest.rbegin()->first + 1);
+  for (std::uint64_t sequence = first; sequence < next_sequence_; ++sequence) {
     accept(sequence, latest[sequence].batch, ctx);  // an empty batch fills a gap
   }
-  // A lying primary may have proposed requests whose authenticators convince only this replica.
-  std::erase_if(waiting_, [this](const SignedRequest& request) { return !is_signed(request); });
-  watch_primary(ctx);
+  // A Byzantine primary may have proposed requests whose authenticators convince only this replica.
+  std::erase_if(pending_, [this](const SignedRequest& request) { return !is_signed(request); });
+  update_request_timer(ctx);
   propose(ctx);
 }
 

@@ -4,7 +4,7 @@
 #include <set>
 #include <string>
 
-#include "additions.h"
+#include "dot_kernel.h"
 
 namespace octet::crdt {
 
@@ -13,23 +13,21 @@ class AddWinsMap {
  public:
   explicit AddWinsMap(ReplicaId replica) : replica_(replica) {}
 
-  void add(const std::string& key, const std::string& value) {
-    additions_.add(key, value, replica_);
-  }
-  void remove(const std::string& key, const std::string& value) { additions_.remove(key, value); }
-  void remove_key(const std::string& key) { additions_.remove_key(key); }
+  void add(const std::string& key, const std::string& value) { kernel_.add(key, value, replica_); }
+  void remove(const std::string& key, const std::string& value) { kernel_.remove(key, value); }
+  void remove_key(const std::string& key) { kernel_.remove_key(key); }
   void write(const std::string& key, const std::string& value);
   std::map<std::string, std::set<std::string>> contents() const;
 
-  void merge(const AddWinsMap& other) { additions_.merge(other.additions_); }
+  void merge(const AddWinsMap& other) { kernel_.merge(other.kernel_); }
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(additions_);
+    archive(kernel_);
   }
 
  private:
   ReplicaId replica_;
-  Additions additions_;
+  DotKernel kernel_;
 };
 
 }  // namespace octet::crdt

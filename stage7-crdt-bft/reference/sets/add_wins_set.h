@@ -3,7 +3,7 @@
 #include <set>
 #include <string>
 
-#include "additions.h"
+#include "dot_kernel.h"
 
 namespace octet::crdt {
 
@@ -12,19 +12,19 @@ class AddWinsSet {
  public:
   explicit AddWinsSet(ReplicaId replica) : replica_(replica) {}
 
-  void add(const std::string& element) { additions_.add("", element, replica_); }
-  void remove(const std::string& element) { additions_.remove("", element); }
+  void add(const std::string& element) { kernel_.add("", element, replica_); }
+  void remove(const std::string& element) { kernel_.remove("", element); }
   std::set<std::string> elements() const;
 
-  void merge(const AddWinsSet& other) { additions_.merge(other.additions_); }
+  void merge(const AddWinsSet& other) { kernel_.merge(other.kernel_); }
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(additions_);
+    archive(kernel_);
   }
 
  private:
   ReplicaId replica_;
-  Additions additions_;
+  DotKernel kernel_;
 };
 
 }  // namespace octet::crdt

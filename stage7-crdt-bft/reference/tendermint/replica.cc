@@ -6,39 +6,39 @@
 namespace octet::tendermint {
 
 /// Follows the rules until none of them applies.
-void Replica::follow_rules(ReplicaContext& ctx) {
+void Replica::apply_rules(ReplicaContext& ctx) {
   while (commit(ctx) || skip_round() || propose(ctx) || prevote(ctx) || precommit(ctx) ||
-         limit_step(ctx)) {
+         schedule_timeout(ctx)) {
   }
 }
 
 /// Lines 11 to 13.
-void Replica::begin_round(std::uint64_t round) {
+void Replica::start_round(std::uint64_t round) {
   round_ = round;
   step_ = Step::propose;
-  is_timed_ = false;
+  has_timer_ = false;
 }
 
 /// Lines 14 to 21. Without commands, nobody proposes and nobody waits.
 bool Replica::propose(ReplicaContext& ctx) {
-  if (step_ != Step::propose || is_timed_ || waiting_.empty()) return false;
+  if (step_ != Step::propose || has_timer_ || mempool_.empty()) return false;
   set_timer(ctx);
   if (proposer_of(height_, round_) != ctx.id()) return true;
-  Vote proposal{height_, round_, Step::propose, waiting_};
-  for (const Vote& valid : heard(Step::prevote, quorum())) {  // the last one counts
+  Vote proposal{height_, round_, Step::propose, mempool_};
+  for (const Vote& valid : votes_with(Step::prevote, quorum())) {  // the last one counts
     if (valid.block.empty()) continue;
     proposal.block = valid.block;
     proposal.valid_round = valid.round;
   }
-  say(proposal, ctx);
+  broadcast_vote(proposal, ctx);
   return true;
 }
 
 /// Lines 22 to 33.
 bool Replica::prevote(ReplicaContext& ctx) {
   if (step_ != Step::propose) return false;
-  const std::vector<Vote> proofs = heard(Step::prevote, quorum());
-  for (const Vote& proposal : heard(Step::propose, 1)) {
+  const std::vector<Vote> proofs = votes_with(Step::prevote, quorum());
+  for (const Vote& proposal : votes_with(Step::propose, 1)) {
     const auto& [height, round, step, block, valid_round] = proposal;
     const Vote proof{height, valid_round, Step::prevote, block};
     const bool is_proven = valid_round == 0 || std::ranges::count(proofs, proof) > 0;
@@ -53,7 +53,7 @@ bool Replica::prevote(ReplicaContext& ctx) {
 /// Lines 36 to 46.
 bool Replica::precommit(ReplicaContext& ctx) {
   if (step_ != Step::prevote) return false;
-  for (const Vote& agreed : heard(Step::prevote, quorum())) {
+  for (const Vote& agreed : votes_with(Step::prevote, quorum())) {
     if (agreed.round != round_) continue;
     if (!agreed.block.empty()) locked_ = agreed;
     vote(Step::precommit, agreed.block, ctx);
@@ -64,15 +64,15 @@ bool Replica::precommit(ReplicaContext& ctx) {
 
 /// Lines 49 to 54. The votes may be from any round.
 bool Replica::commit(ReplicaContext& ctx) {
-  for (const Vote& agreed : heard(Step::precommit, quorum())) {
+  for (const Vote& agreed : votes_with(Step::precommit, quorum())) {
     if (agreed.block.empty()) continue;
     for (const std::string& command : agreed.block) {
-      waiting_.erase(command);
+      mempool_.erase(command);
       if (committed_.insert(command).second) ctx.emit(Committed{committed_.size(), command});
     }
     ++height_;
     locked_ = Vote();
-    begin_round(1);
+    start_round(1);
     return true;
   }
   return false;
@@ -80,41 +80,41 @@ bool Replica::commit(ReplicaContext& ctx) {
 
 /// Line 55. One of f + 1 replicas is correct, and has not come there alone.
 bool Replica::skip_round() {
-  if (reached(round_ + 1, Step::propose) <= max_faulty()) return false;
-  begin_round(round_ + 1);
+  if (voters_since(round_ + 1, Step::propose) <= max_faulty()) return false;
+  start_round(round_ + 1);
   return true;
 }
 
 /// Lines 34 and 47. When 2f + 1 replicas have voted, the others have little time left.
-bool Replica::limit_step(ReplicaContext& ctx) {
-  if (step_ == Step::propose || is_timed_ || reached(round_, step_) < quorum()) return false;
+bool Replica::schedule_timeout(ReplicaContext& ctx) {
+  if (step_ == Step::propose || has_timer_ || voters_since(round_, step_) < quorum()) return false;
   set_timer(ctx);
   return true;
 }
 
 /// Lines 57 to 67.
-void Replica::on(const StepDue& due, ReplicaContext& ctx) {
+void Replica::on(const StepTimeout& due, ReplicaContext& ctx) {
   if (due.height != height_ || due.round != round_ || due.step != step_) return;
   if (step_ == Step::propose) {
     vote(Step::prevote, {}, ctx);
   } else if (step_ == Step::prevote) {
     vote(Step::precommit, {}, ctx);
   } else {
-    begin_round(round_ + 1);
+    start_round(round_ + 1);
   }
-  follow_rules(ctx);
+  apply_rules(ctx);
 }
 
 void Replica::set_timer(ReplicaContext& ctx) {
-  const Duration patience = round_ * config_.view_timeout;
-  ctx.set_timer(StepDue{height_, round_, step_}, std::min(patience, config_.max_view_timeout));
-  is_timed_ = true;
+  const Duration timeout = round_ * config_.view_timeout;
+  ctx.set_timer(StepTimeout{height_, round_, step_}, std::min(timeout, config_.max_view_timeout));
+  has_timer_ = true;
 }
 
 void Replica::vote(Step step, const Block& block, ReplicaContext& ctx) {
   step_ = step;
-  is_timed_ = false;
-  say(Vote{height_, round_, step, block}, ctx);
+  has_timer_ = false;
+  broadcast_vote(Vote{height_, round_, step, block}, ctx);
 }
 
 }  // namespace octet::tendermint

@@ -21,17 +21,17 @@ class Replica {
   // gossip.cc
   void start(std::span<const Protocol::Record> recovered, ReplicaContext& ctx);
   void on(const Submit& submit, ReplicaContext& ctx);
-  void on(const News& news, NodeId from, ReplicaContext& ctx);
+  void on(const Gossip& gossip, NodeId from, ReplicaContext& ctx);
   void on(const GossipDue& timer, ReplicaContext& ctx);
 
   // replica.cc
-  void on(const StepDue& timer, ReplicaContext& ctx);
+  void on(const StepTimeout& timer, ReplicaContext& ctx);
 
   View view() const { return {}; }
   bool operator==(const Replica&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(waiting_, committed_, height_, round_, step_, is_timed_, locked_, votes_);
+    archive(mempool_, committed_, height_, round_, step_, has_timer_, locked_, votes_);
   }
 
  private:
@@ -42,44 +42,44 @@ class Replica {
   }
 
   // The rules of Algorithm 1. Each returns whether it has changed anything.
-  void follow_rules(ReplicaContext& ctx);
+  void apply_rules(ReplicaContext& ctx);
   bool commit(ReplicaContext& ctx);
   bool skip_round();
   bool propose(ReplicaContext& ctx);
   bool prevote(ReplicaContext& ctx);
   bool precommit(ReplicaContext& ctx);
-  bool limit_step(ReplicaContext& ctx);
+  bool schedule_timeout(ReplicaContext& ctx);
 
-  void begin_round(std::uint64_t round);
+  void start_round(std::uint64_t round);
   void vote(Step step, const Block& block, ReplicaContext& ctx);
   void set_timer(ReplicaContext& ctx);
 
   // gossip.cc: what replicas tell each other.
 
   /// Signs this vote and tells it to all.
-  void say(const Vote& vote, ReplicaContext& ctx);
+  void broadcast_vote(const Vote& vote, ReplicaContext& ctx);
   /// The votes of this height that at least `count` replicas have cast, in the order of their
   /// rounds.
-  std::vector<Vote> heard(Step step, std::size_t count) const;
+  std::vector<Vote> votes_with(Step step, std::size_t count) const;
   /// How many replicas have voted in this step of this round, or later at the same height.
-  std::size_t reached(std::uint64_t round, Step step) const;
+  std::size_t voters_since(std::uint64_t round, Step step) const;
 
-  void remember(const Block& commands);
-  void remember(const Vote& vote, NodeId replica, const Signature& signature);
+  void store(const Block& commands);
+  void store(const Vote& vote, NodeId replica, const Signature& signature);
   Votes votes_since(std::uint64_t height) const;
-  void tell_all(const News& news, ReplicaContext& ctx) const;
+  void broadcast(const Gossip& gossip, ReplicaContext& ctx) const;
   void forget_earlier_rounds();
 
   Config config_;
-  Block waiting_;    // commands that are not committed
+  Block mempool_;    // commands that are not committed
   Block committed_;  // all committed commands
   Votes votes_;      // of this height and later ones, and proofs for committed blocks
 
   std::uint64_t height_ = 1;
   std::uint64_t round_ = 1;
   Step step_ = Step::propose;
-  bool is_timed_ = false;  // whether this step has a timer
-  Vote locked_;            // lockedValue and lockedRound; no lock has round 0
+  bool has_timer_ = false;  // whether this step has a timer
+  Vote locked_;             // lockedValue and lockedRound; no lock has round 0
 };
 
 }  // namespace octet::tendermint

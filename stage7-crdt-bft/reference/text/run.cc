@@ -2,7 +2,7 @@
 
 namespace octet::crdt {
 
-Run Run::cut(std::uint64_t kept) {
+Run Run::split(std::uint64_t kept) {
   Run rest{.id = {id.clock + kept, id.replica}, .length = length - kept};
   length = kept;
   if (is_erased()) return rest;
@@ -11,7 +11,7 @@ Run Run::cut(std::uint64_t kept) {
   return rest;
 }
 
-bool Run::absorb(const Run& next) {
+bool Run::try_append(const Run& next) {
   const CharacterId expected{id.clock + length, id.replica};
   const bool goes_on = next.id == expected && next.side == Side::right;
   if (!goes_on || next.is_erased() != is_erased()) return false;

@@ -34,10 +34,10 @@ struct Run {
   }
 
   /// Keeps the first `kept` characters, and returns the others.
-  Run cut(std::uint64_t kept);
+  Run split(std::uint64_t kept);
 
   /// Appends `next`, which stands behind this run, if both are one run.
-  bool absorb(const Run& next);
+  bool try_append(const Run& next);
 };
 
 }  // namespace octet::crdt

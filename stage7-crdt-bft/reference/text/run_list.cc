@@ -14,7 +14,7 @@ void RunList::move_to(std::size_t index) {
   while (index_ > index) step_left();
   while (index_ < index) {
     OCTET_CHECK(!right_.empty(), "callers know how long the text is");
-    if (!right_.back().is_erased()) cut(index - index_);
+    if (!right_.back().is_erased()) split(index - index_);
     step_right();
   }
 }
@@ -25,7 +25,7 @@ void RunList::move_to_child(CharacterId child, CharacterId parent, Side side) {
     throw std::invalid_argument("a change is forged: nothing stands before the first character");
   }
   if (side == Side::right) {
-    cut(1);
+    split(1);
     step_right();
   }
   move(side, newer_siblings(child, side));
@@ -69,22 +69,22 @@ void RunList::move_before(CharacterId character) {
   }
   const std::uint64_t before = character.clock - right_.back().id.clock;
   if (before == 0) return;
-  cut(before);
+  split(before);
   step_right();
 }
 
-void RunList::pass_erased() {
+void RunList::skip_tombstones() {
   while (!right_.empty() && right_.back().is_erased()) step_right();
   OCTET_CHECK(!right_.empty(), "callers know how long the text is");
 }
 
 void RunList::insert(Run run) {
   index_ += run.text.size();
-  if (left_.empty() || !left_.back().absorb(run)) left_.push_back(std::move(run));
+  if (left_.empty() || !left_.back().try_append(run)) left_.push_back(std::move(run));
 }
 
 Erasure RunList::erase(std::uint64_t count) {
-  cut(count);
+  split(count);
   const Run erased = std::move(right_.back());
   right_.pop_back();
   insert({.id = erased.id, .side = erased.side, .length = erased.length});
@@ -99,7 +99,7 @@ void RunList::step_left() {
   Run run = std::move(left_.back());
   left_.pop_back();
   index_ -= run.text.size();
-  if (!right_.empty() && run.absorb(right_.back())) right_.pop_back();
+  if (!right_.empty() && run.try_append(right_.back())) right_.pop_back();
   right_.push_back(std::move(run));
 }
 
@@ -110,9 +110,9 @@ void RunList::step_right() {
 }
 
 /// Cuts the next run, so that it has at most `length` characters.
-void RunList::cut(std::uint64_t length) {
+void RunList::split(std::uint64_t length) {
   if (right_.back().length <= length) return;
-  Run rest = right_.back().cut(length);
+  Run rest = right_.back().split(length);
   right_.insert(std::prev(right_.end()), std::move(rest));
 }
 

@@ -39,7 +39,7 @@ class RunList {
   CharacterId right() const { return right_.empty() ? CharacterId{} : right_.back().id; }
 
   /// Moves the cursor to the right over characters that are erased already.
-  void pass_erased();
+  void skip_tombstones();
 
   /// Inserts a run. The cursor is behind it then.
   void insert(Run run);
@@ -58,7 +58,7 @@ class RunList {
   void move(Side side, std::size_t runs);
   void step_left();
   void step_right();
-  void cut(std::uint64_t length);
+  void split(std::uint64_t length);
 
   std::vector<Run> left_;
   std::vector<Run> right_;

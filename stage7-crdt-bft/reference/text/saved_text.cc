@@ -1,8 +1,8 @@
 #include <string_view>
 #include <utility>
 
-#include "small_numbers.h"
 #include "text.h"
+#include "varint.h"
 
 namespace octet::crdt {
 namespace {
@@ -12,20 +12,20 @@ namespace {
 struct SavedText {
   std::string text;
   Bytes runs;
-  std::vector<Change> early;
+  std::vector<Change> buffered;
 };
 
 }  // namespace
 
 Bytes Text::save() const {
-  SavedText saved{.text = text(), .runs = {}, .early = early_};
+  SavedText saved{.text = text(), .runs = {}, .buffered = buffered_};
   CharacterId expected;
   runs_.for_each([&](const Run& run) {
     const std::uint64_t is_left = run.side == Side::left ? 1 : 0;
     const std::uint64_t is_erased = run.is_erased() ? 1 : 0;
-    write_number(run.length << 2 | is_left << 1 | is_erased, saved.runs);
-    write_difference(run.id.clock, expected.clock, saved.runs);
-    write_difference(run.id.replica, expected.replica, saved.runs);
+    write_varint(run.length << 2 | is_left << 1 | is_erased, saved.runs);
+    write_delta(run.id.clock, expected.clock, saved.runs);
+    write_delta(run.id.replica, expected.replica, saved.runs);
     expected = {run.id.clock + run.length, run.id.replica};
   });
   return encode(saved);
@@ -38,19 +38,19 @@ Text::Text(ReplicaId replica, const Bytes& bytes) : replica_(replica) {
   std::string_view runs = saved.runs;
   CharacterId expected;
   while (!runs.empty()) {
-    const std::uint64_t head = read_number(runs);
+    const std::uint64_t head = read_varint(runs);
     Run run{.side = (head & 2) != 0 ? Side::left : Side::right, .length = head >> 2};
-    run.id.clock = read_difference(expected.clock, runs);
-    run.id.replica = read_difference(expected.replica, runs);
+    run.id.clock = read_delta(expected.clock, runs);
+    run.id.replica = read_delta(expected.replica, runs);
     if ((head & 1) == 0) {
       run.text = text.substr(0, run.length);
       text.remove_prefix(run.text.size());
     }
     expected = {run.id.clock + run.length, run.id.replica};
-    note(run.last());
+    observe(run.last());
     runs_.insert(std::move(run));
   }
-  early_ = std::move(saved.early);
+  buffered_ = std::move(saved.buffered);
 }
 
 }  // namespace octet::crdt

@@ -18,7 +18,7 @@ void Text::insert(std::size_t index, const std::string& text) {
   const CharacterId left = runs_.left();
   const CharacterId right = runs_.right();
   const Insertion insertion{.id = {clock_ + 1, replica_},
-                            .previous = known_[replica_],
+                            .previous = version_vector_[replica_],
                             .parent = std::max(left, right),
                             .side = left < right ? Side::left : Side::right,
                             .text = text};
@@ -29,7 +29,7 @@ void Text::insert(std::size_t index, const std::string& text) {
 void Text::erase(std::size_t index, std::size_t count) {
   runs_.move_to(index);
   while (count > 0) {
-    runs_.pass_erased();
+    runs_.skip_tombstones();
     const Erasure erasure = runs_.erase(count);
     unsent_.emplace_back(erasure);
     count -= erasure.count;
@@ -49,24 +49,25 @@ Bytes Text::take_changes() {
 void Text::receive(const Bytes& changes) {
   std::vector<Change> received;
   decode(changes, received);
-  std::ranges::move(received, std::back_inserter(early_));
+  std::ranges::move(received, std::back_inserter(buffered_));
   const auto is_done = [this](const Change& change) {
     return std::visit([this](const auto& what) { return apply(what); }, change);
   };
-  while (std::erase_if(early_, is_done) > 0) {
+  while (std::erase_if(buffered_, is_done) > 0) {
     // Earlier ones may have waited for what has just been done.
   }
 }
 
-/// The characters of each replica arrive in their order. So known_ says which ones are here.
+/// The characters of each replica arrive in their order. So version_vector_ says which ones are
+/// here.
 bool Text::apply(const Insertion& insertion) {
   if (knows(insertion.id)) return true;
-  const bool is_next = known_[insertion.id.replica] == insertion.previous;
+  const bool is_next = version_vector_[insertion.id.replica] == insertion.previous;
   if (!is_next || !knows(insertion.parent)) return false;
   runs_.move_to_child(insertion.id, insertion.parent, insertion.side);
   const Run run{insertion.id, insertion.side, insertion.text.size(), insertion.text};
   runs_.insert(run);
-  note(run.last());
+  observe(run.last());
   return true;
 }
 
@@ -82,12 +83,12 @@ bool Text::apply(const Erasure& erasure) {
 }
 
 bool Text::knows(CharacterId character) const {
-  const auto newest = known_.find(character.replica);
-  return character.clock <= (newest == known_.end() ? 0 : newest->second);
+  const auto newest = version_vector_.find(character.replica);
+  return character.clock <= (newest == version_vector_.end() ? 0 : newest->second);
 }
 
-void Text::note(CharacterId newest) {
-  std::uint64_t& known = known_[newest.replica];
+void Text::observe(CharacterId newest) {
+  std::uint64_t& known = version_vector_[newest.replica];
   known = std::max(known, newest.clock);
   clock_ = std::max(clock_, newest.clock);
 }

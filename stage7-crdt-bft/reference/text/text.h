@@ -34,14 +34,15 @@ class Text {
   bool apply(const Erasure& erasure);
 
   bool knows(CharacterId character) const;
-  void note(CharacterId newest);
+  void observe(CharacterId newest);
 
   ReplicaId replica_;
-  std::uint64_t clock_ = 0;                   // the greatest one of all characters
-  std::map<ReplicaId, std::uint64_t> known_;  // the clock of each replica's newest character
+  std::uint64_t clock_ = 0;  // the greatest one of all characters
+  std::map<ReplicaId, std::uint64_t>
+      version_vector_;  // the clock of each replica's newest character
   RunList runs_;
-  std::vector<Change> early_;   // received before what they build on
-  std::vector<Change> unsent_;  // for take_changes()
+  std::vector<Change> buffered_;  // received before what they build on
+  std::vector<Change> unsent_;    // for take_changes()
 };
 
 }  // namespace octet::crdt

@@ -9,13 +9,13 @@
 namespace octet::deltas {
 
 /// What the receiver may not have yet.
-struct Changes {
+struct DeltaInterval {
   std::uint64_t up_to = 0;  // the number of the latest change
   // Add the changes.
 };
 
 /// The sender has all changes of the receiver up to this one.
-struct Confirm {
+struct Ack {
   std::uint64_t up_to = 0;
 };
 
@@ -23,7 +23,7 @@ struct SendDue {};
 
 /// Add your records. Input is given.
 struct ReplicaProtocol : ProtocolDefaults {
-  using Message = std::variant<Changes, Confirm>;
+  using Message = std::variant<DeltaInterval, Ack>;
   using Timer = std::variant<SendDue>;
   using Input = deltas::Input;
 };

@@ -20,11 +20,11 @@ void Replica::on(const SendDue& timer, ReplicaContext& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Replica::on(const Changes& changes, NodeId from, ReplicaContext& ctx) {
+void Replica::on(const DeltaInterval& message, NodeId from, ReplicaContext& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Replica::on(const Confirm& confirmation, NodeId from, ReplicaContext& ctx) {
+void Replica::on(const Ack& ack, NodeId from, ReplicaContext& ctx) {
   YOUR_CODE_HERE;
 }
 

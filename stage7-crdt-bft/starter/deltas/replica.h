@@ -19,8 +19,8 @@ class Replica {
   void on(const Remove& removal, ReplicaContext& ctx);
 
   void on(const SendDue& timer, ReplicaContext& ctx);
-  void on(const Changes& changes, NodeId from, ReplicaContext& ctx);
-  void on(const Confirm& confirmation, NodeId from, ReplicaContext& ctx);
+  void on(const DeltaInterval& message, NodeId from, ReplicaContext& ctx);
+  void on(const Ack& ack, NodeId from, ReplicaContext& ctx);
 
   View view() const;
   bool operator==(const Replica&) const = default;

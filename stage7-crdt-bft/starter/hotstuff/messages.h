@@ -26,7 +26,7 @@ struct SignedVote {
 };
 
 /// The same vote of 2f + 1 replicas (QC in the paper).
-struct Certificate {
+struct QuorumCertificate {
   Vote vote;
   std::map<NodeId, Signature> signatures;
 };
@@ -34,18 +34,18 @@ struct Certificate {
 /// What a leader proposes.
 struct Block {
   std::uint64_t view = 0;
-  Certificate parent;
+  QuorumCertificate justify;  // of its parent
   std::vector<std::string> commands;
 };
 
 /// The leader has made no progress in time.
-struct ProgressDue {};
+struct ViewTimeout {};
 
 /// Add messages that take commands to the leader, messages for new leaders, and your records. Input
 /// and Output are given.
 struct ReplicaProtocol : ProtocolDefaults {
   using Message = std::variant<Block, SignedVote>;
-  using Timer = std::variant<ProgressDue>;
+  using Timer = std::variant<ViewTimeout>;
   using Input = hotstuff::Input;
   using Output = hotstuff::Output;
 };

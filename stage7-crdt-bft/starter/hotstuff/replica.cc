@@ -20,7 +20,7 @@ void Replica::on(const SignedVote& vote, NodeId from, ReplicaContext& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Replica::on(const ProgressDue& timer, ReplicaContext& ctx) {
+void Replica::on(const ViewTimeout& timer, ReplicaContext& ctx) {
   YOUR_CODE_HERE;
 }
 

@@ -18,7 +18,7 @@ class Replica {
   void on(const Submit& submit, ReplicaContext& ctx);
   void on(const Block& block, NodeId from, ReplicaContext& ctx);
   void on(const SignedVote& vote, NodeId from, ReplicaContext& ctx);
-  void on(const ProgressDue& timer, ReplicaContext& ctx);
+  void on(const ViewTimeout& timer, ReplicaContext& ctx);
 
   View view() const;
   bool operator==(const Replica&) const = default;

@@ -4,7 +4,7 @@
 
 namespace octet::kademlia {
 
-void Lookup::hear_of(const std::vector<NodeId>& nodes) {
+void Lookup::add_candidates(const std::vector<NodeId>& nodes) {
   YOUR_CODE_HERE;
 }
 
@@ -20,7 +20,7 @@ std::vector<NodeId> Lookup::next(std::size_t alpha) {
   YOUR_CODE_HERE;
 }
 
-bool Lookup::is_over() const {
+bool Lookup::is_done() const {
   YOUR_CODE_HERE;
 }
 

@@ -18,7 +18,7 @@ class Lookup {
   Key key() const { return key_; }
 
   /// Somebody has named these nodes.
-  void hear_of(const std::vector<NodeId>& nodes);
+  void add_candidates(const std::vector<NodeId>& nodes);
   void answered(NodeId node);
   void failed(NodeId node);
 
@@ -26,7 +26,7 @@ class Lookup {
   std::vector<NodeId> next(std::size_t alpha);
 
   /// Whether the k closest nodes have answered.
-  bool is_over() const;
+  bool is_done() const;
   std::vector<NodeId> closest() const;
 
   bool operator==(const Lookup&) const = default;

@@ -16,8 +16,8 @@ namespace octet::kademlia {
 struct Ping {};
 struct Pong {};
 
-/// Asks for the closest nodes to a key, and for its value.
-struct Question {
+/// Asks for the closest nodes to a key, and for its value: FIND_NODE and FIND_VALUE in one.
+struct FindRequest {
   std::uint64_t number = 0;
   Key key = 0;
 };
@@ -27,24 +27,24 @@ struct Copy {
   std::uint64_t version = 0;  // rises with each Store of the key
   Duration age{};             // since that Store. Clocks differ, so a time would say nothing
 };
-struct Answer {
+struct FindReply {
   std::uint64_t number = 0;
   std::vector<NodeId> closest;
   std::optional<Copy> copy;
 };
 
 /// Asks a node to keep a value.
-struct Keep {
+struct StoreRequest {
   std::uint64_t number = 0;
   Key key = 0;
   Copy copy;
 };
-struct Kept {
+struct StoreReply {
   std::uint64_t number = 0;
 };
 
 /// This node has not answered request `number`.
-struct NoAnswer {
+struct RpcTimeout {
   std::uint64_t number = 0;
   NodeId node;
 };
@@ -52,8 +52,8 @@ struct RefreshDue {};
 
 /// Input and Output are given.
 struct PeerProtocol : ProtocolDefaults {
-  using Message = std::variant<Ping, Pong, Question, Answer, Keep, Kept>;
-  using Timer = std::variant<NoAnswer, RefreshDue>;
+  using Message = std::variant<Ping, Pong, FindRequest, FindReply, StoreRequest, StoreReply>;
+  using Timer = std::variant<RpcTimeout, RefreshDue>;
   using Input = kademlia::Input;
   using Output = kademlia::Output;
 };

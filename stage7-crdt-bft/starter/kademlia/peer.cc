@@ -20,15 +20,15 @@ void Peer::on(const Pong& pong, NodeId from, PeerContext& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Peer::on(const Question& question, NodeId from, PeerContext& ctx) {
+void Peer::on(const FindRequest& request, NodeId from, PeerContext& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Peer::on(const Answer& answer, NodeId from, PeerContext& ctx) {
+void Peer::on(const FindReply& reply, NodeId from, PeerContext& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Peer::on(const NoAnswer& timer, PeerContext& ctx) {
+void Peer::on(const RpcTimeout& timer, PeerContext& ctx) {
   YOUR_CODE_HERE;
 }
 

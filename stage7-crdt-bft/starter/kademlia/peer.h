@@ -22,16 +22,16 @@ class Peer {
   void on(const RefreshDue& timer, PeerContext& ctx);
   void on(const Ping& ping, NodeId from, PeerContext& ctx);
   void on(const Pong& pong, NodeId from, PeerContext& ctx);
-  void on(const Question& question, NodeId from, PeerContext& ctx);
-  void on(const Answer& answer, NodeId from, PeerContext& ctx);
-  void on(const NoAnswer& timer, PeerContext& ctx);
+  void on(const FindRequest& request, NodeId from, PeerContext& ctx);
+  void on(const FindReply& reply, NodeId from, PeerContext& ctx);
+  void on(const RpcTimeout& timer, PeerContext& ctx);
   void on(const Find& find, PeerContext& ctx);
 
   // Values.
   void on(const Store& store, PeerContext& ctx);
   void on(const Get& get, PeerContext& ctx);
-  void on(const Keep& keep, NodeId from, PeerContext& ctx);
-  void on(const Kept& kept, NodeId from, PeerContext& ctx);
+  void on(const StoreRequest& request, NodeId from, PeerContext& ctx);
+  void on(const StoreReply& ack, NodeId from, PeerContext& ctx);
 
   View view() const { return {table_.view()}; }
   bool operator==(const Peer&) const = default;

@@ -4,7 +4,7 @@
 
 namespace octet::kademlia {
 
-std::optional<NodeId> RoutingTable::hear(NodeId from) {
+std::optional<NodeId> RoutingTable::update_contact(NodeId from) {
   YOUR_CODE_HERE;
 }
 

@@ -15,8 +15,9 @@ class RoutingTable {
   RoutingTable(NodeId self, std::size_t k) : self_(self), k_(k) {}
 
   /// A message from this node has arrived. If there is no room for it, returns the contact that it
-  /// could replace. Ping that one. If it answers, call hear() for it, and otherwise remove().
-  std::optional<NodeId> hear(NodeId from);
+  /// could replace. Ping that one. If it answers, call update_contact() for it, and otherwise
+  /// remove().
+  std::optional<NodeId> update_contact(NodeId from);
 
   /// This node does not answer.
   void remove(NodeId node);

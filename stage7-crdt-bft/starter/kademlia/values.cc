@@ -12,11 +12,11 @@ void Peer::on(const Get& get, PeerContext& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Peer::on(const Keep& keep, NodeId from, PeerContext& ctx) {
+void Peer::on(const StoreRequest& request, NodeId from, PeerContext& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Peer::on(const Kept& kept, NodeId from, PeerContext& ctx) {
+void Peer::on(const StoreReply& ack, NodeId from, PeerContext& ctx) {
   YOUR_CODE_HERE;
 }
 

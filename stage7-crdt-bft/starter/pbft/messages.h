@@ -32,7 +32,7 @@ struct Reply {
 };
 
 /// PRE-PREPARE (§4.2).
-struct Proposal {
+struct PrePrepare {
   std::uint64_t view = 0;
   std::uint64_t sequence = 0;
   SignedRequest request;
@@ -51,6 +51,6 @@ struct SignedVote {
   Signature signature;
 };
 
-using Message = std::variant<SignedRequest, Reply, Proposal, SignedVote>;
+using Message = std::variant<SignedRequest, Reply, PrePrepare, SignedVote>;
 
 }  // namespace octet::pbft

@@ -12,7 +12,7 @@ void Replica::on(const SignedRequest& request, NodeId from, ReplicaContext& ctx)
   YOUR_CODE_HERE;
 }
 
-void Replica::on(const Proposal& proposal, NodeId from, ReplicaContext& ctx) {
+void Replica::on(const PrePrepare& pre_prepare, NodeId from, ReplicaContext& ctx) {
   YOUR_CODE_HERE;
 }
 

@@ -23,7 +23,7 @@ class Replica {
 
   void start(std::span<const Protocol::Record>, ReplicaContext& ctx);
   void on(const SignedRequest& request, NodeId from, ReplicaContext& ctx);
-  void on(const Proposal& proposal, NodeId from, ReplicaContext& ctx);
+  void on(const PrePrepare& pre_prepare, NodeId from, ReplicaContext& ctx);
   void on(const SignedVote& vote, NodeId from, ReplicaContext& ctx);
 
   /// A message for clients.

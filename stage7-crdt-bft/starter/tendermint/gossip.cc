@@ -12,33 +12,33 @@ void Replica::start(std::span<const Protocol::Record>, ReplicaContext& ctx) {
 }
 
 void Replica::on(const Submit& submit, ReplicaContext& ctx) {
-  remember({submit.command});
-  tell_all({height_, {submit.command}, {}}, ctx);
-  follow_rules(ctx);
+  store({submit.command});
+  broadcast({height_, {submit.command}, {}}, ctx);
+  apply_rules(ctx);
 }
 
-void Replica::on(const News& news, NodeId from, ReplicaContext& ctx) {
-  remember(news.commands);
-  for (const auto& [vote, signatures] : news.votes) {
-    for (const auto& [replica, signature] : signatures) remember(vote, replica, signature);
+void Replica::on(const Gossip& gossip, NodeId from, ReplicaContext& ctx) {
+  store(gossip.commands);
+  for (const auto& [vote, signatures] : gossip.votes) {
+    for (const auto& [replica, signature] : signatures) store(vote, replica, signature);
   }
-  follow_rules(ctx);
-  if (news.height < height_) ctx.send(from, News{height_, {}, votes_since(news.height)});
+  apply_rules(ctx);
+  if (gossip.height < height_) ctx.send(from, Gossip{height_, {}, votes_since(gossip.height)});
 }
 
-/// Messages may be lost, and a liar may have shown its vote only to this replica.
+/// Messages may be lost, and a Byzantine node may have shown its vote only to this replica.
 void Replica::on(const GossipDue&, ReplicaContext& ctx) {
   forget_earlier_rounds();
-  tell_all({height_, waiting_, votes_since(height_)}, ctx);
+  broadcast({height_, mempool_, votes_since(height_)}, ctx);
   ctx.set_timer(GossipDue{}, config_.view_timeout);
 }
 
-void Replica::say(const Vote& vote, ReplicaContext& ctx) {
-  remember(vote, ctx.id(), config_.keys.sign(vote));
-  tell_all({height_, {}, {{vote, votes_[vote]}}}, ctx);
+void Replica::broadcast_vote(const Vote& vote, ReplicaContext& ctx) {
+  store(vote, ctx.id(), config_.keys.sign(vote));
+  broadcast({height_, {}, {{vote, votes_[vote]}}}, ctx);
 }
 
-std::vector<Vote> Replica::heard(Step step, std::size_t count) const {
+std::vector<Vote> Replica::votes_with(Step step, std::size_t count) const {
   std::vector<Vote> votes;
   for (auto next = votes_.lower_bound({height_}); next != votes_.end(); ++next) {
     const auto& [vote, signatures] = *next;
@@ -48,7 +48,7 @@ std::vector<Vote> Replica::heard(Step step, std::size_t count) const {
   return votes;
 }
 
-std::size_t Replica::reached(std::uint64_t round, Step step) const {
+std::size_t Replica::voters_since(std::uint64_t round, Step step) const {
   std::set<NodeId> replicas;
   for (auto next = votes_.lower_bound({height_, round, step}); next != votes_.end(); ++next) {
     if (next->first.height != height_) break;
@@ -65,20 +65,20 @@ void Replica::forget_earlier_rounds() {
   });
 }
 
-void Replica::remember(const Block& commands) {
+void Replica::store(const Block& commands) {
   for (const std::string& command : commands) {
-    if (!committed_.contains(command)) waiting_.insert(command);
+    if (!committed_.contains(command)) mempool_.insert(command);
   }
 }
 
 /// Only votes with a valid signature count, and only proposals of the proposer.
-void Replica::remember(const Vote& vote, NodeId replica, const Signature& signature) {
+void Replica::store(const Vote& vote, NodeId replica, const Signature& signature) {
   const auto known = votes_.find(vote);
   if (known != votes_.end() && known->second.contains(replica)) return;
   if (vote.height < height_ || !config_.keys.is_signed(vote, replica, signature)) return;
   if (vote.step == Step::propose && replica != proposer_of(vote.height, vote.round)) return;
   votes_[vote].emplace(replica, signature);
-  remember(vote.block);
+  store(vote.block);
 }
 
 /// What another replica needs to go on from this height.
@@ -86,8 +86,8 @@ Votes Replica::votes_since(std::uint64_t height) const {
   return {votes_.lower_bound({height}), votes_.end()};
 }
 
-void Replica::tell_all(const News& news, ReplicaContext& ctx) const {
-  for (const NodeId id : config_.replicas) ctx.send(id, news);
+void Replica::broadcast(const Gossip& gossip, ReplicaContext& ctx) const {
+  for (const NodeId id : config_.replicas) ctx.send(id, gossip);
 }
 
 }  // namespace octet::tendermint

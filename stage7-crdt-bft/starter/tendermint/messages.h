@@ -32,25 +32,25 @@ struct Vote {
 /// Votes, and the signatures of all replicas that have cast them.
 using Votes = std::map<Vote, std::map<NodeId, Signature>>;
 
-struct News {
+struct Gossip {
   std::uint64_t height = 0;  // for which the sender needs a block
   Block commands = {};       // that are not committed
   Votes votes = {};
 };
 
 /// The replica has waited long enough in this step.
-struct StepDue {
+struct StepTimeout {
   std::uint64_t height = 0;
   std::uint64_t round = 0;
   Step step = Step::propose;
 };
 
-/// It is time to repeat the news.
+/// It is time to gossip again.
 struct GossipDue {};
 
 struct ReplicaProtocol : ProtocolDefaults {
-  using Message = std::variant<News>;
-  using Timer = std::variant<StepDue, GossipDue>;
+  using Message = std::variant<Gossip>;
+  using Timer = std::variant<StepTimeout, GossipDue>;
   using Input = tendermint::Input;
   using Output = tendermint::Output;
 };

@@ -4,11 +4,11 @@
 
 namespace octet::tendermint {
 
-void Replica::follow_rules(ReplicaContext& ctx) {
+void Replica::apply_rules(ReplicaContext& ctx) {
   YOUR_CODE_HERE;
 }
 
-void Replica::on(const StepDue& due, ReplicaContext& ctx) {
+void Replica::on(const StepTimeout& due, ReplicaContext& ctx) {
   YOUR_CODE_HERE;
 }
 

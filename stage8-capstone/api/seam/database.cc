@@ -26,8 +26,8 @@ class ErasedRouter final : public AnyRouter {
 class ErasedMonitor final : public AnyMonitor {
  public:
   explicit ErasedMonitor(const MonitorConfig& config) : monitor_(config) {}
-  void heard(NodeId server, Position position, Clock::time_point now) override {
-    monitor_.heard(server, position, now);
+  void on_heartbeat(NodeId server, Position position, Clock::time_point now) override {
+    monitor_.on_heartbeat(server, position, now);
   }
   std::vector<Lease> tick(Clock::time_point now) override { return monitor_.tick(now); }
   Position acknowledged() const override { return monitor_.acknowledged(); }
@@ -39,7 +39,7 @@ class ErasedMonitor final : public AnyMonitor {
 class ErasedPooler final : public AnyPooler {
  public:
   explicit ErasedPooler(std::size_t max_connections) : pooler_(max_connections) {}
-  bool want(SessionId session) override { return pooler_.want(session); }
+  bool acquire(SessionId session) override { return pooler_.acquire(session); }
   std::optional<SessionId> release(SessionId session) override { return pooler_.release(session); }
 
  private:

@@ -35,7 +35,8 @@ void allow_many_clients() {
 /// its session.
 class Clients {
  public:
-  Clients(asio::io_context& io, Pool& pool, Watch& watch) : io_(io), pool_(pool), watch_(watch) {
+  Clients(asio::io_context& io, Pool& pool, HealthChecker& health)
+      : io_(io), pool_(pool), health_(health) {
     asio::co_spawn(io, look(), asio::detached);
   }
 
@@ -48,7 +49,7 @@ class Clients {
 
   asio::io_context& io_;
   Pool& pool_;
-  Watch& watch_;
+  HealthChecker& health_;
   SessionId last_ = 0;
   std::map<std::string, Session*> sessions_;  // by key
   std::random_device random_;
@@ -56,7 +57,7 @@ class Clients {
 
 Task<void> Clients::serve(Stream::Socket socket) {
   Peer client(std::move(socket));
-  const std::string greeting = co_await client.greet();
+  const std::string greeting = co_await client.handshake();
   if (greeting.empty()) co_return;
   if (code_of(greeting) == cancel_request) {
     const auto found = sessions_.find(greeting.substr(8));
@@ -67,7 +68,7 @@ Task<void> Clients::serve(Stream::Socket socket) {
   const SessionId id = ++last_;
   const std::string key = new_key();
   {
-    Session session(pool_, watch_, id, std::move(client), greeting);
+    Session session(pool_, health_, id, std::move(client), greeting);
     sessions_[key] = &session;
     try {
       co_await session.run(key);
@@ -95,9 +96,9 @@ Task<void> Clients::look() {
 }
 
 /// Clients that come before the primary is up wait.
-Task<void> accept(asio::io_context& io, tcp::acceptor& acceptor, const Watch& watch,
+Task<void> accept(asio::io_context& io, tcp::acceptor& acceptor, const HealthChecker& health,
                   Clients& clients) {
-  while (!watch.takes_writes()) co_await pause(io, std::chrono::milliseconds(100));
+  while (!health.takes_writes()) co_await pause(io, std::chrono::milliseconds(100));
   for (;;) {
     asio::error_code error;
     Stream::Socket client(io);
@@ -113,17 +114,17 @@ Task<void> accept(asio::io_context& io, tcp::acceptor& acceptor, const Watch& wa
 }  // namespace
 
 void run_balancer(const Layout& layout, const MetricsPage& page) {
-  leave_root();
+  drop_privileges();
   allow_many_clients();
   asio::io_context io(ASIO_CONCURRENCY_HINT_UNSAFE);  // one thread needs no locks
   Pool pool(io, layout, pool_size);
-  Watch watch(io, layout, pool);
-  Clients clients(io, pool, watch);
+  HealthChecker health(io, layout, pool);
+  Clients clients(io, pool, health);
   tcp::acceptor acceptor(io, loopback(layout.port));
-  asio::co_spawn(io, accept(io, acceptor, watch, clients), asio::detached);
+  asio::co_spawn(io, accept(io, acceptor, health, clients), asio::detached);
   const http::Server metrics(io, loopback(layout.metrics_port()),
                              [&](const http::Request&) -> asio::awaitable<http::Response> {
-                               co_return page(watch.statuses());
+                               co_return page(health.statuses());
                              });
   run_until_stopped(io);
   std::quick_exit(0);  // sessions refer to each other, and nobody needs to take them apart

@@ -96,7 +96,7 @@ void Layout::set_primary(NodeId server) const {
   write(folder / "primary", std::to_string(server.value));
 }
 
-void leave_root() {
+void drop_privileges() {
   if (geteuid() == 0) {
     const passwd& user = postgres_user();
     check(initgroups(user.pw_name, user.pw_gid), "change the groups");

@@ -40,7 +40,7 @@ struct Layout {
 };
 
 /// Continues as the user "postgres" if this process is root. The process ends when its parent ends.
-void leave_root();
+void drop_privileges();
 
 /// One of PostgreSQL's own programs. Debian has a folder for each version, and the newest is
 /// chosen. Empty if PostgreSQL is missing.

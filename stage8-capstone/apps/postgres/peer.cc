@@ -17,7 +17,7 @@ Peer::Peer(Socket client) : Stream(std::move(client)) {
   socket().non_blocking(true, ignored);
 }
 
-Task<std::string> Peer::greet() {
+Task<std::string> Peer::handshake() {
   for (;;) {
     while (received().size() < 8 || received().size() < number_in(received())) {
       const bool is_greeting = received().size() < 4 || number_in(received()) <= max_greeting;

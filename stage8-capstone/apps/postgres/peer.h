@@ -15,7 +15,7 @@ class Peer : public Stream {
 
   /// Refuses to encrypt the connection. Returns the message with which the client then begins a
   /// session, or cancels a statement of another one. Empty if this is no client of version 3.
-  Task<std::string> greet();
+  Task<std::string> handshake();
 
   /// Whether the client has ended its side of the connection. It may have sent something before.
   bool has_left();

@@ -37,9 +37,9 @@ void Pool::end_turn(SessionId session) {
   called.mapped()->cancel();
 }
 
-bool Pool::begin_keeping() {
-  if (keeping_ >= max_connections_ / 2) return false;
-  ++keeping_;
+bool Pool::pin() {
+  if (pinned_ >= max_connections_ / 2) return false;
+  ++pinned_;
   return true;
 }
 
@@ -48,7 +48,7 @@ bool Pool::begin_keeping() {
 /// has a process at the server, and few processes fit better into the processor's caches.
 std::shared_ptr<Link> Pool::idle(NodeId server, const std::string& startup, SessionId session) {
   enum Choice { own, clean, foreign, unusable };
-  auto& [idle, all] = places_[server];
+  auto& [idle, all] = server_pools_[server];
   const auto choice = [&](const std::shared_ptr<Link>& link) {
     if (link->startup() != startup) return unusable;
     return !link->needs_reset ? clean : link->user == session ? own : foreign;
@@ -63,7 +63,7 @@ std::shared_ptr<Link> Pool::idle(NodeId server, const std::string& startup, Sess
 }
 
 Task<std::shared_ptr<Link>> Pool::open(NodeId server, const std::string& startup) {
-  auto& all = places_[server].all;
+  auto& all = server_pools_[server].all;
   forget_closed(all);
   auto link = std::make_shared<Link>(io_, startup);
   all.push_back(link);
@@ -71,32 +71,33 @@ Task<std::shared_ptr<Link>> Pool::open(NodeId server, const std::string& startup
   co_return link;
 }
 
-void Pool::give_back(NodeId server, std::shared_ptr<Link> link) {
+void Pool::release_link(NodeId server, std::shared_ptr<Link> link) {
   if (!link->is_open() || link->is_cancelled) return;
-  auto& idle = places_[server].idle;
+  auto& idle = server_pools_[server].idle;
   idle.push_back(std::move(link));
   if (idle.size() > max_connections_) idle.erase(idle.begin());
 }
 
 Task<void> Pool::clean(SessionId session) {
-  for (auto& [server, place] : places_) {
-    const auto last = std::ranges::find_if(
-        place.idle, [&](const auto& link) { return link->user == session && link->needs_reset; });
-    if (last == place.idle.end()) continue;
+  for (auto& [server, server_pool] : server_pools_) {
+    const auto last = std::ranges::find_if(server_pool.idle, [&](const auto& link) {
+      return link->user == session && link->needs_reset;
+    });
+    if (last == server_pool.idle.end()) continue;
     const auto link = std::move(*last);
-    place.idle.erase(last);
+    server_pool.idle.erase(last);
     co_await link->reset();
-    give_back(server, link);
+    release_link(server, link);
   }
 }
 
-void Pool::cut(NodeId server) {
-  Place& place = places_[server];
-  place.idle.clear();
-  for (const std::weak_ptr<Link>& link : place.all) {
+void Pool::disconnect_all(NodeId server) {
+  ServerPool& server_pool = server_pools_[server];
+  server_pool.idle.clear();
+  for (const std::weak_ptr<Link>& link : server_pool.all) {
     if (const auto open = link.lock()) open->close();
   }
-  place.all.clear();
+  server_pool.all.clear();
 }
 
 }  // namespace octet::service::demo::postgres

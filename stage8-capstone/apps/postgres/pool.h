@@ -23,14 +23,14 @@ class Pool {
   Pool(asio::io_context& io, Layout layout, std::size_t max_connections);
 
   /// Whether it is this session's turn to have a connection. If not: co_await turn(session).
-  bool want(SessionId session) { return pooler_->want(session); }
+  bool acquire(SessionId session) { return pooler_->acquire(session); }
   Task<void> turn(SessionId session);
   void end_turn(SessionId session);
 
   /// Lets a session keep its turn until it leaves. False if too many sessions do so: the others
   /// need connections, too.
-  bool begin_keeping();
-  void end_keeping() { --keeping_; }
+  bool pin();
+  void unpin() { --pinned_; }
 
   /// An idle connection. It may need a reset if another session had it last. Null if all are in
   /// use: then co_await open(server, startup).
@@ -40,17 +40,17 @@ class Pool {
   Task<std::shared_ptr<Link>> open(NodeId server, const std::string& startup);
 
   /// Keeps a connection for other sessions. A connection that is not given back closes.
-  void give_back(NodeId server, std::shared_ptr<Link> link);
+  void release_link(NodeId server, std::shared_ptr<Link> link);
 
   /// A session has left. Resets the idle connections that it used last, because it may have left a
   /// lock there.
   Task<void> clean(SessionId session);
 
   /// Ends all connections to a server, even those that are lent.
-  void cut(NodeId server);
+  void disconnect_all(NodeId server);
 
  private:
-  struct Place {
+  struct ServerPool {
     std::vector<std::shared_ptr<Link>> idle;  // the first one has been idle longest
     std::vector<std::weak_ptr<Link>> all;
   };
@@ -58,10 +58,10 @@ class Pool {
   asio::io_context& io_;
   Layout layout_;
   std::size_t max_connections_;
-  std::size_t keeping_ = 0;  // sessions that keep their turn
+  std::size_t pinned_ = 0;  // sessions that keep their turn
   std::unique_ptr<AnyPooler> pooler_;
   std::unordered_map<SessionId, Timer*> waiting_;  // cancel() tells a session that it is its turn
-  std::map<NodeId, Place> places_;
+  std::map<NodeId, ServerPool> server_pools_;
 };
 
 }  // namespace octet::service::demo::postgres

@@ -75,7 +75,7 @@ std::vector<std::string> server_command(const Layout& layout, NodeId server, con
 }  // namespace
 
 void become_server(const Layout& layout, NodeId server) {
-  leave_root();
+  drop_privileges();
   fs::current_path("/");
   setenv("PGPASSWORD", layout.password().c_str(), 1);
   const fs::path data = layout.folder / layout.name_of(server);

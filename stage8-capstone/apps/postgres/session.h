@@ -6,11 +6,11 @@
 #include <string_view>
 #include <utility>
 
+#include "stage8-capstone/apps/postgres/health_checker.h"
 #include "stage8-capstone/apps/postgres/peer.h"
 #include "stage8-capstone/apps/postgres/pool.h"
 #include "stage8-capstone/apps/postgres/prepared.h"
 #include "stage8-capstone/apps/postgres/relay.h"
-#include "stage8-capstone/apps/postgres/watch.h"
 
 namespace octet::service::demo::postgres {
 
@@ -20,9 +20,9 @@ namespace octet::service::demo::postgres {
 class Session {
  public:
   /// `startup` is the client's first message.
-  Session(Pool& pool, Watch& watch, SessionId id, Peer client, std::string startup)
+  Session(Pool& pool, HealthChecker& health, SessionId id, Peer client, std::string startup)
       : pool_(pool),
-        watch_(watch),
+        health_(health),
         id_(id),
         client_(std::move(client)),
         startup_(std::move(startup)) {}
@@ -41,7 +41,7 @@ class Session {
   void look();
 
  private:
-  Task<bool> greet(std::string_view key);
+  Task<bool> handshake(std::string_view key);
   void end_turn();
   Task<End> serve(Batch& request);
   Task<End> answer(Batch& request);
@@ -56,7 +56,7 @@ class Session {
   Task<End> fail();
 
   Pool& pool_;
-  Watch& watch_;
+  HealthChecker& health_;
   SessionId id_;
   Peer client_;
   std::string startup_;
@@ -67,7 +67,7 @@ class Session {
   bool has_turn_ = false;
   NodeId server_;                   // that the router has chosen
   std::shared_ptr<Link> link_;      // to this server
-  bool keeps_link_ = false;         // until the client leaves
+  bool is_pinned_ = false;          // until the client leaves
   bool is_in_transaction_ = false;  // as the router knows it; true while the session keeps its link
   std::optional<Clock::time_point> wrote_at_;  // until the position of the last write is known
   std::string problem_;                        // why no server has answered

@@ -95,7 +95,7 @@ class Fleet {
   void add_balancer(const std::string& name, std::uint16_t port, const std::string& tier);
   void add(Server server);
   void start(const std::shared_ptr<Server>& server);
-  void hear(Server& server, const std::string& line);
+  void on_output(Server& server, const std::string& line);
 
   asio::io_context& io_;
   FleetConfig config_;

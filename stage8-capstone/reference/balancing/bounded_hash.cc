@@ -26,7 +26,7 @@ void BoundedHash::set_hosts(const std::vector<Host>& hosts) {
 
 /// The fair share of the host counts the new request, and is rounded up. So one host always has
 /// room.
-bool BoundedHash::has_room(const Host& host) const {
+bool BoundedHash::has_capacity(const Host& host) const {
   std::uint64_t requests = 1;
   std::uint64_t weights = 0;
   for (const Host& each : hosts_) {
@@ -40,7 +40,7 @@ bool BoundedHash::has_room(const Host& host) const {
 std::optional<NodeId> BoundedHash::pick(const Client& client) {
   for (const NodeId id : ring_.preference_list(client.address, hosts_.size())) {
     const auto host = std::ranges::find(hosts_, id, &Host::id);
-    if (!has_room(*host)) continue;
+    if (!has_capacity(*host)) continue;
     loads_.begin(id);
     return id;
   }

@@ -22,7 +22,7 @@ class BoundedHash {
   void finished(NodeId host);
 
  private:
-  bool has_room(const Host& host) const;
+  bool has_capacity(const Host& host) const;
 
   std::uint32_t max_load_percent_;
   std::vector<Host> hosts_;

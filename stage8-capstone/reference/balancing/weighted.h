@@ -19,14 +19,14 @@ class Weighted {
   void finished(NodeId host);
 
  private:
-  struct Turn {
+  struct Peer {
     Host host;
-    std::int64_t credit = 0;  // what the host is owed, in shares of one request
+    std::int64_t current_weight = 0;  // what the host is owed, in shares of one request
   };
 
-  static double sum_of_weights(const std::vector<Turn>& turns);
+  static double sum_of_weights(const std::vector<Peer>& peers);
 
-  std::vector<Turn> turns_;
+  std::vector<Peer> peers_;
 };
 
 }  // namespace octet::service

@@ -24,23 +24,23 @@ Decision Cache::look_up(const CacheRequest& request, std::uint64_t caller, Clock
   const auto [begin, end] = by_target_.equal_range(request.target);
   for (auto found = begin; found != end; ++found) {
     const Entries::iterator entry = found->second;
-    if (!answers(entry->response, entry->request, request)) continue;
+    if (!matches_vary(entry->response, entry->request, request)) continue;
     if (request.method != "GET") break;
     if (now >= entry->expiry) {
-      drop(entry);
+      evict(entry);
       break;
     }
     entries_.splice(entries_.begin(), entries_, entry);
     return Hit{entry->response};
   }
-  for (auto& [number, flight] : flights_) {
-    const bool is_same = flight.request.target == request.target &&
-                         flight.request.method == "GET" && request.method == "GET";
-    if (!is_same || !flight.is_current) continue;
-    flight.waiting.push_back({caller, request});
+  for (auto& [number, miss] : pending_fetches_) {
+    const bool is_same = miss.request.target == request.target && miss.request.method == "GET" &&
+                         request.method == "GET";
+    if (!is_same || !miss.is_current) continue;
+    miss.waiting.push_back({caller, request});
     return Wait{};
   }
-  flights_[++last_fetch_] = {.request = request};
+  pending_fetches_[++last_fetch_] = {.request = request};
   return Fetch{last_fetch_};
 }
 
@@ -48,36 +48,37 @@ Decision Cache::look_up(const CacheRequest& request, std::uint64_t caller, Clock
 /// again.
 Fetched Cache::fetched(std::uint64_t fetch, const std::optional<CacheResponse>& response,
                        Clock::time_point now) {
-  const auto node = flights_.extract(fetch);
+  const auto node = pending_fetches_.extract(fetch);
   if (node.empty()) return {};
-  const Flight& flight = node.mapped();
-  const Clock::duration time = response ? lifetime(flight.request, *response) : Clock::duration();
+  const PendingFetch& miss = node.mapped();
+  const Clock::duration time =
+      response ? freshness_lifetime(miss.request, *response) : Clock::duration();
   Fetched result;
-  for (const Caller& caller : flight.waiting) {
+  for (const Caller& caller : miss.waiting) {
     const bool fits =
-        time > Clock::duration() && answers(*response, flight.request, caller.request);
-    (fits ? result.respond : result.ask_again).push_back(caller.number);
+        time > Clock::duration() && matches_vary(*response, miss.request, caller.request);
+    (fits ? result.respond : result.retry).push_back(caller.number);
   }
-  if (time > Clock::duration() && flight.is_current) keep({flight.request, *response, now + time});
+  if (time > Clock::duration() && miss.is_current) store({miss.request, *response, now + time});
   return result;
 }
 
 /// Replaces an older response to the same request.
-void Cache::keep(Entry entry) {
+void Cache::store(Entry entry) {
   const auto [begin, end] = by_target_.equal_range(entry.request.target);
   const auto older = std::find_if(begin, end, [&](const auto& each) {
-    return answers(entry.response, entry.request, each.second->request);
+    return matches_vary(entry.response, entry.request, each.second->request);
   });
-  if (older != end) drop(older->second);
+  if (older != end) evict(older->second);
   const std::size_t size = size_of(entry.request, entry.response);
   if (size > config_.max_bytes) return;
-  while (size_ + size > config_.max_bytes) drop(std::prev(entries_.end()));
+  while (size_ + size > config_.max_bytes) evict(std::prev(entries_.end()));
   size_ += size;
   entries_.push_front(std::move(entry));
   by_target_.emplace(entries_.front().request.target, entries_.begin());
 }
 
-void Cache::drop(Entries::iterator entry) {
+void Cache::evict(Entries::iterator entry) {
   size_ -= size_of(entry->request, entry->response);
   const auto [begin, end] = by_target_.equal_range(entry->request.target);
   by_target_.erase(
@@ -90,10 +91,10 @@ void Cache::drop(Entries::iterator entry) {
 void Cache::invalidate(const std::string& target) {
   for (auto found = by_target_.find(target); found != by_target_.end();
        found = by_target_.find(target)) {
-    drop(found->second);
+    evict(found->second);
   }
-  for (auto& [number, flight] : flights_) {
-    if (flight.request.target == target) flight.is_current = false;
+  for (auto& [number, miss] : pending_fetches_) {
+    if (miss.request.target == target) miss.is_current = false;
   }
 }
 

@@ -43,20 +43,20 @@ class Cache {
     std::uint64_t number = 0;
     CacheRequest request;
   };
-  struct Flight {
+  struct PendingFetch {
     CacheRequest request;
     std::vector<Caller> waiting = {};
     bool is_current = true;  // its target has not been invalidated since it began
   };
 
-  void keep(Entry entry);
-  void drop(Entries::iterator entry);
+  void store(Entry entry);
+  void evict(Entries::iterator entry);
 
   CacheConfig config_;
   Entries entries_;
   std::unordered_multimap<std::string, Entries::iterator> by_target_;
   std::size_t size_ = 0;
-  std::map<std::uint64_t, Flight> flights_;  // by the number of the fetch
+  std::map<std::uint64_t, PendingFetch> pending_fetches_;  // by the number of the fetch
   std::uint64_t last_fetch_ = 0;
 };
 

@@ -38,17 +38,17 @@ std::vector<std::string> words_of(std::string_view list) {
 
 }  // namespace
 
-Clock::duration lifetime(const CacheRequest& request, const CacheResponse& response) {
+Clock::duration freshness_lifetime(const CacheRequest& request, const CacheResponse& response) {
   const std::vector<std::string> control = words_of(value_of(response.headers, "cache-control"));
-  const auto says = [&](std::string_view word) {
+  const auto has_directive = [&](std::string_view word) {
     return std::ranges::find(control, word) != control.end();
   };
-  const bool is_personal = response.headers.contains("set-cookie") ||
-                           (request.headers.contains("authorization") && !says("public"));
+  const bool is_private = response.headers.contains("set-cookie") ||
+                          (request.headers.contains("authorization") && !has_directive("public"));
   const bool varies_with_all =
       std::ranges::count(words_of(value_of(response.headers, "vary")), "*") > 0;
-  if (request.method != "GET" || response.status != 200 || is_personal || says("private") ||
-      says("no-store") || says("no-cache") || varies_with_all) {
+  if (request.method != "GET" || response.status != 200 || is_private || has_directive("private") ||
+      has_directive("no-store") || has_directive("no-cache") || varies_with_all) {
     return {};
   }
   for (const std::string_view word : control) {
@@ -61,7 +61,8 @@ Clock::duration lifetime(const CacheRequest& request, const CacheResponse& respo
   return {};
 }
 
-bool answers(const CacheResponse& response, const CacheRequest& one, const CacheRequest& other) {
+bool matches_vary(const CacheResponse& response, const CacheRequest& one,
+                  const CacheRequest& other) {
   return one.target == other.target &&
          std::ranges::all_of(words_of(value_of(response.headers, "vary")),
                              [&](const std::string& name) {

@@ -5,10 +5,11 @@
 namespace octet::service {
 
 /// How long the response may be kept for everybody (RFC 9111, §3 and §4.2). Zero: not at all.
-Clock::duration lifetime(const CacheRequest& request, const CacheResponse& response);
+Clock::duration freshness_lifetime(const CacheRequest& request, const CacheResponse& response);
 
 /// Whether a response to one of these requests also answers the other: the headers that its Vary
 /// header names must be equal.
-bool answers(const CacheResponse& response, const CacheRequest& one, const CacheRequest& other);
+bool matches_vary(const CacheResponse& response, const CacheRequest& one,
+                  const CacheRequest& other);
 
 }  // namespace octet::service

@@ -7,7 +7,7 @@ namespace octet::service {
 
 RateLimiter::RateLimiter(const RateConfig& config)
     : interval_(Clock::duration(std::chrono::seconds(1)) / config.per_second),
-      most_saved_(interval_ * config.burst) {}
+      burst_window_(interval_ * config.burst) {}
 
 /// A bucket is nothing but the time at which it will be full. A request moves this time by one
 /// interval, and may pass if the bucket is not empty then. So no rounding can lose a part of a
@@ -17,15 +17,15 @@ bool RateLimiter::admits(const std::string& client, Clock::time_point now) {
   forget_full_buckets(now);
   Clock::time_point& full_at = full_at_[client];
   const Clock::time_point then = std::max(full_at, now) + interval_;
-  if (then - now > most_saved_) return false;
+  if (then - now > burst_window_) return false;
   full_at = then;
   return true;
 }
 
 void RateLimiter::forget_full_buckets(Clock::time_point now) {
-  if (now < next_cleaning_) return;
+  if (now < next_sweep_) return;
   std::erase_if(full_at_, [&](const auto& bucket) { return bucket.second <= now; });
-  next_cleaning_ = now + std::max<Clock::duration>(most_saved_, std::chrono::seconds(1));
+  next_sweep_ = now + std::max<Clock::duration>(burst_window_, std::chrono::seconds(1));
 }
 
 }  // namespace octet::service

@@ -22,10 +22,10 @@ class RateLimiter {
 
   std::mutex mutex_;          // to look into a bucket and to take something out is one step
   Clock::duration interval_;  // in which one request is earned
-  Clock::duration most_saved_;
+  Clock::duration burst_window_;
   std::unordered_map<std::string, Clock::time_point>
       full_at_;  // clients that are not here have full buckets
-  Clock::time_point next_cleaning_ = {};
+  Clock::time_point next_sweep_ = {};
 };
 
 }  // namespace octet::service

@@ -7,20 +7,20 @@ namespace octet::service {
 
 Monitor::Monitor(const MonitorConfig& config) : config_(config), primary_(config.servers.front()) {}
 
-void Monitor::heard(NodeId server, Position position, Clock::time_point now) {
-  known_[server] = {position, now};
+void Monitor::on_heartbeat(NodeId server, Position position, Clock::time_point now) {
+  servers_[server] = {position, now};
 }
 
-bool Monitor::is_heard(NodeId server, Clock::time_point now) const {
-  const auto known = known_.find(server);
-  return known != known_.end() && now - known->second.heard_at < config_.patience;
+bool Monitor::is_alive(NodeId server, Clock::time_point now) const {
+  const auto known = servers_.find(server);
+  return known != servers_.end() && now - known->second.last_heartbeat < config_.failover_timeout;
 }
 
 /// Another server takes over only when no lease of the old one can be valid any more, on any clock.
 /// At the first tick, a server that is up may just not have been heard yet.
 std::vector<Lease> Monitor::tick(Clock::time_point now) {
-  if (lease_end_ == Clock::time_point::min()) lease_end_ = now + config_.patience;
-  if (!is_heard(primary_, now)) {
+  if (lease_end_ == Clock::time_point::min()) lease_end_ = now + config_.failover_timeout;
+  if (!is_alive(primary_, now)) {
     const bool is_free = now >= lease_end_ + config_.max_clock_error;
     const auto next = successor(now);
     if (!is_free || !next) return {};
@@ -28,33 +28,33 @@ std::vector<Lease> Monitor::tick(Clock::time_point now) {
     ++epoch_;
     forget_lost_writes();
   }
-  lease_end_ = std::max(lease_end_, now + config_.patience);
+  lease_end_ = std::max(lease_end_, now + config_.failover_timeout);
   return {{primary_, epoch_, lease_end_}};
 }
 
 /// The server with the most writes. With a majority, it has every acknowledged one.
 std::optional<NodeId> Monitor::successor(Clock::time_point now) const {
   std::optional<NodeId> best;
-  std::size_t heard = 0;
+  std::size_t alive = 0;
   for (const NodeId server : config_.servers) {
-    if (!is_heard(server, now)) continue;
-    ++heard;
-    if (!best || known_.at(server).position > known_.at(*best).position) best = server;
+    if (!is_alive(server, now)) continue;
+    ++alive;
+    if (!best || servers_.at(server).position > servers_.at(*best).position) best = server;
   }
-  return 2 * heard > config_.servers.size() ? best : std::nullopt;
+  return 2 * alive > config_.servers.size() ? best : std::nullopt;
 }
 
 /// The new primary lacks them, and will use their numbers again.
 void Monitor::forget_lost_writes() {
-  const Position last = known_.at(primary_).position;
-  for (auto& [server, known] : known_) known.position = std::min(known.position, last);
+  const Position last = servers_.at(primary_).position;
+  for (auto& [server, known] : servers_) known.position = std::min(known.position, last);
 }
 
 Position Monitor::acknowledged() const {
   std::vector<Position> positions;
   for (const NodeId server : config_.servers) {
-    const auto known = known_.find(server);
-    positions.push_back(known == known_.end() ? 0 : known->second.position);
+    const auto known = servers_.find(server);
+    positions.push_back(known == servers_.end() ? 0 : known->second.position);
   }
   std::ranges::sort(positions, std::greater());
   return positions[positions.size() / 2];

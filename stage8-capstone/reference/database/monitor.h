@@ -13,8 +13,8 @@ class Monitor {
  public:
   explicit Monitor(const MonitorConfig& config);
 
-  /// A sign of life of a server, which has all writes up to this position.
-  void heard(NodeId server, Position position, Clock::time_point now);
+  /// A heartbeat of a server, which has all writes up to this position.
+  void on_heartbeat(NodeId server, Position position, Clock::time_point now);
 
   /// Called ten times a second. Returns the leases to send now. They may arrive late or never.
   std::vector<Lease> tick(Clock::time_point now);
@@ -23,17 +23,17 @@ class Monitor {
   Position acknowledged() const;
 
  private:
-  struct Known {
+  struct ServerState {
     Position position = 0;
-    Clock::time_point heard_at;
+    Clock::time_point last_heartbeat;
   };
 
-  bool is_heard(NodeId server, Clock::time_point now) const;
+  bool is_alive(NodeId server, Clock::time_point now) const;
   std::optional<NodeId> successor(Clock::time_point now) const;
   void forget_lost_writes();
 
   MonitorConfig config_;
-  std::map<NodeId, Known> known_;
+  std::map<NodeId, ServerState> servers_;
   NodeId primary_;
   std::uint64_t epoch_ = 1;
   Clock::time_point lease_end_ = Clock::time_point::min();  // of all leases that may be valid

@@ -4,9 +4,9 @@ namespace octet::service {
 
 Pooler::Pooler(std::size_t max_connections) : max_connections_(max_connections) {}
 
-bool Pooler::want(SessionId session) {
-  if (served_.size() < max_connections_) {
-    served_.insert(session);
+bool Pooler::acquire(SessionId session) {
+  if (active_.size() < max_connections_) {
+    active_.insert(session);
     return true;
   }
   waiting_.push_back(session);
@@ -14,14 +14,14 @@ bool Pooler::want(SessionId session) {
 }
 
 std::optional<SessionId> Pooler::release(SessionId session) {
-  if (served_.erase(session) == 0) {
+  if (active_.erase(session) == 0) {
     std::erase(waiting_, session);
     return std::nullopt;
   }
   if (waiting_.empty()) return std::nullopt;
   const SessionId next = waiting_.front();
   waiting_.pop_front();
-  served_.insert(next);
+  active_.insert(next);
   return next;
 }
 

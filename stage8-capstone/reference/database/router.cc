@@ -27,7 +27,7 @@ std::optional<NodeId> Router::route(SessionId id, Statement statement) {
     return is_lost ? std::nullopt : std::optional(server);
   }
   const bool reads = statement == Statement::read || statement == Statement::begin_read_only;
-  const NodeId server = reads ? reader(session.written) : roles_.primary;
+  const NodeId server = reads ? pick_reader(session.written) : roles_.primary;
   if (statement == Statement::begin || statement == Statement::begin_read_only) {
     session.transaction = server;
     session.epoch = roles_.epoch;
@@ -36,7 +36,7 @@ std::optional<NodeId> Router::route(SessionId id, Statement statement) {
 }
 
 /// The next replica that has all writes up to this position, or the primary.
-NodeId Router::reader(Position least) {
+NodeId Router::pick_reader(Position least) {
   for (std::size_t i = 0; i < roles_.replicas.size(); ++i) {
     const NodeId replica = roles_.replicas[next_++ % roles_.replicas.size()];
     const auto position = positions_.find(replica);

@@ -35,7 +35,7 @@ class Router {
     std::uint64_t epoch = 0;                 // in which the transaction began
   };
 
-  NodeId reader(Position least);
+  NodeId pick_reader(Position least);
 
   Roles roles_;
   std::map<NodeId, Position> positions_;

@@ -7,8 +7,8 @@ CircuitBreaker::CircuitBreaker(const BreakerConfig& config) : config_(config) {}
 void CircuitBreaker::enter(State state, Clock::time_point now) {
   state_ = state;
   since_ = now;
-  ++period_;
-  slices_.clear();
+  ++generation_;
+  buckets_.clear();
   trials_ = successes_ = 0;
 }
 
@@ -19,11 +19,11 @@ std::optional<Ticket> CircuitBreaker::admit(Clock::time_point now) {
     --trials_;
     return std::nullopt;
   }
-  return Ticket{period_};
+  return Ticket{generation_};
 }
 
 void CircuitBreaker::finished(Ticket ticket, Outcome outcome, Clock::time_point now) {
-  if (ticket.number != period_) return;  // says how the host was before the state changed
+  if (ticket.number != generation_) return;  // says how the host was before the state changed
   if (state_ == State::closed) {
     count(outcome, now);
     if (fails_too_often()) enter(State::open, now);
@@ -38,20 +38,20 @@ void CircuitBreaker::finished(Ticket ticket, Outcome outcome, Clock::time_point 
 
 void CircuitBreaker::count(Outcome outcome, Clock::time_point now) {
   if (outcome == Outcome::client_error) return;
-  while (!slices_.empty() && now - slices_.front().begin >= config_.window) slices_.pop_front();
-  if (slices_.empty() || now - slices_.back().begin >= config_.window / 10) {
-    slices_.push_back({.begin = now});
+  while (!buckets_.empty() && now - buckets_.front().begin >= config_.window) buckets_.pop_front();
+  if (buckets_.empty() || now - buckets_.back().begin >= config_.window / 10) {
+    buckets_.push_back({.begin = now});
   }
-  ++slices_.back().results;
-  if (outcome == Outcome::failure) ++slices_.back().failures;
+  ++buckets_.back().results;
+  if (outcome == Outcome::failure) ++buckets_.back().failures;
 }
 
 bool CircuitBreaker::fails_too_often() const {
   std::uint64_t results = 0;
   std::uint64_t failures = 0;
-  for (const Slice& slice : slices_) {
-    results += slice.results;
-    failures += slice.failures;
+  for (const Bucket& bucket : buckets_) {
+    results += bucket.results;
+    failures += bucket.failures;
   }
   return results >= config_.min_requests && 100 * failures >= config_.failure_percent * results;
 }

@@ -15,6 +15,7 @@ class CircuitBreaker {
  public:
   explicit CircuitBreaker(const BreakerConfig& config);
 
+  /// Returns a ticket if a request may go to the host. The caller must pass it to finished().
   std::optional<Ticket> admit(Clock::time_point now);
   void finished(Ticket ticket, Outcome outcome, Clock::time_point now);
 
@@ -22,7 +23,7 @@ class CircuitBreaker {
   enum class State : std::uint8_t { closed, open, half_open };
 
   /// Results of a tenth of the window.
-  struct Slice {
+  struct Bucket {
     Clock::time_point begin;
     std::uint32_t results = 0;
     std::uint32_t failures = 0;
@@ -34,9 +35,9 @@ class CircuitBreaker {
 
   BreakerConfig config_;
   State state_ = State::closed;
-  std::uint64_t period_ = 0;  // rises with each change of the state; tickets carry it
+  std::uint64_t generation_ = 0;  // rises with each change of the state; tickets carry it
   Clock::time_point since_ = {};
-  std::deque<Slice> slices_;     // while closed
+  std::deque<Bucket> buckets_;   // while closed
   std::uint32_t trials_ = 0;     // while half-open: admitted and not known to say nothing
   std::uint32_t successes_ = 0;  // of them
 };

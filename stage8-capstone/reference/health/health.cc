@@ -7,70 +7,71 @@ namespace octet::service {
 Health::Health(const HealthConfig& config) : config_(config) {}
 
 void Health::set_hosts(const std::vector<Host>& hosts) {
-  std::vector<Patient> patients;
+  std::vector<HostState> states;
   for (const Host& host : hosts) {
-    const Patient* const known = find(host.id);
-    patients.push_back(known == nullptr ? Patient{} : *known);
-    patients.back().host = host;
+    const HostState* const known = find(host.id);
+    states.push_back(known == nullptr ? HostState{} : *known);
+    states.back().host = host;
   }
-  patients_ = std::move(patients);
+  states_ = std::move(states);
 }
 
-Health::Patient* Health::find(NodeId host) {
+Health::HostState* Health::find(NodeId host) {
   const auto found =
-      std::ranges::find(patients_, host, [](const Patient& patient) { return patient.host.id; });
-  return found == patients_.end() ? nullptr : &*found;
+      std::ranges::find(states_, host, [](const HostState& state) { return state.host.id; });
+  return found == states_.end() ? nullptr : &*found;
 }
 
 void Health::checked(NodeId host, std::uint64_t number, bool passed, Clock::time_point now) {
-  Patient* const patient = find(host);
-  if (patient == nullptr || number <= patient->latest_check) return;
-  patient->latest_check = number;
-  patient->failed_checks = passed ? 0 : patient->failed_checks + 1;
-  patient->passed_checks = passed ? patient->passed_checks + 1 : 0;
-  judge(*patient, now);
+  HostState* const state = find(host);
+  if (state == nullptr || number <= state->latest_check) return;
+  state->latest_check = number;
+  state->failed_checks = passed ? 0 : state->failed_checks + 1;
+  state->passed_checks = passed ? state->passed_checks + 1 : 0;
+  update_status(*state, now);
 }
 
 void Health::responded(NodeId host, Outcome outcome, Clock::time_point now) {
-  Patient* const patient = find(host);
-  if (patient == nullptr || outcome == Outcome::client_error) return;
-  patient->failed_requests = outcome == Outcome::failure ? patient->failed_requests + 1 : 0;
-  judge(*patient, now);
+  HostState* const state = find(host);
+  if (state == nullptr || outcome == Outcome::client_error) return;
+  state->failed_requests = outcome == Outcome::failure ? state->failed_requests + 1 : 0;
+  update_status(*state, now);
 }
 
 /// A host that goes out needs new passed checks to come back: the page that is checked may be well
 /// while requests fail.
-void Health::judge(Patient& patient, Clock::time_point now) const {
-  if (patient.is_up) {
-    patient.is_up = std::max(patient.failed_checks, patient.failed_requests) < config_.fall;
-    if (!patient.is_up) patient.passed_checks = 0;
-  } else if (patient.passed_checks >= config_.rise) {
-    patient.is_up = true;
-    patient.failed_requests = 0;
-    patient.back_at = now;
+void Health::update_status(HostState& state, Clock::time_point now) const {
+  if (state.is_up) {
+    state.is_up = std::max(state.failed_checks, state.failed_requests) < config_.fall;
+    if (!state.is_up) state.passed_checks = 0;
+  } else if (state.passed_checks >= config_.rise) {
+    state.is_up = true;
+    state.failed_requests = 0;
+    state.recovered_at = now;
   }
 }
 
 /// Weights have a unit of a hundredth, so that even a host of weight 1 can get a part of it.
-std::uint32_t Health::weight(const Patient& patient, Clock::time_point now) const {
-  const std::uint32_t full = 100 * patient.host.weight;
-  if (patient.back_at == Clock::time_point::min() || now - patient.back_at >= config_.slow_start) {
+std::uint32_t Health::weight(const HostState& state, Clock::time_point now) const {
+  const std::uint32_t full = 100 * state.host.weight;
+  if (state.recovered_at == Clock::time_point::min() ||
+      now - state.recovered_at >= config_.slow_start) {
     return full;
   }
-  const auto percent = (now - patient.back_at) * 100 / config_.slow_start;
-  return std::max(patient.host.weight * static_cast<std::uint32_t>(percent), full / 10);
+  const auto percent = (now - state.recovered_at) * 100 / config_.slow_start;
+  return std::max(state.host.weight * static_cast<std::uint32_t>(percent), full / 10);
 }
 
 std::vector<Host> Health::usable(Clock::time_point now) const {
   const auto healthy =
-      static_cast<std::size_t>(std::ranges::count(patients_, true, &Patient::is_up));
-  const bool panics = 100 * healthy < config_.min_healthy_percent * patients_.size();
+      static_cast<std::size_t>(std::ranges::count(states_, true, &HostState::is_up));
+  const bool panics = 100 * healthy < config_.min_healthy_percent * states_.size();
   std::vector<Host> hosts;
-  for (const Patient& patient : patients_) {
+  for (const HostState& state : states_) {
     if (panics) {
-      hosts.push_back({patient.host.id, 100 * patient.host.weight});
-    } else if (patient.is_up) {
-      hosts.push_back({patient.host.id, weight(patient, now)});
+      hosts.push_back({state.host.id, 100 * state.host.weight});
+    } else if (state.is_up) {
+      hosts.push_back({state.host.id, weight(state, now)});
     }
   }
   return hosts;

@@ -13,28 +13,33 @@ class Health {
  public:
   explicit Health(const HealthConfig& config);
 
+  /// Sets the hosts of the tier. New ones are healthy.
   void set_hosts(const std::vector<Host>& hosts);
+  /// Takes the result of a health check. Checks of a host have rising numbers, but their results
+  /// may arrive in any order.
   void checked(NodeId host, std::uint64_t number, bool passed, Clock::time_point now);
+  /// Takes the result of a request.
   void responded(NodeId host, Outcome outcome, Clock::time_point now);
+  /// Returns the hosts that can get requests now, for a balancer.
   std::vector<Host> usable(Clock::time_point now) const;
 
  private:
-  struct Patient {
+  struct HostState {
     Host host;
     bool is_up = true;
     std::uint64_t latest_check = 0;   // older results do not count
     std::uint32_t failed_checks = 0;  // in a row, as the next two
     std::uint32_t passed_checks = 0;
     std::uint32_t failed_requests = 0;
-    Clock::time_point back_at = Clock::time_point::min();
+    Clock::time_point recovered_at = Clock::time_point::min();
   };
 
-  Patient* find(NodeId host);
-  void judge(Patient& patient, Clock::time_point now) const;
-  std::uint32_t weight(const Patient& patient, Clock::time_point now) const;
+  HostState* find(NodeId host);
+  void update_status(HostState& state, Clock::time_point now) const;
+  std::uint32_t weight(const HostState& state, Clock::time_point now) const;
 
   HealthConfig config_;
-  std::vector<Patient> patients_;
+  std::vector<HostState> states_;
 };
 
 }  // namespace octet::service

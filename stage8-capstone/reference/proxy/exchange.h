@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "messages.h"
+#include "message_reader.h"
 #include "pool.h"
 #include "stage8-capstone/api/proxy.h"
 #include "stage8-capstone/api/retries.h"
@@ -12,10 +12,10 @@
 namespace octet::service {
 
 /// A request of a client, and what has happened to it so far.
-struct Job {
+struct RequestContext {
   Connection& client;
-  Messages& requests;  // the current one is meant
-  const Client& who;
+  MessageReader& requests;  // the current one is meant
+  const Client& downstream;
   bool needs_new_connection = false;
   FailedAttempt attempt;               // the latest one, should it fail
   std::vector<NodeId> tried = {};      // upstreams that have had it
@@ -32,9 +32,9 @@ enum class Result {
   failed,    // there is no response, or another attempt has already begun one
 };
 
-/// Passes the client's request to an upstream, and the response back. `own` headers replace those
-/// of the client.
-asio::awaitable<Result> exchange(Job& job, UpstreamConnection& upstream,
-                                 const std::vector<http::Header>& own);
+/// Passes the client's request to an upstream, and the response back. `overrides` headers replace
+/// those of the client.
+asio::awaitable<Result> exchange(RequestContext& context, UpstreamConnection& upstream,
+                                 const std::vector<http::Header>& overrides);
 
 }  // namespace octet::service

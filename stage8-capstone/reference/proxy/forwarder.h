@@ -6,9 +6,9 @@
 #include <random>
 #include <vector>
 
+#include "cluster.h"
 #include "exchange.h"
 #include "stage8-capstone/api/solution.h"
-#include "tier.h"
 
 namespace octet::service {
 
@@ -21,25 +21,26 @@ class Forwarder {
   asio::awaitable<void> serve(std::shared_ptr<Connection> client);
 
   void set_upstreams(const std::vector<Upstream>& upstreams, Algorithm algorithm);
-  std::vector<UpstreamState> upstreams() const { return tier_.upstreams(); }
+  std::vector<UpstreamState> upstreams() const { return cluster_.upstreams(); }
 
   void stop();
 
  private:
-  Job begin(Connection& client, Messages& requests, const Client& who);
-  asio::awaitable<Result> respond(Job& job);
-  asio::awaitable<Result> race(Job& job, NodeId host);
-  asio::awaitable<Result> hedge(Job& job, NodeId host, Clock::duration patience);
-  asio::awaitable<Result> compete(Job& job, NodeId host, int& in_flight);
-  asio::awaitable<Result> second(Job& job, Clock::duration patience, int& in_flight);
-  asio::awaitable<Result> attempt(Job& job, NodeId host);
+  RequestContext begin(Connection& client, MessageReader& requests, const Client& downstream);
+  asio::awaitable<Result> respond(RequestContext& context);
+  asio::awaitable<Result> attempt_or_hedge(RequestContext& context, NodeId host);
+  asio::awaitable<Result> hedge(RequestContext& context, NodeId host, Clock::duration hedge_delay);
+  asio::awaitable<Result> race_attempt(RequestContext& context, NodeId host, int& in_flight);
+  asio::awaitable<Result> backup_attempt(RequestContext& context, Clock::duration hedge_delay,
+                                         int& in_flight);
+  asio::awaitable<Result> attempt(RequestContext& context, NodeId host);
   asio::awaitable<void> pause(Clock::duration time);
   asio::awaitable<void> pause_or_stop(Clock::duration time);
 
   asio::io_context& io_;
   Clock::duration response_timeout_;
   Pool pool_;
-  Tier tier_;
+  Cluster cluster_;
   std::unique_ptr<AnyRetryPolicy> retries_;
   bool traces_;
   std::mt19937_64 random_{std::random_device()()};  // for the ids of spans

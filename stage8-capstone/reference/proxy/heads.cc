@@ -33,9 +33,10 @@ std::string list_of(const http::Head& head) {
 }
 
 /// Appends the headers that concern more than one connection. Transfer-Encoding is one of them
-/// here, because the body is passed on as it is sent. `own` headers replace those of the head.
+/// here, because the body is passed on as it is sent. `overrides` replace the headers of the
+/// head.
 void append_headers(std::string& out, const http::Head& head,
-                    const std::vector<http::Header>& own) {
+                    const std::vector<http::Header>& overrides) {
   constexpr std::array<std::string_view, 5> hop_by_hop{"Connection", "Keep-Alive",
                                                        "Proxy-Connection", "TE", "Upgrade"};
   // Without its length, a body would be another request for the upstream.
@@ -49,11 +50,11 @@ void append_headers(std::string& out, const http::Head& head,
     const bool is_named = !is_in(lengths) && is_listed(list, header.name);
     const bool is_hop_by_hop = is_in(hop_by_hop) || is_named;
     const bool is_replaced = std::ranges::any_of(
-        own, [&](const http::Header& each) { return http::is_same(each.name, header.name); });
+        overrides, [&](const http::Header& each) { return http::is_same(each.name, header.name); });
     if (is_hop_by_hop || is_replaced) continue;
     out.append(header.name).append(": ").append(header.value).append("\r\n");
   }
-  for (const http::Header& header : own) {
+  for (const http::Header& header : overrides) {
     out.append(header.name).append(": ").append(header.value).append("\r\n");
   }
 }
@@ -66,12 +67,12 @@ std::string_view reason(unsigned status) {
 
 /// A client of HTTP/1.0 understands no chunks, and neither must its upstream send any.
 std::string forwarded_request(const http::Head& request, const Client& client,
-                              const std::vector<http::Header>& own) {
+                              const std::vector<http::Header>& overrides) {
   std::string out;
   out.reserve(usual_size);
   out.append(request.method).append(" ").append(request.target);
   out.append(request.is_http_1_0 ? " HTTP/1.0\r\n" : " HTTP/1.1\r\n");
-  append_headers(out, request, own);
+  append_headers(out, request, overrides);
   out.append(http::connection_line(request, false));
   out.append("X-Forwarded-For: ").append(client.address).append("\r\n\r\n");
   return out;
@@ -87,7 +88,7 @@ std::string forwarded_response(const http::Head& response, std::string_view conn
   return out;
 }
 
-std::string own_response(unsigned status, std::string_view text, bool closes) {
+std::string local_reply(unsigned status, std::string_view text, bool closes) {
   return fmt::format(
       "HTTP/1.1 {} {}\r\nContent-Type: text/plain\r\nContent-Length: {}\r\n{}\r\n{}\n", status,
       reason(status), text.size() + 1, closes ? "Connection: close\r\n" : "", text);

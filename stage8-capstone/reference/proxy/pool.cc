@@ -29,23 +29,23 @@ Pool::Pool(asio::io_context& io, const ProxyConfig& config)
 }
 
 void Pool::set_upstreams(const std::vector<Upstream>& upstreams) {
-  auto before = std::exchange(places_, {});
+  auto before = std::exchange(host_pools_, {});
   for (const Upstream& upstream : upstreams) {
     const auto known = before.find(upstream.host.id);
     if (known != before.end() && known->second->endpoint == upstream.endpoint) {
-      places_.insert(before.extract(known));
+      host_pools_.insert(before.extract(known));
     } else {
-      places_.emplace(upstream.host.id, std::make_shared<Place>(io_, upstream.endpoint));
+      host_pools_.emplace(upstream.host.id, std::make_shared<HostPool>(io_, upstream.endpoint));
     }
   }
-  std::erase_if(gone_, [](const auto& place) { return place.expired(); });
-  for (const auto& [host, place] : before) {
-    place->leave();
-    gone_.emplace_back(place);
+  std::erase_if(draining_, [](const auto& pool) { return pool.expired(); });
+  for (const auto& [host, pool] : before) {
+    pool->drain();
+    draining_.emplace_back(pool);
   }
 }
 
-void Pool::Place::drop_oldest() {
+void Pool::HostPool::drop_oldest() {
   if (idle.empty()) return;
   const std::shared_ptr<Connection> oldest = idle.front()->connection;
   idle.erase(idle.begin());
@@ -53,7 +53,7 @@ void Pool::Place::drop_oldest() {
   oldest->abort();
 }
 
-std::unique_ptr<UpstreamConnection> Pool::Place::take_idle() {
+std::unique_ptr<UpstreamConnection> Pool::HostPool::take_idle() {
   while (!idle.empty()) {
     std::unique_ptr<UpstreamConnection> latest = std::move(idle.back());
     idle.pop_back();
@@ -64,49 +64,50 @@ std::unique_ptr<UpstreamConnection> Pool::Place::take_idle() {
   return nullptr;
 }
 
-void Pool::Place::leave() {
+void Pool::HostPool::drain() {
   is_gone = true;
   while (!idle.empty()) drop_oldest();
   freed.cancel();
 }
 
-asio::awaitable<Pool::Loan> Pool::borrow(NodeId host, const Connection& client, bool is_new,
-                                         Clock::time_point deadline) {
-  const std::shared_ptr<Place> place = places_.at(host);
-  if (place->lent >= max_connections_) co_await wait_for_turn(place, client, deadline);
-  Loan loan(place);
-  if (place->lent > max_connections_) co_return loan;  // it has given up before its turn
-  if (place->is_gone || Clock::now() >= deadline) co_return loan;
-  if (!is_new) loan.lent_ = place->take_idle();
-  if (loan) co_return loan;
-  if (place->idle.size() + place->lent > max_connections_) place->drop_oldest();
+asio::awaitable<Pool::Lease> Pool::acquire(NodeId host, const Connection& client, bool is_new,
+                                           Clock::time_point deadline) {
+  const std::shared_ptr<HostPool> pool = host_pools_.at(host);
+  if (pool->leased >= max_connections_) co_await wait_for_capacity(pool, client, deadline);
+  Lease lease(pool);
+  if (pool->leased > max_connections_) co_return lease;  // it has given up before its turn
+  if (pool->is_gone || Clock::now() >= deadline) co_return lease;
+  if (!is_new) lease.leased_ = pool->take_idle();
+  if (lease) co_return lease;
+  if (pool->idle.size() + pool->leased > max_connections_) pool->drop_oldest();
   const auto socket = std::make_shared<tcp::socket>(io_);
-  if (!co_await connect(socket, *place, deadline)) co_return loan;
+  if (!co_await connect(socket, *pool, deadline)) co_return lease;
   const int descriptor = socket->native_handle();
   const auto connection = std::make_shared<Connection>(std::move(*socket));
-  place->open.insert(connection);
-  loan.lent_ = std::make_unique<UpstreamConnection>(io_, connection, descriptor);
-  co_return loan;
+  pool->open.insert(connection);
+  lease.leased_ = std::make_unique<UpstreamConnection>(io_, connection, descriptor);
+  co_return lease;
 }
 
 /// The deadline wakes all requests that wait, and those that have time left wait again. They also
 /// wake every second, to see whether their clients have left.
-asio::awaitable<void> Pool::wait_for_turn(std::shared_ptr<Place> place, const Connection& client,
-                                          Clock::time_point deadline) {
+asio::awaitable<void> Pool::wait_for_capacity(std::shared_ptr<HostPool> pool,
+                                              const Connection& client,
+                                              Clock::time_point deadline) {
   Timer late(io_, deadline);
-  late.async_wait([place](asio::error_code cancelled) {
-    if (!cancelled) place->freed.cancel();
+  late.async_wait([pool](asio::error_code cancelled) {
+    if (!cancelled) pool->freed.cancel();
   });
   asio::error_code error;
-  while (!place->is_gone && place->lent >= max_connections_ && Clock::now() < deadline) {
+  while (!pool->is_gone && pool->leased >= max_connections_ && Clock::now() < deadline) {
     if (is_gone(client)) co_return;
-    if (place->freed.expiry() <= Clock::now()) place->freed.expires_after(std::chrono::seconds(1));
-    co_await place->freed.async_wait(asio::redirect_error(asio::use_awaitable, error));
+    if (pool->freed.expiry() <= Clock::now()) pool->freed.expires_after(std::chrono::seconds(1));
+    co_await pool->freed.async_wait(asio::redirect_error(asio::use_awaitable, error));
   }
 }
 
 /// Gives up after connect_timeout, at the `latest` time, or when close() closes the socket.
-asio::awaitable<bool> Pool::connect(std::shared_ptr<tcp::socket> socket, Place& place,
+asio::awaitable<bool> Pool::connect(std::shared_ptr<tcp::socket> socket, HostPool& pool,
                                     Clock::time_point latest) {
   connecting_.insert(socket);
   Timer deadline(io_, std::min(latest, Clock::now() + connect_timeout));
@@ -115,7 +116,7 @@ asio::awaitable<bool> Pool::connect(std::shared_ptr<tcp::socket> socket, Place& 
     if (!cancelled) socket->close(ignored);
   });
   asio::error_code error;
-  co_await socket->async_connect(place.endpoint, asio::redirect_error(asio::use_awaitable, error));
+  co_await socket->async_connect(pool.endpoint, asio::redirect_error(asio::use_awaitable, error));
   connecting_.erase(socket);
   co_return !error && socket->is_open();
 }
@@ -124,27 +125,27 @@ void Pool::close() {
   set_upstreams({});
   asio::error_code ignored;
   for (const auto& socket : connecting_) socket->close(ignored);
-  for (const auto& gone : gone_) {
-    const auto place = gone.lock();
-    if (!place) continue;
-    for (const auto& connection : place->open) connection->abort();
+  for (const auto& gone : draining_) {
+    const auto pool = gone.lock();
+    if (!pool) continue;
+    for (const auto& connection : pool->open) connection->abort();
   }
 }
 
-Pool::Loan::~Loan() {
-  if (!place_) return;
-  --place_->lent;
-  place_->freed.cancel_one();
-  if (!lent_) return;
-  lent_->watch->end();
-  const bool can_continue = lent_->responses.can_continue() && lent_->has_whole_request &&
-                            lent_->connection->queued_bytes() == 0;
-  if (!place_->is_gone && can_continue) {
-    lent_->is_used = true;
-    place_->idle.push_back(std::move(lent_));
+Pool::Lease::~Lease() {
+  if (!host_pool_) return;
+  --host_pool_->leased;
+  host_pool_->freed.cancel_one();
+  if (!leased_) return;
+  leased_->watchdog->end();
+  const bool can_continue = leased_->responses.can_continue() && leased_->has_whole_request &&
+                            leased_->connection->queued_bytes() == 0;
+  if (!host_pool_->is_gone && can_continue) {
+    leased_->is_used = true;
+    host_pool_->idle.push_back(std::move(leased_));
   } else {
-    lent_->connection->abort();
-    place_->open.erase(lent_->connection);
+    leased_->connection->abort();
+    host_pool_->open.erase(leased_->connection);
   }
 }
 

@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "messages.h"
+#include "message_reader.h"
 #include "stage8-capstone/api/proxy.h"
-#include "watch.h"
+#include "watchdog.h"
 
 namespace octet::service {
 
@@ -21,7 +21,7 @@ struct UpstreamConnection {
       : descriptor(socket),
         connection(opened),
         responses(opened, http::Kind::responses),
-        watch(std::make_shared<Watch>(io, *opened)) {}
+        watchdog(std::make_shared<Watchdog>(io, *opened)) {}
 
   /// Whether the upstream has neither closed the connection nor sent anything since the last
   /// response. Only for idle connections.
@@ -29,8 +29,8 @@ struct UpstreamConnection {
 
   int descriptor;
   std::shared_ptr<Connection> connection;
-  Messages responses;
-  std::shared_ptr<Watch> watch;
+  MessageReader responses;
+  std::shared_ptr<Watchdog> watchdog;
   bool is_used = false;           // it has carried a request before
   bool has_whole_request = true;  // otherwise the next one would be taken for its rest
 };
@@ -40,69 +40,71 @@ class Pool {
  public:
   Pool(asio::io_context& io, const ProxyConfig& config);
 
-  class Loan;
+  class Lease;
 
-  /// Lends connections to these upstreams from now on. Loans of others go on, and their connections
-  /// close afterwards.
+  /// Lends connections to these upstreams from now on. Leases of others go on, and their
+  /// connections close afterwards.
   void set_upstreams(const std::vector<Upstream>& upstreams);
 
   /// Lends an idle connection, or a new one if there is none or if `is_new`. Waits while all
-  /// `max_connections` are lent. The loan is empty if the upstream cannot be reached or has gone,
+  /// `max_connections` are lent. The lease is empty if the upstream cannot be reached or has gone,
   /// after the deadline, and if the client leaves while it waits.
-  asio::awaitable<Loan> borrow(NodeId host, const Connection& client, bool is_new,
-                               Clock::time_point deadline);
+  asio::awaitable<Lease> acquire(NodeId host, const Connection& client, bool is_new,
+                                 Clock::time_point deadline);
 
-  /// Closes all connections. Loans that begin afterwards are empty.
+  /// Closes all connections. Leases that begin afterwards are empty.
   void close();
 
  private:
   /// What the pool has of one upstream.
-  struct Place {
-    Place(asio::io_context& io, asio::ip::tcp::endpoint at) : endpoint(at), freed(io) {}
+  struct HostPool {
+    HostPool(asio::io_context& io, asio::ip::tcp::endpoint at) : endpoint(at), freed(io) {}
     void drop_oldest();  // of the idle connections
     /// Returns the connection that was used last, so that the others can grow old. Null if no
     /// connection is idle.
     std::unique_ptr<UpstreamConnection> take_idle();
     /// Ends idle connections and wakes all requests that wait for one.
-    void leave();
+    void drain();
 
     asio::ip::tcp::endpoint endpoint;
     bool is_gone = false;
     std::vector<std::unique_ptr<UpstreamConnection>> idle;
     std::set<std::shared_ptr<Connection>> open;  // idle or lent
-    std::size_t lent = 0;
+    std::size_t leased = 0;
     Timer freed;  // cancelling it wakes requests that wait; it also wakes them every second
   };
 
-  asio::awaitable<void> wait_for_turn(std::shared_ptr<Place> place, const Connection& client,
-                                      Clock::time_point deadline);
-  asio::awaitable<bool> connect(std::shared_ptr<asio::ip::tcp::socket> socket, Place& place,
+  asio::awaitable<void> wait_for_capacity(std::shared_ptr<HostPool> pool, const Connection& client,
+                                          Clock::time_point deadline);
+  asio::awaitable<bool> connect(std::shared_ptr<asio::ip::tcp::socket> socket, HostPool& pool,
                                 Clock::time_point latest);
 
   asio::io_context& io_;
   std::size_t max_connections_;
-  std::map<NodeId, std::shared_ptr<Place>> places_;
-  std::vector<std::weak_ptr<Place>> gone_;  // some have loans left
+  std::map<NodeId, std::shared_ptr<HostPool>> host_pools_;
+  std::vector<std::weak_ptr<HostPool>> draining_;  // some have leases left
   std::set<std::shared_ptr<asio::ip::tcp::socket>> connecting_;
 };
 
 /// Gives its connection back in the end, whatever happens. A connection on which something is left
 /// to read or to write is closed.
-class Pool::Loan {
+class Pool::Lease {
  public:
-  explicit Loan(std::shared_ptr<Place> place) : place_(std::move(place)) { ++place_->lent; }
-  Loan(Loan&&) = default;
-  Loan& operator=(Loan&&) = delete;
-  ~Loan();
+  explicit Lease(std::shared_ptr<HostPool> pool) : host_pool_(std::move(pool)) {
+    ++host_pool_->leased;
+  }
+  Lease(Lease&&) = default;
+  Lease& operator=(Lease&&) = delete;
+  ~Lease();
 
-  explicit operator bool() const { return lent_ != nullptr; }
-  UpstreamConnection& operator*() const { return *lent_; }
+  explicit operator bool() const { return leased_ != nullptr; }
+  UpstreamConnection& operator*() const { return *leased_; }
 
  private:
   friend class Pool;
 
-  std::shared_ptr<Place> place_;
-  std::unique_ptr<UpstreamConnection> lent_;
+  std::shared_ptr<HostPool> host_pool_;
+  std::unique_ptr<UpstreamConnection> leased_;
 };
 
 }  // namespace octet::service

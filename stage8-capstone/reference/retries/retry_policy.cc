@@ -9,8 +9,8 @@ RetryPolicy::RetryPolicy(const RetryConfig& config, std::uint64_t seed)
 
 /// What is saved in good times is limited. Otherwise it would all be spent at the worst moment.
 void RetryPolicy::begin(Clock::time_point) {
-  constexpr std::uint64_t most_saved = 100;
-  budget_ = std::min(budget_ + config_.budget_percent, 100 * (config_.min_budget + most_saved));
+  constexpr std::uint64_t max_saved = 100;
+  budget_ = std::min(budget_ + config_.budget_percent, 100 * (config_.min_budget + max_saved));
 }
 
 std::optional<Clock::duration> RetryPolicy::retry(const FailedAttempt& attempt,
@@ -24,12 +24,12 @@ std::optional<Clock::duration> RetryPolicy::retry(const FailedAttempt& attempt,
 }
 
 void RetryPolicy::responded(Clock::duration time) {
-  times_[responses_++ % times_.size()] = time;
+  latencies_[responses_++ % latencies_.size()] = time;
 }
 
 std::optional<Clock::duration> RetryPolicy::hedge_after() const {
-  if (config_.hedge_percentile == 0 || responses_ < times_.size()) return std::nullopt;
-  auto times = times_;
+  if (config_.hedge_percentile == 0 || responses_ < latencies_.size()) return std::nullopt;
+  auto times = latencies_;
   const std::size_t slower = times.size() * config_.hedge_percentile / 100;
   std::ranges::nth_element(times, times.begin() + std::min(slower, times.size() - 1));
   return times[std::min(slower, times.size() - 1)];
@@ -37,10 +37,10 @@ std::optional<Clock::duration> RetryPolicy::hedge_after() const {
 
 /// "Full jitter": clients that failed together do not come back together.
 Clock::duration RetryPolicy::delay(std::uint32_t attempt) {
-  Clock::duration most = config_.first_delay;
-  for (std::uint32_t i = 1; i < attempt && most < config_.max_delay; ++i) most *= 2;
-  most = std::min(most, config_.max_delay);
-  return Clock::duration(random_.below(static_cast<std::uint64_t>(most.count()) + 1));
+  Clock::duration ceiling = config_.first_delay;
+  for (std::uint32_t i = 1; i < attempt && ceiling < config_.max_delay; ++i) ceiling *= 2;
+  ceiling = std::min(ceiling, config_.max_delay);
+  return Clock::duration(random_.below(static_cast<std::uint64_t>(ceiling.count()) + 1));
 }
 
 }  // namespace octet::service

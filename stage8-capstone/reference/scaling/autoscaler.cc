@@ -8,15 +8,15 @@ namespace octet::service {
 Autoscaler::Autoscaler(const ScalingConfig& config) : config_(config) {}
 
 /// Adds servers at once, and removes them only if fewer would have been enough for the whole time
-/// of `patience`. So an oscillating load does not start and stop servers all the time.
+/// of `stabilization_window`. So an oscillating load does not start and stop servers all the time.
 std::uint32_t Autoscaler::servers(const LoadReport& report, Clock::time_point now) {
   const std::uint32_t present = report.running + report.starting;
   const std::uint32_t need = needed(report);
   begin_ = std::min(begin_, now);
   while (!recent_.empty() && recent_.back().servers <= need) recent_.pop_back();
   recent_.push_back({now, need});
-  while (now - recent_.front().at > config_.patience) recent_.pop_front();
-  const bool knows_enough = now - begin_ >= config_.patience;
+  while (now - recent_.front().at > config_.stabilization_window) recent_.pop_front();
+  const bool knows_enough = now - begin_ >= config_.stabilization_window;
   const std::uint32_t most_needed = recent_.front().servers;
   const std::uint32_t wanted =
       need > present || knows_enough ? most_needed : std::max(most_needed, present);

@@ -19,14 +19,15 @@ class Autoscaler {
  private:
   std::uint32_t needed(const LoadReport& report) const;
 
-  struct Need {
+  struct Recommendation {
     Clock::time_point at;
     std::uint32_t servers = 0;
   };
 
   ScalingConfig config_;
   Clock::time_point begin_ = Clock::time_point::max();  // of the first report
-  std::deque<Need> recent_;  // falling: an older need that a later one exceeds does not matter
+  std::deque<Recommendation>
+      recent_;  // falling: an older need that a later one exceeds does not matter
 };
 
 }  // namespace octet::service

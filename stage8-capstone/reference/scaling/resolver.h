@@ -22,13 +22,13 @@ class Resolver {
                 Clock::time_point now);
 
  private:
-  struct Known {
+  struct Entry {
     std::vector<std::string> addresses;
-    Clock::time_point ask_at = Clock::time_point::min();
+    Clock::time_point refresh_at = Clock::time_point::min();
   };
 
   Clock::duration retry_interval_;
-  std::map<std::string, Known> names_;
+  std::map<std::string, Entry> names_;
 };
 
 }  // namespace octet::service

@@ -8,7 +8,7 @@ Monitor::Monitor(const MonitorConfig& config) {
   YOUR_CODE_HERE;
 }
 
-void Monitor::heard(NodeId server, Position position, Clock::time_point now) {
+void Monitor::on_heartbeat(NodeId server, Position position, Clock::time_point now) {
   YOUR_CODE_HERE;
 }
 

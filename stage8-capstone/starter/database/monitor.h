@@ -11,8 +11,8 @@ class Monitor {
  public:
   explicit Monitor(const MonitorConfig& config);
 
-  /// A sign of life of a server, which has all writes up to this position.
-  void heard(NodeId server, Position position, Clock::time_point now);
+  /// A heartbeat of a server, which has all writes up to this position.
+  void on_heartbeat(NodeId server, Position position, Clock::time_point now);
 
   /// Called ten times a second. Returns the leases to send now. They may arrive late or never.
   std::vector<Lease> tick(Clock::time_point now);

@@ -8,7 +8,7 @@ Pooler::Pooler(std::size_t max_connections) {
   YOUR_CODE_HERE;
 }
 
-bool Pooler::want(SessionId session) {
+bool Pooler::acquire(SessionId session) {
   YOUR_CODE_HERE;
 }
 

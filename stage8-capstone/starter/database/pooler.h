@@ -14,7 +14,7 @@ class Pooler {
 
   /// A session wants to begin a transaction. True: it has a connection now. False: it waits for its
   /// turn.
-  bool want(SessionId session);
+  bool acquire(SessionId session);
 
   /// The session's transaction has ended, or the session has left. Returns the session that gets
   /// the connection now, if one has waited.

@@ -13,6 +13,7 @@ class CircuitBreaker {
  public:
   explicit CircuitBreaker(const BreakerConfig& config);
 
+  /// Returns a ticket if a request may go to the host. The caller must pass it to finished().
   std::optional<Ticket> admit(Clock::time_point now);
   void finished(Ticket ticket, Outcome outcome, Clock::time_point now);
 

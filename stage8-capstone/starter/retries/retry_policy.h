@@ -13,9 +13,14 @@ class RetryPolicy {
  public:
   RetryPolicy(const RetryConfig& config, std::uint64_t seed);
 
+  /// A new request has come.
   void begin(Clock::time_point now);
+  /// An attempt has failed. Returns how long to wait before the next one, or nothing to give up.
   std::optional<Clock::duration> retry(const FailedAttempt& attempt, Clock::time_point now);
+  /// An attempt has got its response after this time.
   void responded(Clock::duration time);
+  /// If an attempt has no response after this time, the proxy calls retry(), as if the attempt had
+  /// failed, but goes on waiting for it, too. Nothing: the proxy just waits.
   std::optional<Clock::duration> hedge_after() const;
 
  private:

@@ -18,7 +18,7 @@ using octet::sockets::demo::Replica;
 
 struct Line {
   std::string step;
-  std::string heard;
+  std::string reply;
 };
 
 struct Votes {
@@ -27,9 +27,9 @@ struct Votes {
 };
 
 /// Runs the script with two replicas.
-class Story {
+class Scenario {
  public:
-  Story(Choice choice, Votes votes)
+  Scenario(Choice choice, Votes votes)
       : a_(io_, {.id = 1, .choice = choice, .votes = votes.a, .peer_votes = votes.b},
            link_.endpoint()),
         b_(io_, {.id = 2, .choice = choice, .votes = votes.b, .peer_votes = votes.a},
@@ -38,7 +38,7 @@ class Story {
     link_.accept(1);
   }
 
-  std::vector<Line> tell() {
+  std::vector<Line> run() {
     write("A", a_, "tea");
     read("B", b_);
     link_.cut();
@@ -55,8 +55,8 @@ class Story {
   }
 
  private:
-  void note(std::string step, std::string heard = {}) {
-    lines_.push_back({std::move(step), std::move(heard)});
+  void note(std::string step, std::string reply = {}) {
+    lines_.push_back({std::move(step), std::move(reply)});
   }
   void write(const std::string& name, Replica& replica, const std::string& value) {
     const Answer answer = replica.write(value);
@@ -93,12 +93,12 @@ int main(int argc, char** argv) {
   app.add_option("--votes-b", votes.b, "votes of replica B")->capture_default_str();
   CLI11_PARSE(app, argc, argv);
   try {
-    const auto consistent = Story(Choice::consistency, votes).tell();
-    const auto available = Story(Choice::availability, votes).tell();
+    const auto consistent = Scenario(Choice::consistency, votes).run();
+    const auto available = Scenario(Choice::availability, votes).run();
     fmt::print("Votes: A {}, B {}.\n\n", votes.a, votes.b);
     fmt::print("{:46}{:16}{}\n", "", "consistency", "availability");
     for (std::size_t i = 0; i < consistent.size(); ++i) {
-      fmt::print("{:46}{:16}{}\n", consistent[i].step, consistent[i].heard, available[i].heard);
+      fmt::print("{:46}{:16}{}\n", consistent[i].step, consistent[i].reply, available[i].reply);
     }
   } catch (const std::exception& error) {
     fmt::print(stderr, "{}\n", error.what());

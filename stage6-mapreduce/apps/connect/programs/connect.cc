@@ -66,8 +66,8 @@ int main(int argc, char** argv) {
   try {
     const connect::Settings settings = connect::read_settings(file);
     connect::FileWatch watch(settings.file, settings.poll_interval);
-    const auto say = [](const std::string& what) { fmt::print(stderr, "{}\n", what); };
-    connect::Source source(settings, say);
+    const auto log = [](const std::string& what) { fmt::print(stderr, "{}\n", what); };
+    connect::Source source(settings, log);
     for (std::uint64_t line = 0; true;) {
       source.send_all(ends);
       if (std::exchange(line, source.last_line()) != source.last_line()) {

@@ -19,12 +19,12 @@ class CsvFile {
   /// As an editor does that keeps the file.
   void save(const std::string& text) const { std::ofstream(path) << text; }
 
-  Piece read(const PieceLimits& limits = {}, bool is_whole = false) const {
+  Chunk read(const ChunkLimits& limits = {}, bool is_whole = false) const {
     return read_csv(path, {}, limits, is_whole);
   }
 
   /// Without the path of the file.
-  std::string problem(const PieceLimits& limits = {}) const {
+  std::string problem(const ChunkLimits& limits = {}) const {
     try {
       read(limits, true);
       return "";
@@ -37,25 +37,25 @@ class CsvFile {
   std::filesystem::path path = folder.path() / "data.csv";
 };
 
-Texts texts_of(const Piece& piece) {
+Texts texts_of(const Chunk& chunk) {
   Texts texts;
-  for (const CsvRecord& record : piece.records) texts.push_back(record.text);
+  for (const CsvRecord& record : chunk.records) texts.push_back(record.text);
   return texts;
 }
 
 TEST(CsvFile, ALineBreakInQuotesBelongsToTheRecord) {
   const CsvFile file("1,\"a\nb\"\r\n\n2,\"say \"\"no\"\"\"\n");
-  const Piece piece = file.read();
-  EXPECT_EQ(texts_of(piece), Texts({"1,\"a\nb\"", "2,\"say \"\"no\"\"\""}));
-  EXPECT_EQ(piece.records[0].columns, Texts({"1", "a\nb"}));
-  EXPECT_EQ(piece.records[1].columns, Texts({"2", "say \"no\""}));
-  EXPECT_EQ(piece.end.line, 5);
+  const Chunk chunk = file.read();
+  EXPECT_EQ(texts_of(chunk), Texts({"1,\"a\nb\"", "2,\"say \"\"no\"\"\""}));
+  EXPECT_EQ(chunk.records[0].columns, Texts({"1", "a\nb"}));
+  EXPECT_EQ(chunk.records[1].columns, Texts({"2", "say \"no\""}));
+  EXPECT_EQ(chunk.end.line, 5);
 }
 
 TEST(CsvFile, ALineWithoutItsEndWaits) {
   const CsvFile file("1\n2");
   EXPECT_EQ(texts_of(file.read()), Texts({"1"}));
-  const Piece whole = file.read({}, true);
+  const Chunk whole = file.read({}, true);
   EXPECT_EQ(texts_of(whole), Texts({"1", "2"}));
   EXPECT_EQ(whole.end.byte, 3);
   EXPECT_TRUE(read_csv(file.path, whole.end, {}, true).records.empty());
@@ -63,7 +63,7 @@ TEST(CsvFile, ALineWithoutItsEndWaits) {
 
 TEST(CsvFile, RecordsBetweenTwoPlacesStayTheSame) {
   const CsvFile file("1\n2");
-  const Piece whole = file.read({}, true);
+  const Chunk whole = file.read({}, true);
   std::ofstream(file.path, std::ios::app) << "3\n4\n";
   EXPECT_EQ(texts_of(read_csv_between(file.path, {}, whole.end)), Texts({"1", "2"}));
 }
@@ -79,20 +79,20 @@ TEST(CsvFile, AnOpenQuoteIsNamed) {
 
 TEST(CsvFile, ABrokenQuoteIsNamed) {
   const CsvFile file("1\n2\n\"a\"b\n");
-  const Piece piece = file.read();
-  EXPECT_EQ(texts_of(piece), Texts({"1", "2"}));
-  EXPECT_THROW(read_csv(file.path, piece.end, {}, false), std::runtime_error);
+  const Chunk chunk = file.read();
+  EXPECT_EQ(texts_of(chunk), Texts({"1", "2"}));
+  EXPECT_THROW(read_csv(file.path, chunk.end, {}, false), std::runtime_error);
   EXPECT_EQ(CsvFile("a\"b\n").problem(),
             ":1: a quote is in the wrong place; write \"\" for a quote inside quotes");
 }
 
 TEST(CsvFile, AByteOrderMarkIsNoText) {
   const CsvFile file("\xef\xbb\xbf\"x\",y\n2\n");
-  const Piece piece = file.read({.records = 1});
-  EXPECT_EQ(texts_of(piece), Texts({"\"x\",y"}));
-  EXPECT_EQ(piece.records[0].columns, Texts({"x", "y"}));
-  EXPECT_EQ(texts_of(read_csv(file.path, piece.end, {}, false)), Texts({"2"}));
-  EXPECT_EQ(texts_of(read_csv_between(file.path, {}, piece.end)), texts_of(piece));
+  const Chunk chunk = file.read({.records = 1});
+  EXPECT_EQ(texts_of(chunk), Texts({"\"x\",y"}));
+  EXPECT_EQ(chunk.records[0].columns, Texts({"x", "y"}));
+  EXPECT_EQ(texts_of(read_csv(file.path, chunk.end, {}, false)), Texts({"2"}));
+  EXPECT_EQ(texts_of(read_csv_between(file.path, {}, chunk.end)), texts_of(chunk));
 }
 
 TEST(CsvFile, Utf16IsNamed) {
@@ -104,7 +104,7 @@ TEST(CsvFile, Utf16IsNamed) {
 
 TEST(CsvFile, AFileThatIsBeingSavedWaits) {
   const CsvFile file("1\n");
-  const Place end = file.read().end;
+  const Position end = file.read().end;
   file.save("");
   EXPECT_THROW(read_csv(file.path, end, {}, false), Incomplete);
   std::filesystem::remove(file.path);
@@ -115,16 +115,16 @@ TEST(CsvFile, AFileThatIsBeingSavedWaits) {
 
 TEST(CsvFile, ChangesBeforeThePlaceAreRefused) {
   const CsvFile file("one\ntwo\n");
-  const Piece piece = file.read();
+  const Chunk chunk = file.read();
   file.save("one\n2\nthree\n");
   try {
-    read_csv(file.path, piece.end, {}, false);
+    read_csv(file.path, chunk.end, {}, false);
     ADD_FAILURE() << "the change is not noticed";
   } catch (const Incomplete& problem) {
     ADD_FAILURE() << problem.what();
   } catch (const std::runtime_error&) {
   }
-  EXPECT_THROW(read_csv_between(file.path, {}, piece.end), std::runtime_error);
+  EXPECT_THROW(read_csv_between(file.path, {}, chunk.end), std::runtime_error);
 }
 
 }  // namespace

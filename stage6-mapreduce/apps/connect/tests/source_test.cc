@@ -29,7 +29,7 @@ class FolderWatch {
   /// Waits until this happens to a file with this name. Earlier events are dropped.
   void wait_for(const std::string& name) {
     while (true) {
-      while (names_.empty()) hear();
+      while (names_.empty()) read_events();
       const std::string next = names_.front();
       names_.pop_front();
       if (next == name) return;
@@ -37,7 +37,7 @@ class FolderWatch {
   }
 
  private:
-  void hear() {
+  void read_events() {
     alignas(inotify_event) std::array<char, 4096> events;
     const ssize_t size = read(events_.number(), events.data(), events.size());
     for (ssize_t at = 0; at < size;) {

@@ -28,7 +28,8 @@ class Cluster {
     for (const NodeId id : brokers) {
       world.add(id, [] { return make_node(Broker([] { return topics::make_replica({}); })); });
       world.listen<Broker::Protocol::Output>(id, [this](const Broker::Protocol::Output& output) {
-        if (const auto* const told = std::get_if<Told>(&output)) last_ = told->what;
+        if (const auto* const response = std::get_if<ReplicaResponse>(&output))
+          last_ = response->what;
       });
     }
     world.run_for(seconds(3));
@@ -37,7 +38,7 @@ class Cluster {
     map_ = world.view<ClusterMap>(controller);
   }
 
-  const topics::Appointed& decision(std::size_t partition) {
+  const topics::LeaderAndIsr& decision(std::size_t partition) {
     if (world.is_up(controller)) map_ = world.view<ClusterMap>(controller);
     return map_.partitions.at(map_.topics.at("orders").at(partition));
   }
@@ -47,8 +48,8 @@ class Cluster {
   Answer ask(std::size_t partition, const topics::Input& what) {
     const NodeId leader = decision(partition).leader;
     const PartitionId id = map_.topics.at("orders").at(partition);
-    last_ = topics::Advanced();
-    world.input(leader, Broker::Protocol::Input(Ask{id, what}));
+    last_ = topics::HighWatermarkAdvanced();
+    world.input(leader, Broker::Protocol::Input(ReplicaRequest{id, what}));
     const auto is_answered = [&] { return std::holds_alternative<Answer>(last_); };
     EXPECT_TRUE(world.run_until(is_answered, seconds(10)));
     return is_answered() ? std::get<Answer>(last_) : Answer();

@@ -8,11 +8,11 @@
 namespace octet::kafka {
 namespace {
 
-using What = decltype(topics::Command::what);
+using Operation = decltype(topics::Command::what);
 
 class Log {
  public:
-  void run(const TopicSizes& about, const What& what) {
+  void run(const TopicSizes& about, const Operation& what) {
     now += std::chrono::seconds(1);
     groups.apply({0, "readers", about, {now, what}});
   }

@@ -8,13 +8,13 @@ function showVerdict({verdict: result}) {
   verdict.textContent = result ? result.text : '';
 }
 
-function showNews({news}) {
-  const lines = news.slice(-4).reverse().map(({at, text}) => {
+function showEvents({events}) {
+  const lines = events.slice(-4).reverse().map(({at, text}) => {
     const line = document.createElement('li');
     line.textContent = `${at.toFixed(0)} s  ${text}`;
     return line;
   });
-  document.getElementById('news').replaceChildren(...lines);
+  document.getElementById('events').replaceChildren(...lines);
 }
 
 async function show() {
@@ -27,7 +27,7 @@ async function show() {
     showLoad(state);
     showChart(state);
     showVerdict(state);
-    showNews(state);
+    showEvents(state);
     problem.hidden = true;
   } catch {
     problem.textContent = 'The job has ended. Start it again, and reload this page.';

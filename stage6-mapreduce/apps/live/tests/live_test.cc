@@ -28,7 +28,8 @@ class RunningJob {
   /// Takes the first eleven ports that are free.
   explicit RunningJob(std::vector<std::string> command) {
     command.insert(command.begin(), {OCTET_LIVE, "--port"});
-    for (port_ = static_cast<std::uint16_t>(1'100 + 11 * (getpid() % 100)); !hear(); port_ += 11) {
+    for (port_ = static_cast<std::uint16_t>(1'100 + 11 * (getpid() % 100)); !receive();
+         port_ += 11) {
       command[1] = fmt::format("--port={}", port_);
       process_.emplace(Launch{
           .command = command, .output = Launch::Output::pipe, .errors = Launch::Output::nowhere});
@@ -43,12 +44,12 @@ class RunningJob {
   RunningJob& operator=(const RunningJob&) = delete;
 
   /// The next line that it prints, or nothing when it has ended.
-  std::optional<std::string> hear() { return process_ ? process_->read_line() : std::nullopt; }
+  std::optional<std::string> receive() { return process_ ? process_->read_line() : std::nullopt; }
 
   /// The next line with these words, or the verdict if that comes first.
-  std::string hear_of(const std::string& words) {
+  std::string wait_for_line(const std::string& words) {
     while (verdict_.empty()) {
-      const std::string line = hear().value_or("the job has ended before its lines were sent");
+      const std::string line = receive().value_or("the job has ended before its lines were sent");
       if (line.find(" were sent") != line.npos) verdict_ = line;
       if (line.find(words) != line.npos) return line;
     }
@@ -87,7 +88,7 @@ TEST(Live, EachLineCountsOnceThoughABrokerAndAWorkerAreKilled) {
   job.wait_for(1, 500);
   job.ask({.method = "POST", .target = "/kill/broker-1"});
   job.ask({.method = "POST", .target = "/kill/worker-2"});
-  const std::string verdict = job.hear_of("workers goes");  // --workers forbids that
+  const std::string verdict = job.wait_for_line("workers goes");  // --workers forbids that
   EXPECT_NE(verdict.find("A plain count has the same"), verdict.npos) << verdict;
 }
 
@@ -102,12 +103,12 @@ TEST(Live, EachLineCountsOnceThoughWorkersComeAndGo) {
   RunningJob job({"--input", file, "--rate=20"});
   job.wait_for(1, 20);
   job.ask({.method = "POST", .target = "/rate/2000"});
-  const std::string growth = job.hear_of("from 1 to");
+  const std::string growth = job.wait_for_line("from 1 to");
   ASSERT_NE(growth.find("from 1 to"), growth.npos) << growth;
   job.ask({.method = "POST", .target = "/rate/20"});
-  job.hear_of("to 1,");
+  job.wait_for_line("to 1,");
   job.ask({.method = "POST", .target = "/rate/2000"});
-  const std::string verdict = job.hear_of(" were sent");
+  const std::string verdict = job.wait_for_line(" were sent");
   EXPECT_NE(verdict.find("A plain count has the same"), verdict.npos) << verdict;
 }
 

@@ -31,7 +31,7 @@ int main(int argc, char** argv) {
   // How the coordinator starts this program again. Help does not mention it.
   std::uint32_t worker = 0;
   app.add_option("--worker", worker)->group("");
-  app.add_option("--nodes", options.job.places)->group("");
+  app.add_option("--nodes", options.job.endpoints)->group("");
   app.add_option("--folder", options.job.folder)->group("");
   try {
     app.parse(argc, argv);

@@ -15,16 +15,18 @@ int main(int argc, char** argv) {
     return make_branch({.common = {.replicas = replicas}});
   };
   const auto parse = [](std::string_view line) -> std::optional<Bytes> {
-    const auto pay = payments_in(line);
+    const auto pay = parse_payments(line);
     if (!pay) return std::nullopt;
     return encode(BranchInput(*pay));
   };
-  const auto tell = [&](const Bytes& bytes) {
+  const auto print_output = [&](const Bytes& bytes) {
     BranchOutput output;
     decode(bytes, output);
-    fmt::print("{}\n", std::visit([&](const auto& news) { return text_of(news, enough); }, output));
+    fmt::print("{}\n",
+               std::visit([&](const auto& event) { return text_of(event, enough); }, output));
     std::fflush(stdout);
   };
   return tcp::run_process(
-      argc, argv, {.protocol = "octet bank", .make = make, .parse_input = parse, .tell = tell});
+      argc, argv,
+      {.protocol = "octet bank", .make = make, .parse_input = parse, .tell = print_output});
 }

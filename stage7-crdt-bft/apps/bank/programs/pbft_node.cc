@@ -7,12 +7,12 @@ int main(int argc, char** argv) {
   using namespace octet;
   using namespace octet::bank;
   const auto make = [](NodeId id, const std::vector<NodeId>& replicas) {
-    return make_lying_replica(id, {.common = {.replicas = replicas}});
+    return make_byzantine_replica(id, {.common = {.replicas = replicas}});
   };
   const auto parse = [](std::string_view line) -> std::optional<Bytes> {
-    const auto lie = lie_in(line);
-    if (!lie) return std::nullopt;
-    return encode(ReplicaInput(*lie));
+    const auto behaviour = parse_behaviour(line);
+    if (!behaviour) return std::nullopt;
+    return encode(ReplicaInput(*behaviour));
   };
   return tcp::run_process(argc, argv, {"octet bank", make, parse});
 }

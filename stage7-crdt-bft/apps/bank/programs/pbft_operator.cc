@@ -21,7 +21,7 @@ namespace {
 using namespace octet;
 using namespace octet::bank;
 
-constexpr auto patience = std::chrono::milliseconds(300);  // for views
+constexpr auto reply_timeout = std::chrono::milliseconds(300);  // for views
 
 constexpr std::string_view help =
     "pay till 100                         new money for an account\n"
@@ -35,59 +35,63 @@ class Operator {
       : io_(io), replicas_(cluster.members) {
     for (const auto& [id, at] : cluster.controls) {
       // A replica that has restarted is honest, and must hear again how to lie.
-      lines_[id] = std::make_unique<tcp::NodeLine>(io, at, [this, id = id] { tell(id); });
+      lines_[id] = std::make_unique<tcp::NodeLine>(io, at, [this, id = id] { send(id); });
     }
   }
 
-  void obey(std::string_view line) {
+  void execute(std::string_view line) {
     std::istringstream words{std::string(line)};
     std::string command;
     std::uint32_t id = 0;
     std::string how;
     words >> command >> id >> how;
-    if (payments_in(line)) {
+    if (parse_payments(line)) {
       lines_.at(branch)->ask("input " + std::string(line));
     } else if (command == "accounts") {
       asio::co_spawn(io_, [this] { return show_accounts(); }, tcp::rethrow);
-    } else if (command == "lie" && std::ranges::count(replicas_, NodeId(id)) > 0 && lie_in(how)) {
-      lies_[id] = *lie_in(how);
-      find_accomplices();
+    } else if (command == "lie" && std::ranges::count(replicas_, NodeId(id)) > 0 &&
+               parse_behaviour(how)) {
+      behaviours_[id] = *parse_behaviour(how);
+      find_colluders();
     } else if (!command.empty()) {
       tcp::print(std::string(help));
     }
   }
 
  private:
-  /// All replicas that equivocate tell the same two stories.
-  void find_accomplices() {
-    std::vector<NodeId> accomplices;
-    for (const auto& [id, lie] : lies_) {
-      if (lie.kind == Lie::Kind::equivocate) accomplices.push_back(id);
+  /// All replicas that equivocate collude.
+  void find_colluders() {
+    std::vector<NodeId> colluders;
+    for (const auto& [id, behaviour] : behaviours_) {
+      if (behaviour.kind == Behaviour::Kind::equivocate) colluders.push_back(id);
     }
-    for (auto& [id, lie] : lies_) {
-      if (lie.kind == Lie::Kind::equivocate) lie.accomplices = accomplices;
-      tell(id);
+    for (auto& [id, behaviour] : behaviours_) {
+      if (behaviour.kind == Behaviour::Kind::equivocate) behaviour.colluders = colluders;
+      send(id);
     }
-    const auto liars = std::ranges::count_if(
-        lies_, [](const auto& lie) { return lie.second.kind != Lie::Kind::honest; });
-    tcp::print(fmt::format("liars: {}; {} replicas work correctly with up to {}", liars,
-                           replicas_.size(), (replicas_.size() - 1) / 3));
+    const auto faulty_nodes = std::ranges::count_if(behaviours_, [](const auto& behaviour) {
+      return behaviour.second.kind != Behaviour::Kind::honest;
+    });
+    tcp::print(fmt::format("Byzantine nodes: {}; {} replicas work correctly with up to {}",
+                           faulty_nodes, replicas_.size(), (replicas_.size() - 1) / 3));
   }
 
-  void tell(NodeId id) {
-    const auto lie = lies_.find(id);
-    if (lie != lies_.end()) lines_.at(id)->ask("input " + text_of(lie->second));
+  void send(NodeId id) {
+    const auto behaviour = behaviours_.find(id);
+    if (behaviour != behaviours_.end()) lines_.at(id)->ask("input " + text_of(behaviour->second));
   }
 
   asio::awaitable<void> show_accounts() {
-    const auto seen = std::make_shared<std::map<NodeId, Seen>>();  // late answers find it, too
+    const auto seen =
+        std::make_shared<std::map<NodeId, ReplicaStatus>>();  // late answers find it, too
     for (const NodeId id : replicas_) {
-      const auto lie = lies_.find(id);
-      const bool is_liar = lie != lies_.end() && lie->second.kind != Lie::Kind::honest;
-      (*seen)[id].lie = is_liar ? text_of(Lie{lie->second.kind, {}}) : "";
+      const auto behaviour = behaviours_.find(id);
+      const bool is_byzantine =
+          behaviour != behaviours_.end() && behaviour->second.kind != Behaviour::Kind::honest;
+      (*seen)[id].behaviour = is_byzantine ? text_of(Behaviour{behaviour->second.kind, {}}) : "";
       lines_.at(id)->ask("view", [=](std::string_view view) { (*seen)[id].view = view_in(view); });
     }
-    asio::steady_timer timer(io_, patience);
+    asio::steady_timer timer(io_, reply_timeout);
     co_await timer.async_wait(asio::use_awaitable);
     tcp::print(table_of(*seen));
   }
@@ -95,7 +99,7 @@ class Operator {
   asio::io_context& io_;
   std::vector<NodeId> replicas_;
   std::map<NodeId, std::unique_ptr<tcp::NodeLine>> lines_;
-  std::map<NodeId, Lie> lies_;
+  std::map<NodeId, Behaviour> behaviours_;
 };
 
 }  // namespace
@@ -104,6 +108,6 @@ int main(int argc, char** argv) {
   return tcp::run_operator(argc, argv, help,
                            [](asio::io_context& io, const tcp::Operated& cluster) {
                              const auto told = std::make_shared<Operator>(io, cluster);
-                             return [told](std::string_view line) { told->obey(line); };
+                             return [told](std::string_view line) { told->execute(line); };
                            });
 }

@@ -5,7 +5,7 @@ const moment = document.getElementById('moment');
 const mergeList = document.getElementById('merges');
 const mergePicture = document.getElementById('merge');
 const steps = [];  // an author and edits each
-const context = 12;  // letters that a merge shows around its edits
+const context = 12;  // characters that a merge shows around its edits
 
 const isPast = () => slider.value !== slider.max;
 
@@ -32,7 +32,7 @@ async function showPast() {
   if (!isPast()) return drawNow();
   const past = [];
   for (const [at, erased, runs] of steps.slice(0, slider.value).flatMap(([, edits]) => edits)) {
-    replaceLetters(past, at, erased, lettersOf(runs));
+    replaceCharacters(past, at, erased, charactersOf(runs));
   }
   drawPaper(past);
 }
@@ -46,10 +46,10 @@ function showMerges(authors) {
   }
 }
 
-// How many letters all texts have in common at the beginning.
+// How many characters all texts have in common at the beginning.
 function commonStart(texts) {
   let count = 0;
-  while (texts.every(text => count < text.length && text[count].letter === texts[0][count].letter)) ++count;
+  while (texts.every(text => count < text.length && text[count].character === texts[0][count].character)) ++count;
   return count;
 }
 
@@ -60,16 +60,16 @@ async function explain(number, button) {
   if (isOpen) return;
   button.classList.add('on');
   const {texts, order} = await get('merges/' + number);
-  const letters = texts.map(([, runs]) => lettersOf(runs));
-  const start = Math.max(0, commonStart(letters) - context);
-  const rests = letters.map(text => text.slice(start).reverse());
+  const characters = texts.map(([, runs]) => charactersOf(runs));
+  const start = Math.max(0, commonStart(characters) - context);
+  const rests = characters.map(text => text.slice(start).reverse());
   const end = Math.max(0, commonStart(rests) - context);
   mergePicture.querySelector('p').textContent = order;
   mergePicture.querySelector('dl').replaceChildren(...texts.flatMap(([name], i) => {
     const term = document.createElement('dt');
     const text = document.createElement('dd');
     term.textContent = name;
-    text.append(start ? '…' : '', ...drawLetters(rests[i].slice(end).reverse()), end ? '…' : '');
+    text.append(start ? '…' : '', ...drawCharacters(rests[i].slice(end).reverse()), end ? '…' : '');
     return [term, text];
   }));
 }

@@ -1,4 +1,4 @@
-// Sends what the user types, and shows the news. README.md describes the protocol.
+// Sends what the user types, and shows the updates. README.md describes the protocol.
 
 const area = document.getElementById('area');
 const connection = document.getElementById('status');
@@ -6,10 +6,10 @@ const problem = document.getElementById('problem');
 const cutBox = document.getElementById('cut');
 
 const pageName = Math.random().toString(36).slice(2);
-const letters = [];  // the text as the user sees it
+const characters = [];  // the text as the user sees it
 const edits = [];    // the latest ones, which the server has not confirmed
 let confirmed = 0;   // how many edits it has
-let offer = 0;       // the latest news that were accepted
+let offer = 0;       // the latest updates that were accepted
 let cursor = 0;      // where the server has this user's
 let cursors = [];    // the others', as [author, place]
 let people = [];
@@ -23,16 +23,16 @@ function complain(text) {
 }
 
 function drawNow() {
-  if (!isPast()) drawPaper(letters, cursors);
+  if (!isPast()) drawPaper(characters, cursors);
 }
 
 // A text area counts in UTF-16 units.
 const placeOf = unit => [...area.value.slice(0, unit)].length;
-const unitOf = place => textOf(letters.slice(0, place)).length;
+const unitOf = place => textOf(characters.slice(0, place)).length;
 
-// Replaces letters, and moves the cursors of the others. Returns where the given places are afterwards.
+// Replaces characters, and moves the cursors of the others. Returns where the given places are afterwards.
 function change(at, erased, inserted, places = []) {
-  const moved = replaceLetters(letters, at, erased, inserted, [...places, ...cursors.map(([, place]) => place)]);
+  const moved = replaceCharacters(characters, at, erased, inserted, [...places, ...cursors.map(([, place]) => place)]);
   cursors = cursors.map(([author], i) => [author, moved[places.length + i]]);
   return moved.slice(0, places.length);
 }
@@ -44,31 +44,31 @@ function edit(at, erased, inserted) {
   drawNow();
 }
 
-// An input method composes some letters from several keys. They count when they are finished.
+// An input method composes some characters from several keys. They count when they are finished.
 function readEdit({isComposing}) {
   if (isComposing) return;
-  const [at, erased, text] = findEdit(letters, [...area.value], placeOf(area.selectionEnd));
+  const [at, erased, text] = findEdit(characters, [...area.value], placeOf(area.selectionEnd));
   if (!erased && !text) return;
-  const inserted = lettersOf([[me, text]]);
-  done.push({erased: letters.slice(at, at + erased), inserted});
+  const inserted = charactersOf([[me, text]]);
+  done.push({erased: characters.slice(at, at + erased), inserted});
   undone.length = 0;
   edit(at, erased, inserted);
 }
 
 function showText(start, end = start, direction = 'none') {
-  area.value = textOf(letters);
+  area.value = textOf(characters);
   area.setSelectionRange(unitOf(start), unitOf(end), direction);
 }
 
-function showNews({news, unsent, cursors: theirs}) {
+function showUpdates({updates, unsent, cursors: theirs}) {
   let selection = [placeOf(area.selectionStart), placeOf(area.selectionEnd)];
   const direction = area.selectionDirection;
-  for (const [at, erased, runs] of news) selection = change(at, erased, lettersOf(runs), selection);
-  if (news.length) showText(...selection, direction);
+  for (const [at, erased, runs] of updates) selection = change(at, erased, charactersOf(runs), selection);
+  if (updates.length) showText(...selection, direction);
   cursor = selection[1];
   cursors = theirs;
-  for (const letter of letters) letter.isUnsent = false;
-  for (const [begin, end] of unsent) letters.slice(begin, end).forEach(letter => letter.isUnsent = true);
+  for (const character of characters) character.isUnsent = false;
+  for (const [begin, end] of unsent) characters.slice(begin, end).forEach(character => character.isUnsent = true);
   drawNow();
 }
 
@@ -104,14 +104,14 @@ async function exchange() {
   cursor = place;
   edits.splice(0, sent);
   confirmed += sent;
-  // News fit only the text for which they were made. The next ones will fit what was typed since then.
-  if (edits.length || area.value !== textOf(letters)) return;
+  // Updates fit only the text for which they were made. The next ones will fit what was typed since then.
+  if (edits.length || area.value !== textOf(characters)) return;
   offer = reply.offer;
   const text = JSON.stringify({...reply, offer: 0});
-  if (text === lastReply && !reply.news.length) return;
+  if (text === lastReply && !reply.updates.length) return;
   lastReply = text;
   showState(reply);
-  showNews(reply);
+  showUpdates(reply);
 }
 
 async function run() {

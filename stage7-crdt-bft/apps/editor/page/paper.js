@@ -2,9 +2,9 @@
 
 const marks = document.getElementById('marks');
 
-function makeLetters(author, text, isUnsent) {
+function makeCharacters(author, text, isUnsent) {
   const span = document.createElement('span');
-  span.className = `letters by-${author}` + (isUnsent ? ' unsent' : '');
+  span.className = `characters by-${author}` + (isUnsent ? ' unsent' : '');
   span.textContent = text;
   return span;
 }
@@ -16,22 +16,22 @@ function makeCursor(author) {
   return cursor;
 }
 
-// The letters as elements, one for each run of equal ones.
-function drawLetters(letters, cursors = []) {
+// The characters as elements, one for each run of equal ones.
+function drawCharacters(characters, cursors = []) {
   const pieces = [];
   let begin = 0;
-  for (let i = 0; i <= letters.length; ++i) {
+  for (let i = 0; i <= characters.length; ++i) {
     const here = cursors.filter(([, place]) => place === i);
-    const {author, isUnsent} = letters[begin] || {};
-    const next = letters[i];
+    const {author, isUnsent} = characters[begin] || {};
+    const next = characters[i];
     if (next && !here.length && next.author === author && next.isUnsent === isUnsent) continue;
-    if (begin < i) pieces.push(makeLetters(author, textOf(letters.slice(begin, i)), isUnsent));
+    if (begin < i) pieces.push(makeCharacters(author, textOf(characters.slice(begin, i)), isUnsent));
     pieces.push(...here.map(([author]) => makeCursor(author)));
     begin = i;
   }
   return pieces;
 }
 
-function drawPaper(letters, cursors) {
-  marks.replaceChildren(...drawLetters(letters, cursors), '\u200b');  // so that an empty last line has a height
+function drawPaper(characters, cursors) {
+  marks.replaceChildren(...drawCharacters(characters, cursors), '\u200b');  // so that an empty last line has a height
 }

@@ -1,7 +1,7 @@
 // Undo takes back what this user has done, and leaves what others have written. The browser's own undo knows nothing of the
-// others, and puts letters into the wrong places.
+// others, and puts characters into the wrong places.
 
-// The user has put the letters `inserted` into the place of others, `erased`.
+// The user has put the characters `inserted` into the place of others, `erased`.
 const done = [];    // what the user can undo, as such steps
 const undone = [];  // and what they can redo
 
@@ -9,9 +9,9 @@ const undone = [];  // and what they can redo
 function eraseAgain(inserted) {
   let begin;
   let place;
-  while ((begin = letters.findIndex(letter => inserted.includes(letter))) >= 0) {
+  while ((begin = characters.findIndex(character => inserted.includes(character))) >= 0) {
     let end = begin + 1;
-    while (inserted.includes(letters[end])) ++end;  // others may have written in between
+    while (inserted.includes(characters[end])) ++end;  // others may have written in between
     edit(begin, end - begin, []);
     place = begin;
   }
@@ -23,8 +23,8 @@ function putBack(erased) {
   for (let begin = 0, end; begin < erased.length; begin = end) {
     for (end = begin + 1; end < erased.length && erased[end].left === erased[end - 1];) ++end;
     const run = erased.slice(begin, end);
-    for (const letter of run) Object.assign(letter, {author: me, isUnsent: false});
-    place = placeOfErased(letters, run[0]);
+    for (const character of run) Object.assign(character, {author: me, isUnsent: false});
+    place = placeOfErased(characters, run[0]);
     edit(place, 0, run);
     place += run.length;
   }
@@ -33,7 +33,7 @@ function putBack(erased) {
 
 // Returns the step that takes this one back.
 function takeBack({erased, inserted}) {
-  const gone = letters.filter(letter => inserted.includes(letter));
+  const gone = characters.filter(character => inserted.includes(character));
   const begin = eraseAgain(inserted);
   const end = putBack(erased) ?? begin;
   if (end !== undefined) showText(end);

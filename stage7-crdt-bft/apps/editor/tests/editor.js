@@ -40,9 +40,9 @@ const visit = async () => {
 
   // Everybody types, and nobody waits for the others.
   const type = async words => {
-    const letters = words.map(word => [...word]);
-    for (let i = 0; i < Math.max(...letters.map(word => word.length)); ++i) {
-      letters.forEach((word, who) => {
+    const characters = words.map(word => [...word]);
+    for (let i = 0; i < Math.max(...characters.map(word => word.length)); ++i) {
+      characters.forEach((word, who) => {
         if (i >= word.length) return;
         press(who, word[i]);
         const typed = word.slice(0, i + 1).join('');
@@ -69,7 +69,7 @@ const visit = async () => {
   await until(() => textOf(1) === textOf(2) && textOf(1).includes('שלום'));
   expect(!textOf(1).includes('alone') && !textOf(0).includes('two'), 'changes have passed the cut');
   await until(() => /unsent changes: .*Bob.*Cem/.test(find(0, 'status').textContent));
-  await until(() => find(0, 'marks').querySelector('.unsent')?.textContent === 'I am alone 🙂');  // and no other letter
+  await until(() => find(0, 'marks').querySelector('.unsent')?.textContent === 'I am alone 🙂');  // and no other character
 
   await next('they agree when it is connected again');
   find(0, 'cut').click();
@@ -117,7 +117,7 @@ const visit = async () => {
   await until(() => textOf(1).includes('twoX'));
   pressControl(1, 'z');
 
-  await next('erased letters disappear everywhere');
+  await next('erased characters disappear everywhere');
   for (let i = 0; i < 'We are two'.length; ++i) press(1, 'Backspace');
   await until(() => showsOneText() && !textOf(0).includes('We'));
   expectWords(['I am alone 🙂']);

@@ -25,12 +25,12 @@ class TypingPage {
  public:
   explicit TypingPage(Server& server) : server_(server) {}
 
-  void type(char32_t letter) {
-    edits_.emplace_back(cursor_, 0, utf8({&letter, 1}));
-    text_.insert(cursor_++, 1, letter);
+  void type(char32_t character) {
+    edits_.emplace_back(cursor_, 0, utf8({&character, 1}));
+    text_.insert(cursor_++, 1, character);
   }
 
-  /// Sends what was typed, and shows the news. `meanwhile` happens before the response arrives.
+  /// Sends what was typed, and shows the updates. `meanwhile` happens before the response arrives.
   void exchange(const std::function<void()>& meanwhile = [] {}) {
     const std::size_t sent = edits_.size();
     state_ = ask("/exchange", {{"page", "typing"},
@@ -43,7 +43,7 @@ class TypingPage {
     confirmed_ += sent;
     if (!edits_.empty()) return;
     offer_ = state_.at("offer");
-    for (const json& edit : state_.at("news")) apply(edit);
+    for (const json& edit : state_.at("updates")) apply(edit);
   }
 
   json ask(const std::string& target, const json& body) {
@@ -82,7 +82,7 @@ struct Editors {
   Servers servers{io};
   std::vector<TypingPage> pages{servers.all.begin(), servers.all.end()};
 
-  /// All type a word at the same time. Every second letter comes while the page waits for a
+  /// All type a word at the same time. Every second character comes while the page waits for a
   /// response.
   void type(const std::array<std::u32string_view, 3>& words) {
     for (std::size_t i = 0; i < words[0].size(); ++i) {
@@ -98,7 +98,7 @@ struct Editors {
     }
   }
 
-  /// Lets servers and pages exchange their news until this holds for all pages.
+  /// Lets servers and pages exchange their updates until this holds for all pages.
   void wait_until(const std::function<bool(const TypingPage&)>& is_done) {
     while (!std::ranges::all_of(pages, is_done)) {
       io.run_one();
@@ -182,7 +182,7 @@ TEST(Editor, AGarbledMessageDoesNoHarm) {
       } catch (const std::exception&) {
         ++refused;
       }
-      const Letters inserted = bob.insert(0, U"b");
+      const Characters inserted = bob.insert(0, U"b");
       EXPECT_EQ(bob.text().front(), inserted.front()) << "byte " << i << " xor " << flipped;
     }
   }

@@ -25,9 +25,9 @@ constexpr std::chrono::seconds step_timeout(100);  // the script gives up earlie
 /// Three servers, and a page with a frame for each of their pages. All have one address, so that a
 /// script may type into the frames. The script announces each step with POST /next. A step has
 /// passed when the next one begins. POST /failed says why it has not.
-class Visit {
+class BrowserTest {
  public:
-  Visit(asio::io_context& io, std::string script)
+  BrowserTest(asio::io_context& io, std::string script)
       : io_(io),
         script_(std::move(script)),
         listener_(io, {asio::ip::address_v4::loopback(), 0},
@@ -90,7 +90,7 @@ int main(int argc, char** argv) try {
   using namespace octet;
   if (argc != 3) throw std::runtime_error("start this test with: ./lab test editor");
   asio::io_context io(1);
-  editor::Visit visit(io, content_of(argv[2]));
+  editor::BrowserTest visit(io, content_of(argv[2]));
   ChildProcess browser(
       {.command = {argv[1], "--headless", "--no-sandbox", "--disable-gpu",
                    "--remote-debugging-port=0", "--window-size=1400,900",

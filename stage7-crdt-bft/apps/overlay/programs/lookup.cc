@@ -29,20 +29,20 @@ void check_replaceable(const std::string& file) {
 }
 
 /// Prints how close each round comes to the key.
-void tell(const Lookup& lookup, Key key) {
+void print_rounds(const Lookup& lookup, Key key) {
   struct Round {
-    int questions = 0;
+    int queries = 0;
     int common_bits = 0;  // of the key and the closest node
   };
   std::map<int, Round> rounds;
-  for (const auto& [node, number] : lookup.questions) {
+  for (const auto& [node, number] : lookup.queries) {
     Round& round = rounds[number];
-    ++round.questions;
+    ++round.queries;
     round.common_bits = std::max(round.common_bits, std::countl_zero(node.value ^ key.value));
   }
   for (const auto& [number, round] : rounds) {
     fmt::print("round {:<2} asks {}; the closest node shares {} bits with the key\n", number,
-               round.questions, round.common_bits);
+               round.queries, round.common_bits);
   }
 }
 
@@ -52,7 +52,7 @@ void run(const Overlay::Options& options, const std::string& file) {
   const NodeId asks = overlay.any_node();
   const Key key = overlay.any_key();
   const Lookup lookup = overlay.look_up(asks, key);
-  tell(lookup, key);
+  print_rounds(lookup, key);
   std::ofstream out(file);
   out << picture_of(overlay, asks, key, lookup);
   if (!out.flush()) throw std::runtime_error("cannot write " + file);

@@ -27,11 +27,11 @@ asio::awaitable<http::Response> ApplicationServer::answer(const http::Request& r
   if (request.target == "/health") co_return http::Response();
   if (request.target == "/metrics") co_return metrics();
   const Clock::time_point begin = Clock::now();
-  const Task task(tracer_, request);
-  http::Response response = co_await handle(request, task);
-  tracer_.finish(task.span, response.status >= 500);
+  const CallContext context(tracer_, request);
+  http::Response response = co_await handle(request, context);
+  tracer_.finish(context.span, response.status >= 500);
   count(Clock::now() - begin, response.status);
-  sign(response, task.span);
+  sign(response, context.span);
   co_return response;
 }
 
@@ -71,10 +71,10 @@ void ApplicationServer::sign(http::Response& response, const SpanRecord& span) c
 }
 
 asio::awaitable<http::Response> ApplicationServer::handle(const http::Request& request,
-                                                          const Task& task) {
+                                                          const CallContext& context) {
   std::string problem;
   try {
-    co_return co_await handler_(request, task);
+    co_return co_await handler_(request, context);
   } catch (const std::exception& error) {
     problem = error.what();
   }

@@ -11,7 +11,7 @@
 
 #include "runtime/http/server.h"
 #include "stage8-capstone/api/solution.h"
-#include "stage8-capstone/apps/service/application/task.h"
+#include "stage8-capstone/apps/service/application/call_context.h"
 #include "stage8-capstone/apps/service/observing/metrics.h"
 
 namespace octet::service::demo {
@@ -24,7 +24,8 @@ namespace octet::service::demo {
 class ApplicationServer {
  public:
   /// If it throws, the client gets the reason with status 503.
-  using Handler = std::function<asio::awaitable<http::Response>(const http::Request&, const Task&)>;
+  using Handler =
+      std::function<asio::awaitable<http::Response>(const http::Request&, const CallContext&)>;
 
   /// Listens at once. Throws std::system_error if it cannot. GET /metrics has `own_metrics`, too.
   ApplicationServer(asio::io_context& io, const std::string& name,
@@ -35,7 +36,7 @@ class ApplicationServer {
 
  private:
   asio::awaitable<http::Response> answer(const http::Request& request);
-  asio::awaitable<http::Response> handle(const http::Request& request, const Task& task);
+  asio::awaitable<http::Response> handle(const http::Request& request, const CallContext& context);
   void count(Clock::duration duration, unsigned status);
   http::Response metrics() const;
   void sign(http::Response& response, const SpanRecord& span) const;

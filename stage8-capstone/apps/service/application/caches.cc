@@ -33,8 +33,8 @@ asio::awaitable<void> Caches::watch() {
     const auto resolver = make_resolver(name_timeout);
     for (;;) {
       Resolved resolved = resolver->resolve(name, Clock::now());
-      if (resolved.ask) {
-        const std::optional<DnsAnswer> answer = co_await ask_name_server();
+      if (resolved.should_query) {
+        const std::optional<DnsAnswer> answer = co_await query_name_server();
         const Clock::time_point now = Clock::now();
         resolver->answered(name, answer, now);
         resolved = resolver->resolve(name, now);
@@ -47,7 +47,7 @@ asio::awaitable<void> Caches::watch() {
   }
 }
 
-asio::awaitable<std::optional<DnsAnswer>> Caches::ask_name_server() {
+asio::awaitable<std::optional<DnsAnswer>> Caches::query_name_server() {
   const http::Request request{.target = "/names/caches"};
   const auto response = co_await name_server_.ask(request, name_timeout);
   if (!response || response->status != 200) co_return std::nullopt;

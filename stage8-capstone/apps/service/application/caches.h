@@ -30,7 +30,7 @@ class Caches {
 
  private:
   asio::awaitable<void> watch();
-  asio::awaitable<std::optional<DnsAnswer>> ask_name_server();
+  asio::awaitable<std::optional<DnsAnswer>> query_name_server();
   void use(const std::vector<std::string>& addresses);
 
   asio::io_context& io_;

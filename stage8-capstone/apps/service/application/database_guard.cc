@@ -8,7 +8,7 @@
 namespace octet::service::demo {
 namespace {
 
-constexpr Clock::duration max_question = std::chrono::seconds(3);
+constexpr Clock::duration query_timeout = std::chrono::seconds(3);
 
 }  // namespace
 
@@ -16,24 +16,24 @@ DatabaseGuard::DatabaseGuard() {
   if (breaker_part.is_written()) breaker_ = make_breaker({});
 }
 
-DatabaseGuard::Admission DatabaseGuard::admit(const Task& task) {
+DatabaseGuard::Admission DatabaseGuard::admit(const CallContext& context) {
   const Clock::time_point now = Clock::now();
-  if (now >= task.deadline) throw std::runtime_error("no time is left for this request");
+  if (now >= context.deadline) throw std::runtime_error("no time is left for this request");
   const std::optional<Ticket> ticket = breaker_ ? breaker_->admit(now) : Ticket();
   is_open_ = is_open_ || !ticket;
   if (!ticket) throw std::runtime_error("the database has failed too often; try again soon");
   return {.ticket = *ticket,
-          .limit = std::min(task.deadline, now + max_question),
-          .is_hurried = task.deadline < now + max_question};
+          .limit = std::min(context.deadline, now + query_timeout),
+          .has_short_deadline = context.deadline < now + query_timeout};
 }
 
 /// A question that ended early because its client is in a hurry says nothing about the database.
 void DatabaseGuard::finish(const Admission& admission, bool has_failed, bool is_late) {
   is_open_ = is_open_ && has_failed;
   if (!breaker_) return;
-  const Outcome outcome = is_late && admission.is_hurried ? Outcome::client_error
-                          : has_failed                    ? Outcome::failure
-                                                          : Outcome::success;
+  const Outcome outcome = is_late && admission.has_short_deadline ? Outcome::client_error
+                          : has_failed                            ? Outcome::failure
+                                                                  : Outcome::success;
   breaker_->finished(admission.ticket, outcome, Clock::now());
 }
 

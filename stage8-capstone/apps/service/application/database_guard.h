@@ -13,7 +13,7 @@
 #include <variant>
 
 #include "stage8-capstone/api/solution.h"
-#include "stage8-capstone/apps/service/application/task.h"
+#include "stage8-capstone/apps/service/application/call_context.h"
 
 namespace octet::service::demo {
 
@@ -27,17 +27,17 @@ class DatabaseGuard {
   /// Returns the answer to a question that has not begun. Throws std::runtime_error if there is
   /// none in time.
   template <class Result>
-  asio::awaitable<Result> ask(const Task& task, const char* what,
-                              asio::awaitable<Result>&& question) {
+  asio::awaitable<Result> ask(const CallContext& context, const char* what,
+                              asio::awaitable<Result>&& query) {
     using asio::experimental::awaitable_operators::operator||;
-    const Admission admission = admit(task);
-    const SpanRecord span = task.ask(what, "database");
+    const Admission admission = admit(context);
+    const SpanRecord span = context.ask(what, "database");
     Timer limit(co_await asio::this_coro::executor, admission.limit);
     const auto first =
-        co_await (answer_to(std::move(question)) || limit.async_wait(asio::use_awaitable));
+        co_await (answer_to(std::move(query)) || limit.async_wait(asio::use_awaitable));
     const auto* const answer = std::get_if<0>(&first);
     const bool has_failed = answer == nullptr || !answer->result;
-    task.tracer.finish(span, has_failed);
+    context.tracer.finish(span, has_failed);
     finish(admission, has_failed, answer == nullptr);
     if (answer == nullptr) throw std::runtime_error("the database takes too long");
     if (has_failed) throw std::runtime_error(answer->problem);
@@ -50,8 +50,8 @@ class DatabaseGuard {
  private:
   struct Admission {
     Ticket ticket = {};
-    Clock::time_point limit = {};  // when to give up
-    bool is_hurried = false;       // the deadline of the request is earlier than usual
+    Clock::time_point limit = {};     // when to give up
+    bool has_short_deadline = false;  // the deadline of the request is earlier than usual
   };
 
   template <class Result>
@@ -60,15 +60,15 @@ class DatabaseGuard {
     std::string problem = {};
   };
 
-  Admission admit(const Task& task);
+  Admission admit(const CallContext& context);
   void finish(const Admission& admission, bool has_failed, bool is_late);
 
   /// Catches errors, because an exception would not end the race against the time limit.
   template <class Result>
-  static asio::awaitable<Answer<Result>> answer_to(asio::awaitable<Result> question) {
+  static asio::awaitable<Answer<Result>> answer_to(asio::awaitable<Result> query) {
     Answer<Result> answer;
     try {
-      answer.result = co_await std::move(question);
+      answer.result = co_await std::move(query);
     } catch (const std::exception& error) {
       answer.problem = error.what();
     }

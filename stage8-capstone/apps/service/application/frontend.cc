@@ -36,8 +36,9 @@ constexpr std::string_view page = R"(<!doctype html>
 )";
 
 std::string searches_of(const Visitor& visitor) {
-  if (visitor.is_cache_silent)
+  if (visitor.is_cache_silent) {
     return "Your last searches are missing: " + visitor.cache + " does not answer.";
+  }
   if (visitor.searches.empty()) return "";
   return xml_escaped(fmt::format("Your last searches, kept in {}: {}", visitor.cache,
                                  fmt::join(visitor.searches, ", ")));
@@ -45,15 +46,15 @@ std::string searches_of(const Visitor& visitor) {
 
 /// The page with the notes that a backend has listed.
 http::Response page_of(const http::Response& answer, const std::string& word,
-                       const Visitor& visitor, const Task& task) {
+                       const Visitor& visitor, const CallContext& context) {
   std::string items;
   for (const nlohmann::json& note : nlohmann::json::parse(answer.body)) {
     items +=
         fmt::format("<li>{} <small>{}</small></li>", xml_escaped(note["text"].get<std::string>()),
                     note["id"].get<std::uint64_t>());
   }
-  const std::string servers = task.span.server + ", " + passed(answer);
-  const std::string trace = task.tracer.page_of(task.span);
+  const std::string servers = context.span.server + ", " + passed(answer);
+  const std::string trace = context.tracer.page_of(context.span);
   const std::string link = trace.empty() ? "" : fmt::format("<a href=\"{}\">Its way</a>", trace);
   return {.headers = {{"Content-Type", "text/html; charset=utf-8"}, {"Passed", passed(answer)}},
           .body = fmt::format(fmt::runtime(page), xml_escaped(word), items, searches_of(visitor),
@@ -96,41 +97,43 @@ bool Frontend::admits(const http::Request& request) {
   return limiter_->admits(client, Clock::now());
 }
 
-asio::awaitable<http::Response> Frontend::answer(const http::Request& request, const Task& task) {
+asio::awaitable<http::Response> Frontend::answer(const http::Request& request,
+                                                 const CallContext& context) {
   if (!admits(request)) co_return too_many_requests();
-  if (split_target(request.target).first != "/") co_return co_await ask_backend(request, task);
-  if (request.method == "POST") co_return co_await add_note(request, task);
-  co_return co_await show_page(request, task);
+  if (split_target(request.target).first != "/") co_return co_await call_backend(request, context);
+  if (request.method == "POST") co_return co_await add_note(request, context);
+  co_return co_await show_page(request, context);
 }
 
 /// Only the page without a query is equal for everybody.
 asio::awaitable<http::Response> Frontend::show_page(const http::Request& request,
-                                                    const Task& task) {
+                                                    const CallContext& context) {
   const std::string_view query = split_target(request.target).second;
   const std::string word = form_value(query, "search");
   http::Request question{.target = "/notes"};
   if (!word.empty()) question.target += "?search=" + form_text(word);
-  const ResponseCache::Question ask = [&] { return ask_backend(question, task); };
-  const ResponseCache::Question ask_shared = [&] { return shared_notes(caches_, task, ask); };
+  const ResponseCache::Fetcher ask = [&] { return call_backend(question, context); };
+  const ResponseCache::Fetcher ask_shared = [&] { return shared_notes(caches_, context, ask); };
   http::Response answer;
   if (query.empty()) {
-    answer = co_await latest_.get(question.target, task.deadline, ask_shared);
+    answer = co_await latest_.get(question.target, context.deadline, ask_shared);
   } else {
     answer = co_await ask();
   }
   if (answer.status != 200) co_return answer;
-  const Visitor visitor = co_await visitors_.visit(request, word, task);
-  http::Response response = page_of(answer, word, visitor, task);
+  const Visitor visitor = co_await visitors_.visit(request, word, context);
+  http::Response response = page_of(answer, word, visitor, context);
   if (!visitor.set_cookie.empty()) response.headers.emplace_back("Set-Cookie", visitor.set_cookie);
   co_return response;
 }
 
 /// Leads the browser to a page that no cache has. Otherwise another frontend could show the notes
 /// of a second ago, without the new one.
-asio::awaitable<http::Response> Frontend::add_note(const http::Request& request, const Task& task) {
+asio::awaitable<http::Response> Frontend::add_note(const http::Request& request,
+                                                   const CallContext& context) {
   const http::Request question{
       .method = "POST", .target = "/notes", .body = form_value(request.body, "text")};
-  http::Response response = co_await ask_backend(question, task);
+  http::Response response = co_await call_backend(question, context);
   if (response.status != 200) co_return response;
   const auto id = nlohmann::json::parse(response.body).at("id").get<std::uint64_t>();
   response.status = 303;
@@ -138,17 +141,17 @@ asio::awaitable<http::Response> Frontend::add_note(const http::Request& request,
   co_return response;
 }
 
-asio::awaitable<http::Response> Frontend::ask_backend(const http::Request& request,
-                                                      const Task& task) {
-  const SpanRecord span = task.ask("ask a backend", std::to_string(balancer_.port()));
+asio::awaitable<http::Response> Frontend::call_backend(const http::Request& request,
+                                                       const CallContext& context) {
+  const SpanRecord span = context.ask("ask a backend", std::to_string(balancer_.port()));
   http::Request question{.method = request.method, .target = request.target, .body = request.body};
   std::optional<http::Response> answer;
-  if (task.prepare(question, span)) {
-    answer = co_await backends_.ask(question, task.deadline - Clock::now());
+  if (context.prepare(question, span)) {
+    answer = co_await backends_.ask(question, context.deadline - Clock::now());
   }
-  task.tracer.finish(span, !answer || answer->status >= 400);
+  context.tracer.finish(span, !answer || answer->status >= 400);
   if (request.method != "GET") {
-    co_await forget_shared_notes(caches_, task);  // first, because it fills the own cache
+    co_await forget_shared_notes(caches_, context);  // first, because it fills the own cache
     latest_.invalidate("/notes");
   }
   co_return passed_on(answer);

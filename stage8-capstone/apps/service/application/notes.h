@@ -10,10 +10,10 @@
 
 #include "runtime/http/client.h"
 #include "runtime/http/message.h"
+#include "stage8-capstone/apps/service/application/call_context.h"
 #include "stage8-capstone/apps/service/application/database_guard.h"
-#include "stage8-capstone/apps/service/application/notebook.h"
+#include "stage8-capstone/apps/service/application/note_repository.h"
 #include "stage8-capstone/apps/service/application/response_cache.h"
-#include "stage8-capstone/apps/service/application/task.h"
 #include "stage8-capstone/apps/service/application/visitors.h"
 #include "stage8-capstone/apps/service/observing/metrics.h"
 
@@ -28,15 +28,15 @@ namespace octet::service::demo {
 ///     GET /summary            {"notes": 8, "mean_length": 21.5, "max_length": 80}
 class Backend {
  public:
-  explicit Backend(std::unique_ptr<Notebook> notes) : notes_(std::move(notes)) {}
+  explicit Backend(std::unique_ptr<NoteRepository> notes) : notes_(std::move(notes)) {}
 
-  asio::awaitable<http::Response> answer(const http::Request& request, const Task& task);
+  asio::awaitable<http::Response> answer(const http::Request& request, const CallContext& context);
 
   /// Which of its circuit breakers are open.
   Metrics metrics(const std::string& server) const;
 
  private:
-  std::unique_ptr<Notebook> notes_;
+  std::unique_ptr<NoteRepository> notes_;
   DatabaseGuard reads_;  // a database that refuses to write may still answer them
   DatabaseGuard writes_;
 };
@@ -55,16 +55,19 @@ class Frontend {
   Frontend(asio::io_context& io, const asio::ip::tcp::endpoint& backends, const Caches& caches,
            std::uint32_t max_rate);
 
-  asio::awaitable<http::Response> answer(const http::Request& request, const Task& task);
+  asio::awaitable<http::Response> answer(const http::Request& request, const CallContext& context);
 
   /// A frontend has only those that all servers have.
   static Metrics metrics(const std::string&) { return {}; }
 
  private:
   bool admits(const http::Request& request);
-  asio::awaitable<http::Response> show_page(const http::Request& request, const Task& task);
-  asio::awaitable<http::Response> add_note(const http::Request& request, const Task& task);
-  asio::awaitable<http::Response> ask_backend(const http::Request& request, const Task& task);
+  asio::awaitable<http::Response> show_page(const http::Request& request,
+                                            const CallContext& context);
+  asio::awaitable<http::Response> add_note(const http::Request& request,
+                                           const CallContext& context);
+  asio::awaitable<http::Response> call_backend(const http::Request& request,
+                                               const CallContext& context);
 
   asio::ip::tcp::endpoint balancer_;
   http::Client backends_;

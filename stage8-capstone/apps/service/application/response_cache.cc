@@ -31,8 +31,7 @@ ResponseCache::ResponseCache(asio::io_context& io) : io_(io) {
 }
 
 asio::awaitable<http::Response> ResponseCache::get(const std::string& target,
-                                                   Clock::time_point deadline,
-                                                   const Question& ask) {
+                                                   Clock::time_point deadline, const Fetcher& ask) {
   if (!cache_) co_return co_await ask();
   const std::uint64_t caller = ++last_caller_;
   const CacheRequest request{.target = target};
@@ -74,7 +73,7 @@ void ResponseCache::finish(std::uint64_t fetch, const http::Response& response) 
     found->second.wake.cancel();
   };
   for (const std::uint64_t caller : fetched.respond) wake(caller, kept);
-  for (const std::uint64_t caller : fetched.ask_again) wake(caller, std::nullopt);
+  for (const std::uint64_t caller : fetched.retry) wake(caller, std::nullopt);
 }
 
 void ResponseCache::invalidate(const std::string& target) {

@@ -19,13 +19,13 @@ namespace octet::service::demo {
 /// same target wait for it.
 class ResponseCache {
  public:
-  using Question = std::function<asio::awaitable<http::Response>()>;
+  using Fetcher = std::function<asio::awaitable<http::Response>()>;
 
   explicit ResponseCache(asio::io_context& io);
 
   /// The response to a GET of this target. `ask` fetches it if necessary.
   asio::awaitable<http::Response> get(const std::string& target, Clock::time_point deadline,
-                                      const Question& ask);
+                                      const Fetcher& ask);
 
   /// The data behind this target has changed.
   void invalidate(const std::string& target);

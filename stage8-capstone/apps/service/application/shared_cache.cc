@@ -18,47 +18,48 @@ SharedCache::SharedCache(asio::io_context& io, std::string name, const asio::ip:
                          std::string secret)
     : name_(std::move(name)), port_(at.port()), secret_(std::move(secret)), client_(io, {at}) {}
 
-Clock::duration SharedCache::timeout_for(const Task& task) {
+Clock::duration SharedCache::timeout_for(const CallContext& context) {
   return std::min<Clock::duration>(std::chrono::milliseconds(100),
-                                   (task.deadline - Clock::now()) / 4);
+                                   (context.deadline - Clock::now()) / 4);
 }
 
-asio::awaitable<SharedCache::Answers> SharedCache::ask(const Task& task, const Commands& commands) {
+asio::awaitable<SharedCache::Answers> SharedCache::ask(const CallContext& context,
+                                                       const Commands& commands) {
   using asio::experimental::awaitable_operators::operator||;
-  const SpanRecord span = task.ask("ask a cache", std::to_string(port_));
-  auto first = co_await (try_to_ask(commands) || wait_for(timeout_for(task)));
+  const SpanRecord span = context.ask("ask a cache", std::to_string(port_));
+  auto first = co_await (try_request(commands) || wait_for(timeout_for(context)));
   Answers answers = first.index() == 0 ? std::move(std::get<0>(first)) : Answers();
-  task.tracer.finish(span, answers.empty());
+  context.tracer.finish(span, answers.empty());
   co_return answers;
 }
 
 /// Catches errors, because an exception would not end the race against the timeout.
-asio::awaitable<SharedCache::Answers> SharedCache::try_to_ask(const Commands& commands) {
+asio::awaitable<SharedCache::Answers> SharedCache::try_request(const Commands& commands) {
   try {
     co_return co_await client_.ask(commands);
   } catch (const std::system_error&) {
     co_return Answers();  // it is down or too slow, which is no mistake in its code
   } catch (const std::exception&) {
-    complain();
+    log_failure();
   }
   co_return Answers();
 }
 
-std::string SharedCache::sealed(const std::string& key, const std::string& value) const {
+std::string SharedCache::sign(const std::string& key, const std::string& value) const {
   return http::signature(secret_, key + " " + value) + " " + value;
 }
 
-std::optional<std::string> SharedCache::opened(const std::string& key,
+std::optional<std::string> SharedCache::verify(const std::string& key,
                                                const StoreClient::Answer& answer) {
   if (!answer) return std::nullopt;
   std::string value = answer->substr(answer->find(' ') + 1);
-  if (sealed(key, value) == *answer) return value;
-  complain();
+  if (sign(key, value) == *answer) return value;
+  log_failure();
   return std::nullopt;
 }
 
-void SharedCache::complain() {
-  if (std::exchange(has_complained_, true)) return;
+void SharedCache::log_failure() {
+  if (std::exchange(has_logged_failure_, true)) return;
   fmt::print(stderr, "{} has given a wrong answer; test it with: ./lab grade 1 --part 1b\n", name_);
 }
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "stage8-capstone/apps/service/application/call_context.h"
 #include "stage8-capstone/apps/service/application/store_client.h"
-#include "stage8-capstone/apps/service/application/task.h"
 
 namespace octet::service::demo {
 
@@ -26,26 +26,26 @@ class SharedCache {
   std::uint16_t port() const { return port_; }
 
   /// How long a request waits for a cache: 100 ms, or less if the request has little time left.
-  static Clock::duration timeout_for(const Task& task);
+  static Clock::duration timeout_for(const CallContext& context);
 
   /// Returns an answer for each command, or none at all if the cache fails or takes too long.
-  asio::awaitable<Answers> ask(const Task& task, const Commands& commands);
+  asio::awaitable<Answers> ask(const CallContext& context, const Commands& commands);
 
   /// The value with a signature, which is what a frontend stores under this key.
-  std::string sealed(const std::string& key, const std::string& value) const;
+  std::string sign(const std::string& key, const std::string& value) const;
 
   /// The opposite. Nothing unless a frontend has sealed exactly this answer for this key.
-  std::optional<std::string> opened(const std::string& key, const StoreClient::Answer& answer);
+  std::optional<std::string> verify(const std::string& key, const StoreClient::Answer& answer);
 
  private:
-  asio::awaitable<Answers> try_to_ask(const Commands& commands);
-  void complain();
+  asio::awaitable<Answers> try_request(const Commands& commands);
+  void log_failure();
 
   std::string name_;
   std::uint16_t port_;
   std::string secret_;
   StoreClient client_;
-  bool has_complained_ = false;
+  bool has_logged_failure_ = false;
 };
 
 }  // namespace octet::service::demo

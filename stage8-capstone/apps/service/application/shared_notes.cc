@@ -19,7 +19,7 @@ constexpr std::chrono::milliseconds lease_interval(10);  // between two looks at
 /// A value begins with its expiry time, because a wrong cache may keep it forever. All frontends
 /// run on one machine, so they have the same clock.
 std::optional<http::Response> response_of(SharedCache& cache, const StoreClient::Answer& answer) {
-  const std::optional<std::string> value = cache.opened(notes_key, answer);
+  const std::optional<std::string> value = cache.verify(notes_key, answer);
   if (!value || Clock::now().time_since_epoch().count() >= std::stoll(*value)) return std::nullopt;
   return http::Response{.headers = {{"Cache-Control", "max-age=1"}, {"Passed", cache.name()}},
                         .body = value->substr(value->find(' ') + 1)};
@@ -31,32 +31,32 @@ StoreClient::Command end_of_lease(const SharedCache& cache, const http::Response
   const auto left_ms = std::chrono::floor<std::chrono::milliseconds>(expiry - Clock::now()).count();
   if (response.status != 200 || left_ms < 1) return {"DEL", notes_key};
   const std::string value = fmt::format("{} {}", expiry.time_since_epoch().count(), response.body);
-  return {"SET", notes_key, cache.sealed(notes_key, value), "XX", "PX", std::to_string(left_ms)};
+  return {"SET", notes_key, cache.sign(notes_key, value), "XX", "PX", std::to_string(left_ms)};
 }
 
-asio::awaitable<http::Response> fetch_for_all(SharedCache& cache, const Task& task,
-                                              const ResponseCache::Question& ask) {
+asio::awaitable<http::Response> fetch_for_all(SharedCache& cache, const CallContext& context,
+                                              const ResponseCache::Fetcher& ask) {
   const Clock::time_point expiry = Clock::now() + notes_lifetime;
   const http::Response response = co_await ask();
   const SharedCache::Commands commands = {end_of_lease(cache, response, expiry)};
-  co_await cache.ask(task, commands);
+  co_await cache.ask(context, commands);
   co_return response;
 }
 
 }  // namespace
 
-asio::awaitable<http::Response> shared_notes(const Caches& caches, const Task& task,
-                                             const ResponseCache::Question& ask) {
+asio::awaitable<http::Response> shared_notes(const Caches& caches, const CallContext& context,
+                                             const ResponseCache::Fetcher& ask) {
   if (caches.current().empty()) co_return co_await ask();
   SharedCache& cache = *caches.current().front();
-  const SharedCache::Commands look = {
+  const SharedCache::Commands poll = {
       {"SET", notes_key, lease_mark, "NX", "PX", std::to_string(notes_lifetime.count())},
       {"GET", notes_key}};
-  const Clock::time_point give_up = Clock::now() + SharedCache::timeout_for(task);
+  const Clock::time_point give_up = Clock::now() + SharedCache::timeout_for(context);
   while (Clock::now() < give_up) {
-    const SharedCache::Answers answers = co_await cache.ask(task, look);
+    const SharedCache::Answers answers = co_await cache.ask(context, poll);
     if (answers.empty()) break;
-    if (answers[0]) co_return co_await fetch_for_all(cache, task, ask);
+    if (answers[0]) co_return co_await fetch_for_all(cache, context, ask);
     if (answers[1] != lease_mark) {
       if (auto response = response_of(cache, answers[1])) co_return *response;
       break;
@@ -66,10 +66,10 @@ asio::awaitable<http::Response> shared_notes(const Caches& caches, const Task& t
   co_return co_await ask();
 }
 
-asio::awaitable<void> forget_shared_notes(const Caches& caches, const Task& task) {
+asio::awaitable<void> forget_shared_notes(const Caches& caches, const CallContext& context) {
   if (caches.current().empty()) co_return;
   const SharedCache::Commands commands = {{"DEL", notes_key}};
-  co_await caches.current().front()->ask(task, commands);
+  co_await caches.current().front()->ask(context, commands);
 }
 
 }  // namespace octet::service::demo

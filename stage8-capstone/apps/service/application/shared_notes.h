@@ -15,10 +15,10 @@
 namespace octet::service::demo {
 
 /// The response to GET /notes. `ask` fetches it from a backend if necessary.
-asio::awaitable<http::Response> shared_notes(const Caches& caches, const Task& task,
-                                             const ResponseCache::Question& ask);
+asio::awaitable<http::Response> shared_notes(const Caches& caches, const CallContext& context,
+                                             const ResponseCache::Fetcher& ask);
 
 /// The notes have changed.
-asio::awaitable<void> forget_shared_notes(const Caches& caches, const Task& task);
+asio::awaitable<void> forget_shared_notes(const Caches& caches, const CallContext& context);
 
 }  // namespace octet::service::demo

@@ -22,12 +22,13 @@ std::string session_key(const std::string& id) {
   return "session:" + id;
 }
 
-asio::awaitable<Visitor> load_session(SharedCache& cache, const std::string& id, const Task& task) {
+asio::awaitable<Visitor> load_session(SharedCache& cache, const std::string& id,
+                                      const CallContext& context) {
   const SharedCache::Commands commands = {{"GET", session_key(id)}};
-  const SharedCache::Answers answers = co_await cache.ask(task, commands);
+  const SharedCache::Answers answers = co_await cache.ask(context, commands);
   Visitor visitor{.cache = cache.name(), .is_cache_silent = answers.empty()};
   if (visitor.is_cache_silent) co_return visitor;
-  if (const auto value = cache.opened(session_key(id), answers[0])) {
+  if (const auto value = cache.verify(session_key(id), answers[0])) {
     nlohmann::json::parse(*value).get_to(visitor.searches);
   }
   co_return visitor;
@@ -46,7 +47,7 @@ Visitors::Visitors(const Caches& caches) : caches_(caches) {
 }
 
 asio::awaitable<Visitor> Visitors::visit(const http::Request& request, const std::string& word,
-                                         const Task& task) {
+                                         const CallContext& context) {
   if (!sessions_ || caches_.current().empty()) co_return Visitor();
   const std::string cookie = cookie_value(request.headers, "session");
   const bool adds = !word.empty() && word.size() <= max_search_size;
@@ -54,13 +55,14 @@ asio::awaitable<Visitor> Visitors::visit(const http::Request& request, const std
   SharedCache* cache = cache_of(cookie);
   std::string id = cookie.substr(0, id_size);
   Visitor visitor;
-  if (cache != nullptr) visitor = co_await load_session(*cache, id, task);
+  if (cache != nullptr) visitor = co_await load_session(*cache, id, context);
   if (!adds || visitor.is_cache_silent) co_return visitor;
-  if (cache == nullptr)
+  if (cache == nullptr) {
     cache = caches_.current()[std::random_device()() % caches_.current().size()];
+  }
   if (visitor.searches.empty()) id.clear();  // otherwise a client could choose its own id
   add_search(visitor.searches, word);
-  co_return co_await save(std::move(visitor), *cache, id, task);
+  co_return co_await save(std::move(visitor), *cache, id, context);
 }
 
 /// Nothing if no frontend has made this cookie, or if its cache is gone. A host's id is its port.
@@ -78,16 +80,16 @@ SharedCache* Visitors::cache_of(const std::string& cookie) {
 
 /// An empty id begins a new session.
 asio::awaitable<Visitor> Visitors::save(Visitor visitor, SharedCache& cache, std::string id,
-                                        const Task& task) {
+                                        const CallContext& context) {
   if (id.empty()) {
     id = random_id();
     visitor.set_cookie = fmt::format("session={}.{}; Path=/; HttpOnly; SameSite=Lax", id,
                                      sessions_->cookie_for(cache.port()));
   }
-  const std::string value = cache.sealed(session_key(id), nlohmann::json(visitor.searches).dump());
+  const std::string value = cache.sign(session_key(id), nlohmann::json(visitor.searches).dump());
   const SharedCache::Commands commands = {
       {"SET", session_key(id), value, "EX", session_lifetime_s}};
-  const SharedCache::Answers answers = co_await cache.ask(task, commands);
+  const SharedCache::Answers answers = co_await cache.ask(context, commands);
   if (answers.empty()) visitor = {.is_cache_silent = true};
   visitor.cache = cache.name();
   co_return visitor;

@@ -28,12 +28,12 @@ class Visitors {
 
   /// Returns the session of a request, after it has added `word`. An empty word adds nothing.
   asio::awaitable<Visitor> visit(const http::Request& request, const std::string& word,
-                                 const Task& task);
+                                 const CallContext& context);
 
  private:
   SharedCache* cache_of(const std::string& cookie);
   asio::awaitable<Visitor> save(Visitor visitor, SharedCache& cache, std::string id,
-                                const Task& task);
+                                const CallContext& context);
 
   const Caches& caches_;
   std::unique_ptr<AnySessions> sessions_;  // nothing if part 8e is not written

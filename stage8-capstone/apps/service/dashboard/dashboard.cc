@@ -20,9 +20,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr Clock::duration patience = 500ms;
+constexpr Clock::duration request_timeout = 500ms;
 constexpr double full_load = 8;  // requests in progress at a frontend that is 100 % busy
-constexpr ScalingConfig scaling{.min_servers = 2, .max_servers = 6, .patience = 15s};
+constexpr ScalingConfig scaling{.min_servers = 2, .max_servers = 6, .stabilization_window = 15s};
 
 /// Asks a server at one of its ports. Nothing if it cannot answer now.
 asio::awaitable<std::optional<http::Response>> ask(asio::io_context& io, const Server& server,
@@ -30,7 +30,7 @@ asio::awaitable<std::optional<http::Response>> ask(asio::io_context& io, const S
                                                    const http::Request& request) {
   if (!server.is_up() || server.is_paused) co_return std::nullopt;
   http::Client client(io, loopback(port));
-  co_return co_await client.ask(request, patience);
+  co_return co_await client.ask(request, request_timeout);
 }
 
 }  // namespace
@@ -51,7 +51,7 @@ asio::awaitable<http::Response> Dashboard::answer(const http::Request& request) 
   } else if (request.target == "/names/caches") {
     response = addresses_of(fleet_.tier("caches"));
   } else if (request.target == "/metrics") {
-    response = metrics_page(lookout_.metrics());
+    response = metrics_page(alert_evaluator_.metrics());
   } else if (request.target == "/") {
     response.headers.emplace_back("Content-Type", "text/html; charset=utf-8");
     response.body = dashboard_page;
@@ -93,7 +93,7 @@ std::string Dashboard::state() const {
       {"history", history},       {"algorithms", names},
       {"isScaling", is_scaling_}, {"startsServers", fleet_.starts_servers()},
       {"problem", problem_},      {"store", groups_ ? groups_->state() : nlohmann::json()}};
-  state["alerts"] = lookout_.firing();
+  state["alerts"] = alert_evaluator_.firing();
   return state.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
@@ -131,7 +131,7 @@ asio::awaitable<void> Dashboard::watch() {
     co_await settle();
     const Fleet::Servers servers = fleet_.servers();
     for (const auto& server : servers) {
-      if (!server->balances.empty()) co_await look(server);
+      if (!server->balances.empty()) co_await poll(server);
       if (server->is_leaving && server->is_idle) fleet_.remove(server);
     }
     gauges_ = co_await all_gauges();
@@ -160,7 +160,7 @@ asio::awaitable<void> Dashboard::settle() {
   }
 }
 
-asio::awaitable<void> Dashboard::look(std::shared_ptr<Server> balancer) {
+asio::awaitable<void> Dashboard::poll(std::shared_ptr<Server> balancer) {
   const std::string settings = balancer->settings;
   const http::Request request{.target = "/metrics"};
   const auto response = co_await ask(io_, *balancer, balancer->control, request);

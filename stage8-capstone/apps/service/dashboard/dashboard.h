@@ -8,8 +8,8 @@
 
 #include "runtime/http/message.h"
 #include "stage8-capstone/api/solution.h"
+#include "stage8-capstone/apps/service/dashboard/alert_evaluator.h"
 #include "stage8-capstone/apps/service/dashboard/groups.h"
-#include "stage8-capstone/apps/service/dashboard/lookout.h"
 #include "stage8-capstone/apps/service/dashboard/monitor.h"
 #include "stage8-capstone/apps/service/fleet.h"
 #include "stage8-capstone/apps/service/observing/metrics.h"
@@ -41,7 +41,7 @@ class Dashboard {
   /// Once a second, gives the servers their settings and looks at the balancers.
   asio::awaitable<void> watch();
   asio::awaitable<void> settle();
-  asio::awaitable<void> look(std::shared_ptr<Server> balancer);
+  asio::awaitable<void> poll(std::shared_ptr<Server> balancer);
   asio::awaitable<Gauges> all_gauges();
   void scale();
 
@@ -49,7 +49,7 @@ class Dashboard {
   Fleet& fleet_;
   std::optional<Groups> groups_;  // of the sharded store
   Monitor monitor_;
-  Lookout lookout_{io_, fleet_};
+  AlertEvaluator alert_evaluator_{io_, fleet_};
   Gauges gauges_;
   std::string mark_;  // what the operator did in this second
   bool is_scaling_ = false;

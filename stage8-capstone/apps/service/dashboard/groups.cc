@@ -45,7 +45,7 @@ Groups::Groups(asio::io_context& io, Fleet& fleet)
     }
   }
   asio::co_spawn(io, watch(), tcp::rethrow);
-  asio::co_spawn(io, tell_controllers(), tcp::rethrow);
+  asio::co_spawn(io, send_to_controllers(), tcp::rethrow);
 }
 
 bool Groups::add() {
@@ -142,7 +142,7 @@ void Groups::stop_old_groups() {
 }
 
 /// One change at a time is in flight. Repeating a change moves no shard again.
-asio::awaitable<void> Groups::tell_controllers() {
+asio::awaitable<void> Groups::send_to_controllers() {
   for (;;) {
     co_await wait_for(poll_interval);
     const std::set<std::uint32_t> wanted = members();

@@ -56,7 +56,7 @@ class Groups {
   void poll_server(const Server& server);
   void admit_new_groups();
   void stop_old_groups();
-  asio::awaitable<void> tell_controllers();
+  asio::awaitable<void> send_to_controllers();
 
   std::set<std::uint32_t> members() const;
   nlohmann::json view_of(std::uint32_t group) const;

@@ -50,9 +50,9 @@ void serve(asio::io_context& io, const Options& options, Application application
   const auto milliseconds = [](unsigned count) { return std::chrono::milliseconds(count); };
   Workers workers(io, milliseconds(options.service_time_ms));
   const auto answer = [&](const http::Request& request,
-                          const Task& task) -> asio::awaitable<http::Response> {
+                          const CallContext& context) -> asio::awaitable<http::Response> {
     co_await workers.serve();
-    co_return co_await application.answer(request, task);
+    co_return co_await application.answer(request, context);
   };
   const auto control = [&](const http::Request& request) -> asio::awaitable<http::Response> {
     unsigned ms = 0;
@@ -188,7 +188,7 @@ int main(int argc, char** argv) try {
   } else if (app.got_subcommand("backend")) {
     const bool is_store = options.fleet.database != "postgres";
     serve(io, options,
-          Backend(is_store ? store_notebook(io, next) : sql_notebook(io, next.front())));
+          Backend(is_store ? make_kv_repository(io, next) : make_sql_repository(io, next.front())));
   } else if (app.got_subcommand("proxy")) {
     run_balancer({.name = options.name,
                   .collector = loopback(options.dashboard),

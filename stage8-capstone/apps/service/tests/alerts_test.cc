@@ -4,7 +4,7 @@
 
 #include <chrono>
 
-#include "stage8-capstone/apps/service/dashboard/lookout.h"
+#include "stage8-capstone/apps/service/dashboard/alert_evaluator.h"
 #include "stage8-capstone/apps/service/observing/request_counter.h"
 #include "stage8-capstone/apps/service/observing/traffic.h"
 

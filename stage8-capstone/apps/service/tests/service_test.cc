@@ -47,7 +47,7 @@ struct Database {
   bool fails = false;
 };
 
-class NotesInMemory final : public Notebook {
+class NotesInMemory final : public NoteRepository {
  public:
   explicit NotesInMemory(Database& database) : database_(database) {}
 
@@ -104,8 +104,9 @@ class Service {
       if (response) responses[i] = *response;
       if (--missing == 0) io_.stop();
     };
-    for (std::size_t i = 0; i < requests.size(); ++i)
+    for (std::size_t i = 0; i < requests.size(); ++i) {
       asio::co_spawn(io_, ask_one(i), asio::detached);
+    }
     io_.restart();
     io_.run();
     return responses;
@@ -144,14 +145,15 @@ class Service {
   std::size_t awaited_ = SIZE_MAX;
   http::Server collector_{io_, loopback(0), [this](const http::Request& r) { return collect(r); }};
   Backend backend_{std::make_unique<NotesInMemory>(database)};
-  ApplicationServer backend_server_{
-      io_, "backend-1", loopback(0), loopback(collector_.port()),
-      [this](const http::Request& r, const Task& task) { return backend_.answer(r, task); }};
+  ApplicationServer backend_server_{io_, "backend-1", loopback(0), loopback(collector_.port()),
+                                    [this](const http::Request& r, const CallContext& context) {
+                                      return backend_.answer(r, context);
+                                    }};
   std::deque<Caches> found_;
   std::deque<Frontend> frontends_;
   ApplicationServer frontend_server_{io_, "frontend-1", loopback(0), loopback(collector_.port()),
-                                     [this](const http::Request& r, const Task& task) {
-                                       return frontends_.back().answer(r, task);
+                                     [this](const http::Request& r, const CallContext& context) {
+                                       return frontends_.back().answer(r, context);
                                      }};
   http::Client client_{io_, loopback(frontend_server_.port())};
 };

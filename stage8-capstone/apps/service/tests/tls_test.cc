@@ -74,7 +74,7 @@ class SecureEcho {
 };
 
 /// Waits until the other side ends the connection. True if it has sent no response of HTTP.
-bool is_turned_away(asio::ip::tcp::socket& socket) {
+bool is_rejected(asio::ip::tcp::socket& socket) {
   std::string bytes;
   asio::error_code end;
   asio::read(socket, asio::dynamic_buffer(bytes), end);
@@ -85,18 +85,18 @@ TEST(Tls, AClientIsServedBesideOthersThatSpeakNoTls) {
   SecureEcho server(1h, 2);
   auto plain = server.connect();
   asio::write(plain, asio::buffer(std::string("GET / HTTP/1.0\r\n\r\n")));
-  EXPECT_TRUE(is_turned_away(plain));
+  EXPECT_TRUE(is_rejected(plain));
   auto oldest = server.connect();
   const auto silent = server.connect();
   const std::string body(100'000, 'x');
   EXPECT_TRUE(server.ask(body).ends_with(body));
-  EXPECT_TRUE(is_turned_away(oldest));
+  EXPECT_TRUE(is_rejected(oldest));
 }
 
 TEST(Tls, AHandshakeHasATimeLimit) {
   SecureEcho server(0s, 2);
   auto silent = server.connect();
-  EXPECT_TRUE(is_turned_away(silent));
+  EXPECT_TRUE(is_rejected(silent));
 }
 
 TEST(Certificate, IsKeptUntilItExpiresOrIsDamaged) {

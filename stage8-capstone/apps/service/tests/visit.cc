@@ -41,9 +41,9 @@ void wait_until_ready(ChildProcess& service) {
 /// Stands between the browser and the dashboard, and puts a script into the page. The script
 /// clicks, and announces each step with POST /next. A step has passed when the next one begins.
 /// POST /failed says why it has not.
-class Visit {
+class BrowserTest {
  public:
-  Visit(asio::io_context& io, std::string script)
+  BrowserTest(asio::io_context& io, std::string script)
       : io_(io),
         script_(std::move(script)),
         dashboard_(io, loopback(service_port + 1)),
@@ -134,7 +134,7 @@ int main(int argc, char** argv) try {
                    .errors = Launch::Output::pipe});
   wait_until_ready(up);
   asio::io_context io(1);
-  Visit visit(io, content_of(argv[3]));
+  BrowserTest visit(io, content_of(argv[3]));
   ChildProcess browser(
       {.command = {argv[2], "--headless", "--no-sandbox", "--disable-gpu",
                    "--remote-debugging-port=0", "--window-size=1400,900",

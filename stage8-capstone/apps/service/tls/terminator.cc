@@ -80,7 +80,7 @@ asio::awaitable<void> pass_responses(std::shared_ptr<Tunnel> tunnel, Clock::dura
 
 struct Terminator {
   asio::awaitable<void> serve(std::shared_ptr<Tunnel> tunnel) {
-    const bool is_secure = co_await shake_hands(tunnel);  // GCC 12 miscompiles this inside an if
+    const bool is_secure = co_await handshake(tunnel);  // GCC 12 miscompiles this inside an if
     if (!is_secure) co_return;
     co_await tunnel->server.async_connect(config.server, asio::use_awaitable);
     tunnel->server.set_option(asio::ip::tcp::no_delay(true));
@@ -89,7 +89,7 @@ struct Terminator {
   }
 
   /// Silent clients must not take all descriptors of the process, so they have two limits.
-  asio::awaitable<bool> shake_hands(std::shared_ptr<Tunnel> tunnel) {
+  asio::awaitable<bool> handshake(std::shared_ptr<Tunnel> tunnel) {
     tunnel->client.next_layer().set_option(asio::ip::tcp::no_delay(true));
     tunnel->close_after(config.handshake_timeout);
     handshakes.push_back(tunnel);

@@ -8,23 +8,23 @@ namespace octet::bank {
 namespace {
 
 TEST(BankOrders, PaymentsAreReadAndMistakesRefused) {
-  const auto pay = payments_in("pay till 100 and till bob 30");
+  const auto pay = parse_payments("pay till 100 and till bob 30");
   ASSERT_TRUE(pay.has_value());
   const std::vector<Payment> expected = {{"", "till", 100}, {"till", "bob", 30}};
   EXPECT_EQ(pay->payments, expected);
   for (const char* wrong : {"", "pay", "pay 100", "pay till", "pay till bob", "pay till 1 and",
                             "pay till -1", "pay till 1e3", "pay a b c 1", "steal till 100"}) {
-    EXPECT_FALSE(payments_in(wrong).has_value()) << wrong;
+    EXPECT_FALSE(parse_payments(wrong).has_value()) << wrong;
   }
 }
 
 TEST(BankOrders, LiesAreReadAsTheyAreWritten) {
-  for (const char* lie : {"honest", "silent", "wrong-replies", "equivocate 1 3"}) {
-    ASSERT_TRUE(lie_in(lie).has_value()) << lie;
-    EXPECT_EQ(text_of(*lie_in(lie)), lie);
+  for (const char* behaviour : {"honest", "silent", "wrong-replies", "equivocate 1 3"}) {
+    ASSERT_TRUE(parse_behaviour(behaviour).has_value()) << behaviour;
+    EXPECT_EQ(text_of(*parse_behaviour(behaviour)), behaviour);
   }
   for (const char* wrong : {"", "lie", "equivocate one"}) {
-    EXPECT_FALSE(lie_in(wrong).has_value()) << wrong;
+    EXPECT_FALSE(parse_behaviour(wrong).has_value()) << wrong;
   }
 }
 

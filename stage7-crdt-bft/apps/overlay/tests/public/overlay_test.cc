@@ -25,14 +25,14 @@ TEST(Overlay, LookupsFindTheClosestNodeAlthoughManyHaveLeft) {
       const Lookup lookup = overlay.look_up(asks, key);
       EXPECT_EQ(lookup.found.front(), closest(overlay, asks, key));
       EXPECT_GE(lookup.hops(), 1);
-      EXPECT_LE(lookup.hops(), lookup.questions.back().round);
+      EXPECT_LE(lookup.hops(), lookup.queries.back().round);
     }
   }
 }
 
 TEST(Overlay, APictureSaysHowTheIdsNearTheKeyBegin) {
   Overlay overlay({.nodes = 50});
-  const Lookup lookup{.questions = {{0b1000U << 28}}, .found = {0b1000U << 28}};
+  const Lookup lookup{.queries = {{0b1000U << 28}}, .found = {0b1000U << 28}};
   const auto near =
       std::ranges::count(overlay.nodes(), 0b10U, [](NodeId id) { return id.value >> 30; });
   const std::string picture = picture_of(overlay, overlay.any_node(), 0b1011U << 28, lookup);

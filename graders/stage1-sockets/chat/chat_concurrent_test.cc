@@ -1,0 +1,212 @@
+#include <algorithm>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/dsl/random.h"
+#include "graders/stage1-sockets/chat/chat_client.h"
+#include "graders/stage1-sockets/servers.h"
+
+namespace octet::sockets::trial {
+namespace {
+
+using grading::Random;
+
+std::string message(const ChatClient& speaker, const std::string& text) {
+  return "MSG den " + speaker.name() + " " + text + "\n";
+}
+
+/// A text that shows its speaker and, if it is cut, the position.
+std::string long_text(std::size_t speaker, std::size_t line, std::size_t length) {
+  std::string text = std::to_string(line) + ":";
+  while (text.size() < length) {
+    text.append(16, static_cast<char>('a' + (speaker * 7 + text.size() / 16) % 26));
+  }
+  return text;
+}
+
+/// Sends each user's bytes in pieces and mixes the users, so that the server reads them
+/// interleaved.
+void send_interleaved(ChatClients& users, const std::vector<std::string>& bytes, Random& random) {
+  std::vector<std::size_t> sent(bytes.size(), 0);
+  for (std::size_t left = bytes.size(); left > 0;) {
+    const std::size_t who = random.below(bytes.size());
+    if (sent[who] == bytes[who].size()) continue;
+    const std::size_t size = 1 + random.below(200'000);
+    users[who]->wire().send(std::string_view(bytes[who]).substr(sent[who], size));
+    sent[who] = std::min(bytes[who].size(), sent[who] + size);
+    if (sent[who] == bytes[who].size()) --left;
+  }
+}
+
+/// Fails the test unless `received` has all lines of every speaker, whole and in the speaker's
+/// order.
+void expect_every_line(const ChatClient& listener, std::string_view received,
+                       const ChatClients& speakers,
+                       const std::vector<std::vector<std::string>>& said) {
+  std::vector<std::size_t> next(speakers.size(), 0);
+  for (const std::string& line : lines_of(received)) {
+    std::size_t who = 0;
+    while (who < speakers.size() && !line.starts_with("MSG den " + speakers[who]->name() + " ")) {
+      ++who;
+    }
+    if (who == speakers.size()) {
+      fail(listener.name() + " received a line that nobody sent: \"" + line.substr(0, 60) + '"');
+    }
+    const auto& lines = said[who];
+    if (next[who] < lines.size() && line + "\n" == lines[next[who]]) {
+      ++next[who];
+      continue;
+    }
+    fail(listener.name() + " expected line " + std::to_string(next[who]) + " of " +
+         speakers[who]->name() + " and received \"" + line.substr(0, 60) + "\" (" +
+         std::to_string(line.size()) + " bytes): reordered, duplicated, or damaged");
+  }
+}
+
+/// A short string keeps its bytes inside itself. So when a queue of strings grows, it may
+/// move the bytes of a write in flight.
+void expect_short_lines_to_stay_whole() {
+  tell("a sends very short lines; b reads them only at the end");
+  ServerProcess server(chat_server({.max_queued_bytes = 4 << 20}));
+  ChatClient ann(server, "a");
+  ann.join("d");
+  ChatClient bob(server, "b", {.receive_buffer = 4096});
+  bob.join("d", {&ann});
+  std::string received;
+  int line = 0;
+  const auto say_1000 = [&] {
+    std::string said;
+    std::string echoes;
+    for (int i = 0; i < 1000; ++i, ++line) {
+      said += "SAY d " + std::to_string(line) + "\n";
+      echoes += "MSG d a " + std::to_string(line) + "\n";
+    }
+    ann.wire().send(said);
+    ann.wire().expect(echoes);
+    received += echoes;
+  };
+  constexpr std::size_t some = 50'000;  // bytes that the system does not take
+  while (received.size() < bob.wire().written_by_server() + some && line < 300'000) say_1000();
+  if (bob.wire().receive(received.size()) == received) return;
+  fail("b expected all " + std::to_string(line) +
+       " short lines whole and in order; some are lost or damaged");
+}
+
+GRADED_TEST(Chat, LinesStayWholeAndInOrder, 2,
+            "each member gets every speaker's lines whole, once and in order (1c.1, 1c.4)") {
+  Random random(grading::seed(), "crowd");
+  ServerProcess server(chat_server({.max_line = 1 << 20, .max_queued_bytes = 64 << 20}));
+  ChatClients users;
+  for (const char* name : {"ann", "bob"}) add_to_the_den(users, server, name);
+  add_to_the_den(users, server, "cat", {.receive_buffer = 4096});
+  std::vector<std::string> bytes(users.size());
+  std::vector<std::vector<std::string>> said(users.size());
+  std::size_t total = 0;
+  for (std::size_t who = 0; who < users.size(); ++who) {
+    for (std::size_t line = 0; line < 12; ++line) {
+      const std::size_t length = line % 4 == 0 ? 400'000 + random.below(200'000) : random.below(50);
+      const std::string text = long_text(who, line, length);
+      bytes[who] += "SAY den " + text + "\n";
+      said[who].push_back(message(*users[who], text));
+      total += said[who].back().size();
+    }
+  }
+  send_interleaved(users, bytes, random);
+  // The users read one after the other, so the server has to queue the lines of the last ones.
+  for (auto& user : users) expect_every_line(*user, user->wire().receive(total), users, said);
+  for (auto& user : users) user->expect_only("den", "ann bob cat");
+
+  tell("each user sends 100 short lines at once");
+  for (std::size_t who = 0; who < users.size(); ++who) {
+    bytes[who].clear();
+    said[who].clear();
+    for (std::size_t line = 0; line < 100; ++line) {
+      const std::string text = std::to_string(line);
+      bytes[who] += "SAY den " + text + "\n";
+      said[who].push_back(message(*users[who], text));
+    }
+  }
+  total = 0;
+  for (const auto& lines : said) {
+    for (const std::string& line : lines) total += line.size();
+  }
+  for (std::size_t who = 0; who < users.size(); ++who) users[who]->wire().send(bytes[who]);
+  for (auto& user : users) expect_every_line(*user, user->wire().receive(total), users, said);
+  expect_short_lines_to_stay_whole();
+}
+
+/// Fails the test unless the user has received all of ann's lines in order, and each LEFT once.
+void expect_all(ChatClient& user, std::vector<std::string> said, std::vector<std::string> leaves,
+                const std::string& members) {
+  std::vector<std::string> messages;
+  std::vector<std::string> left;
+  for (const std::string& line : user.receive_pending("den", members)) {
+    (line.starts_with("LEFT ") ? left : messages).push_back(line);
+  }
+  std::sort(left.begin(), left.end());
+  std::sort(leaves.begin(), leaves.end());
+  if (messages != said) {
+    fail(user.name() + " expected the " + std::to_string(said.size()) +
+         " lines of m0-ann in order, and received " + std::to_string(messages.size()) +
+         " lines, or another order");
+  }
+  if (left != leaves) {
+    fail(user.name() + " expected one LEFT for each of " + std::to_string(leaves.size()) +
+         " members that ended, and received " + std::to_string(left.size()));
+  }
+}
+
+GRADED_TEST(Chat, MembersMayEndInsideABroadcast, 2,
+            "if members end during a broadcast, the others still get every line (1c.2, 1a.7)") {
+  Random random(grading::seed(), "victims");
+  ServerProcess server(chat_server({.max_queued_bytes = 1 << 20}));
+  ChatClient ann(server, "m0-ann");
+  ann.join("den");
+  for (int round = 0; round < 4; ++round) {
+    ChatClients members;
+    for (int i = 1; i < 10; ++i) {
+      add_to_the_den(members, server, "m" + std::to_string(i), {.receive_buffer = 4096});
+      ann.expect("JOINED den m" + std::to_string(i));
+    }
+    std::vector<std::string> said;
+    std::string sent;
+    for (int i = 0; i < 12; ++i) {
+      const std::string text(4000, static_cast<char>('a' + i));
+      sent += "SAY den " + text + "\n";
+      said.push_back("MSG den m0-ann " + text);
+    }
+    // The server is paused. So it meets all of this at once when it goes on.
+    server.pause();
+    std::vector<std::string> leaves;
+    std::string staying = "m0-ann";
+    ann.wire().send(sent);
+    for (auto& member : members) {
+      const bool ends = &member == &members.front() || random.below(2) == 0;
+      if (!ends) {
+        staying += " " + member->name();
+        continue;
+      }
+      leaves.push_back("LEFT den " + member->name());
+      if (random.below(3) == 0) {
+        member->wire().close();
+      } else {
+        member->wire().reset();
+      }
+      member.reset();
+    }
+    server.resume();
+    server.settle();
+    expect_all(ann, said, leaves, staying);
+    for (auto& member : members) {
+      if (member) expect_all(*member, said, leaves, staying);
+    }
+    members.clear();
+    server.settle();
+    ann.receive_pending("den", "m0-ann");
+  }
+}
+
+}  // namespace
+}  // namespace octet::sockets::trial

@@ -1,0 +1,257 @@
+#include <algorithm>
+#include <functional>
+#include <memory>
+#include <ranges>
+#include <string>
+#include <vector>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/dsl/net/leaks.h"
+#include "graders/stage1-sockets/chat/chat_client.h"
+#include "graders/stage1-sockets/servers.h"
+
+namespace octet::sockets::trial {
+namespace {
+
+/// One way for a member to end.
+struct Disconnect {
+  std::string name;
+  std::function<void(ChatClient&)> perform;
+};
+
+std::vector<Disconnect> disconnect_kinds() {
+  return {
+      {"QUIT",
+       [](ChatClient& user) {
+         user.say("QUIT");
+         user.wire().expect_close_after("BYE\n");
+       }},
+      {"close", [](ChatClient& user) { user.wire().close(); }},
+      {"reset", [](ChatClient& user) { user.wire().reset(); }},
+      {"end of stream",
+       [](ChatClient& user) {
+         user.wire().shut_down_sending();
+         user.wire().expect_close();
+       }},
+      {"end of stream inside a line",
+       [](ChatClient& user) {
+         user.wire().send("SAY den unfinished");
+         user.wire().shut_down_sending();
+         user.wire().expect_close();
+       }},
+      {"end of stream after lines",
+       [](ChatClient& user) {
+         user.wire().send("WHO den\nWHO den\n");
+         user.wire().shut_down_sending();
+         user.wire().expect_close_after("MEMBERS den ann bob\nMEMBERS den ann bob\n");
+       }},
+  };
+}
+
+GRADED_TEST(Chat, EveryDisconnectIsOneLeave, 2,
+            "however a member ends, the others see one LEFT for each shared room (1c.5, 1a.5)") {
+  ServerProcess server(chat_server());
+  ChatClient ann(server, "ann");
+  ann.join("den");
+  ann.join("two");
+  for (const Disconnect& disconnect : disconnect_kinds()) {
+    tell("bob ends by " + disconnect.name);
+    ChatClient bob(server, "bob");
+    bob.join("den", {&ann});
+    bob.join("two", {&ann});
+    bob.join("alone");
+    disconnect.perform(bob);
+    std::vector<std::string> received = {ann.receive(), ann.receive()};
+    std::sort(received.begin(), received.end());
+    if (received != std::vector<std::string>{"LEFT den bob", "LEFT two bob"}) {
+      fail("ann expected LEFT den bob and LEFT two bob, and received \"" + received[0] +
+           "\" and \"" + received[1] + "\"; bob had ended by " + disconnect.name);
+    }
+    ann.expect_only("den", "ann");
+    ann.expect_only("two", "ann");
+    ann.expect_only("alone", "");
+  }
+}
+
+/// Makes the server write a lot to a member that does not read, so that a write is in flight.
+void write_a_lot(ChatClient& ann) {
+  for (int i = 0; i < 70; ++i) {
+    const std::string text(64 << 10, static_cast<char>('a' + i % 26));
+    ann.say("SAY den " + text);
+    ann.wire().expect("MSG den ann " + text + "\n");
+  }
+}
+
+void expect_one_to_get_the_name(ServerProcess& server) {
+  tell("two clients ask for the same name at the same time");
+  ChatClient first = ChatClient::without_name(server, "first client");
+  ChatClient second = ChatClient::without_name(server, "second client");
+  server.settle();  // it has accepted both
+  server.pause();
+  for (ChatClient* client : {&first, &second}) client->say("NAME dan");
+  server.resume();
+  std::vector<std::string> received = {first.receive(), second.receive()};
+  std::sort(received.begin(), received.end());
+  if (received[0].starts_with("ERROR ") && received[1] == "WELCOME dan") return;
+  fail("expected one WELCOME and one ERROR for the same name; the clients received \"" +
+       received[0] + "\" and \"" + received[1] + '"');
+}
+
+/// Only the end of its owner frees a name, and a refused NAME takes none.
+void expect_a_name_to_stay_with_its_owner(ServerProcess& server) {
+  ChatClient eve(server, "eve");
+  eve.join("attic");
+  eve.say("LEAVE attic");
+  eve.expect("LEFT attic eve");
+  eve.say("NAME fay");
+  eve.expect_error("a second NAME");
+  ChatClient fay(server, "fay");
+  for (const char* name : {"first rival", "second rival"}) {
+    ChatClient rival = ChatClient::without_name(server, name);
+    rival.say("NAME eve");
+    rival.expect_error("NAME eve, which is taken");
+    rival.wire().close();
+    server.settle();
+  }
+  tell("eve ends while she is in no room");
+  eve.wire().shut_down_sending();
+  eve.wire().expect_close();
+  server.settle();
+  ChatClient next(server, "eve");
+}
+
+GRADED_TEST(Chat, ANameHasOneOwner, 2,
+            "a name is free once its owner has ended, and no two connections share one (1c.5)") {
+  ServerProcess server(chat_server({.max_line = 70'000, .max_queued_bytes = 32 << 20}));
+  expect_one_to_get_the_name(server);
+  expect_a_name_to_stay_with_its_owner(server);
+  ChatClient ann(server, "ann");
+  ann.join("den");
+  for (const Disconnect& disconnect : disconnect_kinds()) {
+    const bool is_abrupt = disconnect.name == "close" || disconnect.name == "reset";
+    tell("bob ends by " + disconnect.name +
+         (is_abrupt ? " while the server writes a lot to him" : ""));
+    auto bob = std::make_unique<ChatClient>(server, "bob",
+                                            Wire::Options{.receive_buffer = is_abrupt ? 4096 : 0});
+    bob->join("den", {&ann});
+    if (is_abrupt) write_a_lot(ann);
+    disconnect.perform(*bob);
+    ann.expect("LEFT den bob");
+
+    tell("ann has received his LEFT, so his name is free");
+    ChatClient next(server, "bob");
+    next.join("den", {&ann});
+    tell("the old bob closes his side of the connection only now");
+    bob.reset();
+    server.settle();
+    ChatClient third = ChatClient::without_name(server, "third client");
+    third.say("NAME bob");
+    third.expect_error("NAME bob, which is taken");
+    ann.say("SAY den to the new one");
+    for (ChatClient* member : {&ann, &next}) member->expect("MSG den ann to the new one");
+    ann.expect_only("den", "ann bob");
+    next.expect_only("den", "ann bob");
+    next.say("QUIT");
+    next.wire().expect_close_after("BYE\n");
+    ann.expect("LEFT den bob");
+    ann.expect_only("den", "ann");
+  }
+}
+
+/// A user enters and leaves one room after the other. Then it names each in commands that create
+/// no room.
+void expect_rooms_to_be_forgotten() {
+  ServerProcess server(chat_server({.max_rooms = 1}), {.name = "a server with many rooms"});
+  ChatClient user(server, "walker");
+  int rooms = 0;
+  grading::expect_no_leak(server, "empty rooms (1a.7)", [&] {
+    const std::string room = "room-with-a-long-name-" + std::to_string(++rooms);
+    const std::string in_and_out = "JOIN " + room + "\nLEAVE " + room + "\n";
+    user.wire().send(in_and_out + "JOIN only\nWHO " + room + "\nSAY " + room + " x\n" + in_and_out +
+                     "LEAVE only\nWHO none\n");
+    user.expect({"JOINED " + room + " walker", "LEFT " + room + " walker"});
+    user.wire().receive_until("MEMBERS none\n");
+  });
+}
+
+void expect_the_server_to_close_in_time() {
+  ServerProcess server(chat_server(), {.name = "a server whose clients never end their side"});
+  ChatClient first(server, "first");  // a server may open descriptors for its first client
+  std::string said = "NAME cat\n";
+  std::string received = "WELCOME cat\n";
+  for (int i = 0; i < 1500; ++i) {
+    said += "WHO none\n";
+    received += "MEMBERS none\n";
+  }
+  for (const std::string& last : {std::string("QUIT\n"), std::string(5000, 'x')}) {
+    expect_replies_to_outlast_the_close(server, said + last, received);
+  }
+}
+
+/// Each user has a new name and a room of its own. It quits, closes or resets.
+void expect_no_leak_per_client() {
+  ServerProcess server(chat_server(), {.name = "a server with many users"});
+  const std::vector<Disconnect> all = disconnect_kinds();
+  int users = 0;
+  grading::expect_no_leak(server, "ended connections (1a.7)", [&] {
+    for (const Disconnect& disconnect : all | std::views::take(3)) {
+      ChatClient user(server, "guest" + std::to_string(++users));
+      user.join("room" + std::to_string(users));
+      disconnect.perform(user);
+    }
+  });
+}
+
+GRADED_TEST(Chat, NoLeaks, 1,
+            "connections that ended leave no descriptors and no memory behind (1a.7)") {
+  ServerProcess server(chat_server({.max_line = 250'000, .max_queued_bytes = 4 << 20}));
+  const std::string text(200'000, 'x');
+  const auto visit = [&](int visitors) {
+    ChatClients users;
+    for (int i = 0; i < visitors; ++i) {
+      users.push_back(std::make_unique<ChatClient>(server, "guest" + std::to_string(i)));
+      const std::string room = "room" + std::to_string(i / 5);
+      users.back()->say("JOIN " + room);
+      users.back()->say("SAY " + room + " " + text);
+      users.back()->receive();
+    }
+    for (int i = 0; i < visitors; ++i) {
+      if (i % 3 == 0) users[static_cast<std::size_t>(i)]->wire().reset();
+      if (i % 3 == 1) users[static_cast<std::size_t>(i)]->wire().close();
+      if (i % 3 == 2) users[static_cast<std::size_t>(i)]->say("QUIT");
+    }
+    users.clear();
+    server.settle();
+  };
+  visit(20);
+  const std::size_t descriptors = server.open_descriptors();
+  for (int batch = 0; batch < 3; ++batch) visit(20);
+  EXPECT_EQ(server.open_descriptors(), descriptors)
+      << "the server must close connections that have ended";
+  EXPECT_LT(server.memory(), memory_limit / 2)
+      << "the server must not keep the lines of 80 clients";
+  server.expect_at_rest();
+
+  tell("the server is stopped while clients are connected; bob does not read");
+  ChatClient ann(server, "ann");
+  ann.join("den");
+  ChatClient bob(server, "bob", {.receive_buffer = 4096});
+  bob.join("den", {&ann});
+  ann.say("SAY den " + text);
+  ann.expect("MSG den ann " + text);
+  ChatClient silent = ChatClient::without_name(server, "silent");
+  server.stop();
+
+  ServerProcess full(chat_server(), {.name = "a server that waits for a descriptor"});
+  full.settle();
+  full.limit_descriptors(0);
+  Wire outside(full, {.name = "client that was not accepted"});
+  full.settle();
+  full.stop();
+  expect_the_server_to_close_in_time();
+  expect_no_leak_per_client();
+  expect_rooms_to_be_forgotten();
+}
+
+}  // namespace
+}  // namespace octet::sockets::trial

@@ -1,0 +1,270 @@
+#include <functional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/stage1-sockets/client/client_fixture.h"
+#include "graders/stage1-sockets/frames.h"
+
+namespace octet::sockets::trial {
+namespace {
+
+using End = ClientFixture::End;
+
+/// The bodies of all requests that the server has received and the test has not taken yet.
+std::set<std::string> received_bodies(ClientFixture& fixture) {
+  std::set<std::string> bodies;
+  for (const ScriptedPeer::Request& request : fixture.peer.take_requests()) {
+    bodies.insert(request.body);
+  }
+  return bodies;
+}
+
+/// One way for the server to end a connection.
+struct Disconnect {
+  std::string name;
+  std::function<void(ScriptedPeer&, std::size_t connection)> perform;
+};
+
+std::vector<Disconnect> disconnect_kinds() {
+  return {
+      {"closes", [](ScriptedPeer& peer, std::size_t on) { peer.close(on); }},
+      {"resets", [](ScriptedPeer& peer, std::size_t on) { peer.reset(on); }},
+      {"ends its stream", [](ScriptedPeer& peer, std::size_t on) { peer.shut_down_sending(on); }},
+      {"ends its stream inside a reply",
+       [](ScriptedPeer& peer, std::size_t on) {
+         peer.send(on, header(18) + std::string("\0\0\0\0\0\0\0\1hal", 11));
+         peer.shut_down_sending(on);
+       }},
+      {"announces 4294967295 bytes",
+       [](ScriptedPeer& peer, std::size_t on) { peer.send(on, header(0xffffffff)); }},
+      {"announces 2147483649 bytes",
+       [](ScriptedPeer& peer, std::size_t on) { peer.send(on, header(0x80000001)); }},
+      {"sends a frame of seven bytes",
+       [](ScriptedPeer& peer, std::size_t on) { peer.send(on, frame("seven b")); }},
+      {"sends an empty frame",
+       [](ScriptedPeer& peer, std::size_t on) { peer.send(on, frame("")); }},
+  };
+}
+
+void expect_the_last_reply_to_count(const Disconnect& disconnect) {
+  tell("the server replies and then at once " + disconnect.name);
+  ClientFixture fixture;
+  const std::size_t answered = fixture.request("the last", hours(1));
+  fixture.peer.reply(fixture.await_request(), "goodbye");
+  disconnect.perform(fixture.peer, fixture.peer.newest());
+  fixture.settle();
+  EXPECT_EQ(fixture.outcome(answered), ok("goodbye")) << "the reply came before the end";
+}
+
+GRADED_TEST(Client, EveryDisconnectLosesSentRequests, 1,
+            "when a connection ends, every request sent on it ends as lost at once (1d.7)") {
+  for (const Disconnect& disconnect : disconnect_kinds()) {
+    tell("the server reads and then " + disconnect.name);
+    ClientFixture fixture;
+    std::vector<std::size_t> request_ids;
+    for (int i = 0; i < 5; ++i) {
+      request_ids.push_back(fixture.request("body " + std::to_string(i), hours(1)));
+    }
+    fixture.settle();
+    const std::set<std::string> sent = received_bodies(fixture);
+    ASSERT_FALSE(sent.empty()) << "the client must send requests to a server that listens";
+    const std::size_t first = fixture.peer.newest();
+    disconnect.perform(fixture.peer, first);
+    fixture.settle();
+    EXPECT_FALSE(fixture.peer.is_open(first))
+        << "the client must end the connection when the server " << disconnect.name;
+    for (std::size_t i = 0; i < request_ids.size(); ++i) {
+      if (!sent.contains("body " + std::to_string(i))) continue;
+      EXPECT_EQ(fixture.outcome(request_ids[i]), lost)
+          << "this request was sent, and then the server " << disconnect.name;
+    }
+    fixture.answer_until_ended(request_ids);
+    for (std::size_t i = 0; i < request_ids.size(); ++i) {
+      if (sent.contains("body " + std::to_string(i))) continue;
+      EXPECT_TRUE(fixture.has_ended(request_ids[i]) &&
+                  fixture.outcome(request_ids[i])->status == Reply::Status::ok)
+          << "this request was not sent, so it must wait for the next connection";
+    }
+    fixture.expect_that_it_still_works("after all");
+    if (testing::Test::HasFailure()) return;
+  }
+  for (const Disconnect& disconnect : disconnect_kinds()) {
+    if (disconnect.name != "resets") expect_the_last_reply_to_count(disconnect);
+  }
+  tell("a frame that is too short and a reply arrive together");
+  ClientFixture fixture;
+  const std::size_t request_id = fixture.request("the last", hours(1));
+  const ScriptedPeer::Request received = fixture.await_request();
+  fixture.peer.send(received.connection, frame("short"));
+  fixture.peer.reply(received, "too late");
+  fixture.settle();
+  EXPECT_EQ(fixture.outcome(request_id), lost) << "the short frame has ended the connection";
+}
+
+/// The server ends the connection while the client has sent only a part of a request.
+void expect_half_a_request_to_be_lost(const Disconnect& disconnect) {
+  tell("the client sends a request larger than all buffers; the server does not read and then " +
+       disconnect.name);
+  ClientFixture fixture({.max_payload = any_payload});
+  const std::size_t large = fixture.request_more_than_fits(hours(1));
+  fixture.settle();
+  ASSERT_EQ(fixture.peer.accepted(), 1u);
+  disconnect.perform(fixture.peer, 0);
+  fixture.peer.read_again();
+  fixture.settle();
+  EXPECT_EQ(fixture.outcome(large), lost)
+      << "a part of this request was sent, and its connection has ended";
+  fixture.expect_that_it_still_works("after half a request");
+}
+
+GRADED_TEST(Client, NoRequestIsSentTwice, 1,
+            "the client never sends a request again after a part of it was sent (1d.6)") {
+  for (std::size_t i = 0; i < 3; ++i) {
+    expect_half_a_request_to_be_lost(disconnect_kinds()[i]);
+    if (testing::Test::HasFailure()) return;
+  }
+  // The scripted peer fails the test if it receives a body a second time.
+  ClientFixture fixture;
+  std::vector<std::size_t> request_ids;
+  for (int i = 0; i < 12; ++i) {
+    request_ids.push_back(fixture.request("add " + std::to_string(i), hours(1)));
+    fixture.settle();
+    fixture.peer.take_requests();
+    tell("the server executes the request and ends the connection before it replies");
+    if (fixture.peer.accepted() == 0) continue;
+    if (i % 2 == 0) fixture.peer.close(fixture.peer.newest());
+    if (i % 2 == 1) fixture.peer.reset(fixture.peer.newest());
+    fixture.settle();
+    if (i % 3 != 0) fixture.advance(fixture.longest_pause());
+  }
+  fixture.advance(fixture.longest_pause());
+  fixture.answer_until_ended(request_ids);
+  int lost_ones = 0;
+  for (const std::size_t request_id : request_ids) {
+    ASSERT_TRUE(fixture.has_ended(request_id)) << "request " << request_id << " must end";
+    if (fixture.outcome(request_id) == lost) ++lost_ones;
+  }
+  EXPECT_GT(lost_ones, 3)
+      << "the server received these requests and never replied, so they must end as lost";
+  fixture.expect_that_it_still_works("after all");
+}
+
+void expect_closed(ClientFixture& fixture, std::size_t open_request, End how) {
+  const std::size_t unsent = fixture.request("just before the end", hours(1));
+  fixture.end(how);
+  if (how == End::close) {
+    const std::size_t after = fixture.request("after close()", hours(1));
+    fixture.settle();
+    EXPECT_EQ(fixture.outcome(after), lost) << "a request after close() must end as lost";
+    fixture.end(how);
+  }
+  fixture.settle();
+  EXPECT_EQ(fixture.outcome(open_request), lost);
+  EXPECT_EQ(fixture.outcome(unsent), lost);
+  fixture.expect_no_work_left();
+  const std::size_t accepted = fixture.peer.accepted();
+  fixture.advance(seconds(60));
+  EXPECT_EQ(fixture.peer.accepted(), accepted) << "a closed client must not connect";
+}
+
+GRADED_TEST(Client, CloseEndsEverything, 1,
+            "close() ends every request as lost and leaves no work on the event loop (1d.5)") {
+  for (const End how : {End::close, End::destroy}) {
+    {
+      ClientFixture fixture;
+      const std::size_t open = fixture.request("outstanding", hours(1));
+      fixture.await_request();
+      expect_closed(fixture, open, how);
+    }
+    {
+      ClientFixture fixture;
+      fixture.peer.stop_listening();
+      const std::size_t open = fixture.request("before a retry", hours(1));
+      fixture.settle();
+      fixture.advance(std::chrono::nanoseconds(1));
+      fixture.peer.listen_again();
+      expect_closed(fixture, open, how);
+    }
+    {
+      ClientFixture fixture({}, 0);
+      fixture.peer.ignore_attempts();
+      const std::size_t open = fixture.request("while connecting", hours(1));
+      fixture.settle();
+      expect_closed(fixture, open, how);
+    }
+    {
+      ClientFixture fixture;
+      expect_closed(fixture, fixture.request("closed before it began", hours(1)), how);
+    }
+    {
+      ClientFixture fixture({.max_payload = any_payload});
+      const std::size_t open = fixture.request_more_than_fits(hours(1));
+      fixture.settle();
+      expect_closed(fixture, open, how);
+    }
+    {
+      ClientFixture fixture;
+      fixture.expect_that_it_still_works("before a pause without requests");
+      fixture.peer.close(0);
+      fixture.settle();
+      fixture.end(how);
+      fixture.expect_no_work_left();
+    }
+    ClientFixture idle;
+    idle.expect_that_it_still_works("before it is idle");
+    idle.end(how);
+    idle.expect_no_work_left();
+    EXPECT_FALSE(idle.peer.is_open(0)) << "a closed client must end its connection";
+  }
+}
+
+GRADED_TEST(Client, HandlersMayReenter, 1,
+            "a handler may make a request, close the client, or destroy it (1d.1)") {
+  {
+    ClientFixture fixture({.max_waiting = 1});  // a request has ended when its handler runs
+    std::size_t chained = 0;
+    const std::size_t first = fixture.request(
+        "first", hours(1), [&] { chained = fixture.request("from the handler", hours(1)); });
+    fixture.peer.reply(fixture.await_request(), "one");
+    const ScriptedPeer::Request second = fixture.await_request();
+    EXPECT_EQ(second.body, "from the handler");
+    fixture.peer.reply(second, "two");
+    fixture.settle();
+    EXPECT_EQ(fixture.outcome(first), ok("one"));
+    EXPECT_EQ(fixture.outcome(chained), ok("two"));
+
+    tell("the handler of a lost request makes another one");
+    fixture.request("lost", hours(1), [&] { chained = fixture.request("once more", hours(1)); });
+    fixture.peer.close(fixture.await_request().connection);
+    fixture.peer.reply(fixture.await_request(), "three");
+    fixture.settle();
+    EXPECT_EQ(fixture.outcome(chained), ok("three"));
+  }
+  for (const End how : {End::close, End::destroy}) {
+    for (const Reply::Status why :
+         {Reply::Status::ok, Reply::Status::timed_out, Reply::Status::lost}) {
+      ClientFixture fixture;
+      const std::size_t waiting = fixture.request("waiting", hours(1));
+      fixture.await_request();
+      const std::size_t last = fixture.request("last", seconds(1), [&] { fixture.end(how); });
+      fixture.settle();
+      const auto received = fixture.peer.take_requests();
+      if (why == Reply::Status::timed_out) fixture.advance(seconds(1));
+      if (why == Reply::Status::lost) fixture.peer.close(fixture.peer.newest());
+      if (why == Reply::Status::ok && !received.empty()) {
+        fixture.peer.reply(received.front(), "bye");
+      }
+      // A client with one request at a time has not sent the last one yet.
+      if (received.empty()) fixture.advance(seconds(1));
+      fixture.settle();
+      ASSERT_TRUE(fixture.has_ended(last));
+      EXPECT_EQ(fixture.outcome(waiting), lost) << "the handler has ended the client";
+      fixture.expect_no_work_left();
+    }
+  }
+}
+
+}  // namespace
+}  // namespace octet::sockets::trial

@@ -1,0 +1,149 @@
+#include "graders/stage1-sockets/client/client_fixture.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "graders/dsl/graded_test.h"
+
+namespace octet::sockets::trial {
+namespace {
+
+using grading::fail;
+
+// How many handlers run before the server reads again.
+constexpr int one_turn = 1000;
+
+constexpr int steps_of_a_pause = 20;
+
+constexpr std::size_t longest_quote = 100;  // of a request in its reply
+
+}  // namespace
+
+ClientFixture::ClientFixture(ClientConfig config, int backlog) : peer(backlog), config_(config) {
+  client_ = make_client(loop.io(), peer.endpoint(), config);
+}
+
+template <class Call>
+void ClientFixture::inside(Call call) {
+  const bool outer = std::exchange(inside_client_, true);
+  call();
+  inside_client_ = outer;
+}
+
+std::size_t ClientFixture::request(std::string body, Clock::duration timeout,
+                                   std::function<void()> then) {
+  const std::size_t request_id = outcomes_.size();
+  outcomes_.emplace_back();
+  time_left_.push_back(timeout);
+  tell("the test makes request " + std::to_string(request_id) + " with a timeout of " +
+       std::to_string(std::chrono::duration<double, std::milli>(timeout).count()) + " ms");
+  peer.expect(body);
+  inside([&] {
+    client_->request(std::move(body), timeout,
+                     [this, request_id, then = std::move(then)](Reply reply) {
+                       record(request_id, std::move(reply));
+                       if (then) then();
+                     });
+  });
+  return request_id;
+}
+
+void ClientFixture::record(std::size_t request, Reply reply) {
+  const std::string what = "request " + std::to_string(request);
+  tell(what + " ends: " + testing::PrintToString(reply));
+  EXPECT_FALSE(inside_client_) << "the handler of " << what
+                               << " must not run inside a call of the client";
+  EXPECT_FALSE(outcomes_[request])
+      << what << " must end once; it has ended a second time: " << reply;
+  EXPECT_FALSE(reply == timed_out && time_left_[request] > Clock::duration::zero())
+      << what << " must not time out before its deadline (1d.2)";
+  outcomes_[request] = std::move(reply);
+}
+
+std::size_t ClientFixture::request_more_than_fits(Clock::duration timeout) {
+  peer.stop_reading();
+  return request(std::string(more_than_buffers_hold(), 'x'), timeout);
+}
+
+void ClientFixture::expect_the_next_to_arrive(const std::string& why,
+                                              const std::function<void()>& meanwhile) {
+  const std::size_t next = request("the next", std::chrono::hours(1));
+  settle();
+  if (meanwhile) meanwhile();
+  peer.read_again();
+  answer_until_ended({next});
+  EXPECT_EQ(outcome(next), ok("answer to the next")) << why;
+}
+
+void ClientFixture::end(End how) {
+  tell(how == End::close ? "the test closes the client" : "the test destroys the client");
+  if (how == End::close) inside([&] { client_->close(); });
+  if (how == End::destroy) inside([&] { client_.reset(); });
+}
+
+void ClientFixture::settle() {
+  do {
+    // This cheap check comes first, because loop.settle() takes longer.
+    for (int turn = 0; turn < one_turn && (loop.run_ready(one_turn) || peer.pump()); ++turn) {
+      continue;
+    }
+    loop.settle();
+  } while (peer.pump());
+  peer.expect_one_connection();
+}
+
+void ClientFixture::advance(Clock::duration by) {
+  for (Clock::duration& left : time_left_) left -= by;
+  loop.advance(by);
+  if (peer.pump()) settle();
+  for (std::size_t request_id = 0; request_id < outcomes_.size(); ++request_id) {
+    if (has_ended(request_id) || time_left_[request_id] > Clock::duration::zero()) continue;
+    fail("expected request " + std::to_string(request_id) +
+         " to end at its deadline; it is open (1d.2)");
+  }
+}
+
+ScriptedPeer::Request ClientFixture::await_request() {
+  settle();
+  for (int step = 0; step <= steps_of_a_pause; ++step) {
+    auto requests = peer.take_requests();
+    if (requests.size() > 1) fail("expected one request; the server has received more");
+    if (requests.size() == 1) return requests.front();
+    advance(config_.backoff.cap / steps_of_a_pause);
+  }
+  fail(
+      "expected the server to receive the request within the cap of the client's delays; nothing "
+      "has come");
+}
+
+void ClientFixture::answer_until_ended(const std::vector<std::size_t>& requests) {
+  const auto all_ended = [&] {
+    return std::ranges::all_of(requests,
+                               [&](std::size_t request_id) { return has_ended(request_id); });
+  };
+  for (int step = 0; step < 100 && !all_ended(); ++step) {
+    for (const ScriptedPeer::Request& received : peer.take_requests()) {
+      peer.reply(received, "answer to " + received.body.substr(0, longest_quote));
+    }
+    settle();
+    if (!all_ended()) advance(std::chrono::milliseconds(250));
+  }
+}
+
+void ClientFixture::expect_that_it_still_works(const std::string& body) {
+  tell("does the client still work?");
+  const std::size_t probe = request(body, 10 * config_.backoff.cap);
+  const auto received = await_request();
+  EXPECT_EQ(received.body, body);
+  peer.reply(received, "answer to " + body);
+  settle();
+  EXPECT_EQ(outcome(probe), ok("answer to " + body));
+}
+
+void ClientFixture::expect_no_work_left() {
+  settle();
+  EXPECT_FALSE(loop.has_work()) << "the client must leave no work on the event loop; a timer, a "
+                                   "socket or a retry is still waiting";
+}
+
+}  // namespace octet::sockets::trial

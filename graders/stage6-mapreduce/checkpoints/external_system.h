@@ -1,0 +1,30 @@
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "stage6-mapreduce/api/checkpoints.h"
+
+namespace octet::streams::trial {
+
+/// Where a sink writes. It ignores a batch if it already has one with this number.
+class ExternalSystem {
+ public:
+  void take(const Batch& batch) {
+    if (!numbers_.insert(batch.number).second) return;
+    lines_.insert(lines_.end(), batch.lines.begin(), batch.lines.end());
+  }
+  void take(const std::vector<Batch>& batches) {
+    for (const Batch& batch : batches) take(batch);
+  }
+
+  const std::vector<std::string>& lines() const { return lines_; }
+
+ private:
+  std::set<std::uint64_t> numbers_;
+  std::vector<std::string> lines_;
+};
+
+}  // namespace octet::streams::trial

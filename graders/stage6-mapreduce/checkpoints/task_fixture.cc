@@ -1,0 +1,164 @@
+#include "graders/stage6-mapreduce/checkpoints/task_fixture.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "graders/dsl/graded_test.h"
+#include "runtime/count_of.h"
+#include "runtime/erase/shown.h"
+
+namespace octet::streams::trial {
+namespace {
+
+using grading::fail;
+
+std::string item_of(std::size_t input, std::size_t number) {
+  return std::string(1 + input / 26, static_cast<char>('a' + input % 26)) + std::to_string(number);
+}
+
+/// "a1 to a5", or "nothing".
+std::string items_up_to(std::size_t input, std::size_t number) {
+  if (number == 0) return fmt::format("nothing of input {}", input);
+  return fmt::format("{} to {}", item_of(input, 1), item_of(input, number));
+}
+
+}  // namespace
+
+TaskFixture::TaskFixture(std::size_t inputs)
+    : task_(make_task(inputs)),
+      channels_(inputs),
+      sent_(inputs),
+      processed_(inputs),
+      barriers_(inputs) {
+  grading::tell(fmt::format("--- a new task with {}", count_of(inputs, "input")));
+}
+
+void TaskFixture::send(std::size_t input, std::size_t items) {
+  for (; items > 0; --items) channels_[input].emplace_back(item_of(input, ++sent_[input]));
+}
+
+void TaskFixture::send_barrier(std::size_t input, std::uint64_t number) {
+  channels_[input].emplace_back(number);
+  checkpoints_[number].before_barrier[input] = sent_[input];
+}
+
+void TaskFixture::run() {
+  bool has_read = true;
+  while (has_read) {
+    has_read = false;
+    for (std::size_t input = 0; input < channels_.size(); ++input) has_read |= read(input);
+  }
+  for (std::size_t input = 0; input < channels_.size(); ++input) {
+    if (channels_[input].empty() || barriers_[input] > std::ranges::min(barriers_)) continue;
+    fail(
+        fmt::format("input {} is not ahead of another one, so the task must read it, but it does "
+                    "not (6f.4)",
+                    input));
+  }
+}
+
+void TaskFixture::run_to_the_end() {
+  run();
+  for (std::size_t input = 0; input < channels_.size(); ++input) {
+    if (processed_[input] != sent_[input]) {
+      fail(fmt::format("the task must process all items, but {} is missing (6f.3)",
+                       item_of(input, processed_[input] + 1)));
+    }
+  }
+}
+
+void TaskFixture::check(std::uint64_t number, Checkpoint& checkpoint) const {
+  if (!checkpoint.state || !checkpoint.results || !checkpoint.is_confirmed) {
+    fail(
+        fmt::format("barrier {0} has come from all inputs, so the task must save its state, send "
+                    "the barrier, and confirm checkpoint {0} (6f.4)",
+                    number));
+  }
+  for (std::size_t input = 0; input < channels_.size(); ++input) {
+    std::size_t saved = checkpoint.state->at(input);
+    if (checkpoint.results->at(input) != saved) {
+      fail(fmt::format(
+          "the saved state has {}, so exactly their results must leave before barrier "
+          "{}, but those of {} did (6f.2)",
+          items_up_to(input, saved), number, items_up_to(input, checkpoint.results->at(input))));
+    }
+    for (const std::string& item : checkpoint.items[input]) {
+      if (item == item_of(input, saved + 1)) ++saved;
+    }
+    if (saved == checkpoint.before_barrier[input]) continue;
+    fail(fmt::format(
+        "checkpoint {} must have {}, which came before its barrier, but it has {} "
+        "(6f.1)",
+        number, items_up_to(input, checkpoint.before_barrier[input]), items_up_to(input, saved)));
+  }
+}
+
+/// Returns false if there is nothing, or the task does not want it.
+bool TaskFixture::read(std::size_t input) {
+  if (channels_[input].empty() || !task_->reads(input)) return false;
+  const auto next = channels_[input].front();
+  channels_[input].pop_front();
+  std::vector<Step> steps;
+  if (const auto* const item = std::get_if<std::string>(&next)) {
+    grading::tell(fmt::format("the task receives {}", *item));
+    steps = task_->receive(input, *item);
+  } else {
+    grading::tell(
+        fmt::format("the task receives barrier {} from input {}", std::get<1>(next), input));
+    barriers_[input] = std::get<1>(next);
+    steps = task_->barrier(input, std::get<1>(next));
+  }
+  for (const Step& step : steps) {
+    const Shown shown = erase::shown(step);
+    grading::tell("its step is " + shown.name + shown.json);
+    std::visit([this](const auto& what) { perform(what); }, step);
+  }
+  for (auto& [number, checkpoint] : checkpoints_) {
+    const bool is_due = number <= std::ranges::min(barriers_);
+    if (is_due || (checkpoint.is_confirmed && checkpoint.results)) check(number, checkpoint);
+  }
+  return true;
+}
+
+void TaskFixture::perform(const Process& step) {
+  const std::string next = item_of(step.input, processed_.at(step.input) + 1);
+  if (step.item != next) {
+    fail(
+        fmt::format("the task must process each item once and in order, so {} is next, but it "
+                    "processes {} (6f.3)",
+                    next, step.item));
+  }
+  ++processed_[step.input];
+}
+
+void TaskFixture::perform(const SaveState& step) {
+  open_checkpoint(step.checkpoint).state = processed_;
+}
+
+void TaskFixture::perform(const SaveItem& step) {
+  open_checkpoint(step.checkpoint).items[step.input].push_back(step.item);
+}
+
+void TaskFixture::perform(const SendBarrier& step) {
+  if (checkpoints_[step.checkpoint].results) {
+    fail(fmt::format("the task must send barrier {} once, but does it again (6f.4)",
+                     step.checkpoint));
+  }
+  checkpoints_[step.checkpoint].results = processed_;
+}
+
+void TaskFixture::perform(const Confirm& step) {
+  checkpoints_[step.checkpoint].is_confirmed = true;
+}
+
+/// The checkpoint, to which the task adds something.
+TaskFixture::Checkpoint& TaskFixture::open_checkpoint(std::uint64_t number) {
+  if (checkpoints_[number].is_confirmed) {
+    fail(fmt::format("the task must save everything before it confirms checkpoint {} (6f.1)",
+                     number));
+  }
+  return checkpoints_[number];
+}
+
+}  // namespace octet::streams::trial

@@ -1,0 +1,164 @@
+#pragma once
+
+#include <algorithm>
+#include <any>
+#include <deque>
+#include <map>
+#include <memory>
+#include <span>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "runtime/erase/any_node.h"
+#include "runtime/random.h"
+
+namespace octet::byzantine {
+
+/// A Byzantine node that has a correct node inside, and understands none of its messages. The node
+/// may take itself for another one, but all others know from whom its messages come. Three inputs
+/// make it worse.
+class ByzantineWrapper final : public AnyNode {
+  using Effects = std::vector<AnyEffect>;
+
+ public:
+  /// It sends damaged copies ahead of its next messages. All receivers get the same ones.
+  static constexpr const char* corrupt = "DamageMessages";
+  /// The same, with a copy for each of the first bytes. A view usually stands there, and chance
+  /// seldom hits it in a long message.
+  static constexpr const char* corrupt_headers = "DamageHeads";
+  /// It stops working, and forever repeats the latest messages that it has sent or heard.
+  static constexpr const char* repeat = "RepeatMessages";
+
+  struct Behaviour {
+    NodeId claimed = {};        // the id that the node believes to have
+    std::uint64_t pattern = 0;  // chooses the bits. If it is odd, only damaged copies are sent.
+    std::vector<NodeId> receivers = {};  // of repeated messages
+    Duration repeat_interval = {};
+  };
+
+  ByzantineWrapper(std::unique_ptr<AnyNode> node, Behaviour behaviour)
+      : node_(std::move(node)), behaviour_(std::move(behaviour)) {}
+
+  std::unique_ptr<AnyNode> clone() const override {
+    return std::make_unique<ByzantineWrapper>(node_->clone(), behaviour_);
+  }
+  bool start(std::span<const Bytes> records, Environment& real, Effects& effects) override {
+    return work(real, effects, [&](auto& own) { return node_->start(records, own, effects); });
+  }
+  bool deliver(std::string_view bytes, NodeId from, Environment& real, Effects& effects) override {
+    if (!is_repeating_) remember(Bytes(bytes));
+    return work(real, effects,
+                [&](auto& own) { return node_->deliver(bytes, from, own, effects); });
+  }
+  bool fire(std::string_view timer, Environment& real, Effects& effects) override {
+    if (timer == repeat) return repeat_all(effects);
+    return work(real, effects, [&](auto& own) { return node_->fire(timer, own, effects); });
+  }
+  bool input(std::string_view input, Environment& real, Effects& effects) override {
+    if (input == repeat) return repeat_all(effects);
+    if (input == corrupt || input == corrupt_headers) {
+      corrupts_headers_ = input == corrupt_headers;
+      to_corrupt_ = max_corrupted;
+      return true;
+    }
+    return work(real, effects, [&](auto& own) { return node_->input(input, own, effects); });
+  }
+  Bytes state() const override { return node_->state(); }
+  bool equals(const AnyNode& other) const override { return node_->equals(other); }
+  std::any view() const override { return node_->view(); }
+  std::string view_json() const override { return node_->view_json(); }
+  std::string_view class_name() const override { return node_->class_name(); }
+  Shown show(List list, std::string_view bytes) const override {
+    if (bytes == corrupt || bytes == corrupt_headers || bytes == repeat) {
+      return {Bytes(bytes), "{}"};
+    }
+    try {
+      return node_->show(list, bytes);
+    } catch (const Undecodable&) {
+      return {"undecodable bytes", ""};
+    }
+  }
+
+ private:
+  static constexpr std::size_t max_remembered = 16;
+  static constexpr std::size_t max_corrupted = 8;  // different messages
+  static constexpr std::size_t copy_count = 32;
+
+  struct SpoofedEnvironment final : Environment {
+    SpoofedEnvironment(Environment& environment, NodeId id) : real(environment), claimed(id) {}
+    NodeId id() const override { return claimed; }
+    Time now() const override { return real.now(); }
+    WallTime wall_clock() const override { return real.wall_clock(); }
+    std::uint64_t choose(std::uint64_t options) override { return real.choose(options); }
+    Environment& real;
+    NodeId claimed;
+  };
+
+  void remember(const Bytes& message) {
+    if (std::ranges::count(latest_, message) == 0) latest_.push_back(message);
+    if (latest_.size() > max_remembered) latest_.pop_front();
+  }
+
+  bool repeat_all(Effects& effects) {
+    is_repeating_ = true;
+    for (const Bytes& message : latest_) {
+      for (const NodeId to : behaviour_.receivers) {
+        effects.push_back({.kind = AnyEffect::Kind::send, .to = to, .bytes = message});
+      }
+    }
+    const Duration interval = behaviour_.repeat_interval;
+    effects.push_back(
+        {.kind = AnyEffect::Kind::set_timer, .min = interval, .max = interval, .bytes = repeat});
+    return true;
+  }
+
+  /// Runs a handler of the node, and tampers with its messages.
+  template <class Handler>
+  bool work(Environment& real, Effects& effects, const Handler& handler) {
+    if (is_repeating_) return true;
+    SpoofedEnvironment own(real, behaviour_.claimed);
+    if (!handler(own)) return false;
+    for (AnyEffect& effect : std::exchange(effects, {})) {
+      if (effect.kind == AnyEffect::Kind::send && effect.to != real.id()) {
+        remember(effect.bytes);
+        const std::vector<Bytes>& copies = corrupted(effect.bytes);
+        for (const Bytes& copy : copies) {
+          effects.push_back({.kind = effect.kind, .to = effect.to, .bytes = copy});
+        }
+        if (!copies.empty() && behaviour_.pattern % 2 == 1) continue;
+      }
+      effects.push_back(std::move(effect));
+    }
+    return true;
+  }
+
+  /// Each copy differs in one bit. Messages of one size are probably of one kind, so two of them
+  /// are enough.
+  const std::vector<Bytes>& corrupted(const Bytes& message) {
+    if (message == original_) return copies_;
+    original_ = message;
+    copies_.clear();
+    if (to_corrupt_ == 0 || message.empty() || ++sizes_[message.size()] > 2) return copies_;
+    Random random(behaviour_.pattern * max_corrupted + --to_corrupt_, "damage");
+    while (copies_.size() < copy_count) {
+      const std::size_t index =
+          corrupts_headers_ ? copies_.size() % message.size() : random.below(message.size());
+      char& byte = copies_.emplace_back(message)[index];
+      byte = static_cast<char>(byte ^ 1 << random.below(3));
+    }
+    return copies_;
+  }
+
+  std::unique_ptr<AnyNode> node_;
+  Behaviour behaviour_;
+  bool is_repeating_ = false;
+  bool corrupts_headers_ = false;
+  std::deque<Bytes> latest_;
+  std::size_t to_corrupt_ = 0;
+  std::map<std::size_t, int> sizes_;  // how many messages have had this size
+  Bytes original_;                    // the latest message
+  std::vector<Bytes> copies_;
+};
+
+}  // namespace octet::byzantine

@@ -1,0 +1,193 @@
+#include "graders/stage7-crdt-bft/generals/generals_scenario.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "graders/dsl/graded_test.h"
+
+namespace octet::generals::trial {
+namespace {
+
+using grading::fail;
+using Path = std::vector<GeneralId>;
+
+bool contains(const Path& path, GeneralId id) {
+  return std::ranges::find(path, id) != path.end();
+}
+
+std::string text_of(Order order) {
+  return order == Order::attack ? "attack" : "retreat";
+}
+
+/// "5 tells 7: 2 says that 1 says attack".
+std::string text_of(const Message& message) {
+  if (message.path.empty()) return text_of(message.order);
+  std::string said = text_of(message.order);
+  for (std::size_t i = 0; i + 1 < message.path.size(); ++i) {
+    said = fmt::format("{} says {}{}", message.path[i], i == 0 ? "" : "that ", said);
+  }
+  return fmt::format("{} tells {}: {}", message.path.back(), message.to, said);
+}
+
+/// The rounds of one scenario.
+class Rounds {
+ public:
+  explicit Rounds(const Scenario& scenario) : scenario_(scenario) {
+    const Config config{scenario.generals, scenario.max_traitors};
+    for (const GeneralId id : scenario.generals) {
+      if (!scenario.traitors.contains(id)) loyal_.emplace(id, make_general(config, id));
+    }
+  }
+
+  std::string play() {
+    const GeneralId commander = scenario_.generals.front();
+    const auto loyal = loyal_.extract(commander);
+    if (!loyal.empty()) send(commander, loyal.mapped()->command(scenario_.order));
+    for (round_ = 1; round_ <= scenario_.max_traitors + 1; ++round_) {
+      for (const GeneralId traitor : scenario_.traitors) {
+        if ((traitor == commander) == (round_ == 1)) lie_about(traitor, {commander});
+      }
+      end_round();
+    }
+    check_decisions(!loyal.empty());
+    return wrong_;
+  }
+
+ private:
+  /// Lets the traitor tell every loyal lieutenant something about every possible path that begins
+  /// like this one.
+  void lie_about(GeneralId traitor, const Path& path) {
+    if (path.size() == round_) return send_traitor_messages(path);
+    const bool is_sender_next = path.size() + 1 == round_;
+    for (const GeneralId next : scenario_.generals) {
+      if ((next == traitor) != is_sender_next || contains(path, next)) continue;
+      Path longer = path;
+      longer.push_back(next);
+      lie_about(traitor, longer);
+    }
+  }
+
+  void send_traitor_messages(const Path& path) {
+    for (const auto& [to, general] : loyal_) {
+      if (contains(path, to)) continue;
+      const std::optional<Order> order = scenario_.lies(path, to);
+      if (!order) continue;
+      lies_.push_back({to, path, *order});
+      sent_[to].push_back(lies_.back());
+    }
+  }
+
+  /// Takes what a loyal general sends in the next round.
+  void send(GeneralId from, const std::vector<Message>& messages) {
+    for (const Message& message : messages) {
+      const std::string wrong = find_violation(from, message);
+      if (wrong.empty()) {
+        sent_[message.to].push_back(message);
+      } else if (wrong_.empty()) {
+        wrong_ = fmt::format("general {} sends the message \"{}\", {} (7e.4)", from,
+                             text_of(message), wrong);
+      }
+    }
+  }
+
+  std::string find_violation(GeneralId from, const Message& message) {
+    const Path& path = message.path;
+    if (path.empty() || path.front() != scenario_.generals.front() || path.back() != from) {
+      return "whose path does not lead from the commander to the sender";
+    }
+    if (round_ > scenario_.max_traitors) return "after the last round";
+    if (path.size() != round_ + 1) return fmt::format("but not in round {}", path.size());
+    if (contains(path, message.to)) return "to a general on its path";
+    if (!contains(scenario_.generals, message.to)) return "to nobody";
+    return said_.emplace(path, message.to).second ? "" : "again";
+  }
+
+  void end_round() {
+    auto sent = std::exchange(sent_, {});
+    for (const auto& [id, general] : loyal_) {
+      send(id, general->receive(sent[id]));
+      if (round_ > scenario_.max_traitors) continue;
+      for (const Message& heard : sent[id]) expect_relayed(heard);
+    }
+  }
+
+  void expect_relayed(Message message) {
+    if (message.order == Order::retreat) return;  // silence says the same
+    message.path.push_back(message.to);
+    for (const GeneralId to : scenario_.generals) {
+      if (contains(message.path, to) || said_.contains({message.path, to})) continue;
+      message.to = to;
+      if (!wrong_.empty()) return;
+      wrong_ = fmt::format("expected the message \"{}\"; general {} does not send it (7e.4)",
+                           text_of(message), message.path.back());
+    }
+  }
+
+  /// Whether the commander is a traitor, and has told no loyal lieutenant to attack.
+  bool is_attack_unheard() const {
+    return scenario_.traitors.contains(scenario_.generals.front()) &&
+           std::ranges::none_of(lies_, [](const Message& lie) {
+             return lie.path.size() == 1 && lie.order == Order::attack;
+           });
+  }
+
+  void check_decisions(bool is_commander_loyal) {
+    std::optional<std::pair<GeneralId, Order>> first;
+    for (const auto& [id, general] : loyal_) {
+      const Order decision = general->decide();
+      if (is_commander_loyal && decision != scenario_.order) {
+        fail_with(fmt::format(
+            "the loyal commander orders {}, so general {} must obey; it decides {} (7e.2)",
+            text_of(scenario_.order), id, text_of(decision)));
+      }
+      if (decision == Order::attack && is_attack_unheard()) {
+        fail_with(
+            fmt::format("the commander has told no loyal lieutenant to attack, so general {} must "
+                        "retreat; it decides attack (7e.3)",
+                        id));
+      }
+      if (!first) first = {id, decision};
+      if (decision == first->second) continue;
+      fail_with(fmt::format(
+          "expected all loyal lieutenants to decide the same; general {} decides {}, and general "
+          "{} decides {} (7e.1)",
+          first->first, text_of(first->second), id, text_of(decision)));
+    }
+  }
+
+  [[noreturn]] void fail_with(const std::string& what) const {
+    grading::tell(fmt::format("the generals are {}, the commander first",
+                              fmt::join(scenario_.generals, ", ")));
+    if (!scenario_.traitors.empty()) {
+      grading::tell(fmt::format("traitors: {}", fmt::join(scenario_.traitors, ", ")));
+    }
+    for (const Message& message : lies_) grading::tell(text_of(message));
+    fail(what);
+  }
+
+  const Scenario& scenario_;
+  std::map<GeneralId, std::unique_ptr<AnyGeneral>> loyal_;  // without the commander
+  std::size_t round_ = 0;
+  std::map<GeneralId, std::vector<Message>> sent_;  // by receiver; arrive when the round ends
+  std::set<std::pair<Path, GeneralId>> said_;
+  std::string wrong_;  // the first offence against 7e.4
+  std::vector<Message> lies_;
+};
+
+}  // namespace
+
+std::vector<GeneralId> generals(std::size_t count) {
+  const std::vector<GeneralId> pool = {30, 4, 17, 9, 22, 0, 260, 12, 38, 3};
+  return {pool.begin(), pool.begin() + static_cast<std::ptrdiff_t>(count)};
+}
+
+std::string run_scenario(const Scenario& scenario) {
+  return Rounds(scenario).play();
+}
+
+}  // namespace octet::generals::trial

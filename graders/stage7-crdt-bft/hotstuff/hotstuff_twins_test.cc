@@ -1,0 +1,304 @@
+#include <algorithm>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/dsl/world/cut.h"
+#include "graders/stage7-crdt-bft/hotstuff/hotstuff_cluster.h"
+
+/// Up to f replicas lie, replicas restart, and blocks compete with committed ones.
+namespace octet::hotstuff::trial {
+namespace {
+
+GRADED_TEST(HotStuff, EquivocatingLeaders, 1,
+            "leaders that propose different blocks to different replicas do not divide them "
+            "(7g.2)") {
+  for (const std::size_t size : {4U, 7U}) {
+    simulate({.options = limited, .runs = 3}, [=](World& world) {
+      Cluster cluster(world, size);
+      cluster.divide();
+      cluster.expect_progress();
+    });
+  }
+}
+
+/// The leader and its twin each have one replica of their own. The third one hears both, the twin a
+/// little later, and restarts after everything that it hears. The leader gets its command in this
+/// step, so its earlier blocks are empty.
+void restart_between_proposals(World& world, Cluster& cluster, int command_step) {
+  constexpr Duration disk = 600us;  // enough to write a block and a vote, and to send the vote
+  const NodeId leader = cluster.leader();
+  const NodeId twin = cluster.add_twin(leader);
+  const std::vector<NodeId> others = cluster.without({leader});
+  const NodeId both = others[2];
+  grading::cut(world, {leader, others[0]}, {twin, others[1]});
+  world.delay(sent_by(twin), 2 * disk).slow_disk(both, disk / 3);
+  world.crash(leader).restart(leader);  // so its first proposal has receivers, as that of the twin
+  for (const NodeId id : {twin, others[1]}) cluster.submit(id);
+  for (int i = 0; i < 100; ++i) {
+    if (i == command_step) cluster.submit(leader);
+    const std::uint64_t handled = world.handled(both);
+    world.run_until([&] { return world.handled(both) != handled; }, 10 * latency);
+    world.run_for(disk).crash(both).restart(both);
+  }
+  world.heal();
+}
+
+GRADED_TEST(HotStuff, RestartBetweenProposals, 1,
+            "a replica votes once in a view, even if it restarts between two proposals (7g.2)") {
+  for (const int command_step : {0, 30}) {
+    simulate({.options = fixed_latency}, [=](World& world) {
+      Cluster cluster(world, 4);
+      restart_between_proposals(world, cluster, command_step);
+      cluster.expect_progress();
+    });
+  }
+}
+
+/// Two Byzantine replicas of seven believe that there are only four. So they make certificates of
+/// three votes, and show them to the other two of these four.
+void certify_with_few(World& world, Cluster& cluster) {
+  const std::vector<NodeId> four = {cluster[0], cluster[1], cluster[2], cluster[3]};
+  std::vector<NodeId> misconfigured = {four[2], four[3]};
+  for (const NodeId faulty : {four[0], four[1]}) {
+    Config own = cluster.config(faulty);
+    own.replicas = four;
+    misconfigured.push_back(cluster.add_twin(faulty, own));
+  }
+  world.cut_off(misconfigured);
+  for (const NodeId id : world.ids()) cluster.submit(id);
+  world.run_for(500ms).crash(misconfigured[2]).crash(misconfigured[3]).heal();
+}
+
+GRADED_TEST(
+    HotStuff, ForgedCertificates, 1,
+    "a Byzantine node can neither forge a certificate nor keep the others from committing (7g.2, "
+    "7g.4)") {
+  for (const std::size_t size : {4U, 7U}) {
+    simulate({.options = limited}, [=](World& world) {
+      Cluster cluster(world, size);
+      const NodeId faulty = cluster.leader();
+      const NodeId deceived = cluster.without({faulty}).back();
+      std::vector<NodeId> sybils = {cluster.add_sybil(faulty, faulty)};
+      for (const NodeId id : cluster.without({faulty})) {
+        sybils.push_back(cluster.add_sybil(faulty, id));
+      }
+      // The sybils agree among themselves, and this replica hears what the Byzantine node says
+      // about that.
+      world.partition({sybils, {sybils.front(), deceived}, cluster.without({deceived})});
+      for (const NodeId id : world.ids()) cluster.submit(id);
+      world.run_for(1s);
+      for (const NodeId sybil : sybils) world.crash(sybil);
+      world.heal();
+      cluster.expect_progress();
+    });
+  }
+  simulate({.options = fixed_latency}, [](World& world) {
+    Cluster cluster(world, 7);
+    certify_with_few(world, cluster);
+    cluster.expect_progress();
+  });
+  // One replica signs with the key of another one. Its votes are among the first 2f + 1.
+  simulate({.options = fixed_latency}, [](World& world) {
+    Cluster cluster(world, 4);
+    Config confused = cluster.config(cluster[0]);
+    confused.keys = cluster.config(cluster[1]).keys.posing_as({cluster[0]});
+    cluster.add_twin(cluster[0], confused);
+    world.crash(cluster[0]).delay(sent_by(cluster[3]), latency);
+    cluster.expect_progress();
+  });
+  for (const std::size_t size : {4U, 7U}) {  // f replicas want another leader far too early
+    simulate({.options = fixed_latency}, [=](World& world) {
+      Cluster cluster(world, size);
+      for (std::size_t i = size - cluster.max_faulty(); i < size; ++i) {
+        Config hasty = cluster.config(cluster[i]);
+        hasty.view_timeout = hasty.max_view_timeout = latency / 2;
+        cluster.add_twin(cluster[i], hasty);
+        world.crash(cluster[i]);
+      }
+      cluster.expect_progress();
+    });
+  }
+  run_tampering_scenarios(part);
+}
+
+/// The replica that leads after this one, when leaders take turns.
+NodeId leader_after(World& world, const Cluster& cluster, NodeId leader) {
+  const auto leads = [&] { return cluster.leader() == leader; };
+  world.run_until(leads, cluster.liveness_timeout());
+  world.run_until([&] { return !leads(); }, 5s);
+  const NodeId next = cluster.leader();
+  world.run_until(leads, 5s);
+  return next == leader ? cluster.without({leader}).front() : next;
+}
+
+/// The old leader is so slow that the others want the next one, but only that one hears it. Its
+/// first proposal is late, and meanwhile the old leader goes on. One replica misses all this.
+void propose_late(World& world, Cluster& cluster, Duration late) {
+  const NodeId old = cluster.leader();
+  const NodeId next = leader_after(world, cluster, old);
+  const std::vector<NodeId> others = cluster.without({old, next});
+  const auto cut_some = [&] { world.isolate(others.back()).cut_one_way(old, next); };
+  world.delay(sent_by(old), 150ms).delay(sent_by(next), late).run_for(50ms);
+  cut_some();
+  for (const NodeId id : others) {
+    for (const NodeId other : cluster.without({next, id})) world.cut_one_way(id, other);
+  }
+  cluster.submit_to_all();
+  world.run_for(100ms).heal();
+  cut_some();
+  world.run_for(late + 500ms).heal();
+}
+
+/// A twin of the Byzantine node misses what the others do `missed` before their leader is isolated.
+/// The Byzantine node also plays two of them, so the twin believes that they want it as the next
+/// leader. It proposes a block in the place of those that it has missed.
+void lead_from_the_past(World& world, Cluster& cluster, NodeId faulty, Duration when,
+                        Duration missed) {
+  const NodeId old = cluster.leader();
+  const std::vector<NodeId> others = cluster.without({old, faulty});
+  const NodeId twin = cluster.add_twin(faulty);
+  std::vector<NodeId> sybils = {twin};
+  for (const NodeId id : others) sybils.push_back(cluster.add_sybil(faulty, id));
+  world.partition({cluster.replicas()});
+  for (const NodeId id : cluster.replicas()) world.heal_one_way(id, twin);
+  if (when > Duration()) world.crash(old).restart(old);  // so the twin hears its first proposal
+  cluster.submit(twin);                                  // so the blocks differ
+  const auto work_for = [&](Duration time) {
+    for (Duration passed{}; passed < time; passed += latency / 2) {
+      cluster.submit(old);
+      world.run_for(latency / 2);
+    }
+  };
+  work_for(when);
+  world.heal().partition({sybils, cluster.replicas()});
+  for (const NodeId id : others) world.heal_one_way(twin, id);
+  work_for(missed);
+  world.crash(faulty).isolate(old);
+  world.run_until([&] { return world.view<View>(twin).leader == faulty; }, 1s);
+  for (const NodeId id : others) world.heal_one_way(id, twin);
+  for (std::size_t i = 1; i < sybils.size(); ++i) world.crash(sybils[i]);
+  world.run_for(1s).crash(twin).heal();
+}
+
+/// This instance of a leader restarts until it is in the view of the voters. They hear `count`
+/// proposals, and it keeps the last certificate to itself.
+void lead(World& world, Cluster& cluster, NodeId instance, const std::vector<NodeId>& voters,
+          int count) {
+  const auto is_behind = [&] {
+    return world.view<View>(instance).view < world.view<View>(voters[0]).view;
+  };
+  for (int i = 0; i < 4 && is_behind(); ++i) world.crash(instance).restart(instance).run_for(12ms);
+  for (const NodeId id : voters) world.heal_one_way(instance, id).heal_one_way(id, instance);
+  world.crash(instance).restart(instance);
+  cluster.submit(instance);
+  world.run_for(count * (2 * latency + 1ms) - latency / 2);
+  for (const NodeId id : voters) world.cut_one_way(instance, id);
+  world.run_for(2 * latency);
+  grading::cut(world, {instance}, voters);
+}
+
+/// The leader and its twin build two branches. The twin gets one view in between, unless `after` is
+/// 0. One replica sees the last certificate of the leader. The others restart, and hear the twin.
+void build_two_branches(World& world, Cluster& cluster, int before, int after) {
+  const NodeId leader = cluster.leader();
+  const NodeId twin = cluster.add_twin(leader);
+  const std::vector<NodeId> all = cluster.without({leader});
+  const std::vector<NodeId> others = {all[0], all[1]};
+  for (const NodeId id : all) world.cut_one_way(twin, id);
+  world.at(5 * latency / 2, [&world, twin, all] { grading::cut(world, {twin}, all); });
+  lead(world, cluster, leader, all, before);
+  if (after > 0) {
+    lead(world, cluster, twin, all, 1);
+    lead(world, cluster, leader, all, after);
+  }
+  lead(world, cluster, leader, {all[2]}, 1);
+  world.isolate(all[2]);
+  for (const NodeId id : others) world.heal_one_way(twin, id);
+  world.crash(twin).restart(twin).run_for(3 * latency / 2);  // so their last block is an old one
+  for (const NodeId id : others) world.cut_one_way(twin, id).crash(id).restart(id);
+  lead(world, cluster, twin, others, 4);
+  world.crash(leader).crash(twin).heal();
+}
+
+GRADED_TEST(HotStuff, LateProposals, 1,
+            "a replica votes for no block that contradicts a committed one (7g.3)") {
+  Scenarios scenarios;
+  for (Duration late = 160ms; late <= 400ms; late += 20ms) {
+    scenarios.emplace_back([=](World& world) {
+      Cluster cluster(world, 7);
+      cluster.expect_progress();
+      propose_late(world, cluster, late);
+      cluster.expect_progress();
+    });
+  }
+  for (const Duration missed : {2 * latency, 4 * latency, 6 * latency}) {
+    for (Duration when = 5 * latency; when < 7 * latency; when += latency / 2) {
+      for (std::size_t faulty = 1; faulty < 4; ++faulty) {
+        scenarios.emplace_back([=](World& world) {
+          Cluster cluster(world, 4);
+          lead_from_the_past(world, cluster, cluster[faulty], when, missed);
+          cluster.expect_progress();
+        });
+      }
+    }
+  }
+  for (const int after : {0, 1, 2}) {
+    scenarios.emplace_back([=](World& world) {
+      Cluster cluster(world, 4);
+      build_two_branches(world, cluster, 4 - after, after);
+      cluster.expect_progress();
+    });
+  }
+  // The first leader is silent. So the twin misses blocks that follow a view without a certificate.
+  for (const Duration missed : {9 * latency / 2, 13 * latency / 2}) {
+    for (std::size_t faulty = 0; faulty < 4; ++faulty) {
+      scenarios.emplace_back([=](World& world) {
+        Cluster cluster(world, 4);
+        const NodeId silent = cluster.leader();
+        world.drop(sent_by(silent));
+        cluster.submit_to_all();
+        world.run_until([&] { return cluster.leader() != silent; }, cluster.liveness_timeout());
+        lead_from_the_past(world.heal(), cluster, cluster[faulty], Duration(), missed);
+        cluster.expect_progress();
+      });
+    }
+  }
+  simulate_each(fixed_latency, scenarios);
+}
+
+GRADED_TEST(
+    HotStuff, RandomFaults, 1,
+    "replicas commit the same despite a Byzantine node, damaged and lost messages, restarts and "
+    "partitions, and go on when the network works again (7g.1 to 7g.4)") {
+  const sim::Storm storm{.nodes = {30, 17, 9, 22, 101},
+                         .end = 8s,
+                         .longest = 1s,
+                         .crashes = 4,
+                         .torn_handlers = 3,
+                         .pauses = 2,
+                         .cuts = 8,
+                         .partitions = 6,
+                         .drifts = 2};
+  const sim::WorldOptions unreliable{.network = {.loss = 0.5_percent,
+                                                 .duplication = 5_percent,
+                                                 .long_delay = 1_percent,
+                                                 .longest_delay = 2s},
+                                     .max_events = 1'000'000};
+  simulate({.options = unreliable, .storm = storm, .runs = 6}, [&](World& world) {
+    Cluster cluster(world, 4);
+    const NodeId twin = cluster.add_twin(cluster[3]);
+    world.corrupt(sent_by(twin));
+    while (world.now() < storm.end && world.failure().empty()) {
+      for (const NodeId id : world.ids()) cluster.submit(id);
+      world.run_for(200ms);
+    }
+    world.run_for(3s).heal();
+    cluster.expect_progress();
+    for (const NodeId id : world.ids()) world.crash(id);
+    world.run_for(3s);  // so nobody hears old messages afterwards
+    for (const NodeId id : world.ids()) world.restart(id);
+    cluster.expect_progress();
+  });
+}
+
+}  // namespace
+}  // namespace octet::hotstuff::trial

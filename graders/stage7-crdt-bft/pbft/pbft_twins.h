@@ -1,0 +1,61 @@
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <vector>
+
+#include "graders/dsl/node_lists.h"
+#include "graders/dsl/world/cut.h"
+#include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
+
+namespace octet::pbft::trial {
+
+using grading::first_of;
+using grading::joined;
+
+inline std::vector<NodeId> without_first(const std::vector<NodeId>& all, std::size_t count) {
+  return {all.begin() + static_cast<std::ptrdiff_t>(count), all.end()};
+}
+
+/// f replicas that lie. Each has a twin. One of them is the primary.
+struct Twins {
+  explicit Twins(Cluster& cluster) : first({cluster.primary()}) {
+    for (const NodeId id : cluster.without(first)) {
+      (first.size() < cluster.max_faulty() ? first : correct).push_back(id);
+    }
+    for (const NodeId id : first) second.push_back(cluster.add_twin(id));
+  }
+
+  /// The Byzantine nodes talk only to these nodes, and their twins only to the others.
+  void equivocate(World& world, const std::vector<NodeId>& these) const {
+    for (const NodeId id : world.ids()) {
+      if (std::ranges::count(joined(first, second), id) > 0) continue;
+      grading::cut(world, {id}, std::ranges::count(these, id) > 0 ? second : first);
+    }
+    grading::cut(world, first, second);
+  }
+
+  void crash(World& world) const {
+    for (const NodeId id : joined(first, second)) world.crash(id);
+  }
+
+  std::vector<NodeId> first;
+  std::vector<NodeId> second;  // their twins
+  std::vector<NodeId> correct;
+};
+
+/// The primary is isolated while all clients pay. So the others leave its view.
+inline void interrupt_primary(World& world, Cluster& cluster, Duration time) {
+  world.isolate(cluster.primary());
+  cluster.pay_all();
+  world.run_for(time).heal();
+}
+
+/// The configuration of a Byzantine node that takes its own signatures for those of these nodes.
+inline Config posing_as(const std::vector<NodeId>& others, const Cluster& cluster, NodeId faulty) {
+  Config config = cluster.config(faulty);
+  config.keys = config.keys.posing_as(others);
+  return config;
+}
+
+}  // namespace octet::pbft::trial

@@ -1,0 +1,66 @@
+#pragma once
+
+#include <fmt/format.h>
+
+#include <chrono>
+#include <string>
+
+#include "graders/stage8-capstone/require.h"
+#include "stage8-capstone/api/solution.h"
+
+namespace octet::service::trial {
+
+inline CacheResponse page(const std::string& body, const std::string& control = "max-age=60") {
+  return {.headers = {{"cache-control", control}}, .body = body};
+}
+
+inline CacheResponse with_header(CacheResponse response, const std::string& name,
+                                 const std::string& value) {
+  response.headers[name] = value;
+  return response;
+}
+
+/// A proxy's view of a cache: it says what happens to each request.
+class CacheFixture {
+ public:
+  explicit CacheFixture(CacheConfig config = {}) : cache_(make_cache(config)) {}
+  AnyCache& cache() { return *cache_; }
+
+  /// "fetch", "wait", or the body of the response.
+  std::string ask(const CacheRequest& request) {
+    const Decision decision = cache_->look_up(request, ++caller, now);
+    if (const auto* const fetch = std::get_if<Fetch>(&decision)) {
+      latest = fetch->number;
+      return "fetch";
+    }
+    const auto* const hit = std::get_if<Hit>(&decision);
+    if (hit == nullptr) return "wait";
+    served = hit->response;
+    return served.body;
+  }
+
+  void expect(const CacheRequest& request, const std::string& result, const std::string& why) {
+    const std::string got = ask(request);
+    const auto what = [](const std::string& text) {
+      return text == "fetch"  ? "go to an upstream"
+             : text == "wait" ? "wait for the request that is in flight"
+                              : fmt::format("get the response \"{:.40}\"", text);
+    };
+    require(got == result, "{}: a request for {} must {}, but it is told to {}", why,
+            request.target, what(result), what(got));
+  }
+
+  Fetched answer(const std::optional<CacheResponse>& response) {
+    return cache_->fetched(latest, response, now);
+  }
+
+  Clock::time_point now = Clock::time_point(std::chrono::hours(1));
+  std::uint64_t caller = 0;
+  std::uint64_t latest = 0;  // the fetch that began last
+  CacheResponse served;      // by the last hit
+
+ private:
+  std::unique_ptr<AnyCache> cache_;
+};
+
+}  // namespace octet::service::trial

@@ -1,0 +1,159 @@
+#include "graders/stage8-capstone/proxy/proxy_control.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <asio/buffer.hpp>
+#include <memory>
+#include <sstream>
+#include <utility>
+
+#include "graders/dsl/graded_test.h"
+
+namespace octet::service::trial {
+namespace {
+
+using asio::ip::udp;
+
+constexpr char change = 'c';
+constexpr char state = 's';
+
+std::string describe(std::vector<UpstreamState> upstreams) {
+  std::ranges::sort(upstreams, {}, &UpstreamState::host);
+  std::string text;
+  for (const UpstreamState& upstream : upstreams) {
+    text +=
+        fmt::format("{}host {}: {}, {} in progress", text.empty() ? "" : "; ", upstream.host.value,
+                    upstream.is_usable ? "usable" : "not usable", upstream.in_progress);
+  }
+  return text;
+}
+
+std::string describe(const Attempt& attempt) {
+  return fmt::format("attempt {} {} {} {} {} {}", attempt.host.value,
+                     static_cast<int>(attempt.outcome), (attempt.end - attempt.begin).count(),
+                     attempt.span.trace_id, attempt.span.span_id, attempt.span.parent_id);
+}
+
+/// The remote's other end, beside the proxy. Each packet is a command or an answer.
+class Commands {
+ public:
+  Commands(asio::io_context& io, std::uint16_t port) : packets_(io, udp::v4()) {
+    packets_.connect({asio::ip::address_v4::loopback(), port});
+    answer("ready");
+  }
+
+  void answer(const std::string& text) {
+    if (packets_.is_open()) packets_.send(asio::buffer(text));
+  }
+
+  /// Obeys from now on.
+  void serve(std::shared_ptr<AnyProxy> proxy, const ProxyConfig& first, const ProxyConfig& later) {
+    proxy_ = std::move(proxy);
+    present_ = first;
+    later_ = later;
+    wait();
+  }
+
+  void stop() {
+    packets_.close();
+    proxy_->stop();
+  }
+
+ private:
+  void wait() {
+    const auto obey = [this](asio::error_code stopped, std::size_t) {
+      if (stopped) return;
+      if (command_ == change) {
+        std::swap(present_, later_);
+        proxy_->set_upstreams(present_.upstreams, present_.algorithm);
+      }
+      if (command_ == state) answer(describe(proxy_->upstreams()));
+      wait();
+    };
+    packets_.async_receive(asio::buffer(&command_, 1), obey);
+  }
+
+  udp::socket packets_;
+  char command_ = 0;
+  std::shared_ptr<AnyProxy> proxy_;
+  ProxyConfig present_;
+  ProxyConfig later_;
+};
+
+}  // namespace
+
+ProxyControl::ProxyControl() : packets_(io_, {asio::ip::address_v4::loopback(), 0}) {
+  packets_.non_blocking(true);
+}
+
+grading::StartServer ProxyControl::start(const Upstreams& upstreams, const Upstreams& later,
+                                         const ProxyConfig& config,
+                                         std::optional<Algorithm> later_algorithm) const {
+  ProxyConfig changed = with_upstreams(config, later);
+  changed.algorithm = later_algorithm.value_or(config.algorithm);
+  return [first = with_upstreams(config, upstreams), changed,
+          port = packets_.local_endpoint().port()](asio::io_context& io) {
+    const auto commands = std::make_shared<Commands>(io, port);
+    ProxyConfig traced = first;
+    traced.on_attempt = [raw = commands.get()](const Attempt& one) { raw->answer(describe(one)); };
+    const std::shared_ptr<AnyProxy> proxy =
+        make_proxy(io, {asio::ip::address_v4::loopback(), 0}, traced);
+    commands->serve(proxy, first, changed);
+    return grading::HostedServer{
+        .server = commands, .port = proxy->port(), .stop = [raw = commands.get()] { raw->stop(); }};
+  };
+}
+
+std::vector<std::string> ProxyControl::ask(ProxyProcess& proxy, char command) {
+  proxy.settle();  // so that it has handled everything that came before
+  std::vector<std::string> answers = receive();
+  packets_.send_to(asio::buffer(&command, 1), proxy_);
+  proxy.settle();
+  for (std::string& answer : receive()) answers.push_back(std::move(answer));
+  return answers;
+}
+
+std::vector<std::string> ProxyControl::receive() {
+  std::vector<std::string> answers;
+  std::array<char, 4096> packet;
+  asio::error_code nothing;
+  for (;;) {
+    const std::size_t size = packets_.receive_from(asio::buffer(packet), proxy_, 0, nothing);
+    if (nothing) return answers;
+    answers.emplace_back(packet.data(), size);
+  }
+}
+
+void ProxyControl::change(ProxyProcess& proxy) {
+  grading::tell("the proxy gets other upstreams");
+  ask(proxy, trial::change);
+}
+
+std::string ProxyControl::state(ProxyProcess& proxy) {
+  std::string state = "nothing";
+  for (const std::string& answer : ask(proxy, trial::state)) {
+    if (answer.starts_with("host ")) state = answer;
+  }
+  return state;
+}
+
+std::vector<Attempt> ProxyControl::attempts(ProxyProcess& proxy) {
+  std::vector<Attempt> attempts;
+  for (const std::string& answer : ask(proxy, trial::state)) {
+    if (!answer.starts_with("attempt ")) continue;
+    std::istringstream words(answer);
+    std::string attempt;
+    int outcome = 0;
+    Clock::rep time = 0;
+    Attempt& last = attempts.emplace_back();
+    words >> attempt >> last.host.value >> outcome >> time >> last.span.trace_id >>
+        last.span.span_id >> last.span.parent_id;
+    last.end = last.begin + Clock::duration(time);
+    last.outcome = static_cast<Outcome>(outcome);
+  }
+  return attempts;
+}
+
+}  // namespace octet::service::trial

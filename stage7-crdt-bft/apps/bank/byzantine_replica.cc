@@ -1,0 +1,159 @@
+#include <algorithm>
+#include <any>
+#include <functional>
+#include <map>
+
+#include "runtime/erase/erased_node.h"
+#include "stage7-crdt-bft/api/solution.h"
+#include "stage7-crdt-bft/apps/bank/nested_node.h"
+#include "stage7-crdt-bft/apps/bank/nodes.h"
+
+namespace octet::bank {
+
+/// A timer of this twin.
+struct TwinTimer {
+  std::uint32_t twin = 0;
+  Bytes timer;
+};
+
+struct ByzantineProtocol : ProtocolDefaults {
+  using Message = std::variant<Envelope>;
+  using Timer = std::variant<TwinTimer>;
+  using Input = ReplicaInput;
+};
+
+/// Lets a correct replica lie. This class does not know the replica's messages. So it drops them,
+/// searches them for a balance, or runs a second copy of the replica that receives and sends other
+/// messages: a twin (Bano et al. 2020).
+class ByzantineReplica {
+ public:
+  using Protocol = ByzantineProtocol;
+  using Context = octet::Context<Protocol>;
+  using View = pbft::ReplicaView;
+
+  ByzantineReplica(NodeId id, const Setup& setup) : replicas_(setup.common.replicas) {
+    twins_.emplace_back(pbft::make_replica(setup.configs().at(id)));
+  }
+
+  void start(std::span<const Protocol::Record>, Context& ctx) {
+    run(0, ctx, &AnyNode::start, std::span<Bytes>());
+  }
+
+  void on(const Envelope& envelope, NodeId from, Context& ctx) {
+    const NodeId sender = from == branch ? envelope.client : from;
+    const bool names_twin = is_colluder(from) && envelope.twin > 0;
+    const std::uint32_t twin = names_twin ? envelope.twin - 1 : twin_for(sender);
+    if (twin < twins_.size()) run(twin, ctx, &AnyNode::deliver, envelope.message, sender);
+  }
+
+  void on(const TwinTimer& timer, Context& ctx) {
+    if (timer.twin == 0) timers_.erase(timer.timer);
+    if (timer.twin < twins_.size()) run(timer.twin, ctx, &AnyNode::fire, timer.timer);
+  }
+
+  /// The second twin begins as a copy of the first one, with the same timers.
+  void on(const Behaviour& behaviour, Context& ctx) {
+    behaviour_ = behaviour;
+    const bool has_two = twins_.size() == 2;
+    if (behaviour.kind != Behaviour::Kind::equivocate) {
+      if (has_two) twins_.pop_back();
+    } else if (!has_two) {
+      twins_.push_back(NestedNode(twins_.front()));
+      for (const auto& [timer, span] : timers_) {
+        ctx.set_timer(TwinTimer{1, timer}, span.min, span.max);
+      }
+    }
+  }
+
+  /// The first twin.
+  View view() const { return std::any_cast<View>(twins_.front()->view()); }
+  bool operator==(const ByzantineReplica&) const = default;
+  template <class Archive>
+  void serialize(Archive& archive) {
+    archive(twins_, behaviour_, timers_, balances_);
+  }
+
+ private:
+  bool is_replica(NodeId id) const { return std::ranges::count(replicas_, id) > 0; }
+  bool is_colluder(NodeId id) const { return std::ranges::count(behaviour_.colluders, id) > 0; }
+
+  /// Every second correct replica and every second client talks to the second twin.
+  std::uint32_t twin_for(NodeId receiver) const {
+    if (twins_.size() == 1) return 0;
+    if (!is_replica(receiver)) return (receiver.value - first_client) % 2;
+    const auto before = std::ranges::count_if(
+        replicas_, [&](NodeId id) { return id < receiver && !is_colluder(id); });
+    return static_cast<std::uint32_t>(before % 2);
+  }
+
+  /// Calls a handler of this twin, and performs its effects.
+  template <class Handler, class... Arguments>
+  void run(std::uint32_t twin, Context& ctx, Handler handler, const Arguments&... arguments) {
+    std::vector<AnyEffect> effects;
+    std::invoke(handler, *twins_[twin], arguments..., ctx.environment(), effects);
+    for (const AnyEffect& effect : effects) {
+      if (effect.kind != AnyEffect::Kind::emit) continue;
+      pbft::ReplicaOutput output;
+      decode(effect.bytes, output);
+      remember(std::get<pbft::Executed>(output));
+    }
+    for (const AnyEffect& effect : effects) perform(twin, effect, ctx);
+  }
+
+  /// A replica that crashes counts as Byzantine, so nobody needs a disk.
+  void perform(std::uint32_t twin, const AnyEffect& effect, Context& ctx) {
+    if (effect.kind == AnyEffect::Kind::send) {
+      send(twin, effect, ctx);
+    } else if (effect.kind == AnyEffect::Kind::set_timer) {
+      if (twin == 0) timers_[effect.bytes] = {effect.min, effect.max};
+      ctx.set_timer(TwinTimer{twin, effect.bytes}, effect.min, effect.max);
+    } else if (effect.kind == AnyEffect::Kind::cancel_timer) {
+      if (twin == 0) timers_.erase(effect.bytes);
+      ctx.cancel_timer(TwinTimer{twin, effect.bytes});
+    }
+  }
+
+  void send(std::uint32_t twin, const AnyEffect& message, Context& ctx) {
+    const NodeId to = message.to;
+    if (is_colluder(to)) return ctx.send(to, Envelope{{}, twin + 1, message.bytes});
+    if (behaviour_.kind == Behaviour::Kind::silent || twin_for(to) != twin) return;
+    if (is_replica(to)) return ctx.send(to, Envelope{{}, 0, message.bytes});
+    ctx.send(branch, Envelope{to, 0, falsified(message.bytes, to)});
+  }
+
+  void remember(const pbft::Executed& executed) {
+    balances_.erase(executed.client);
+    if (executed.balance) balances_[executed.client] = *executed.balance;
+  }
+
+  /// Looks for the balance in the message, and writes a greater one there. Numbers are encoded in
+  /// the same way in all messages.
+  Bytes falsified(Bytes message, NodeId client) const {
+    constexpr std::uint64_t gift = 1000;
+    const auto balance = balances_.find(client);
+    if (behaviour_.kind != Behaviour::Kind::wrong_replies || balance == balances_.end()) {
+      return message;
+    }
+    const Bytes truth = encode(balance->second);
+    const std::size_t place = message.rfind(truth);
+    if (place == Bytes::npos) return message;
+    return message.replace(place, truth.size(), encode(balance->second + gift));
+  }
+
+  std::vector<NodeId> replicas_;
+  std::vector<NestedNode> twins_;  // one or two
+  Behaviour behaviour_;
+  struct Span {
+    Duration min{};
+    Duration max{};
+    bool operator==(const Span&) const = default;
+  };
+  std::map<Bytes, Span> timers_;              // of the first twin, as they were set
+  std::map<NodeId, std::uint64_t> balances_;  // that each client should hear
+};
+
+std::unique_ptr<AnyNode> make_byzantine_replica(NodeId id, const Setup& setup) {
+  return make_node(ByzantineReplica(id, setup));
+}
+
+}  // namespace octet::bank

@@ -1,0 +1,46 @@
+#include "dot_kernel.h"
+
+namespace octet::crdt {
+
+/// The new addition replaces older ones of the same value, so there are never many.
+DotKernel DotKernel::add(const std::string& key, const std::string& value, ReplicaId replica) {
+  DotKernel change = remove(key, value);
+  const Addition addition{key, value, context_.next(replica)};
+  for (DotKernel* const state : {this, &change}) {
+    state->present_.insert(addition);
+    state->context_.insert(addition.dot);
+  }
+  return change;
+}
+
+/// No string is between a string and the same one with '\0' behind it.
+DotKernel DotKernel::remove(const std::string& key, const std::string& value) {
+  return remove_between({key, value, {}}, {key, value + '\0', {}});
+}
+
+DotKernel DotKernel::remove_key(const std::string& key) {
+  return remove_between({key, {}, {}}, {key + '\0', {}, {}});
+}
+
+DotKernel DotKernel::remove_between(const Addition& first, const Addition& end) {
+  DotKernel change;
+  const auto from = present_.lower_bound(first);
+  const auto to = present_.lower_bound(end);
+  for (auto removed = from; removed != to; ++removed) change.context_.insert(removed->dot);
+  present_.erase(from, to);
+  return change;
+}
+
+bool DotKernel::merge(const DotKernel& other) {
+  const CausalContext before = context_;
+  const std::size_t removed = std::erase_if(present_, [&](const Addition& addition) {
+    return other.context_.contains(addition.dot) && !other.present_.contains(addition);
+  });
+  for (const Addition& addition : other.present_) {
+    if (!context_.contains(addition.dot)) present_.insert(addition);
+  }
+  context_.merge(other.context_);
+  return removed > 0 || context_ != before;
+}
+
+}  // namespace octet::crdt

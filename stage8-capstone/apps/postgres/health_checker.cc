@@ -1,0 +1,186 @@
+#include "stage8-capstone/apps/postgres/health_checker.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <asio/co_spawn.hpp>
+#include <asio/detached.hpp>
+#include <chrono>
+
+#include "stage8-capstone/demo/event_loop.h"
+
+namespace octet::service::demo::postgres {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr auto interval = 100ms;
+
+/// Whether it is a replica, what it has on disk, what its readers see, and whom it copies.
+constexpr const char* status_query =
+    "select pg_is_in_recovery(), stored - pg_lsn '0/0', visible - pg_lsn '0/0', "
+    "current_setting('primary_conninfo') from (select "
+    "case when pg_is_in_recovery() then greatest(pg_last_wal_receive_lsn(), "
+    "pg_last_wal_replay_lsn()) else pg_current_wal_lsn() end as stored, "
+    "case when pg_is_in_recovery() then pg_last_wal_replay_lsn() "
+    "else pg_current_wal_lsn() end as visible) as positions";
+
+/// Ends writes that wait for a replica. They would keep their connections, and reads need those.
+constexpr const char* end_waiting_writes =
+    "select pg_terminate_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'";
+
+/// The first one is the primary at the start.
+std::vector<NodeId> all_servers(NodeId primary) {
+  std::vector<NodeId> servers = {primary};
+  for (std::uint32_t id = 1; id <= Layout::servers; ++id) {
+    if (primary != id) servers.emplace_back(id);
+  }
+  return servers;
+}
+
+}  // namespace
+
+HealthChecker::HealthChecker(asio::io_context& io, const Layout& layout, Pool& pool)
+    : io_(io), layout_(layout), pool_(pool) {
+  lease_.server = layout_.primary();
+  const std::vector<NodeId> all = all_servers(lease_.server);
+  roles_ = {.primary = lease_.server, .replicas = {all.begin() + 1, all.end()}, .epoch = 0};
+  router_ = make_router(roles_);
+  monitor_ = make_monitor({.servers = all});
+  for (const NodeId id : all) {
+    servers_[id].client = std::make_unique<Client>(
+        io, fmt::format("host=127.0.0.1 port={} user=postgres password={} dbname=postgres "
+                        "sslmode=disable gssencmode=disable",
+                        layout_.port_of(id), layout_.password()));
+    asio::co_spawn(io, ask(id), asio::detached);
+  }
+  asio::co_spawn(io, decide(), asio::detached);
+}
+
+bool HealthChecker::takes_writes() const {
+  const bool has_lease = roles_.epoch == lease_.epoch && Clock::now() < lease_.until;
+  return has_lease && is_up(roles_.primary) && !is_alone();
+}
+
+std::optional<Position> HealthChecker::position_after(Clock::time_point time) const {
+  if (asked_at_ <= time) return std::nullopt;
+  return servers_.at(lease_.server).position;
+}
+
+asio::awaitable<void> HealthChecker::ask(NodeId id) {
+  for (;;) {
+    bool is_answered = false;
+    try {
+      co_await poll_once(id);
+      is_answered = true;
+    } catch (const std::exception&) {  // the server is down, or it is starting
+    }
+    if (!is_answered) mark_down(id);
+    co_await wait_for(interval);
+  }
+}
+
+asio::awaitable<void> HealthChecker::poll_once(NodeId id) {
+  Server& server = servers_.at(id);
+  const Clock::time_point asked_at = Clock::now();
+  const Values none;
+  const Rows rows = co_await server.client->ask(status_query, none);
+  const Values& answer = rows.at(0);
+  server.is_replica = answer.at(0) == "t";
+  const Position stored = std::stoull(answer.at(1));
+  const bool is_old_primary = !server.is_replica && id != lease_.server;
+  if (is_old_primary) co_return mark_down(id);  // it has to be started again, as a replica
+  server.is_up = true;
+  server.last_heartbeat = Clock::now();
+  server.position = std::stoull(answer.at(2));
+  router_->reported(id, server.position);
+  monitor_->on_heartbeat(id, stored, server.last_heartbeat);
+  assign_roles();
+  if (server.is_replica) {
+    co_await correct(id, answer.at(3));
+  } else {
+    asked_at_ = asked_at;
+    if (is_alone()) co_await server.client->ask(end_waiting_writes, none);
+  }
+}
+
+/// Makes a replica the primary if the monitor has chosen it, and lets all others copy the primary.
+asio::awaitable<void> HealthChecker::correct(NodeId id, const std::string& follows) {
+  Client& client = *servers_.at(id).client;
+  const Values none;
+  if (id == lease_.server) {
+    co_await client.ask("select pg_promote(false)", none);
+    co_return;
+  }
+  const std::string port = fmt::format("port={}", layout_.port_of(lease_.server));
+  if (follows.find(port) != follows.npos) co_return;
+  const std::string follow =
+      fmt::format("alter system set primary_conninfo = 'host=127.0.0.1 {} user=postgres'", port);
+  co_await client.ask(follow.c_str(), none);
+  co_await client.ask("select pg_reload_conf()", none);
+}
+
+/// Tells the router which servers answer, and who the primary is since it takes writes.
+void HealthChecker::assign_roles() {
+  Roles roles = roles_;
+  if (is_up(lease_.server) && !is_replica(lease_.server)) {
+    roles.primary = lease_.server;
+    roles.epoch = lease_.epoch;
+  }
+  roles.replicas.clear();
+  for (const auto& [id, server] : servers_) {
+    if (is_replica(id)) roles.replicas.push_back(id);
+  }
+  if (roles.replicas.empty()) roles.replicas = {roles.primary};  // it has to answer reads, too
+  if (roles.epoch == roles_.epoch && roles.replicas == roles_.replicas) return;
+  roles_ = roles;
+  router_->set_roles(roles_);
+}
+
+void HealthChecker::suspect(NodeId server) {
+  servers_.at(server).is_up = false;
+  assign_roles();
+}
+
+/// Ends the connections of a server that does not answer, so that nobody waits for it.
+void HealthChecker::mark_down(NodeId id) {
+  pool_.disconnect_all(id);
+  suspect(id);
+}
+
+asio::awaitable<void> HealthChecker::decide() {
+  const Clock::duration failover_timeout = MonitorConfig().failover_timeout;
+  const Clock::time_point begin = Clock::now();
+  for (;;) {
+    co_await wait_for(interval);
+    const Clock::time_point now = Clock::now();
+    for (auto& [id, server] : servers_) {
+      if (now - server.last_heartbeat > failover_timeout) mark_down(id);
+    }
+    // When everything starts, the primary may only be the last one to answer.
+    const bool knows_primary = servers_.at(lease_.server).is_up || now - begin > failover_timeout;
+    if (!knows_primary) continue;
+    for (const Lease& lease : monitor_->tick(now)) {
+      if (lease.server != lease_.server) {
+        layout_.set_primary(lease.server);
+        mark_down(lease_.server);
+      }
+      lease_ = lease;
+    }
+  }
+}
+
+std::vector<ServerStatus> HealthChecker::statuses() const {
+  std::vector<ServerStatus> all;
+  const Position written = servers_.at(roles_.primary).position;
+  for (const auto& [id, server] : servers_) {
+    if (server.last_heartbeat == Clock::time_point()) continue;
+    all.push_back({.name = layout_.name_of(id),
+                   .requests = server.requests,
+                   .is_primary = id == roles_.primary,
+                   .lag_bytes = written - std::min(written, server.position)});
+  }
+  return all;
+}
+
+}  // namespace octet::service::demo::postgres

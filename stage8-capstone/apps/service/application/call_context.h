@@ -1,0 +1,28 @@
+#pragma once
+
+#include <string>
+
+#include "runtime/clock.h"
+#include "runtime/http/message.h"
+#include "stage8-capstone/apps/service/observing/tracer.h"
+
+namespace octet::service::demo {
+
+/// A request that a server works on. What the server asks of others belongs to the same trace
+/// (part 8i) and has the same deadline (part 8c).
+struct CallContext {
+  CallContext(Tracer& its_tracer, const http::Request& request);
+
+  /// Begins a question to another server: a span within this one.
+  SpanRecord ask(std::string what, std::string server) const;
+
+  /// Adds the headers that tell the next tier the span and the time that is left. False if none is
+  /// left.
+  bool prepare(http::Request& question, const SpanRecord& its_span) const;
+
+  Tracer& tracer;
+  SpanRecord span;
+  Clock::time_point deadline;
+};
+
+}  // namespace octet::service::demo

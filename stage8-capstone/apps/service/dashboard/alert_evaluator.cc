@@ -1,0 +1,94 @@
+#include "stage8-capstone/apps/service/dashboard/alert_evaluator.h"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <asio/co_spawn.hpp>
+#include <asio/detached.hpp>
+#include <chrono>
+
+#include "runtime/http/client.h"
+#include "stage8-capstone/apps/service/observing/traffic.h"
+#include "stage8-capstone/demo/event_loop.h"
+
+namespace octet::service::demo {
+namespace {
+
+constexpr const char* first_balancer = "balancer-1";
+constexpr Clock::duration reading_interval = std::chrono::seconds(1);
+constexpr std::size_t max_pages = 6;  // so readings are those of the last five seconds
+
+bool runs(const Server& server) {
+  return server.is_up() && !server.is_paused;
+}
+
+double error_share_between(const std::string& earlier, const std::string& later) {
+  Gauges before;
+  Gauges after;
+  read_gauges(earlier, before);
+  read_gauges(later, after);
+  const auto increase = [&](const char* name) {
+    return after[first_balancer][name] - before[first_balancer][name];
+  };
+  const double requests = increase("octet_client_requests_total");
+  return requests > 0 ? increase("octet_client_errors_total") / requests : 0;
+}
+
+}  // namespace
+
+Readings readings_between(const std::string& earlier, const std::string& later) {
+  std::map<std::uint16_t, Traffic> before = read_traffic(earlier);
+  Traffic recent;
+  bool has_upstream = false;
+  for (const auto& [port, traffic] : read_traffic(later)) {
+    recent.merge(traffic.since(before[port]));
+    has_upstream |= traffic.is_usable;
+  }
+  // A balancer without upstreams refuses all requests, and has no attempts to count.
+  return {.error_share = has_upstream ? error_share_between(earlier, later) : 1,
+          .p99_ms = recent.attempts() > 0 ? recent.percentile(0.99) : 0};
+}
+
+AlertEvaluator::AlertEvaluator(asio::io_context& io, const Fleet& fleet) : io_(io), fleet_(fleet) {
+  asio::co_spawn(io, watch(), asio::detached);
+}
+
+Metrics AlertEvaluator::metrics() const {
+  prometheus::MetricFamily all{
+      "octet_server_up", "Whether the server runs.", prometheus::MetricType::Gauge, {}};
+  for (const auto& server : fleet_.servers()) {
+    all.metric.push_back(gauge(all.name, all.help, server->name, runs(*server)).metric.front());
+  }
+  return {all};
+}
+
+asio::awaitable<void> AlertEvaluator::watch() {
+  for (;;) {
+    co_await wait_for(reading_interval);
+    Readings readings = co_await ask_first_balancer();
+    for (const auto& server : fleet_.servers()) {
+      if (!runs(*server)) readings.down.push_back(server->name);
+    }
+    for (const std::string& line : alerts_.update(readings, Clock::now())) {
+      fmt::print(stderr, "{}\n", line);
+    }
+  }
+}
+
+/// A dead balancer counts no errors, although all clients see one.
+asio::awaitable<Readings> AlertEvaluator::ask_first_balancer() {
+  const auto balancer = std::ranges::find(fleet_.servers(), first_balancer, &Server::name);
+  http::Client client(io_, loopback((*balancer)->control));
+  const http::Request request{.target = "/metrics"};
+  const auto response = co_await client.ask(request, reading_interval);
+  if (!response) {
+    pages_.clear();
+    co_return Readings{.error_share = 1};
+  }
+  if (response->status != 200) co_return Readings();  // the proxy has no upstreams() yet
+  pages_.push_back(response->body);
+  if (pages_.size() > max_pages) pages_.pop_front();
+  co_return readings_between(pages_.front(), pages_.back());
+}
+
+}  // namespace octet::service::demo
