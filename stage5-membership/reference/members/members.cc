@@ -22,17 +22,18 @@ void Raft::on(const ChangeMembers& change, Context& ctx) {
   }
   const NodeId server = different.front();
   if (members().contains(server)) return change_to(change.members, ctx);
-  newcomer_ = {.id = server, .goal = log_.last_index(), .begun = ctx.now()};
+  learner_ = {.id = server, .goal = log_.last_index(), .begun = ctx.now()};
   followers_[server] = {.next = log_.last_index() + 1};
-  send_what_it_lacks(server, ctx);
-  ctx.set_timer(NewcomerIsSilent{}, 2 * config_.election_timeout);
+  send_entries(server, ctx);
+  ctx.set_timer(LearnerTimeout{}, 2 * config_.election_timeout);
 }
 
 /// Two changes at a time could lead to majorities that share no server. An uncommitted change of an
 /// earlier leader may exist elsewhere, unless this leader has committed an entry of its own term
 /// (Ongaro 2015).
 bool Raft::may_change() const {
-  return role_ == Role::leader && !newcomer_ && is_change_committed() &&
+  if (transferee_) return false;  // the log must not grow during a transfer
+  return role_ == Role::leader && !learner_ && is_change_committed() &&
          log_.term_at(commit_index_) == current_term_;
 }
 
@@ -50,46 +51,47 @@ bool Raft::is_being_removed(NodeId server) const {
 /// The new members count from now on, not from the commit on.
 void Raft::change_to(const std::set<NodeId>& members, Context& ctx) {
   std::erase_if(followers_, [&](const auto& each) { return !members.contains(each.first); });
-  append({.members = members}, ctx);
+  append(command_of({.members = members}));
+  replicate(ctx);
 }
 
-/// Makes the newcomer a member once it has nearly the whole log. Otherwise commits could have to
+/// Makes the learner a member once it has nearly the whole log. Otherwise commits could have to
 /// wait for it. In each round it gets what was in the log when the round began. After a short round
 /// it lacks little (dissertation, §4.2.1).
-void Raft::hear_newcomer(NodeId server, Context& ctx) {
-  if (!newcomer_ || newcomer_->id != server) return;
-  ctx.set_timer(NewcomerIsSilent{}, 2 * config_.election_timeout);
-  if (followers_.at(server).match < newcomer_->goal) return;
-  if (ctx.now() > newcomer_->begun + config_.election_timeout) {
-    if (newcomer_->round == max_rounds) return refuse_newcomer(ctx);
-    newcomer_ = {
-        .id = server, .goal = log_.last_index(), .begun = ctx.now(), .round = newcomer_->round + 1};
+void Raft::maybe_promote(NodeId server, Context& ctx) {
+  if (!learner_ || learner_->id != server) return;
+  ctx.set_timer(LearnerTimeout{}, 2 * config_.election_timeout);
+  if (followers_.at(server).match < learner_->goal) return;
+  if (ctx.now() > learner_->begun + config_.election_timeout) {
+    if (learner_->round == max_rounds) return reject_learner(ctx);
+    learner_ = {
+        .id = server, .goal = log_.last_index(), .begun = ctx.now(), .round = learner_->round + 1};
     return;
   }
   std::set<NodeId> members = this->members();
   members.insert(server);
-  newcomer_.reset();
-  ctx.cancel_timer(NewcomerIsSilent{});
+  learner_.reset();
+  ctx.cancel_timer(LearnerTimeout{});
   change_to(members, ctx);
 }
 
-void Raft::on(const NewcomerIsSilent&, Context& ctx) {
-  refuse_newcomer(ctx);
+void Raft::on(const LearnerTimeout&, Context& ctx) {
+  reject_learner(ctx);
 }
 
-void Raft::refuse_newcomer(Context& ctx) {
-  if (!newcomer_) return;
+void Raft::reject_learner(Context& ctx) {
+  if (!learner_) return;
   std::set<NodeId> members = this->members();
-  members.insert(newcomer_->id);
-  followers_.erase(newcomer_->id);
-  newcomer_.reset();
+  members.insert(learner_->id);
+  followers_.erase(learner_->id);
+  learner_.reset();
   ctx.emit(ChangeRefused{std::move(members)});
 }
 
 bool Raft::is_majority(const std::set<NodeId>& servers) const {
   const auto votes = std::ranges::count_if(
       members(), [&](const NodeId member) { return servers.contains(member); });
-  return static_cast<std::size_t>(votes) > members().size() / 2;
+  return static_cast<std::size_t>(votes) >= majority();
 }
 
 }  // namespace octet::raft

@@ -7,18 +7,18 @@ namespace octet::raft {
 
 void Raft::on(const SaveSnapshot& save, Context& ctx) {
   if (save.index <= log_.snapshot().index) return;  // it comes late
-  begin_log_with({.index = save.index,
-                  .term = log_.term_at(save.index),
-                  .members = log_.members_at(save.index),
-                  .state = save.state},
-                 ctx);
+  compact_log({.index = save.index,
+               .term = log_.term_at(save.index),
+               .members = log_.members_at(save.index),
+               .state = save.state},
+              ctx);
   for (auto& [server, follower] : followers_) follower.offset = 0;
 }
 
 /// Replaces everything on disk in one step. So no crash can leave a log without its beginning.
-void Raft::begin_log_with(const Snapshot& snapshot, Context& ctx) {
-  log_.begin_with(snapshot);
-  const auto entries = log_.entries();
+void Raft::compact_log(const Snapshot& snapshot, Context& ctx) {
+  log_.compact(snapshot);
+  const auto entries = log_.all();
   ctx.compact({TermAndVote{current_term_, voted_for_}, snapshot,
                LogFrom{snapshot.index + 1, {entries.begin(), entries.end()}}});
 }
@@ -32,7 +32,8 @@ void Raft::send_chunk(NodeId to, Context& ctx) {
                                             .members = all.members,
                                             .state = all.state.substr(offset, config_.max_bytes)},
                                .offset = offset,
-                               .size = all.state.size()});
+                               .size = all.state.size(),
+                               .round = round_});
 }
 
 void Raft::on(const InstallSnapshot& chunk, NodeId leader, Context& ctx) {
@@ -40,14 +41,17 @@ void Raft::on(const InstallSnapshot& chunk, NodeId leader, Context& ctx) {
   const Index last = chunk.snapshot.index;
   if (last > commit_index_) {  // otherwise it is an old one
     if (!collect(chunk)) {
-      return ctx.send(leader, ChunkReply{current_term_, incoming_.index, incoming_.state.size()});
+      return ctx.send(leader, SnapshotReply{current_term_, incoming_.index, incoming_.state.size(),
+                                            chunk.round});
     }
-    begin_log_with(incoming_, ctx);
+    compact_log(incoming_, ctx);
     commit_index_ = last;
     ctx.emit(Install{last, incoming_.state});
     incoming_ = {};
   }
-  ctx.send(leader, AppendReply{.term = current_term_, .success = true, .next = last + 1});
+  ctx.send(
+      leader,
+      AppendReply{.term = current_term_, .success = true, .next = last + 1, .round = chunk.round});
 }
 
 /// Adds the chunk to those before it. Returns whether the snapshot is complete.
@@ -62,16 +66,18 @@ bool Raft::collect(const InstallSnapshot& chunk) {
 }
 
 /// Sends the next chunk. A follower that has restarted begins again, with the next heartbeat.
-void Raft::on(const ChunkReply& reply, NodeId server, Context& ctx) {
-  observe(reply.term, ctx);
-  if (reply.term != current_term_ || !followers_.contains(server)) return;
-  Follower& follower = followers_.at(server);
+void Raft::on(const SnapshotReply& reply, NodeId server, Context& ctx) {
+  update_term(reply.term, ctx);
+  if (role_ != Role::leader || reply.term != current_term_ || !followers_.contains(server)) return;
+  Progress& follower = followers_.at(server);
+  follower.round = std::max(follower.round, reply.round);
   if (reply.index == log_.snapshot().index) {
-    const bool is_news = reply.offset > follower.offset;
+    const bool has_advanced = reply.offset > follower.offset;
     follower.offset = reply.offset;
-    if (is_news) send_chunk(server, ctx);
+    if (has_advanced) send_chunk(server, ctx);
   }
-  hear_newcomer(server, ctx);
+  serve_reads(ctx);
+  maybe_promote(server, ctx);
 }
 
 }  // namespace octet::raft

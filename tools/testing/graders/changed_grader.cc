@@ -20,16 +20,29 @@ namespace {
 
 namespace fs = std::filesystem;
 
+/// Part 5c copies files of stage 4, such as "election/raft.cc". Their changes belong to stage 4.
+std::set<std::string> changes_of_original(const lab::Project& project, const fs::path& file) {
+  std::set<std::string> names;
+  for (const lab::StageFolder& stage : project.stages()) {
+    const fs::path original = stage.folder / "reference" / file;
+    if (!fs::exists(original)) continue;
+    for (const auto& change : variants::changes_of(content_of(original))) names.insert(change.what);
+  }
+  return names;
+}
+
 /// The numbers of part a begin with 1001, those of part b with 2001. So a part that stays the same
 /// is not compiled again.
-void add_changes(const lab::StageFolder& stage, const lab::Part& part,
+void add_changes(const lab::Project& project, const lab::StageFolder& stage, const lab::Part& part,
                  std::vector<NumberedChange>& all) {
   const fs::path folder = stage.folder / "reference" / part.folder;
   if (!fs::exists(folder)) return;  // the part only changes the files of earlier ones
   int number = 1000 * (part.id.back() - 'a' + 1);
   std::map<std::string, int> seen;
   for (const fs::path& file : tree_files(folder, {".cc", ".h"})) {
+    const auto inherited = changes_of_original(project, file.lexically_relative(folder));
     for (variants::Change& change : variants::changes_of(content_of(file))) {
+      if (inherited.contains(change.what)) continue;
       if (const int times = ++seen[change.what]; times > 1) {
         change.what += fmt::format(" ({})", times);
       }
@@ -71,7 +84,7 @@ ChangedGrader build_changed_grader(const Request& request, const lab::StageFolde
   const std::string target = fmt::format("grade_{}_changes", stage.number);
   const fs::path folder = lab::build_folder(request.project, "dev") / stage.folder.filename();
   std::vector<NumberedChange> changes;
-  for (const lab::Part& part : parts) add_changes(stage, part, changes);
+  for (const lab::Part& part : parts) add_changes(request.project, stage, part, changes);
   std::set<int> broken;
   do {
     std::erase_if(changes, [&](const auto& change) { return broken.contains(change.number); });

@@ -1,13 +1,15 @@
 #pragma once
 
+#include <compare>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "replication/raft_log.h"
 #include "stage4-raft/api/raft.h"
 
-/// The messages between servers (Figures 2 and 13). A remote call of the paper is two messages
-/// here, so each reply says which request it answers.
+/// The messages between servers (Figure 2). A remote call of the paper is two messages here, so
+/// each reply says which request it answers.
 namespace octet::raft {
 
 /// A candidate asks for a vote (§5.2) and shows the end of its log (§5.4.1).
@@ -17,9 +19,31 @@ struct RequestVote {
   Term last_log_term{};
 };
 
-struct Vote {
+struct VoteReply {
   Term term{};
   bool granted = false;
+};
+
+/// A server asks whether it would get a vote, before it starts an election (dissertation, §9.6).
+struct RequestPreVote {
+  Term term{};  // of the election that it would start
+  Index last_log_index{};
+  Term last_log_term{};
+  Time sent_at{};  // on its clock, so that each of its requests is unique
+  bool operator==(const RequestPreVote&) const = default;
+};
+
+struct PreVoteReply {
+  Term term{};             // of the voter
+  RequestPreVote request;  // the request that this answers
+  bool granted = false;
+};
+
+/// A round of messages, by which a leader confirms that it still leads (dissertation, §6.4).
+struct Round {
+  std::uint64_t number = 0;
+  Time begun{};  // on the leader's clock
+  auto operator<=>(const Round&) const = default;
 };
 
 /// A leader sends the entries that follow `prev` in its log. A heartbeat has no entries (§5.3).
@@ -29,13 +53,37 @@ struct AppendEntries {
   Term prev_log_term{};
   std::vector<Entry> entries;
   Index leader_commit{};
+  Round round = {};  // the latest round
 };
 
-/// Answers AppendEntries, and the last chunk of a snapshot.
 struct AppendReply {
   Term term{};
   bool success = false;
-  Index next{};  // success: the logs are equal before `next`; failure: retry from `next`
+  Index next{};      // success: the logs are equal before `next`; failure: retry from `next`
+  Round round = {};  // of the request: when it arrived, the follower knew no later term
+};
+
+/// A follower asks its leader how much of the log a read must see.
+struct ReadIndexRequest {
+  std::uint64_t number = 0;  // of the read
+  Time incarnation{};        // when the follower started: after a crash, numbers start again
+  bool operator==(const ReadIndexRequest&) const = default;
+};
+
+struct ReadIndexReply {
+  ReadIndexRequest request;
+  std::optional<Index> index;  // none if the server that was asked does not lead
+};
+
+/// A leader tells its transferee to start an election at once (dissertation, §3.10). The transferee
+/// already has the whole log of the leader.
+struct TimeoutNow {
+  Term term{};
+};
+
+/// The transferee asks for a vote. Voters grant it even while they owe the leader its lease.
+struct RequestTransferVote {
+  RequestVote request;
 };
 
 /// A leader sends a chunk of its snapshot (§7).
@@ -44,13 +92,16 @@ struct InstallSnapshot {
   Snapshot snapshot;         // with only this chunk of the state
   std::uint64_t offset = 0;  // of the chunk in the state
   std::uint64_t size = 0;    // of the whole state
+  Round round = {};
 };
 
-/// The follower has the first `offset` bytes of the snapshot that ends at `index`.
-struct ChunkReply {
+/// The follower has the first `offset` bytes of the snapshot that ends at `index`. It answers the
+/// last chunk with an AppendReply.
+struct SnapshotReply {
   Term term{};
   Index index{};
   std::uint64_t offset = 0;
+  Round round = {};
 };
 
 }  // namespace octet::raft

@@ -5,15 +5,15 @@
 #include <vector>
 
 #include "messages.h"
-#include "replication/raft_log.h"
 #include "stage5-membership/api/raft.h"
 
 /// A server's timers and records, and the lists of everything that it handles.
 namespace octet::raft {
 
-struct ElectionTimeout {};   // no leader was heard for too long (§5.2)
-struct HeartbeatDue {};      // the leader must send heartbeats
-struct NewcomerIsSilent {};  // the server that the leader is to add does not answer
+struct ElectionTimeout {};  // no leader was heard for too long (§5.2)
+struct HeartbeatDue {};     // the leader must send heartbeats
+struct TransferTimeout {};  // a leadership transfer has taken too long
+struct LearnerTimeout {};   // the server that the leader is to add does not answer
 
 /// The persistent state of Figure 2, except for the log. The last such record is valid.
 struct TermAndVote {
@@ -28,9 +28,10 @@ struct LogFrom {
 };
 
 struct Protocol : ProtocolDefaults {
-  using Message =
-      std::variant<RequestVote, Vote, AppendEntries, AppendReply, InstallSnapshot, ChunkReply>;
-  using Timer = std::variant<ElectionTimeout, HeartbeatDue, NewcomerIsSilent>;
+  using Message = std::variant<RequestVote, VoteReply, AppendEntries, AppendReply, ReadIndexRequest,
+                               ReadIndexReply, RequestPreVote, PreVoteReply, TimeoutNow,
+                               RequestTransferVote, InstallSnapshot, SnapshotReply>;
+  using Timer = std::variant<ElectionTimeout, HeartbeatDue, TransferTimeout, LearnerTimeout>;
   using Input = AnyInput;
   using Output = AnyOutput;
   using Record = std::variant<TermAndVote, Snapshot, LogFrom>;

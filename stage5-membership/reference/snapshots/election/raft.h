@@ -1,22 +1,24 @@
 #pragma once
 
+#include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
 #include <span>
 #include <vector>
 
-#include "follower.h"
+#include "progress.h"
 #include "protocol.h"
 #include "replication/raft_log.h"
-#include "stage5-membership/api/raft.h"
+#include "stage4-raft/api/raft.h"
 
 namespace octet::raft {
 
-/// A Raft server (Figure 2) with snapshots (§7), whose cluster adds and removes one server at a
-/// time (dissertation, chapter 4). The rules for all servers are in raft.cc, elections in
-/// election.cc, log replication in replication.cc, snapshots in snapshots.cc, and changes of the
-/// members in members.cc.
+/// A Raft server (Figure 2). The rules for all servers are in raft.cc, elections in election.cc,
+/// log replication in replication.cc, reads without a log entry in reads.cc, pre-vote in
+/// pre_vote.cc, and leadership transfer in transfer.cc.
+/// Snapshots (§7) are in snapshots.cc, and membership changes in members.cc.
 class Raft {
  public:
   using Protocol = raft::Protocol;
@@ -30,67 +32,110 @@ class Raft {
   // Elections (§5.2, §5.4.1).
   void on(const ElectionTimeout& timer, Context& ctx);
   void on(const RequestVote& request, NodeId candidate, Context& ctx);
-  void on(const Vote& vote, NodeId voter, Context& ctx);
+  void on(const VoteReply& vote, NodeId voter, Context& ctx);
+
+  // Pre-vote (dissertation, §9.6).
+  void on(const RequestPreVote& request, NodeId requester, Context& ctx);
+  void on(const PreVoteReply& reply, NodeId voter, Context& ctx);
 
   // Replication (§5.3, §5.4.2).
   void on(const Propose& proposal, Context& ctx);
   void on(const HeartbeatDue& timer, Context& ctx);
   void on(const AppendEntries& request, NodeId leader, Context& ctx);
-  void on(const AppendReply& reply, NodeId server, Context& ctx);
+  void on(const AppendReply& reply, NodeId follower, Context& ctx);
 
-  // This Raft reads through the log, and hands no leadership over.
-  void on(const Read& read, Context& ctx) { ctx.emit(NoRead{read.number, leader_}); }
-  void on(const Transfer&, Context&) {}
+  // ReadIndex and leases (§8; dissertation, §6.4).
+  void on(const Read& read, Context& ctx);
+  void on(const ReadIndexRequest& request, NodeId requester, Context& ctx);
+  void on(const ReadIndexReply& reply, NodeId leader, Context& ctx);
+
+  // Leadership transfer (dissertation, §3.10).
+  void on(const Transfer& transfer, Context& ctx);
+  void on(const TimeoutNow& request, NodeId leader, Context& ctx);
+  void on(const RequestTransferVote& candidate, NodeId from, Context& ctx);
+  void on(const TransferTimeout& timer, Context& ctx);
 
   // Snapshots (§7).
   void on(const SaveSnapshot& save, Context& ctx);
   void on(const InstallSnapshot& chunk, NodeId leader, Context& ctx);
-  void on(const ChunkReply& reply, NodeId server, Context& ctx);
+  void on(const SnapshotReply& reply, NodeId server, Context& ctx);
 
   // Changes of the members (dissertation, chapter 4).
   void on(const ChangeMembers& change, Context& ctx);
-  void on(const NewcomerIsSilent& timer, Context& ctx);
+  void on(const LearnerTimeout& timer, Context& ctx);
 
   View view() const;
   bool operator==(const Raft& other) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(current_term_, voted_for_, log_, role_, leader_, heard_, commit_index_, votes_);
-    archive(followers_, incoming_, newcomer_);
+    archive(current_term_, voted_for_, log_, role_, leader_, commit_index_, votes_, followers_);
+    archive(persisted_);
+    archive(started_, last_contact_, open_reads_, round_, reads_);
+    archive(pre_vote_request_, pre_votes_, elected_, transferee_, has_sent_timeout_now_);
+    archive(incoming_, learner_);
   }
 
  private:
-  /// A server that the leader brings up to date before it makes it a member.
-  struct Newcomer {
+  /// A read that the leader cannot answer yet.
+  struct WaitingRead {
+    NodeId requester;  // a follower, or the leader itself
+    ReadIndexRequest request;
+    std::uint64_t round = 0;  // the first round that starts after the read arrived
+    bool operator==(const WaitingRead&) const = default;
+  };
+
+  /// A non-voting server that the leader brings up to date before it makes it a member.
+  struct Learner {
     NodeId id;
     Index goal{};  // the end of the log when this round began
     Time begun{};
     int round = 1;
-    bool operator==(const Newcomer&) const = default;
+    bool operator==(const Learner&) const = default;
   };
+
+  /// Why a server starts an election.
+  enum class Campaign : std::uint8_t { election, transfer };
 
   void recover(const TermAndVote& record);
   void recover(const Snapshot& record);
   void recover(const LogFrom& record);
-  void observe(Term term, Context& ctx);
-  void set_term_and_vote(Term term, std::optional<NodeId> vote, Context& ctx);
+  void update_term(Term term, Context& ctx);
+  void become_follower(Context& ctx);
+  void reset_election_timer(Context& ctx);
+  void persist_term_and_vote(Context& ctx);
+  std::size_t majority() const { return members().size() / 2 + 1; }
+
+  void become_candidate(Campaign campaign, Context& ctx);
+  void handle_vote_request(const RequestVote& request, NodeId candidate, Context& ctx);
+  void become_leader(Context& ctx);
+  void append(std::string command);
+  void replicate(Context& ctx);
+  void persist_and_commit(Context& ctx);
+  void persist_new_entries(Context& ctx);
+  void send_entries(NodeId to, Context& ctx);
+  void send_append(NodeId to, Index prev, std::vector<Entry> entries, Context& ctx);
   bool accept_leader(Term term, NodeId leader, Context& ctx);
-  void step_down(Context& ctx);
-  void wait_for_leader(Context& ctx);
-
-  void lead(Context& ctx);
-  bool hears_leader(const Context& ctx) const;
-
-  void append(const Content& content, Context& ctx);
-  void write(Index from, const std::vector<Entry>& entries, Context& ctx);
-  void send_what_is_new(Context& ctx);
-  void send_what_it_lacks(NodeId to, Context& ctx);
   void advance_commit_index(Context& ctx);
   void commit_up_to(Index index, Context& ctx);
 
+  void serve_reads(Context& ctx);
+  void answer_read(const WaitingRead& read, std::optional<Index> index, Context& ctx);
+  void reject_reads(Context& ctx);
+  void begin_round(Context& ctx);
+  Round next_round(const Context& ctx) const;
+  Round confirmed_round() const;
+  bool has_lease(const Context& ctx) const;
+  bool is_in_leader_lease(const Context& ctx) const;
+
+  void start_pre_vote(Context& ctx);
+  bool has_active_leader(const Context& ctx) const;
+  bool is_quorum_active(const Context& ctx) const;
+
+  void maybe_send_timeout_now(Context& ctx);
+
   void send_chunk(NodeId to, Context& ctx);
   bool collect(const InstallSnapshot& chunk);
-  void begin_log_with(const Snapshot& snapshot, Context& ctx);
+  void compact_log(const Snapshot& snapshot, Context& ctx);
 
   const std::set<NodeId>& members() const { return log_.members_at(log_.last_index()); }
   bool is_majority(const std::set<NodeId>& servers) const;
@@ -98,8 +143,8 @@ class Raft {
   bool is_being_removed(NodeId server) const;
   bool may_change() const;
   void change_to(const std::set<NodeId>& members, Context& ctx);
-  void hear_newcomer(NodeId server, Context& ctx);
-  void refuse_newcomer(Context& ctx);
+  void maybe_promote(NodeId server, Context& ctx);
+  void reject_learner(Context& ctx);
 
   Config config_;
 
@@ -110,12 +155,26 @@ class Raft {
 
   Role role_ = Role::follower;
   std::optional<NodeId> leader_;
-  Time heard_{};  // when it last heard from the leader
   Index commit_index_{};
   std::set<NodeId> votes_;                // candidate: who has voted for it
-  std::map<NodeId, Follower> followers_;  // leader: all other members, and the newcomer
-  Snapshot incoming_;                     // follower: the chunks that have arrived in this term
-  std::optional<Newcomer> newcomer_;      // leader
+  std::map<NodeId, Progress> followers_;  // leader: all other servers
+  Index persisted_{};                     // leader: the last entry that it has persisted
+
+  Time started_{};
+  Time last_contact_{};                 // when it last heard from a leader
+  std::set<std::uint64_t> open_reads_;  // the application's reads without an answer
+  Round round_;                         // leader: the latest round that it has started
+  std::deque<WaitingRead> reads_;       // leader: reads that wait for a round
+
+  RequestPreVote pre_vote_request_;  // its latest request to the others
+  std::set<NodeId> pre_votes_;       // who has answered yes to that request
+  Time elected_{};                   // leader: when it was elected
+
+  std::optional<NodeId> transferee_;   // leader: the target of a leadership transfer
+  bool has_sent_timeout_now_ = false;  // leader: has told a transferee to start an election
+
+  Snapshot incoming_;               // follower: the chunks that have arrived in this term
+  std::optional<Learner> learner_;  // leader: it is in followers_, too
 };
 
 }  // namespace octet::raft

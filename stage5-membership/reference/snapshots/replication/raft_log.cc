@@ -5,19 +5,12 @@
 #include <utility>
 
 #include "runtime/check.h"
-#include "runtime/erase/bytes.h"
 
 namespace octet::raft {
 
-Content content_of(const Entry& entry) {
-  Content content;
-  decode(entry.command, content);
-  return content;
-}
-
 const Entry& RaftLog::operator[](Index index) const {
-  OCTET_CHECK(snapshot_.index < index && index <= last_index(), "an entry that is not in the log");
-  return entries_[index - snapshot_.index - 1];
+  OCTET_CHECK(first_index() <= index && index <= last_index(), "an entry that is not in the log");
+  return entries_[index - first_index()];
 }
 
 Term RaftLog::term_at(Index index) const {
@@ -29,32 +22,32 @@ bool RaftLog::matches(Index index, Term term) const {
   return index <= last_index() && term_at(index) == term;
 }
 
-bool RaftLog::is_behind_or_equal(Index last_index, Term last_term) const {
+bool RaftLog::is_up_to_date(Index last_index, Term last_term) const {
   return std::tuple(this->last_term(), this->last_index()) <= std::tuple(last_term, last_index);
 }
 
-Index RaftLog::retry_from(Index mismatch) const {
+Index RaftLog::conflict_index(Index mismatch) const {
   if (mismatch > last_index()) return last_index() + 1;
-  const Index first = snapshot_.index + 1;
+  const Index first = first_index();
   while (mismatch > first && term_at(mismatch - 1) == term_at(mismatch)) mismatch = mismatch - 1;
   return mismatch;
 }
 
-std::size_t RaftLog::known(Index from, std::span<const Entry> entries) const {
-  std::size_t count = 0;
-  while (count < entries.size() && matches(from + count, entries[count].term)) ++count;
-  return count;
-}
-
 void RaftLog::replace(Index from, std::span<const Entry> entries) {
-  OCTET_CHECK(snapshot_.index < from && from <= last_index() + 1, "entries behind a gap");
-  entries_.resize(from - snapshot_.index - 1);
+  OCTET_CHECK(first_index() <= from && from <= last_index() + 1, "entries behind a gap");
+  entries_.resize(from - first_index());
   changes_.erase(changes_.lower_bound(from), changes_.end());
   for (const Entry& entry : entries) {
     entries_.push_back(entry);
-    Content content = content_of(entry);
-    if (!content.members.empty()) changes_[last_index()] = std::move(content.members);
+    Payload payload = payload_of(entry);
+    if (!payload.members.empty()) changes_[last_index()] = std::move(payload.members);
   }
+}
+
+std::size_t RaftLog::count_matching(Index from, std::span<const Entry> entries) const {
+  std::size_t count = 0;
+  while (count < entries.size() && matches(from + count, entries[count].term)) ++count;
+  return count;
 }
 
 std::vector<Entry> RaftLog::read(Index from, std::size_t max_bytes) const {
@@ -68,7 +61,7 @@ std::vector<Entry> RaftLog::read(Index from, std::size_t max_bytes) const {
   return read;
 }
 
-void RaftLog::begin_with(Snapshot snapshot) {
+void RaftLog::compact(Snapshot snapshot) {
   OCTET_CHECK(snapshot.index > snapshot_.index, "a snapshot never goes back");
   const bool has_its_end = matches(snapshot.index, snapshot.term);
   const std::size_t covered = has_its_end ? snapshot.index - snapshot_.index : entries_.size();

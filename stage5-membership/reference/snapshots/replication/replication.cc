@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <functional>
 #include <utility>
+#include <vector>
 
 #include "election/raft.h"
 
@@ -8,94 +9,151 @@ namespace octet::raft {
 
 void Raft::on(const Propose& proposal, Context& ctx) {
   if (role_ != Role::leader) return ctx.emit(NotLeader{proposal.command, leader_});
-  append({.command = proposal.command}, ctx);
+  if (transferee_) return ctx.emit(NotLeader{proposal.command, transferee_});
+  append(command_of({.command = proposal.command}));
+  replicate(ctx);
 }
 
-/// Appends an entry of this term. A follower that is busy gets it with the next request.
-void Raft::append(const Content& content, Context& ctx) {
-  write(log_.last_index() + 1, {{current_term_, encode(content)}}, ctx);
-  send_what_is_new(ctx);
-  advance_commit_index(ctx);  // the leader may be the only member
+void Raft::append(std::string command) {
+  log_.replace(log_.last_index() + 1, std::vector<Entry>{{current_term_, std::move(command)}});
 }
 
-void Raft::send_what_is_new(Context& ctx) {
-  for (const auto& [server, follower] : followers_) {
-    if (!follower.is_busy && follower.next <= log_.last_index()) send_what_it_lacks(server, ctx);
-  }
-}
-
-void Raft::write(Index from, const std::vector<Entry>& entries, Context& ctx) {
-  log_.replace(from, entries);
-  ctx.persist(LogFrom{from, entries});
-}
-
-/// Messages may be lost, so each heartbeat repeats what is in flight.
 void Raft::on(const HeartbeatDue&, Context& ctx) {
-  for (const auto& [server, follower] : followers_) send_what_it_lacks(server, ctx);
+  if (config_.pre_vote && !is_quorum_active(ctx)) return become_follower(ctx);
+  // A new round extends the lease and shows whether a majority still answers.
+  if (config_.reads == Reads::lease || config_.pre_vote) round_ = next_round(ctx);
+  for (auto& [server, follower] : followers_) {
+    follower.rewind();
+    send_entries(server, ctx);
+  }
+  persist_and_commit(ctx);
   ctx.set_timer(HeartbeatDue{}, config_.heartbeat_interval);
+  maybe_send_timeout_now(ctx);
 }
 
-void Raft::send_what_it_lacks(NodeId to, Context& ctx) {
-  Follower& follower = followers_.at(to);
-  follower.is_busy = follower.next <= log_.last_index();
-  if (follower.next <= log_.snapshot().index) return send_chunk(to, ctx);
+/// At most max_in_flight requests with entries are in flight to each follower. Commands that are
+/// proposed in the meantime share the next request.
+void Raft::replicate(Context& ctx) {
+  bool has_sent = followers_.empty();
+  for (const auto& [server, follower] : followers_) {
+    while (follower.window.size() < config_.max_in_flight && follower.next <= log_.last_index()) {
+      send_entries(server, ctx);
+      has_sent = true;
+    }
+  }
+  if (has_sent) persist_and_commit(ctx);
+}
+
+/// A leader persists entries after it has sent them, so its disk works in parallel with those of
+/// its followers (dissertation, §10.2.1). Whatever it sends later waits for its disk.
+void Raft::persist_and_commit(Context& ctx) {
+  persist_new_entries(ctx);
+  advance_commit_index(ctx);  // in a cluster of one server
+}
+
+void Raft::persist_new_entries(Context& ctx) {
+  if (persisted_ == log_.last_index()) return;
+  const auto entries = log_.all().subspan(persisted_ - log_.snapshot().index);
+  ctx.persist(LogFrom{persisted_ + 1, {entries.begin(), entries.end()}});
+  persisted_ = log_.last_index();
+}
+
+void Raft::send_entries(NodeId to, Context& ctx) {
+  Progress& follower = followers_.at(to);
+  if (follower.next <= log_.snapshot().index) {
+    follower.window.resize(config_.max_in_flight, follower.next);  // a snapshot fills the window
+    return send_chunk(to, ctx);
+  }
   const Index prev = follower.next - 1;
+  std::vector<Entry> entries = log_.read(follower.next, config_.max_bytes);
+  if (!entries.empty()) follower.window.push_back(follower.next);
+  follower.next = follower.next + entries.size();  // assumes that no request is lost
+  send_append(to, prev, std::move(entries), ctx);
+}
+
+void Raft::send_append(NodeId to, Index prev, std::vector<Entry> entries, Context& ctx) {
   ctx.send(to, AppendEntries{.term = current_term_,
                              .prev_log_index = prev,
                              .prev_log_term = log_.term_at(prev),
-                             .entries = log_.read(follower.next, config_.max_bytes),
-                             .leader_commit = commit_index_});
+                             .entries = std::move(entries),
+                             .leader_commit = commit_index_,
+                             .round = round_});
+}
+
+/// A request of a leader makes this server its follower. Returns false if its term is over.
+bool Raft::accept_leader(Term term, NodeId leader, Context& ctx) {
+  update_term(term, ctx);
+  if (term < current_term_) {
+    ctx.send(leader, AppendReply{.term = current_term_, .success = false});
+    return false;
+  }
+  role_ = Role::follower;
+  leader_ = leader;
+  last_contact_ = ctx.now();
+  reset_election_timer(ctx);
+  return true;
 }
 
 void Raft::on(const AppendEntries& request, NodeId leader, Context& ctx) {
   if (!accept_leader(request.term, leader, ctx)) return;
   const Index prev = request.prev_log_index;
   if (!log_.matches(prev, request.prev_log_term)) {
-    return ctx.send(leader, AppendReply{.term = current_term_, .next = log_.retry_from(prev)});
+    return ctx.send(leader, AppendReply{.term = current_term_,
+                                        .success = false,
+                                        .next = log_.conflict_index(prev),
+                                        .round = request.round});
   }
   // Keeps matching entries: the request may be an old one, and the log longer by now.
-  const std::size_t known = log_.known(prev + 1, request.entries);
+  const std::size_t known = log_.count_matching(prev + 1, request.entries);
   if (known < request.entries.size()) {
-    const auto first = request.entries.begin() + static_cast<std::ptrdiff_t>(known);
-    write(prev + 1 + known, {first, request.entries.end()}, ctx);
+    const auto from = request.entries.begin() + static_cast<std::ptrdiff_t>(known);
+    const std::vector<Entry> unknown(from, request.entries.end());
+    log_.replace(prev + 1 + known, unknown);
+    ctx.persist(LogFrom{prev + 1 + known, unknown});
   }
   const Index last_new = prev + request.entries.size();
   commit_up_to(std::min(request.leader_commit, last_new), ctx);
-  ctx.send(leader, AppendReply{.term = current_term_, .success = true, .next = last_new + 1});
+  ctx.send(
+      leader,
+      AppendReply{
+          .term = current_term_, .success = true, .next = last_new + 1, .round = request.round});
 }
 
 void Raft::on(const AppendReply& reply, NodeId server, Context& ctx) {
-  observe(reply.term, ctx);
-  if (reply.term != current_term_ || !followers_.contains(server)) return;
-  if (followers_.at(server).learn(reply)) {
-    advance_commit_index(ctx);
-    send_what_is_new(ctx);
-  }
-  hear_newcomer(server, ctx);
+  update_term(reply.term, ctx);
+  if (role_ != Role::leader || reply.term != current_term_) return;
+  if (!followers_.contains(server)) return;  // it was removed
+  Progress& follower = followers_.at(server);
+  follower.round = std::max(follower.round, reply.round);
+  reply.success ? follower.on_accepted(reply.next) : follower.on_rejected(reply.next);
+  advance_commit_index(ctx);
+  replicate(ctx);
+  maybe_send_timeout_now(ctx);
+  maybe_promote(server, ctx);
+  // A leader that has removed itself leads until the others have committed that.
+  if (!members().contains(ctx.id()) && is_change_committed()) become_follower(ctx);
 }
 
-/// Commits entries that a majority of the members has, if the last of them is of the current term
-/// (§5.4.2, Figure 8). A leader that has removed itself leads until then, and does not count
-/// itself.
+/// Commits entries that a majority has, if the last of them is of the current term (§5.4.2,
+/// Figure 8).
 void Raft::advance_commit_index(Context& ctx) {
   std::vector<Index> matches;
   for (const NodeId server : members()) {
-    matches.push_back(server == ctx.id() ? log_.last_index() : followers_.at(server).match);
+    matches.push_back(server == ctx.id() ? persisted_ : followers_.at(server).match);
   }
   std::ranges::sort(matches, std::greater());
-  const Index on_majority = matches[matches.size() / 2];
-  if (on_majority <= commit_index_ || log_.term_at(on_majority) != current_term_) return;
-  commit_up_to(on_majority, ctx);
-  if (!members().contains(ctx.id()) && is_change_committed()) step_down(ctx);
+  const Index quorum_index = std::max(matches[majority() - 1], log_.snapshot().index);
+  if (log_.term_at(quorum_index) == current_term_) commit_up_to(quorum_index, ctx);
+  serve_reads(ctx);
 }
 
 void Raft::commit_up_to(Index index, Context& ctx) {
   while (commit_index_ < index) {
     commit_index_ = commit_index_ + 1;
     const Entry& entry = log_[commit_index_];
-    const Content content = content_of(entry);
-    if (!content.command.empty()) ctx.emit(Committed{commit_index_, entry.term, content.command});
-    if (!content.members.empty()) ctx.emit(MembersChanged{commit_index_, content.members});
+    const Payload payload = payload_of(entry);
+    if (!payload.command.empty()) ctx.emit(Committed{commit_index_, entry.term, payload.command});
+    if (!payload.members.empty()) ctx.emit(MembersChanged{commit_index_, payload.members});
   }
 }
 

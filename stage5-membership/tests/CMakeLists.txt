@@ -1,0 +1,12 @@
+# Our Raft of this stage is our Raft of stage 4 with more lines, and passes the same tests.
+unit_labels(labels reference)
+register_test(Raft.ExtendsThatOfStage4 COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check-drift LABELS ${labels} quick)
+
+link_program(grade_4_snapshots stage5_reference.snapshots stage5_reference.members grader4 absent4)
+set(suites Election Replication Persistence Reads PreVote Transfer Pipelining)
+list(TRANSFORM suites REPLACE ".+" "--test=\\0.*")
+add_program_test(Raft.PassesTheTestsOfStage4 COMMAND grade_4_snapshots ${suites} LABELS reference)
+
+add_unit_tests(stage5_raft_test raft_test.cc
+  LIBRARIES stage5_reference
+  LABELS reference)

@@ -1,0 +1,83 @@
+// No graded test combines snapshots and membership changes with the options of stage 4.
+#include <gtest/gtest.h>
+
+#include "runtime/random.h"
+#include "runtime/sim/world.h"
+#include "stage5-membership/api/solution.h"
+
+namespace octet::raft {
+namespace {
+
+using namespace std::chrono_literals;
+
+const std::vector<NodeId> servers = {1, 2, 3, 4, 5};
+
+/// Checks the outputs of all servers, and saves their snapshots.
+struct Application {
+  sim::World& world;
+  std::set<NodeId> members = {1, 2, 3};
+  Index committed{};
+  std::map<Index, std::string> log = {};
+  std::vector<Index> reads = {};  // what was committed when each read arrived
+
+  void on(NodeId id, const Committed& entry) {
+    EXPECT_EQ(entry.command.size(), 1U);
+    EXPECT_EQ(log.emplace(entry.index, entry.command).first->second, entry.command);
+    committed = std::max(committed, entry.index);
+    if ((entry.index - Index{0}) % 16 != 0) return;
+    world.input(id, AnyInput(SaveSnapshot{entry.index, "a state of several chunks"}));
+  }
+  void on(NodeId, const ReadAt& read) { EXPECT_GE(read.index, reads.at(read.number - 1)); }
+  void on(NodeId, const MembersChanged& change) { members = change.members; }
+  void on(NodeId, const auto&) {}
+
+  void broadcast(const AnyInput& input) {
+    for (const NodeId id : servers) world.input(id, input);
+  }
+
+  void step(Random& random) {
+    broadcast(Propose{std::string(1, static_cast<char>(random.below(256)))});
+    reads.push_back(committed);
+    broadcast(Read{reads.size()});
+    const NodeId id = servers[random.below(servers.size())];
+    std::set<NodeId> changed = members;
+    if (changed.erase(id) == 0) changed.insert(id);
+    if (random.below(10) == 0) broadcast(ChangeMembers{changed});
+    if (random.below(30) == 0) broadcast(Transfer{id});
+    if (random.below(30) == 0) world.heal().isolate(id);
+    if (random.below(50) == 0) world.crash(id).restart(id);
+    world.run_for(std::chrono::milliseconds(random.below(60)));
+  }
+};
+
+TEST(Raft, AllFeaturesTogetherSurviveRandomFaults) {
+  std::set<std::size_t> seen;
+  for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+    SCOPED_TRACE(seed);
+    const Config config{.servers = {1, 2, 3},
+                        .max_bytes = 8,
+                        .reads = seed % 2 == 0 ? Reads::index : Reads::lease,
+                        .pre_vote = true,
+                        .max_in_flight = 4};
+    sim::World world(seed, {});
+    Application application{world};
+    for (const NodeId id : servers) {
+      world.add(id, [=] { return make_server(config); });
+      world.listen<AnyOutput>(id, [&, id](const AnyOutput& output) {
+        seen.insert(output.index());
+        std::visit([&](const auto& content) { application.on(id, content); }, output);
+      });
+    }
+    Random random(seed, "steps");
+    for (int i = 0; i < 500; ++i) application.step(random);
+    world.heal().run_for(10s);
+    const Index before = application.committed;
+    application.broadcast(Propose{"x"});
+    ASSERT_EQ(world.run_for(1s).failure(), "");
+    EXPECT_GT(application.committed, before);
+  }
+  EXPECT_EQ(seen.size(), std::variant_size_v<AnyOutput>) << "each kind of output occurs";
+}
+
+}  // namespace
+}  // namespace octet::raft
