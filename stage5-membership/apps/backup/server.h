@@ -4,14 +4,10 @@
 
 #include "runtime/inside.h"
 #include "stage5-membership/apps/backup/store.h"
+#include "stage5-membership/demo/replicated.h"
 
 namespace octet::backup::demo {
 
-struct Answer {
-  std::uint64_t number = 0;
-  std::string reply;
-  std::uint64_t session = 0;
-};
 struct RetryDue {};
 
 /// A Store on a Raft of part 5c. Any server takes commands. It sends one at a time to all servers,
@@ -35,11 +31,13 @@ class Server {
 
   /// All servers of a cluster must begin with the same store.
   Server(const std::vector<NodeId>& servers, Store store)
-      : servers_(servers), raft_(raft::Config{.servers = servers}), store_(std::move(store)) {}
+      : servers_(servers),
+        raft_(raft::Config{.servers = servers}),
+        store_{std::move(store), snapshot_interval} {}
 
   void start(std::span<const typename Protocol::Record> recovered, Context& ctx) {
     session_ = ctx.choose(UINT64_MAX);
-    act_upon(octet::start_inside(raft_, ctx, recovered), ctx);
+    handle(octet::start_inside(raft_, ctx, recovered), ctx);
   }
 
   void on(const Command& input, Context& ctx) {
@@ -55,7 +53,7 @@ class Server {
   }
 
   void on(const Command& command, NodeId, Context& ctx) {
-    if (view().role == raft::Role::leader) tell_raft(raft::Propose{encode(command)}, ctx);
+    if (view().role == raft::Role::leader) submit(raft::Propose{encode(command)}, ctx);
   }
 
   void on(const Answer& answer, NodeId, Context& ctx) {
@@ -67,52 +65,39 @@ class Server {
   }
 
   void on(const typename Log::Protocol::Message& message, NodeId from, Context& ctx) {
-    act_upon(octet::inside(raft_, ctx, message, from), ctx);
+    handle(octet::inside(raft_, ctx, message, from), ctx);
   }
   void on(const typename Log::Protocol::Timer& timer, Context& ctx) {
-    act_upon(octet::inside(raft_, ctx, timer), ctx);
+    handle(octet::inside(raft_, ctx, timer), ctx);
   }
 
-  View view() const { return {raft_.view().role, saved_, applied_}; }
+  View view() const { return {raft_.view().role, store_.last_snapshot, store_.last_applied}; }
   bool operator==(const Server&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(raft_, store_, applied_, saved_, session_, waiting_);
+    archive(raft_, store_, session_, waiting_);
   }
 
  private:
   static constexpr std::size_t max_waiting = 1'000;
   static constexpr std::uint64_t snapshot_interval = 1'000;
 
-  void tell_raft(const typename Log::Protocol::Input& input, Context& ctx) {
-    act_upon(octet::inside(raft_, ctx, input), ctx);
+  void submit(const typename Log::Protocol::Input& input, Context& ctx) {
+    handle(octet::inside(raft_, ctx, input), ctx);
   }
 
-  void act_upon(const std::vector<typename Log::Protocol::Output>& told, Context& ctx) {
-    for (const auto& output : told) std::visit([&](const auto& one) { hear(one, ctx); }, output);
-    if (applied_ - saved_ < snapshot_interval) return;
-    saved_ = applied_;
-    tell_raft(raft::SaveSnapshot{saved_, encode(store_)}, ctx);
+  /// Ignores refusals, because a retry follows each.
+  void handle(const std::vector<typename Log::Protocol::Output>& outputs, Context& ctx) {
+    const auto reply = [&](const raft::Committed&, const Answer& answer) {
+      if (view().role == raft::Role::leader) ctx.send(answer.server, answer);
+    };
+    for (const auto& output : outputs) store_.handle(output, reply);
+    if (const auto snapshot = store_.snapshot_if_due()) submit(*snapshot, ctx);
   }
-
-  void hear(const raft::Committed& entry, Context& ctx) {
-    Command command;
-    decode(entry.command, command);
-    const Answer answer{command.number, store_.apply(command, entry.index), command.session};
-    applied_ = entry.index;
-    if (view().role == raft::Role::leader) ctx.send(command.server, answer);
-  }
-  void hear(const raft::Install& snapshot, Context&) {
-    decode(snapshot.state, store_);
-    applied_ = saved_ = snapshot.index;
-  }
-  void hear(const auto&, Context&) {}  // a retry follows each refusal
 
   std::vector<NodeId> servers_;
   Log raft_;
-  Store store_;
-  Index applied_{};
-  Index saved_{};
+  raft::demo::Replicated<Store> store_;
   std::uint64_t session_ = 0;
   std::deque<Command> waiting_;
 };

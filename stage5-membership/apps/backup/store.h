@@ -11,20 +11,35 @@ namespace octet::backup::demo {
 struct Command {
   std::uint64_t number = 0;  // rises within a session, which has one command in flight
   resp::Request words;
-  std::uint64_t session = 0;  // one life of the server that has the client
+  std::uint64_t session = 0;  // one incarnation of the server that has the client
   NodeId server = {};
   bool operator==(const Command&) const = default;
 };
 
-/// The state machine. A snapshot is this struct, encoded.
+struct Answer {
+  std::uint64_t number = 0;
+  std::string reply;
+  std::uint64_t session = 0;
+  NodeId server = {};
+};
+
+/// The state machine.
 struct Store {
   std::map<std::string, std::string> values;
   /// The number and the reply of each session's last command.
   std::map<std::uint64_t, std::pair<std::uint64_t, std::string>> sessions = {};
   bool operator==(const Store&) const = default;
 
-  /// Returns the reply. BACKUP is an entry, too, so it sees exactly the entries before it.
-  std::string apply(const Command& command, Index index) {
+  Answer apply(const raft::Committed& entry) {
+    Command command;
+    decode(entry.command, command);
+    return {command.number, reply_to(command, entry.index), command.session, command.server};
+  }
+  Bytes snapshot() const { return encode(*this); }
+  void restore(const Bytes& snapshot) { decode(snapshot, *this); }
+
+  /// BACKUP is an entry, too, so it sees exactly the entries before it.
+  std::string reply_to(const Command& command, Index index) {
     if (is(command.words, "BACKUP", 1)) {
       const Bytes file = bytes_of({index, values});
       return file.size() <= max_backup_bytes ? resp::bulk(file) : resp::error("ERR too much data");

@@ -7,7 +7,7 @@ add_library(app_locks STATIC
   renewals.cc
   servers.cc
   shared_file.cc
-  story.cc)
+  scenario.cc)
 target_link_libraries(app_locks
   PUBLIC octet_fleet octet_redis_client octet_resp
   PRIVATE octet_strict fmt::fmt)

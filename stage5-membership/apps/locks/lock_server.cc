@@ -7,6 +7,7 @@
 #include <asio/use_awaitable.hpp>
 #include <charconv>
 #include <chrono>
+#include <functional>
 #include <stdexcept>
 #include <utility>
 #include <variant>
@@ -22,7 +23,7 @@ using namespace std::chrono_literals;
 
 constexpr Duration tick = 100ms;          // how late the table may notice the end of a lease
 constexpr Duration longest_wait = 500ms;  // a client gets an answer within this time
-constexpr int commands_per_snapshot = 10'000;
+constexpr std::uint64_t snapshot_interval = 10'000;
 constexpr std::uint64_t max_lease_ms = 3'600'000;
 
 const std::string not_leader = resp::error("NOTLEADER ask another server");
@@ -78,15 +79,19 @@ SessionId session_of(const What& what) {
 
 LockServer::LockServer(asio::io_context& io, const asio::ip::tcp::endpoint& listen,
                        tcp::Runner& runner, std::unique_ptr<SavedTable> table)
-    : io_(io), runner_(runner), table_(std::move(table)), server_(io, listen, [this] {
+    : io_(io),
+      runner_(runner),
+      table_(std::move(table)),
+      replica_{*table_, snapshot_interval},
+      server_(io, listen, [this] {
         return [this](const resp::Request& request) { return answer_to(request); };
       }) {
   runner_.on_output = [this](const Bytes& bytes) {
     raft::AnyOutput output;
     decode(bytes, output);
-    std::visit([this](const auto& content) { hear(content); }, output);
+    handle(output);
   };
-  asio::co_spawn(io_, [this] { return let_time_pass(); }, tcp::rethrow);
+  asio::co_spawn(io_, [this] { return propose_ticks(); }, tcp::rethrow);
 }
 
 asio::awaitable<std::string> LockServer::answer_to(const resp::Request& request) {
@@ -117,7 +122,7 @@ asio::awaitable<std::string> LockServer::execute(What what) {
 
 /// The table looks for expired sessions when it executes a command. So somebody who waits for a
 /// lock needs commands.
-asio::awaitable<void> LockServer::let_time_pass() {
+asio::awaitable<void> LockServer::propose_ticks() {
   asio::steady_timer pause(io_);
   while (true) {
     pause.expires_after(tick);
@@ -150,23 +155,27 @@ void LockServer::propose(const Bytes& entry) {
   runner_.input(encode(raft::AnyInput(raft::Propose{entry})));
 }
 
-void LockServer::hear(const raft::Committed& entry) {
-  Command command;
-  decode(entry.command, command);
-  for (const Event& event : table_->apply(command)) tell(event);
+void LockServer::handle(const raft::AnyOutput& output) {
+  if (const auto* refusal = std::get_if<raft::NotLeader>(&output)) {
+    return end([&](const Call& call) { return call.entry == refusal->command; }, not_leader);
+  }
+  replica_.handle(output, std::bind_front(&LockServer::on_applied, this));
+  if (const auto snapshot = replica_.snapshot_if_due()) {
+    // This happens during an output of the node, so the node's next input must wait.
+    asio::post(io_, [this, input = encode(raft::AnyInput(*snapshot))] { runner_.input(input); });
+  }
+}
+
+void LockServer::on_applied(const raft::Committed& entry, const std::vector<Event>& events) {
+  for (const Event& event : events) notify(event);
   const auto is_executed = [&](const Call& call) {
     return call.entry == entry.command && !std::holds_alternative<Acquire>(call.what);
   };
   end(is_executed, resp::simple("OK"));
-  if (++since_snapshot_ >= commands_per_snapshot) save_snapshot(entry.index);
-}
-
-void LockServer::hear(const raft::NotLeader& refusal) {
-  end([&](const Call& call) { return call.entry == refusal.command; }, not_leader);
 }
 
 /// Tells the clients of this server. The other servers have the same events, and no such clients.
-void LockServer::tell(const Event& event) {
+void LockServer::notify(const Event& event) {
   if (const auto* granted = std::get_if<Granted>(&event)) {
     const auto is_waiting = [&](const Call& call) {
       const auto* asked = std::get_if<Acquire>(&call.what);
@@ -179,16 +188,6 @@ void LockServer::tell(const Event& event) {
                              ? std::get<Expired>(event).session
                              : std::get<NoSession>(event).session;
   end([&](const Call& call) { return session_of(call.what) == over; }, no_session);
-}
-
-/// This happens during an output of the node, so the node's next input must wait.
-void LockServer::save_snapshot(raft::Index index) {
-  since_snapshot_ = 0;
-  const auto state = table_->save();
-  if (!state) return;
-  asio::post(io_, [this, save = raft::SaveSnapshot{index, *state}] {
-    runner_.input(encode(raft::AnyInput(save)));
-  });
 }
 
 template <class Which>

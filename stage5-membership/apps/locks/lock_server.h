@@ -12,6 +12,7 @@
 #include "runtime/tcp/runner.h"
 #include "stage5-membership/api/raft.h"
 #include "stage5-membership/apps/locks/saved_table.h"
+#include "stage5-membership/demo/replicated.h"
 
 namespace octet::locks::demo {
 
@@ -48,17 +49,14 @@ class LockServer {
 
   asio::awaitable<std::string> answer_to(const resp::Request& request);
   asio::awaitable<std::string> execute(What what);
-  asio::awaitable<void> let_time_pass();
+  asio::awaitable<void> propose_ticks();
   bool leads();
   Bytes entry_of(const What& what);
   void propose(const Bytes& entry);
 
-  void hear(const raft::Committed& entry);
-  void hear(const raft::Install& snapshot) { table_->load(snapshot.state); }
-  void hear(const raft::NotLeader& refusal);
-  void hear(const auto&) {}  // the service reads through the log, and keeps its members
-  void tell(const Event& event);
-  void save_snapshot(raft::Index index);
+  void handle(const raft::AnyOutput& output);
+  void on_applied(const raft::Committed& entry, const std::vector<Event>& events);
+  void notify(const Event& event);
 
   template <class Which>
   void end(Which which, const std::string& reply);
@@ -66,10 +64,10 @@ class LockServer {
   asio::io_context& io_;
   tcp::Runner& runner_;
   std::unique_ptr<SavedTable> table_;
+  raft::demo::Replicated<SavedTable&> replica_;
   raft::Term term_{};  // in which this server last led
   Time latest_{};      // of its proposals
   std::list<Call> calls_;
-  int since_snapshot_ = 0;  // commands
   resp::Server server_;
 };
 

@@ -6,6 +6,7 @@
 
 #include "runtime/erase/bytes.h"
 #include "stage5-membership/api/locks.h"
+#include "stage5-membership/api/raft.h"
 
 namespace octet::locks::demo {
 
@@ -13,24 +14,28 @@ namespace octet::locks::demo {
 class SavedTable {
  public:
   virtual ~SavedTable() = default;
-  virtual std::vector<Event> apply(const Command& command) = 0;
+  virtual std::vector<Event> apply(const raft::Committed& entry) = 0;
 
   /// Nothing if the class has no serialize().
-  virtual std::optional<Bytes> save() const = 0;
-  virtual void load(const Bytes& state) = 0;
+  virtual std::optional<Bytes> snapshot() const = 0;
+  virtual void restore(const Bytes& state) = 0;
 };
 
 template <class Table>
 class SavedTableOf final : public SavedTable {
  public:
-  std::vector<Event> apply(const Command& command) override { return table_.apply(command); }
+  std::vector<Event> apply(const raft::Committed& entry) override {
+    Command command;
+    decode(entry.command, command);
+    return table_.apply(command);
+  }
 
-  std::optional<Bytes> save() const override {
+  std::optional<Bytes> snapshot() const override {
     if constexpr (is_saved) return encode(table_);
     return std::nullopt;
   }
 
-  void load(const Bytes& state) override {
+  void restore(const Bytes& state) override {
     if constexpr (is_saved) decode(state, table_);
   }
 

@@ -19,8 +19,8 @@ namespace octet::locks::demo {
 namespace {
 
 /// "/file/0000000007" has the number 7.
-std::uint64_t number_of(const std::string& place) {
-  return std::stoull(place.substr(place.rfind('/') + 1));
+std::uint64_t number_of(const std::string& znode) {
+  return std::stoull(znode.substr(znode.rfind('/') + 1));
 }
 
 class ZooKeeperClient final : public LockService {
@@ -32,7 +32,7 @@ class ZooKeeperClient final : public LockService {
     }
     zoo_set_debug_level(ZooLogLevel());  // it says nothing; the functions below return errors
     const auto lease_ms = std::chrono::duration_cast<std::chrono::milliseconds>(lease).count();
-    session_ = zookeeper_init(hosts.c_str(), hear, static_cast<int>(lease_ms), nullptr, this, 0);
+    session_ = zookeeper_init(hosts.c_str(), watcher, static_cast<int>(lease_ms), nullptr, this, 0);
     if (session_ == nullptr) throw std::runtime_error("cannot begin a session with ZooKeeper");
   }
 
@@ -40,7 +40,7 @@ class ZooKeeperClient final : public LockService {
 
   std::uint64_t acquire(const std::string& lock) override {
     const std::string mine = join("/" + lock);
-    while (const auto before = place_before(mine)) wait_until_gone(*before);
+    while (const auto before = predecessor(mine)) wait_until_gone(*before);
     held_[lock] = mine;
     return number_of(mine) + 1;  // 0 is no token
   }
@@ -70,13 +70,13 @@ class ZooKeeperClient final : public LockService {
   /// Creates this client's place in the queue. If the answer is lost, nobody knows whether the node
   /// exists. So the client must begin a new session, because ZooKeeper removes the old one's nodes.
   std::string join(const std::string& queue) {
-    const auto [result, place] = create(queue + "/", ZOO_EPHEMERAL_SEQUENTIAL);
+    const auto [result, znode] = create(queue + "/", ZOO_EPHEMERAL_SEQUENTIAL);
     if (result == ZNONODE) {  // nobody has ever asked for this lock
       call([&] { return create(queue, ZOO_PERSISTENT).first; });
       return join(queue);
     }
     if (result != ZOK) throw SessionOver(zerror(result));
-    return place;
+    return znode;
   }
 
   std::pair<int, std::string> create(const std::string& path, int mode) {
@@ -87,29 +87,29 @@ class ZooKeeperClient final : public LockService {
   }
 
   /// The place before this one in its queue. Nothing if this is the first one.
-  std::optional<std::string> place_before(const std::string& mine) {
+  std::optional<std::string> predecessor(const std::string& mine) {
     const std::string queue = mine.substr(0, mine.rfind('/'));
     String_vector names{};
     call([&] { return zoo_get_children(session_, queue.c_str(), 0, &names); });
-    std::vector<std::string> places;
-    for (int i = 0; i < names.count; ++i) places.push_back(queue + "/" + names.data[i]);
+    std::vector<std::string> znodes;
+    for (int i = 0; i < names.count; ++i) znodes.push_back(queue + "/" + names.data[i]);
     deallocate_String_vector(&names);
-    std::ranges::sort(places);
-    const auto found = std::ranges::find(places, mine);
+    std::ranges::sort(znodes);
+    const auto found = std::ranges::find(znodes, mine);
     if (found == places.end()) throw SessionOver("the place in the queue is gone");
-    if (found == places.begin()) return std::nullopt;
+    if (found == znodes.begin()) return std::nullopt;
     return *std::prev(found);
   }
 
   /// Watches only one place. If each client watched the lock itself, a release would wake all of
   /// them, and all but one in vain.
-  void wait_until_gone(const std::string& place) {
+  void wait_until_gone(const std::string& znode) {
     std::unique_lock lock(mutex_);
     has_news_ = false;
     lock.unlock();
     const auto watch = [&] {
       int size = 0;
-      return zoo_wget(session_, place.c_str(), hear, this, nullptr, &size, nullptr);
+      return zoo_wget(session_, znode.c_str(), watcher, this, nullptr, &size, nullptr);
     };
     if (call(watch) == ZNONODE) return;
     lock.lock();
@@ -117,7 +117,7 @@ class ZooKeeperClient final : public LockService {
   }
 
   /// The library calls this in a thread of its own, when a watched node or the session has changed.
-  static void hear(zhandle_t*, int, int, const char*, void* context) {
+  static void watcher(zhandle_t*, int, int, const char*, void* context) {
     auto* const client = static_cast<ZooKeeperClient*>(context);
     const std::lock_guard guard(client->mutex_);
     client->has_news_ = true;
@@ -125,7 +125,7 @@ class ZooKeeperClient final : public LockService {
   }
 
   zhandle_t* session_ = nullptr;
-  std::map<std::string, std::string> held_;  // the place for each lock
+  std::map<std::string, std::string> held_;  // the znode for each lock
   std::mutex mutex_;
   bool has_news_ = false;
   std::condition_variable news_;

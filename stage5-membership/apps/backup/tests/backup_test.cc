@@ -19,7 +19,7 @@ std::uint16_t start_store(Fleet& fleet, const std::string& data, int nodes) {
   return *setup.serve;
 }
 
-std::string ask_in_new_life(const std::string& data, const std::string& command) {
+std::string ask_after_restart(const std::string& data, const std::string& command) {
   Fleet fleet;
   return resp::RedisClient(start_store(fleet, data, 2)).ask(command);
 }
@@ -46,11 +46,11 @@ TEST(Backup, ANewClusterBeginsWithItAndNothingIsOverwritten) {
   EXPECT_FALSE(backup_works({"restore", file + ".damaged", restored}));
   EXPECT_FALSE(backup_works({"restore", file, folder.path() / "old"}));
   ASSERT_TRUE(backup_works({"restore", file, restored}));
-  EXPECT_EQ(ask_in_new_life(restored, "INCR n"), "42");
-  EXPECT_EQ(ask_in_new_life(restored, "GET n"), "42");
+  EXPECT_EQ(ask_after_restart(restored, "INCR n"), "42");
+  EXPECT_EQ(ask_after_restart(restored, "GET n"), "42");
 
   std::filesystem::remove(restored + "/origin");  // so the records are those of another cluster
-  EXPECT_THROW(ask_in_new_life(restored, "GET n"), std::runtime_error);
+  EXPECT_THROW(ask_after_restart(restored, "GET n"), std::runtime_error);
 }
 
 }  // namespace

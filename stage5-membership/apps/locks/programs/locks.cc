@@ -17,7 +17,7 @@
 #include "runtime/tcp/process.h"
 #include "runtime/tcp/spawn.h"
 #include "stage5-membership/apps/locks/lock_server.h"
-#include "stage5-membership/apps/locks/story.h"
+#include "stage5-membership/apps/locks/scenario.h"
 
 namespace {
 
@@ -81,20 +81,20 @@ void hold(const WorkerOptions& options) {
 }
 
 /// Returns whether the file is as it should be: right with a fence, and wrong without one.
-bool tell(const std::string& service, bool has_fence) {
+bool run(const std::string& service, bool has_fence) {
   asio::io_context io(1);
   asio::signal_set stop(io, SIGINT, SIGTERM);
   stop.async_wait([&](asio::error_code, int) { io.stop(); });
-  Story story(io, service, std::filesystem::read_symlink("/proc/self/exe"), has_fence);
+  Scenario scenario(io, service, std::filesystem::read_symlink("/proc/self/exe"), has_fence);
   bool is_over = false;
   const auto end = [&](std::exception_ptr error) {
     tcp::rethrow(error);
     is_over = true;
     io.stop();
   };
-  asio::co_spawn(io, [&] { return story.tell(); }, end);
+  asio::co_spawn(io, [&] { return scenario.run(); }, end);
   io.run();
-  return !is_over || story.judge() == has_fence;
+  return !is_over || scenario.check() == has_fence;
 }
 
 }  // namespace
@@ -123,7 +123,7 @@ int main(int argc, char** argv) try {
     hold(worker);
     return 0;
   }
-  return tell(worker.service, !has_no_fence) ? 0 : 1;
+  return run(worker.service, !has_no_fence) ? 0 : 1;
 } catch (const std::exception& error) {
   fmt::print(stderr, "{}\n", error.what());
   return 1;

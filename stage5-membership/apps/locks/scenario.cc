@@ -1,4 +1,4 @@
-#include "stage5-membership/apps/locks/story.h"
+#include "stage5-membership/apps/locks/scenario.h"
 
 #include <fmt/format.h>
 
@@ -13,23 +13,23 @@ namespace {
 using namespace std::chrono_literals;
 using Clock = std::chrono::steady_clock;
 
-constexpr auto patience = 60s;  // for each event of the story
+constexpr auto timeout = 60s;  // for each event of the scenario
 
 }  // namespace
 
-Story::Story(asio::io_context& io, const std::string& service, const std::string& program,
-             bool has_fence)
+Scenario::Scenario(asio::io_context& io, const std::string& service, const std::string& program,
+                   bool has_fence)
     : io_(io),
       service_(service),
       program_(program),
       servers_(service, program),
       port_(free_port()),
       file_(io, {asio::ip::address_v4::loopback(), port_}, folder_.path() / "file", has_fence) {
-  file_.on_look = [this](const std::string& worker) { look(worker); };
-  file_.on_append = [this](const Line& line, bool is_written) { hear(line, is_written); };
+  file_.on_look = [this](const std::string& worker) { on_read(worker); };
+  file_.on_append = [this](const Line& line, bool is_written) { on_append(line, is_written); };
 }
 
-asio::awaitable<void> Story::tell() {
+asio::awaitable<void> Scenario::run() {
   co_await leader();
   say(fmt::format("three servers of {} are ready", service_));
   for (const char* const worker : {"Ann", "Bob", "Cem"}) start(worker);
@@ -46,13 +46,13 @@ asio::awaitable<void> Story::tell() {
   co_await until([this] { return writer_ == "Bob"; }, "Bob does not write his line");
 }
 
-asio::awaitable<std::size_t> Story::leader() {
+asio::awaitable<std::size_t> Scenario::leader() {
   std::optional<std::size_t> found;
   co_await until([&] { return (found = servers_.leader()).has_value(); }, "no lock server leads");
   co_return *found;
 }
 
-void Story::start(const std::string& worker) {
+void Scenario::start(const std::string& worker) {
   std::vector<std::string> command = {program_,    "worker", "--name",
                                       worker,      "--file", std::to_string(port_),
                                       "--service", service_, "--servers"};
@@ -61,31 +61,31 @@ void Story::start(const std::string& worker) {
 }
 
 /// The worker is paused before it gets the number. So it cannot write before it continues.
-void Story::look(const std::string& worker) {
+void Scenario::on_read(const std::string& worker) {
   if (worker != to_pause_) return;
   to_pause_.clear();
   workers_.pause(worker);
   say(fmt::format("{} reads the last number, and is paused", worker));
 }
 
-void Story::hear(const Line& line, bool is_written) {
+void Scenario::on_append(const Line& line, bool is_written) {
   writer_ = line.worker;
   say(fmt::format("{} writes line {} with token {}{}", line.worker, line.number, line.token,
                   is_written ? "" : ": refused"));
 }
 
-void Story::say(const std::string& what) const {
+void Scenario::say(const std::string& what) const {
   fmt::print("{:5.1f} s  {}\n", std::chrono::duration<double>(Clock::now() - begin_).count(), what);
   std::fflush(stdout);
 }
 
-asio::awaitable<void> Story::more_lines(std::size_t count) {
+asio::awaitable<void> Scenario::more_lines(std::size_t count) {
   const std::size_t enough = file_.lines().size() + count;
   co_await until([&] { return file_.lines().size() >= enough; }, "nobody gets the lock");
 }
 
-asio::awaitable<void> Story::until(std::function<bool()> is_so, const char* otherwise) {
-  const auto give_up = Clock::now() + patience;
+asio::awaitable<void> Scenario::until(std::function<bool()> is_so, const char* otherwise) {
+  const auto give_up = Clock::now() + timeout;
   asio::steady_timer pause(io_);
   while (!is_so()) {
     servers_.check();
@@ -96,7 +96,7 @@ asio::awaitable<void> Story::until(std::function<bool()> is_so, const char* othe
   }
 }
 
-bool Story::judge() const {
+bool Scenario::check() const {
   fmt::print("\nThe file:\n");
   int last = 0;
   for (const Line& line : file_.lines()) {

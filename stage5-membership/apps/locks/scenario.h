@@ -16,23 +16,23 @@ namespace octet::locks::demo {
 
 /// Ann, Bob and Cem number the lines of one file, and take turns by a lock. Meanwhile the leader of
 /// the lock service is killed, and Bob is paused beyond his lease.
-class Story {
+class Scenario {
  public:
   /// Starts the servers. `program` is this demo, which is also each worker.
-  Story(asio::io_context& io, const std::string& service, const std::string& program,
-        bool has_fence);
+  Scenario(asio::io_context& io, const std::string& service, const std::string& program,
+           bool has_fence);
 
   /// Prints what happens. Throws std::runtime_error if the service or a worker fails.
-  asio::awaitable<void> tell();
+  asio::awaitable<void> run();
 
   /// Prints the file up to the first wrong line. Returns whether all lines are right.
-  bool judge() const;
+  bool check() const;
 
  private:
   asio::awaitable<std::size_t> leader();
   void start(const std::string& worker);
-  void look(const std::string& worker);
-  void hear(const Line& line, bool is_written);
+  void on_read(const std::string& worker);
+  void on_append(const Line& line, bool is_written);
   void say(const std::string& what) const;
   asio::awaitable<void> more_lines(std::size_t count);
 
