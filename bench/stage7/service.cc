@@ -100,8 +100,8 @@ class Pbft final : public Machines {
     for (const NodeId id : setup.common.replicas) {
       nodes[id] = bank::make_byzantine_replica(id, setup);
     }
-    nodes[bank::branch] = bank::make_branch(setup);
-    start<bank::BranchOutput>("pbft", std::move(nodes), [this](const bank::BranchOutput& output) {
+    nodes[bank::gateway] = bank::make_gateway(setup);
+    start<bank::GatewayOutput>("pbft", std::move(nodes), [this](const bank::GatewayOutput& output) {
       const auto* paid = std::get_if<bank::Paid>(&output);
       if (paid != nullptr) options_.done(paid->client.value - bank::first_client);
     });
@@ -109,7 +109,7 @@ class Pbft final : public Machines {
 
   /// The branch gives the payment to the client that is free.
   void send(std::size_t) override {
-    input(bank::branch, bank::BranchInput(bank::Pay{{{"", "all", 1}}}));
+    input(bank::gateway, bank::GatewayInput(bank::Pay{{{"", "all", 1}}}));
   }
 };
 

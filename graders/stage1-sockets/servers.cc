@@ -51,8 +51,8 @@ void expect_pauses_to_be_allowed(grading::ServerProcess& server, const std::stri
   wire.expect(reply);
 }
 
-void expect_replies_to_outlast_the_close(grading::ServerProcess& server,
-                                         const std::string& requests, const std::string& replies) {
+void expect_lingering_close(grading::ServerProcess& server, const std::string& requests,
+                            const std::string& replies) {
   server.settle();
   const std::size_t descriptors = server.open_descriptors();
   grading::Wire slow(server, {.name = "slow client that goes on later", .receive_buffer = 4096});
@@ -70,8 +70,8 @@ void expect_replies_to_outlast_the_close(grading::ServerProcess& server,
       << "the server must close at most 10 seconds after its last reply (1a.2)";
 }
 
-void expect_clients_to_be_forgotten(const grading::StartServer& start_server,
-                                    const std::string& request, const std::string& reply) {
+void expect_no_connection_leak(const grading::StartServer& start_server, const std::string& request,
+                               const std::string& reply) {
   grading::ServerProcess server(start_server, {.name = "a server with many clients"});
   grading::expect_no_leak(server, "ended connections (1a.7)", [&] {
     grading::Wire rude(server, {.name = "client that resets"});

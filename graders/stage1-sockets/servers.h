@@ -29,13 +29,13 @@ void expect_pauses_to_be_allowed(grading::ServerProcess& server, const std::stri
 /// The last of `requests` makes the server close. A slow client sends more bytes afterwards, and
 /// never ends its side. It must get `replies`, and the server must close within 10 seconds (1a.2).
 /// Use about 20 KB of replies: they fit into the server's socket, but not into the client's.
-void expect_replies_to_outlast_the_close(grading::ServerProcess& server,
-                                         const std::string& requests, const std::string& replies);
+void expect_lingering_close(grading::ServerProcess& server, const std::string& requests,
+                            const std::string& replies);
 
 /// Many clients send `request`, get `reply`, and end in each way that TCP has. The server must keep
 /// no memory for them (1a.7).
-void expect_clients_to_be_forgotten(const grading::StartServer& start_server,
-                                    const std::string& request, const std::string& reply);
+void expect_no_connection_leak(const grading::StartServer& start_server, const std::string& request,
+                               const std::string& reply);
 
 /// Fails the test unless the echo server answers a new client, and not before its frame is
 /// complete.

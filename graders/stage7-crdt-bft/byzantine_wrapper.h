@@ -27,7 +27,7 @@ class ByzantineWrapper final : public AnyNode {
   /// The same, with a copy for each of the first bytes. A view usually stands there, and chance
   /// seldom hits it in a long message.
   static constexpr const char* corrupt_headers = "DamageHeads";
-  /// It stops working, and forever repeats the latest messages that it has sent or heard.
+  /// It stops working, and forever repeats the latest messages that it has sent or received.
   static constexpr const char* repeat = "RepeatMessages";
 
   struct Behaviour {
@@ -44,16 +44,17 @@ class ByzantineWrapper final : public AnyNode {
     return std::make_unique<ByzantineWrapper>(node_->clone(), behaviour_);
   }
   bool start(std::span<const Bytes> records, Environment& real, Effects& effects) override {
-    return work(real, effects, [&](auto& own) { return node_->start(records, own, effects); });
+    return run_handler(real, effects,
+                       [&](auto& own) { return node_->start(records, own, effects); });
   }
   bool deliver(std::string_view bytes, NodeId from, Environment& real, Effects& effects) override {
     if (!is_repeating_) remember(Bytes(bytes));
-    return work(real, effects,
-                [&](auto& own) { return node_->deliver(bytes, from, own, effects); });
+    return run_handler(real, effects,
+                       [&](auto& own) { return node_->deliver(bytes, from, own, effects); });
   }
   bool fire(std::string_view timer, Environment& real, Effects& effects) override {
     if (timer == repeat) return repeat_all(effects);
-    return work(real, effects, [&](auto& own) { return node_->fire(timer, own, effects); });
+    return run_handler(real, effects, [&](auto& own) { return node_->fire(timer, own, effects); });
   }
   bool input(std::string_view input, Environment& real, Effects& effects) override {
     if (input == repeat) return repeat_all(effects);
@@ -62,7 +63,7 @@ class ByzantineWrapper final : public AnyNode {
       to_corrupt_ = max_corrupted;
       return true;
     }
-    return work(real, effects, [&](auto& own) { return node_->input(input, own, effects); });
+    return run_handler(real, effects, [&](auto& own) { return node_->input(input, own, effects); });
   }
   Bytes state() const override { return node_->state(); }
   bool equals(const AnyNode& other) const override { return node_->equals(other); }
@@ -115,7 +116,7 @@ class ByzantineWrapper final : public AnyNode {
 
   /// Runs a handler of the node, and tampers with its messages.
   template <class Handler>
-  bool work(Environment& real, Effects& effects, const Handler& handler) {
+  bool run_handler(Environment& real, Effects& effects, const Handler& handler) {
     if (is_repeating_) return true;
     SpoofedEnvironment own(real, behaviour_.claimed);
     if (!handler(own)) return false;

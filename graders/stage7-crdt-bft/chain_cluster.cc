@@ -55,7 +55,7 @@ Description Cluster::commit(NodeId replica, const hotstuff::Committed& committed
                   before, height);
 }
 
-void Cluster::divide() {
+void Cluster::equivocate() {
   std::vector<NodeId> one;
   std::vector<NodeId> other;
   for (std::size_t i = 0; i < replicas().size(); ++i) {
@@ -77,7 +77,7 @@ std::string Cluster::submit(NodeId at) {
   if (has_committed(command)) {
     return submit(at);  // a Byzantine node has made it up, so it is not new
   }
-  if (world_.is_up(at)) open_.emplace(command, Submitted{at, world_.lives(at)});
+  if (world_.is_up(at)) pending_.emplace(command, Submitted{at, world_.lives(at)});
   world_.input(at, hotstuff::Input(hotstuff::Submit{command}));
   return command;
 }
@@ -86,14 +86,14 @@ void Cluster::submit_to_all() {
   for (const NodeId id : replicas()) submit(id);
 }
 
-Description Cluster::what_is_missing() {
-  std::erase_if(open_, [this](const auto& entry) {
+Description Cluster::describe_missing() {
+  std::erase_if(pending_, [this](const auto& entry) {
     const auto& [command, submitted] = entry;
     return has_committed(command) || !is_correct(submitted.at) ||
            world_.lives(submitted.at) != submitted.incarnation;
   });
-  if (!open_.empty()) {
-    const auto& [command, submitted] = *open_.begin();
+  if (!pending_.empty()) {
+    const auto& [command, submitted] = *pending_.begin();
     return describe("nobody has committed {}, which was submitted at replica {}", quote(command),
                     submitted.at);
   }
@@ -106,10 +106,10 @@ Description Cluster::what_is_missing() {
 }
 
 void Cluster::expect_agreement(Duration within, std::string_view rule) {
-  if (world_.run_until([this] { return what_is_missing().empty(); }, within)) return;
+  if (world_.run_until([this] { return describe_missing().empty(); }, within)) return;
   if (!world_.failure().empty()) return;
   grading::fail(describe("expected all correct replicas to commit everything within {}; {} ({})",
-                         erase::duration_text(within), what_is_missing(), rule));
+                         erase::duration_text(within), describe_missing(), rule));
 }
 
 void Cluster::expect_progress() {
@@ -145,14 +145,15 @@ void run_tampering_scenarios(const Part& part) {
   simulate_each(fixed_latency, scenarios);
 }
 
-void need_a_late_replica(const Part& part) {
+void run_catch_up_scenarios(const Part& part) {
   Scenarios scenarios;
   for (std::size_t late = 0; late < 4; ++late) {
     for (std::size_t distance = 1; distance < 4; ++distance) {
       scenarios.emplace_back([=](World& world) {
         Cluster cluster(world, part, 4);
         world.isolate(cluster[late]);
-        for (int i = 0; i < 3; ++i) {  // in the last round it hears the others, but cannot ask them
+        for (int i = 0; i < 3;
+             ++i) {  // in the last round it receives from the others, but cannot ask them
           if (i == 2) world.heal().drop(sent_by(cluster[late]));
           cluster.submit_to_all();
           world.run_for(200ms);

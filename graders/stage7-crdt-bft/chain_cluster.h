@@ -36,8 +36,9 @@ class Cluster : public Replicas<Config> {
   Cluster(World& world, const Part& part, std::size_t size,
           Duration view_timeout = Config().view_timeout);
 
-  /// For three seconds, the first f replicas and their twins lie to two halves of the others.
-  void divide();
+  /// For three seconds, the first f replicas and their twins equivocate to two halves of the
+  /// others.
+  void equivocate();
 
   /// The application submits a new command at this replica. Returns the command.
   std::string submit(NodeId at);
@@ -70,12 +71,12 @@ class Cluster : public Replicas<Config> {
   };
 
   Description commit(NodeId replica, const hotstuff::Committed& committed);
-  Description what_is_missing();
+  Description describe_missing();
 
   std::string part_;
   std::set<std::string> submitted_;
-  std::map<std::string, Submitted> open_;  // commands that are not committed
-  std::vector<Entry> log_;                 // what correct replicas have committed
+  std::map<std::string, Submitted> pending_;  // commands that are not committed
+  std::vector<Entry> log_;                    // what correct replicas have committed
   std::map<std::string, std::uint64_t> heights_;
   std::map<NodeId, Progress> progress_;
 };
@@ -84,6 +85,6 @@ class Cluster : public Replicas<Config> {
 void run_tampering_scenarios(const Part& part);
 
 /// Each replica in turn misses blocks. Then another one crashes, so the others need it.
-void need_a_late_replica(const Part& part);
+void run_catch_up_scenarios(const Part& part);
 
 }  // namespace octet::chain

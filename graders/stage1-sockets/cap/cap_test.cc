@@ -1,6 +1,7 @@
 // Part 1e: a register with two replicas, and what it costs to keep it consistent or available when
-// the link between them is cut. Read this file first: it has single scenarios. cap_orders_test.cc
-// then tries every order of messages, and register_pair.h has the replicas and their network.
+// the link between them is cut. Read this file first: it has single scenarios.
+// cap_interleavings_test.cc then tries every order of messages, and register_pair.h has the
+// replicas and their network.
 
 #include <string>
 #include <vector>
@@ -100,7 +101,7 @@ GRADED_TEST(Cap, OnlyAPartitionMakesTheChoicesDiffer, 1,
 }
 
 GRADED_TEST(
-    Cap, TheMinorityRefusesTheMajorityGoesOn, 1,
+    Cap, OnlyTheMajorityIsAvailable, 1,
     "with consistency, a partitioned replica without a majority refuses reads and writes (1e.1)") {
   for (const Side majority : {left, right}) {
     const Side minority = other(majority);
@@ -190,7 +191,7 @@ void expect_an_exchange_while_requests_wait(Side newer) {
       << "after exchange() both must hold the newest version, even while requests wait (1e.2)";
 }
 
-GRADED_TEST(Cap, BothSidesGoOnAndAgreeAfterwards, 1,
+GRADED_TEST(Cap, BothSidesStayAvailableAndConverge, 1,
             "with availability, both sides answer, and after exchange() both hold the newest "
             "version (1e.2)") {
   for (const Side side : {left, right}) {
@@ -233,7 +234,7 @@ void expect_the_newer_write_to_stay(Random& random) {
     ASSERT_GT(pair.in_flight(), 0U) << "every message was delivered, so the write must be answered";
     const std::size_t next = random.below(pair.in_flight());
     if (random.below(2) == 0) {
-      pair.deliver_again(next);
+      pair.deliver_duplicate(next);
     } else {
       pair.deliver(next);
     }
@@ -247,8 +248,8 @@ void expect_the_newer_write_to_stay(Random& random) {
 }
 
 /// The first read still waits for its QueryReply when the second one begins.
-void expect_a_reply_to_match_only_its_own_query(bool numbers_fall) {
-  RegisterPair pair({.left_votes = 2, .numbers_fall = numbers_fall});
+void expect_a_reply_to_match_only_its_own_query(bool descending_ids) {
+  RegisterPair pair({.left_votes = 2, .descending_ids = descending_ids});
   pair.begin(right);
   if (pair.in_flight() > 0) pair.deliver(0);
   pair.cut();
@@ -258,7 +259,7 @@ void expect_a_reply_to_match_only_its_own_query(bool numbers_fall) {
 }
 
 /// A write loses all but its first messages. So the peer may hold it, and its own replica may not.
-void expect_a_write_to_replace_half_a_write(Side side, int messages) {
+void expect_a_write_to_replace_a_partial_one(Side side, int messages) {
   RegisterPair pair({});
   const Request half = pair.begin(other(side), "half");
   for (int i = 0; i < messages && pair.in_flight() > 0; ++i) pair.deliver(0);
@@ -271,7 +272,7 @@ void expect_a_write_to_replace_half_a_write(Side side, int messages) {
       << "a write must replace the value that a client has read before it (1e.1, 1e.4)";
 }
 
-GRADED_TEST(Cap, LateMessagesAnswerNothing, 1,
+GRADED_TEST(Cap, StaleMessagesAreIgnored, 1,
             "late messages answer no other request and undo no newer write (1e.1, 1e.5)") {
   const Side majority = right;
   const Side minority = left;
@@ -289,7 +290,7 @@ GRADED_TEST(Cap, LateMessagesAnswerNothing, 1,
   EXPECT_EQ(pair.write(majority, "new"), done);
   pair.heal();
   const Request next = pair.begin(minority);
-  pair.deliver_again(0);
+  pair.deliver_duplicate(0);
   EXPECT_FALSE(pair.answer(next)) << "only the late answer to request " << slow.number
                                   << " has arrived";
   pair.deliver_all();
@@ -313,7 +314,7 @@ GRADED_TEST(Cap, LateMessagesAnswerNothing, 1,
   }
   for (const bool fall : {false, true}) expect_a_reply_to_match_only_its_own_query(fall);
   for (const Side side : {left, right}) {
-    for (const int messages : {1, 2, 3, 4}) expect_a_write_to_replace_half_a_write(side, messages);
+    for (const int messages : {1, 2, 3, 4}) expect_a_write_to_replace_a_partial_one(side, messages);
   }
   expect_random_runs_to_hold(Choice::consistency);
 }

@@ -25,7 +25,7 @@ void inject_fault(RegisterPair& pair, Random& random) {
   if (pair.in_flight() == 0) return;
   const std::size_t message = random.below(pair.in_flight());
   if (event == 1) return pair.drop(message);
-  if (event < 5) return pair.deliver_again(message);
+  if (event < 5) return pair.deliver_duplicate(message);
   pair.deliver(message);
 }
 
@@ -42,7 +42,7 @@ void make_requests(RegisterPair& pair, Choice choice, Random& random) {
   }
 }
 
-void expect_one_register(RegisterPair& pair, Random& random) {
+void expect_linearizable(RegisterPair& pair, Random& random) {
   const Side first = any_side(random);
   for (const Side at : {first, other(first)}) {
     if (!pair.read(at).available) {
@@ -94,7 +94,7 @@ void expect_random_runs_to_hold(Choice choice) {
                        .right_votes = 2,
                        .left_id = run % 5 == 0 ? 1u << 31 : 3,
                        .right_id = run % 5 == 0 ? 0u : 7,
-                       .numbers_fall = run % 2 == 1});
+                       .descending_ids = run % 2 == 1});
     make_requests(pair, choice, random);
     for (const Operation& each : pair.history()) {
       const bool is_majority = each.request.at == left ? votes > 2 : votes < 2;
@@ -102,7 +102,7 @@ void expect_random_runs_to_hold(Choice choice) {
       fail(fmt::format("expected the {} to go on without its peer; it refuses request {}",
                        name(each.request.at), each.request.number));
     }
-    if (choice == Choice::consistency) expect_one_register(pair, random);
+    if (choice == Choice::consistency) expect_linearizable(pair, random);
     if (choice == Choice::availability) expect_agreement(pair, random);
   }
 }

@@ -16,7 +16,7 @@ using grading::tell;
 // More than any correct solution needs for one request, duplicates included.
 constexpr int max_deliveries = 1000;
 
-void expect_an_end(int delivered) {
+void expect_termination(int delivered) {
   if (delivered < max_deliveries) return;
   fail("expected the replicas to finish the request; they still send messages after 1000");
 }
@@ -39,21 +39,21 @@ std::string text(const PeerMessage& message) {
   return fmt::format("{} {}", kinds[message.index()], std::visit(content, message));
 }
 
-/// Fails the test if `message` is a `Question`, and the effects have no `Response` to it.
-template <class Question, class Response>
+/// Fails the test if `message` is a `Call`, and the effects have no `Response` to it.
+template <class Call, class Response>
 void expect_response(Side at, const PeerMessage& message, const RegisterEffects& effects) {
-  const auto* question = std::get_if<Question>(&message);
-  if (!question) return;
+  const auto* query = std::get_if<Call>(&message);
+  if (!query) return;
   for (const PeerMessage& sent : effects.to_peer) {
     const auto* response = std::get_if<Response>(&sent);
-    if (response && response->request == question->request) return;
+    if (response && response->request == query->request) return;
   }
   fail(fmt::format("expected the {} to answer {} at once; it does not (1e.4)", name(at),
                    text(message)));
 }
 
 /// True if some order of these operations explains their answers, when the register holds `value`.
-bool has_an_order(const std::vector<const Operation*>& open, const std::string& value) {
+bool has_linearization(const std::vector<const Operation*>& open, const std::string& value) {
   if (std::ranges::none_of(open, &Operation::has_succeeded)) return true;
   for (const Operation* next : open) {
     const auto is_earlier = [&](const Operation* each) {
@@ -63,7 +63,7 @@ bool has_an_order(const std::vector<const Operation*>& open, const std::string& 
     if (!fits || std::ranges::any_of(open, is_earlier)) continue;
     std::vector<const Operation*> rest = open;
     std::erase(rest, next);
-    if (has_an_order(rest, next->written.value_or(value))) return true;
+    if (has_linearization(rest, next->written.value_or(value))) return true;
   }
   return false;
 }
@@ -71,7 +71,7 @@ bool has_an_order(const std::vector<const Operation*>& open, const std::string& 
 }  // namespace
 
 RegisterPair::RegisterPair(Options options)
-    : numbers_fall_(options.numbers_fall), is_logged_(options.is_logged) {
+    : descending_ids_(options.descending_ids), is_logged_(options.is_logged) {
   replicas_[left] = make_register({.id = options.left_id,
                                    .choice = options.choice,
                                    .votes = options.left_votes,
@@ -88,7 +88,7 @@ RegisterPair::RegisterPair(Options options)
 
 Request RegisterPair::begin(Side at, std::optional<std::string> value) {
   const RequestId count = ++last_request_[at];
-  const Request request{at, numbers_fall_ ? (100 - count) << 32 : count};
+  const Request request{at, descending_ids_ ? (100 - count) << 32 : count};
   history_.push_back({.request = request, .written = value, .began = ++step_});
   if (is_logged_) tell(text(request) + (value ? ": write \"" + *value + '"' : ": read"));
   RegisterEffects effects;
@@ -133,24 +133,24 @@ void RegisterPair::drop(std::size_t index) {
   in_flight_.erase(in_flight_.begin() + static_cast<std::ptrdiff_t>(index));
 }
 
-void RegisterPair::deliver_again(std::size_t index) {
+void RegisterPair::deliver_duplicate(std::size_t index) {
   in_flight_.push_back(in_flight_[index]);
   deliver(index);
 }
 
 void RegisterPair::deliver_all() {
   for (int delivered = 0; in_flight() > 0; ++delivered) {
-    expect_an_end(delivered);
+    expect_termination(delivered);
     deliver(0);
   }
 }
 
 void RegisterPair::deliver_shuffled(Random& random) {
   for (int delivered = 0; in_flight() > 0; ++delivered) {
-    expect_an_end(delivered);
+    expect_termination(delivered);
     const std::size_t index = random.below(in_flight());
     if (random.below(4) == 0) {
-      deliver_again(index);
+      deliver_duplicate(index);
     } else {
       deliver(index);
     }
@@ -178,12 +178,12 @@ void RegisterPair::exchange() {
 
 Versioned RegisterPair::stored(Side at) {
   // The test acts as the peer. No client's request has this number.
-  constexpr RequestId question = 1'000'000;
+  constexpr RequestId query = 1'000'000;
   RegisterEffects effects;
-  replicas_[at]->receive(Query{question}, effects);
+  replicas_[at]->receive(Query{query}, effects);
   for (const PeerMessage& message : effects.to_peer) {
-    const auto* is_logged = std::get_if<QueryReply>(&message);
-    if (is_logged && is_logged->request == question) return is_logged->stored;
+    const auto* reply = std::get_if<QueryReply>(&message);
+    if (reply && reply->request == query) return reply->stored;
   }
   fail(fmt::format("expected the {} to answer Query with QueryReply at once; it does not",
                    name(at)));
@@ -192,7 +192,7 @@ Versioned RegisterPair::stored(Side at) {
 bool RegisterPair::is_linearizable() const {
   std::vector<const Operation*> all;
   for (const Operation& operation : history_) all.push_back(&operation);
-  return has_an_order(all, "");
+  return has_linearization(all, "");
 }
 
 Answer RegisterPair::finish(Request request) {
@@ -205,15 +205,15 @@ Answer RegisterPair::finish(Request request) {
 
 void RegisterPair::apply_effects(Side from, const RegisterEffects& effects) {
   for (const PeerMessage& message : effects.to_peer) {
-    if (const auto* is_logged = std::get_if<QueryReply>(&message)) note(is_logged->stored);
-    if (const auto* offer = std::get_if<Update>(&message)) note(offer->stored);
+    if (const auto* reply = std::get_if<QueryReply>(&message)) record_version(reply->stored);
+    if (const auto* offer = std::get_if<Update>(&message)) record_version(offer->stored);
     if (!cut_) in_flight_.push_back({other(from), message});
     if (cut_ && is_logged_) tell("lost: " + text(message) + " of the " + name(from));
   }
   for (const auto& [number, given] : effects.to_clients) record({from, number}, given);
 }
 
-void RegisterPair::note(const Versioned& sent) {
+void RegisterPair::record_version(const Versioned& sent) {
   const std::string& known = sent_.try_emplace(sent.version, sent.value).first->second;
   if (known == sent.value) return;
   fail(fmt::format(

@@ -62,8 +62,8 @@ class RegisterPair {
     std::uint32_t right_votes = 1;
     std::uint32_t left_id = 3;
     std::uint32_t right_id = 7;
-    bool numbers_fall = false;  // the numbers of requests; then they differ only above 32 bits
-    bool is_logged = true;      // in the test log; false for thousands of runs
+    bool descending_ids = false;  // the numbers of requests; then they differ only above 32 bits
+    bool is_logged = true;        // in the test log; false for thousands of runs
   };
 
   explicit RegisterPair(Options options);
@@ -80,7 +80,7 @@ class RegisterPair {
 
   std::size_t in_flight() const { return in_flight_.size(); }
   void deliver(std::size_t index);
-  void deliver_again(std::size_t index);  // a copy stays in flight
+  void deliver_duplicate(std::size_t index);  // a copy stays in flight
   void deliver_all();
   void deliver_shuffled(Random& random);  // in any order, some messages twice
   void drop_all() { in_flight_.clear(); }
@@ -114,10 +114,10 @@ class RegisterPair {
 
   Answer finish(Request request);
   void apply_effects(Side from, const RegisterEffects& effects);
-  void note(const Versioned& sent);
+  void record_version(const Versioned& sent);
   void record(Request request, const Answer& answer);
 
-  bool numbers_fall_;
+  bool descending_ids_;
   bool is_logged_;
   bool cut_ = false;
   int step_ = 0;

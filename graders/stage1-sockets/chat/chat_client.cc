@@ -15,7 +15,7 @@ ChatClient::ChatClient(ServerProcess& server, std::string name, Wire::Options op
 
 ChatClient::ChatClient(ServerProcess& server, std::string name, Wire::Options options)
     : ChatClient(server, std::move(name), std::move(options), Nameless{}) {
-  say("NAME " + name_);
+  send_line("NAME " + name_);
   expect("WELCOME " + name_);
 }
 
@@ -23,7 +23,7 @@ ChatClient ChatClient::without_name(ServerProcess& server, std::string name) {
   return ChatClient(server, std::move(name), {}, Nameless{});
 }
 
-void ChatClient::say(std::string_view line) {
+void ChatClient::send_line(std::string_view line) {
   wire_.send(std::string(line) + '\n');
 }
 
@@ -51,7 +51,7 @@ void ChatClient::expect_error(std::string_view about) {
 }
 
 void ChatClient::join(const std::string& room, const std::vector<ChatClient*>& members) {
-  say("JOIN " + room);
+  send_line("JOIN " + room);
   expect("JOINED " + room + " " + name_);
   for (ChatClient* member : members) member->expect("JOINED " + room + " " + name_);
 }
@@ -59,7 +59,7 @@ void ChatClient::join(const std::string& room, const std::vector<ChatClient*>& m
 std::vector<std::string> ChatClient::receive_pending(const std::string& room,
                                                      const std::string& members) {
   const std::string answer = "MEMBERS " + room + (members.empty() ? "" : " " + members);
-  say("WHO " + room);
+  send_line("WHO " + room);
   std::vector<std::string> received;
   for (;;) {
     const std::string line = receive();
@@ -76,8 +76,8 @@ void ChatClient::expect_only(const std::string& room, const std::string& members
   if (!received.empty()) fail(name_ + " expected no line and received " + show(received.front()));
 }
 
-ChatClient& add_to_the_den(ChatClients& users, ServerProcess& server, const std::string& name,
-                           Wire::Options options) {
+ChatClient& add_member(ChatClients& users, ServerProcess& server, const std::string& name,
+                       Wire::Options options) {
   auto user = std::make_unique<ChatClient>(server, name, std::move(options));
   user->join("den");
   for (const auto& earlier : users) earlier->expect("JOINED den " + name);

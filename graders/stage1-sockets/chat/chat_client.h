@@ -29,7 +29,7 @@ class ChatClient {
   const Wire& wire() const { return wire_; }
 
   /// Sends a line.
-  void say(std::string_view line);
+  void send_line(std::string_view line);
 
   /// Waits for the next line and returns it without its ending.
   std::string receive();
@@ -62,8 +62,8 @@ class ChatClient {
 using ChatClients = std::vector<std::unique_ptr<ChatClient>>;
 
 /// Adds a user who joins the room "den", in which the other `users` are.
-ChatClient& add_to_the_den(ChatClients& users, ServerProcess& server, const std::string& name,
-                           Wire::Options options = {});
+ChatClient& add_member(ChatClients& users, ServerProcess& server, const std::string& name,
+                       Wire::Options options = {});
 
 std::vector<std::string> lines_of(std::string_view text);
 

@@ -13,15 +13,15 @@ namespace {
 
 using grading::Random;
 
-std::string message(const ChatClient& speaker, const std::string& text) {
-  return "MSG den " + speaker.name() + " " + text + "\n";
+std::string message(const ChatClient& sender, const std::string& text) {
+  return "MSG den " + sender.name() + " " + text + "\n";
 }
 
-/// A text that shows its speaker and, if it is cut, the position.
-std::string long_text(std::size_t speaker, std::size_t line, std::size_t length) {
+/// A text that shows its sender and, if it is cut, the position.
+std::string long_text(std::size_t sender, std::size_t line, std::size_t length) {
   std::string text = std::to_string(line) + ":";
   while (text.size() < length) {
-    text.append(16, static_cast<char>('a' + (speaker * 7 + text.size() / 16) % 26));
+    text.append(16, static_cast<char>('a' + (sender * 7 + text.size() / 16) % 26));
   }
   return text;
 }
@@ -40,18 +40,18 @@ void send_interleaved(ChatClients& users, const std::vector<std::string>& bytes,
   }
 }
 
-/// Fails the test unless `received` has all lines of every speaker, whole and in the speaker's
+/// Fails the test unless `received` has all lines of every sender, whole and in the sender's
 /// order.
 void expect_every_line(const ChatClient& listener, std::string_view received,
-                       const ChatClients& speakers,
+                       const ChatClients& senders,
                        const std::vector<std::vector<std::string>>& said) {
-  std::vector<std::size_t> next(speakers.size(), 0);
+  std::vector<std::size_t> next(senders.size(), 0);
   for (const std::string& line : lines_of(received)) {
     std::size_t who = 0;
-    while (who < speakers.size() && !line.starts_with("MSG den " + speakers[who]->name() + " ")) {
+    while (who < senders.size() && !line.starts_with("MSG den " + senders[who]->name() + " ")) {
       ++who;
     }
-    if (who == speakers.size()) {
+    if (who == senders.size()) {
       fail(listener.name() + " received a line that nobody sent: \"" + line.substr(0, 60) + '"');
     }
     const auto& lines = said[who];
@@ -60,7 +60,7 @@ void expect_every_line(const ChatClient& listener, std::string_view received,
       continue;
     }
     fail(listener.name() + " expected line " + std::to_string(next[who]) + " of " +
-         speakers[who]->name() + " and received \"" + line.substr(0, 60) + "\" (" +
+         senders[who]->name() + " and received \"" + line.substr(0, 60) + "\" (" +
          std::to_string(line.size()) + " bytes): reordered, duplicated, or damaged");
   }
 }
@@ -95,12 +95,12 @@ void expect_short_lines_to_stay_whole() {
 }
 
 GRADED_TEST(Chat, LinesStayWholeAndInOrder, 2,
-            "each member gets every speaker's lines whole, once and in order (1c.1, 1c.4)") {
+            "each member gets every sender's lines whole, once and in order (1c.1, 1c.4)") {
   Random random(grading::seed(), "crowd");
   ServerProcess server(chat_server({.max_line = 1 << 20, .max_queued_bytes = 64 << 20}));
   ChatClients users;
-  for (const char* name : {"ann", "bob"}) add_to_the_den(users, server, name);
-  add_to_the_den(users, server, "cat", {.receive_buffer = 4096});
+  for (const char* name : {"ann", "bob"}) add_member(users, server, name);
+  add_member(users, server, "cat", {.receive_buffer = 4096});
   std::vector<std::string> bytes(users.size());
   std::vector<std::vector<std::string>> said(users.size());
   std::size_t total = 0;
@@ -158,7 +158,7 @@ void expect_all(ChatClient& user, std::vector<std::string> said, std::vector<std
   }
 }
 
-GRADED_TEST(Chat, MembersMayEndInsideABroadcast, 2,
+GRADED_TEST(Chat, DisconnectDuringABroadcast, 2,
             "if members end during a broadcast, the others still get every line (1c.2, 1a.7)") {
   Random random(grading::seed(), "victims");
   ServerProcess server(chat_server({.max_queued_bytes = 1 << 20}));
@@ -167,7 +167,7 @@ GRADED_TEST(Chat, MembersMayEndInsideABroadcast, 2,
   for (int round = 0; round < 4; ++round) {
     ChatClients members;
     for (int i = 1; i < 10; ++i) {
-      add_to_the_den(members, server, "m" + std::to_string(i), {.receive_buffer = 4096});
+      add_member(members, server, "m" + std::to_string(i), {.receive_buffer = 4096});
       ann.expect("JOINED den m" + std::to_string(i));
     }
     std::vector<std::string> said;

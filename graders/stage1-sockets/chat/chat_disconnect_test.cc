@@ -23,7 +23,7 @@ std::vector<Disconnect> disconnect_kinds() {
   return {
       {"QUIT",
        [](ChatClient& user) {
-         user.say("QUIT");
+         user.send_line("QUIT");
          user.wire().expect_close_after("BYE\n");
        }},
       {"close", [](ChatClient& user) { user.wire().close(); }},
@@ -77,7 +77,7 @@ GRADED_TEST(Chat, EveryDisconnectIsOneLeave, 2,
 void write_a_lot(ChatClient& ann) {
   for (int i = 0; i < 70; ++i) {
     const std::string text(64 << 10, static_cast<char>('a' + i % 26));
-    ann.say("SAY den " + text);
+    ann.send_line("SAY den " + text);
     ann.wire().expect("MSG den ann " + text + "\n");
   }
 }
@@ -88,7 +88,7 @@ void expect_one_to_get_the_name(ServerProcess& server) {
   ChatClient second = ChatClient::without_name(server, "second client");
   server.settle();  // it has accepted both
   server.pause();
-  for (ChatClient* client : {&first, &second}) client->say("NAME dan");
+  for (ChatClient* client : {&first, &second}) client->send_line("NAME dan");
   server.resume();
   std::vector<std::string> received = {first.receive(), second.receive()};
   std::sort(received.begin(), received.end());
@@ -101,14 +101,14 @@ void expect_one_to_get_the_name(ServerProcess& server) {
 void expect_a_name_to_stay_with_its_owner(ServerProcess& server) {
   ChatClient eve(server, "eve");
   eve.join("attic");
-  eve.say("LEAVE attic");
+  eve.send_line("LEAVE attic");
   eve.expect("LEFT attic eve");
-  eve.say("NAME fay");
+  eve.send_line("NAME fay");
   eve.expect_error("a second NAME");
   ChatClient fay(server, "fay");
   for (const char* name : {"first rival", "second rival"}) {
     ChatClient rival = ChatClient::without_name(server, name);
-    rival.say("NAME eve");
+    rival.send_line("NAME eve");
     rival.expect_error("NAME eve, which is taken");
     rival.wire().close();
     server.settle();
@@ -145,13 +145,13 @@ GRADED_TEST(Chat, ANameHasOneOwner, 2,
     bob.reset();
     server.settle();
     ChatClient third = ChatClient::without_name(server, "third client");
-    third.say("NAME bob");
+    third.send_line("NAME bob");
     third.expect_error("NAME bob, which is taken");
-    ann.say("SAY den to the new one");
+    ann.send_line("SAY den to the new one");
     for (ChatClient* member : {&ann, &next}) member->expect("MSG den ann to the new one");
     ann.expect_only("den", "ann bob");
     next.expect_only("den", "ann bob");
-    next.say("QUIT");
+    next.send_line("QUIT");
     next.wire().expect_close_after("BYE\n");
     ann.expect("LEFT den bob");
     ann.expect_only("den", "ann");
@@ -160,7 +160,7 @@ GRADED_TEST(Chat, ANameHasOneOwner, 2,
 
 /// A user enters and leaves one room after the other. Then it names each in commands that create
 /// no room.
-void expect_rooms_to_be_forgotten() {
+void expect_no_room_leak() {
   ServerProcess server(chat_server({.max_rooms = 1}), {.name = "a server with many rooms"});
   ChatClient user(server, "walker");
   int rooms = 0;
@@ -184,7 +184,7 @@ void expect_the_server_to_close_in_time() {
     received += "MEMBERS none\n";
   }
   for (const std::string& last : {std::string("QUIT\n"), std::string(5000, 'x')}) {
-    expect_replies_to_outlast_the_close(server, said + last, received);
+    expect_lingering_close(server, said + last, received);
   }
 }
 
@@ -211,14 +211,14 @@ GRADED_TEST(Chat, NoLeaks, 1,
     for (int i = 0; i < visitors; ++i) {
       users.push_back(std::make_unique<ChatClient>(server, "guest" + std::to_string(i)));
       const std::string room = "room" + std::to_string(i / 5);
-      users.back()->say("JOIN " + room);
-      users.back()->say("SAY " + room + " " + text);
+      users.back()->send_line("JOIN " + room);
+      users.back()->send_line("SAY " + room + " " + text);
       users.back()->receive();
     }
     for (int i = 0; i < visitors; ++i) {
       if (i % 3 == 0) users[static_cast<std::size_t>(i)]->wire().reset();
       if (i % 3 == 1) users[static_cast<std::size_t>(i)]->wire().close();
-      if (i % 3 == 2) users[static_cast<std::size_t>(i)]->say("QUIT");
+      if (i % 3 == 2) users[static_cast<std::size_t>(i)]->send_line("QUIT");
     }
     users.clear();
     server.settle();
@@ -237,7 +237,7 @@ GRADED_TEST(Chat, NoLeaks, 1,
   ann.join("den");
   ChatClient bob(server, "bob", {.receive_buffer = 4096});
   bob.join("den", {&ann});
-  ann.say("SAY den " + text);
+  ann.send_line("SAY den " + text);
   ann.expect("MSG den ann " + text);
   ChatClient silent = ChatClient::without_name(server, "silent");
   server.stop();
@@ -250,7 +250,7 @@ GRADED_TEST(Chat, NoLeaks, 1,
   full.stop();
   expect_the_server_to_close_in_time();
   expect_no_leak_per_client();
-  expect_rooms_to_be_forgotten();
+  expect_no_room_leak();
 }
 
 }  // namespace

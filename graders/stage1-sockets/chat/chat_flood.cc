@@ -8,20 +8,20 @@
 namespace octet::sockets::trial {
 namespace {
 
-constexpr std::size_t longest_text = 4000;
+constexpr std::size_t max_text = 4000;
 constexpr std::size_t max_bytes = 64 << 20;  // more than the buffers of any system hold
 
 /// The text of line `number`. Lengths differ, so a server that counts lines instead of bytes fails.
 std::string text_of(int number) {
   std::string text = std::to_string(number) + ":";
-  text.resize(longest_text - static_cast<std::size_t>(number) * 37 % 500,
+  text.resize(max_text - static_cast<std::size_t>(number) * 37 % 500,
               static_cast<char>('a' + number % 26));
   return text;
 }
 
 }  // namespace
 
-void Flood::say_round(std::initializer_list<ChatClient*> readers) {
+void Flood::send_round(std::initializer_list<ChatClient*> readers) {
   const std::size_t start = text_.size();
   std::string said;
   for (int i = 0; i < lines_per_round; ++i) {
@@ -54,23 +54,23 @@ void Flood::expect_round(ChatClient& reader, std::string_view expected) {
 void Flood::note_leave(const ChatClient& reader, const std::string& line, std::size_t position) {
   leaves_.push_back(line);
   if (positions_.try_emplace(line, position).first->second == position) return;
-  fail("all members must see \"" + line + "\" at the same place among the lines of " +
-       sender_->name() + "; " + reader.name() + " sees it at another place (1c.2)");
+  fail("all members must see \"" + line + "\" at the same position among the lines of " +
+       sender_->name() + "; " + reader.name() + " sees it at another position (1c.2)");
 }
 
-std::size_t Flood::held_back_from(const ChatClient& slow) const {
+std::size_t Flood::backlog_of(const ChatClient& slow) const {
   const std::size_t written = slow.wire().written_by_server();
   return text_.size() - std::min(text_.size(), written);
 }
 
-void Flood::leave_behind(ServerProcess& server, ChatClient& slow, std::size_t bytes,
-                         std::initializer_list<ChatClient*> readers) {
+void Flood::build_backlog(ServerProcess& server, ChatClient& slow, std::size_t bytes,
+                          std::initializer_list<ChatClient*> readers) {
   while (text_.size() < max_bytes) {
-    say_round(readers);
-    if (held_back_from(slow) <= bytes) continue;
+    send_round(readers);
+    if (backlog_of(slow) <= bytes) continue;
     // The system may still take more.
     server.settle();
-    if (held_back_from(slow) > bytes) return;
+    if (backlog_of(slow) > bytes) return;
   }
   fail("the system's buffers never fill up, although " + slow.name() + " does not read");
 }

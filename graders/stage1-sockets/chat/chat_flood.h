@@ -16,26 +16,26 @@ namespace octet::sockets::trial {
 /// when all members have joined.
 class Flood {
  public:
-  /// One round has fewer bytes than the default limit of a queue. The speaker receives them, too.
+  /// One round has fewer bytes than the default limit of a queue. The sender receives them, too.
   static constexpr int lines_per_round = 30;
 
-  explicit Flood(ChatClient& speaker) : sender_(&speaker) {}
+  explicit Flood(ChatClient& sender) : sender_(&sender) {}
 
   int lines() const { return lines_; }
   /// All lines so far, as a member receives them.
   const std::string& text() const { return text_; }
 
   /// Sends one round. Fails the test unless each of `readers` receives it at once, complete and in
-  /// order. The speaker has to be one of them.
-  void say_round(std::initializer_list<ChatClient*> readers);
+  /// order. The sender has to be one of them.
+  void send_round(std::initializer_list<ChatClient*> readers);
 
   /// Sends rounds until the system has refused more than `bytes` bytes for `slow`, who does not
   /// read. The server then has to queue or drop them.
-  void leave_behind(ServerProcess& server, ChatClient& slow, std::size_t bytes,
-                    std::initializer_list<ChatClient*> readers);
+  void build_backlog(ServerProcess& server, ChatClient& slow, std::size_t bytes,
+                     std::initializer_list<ChatClient*> readers);
 
   /// All LEFT lines that the readers received between the other lines. The test fails if two
-  /// readers receive one at different places.
+  /// readers receive one at different positions.
   const std::vector<std::string>& leaves() const { return leaves_; }
 
   /// Returns the numbers of the lines in `received`. Fails the test unless the lines are whole, in
@@ -43,7 +43,7 @@ class Flood {
   std::vector<int> numbers_of(const ChatClient& user, std::string_view received) const;
 
  private:
-  std::size_t held_back_from(const ChatClient& slow) const;
+  std::size_t backlog_of(const ChatClient& slow) const;
   void expect_round(ChatClient& reader, std::string_view expected);
   void note_leave(const ChatClient& reader, const std::string& line, std::size_t position);
 

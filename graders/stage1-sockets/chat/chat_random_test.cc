@@ -27,9 +27,9 @@ class ChatModel {
  public:
   explicit ChatModel(ServerProcess& server) : server_(&server) {}
 
-  bool is_there(const std::string& name) const { return users_.contains(name); }
+  bool is_connected(const std::string& name) const { return users_.contains(name); }
 
-  void arrive(const std::string& name) {
+  void connect(const std::string& name) {
     users_.emplace(name, std::make_unique<ChatClient>(*server_, name));
   }
 
@@ -52,7 +52,7 @@ class ChatModel {
 
   /// Ends a connection. It ends abruptly only if another user will receive a LEFT for it.
   /// Otherwise the test could not know when the server has noticed.
-  void depart(const std::string& name, bool reset) {
+  void disconnect(const std::string& name, bool reset) {
     std::map<std::string, std::vector<std::string>> to_receive;
     for (auto& [room, members] : rooms_) {
       if (members.erase(name) == 0) continue;
@@ -62,7 +62,7 @@ class ChatModel {
     }
     ChatClient& user = *users_.at(name);
     if (to_receive.empty()) {
-      user.say("QUIT");
+      user.send_line("QUIT");
       user.wire().expect_close_after("BYE\n");
     } else if (reset) {
       user.wire().reset();
@@ -90,7 +90,7 @@ class ChatModel {
   /// Sends a line. All members receive `follows`. If it is empty, the sender gets an ERROR.
   void act(const std::string& name, const std::string& room, const std::string& line,
            const std::string& follows) {
-    users_.at(name)->say(line);
+    users_.at(name)->send_line(line);
     if (follows.empty()) return users_.at(name)->expect_error(line);
     for (const std::string& member : rooms_[room]) users_.at(member)->expect(follows);
   }
@@ -120,8 +120,8 @@ GRADED_TEST(
     const std::string& name = all_names[random.below(all_names.size())];
     const std::string& room = all_rooms[random.below(all_rooms.size())];
     const std::uint64_t choice = random.below(20);
-    if (!model.is_there(name)) {
-      model.arrive(name);
+    if (!model.is_connected(name)) {
+      model.connect(name);
     } else if (choice < 6) {
       model.join(name, room);
     } else if (choice < 15) {
@@ -129,12 +129,12 @@ GRADED_TEST(
     } else if (choice < 18) {
       model.leave(name, room);
     } else {
-      model.depart(name, choice == 18);
+      model.disconnect(name, choice == 18);
     }
     if (step % 50 == 49) model.check();
   }
   for (const std::string& name : all_names) {
-    if (!model.is_there(name)) model.arrive(name);
+    if (!model.is_connected(name)) model.connect(name);
     for (const std::string& room : all_rooms) model.join(name, room);
   }
   model.check();

@@ -15,7 +15,7 @@ namespace {
 
 /// More than may wait for one member by default: twice the limit and a few lines, because a
 /// solution need not count the write in flight.
-constexpr std::size_t too_much = 2 * ChatConfig().max_queued_bytes + (32 << 10);
+constexpr std::size_t overflow_bytes = 2 * ChatConfig().max_queued_bytes + (32 << 10);
 
 /// Returns all lines that wait for a user who begins to read now. Fails the test if too many of
 /// them wait inside the server. `members` are in the room "den".
@@ -32,7 +32,7 @@ std::string catch_up(ServerProcess& server, ChatClient& slow, const std::string&
     received += slow.wire().receive(there - doubtful);
   }
   for (const std::string& line : slow.receive_pending("den", members)) received += line + '\n';
-  EXPECT_LT(received.size(), outside + too_much)
+  EXPECT_LT(received.size(), outside + overflow_bytes)
       << "bytes that wait for " << slow.name() << "; the system holds " << outside
       << " of them, and the server must not queue more than max_queued_bytes";
   return received;
@@ -80,14 +80,14 @@ void expect_what_the_policy_leaves(const Flood& flood, ChatClient& slow,
 void expect_several_to_be_disconnected_at_once() {
   ServerProcess server(chat_server({.max_line = 250'000}), {.name = "a server for long lines"});
   ChatClients users;
-  ChatClient& ann = add_to_the_den(users, server, "ann");
+  ChatClient& ann = add_member(users, server, "ann");
   for (const char* name : {"bob", "cat", "dan"}) {
-    add_to_the_den(users, server, name, {.receive_buffer = 4096});
+    add_member(users, server, name, {.receive_buffer = 4096});
   }
   const std::string text(200'000, 'x');
   std::vector<std::string> leaves;
   for (int line = 0; line < 300 && leaves.size() < 3; ++line) {
-    ann.say("SAY den " + text);
+    ann.send_line("SAY den " + text);
     for (std::string received = ann.receive(); received != "MSG den ann " + text;
          received = ann.receive()) {
       leaves.push_back(received.substr(0, 40));
@@ -115,9 +115,9 @@ void expect_a_chain_of_leaves_to_be_announced() {
     cat.join(std::string(32, letter), {&bob});
   }
   bob.join("alone");
-  bob.say("SAY alone " + std::string(1000, 'x'));
+  bob.send_line("SAY alone " + std::string(1000, 'x'));
   server.settle();
-  ann.say("WHO den");
+  ann.send_line("WHO den");
   const std::string received = ann.receive();
   if (received == "LEFT den cat" || received == "MEMBERS den ann cat") return;
   fail("cat must stay, or ann must receive its LEFT; she receives \"" + received + "\" (1c.5)");
@@ -142,10 +142,10 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
   bob.join("two", {&ann});
 
   Flood flood(ann);
-  flood.leave_behind(server, bob, too_much, {&ann, &dan});
-  flood.leave_behind(server, cat, too_much, {&ann, &dan});
+  flood.build_backlog(server, bob, overflow_bytes, {&ann, &dan});
+  flood.build_backlog(server, cat, overflow_bytes, {&ann, &dan});
   tell("the queues of bob and cat are full; ann continues to send");
-  flood.say_round({&ann, &dan});
+  flood.send_round({&ann, &dan});
   std::vector<std::string> leaves = flood.leaves();
   std::sort(leaves.begin(), leaves.end());
   const std::vector<std::string> seen = {"LEFT den bob", "LEFT den bob", "LEFT den cat",
@@ -153,7 +153,7 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
   EXPECT_EQ(leaves, disconnects ? seen : std::vector<std::string>())
       << "ann and dan see who leaves; more than max_queued_bytes wait for bob and for cat";
   constexpr int more_rounds = 170;  // 19 MB for each of the two
-  for (int round = 0; round < more_rounds; ++round) flood.say_round({&ann, &dan});
+  for (int round = 0; round < more_rounds; ++round) flood.send_round({&ann, &dan});
   EXPECT_LT(server.memory(), memory_limit)
       << "the server must not keep all lines for two members that do not read";
   EXPECT_EQ(flood.leaves().size(), leaves.size()) << "nobody may leave later";
@@ -186,7 +186,7 @@ void expect_a_line_to_fill_the_queue() {
   ChatClient bob(server, "bob");
   bob.join("den", {&ann});
   server.settle();  // both queues are empty
-  ann.say("SAY den " + text);
+  ann.send_line("SAY den " + text);
   for (ChatClient* member : {&ann, &bob}) member->expect(line);
 }
 
@@ -199,7 +199,7 @@ GRADED_TEST(Chat, SlowWithinTheLimitLosesNothing, 1,
   ChatClient bob(server, "bob", {.receive_buffer = 4096});
   bob.join("den", {&ann});
   Flood flood(ann);
-  flood.leave_behind(server, bob, limit * 6 / 10, {&ann});
+  flood.build_backlog(server, bob, limit * 6 / 10, {&ann});
   EXPECT_EQ(flood.leaves(), std::vector<std::string>())
       << "at most max_queued_bytes wait for bob, so he must stay";
   server.advance(almost_a_minute);
@@ -210,7 +210,7 @@ GRADED_TEST(Chat, SlowWithinTheLimitLosesNothing, 1,
 }
 
 GRADED_TEST(
-    Chat, ASlowMemberMayEnd, 1,
+    Chat, ASlowMemberMayDisconnect, 1,
     "a slow member that ends leaves at once and still gets the lines queued for it (1c.5, 1c.8)") {
   struct LateDisconnect {
     std::string name;
@@ -241,8 +241,8 @@ GRADED_TEST(
     ChatClient bob(server, "bob", {.receive_buffer = 4096});
     bob.join("den", {&ann});
     Flood flood(ann);
-    flood.leave_behind(server, bob, limit * 6 / 10, {&ann});
-    bob.say("SAY den I do not read");
+    flood.build_backlog(server, bob, limit * 6 / 10, {&ann});
+    bob.send_line("SAY den I do not read");
     ann.expect("MSG den bob I do not read");
     tell("bob ends by " + disconnect.name + " before he reads the lines that wait for him");
     disconnect.perform(bob);
@@ -265,7 +265,7 @@ void expect_the_limit_to_count(const std::string& what,
   ann.join("den");
   ChatClient bob(server, "bob", {.receive_buffer = 4096});
   bob.join("den", {&ann});
-  Flood(ann).leave_behind(server, bob, 0, {&ann});
+  Flood(ann).build_backlog(server, bob, 0, {&ann});
   tell("bob does not read, and more than max_queued_bytes of " + what + " follow for him");
   cause(server, ann, bob);
   server.settle();
@@ -279,15 +279,15 @@ void expect_the_limit_to_count(const std::string& what,
 void cause_errors(ServerProcess& server, ChatClient&, ChatClient& bob) {
   constexpr std::size_t steps = 8;  // a server may use only so much CPU time for each
   for (std::size_t step = 0; step < steps; ++step) {
-    bob.wire().send_until_full(std::string(too_much / std::size("ERROR x") / steps, '\n'));
+    bob.wire().send_until_full(std::string(overflow_bytes / std::size("ERROR x") / steps, '\n'));
     server.settle();
   }
 }
 
 void cause_notices(ServerProcess&, ChatClient& ann, ChatClient& bob) {
   const std::string room(32, 'r');
-  bob.say("JOIN " + room);
-  bob.say("SAY den here");
+  bob.send_line("JOIN " + room);
+  bob.send_line("SAY den here");
   ann.expect("MSG den bob here");
   std::string visits;
   for (int i = 0; i < 500; ++i) visits += "JOIN " + room + "\nLEAVE " + room + "\n";
@@ -303,18 +303,18 @@ GRADED_TEST(Chat, RepliesAreBoundedToo, 1,
   ChatClients many_clients;
   std::string members;
   for (char letter = 'a'; letter <= 't'; ++letter) {
-    add_to_the_den(many_clients, server, std::string(32, letter));
+    add_member(many_clients, server, std::string(32, letter));
     members += (members.empty() ? "" : " ") + many_clients.back()->name();
   }
-  std::string questions;
-  for (int i = 0; i < 100'000; ++i) questions += "WHO den\n";
+  std::string requests;
+  for (int i = 0; i < 100'000; ++i) requests += "WHO den\n";
   ChatClient greedy(server, "greedy", {.receive_buffer = 4096});
-  const std::size_t sent = greedy.wire().send_until_full(questions);
+  const std::size_t sent = greedy.wire().send_until_full(requests);
   server.settle();
   EXPECT_GT(sent, 0u);
   EXPECT_LT(server.memory(), memory_limit)
       << "the server must not keep the replies, of 660 bytes each, to " << sent / 8 << " requests";
-  many_clients.front()->say("SAY den and me?");
+  many_clients.front()->send_line("SAY den and me?");
   for (auto& member : many_clients) {
     member->expect("MSG den " + many_clients.front()->name() + " and me?");
   }

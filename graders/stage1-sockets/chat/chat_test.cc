@@ -23,21 +23,21 @@ GRADED_TEST(Chat, BroadcastReachesEveryMember, 2,
   cat.join("den");
   ann.join("den", {&cat});
   bob.join("den", {&cat, &ann});
-  ann.say("SAY den  hello,  world ");
+  ann.send_line("SAY den  hello,  world ");
   for (ChatClient* member : {&cat, &ann, &bob}) member->expect("MSG den ann  hello,  world ");
   tell("ann sends a text with a zero byte and other bytes that are not letters");
   const std::string odd("\x00\x01\xff \0 end", 9);
-  ann.say("SAY den " + odd);
+  ann.send_line("SAY den " + odd);
   for (ChatClient* member : {&cat, &ann, &bob}) member->expect("MSG den ann " + odd);
-  ann.say("SAY den  ");
+  ann.send_line("SAY den  ");
   for (ChatClient* member : {&cat, &ann, &bob}) member->expect("MSG den ann  ");
   ChatClient other_ann(server, "ANN");  // capital letters make another name
 
   tell("ann and cat join a second room without bob");
   ann.join("7");
   cat.join("7", {&ann});
-  ann.say("SAY 7 here");
-  bob.say("SAY den there");
+  ann.send_line("SAY 7 here");
+  bob.send_line("SAY den there");
   ann.expect({"MSG 7 ann here", "MSG den Bob-2_ there"});
   cat.expect({"MSG 7 ann here", "MSG den Bob-2_ there"});
   bob.expect("MSG den Bob-2_ there");
@@ -46,9 +46,9 @@ GRADED_TEST(Chat, BroadcastReachesEveryMember, 2,
   ann.expect_only("nowhere", "");
   ann.expect_only("DEN", "");
 
-  ann.say("LEAVE den");
+  ann.send_line("LEAVE den");
   for (ChatClient* member : {&cat, &ann, &bob}) member->expect("LEFT den ann");
-  cat.say("SAY den still here");
+  cat.send_line("SAY den still here");
   for (ChatClient* member : {&cat, &bob}) member->expect("MSG den cat still here");
   ann.expect_only("7", "ann cat");
   cat.wire().send("QUIT\nNAME cat\n" + std::string(5000, 'x'));
@@ -104,15 +104,16 @@ void expect_other_bytes_to_be_refused(ServerProcess& server, ChatClient& member)
   ChatClient nameless = ChatClient::without_name(server, "client without a name");
   for (const char byte : std::string_view("\0\t\r,./:@[^`{\x7f", 13)) {
     const std::string word = {'a', byte, 'z'};
-    nameless.say("NAME " + word);
+    nameless.send_line("NAME " + word);
     nameless.expect_error("NAME " + word);
-    member.say("JOIN " + word);
+    member.send_line("JOIN " + word);
     member.expect_error("JOIN " + word);
   }
   member.join("azAZ09-_");
 }
 
-GRADED_TEST(Chat, MistakesChangeNothing, 2, "a wrong line gets ERROR and changes nothing (1c.7)") {
+GRADED_TEST(Chat, InvalidCommandsChangeNothing, 2,
+            "a wrong line gets ERROR and changes nothing (1c.7)") {
   ServerProcess server(chat_server());
   const std::string longest(32, 'n');
   const std::vector<std::string> without_name = {
@@ -139,25 +140,25 @@ GRADED_TEST(Chat, MistakesChangeNothing, 2, "a wrong line gets ERROR and changes
   ann.join("den");
   ChatClient bob = ChatClient::without_name(server, "bob");
   for (const std::string& line : without_name) {
-    bob.say(line);
+    bob.send_line(line);
     bob.expect_error(line);
   }
-  bob.say("NAME bob");
+  bob.send_line("NAME bob");
   bob.expect("WELCOME bob");
   bob.join("own");
   for (const std::string& line : as_bob) {
-    bob.say(line);
+    bob.send_line(line);
     bob.expect_error(line);
     bob.expect_only("own", "bob");
     bob.expect_only("den", "ann");
   }
   ann.expect_only("den", "ann");
   bob.join(longest);
-  bob.say("SAY own fine");
+  bob.send_line("SAY own fine");
   bob.expect("MSG own bob fine");
   expect_other_bytes_to_be_refused(server, bob);
   ChatClient nobody = ChatClient::without_name(server, "nobody");
-  nobody.say("QUIT");
+  nobody.send_line("QUIT");
   nobody.wire().expect_close_after("BYE\n");
 
   tell("a server that allows each client two rooms");
@@ -168,18 +169,18 @@ GRADED_TEST(Chat, MistakesChangeNothing, 2, "a wrong line gets ERROR and changes
   ChatClient dan(small, "dan");
   dan.join("four");
   for (const std::string line : {"JOIN three", "JOIN four"}) {
-    cat.say(line);
+    cat.send_line(line);
     cat.expect_error(line + ", with a limit of two rooms");
   }
   dan.expect_only("four", "dan");
   cat.expect_only("three", "");
-  cat.say("LEAVE one");
+  cat.send_line("LEAVE one");
   cat.expect("LEFT one cat");
   cat.join("three");
   cat.expect_only("three", "cat");
 }
 
-GRADED_TEST(Chat, AnEndlessLineEndsItsSender, 2,
+GRADED_TEST(Chat, AnEndlessLineDisconnects, 2,
             "a line longer than max_line gets ERROR, and the server closes (1c.3)") {
   ServerProcess server(chat_server());
   ChatClient ann(server, "ann");
@@ -205,15 +206,15 @@ GRADED_TEST(Chat, AnEndlessLineEndsItsSender, 2,
   again.join("den", {&ann});
 }
 
-/// Ann talks while bob joins, and while he leaves. Fails the test unless he hears every line that
-/// she hears between his JOINED and his LEFT.
+/// Ann talks while bob joins, and while he leaves. Fails the test unless he receives every line
+/// that she receives between his JOINED and his LEFT.
 void expect_no_gap(ServerProcess& server, ChatClient& ann, ChatClient& bob, bool ann_is_first) {
   const auto while_ann_talks = [&](std::string_view line) {
     std::string talk;
     for (int i = 0; i < 20; ++i) talk += "SAY den " + std::to_string(i) + "\n";
     server.pause();
     if (ann_is_first) ann.wire().send(talk);
-    bob.say(line);
+    bob.send_line(line);
     if (!ann_is_first) ann.wire().send(talk);
     server.resume();
     server.settle();
@@ -241,16 +242,16 @@ GRADED_TEST(Chat, NothingBeforeJoinOrAfterLeave, 1,
   ann.join("den");
   for (int round = 0; round < 5; ++round) {
     const std::string number = std::to_string(round);
-    ann.say("SAY den before " + number);
+    ann.send_line("SAY den before " + number);
     ann.expect("MSG den ann before " + number);
     bob.join("den", {&ann});
-    ann.say("SAY den between " + number);
+    ann.send_line("SAY den between " + number);
     for (ChatClient* member : {&ann, &bob}) member->expect("MSG den ann between " + number);
     bob.wire().send("SAY den last " + number + "\nLEAVE den\nSAY den too late\n");
     bob.expect({"MSG den bob last " + number, "LEFT den bob"});
     bob.expect_error("SAY den too late");
     ann.expect({"MSG den bob last " + number, "LEFT den bob"});
-    ann.say("SAY den after " + number);
+    ann.send_line("SAY den after " + number);
     ann.expect("MSG den ann after " + number);
     bob.expect_only("den", "ann");
   }

@@ -107,8 +107,8 @@ GRADED_TEST(Client, EveryDisconnectLosesSentRequests, 1,
 void expect_half_a_request_to_be_lost(const Disconnect& disconnect) {
   tell("the client sends a request larger than all buffers; the server does not read and then " +
        disconnect.name);
-  ClientFixture fixture({.max_payload = any_payload});
-  const std::size_t large = fixture.request_more_than_fits(hours(1));
+  ClientFixture fixture({.max_payload = huge_payload});
+  const std::size_t large = fixture.request_oversized(hours(1));
   fixture.settle();
   ASSERT_EQ(fixture.peer.accepted(), 1u);
   disconnect.perform(fixture.peer, 0);
@@ -137,9 +137,9 @@ GRADED_TEST(Client, NoRequestIsSentTwice, 1,
     if (i % 2 == 0) fixture.peer.close(fixture.peer.newest());
     if (i % 2 == 1) fixture.peer.reset(fixture.peer.newest());
     fixture.settle();
-    if (i % 3 != 0) fixture.advance(fixture.longest_pause());
+    if (i % 3 != 0) fixture.advance(fixture.max_backoff());
   }
-  fixture.advance(fixture.longest_pause());
+  fixture.advance(fixture.max_backoff());
   fixture.answer_until_ended(request_ids);
   int lost_ones = 0;
   for (const std::size_t request_id : request_ids) {
@@ -199,8 +199,8 @@ GRADED_TEST(Client, CloseEndsEverything, 1,
       expect_closed(fixture, fixture.request("closed before it began", hours(1)), how);
     }
     {
-      ClientFixture fixture({.max_payload = any_payload});
-      const std::size_t open = fixture.request_more_than_fits(hours(1));
+      ClientFixture fixture({.max_payload = huge_payload});
+      const std::size_t open = fixture.request_oversized(hours(1));
       fixture.settle();
       expect_closed(fixture, open, how);
     }

@@ -11,11 +11,11 @@ namespace {
 using grading::fail;
 
 // How many handlers run before the server reads again.
-constexpr int one_turn = 1000;
+constexpr int handlers_per_poll = 1000;
 
-constexpr int steps_of_a_pause = 20;
+constexpr int steps_per_backoff = 20;
 
-constexpr std::size_t longest_quote = 100;  // of a request in its reply
+constexpr std::size_t max_quote = 100;  // of a request in its reply
 
 }  // namespace
 
@@ -24,7 +24,7 @@ ClientFixture::ClientFixture(ClientConfig config, int backlog) : peer(backlog), 
 }
 
 template <class Call>
-void ClientFixture::inside(Call call) {
+void ClientFixture::call_client(Call call) {
   const bool outer = std::exchange(inside_client_, true);
   call();
   inside_client_ = outer;
@@ -38,7 +38,7 @@ std::size_t ClientFixture::request(std::string body, Clock::duration timeout,
   tell("the test makes request " + std::to_string(request_id) + " with a timeout of " +
        std::to_string(std::chrono::duration<double, std::milli>(timeout).count()) + " ms");
   peer.expect(body);
-  inside([&] {
+  call_client([&] {
     client_->request(std::move(body), timeout,
                      [this, request_id, then = std::move(then)](Reply reply) {
                        record(request_id, std::move(reply));
@@ -60,9 +60,9 @@ void ClientFixture::record(std::size_t request, Reply reply) {
   outcomes_[request] = std::move(reply);
 }
 
-std::size_t ClientFixture::request_more_than_fits(Clock::duration timeout) {
+std::size_t ClientFixture::request_oversized(Clock::duration timeout) {
   peer.stop_reading();
-  return request(std::string(more_than_buffers_hold(), 'x'), timeout);
+  return request(std::string(oversized_body_bytes(), 'x'), timeout);
 }
 
 void ClientFixture::expect_the_next_to_arrive(const std::string& why,
@@ -77,14 +77,15 @@ void ClientFixture::expect_the_next_to_arrive(const std::string& why,
 
 void ClientFixture::end(End how) {
   tell(how == End::close ? "the test closes the client" : "the test destroys the client");
-  if (how == End::close) inside([&] { client_->close(); });
-  if (how == End::destroy) inside([&] { client_.reset(); });
+  if (how == End::close) call_client([&] { client_->close(); });
+  if (how == End::destroy) call_client([&] { client_.reset(); });
 }
 
 void ClientFixture::settle() {
   do {
     // This cheap check comes first, because loop.settle() takes longer.
-    for (int turn = 0; turn < one_turn && (loop.run_ready(one_turn) || peer.pump()); ++turn) {
+    for (int turn = 0;
+         turn < handlers_per_poll && (loop.run_ready(handlers_per_poll) || peer.pump()); ++turn) {
       continue;
     }
     loop.settle();
@@ -105,11 +106,11 @@ void ClientFixture::advance(Clock::duration by) {
 
 ScriptedPeer::Request ClientFixture::await_request() {
   settle();
-  for (int step = 0; step <= steps_of_a_pause; ++step) {
+  for (int step = 0; step <= steps_per_backoff; ++step) {
     auto requests = peer.take_requests();
     if (requests.size() > 1) fail("expected one request; the server has received more");
     if (requests.size() == 1) return requests.front();
-    advance(config_.backoff.cap / steps_of_a_pause);
+    advance(config_.backoff.cap / steps_per_backoff);
   }
   fail(
       "expected the server to receive the request within the cap of the client's delays; nothing "
@@ -123,7 +124,7 @@ void ClientFixture::answer_until_ended(const std::vector<std::size_t>& requests)
   };
   for (int step = 0; step < 100 && !all_ended(); ++step) {
     for (const ScriptedPeer::Request& received : peer.take_requests()) {
-      peer.reply(received, "answer to " + received.body.substr(0, longest_quote));
+      peer.reply(received, "answer to " + received.body.substr(0, max_quote));
     }
     settle();
     if (!all_ended()) advance(std::chrono::milliseconds(250));

@@ -41,7 +41,7 @@ inline Reply ok(std::string body) {
   return {Reply::Status::ok, std::move(body)};
 }
 
-inline constexpr std::uint32_t any_payload = 64 << 20;
+inline constexpr std::uint32_t huge_payload = 64 << 20;
 
 /// A solution's client, its server, and the clock. The test controls all of them.
 ///
@@ -63,8 +63,8 @@ class ClientFixture {
   bool has_ended(std::size_t request) const { return outcomes_[request].has_value(); }
 
   /// Stops the server's reading, and makes a request of which the client can send only a part.
-  /// `max_payload` must be `any_payload`.
-  std::size_t request_more_than_fits(Clock::duration timeout);
+  /// `max_payload` must be `huge_payload`.
+  std::size_t request_oversized(Clock::duration timeout);
 
   /// Makes a request that has to wait, and lets the server read again. Fails the test with `why`
   /// unless the request gets its reply. `meanwhile` happens while it waits.
@@ -74,7 +74,7 @@ class ClientFixture {
   enum class End { close, destroy };
   void end(End how);
 
-  Clock::duration longest_pause() const { return config_.backoff.cap; }
+  Clock::duration max_backoff() const { return config_.backoff.cap; }
 
   /// Waits until the client and the server have nothing more to do. The clock does not move.
   void settle();
@@ -97,7 +97,7 @@ class ClientFixture {
  private:
   /// Calls the client. No handler may run during the call.
   template <class Call>
-  void inside(Call call);
+  void call_client(Call call);
   void record(std::size_t request, Reply reply);
 
   ClientConfig config_;

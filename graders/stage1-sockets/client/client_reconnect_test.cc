@@ -14,8 +14,8 @@ namespace {
 /// The connection ends while one request is half sent. Another one waits behind it.
 void expect_an_unsent_request_to_wait() {
   tell("the server does not read, and resets the connection in the middle of a request");
-  ClientFixture fixture({.max_payload = any_payload});
-  fixture.request_more_than_fits(hours(1));
+  ClientFixture fixture({.max_payload = huge_payload});
+  fixture.request_oversized(hours(1));
   fixture.settle();
   fixture.expect_the_next_to_arrive(
       "this request was not sent, so it must wait for the next connection",
@@ -28,10 +28,10 @@ void expect_a_deadline_to_stay() {
   ClientFixture fixture;
   fixture.peer.stop_listening();
   const std::size_t request_id =
-      fixture.request("never answered", fixture.longest_pause() + seconds(2));
+      fixture.request("never answered", fixture.max_backoff() + seconds(2));
   fixture.settle();
   fixture.peer.listen_again();
-  fixture.advance(fixture.longest_pause());
+  fixture.advance(fixture.max_backoff());
   const ScriptedPeer::Request received = fixture.await_request();
   fixture.advance(seconds(1));
   fixture.peer.send(received.connection, std::string(2, '\0'));
@@ -58,7 +58,7 @@ GRADED_TEST(Client, WaitsForTheServerToComeBack, 1,
         << *fixture.outcome(request_id);
   }
   fixture.peer.listen_again();
-  fixture.advance(fixture.longest_pause());
+  fixture.advance(fixture.max_backoff());
   EXPECT_EQ(fixture.peer.accepted(), 1u)
       << "the client must connect again within the cap of its delays";
   fixture.answer_until_ended(request_ids);
@@ -102,14 +102,14 @@ void expect_delay_in_range(ClientFixture& fixture, DelayRange range, std::uint64
 /// operations report it.
 void expect_a_broken_write_to_count_once(ClientConfig config) {
   tell("the server does not read, and each connection ends in the middle of a request");
-  config.max_payload = any_payload;
+  config.max_payload = huge_payload;
   const auto declared = make_backoff(config.backoff, config.seed);
   ClientFixture fixture(config);
-  fixture.request_more_than_fits(hours(1000));
+  fixture.request_oversized(hours(1000));
   fixture.settle();
   ASSERT_EQ(fixture.peer.accepted(), 1u);
   for (std::uint64_t attempt = 1; attempt <= 4; ++attempt) {
-    expect_delay_in_range(fixture, declared->range(attempt), attempt, more_than_buffers_hold());
+    expect_delay_in_range(fixture, declared->range(attempt), attempt, oversized_body_bytes());
   }
 }
 
@@ -144,7 +144,7 @@ std::vector<InterveningEvent> intervening_events() {
              fixture.advance(hours(1));
              fixture.request("after an hour", hours(1));
              fixture.settle();
-             fixture.advance(fixture.longest_pause());
+             fixture.advance(fixture.max_backoff());
            },
            4}};
 }
@@ -204,10 +204,10 @@ void refuse_attempts(ClientFixture& fixture, int count) {
   fixture.settle();
   fixture.peer.stop_listening();
   fixture.request("something to send meanwhile", hours(1000));
-  for (int i = 0; i < count; ++i) fixture.advance(fixture.longest_pause());
+  for (int i = 0; i < count; ++i) fixture.advance(fixture.max_backoff());
   const std::size_t accepted = fixture.peer.accepted();
   fixture.peer.listen_again();
-  fixture.advance(fixture.longest_pause());
+  fixture.advance(fixture.max_backoff());
   if (fixture.peer.accepted() == accepted + 1) return;
   grading::fail("the client must connect again within the cap of its delays; after " +
                 std::to_string(count) + " more failures it has not");

@@ -9,12 +9,12 @@ namespace {
 
 void expect_no_connection_without_a_request() {
   ClientFixture fixture;
-  fixture.advance(fixture.longest_pause());
+  fixture.advance(fixture.max_backoff());
   EXPECT_EQ(fixture.peer.accepted(), 0u) << "the client must not connect before the first request";
   fixture.expect_that_it_still_works("the first");
   tell("the connection ends, and the client has nothing to send");
   fixture.peer.close(fixture.peer.newest());
-  for (int i = 0; i < 3; ++i) fixture.advance(fixture.longest_pause());
+  for (int i = 0; i < 3; ++i) fixture.advance(fixture.max_backoff());
   EXPECT_EQ(fixture.peer.accepted(), 1u)
       << "the client must not connect again if it has nothing to send";
   fixture.expect_that_it_still_works("the second");
@@ -22,7 +22,7 @@ void expect_no_connection_without_a_request() {
   fixture.await_request();
   const std::size_t accepted = fixture.peer.accepted();
   fixture.peer.reset(fixture.peer.newest());
-  for (int i = 0; i < 3; ++i) fixture.advance(fixture.longest_pause());
+  for (int i = 0; i < 3; ++i) fixture.advance(fixture.max_backoff());
   EXPECT_EQ(fixture.peer.accepted(), accepted)
       << "the client must not connect again for a lost request";
 }
@@ -37,7 +37,7 @@ void expect_no_connection_for_an_ended_request() {
   fixture.advance(nanoseconds(1));
   EXPECT_EQ(fixture.outcome(request_id), timed_out);
   fixture.peer.listen_again();
-  for (int i = 0; i < 3; ++i) fixture.advance(fixture.longest_pause());
+  for (int i = 0; i < 3; ++i) fixture.advance(fixture.max_backoff());
   EXPECT_EQ(fixture.peer.accepted(), 0u)
       << "the client must not connect again if its only request has timed out";
   fixture.expect_that_it_still_works("after that");

@@ -40,8 +40,8 @@ std::size_t answer_in_reverse(ClientFixture& fixture) {
 /// bytes of a write in flight.
 void expect_short_requests_to_stay_whole() {
   tell("the server does not read yet, and short requests wait behind a long one");
-  ClientFixture fixture({.max_payload = any_payload});
-  std::vector<std::size_t> request_ids = {fixture.request_more_than_fits(hours(1))};
+  ClientFixture fixture({.max_payload = huge_payload});
+  std::vector<std::size_t> request_ids = {fixture.request_oversized(hours(1))};
   for (std::size_t i = 1; i <= 50; ++i) {
     request_ids.push_back(fixture.request(std::to_string(i), hours(1)));
     if (i % 10 == 1) fixture.settle();
@@ -56,8 +56,8 @@ void expect_short_requests_to_stay_whole() {
 /// The client may read this reply before it has sent the rest of the request, or after that.
 void expect_an_early_reply_to_leave_frames_whole() {
   tell("the server replies to a request of which it has read only the beginning");
-  ClientFixture fixture({.max_payload = any_payload});
-  fixture.request_more_than_fits(hours(1));
+  ClientFixture fixture({.max_payload = huge_payload});
+  fixture.request_oversized(hours(1));
   fixture.settle();
   ASSERT_EQ(fixture.peer.accepted(), 1u);
   fixture.peer.reply(0, fixture.peer.next_number(0), "I know enough");
@@ -115,8 +115,8 @@ void expect_exact_deadlines(ClientFixture& fixture) {
 /// A deadline must not leave half a frame in the stream.
 void expect_a_deadline_to_leave_frames_whole() {
   tell("the server does not read, and a request times out after a part of it was sent");
-  ClientFixture fixture({.max_payload = any_payload});
-  const std::size_t large = fixture.request_more_than_fits(seconds(1));
+  ClientFixture fixture({.max_payload = huge_payload});
+  const std::size_t large = fixture.request_oversized(seconds(1));
   fixture.settle();
   fixture.advance(seconds(1));
   EXPECT_EQ(fixture.outcome(large), timed_out);
@@ -157,7 +157,7 @@ GRADED_TEST(Client, DeadlinesCoverTheWholeWait, 1,
   EXPECT_EQ(fixture.outcome(at_once), timed_out);
 }
 
-GRADED_TEST(Client, ALateReplyAnswersNothing, 1,
+GRADED_TEST(Client, ALateReplyIsIgnored, 1,
             "a reply that comes after its request's deadline answers no other request (1d.3)") {
   ClientFixture fixture;
   for (const bool before_next_request : {true, false}) {

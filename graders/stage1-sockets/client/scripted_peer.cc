@@ -65,7 +65,7 @@ std::uint64_t number_in(std::string_view bytes) {
 }
 
 /// Whether the shorter one is the beginning of the other.
-bool are_alike(std::string_view one, std::string_view other) {
+bool is_either_a_prefix(std::string_view one, std::string_view other) {
   return one.starts_with(other) || other.starts_with(one);
 }
 
@@ -75,7 +75,7 @@ std::string shown(const std::string& body) {
 
 }  // namespace
 
-std::uint32_t more_than_buffers_hold() {
+std::uint32_t oversized_body_bytes() {
   std::uint32_t smallest = 0, usual = 0, largest_send_buffer = 4 << 20;
   std::ifstream("/proc/sys/net/ipv4/tcp_wmem") >> smallest >> usual >> largest_send_buffer;
   constexpr std::uint32_t reached_with_small_receivers = 16 << 20;
@@ -177,22 +177,22 @@ bool ScriptedPeer::read_all(std::size_t index) {
       continue;
     }
     tell("the client ends connection " + std::to_string(index));
-    recognise(index);
+    parse_requests(index);
     connections_[index].socket.close();
     return true;
   }
-  recognise(index);
+  parse_requests(index);
   return something;
 }
 
 /// Takes the requests that have come completely.
-void ScriptedPeer::recognise(std::size_t index) {
+void ScriptedPeer::parse_requests(std::size_t index) {
   std::string& bytes = connections_[index].received;
-  for (Expected* next = complete_in(bytes); next != nullptr; next = complete_in(bytes)) {
+  for (Expected* next = match_request(bytes); next != nullptr; next = match_request(bytes)) {
     const std::uint64_t number = number_in(bytes);
     tell("the server receives request " + std::to_string(number) + " on connection " +
          std::to_string(index) + ": " + shown(next->body));
-    if (std::exchange(next->has_come, true)) {
+    if (std::exchange(next->is_received, true)) {
       fail("the client must not send a request twice; the server has received " +
            shown(next->body) + " a second time");
     }
@@ -206,14 +206,14 @@ void ScriptedPeer::recognise(std::size_t index) {
 }
 
 /// The request with which these bytes begin, or null if more of it has to come.
-ScriptedPeer::Expected* ScriptedPeer::complete_in(std::string_view bytes) {
+ScriptedPeer::Expected* ScriptedPeer::match_request(std::string_view bytes) {
   constexpr std::size_t body_at = header_bytes + number_bytes;
   constexpr std::size_t enough = 100;  // to tell two requests from each other
   if (bytes.empty()) return nullptr;
   const std::string_view body = bytes.substr(std::min(body_at, bytes.size()));
   const auto may_be = [&](const Expected& request) {
-    return are_alike(bytes.substr(0, header_bytes), request.header) &&
-           are_alike(body.substr(0, enough), request.body);
+    return is_either_a_prefix(bytes.substr(0, header_bytes), request.header) &&
+           is_either_a_prefix(body.substr(0, enough), request.body);
   };
   const auto request = std::ranges::find_if(expected_, may_be);
   if (request == expected_.end()) {

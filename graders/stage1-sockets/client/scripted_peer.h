@@ -87,15 +87,15 @@ class ScriptedPeer {
   struct Expected {
     std::string header;  // of its frame
     std::string body;
-    bool has_come = false;
+    bool is_received = false;
   };
 
   void listen(int backlog);
   bool accept_all();
   bool read_all(std::size_t connection);
   bool write_all(Connection& connection);
-  void recognise(std::size_t connection);
-  Expected* complete_in(std::string_view bytes);
+  void parse_requests(std::size_t connection);
+  Expected* match_request(std::string_view bytes);
   int socket_of(std::size_t connection) const { return connections_[connection].socket.number(); }
 
   Descriptor listener_;
@@ -112,6 +112,6 @@ class ScriptedPeer {
 
 /// The size of a request that does not fit into the buffers of a connection, in bytes. After the
 /// server has read everything, what is left does not fit either.
-std::uint32_t more_than_buffers_hold();
+std::uint32_t oversized_body_bytes();
 
 }  // namespace octet::sockets::trial

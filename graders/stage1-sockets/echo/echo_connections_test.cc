@@ -22,10 +22,10 @@ constexpr std::size_t kilobyte = 1 << 10;
 constexpr std::size_t big = 256 * kilobyte;  // a payload larger than any socket buffer
 
 /// The longest pause that a server may make after a failure (rules 1a.2, 1a.8).
-constexpr auto a_while = 10s;
+constexpr auto max_backoff = 10s;
 
 void expect_descriptors(ServerProcess& server, std::size_t at_most) {
-  server.advance(a_while);
+  server.advance(max_backoff);
   if (server.open_descriptors() <= at_most) return;
   fail("expected at most " + std::to_string(at_most) +
        " open descriptors, as before these connections; the server has " +
@@ -244,8 +244,8 @@ GRADED_TEST(Echo, Resets, 1,
     Wire early(server, {.name = "client that resets before it is accepted"});
     early.send(frame("never read"));
     early.reset();
-    Wire hasty(server, {.name = "client that closes before it is accepted"});
-    hasty.close();
+    Wire closing(server, {.name = "client that closes before it is accepted"});
+    closing.close();
     server.resume();
     expect_served(server, "newcomer");
   }
@@ -253,7 +253,7 @@ GRADED_TEST(Echo, Resets, 1,
   bystander.expect(frame("still here"));
   expect_descriptors(server, at_start);
   server.expect_at_rest();
-  expect_clients_to_be_forgotten(echo_server(), frame("hello"), frame("hello"));
+  expect_no_connection_leak(echo_server(), frame("hello"), frame("hello"));
 }
 
 GRADED_TEST(Echo, StopWithOperationsPending, 1,

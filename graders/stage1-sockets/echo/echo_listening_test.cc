@@ -19,7 +19,7 @@ using grading::tell;
 using grading::Wire;
 using namespace std::chrono_literals;
 
-constexpr auto longest_pause = 10s;  // after a failed accept
+constexpr auto max_accept_backoff = 10s;  // after a failed accept
 
 /// The server must not give up, and its pause must not grow beyond the limit.
 void expect_a_long_shortage_to_end() {
@@ -30,7 +30,7 @@ void expect_a_long_shortage_to_end() {
   for (int hour = 0; hour < 24; ++hour) server.advance(1h);
   tell("the server may open descriptors again");
   server.limit_descriptors(std::nullopt);
-  server.advance(longest_pause);
+  server.advance(max_accept_backoff);
   expect_served(server, "newcomer");
 }
 
@@ -51,7 +51,7 @@ void expect_the_given_port() {
   expect_served(server, "client");
 }
 
-GRADED_TEST(Echo, LackOfDescriptors, 1,
+GRADED_TEST(Echo, DescriptorExhaustion, 1,
             "the server listens on its port, and accepts again after it ran out of descriptors "
             "(1a.8, 1a.9)") {
   ServerProcess server(echo_server());
@@ -68,7 +68,7 @@ GRADED_TEST(Echo, LackOfDescriptors, 1,
   early.expect(frame("meanwhile"));
   tell("the server may open descriptors again");
   server.limit_descriptors(std::nullopt);
-  server.advance(longest_pause);
+  server.advance(max_accept_backoff);
   expect_served(server, "newcomer");
 
   server.settle();  // it closes the newcomer's connection
@@ -82,7 +82,7 @@ GRADED_TEST(Echo, LackOfDescriptors, 1,
   last.close();
   outside.close();
   // A server that accepts `outside` uses the last descriptor again, so it may pause a second time.
-  for (int pause = 0; pause < 2; ++pause) server.advance(longest_pause);
+  for (int pause = 0; pause < 2; ++pause) server.advance(max_accept_backoff);
   expect_served(server, "client after that");
   expect_a_long_shortage_to_end();
   expect_the_given_port();

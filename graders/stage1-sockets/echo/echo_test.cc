@@ -131,7 +131,7 @@ GRADED_TEST(Echo, LongestFrameAndHostileLengths, 2,
   EXPECT_LE(server.open_descriptors(), descriptors)
       << "the server still holds connections that it should have closed";
   const std::string one = numbered_frame(0, 16 << 10);
-  expect_replies_to_outlast_the_close(server, one + header(50'000'000), one);
+  expect_lingering_close(server, one + header(50'000'000), one);
 
   ServerProcess strict(echo_server({.max_payload = 10}), {.name = "a server with a limit of 10"});
   Wire wire(strict);

@@ -48,7 +48,7 @@ Frames decode(std::string_view bytes, const std::vector<std::size_t>& cuts) {
 }
 
 /// Payloads that are easy to get wrong: empty, binary, like a header, with all byte values.
-Frames surprising_frames() {
+Frames edge_case_frames() {
   std::string every_byte;
   for (int byte = 0; byte < 256; ++byte) every_byte.push_back(static_cast<char>(byte));
   return {"a",
@@ -103,7 +103,7 @@ GRADED_TEST(Framing, LengthIsFourBytesBigEndian, 1,
 
 GRADED_TEST(Framing, EveryCut, 2,
             "the decoder returns the same frames however TCP cuts the stream (1a.1)") {
-  const Frames frames = surprising_frames();
+  const Frames frames = edge_case_frames();
   const std::string bytes = encode(frames);
   expect_decoded(bytes, {}, frames);
 

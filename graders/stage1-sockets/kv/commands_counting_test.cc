@@ -1,5 +1,5 @@
 #include "graders/dsl/graded_test.h"
-#include "graders/stage1-sockets/kv/keys.h"
+#include "graders/stage1-sockets/kv/store_fixture.h"
 
 /// INCR, DECR and INCRBY (1b.6).
 namespace octet::grading {
@@ -8,7 +8,7 @@ namespace {
 using namespace std::string_literals;
 
 const char* const max_integer = "9223372036854775807";
-const char* const smallest = "-9223372036854775808";
+const char* const min_integer = "-9223372036854775808";
 
 /// Texts that a server would not write for an integer.
 std::vector<std::string> not_integers() {
@@ -23,7 +23,7 @@ std::vector<std::string> not_integers() {
 }
 
 void expect_counts_are_strings() {
-  Keys keys;
+  StoreFixture keys;
   keys.expect("INCR a", integer(1));
   keys.expect("DECR b", integer(-1));
   keys.expect("INCRBY c -5", integer(-5));
@@ -40,27 +40,27 @@ void expect_counts_are_strings() {
 
 GRADED_TEST(Commands, IntegersHave64Bits, 1,
             "INCR, DECR and INCRBY cover all 64-bit integers and refuse to overflow (1b.6)") {
-  Keys keys;
+  StoreFixture keys;
   keys.expect({"SET", "k", "9223372036854775806"}, ok());
   keys.expect("INCR k", integer(9223372036854775807));
   keys.expect_error("INCR k");
   keys.expect_error("INCRBY k 1");
   keys.expect_error({"INCRBY", "k", max_integer});
   keys.expect("GET k", bulk(max_integer));
-  keys.expect({"INCRBY", "k", smallest}, integer(-1));
-  keys.expect_error({"INCRBY", "k", smallest});
+  keys.expect({"INCRBY", "k", min_integer}, integer(-1));
+  keys.expect_error({"INCRBY", "k", min_integer});
   keys.expect("GET k", bulk("-1"));
   keys.expect({"INCRBY", "k", "-9223372036854775807"}, integer(-9223372036854775807 - 1));
-  keys.expect("GET k", bulk(smallest));
+  keys.expect("GET k", bulk(min_integer));
   keys.expect_error("DECR k");
   keys.expect_error("INCRBY k -1");
-  keys.expect_error({"INCRBY", "k", smallest});
-  keys.expect("GET k", bulk(smallest));
+  keys.expect_error({"INCRBY", "k", min_integer});
+  keys.expect("GET k", bulk(min_integer));
   keys.expect("INCRBY k 0", integer(-9223372036854775807 - 1));
   keys.expect({"INCRBY", "k", max_integer}, integer(-1));
   keys.expect("INCR k", integer(0));
   keys.expect("GET k", bulk("0"));
-  keys.expect({"INCRBY", "new", smallest}, integer(-9223372036854775807 - 1));
+  keys.expect({"INCRBY", "new", min_integer}, integer(-9223372036854775807 - 1));
   keys.expect("INCRBY k 5000000000", integer(5000000000));
   keys.expect("DECR k", integer(4999999999));
   expect_counts_are_strings();
@@ -68,7 +68,7 @@ GRADED_TEST(Commands, IntegersHave64Bits, 1,
 
 GRADED_TEST(Commands, OnlyIntegersAreCounted, 1,
             "INCR, DECR and INCRBY refuse what is not an integer and change nothing (1b.6)") {
-  Keys keys;
+  StoreFixture keys;
   for (const std::string& text : not_integers()) {
     keys.expect({"SET", "k", text}, ok());
     keys.expect_error("INCR k");

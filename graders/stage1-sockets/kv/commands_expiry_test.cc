@@ -1,5 +1,5 @@
 #include "graders/dsl/graded_test.h"
-#include "graders/stage1-sockets/kv/keys.h"
+#include "graders/stage1-sockets/kv/store_fixture.h"
 
 /// When keys expire (1b.9).
 namespace octet::grading {
@@ -9,7 +9,7 @@ using namespace std::chrono_literals;
 using namespace std::string_literals;
 
 /// Fails the test unless the key exists for no command.
-void expect_gone(Keys& keys, const std::string& key) {
+void expect_gone(StoreFixture& keys, const std::string& key) {
   keys.expect({"DBSIZE"}, integer(0));
   keys.expect({"GET", key}, null());
   keys.expect({"MGET", key, key}, list({null(), null()}));
@@ -26,10 +26,10 @@ void expect_gone(Keys& keys, const std::string& key) {
 /// have expired before.
 void expect_each_command_to_notice_expiry(int others) {
   const auto first_after_expiry = [others](const Words& command, const RespValue& reply) {
-    Keys keys;
+    StoreFixture keys;
     for (int i = 0; i < others; ++i) keys.expect({"SET", std::to_string(i), "v", "PX", "9"}, ok());
     keys.expect("SET k 41 PX 500", ok());
-    keys.pass(500ms);
+    keys.advance(500ms);
     keys.expect(command, reply);
     return keys;
   };
@@ -48,23 +48,23 @@ void expect_each_command_to_notice_expiry(int others) {
       {"SET k v NX", ok(), "v"},       {"SET k v", ok(), "v"},
       {"MSET k v", ok(), "v"}};
   for (const auto& [command, reply, value] : creating) {
-    Keys keys = first_after_expiry(command, reply);
+    StoreFixture keys = first_after_expiry(command, reply);
     keys.expect("TTL k", integer(-1));
     keys.expect("DBSIZE", integer(1));
-    keys.pass(1h);
+    keys.advance(1h);
     keys.expect("GET k", bulk(value));
   }
 }
 
 /// No command looks at these keys before DBSIZE counts them.
 void expect_many_keys_to_expire_at_once() {
-  Keys keys;
+  StoreFixture keys;
   for (int i = 0; i < 4400; ++i) {  // few enough for a keyspace that each command searches through
     const char* seconds = i % 40 == 0 ? "3" : i % 40 == 1 ? "2" : "1";
     keys.expect({"SET", std::to_string(i), "v", "EX", seconds}, ok());
   }
   for (const int left : {220, 110, 0}) {
-    keys.pass(1s);
+    keys.advance(1s);
     keys.expect("DBSIZE", integer(left));
   }
 }
@@ -73,18 +73,18 @@ GRADED_TEST(Commands, KeysExpireAtTheInstant, 1,
             "a key exists until its expiry time, and from then on for no command (1b.9)") {
   for (const char* command : {"SET k v EX 2", "SET k v PX 2000", "EXPIRE k 2", "PEXPIRE k 2000"}) {
     for (const std::chrono::milliseconds wait : {2000ms, 2001ms, 3600000ms}) {
-      Keys keys;
-      keys.pass(700us);  // the clock need not show a whole millisecond
+      StoreFixture keys;
+      keys.advance(700us);  // the clock need not show a whole millisecond
       keys.expect("SET k v", ok());
       keys.run(command);
       keys.expect("PTTL k", integer(2000));
-      keys.pass(1999ms);
+      keys.advance(1999ms);
       keys.expect("GET k", bulk("v"));
       keys.expect("EXISTS k", integer(1));
       keys.expect("PTTL k", integer(1));
-      keys.pass(999us);
+      keys.advance(999us);
       keys.expect("DBSIZE", integer(1));
-      keys.pass(wait - 1999ms - 999us);
+      keys.advance(wait - 1999ms - 999us);
       expect_gone(keys, "k");
     }
   }
@@ -95,61 +95,61 @@ GRADED_TEST(Commands, KeysExpireAtTheInstant, 1,
 /// A key that was deleted and set again has no expiry time from before.
 void expect_no_expiry_outlives_its_key() {
   for (const char* command : {"DEL k", "FLUSHALL", "EXPIRE k 0", "PEXPIRE k -5"}) {
-    Keys keys;
+    StoreFixture keys;
     keys.expect("SET k v EX 10", ok());
     keys.run(command);
     keys.expect("EXISTS k", integer(0));
     keys.expect("APPEND k w", integer(1));
     keys.expect("TTL k", integer(-1));
-    keys.pass(10s);
+    keys.advance(10s);
     keys.expect("DBSIZE", integer(1));
     keys.expect("GET k", bulk("w"));
   }
-  Keys keys;
+  StoreFixture keys;
   keys.expect("SET a 1 EX 1", ok());
   keys.expect("SET b 2 EX 2", ok());
   keys.expect("SET c 3", ok());
   keys.expect("DBSIZE", integer(3));
-  keys.pass(1s);
+  keys.advance(1s);
   keys.expect("DBSIZE", integer(2));
   keys.expect("SET b 4 EX 5", ok());
-  keys.pass(1s);
+  keys.advance(1s);
   keys.expect("MGET a b c", list({null(), bulk("4"), bulk("3")}));
   keys.expect("DBSIZE", integer(2));
 }
 
 GRADED_TEST(
-    Commands, SettingEndsAnExpiry, 1,
+    Commands, SetClearsAnExpiry, 1,
     "SET, MSET, DEL and FLUSHALL clear an expiry; INCR, DECR, INCRBY and APPEND keep it (1b.9)") {
   for (const char* command : {"SET k 5", "MSET x 1 k 5", "SET k 5 XX", "SET k 5 EX 100"}) {
-    Keys keys;
+    StoreFixture keys;
     keys.expect("SET k 4 EX 1", ok());
     keys.expect(command, ok());
-    keys.pass(1500ms);
+    keys.advance(1500ms);
     keys.expect("GET k", bulk("5"));
   }
   for (const char* command : {"INCR k", "DECR k", "INCRBY k 5", "APPEND k 0"}) {
-    Keys keys;
+    StoreFixture keys;
     keys.expect("SET k 4 EX 1", ok());
     keys.run(command);
     keys.expect("PTTL k", integer(1000));
-    keys.pass(1s);
+    keys.advance(1s);
     keys.expect("GET k", null());
   }
   expect_no_expiry_outlives_its_key();
 }
 
 void expect_rounding() {
-  Keys keys;
+  StoreFixture keys;
   keys.expect("SET k v PX 2500", ok());
   keys.expect("TTL k", integer(3));
-  keys.pass(1ms);
+  keys.advance(1ms);
   keys.expect("TTL k", integer(2));
   keys.expect("PTTL k", integer(2499));
-  keys.pass(999ms);
+  keys.advance(999ms);
   keys.expect("TTL k", integer(2));
   keys.expect("PTTL k", integer(1500));
-  keys.pass(1001ms);
+  keys.advance(1001ms);
   keys.expect("TTL k", integer(0));
   keys.expect("PTTL k", integer(499));
   keys.expect("GET k", bulk("v"));
@@ -157,14 +157,14 @@ void expect_rounding() {
 
 GRADED_TEST(Commands, ExpireReplacesAnExpiry, 1,
             "EXPIRE replaces the expiry time, and TTL rounds to the nearest second (1b.9)") {
-  Keys keys;
+  StoreFixture keys;
   keys.expect("EXPIRE absent 10", integer(0));
   keys.expect("SET k v", ok());
   keys.expect("EXPIRE k 100", integer(1));
   keys.expect("EXPIRE k 2", integer(1));
   keys.expect("TTL k", integer(2));
   keys.expect("PEXPIRE k 50000", integer(1));
-  keys.pass(49999ms);
+  keys.advance(49999ms);
   keys.expect("DBSIZE", integer(1));
   keys.expect("GET k", bulk("v"));
   for (const char* command : {"EXPIRE k 1000000000", "PEXPIRE k 1000000000000",
@@ -188,7 +188,7 @@ GRADED_TEST(Commands, ExpireReplacesAnExpiry, 1,
 /// A server may refuse a time that does not fit its clock, or keep it. It must not shorten it.
 void expect_refused_or_honoured(const std::string& command, const std::string& key,
                                 const std::string& time) {
-  Keys keys;
+  StoreFixture keys;
   keys.expect("SET k old", ok());
   const Words words = command == "SET EX"   ? Words{"SET", key, "new", "EX", time}
                       : command == "SET PX" ? Words{"SET", key, "new", "PX", time}
@@ -203,7 +203,7 @@ void expect_refused_or_honoured(const std::string& command, const std::string& k
   if (left != integer(-1) && left.integer < 1000 * 3600) {
     fail("expected a long time or -1; TTL k replies " + shown(left));
   }
-  keys.pass(1000h);
+  keys.advance(1000h);
   keys.expect("GET k", bulk(replaced ? "new" : "old"));
   if (is_error(reply)) keys.expect("TTL k", integer(-1));
 }
@@ -220,13 +220,13 @@ GRADED_TEST(Commands, HugeTimesDoNotWrapAround, 1,
   for (const char* command : {"EXPIRE", "PEXPIRE"}) {
     for (const char* time : {"-10000000000", "-9223372036855", "-9223372036854776",
                              "-18446744073709552", "-9223372036854775808"}) {
-      Keys keys;
+      StoreFixture keys;
       keys.expect("SET k v", ok());
       const RespValue reply = keys.run({command, "k", time});
       keys.expect("EXISTS k", integer(is_error(reply) ? 1 : 0));
       keys.expect("TTL k", integer(is_error(reply) ? -1 : -2));
     }
-    Keys keys;
+    StoreFixture keys;
     keys.expect("SET k v", ok());
     keys.expect_error({command, "k", "9223372036854775808"});
     keys.expect_error({command, "k", "99999999999999999999"});

@@ -2,8 +2,8 @@
 #include <sstream>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage1-sockets/kv/keys.h"
 #include "graders/stage1-sockets/kv/recorded_commands.h"
+#include "graders/stage1-sockets/kv/store_fixture.h"
 
 /// What each command replies and changes (1b.4, 1b.6, 1b.7).
 namespace octet::grading {
@@ -14,7 +14,7 @@ using namespace std::string_literals;
 
 GRADED_TEST(Commands, StringsAreAnyBytes, 1,
             "keys and values may contain any bytes and may be empty (1b.1, 1b.6)") {
-  Keys keys;
+  StoreFixture keys;
   keys.expect("PING", RespValue::make_simple("PONG"));
   keys.expect({"PING", "a\r\nb"}, bulk("a\r\nb"));
   keys.expect({"ECHO", ""}, bulk(""));
@@ -35,7 +35,7 @@ GRADED_TEST(Commands, StringsAreAnyBytes, 1,
 
 GRADED_TEST(Commands, RepliesHaveTheirExactType, 1,
             "each reply has the exact type that the table names (1b.7)") {
-  Keys keys;
+  StoreFixture keys;
   keys.expect("GET a", null());
   keys.expect("MGET a b", list({null(), null()}));
   keys.expect("SET a 5", ok());
@@ -72,7 +72,7 @@ GRADED_TEST(Commands, RepliesHaveTheirExactType, 1,
 }
 
 GRADED_TEST(Commands, CountsAreTrue, 1, "DEL, EXISTS and DBSIZE return the right counts (1b.6)") {
-  Keys keys;
+  StoreFixture keys;
   keys.expect("MSET a 1 b 2 a 3", ok());
   keys.expect("GET a", bulk("3"));
   keys.expect("DBSIZE", integer(2));
@@ -95,7 +95,7 @@ GRADED_TEST(Commands, CountsAreTrue, 1, "DEL, EXISTS and DBSIZE return the right
 
 GRADED_TEST(Commands, NamesAndOptionsIgnoreCase, 1,
             "names and options ignore case; keys and values do not (1b.6)") {
-  Keys keys;
+  StoreFixture keys;
   keys.expect("set k v", ok());
   keys.expect("Get k", bulk("v"));
   keys.expect("GeT K", null());
@@ -126,7 +126,7 @@ GRADED_TEST(Commands, NamesAndOptionsIgnoreCase, 1,
 
 GRADED_TEST(Commands, WrongCommandsChangeNothing, 1,
             "a wrong command returns an error and changes nothing (1b.4)") {
-  Keys keys;
+  StoreFixture keys;
   keys.expect("SET k 7 EX 100", ok());
   const std::vector<const char*> wrong = {
       // Unknown names.
@@ -160,7 +160,7 @@ GRADED_TEST(Commands, WrongCommandsChangeNothing, 1,
 
 GRADED_TEST(Commands, SetConditions, 1,
             "SET with NX sets only absent keys, with XX only existing ones (1b.6)") {
-  Keys keys;
+  StoreFixture keys;
   keys.expect("SET k a XX", null());
   keys.expect("EXISTS k", integer(0));
   keys.expect("SET k a NX EX 10", ok());
@@ -175,13 +175,13 @@ GRADED_TEST(Commands, SetConditions, 1,
   keys.expect("SET k e XX", ok());
   keys.expect("TTL k", integer(-1));
   keys.expect("SET k f PX 1000", ok());
-  keys.pass(1s);
+  keys.advance(1s);
   keys.expect("SET k g XX", null());
   keys.expect("GET k", null());
   keys.expect("SET k h NX", ok());
   keys.expect("GET k", bulk("h"));
   keys.expect("TTL k", integer(-1));
-  keys.pass(24h);
+  keys.advance(24h);
   keys.expect("GET k", bulk("h"));
   keys.expect("SET NX XX", ok());
   keys.expect("SET EX NX EX 5", ok());
@@ -191,14 +191,14 @@ GRADED_TEST(Commands, SetConditions, 1,
 
 /// Compares random commands with the answers of Redis.
 GRADED_TEST(
-    Commands, RandomCommandsAgreeWithTheirMeaning, 1,
+    Commands, RandomCommandsAgreeWithRedis, 1,
     "in random runs every reply follows from the commands before it and the time (1b.6, 1b.7)") {
-  Keys keys;
+  StoreFixture keys;
   std::istringstream lines(recorded_commands);
   for (std::string line; std::getline(lines, line);) {
     const std::size_t end = line.find(" -> ");
     if (end == std::string::npos) {
-      if (!line.empty()) keys.pass(std::chrono::milliseconds(std::stoi(line)));
+      if (!line.empty()) keys.advance(std::chrono::milliseconds(std::stoi(line)));
       continue;
     }
     Words command(line.substr(0, end).c_str());

@@ -19,7 +19,7 @@ class KeyValueClient {
 
   Wire& wire() { return wire_; }
 
-  void send(const Words& command) { wire_.send(wire_form(command)); }
+  void send(const Words& command) { wire_.send(encode_command(command)); }
 
   /// Fails the test unless exactly these bytes come next.
   void receive(std::string_view reply) { wire_.expect(reply); }

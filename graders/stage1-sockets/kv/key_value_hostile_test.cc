@@ -12,7 +12,7 @@ namespace {
 /// The server answers the command before the malformed bytes, sends an error, and closes.
 void expect_error_then_close(ServerProcess& server, const std::string& malformed) {
   KeyValueClient client(server, {.name = "client that sends " + escaped(malformed)});
-  client.wire().send(wire_form(Words("PING")) + malformed);
+  client.wire().send(encode_command(Words("PING")) + malformed);
   client.receive("+PONG\r\n");
   client.receive_error();
   client.wire().expect_close();
@@ -28,7 +28,7 @@ void expect_error(ServerProcess& server, const std::string& bytes) {
 /// The server may ignore a command without words, as Redis does, or refuse it.
 void expect_error_or_silence(ServerProcess& server, const std::string& bytes) {
   KeyValueClient client(server, {.name = "client that sends " + escaped(bytes)});
-  client.wire().send(bytes + wire_form(Words("PING")));
+  client.wire().send(bytes + encode_command(Words("PING")));
   client.wire().shut_down_sending();
   const std::string replies = client.wire().receive_all();
   if (replies != "+PONG\r\n" && !replies.starts_with("-ERR ")) {
@@ -39,14 +39,14 @@ void expect_error_or_silence(ServerProcess& server, const std::string& bytes) {
 
 /// Fails the test unless this value comes next. It compares all bytes at once, which is faster.
 void receive_large(KeyValueClient& client, const std::string& value) {
-  const std::string expected = bulk_form(value);
+  const std::string expected = encode_bulk(value);
   const std::string came = client.wire().receive(expected.size());
   if (came != expected) fail("expected the value unchanged: " + difference(came, expected));
 }
 
 /// Fails the test unless the reply to `last` comes, and then the end of the connection.
 void expect_the_last_reply(KeyValueClient& client, const std::string& last) {
-  if (last == wire_form(Words("QUIT"))) {
+  if (last == encode_command(Words("QUIT"))) {
     client.receive("+OK\r\n");
   } else {
     client.receive_error();
@@ -77,13 +77,13 @@ void expect_all_replies_before_the_close(ServerProcess& server, const std::strin
       server, {.name = "slow client that goes on after " + escaped(last), .receive_buffer = 4096});
   const std::string value(200'000, 'v');
   const std::string ignored(mebibyte / 2, 'x');
-  slow.wire().send_until_full(wire_form(Words{"ECHO", value}) + last + ignored);
+  slow.wire().send_until_full(encode_command(Words{"ECHO", value}) + last + ignored);
   server.settle();
   receive_large(slow, value);
   expect_the_last_reply(slow, last);
   const std::string few(20'000, 'v');
-  sockets::trial::expect_replies_to_outlast_the_close(server, wire_form(Words{"ECHO", few}) + last,
-                                                      bulk_form(few));
+  sockets::trial::expect_lingering_close(server, encode_command(Words{"ECHO", few}) + last,
+                                         encode_bulk(few));
 }
 
 GRADED_TEST(KeyValue, MalformedBytesEndTheirConnection, 1,
@@ -108,7 +108,7 @@ GRADED_TEST(KeyValue, MalformedBytesEndTheirConnection, 1,
   }
   for (const char* bytes : {"*0\r\n", "*-1\r\n"}) expect_error_or_silence(server, bytes);
   other.expect("GET k", "$1\r\n1\r\n");
-  for (const std::string& last : {std::string("*abc\r\n"), wire_form(Words("QUIT"))}) {
+  for (const std::string& last : {std::string("*abc\r\n"), encode_command(Words("QUIT"))}) {
     expect_all_replies_before_the_close(server, last);
     expect_the_last_reply_to_queue(server, last);
   }
@@ -137,7 +137,7 @@ void expect_bounded_replies(ServerProcess& server, KeyValueClient& client) {
   KeyValueClient non_reader(server, {.name = "client that requests 400 MB and does not read",
                                      .receive_buffer = 32 * kibibyte});
   std::string commands;
-  for (int i = 0; i < 400; ++i) commands += wire_form(Words("GET k"));
+  for (int i = 0; i < 400; ++i) commands += encode_command(Words("GET k"));
   non_reader.wire().send(commands);
   server.settle();
   const std::size_t memory = server.memory();
@@ -155,7 +155,7 @@ void expect_reading_to_stop() {
   KeyValueClient busy(server, {.name = "client that sends 120 MB of commands and does not read",
                                .receive_buffer = 32 * kibibyte});
   std::string echoes;
-  for (int i = 0; i < 256; ++i) echoes += wire_form(Words{"ECHO", std::string(16'000, 'e')});
+  for (int i = 0; i < 256; ++i) echoes += encode_command(Words{"ECHO", std::string(16'000, 'e')});
   for (int i = 0; i < 30 && busy.wire().send_until_full(echoes) == echoes.size(); ++i) continue;
   EXPECT_LE(server.memory(), 100 * mebibyte) << "the server must stop reading from this client";
 }
@@ -169,8 +169,8 @@ void expect_waiting_commands_to_run(ServerProcess& server, KeyValueClient& clien
   KeyValueClient slow(server,
                       {.name = "slow client that ends its side", .receive_buffer = 32 * kibibyte});
   std::string commands;
-  for (int i = 0; i < count; ++i) commands += wire_form(Words("GET k"));
-  slow.wire().send(commands + wire_form(Words("INCR n")));
+  for (int i = 0; i < count; ++i) commands += encode_command(Words("GET k"));
+  slow.wire().send(commands + encode_command(Words("INCR n")));
   slow.wire().shut_down_sending();
   server.settle();
   client.send("GET n");
@@ -194,7 +194,7 @@ GRADED_TEST(KeyValue, LargeValuesAndSlowReaders, 1,
   KeyValueClient slow(server,
                       {.name = "client that does not read", .receive_buffer = 32 * kibibyte});
   std::string commands;
-  for (int i = 0; i < 6; ++i) commands += wire_form(Words("GET k"));
+  for (int i = 0; i < 6; ++i) commands += encode_command(Words("GET k"));
   slow.wire().send(commands);
   receive_large(slow, value);
   client.expect("PING", "+PONG\r\n");

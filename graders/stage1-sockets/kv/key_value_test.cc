@@ -18,7 +18,7 @@ using namespace std::string_literals;
 
 std::string pipeline(const std::vector<Words>& commands) {
   std::string bytes;
-  for (const Words& command : commands) bytes += wire_form(command);
+  for (const Words& command : commands) bytes += encode_command(command);
   return bytes;
 }
 
@@ -65,15 +65,15 @@ void expect_errors_in_one_line(KeyValueClient& client) {
        {Words{forged}, Words{"NO\r+OK"}, Words{"NO\n+OK"}, Words{"NO", forged},
         Words{std::string(300'000, 'x')}, Words{"SET", "k", "v", forged},
         Words{"SET", "k", "v", "EX", forged}, Words{"INCRBY", "k", forged}}) {
-    client.wire().send(wire_form(command) + wire_form(Words("PING")));
+    client.wire().send(encode_command(command) + encode_command(Words("PING")));
     client.receive_error();
     client.receive("+PONG\r\n");
   }
   client.wire().expect_silence();
 }
 
-/// A line that starts with a letter is a typed command or an error. It must not be ignored.
-void expect_a_reply_to_a_typed_line(ServerProcess& server) {
+/// A line that starts with a letter is an inline command or an error. It must not be ignored.
+void expect_a_reply_to_an_inline_command(ServerProcess& server) {
   Wire typist(server, {.name = "client that types its commands"});
   typist.send("PING\r\n");
   const std::string reply = typist.receive_until("\r\n");
@@ -103,7 +103,7 @@ GRADED_TEST(
   client.receive("$1\r\n1\r\n");
   client.wire().expect_silence();
   expect_errors_in_one_line(client);
-  expect_a_reply_to_a_typed_line(server);
+  expect_a_reply_to_an_inline_command(server);
 }
 
 GRADED_TEST(KeyValue, ACutAnywhereChangesNothing, 1,
@@ -131,7 +131,7 @@ GRADED_TEST(
   std::string replies;
   std::string commands;
   for (int i = 1; i <= 10'000; ++i) {
-    commands += wire_form(Words("INCR n"));
+    commands += encode_command(Words("INCR n"));
     replies += ":" + std::to_string(i) + "\r\n";
   }
   wire.send(commands + "*2\r\n$3\r\nGET\r\n$1");
@@ -163,16 +163,16 @@ GRADED_TEST(KeyValue, APartialCommandDelaysNobody, 1,
   EXPECT_LT(server.largest_allocation(), 8'000'000u) << "only one of these words has come";
   half.wire().reset();
   other.expect("GET k", "$1\r\n2\r\n");
-  sockets::trial::expect_pauses_to_be_allowed(server, wire_form(Words("PING")), "+PONG\r\n");
+  sockets::trial::expect_pauses_to_be_allowed(server, encode_command(Words("PING")), "+PONG\r\n");
 }
 
-GRADED_TEST(KeyValue, ConnectionsCountTogether, 1,
+GRADED_TEST(KeyValue, ConcurrentIncrements, 1,
             "each command is atomic: no increment of two connections is lost (1b.6)") {
   ServerProcess server(sockets::trial::kv_server());
   KeyValueClient first(server, {.name = "first"});
   KeyValueClient second(server, {.name = "second"});
   std::string increments;
-  for (int i = 0; i < 1000; ++i) increments += wire_form(Words("INCR n"));
+  for (int i = 0; i < 1000; ++i) increments += encode_command(Words("INCR n"));
   server.pause();
   first.wire().send(increments);
   second.wire().send(increments);
@@ -219,9 +219,9 @@ GRADED_TEST(KeyValue, QuitIsAnsweredThenCloses, 1,
   KeyValueClient client(server);
   client.wire().send(pipeline({"GET k", "quit"}));
   client.wire().expect_close_after("$1\r\n1\r\n+OK\r\n");
-  KeyValueClient hasty(server, {.name = "client that goes on after QUIT"});
-  hasty.wire().send(pipeline({"PING", "QUIT", "SET k 2"}) + "*abc\r\n");
-  hasty.wire().expect_close_after("+PONG\r\n+OK\r\n");
+  KeyValueClient closing(server, {.name = "client that goes on after QUIT"});
+  closing.wire().send(pipeline({"PING", "QUIT", "SET k 2"}) + "*abc\r\n");
+  closing.wire().expect_close_after("+PONG\r\n+OK\r\n");
   other.expect("GET k", "$1\r\n1\r\n");
   tell("QUIT as a key or a text ends nothing");
   other.expect("SET QUIT QUIT", "+OK\r\n");
@@ -229,8 +229,8 @@ GRADED_TEST(KeyValue, QuitIsAnsweredThenCloses, 1,
   other.send("QUITE");
   other.receive_error();
   other.expect("PING", "+PONG\r\n");
-  sockets::trial::expect_clients_to_be_forgotten(sockets::trial::kv_server(), wire_form("PING"),
-                                                 "+PONG\r\n");
+  sockets::trial::expect_no_connection_leak(sockets::trial::kv_server(), encode_command("PING"),
+                                            "+PONG\r\n");
 }
 
 }  // namespace

@@ -5,7 +5,7 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/net/bytes.h"
 #include "graders/dsl/sandbox/allocation_watch.h"
-#include "graders/stage1-sockets/kv/decoding.h"
+#include "graders/stage1-sockets/kv/decoder_fixture.h"
 #include "runtime/count_of.h"
 
 /// What a decoder must refuse, and how much memory it may take (1b.5, 1b.8).
@@ -44,7 +44,7 @@ std::vector<std::string> numbers_too_large(char type, std::size_t limit) {
 }
 
 /// Feeds the bytes and returns the largest amount of memory that the decoder requested at once.
-std::size_t largest_request(DecoderFixture& decoding, std::string_view bytes) {
+std::size_t largest_allocation(DecoderFixture& decoding, std::string_view bytes) {
   const AllocationWatch watch;
   try {
     decoding.feed(bytes);
@@ -57,7 +57,7 @@ std::size_t largest_request(DecoderFixture& decoding, std::string_view bytes) {
 
 void expect_cheap(std::string_view bytes, std::size_t at_most) {
   DecoderFixture decoding;
-  const std::size_t largest = largest_request(decoding, bytes);
+  const std::size_t largest = largest_allocation(decoding, bytes);
   if (largest > at_most) {
     fail(
         fmt::format("expected the decoder to request at most {} bytes of memory at once; it "
@@ -104,23 +104,23 @@ void expect_nesting_to_end_at_the_limit() {
 /// Solutions may count the memory of a value differently, so no value here is close to the limit.
 void expect_values_to_end_at_the_limit() {
   const RespLimits limits = {.max_value = 4096};
-  const std::string item = bulk_form(std::string(100, 'x'));
+  const std::string item = encode_bulk(std::string(100, 'x'));
   const std::string pair = "*2\r\n" + item + item;
   const RespValue value = list({bulk(std::string(100, 'x')), bulk(std::string(100, 'x'))});
   DecoderFixture(limits).expect(repeated(pair, 100), std::vector<RespValue>(100, value));
   DecoderFixture(limits).expect_refused("*1000\r\n" + repeated(item, 50));
   DecoderFixture(limits).expect_refused("*2\r\n*500\r\n" + repeated(item, 50));
   // Few values with long texts take memory, and so do many values without a text.
-  DecoderFixture(limits).expect(bulk_form(std::string(1500, 'x')) + pair,
+  DecoderFixture(limits).expect(encode_bulk(std::string(1500, 'x')) + pair,
                                 {bulk(std::string(1500, 'x')), value});
-  const std::string half = bulk_form(std::string(3000, 'x'));
+  const std::string half = encode_bulk(std::string(3000, 'x'));
   DecoderFixture(limits).expect_refused("*2\r\n" + half + half);
-  DecoderFixture(limits).expect_refused(bulk_form(std::string(6000, 'x')));
+  DecoderFixture(limits).expect_refused(encode_bulk(std::string(6000, 'x')));
   DecoderFixture(limits).expect_refused("*2\r\n" +
                                         repeated('+' + std::string(3000, 'x') + "\r\n", 2));
   DecoderFixture in_pieces(limits);
   in_pieces.expect("*9\r\n", {});
-  for (int i = 0; i < 7; ++i) in_pieces.feed(bulk_form(std::string(1000, 'x')));
+  for (int i = 0; i < 7; ++i) in_pieces.feed(encode_bulk(std::string(1000, 'x')));
   EXPECT_TRUE(in_pieces.in_error())
       << "7000 bytes of one array have come in 7 pieces, and max_value is 4096";
   DecoderFixture(limits).expect_refused("*2\r\n*1\r\n" + half + half);
@@ -167,7 +167,7 @@ GRADED_TEST(Resp, LimitsHold, 1,
 GRADED_TEST(Resp, ALengthAloneTakesNoMemory, 1,
             "the decoder takes memory for bytes that came, not for an announced length (1b.5)") {
   const std::size_t items = RespLimits().max_items;
-  DecoderFixture().expect(wire_form(Words("GET key")), {list({bulk("GET"), bulk("key")})});
+  DecoderFixture().expect(encode_command(Words("GET key")), {list({bulk("GET"), bulk("key")})});
   const std::size_t bulk_size = RespLimits().max_bulk;
   expect_cheap(fmt::format("${}\r\nx", bulk_size), mebibyte);
   expect_cheap(fmt::format("*2\r\n$3\r\nGET\r\n${}\r\nx", bulk_size), mebibyte);
@@ -181,7 +181,7 @@ GRADED_TEST(Resp, ALengthAloneTakesNoMemory, 1,
 
 GRADED_TEST(Resp, DecodedValuesAreFreed, 1,
             "the decoder frees the bytes of values that it has returned (1b.5)") {
-  const std::string value = bulk_form(std::string(8000, 'x'));
+  const std::string value = encode_bulk(std::string(8000, 'x'));
   const std::string stream = repeated(value, 2000);
   DecoderFixture decoding;
   const AllocationWatch watch;

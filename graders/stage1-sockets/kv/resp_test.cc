@@ -2,7 +2,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
-#include "graders/stage1-sockets/kv/decoding.h"
+#include "graders/stage1-sockets/kv/decoder_fixture.h"
 
 /// How the decoder finds values in a stream (1b.1, 1b.2, 1b.3).
 namespace octet::grading {
@@ -10,13 +10,13 @@ namespace {
 
 using namespace std::string_literals;
 
-struct Coded {
+struct Encoded {
   RespValue value;
   std::string bytes;
 };
 
 /// Values that are easy to confuse with each other.
-std::vector<Coded> look_alikes() {
+std::vector<Encoded> confusable_values() {
   return {
       {bulk(""), "$0\r\n\r\n"},
       {bulk("-1"), "$2\r\n-1\r\n"},
@@ -41,7 +41,7 @@ std::vector<Coded> look_alikes() {
 }
 
 /// Contents that look like RESP.
-std::vector<Coded> tricky_texts() {
+std::vector<Encoded> tricky_texts() {
   std::string every_byte;
   for (int byte = 0; byte < 256; ++byte) every_byte += static_cast<char>(byte);
   std::string line_ends;
@@ -50,24 +50,24 @@ std::vector<Coded> tricky_texts() {
       "a\r\n$3\r\nb", "*foo",      "\r",      "\n",       "\r\n",     "\n\r",
       "\0"s,          "\0\r\n\0"s, "$-1\r\n", "*-1\r",    "*1\r\n$4", "+OK\r\n+",
       "-ERR\r\n",     ":1",        "end\r",   every_byte, line_ends};
-  std::vector<Coded> coded;
-  for (const std::string& text : texts) coded.push_back({bulk(text), bulk_form(text)});
+  std::vector<Encoded> coded;
+  for (const std::string& text : texts) coded.push_back({bulk(text), encode_bulk(text)});
   return coded;
 }
 
-std::vector<Coded> all_values() {
-  std::vector<Coded> all = look_alikes();
-  for (const Coded& text : tricky_texts()) all.push_back(text);
+std::vector<Encoded> all_values() {
+  std::vector<Encoded> all = confusable_values();
+  for (const Encoded& text : tricky_texts()) all.push_back(text);
   return all;
 }
 
-Coded random_text(Random& random) {
+Encoded random_text(Random& random) {
   const std::string alphabet = "\r\n$*:+-012a\0"s;
   std::string text;
   for (std::uint64_t left = random.below(20); left > 0; --left) {
     text += alphabet[random.below(alphabet.size())];
   }
-  return {bulk(text), bulk_form(text)};
+  return {bulk(text), encode_bulk(text)};
 }
 
 /// A stream of values and the position where each ends.
@@ -76,8 +76,8 @@ struct Stream {
   std::string bytes = {};
   std::vector<std::size_t> ends = {};
 
-  explicit Stream(const std::vector<Coded>& all) {
-    for (const Coded& coded : all) {
+  explicit Stream(const std::vector<Encoded>& all) {
+    for (const Encoded& coded : all) {
       values.push_back(coded.value);
       bytes += coded.bytes;
       ends.push_back(bytes.size());
@@ -109,7 +109,7 @@ struct Stream {
 
 /// All values above, and random ones.
 Stream long_stream() {
-  std::vector<Coded> all = all_values();
+  std::vector<Encoded> all = all_values();
   Random random(seed(), "long stream");
   for (int i = 0; i < 20; ++i) {
     const auto [text, bytes] = random_text(random);
@@ -131,8 +131,8 @@ void expect_decoded_byte_by_byte(const Stream& stream) {
 
 GRADED_TEST(Resp, EveryKindTakesExactlyItsOwnBytes, 1,
             "the decoder tells null from empty and takes exactly the bytes of each value (1b.2)") {
-  for (const Coded& first : look_alikes()) {
-    for (const Coded& second : look_alikes()) {
+  for (const Encoded& first : confusable_values()) {
+    for (const Encoded& second : confusable_values()) {
       DecoderFixture().expect(first.bytes + second.bytes + "+next\r\n",
                               {first.value, second.value, RespValue::make_simple("next")});
     }
@@ -147,15 +147,15 @@ GRADED_TEST(Resp, BulkStringsAreReadByLength, 1,
   }
   Random random(seed(), "bulk strings");
   for (int i = 0; i < 300; ++i) {
-    const Coded first = random_text(random);
-    const Coded second = random_text(random);
+    const Encoded first = random_text(random);
+    const Encoded second = random_text(random);
     DecoderFixture().expect(first.bytes + second.bytes, {first.value, second.value});
   }
 }
 
 GRADED_TEST(Resp, ACutAnywhereChangesNothing, 1,
             "the decoder returns each value with its last byte, however the stream is cut (1b.3)") {
-  const Stream stream(look_alikes());
+  const Stream stream(confusable_values());
   for (std::size_t cut = 0; cut <= stream.bytes.size(); ++cut) stream.expect_decoded({cut});
 
   const Stream command(

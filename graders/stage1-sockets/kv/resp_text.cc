@@ -9,7 +9,7 @@
 namespace octet::grading {
 namespace {
 
-constexpr std::size_t shown_at_most = 120;  // bytes, then the middle is left out
+constexpr std::size_t max_shown_bytes = 120;  // bytes, then the middle is left out
 constexpr std::size_t items_shown = 12;
 
 using Kind = RespValue::Kind;
@@ -46,19 +46,19 @@ RespValue list(std::vector<RespValue> items) {
   return RespValue::make_array(std::move(items));
 }
 
-std::string wire_form(const Words& command) {
+std::string encode_command(const Words& command) {
   std::string bytes = fmt::format("*{}\r\n", command.size());
-  for (const std::string& word : command) bytes += bulk_form(word);
+  for (const std::string& word : command) bytes += encode_bulk(word);
   return bytes;
 }
 
-std::string bulk_form(std::string_view text) {
+std::string encode_bulk(std::string_view text) {
   return fmt::format("${}\r\n{}\r\n", text.size(), text);
 }
 
 std::string escaped(std::string_view bytes) {
-  if (bytes.size() <= shown_at_most) return show(bytes, shown_at_most);
-  const std::size_t half = shown_at_most / 2;
+  if (bytes.size() <= max_shown_bytes) return show(bytes, max_shown_bytes);
+  const std::size_t half = max_shown_bytes / 2;
   return fmt::format("{}...{} ({} bytes)", show(bytes.substr(0, half), half),
                      show(bytes.substr(bytes.size() - half), half), bytes.size());
 }

@@ -28,8 +28,8 @@ RespValue integer(std::int64_t value);
 RespValue list(std::vector<RespValue> items);
 
 /// The bytes of a command on the wire: an array of bulk strings.
-std::string wire_form(const Words& command);
-std::string bulk_form(std::string_view text);
+std::string encode_command(const Words& command);
+std::string encode_bulk(std::string_view text);
 
 /// The bytes in quotes, with \r, \n and \xNN for invisible bytes. A long text loses its middle.
 std::string escaped(std::string_view bytes);

@@ -87,12 +87,12 @@ void Job::start() {
     worker.steps.clear();
     worker.counts.clear();
     worker.fetched = 0;
-    if (latest_ > 0) restore(worker, saved_.at({latest_, worker.name}));
+    if (latest_ > 0) restore(worker, snapshots_.at({latest_, worker.name}));
   }
   if (latest_ > 0) external_.take(sink_->completed(latest_));
 }
 
-void Job::restore(Worker& worker, const Saved& saved) {
+void Job::restore(Worker& worker, const Snapshot& saved) {
   if (worker.outputs.empty()) {
     sink_->restore(saved.state);
   } else {
@@ -135,7 +135,7 @@ void Job::check_latest() {
         latest_, latest));
   }
   for (const Worker& worker : workers_) {
-    if (saved_.contains({latest, worker.name})) continue;
+    if (snapshots_.contains({latest, worker.name})) continue;
     grading::fail(fmt::format("latest() is {}, but {} has not saved its state for it (6f.5)",
                               latest, worker.name));
   }
@@ -179,7 +179,7 @@ bool Job::read(Worker& worker) {
   for (std::size_t i = 0; i < worker.inputs; ++i) {
     const std::size_t input = (first + i) % worker.inputs;
     if (worker.channels[input].empty() || !worker.task->reads(input)) continue;
-    const Arrival next = worker.channels[input].front();
+    const StreamElement next = worker.channels[input].front();
     worker.channels[input].pop_front();
     const auto* const item = std::get_if<std::string>(&next);
     const std::vector<Step> steps = item != nullptr
@@ -197,7 +197,7 @@ bool Job::has_room(const Worker& worker) const {
   });
 }
 
-void Job::send(const std::pair<std::size_t, std::size_t>& output, const Arrival& what) {
+void Job::send(const std::pair<std::size_t, std::size_t>& output, const StreamElement& what) {
   workers_[output.first].channels[output.second].push_back(what);
 }
 
@@ -216,11 +216,12 @@ void Job::perform(Worker& worker, const SaveState& step) {
   grading::tell(fmt::format("{} saves its state for checkpoint {}", worker.name, step.checkpoint));
   const bool is_sink = worker.outputs.empty();
   if (is_sink) sink_->barrier(step.checkpoint);
-  saved_[{step.checkpoint, worker.name}].state = is_sink ? sink_->save() : encode(worker.counts);
+  snapshots_[{step.checkpoint, worker.name}].state =
+      is_sink ? sink_->save() : encode(worker.counts);
 }
 
 void Job::perform(Worker& worker, const SaveItem& step) {
-  saved_[{step.checkpoint, worker.name}].items[step.input].push_back(step.item);
+  snapshots_[{step.checkpoint, worker.name}].items[step.input].push_back(step.item);
 }
 
 void Job::perform(Worker& worker, const SendBarrier& step) {
@@ -228,7 +229,7 @@ void Job::perform(Worker& worker, const SendBarrier& step) {
 }
 
 void Job::perform(Worker& worker, const Confirm& step) {
-  if (!saved_.contains({step.checkpoint, worker.name})) {
+  if (!snapshots_.contains({step.checkpoint, worker.name})) {
     grading::fail(fmt::format("{} must save its state before it confirms checkpoint {} (6f.1)",
                               worker.name, step.checkpoint));
   }

@@ -36,8 +36,8 @@ class Job {
   std::size_t count_complete() const { return complete_; }
 
  private:
-  using Arrival = std::variant<std::string, std::uint64_t>;  // an item or a barrier
-  struct Saved {
+  using StreamElement = std::variant<std::string, std::uint64_t>;  // an item or a barrier
+  struct Snapshot {
     std::string state;
     std::map<std::size_t, std::vector<std::string>> items;  // from each input
   };
@@ -48,7 +48,7 @@ class Job {
     std::string log = {};                                           // of a source
 
     // This is lost in a crash.
-    std::vector<std::deque<Arrival>> channels = {};
+    std::vector<std::deque<StreamElement>> channels = {};
     std::unique_ptr<AnyTask> task = {};
     std::deque<Step> steps = {};                       // not performed yet
     std::map<std::string, std::uint64_t> counts = {};  // of each letter, or of the source's records
@@ -57,7 +57,7 @@ class Job {
 
   void crash();
   void start();
-  void restore(Worker& worker, const Saved& saved);
+  void restore(Worker& worker, const Snapshot& saved);
   void begin_checkpoint();
   void deliver_confirmation();
   void check_latest();
@@ -67,7 +67,7 @@ class Job {
   bool work(Worker& worker);
   bool read(Worker& worker);
   bool has_room(const Worker& worker) const;
-  void send(const std::pair<std::size_t, std::size_t>& output, const Arrival& what);
+  void send(const std::pair<std::size_t, std::size_t>& output, const StreamElement& what);
   void perform(Worker& worker, const Process& step);
   void perform(Worker& worker, const SaveState& step);
   void perform(Worker& worker, const SaveItem& step);
@@ -82,8 +82,8 @@ class Job {
   std::unique_ptr<AnySink> sink_;
   std::unique_ptr<AnyCheckpointCoordinator> checkpoints_;
   ExternalSystem external_;
-  std::map<std::pair<std::uint64_t, std::string>, Saved> saved_;      // by checkpoint and worker
-  std::vector<std::pair<std::string, std::uint64_t>> confirmations_;  // in flight
+  std::map<std::pair<std::uint64_t, std::string>, Snapshot> snapshots_;  // by checkpoint and worker
+  std::vector<std::pair<std::string, std::uint64_t>> confirmations_;     // in flight
 
   std::uint64_t begun_ = 0;       // the last checkpoint
   std::uint64_t latest_ = 0;      // the newest complete one

@@ -23,7 +23,7 @@ void expect_lines(const ExternalSystem& external, const std::vector<std::string>
                             when, fmt::join(expected, ", "), fmt::join(lines, ", ")));
 }
 
-GRADED_TEST(Checkpoints, OutputWaits, 1,
+GRADED_TEST(Checkpoints, OutputWaitsForTheCheckpoint, 1,
             "a line leaves when a checkpoint that has it is complete, and not before (6f.6)") {
   const auto sink = make_sink();
   ExternalSystem external;

@@ -45,20 +45,20 @@ DatasetId Executors::declare(Declare dataset) {
 
 void Executors::collect(DatasetId dataset) {
   if (!wanted_.insert(dataset).second) return;  // the program still waits for the last answer
-  needs_[dataset].clear();
-  add_needs(dataset);
+  dependencies_[dataset].clear();
+  add_dependencies(dataset);
   world_.input(driver, Input(Collect{dataset}));
 }
 
 /// Notes which partitions may be missing for this dataset now. The search ends at those that the
 /// driver knows to be there.
-void Executors::add_needs(DatasetId dataset) {
+void Executors::add_dependencies(DatasetId dataset) {
   std::set<Partition> seen;
   for (std::vector<Partition> open = partitions_of(dataset); !open.empty();) {
     const Partition next = open.back();
     open.pop_back();
     if (!seen.insert(next).second) continue;
-    needs_[dataset].insert(next);
+    dependencies_[dataset].insert(next);
     if (is_known(next)) continue;
     for (const Partition& input : inputs_of(next)) open.push_back(input);
   }
@@ -97,7 +97,7 @@ void Executors::expect_all_used() const {
 void Executors::lose(ExecutorId id, Duration report_delay) {
   executors_[id].is_up = false;
   has_lost_ = true;
-  for (const DatasetId dataset : wanted_) add_needs(dataset);
+  for (const DatasetId dataset : wanted_) add_dependencies(dataset);
   world_.at(world_.now() + report_delay, [this, id] {
     executors_[id].reported = executors_[id].incarnation;
     world_.input(driver, Input(Lost{id}));
@@ -121,7 +121,7 @@ void Executors::begin(const Compute& order) {
   Executor& executor = executors_.at(order.executor);
   attempts_[order.attempt] = {order.what, order.executor, executor.incarnation, attempts_.size()};
   latest_[order.what] = order.attempt;
-  if (!executor.is_up) return;  // the driver will hear of that
+  if (!executor.is_up) return;  // the driver will learn of that
   grading::Random random(world_.seed() + attempts_.size(), "time");
   const Duration time = 10ms * (80 + random.below(41));
   const Duration begins = std::max(world_.now(), executor.busy_until);
@@ -149,7 +149,7 @@ std::string Executors::check_compute(const Compute& order) const {
                        text_of(input));
   }
   if (has_nondeterminism_ && has_lost_) return "";  // it may have to compute more (6c.7)
-  const auto needs_it = [&](DatasetId id) { return needs_.at(id).contains(order.what); };
+  const auto needs_it = [&](DatasetId id) { return dependencies_.at(id).contains(order.what); };
   if (std::ranges::none_of(wanted_, needs_it)) {
     return fmt::format(
         "the driver computes {}, which no dataset that is to be collected needs (6c.1, 6c.4)",
@@ -158,7 +158,7 @@ std::string Executors::check_compute(const Compute& order) const {
   const auto latest = latest_.find(order.what);
   if (latest == latest_.end()) return "";
   const Attempt& before = attempts_.at(latest->second);
-  if (before.has_missed || (!is_alive(before) && !before.is_settled)) return "";
+  if (before.has_fetch_failed || (!is_alive(before) && !before.is_durable)) return "";
   return fmt::format(
       "the driver computes {} again, although nothing has happened to attempt {} (6c.4)", what,
       latest->second);
@@ -198,14 +198,14 @@ bool Executors::exists(const Partition& partition) const {
                                    is_alive(attempts_.at(copy->second.attempt)));
 }
 
-/// Whether the partition exists, and the driver has heard so in time.
+/// Whether the partition exists, and the driver has learned so in time.
 bool Executors::is_known(const Partition& partition) const {
   if (!exists(partition)) return false;
   const Attempt& attempt = attempts_.at(copies_.at(partition).attempt);
-  return attempt.is_settled || (attempt.is_delivered && is_alive(attempt));
+  return attempt.is_durable || (attempt.is_delivered && is_alive(attempt));
 }
 
-/// Whether the partition exists, or did until a loss that the driver has not heard of.
+/// Whether the partition exists, or did until a loss that the driver has not learned of.
 bool Executors::can_use(const Partition& partition) const {
   const auto copy = copies_.find(partition);
   return exists(partition) ||
@@ -243,12 +243,12 @@ void Executors::finish(std::uint64_t number, const Versions& versions) {
 void Executors::report_computed(std::uint64_t number) {
   Attempt& attempt = attempts_.at(number);
   attempt.is_delivered = true;
-  attempt.is_settled = datasets_.at(attempt.what.dataset).is_checkpointed && is_alive(attempt);
+  attempt.is_durable = datasets_.at(attempt.what.dataset).is_checkpointed && is_alive(attempt);
   world_.input(driver, Input(Computed{number}));
 }
 
 void Executors::report_missing(std::uint64_t number, const Partition& input) {
-  attempts_.at(number).has_missed = true;
+  attempts_.at(number).has_fetch_failed = true;
   const auto copy = copies_.find(input);
   // Only of a copy that the attempt could have found. A later one may be lost, too, but nobody has
   // said so yet.

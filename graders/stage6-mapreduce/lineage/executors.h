@@ -17,7 +17,7 @@ inline const sim::WorldOptions limited = {.max_events = 100'000};
 /// partition takes a second.
 ///
 /// The world fails when the driver computes something twice or too early, and when it reports a
-/// dataset that is not there. A driver may be wrong about an executor until it hears of the loss.
+/// dataset that is not there. A driver may be wrong about an executor until it learns of the loss.
 class Executors {
  public:
   Executors(sim::World& world, std::size_t count);
@@ -38,7 +38,7 @@ class Executors {
   // Executors.
 
   const std::vector<ExecutorId>& ids() const { return ids_; }
-  /// An executor is gone. The driver hears of it after this time.
+  /// An executor is gone. The driver learns of it after this time.
   void lose(ExecutorId id, Duration report_delay = std::chrono::milliseconds(500));
   /// An executor is back, without its partitions.
   void join(ExecutorId id);
@@ -55,17 +55,17 @@ class Executors {
   struct Executor {
     bool is_up = false;
     std::uint64_t incarnation = 0;
-    std::uint64_t reported = 0;  // the driver has heard that this incarnation is over
+    std::uint64_t reported = 0;  // the driver has learned that this incarnation is over
     Duration busy_until{};
   };
   struct Attempt {
     Partition what;
     ExecutorId executor = 0;
     std::uint64_t incarnation = 0;
-    std::size_t order = 0;      // the driver has ordered this many attempts before
-    bool is_delivered = false;  // the driver has heard of its result
-    bool is_settled = false;    // the driver has heard of a result that cannot be lost
-    bool has_missed = false;    // the driver has heard that an input was missing
+    std::size_t order = 0;          // the driver has ordered this many attempts before
+    bool is_delivered = false;      // the driver has learned of its result
+    bool is_durable = false;        // the driver has learned of a result that cannot be lost
+    bool has_fetch_failed = false;  // the driver has learned that an input was missing
   };
   /// From which attempts at partitions that vary something was computed.
   using Versions = std::map<Partition, std::set<std::uint64_t>>;
@@ -75,7 +75,7 @@ class Executors {
     bool is_used = false;
   };
 
-  void add_needs(DatasetId dataset);
+  void add_dependencies(DatasetId dataset);
   void begin(const Compute& order);
   void read_inputs(std::uint64_t attempt, Duration time);
   void finish(std::uint64_t attempt, const Versions& versions);
@@ -98,7 +98,7 @@ class Executors {
   bool has_nondeterminism_ = false;
   bool has_lost_ = false;
   std::set<DatasetId> wanted_;
-  std::map<DatasetId, std::set<Partition>> needs_;  // at any time since its last Collect
+  std::map<DatasetId, std::set<Partition>> dependencies_;  // at any time since its last Collect
   std::vector<ExecutorId> ids_;
   std::map<ExecutorId, Executor> executors_;
   Duration result_delay_ = std::chrono::milliseconds(1);

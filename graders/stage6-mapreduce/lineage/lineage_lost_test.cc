@@ -65,9 +65,10 @@ GRADED_TEST(Lineage, CheckpointsSurvive, 1,
   });
 }
 
-GRADED_TEST(Lineage, AnExecutorIsLostInTheMiddle, 2,
-            "a dataset is computed although executors are lost in the middle, and the driver hears "
-            "of it late (6c.5)") {
+GRADED_TEST(
+    Lineage, AnExecutorIsLostInTheMiddle, 2,
+    "a dataset is computed although executors are lost in the middle, and the driver learns "
+    "of it late (6c.5)") {
   for (Duration moment = 500ms; moment < 10s; moment += 1s) {
     for (const Duration report_delay : {Duration(10ms), Duration(3s)}) {
       simulate({.options = limited}, [=](World& world) {
@@ -82,7 +83,7 @@ GRADED_TEST(Lineage, AnExecutorIsLostInTheMiddle, 2,
   }
 }
 
-/// The driver hears of the loss after 1 second, and of all results after 2 seconds.
+/// The driver learns of the loss after 1 second, and of all results after 2 seconds.
 GRADED_TEST(
     Lineage, LateResults, 2,
     "results of a lost executor do not count, and an old report of a missing input does not "
@@ -135,7 +136,7 @@ GRADED_TEST(Lineage, NondeterministicData, 1,
 }
 
 /// A dataset with one or two parents among the earlier ones.
-Declare draw_dataset(grading::Random& random, const std::vector<DatasetId>& earlier) {
+Declare random_dataset(grading::Random& random, const std::vector<DatasetId>& earlier) {
   Declare dataset{.partitions = static_cast<std::uint32_t>(1 + random.below(6))};
   for (std::uint64_t parents = earlier.empty() ? 0 : 1 + random.below(2); parents > 0; --parents) {
     dataset.parents.push_back({.parent = earlier[random.below(earlier.size())],
@@ -152,7 +153,7 @@ void collect_between_losses(World& world, bool may_vary) {
   Executors executors(world, 2 + random.below(5));
   std::vector<DatasetId> datasets;
   while (datasets.size() < 6) {
-    Declare dataset = draw_dataset(random, datasets);
+    Declare dataset = random_dataset(random, datasets);
     dataset.is_nondeterministic = may_vary && datasets.size() < 3 && random.below(2) == 0;
     datasets.push_back(executors.declare(dataset));
   }
@@ -181,7 +182,7 @@ GRADED_TEST(Lineage, RandomGraphs, 1,
       executors.delay_results(1ms + random.below(2'000) * 1ms);
       std::vector<DatasetId> datasets;
       for (int i = 0; i < 8; ++i) {
-        Declare dataset = draw_dataset(random, datasets);
+        Declare dataset = random_dataset(random, datasets);
         dataset.is_nondeterministic = may_vary && random.below(2) == 0;
         datasets.push_back(executors.declare(dataset));
         executors.collect(datasets.back());

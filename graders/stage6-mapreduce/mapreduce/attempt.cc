@@ -65,8 +65,8 @@ int execute(const std::function<void()>& task, int errors) {
   } catch (...) {
     message = grading::describe_current_exception();
   }
-  const bool is_told = write(errors, message.data(), message.size()) >= 0;
-  return is_told ? status : thrown;
+  const bool is_reported = write(errors, message.data(), message.size()) >= 0;
+  return is_reported ? status : thrown;
 }
 
 std::string read_all(int from) {

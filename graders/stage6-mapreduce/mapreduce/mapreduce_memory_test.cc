@@ -39,7 +39,7 @@ void expect_little_memory(JobRun run) {
 }
 
 /// Equal values of a kilobyte each.
-Times kilobytes(std::size_t bytes) {
+ValueCounts kilobytes(std::size_t bytes) {
   return {{std::string(1'000, 'x'), bytes / 1'000}};
 }
 

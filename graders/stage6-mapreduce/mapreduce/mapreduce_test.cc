@@ -33,7 +33,7 @@ GRADED_TEST(
 }
 
 /// The three greatest values, each as often as the key has it.
-std::vector<std::string> greatest(const Times& values) {
+std::vector<std::string> greatest(const ValueCounts& values) {
   std::vector<std::string> greatest;
   for (const auto& [value, times] : values) greatest.insert(greatest.begin(), times, value);
   greatest.resize(std::min<std::size_t>(greatest.size(), 3));
@@ -46,7 +46,7 @@ JobRun random_run(const std::string& job, grading::Random& random) {
   std::vector<std::string> lines(random.below(8));  // these are empty
   const std::uint64_t keys = 1 + random.below(40);
   for (std::uint64_t key = 10; key < 10 + keys; ++key) {
-    Times values;
+    ValueCounts values;
     for (std::uint64_t left = random.below(1 + 100 / keys); left > 0; --left) {
       const std::string value = std::to_string(random.below(100));
       const std::uint64_t times = random.below(4);

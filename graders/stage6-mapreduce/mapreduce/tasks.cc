@@ -60,7 +60,7 @@ std::string quoted(const std::string& text) {
   return '"' + grading::shortened(line, 60) + '"';
 }
 
-std::string checksum(const Times& values) {
+std::string checksum(const ValueCounts& values) {
   std::size_t count = 0;
   std::uint64_t sum = 0;
   for (const auto& [value, times] : values) {
@@ -70,7 +70,7 @@ std::string checksum(const Times& values) {
   return fmt::format("{} values {}", count, sum);
 }
 
-void add_key(JobRun& run, const std::string& key, const Times& values) {
+void add_key(JobRun& run, const std::string& key, const ValueCounts& values) {
   for (const auto& [value, times] : values) {
     run.input += fmt::format("{} {} {}\n", key, value, times);
   }

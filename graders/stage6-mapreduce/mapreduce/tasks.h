@@ -24,13 +24,13 @@ struct JobRun {
 };
 
 /// How often a key has each of its values.
-using Times = std::map<std::string, std::size_t>;
+using ValueCounts = std::map<std::string, std::size_t>;
 
 /// What the job "checksums" writes about a key with these values.
-std::string checksum(const Times& values);
+std::string checksum(const ValueCounts& values);
 
 /// Adds lines with a key and its values to a run of "checksums". Call it in the order of the keys.
-void add_key(JobRun& run, const std::string& key, const Times& values);
+void add_key(JobRun& run, const std::string& key, const ValueCounts& values);
 
 /// Runs all map tasks, with all files in this folder. Returns the files of each partition.
 std::vector<std::vector<std::string>> run_maps(const JobRun& run,

@@ -76,7 +76,7 @@ void Cluster::execute(NodeId worker, const Execute& what) {
   if (--until_stuck_[what.task] == 0) slow_down(worker, stuck);
 
   grading::Random random(world_.seed() + attempt, "task");
-  const std::int64_t factor = slowness_.contains(worker) ? slowness_.at(worker) : 1;
+  const std::int64_t factor = slowdown_.contains(worker) ? slowdown_.at(worker) : 1;
   const Duration time = load_.task_time * factor * (80 + random.below(41)) / 100;
   world_.at(world_.now() + time / 10, [=, this] { fetch(worker, attempt); });
   world_.at(world_.now() + time, [=, this] { finish(worker, attempt); });
@@ -133,14 +133,14 @@ void Cluster::fetch(NodeId worker, std::uint64_t attempt) {
   Unreachable unreachable;
   for (std::uint32_t map = 0; map < load_.maps; ++map) {
     if (has_output(now->what.sources[map], map)) continue;
-    if (!may_miss_) {
+    if (!may_fetch_fail_) {
       world_.fail("reduce tasks get outputs that exist",
                   describe("{} must get the new output of map task {}, but `sources` names {}, "
                            "which crashed long ago (6b.9)",
                            text_of(now->what.task), map, text_of(now->what.sources[map])));
     }
     unreachable.map_tasks.push_back(map);
-    missed_[now->what.task] = describe(
+    fetch_failures_[now->what.task] = describe(
         "it has missed the output of map task {}, which {} does "
         "not have any more (6b.5)",
         map, text_of(now->what.sources[map]));
@@ -174,7 +174,7 @@ void Cluster::release(NodeId worker) {
   released_[worker] = world_.lives(worker);
   if (end_) return;
   world_.fail("workers stay until the end", describe("{} says that the job is over, but {} (6b.8)",
-                                                     text_of(worker), what_is_missing()));
+                                                     text_of(worker), describe_missing()));
 }
 
 void Cluster::end(const CoordinatorOutput& output) {
@@ -188,7 +188,7 @@ Description Cluster::check_end(const JobDone& done) const {
   std::uint64_t records = 0;
   for (const Task& task : tasks_of(load_)) records += records_of(task);
   if (reduced_.size() < load_.reduces) {
-    return "the coordinator reports that the job is done, but " + what_is_missing() + " (6b.2)";
+    return "the coordinator reports that the job is done, but " + describe_missing() + " (6b.2)";
   }
   if (done.records == records) return "";
   return fmt::format(
@@ -212,7 +212,7 @@ void Cluster::wait_for_maps() {
     return true;
   };
   if (world_.run_until(is_over, 2 * time_without_faults() + 2 * delay())) return;
-  fail("every map task must be executed, but " + what_is_missing());
+  fail("every map task must be executed, but " + describe_missing());
 }
 
 NodeId Cluster::wait_for_attempt(const Task& task) {
@@ -224,7 +224,7 @@ NodeId Cluster::wait_for_attempt(const Task& task) {
   if (world_.run_until(is_running, 2 * time_without_faults() + 2 * delay())) {
     return *std::ranges::find_if(workers_, executes);
   }
-  fail(describe("some worker must execute {}, but {}", text_of(task), what_is_missing()));
+  fail(describe("some worker must execute {}, but {}", text_of(task), describe_missing()));
 }
 
 bool Cluster::is_done(const Task& task) const {
@@ -236,7 +236,7 @@ bool Cluster::is_done(const Task& task) const {
 /// With the workers that are up and fast.
 Duration Cluster::time_without_faults() const {
   const auto able = std::max<std::int64_t>(1, std::ranges::count_if(workers_, [this](NodeId id) {
-                                             return world_.is_up(id) && !slowness_.contains(id);
+                                             return world_.is_up(id) && !slowdown_.contains(id);
                                            }));
   const auto rounds = [&](std::int64_t tasks) { return (tasks + able - 1) / able; };
   return (rounds(load_.maps) + rounds(load_.reduces)) * load_.task_time;
@@ -247,7 +247,7 @@ void Cluster::expect_done(std::int64_t faults) {
       time_without_faults() * 3 / 2 + 4 * config_.worker_timeout + faults * delay();
   if (!world_.run_until([this] { return end_.has_value(); }, within)) {
     fail(describe("the job must be done within {}, but {}", erase::duration_text(within),
-                  what_is_missing()));
+                  describe_missing()));
   }
   if (const auto* failed = std::get_if<JobFailed>(&*end_)) {
     fail(describe("the job must be done, but the coordinator reports that {} has failed",
@@ -279,7 +279,7 @@ void Cluster::expect_released() {
   }
 }
 
-Description Cluster::what_is_missing() const {
+Description Cluster::describe_missing() const {
   for (const Task& task : tasks_of(load_)) {
     if (is_done(task)) continue;
     for (const NodeId worker : workers_) {
@@ -289,7 +289,8 @@ Description Cluster::what_is_missing() const {
       return describe("{} has been executing {} for {}", text_of(worker), text_of(task),
                       erase::duration_text(time));
     }
-    if (missed_.contains(task)) return "nobody executes " + text_of(task) + "; " + missed_.at(task);
+    if (fetch_failures_.contains(task))
+      return "nobody executes " + text_of(task) + "; " + fetch_failures_.at(task);
     const auto is_lost_at = [&](NodeId id) { return outputs_.contains({id, task.number}); };
     const bool is_lost = task.phase == Phase::map && std::ranges::any_of(workers_, is_lost_at);
     return describe("{}nobody executes {}{}", is_lost ? "an output is lost, and " : "",

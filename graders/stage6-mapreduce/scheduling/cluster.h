@@ -48,7 +48,7 @@ class Cluster {
   void start_job(std::vector<std::set<NodeId>> splits = {});
 
   /// From now on, tasks take this many times longer at this worker. It still gets messages.
-  void slow_down(NodeId worker, std::int64_t factor) { slowness_[worker] = factor; }
+  void slow_down(NodeId worker, std::int64_t factor) { slowdown_[worker] = factor; }
   /// The worker that begins this attempt at the task, counted from 1, will be stuck from then on.
   void inject_hang(const Task& task, std::uint32_t attempt) { until_stuck_[task] = attempt; }
   /// The user's function will fail this many times in this task.
@@ -67,7 +67,7 @@ class Cluster {
   /// Expects JobFailed. No attempt ends after the failure that is one too many.
   void expect_failed(const Task& task);
   /// From now on, the world fails when a reduce task misses an output.
-  void forbid_misses() { may_miss_ = false; }
+  void forbid_fetch_failures() { may_fetch_fail_ = false; }
   /// Expects that all workers that are up are released soon.
   void expect_released();
   Duration delay() const { return 4 * (load_.task_time + config_.worker_timeout); }
@@ -107,14 +107,14 @@ class Cluster {
   Duration time_without_faults() const;
   bool has_output(NodeId worker, std::uint32_t map) const;
   bool is_done(const Task& task) const;
-  Description what_is_missing() const;
+  Description describe_missing() const;
 
   sim::World& world_;
   Workload load_;
   ClusterConfig config_;
   std::vector<NodeId> workers_;
   std::vector<std::set<NodeId>> splits_;
-  std::map<NodeId, std::int64_t> slowness_;
+  std::map<NodeId, std::int64_t> slowdown_;
   std::map<Task, std::int64_t> until_stuck_;  // how many attempts more
   std::map<Task, std::uint32_t> to_fail_;     // how many times more
   std::map<Task, std::uint32_t> failures_;    // so far
@@ -123,12 +123,12 @@ class Cluster {
   std::map<std::pair<NodeId, std::uint32_t>, std::uint64_t>
       outputs_;  // incarnation of the map's worker
   std::set<std::uint32_t> reduced_;
-  std::map<Task, std::string> missed_;  // why the latest attempt at a reduce task has ended
+  std::map<Task, std::string> fetch_failures_;  // why the latest attempt at a reduce task has ended
   std::optional<CoordinatorOutput> end_;
   std::map<NodeId, std::uint64_t> released_;  // the incarnation in which it was
   std::size_t attempts_ = 0;
   std::size_t local_attempts_ = 0;
-  bool may_miss_ = true;
+  bool may_fetch_fail_ = true;
   bool may_finish_ = true;
 };
 

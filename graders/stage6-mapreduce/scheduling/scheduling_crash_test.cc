@@ -13,7 +13,7 @@ using namespace std::chrono_literals;
 using grading::simulate;
 using sim::World;
 
-const std::vector<std::optional<Duration>> returns = {std::nullopt, 50ms, 10s};
+const std::vector<std::optional<Duration>> downtimes = {std::nullopt, 50ms, 10s};
 
 /// The worker crashes now, and comes back after this time, if ever.
 void crash(World& world, NodeId worker, const std::optional<Duration>& comes_back) {
@@ -24,7 +24,7 @@ void crash(World& world, NodeId worker, const std::optional<Duration>& comes_bac
 
 GRADED_TEST(Scheduling, AWorkerCrashes, 2,
             "when a worker crashes at any moment, others execute its tasks again (6b.5)") {
-  for (const auto& comes_back : returns) {
+  for (const auto& comes_back : downtimes) {
     for (Duration moment = 1s; moment < 33s; moment += 4s) {
       simulate({.options = limited}, [&](World& world) {
         Cluster cluster(world, {.workers = 3, .maps = 12, .reduces = 9});
@@ -51,7 +51,7 @@ GRADED_TEST(Scheduling, AWorkerCrashes, 2,
 GRADED_TEST(Scheduling, OutputsAreLost, 2,
             "when a worker crashes after its map tasks, others execute them again, and reduce "
             "tasks get the outputs from there (6b.5)") {
-  for (const auto& comes_back : returns) {
+  for (const auto& comes_back : downtimes) {
     simulate({.options = limited, .runs = 3}, [&](World& world) {
       Cluster cluster(world, {.workers = 4, .maps = 16, .reduces = 8});
       cluster.start_job();
@@ -64,7 +64,7 @@ GRADED_TEST(Scheduling, OutputsAreLost, 2,
   }
   // There is no time to execute all map tasks again, or the lost ones one after the other.
   for (const std::uint32_t reduces : {10U, 1U}) {
-    for (const auto& comes_back : returns) {
+    for (const auto& comes_back : downtimes) {
       simulate({.options = limited}, [&](World& world) {
         Cluster cluster(world, {.workers = 10, .maps = 200, .reduces = reduces});
         cluster.start_job();

@@ -46,7 +46,7 @@ GRADED_TEST(Scheduling, LateReports, 1,
       };
       is_duplicate ? world.duplicate(is_late, 60s) : world.delay(is_late, 60s);
       world.run_for(6s).crash(worker).run_for(53s);
-      cluster.forbid_misses();
+      cluster.forbid_fetch_failures();
       cluster.expect_done(1);
     });
   }

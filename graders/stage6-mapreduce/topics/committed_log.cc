@@ -16,7 +16,7 @@ std::string name(const Batch& batch) {
                             liveness_timeout);
 }
 
-Description CommittedLog::note(NodeId leader, const Batch& batch) {
+Description CommittedLog::record(NodeId leader, const Batch& batch) {
   const auto known = batches_.find(batch.offset);
   if (known != batches_.end() && known->second == batch) return "";
   std::string problem = check_neighbours(batch);

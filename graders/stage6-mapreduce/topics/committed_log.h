@@ -15,7 +15,7 @@ class CommittedLog {
  public:
   /// Notes that this leader has the batch in its log. Returns what contradicts that, or an empty
   /// string.
-  Description note(NodeId leader, const Batch& batch);
+  Description record(NodeId leader, const Batch& batch);
 
   /// The batches, by their offsets.
   const std::map<Offset, Batch>& batches() const { return batches_; }

@@ -37,12 +37,12 @@ GroupChecker::GroupChecker(std::uint32_t partitions, Duration session_timeout)
 void GroupChecker::run(const Operation& what) {
   grading::tell(fmt::format("at {} the log has {}", erase::duration_text(now_.time_since_epoch()),
                             shown(what)));
-  end_sessions();
+  expire_sessions();
   const Command command{now_, what};
   const std::vector<Event> events = group_->apply(command);
   for (const Event& event : events) grading::tell("the group says " + shown(event));
   log_.emplace_back(command, events);
-  std::visit([&](const auto& content) { follow(content, events); }, what);
+  std::visit([&](const auto& content) { track(content, events); }, what);
   for (const Event& event : events) {
     if (const auto* const assigned = std::get_if<Assigned>(&event)) check(*assigned);
     if (const auto* const rejoin = std::get_if<Rejoin>(&event)) {
@@ -51,40 +51,40 @@ void GroupChecker::run(const Operation& what) {
   }
 }
 
-void GroupChecker::end_sessions() {
+void GroupChecker::expire_sessions() {
   for (auto& [name, member] : members_) {
     if (!member.is_waiting && now_ - member.last_heartbeat >= config_.session_timeout) {
-      member.is_in = false;
+      member.is_member = false;
     }
   }
 }
 
-bool GroupChecker::works(const std::string& member) const {
+bool GroupChecker::is_active(const std::string& member) const {
   const auto found = members_.find(member);
-  return found != members_.end() && found->second.is_in && !found->second.is_waiting;
+  return found != members_.end() && found->second.is_member && !found->second.is_waiting;
 }
 
-bool GroupChecker::works(const std::string& member, std::uint64_t generation) const {
-  return works(member) && members_.at(member).last.generation == generation;
+bool GroupChecker::is_active(const std::string& member, std::uint64_t generation) const {
+  return is_active(member) && members_.at(member).last.generation == generation;
 }
 
-void GroupChecker::follow(const Join& join, const std::vector<Event>&) {
+void GroupChecker::track(const Join& join, const std::vector<Event>&) {
   Member& member = members_[join.member];
-  if (!member.is_in && member.last.member == join.member) member.was_out = true;
-  member.is_in = true;
+  if (!member.is_member && member.last.member == join.member) member.was_removed = true;
+  member.is_member = true;
   member.is_waiting = true;
   member.must_join = false;
 }
 
-void GroupChecker::follow(const Leave& leave, const std::vector<Event>&) {
+void GroupChecker::track(const Leave& leave, const std::vector<Event>&) {
   Member& member = members_[leave.member];
-  member.is_in = false;
+  member.is_member = false;
   member.must_join = true;  // if it lives on
 }
 
-void GroupChecker::follow(const Heartbeat& heartbeat, const std::vector<Event>& events) {
+void GroupChecker::track(const Heartbeat& heartbeat, const std::vector<Event>& events) {
   if (contains(events, Rejoin{heartbeat.member})) return;
-  if (!works(heartbeat.member, heartbeat.generation)) {
+  if (!is_active(heartbeat.member, heartbeat.generation)) {
     fail(fmt::format(
         "member {} has lost its partitions of generation {}, so the group must answer its "
         "heartbeat with Rejoin (6d.11)",
@@ -93,8 +93,8 @@ void GroupChecker::follow(const Heartbeat& heartbeat, const std::vector<Event>& 
   members_.at(heartbeat.member).last_heartbeat = now_;
 }
 
-void GroupChecker::follow(const Commit& commit, const std::vector<Event>& events) {
-  const bool counts = works(commit.member, commit.generation) &&
+void GroupChecker::track(const Commit& commit, const std::vector<Event>& events) {
+  const bool counts = is_active(commit.member, commit.generation) &&
                       partitions_of(commit.member).contains(commit.partition);
   const Committed yes{commit.member, commit.partition, commit.position};
   const Event expected = counts ? Event(yes) : Event(Rejoin{commit.member});
@@ -111,14 +111,14 @@ void GroupChecker::follow(const Commit& commit, const std::vector<Event>& events
 void GroupChecker::check(const Assigned& assigned) {
   const std::string& name = assigned.member;
   const auto member = members_.find(name);
-  if (member == members_.end() || !member->second.is_in) {
+  if (member == members_.end() || !member->second.is_member) {
     fail(fmt::format("{} gets partitions, but is no member (6d.10)", name));
   }
   if (!owners_.empty() && assigned.generation < owners_.rbegin()->first) {
     fail(fmt::format("{} gets partitions with generation {} after generation {} (6d.10)", name,
                      assigned.generation, owners_.rbegin()->first));
   }
-  if (member->second.was_out && assigned.generation <= generation_of(name)) {
+  if (member->second.was_removed && assigned.generation <= generation_of(name)) {
     fail(fmt::format("{} was out, so it must get a new generation, but it gets {} again (6d.10)",
                      name, assigned.generation));
   }
@@ -132,7 +132,7 @@ void GroupChecker::check(const Assigned& assigned) {
         partition, position, expected));
   }
   for (const std::uint32_t partition : partitions_of(name)) {
-    if (!works(name) || assigned.partitions.contains(partition)) continue;
+    if (!is_active(name) || assigned.partitions.contains(partition)) continue;
     fail(fmt::format("{} loses partition {}, but has not joined again since it got it (6d.10)",
                      name, partition));
   }
@@ -149,7 +149,8 @@ void GroupChecker::check_owner(const Assigned& assigned, std::uint32_t partition
                      partition, config_.partitions));
   }
   for (const auto& [name, member] : members_) {
-    if (name == assigned.member || !works(name) || !member.last.partitions.contains(partition)) {
+    if (name == assigned.member || !is_active(name) ||
+        !member.last.partitions.contains(partition)) {
       continue;
     }
     fail(fmt::format("{} gets partition {}, but {} has not given it up yet (6d.10)",
@@ -165,7 +166,7 @@ void GroupChecker::check_owner(const Assigned& assigned, std::uint32_t partition
 
 void GroupChecker::keep_alive(const std::set<std::string>& members, int seconds) {
   for (; seconds > 0; --seconds) {
-    pass(1s);
+    advance(1s);
     run(Tick{});
     for (const std::string& name : members) {
       const auto member = members_.find(name);
@@ -178,7 +179,7 @@ void GroupChecker::keep_alive(const std::set<std::string>& members, int seconds)
   }
 }
 
-void GroupChecker::expect_shared(const std::set<std::string>& members) {
+void GroupChecker::expect_balanced(const std::set<std::string>& members) {
   constexpr int liveness_timeout = 8;  // seconds, and so heartbeats of each member
   keep_alive(members, liveness_timeout);
   std::set<std::uint32_t> owned;
@@ -186,7 +187,7 @@ void GroupChecker::expect_shared(const std::set<std::string>& members) {
   std::size_t most = 0;
   for (const std::string& name : members) {
     const std::set<std::uint32_t> own =
-        works(name) ? partitions_of(name) : std::set<std::uint32_t>();
+        is_active(name) ? partitions_of(name) : std::set<std::uint32_t>();
     owned.insert(own.begin(), own.end());
     least = std::min(least, own.size());
     most = std::max(most, own.size());

@@ -23,12 +23,12 @@ class GroupChecker {
 
   /// Executes a command at this moment, and checks its events.
   void run(const Operation& what);
-  void pass(Duration time) { now_ += time; }
+  void advance(Duration time) { now_ += time; }
 
   /// Each second, each of these members sends a heartbeat, or joins if the group has told it to.
   void keep_alive(const std::set<std::string>& members, int seconds);
   /// Expects that these members share all partitions evenly after some seconds, and keep them.
-  void expect_shared(const std::set<std::string>& members);
+  void expect_balanced(const std::set<std::string>& members);
 
   /// Says something with the generation that the member got last.
   void heartbeat(const std::string& member);
@@ -38,7 +38,7 @@ class GroupChecker {
   /// The partitions that the member got last. It may have lost them since.
   std::set<std::uint32_t> partitions_of(const std::string& member) const;
   /// Whether the member still has them.
-  bool works(const std::string& member) const;
+  bool is_active(const std::string& member) const;
   std::size_t count_generations() const { return owners_.size(); }
 
   /// Expects that another group, which executes the same commands, has the same events.
@@ -46,24 +46,24 @@ class GroupChecker {
 
  private:
   struct Member {
-    bool is_in = true;       // the group knows it
-    bool is_waiting = true;  // it has joined, and owns nothing yet
-    bool must_join = false;  // the group has told it to
-    bool was_out = false;    // since its last Assigned
-    Time last_heartbeat{};   // its last heartbeat
+    bool is_member = true;     // the group knows it
+    bool is_waiting = true;    // it has joined, and owns nothing yet
+    bool must_join = false;    // the group has told it to
+    bool was_removed = false;  // since its last Assigned
+    Time last_heartbeat{};     // its last heartbeat
     Assigned last = {};
   };
 
-  void end_sessions();
-  void follow(const Join& join, const std::vector<Event>& events);
-  void follow(const Leave& leave, const std::vector<Event>& events);
-  void follow(const Heartbeat& heartbeat, const std::vector<Event>& events);
-  void follow(const Commit& commit, const std::vector<Event>& events);
-  void follow(const Tick&, const std::vector<Event>&) {}
+  void expire_sessions();
+  void track(const Join& join, const std::vector<Event>& events);
+  void track(const Leave& leave, const std::vector<Event>& events);
+  void track(const Heartbeat& heartbeat, const std::vector<Event>& events);
+  void track(const Commit& commit, const std::vector<Event>& events);
+  void track(const Tick&, const std::vector<Event>&) {}
 
   void check(const Assigned& assigned);
   void check_owner(const Assigned& assigned, std::uint32_t partition) const;
-  bool works(const std::string& member, std::uint64_t generation) const;
+  bool is_active(const std::string& member, std::uint64_t generation) const;
 
   GroupConfig config_;
   std::unique_ptr<AnyGroup> group_;

@@ -21,16 +21,16 @@ GRADED_TEST(Groups, EveryPartitionHasAnOwner, 1,
     std::set<std::string> members;
     for (const char* const name : {"ann", "bob", "cem", "dora", "eli", "fay"}) {
       members.insert(name);
-      group.expect_shared(members);
+      group.expect_balanced(members);
     }
     for (const char* const name : {"dora", "ann", "eli"}) {
       members.erase(name);
       group.run(Leave{name});
-      group.expect_shared(members);
+      group.expect_balanced(members);
     }
     const std::size_t generations = group.count_generations();
     group.run(Leave{"eli"});  // a second time
-    group.expect_shared(members);
+    group.expect_balanced(members);
     EXPECT_EQ(group.count_generations(), generations)
         << "the members have stayed the same, so they must keep their partitions (6d.10)";
   }
@@ -39,48 +39,48 @@ GRADED_TEST(Groups, EveryPartitionHasAnOwner, 1,
 GRADED_TEST(Groups, HandoversDoNotOverlap, 1,
             "a member gets a partition only after the last owner has given it up (6d.10)") {
   GroupChecker group(4);
-  group.expect_shared({"ann", "bob"});
+  group.expect_balanced({"ann", "bob"});
   group.run(Join{"cem"});
   group.keep_alive({"bob", "cem"}, 5);  // ann still works on an old record
   for (const std::uint32_t partition : group.partitions_of("ann")) {
     group.commit("ann", partition, 7);
   }
-  group.expect_shared({"ann", "bob", "cem"});
+  group.expect_balanced({"ann", "bob", "cem"});
   group.run(Join{"bob"});  // has restarted
   group.run(Join{"bob"});
-  group.expect_shared({"ann", "bob", "cem"});
+  group.expect_balanced({"ann", "bob", "cem"});
 }
 
 GRADED_TEST(Groups, SilentMembersLoseTheirPartitions, 1,
             "a member that is silent or does not join again loses its partitions after "
             "session_timeout (6d.11)") {
   GroupChecker group(5);
-  group.expect_shared({"ann", "bob", "cem"});
+  group.expect_balanced({"ann", "bob", "cem"});
   group.heartbeat("cem");
-  group.pass(10s - 1ns);
+  group.advance(10s - 1ns);
   for (const char* const name : {"ann", "bob", "cem"}) {
     group.commit(name, *group.partitions_of(name).begin(), 3);  // is still in time
   }
   group.heartbeat("cem");
-  group.pass(1ns);
+  group.advance(1ns);
   group.run(Tick{});
   group.heartbeat("ann");  // too late
-  group.expect_shared({"cem"});
+  group.expect_balanced({"cem"});
   group.run(Join{"dora"});
   for (int second = 0; second < 20; ++second) {
     group.keep_alive({"dora"}, 1);
     group.heartbeat("cem");  // it is alive, but does not join again
   }
-  group.expect_shared({"dora"});
-  group.expect_shared({"ann", "bob", "cem", "dora"});
+  group.expect_balanced({"dora"});
+  group.expect_balanced({"ann", "bob", "cem", "dora"});
   group.run(Join{"eli"});
-  group.pass(15s);
+  group.advance(15s);
   group.run(Tick{});  // the others are out, but not eli, who has been waiting for them
-  group.expect_shared({"eli"});
-  group.pass(10s);
+  group.expect_balanced({"eli"});
+  group.advance(10s);
   group.heartbeat("eli");  // too late, even without a Tick before
-  group.expect_shared({"eli"});
-  group.pass(10s);
+  group.expect_balanced({"eli"});
+  group.advance(10s);
   group.commit("eli", 0, 4);  // the same
 }
 
@@ -88,28 +88,28 @@ GRADED_TEST(Groups, OldGenerationsCannotCommit, 1,
             "only the owner of a partition can move its position, where the next owner begins "
             "(6d.12)") {
   GroupChecker group(2);
-  group.expect_shared({"ann", "bob"});
+  group.expect_balanced({"ann", "bob"});
   const std::uint32_t partition = *group.partitions_of("ann").begin();
   const Commit old{"ann", group.generation_of("ann"), partition, 43};
   group.commit("ann", partition, 40);
   group.commit("bob", partition, 50);
   group.commit("ann", partition, 41);
   group.keep_alive({"bob"}, 10);  // ann stands still
-  group.expect_shared({"bob"});
+  group.expect_balanced({"bob"});
   group.commit("bob", partition, 60);
   group.commit("ann", partition, 42);  // and wakes up
-  group.expect_shared({"ann", "bob"});
+  group.expect_balanced({"ann", "bob"});
   group.run(old);
   group.run(Heartbeat{"ann", old.generation});
   group.commit("bob", 2, 61);  // there is no such partition
   group.run(Join{"ann"});
   group.commit("ann", *group.partitions_of("ann").begin(), 70);  // she has just given it up
   group.run(Leave{"ann"});
-  group.expect_shared({"bob"});
+  group.expect_balanced({"bob"});
   group.commit("ann", partition, 44);
   group.run(Commit{"zoe", group.generation_of("bob"), partition, 45});
   group.run(Leave{"bob"});  // the positions outlive the last member
-  group.expect_shared({"cem"});
+  group.expect_balanced({"cem"});
 }
 
 /// Members join, leave, stand still, wake up, and commit.
@@ -123,7 +123,7 @@ void run_random_members(GroupChecker& group, grading::Random& random) {
     if (what < 3) group.run(Leave{name});
     if (what < 6) alive.erase(name);
     if (what > 12) alive.insert(name);
-    group.pass(random.below(1'500) * 1ms);
+    group.advance(random.below(1'500) * 1ms);
     group.keep_alive(alive, 1);
     const auto partition = static_cast<std::uint32_t>(random.below(5));
     const std::uint64_t other = group.generation_of(name) + (what % 2 == 0 ? 1 : -1);
@@ -131,7 +131,7 @@ void run_random_members(GroupChecker& group, grading::Random& random) {
     group.commit(name, partition, random.below(3) * random.below(10'000'000'000));
     if (random.below(20) == 0) group.run(Join{name});  // has restarted
   }
-  group.expect_shared({names.begin(), names.end()});
+  group.expect_balanced({names.begin(), names.end()});
 }
 
 GRADED_TEST(Groups, RandomMembers, 1,

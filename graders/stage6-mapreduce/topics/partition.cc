@@ -50,50 +50,50 @@ Partition::Partition(sim::World& world, std::size_t replicas, const ReplicaConfi
 }
 
 void Partition::elect(NodeId leader, const std::set<NodeId>& in_sync,
-                      const std::vector<NodeId>& told) {
-  decision_ = {decision_.epoch + 1, leader, all(), in_sync};
+                      const std::vector<NodeId>& recipients) {
+  leader_and_isr_ = {leader_and_isr_.epoch + 1, leader, all(), in_sync};
   request_.reset();
   in_sync_sets_.push_back(in_sync);
-  for (const NodeId id : told) world_.input(id, Input(decision_));
+  for (const NodeId id : recipients) world_.input(id, Input(leader_and_isr_));
 }
 
 void Partition::restart(const std::vector<NodeId>& ids) {
   for (const NodeId id : ids) world_.crash(id).restart(id);
-  elect(decision_.leader, decision_.in_sync);
+  elect(leader_and_isr_.leader, leader_and_isr_.in_sync);
 }
 
 void Partition::wait_for_request(NodeId id, bool with) {
-  const auto asked_for = [&] { return request_.value_or(decision_.in_sync); };
+  const auto asked_for = [&] { return request_.value_or(leader_and_isr_.in_sync); };
   if (world_.run_until([&] { return asked_for().contains(id) == with; }, liveness_timeout())) {
     return;
   }
   fail(
       describe("expected leader {} to ask for an in-sync set {} replica {} within {}; the last set "
                "that it has asked for is {} (6d.6)",
-               decision_.leader, with ? "with" : "without", id,
+               leader_and_isr_.leader, with ? "with" : "without", id,
                erase::duration_text(liveness_timeout()), text_of(asked_for())));
 }
 
 void Partition::wait_for_in_sync(const std::set<NodeId>& ids) {
-  if (world_.run_until([&] { return decision_.in_sync == ids; }, liveness_timeout())) return;
+  if (world_.run_until([&] { return leader_and_isr_.in_sync == ids; }, liveness_timeout())) return;
   fail(describe("expected leader {} to ask for the in-sync set {} within {}; the set is {} (6d.6)",
-                decision_.leader, text_of(ids), erase::duration_text(liveness_timeout()),
-                text_of(decision_.in_sync)));
+                leader_and_isr_.leader, text_of(ids), erase::duration_text(liveness_timeout()),
+                text_of(leader_and_isr_.in_sync)));
 }
 
 void Partition::on_output(NodeId id, const AlterIsr& request) {
-  if (request.epoch != decision_.epoch) return;
-  const bool is_possible = id == decision_.leader && request.in_sync.contains(id) &&
-                           std::ranges::includes(decision_.replicas, request.in_sync);
+  if (request.epoch != leader_and_isr_.epoch) return;
+  const bool is_possible = id == leader_and_isr_.leader && request.in_sync.contains(id) &&
+                           std::ranges::includes(leader_and_isr_.replicas, request.in_sync);
   if (!is_possible) {
     world_.fail("requests for an in-sync set make sense",
                 describe("replica {} asks for the in-sync set {}, although the leader is {} and "
                          "the replicas are {} (6d.6)",
-                         id, text_of(request.in_sync), decision_.leader.value,
-                         text_of(decision_.replicas)));
+                         id, text_of(request.in_sync), leader_and_isr_.leader.value,
+                         text_of(leader_and_isr_.replicas)));
   }
   request_ = request.in_sync;
-  if (!is_silent_) elect(id, request.in_sync);
+  if (!is_controller_paused_) elect(id, request.in_sync);
 }
 
 Batch Partition::batch(std::uint32_t count, std::size_t bytes) {
@@ -103,19 +103,19 @@ Batch Partition::batch(std::uint32_t count, std::size_t bytes) {
 }
 
 std::uint64_t Partition::call(NodeId at, Input what, std::uint64_t number) {
-  const std::uint64_t bar = world_.call(trace::ClientId(1), at, what);
-  calls_[number] = {at, bar, std::move(what), {}};
+  const std::uint64_t trace_id = world_.call(trace::ClientId(1), at, what);
+  calls_[number] = {at, trace_id, std::move(what), {}};
   return number;
 }
 
 std::uint64_t Partition::append(const Batch& batch, Acks acks, std::optional<NodeId> at) {
   const std::uint64_t number = calls_.size() + 1;
-  return call(at.value_or(decision_.leader), Append{number, acks, batch}, number);
+  return call(at.value_or(leader_and_isr_.leader), Append{number, acks, batch}, number);
 }
 
 std::uint64_t Partition::read(Offset offset, std::size_t max_bytes, std::optional<NodeId> at) {
   const std::uint64_t number = calls_.size() + 1;
-  return call(at.value_or(decision_.leader), Read{number, offset, max_bytes}, number);
+  return call(at.value_or(leader_and_isr_.leader), Read{number, offset, max_bytes}, number);
 }
 
 std::optional<Partition::Answer> Partition::answer(std::uint64_t call) const {
@@ -160,7 +160,7 @@ Records Partition::read_now(Offset offset, std::size_t max_bytes) {
   const Answer given = *answer(call);
   if (const auto* const records = std::get_if<Records>(&given)) return *records;
   fail(describe("expected leader {} to read from offset {}; it refuses that: {} (6d.3)",
-                decision_.leader, offset, text_of(std::get<Refused>(given).reason)));
+                leader_and_isr_.leader, offset, text_of(std::get<Refused>(given).reason)));
 }
 
 void Partition::expect_log(Offset start) {
@@ -180,24 +180,24 @@ void Partition::expect_log(Offset start) {
     fail(
         describe("expected {} at offset {} of leader {}, because clients rely on it; it is gone "
                  "(6d.5)",
-                 name(batch), offset, decision_.leader));
+                 name(batch), offset, leader_and_isr_.leader));
   }
 }
 
 void Partition::expect_high_watermark(Offset high_watermark) {
-  const Offset told = advanced_[decision_.leader];
-  if (told == high_watermark) return;
+  const Offset reported = high_watermarks_[leader_and_isr_.leader];
+  if (reported == high_watermark) return;
   fail(
       describe("expected leader {} to say with HighWatermarkAdvanced that its high watermark "
                "has risen to {}; "
                "the last one reported was {} (6d.4)",
-               decision_.leader, high_watermark, told));
+               leader_and_isr_.leader, high_watermark, reported));
 }
 
 void Partition::on_output(NodeId id, const Output& output) {
   if (const auto* const request = std::get_if<AlterIsr>(&output)) on_output(id, *request);
   if (const auto* const advanced = std::get_if<HighWatermarkAdvanced>(&output)) {
-    advanced_[id] = advanced->high_watermark;
+    high_watermarks_[id] = advanced->high_watermark;
   }
   if (const auto* const appended = std::get_if<Appended>(&output)) take(id, *appended);
   if (const auto* const refused = std::get_if<Refused>(&output)) take(id, *refused);
@@ -214,7 +214,7 @@ void Partition::take(NodeId id, const Answer& answer) {
   }
   Call& call = found->second;
   call.answer = answer;
-  world_.end(call.bar, trace::Outcome::ok, answer);
+  world_.end(call.trace_id, trace::Outcome::ok, answer);
   const Description problem = check_response(call, answer);
   if (!problem.empty()) world_.fail("clients can rely on the log", problem);
 }
@@ -226,7 +226,7 @@ Description Partition::check_response(const Call& call, const Answer& answer) {
     if (acks == Acks::leader) return "";
     Batch placed = batch;
     placed.offset = appended->offset;
-    return committed_.note(call.at, placed);
+    return committed_.record(call.at, placed);
   }
   if (const auto* const records = std::get_if<Records>(&answer)) {
     return check_records(call.at, std::get<Read>(call.what), *records);
@@ -245,7 +245,7 @@ Description Partition::check_records(NodeId leader, const Read& read, const Reco
           "batch with offset {} (6d.3)",
           read.offset, name(batch), batch.offset, next);
     }
-    const Description problem = committed_.note(leader, batch);
+    const Description problem = committed_.record(leader, batch);
     if (!problem.empty()) return problem;
     next = batch.offset + batch.count;
     bytes += batch.records.size();

@@ -31,7 +31,7 @@ Batch numbered(std::uint64_t producer, std::uint64_t sequence, std::uint32_t cou
 constexpr std::size_t large_batch = 2'000;
 void drop_large_batches(sim::World& world, NodeId to);
 
-/// One partition in a world: its replicas, the controller that appoints leaders, and clients.
+/// One partition in a world: its replicas, the controller that elects leaders, and clients.
 ///
 /// The world fails when a record that clients rely on changes (CommittedLog), or when an answer
 /// breaks a rule by itself.
@@ -49,21 +49,21 @@ class Partition {
 
   // The controller.
 
-  /// Makes a new decision, and tells it to these replicas.
-  void elect(NodeId leader, const std::set<NodeId>& in_sync, const std::vector<NodeId>& told);
-  /// Tells it to all replicas.
+  /// Makes a new decision, and sends it to these replicas.
+  void elect(NodeId leader, const std::set<NodeId>& in_sync, const std::vector<NodeId>& recipients);
+  /// Sends it to all replicas.
   void elect(NodeId leader, const std::set<NodeId>& in_sync) { elect(leader, in_sync, replicas_); }
   void elect(NodeId leader) { elect(leader, all()); }
-  /// Restarts these replicas, and appoints the same leader again.
+  /// Restarts these replicas, and elects the same leader again.
   void restart(const std::vector<NodeId>& ids);
-  const LeaderAndIsr& decision() const { return decision_; }
+  const LeaderAndIsr& leader_and_isr() const { return leader_and_isr_; }
   /// All in-sync sets so far.
   const std::vector<std::set<NodeId>>& in_sync_sets() const { return in_sync_sets_; }
 
   /// From now on, the controller does not answer the leader.
-  void pause_controller() { is_silent_ = true; }
-  /// It has not heard the requests until now, and answers the next one.
-  void resume_controller() { is_silent_ = false; }
+  void pause_controller() { is_controller_paused_ = true; }
+  /// It has not received the requests until now, and answers the next one.
+  void resume_controller() { is_controller_paused_ = false; }
   /// Waits until the leader has asked for an in-sync set with this replica, or for one without it.
   void wait_for_request(NodeId id, bool with);
   /// Waits until these are in sync.
@@ -99,7 +99,7 @@ class Partition {
  private:
   struct Call {
     NodeId at;
-    std::uint64_t bar = 0;  // in the trace
+    std::uint64_t trace_id = 0;  // in the trace
     Input what;
     std::optional<Answer> answer;
   };
@@ -115,11 +115,11 @@ class Partition {
   sim::World& world_;
   ReplicaConfig config_;
   std::vector<NodeId> replicas_;
-  LeaderAndIsr decision_;
-  bool is_silent_ = false;
+  LeaderAndIsr leader_and_isr_;
+  bool is_controller_paused_ = false;
   std::optional<std::set<NodeId>> request_;  // for the latest epoch
   std::vector<std::set<NodeId>> in_sync_sets_;
-  std::map<NodeId, Offset> advanced_;  // the latest one that each replica has reported
+  std::map<NodeId, Offset> high_watermarks_;  // the latest one that each replica has reported
   std::map<std::uint64_t, Call> calls_;
   CommittedLog committed_;
   std::uint64_t batches_ = 0;

@@ -13,7 +13,7 @@ using grading::fail;
 using grading::simulate;
 using sim::World;
 
-void expect_open(const Partition& partition, std::uint64_t call, const std::string& why) {
+void expect_pending(const Partition& partition, std::uint64_t call, const std::string& why) {
   if (!partition.is_acknowledged(call)) return;
   fail("the leader acknowledges a record as committed, but " + why);
 }
@@ -85,7 +85,7 @@ GRADED_TEST(Replicas, AcknowledgedRecordsSurvive, 1,
     world.cut_one_way(first, third).cut_one_way(second, third);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     world.run_for(25s);
-    expect_open(partition, call, "an in-sync replica does not have it (6d.4)");
+    expect_pending(partition, call, "an in-sync replica does not have it (6d.4)");
   });
   // The confirmation arrives at once. It is just as worthless when the first leader leads again.
   simulate({.options = limited}, [](World& world) {
@@ -103,7 +103,7 @@ GRADED_TEST(Replicas, AcknowledgedRecordsSurvive, 1,
     partition.elect(first, {first, second});
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     world.run_for(partition.liveness_timeout());
-    expect_open(partition, call, "an in-sync replica does not have it (6d.4)");
+    expect_pending(partition, call, "an in-sync replica does not have it (6d.4)");
   });
 }
 
@@ -125,7 +125,7 @@ GRADED_TEST(Replicas, ConsumersSeeOnlyCommittedRecords, 1,
       fail("a consumer sees a record that in-sync replica " + std::to_string(third.value) +
            " does not have (6d.4)");
     }
-    expect_open(partition, risky, "an in-sync replica does not have it (6d.4)");
+    expect_pending(partition, risky, "an in-sync replica does not have it (6d.4)");
     partition.expect_high_watermark(end);
     world.crash(first).heal();
     partition.elect(third, {second, third});
@@ -144,14 +144,14 @@ GRADED_TEST(Replicas, TheControllerRemovesAFollower, 1,
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     partition.wait_for_request(second, false);
     world.run_for(partition.liveness_timeout());
-    expect_open(partition, call,
-                "the controller may still appoint a follower that lacks it (6d.6)");
+    expect_pending(partition, call,
+                   "the controller may still appoint a follower that lacks it (6d.6)");
     partition.resume_controller();
     partition.wait_for_in_sync({first});
     partition.wait_for_acknowledgement(call);
     partition.expect_log();
   });
-  simulate({.options = limited}, [](World& world) {  // the leader still hears the follower
+  simulate({.options = limited}, [](World& world) {  // the leader still hears from the follower
     Partition partition(world, 2);
     partition.elect(first);
     partition.append_committed(partition.batch());
@@ -175,7 +175,8 @@ GRADED_TEST(Replicas, ANewMemberCountsAtOnce, 1,
     world.isolate(second);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     world.run_for(partition.liveness_timeout());
-    expect_open(partition, call, "the controller may have added the follower that lacks it (6d.6)");
+    expect_pending(partition, call,
+                   "the controller may have added the follower that lacks it (6d.6)");
     world.crash(first);
     partition.elect(second, {second}, {second});
     partition.expect_log();
@@ -192,7 +193,7 @@ GRADED_TEST(Replicas, ANewMemberCountsAtOnce, 1,
     world.heal().isolate(second);
     const std::uint64_t call = partition.append(partition.batch(), Acks::all);
     world.run_for(partition.liveness_timeout());
-    expect_open(partition, call, "the controller may have accepted the first request (6d.6)");
+    expect_pending(partition, call, "the controller may have accepted the first request (6d.6)");
   });
 }
 
@@ -285,7 +286,7 @@ GRADED_TEST(Replicas, TooFewReplicas, 1,
     world.heal();
     world.run_for(
         partition.liveness_timeout());  // the leader asks for a larger set, and gets no answer
-    expect_open(partition, early, "only one replica is in sync, and min_in_sync is 2 (6d.4)");
+    expect_pending(partition, early, "only one replica is in sync, and min_in_sync is 2 (6d.4)");
     if (!partition.read_now(end).batches.empty()) {
       fail("a consumer sees a new record with one replica in sync, but min_in_sync is 2 (6d.4)");
     }

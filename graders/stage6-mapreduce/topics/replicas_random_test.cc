@@ -24,21 +24,21 @@ class Producer {
 
   void act() {
     retry();
-    if (open_.size() == 5) return;
+    if (pending_.size() == 5) return;
     const std::uint32_t count = 1 + next_ % 3;
-    open_.push_back({numbered(id_, next_, count), {}});
+    pending_.push_back({numbered(id_, next_, count), {}});
     next_ += count;
-    send(open_.back());
+    send(pending_.back());
   }
 
   /// Sends each batch again that has no acknowledgement yet. Returns whether there was one.
   bool retry() {
-    std::erase_if(open_, [this](const Sent& sent) {
+    std::erase_if(pending_, [this](const Sent& sent) {
       return std::ranges::any_of(
           sent.calls, [this](std::uint64_t call) { return partition_.is_acknowledged(call); });
     });
-    for (Sent& sent : open_) send(sent);
-    return !open_.empty();
+    for (Sent& sent : pending_) send(sent);
+    return !pending_.empty();
   }
 
   std::uint32_t sent() const { return next_; }
@@ -54,7 +54,7 @@ class Producer {
   Partition& partition_;
   std::uint64_t id_;
   std::uint32_t next_ = 0;
-  std::deque<Sent> open_;
+  std::deque<Sent> pending_;
 };
 
 /// A consumer that reads the log once, from the beginning.
@@ -77,7 +77,7 @@ class Consumer {
   std::optional<std::uint64_t> call_;
 };
 
-/// What a controller does: when a replica has crashed or restarted, it appoints a leader among
+/// What a controller does: when a replica has crashed or restarted, it elects a leader among
 /// those in-sync replicas that are up.
 class Controller {
  public:
@@ -88,11 +88,11 @@ class Controller {
     for (const NodeId id : partition_.replicas()) {
       lives.push_back(2 * world_.lives(id) + (world_.is_up(id) ? 1 : 0));
     }
-    std::set<NodeId> up = partition_.decision().in_sync;
+    std::set<NodeId> up = partition_.leader_and_isr().in_sync;
     std::erase_if(up, [this](NodeId id) { return !world_.is_up(id); });
     if (lives == incarnations_ || up.empty()) return;
     incarnations_ = lives;
-    const NodeId leader = partition_.decision().leader;
+    const NodeId leader = partition_.leader_and_isr().leader;
     partition_.elect(up.contains(leader) ? leader : *up.begin(), up);
   }
 
@@ -104,9 +104,9 @@ class Controller {
 
 /// Drives a partition, one random step after another. After each step, all replicas are up and
 /// in sync, so the test knows what the leader must answer.
-class Steps {
+class RandomSteps {
  public:
-  explicit Steps(World& world) : world_(world) { partition_.elect(first); }
+  explicit RandomSteps(World& world) : world_(world) { partition_.elect(first); }
 
   void take_one() {
     partition_.expect_log(deleted_);
@@ -126,7 +126,7 @@ class Steps {
   }
 
  private:
-  NodeId leader() const { return partition_.decision().leader; }
+  NodeId leader() const { return partition_.leader_and_isr().leader; }
   NodeId any_replica() { return partition_.replicas()[random_.below(3)]; }
   NodeId any_follower() {
     const NodeId id = any_replica();
@@ -243,7 +243,7 @@ GRADED_TEST(Replicas, RandomFaults, 1,
             "clients can rely on the log despite crashes, partitions and message loss (6d.2 to "
             "6d.9)") {
   simulate({.options = limited, .runs = 30}, [](World& world) {
-    Steps steps(world);
+    RandomSteps steps(world);
     for (int i = 0; i < 20; ++i) steps.take_one();
   });
   const sim::Storm storm{.nodes = {first, second, third},

@@ -13,11 +13,11 @@ using namespace std::chrono_literals;
 using grading::simulate;
 using sim::World;
 
-using Placed = std::pair<Batch, Offset>;
+using BatchAtOffset = std::pair<Batch, Offset>;
 
 /// Five batches of each of two producers, in the log.
-std::vector<Placed> append_numbered(Partition& partition) {
-  std::vector<Placed> placed;
+std::vector<BatchAtOffset> append_numbered(Partition& partition) {
+  std::vector<BatchAtOffset> placed;
   const std::vector<std::pair<std::uint64_t, std::uint32_t>> batches = {
       {0, 1}, {1, 3}, {4, 1}, {5, 2}, {7, 1}};
   for (const auto& [sequence, count] : batches) {
@@ -30,7 +30,7 @@ std::vector<Placed> append_numbered(Partition& partition) {
 }
 
 /// Repeats these batches, and tries to leave out record 8 of a producer.
-void expect_recognised(Partition& partition, const std::vector<Placed>& placed) {
+void expect_deduplicated(Partition& partition, const std::vector<BatchAtOffset>& placed) {
   for (const auto& [batch, offset] : placed) {
     for (const Acks acks : {Acks::all, Acks::leader}) {
       EXPECT_EQ(partition.wait_for_acknowledgement(partition.append(batch, acks)), offset)
@@ -51,13 +51,13 @@ GRADED_TEST(Replicas, RetriesAndGaps, 1,
     partition.elect(first);
     partition.expect_refusal(partition.append(numbered(9, 1), Acks::all), Reason::out_of_order,
                              "record 0 of producer 9 is missing (6d.8)");
-    const std::vector<Placed> placed = append_numbered(partition);
-    expect_recognised(partition, placed);
+    const std::vector<BatchAtOffset> placed = append_numbered(partition);
+    expect_deduplicated(partition, placed);
     world.crash(first);
     partition.elect(second, {second}, {second});
-    expect_recognised(partition, placed);
+    expect_deduplicated(partition, placed);
     partition.restart({second});
-    expect_recognised(partition, placed);
+    expect_deduplicated(partition, placed);
     partition.append_committed(numbered(9, 8, 1));
     partition.append_committed(numbered(9, 9, 1));
     partition.append(numbered(9, 0), Acks::all);  // the leader may refuse a retry that is this old

@@ -57,24 +57,24 @@ void WindowsStream::receive(std::size_t input, const Item& item,
   }
   std::vector<Output> outputs = windows_->receive(input, item);
   for (const Output& output : outputs) grading::tell("it says that " + output_text(output));
-  std::erase_if(outputs, [this](const Output& output) { return is_right_early(output); });
+  std::erase_if(outputs, [this](const Output& output) { return is_valid_early_result(output); });
   const std::string problem = grading::mismatch(outputs, expected, output_text);
   if (!problem.empty()) grading::fail(fmt::format("after {}, the operator {}", what, problem));
   constexpr std::size_t enough = 60;  // restarts take time
-  if (++items_ <= enough) repeat_at_twin(input, item, expected);
+  if (++items_ <= enough) repeat_at_shadow(input, item, expected);
 }
 
-/// The twin restarts before each item. It has one more input, which holds it back during each
-/// watermark and each `Idle`, and is idle afterwards. None of this changes the results.
-void WindowsStream::repeat_at_twin(std::size_t input, const Item& item,
-                                   const std::vector<Output>& expected) {
+/// The shadow operator restarts before each item. It has one more input, which holds it back during
+/// each watermark and each `Idle`, and is idle afterwards. None of this changes the results.
+void WindowsStream::repeat_at_shadow(std::size_t input, const Item& item,
+                                     const std::vector<Output>& expected) {
   WindowConfig config = config_;
   const std::size_t extra = config.inputs++;
-  const auto twin = make_windows(config);
-  if (items_ > 1) twin->restore(twin_state_);
+  const auto shadow = make_windows(config);
+  if (items_ > 1) shadow->restore(shadow_state_);
   std::vector<Output> outputs;
   const auto send = [&](std::size_t to, const Item& what) {
-    for (const Output& output : twin->receive(to, what)) {
+    for (const Output& output : shadow->receive(to, what)) {
       const auto* const result = std::get_if<Result>(&output);
       if (result == nullptr || result->pane != Pane::early) outputs.push_back(output);
     }
@@ -84,7 +84,7 @@ void WindowsStream::repeat_at_twin(std::size_t input, const Item& item,
   send(input, item);
   const bool is_too_soon = !is_event && !outputs.empty();
   if (!is_event) send(extra, Idle{});
-  twin_state_ = twin->save();
+  shadow_state_ = shadow->save();
   const std::string problem = is_too_soon ? "must wait for that Idle, but does not"
                                           : grading::mismatch(outputs, expected, output_text);
   if (problem.empty()) return;
@@ -96,7 +96,7 @@ void WindowsStream::repeat_at_twin(std::size_t input, const Item& item,
 }
 
 /// Whether this is a window that is not complete, with its events so far.
-bool WindowsStream::is_right_early(const Output& output) const {
+bool WindowsStream::is_valid_early_result(const Output& output) const {
   const auto* const result = std::get_if<Result>(&output);
   if (result == nullptr || result->pane != Pane::early || result->count == 0) return false;
   if (result->end <= complete_) return false;

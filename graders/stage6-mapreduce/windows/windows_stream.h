@@ -25,15 +25,15 @@ class WindowsStream {
   void restart();
 
  private:
-  void repeat_at_twin(std::size_t input, const Item& item, const std::vector<Output>& expected);
-  bool is_right_early(const Output& output) const;
+  void repeat_at_shadow(std::size_t input, const Item& item, const std::vector<Output>& expected);
+  bool is_valid_early_result(const Output& output) const;
   bool is_window(const Result& result, const Sliding& windows) const;
   bool is_window(const Result& result, const Sessions& windows) const;
 
   WindowConfig config_;
   std::unique_ptr<AnyWindows> windows_;
   std::size_t items_ = 0;
-  std::string twin_state_;
+  std::string shadow_state_;
   std::vector<Event> events_;          // without those that were too late
   Instant complete_ = Instant::min();  // the latest end of a result that the test has expected
 };

@@ -26,7 +26,7 @@ struct GCounterType {
   using Operation = Increment;
   static auto make(ReplicaId id) { return make_g_counter(id); }
   static void update(AnyGCounter& counter, const Increment& what) { counter.increment(what.by); }
-  static std::uint64_t shown(const AnyGCounter& counter) { return counter.value(); }
+  static std::uint64_t query(const AnyGCounter& counter) { return counter.value(); }
   static std::vector<std::uint64_t> after(std::uint64_t sum,
                                           const std::vector<Operation>& updates) {
     for (const Increment& what : updates) sum += what.by;
@@ -47,7 +47,7 @@ struct PnCounterType {
       counter.decrement(std::get<Decrement>(what).by);
     }
   }
-  static std::int64_t shown(const AnyPnCounter& counter) { return counter.value(); }
+  static std::int64_t query(const AnyPnCounter& counter) { return counter.value(); }
   static std::vector<std::int64_t> after(std::int64_t sum, const std::vector<Operation>& updates) {
     for (const Operation& what : updates) {
       const auto by = static_cast<std::int64_t>(std::visit([](auto one) { return one.by; }, what));

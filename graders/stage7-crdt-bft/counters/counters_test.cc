@@ -28,13 +28,13 @@ GRADED_TEST(Counters, OneReplica, 1,
 
 GRADED_TEST(Counters, EveryShortHistory, 2,
             "a GCounter counts each increment once, whichever states replicas merge (7a.2, 7a.5)") {
-  play_all_histories<GCounterType>({{1}}, {.steps = 4});
+  run_all_histories<GCounterType>({{1}}, {.steps = 4});
 }
 
-GRADED_TEST(Counters, UpAndDown, 1,
+GRADED_TEST(Counters, IncrementsAndDecrements, 1,
             "a PnCounter counts each increment and each decrement once, even if an older state "
             "arrives later (7a.2, 7a.5)") {
-  play_all_histories<PnCounterType>({Increment{1}, Decrement{1}}, {.steps = 4});
+  run_all_histories<PnCounterType>({Increment{1}, Decrement{1}}, {.steps = 4});
 }
 
 GRADED_TEST(Counters, OldBackups, 1,

@@ -41,8 +41,7 @@ struct Bounds {
 /// merges the state of another one. Short histories come first, so a failure has the shortest
 /// trace. A long one begins with an update, since a shorter one has shown what a merge does there.
 template <class Type>
-void play_all_histories(const std::vector<typename Type::Operation>& updates,
-                        const Bounds& bounds) {
+void run_all_histories(const std::vector<typename Type::Operation>& updates, const Bounds& bounds) {
   const std::size_t size = bounds.replicas;
   const std::size_t all_updates = size * updates.size();
   std::vector<ReplicaId> ids = {0, 300, ReplicaId{1} << 63};
@@ -57,12 +56,12 @@ void play_all_histories(const std::vector<typename Type::Operation>& updates,
       Replicas<Type> replicas(ids);
       for (std::size_t i = 0; i < length; ++i, history /= all_steps) {
         const std::size_t step = history % all_steps;
-        const std::size_t person = step % size;
+        const std::size_t site = step % size;
         if (step < all_updates) {
-          replicas.update(person, updates[step / size]);
+          replicas.update(site, updates[step / size]);
         } else {
           const std::size_t distance = 1 + (step - all_updates) / size;
-          replicas.merge((person + distance) % size, replicas.save(person));
+          replicas.merge((site + distance) % size, replicas.save(site));
         }
       }
     }
@@ -73,45 +72,45 @@ void play_all_histories(const std::vector<typename Type::Operation>& updates,
 /// At the end, all have the same state, and then update it at the same time. `type.random(random)`
 /// is a random update.
 template <class Type>
-void play_random_histories(std::size_t runs) {
+void run_random_histories(std::size_t runs) {
   for (std::size_t run = 0; run < runs; ++run) {
     grading::Random random(grading::seed() + run, "replicas");
     RandomIds ids(random);
     Replicas<Type> replicas({ids.next(), ids.next(), ids.next()});
     Type type;
     for (std::size_t step = 0; step < 5 + run / 4; ++step) {
-      const std::size_t person = random.below(3);
+      const std::size_t site = random.below(3);
       const std::uint64_t what = random.below(100);
       if (what < 45) {
-        replicas.update(person, type.random(random));
+        replicas.update(site, type.random(random));
       } else if (what < 65 || replicas.states() == 0) {
-        replicas.save(person);
+        replicas.save(site);
       } else if (what < 96) {
-        replicas.merge(person, random.below(replicas.states()));
+        replicas.merge(site, random.below(replicas.states()));
       } else {
-        replicas.restore(person, random.below(replicas.states()), ids.next());
+        replicas.restore(site, random.below(replicas.states()), ids.next());
       }
     }
     replicas.exchange();
-    for (const std::size_t person : {ann, bob, cem}) replicas.update(person, type.random(random));
+    for (const std::size_t site : {ann, bob, cem}) replicas.update(site, type.random(random));
     replicas.exchange();
   }
 }
 
-/// From a common state on, people act alone for a while, and then meet. Each of these updates makes
-/// up for everything that the same person did before, so only the last ones count.
+/// From a common state on, sites are partitioned for a while, and then merge. Each of these updates
+/// makes up for everything that the same site did before, so only the last ones count.
 template <class Type>
-void play_final_updates(const std::vector<typename Type::Operation>& updates) {
+void run_final_updates(const std::vector<typename Type::Operation>& updates) {
   for (std::size_t run = 0; run < 100; ++run) {
     grading::Random random(grading::seed() + run, "last words");
     Replicas<Type> replicas({random.next(), random.next(), random.next()});
     typename Replicas<Type>::Value value;
-    for (int meeting = 0; meeting < 3; ++meeting) {
+    for (int round = 0; round < 3; ++round) {
       std::vector<typename Type::Operation> last;
-      for (const std::size_t person : {ann, bob, cem}) {
+      for (const std::size_t site : {ann, bob, cem}) {
         for (std::uint64_t left = random.below(4); left > 0; --left) {
           const auto& update = updates[random.below(updates.size())];
-          replicas.update(person, update);
+          replicas.update(site, update);
           if (left == 1) last.push_back(update);
         }
       }

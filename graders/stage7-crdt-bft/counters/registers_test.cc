@@ -20,7 +20,7 @@ struct LastWriterWinsType {
   static void update(AnyLastWriterWins& cell, const TimedWrite& what) {
     cell.write(what.value, WallTime(what.time));
   }
-  static std::string shown(const AnyLastWriterWins& cell) { return cell.read(); }
+  static std::string query(const AnyLastWriterWins& cell) { return cell.read(); }
   /// Any of the values, because clocks may be wrong.
   static std::vector<std::string> after(const std::string&, const std::vector<Operation>& writes) {
     std::vector<std::string> values;
@@ -35,7 +35,7 @@ struct LastWriterWinsType {
 };
 
 /// Here all clocks are right, and each write is later than the one before it.
-struct RightClocksType : LastWriterWinsType {
+struct SynchronizedClocksType : LastWriterWinsType {
   static std::vector<std::string> after(const std::string&, const std::vector<Operation>& writes) {
     return {writes.back().value};
   }
@@ -56,7 +56,7 @@ struct MultiValueType {
   using Values = std::set<std::string>;
   static auto make(ReplicaId id) { return make_multi_value(id); }
   static void update(AnyMultiValue& cell, const Write& what) { cell.write(what.value); }
-  static Values shown(const AnyMultiValue& cell) { return cell.read(); }
+  static Values query(const AnyMultiValue& cell) { return cell.read(); }
   static std::vector<Values> after(const Values&, const std::vector<Operation>& writes) {
     Values values;
     for (const Write& write : writes) values.insert(write.value);
@@ -77,29 +77,29 @@ GRADED_TEST(Registers, TheLatestWriteWins, 1,
     do {
       Replicas<LastWriterWinsType> replicas({0, 300, ReplicaId{1} << 63});
       for (int i = 3; i > 0; --i) replicas.update(ann, {"early", today - gap - i * 1ms});
-      for (const std::size_t person : {ann, bob, cem}) replicas.update(person, writes[person]);
+      for (const std::size_t site : {ann, bob, cem}) replicas.update(site, writes[site]);
       replicas.exchange();
       replicas.expect("latest");
     } while (std::ranges::next_permutation(writes, {}, &TimedWrite::time).found);
   }
-  play_random_histories<RightClocksType>(100);
+  run_random_histories<SynchronizedClocksType>(100);
 }
 
 /// Here most writes have the time of another one, or an earlier one.
 GRADED_TEST(Registers, ClockSkew, 1,
             "a write replaces the shown value even if the clock is behind, and all replicas choose "
             "the same one of concurrent values (7a.3, 7a.5)") {
-  play_all_histories<LastWriterWinsType>({{"a", 5s}, {"b", 5s}}, {.steps = 4});
-  play_random_histories<LastWriterWinsType>(100);
+  run_all_histories<LastWriterWinsType>({{"a", 5s}, {"b", 5s}}, {.steps = 4});
+  run_random_histories<LastWriterWinsType>(100);
 }
 
 GRADED_TEST(Registers, ConcurrentValues, 2,
             "a MultiValue shows the values of all writes that no later one has replaced (7a.4)") {
-  play_all_histories<MultiValueType>({{"a"}, {"b"}}, {.steps = 4});
+  run_all_histories<MultiValueType>({{"a"}, {"b"}}, {.steps = 4});
   Replicas<MultiValueType> replicas({1, 2, 3});  // two writes of one value are replaced one by one
-  for (const std::size_t person : {ann, bob}) {
-    replicas.update(person, {"same"});
-    replicas.merge(cem, replicas.save(person));
+  for (const std::size_t site : {ann, bob}) {
+    replicas.update(site, {"same"});
+    replicas.merge(cem, replicas.save(site));
   }
   replicas.update(ann, {"a"});
   replicas.update(bob, {"b"});
@@ -109,10 +109,10 @@ GRADED_TEST(Registers, ConcurrentValues, 2,
 
 GRADED_TEST(Registers, RandomHistories, 1,
             "replicas are right after any updates, late states and crashes (7a.2 to 7a.6)") {
-  play_random_histories<GCounterType>(100);
-  play_random_histories<PnCounterType>(100);
-  play_random_histories<MultiValueType>(200);
-  play_final_updates<MultiValueType>({{"a"}, {"b"}, {"c"}});
+  run_random_histories<GCounterType>(100);
+  run_random_histories<PnCounterType>(100);
+  run_random_histories<MultiValueType>(200);
+  run_final_updates<MultiValueType>({{"a"}, {"b"}, {"c"}});
 }
 
 }  // namespace

@@ -64,13 +64,13 @@ Cluster::Cluster(sim::World& world, std::size_t size, const Links& links, Durati
 }
 
 std::string Cluster::add(NodeId at) {
-  const std::string element = fmt::format("element {}", causes_.size() + 1);
+  const std::string element = fmt::format("element {}", dependencies_.size() + 1);
   add(at, element);
   return element;
 }
 
 void Cluster::add(NodeId at, const std::string& element) {
-  causes_[element] = latest_of_each_author(at);
+  dependencies_[element] = latest_of_each_author(at);
   added_by_[at].push_back(element);
   present_.insert(element);
   for (auto& [id, copy] : replicas_) copy.gone.erase(element);
@@ -93,9 +93,9 @@ void Cluster::update(NodeId at, std::uint64_t choice) {
   }
 }
 
-void Cluster::update_contended(NodeId at, bool is_there) {
-  world_.input(at, is_there ? Input(Add{contended}) : Input(Remove{contended}));
-  expect_shown(at, contended, is_there);
+void Cluster::update_contended(NodeId at, bool is_present) {
+  world_.input(at, is_present ? Input(Add{contended}) : Input(Remove{contended}));
+  expect_shown(at, contended, is_present);
 }
 
 void Cluster::expect_conflict_resolved() {
@@ -122,10 +122,10 @@ Duration Cluster::convergence_time() const {
   return static_cast<std::int64_t>(ids_.size()) * (3 * interval_ + std::chrono::milliseconds(100));
 }
 
-void Cluster::expect_shown(NodeId at, const std::string& element, bool is_there) const {
-  if (!world_.failure().empty() || shows(at, element) == is_there) return;
+void Cluster::expect_shown(NodeId at, const std::string& element, bool is_present) const {
+  if (!world_.failure().empty() || shows(at, element) == is_present) return;
   grading::fail(describe("{} must show at once that {} is {} the set (7d.1)", name(at),
-                         quote(element), is_there ? "in" : "no longer in"));
+                         quote(element), is_present ? "in" : "no longer in"));
 }
 
 /// If a copy shows these elements, and those on which they depend, it lacks nothing that this node
@@ -172,8 +172,8 @@ Description Cluster::check_replica(NodeId id, ReplicaState& copy) {
 
 Description Cluster::check_addition(const std::string& element, const ReplicaState& copy,
                                     const Elements& shown) const {
-  const auto causes = causes_.find(element);
-  if (causes == causes_.end()) {
+  const auto causes = dependencies_.find(element);
+  if (causes == dependencies_.end()) {
     return describe("shows {}, which nobody has added (7d.3)", quote(element));
   }
   if (copy.gone.contains(element)) {

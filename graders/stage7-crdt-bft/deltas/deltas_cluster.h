@@ -16,7 +16,7 @@ namespace octet::deltas::trial {
 /// Ten times the events of a normal run, so that a run with endless messages ends soon.
 inline const sim::WorldOptions limited = {.max_events = 200'000};
 
-inline constexpr Duration usual_interval = std::chrono::milliseconds(100);
+inline constexpr Duration default_interval = std::chrono::milliseconds(100);
 
 /// Links between nodes, by their indexes.
 using Links = std::vector<std::pair<std::size_t, std::size_t>>;
@@ -29,7 +29,7 @@ Links mesh(std::size_t size);
 class Cluster {
  public:
   Cluster(sim::World& world, std::size_t size, const Links& links,
-          Duration interval = usual_interval);
+          Duration interval = default_interval);
   Cluster(const Cluster&) = delete;
   Cluster& operator=(const Cluster&) = delete;
 
@@ -51,7 +51,7 @@ class Cluster {
 
   /// Adds or removes the one element about which nodes may have different opinions. The other
   /// functions ignore it.
-  void update_contended(NodeId at, bool is_there);
+  void update_contended(NodeId at, bool is_present);
   /// Runs for the limit of 7d.2, and expects all copies to agree on that element.
   void expect_conflict_resolved();
 
@@ -68,7 +68,7 @@ class Cluster {
   bool shows(NodeId id, const std::string& element) const;
   Duration convergence_time() const;
   Elements latest_of_each_author(NodeId seen_by) const;
-  void expect_shown(NodeId at, const std::string& element, bool is_there) const;
+  void expect_shown(NodeId at, const std::string& element, bool is_present) const;
   Description check_all();
   Description check_replica(NodeId id, ReplicaState& copy);
   Description check_addition(const std::string& element, const ReplicaState& copy,
@@ -80,8 +80,8 @@ class Cluster {
   std::vector<NodeId> ids_;
   std::map<NodeId, ReplicaState> replicas_;
   std::map<NodeId, std::vector<std::string>> added_by_;
-  std::map<std::string, Elements> causes_;  // of each element
-  Elements present_;                        // added, and not removed since
+  std::map<std::string, Elements> dependencies_;  // of each element
+  Elements present_;                              // added, and not removed since
 };
 
 Description name(NodeId id);

@@ -145,7 +145,7 @@ void expect_small_messages(World& world, Cluster& cluster, std::size_t up, std::
   });
   for (std::size_t i = 0; i < updates; ++i) {
     cluster.update(cluster[i % up], i);
-    world.run_for(usual_interval);
+    world.run_for(default_interval);
   }
   cluster.expect_convergence({cluster.ids().begin(), cluster.ids().begin() + static_cast<int>(up)});
   world.heal();

@@ -40,7 +40,7 @@ void add_many(World&, Cluster& cluster, NodeId at) {
   }
 }
 
-/// One of three nodes in a line works, with or without its links. Then the nodes at these places
+/// One of three nodes in a line works, with or without its links. Then the nodes at these indexes
 /// restart, and all old messages arrive again.
 void work_and_restart(World& world, Work work, std::size_t author, bool is_isolated,
                       const std::vector<std::size_t>& restarted) {

@@ -55,7 +55,7 @@ class Rounds {
       end_round();
     }
     check_decisions(!loyal.empty());
-    return wrong_;
+    return violation_;
   }
 
  private:
@@ -75,22 +75,22 @@ class Rounds {
   void send_traitor_messages(const Path& path) {
     for (const auto& [to, general] : loyal_) {
       if (contains(path, to)) continue;
-      const std::optional<Order> order = scenario_.lies(path, to);
+      const std::optional<Order> order = scenario_.strategy(path, to);
       if (!order) continue;
-      lies_.push_back({to, path, *order});
-      sent_[to].push_back(lies_.back());
+      traitor_messages_.push_back({to, path, *order});
+      sent_[to].push_back(traitor_messages_.back());
     }
   }
 
   /// Takes what a loyal general sends in the next round.
   void send(GeneralId from, const std::vector<Message>& messages) {
     for (const Message& message : messages) {
-      const std::string wrong = find_violation(from, message);
-      if (wrong.empty()) {
+      const std::string violation = find_violation(from, message);
+      if (violation.empty()) {
         sent_[message.to].push_back(message);
-      } else if (wrong_.empty()) {
-        wrong_ = fmt::format("general {} sends the message \"{}\", {} (7e.4)", from,
-                             text_of(message), wrong);
+      } else if (violation_.empty()) {
+        violation_ = fmt::format("general {} sends the message \"{}\", {} (7e.4)", from,
+                                 text_of(message), violation);
       }
     }
   }
@@ -104,7 +104,7 @@ class Rounds {
     if (path.size() != round_ + 1) return fmt::format("but not in round {}", path.size());
     if (contains(path, message.to)) return "to a general on its path";
     if (!contains(scenario_.generals, message.to)) return "to nobody";
-    return said_.emplace(path, message.to).second ? "" : "again";
+    return relayed_.emplace(path, message.to).second ? "" : "again";
   }
 
   void end_round() {
@@ -112,7 +112,7 @@ class Rounds {
     for (const auto& [id, general] : loyal_) {
       send(id, general->receive(sent[id]));
       if (round_ > scenario_.max_traitors) continue;
-      for (const Message& heard : sent[id]) expect_relayed(heard);
+      for (const Message& received : sent[id]) expect_relayed(received);
     }
   }
 
@@ -120,18 +120,18 @@ class Rounds {
     if (message.order == Order::retreat) return;  // silence says the same
     message.path.push_back(message.to);
     for (const GeneralId to : scenario_.generals) {
-      if (contains(message.path, to) || said_.contains({message.path, to})) continue;
+      if (contains(message.path, to) || relayed_.contains({message.path, to})) continue;
       message.to = to;
-      if (!wrong_.empty()) return;
-      wrong_ = fmt::format("expected the message \"{}\"; general {} does not send it (7e.4)",
-                           text_of(message), message.path.back());
+      if (!violation_.empty()) return;
+      violation_ = fmt::format("expected the message \"{}\"; general {} does not send it (7e.4)",
+                               text_of(message), message.path.back());
     }
   }
 
   /// Whether the commander is a traitor, and has told no loyal lieutenant to attack.
-  bool is_attack_unheard() const {
+  bool is_attack_never_ordered() const {
     return scenario_.traitors.contains(scenario_.generals.front()) &&
-           std::ranges::none_of(lies_, [](const Message& lie) {
+           std::ranges::none_of(traitor_messages_, [](const Message& lie) {
              return lie.path.size() == 1 && lie.order == Order::attack;
            });
   }
@@ -145,7 +145,7 @@ class Rounds {
             "the loyal commander orders {}, so general {} must obey; it decides {} (7e.2)",
             text_of(scenario_.order), id, text_of(decision)));
       }
-      if (decision == Order::attack && is_attack_unheard()) {
+      if (decision == Order::attack && is_attack_never_ordered()) {
         fail_with(
             fmt::format("the commander has told no loyal lieutenant to attack, so general {} must "
                         "retreat; it decides attack (7e.3)",
@@ -166,7 +166,7 @@ class Rounds {
     if (!scenario_.traitors.empty()) {
       grading::tell(fmt::format("traitors: {}", fmt::join(scenario_.traitors, ", ")));
     }
-    for (const Message& message : lies_) grading::tell(text_of(message));
+    for (const Message& message : traitor_messages_) grading::tell(text_of(message));
     fail(what);
   }
 
@@ -174,9 +174,9 @@ class Rounds {
   std::map<GeneralId, std::unique_ptr<AnyGeneral>> loyal_;  // without the commander
   std::size_t round_ = 0;
   std::map<GeneralId, std::vector<Message>> sent_;  // by receiver; arrive when the round ends
-  std::set<std::pair<Path, GeneralId>> said_;
-  std::string wrong_;  // the first offence against 7e.4
-  std::vector<Message> lies_;
+  std::set<std::pair<Path, GeneralId>> relayed_;
+  std::string violation_;  // the first violation of 7e.4
+  std::vector<Message> traitor_messages_;
 };
 
 }  // namespace

@@ -20,7 +20,7 @@ struct Scenario {
   std::size_t max_traitors = 0;
   std::set<GeneralId> traitors = {};
   Order order = Order::attack;  // of a loyal commander
-  TraitorStrategy lies = {};
+  TraitorStrategy strategy = {};
 };
 
 /// The commander and its lieutenants: up to 10 generals, whose ids have gaps.

@@ -29,16 +29,16 @@ std::size_t index_of(GeneralId id, const std::vector<GeneralId>& all) {
 
 /// Each general is the only traitor in turn, and tells the lieutenants every combination of these
 /// words. A combination is a number with a digit for each lieutenant.
-void try_all_lies(std::size_t size, const std::vector<std::optional<Order>>& words) {
+void try_all_strategies(std::size_t size, const std::vector<std::optional<Order>>& words) {
   const std::vector<GeneralId> all = generals(size);
   std::vector<std::size_t> powers = {1};
   while (powers.size() < size) powers.push_back(powers.back() * words.size());
   for (const GeneralId traitor : all) {
     for (std::size_t combination = 0; combination < powers.back(); ++combination) {
-      const TraitorStrategy lies = [&](const auto&, GeneralId to) {
+      const TraitorStrategy strategy = [&](const auto&, GeneralId to) {
         return words[combination / powers[size - 1 - index_of(to, all)] % words.size()];
       };
-      for (const Order order : orders) run_scenario({all, 1, {traitor}, order, lies});
+      for (const Order order : orders) run_scenario({all, 1, {traitor}, order, strategy});
     }
   }
 }
@@ -46,37 +46,37 @@ void try_all_lies(std::size_t size, const std::vector<std::optional<Order>>& wor
 GRADED_TEST(Generals, OneTraitor, 2,
             "whatever one traitor says to whom, the loyal lieutenants agree, and obey a loyal "
             "commander (7e.1, 7e.2)") {
-  for (const std::size_t size : {4U, 5U}) try_all_lies(size, {Order::attack, Order::retreat});
+  for (const std::size_t size : {4U, 5U}) try_all_strategies(size, {Order::attack, Order::retreat});
 }
 
-/// The commander says nothing to one lieutenant. Its accomplice tells only some of the others what
-/// that one has heard.
-TraitorStrategy pass_over_one(const std::vector<GeneralId>& all, std::size_t passed_over,
-                              std::size_t told) {
+/// The commander says nothing to one lieutenant. The other traitor tells only some of the others
+/// what that one has received.
+TraitorStrategy omit_one(const std::vector<GeneralId>& all, std::size_t omitted,
+                         std::size_t recipients) {
   return [=](const std::vector<GeneralId>& path, GeneralId to) -> std::optional<Order> {
     const std::size_t index = index_of(to, all);
     if (path.size() == 2) return Order::attack;
-    if (index == passed_over || (path.size() == 3 && index > told)) return std::nullopt;
-    return index < passed_over || path.size() == 3 ? Order::attack : Order::retreat;
+    if (index == omitted || (path.size() == 3 && index > recipients)) return std::nullopt;
+    return index < omitted || path.size() == 3 ? Order::attack : Order::retreat;
   };
 }
 
 GRADED_TEST(Generals, OmittedMessages, 1,
             "the loyal lieutenants agree even if traitors send no message to some of them (7e.3)") {
-  try_all_lies(4, {Order::attack, Order::retreat, std::nullopt});
+  try_all_strategies(4, {Order::attack, Order::retreat, std::nullopt});
   const std::vector<GeneralId> all = generals(7);
-  for (const std::size_t passed_over : {3U, 4U, 5U}) {
-    for (const std::size_t told : {2U, 3U, 4U, 5U}) {
-      const TraitorStrategy lies = pass_over_one(all, passed_over, told);
+  for (const std::size_t omitted : {3U, 4U, 5U}) {
+    for (const std::size_t recipients : {2U, 3U, 4U, 5U}) {
+      const TraitorStrategy strategy = omit_one(all, omitted, recipients);
       run_scenario(
-          {.generals = all, .max_traitors = 2, .traitors = {all[0], all[1]}, .lies = lies});
+          {.generals = all, .max_traitors = 2, .traitors = {all[0], all[1]}, .strategy = strategy});
     }
   }
 }
 
 /// In each round, the traitors say "attack" to the first few generals, and "retreat" to the others.
-TraitorStrategy divide(const std::vector<GeneralId>& all,
-                       const std::vector<std::size_t>& attackers) {
+TraitorStrategy equivocate(const std::vector<GeneralId>& all,
+                           const std::vector<std::size_t>& attackers) {
   return [=](const std::vector<GeneralId>& path, GeneralId to) {
     return index_of(to, all) <= attackers.at(path.size() - 1) ? Order::attack : Order::retreat;
   };
@@ -90,8 +90,9 @@ GRADED_TEST(Generals, TwoTraitors, 2,
       {all[0], all[1]}, {all[0], all[6]}, {all[1], all[2]}, {all[3], all[6]}};
   for (const std::set<GeneralId>& traitors : pairs) {
     for (std::size_t plan = 0; plan < 4 * 4 * 4; ++plan) {  // 2 to 5 attackers in each round
-      const TraitorStrategy lies = divide(all, {2 + plan / 16, 2 + plan / 4 % 4, 2 + plan % 4});
-      for (const Order order : orders) run_scenario({all, 2, traitors, order, lies});
+      const TraitorStrategy strategy =
+          equivocate(all, {2 + plan / 16, 2 + plan / 4 % 4, 2 + plan % 4});
+      for (const Order order : orders) run_scenario({all, 2, traitors, order, strategy});
     }
   }
 }
@@ -100,13 +101,13 @@ GRADED_TEST(Generals, TwoTraitors, 2,
 void lie_at_random(std::size_t size, std::size_t traitors, int councils) {
   grading::Random random(grading::seed(), "traitors");
   const std::vector<GeneralId> all = generals(size);
-  const TraitorStrategy lies = [&](const auto&, GeneralId) -> std::optional<Order> {
+  const TraitorStrategy strategy = [&](const auto&, GeneralId) -> std::optional<Order> {
     const std::size_t choice = random.below(5);
     if (choice == 4) return std::nullopt;
     return orders[choice % 2];
   };
   for (int i = 0; i < councils; ++i) {
-    Scenario scenario{.generals = all, .max_traitors = traitors, .lies = lies};
+    Scenario scenario{.generals = all, .max_traitors = traitors, .strategy = strategy};
     while (scenario.traitors.size() < traitors) scenario.traitors.insert(all[random.below(size)]);
     scenario.order = orders[random.below(2)];
     run_scenario(scenario);
@@ -123,7 +124,8 @@ Scenario colluding_traitors(std::size_t size, std::size_t traitors, grading::Ran
   }
   scenario.order = orders[random.below(2)];
   const std::uint64_t plan = random.next();
-  scenario.lies = [plan](const std::vector<GeneralId>& path, GeneralId to) -> std::optional<Order> {
+  scenario.strategy = [plan](const std::vector<GeneralId>& path,
+                             GeneralId to) -> std::optional<Order> {
     const std::uint64_t round = mix(plan + path.size());
     const GeneralId about = round % 2 == 0 && path.size() > 1 ? path[1] : 0;
     const std::uint64_t word = mix(mix(round ^ to) ^ about);
@@ -149,16 +151,16 @@ GRADED_TEST(Generals, RandomTraitors, 1,
 GRADED_TEST(Generals, NoNeedlessMessages, 1,
             "a lieutenant passes an order on once, to those who are not on its path (7e.4)") {
   const auto expect_right_messages = [](const Scenario& scenario) {
-    const std::string wrong = run_scenario(scenario);
-    if (!wrong.empty()) grading::fail(wrong);
+    const std::string violation = run_scenario(scenario);
+    if (!violation.empty()) grading::fail(violation);
   };
   for (const std::size_t size : {2U, 4U, 7U, 10U}) {
     for (std::size_t traitors = 0; 3 * traitors < size; ++traitors) {
       expect_right_messages({.generals = generals(size), .max_traitors = traitors});
     }
   }
-  const std::vector<GeneralId> all = generals(7);  // some hear nothing in the first round
-  expect_right_messages({all, 2, {all[0], all[1]}, Order::attack, pass_over_one(all, 4, 3)});
+  const std::vector<GeneralId> all = generals(7);  // some receive nothing in the first round
+  expect_right_messages({all, 2, {all[0], all[1]}, Order::attack, omit_one(all, 4, 3)});
   grading::Random random(grading::seed(), "conspiracies");
   for (int i = 0; i < 100; ++i) expect_right_messages(colluding_traitors(7, 2, random));
 }

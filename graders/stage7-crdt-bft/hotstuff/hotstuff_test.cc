@@ -1,5 +1,6 @@
-// Part 7g: replicas agree on a chain of blocks, although some of them lie. In this file nobody
-// lies. hotstuff_twins_test.cc has Byzantine nodes, and blocks that compete with committed ones.
+// Part 7g: replicas agree on a chain of blocks, although some of them are Byzantine. In this file
+// no node is Byzantine. hotstuff_twins_test.cc has Byzantine nodes, and blocks that compete with
+// committed ones.
 // ../chain_cluster.h has the replicas and checks their chains.
 
 #include <algorithm>
@@ -10,12 +11,12 @@
 #include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
-/// Nobody lies.
+/// No node is Byzantine.
 namespace octet::hotstuff::trial {
 namespace {
 
 /// A time-out that a test notices.
-constexpr Duration patient = 5s;
+constexpr Duration long_timeout = 5s;
 
 GRADED_TEST(HotStuff, Agreement, 1,
             "all replicas commit each command once, in the same order (7g.1, 7g.4)") {
@@ -64,7 +65,7 @@ GRADED_TEST(HotStuff, SilentLeaders, 1,
     }
   }
   simulate_each(limited, scenarios);
-  need_a_late_replica(part);
+  run_catch_up_scenarios(part);
 }
 
 GRADED_TEST(HotStuff, ASlowNetwork, 1,
@@ -76,7 +77,7 @@ GRADED_TEST(HotStuff, ASlowNetwork, 1,
     Cluster cluster(world, 4);
     for (int i = 0; i < 3; ++i) cluster.expect_progress();
   });
-  for (const std::size_t alone : {1U, 4U}) {  // these hear nobody for a long time
+  for (const std::size_t alone : {1U, 4U}) {  // these receive nothing for a long time
     simulate({.options = fixed_latency}, [=](World& world) {
       Cluster cluster(world, 4, 400ms);
       for (const NodeId id : cluster.replicas()) world.isolate(id);
@@ -99,7 +100,7 @@ bool leads(const World& world, const Cluster& cluster, NodeId one) {
 
 /// No other leader is heard, until this replica leads.
 void wait_until_it_leads(World& world, Cluster& cluster, NodeId one) {
-  const Duration end = world.now() + 20 * patient;
+  const Duration end = world.now() + 20 * long_timeout;
   while (world.now() < end && !leads(world, cluster, one)) {
     const NodeId leader = cluster.leader();
     world.heal();
@@ -116,22 +117,22 @@ GRADED_TEST(HotStuff, LaggingLeader, 1,
             "they have locked (7g.5)") {
   for (const std::size_t away : {0U, 1U, 2U, 3U}) {
     simulate({.options = fixed_latency}, [=](World& world) {
-      Cluster cluster(world, 4, patient);
+      Cluster cluster(world, 4, long_timeout);
       cluster.submit_to_all();
       cluster.expect_agreement();
       world.isolate(cluster[away]);
       const std::string command = cluster.submit(cluster[(away + 1) % 4]);
-      world.run_until([&] { return cluster.has_committed(command); }, 20 * patient);
+      world.run_until([&] { return cluster.has_committed(command); }, 20 * long_timeout);
       cluster.submit(cluster[away]);  // otherwise replicas may keep a silent leader
       wait_until_it_leads(world, cluster, cluster[away]);
       cluster.submit_to_all();
-      cluster.expect_agreement(patient / 2, "7g.5");
+      cluster.expect_agreement(long_timeout / 2, "7g.5");
     });
   }
 }
 
-/// The others hear the first proposal of each leader, and nothing more before its turn is over. So
-/// every leader knows a certificate that nobody else knows.
+/// The others receive the first proposal of each leader, and nothing more before its turn is over.
+/// So every leader knows a certificate that nobody else knows.
 void interrupt_leaders(World& world, Cluster& cluster, Duration when) {
   NodeId last = cluster.leader();
   world.isolate(last);

@@ -4,7 +4,7 @@
 #include "graders/dsl/world/cut.h"
 #include "graders/stage7-crdt-bft/hotstuff/hotstuff_cluster.h"
 
-/// Up to f replicas lie, replicas restart, and blocks compete with committed ones.
+/// Up to f replicas are Byzantine, replicas restart, and blocks compete with committed ones.
 namespace octet::hotstuff::trial {
 namespace {
 
@@ -14,15 +14,15 @@ GRADED_TEST(HotStuff, EquivocatingLeaders, 1,
   for (const std::size_t size : {4U, 7U}) {
     simulate({.options = limited, .runs = 3}, [=](World& world) {
       Cluster cluster(world, size);
-      cluster.divide();
+      cluster.equivocate();
       cluster.expect_progress();
     });
   }
 }
 
-/// The leader and its twin each have one replica of their own. The third one hears both, the twin a
-/// little later, and restarts after everything that it hears. The leader gets its command in this
-/// step, so its earlier blocks are empty.
+/// The leader and its twin each have one replica of their own. The third one receives from both,
+/// the twin a little later, and restarts after everything that it receives. The leader gets its
+/// command in this step, so its earlier blocks are empty.
 void restart_between_proposals(World& world, Cluster& cluster, int command_step) {
   constexpr Duration disk = 600us;  // enough to write a block and a vote, and to send the vote
   const NodeId leader = cluster.leader();
@@ -55,7 +55,7 @@ GRADED_TEST(HotStuff, RestartBetweenProposals, 1,
 
 /// Two Byzantine replicas of seven believe that there are only four. So they make certificates of
 /// three votes, and show them to the other two of these four.
-void certify_with_few(World& world, Cluster& cluster) {
+void certify_without_quorum(World& world, Cluster& cluster) {
   const std::vector<NodeId> four = {cluster[0], cluster[1], cluster[2], cluster[3]};
   std::vector<NodeId> misconfigured = {four[2], four[3]};
   for (const NodeId faulty : {four[0], four[1]}) {
@@ -81,7 +81,7 @@ GRADED_TEST(
       for (const NodeId id : cluster.without({faulty})) {
         sybils.push_back(cluster.add_sybil(faulty, id));
       }
-      // The sybils agree among themselves, and this replica hears what the Byzantine node says
+      // The sybils agree among themselves, and this replica receives what the Byzantine node sends
       // about that.
       world.partition({sybils, {sybils.front(), deceived}, cluster.without({deceived})});
       for (const NodeId id : world.ids()) cluster.submit(id);
@@ -93,7 +93,7 @@ GRADED_TEST(
   }
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, 7);
-    certify_with_few(world, cluster);
+    certify_without_quorum(world, cluster);
     cluster.expect_progress();
   });
   // One replica signs with the key of another one. Its votes are among the first 2f + 1.
@@ -109,9 +109,9 @@ GRADED_TEST(
     simulate({.options = fixed_latency}, [=](World& world) {
       Cluster cluster(world, size);
       for (std::size_t i = size - cluster.max_faulty(); i < size; ++i) {
-        Config hasty = cluster.config(cluster[i]);
-        hasty.view_timeout = hasty.max_view_timeout = latency / 2;
-        cluster.add_twin(cluster[i], hasty);
+        Config short_timeouts = cluster.config(cluster[i]);
+        short_timeouts.view_timeout = short_timeouts.max_view_timeout = latency / 2;
+        cluster.add_twin(cluster[i], short_timeouts);
         world.crash(cluster[i]);
       }
       cluster.expect_progress();
@@ -151,8 +151,8 @@ void propose_late(World& world, Cluster& cluster, Duration late) {
 /// A twin of the Byzantine node misses what the others do `missed` before their leader is isolated.
 /// The Byzantine node also plays two of them, so the twin believes that they want it as the next
 /// leader. It proposes a block in the place of those that it has missed.
-void lead_from_the_past(World& world, Cluster& cluster, NodeId faulty, Duration when,
-                        Duration missed) {
+void propose_from_stale_state(World& world, Cluster& cluster, NodeId faulty, Duration when,
+                              Duration missed) {
   const NodeId old = cluster.leader();
   const std::vector<NodeId> others = cluster.without({old, faulty});
   const NodeId twin = cluster.add_twin(faulty);
@@ -160,7 +160,7 @@ void lead_from_the_past(World& world, Cluster& cluster, NodeId faulty, Duration 
   for (const NodeId id : others) sybils.push_back(cluster.add_sybil(faulty, id));
   world.partition({cluster.replicas()});
   for (const NodeId id : cluster.replicas()) world.heal_one_way(id, twin);
-  if (when > Duration()) world.crash(old).restart(old);  // so the twin hears its first proposal
+  if (when > Duration()) world.crash(old).restart(old);  // so the twin receives its first proposal
   cluster.submit(twin);                                  // so the blocks differ
   const auto work_for = [&](Duration time) {
     for (Duration passed{}; passed < time; passed += latency / 2) {
@@ -179,7 +179,7 @@ void lead_from_the_past(World& world, Cluster& cluster, NodeId faulty, Duration 
   world.run_for(1s).crash(twin).heal();
 }
 
-/// This instance of a leader restarts until it is in the view of the voters. They hear `count`
+/// This instance of a leader restarts until it is in the view of the voters. They receive `count`
 /// proposals, and it keeps the last certificate to itself.
 void lead(World& world, Cluster& cluster, NodeId instance, const std::vector<NodeId>& voters,
           int count) {
@@ -197,7 +197,8 @@ void lead(World& world, Cluster& cluster, NodeId instance, const std::vector<Nod
 }
 
 /// The leader and its twin build two branches. The twin gets one view in between, unless `after` is
-/// 0. One replica sees the last certificate of the leader. The others restart, and hear the twin.
+/// 0. One replica sees the last certificate of the leader. The others restart, and receive from the
+/// twin.
 void build_two_branches(World& world, Cluster& cluster, int before, int after) {
   const NodeId leader = cluster.leader();
   const NodeId twin = cluster.add_twin(leader);
@@ -235,7 +236,7 @@ GRADED_TEST(HotStuff, LateProposals, 1,
       for (std::size_t faulty = 1; faulty < 4; ++faulty) {
         scenarios.emplace_back([=](World& world) {
           Cluster cluster(world, 4);
-          lead_from_the_past(world, cluster, cluster[faulty], when, missed);
+          propose_from_stale_state(world, cluster, cluster[faulty], when, missed);
           cluster.expect_progress();
         });
       }
@@ -257,7 +258,7 @@ GRADED_TEST(HotStuff, LateProposals, 1,
         world.drop(sent_by(silent));
         cluster.submit_to_all();
         world.run_until([&] { return cluster.leader() != silent; }, cluster.liveness_timeout());
-        lead_from_the_past(world.heal(), cluster, cluster[faulty], Duration(), missed);
+        propose_from_stale_state(world.heal(), cluster, cluster[faulty], Duration(), missed);
         cluster.expect_progress();
       });
     }
@@ -294,7 +295,7 @@ GRADED_TEST(
     world.run_for(3s).heal();
     cluster.expect_progress();
     for (const NodeId id : world.ids()) world.crash(id);
-    world.run_for(3s);  // so nobody hears old messages afterwards
+    world.run_for(3s);  // so nobody receives old messages afterwards
     for (const NodeId id : world.ids()) world.restart(id);
     cluster.expect_progress();
   });

@@ -9,7 +9,7 @@
 #include "graders/stage7-crdt-bft/kademlia/peers.h"
 #include "runtime/describe.h"
 
-/// Whom a node knows.
+/// Routing tables.
 namespace octet::kademlia::trial {
 namespace {
 
@@ -19,24 +19,24 @@ const sim::WorldOptions equal_latencies = {.network = {.min_latency = 5ms, .max_
 
 /// Compares the buckets of all nodes with the messages that they got (7h.3). Needs a network with
 /// equal latencies, in which nothing fails.
-class Tables {
+class RoutingTableChecker {
  public:
-  Tables(sim::World& world, std::size_t k) : world_(world), k_(k) {
+  RoutingTableChecker(sim::World& world, std::size_t k) : world_(world), k_(k) {
     world.drop([this](const sim::Envelope& message) {
       if (message.from == message.to) return false;  // it may keep a value in this way
-      std::vector<NodeId>& heard = heard_[message.to];
-      std::erase(heard, message.from);
-      heard.push_back(message.from);
+      std::vector<NodeId>& senders = senders_[message.to];
+      std::erase(senders, message.from);
+      senders.push_back(message.from);
       last_message_ = world_.now();
       return false;  // it only watches
     });
   }
 
   /// Waits until no message is in flight, and checks the buckets of all nodes.
-  void expect_right() {
+  void expect_valid() {
     const auto is_quiet = [this] { return world_.now() > last_message_ + 10ms; };
     while (!is_quiet() && world_.failure().empty()) world_.run_for(10ms);
-    for (const NodeId at : world_.ids()) expect_right(at);
+    for (const NodeId at : world_.ids()) expect_valid(at);
   }
 
   /// Expects the contacts of the last check that are still up. Other nodes may have crashed.
@@ -53,8 +53,8 @@ class Tables {
   }
 
  private:
-  void expect_right(NodeId at) {
-    const std::vector<NodeId>& heard = heard_[at];
+  void expect_valid(NodeId at) {
+    const std::vector<NodeId>& senders = senders_[at];
     std::set<NodeId> contacts;
     for (const std::vector<NodeId>& bucket : world_.view<View>(at).buckets) {
       if (bucket.size() > k_) {
@@ -63,13 +63,13 @@ class Tables {
       }
       for (const NodeId contact : bucket) {
         const bool is_new = contacts.insert(contact).second;
-        if (is_new && std::ranges::count(heard, contact) != 0) continue;
+        if (is_new && std::ranges::count(senders, contact) != 0) continue;
         const char* const problem = !is_new         ? "twice"
                                     : contact == at ? "although it is this node itself"
                                                     : "although it has never heard from it";
         fail(describe("node {} has the contact {} {} (7h.3)", at, id_text(contact), problem));
       }
-      std::vector<NodeId> in_order = heard;
+      std::vector<NodeId> in_order = senders;
       std::erase_if(in_order, [&](NodeId id) { return std::ranges::count(bucket, id) == 0; });
       if (bucket != in_order) {
         fail(
@@ -86,7 +86,7 @@ class Tables {
   void expect_room(NodeId at, const std::set<NodeId>& contacts) const {
     std::map<int, std::vector<NodeId>> known;
     std::map<int, std::vector<NodeId>> missing;
-    for (const NodeId id : heard_.at(at)) {
+    for (const NodeId id : senders_.at(at)) {
       const int bucket = std::bit_width(id.value ^ at.value) - 1;
       (contacts.contains(id) ? known : missing)[bucket].push_back(id);
     }
@@ -102,8 +102,8 @@ class Tables {
   sim::World& world_;
   std::size_t k_;
   Duration last_message_{};
-  std::map<NodeId, std::vector<NodeId>> heard_;  // by receiver: the senders, the latest one last
-  std::map<NodeId, std::set<NodeId>> contacts_;  // at the last check
+  std::map<NodeId, std::vector<NodeId>> senders_;  // by receiver: the senders, the latest one last
+  std::map<NodeId, std::set<NodeId>> contacts_;    // at the last check
 };
 
 /// Each message takes longer than `reply_timeout`. Its sender becomes a contact all the same.
@@ -131,44 +131,44 @@ GRADED_TEST(Kademlia, Buckets, 1,
             "(7h.3)") {
   simulate({.options = equal_latencies, .runs = 3}, [](World& world) {
     Peers peers(world, {.k = 2});
-    Tables tables(world, 2);
+    RoutingTableChecker tables(world, 2);
     const NodeId first = random_ids(world, 1).front();
     peers.join({first});
     // The neighbours at all distances up to 16, and some others.
     for (std::uint32_t distance = 1; distance <= 16; ++distance) {
       peers.join({first.value ^ distance});
-      tables.expect_right();
+      tables.expect_valid();
     }
     for (const int bit : {7, 8, 15, 16, 24, 31}) {
       peers.join({first.value ^ 1U << bit});
-      tables.expect_right();
+      tables.expect_valid();
     }
     for (const std::uint32_t distance : {0x7fff'ffffU, 0x7fff'fffeU, 0xffff'ffffU}) {
       peers.join({first.value ^ distance});  // at the far ends of buckets
-      tables.expect_right();
+      tables.expect_valid();
     }
     peers.settle();
     for (const Key key : random_keys(world, 5)) {
       peers.expect_closest({key});
-      tables.expect_right();
+      tables.expect_valid();
       std::vector<Peers::Call> calls;  // the messages about values count, too
       for (const NodeId at : peers.up()) {
         calls.push_back({at, Store{0, key.value ^ (at.value & 31U), "a value"}});
       }
       peers.run(calls);
-      tables.expect_right();
+      tables.expect_valid();
       world.run_for(2s);  // for timers that still wait for a reply
-      tables.expect_right();
+      tables.expect_valid();
     }
   });
   simulate({.options = equal_latencies, .runs = 5}, [](World& world) {  // a Find during a Store
     Peers peers(world);
-    Tables tables(world, Config().k);
+    RoutingTableChecker tables(world, Config().k);
     const std::vector<NodeId> ids = random_ids(world, 10);
     peers.join(ids);
     for (std::size_t i = 1; i < ids.size(); ++i) {
       peers.run({{ids[i], Store{0, ids[i], "a value"}}, {ids[i - 1], Find{0, ~ids[i].value}}});
-      tables.expect_right();
+      tables.expect_valid();
     }
   });
   simulate({.options = equal_latencies}, answer_too_late);
@@ -179,18 +179,18 @@ GRADED_TEST(
     "a node keeps its contacts that still answer, even if many others come or crash (7h.3)") {
   simulate({.options = equal_latencies, .runs = 2}, [](World& world) {
     Peers peers(world, {.k = 3});
-    Tables tables(world, 3);
+    RoutingTableChecker tables(world, 3);
     std::vector<NodeId> ids = random_ids(world, 40);
     const std::vector<NodeId> old(ids.begin(), ids.begin() + 8);
     peers.join(old);
     peers.settle();
-    tables.expect_right();
+    tables.expect_valid();
     for (auto id = ids.begin() + 8; id != ids.end(); ++id) {
       peers.join({*id});
-      tables.expect_right();
+      tables.expect_valid();
     }
     peers.settle();
-    tables.expect_right();
+    tables.expect_valid();
     for (std::size_t i = 0; i < 4; ++i) {  // a dead contact takes no other with it
       world.crash(old[i]);
       for (const NodeId at : peers.up()) {
@@ -220,18 +220,18 @@ GRADED_TEST(Kademlia, Joining, 1,
     const NodeId late = ids.back();
     for (std::size_t i = 0; i < 6; ++i) peers.add(ids[i], {ids[i]});
     for (const std::size_t i : {0U, 1U, 2U, 4U, 5U}) world.crash(ids[i]);
-    std::vector<Duration> questions = {world.now()};
+    std::vector<Duration> query_times = {world.now()};
     world.drop([&](const sim::Envelope& message) {
       if (message.to == message.from) {
         world.fail("a new node sends itself nothing",
                    describe("node {} must not ask itself; it does (7h.2)", message.to));
       }
-      questions.push_back(world.now());
+      query_times.push_back(world.now());
       return true;
     });
     peers.add(late, ids);
-    questions.push_back(world.run_for(1min).heal().now());
-    expect_regular(questions, 510ms, describe("node {} must ask a seed", late));
+    query_times.push_back(world.run_for(1min).heal().now());
+    expect_regular(query_times, 510ms, describe("node {} must ask a seed", late));
     world.run_for(10s);
     peers.expect_closest({late});
   });

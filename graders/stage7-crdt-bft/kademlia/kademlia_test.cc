@@ -1,6 +1,6 @@
 // Part 7h: a hash table on many nodes, none of which knows all others. Begin with this file:
-// lookups find the closest nodes, even after crashes. Then read kademlia_buckets_test.cc (whom a
-// node knows) and kademlia_values_test.cc (who keeps a value).
+// lookups find the closest nodes, even after crashes. Then read kademlia_buckets_test.cc (routing
+// tables) and kademlia_values_test.cc (who keeps a value).
 
 #include <fmt/format.h>
 

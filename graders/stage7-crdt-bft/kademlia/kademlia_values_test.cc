@@ -12,7 +12,7 @@ namespace {
 using namespace std::string_literals;
 
 /// A node stores a value, and `survivor` is one of the 3 closest. All others near the key crash.
-/// Both are places in the order of distance, and may be the same.
+/// Both are ranks in the order of distance, and may be the same.
 void expect_copy_at(World& world, std::size_t survivor, std::size_t publisher) {
   Peers peers(world, {.k = 3});
   peers.join(random_ids(world, 12));

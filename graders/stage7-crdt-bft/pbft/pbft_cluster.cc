@@ -33,7 +33,8 @@ Cluster::Cluster(World& world, const Setup& setup)
     const Config own = byzantine_.contains(id) ? setup.misconfigure(*this, id) : config(id);
     world.add(id, [own] { return make_replica(own); });
     world.listen<ReplicaOutput>(id, [=, this](const ReplicaOutput& output) {
-      if (!byzantine_.contains(id)) note(history_.execute(id, std::get<Executed>(output)));
+      if (!byzantine_.contains(id))
+        report_violation(history_.execute(id, std::get<Executed>(output)));
     });
   }
   for (const NodeId id : clients_) {
@@ -63,7 +64,7 @@ NodeId Cluster::add_impostor(NodeId faulty, NodeId claimed, std::unique_ptr<AnyN
   });
 }
 
-void Cluster::contradict(NodeId client) {
+void Cluster::send_conflicting_requests(NodeId client) {
   const NodeId twin =
       add_byzantine(client, client, [own = config(client)] { return make_client(own); });
   for (const NodeId id : {client, twin}) {
@@ -84,7 +85,7 @@ void Cluster::pay(NodeId client, const Payment& payment) {
   numbers_[client] += client == clients_.front() ? 3 : 1;  // numbers rise, but not always by 1
   const Invoke invoke{numbers_[client], payment};
   history_.invoke(client, invoke);
-  open_.insert(client);
+  pending_.insert(client);
   world_.input(client, ClientInput(invoke));
 }
 
@@ -103,9 +104,9 @@ void Cluster::keep_paying(NodeId client, Duration until) {
   pay(client);
 }
 
-void Cluster::give_up(NodeId client) {
+void Cluster::crash_client(NodeId client) {
   world_.crash(client);
-  open_.erase(client);
+  pending_.erase(client);
 }
 
 void Cluster::drop_replies() {
@@ -116,23 +117,24 @@ void Cluster::drop_replies() {
 
 void Cluster::on_client_output(NodeId client, const Result& result) {
   if (byzantine_.contains(client)) return;
-  if (open_.erase(client) == 0 || result.number != numbers_[client]) {
-    return note(
+  if (pending_.erase(client) == 0 || result.number != numbers_[client]) {
+    return report_violation(
         fmt::format("client {} reports a result of request {}, but it has asked for no "
                     "such payment, or knows the result",
                     client.value, result.number));
   }
-  note(history_.finish(client, result));
+  report_violation(history_.finish(client, result));
   ++finished_;
   if (world_.now() < pays_until_[client]) pay(client);
 }
 
-void Cluster::note(const Description& problem) {
+void Cluster::report_violation(const Description& problem) {
   if (!problem.empty()) world_.fail("replicas and clients work correctly", problem);
 }
 
 void Cluster::expect_result(NodeId client) {
-  if (world_.run_until([=, this] { return !open_.contains(client); }, liveness_timeout())) return;
+  if (world_.run_until([=, this] { return !pending_.contains(client); }, liveness_timeout()))
+    return;
   fail(
       fmt::format("expected a result within {}, because at most f replicas are faulty; client {} "
                   "has no result of its request {} (7f.7)",
@@ -157,15 +159,15 @@ void Cluster::expect_agreement() {
 void Cluster::expect_same_state() {
   // A client may have its result before the replicas execute the request (§5.1 of the paper).
   const auto is_complete = [this] {
-    return what_differs().empty() && history_.find_invented_result().empty();
+    return describe_divergence().empty() && history_.find_forged_result().empty();
   };
   if (world_.run_until(is_complete, liveness_timeout())) return;
-  if (what_differs().empty()) return note(history_.find_invented_result());
+  if (describe_divergence().empty()) return report_violation(history_.find_forged_result());
   fail(describe("expected all correct replicas to reach the same state within {}; {} (7f.6)",
-                erase::duration_text(liveness_timeout()), what_differs()));
+                erase::duration_text(liveness_timeout()), describe_divergence()));
 }
 
-Description Cluster::what_differs() const {
+Description Cluster::describe_divergence() const {
   for (const NodeId id : replicas()) {
     if (!is_correct(id)) continue;
     const ReplicaView view = world_.view<ReplicaView>(id);

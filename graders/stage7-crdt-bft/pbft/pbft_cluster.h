@@ -59,7 +59,7 @@ class Cluster : public Replicas<Config> {
   /// address.
   NodeId add_impostor(NodeId faulty, NodeId claimed, std::unique_ptr<AnyNode> node);
   /// The client asks for two payments with one number. Its results do not count.
-  void contradict(NodeId client);
+  void send_conflicting_requests(NodeId client);
 
   // Clients.
 
@@ -72,8 +72,8 @@ class Cluster : public Replicas<Config> {
   void keep_paying(NodeId client, Duration until);
   void stop_paying() { pays_until_.clear(); }
   /// The client crashes, so nobody expects its result.
-  void give_up(NodeId client);
-  /// The clients hear no replica, until the world heals.
+  void crash_client(NodeId client);
+  /// The clients receive no reply, until the world heals.
   void drop_replies();
 
   /// Runs until the client has its result.
@@ -88,12 +88,12 @@ class Cluster : public Replicas<Config> {
 
  private:
   void on_client_output(NodeId client, const Result& result);
-  void note(const Description& problem);
-  Description what_differs() const;
+  void report_violation(const Description& problem);
+  Description describe_divergence() const;
 
   std::vector<NodeId> clients_;
   std::map<NodeId, std::uint64_t> numbers_;  // of each client's latest request
-  std::set<NodeId> open_;                    // clients without a result
+  std::set<NodeId> pending_;                 // clients without a result
   std::map<NodeId, Duration> pays_until_;
   std::size_t finished_ = 0;
   History history_;

@@ -13,7 +13,7 @@ namespace octet::pbft::trial {
 namespace {
 
 /// One replica and one client see only the Byzantine node, which plays all other replicas for them.
-void deceive(World& world, Cluster& cluster, NodeId faulty, NodeId deceived) {
+void eclipse(World& world, Cluster& cluster, NodeId faulty, NodeId deceived) {
   const std::vector<NodeId> others = cluster.without({faulty, deceived});
   const Config config = posing_as(others, cluster, faulty);
   std::vector<NodeId> sybils = {faulty};
@@ -44,7 +44,7 @@ void let_clients_vote(World& world, Cluster& cluster) {
     std::ranges::replace(own.replicas, others[2], faulty_nodes[2]);
     sybils.push_back(cluster.add_twin(faulty, own));
   }
-  for (const NodeId client : {faulty_nodes[1], faulty_nodes[2]}) cluster.give_up(client);
+  for (const NodeId client : {faulty_nodes[1], faulty_nodes[2]}) cluster.crash_client(client);
   world.cut_off(joined(sybils, {others[0], cluster.clients()[0]}));
   cluster.pay_all();
   world.run_for(400ms);
@@ -75,7 +75,8 @@ void impersonate_primary(World& world, Cluster& cluster) {
   world.crash(usurper).heal();
 }
 
-/// Runs until this replica has executed a request, because it hears everything before all others.
+/// Runs until this replica has executed a request, because it receives everything before all
+/// others.
 void let_execute_first(World& world, Cluster& cluster, NodeId first) {
   world.delay([=](const sim::Envelope& message) { return message.to != first; }, 50ms);
   cluster.pay(cluster.clients()[0]);
@@ -85,7 +86,8 @@ void let_execute_first(World& world, Cluster& cluster, NodeId first) {
 
 /// One replica executes a request, and is isolated at once. The Byzantine node plays all replicas
 /// except the primary for itself. So they begin the next view, where they know nothing of this
-/// request, and order another one. The correct replicas hear what the Byzantine node says there.
+/// request, and order another one. The correct replicas receive what the Byzantine node sends
+/// there.
 void forge_view(World& world, Cluster& cluster, NodeId faulty) {
   const NodeId primary = cluster.primary();
   const NodeId client = cluster.clients()[1];
@@ -104,9 +106,9 @@ void forge_view(World& world, Cluster& cluster, NodeId faulty) {
   world.heal();
 }
 
-/// The Byzantine node plays all replicas for itself. They hear each other so late that they leave
-/// one view after the other. The correct replicas hear that, until the Byzantine node wants a view
-/// in which it is the primary.
+/// The Byzantine node plays all replicas for itself. They reach each other so late that they leave
+/// one view after the other. The correct replicas receive that, until the Byzantine node wants a
+/// view in which it is the primary.
 void run_through_views(World& world, Cluster& cluster, NodeId faulty) {
   const NodeId client = cluster.clients().back();
   std::vector<NodeId> sybils;
@@ -128,13 +130,13 @@ void run_through_views(World& world, Cluster& cluster, NodeId faulty) {
   world.run_until(is_late, 400s);
   world.run_for(100ms);
   for (const NodeId sybil : sybils) world.crash(sybil);
-  cluster.give_up(client);
+  cluster.crash_client(client);
   world.heal();
 }
 
 /// Two Byzantine replicas of seven believe that there are only four. One of them begins the next
 /// view when three have left for it, of which none knows what the others have executed.
-void begin_view_with_few(World& world, Cluster& cluster) {
+void begin_view_without_quorum(World& world, Cluster& cluster) {
   const NodeId ignorant = cluster[3];
   const std::vector<NodeId> deceived = {cluster[0], cluster[4]};
   std::vector<NodeId> twins;
@@ -155,8 +157,8 @@ void begin_view_with_few(World& world, Cluster& cluster) {
 }
 
 /// The Byzantine node plays all replicas for itself. They first execute requests that nobody else
-/// knows, and then three clients pay `rounds` times. The correct replicas hear the Byzantine node's
-/// checkpoints and proofs, and what it says when the primary fails.
+/// knows, and then three clients pay `rounds` times. The correct replicas receive the Byzantine
+/// node's checkpoints and proofs, and what it says when the primary fails.
 void forge_history(World& world, Cluster& cluster, NodeId faulty, int rounds) {
   const std::vector<NodeId> hidden = without_first(cluster.clients(), 3);
   std::vector<NodeId> sybils = {cluster.add_sybil(faulty, faulty)};
@@ -168,7 +170,7 @@ void forge_history(World& world, Cluster& cluster, NodeId faulty, int rounds) {
   }
   for (const NodeId client : hidden) {  // one after the other, so that they share no batch
     cluster.pay(client);
-    cluster.give_up(client);
+    cluster.crash_client(client);
     world.run_for(100ms);
   }
   world.join(joined(cluster.replicas(), {sybils[0]})).run_for(1s);
@@ -189,7 +191,7 @@ Config with_a_wrong_key(const Cluster& cluster, NodeId faulty) {
 
 GRADED_TEST(Pbft, ForgedVotes, 1,
             "a replica knows who has proposed, voted, left a view or signed a proof, whatever a "
-            "Byzantine node says "
+            "Byzantine node sends "
             "(7f.2, 7f.3, 7f.7)") {
   Scenarios scenarios;
   Scenarios timed;
@@ -197,7 +199,7 @@ GRADED_TEST(Pbft, ForgedVotes, 1,
     scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, {.replicas = size, .clients = 4});
       const Twins faulty_nodes(cluster);
-      deceive(world, cluster, cluster.primary(), faulty_nodes.correct[0]);
+      eclipse(world, cluster, cluster.primary(), faulty_nodes.correct[0]);
       cluster.pay_all();
       world.run_for(400ms).heal();
       faulty_nodes.crash(world);
@@ -230,7 +232,7 @@ GRADED_TEST(Pbft, ForgedVotes, 1,
   });
   timed.emplace_back([](World& world) {
     Cluster cluster(world, {.replicas = 7});
-    begin_view_with_few(world, cluster);
+    begin_view_without_quorum(world, cluster);
     cluster.expect_agreement();
   });
   for (const std::size_t ahead : {1U, 10U, 22U}) {

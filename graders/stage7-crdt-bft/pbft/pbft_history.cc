@@ -87,7 +87,7 @@ Description History::finish(NodeId client, const Result& result) {
   return compare_results({client, result.number});
 }
 
-Description History::find_invented_result() const {
+Description History::find_forged_result() const {
   for (const auto& [request, balance] : results_) {
     if (indexes_.contains(request)) continue;
     return describe(

@@ -17,13 +17,13 @@ namespace octet::pbft::trial {
 /// them. A function that takes an event returns what is wrong with it, or "".
 class History {
  public:
-  /// A client has asked for this payment. A client that lies may ask for several with one number.
+  /// A client has asked for this payment. A Byzantine client may ask for several with one number.
   void invoke(NodeId client, const Invoke& invoke);
   Description execute(NodeId replica, const Executed& executed);
   Description finish(NodeId client, const Result& result);
 
-  /// Returns a complaint if a client has the result of a request that nobody has executed.
-  Description find_invented_result() const;
+  /// Returns a violation if a client has the result of a request that nobody has executed.
+  Description find_forged_result() const;
 
   /// The number of requests.
   std::uint64_t size() const { return entries_.size(); }

@@ -40,7 +40,7 @@ inline void corrupt_pre_prepares(World& world, Cluster& cluster, TamperingScenar
   cluster.expect_results();
 }
 
-/// The replicas prepare requests, and hear each other again just before they leave the view.
+/// The replicas prepare requests, and reach each other again just before they leave the view.
 inline void corrupt_view_change(World& world, Cluster& cluster, TamperingScenario scenario) {
   cluster.pay_all();
   world.run_for(35ms).partition({}).run_for(Config().request_timeout - 20ms).heal();
@@ -58,7 +58,7 @@ inline void name_other_views(World& world, Cluster& cluster, TamperingScenario s
   cluster.expect_results();
 }
 
-/// A replica misses checkpoints, and then hears only the Byzantine node.
+/// A replica misses checkpoints, and then receives only from the Byzantine node.
 inline void corrupt_state(World& world, Cluster& cluster, TamperingScenario scenario) {
   const NodeId late = cluster.without({scenario.faulty}).back();
   world.isolate(late);

@@ -1,6 +1,7 @@
-// Part 7f: replicas execute the same requests, although some of them lie. In this file nobody lies.
-// Then primaries fail (pbft_view_change_*.cc), replicas lie (pbft_twins_test.cc) and forge
-// messages (pbft_forgeries_test.cc). pbft_history.h says which replies are right.
+// Part 7f: replicas execute the same requests, although some of them are Byzantine. In this file no
+// node is Byzantine. Then primaries fail (pbft_view_change_*.cc), replicas equivocate
+// (pbft_twins_test.cc) and forge messages (pbft_forgeries_test.cc). pbft_history.h says which
+// replies are right.
 
 #include <gtest/gtest.h>
 
@@ -8,7 +9,7 @@
 #include "graders/dsl/world/cut.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 
-/// Nobody lies.
+/// No node is Byzantine.
 namespace octet::pbft::trial {
 namespace {
 
@@ -100,13 +101,13 @@ GRADED_TEST(
 }
 
 /// The others go on without this replica, and forget what it misses.
-void leave_behind(World& world, Cluster& cluster, NodeId replica) {
+void make_replica_lag(World& world, Cluster& cluster, NodeId replica) {
   world.isolate(replica);
   for (int i = 0; i < 15; ++i) cluster.expect_progress();
 }
 
-/// This replica hears what the client asks for, and not that the others execute it. Then the client
-/// is gone.
+/// This replica receives what the client asks for, and not that the others execute it. Then the
+/// client is gone.
 void hide_a_result(World& world, Cluster& cluster, NodeId replica, NodeId client) {
   world.isolate(replica).isolate(client).heal_one_way(client, replica);
   cluster.pay(client);
@@ -115,7 +116,7 @@ void hide_a_result(World& world, Cluster& cluster, NodeId replica, NodeId client
     world.heal_one_way(id, client).heal_one_way(client, id);
   }
   cluster.expect_result(client);
-  cluster.give_up(client);
+  cluster.crash_client(client);
 }
 
 GRADED_TEST(Pbft, AReplicaCatchesUp, 1,
@@ -124,11 +125,11 @@ GRADED_TEST(Pbft, AReplicaCatchesUp, 1,
     simulate({.options = limited}, [=](World& world) {
       Cluster cluster(world, {.replicas = size});
       const NodeId away = cluster[1];  // it may be the next primary
-      leave_behind(world, cluster, away);
+      make_replica_lag(world, cluster, away);
       world.heal();
       cluster.expect_agreement();
       hide_a_result(world, cluster, away, cluster.clients().back());
-      leave_behind(world, cluster, away);
+      make_replica_lag(world, cluster, away);
       world.crash(cluster[0]);
       if (size == 7) world.crash(cluster[6]);
       world.heal();

@@ -17,7 +17,7 @@ inline std::vector<NodeId> without_first(const std::vector<NodeId>& all, std::si
   return {all.begin() + static_cast<std::ptrdiff_t>(count), all.end()};
 }
 
-/// f replicas that lie. Each has a twin. One of them is the primary.
+/// f Byzantine replicas. Each has a twin. One of them is the primary.
 struct Twins {
   explicit Twins(Cluster& cluster) : first({cluster.primary()}) {
     for (const NodeId id : cluster.without(first)) {

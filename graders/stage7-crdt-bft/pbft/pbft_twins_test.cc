@@ -7,13 +7,13 @@
 #include "graders/stage7-crdt-bft/pbft/pbft_tampering.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_twins.h"
 
-/// Up to f replicas lie.
+/// Up to f replicas are Byzantine.
 namespace octet::pbft::trial {
 namespace {
 
 /// Divides the replicas, with the Byzantine nodes on both sides. The larger side has 2f + 1
 /// replicas, but the Byzantine nodes there have just begun, and know nothing.
-void divide(World& world, Cluster& cluster, Duration when) {
+void partition_with_twins(World& world, Cluster& cluster, Duration when) {
   const Twins faulty_nodes(cluster);
   const std::vector<NodeId> early = first_of(cluster.clients(), 6);
   world.cut_off(faulty_nodes.second);
@@ -45,7 +45,7 @@ GRADED_TEST(Pbft, Equivocation, 1,
     for (int step = 0; step < 10; step += size == 4 ? 1 : 3) {
       scenarios.emplace_back([=](World& world) {
         Cluster cluster(world, {.replicas = size, .clients = 9});
-        divide(world, cluster, step * 4ms);
+        partition_with_twins(world, cluster, step * 4ms);
         cluster.expect_agreement();
       });
     }
@@ -137,7 +137,7 @@ Config alone(const Cluster& cluster, NodeId id) {
   return config;
 }
 
-/// The clients hear nothing, so they ask all replicas. When they hear again, a correct replica
+/// The clients receive nothing, so they ask all replicas. When they hear again, a correct replica
 /// replies first, the Byzantine node second, and the others later.
 void let_faulty_reply_second(World& world, Cluster& cluster, NodeId faulty) {
   const NodeId first = cluster.without({faulty}).front();
@@ -161,7 +161,7 @@ GRADED_TEST(Pbft, ForgedReply, 1,
       world.partition({{faulty, early}});
       cluster.pay(early);
       world.run_for(600ms).heal();
-      cluster.give_up(early);
+      cluster.crash_client(early);
       const auto is_late = [&](const sim::Envelope& message) {
         return message.from != faulty && std::ranges::count(cluster.clients(), message.to) > 0;
       };
@@ -188,13 +188,13 @@ GRADED_TEST(Pbft, ForgedReply, 1,
 
 /// A replica misses a checkpoint. Then it hears only from a Byzantine node, which damages all its
 /// messages.
-void mislead_late_replica(World& world, Cluster& cluster, NodeId late, NodeId faulty) {
+void corrupt_state_transfer(World& world, Cluster& cluster, NodeId late, NodeId faulty) {
   world.isolate(late);
   for (int i = 0; i < 15; ++i) cluster.expect_progress();
   world.heal().corrupt(sent_by(faulty));
   for (const NodeId id : cluster.without({faulty})) world.cut_one_way(id, late);
   cluster.drop_replies();
-  cluster.pay_all();  // the clients hear nothing, so they ask all replicas
+  cluster.pay_all();  // the clients receive nothing, so they ask all replicas
   world.run_for(1500ms).heal();
   cluster.expect_agreement();
 }
@@ -210,7 +210,7 @@ GRADED_TEST(Pbft, ForgedState, 1,
     }
     for (std::size_t round = 0; round < 6; ++round) {
       const NodeId late = cluster[round % 4];
-      mislead_late_replica(world, cluster, late, cluster[(round + 1) % 4]);
+      corrupt_state_transfer(world, cluster, late, cluster[(round + 1) % 4]);
     }
   });
   run_tampering_scenarios(corrupt_state, 1);
@@ -267,7 +267,7 @@ GRADED_TEST(Pbft, RandomFaults, 1,
   simulate({.options = unreliable, .storm = storm, .runs = 4}, [&](World& world) {
     Cluster cluster(world, {.clients = 5});
     const Twins faulty_nodes(cluster);
-    cluster.contradict(cluster.clients().back());
+    cluster.send_conflicting_requests(cluster.clients().back());
     keep_equivocating(world, faulty_nodes, 12s);
     for (const NodeId client : first_of(cluster.clients(), 4)) cluster.keep_paying(client, 12s);
     world.run_for(16s).heal();

@@ -21,23 +21,24 @@ void deliver_only_to(World& world, NodeId one) {
   world.run_for(50ms).heal().isolate(one);
 }
 
-using Beginning = std::function<void(World&, Cluster&)>;
+using Prefix = std::function<void(World&, Cluster&)>;
 
-/// Runs from this beginning until a little `earlier` than the next execution of a request. A
-/// rehearsal with the same options shows when that happens.
-void approach_decision(World& world, const sim::WorldOptions& options, Cluster& cluster,
-                       Duration earlier, const Beginning& begin) {
-  World rehearsal(world.seed(), options);
-  Cluster same(rehearsal,
+/// Runs from this prefix until a little `earlier` than the next execution of a request. A
+/// dry run with the same options shows when that happens.
+void run_until_before_commit(World& world, const sim::WorldOptions& options, Cluster& cluster,
+                             Duration earlier, const Prefix& begin) {
+  World dry_run(world.seed(), options);
+  Cluster same(dry_run,
                {.replicas = cluster.replicas().size(), .clients = cluster.clients().size()});
-  begin(rehearsal, same);
+  begin(dry_run, same);
   const std::uint64_t before = same.executed();
-  rehearsal.run_until([&] { return same.executed() > before; }, same.liveness_timeout());
+  dry_run.run_until([&] { return same.executed() > before; }, same.liveness_timeout());
   begin(world, cluster);
-  world.run_for(std::max(Duration(), rehearsal.now() - world.now() - earlier));
+  world.run_for(std::max(Duration(), dry_run.now() - world.now() - earlier));
 }
 
-/// For some time, replicas hear only clients. Then all except this one reach each other again.
+/// For some time, replicas receive only from clients. Then all except this one reach each other
+/// again.
 void separate_replicas(World& world, const Cluster& cluster, NodeId one) {
   for (const NodeId id : cluster.replicas()) grading::cut(world, {id}, cluster.without({id}));
   world.run_for(3s).heal().isolate(one);
@@ -45,30 +46,30 @@ void separate_replicas(World& world, const Cluster& cluster, NodeId one) {
 
 /// One replica executes a request, of which `isolated` has not even heard. The others leave the
 /// view before they can repeat their votes. So only their proofs say what is decided.
-void leave_after_decision(World& world, Cluster& cluster, NodeId one, NodeId isolated) {
+void change_view_after_commit(World& world, Cluster& cluster, NodeId one, NodeId isolated) {
   const NodeId client = cluster.clients()[0];
-  approach_decision(world, fixed_latency, cluster, 5ms, [=](World& any, Cluster& its) {
+  run_until_before_commit(world, fixed_latency, cluster, 5ms, [=](World& any, Cluster& its) {
     any.isolate(isolated);
     its.pay(client);
   });
   deliver_only_to(world, one);
-  cluster.give_up(client);
+  cluster.crash_client(client);
   cluster.pay_all();
   separate_replicas(world, cluster, one);
 }
 
 /// The same, but the next view begins and decides nothing. So the proofs must last for two views.
-void leave_twice(World& world, Cluster& cluster, NodeId one, NodeId isolated) {
-  approach_decision(world, fixed_latency, cluster, 15ms, [=](World& any, Cluster& its) {
-    leave_after_decision(any, its, one, isolated);
+void change_view_twice(World& world, Cluster& cluster, NodeId one, NodeId isolated) {
+  run_until_before_commit(world, fixed_latency, cluster, 15ms, [=](World& any, Cluster& its) {
+    change_view_after_commit(any, its, one, isolated);
   });
   separate_replicas(world, cluster, one);
 }
 
 /// The votes for a request are so slow that replicas leave the view before they have a proof. So
 /// they must not commit it there. `isolated` knows only another request.
-void leave_before_decision(World& world, Cluster& cluster, NodeId one, NodeId isolated) {
-  approach_decision(world, fixed_latency, cluster, 5ms, [=](World& any, Cluster& its) {
+void change_view_before_commit(World& world, Cluster& cluster, NodeId one, NodeId isolated) {
+  run_until_before_commit(world, fixed_latency, cluster, 5ms, [=](World& any, Cluster& its) {
     const NodeId other = its.clients()[1];
     any.isolate(isolated).isolate(other).heal_one_way(other, isolated).delay(any_message, 700ms);
     its.pay_all(first_of(its.clients(), 2));
@@ -79,10 +80,10 @@ void leave_before_decision(World& world, Cluster& cluster, NodeId one, NodeId is
 /// Lets one replica execute a request of which nobody else knows that it is decided. Then the
 /// others go on without this replica. With f = 2 they also lose their primary. Otherwise they could
 /// repeat their votes, and need no other view.
-auto let_one_decide(const Cluster::Setup& setup, Duration earlier, const Beginning& begin) {
+auto commit_at_one_replica(const Cluster::Setup& setup, Duration earlier, const Prefix& begin) {
   return [=](World& world) {
     Cluster cluster(world, setup);
-    approach_decision(world, limited, cluster, earlier, begin);
+    run_until_before_commit(world, limited, cluster, earlier, begin);
     deliver_only_to(world, cluster[2]);
     const NodeId primary = world.view<ReplicaView>(cluster[3]).primary;
     if (cluster.max_faulty() > 1) world.isolate(primary);
@@ -92,8 +93,8 @@ auto let_one_decide(const Cluster::Setup& setup, Duration earlier, const Beginni
   };
 }
 
-/// Four replicas hear what the primary proposes, but only `one` of them hears what they answer.
-/// Then it and the primary are isolated.
+/// Four replicas receive what the primary proposes, but only `one` of them receives what they
+/// answer. Then it and the primary are isolated.
 void propose_to_some(World& world, Cluster& cluster, NodeId one) {
   cluster.expect_progress();
   const NodeId primary = cluster.primary();
@@ -114,7 +115,8 @@ GRADED_TEST(Pbft, CommitsSurviveViewChanges, 1,
             "(7f.5)") {
   Scenarios scenarios;
   for (std::size_t isolated = 0; isolated < 4; ++isolated) {  // any replica may be the next primary
-    for (const auto leave : {leave_after_decision, leave_twice, leave_before_decision}) {
+    for (const auto leave :
+         {change_view_after_commit, change_view_twice, change_view_before_commit}) {
       scenarios.emplace_back([=](World& world) {
         Cluster cluster(world, {});
         leave(world, cluster, cluster[(isolated + 1) % 4], cluster[isolated]);
@@ -127,18 +129,18 @@ GRADED_TEST(Pbft, CommitsSurviveViewChanges, 1,
   simulate_each(fixed_latency, std::exchange(scenarios, {}));
   for (const std::size_t size : {4U, 7U}) {
     for (const Duration earlier : {1ms, 3ms, 5ms}) {
-      scenarios.emplace_back(
-          let_one_decide({.replicas = size, .clients = 8}, earlier, [](World&, Cluster& cluster) {
-            cluster.expect_progress();
-            cluster.pay_all();
-          }));
+      scenarios.emplace_back(commit_at_one_replica({.replicas = size, .clients = 8}, earlier,
+                                                   [](World&, Cluster& cluster) {
+                                                     cluster.expect_progress();
+                                                     cluster.pay_all();
+                                                   }));
     }
   }
   simulate_each(limited, scenarios);
 }
 
 /// Only the witness prepares a request in the first view. It is so slow that the next view begins
-/// without its proof, and orders another request there. `isolated` hears nothing of that.
+/// without its proof, and orders another request there. `isolated` receives nothing of that.
 void prepare_in_two_views(World& world, Cluster& cluster, NodeId witness, NodeId isolated) {
   const std::vector<NodeId>& clients = cluster.clients();
   world.partition({{cluster[0], clients[0]}, {cluster[1], clients[1]}, {cluster[2]}, {cluster[3]}});
@@ -152,9 +154,9 @@ void prepare_in_two_views(World& world, Cluster& cluster, NodeId witness, NodeId
 
 /// The second primary executes the second request, and is isolated. Another replica is Byzantine,
 /// and forgets everything. So only one replica can prove what is decided.
-void leave_one_proof(World& world, Cluster& cluster, NodeId witness, NodeId isolated) {
+void keep_one_certificate(World& world, Cluster& cluster, NodeId witness, NodeId isolated) {
   const NodeId faulty = cluster.without({cluster[1], witness, isolated}).front();
-  approach_decision(world, fixed_latency, cluster, 5ms, [=](World& any, Cluster& its) {
+  run_until_before_commit(world, fixed_latency, cluster, 5ms, [=](World& any, Cluster& its) {
     prepare_in_two_views(any, its, witness, isolated);
   });
   deliver_only_to(world, cluster[1]);
@@ -172,7 +174,7 @@ GRADED_TEST(
     for (const std::size_t isolated : {other, witness}) {
       scenarios.emplace_back([=](World& world) {
         Cluster cluster(world, {});
-        leave_one_proof(world, cluster, cluster[witness], cluster[isolated]);
+        keep_one_certificate(world, cluster, cluster[witness], cluster[isolated]);
         cluster.expect_agreement();
       });
     }
@@ -181,7 +183,7 @@ GRADED_TEST(
   for (const std::size_t index : {5U, 6U}) {
     const auto begin = [=](World& any, Cluster& its) { propose_to_some(any, its, its[index]); };
     for (const Duration earlier : {2ms, 4ms}) {
-      scenarios.emplace_back(let_one_decide({.replicas = 7, .clients = 8}, earlier, begin));
+      scenarios.emplace_back(commit_at_one_replica({.replicas = 7, .clients = 8}, earlier, begin));
     }
   }
   simulate_each(limited, scenarios);

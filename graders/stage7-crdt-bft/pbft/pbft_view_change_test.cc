@@ -68,7 +68,7 @@ GRADED_TEST(Pbft, GapsAreFilled, 1,
       world.run_for(30ms).heal();
       cluster.pay(cluster.clients()[1]);
       world.run_for(45ms).crash(primary);
-      cluster.give_up(lost);
+      cluster.crash_client(lost);
       cluster.expect_results();
       cluster.expect_agreement();
     });
@@ -94,8 +94,8 @@ GRADED_TEST(Pbft, ASlowNetwork, 1,
   });
 }
 
-/// For a long time, f replicas hear only a client. Then f others crash.
-void leave_alone(World& world, Cluster& cluster, Duration time) {
+/// For a long time, f replicas receive only from a client. Then f others crash.
+void change_view_alone(World& world, Cluster& cluster, Duration time) {
   const std::size_t few = cluster.max_faulty();
   const NodeId client = cluster.clients()[0];
   world.cut_off(joined(without_first(cluster.replicas(), 2 * few + 1), {client}));
@@ -140,7 +140,7 @@ GRADED_TEST(Pbft, ALongPartition, 1,
       Cluster cluster(world, {.replicas = size});
       interrupt_primary(world, cluster, 1500ms);  // so replicas know old view changes
       cluster.expect_agreement();
-      leave_alone(world, cluster, size == 4 ? 100s : 70s);
+      change_view_alone(world, cluster, size == 4 ? 100s : 70s);
       cluster.expect_agreement();
     });
   }

@@ -33,7 +33,7 @@ struct MapType {
     if (const auto* drop = std::get_if<RemoveKey>(&what)) map.remove_key(drop->key);
     if (const auto* write = std::get_if<WriteKey>(&what)) map.write(write->key, write->value);
   }
-  static Contents shown(const AnyMap& map) { return map.contents(); }
+  static Contents query(const AnyMap& map) { return map.contents(); }
   /// Removals remove only what was there before. A write is a removal of the key, and an addition.
   static std::vector<Contents> after(Contents map, const std::vector<Operation>& updates) {
     for (const Operation& what : updates) {
@@ -105,8 +105,8 @@ GRADED_TEST(Maps, UpdatesInARemovedKey, 2,
 
 GRADED_TEST(Maps, EveryShortHistory, 2,
             "two replicas agree on a key, whatever they do with it (7b.4, 7b.5)") {
-  play_all_histories<MapType>({AddValue{"k", "a"}, RemoveKey{"k"}, WriteKey{"k", "b"}},
-                              {.replicas = 2, .steps = 4});
+  run_all_histories<MapType>({AddValue{"k", "a"}, RemoveKey{"k"}, WriteKey{"k", "b"}},
+                             {.replicas = 2, .steps = 4});
 }
 
 void expect_small(const Bytes& state, std::size_t updates) {
@@ -142,8 +142,8 @@ GRADED_TEST(Maps, NoTombstones, 2,
 
 GRADED_TEST(Maps, RandomHistories, 1,
             "replicas are right after any updates, late states and crashes (7b.1 to 7b.6)") {
-  play_random_histories<MapType>(200);
-  play_final_updates<MapType>({WriteKey{"k", "a"}, WriteKey{"k", "b"}, RemoveKey{"k"}});
+  run_random_histories<MapType>(200);
+  run_final_updates<MapType>({WriteKey{"k", "a"}, WriteKey{"k", "b"}, RemoveKey{"k"}});
 }
 
 }  // namespace

@@ -4,7 +4,7 @@
 #include "graders/dsl/graded_test.h"
 #include "graders/stage7-crdt-bft/counters/histories.h"
 
-/// Each test writes what people do, and what all see at the end. Replicas checks each step.
+/// Each test writes what sites do, and what all see at the end. Replicas checks each step.
 namespace octet::crdt::model {
 
 struct Add {
@@ -22,7 +22,7 @@ struct SetType {
     if (const auto* addition = std::get_if<Add>(&what)) set.add(addition->element);
     if (const auto* removal = std::get_if<Remove>(&what)) set.remove(removal->element);
   }
-  static Elements shown(const AnySet& set) { return set.elements(); }
+  static Elements query(const AnySet& set) { return set.elements(); }
   /// Additions win.
   static std::vector<Elements> after(Elements elements, const std::vector<Operation>& updates) {
     for (const Operation& what : updates) {
@@ -80,7 +80,7 @@ GRADED_TEST(Sets, AdditionsWin, 2,
   replicas.expect({"milk"});
 }
 
-/// Ann and Bob have both added milk. Ann removes it before she hears of Bob's addition. Cem still
+/// Ann and Bob have both added milk. Ann removes it before she receives Bob's addition. Cem still
 /// has hers.
 GRADED_TEST(Sets, StaleStates, 2,
             "a removed element does not return with copies that other replicas have (7b.2)") {
@@ -100,13 +100,13 @@ GRADED_TEST(Sets, StaleStates, 2,
 
 GRADED_TEST(Sets, EveryShortHistory, 2,
             "two replicas agree on an element, whatever they do with it (7b.2, 7b.5)") {
-  play_all_histories<SetType>({Add{"a"}, Remove{"a"}}, {.replicas = 2, .steps = 5});
+  run_all_histories<SetType>({Add{"a"}, Remove{"a"}}, {.replicas = 2, .steps = 5});
 }
 
 GRADED_TEST(Sets, RandomHistories, 1,
             "replicas are right after any updates, late states and crashes (7b.1 to 7b.6)") {
-  play_random_histories<SetType>(200);
-  play_final_updates<SetType>({Add{"a"}, Remove{"a"}});
+  run_random_histories<SetType>(200);
+  run_final_updates<SetType>({Add{"a"}, Remove{"a"}});
 }
 
 }  // namespace

@@ -8,7 +8,7 @@
 namespace octet::tendermint::trial {
 namespace {
 
-/// From now on, only `one` of these nodes hears the others.
+/// From now on, only `one` of these nodes receives from the others.
 void deliver_to_one(World& world, const std::vector<NodeId>& these, NodeId one) {
   for (const NodeId isolated : these) {
     for (const NodeId other : these) {
@@ -19,8 +19,7 @@ void deliver_to_one(World& world, const std::vector<NodeId>& these, NodeId one) 
 
 /// One replica commits a block, and the others have only helped with that. Meanwhile the Byzantine
 /// node plays all replicas except this one for itself. What it says there also reaches the others.
-void propose_from_elsewhere(World& world, Cluster& cluster, NodeId one, NodeId faulty,
-                            Duration when) {
+void propose_with_sybils(World& world, Cluster& cluster, NodeId one, NodeId faulty, Duration when) {
   const std::vector<NodeId> others = cluster.without({one, faulty});
   const NodeId sybil = cluster.add_sybil(faulty, faulty);
   std::vector<NodeId> sybils = {sybil};
@@ -37,8 +36,8 @@ void propose_from_elsewhere(World& world, Cluster& cluster, NodeId one, NodeId f
 }
 
 /// One replica commits a block, as above. The Byzantine node plays all replicas for itself. There
-/// only the Byzantine node hears 2f + 1 prevotes for another block, because one sybil misses the
-/// proposal. In a later round it proposes this block again, and the correct replicas hear that.
+/// only the Byzantine node receives 2f + 1 prevotes for another block, because one sybil misses the
+/// proposal. In a later round it proposes this block again, and the correct replicas receive that.
 void forge_prevotes(World& world, Cluster& cluster, NodeId one, NodeId faulty) {
   const NodeId sybil = cluster.add_sybil(faulty, faulty);
   const NodeId late = cluster.add_sybil(faulty, one);
@@ -89,7 +88,7 @@ constexpr Round nobody_proposes = {"", "ACD>ACD", "ACD>ACD"};
 constexpr Round b_locks_y = {"B>ACDc", "BCD>BC ABD>ADc", "ABD>ABD"};
 constexpr Round a_and_b_lock_y = {"B>ACDc", "BCD>ABC AB>Dc", ""};
 constexpr Round b_commits_y = {"B>ACDc", "BCD>ABC AB>Dc", "ABC>B ADc>ADc"};
-// In the third round, the Byzantine node proposes. Only its twin has heard 2f + 1 prevotes for x.
+// In the third round, the Byzantine node proposes. Only its twin has 2f + 1 prevotes for x.
 constexpr Round faulty_proposes_z = {"C>AD", "ACD>ACD", "ACD>ACD"};
 constexpr Round twin_proposes_x = {"c>AD", "ADc>ADc", "ADc>ADc", "c>AD"};
 constexpr Round proposal_is_lost = {"", "ABCDc>ABCDc", "ABCDc>ABCDc"};
@@ -126,7 +125,7 @@ GRADED_TEST(Tendermint, OnlyOneHasCommitted, 1,
       for (Duration when = latency / 2; when < 5 * latency; when += latency) {
         scenarios.emplace_back([=](World& world) {
           Cluster cluster(world, part, 4);
-          propose_from_elsewhere(world, cluster, cluster[one], cluster[faulty], when);
+          propose_with_sybils(world, cluster, cluster[one], cluster[faulty], when);
           cluster.expect_progress();
         });
       }

@@ -24,8 +24,8 @@ inline std::vector<NodeId> rotated(const Cluster& cluster, std::size_t first) {
   return replicas;
 }
 
-/// The open links in each step of a round. "AB>C D>AB" means that C hears A and B, and that A and B
-/// hear D. Each replica also hears itself.
+/// The open links in each step of a round. "AB>C D>AB" means that C receives from A and B, and that
+/// A and B receive from D. Each replica also receives from itself.
 struct Round {
   std::string_view proposal = {};
   std::string_view prevotes = {};

@@ -45,7 +45,7 @@ GRADED_TEST(
   for (const std::size_t size : {4U, 7U}) {
     simulate({.options = unreliable, .storm = storm, .runs = 3}, [&](World& world) {
       Cluster cluster(world, part, size);
-      cluster.divide();
+      cluster.equivocate();
       world.corrupt([&](const sim::Envelope& message) {  // each may bring an invented command
         return message.from == NodeId(101) && world.now() < storm.begin + 200ms;
       });
@@ -68,16 +68,16 @@ void lose_proposals(World& world, Cluster& cluster, const std::vector<NodeId>& r
   world.run_for(latency).crash(replicas[script.round() % 4]).heal();
 }
 
-/// The Byzantine node plays 2f + 1 replicas for itself, which are too hasty to agree. So it is in
-/// another round before the correct replicas have heard each other.
-void hurry_through_rounds(World& world, Cluster& cluster, NodeId faulty) {
+/// The Byzantine node plays 2f + 1 replicas for itself, which time out too early to agree. So it is
+/// in another round before the correct replicas have reached each other.
+void skip_rounds(World& world, Cluster& cluster, NodeId faulty) {
   std::vector<NodeId> roles = cluster.without({faulty});
   roles.push_back(faulty);
   std::vector<NodeId> sybils;
   for (const NodeId role : roles | std::views::drop(std::ssize(roles) / 3)) {
-    Config hasty = cluster.config(role);
-    hasty.view_timeout = hasty.max_view_timeout = latency / 2;
-    sybils.push_back(cluster.add_sybil(faulty, role, hasty));
+    Config short_timeouts = cluster.config(role);
+    short_timeouts.view_timeout = short_timeouts.max_view_timeout = latency / 2;
+    sybils.push_back(cluster.add_sybil(faulty, role, short_timeouts));
   }
   world.crash(faulty).cut_off(sybils);
   for (const NodeId sybil : sybils) cluster.submit(sybil);
@@ -115,7 +115,7 @@ GRADED_TEST(Tendermint, ASlowNetwork, 1,
     scenarios.emplace_back([=](World& world) {
       Cluster cluster(world, part, size);
       for (std::size_t i = size - cluster.max_faulty(); i < size; ++i) {
-        hurry_through_rounds(world, cluster, cluster[i]);
+        skip_rounds(world, cluster, cluster[i]);
       }
       cluster.expect_progress();
     });
@@ -128,7 +128,7 @@ GRADED_TEST(Tendermint, ASlowNetwork, 1,
     cluster.expect_progress();
   });
   simulate_each(fixed_latency, scenarios);
-  need_a_late_replica(part);
+  run_catch_up_scenarios(part);
 }
 
 }  // namespace

@@ -17,19 +17,19 @@ using grading::tell;
 TextEditors::TextEditors(const std::vector<ReplicaId>& ids) {
   const std::vector<std::string> names = {"Ann", "Bob", "Cem"};
   for (std::size_t i = 0; i < ids.size(); ++i) {
-    people_.push_back({.name = names.at(i), .replica = make_text(ids[i])});
+    sites_.push_back({.name = names.at(i), .replica = make_text(ids[i])});
   }
   tell(fmt::format("a new text begins, with replicas {}", fmt::join(ids, ", ")));
 }
 
 void TextEditors::insert(Editor editor, const std::string& anchor, const std::string& text) {
-  Person& person = people_.at(editor);
-  const std::size_t index = person.text.find(anchor) + anchor.size();
-  tell(fmt::format("{} inserts \"{}\" at {} into \"{}\"", person.name, text, index, person.text));
+  Site& site = sites_.at(editor);
+  const std::size_t index = site.text.find(anchor) + anchor.size();
+  tell(fmt::format("{} inserts \"{}\" at {} into \"{}\"", site.name, text, index, site.text));
   for (std::string& character : characters_of(text)) inserted_.insert(std::move(character));
-  std::string expected = person.text;
+  std::string expected = site.text;
   expected.insert(index, text);
-  person.replica->insert(index, text);
+  site.replica->insert(index, text);
   finish_edit(editor, expected);
 }
 
@@ -41,58 +41,58 @@ void TextEditors::type(Editor editor, const std::string& anchor, const std::stri
 }
 
 void TextEditors::erase(Editor editor, const std::string& text) {
-  Person& person = people_.at(editor);
-  const std::size_t index = person.text.find(text);
-  tell(fmt::format("{} erases \"{}\" from \"{}\"", person.name, text, person.text));
+  Site& site = sites_.at(editor);
+  const std::size_t index = site.text.find(text);
+  tell(fmt::format("{} erases \"{}\" from \"{}\"", site.name, text, site.text));
   for (std::string& character : characters_of(text)) erased_.insert(std::move(character));
-  std::string expected = person.text;
+  std::string expected = site.text;
   expected.erase(index, text.size());
-  person.replica->erase(index, text.size());
+  site.replica->erase(index, text.size());
   finish_edit(editor, expected);
 }
 
 void TextEditors::finish_edit(Editor editor, const std::string& expected) {
-  Person& person = people_[editor];
-  person.has_edited = true;
-  const std::string shown = person.replica->text();
+  Site& site = sites_[editor];
+  site.has_edited = true;
+  const std::string shown = site.replica->text();
   if (shown != expected) {
-    fail(fmt::format("{} must show \"{}\" after this edit, but shows \"{}\" (7c.1)", person.name,
+    fail(fmt::format("{} must show \"{}\" after this edit, but shows \"{}\" (7c.1)", site.name,
                      expected, shown));
   }
   observe(editor);
 }
 
 std::size_t TextEditors::send(Editor editor) {
-  Person& person = people_.at(editor);
-  if (!std::exchange(person.has_edited, false)) return sent_.size() - 1;
-  tell(fmt::format("{} sends changes {}", person.name, sent_.size()));
-  person.received.insert(sent_.size());
-  sent_.push_back(person.replica->take_changes());
+  Site& site = sites_.at(editor);
+  if (!std::exchange(site.has_edited, false)) return sent_.size() - 1;
+  tell(fmt::format("{} sends changes {}", site.name, sent_.size()));
+  site.received.insert(sent_.size());
+  sent_.push_back(site.replica->take_changes());
   return sent_.size() - 1;
 }
 
 void TextEditors::receive(Editor editor, std::size_t changes) {
-  Person& person = people_.at(editor);
-  tell(fmt::format("{} sees \"{}\", and receives changes {}", person.name, person.text, changes));
-  person.replica->receive(sent_.at(changes));
-  person.received.insert(changes);
+  Site& site = sites_.at(editor);
+  tell(fmt::format("{} sees \"{}\", and receives changes {}", site.name, site.text, changes));
+  site.replica->receive(sent_.at(changes));
+  site.received.insert(changes);
   observe(editor);
 }
 
 void TextEditors::exchange() {
-  for (Editor editor = 0; editor < people_.size(); ++editor) send(editor);
-  for (Editor editor = 0; editor < people_.size(); ++editor) {
+  for (Editor editor = 0; editor < sites_.size(); ++editor) send(editor);
+  for (Editor editor = 0; editor < sites_.size(); ++editor) {
     for (std::size_t changes = 0; changes < sent_.size(); ++changes) {
-      if (!people_[editor].received.contains(changes)) receive(editor, changes);
+      if (!sites_[editor].received.contains(changes)) receive(editor, changes);
     }
   }
-  for (const Person& person : people_) {
-    expect_all_characters(person);
-    if (person.text == people_[ann].text) continue;
+  for (const Site& site : sites_) {
+    expect_all_characters(site);
+    if (site.text == sites_[ann].text) continue;
     fail(
         fmt::format("{} and Ann have received the same changes, so they must show the same text; "
                     "but {} shows \"{}\", and Ann \"{}\" (7c.2)",
-                    person.name, person.name, person.text, people_[ann].text));
+                    site.name, site.name, site.text, sites_[ann].text));
   }
 }
 
@@ -111,65 +111,65 @@ void TextEditors::expect_order(const std::vector<std::size_t>& order,
     if (i == crash_after) replica = restore_text(1'001, replica->save());
     replica->receive(sent_[order[i]]);
   }
-  if (replica->text() == people_[ann].text) return;
+  if (replica->text() == sites_[ann].text) return;
   if (crash_after) {
     tell(fmt::format("a new replica is saved and restored after {} changes (7c.7)", *crash_after));
   }
   fail(
       fmt::format("a new replica that receives the changes in the order {} must show \"{}\", as "
                   "Ann does; but it shows \"{}\" (7c.2, 7c.6)",
-                  fmt::join(order, ", "), people_[ann].text, replica->text()));
+                  fmt::join(order, ", "), sites_[ann].text, replica->text()));
 }
 
 TextEditors::Backup TextEditors::save(Editor editor) {
   send(editor);
-  tell(fmt::format("{} saves a backup", people_.at(editor).name));
-  return {people_.at(editor).replica->save(), people_.at(editor).text};
+  tell(fmt::format("{} saves a backup", sites_.at(editor).name));
+  return {sites_.at(editor).replica->save(), sites_.at(editor).text};
 }
 
 void TextEditors::restore(Editor editor, const Backup& backup, ReplicaId id) {
   send(editor);
-  const std::string name = people_.at(editor).name;
+  const std::string name = sites_.at(editor).name;
   tell(fmt::format("{} crashes, and restores \"{}\" with replica {}", name, backup.text, id));
-  people_[editor] = {.name = name, .replica = restore_text(id, backup.bytes)};
+  sites_[editor] = {.name = name, .replica = restore_text(id, backup.bytes)};
   observe(editor);
-  if (people_[editor].text == backup.text) return;
+  if (sites_[editor].text == backup.text) return;
   fail(fmt::format(
       "a replica that is restored from \"{}\" must show the same, but shows \"{}\" (7c.7)",
-      backup.text, people_[editor].text));
+      backup.text, sites_[editor].text));
 }
 
 /// Checks what the editor sees now.
 void TextEditors::observe(Editor editor) {
-  Person& person = people_[editor];
-  const std::string text = person.replica->text();
+  Site& site = sites_[editor];
+  const std::string text = site.replica->text();
   std::set<std::string> shown;
   for (const std::string& character : characters_of(text)) {
-    const char* const problem = !inserted_.contains(character)      ? "was never inserted"
-                                : !shown.insert(character).second   ? "was inserted once (7c.6)"
-                                : person.erased.contains(character) ? "was erased there (7c.5)"
-                                                                    : nullptr;
+    const char* const problem = !inserted_.contains(character)    ? "was never inserted"
+                                : !shown.insert(character).second ? "was inserted once (7c.6)"
+                                : site.erased.contains(character) ? "was erased there (7c.5)"
+                                                                  : nullptr;
     if (problem == nullptr) continue;
-    fail(fmt::format("{} shows \"{}\", but \"{}\" {}", person.name, text, character, problem));
+    fail(fmt::format("{} shows \"{}\", but \"{}\" {}", site.name, text, character, problem));
   }
-  for (std::string& character : characters_of(person.text)) {
-    if (!shown.contains(character)) person.erased.insert(std::move(character));
+  for (std::string& character : characters_of(site.text)) {
+    if (!shown.contains(character)) site.erased.insert(std::move(character));
   }
-  person.text = text;
-  expect_one_order(person);
+  site.text = text;
+  expect_one_order(site);
 }
 
 /// One order of all characters, even of those that are erased by now, must agree with all texts
 /// that anybody has shown (Attiya et al. 2016).
-void TextEditors::expect_one_order(const Person& person) {
-  const std::vector<std::string> text = characters_of(person.text);
+void TextEditors::expect_one_order(const Site& site) {
+  const std::vector<std::string> text = characters_of(site.text);
   for (std::size_t i = 1; i < text.size(); ++i) {
     const std::string& left = text[i - 1];
     const std::string& right = text[i];
-    if (!next_[left].emplace(right, person.name).second) continue;
+    if (!next_[left].emplace(right, site.name).second) continue;
     const std::string opposite = proof(right, left);
     if (opposite.empty()) continue;
-    fail(fmt::format("{} shows \"{}\" before \"{}\", but {} (7c.3)", person.name, left, right,
+    fail(fmt::format("{} shows \"{}\" before \"{}\", but {} (7c.3)", site.name, left, right,
                      opposite));
   }
 }
@@ -191,13 +191,13 @@ std::string TextEditors::proof(const std::string& first, const std::string& seco
   return {};
 }
 
-void TextEditors::expect_all_characters(const Person& person) const {
+void TextEditors::expect_all_characters(const Site& site) const {
   for (const std::string& character : inserted_) {
-    const bool is_shown = person.text.find(character) != std::string::npos;
+    const bool is_shown = site.text.find(character) != std::string::npos;
     if (is_shown != erased_.contains(character)) continue;
     fail(fmt::format("{} has received all changes, and {} \"{}\"; but it shows \"{}\" (7c.5)",
-                     person.name, is_shown ? "somebody has erased" : "nobody has erased", character,
-                     person.text));
+                     site.name, is_shown ? "somebody has erased" : "nobody has erased", character,
+                     site.text));
   }
 }
 

@@ -51,11 +51,11 @@ class TextEditors {
   /// The editor's replica crashes. A new one, with this id, goes on from the backup.
   void restore(Editor editor, const Backup& backup, ReplicaId id);
 
-  const std::string& text(Editor editor) const { return people_.at(editor).text; }
+  const std::string& text(Editor editor) const { return sites_.at(editor).text; }
   std::size_t sent() const { return sent_.size(); }
 
  private:
-  struct Person {
+  struct Site {
     std::string name;
     std::unique_ptr<AnyText> replica;
     std::string text = {};                // what it shows
@@ -66,11 +66,11 @@ class TextEditors {
 
   void finish_edit(Editor editor, const std::string& expected);
   void observe(Editor editor);
-  void expect_one_order(const Person& person);
+  void expect_one_order(const Site& site);
   std::string proof(const std::string& first, const std::string& second) const;
-  void expect_all_characters(const Person& person) const;
+  void expect_all_characters(const Site& site) const;
 
-  std::vector<Person> people_;
+  std::vector<Site> sites_;
   std::vector<Bytes> sent_;
   std::set<std::string> inserted_;  // characters
   std::set<std::string> erased_;    // characters

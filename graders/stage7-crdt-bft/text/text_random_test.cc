@@ -12,7 +12,7 @@
 namespace octet::crdt::trial {
 namespace {
 
-/// Three people who edit at random places. Their changes arrive in any order, twice or late, and
+/// Three people who edit at random positions. Their changes arrive in any order, twice or late, and
 /// their replicas crash.
 class RandomEditors {
  public:

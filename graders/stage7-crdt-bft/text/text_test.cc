@@ -1,5 +1,5 @@
 // Part 7c: several people edit one text. Begin with this file, which has short scenarios.
-// text_random_test.cc has long ones. TextEditors (text_editors.h) checks the place of every
+// text_random_test.cc has long ones. TextEditors (text_editors.h) checks the position of every
 // character.
 
 #include <fmt/format.h>
@@ -50,7 +50,7 @@ GRADED_TEST(Text, ReplicasConverge, 1,
 }
 
 GRADED_TEST(Text, ConcurrentInsertsCommute, 2,
-            "replicas show the same text after concurrent edits at one place, in whatever order "
+            "replicas show the same text after concurrent edits at one position, in whatever order "
             "changes arrive (7c.2, 7c.6)") {
   with_all_ids([](TextEditors& editors) {
     editors.insert(ann, "", "b");
@@ -137,7 +137,7 @@ void expect_whole_words(TextEditors& editors, const std::string& anchor) {
 }
 
 GRADED_TEST(Text, NoInterleaving, 2,
-            "words that people type at the same place are not interleaved (7c.4)") {
+            "words that people type at the same position are not interleaved (7c.4)") {
   for (const char* const anchor : {"(", ")", ""}) {
     with_all_ids([&](TextEditors& editors) {
       editors.insert(bob, "", "()");
@@ -146,7 +146,7 @@ GRADED_TEST(Text, NoInterleaving, 2,
     });
   }
   with_all_ids([](TextEditors& editors) { expect_whole_words(editors, ""); });
-  with_all_ids([](TextEditors& editors) {  // in the place of erased text
+  with_all_ids([](TextEditors& editors) {  // instead of erased text
     editors.insert(cem, "", "(xy)");
     editors.exchange();
     editors.erase(cem, "xy");

@@ -47,7 +47,7 @@ Picks pick_many(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size
   return picks;
 }
 
-Picks pick_in_turn(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size_t count) {
+Picks pick_sequentially(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size_t count) {
   Picks picks;
   for (std::size_t i = 0; i < count; ++i) {
     if (i >= count / 2) balancer.set_hosts(with_a_drained_host(hosts));
@@ -103,7 +103,7 @@ std::vector<Host> Choice::better_hosts() {
   return better;
 }
 
-std::vector<Choice> choices_in_a_busy_tier(Algorithm algorithm, std::uint32_t unit) {
+std::vector<Choice> choices_under_churn(Algorithm algorithm, std::uint32_t unit) {
   const auto balancer = make_balancer(algorithm, {.seed = grading::seed()});
   Random random(grading::seed(), "requests");
   std::vector<Host> hosts = equal_hosts(5);

@@ -31,7 +31,7 @@ Picks pick_many(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size
 
 /// Picks `count` hosts for requests that end before the next one. In the second half, the list is
 /// set again before each request, with a further host that has no weight.
-Picks pick_in_turn(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size_t count);
+Picks pick_sequentially(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size_t count);
 
 /// "host 7: 3, host 12: 1".
 std::string text_of(const Picks& picks);
@@ -51,6 +51,6 @@ struct Choice {
 
 /// Lets requests begin and end at random, while hosts leave, return and change their weights.
 /// A weight is 1 to 3 times `unit`, or a little more.
-std::vector<Choice> choices_in_a_busy_tier(Algorithm algorithm, std::uint32_t unit = 1);
+std::vector<Choice> choices_under_churn(Algorithm algorithm, std::uint32_t unit = 1);
 
 }  // namespace octet::service::trial

@@ -85,8 +85,8 @@ GRADED_TEST(BoundedHash, OnlyTheClientsOfAHostMove, 1,
 }
 
 /// A bound that is a whole number may be one more, because fractions are not exact.
-void expect_bounds_in_a_busy_tier() {
-  for (Choice& choice : choices_in_a_busy_tier(Algorithm::bounded_hash)) {
+void expect_bounds_under_churn() {
+  for (Choice& choice : choices_under_churn(Algorithm::bounded_hash)) {
     std::size_t requests = 1;
     std::size_t weights = 0;
     for (const auto& [host, count] : choice.in_progress) requests += count;
@@ -150,7 +150,7 @@ GRADED_TEST(BoundedHash, LoadsHaveABound, 1,
     expect_the_first_with_room(equal_hosts(16), percent);
     expect_the_first_with_room(hosts_of({5, 1, 3, 1, 6}), percent);
   }
-  expect_bounds_in_a_busy_tier();
+  expect_bounds_under_churn();
 }
 
 }  // namespace

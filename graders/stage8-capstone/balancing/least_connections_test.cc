@@ -9,7 +9,7 @@ namespace octet::service::trial {
 namespace {
 
 void expect_the_least_loaded(std::uint32_t unit) {
-  for (Choice& choice : choices_in_a_busy_tier(Algorithm::least_connections, unit)) {
+  for (Choice& choice : choices_under_churn(Algorithm::least_connections, unit)) {
     const Host& chosen = choice.chosen;
     const std::vector<Host> better = choice.better_hosts();
     if (better.empty()) continue;
@@ -34,21 +34,21 @@ GRADED_TEST(LeastConnections, EqualHostsShareTheWork, 1,
   balancer->set_hosts(hosts);
   // A random choice gives a host less than 800 of an expected 1,000 requests with a probability
   // below exp(-1000 * 0.2^2 / 2) = 2e-9 (Chernoff).
-  const Picks picks = pick_in_turn(*balancer, hosts, 4'000);
+  const Picks picks = pick_sequentially(*balancer, hosts, 4'000);
   for (const Host& host : hosts) {
     require(picks.contains(host.id) && picks.at(host.id) >= 800,
             "each of 4 idle hosts must get about 1,000 of 4,000 requests, but they got {} (8a.5)",
             text_of(picks));
   }
   pick_many(*balancer, hosts, 10);
-  const Picks busy = pick_in_turn(*balancer, hosts, 200);
+  const Picks busy = pick_sequentially(*balancer, hosts, 200);
   require(busy.size() == 2,
           "two hosts have 2 requests in progress and two have 3; the former must share the next "
           "ones, but they go to {} (8a.5)",
           text_of(busy));
 }
 
-GRADED_TEST(LeastConnections, WeightsAndReturns, 1,
+GRADED_TEST(LeastConnections, WeightsAndRejoiningHosts, 1,
             "loads are compared with weights, and outlive a change of the list (8a.5)") {
   for (const std::uint32_t unit : {100, 1'000, 1'000'000'000}) expect_the_least_loaded(unit);
 }

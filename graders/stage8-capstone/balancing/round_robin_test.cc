@@ -13,7 +13,8 @@ namespace octet::service::trial {
 namespace {
 
 /// Any n consecutive requests reach n hosts, wherever one begins to count.
-void expect_turns(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size_t requests) {
+void expect_round_robin(AnyBalancer& balancer, const std::vector<Host>& hosts,
+                        std::size_t requests) {
   std::vector<NodeId> turns;
   while (turns.size() < hosts.size()) {
     const NodeId host = pick_one(balancer, hosts);
@@ -39,13 +40,13 @@ GRADED_TEST(RoundRobin, HostsTakeTurns, 1,
     const auto balancer = make_balancer(Algorithm::round_robin, {.seed = grading::seed()});
     const std::vector<Host> hosts = equal_hosts(size);
     balancer->set_hosts(hosts);
-    expect_turns(*balancer, hosts, 70'000);
+    expect_round_robin(*balancer, hosts, 70'000);
   }
   const auto balancer = make_balancer(Algorithm::round_robin, {.seed = grading::seed()});
   std::vector<Host> hosts = hosts_of({5, 0, 0, 1, 300});  // only a weight of 0 counts
   balancer->set_hosts(hosts);
   hosts.erase(hosts.begin() + 1, hosts.begin() + 3);
-  expect_turns(*balancer, hosts, 30);
+  expect_round_robin(*balancer, hosts, 30);
 }
 
 GRADED_TEST(RoundRobin, AnySeedAndAnyChange, 1,
@@ -55,11 +56,11 @@ GRADED_TEST(RoundRobin, AnySeedAndAnyChange, 1,
     const auto balancer = make_balancer(Algorithm::round_robin, {.seed = seed});
     std::vector<Host> hosts = equal_hosts(7);
     balancer->set_hosts(hosts);
-    expect_turns(*balancer, hosts, 20);
+    expect_round_robin(*balancer, hosts, 20);
     for (const std::size_t size : {3, 5, 1, 2}) {  // the next host may be behind the end
       hosts = equal_hosts(size);
       balancer->set_hosts(hosts);
-      expect_turns(*balancer, hosts, 12);
+      expect_round_robin(*balancer, hosts, 12);
     }
   }
 }

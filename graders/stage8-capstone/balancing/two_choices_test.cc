@@ -10,7 +10,7 @@ GRADED_TEST(TwoChoices, TheBusierOneIsNeverChosen, 2,
             "the two candidates are different, so the busiest host gets nothing (8a.1, 8a.6)") {
   expect_only_listed_hosts(Algorithm::two_choices);
   for (const std::uint32_t unit : {1, 1'000, 1'000'000'000}) {
-    for (Choice& choice : choices_in_a_busy_tier(Algorithm::two_choices, unit)) {
+    for (Choice& choice : choices_under_churn(Algorithm::two_choices, unit)) {
       require(
           choice.better_hosts().size() + 1 < choice.hosts.size(),
           "host {} is the busiest one in the list for its weight, but it gets the next request; "
@@ -31,7 +31,7 @@ void expect_all_pairs(const std::vector<Host>& list, bool swaps = false) {
     pick_many(*balancer, hosts, 2 * i * hosts[i].weight);
   }
   balancer->set_hosts(list);
-  Picks picks = pick_in_turn(*balancer, list, 10'000);
+  Picks picks = pick_sequentially(*balancer, list, 10'000);
   const auto pairs = static_cast<double>(hosts.size() * (hosts.size() - 1) / 2);
   for (std::size_t i = 0; i < hosts.size(); ++i) {
     // The host wins against those behind it.
@@ -45,7 +45,7 @@ void expect_all_pairs(const std::vector<Host>& list, bool swaps = false) {
   }
 }
 
-GRADED_TEST(TwoChoices, ThereAreOnlyTwo, 1,
+GRADED_TEST(TwoChoices, OnlyTwoAreSampled, 1,
             "the candidates are random, so others than the idlest host get requests, too (8a.6)") {
   expect_all_pairs(equal_hosts(10));
   expect_all_pairs({{.id = 3}, {.id = 8}, {.id = 20}, {.id = 41}}, true);

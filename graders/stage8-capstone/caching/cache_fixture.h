@@ -27,7 +27,7 @@ class CacheFixture {
   AnyCache& cache() { return *cache_; }
 
   /// "fetch", "wait", or the body of the response.
-  std::string ask(const CacheRequest& request) {
+  std::string look_up(const CacheRequest& request) {
     const Decision decision = cache_->look_up(request, ++caller, now);
     if (const auto* const fetch = std::get_if<Fetch>(&decision)) {
       latest = fetch->number;
@@ -40,7 +40,7 @@ class CacheFixture {
   }
 
   void expect(const CacheRequest& request, const std::string& result, const std::string& why) {
-    const std::string got = ask(request);
+    const std::string got = look_up(request);
     const auto what = [](const std::string& text) {
       return text == "fetch"  ? "go to an upstream"
              : text == "wait" ? "wait for the request that is in flight"

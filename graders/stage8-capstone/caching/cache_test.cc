@@ -1,5 +1,5 @@
 // Part 8f: two classes that keep work away from the upstreams. This file tests the cache: who
-// fetches, what may be stored, and for how long. changes_test.cc tests invalidate(),
+// fetches, what may be stored, and for how long. invalidation_test.cc tests invalidate(),
 // capacity_test.cc how much is stored, and rate_limit_test.cc the limits for clients.
 
 #include <fmt/format.h>
@@ -52,8 +52,8 @@ GRADED_TEST(Cache, RequestCoalescing, 1,
 GRADED_TEST(Cache, FailuresAreNotShared, 1,
             "when a fetch fails, those who wait for it ask again, and one of them fetches (8f.1)") {
   CacheFixture fixture;
-  fixture.ask({.target = "/top"});
-  for (int i = 0; i < 3; ++i) fixture.ask({.target = "/top"});
+  fixture.look_up({.target = "/top"});
+  for (int i = 0; i < 3; ++i) fixture.look_up({.target = "/top"});
   for (const auto& bad :
        {std::optional<CacheResponse>(), std::optional(CacheResponse{.status = 503})}) {
     const Fetched fetched = fixture.answer(bad);
@@ -69,7 +69,7 @@ GRADED_TEST(Cache, FailuresAreNotShared, 1,
 
 GRADED_TEST(Cache, ResponsesExpire, 1, "a response is kept for its max-age, and no longer (8f.2)") {
   CacheFixture fixture;
-  fixture.ask({.target = "/top"});
+  fixture.look_up({.target = "/top"});
   fixture.answer(page("old"));
   fixture.now += 50s;  // somebody may renew the response before it is too old
   fixture.expect({.target = "/top"}, "old", "50 of 60 s have passed (8f.2)");
@@ -78,7 +78,7 @@ GRADED_TEST(Cache, ResponsesExpire, 1, "a response is kept for its max-age, and 
   fixture.answer(page("new"));
   fixture.expect({.target = "/top"}, "new", "there is a new response (8f.2)");
   fixture.now += 58s;
-  const bool is_renewed = fixture.ask({.target = "/top"}) == "fetch";
+  const bool is_renewed = fixture.look_up({.target = "/top"}) == "fetch";
   fixture.now += 3s;
   fixture.expect({.target = "/top"}, is_renewed ? "wait" : "fetch",
                  "61 s have passed, and max-age is 60 (8f.2)");
@@ -87,7 +87,7 @@ GRADED_TEST(Cache, ResponsesExpire, 1, "a response is kept for its max-age, and 
       const std::string control = fmt::format("{}Max-Age={}, immutable", others, seconds);
       const CacheRequest request{.target = fmt::format("/{}/{}", seconds, others.size())};
       fixture.now += 777'777us;
-      fixture.ask(request);
+      fixture.look_up(request);
       fixture.answer(page("kept", control));
       fixture.now += seconds * 890ms;
       if (seconds > 0) {
@@ -103,15 +103,15 @@ GRADED_TEST(Cache, ResponsesExpire, 1, "a response is kept for its max-age, and 
 void expect_a_write_to_reach_an_upstream(const std::string& method) {
   CacheFixture fixture;
   const CacheRequest write{.method = method, .target = "/top"};
-  fixture.ask(write);
+  fixture.look_up(write);
   const std::uint64_t early = fixture.latest;
   fixture.expect({.target = "/top"}, "fetch", "only a " + method + " is in flight (8f.3)");
   const std::uint64_t fetch = fixture.latest;
   fixture.expect(write, "fetch",
                  "a GET for this target is in flight, but this is a " + method + " (8f.3)");
   fixture.cache().fetched(early, page("written"), fixture.now);
-  require(fixture.ask({.target = "/top"}) != "written", "a GET gets the response to a {} (8f.3)",
-          method);
+  require(fixture.look_up({.target = "/top"}) != "written",
+          "a GET gets the response to a {} (8f.3)", method);
   fixture.cache().fetched(fetch, page("top"), fixture.now);
   fixture.expect(write, "fetch",
                  "the response to a GET is kept, but this is a " + method + " (8f.3)");
@@ -150,15 +150,15 @@ GRADED_TEST(Cache, PrivateResponsesAreNotShared, 2,
        {.method = "POST", .target = "/me"}}};
   for (const Case& each : cases) {
     CacheFixture fixture;
-    fixture.ask(each.request);
+    fixture.look_up(each.request);
     const std::uint64_t fetch = fixture.latest;
-    std::size_t waiting = fixture.ask(each.request) == "wait" ? 1 : 0;
-    if (fixture.ask({.target = "/me"}) == "wait") ++waiting;
+    std::size_t waiting = fixture.look_up(each.request) == "wait" ? 1 : 0;
+    if (fixture.look_up({.target = "/me"}) == "wait") ++waiting;
     const Fetched fetched = fixture.cache().fetched(fetch, each.response, fixture.now);
     require(fetched.respond.empty() && fetched.retry.size() == waiting,
             "{}, so the clients that wait must ask again, and not get it (8f.3)", each.what);
     CacheFixture later;
-    later.ask(each.request);
+    later.look_up(each.request);
     later.answer(each.response);
     later.expect(each.request, "fetch", each.what + " (8f.3)");
   }
@@ -167,9 +167,9 @@ GRADED_TEST(Cache, PrivateResponsesAreNotShared, 2,
   }
   CacheFixture fixture;
   const CacheRequest logged_in{.target = "/top", .headers = {{"authorization", "Basic eDp5"}}};
-  fixture.ask(logged_in);
+  fixture.look_up(logged_in);
   const std::uint64_t fetch = fixture.latest;
-  const std::size_t waiting = fixture.ask(logged_in) == "wait" ? 1 : 0;
+  const std::size_t waiting = fixture.look_up(logged_in) == "wait" ? 1 : 0;
   const Fetched fetched =
       fixture.cache().fetched(fetch, page("top", "max-age=60, Public"), fixture.now);
   require(fetched.respond.size() == waiting,
@@ -191,12 +191,12 @@ CacheResponse varying(const std::string& body) {
 void expect_to_differ(const Headers& one, const Headers& other) {
   for (const bool is_early : {false, true}) {
     CacheFixture fixture;
-    fixture.ask({.target = "/top", .headers = one});
+    fixture.look_up({.target = "/top", .headers = one});
     const std::uint64_t fetch = fixture.latest;
-    if (is_early) fixture.ask({.target = "/top", .headers = other});
+    if (is_early) fixture.look_up({.target = "/top", .headers = other});
     const CacheResponse response = with_header(page("one"), "vary", "A,b , Cookie");
     const bool is_shared = !fixture.cache().fetched(fetch, response, fixture.now).respond.empty();
-    require(!is_shared && fixture.ask({.target = "/top", .headers = other}) != "one",
+    require(!is_shared && fixture.look_up({.target = "/top", .headers = other}) != "one",
             "with \"Vary: A,b , Cookie\", a request with {} gets the response for {} (8f.3)", other,
             one);
   }
@@ -205,11 +205,11 @@ void expect_to_differ(const Headers& one, const Headers& other) {
 GRADED_TEST(Cache, ResponsesVary, 1,
             "a response is kept for requests with equal headers, where it says so (8f.3)") {
   CacheFixture fixture;
-  fixture.ask(request_in("en"));
+  fixture.look_up(request_in("en"));
   const std::uint64_t fetch = fixture.latest;
   fixture.expect(request_in("en"), "wait", "an equal request is in flight (8f.1)");
   const std::vector<std::uint64_t> english = {fixture.caller};
-  const bool waits = fixture.ask(request_in("fr")) == "wait";
+  const bool waits = fixture.look_up(request_in("fr")) == "wait";
   const Fetched fetched = fixture.cache().fetched(fetch, varying("hello"), fixture.now);
   require(!waits || fetched.retry.size() == 1,
           "a client that wants French must not get the English response for which it has waited "

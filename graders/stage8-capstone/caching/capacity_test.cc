@@ -22,7 +22,7 @@ void expect_to_fit(CacheFixture& fixture) {
   std::size_t bytes = 0;
   for (int i = 0; i < 300; ++i) {
     const std::string target = long_target(i);
-    const std::string body = fixture.ask({.target = target});
+    const std::string body = fixture.look_up({.target = target});
     if (body.starts_with('x')) bytes += target.size() + body.size() + 5'000;
   }
   require(bytes <= 100'000,
@@ -30,7 +30,7 @@ void expect_to_fit(CacheFixture& fixture) {
 }
 
 /// Responses that have grown old or changed leave their room to others.
-void expect_room_to_return() {
+void expect_space_to_be_reclaimed() {
   CacheFixture fixture({.max_bytes = 100'000});
   const std::string body(30'000, 'x');
   for (int i = 0; i < 40; ++i) {
@@ -49,7 +49,7 @@ GRADED_TEST(Cache, BytesAreLimited, 1, "all responses together have at most max_
   CacheFixture fixture({.max_bytes = 100'000});
   for (int i = 0; i < 300; ++i) {
     const std::string target = long_target(i);
-    fixture.ask({.target = target});
+    fixture.look_up({.target = target});
     const std::string body(i % 3 == 0 ? 20'000 : 500, 'x');
     fixture.answer(with_header(page(body), "large", std::string(5'000, 'x')));
     require(fixture.cache().size() <= 100'000,
@@ -58,12 +58,12 @@ GRADED_TEST(Cache, BytesAreLimited, 1, "all responses together have at most max_
   expect_to_fit(fixture);
   require(fixture.cache().size() >= 25'000,
           "the cache must keep what fits, but it is nearly empty (8f.5)");
-  fixture.ask({.target = "/new"});
+  fixture.look_up({.target = "/new"});
   const std::string body(20'000, 'n');
   fixture.answer(page(body));
   fixture.expect({.target = "/new"}, body, "the cache must make room for a new response (8f.5)");
   const std::string half(60'000, 'x');
-  for (int i = 0; i < 2; ++i) fixture.ask({.target = "/huge"});
+  for (int i = 0; i < 2; ++i) fixture.look_up({.target = "/huge"});
   require(fixture.answer(with_header(page(half), "large", half)).respond.size() == 1,
           "a client that waits must get a response that is too large to be kept, but it does not "
           "(8f.1)");
@@ -77,9 +77,9 @@ GRADED_TEST(Cache, BytesAreLimited, 1, "all responses together have at most max_
     fixture.answer(with_header(page(large), "vary", "accept-language"));
     fixture.expect(request, large, "the cache must make room for a new response (8f.5)");
   }
-  expect_room_to_return();
+  expect_space_to_be_reclaimed();
   CacheFixture small({.max_bytes = 40});
-  small.ask({.target = "/a"});
+  small.look_up({.target = "/a"});
   small.answer(with_header(page("body"), "a-long-name", "1"));
   small.expect({.target = "/a"}, "fetch", "a response has 41 bytes, and max_bytes is 40 (8f.5)");
 }

@@ -133,19 +133,19 @@ GRADED_TEST(
 
 /// Two threads ask for the only request in a new bucket. The first one stops at an allocation,
 /// where it may be about to make the bucket. Returns how many requests pass.
-int ask_in_the_middle(int allocation) {
+int race_for_new_bucket(int allocation) {
   const auto limiter = make_rate_limiter({.burst = 1, .per_second = 1});
-  const auto ask = [&] { return limiter->admits("a", Clock::time_point(1h)) ? 1 : 0; };
+  const auto look_up = [&] { return limiter->admits("a", Clock::time_point(1h)) ? 1 : 0; };
   int first = 0;
   int second = 0;
-  grading::interleave(allocation, [&] { first = ask(); }, [&] { second = ask(); });
+  grading::interleave(allocation, [&] { first = look_up(); }, [&] { second = look_up(); });
   return first + second;
 }
 
 GRADED_TEST(RateLimit, ThreadsShareABucket, 1,
             "a client gets no more requests when several threads ask at the same time (8f.6)") {
   for (int allocation = 1; allocation <= 5; ++allocation) {
-    const int admitted = ask_in_the_middle(allocation);
+    const int admitted = race_for_new_bucket(allocation);
     require(admitted == 1,
             "a client may have one request, and asks on two threads at the same time; one request "
             "must pass, but {} do (8f.6)",

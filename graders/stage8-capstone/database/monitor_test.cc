@@ -86,7 +86,7 @@ class Databases {
     return 2 * alive > std::ssize(config_.servers);
   }
 
-  void take_over(const Lease& lease) {
+  void check_failover(const Lease& lease) {
     const Clock::time_point free = latest->until + config_.max_clock_error;
     require(now >= free,
             "server {} can still have a lease for {} ms, with a clock that is {} ms late, but "
@@ -113,7 +113,7 @@ class Databases {
 
   void receive(const Lease& lease) {
     if (latest && latest->server != lease.server) {
-      take_over(lease);
+      check_failover(lease);
     } else if (primary()) {
       require(lease.epoch == latest->epoch,
               "a lease of epoch {} is renewed, but the epoch becomes {} (8g.5)", latest->epoch,
@@ -132,7 +132,7 @@ class Databases {
 };
 
 /// If there are writes, in steps of `unit`, each fail-over has time to end.
-void stop_and_return(const MonitorConfig& config, Position unit = 0) {
+void crash_and_restart(const MonitorConfig& config, Position unit = 0) {
   Databases databases(config);
   for (auto& [server, count] : databases.position) count = 0;
   databases.run(1s);
@@ -157,11 +157,11 @@ void stop_and_return(const MonitorConfig& config, Position unit = 0) {
 
 GRADED_TEST(Monitor, OnePrimaryAtATime, 2,
             "two servers never have a lease at the same time, whatever stops and returns (8g.5)") {
-  stop_and_return({.servers = {5, 2, 9}});
-  stop_and_return({.servers = {5, 2, 9, 7, 1}, .failover_timeout = 1s, .max_clock_error = 700ms});
-  stop_and_return(
+  crash_and_restart({.servers = {5, 2, 9}});
+  crash_and_restart({.servers = {5, 2, 9, 7, 1}, .failover_timeout = 1s, .max_clock_error = 700ms});
+  crash_and_restart(
       {.servers = {5, 2, 9, 7, 1}, .failover_timeout = 2'500ms, .max_clock_error = 0ms});
-  stop_and_return({.servers = {5, 2, 9}, .failover_timeout = 700ms, .max_clock_error = 1'900ms});
+  crash_and_restart({.servers = {5, 2, 9}, .failover_timeout = 700ms, .max_clock_error = 1'900ms});
   for (Clock::duration time = 0s; time < 10s; time += 100ms) {  // the best successor stops, too
     Databases five({.servers = {5, 2, 9, 7, 1}});
     five.position[5] = five.position[2] = 101;
@@ -199,7 +199,7 @@ GRADED_TEST(Monitor, FailoverOnlyAfterTheTimeout, 2,
   headless.run(10s);
   require(headless.primary() && headless.primary() != NodeId(5),
           "server 5 was never heard in 10 s, so another server must have a lease (8g.6)");
-  stop_and_return({.servers = {5, 2, 9}, .failover_timeout = 7s});
+  crash_and_restart({.servers = {5, 2, 9}, .failover_timeout = 7s});
 }
 
 /// Of five servers, some join late, and two stay down.
@@ -226,9 +226,9 @@ void expect_silent_servers_to_count() {
 GRADED_TEST(Monitor, NoAcknowledgedWriteIsLost, 2,
             "the new primary has the most writes of a majority (8g.7)") {
   expect_silent_servers_to_count();
-  stop_and_return({.servers = {5, 2, 9}}, 1);
-  stop_and_return({.servers = {5, 2, 9, 7}}, 3);
-  stop_and_return({.servers = {5, 2, 9, 7, 1}}, 1'000'000'007);
+  crash_and_restart({.servers = {5, 2, 9}}, 1);
+  crash_and_restart({.servers = {5, 2, 9, 7}}, 3);
+  crash_and_restart({.servers = {5, 2, 9, 7, 1}}, 1'000'000'007);
 }
 
 }  // namespace

@@ -14,9 +14,9 @@ namespace {
 
 constexpr std::size_t sessions = 500;
 constexpr std::size_t connections = 20;
-constexpr std::size_t patient = 400;  // the others leave while they wait, and come again
+constexpr std::size_t staying_sessions = 400;  // the others leave while they wait, and come again
 
-void come(AnyPooler& pooler, SessionId session, bool gets_one) {
+void arrive(AnyPooler& pooler, SessionId session, bool gets_one) {
   require(pooler.acquire(session) == gets_one, "{}, so session {} must {} (8g.8)",
           gets_one ? "a connection is free" : "all 20 connections are in use", session,
           gets_one ? "get one" : "wait");
@@ -37,15 +37,15 @@ void serve_all(AnyPooler& pooler, Random& random) {
   std::iota(order.begin(), order.end(), 1);
   for (SessionId& session : order) session <<= 30;
   grading::shuffle(order, random);
-  std::vector<SessionId> arrivals(order.begin(), order.begin() + patient);
-  for (std::size_t i = patient; i < sessions; ++i) {
-    const std::size_t place = connections + random.below(arrivals.size() - connections + 1);
-    arrivals.insert(arrivals.begin() + static_cast<std::ptrdiff_t>(place), order[i]);
+  std::vector<SessionId> arrivals(order.begin(), order.begin() + staying_sessions);
+  for (std::size_t i = staying_sessions; i < sessions; ++i) {
+    const std::size_t index = connections + random.below(arrivals.size() - connections + 1);
+    arrivals.insert(arrivals.begin() + static_cast<std::ptrdiff_t>(index), order[i]);
   }
-  for (std::size_t i = 0; i < sessions; ++i) come(pooler, arrivals[i], i < connections);
-  for (std::size_t i = patient; i < sessions; ++i) {
+  for (std::size_t i = 0; i < sessions; ++i) arrive(pooler, arrivals[i], i < connections);
+  for (std::size_t i = staying_sessions; i < sessions; ++i) {
     leave(pooler, order[i], std::nullopt);
-    come(pooler, order[i], false);
+    arrive(pooler, order[i], false);
   }
   std::vector<SessionId> served(order.begin(), order.begin() + connections);
   for (std::size_t i = connections; i < sessions; ++i) {

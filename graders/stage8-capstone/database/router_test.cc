@@ -133,7 +133,7 @@ GRADED_TEST(Router, SessionsReadTheirWrites, 2,
 }
 
 GRADED_TEST(
-    Router, TransactionsStayTogether, 1,
+    Router, TransactionsArePinned, 1,
     "all statements of a transaction go to one server, and to the primary if it can write (8g.3)") {
   const auto router = make_router(roles);
   for (SessionId session = 1; session < 20; ++session) {

@@ -31,7 +31,7 @@ std::uint32_t weight_of(const AnyHealth& health, NodeId id, Clock::time_point no
 }
 
 /// Host 7 goes out and comes back again and again, among events that must not matter.
-struct Rounds {
+struct FlappingHost {
   void run(int rounds) {
     health->set_hosts(hosts);
     for (int round = 0; round < rounds; ++round) {
@@ -110,7 +110,8 @@ GRADED_TEST(
     "a host goes out after `fall` failures in a row, and comes back after `rise` passed checks "
     "(8b.1)") {
   for (const auto& [fall, rise] : {std::pair(3U, 2U), {1, 1}, {2, 5}, {4, 1}, {1, 3}, {300, 260}}) {
-    Rounds{{.fall = fall, .rise = rise, .min_healthy_percent = 0}}.run(300 / (fall + rise) + 2);
+    FlappingHost{{.fall = fall, .rise = rise, .min_healthy_percent = 0}}.run(300 / (fall + rise) +
+                                                                             2);
   }
 }
 
@@ -140,7 +141,7 @@ void expect_unknown_hosts_not_to_count() {
 GRADED_TEST(Health, LateResults, 1,
             "the result of an older check changes nothing after that of a newer one (8b.2)") {
   for (const auto& [fall, rise] : {std::pair(2U, 2U), {1, 1}, {3, 4}}) {
-    Rounds{{.fall = fall, .rise = rise, .min_healthy_percent = 0}, true}.run(100);
+    FlappingHost{{.fall = fall, .rise = rise, .min_healthy_percent = 0}, true}.run(100);
   }
   expect_unknown_hosts_not_to_count();
 }
@@ -155,14 +156,14 @@ void expect_hosts_to_be_counted(std::uint32_t size, std::uint32_t percent, std::
   hosts.resize(size);  // only the present list counts
   health->set_hosts(hosts);
   for (std::uint32_t step = 0; step < 4 * size; ++step) {
-    const std::uint32_t place = step % size;
+    const std::uint32_t index = step % size;
     const bool returns = step / size % 2 == 1;
-    health->checked(place, 2 + step, returns, start);
-    const std::uint32_t healthy = returns ? place + 1 : size - place - 1;
+    health->checked(index, 2 + step, returns, start);
+    const std::uint32_t healthy = returns ? index + 1 : size - index - 1;
     for (const auto& [id, weight] : hosts) {
       const std::uint32_t has = weight_of(*health, id);
       require(
-          healthy < enough ? has == 100 * weight : (has > 0) == (returns == (id.value <= place)),
+          healthy < enough ? has == 100 * weight : (has > 0) == (returns == (id.value <= index)),
           "{} of {} hosts are healthy, and the minimum is {} %; so {}, but host {} has {} "
           "hundredths of {} (8b.3)",
           healthy, size, percent,

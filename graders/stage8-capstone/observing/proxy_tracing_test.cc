@@ -20,30 +20,30 @@ const std::string trace = "0af7651916cd43dd8448eb211c80319c";
 
 /// The span that an upstream is told, as "00-TRACE-SPAN-01".
 std::string span_of(const Request& request) {
-  const auto told = request.header("traceparent");
-  require(told.has_value(), "a request to an upstream must have a traceparent (8i.4)");
+  const auto actual = request.header("traceparent");
+  require(actual.has_value(), "a request to an upstream must have a traceparent (8i.4)");
   require(
       request.header(time_left_header).has_value(),
       "an upstream must be told its span and the time that is left, but it lacks the time (8d.10)");
   require(request.head.find(trace) == request.head.rfind(trace),
           "the traceparent of an attempt replaces that of the client, but both are sent (8i.4)");
-  return *told;
+  return *actual;
 }
 
 /// Lets the first attempt of a request fail and the second one succeed. Returns both.
 std::vector<Attempt> two_attempts(const std::string& lines) {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
-  ProxyControl remote;
-  ProxyProcess proxy(remote.start({&left, &right}, {}, {.check_interval = 1h}), {&left, &right});
+  ProxyControl control;
+  ProxyProcess proxy(control.start({&left, &right}, {}, {.check_interval = 1h}), {&left, &right});
   Wire client(proxy);
-  const Request lost = proxy.ask(client, "/", lines);
+  const Request lost = proxy.forward_get(client, "/", lines);
   proxy.advance(3s);
   lost.close();
   proxy.advance(1s);  // a retry may wait for a while
   const Request served = proxy.expect_request("/");
   expect_reply(served, client);
-  const std::vector<Attempt> attempts = remote.attempts(proxy);
+  const std::vector<Attempt> attempts = control.attempts(proxy);
   require(attempts.size() == 2,
           "one attempt has failed and one has not, but the proxy has reported {} (8i.4)",
           attempts.size());
@@ -72,20 +72,20 @@ std::vector<Attempt> two_attempts(const std::string& lines) {
 /// to a trace that is not sampled.
 void expect_waiting_to_count() {
   ScriptedUpstream upstream("the upstream");
-  ProxyControl remote;
+  ProxyControl control;
   const ProxyConfig config{.check_interval = 1h, .max_connections = 1};
-  ProxyProcess proxy(remote.start({&upstream}, {}, config), {&upstream});
+  ProxyProcess proxy(control.start({&upstream}, {}, config), {&upstream});
   Wire first(proxy, {.name = "the first client"});
   Wire second(proxy, {.name = "the second client"});
   const Request request =
-      proxy.ask(first, "/first", "traceparent: 00-" + trace + "-b7ad6b7169203331-00\r\n");
+      proxy.forward_get(first, "/first", "traceparent: 00-" + trace + "-b7ad6b7169203331-00\r\n");
   require(span_of(request).ends_with("-00"),
           "the client's trace is not sampled, but the upstream is told that it is (8i.4)");
   second.send(get("/second"));
   proxy.advance(5s);
   request.reply("done");
   expect_reply(proxy.expect_request("/second"), second);
-  const std::vector<Attempt> attempts = remote.attempts(proxy);
+  const std::vector<Attempt> attempts = control.attempts(proxy);
   require(attempts.size() == 2,
           "the proxy must report 2 attempts, sampled or not, but it reports {} (8i.4)",
           attempts.size());
@@ -103,13 +103,13 @@ void expect_waiting_to_count() {
 void expect_every_end_to_be_reported() {
   ScriptedUpstream upstream("the upstream");
   ScriptedUpstream down("the upstream that is down", true);
-  ProxyControl remote;
+  ProxyControl control;
   const ProxyConfig config{.health = {.fall = 100}, .check_interval = 1h, .response_timeout = 5s};
-  ProxyProcess proxy(remote.start({&upstream}, {&down}, config), {&upstream});
+  ProxyProcess proxy(control.start({&upstream}, {&down}, config), {&upstream});
   std::set<std::string> spans;
   const auto expect_report = [&](const Request& request, const std::string& end,
                                  std::optional<Outcome> outcome = {}) {
-    const std::vector<Attempt> attempts = remote.attempts(proxy);
+    const std::vector<Attempt> attempts = control.attempts(proxy);
     require(attempts.size() == 1 && call_traceparent(attempts[0].span) == span_of(request) &&
                 spans.insert(attempts[0].span.span_id).second,
             "{}, so the proxy must report this attempt once, with a span of its own; it has "
@@ -128,24 +128,24 @@ void expect_every_end_to_be_reported() {
     request.send(fmt::format("HTTP/1.1 {} Done\r\nContent-Length: 0\r\n\r\n", status));
     expect_report(request, fmt::format("the upstream has responded with {}", status), outcome);
   }
-  proxy.ask(client, "/").close();  // on a used connection, so the same attempt may go on
-  proxy.advance(1s);               // a retry may wait for a while
-  for (const Attempt& attempt : remote.attempts(proxy)) spans.insert(attempt.span.span_id);
+  proxy.forward_get(client, "/").close();  // on a used connection, so the same attempt may go on
+  proxy.advance(1s);                       // a retry may wait for a while
+  for (const Attempt& attempt : control.attempts(proxy)) spans.insert(attempt.span.span_id);
   const Request late = proxy.expect_request("/");
   proxy.advance(5s);
   expect_report(late, "the deadline has passed", Outcome::failure);
-  Wire hasty(proxy, {.name = "a client that leaves"});
-  const Request left = proxy.ask(hasty, "/");
-  hasty.reset();
+  Wire leaving(proxy, {.name = "a client that leaves"});
+  const Request left = proxy.forward_get(leaving, "/");
+  leaving.reset();
   proxy.advance(1s);
   expect_report(left, "the client has left");
   Wire last(proxy, {.name = "the last client"});
-  const Request old = proxy.ask(last, "/");
-  remote.change(proxy);
+  const Request old = proxy.forward_get(last, "/");
+  control.change(proxy);
   expect_reply(old, last);
   expect_report(old, "an upstream has responded after it left the list", Outcome::success);
   last.send(get("/"));
-  require(!remote.attempts(proxy).empty(),
+  require(!control.attempts(proxy).empty(),
           "a connection was refused, but no attempt is reported (8i.4)");
 }
 

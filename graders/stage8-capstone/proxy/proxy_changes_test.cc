@@ -18,20 +18,21 @@ namespace {
 
 using namespace std::chrono_literals;
 
-void expect_state(ProxyProcess& proxy, ProxyControl& remote, const std::string& expected,
+void expect_state(ProxyProcess& proxy, ProxyControl& control, const std::string& expected,
                   const std::string& why) {
-  const std::string state = remote.state(proxy);
+  const std::string state = control.state(proxy);
   require(state == expected, "{}, so upstreams() must say \"{}\", but it says \"{}\" (8d.8)", why,
           expected, state);
 }
 
 /// Expects that these upstreams take turns, and that no other one gets a request. With
 /// least_connections, the next request must not come before the last one has ended.
-void expect_turns(ProxyProcess& proxy, Wire& client, const std::set<ScriptedUpstream*>& usable,
-                  const std::string& why, Algorithm algorithm = Algorithm::round_robin) {
+void expect_round_robin(ProxyProcess& proxy, Wire& client,
+                        const std::set<ScriptedUpstream*>& usable, const std::string& why,
+                        Algorithm algorithm = Algorithm::round_robin) {
   std::set<ScriptedUpstream*> used;
   for (int i = 0; i < 3; ++i) {
-    const Request request = proxy.ask(client, "/turn");
+    const Request request = proxy.forward_get(client, "/turn");
     require(usable.contains(request.upstream), "{}, but {} gets a request (8d.8)", why,
             request.upstream->name());
     used.insert(request.upstream);
@@ -46,18 +47,19 @@ void expect_another_algorithm() {
   ScriptedUpstream left("the left upstream");
   ScriptedUpstream right("the right upstream");
   const Upstreams both{&left, &right};
-  ProxyControl remote;
-  ProxyProcess proxy(remote.start(both, both, {}, Algorithm::least_connections), both);
-  remote.change(proxy);
+  ProxyControl control;
+  ProxyProcess proxy(control.start(both, both, {}, Algorithm::least_connections), both);
+  control.change(proxy);
   Wire patient(proxy, {.name = "a client that waits"});
-  const Request slow = proxy.ask(patient, "/slow");
+  const Request slow = proxy.forward_get(patient, "/slow");
   Wire client(proxy, {.name = "the next client"});
-  expect_turns(
+  expect_round_robin(
       proxy, client, {slow.upstream == &left ? &right : &left},
       "set_upstreams() has chosen least_connections, so requests must go to the idle upstream",
       Algorithm::least_connections);
-  remote.change(proxy);
-  expect_turns(proxy, client, {&left, &right}, "round robin is back, so both upstreams take turns");
+  control.change(proxy);
+  expect_round_robin(proxy, client, {&left, &right},
+                     "round robin is back, so both upstreams take turns");
 }
 
 /// A host that loses its weight still has its request, until the last byte of the response.
@@ -66,20 +68,20 @@ void expect_hosts_to_drain() {
   ScriptedUpstream drained("the upstream without weight");
   drained.address = upstream.address;
   drained.address.host.weight = 0;
-  ProxyControl remote;
-  ProxyProcess proxy(remote.start({&upstream}, {&drained}), {&upstream});
+  ProxyControl control;
+  ProxyProcess proxy(control.start({&upstream}, {&drained}), {&upstream});
   Wire first(proxy, {.name = "the first client"});
-  const Request slow = proxy.ask(first, "/slow");
+  const Request slow = proxy.forward_get(first, "/slow");
   slow.send("HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nhalf");
-  remote.change(proxy);
+  control.change(proxy);
   const std::string host = fmt::format("host {}: not usable", upstream.address.host.id.value);
-  expect_state(proxy, remote, host + ", 1 in progress",
+  expect_state(proxy, control, host + ", 1 in progress",
                "the host has lost its weight in a response");
   Wire second(proxy, {.name = "the second client"});
   second.send(get("/next"));
   expect_response(second, 503);
   slow.send("half");
-  expect_state(proxy, remote, host + ", 0 in progress", "the last response has ended");
+  expect_state(proxy, control, host + ", 0 in progress", "the last response has ended");
 }
 
 /// Both hosts stay in the list, but one loses its weight, and one gets another address.
@@ -90,13 +92,13 @@ void expect_hosts_to_change() {
   ScriptedUpstream moved("the right upstream at its new address", right.address);
   drained.address = left.address;
   drained.address.host.weight = 0;
-  ProxyControl remote;
-  ProxyProcess proxy(remote.start({&left, &right}, {&drained, &moved}), {&left, &right, &moved});
+  ProxyControl control;
+  ProxyProcess proxy(control.start({&left, &right}, {&drained, &moved}), {&left, &right, &moved});
   Wire client(proxy);
-  expect_turns(proxy, client, {&left, &right}, "two upstreams are usable");
-  remote.change(proxy);
-  expect_turns(proxy, client, {&moved},
-               "one host has lost its weight, and the other one has moved");
+  expect_round_robin(proxy, client, {&left, &right}, "two upstreams are usable");
+  control.change(proxy);
+  expect_round_robin(proxy, client, {&moved},
+                     "one host has lost its weight, and the other one has moved");
   for (int second = 0; second < 3; ++second) {
     proxy.advance(1s);
     proxy.expect_no_request("no client has sent a request");
@@ -108,24 +110,24 @@ GRADED_TEST(Proxy, UpstreamsComeAndGo, 1,
             "requests in progress go on when their upstream has to leave (8d.8)") {
   ScriptedUpstream old("the old upstream");
   ScriptedUpstream next("the new upstream");
-  ProxyControl remote;
-  ProxyProcess proxy(remote.start({&old}, {&next}), {&old, &next});
+  ProxyControl control;
+  ProxyProcess proxy(control.start({&old}, {&next}), {&old, &next});
   Wire first(proxy, {.name = "the first client"});
   Wire second(proxy, {.name = "the second client"});
-  const Request slow = proxy.ask(first, "/slow");
+  const Request slow = proxy.forward_get(first, "/slow");
   proxy.expect_served(second, "/idle");
-  remote.change(proxy);
-  expect_turns(proxy, second, {&next}, "only the new upstream is in the list");
+  control.change(proxy);
+  expect_round_robin(proxy, second, {&next}, "only the new upstream is in the list");
   expect_reply(slow, first, "for /slow");
-  expect_turns(proxy, first, {&next}, "only the new upstream is in the list");
+  expect_round_robin(proxy, first, {&next}, "only the new upstream is in the list");
   proxy.requests();
   require(old.open() == 0,
           "the old upstream has left and has no requests, but the proxy keeps {} connections to it "
           "open (8d.8)",
           old.open());
   for (Wire* const client : {&first, &second}) {
-    proxy.ask(*client, "/endless");
-    remote.change(proxy);
+    proxy.forward_get(*client, "/endless");
+    control.change(proxy);
   }
   proxy.stop();  // it also ends the requests at upstreams that have left
   expect_another_algorithm();
@@ -135,17 +137,17 @@ GRADED_TEST(Proxy, UpstreamsComeAndGo, 1,
 
 /// Sends a request that ends in each of the ways in which it can fail. Only two of them are
 /// failures of the upstream, which is one too few to take it out.
-void fail_in_every_way(ProxyProcess& proxy, ProxyControl& remote) {
-  const std::string idle = remote.state(proxy);
+void fail_in_every_way(ProxyProcess& proxy, ProxyControl& control) {
+  const std::string idle = control.state(proxy);
   Wire client(proxy, {.name = "a client whose upstream closes"});
-  proxy.ask(client, "/closed").close();
+  proxy.forward_get(client, "/closed").close();
   expect_response(client, 502);
-  expect_state(proxy, remote, idle, "the upstream has closed the connection of the only request");
-  Wire hasty(proxy, {.name = "a client that leaves"});
-  proxy.ask(hasty, "/left");
-  hasty.reset();
+  expect_state(proxy, control, idle, "the upstream has closed the connection of the only request");
+  Wire leaving(proxy, {.name = "a client that leaves"});
+  proxy.forward_get(leaving, "/left");
+  leaving.reset();
   proxy.advance(1s);
-  expect_state(proxy, remote, idle, "the only client has gone");
+  expect_state(proxy, control, idle, "the only client has gone");
   Wire uploader(proxy, {.name = "a client that leaves during its upload"});
   constexpr std::size_t size = 64 << 20;
   uploader.send(post("/upload", size));
@@ -153,12 +155,12 @@ void fail_in_every_way(ProxyProcess& proxy, ProxyControl& remote) {
   uploader.send_until_full(std::string(size, 'x'));  // the upstream does not read it
   uploader.reset();
   proxy.advance(1s);
-  expect_state(proxy, remote, idle, "the only client has gone during its upload");
+  expect_state(proxy, control, idle, "the only client has gone during its upload");
   Wire patient(proxy, {.name = "a client that waits"});
-  proxy.ask(patient, "/slow");
+  proxy.forward_get(patient, "/slow");
   proxy.advance(31s);
   expect_response(patient, 504);
-  expect_state(proxy, remote, idle,
+  expect_state(proxy, control, idle,
                "no request is left, and the upstream has failed only two; the others have lost "
                "their clients");
 }
@@ -187,27 +189,27 @@ void expect_checks() {
           "times (8d.8)",
           ill.checks);
   Wire client(proxy);
-  expect_turns(proxy, client, {&well}, "only the healthy upstream is usable");
+  expect_round_robin(proxy, client, {&well}, "only the healthy upstream is usable");
   ill.health = 200;
   pass_time();
-  expect_turns(proxy, client, {&well, &ill},
-               "the ill upstream passes its checks again, so two are usable");
+  expect_round_robin(proxy, client, {&well, &ill},
+                     "the ill upstream passes its checks again, so two are usable");
   proxy.stop();  // the silent upstream has a check
 }
 
 /// Checks go on while the only connection is busy and the list is set again. Answers are slow.
 void expect_checks_to_keep_their_interval() {
   ScriptedUpstream upstream("the upstream");
-  ProxyControl remote;
+  ProxyControl control;
   const ProxyConfig config{.health = {.fall = 1, .rise = 9, .min_healthy_percent = 0},
                            .check_interval = 4s,
                            .max_connections = 1,
                            .response_timeout = 1h};
-  ProxyProcess proxy(remote.start({&upstream}, {&upstream}, config), {&upstream});
+  ProxyProcess proxy(control.start({&upstream}, {&upstream}, config), {&upstream});
   Wire client(proxy);
-  const Request slow = proxy.ask(client, "/slow");
+  const Request slow = proxy.forward_get(client, "/slow");
   for (int step = 1; step <= 4; ++step) {
-    remote.change(proxy);
+    control.change(proxy);
     for (int second = 0; second < 3; ++second) proxy.advance(1s);  // so no check begins late
     proxy.requests(0);
   }
@@ -226,12 +228,12 @@ void expect_clients_that_leave_not_to_count() {
                                    .check_interval = 1h});
   const auto fail_once = [&] {
     Wire client(proxy, {.name = "a client whose upstream closes"});
-    proxy.ask(client, "/closed").close();
+    proxy.forward_get(client, "/closed").close();
     expect_response(client, 502);
   };
   const auto respond = [&](const char* status) {
     Wire client(proxy);
-    proxy.ask(client, "/")
+    proxy.forward_get(client, "/")
         .send(fmt::format("HTTP/1.1 {}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n", status));
     client.receive_until("\r\n\r\n");
   };
@@ -239,9 +241,9 @@ void expect_clients_that_leave_not_to_count() {
   respond("302 Found");
   fail_once();
   respond("400 Bad Request");
-  Wire hasty(proxy, {.name = "a client that leaves"});
-  proxy.ask(hasty, "/left");
-  hasty.reset();
+  Wire leaving(proxy, {.name = "a client that leaves"});
+  proxy.forward_get(leaving, "/left");
+  leaving.reset();
   Wire uploader(proxy, {.name = "a client that ends in the middle of its upload"});
   uploader.send(post("/upload", 8));
   proxy.expect_request("/upload");
@@ -264,12 +266,12 @@ GRADED_TEST(Proxy, UpstreamHealthAndLoad, 1,
                            .health = {.fall = 3, .min_healthy_percent = 0},
                            .retries = {.max_attempts = 1},
                            .check_interval = 1h};
-  ProxyControl remote;
-  ProxyProcess proxy(remote.start({&left}, {&left, &right}, config), {&left, &right});
-  fail_in_every_way(proxy, remote);
+  ProxyControl control;
+  ProxyProcess proxy(control.start({&left}, {&left, &right}, config), {&left, &right});
+  fail_in_every_way(proxy, control);
   left.poll();
   require(left.checks <= 1, "check_interval is 1 h, but {} checks have come (8d.8)", left.checks);
-  remote.change(proxy);
+  control.change(proxy);
 
   // Requests that have ended must not count for the balancer either.
   std::vector<Wire> clients;
@@ -285,13 +287,13 @@ GRADED_TEST(Proxy, UpstreamHealthAndLoad, 1,
     return fmt::format("host {0}: {1}, {3} in progress; host {2}: usable, {3} in progress",
                        left.address.host.id.value, of_left, right.address.host.id.value, count);
   };
-  expect_state(proxy, remote, state("usable", 4), "each upstream has 4 requests");
+  expect_state(proxy, control, state("usable", 4), "each upstream has 4 requests");
   for (const Request& request : requests) {
     const char* const status = request.upstream == &left ? "500 Not Well" : "404 Not Found";
     request.send(fmt::format("HTTP/1.1 {}\r\nContent-Length: 0\r\n\r\n", status));
   }
   expect_state(
-      proxy, remote, state("not usable", 0),
+      proxy, control, state("not usable", 0),
       "the left upstream has failed 4 requests, and the other errors are those of clients");
   expect_checks();
   expect_checks_to_keep_their_interval();

@@ -36,10 +36,10 @@ std::string describe(const Attempt& attempt) {
                      attempt.span.trace_id, attempt.span.span_id, attempt.span.parent_id);
 }
 
-/// The remote's other end, beside the proxy. Each packet is a command or an answer.
-class Commands {
+/// The other end of ProxyControl, beside the proxy. Each packet is a command or an answer.
+class ControlServer {
  public:
-  Commands(asio::io_context& io, std::uint16_t port) : packets_(io, udp::v4()) {
+  ControlServer(asio::io_context& io, std::uint16_t port) : packets_(io, udp::v4()) {
     packets_.connect({asio::ip::address_v4::loopback(), port});
     answer("ready");
   }
@@ -51,7 +51,7 @@ class Commands {
   /// Obeys from now on.
   void serve(std::shared_ptr<AnyProxy> proxy, const ProxyConfig& first, const ProxyConfig& later) {
     proxy_ = std::move(proxy);
-    present_ = first;
+    current_ = first;
     later_ = later;
     wait();
   }
@@ -66,8 +66,8 @@ class Commands {
     const auto obey = [this](asio::error_code stopped, std::size_t) {
       if (stopped) return;
       if (command_ == change) {
-        std::swap(present_, later_);
-        proxy_->set_upstreams(present_.upstreams, present_.algorithm);
+        std::swap(current_, later_);
+        proxy_->set_upstreams(current_.upstreams, current_.algorithm);
       }
       if (command_ == state) answer(describe(proxy_->upstreams()));
       wait();
@@ -78,7 +78,7 @@ class Commands {
   udp::socket packets_;
   char command_ = 0;
   std::shared_ptr<AnyProxy> proxy_;
-  ProxyConfig present_;
+  ProxyConfig current_;
   ProxyConfig later_;
 };
 
@@ -95,7 +95,7 @@ grading::StartServer ProxyControl::start(const Upstreams& upstreams, const Upstr
   changed.algorithm = later_algorithm.value_or(config.algorithm);
   return [first = with_upstreams(config, upstreams), changed,
           port = packets_.local_endpoint().port()](asio::io_context& io) {
-    const auto commands = std::make_shared<Commands>(io, port);
+    const auto commands = std::make_shared<ControlServer>(io, port);
     ProxyConfig traced = first;
     traced.on_attempt = [raw = commands.get()](const Attempt& one) { raw->answer(describe(one)); };
     const std::shared_ptr<AnyProxy> proxy =
@@ -106,7 +106,7 @@ grading::StartServer ProxyControl::start(const Upstreams& upstreams, const Upstr
   };
 }
 
-std::vector<std::string> ProxyControl::ask(ProxyProcess& proxy, char command) {
+std::vector<std::string> ProxyControl::call(ProxyProcess& proxy, char command) {
   proxy.settle();  // so that it has handled everything that came before
   std::vector<std::string> answers = receive();
   packets_.send_to(asio::buffer(&command, 1), proxy_);
@@ -128,12 +128,12 @@ std::vector<std::string> ProxyControl::receive() {
 
 void ProxyControl::change(ProxyProcess& proxy) {
   grading::tell("the proxy gets other upstreams");
-  ask(proxy, trial::change);
+  call(proxy, trial::change);
 }
 
 std::string ProxyControl::state(ProxyProcess& proxy) {
   std::string state = "nothing";
-  for (const std::string& answer : ask(proxy, trial::state)) {
+  for (const std::string& answer : call(proxy, trial::state)) {
     if (answer.starts_with("host ")) state = answer;
   }
   return state;
@@ -141,7 +141,7 @@ std::string ProxyControl::state(ProxyProcess& proxy) {
 
 std::vector<Attempt> ProxyControl::attempts(ProxyProcess& proxy) {
   std::vector<Attempt> attempts;
-  for (const std::string& answer : ask(proxy, trial::state)) {
+  for (const std::string& answer : call(proxy, trial::state)) {
     if (!answer.starts_with("attempt ")) continue;
     std::istringstream words(answer);
     std::string attempt;

@@ -31,7 +31,7 @@ class ProxyControl {
   std::vector<Attempt> attempts(ProxyProcess& proxy);
 
  private:
-  std::vector<std::string> ask(ProxyProcess& proxy, char command);
+  std::vector<std::string> call(ProxyProcess& proxy, char command);
   std::vector<std::string> receive();
 
   asio::io_context io_;

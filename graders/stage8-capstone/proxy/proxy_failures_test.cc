@@ -44,7 +44,7 @@ void expect_failover() {
   expect_three_attempts(proxy);
   Wire client(proxy);
   for (int round = 0; round < 3; ++round) {
-    const Request failed = proxy.ask(client, "/page");
+    const Request failed = proxy.forward_get(client, "/page");
     failed.close();
     proxy.advance(1s);  // the retry may wait for a while
     Request next = proxy.expect_request("/page");
@@ -108,8 +108,8 @@ void expect_retries_to_wait() {
 }
 
 /// Lets a request become slow. Returns its first attempt.
-Request ask_slowly(ProxyProcess& proxy, Wire& client, std::string_view lines = "") {
-  const Request slow = proxy.ask(client, "/slow", lines);
+Request start_slow_request(ProxyProcess& proxy, Wire& client, std::string_view lines = "") {
+  const Request slow = proxy.forward_get(client, "/slow", lines);
   proxy.advance(100ms);  // now it is slow,
   proxy.advance(100ms);  // and retry() may ask for a delay
   return slow;
@@ -141,7 +141,7 @@ void expect_slow_attempts_to_be_hedged() {
                                        .check_interval = 1h});
   std::vector<Wire> clients = serve_usual_requests(proxy);
 
-  const Request quick = proxy.ask(clients[1], "/quick");
+  const Request quick = proxy.forward_get(clients[1], "/quick");
   for (int i = 0; i < 2; ++i) proxy.advance(5ms);
   proxy.expect_no_request(
       "an attempt has taken 10 ms, and 20 ms are usual, so no other one must begin (8c.6)");
@@ -155,7 +155,7 @@ void expect_slow_attempts_to_be_hedged() {
 
   for (const bool hedge_wins : {true, false}) {
     Wire& client = clients[hedge_wins ? 3 : 4];
-    const Request slow = ask_slowly(proxy, client, "Connection: close\r\n");
+    const Request slow = start_slow_request(proxy, client, "Connection: close\r\n");
     const Request hedge = proxy.expect_request("/slow");
     const Request& loser = hedge_wins ? slow : hedge;
     expect_reply(hedge_wins ? hedge : slow, client, "first");
@@ -169,7 +169,7 @@ void expect_slow_attempts_to_be_hedged() {
             "another attempt (8d.8)",
             loser.upstream->name());
   }
-  const Request last = ask_slowly(proxy, clients[0]);
+  const Request last = start_slow_request(proxy, clients[0]);
   proxy.expect_no_request(
       "two hedged requests have used up the budget, so this one must not be hedged (8c.6)");
   expect_reply(last, clients[0]);
@@ -192,15 +192,15 @@ void expect_one_whole_response() {
     winner.send("half");
     EXPECT_EQ(expect_response(client, 200), "halfhalf") << "the first response counts (8d.9)";
   };
-  expect_to_win(proxy.ask(client, "/long"), [] {});
+  expect_to_win(proxy.forward_get(client, "/long"), [] {});
   for (const bool hedge_wins : {true, false}) {
-    const Request slow = ask_slowly(proxy, client);
+    const Request slow = start_slow_request(proxy, client);
     const Request hedge = proxy.expect_request("/slow");
     expect_to_win(hedge_wins ? hedge : slow, [&] {
       (hedge_wins ? slow : hedge).send_some("HTTP/1.1 204 No Content\r\n\r\n");
     });
   }
-  const Request slow = ask_slowly(proxy, client);
+  const Request slow = start_slow_request(proxy, client);
   proxy.expect_request("/slow").close();
   proxy.advance(100ms);
   for (const Request& again : proxy.requests(0)) again.close();  // the connection was an idle one
@@ -220,7 +220,8 @@ void expect_hedged_requests_to_fail() {
   serve_usual_requests(proxy, "Connection: close\r\n");
   for (const bool is_hedged : {true, false}) {
     Wire client(proxy);
-    const Request first = is_hedged ? ask_slowly(proxy, client) : proxy.ask(client, "/slow");
+    const Request first =
+        is_hedged ? start_slow_request(proxy, client) : proxy.forward_get(client, "/slow");
     if (is_hedged) proxy.expect_request("/slow").close();
     first.close();
     if (!is_hedged) {
@@ -233,7 +234,7 @@ void expect_hedged_requests_to_fail() {
   }
   for (const bool leaves : {true, false}) {
     Wire client(proxy);
-    const Request slow = ask_slowly(proxy, client);
+    const Request slow = start_slow_request(proxy, client);
     const Request hedge = proxy.expect_request("/slow");
     require(hedge.upstream != slow.upstream, "a hedged request must go to another upstream (8d.9)");
     if (leaves) client.reset();
@@ -243,7 +244,7 @@ void expect_hedged_requests_to_fail() {
     if (!leaves) expect_response(client, 504);
   }
   Wire client(proxy);
-  const Request slow = ask_slowly(proxy, client);
+  const Request slow = start_slow_request(proxy, client);
   const Request hedge = proxy.expect_request("/slow");
   slow.close();
   proxy.settle();
@@ -251,7 +252,7 @@ void expect_hedged_requests_to_fail() {
           "the slow attempt has failed, so the hedged request must go on, but the proxy has ended "
           "it (8d.9)");
   expect_reply(hedge, client);
-  ask_slowly(proxy, client);
+  start_slow_request(proxy, client);
   proxy.stop();  // both attempts are in flight
 }
 

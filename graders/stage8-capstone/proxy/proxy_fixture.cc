@@ -25,7 +25,7 @@ grading::StartServer proxy_with(const ProxyConfig& config) {
   };
 }
 
-bool is_whole(const Request& request) {
+bool is_complete(const Request& request) {
   http::Reader reader(http::Kind::requests);
   reader.feed(request.head + request.body());
   return reader.is_complete();
@@ -65,7 +65,7 @@ std::vector<Request> ProxyProcess::requests(std::size_t expected) {
     watch.sample();
     poll(all);
     const bool has_slept = watch.sample();  // so the look has seen all that the proxy has sent
-    if (!std::ranges::all_of(all, is_whole)) break;
+    if (!std::ranges::all_of(all, is_complete)) break;
     if (has_slept && all.size() >= expected) return all;
   } while (!patience.server_is_ticking() && !patience.wait(-1, 0));
   settle();
@@ -86,7 +86,7 @@ Request ProxyProcess::expect_request(std::string_view target) {
   return all[0];
 }
 
-Request ProxyProcess::ask(Wire& client, std::string_view target, std::string_view lines) {
+Request ProxyProcess::forward_get(Wire& client, std::string_view target, std::string_view lines) {
   client.send(get(target, lines));
   return expect_request(target);
 }
@@ -98,7 +98,7 @@ void ProxyProcess::expect_no_request(std::string_view why) {
 }
 
 Request ProxyProcess::expect_served(Wire& client, const std::string& target) {
-  const Request request = ask(client, target);
+  const Request request = forward_get(client, target);
   expect_reply(request, client, "for " + target);
   return request;
 }

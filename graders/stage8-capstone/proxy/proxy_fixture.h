@@ -38,7 +38,7 @@ class ProxyProcess : public grading::ServerProcess {
   Request expect_request(std::string_view target);
 
   /// Lets a client send a GET with these further lines, and expects that it reaches an upstream.
-  Request ask(Wire& client, std::string_view target, std::string_view lines = "");
+  Request forward_get(Wire& client, std::string_view target, std::string_view lines = "");
 
   /// Fails the test if an upstream has got another request.
   void expect_no_request(std::string_view why);
@@ -47,7 +47,7 @@ class ProxyProcess : public grading::ServerProcess {
   Request expect_served(Wire& client, const std::string& target);
 
  private:
-  /// Adds the requests that the upstreams have got since the last look.
+  /// Adds the requests that the upstreams have got since the last poll.
   void poll(std::vector<Request>& all);
 
   Upstreams upstreams_;

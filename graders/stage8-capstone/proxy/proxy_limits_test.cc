@@ -51,22 +51,22 @@ void expect_limits_not_to_be_shared() {
   proxy.stop();  // both upstreams are busy
 }
 
-/// The request of a client that leaves the line ends, and does not get its turn.
+/// The request of a client that leaves the queue ends, and does not get its turn.
 void expect_queues_to_advance() {
   ScriptedUpstream upstream("the upstream");
-  ProxyControl remote;
-  ProxyProcess proxy(remote.start({&upstream}, {}, {.max_connections = 1}), {&upstream});
+  ProxyControl control;
+  ProxyProcess proxy(control.start({&upstream}, {}, {.max_connections = 1}), {&upstream});
   Wire busy(proxy, {.name = "the first client"});
-  const Request request = proxy.ask(busy, "/busy");
-  Wire hasty(proxy, {.name = "a client that leaves while it waits"});
-  hasty.send(get("/left"));
+  const Request request = proxy.forward_get(busy, "/busy");
+  Wire leaving(proxy, {.name = "a client that leaves while it waits"});
+  leaving.send(get("/left"));
   Wire next(proxy, {.name = "the next client"});
   proxy.settle();
   next.send(get("/next"));
   proxy.settle();
-  hasty.reset();
+  leaving.reset();
   proxy.advance(1s);
-  const std::string state = remote.state(proxy);  // requests that wait need not count
+  const std::string state = control.state(proxy);  // requests that wait need not count
   require(!state.ends_with(" 3 in progress"),
           "one of three clients has left, so its request must end, but upstreams() says \"{}\" "
           "(8d.10)",
@@ -81,9 +81,9 @@ void expect_any_mix_to_keep_the_limit() {
   ScriptedUpstream heavier("the upstream with another weight");
   heavier.address = upstream.address;
   heavier.address.host.weight = 3;
-  ProxyControl remote;
+  ProxyControl control;
   const ProxyConfig config{.check_interval = 1h, .max_connections = 2, .response_timeout = 1h};
-  ProxyProcess proxy(remote.start({&upstream}, {&heavier}, config), {&upstream});
+  ProxyProcess proxy(control.start({&upstream}, {&heavier}, config), {&upstream});
   Random random(grading::seed(), "requests");
   std::map<std::string, Wire> clients;  // by the target of their request
   std::vector<Request> busy;
@@ -96,7 +96,7 @@ void expect_any_mix_to_keep_the_limit() {
       clients.try_emplace(target, proxy)
           .first->second.send(step == 'G' ? get(target) : post(target));
     } else if (step == 'w') {
-      remote.change(proxy);
+      control.change(proxy);
     } else {
       std::swap(busy[random.below(busy.size())], busy.back());
       const std::string& head = busy.back().head;
@@ -159,7 +159,7 @@ void expect_refused_uploads_to_end(ProxyProcess& proxy) {
   const Request upload = proxy.expect_request("/upload");
   expect_reply(upload, client, "no, thanks");
   Wire other(proxy, {.name = "another client"});
-  const Request next = proxy.ask(other, "/other");
+  const Request next = proxy.forward_get(other, "/other");
   require(next.connection != upload.connection,
           "the upstream lacks the rest of an upload, so it would take the next request on this "
           "connection for it (8d.6)");
@@ -192,7 +192,7 @@ void expect_heads_to_wait() {
 }
 
 /// The POST uses the connection of the GET, or replaces it. So none is left after each client.
-void expect_closed_connections_to_be_forgotten() {
+void expect_no_connection_leak() {
   ScriptedUpstream upstream("the upstream");
   ProxyProcess proxy({&upstream}, {.check_interval = 1h, .max_connections = 1});
   grading::expect_no_leak(proxy, "ended connections (8d.7)", [&] {
@@ -241,7 +241,7 @@ GRADED_TEST(Proxy, BodiesAreStreamed, 1,
   }
   for (const std::string& rest : {length, chunk, std::string("\r\n")}) {
     Wire reader(proxy, {.name = "a client that does not read", .receive_buffer = 32 << 10});
-    const Request download = proxy.ask(reader, "/download");
+    const Request download = proxy.forward_get(reader, "/download");
     download.send("HTTP/1.1 200 OK\r\n" + rest);
     const std::size_t taken = send_until_full(proxy, download, body);
     require(taken < body.size(),
@@ -254,7 +254,7 @@ GRADED_TEST(Proxy, BodiesAreStreamed, 1,
             "a download must go on unchanged when its client reads (8d.6)");
   }
   proxy.stop();
-  expect_closed_connections_to_be_forgotten();
+  expect_no_connection_leak();
 }
 
 }  // namespace

@@ -84,7 +84,7 @@ void expect_hop_by_hop_headers_to_stop(ProxyProcess& proxy) {
   Wire client(proxy);
   for (const auto& [sent, staying] :
        {std::pair(lines, 9), {"X-Secret: stays-0\r\nKeep-Alive: stops\r\n", 1}}) {
-    const Request request = proxy.ask(client, "/", sent);
+    const Request request = proxy.forward_get(client, "/", sent);
     expect(request.head, "the upstream", staying);
     for (const char* const status : {"103 Early Hints", "204 No Content"}) {
       request.send(fmt::format("HTTP/1.1 {}\r\n{}\r\n", status, sent));
@@ -147,7 +147,7 @@ void expect_connections_to_end(ProxyProcess& proxy) {
     if (*line == '\0' || said == nullptr || !http::is_same(*said, "keep-alive")) old.expect_close();
   }
   Wire client(proxy);
-  const Request endless = proxy.ask(client, "/endless");
+  const Request endless = proxy.forward_get(client, "/endless");
   endless.send("HTTP/1.1 200 OK\r\n\r\nall of it");
   proxy.settle();
   endless.close();
@@ -159,7 +159,7 @@ void expect_connections_to_end(ProxyProcess& proxy) {
 void expect_no_request_after_connection_close(ProxyProcess& proxy) {
   for (const char* const farewell : {"Connection: close", "connection: X-Hop, Close"}) {
     Wire client(proxy);
-    const Request last = proxy.ask(client, "/last");
+    const Request last = proxy.forward_get(client, "/last");
     last.send(fmt::format("HTTP/1.1 200 OK\r\n{}\r\nContent-Length: 4\r\n\r\ndone", farewell));
     EXPECT_EQ(expect_response(client, 200), "done");
     Wire next(proxy);

@@ -1,7 +1,7 @@
 // Part 8d: an HTTP proxy between real sockets. Begin with this file and proxy_messages_test.cc, in
 // which all upstreams work. Then upstreams fail (proxy_failures_test.cc) and change
 // (proxy_changes_test.cc), clients ask for too much (proxy_limits_test.cc), and time runs out
-// (proxy_waiting_test.cc). The upstreams are scripts (scripted_upstream.h).
+// (proxy_timeouts_test.cc). The upstreams are scripts (scripted_upstream.h).
 
 #include <fmt/format.h>
 
@@ -28,8 +28,8 @@ GRADED_TEST(Proxy, EachClientGetsItsOwnResponse, 1,
   Wire first(proxy, {.name = "the first client"});
   Wire second(proxy, {.name = "the second client"});
   for (int round = 0; round < 3; ++round) {
-    const Request earlier = proxy.ask(first, fmt::format("/one/{}", round));
-    const Request later = proxy.ask(second, fmt::format("/two/{}", round));
+    const Request earlier = proxy.forward_get(first, fmt::format("/one/{}", round));
+    const Request later = proxy.forward_get(second, fmt::format("/two/{}", round));
     require(later.upstream != earlier.upstream,
             "two upstreams take turns, but {} gets two requests in a row (8a.2)",
             later.upstream->name());
@@ -38,7 +38,7 @@ GRADED_TEST(Proxy, EachClientGetsItsOwnResponse, 1,
     EXPECT_EQ(expect_response(second, 200), "for the second");
     EXPECT_EQ(expect_response(first, 200), "for the first");
   }
-  const Request broken = proxy.ask(first, "/long");
+  const Request broken = proxy.forward_get(first, "/long");
   broken.send("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhalf");
   proxy.settle();
   broken.close();
@@ -77,11 +77,11 @@ GRADED_TEST(Proxy, PipelinedRequestsKeepTheirOrder, 1,
 }
 
 /// The upstream closes in the middle of a response. It is too late for another attempt, or for 502.
-void expect_half_responses_to_end(ProxyProcess& proxy) {
+void expect_truncated_responses_to_end(ProxyProcess& proxy) {
   for (const char* const rest :
        {"Content-Length: 9\r\n\r\nhalf", "Transfer-Encoding: chunked\r\n\r\n9\r\nhalf"}) {
     Wire client(proxy, {.name = "a client whose upstream closes"});
-    const Request broken = proxy.ask(client, "/long");
+    const Request broken = proxy.forward_get(client, "/long");
     broken.send(fmt::format("HTTP/1.1 200 OK\r\n{}", rest));
     client.receive_until("half");
     broken.close();
@@ -95,7 +95,7 @@ void expect_half_responses_to_end(ProxyProcess& proxy) {
 /// Without a length or chunks, only a reset tells half a body from a whole one (RFC 9112, §8).
 void expect_a_reset_to_be_noticed(ProxyProcess& proxy) {
   Wire client(proxy, {.name = "a client whose upstream resets"});
-  const Request broken = proxy.ask(client, "/endless");
+  const Request broken = proxy.forward_get(client, "/endless");
   broken.send("HTTP/1.1 200 OK\r\n\r\nhalf");
   const bool has_chunks = !client.receive_until("half").ends_with("\r\n\r\nhalf");
   broken.reset();
@@ -112,7 +112,7 @@ GRADED_TEST(Proxy, ExtraBytesReachNobody, 1,
   ProxyProcess proxy({&upstream}, {.check_interval = 1h});
   for (int round = 0; round < 2; ++round) {
     Wire client(proxy, {.name = fmt::format("client {}", round + 1)});
-    const Request first = proxy.ask(client, "/first");
+    const Request first = proxy.forward_get(client, "/first");
     first.send(
         "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok"
         "HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nwrong");
@@ -121,11 +121,12 @@ GRADED_TEST(Proxy, ExtraBytesReachNobody, 1,
     // An upstream may say goodbye before it closes an idle connection.
     second.send("HTTP/1.1 408 Request Timeout\r\nContent-Length: 0\r\n\r\n");
     proxy.settle();
-    proxy.ask(client, "/third").send("HTTP/1.1 304 Not Modified\r\nContent-Length: 5\r\n\r\nwrong");
+    proxy.forward_get(client, "/third")
+        .send("HTTP/1.1 304 Not Modified\r\nContent-Length: 5\r\n\r\nwrong");
     client.receive_until("\r\n\r\n");
     proxy.expect_served(client, "/fourth");
   }
-  expect_half_responses_to_end(proxy);
+  expect_truncated_responses_to_end(proxy);
   expect_a_reset_to_be_noticed(proxy);
 }
 
@@ -135,7 +136,7 @@ GRADED_TEST(Proxy, ConnectionsAreReused, 1,
   ProxyProcess proxy({&upstream});
   for (int i = 0; i < 20; ++i) {
     Wire client(proxy);
-    expect_reply(proxy.ask(client, "/", i % 2 == 0 ? "" : "Connection: close\r\n"), client);
+    expect_reply(proxy.forward_get(client, "/", i % 2 == 0 ? "" : "Connection: close\r\n"), client);
     client.close();
   }
   require(upstream.accepted() <= 4,
@@ -163,7 +164,7 @@ GRADED_TEST(Proxy, AnIdleConnectionMayEnd, 1,
     proxy.advance(1s);  // a retry may wait for a while
     expect_reply(proxy.expect_request("/after"), client, "again");
     // The upstream closes although a request has just come.
-    proxy.ask(client, "/last").close();
+    proxy.forward_get(client, "/last").close();
     proxy.advance(1s);
     expect_reply(proxy.expect_request("/last"), client, "at last");
   }
@@ -185,7 +186,7 @@ void expect_long_body(ProxyProcess& proxy, const Request& request) {
 }
 
 /// A PUT may be sent again, but only as a whole.
-void expect_no_half_request(ProxyProcess& proxy) {
+void expect_no_truncated_request(ProxyProcess& proxy) {
   Wire client(proxy, {.name = "a client that uploads"});
   client.send(
       fmt::format("PUT /note HTTP/1.1\r\nHost: notes\r\nContent-Length: {}\r\n\r\n", long_body) +
@@ -238,7 +239,7 @@ GRADED_TEST(Proxy, APostIsNotRetried, 1,
       "an upstream has read a POST and closed, so the order may be carried out; the proxy must not "
       "send it again (8d.3)");
   expect_response(client, 502);
-  expect_no_half_request(proxy);
+  expect_no_truncated_request(proxy);
   Wire hinted(proxy, {.name = "a client that gets no real response"});
   hinted.send(post("/hints"));
   const Request hints = proxy.expect_request("/hints");

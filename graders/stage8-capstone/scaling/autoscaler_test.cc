@@ -39,8 +39,8 @@ struct Tier {
       const std::uint32_t wanted = scaler->servers(
           {.running = running, .starting = present - running, .busy_percent = reports}, now);
       changes += wanted != present;
-      most = std::max(most, wanted);
-      fewest = std::min(fewest, wanted);
+      max_seen = std::max(max_seen, wanted);
+      min_seen = std::min(min_seen, wanted);
       for (std::uint32_t i = present; i < wanted; ++i) starting.push_back(now + start_time);
       if (wanted < present && !starting.empty()) starting.clear();
       running = std::min(running, wanted);
@@ -54,8 +54,8 @@ struct Tier {
   std::uint32_t running = 4;
   std::vector<Clock::time_point> starting;
   std::uint32_t changes = 0;
-  std::uint32_t most = 0;
-  std::uint32_t fewest = 0;
+  std::uint32_t max_seen = 0;
+  std::uint32_t min_seen = 0;
   bool silent = false;  // no server reports
   bool lossy = false;   // half of the servers report
 };
@@ -103,10 +103,10 @@ GRADED_TEST(
     tier.run(30min, [](auto) { return 4.9; });  // needs 10 servers that are half busy
     const std::uint32_t settled = tier.running;
     // While there are 4 servers, they are fully busy and cannot show more than a load of 4.
-    require(settled >= 9 && settled <= 12 && tier.most <= 14,
+    require(settled >= 9 && settled <= 12 && tier.max_seen <= 14,
             "the load needs 10 servers{}; there must be about as many at the end and never many "
             "more, but there are {}, and there were up to {} (8h.2)",
-            lossy ? ", and half of the servers do not report" : "", settled, tier.most);
+            lossy ? ", and half of the servers do not report" : "", settled, tier.max_seen);
     tier.silent = true;
     tier.run(30min, [](auto) { return 4.9; });
     require(tier.running == settled,
@@ -157,10 +157,10 @@ void expect_stabilization_each_time() {
   expect_to_stay("at the start");
   tier.run(15min, [](auto) { return 19.0; });
   require(
-      tier.running > 4 && tier.most <= 15,
+      tier.running > 4 && tier.max_seen <= 15,
       "the load has needed 38 servers for 15 minutes, and max_servers is 15; so there must be 5 to "
       "15, but there are {}, and there were up to {} (8h.2, 8h.4)",
-      tier.running, tier.most);
+      tier.running, tier.max_seen);
   expect_to_stay("after servers were added");
   tier.run(2h, [](auto) { return 19.0; });
   tier.silent = true;
@@ -169,14 +169,14 @@ void expect_stabilization_each_time() {
   expect_to_stay("after an hour without reports");
   for (const Clock::duration time : {10min, 21min}) {
     tier.run(2h, [](auto) { return 19.0; });
-    tier.fewest = tier.running;
+    tier.min_seen = tier.running;
     tier.run(time, [](auto) { return 3.9; });
     tier.run(15min, [](auto) { return 0.1; });
-    require(tier.fewest >= 8,
+    require(tier.min_seen >= 8,
             "the load needed 8 servers 15 minutes ago, and stabilization_window is 20 minutes; so "
             "these must "
             "stay, but only {} did (8h.4)",
-            tier.fewest);
+            tier.min_seen);
   }
   tier.run(8h, [](auto) { return 0.1; });
   require(tier.running == 3, "min_servers = 3 must be left, but {} are (8h.2)", tier.running);

@@ -43,12 +43,12 @@ GRADED_TEST(
   expect(old, false, "after the answer");
   const Resolved other = resolver->resolve("notes.example", now);
   require(other.addresses.empty() && other.should_query,
-          "another name needs a question of its own (8h.1)");
+          "another name needs a query of its own (8h.1)");
   now += 31s;
   expect(old, true, "after 31 of 30 s");
   expect(old, false, "while the name server is being asked again");
 
-  // Questions fail or succeed at random, and so do those for another name.
+  // Queries fail or succeed at random, and so do those for another name.
   Random random(grading::seed(), "answers");
   for (const Clock::duration retry_interval : {20'000ms, 350ms}) {
     resolver = make_resolver(retry_interval);
@@ -67,7 +67,7 @@ GRADED_TEST(
       if (has_addresses) known = answer->addresses;
       const Clock::duration time = has_addresses ? ttl : retry_interval;
       grading::tell(
-          fmt::format("a question {} {} ms",
+          fmt::format("a query {} {} ms",
                       has_addresses ? "is answered with a TTL of" : "fails, and retry_interval is",
                       time / 1ms));
       resolver->answered(name, answer, now);

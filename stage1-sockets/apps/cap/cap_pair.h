@@ -165,26 +165,26 @@ class Link {
   /// Accepts the connection of one replica, which has already connected.
   void accept(std::size_t end) {
     ends_.at(end) = std::make_shared<FrameSocket>(
-        acceptor_.accept(), [this, end](const std::string& payload) { pass(1 - end, payload); });
+        acceptor_.accept(), [this, end](const std::string& payload) { forward(1 - end, payload); });
     ends_.at(end)->read();
   }
 
   void cut() { is_cut_ = true; }
   void heal() { is_cut_ = false; }
 
-  int passed() const { return passed_; }
+  int forwarded() const { return forwarded_; }
   int lost() const { return lost_; }
 
  private:
-  void pass(std::size_t to, const std::string& payload) {
-    ++(is_cut_ ? lost_ : passed_);
+  void forward(std::size_t to, const std::string& payload) {
+    ++(is_cut_ ? lost_ : forwarded_);
     if (!is_cut_) ends_.at(to)->send(payload);
   }
 
   tcp::acceptor acceptor_;
   std::array<std::shared_ptr<FrameSocket>, 2> ends_;
   bool is_cut_ = false;
-  int passed_ = 0;
+  int forwarded_ = 0;
   int lost_ = 0;
 };
 

@@ -54,12 +54,12 @@ class Parser {
   bool is_complete_ = false;
 };
 
-std::runtime_error wrong(const std::filesystem::path& file, std::uint64_t line,
-                         std::string_view what) {
+std::runtime_error parse_error(const std::filesystem::path& file, std::uint64_t line,
+                               std::string_view what) {
   return std::runtime_error(fmt::format("{}:{}: {}", file.string(), line, what));
 }
 
-/// Reads what follows a place. An editor may be saving the file: then it is missing or too short
+/// Reads what follows a position. An editor may be saving the file: then it is missing or too short
 /// for a moment.
 std::string read_bytes(const std::filesystem::path& file, const Position& from, std::size_t most) {
   std::ifstream in(file, std::ios::binary | std::ios::ate);
@@ -72,24 +72,26 @@ std::string read_bytes(const std::filesystem::path& file, const Position& from, 
   in.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
   if (!in) throw Incomplete("cannot read " + file.string());
   if (!bytes.starts_with(from.before)) {
-    throw wrong(file, from.line, "the lines before this one have changed; a source may only grow");
+    throw parse_error(file, from.line,
+                      "the lines before this one have changed; a source may only grow");
   }
   return bytes.substr(known);
 }
 
-/// Returns the place of the first record.
-Position skip_mark(const std::filesystem::path& file, const Position& from, std::string& bytes) {
+/// Returns the position of the first record.
+Position skip_byte_order_mark(const std::filesystem::path& file, const Position& from,
+                              std::string& bytes) {
   if (from.byte > 0) return from;
   constexpr std::string_view only_in_utf16("\xff\xfe\0", 3);
   if (bytes.find_first_of(only_in_utf16) < 2) {
-    throw wrong(file, 1, "this is UTF-16; save the file as UTF-8");
+    throw parse_error(file, 1, "this is UTF-16; save the file as UTF-8");
   }
   if (!bytes.starts_with(byte_order_mark)) return from;
   bytes.erase(0, byte_order_mark.size());
   return {byte_order_mark.size(), 1, std::string(byte_order_mark)};
 }
 
-/// The place behind the next line.
+/// The position behind the next line.
 Position position_after(const Position& position, std::string_view line) {
   constexpr std::size_t max_known = 100;
   std::string before = position.before + std::string(line);
@@ -111,8 +113,8 @@ Chunk parse(const std::filesystem::path& file, std::string_view lines, const Pos
     const auto state = parser.add(lines.substr(0, size));
     if (state == Parser::State::invalid) {
       if (!chunk.records.empty()) return chunk;  // these are sent first
-      throw wrong(file, chunk.end.line,
-                  "a quote is in the wrong place; write \"\" for a quote inside quotes");
+      throw parse_error(file, chunk.end.line,
+                        "a quote is in the wrong place; write \"\" for a quote inside quotes");
     }
     if (state == Parser::State::complete) chunk.records.push_back(parser.take());
     if (state != Parser::State::inside) chunk.end = next;
@@ -129,20 +131,20 @@ void complete_last_line(std::string& bytes) {
 }  // namespace
 
 Chunk read_csv(const std::filesystem::path& file, const Position& from, const ChunkLimits& limits,
-               bool is_whole) {
+               bool is_final) {
   std::string bytes = read_bytes(file, from, limits.bytes);
   const std::uint64_t end = from.byte + bytes.size();
   const bool is_cut = bytes.size() == limits.bytes;  // the last line goes on
-  const Position first = skip_mark(file, from, bytes);
-  if (is_whole && !is_cut) complete_last_line(bytes);
+  const Position first = skip_byte_order_mark(file, from, bytes);
+  if (is_final && !is_cut) complete_last_line(bytes);
   Chunk chunk = parse(file, bytes, first, limits.records, end);
   if (is_cut && chunk.end == first) {
-    throw wrong(
+    throw parse_error(
         file, from.line,
         fmt::format("a record has more than {} bytes; maybe a quote is not closed", limits.bytes));
   }
   if (chunk.records.empty() && chunk.is_open) {
-    throw Incomplete(wrong(file, chunk.end.line, "a quote is not closed").what());
+    throw Incomplete(parse_error(file, chunk.end.line, "a quote is not closed").what());
   }
   return chunk;
 }
@@ -150,10 +152,10 @@ Chunk read_csv(const std::filesystem::path& file, const Position& from, const Ch
 Chunk read_csv_between(const std::filesystem::path& file, const Position& from,
                        const Position& to) {
   std::string bytes = read_bytes(file, from, to.byte - from.byte);
-  const Position first = skip_mark(file, from, bytes);
+  const Position first = skip_byte_order_mark(file, from, bytes);
   complete_last_line(bytes);
   Chunk chunk = parse(file, bytes, first, bytes.size(), to.byte);
-  if (chunk.end != to) throw wrong(file, from.line, "this line or a later one has changed");
+  if (chunk.end != to) throw parse_error(file, from.line, "this line or a later one has changed");
   return chunk;
 }
 

@@ -13,7 +13,7 @@ namespace octet::connect {
 /// With this, some editors begin a text in UTF-8.
 constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
 
-/// A place between two records.
+/// A position between two records.
 struct Position {
   std::uint64_t byte = 0;
   std::uint64_t line = 1;
@@ -26,7 +26,7 @@ struct CsvRecord {
   std::vector<std::string> columns;
 };
 
-/// Some records of a file, and the place behind them.
+/// Some records of a file, and the position behind them.
 struct Chunk {
   std::vector<CsvRecord> records;
   Position end;
@@ -44,16 +44,16 @@ struct ChunkLimits {
 };
 
 /// Reads the next records of a CSV file that may be growing. A line break inside quotes belongs to
-/// the record. Blank lines are no records. `is_whole` says that a last line without a line break is
+/// the record. Blank lines are no records. `is_final` says that a last line without a line break is
 /// complete.
 ///
 /// Throws Incomplete if the file ends before `from` or within the next record, and
 /// std::runtime_error if the next record is invalid or too long, or if the file has changed before
 /// `from`.
 Chunk read_csv(const std::filesystem::path& file, const Position& from, const ChunkLimits& limits,
-               bool is_whole);
+               bool is_final);
 
-/// Reads the records between two places again. Throws std::runtime_error if they have changed.
+/// Reads the records between two positions again. Throws std::runtime_error if they have changed.
 Chunk read_csv_between(const std::filesystem::path& file, const Position& from, const Position& to);
 
 }  // namespace octet::connect

@@ -36,8 +36,8 @@ kafka::Compression compression(const std::string& text) {
   return found->second;
 }
 
-using Use = std::function<void(const std::string&)>;
-std::map<std::string, Use> properties_of(Settings& settings) {
+using Setter = std::function<void(const std::string&)>;
+std::map<std::string, Setter> properties_of(Settings& settings) {
   return {
       {"name", [&](const std::string& text) { settings.name = text; }},
       {"file", [&](const std::string& text) { settings.file = text; }},
@@ -63,7 +63,7 @@ std::string trimmed(const std::string& text) {
   return text.substr(first, text.find_last_not_of(blanks) - first + 1);
 }
 
-void use_line(const std::map<std::string, Use>& properties, const std::string& line) {
+void apply_line(const std::map<std::string, Setter>& properties, const std::string& line) {
   if (line.empty() || line.front() == '#' || line.front() == '!') return;
   const std::size_t equals = line.find('=');
   if (equals == std::string::npos) throw InvalidValue("write NAME=VALUE");
@@ -84,7 +84,7 @@ Settings read_settings(const std::filesystem::path& file) {
   for (std::string line; std::getline(in, line);) {
     if (number++ == 0 && line.starts_with(byte_order_mark)) line.erase(0, byte_order_mark.size());
     try {
-      use_line(properties, trimmed(line));
+      apply_line(properties, trimmed(line));
     } catch (const InvalidValue& wrong) {
       throw std::runtime_error(fmt::format("{}:{}: {}", file.string(), number, wrong.what()));
     }

@@ -19,7 +19,7 @@
 namespace octet::connect {
 namespace {
 
-constexpr std::string_view title = "octet offsets 2\n";
+constexpr std::string_view magic = "octet offsets 2\n";
 
 void check(bool is_done, const std::filesystem::path& path) {
   if (!is_done) throw std::system_error(errno, std::generic_category(), "write " + path.string());
@@ -31,22 +31,22 @@ void flush(const std::filesystem::path& path, int flags) {
 }
 
 /// Returns nothing if there is no file. Throws std::runtime_error if it has another content.
-std::optional<Round> load_round(const std::filesystem::path& file) try {
+std::optional<Intent> load_intent(const std::filesystem::path& file) try {
   if (!std::filesystem::exists(file)) return std::nullopt;
   const std::string content = content_of(file);
-  if (!content.starts_with(title)) throw Undecodable("it has another title");
-  Round round;
-  decode(std::string_view(content).substr(title.size()), round);
-  return round;
+  if (!content.starts_with(magic)) throw Undecodable("it has another title");
+  Intent intent;
+  decode(std::string_view(content).substr(magic.size()), intent);
+  return intent;
 } catch (const Undecodable&) {
   throw std::runtime_error(file.string() + " does not hold the offsets of a source");
 }
 
-/// Returns when the round is durable. A crash leaves this round or the last one.
-void save_round(const std::filesystem::path& file, const Round& round) {
+/// Returns when the intent is durable. A crash leaves this intent or the last one.
+void save_intent(const std::filesystem::path& file, const Intent& intent) {
   const std::filesystem::path next = file.string() + ".new";
   std::ofstream out(next, std::ios::binary | std::ios::trunc);
-  out << title << encode(round);
+  out << magic << encode(intent);
   out.close();
   check(out.good(), next);
   flush(next, O_WRONLY);
@@ -65,63 +65,64 @@ Source::Source(const Settings& settings, Logger log)
     : settings_(settings),
       log_(std::move(log)),
       producer_(settings.servers, settings.topic, log_),
-      round_(first_round()) {
-  if (round_.sequences.size() != producer_.partitions()) {
+      intent_(first_intent()) {
+  if (intent_.sequences.size() != producer_.partitions()) {
     throw std::runtime_error(fmt::format(
         "{} belongs to a topic with {} partitions, but \"{}\" has {}", settings.offsets.string(),
-        round_.sequences.size(), settings.topic, producer_.partitions()));
+        intent_.sequences.size(), settings.topic, producer_.partitions()));
   }
-  if (round_.end != round_.begin) send(read_csv_between(settings.file, round_.begin, round_.end));
+  if (intent_.end != intent_.begin)
+    send(read_csv_between(settings.file, intent_.begin, intent_.end));
 }
 
-Round Source::first_round() {
-  if (const auto saved = load_round(settings_.offsets)) return *saved;
-  Round round;
-  round.producer = new_producer();
-  round.sequences.assign(producer_.partitions(), 0);
-  return round;
+Intent Source::first_intent() {
+  if (const auto saved = load_intent(settings_.offsets)) return *saved;
+  Intent intent;
+  intent.producer = new_producer();
+  intent.sequences.assign(producer_.partitions(), 0);
+  return intent;
 }
 
-void Source::send_all(bool is_whole) {
-  while (send_next(is_whole)) {
+void Source::send_all(bool is_final) {
+  while (send_next(is_final)) {
   }
 }
 
 /// False if the file has no complete record more.
-bool Source::send_next(bool is_whole) try {
+bool Source::send_next(bool is_final) try {
   const ChunkLimits limits{.records = settings_.batch_records};
-  const Chunk chunk = read_csv(settings_.file, round_.begin, limits, is_whole);
+  const Chunk chunk = read_csv(settings_.file, intent_.begin, limits, is_final);
   if (chunk.records.empty()) return false;
-  round_.end = chunk.end;
-  round_.key_column = settings_.key_column;
-  save_round(settings_.offsets, round_);
+  intent_.end = chunk.end;
+  intent_.key_column = settings_.key_column;
+  save_intent(settings_.offsets, intent_);
   send(chunk);
   return true;
 } catch (const Incomplete& problem) {
-  if (is_whole) throw;
+  if (is_final) throw;
   if (std::exchange(problem_, problem.what()) != problem.what()) log_(problem_ + "; waiting");
   return false;
 }
 
 void Source::send(const Chunk& chunk) {
-  std::vector<kafka::BatchWriter> batches(round_.sequences.size());
+  std::vector<kafka::BatchWriter> batches(intent_.sequences.size());
   for (const auto& [text, columns] : chunk.records) {
     std::optional<std::string> key;
-    if (round_.key_column && *round_.key_column <= columns.size()) {
-      key = columns[*round_.key_column - 1];
+    if (intent_.key_column && *intent_.key_column <= columns.size()) {
+      key = columns[*intent_.key_column - 1];
     }
     const auto partitions = static_cast<std::uint32_t>(batches.size());
     batches.at(topics::partition_of(key.value_or(text), partitions)).add(key, text);
   }
   for (std::size_t partition = 0; partition < batches.size(); ++partition) {
     if (batches[partition].count() == 0) continue;
-    std::int32_t& sequence = round_.sequences[partition];
-    const kafka::ProducerSequence numbering{round_.producer, sequence};
+    std::int32_t& sequence = intent_.sequences[partition];
+    const kafka::ProducerSequence numbering{intent_.producer, sequence};
     producer_.send(static_cast<std::int32_t>(partition),
                    batches[partition].finish(numbering, settings_.compression));
     sequence += batches[partition].count();
   }
-  round_.begin = round_.end;
+  intent_.begin = intent_.end;
 }
 
 }  // namespace octet::connect

@@ -12,8 +12,9 @@
 
 namespace octet::connect {
 
-/// What a source is about to send: the records between two places of its file, with these numbers.
-struct Round {
+/// What a source is about to send: the records between two positions of its file, with these
+/// numbers.
+struct Intent {
   std::int64_t producer = 0;
   std::vector<std::int32_t> sequences;  // of the next record, by partition
   Position begin;
@@ -32,21 +33,21 @@ class Source {
 
   Source(const Settings& settings, Logger log);
 
-  /// Sends what is in the file. With `is_whole`, a last line without a line break is complete.
-  void send_all(bool is_whole);
+  /// Sends what is in the file. With `is_final`, a last line without a line break is complete.
+  void send_all(bool is_final);
 
   /// The last line that is in the topic, or 0.
-  std::uint64_t last_line() const { return round_.begin.line - 1; }
+  std::uint64_t last_line() const { return intent_.begin.line - 1; }
 
  private:
-  Round first_round();
-  bool send_next(bool is_whole);
+  Intent first_intent();
+  bool send_next(bool is_final);
   void send(const Chunk& chunk);
 
   Settings settings_;
   Logger log_;
   kafka::Producer producer_;
-  Round round_;          // its end is its beginning when all of it is in the topic
+  Intent intent_;        // its end is its beginning when all of it is in the topic
   std::string problem_;  // the last one that it said
 };
 

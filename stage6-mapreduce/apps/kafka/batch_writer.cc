@@ -61,19 +61,19 @@ void BatchWriter::add(const std::optional<std::string>& key, const std::string& 
 std::string BatchWriter::finish(const ProducerSequence& numbering, Compression compression) const {
   using namespace std::chrono;
   const auto now = duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count();
-  BatchSummary summary{.attributes = static_cast<std::int16_t>(compression),
-                       .last_offset = count_ - 1,
-                       .first_time = now,
-                       .last_time = now,
-                       .producer = numbering.producer,
-                       .sequence = numbering.sequence,
-                       .count = count_};
-  if (numbering.producer >= 0) summary.epoch = 0;
-  const std::string body = write(summary) + compress(records_, compression);
-  const BatchStart start{
-      .size = static_cast<std::int32_t>(start_bytes - uncounted_bytes + body.size()),
+  BatchHeader header{.attributes = static_cast<std::int16_t>(compression),
+                     .last_offset = count_ - 1,
+                     .first_time = now,
+                     .last_time = now,
+                     .producer = numbering.producer,
+                     .sequence = numbering.sequence,
+                     .count = count_};
+  if (numbering.producer >= 0) header.epoch = 0;
+  const std::string body = write(header) + compress(records_, compression);
+  const BatchPrefix prefix{
+      .size = static_cast<std::int32_t>(prefix_bytes - uncounted_bytes + body.size()),
       .checksum = crc32c(body)};
-  return write(start) + body;
+  return write(prefix) + body;
 }
 
 }  // namespace octet::kafka

@@ -19,7 +19,7 @@ std::string name_of(const std::string& topic, std::size_t partition) {
 }
 
 void Broker::start(std::span<const Protocol::Record> recovered, Context& ctx) {
-  start_ = ctx.choose(std::numeric_limits<IncarnationId>::max());
+  incarnation_ = ctx.choose(std::numeric_limits<IncarnationId>::max());
   std::map<PartitionId, std::vector<Bytes>> records;
   for (const auto& any : recovered) {
     const auto& [id, record] = std::get<ReplicaRecord>(any);
@@ -48,11 +48,12 @@ void Broker::add_replica(PartitionId id, const std::vector<Bytes>& records, Cont
 /// that they had in that epoch.
 void Broker::on(const ClusterMap& map, NodeId from, Context& ctx) {
   controller_ = from;
-  BrokerHeartbeat alive{start_, {}};
-  for (const auto& [id, replica] : replicas_) alive.ends[id] = view_of(replica).end;
-  ctx.send(from, std::move(alive));
+  BrokerHeartbeat heartbeat{incarnation_, {}};
+  for (const auto& [id, replica] : replicas_) heartbeat.ends[id] = view_of(replica).end;
+  ctx.send(from, std::move(heartbeat));
   const auto known = map.brokers.find(ctx.id());
-  if (known == map.brokers.end() || known->second != start_ || map.version <= map_.version) return;
+  if (known == map.brokers.end() || known->second != incarnation_ || map.version <= map_.version)
+    return;
   map_ = map;
   for (const auto& [id, decision] : map_.partitions) {
     if (decision.replicas.contains(ctx.id())) on(ReplicaRequest{id, decision}, ctx);
@@ -60,7 +61,7 @@ void Broker::on(const ClusterMap& map, NodeId from, Context& ctx) {
   ctx.emit(map_);
 }
 
-void Broker::on(const ForReplica& message, NodeId from, Context& ctx) {
+void Broker::on(const ReplicaMessage& message, NodeId from, Context& ctx) {
   Effects effects;
   replica(message.partition, ctx).deliver(message.message, from, ctx.environment(), effects);
   perform(message.partition, std::move(effects), ctx);
@@ -72,10 +73,10 @@ void Broker::on(const ReplicaTimer& timer, Context& ctx) {
   perform(timer.partition, std::move(effects), ctx);
 }
 
-void Broker::on(const ReplicaRequest& ask, Context& ctx) {
+void Broker::on(const ReplicaRequest& request, Context& ctx) {
   Effects effects;
-  replica(ask.partition, ctx).input(encode(ask.what), ctx.environment(), effects);
-  perform(ask.partition, std::move(effects), ctx);
+  replica(request.partition, ctx).input(encode(request.what), ctx.environment(), effects);
+  perform(request.partition, std::move(effects), ctx);
 }
 
 void Broker::on(const CreateTopic& topic, Context& ctx) {
@@ -87,7 +88,7 @@ void Broker::perform(PartitionId id, Effects effects, Context& ctx) {
   for (AnyEffect& effect : effects) {
     switch (effect.kind) {
       case AnyEffect::Kind::send:
-        ctx.send(effect.to, ForReplica{id, std::move(effect.bytes)});
+        ctx.send(effect.to, ReplicaMessage{id, std::move(effect.bytes)});
         break;
       case AnyEffect::Kind::set_timer:
         ctx.set_timer(ReplicaTimer{id, std::move(effect.bytes)}, effect.min, effect.max);
@@ -108,13 +109,13 @@ void Broker::perform(PartitionId id, Effects effects, Context& ctx) {
         break;
       }
       case AnyEffect::Kind::emit:
-        send_input(id, effect.bytes, ctx);
+        handle_output(id, effect.bytes, ctx);
         break;
     }
   }
 }
 
-void Broker::send_input(PartitionId id, std::string_view output, Context& ctx) {
+void Broker::handle_output(PartitionId id, std::string_view output, Context& ctx) {
   topics::Output what;
   decode(output, what);
   if (const auto* const change = std::get_if<topics::AlterIsr>(&what)) {

@@ -75,9 +75,9 @@ class Broker {
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
   void on(const ClusterMap& map, NodeId from, Context& ctx);
-  void on(const ForReplica& message, NodeId from, Context& ctx);
+  void on(const ReplicaMessage& message, NodeId from, Context& ctx);
   void on(const ReplicaTimer& timer, Context& ctx);
-  void on(const ReplicaRequest& ask, Context& ctx);
+  void on(const ReplicaRequest& request, Context& ctx);
   void on(const CreateTopic& topic, Context& ctx);
   void on(const BrokerHeartbeat&, NodeId, Context&) {}  // only for the controller
   void on(const CreateTopic&, NodeId, Context&) {}      // the same
@@ -85,11 +85,11 @@ class Broker {
 
   View view() const;
   bool operator==(const Broker& other) const {
-    return start_ == other.start_ && map_ == other.map_ && replicas_ == other.replicas_;
+    return incarnation_ == other.incarnation_ && map_ == other.map_ && replicas_ == other.replicas_;
   }
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(start_, map_, replicas_);
+    archive(incarnation_, map_, replicas_);
   }
 
  private:
@@ -98,10 +98,10 @@ class Broker {
   AnyNode& replica(PartitionId id, Context& ctx);
   void add_replica(PartitionId id, const std::vector<Bytes>& records, Context& ctx);
   void perform(PartitionId id, Effects effects, Context& ctx);
-  void send_input(PartitionId id, std::string_view output, Context& ctx);
+  void handle_output(PartitionId id, std::string_view output, Context& ctx);
 
   MakeReplica make_replica_;
-  IncarnationId start_ = 0;
+  IncarnationId incarnation_ = 0;
   NodeId controller_;
   ClusterMap map_;
   std::map<PartitionId, ReplicaNode> replicas_;

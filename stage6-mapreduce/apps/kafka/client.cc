@@ -80,7 +80,7 @@ std::size_t Producer::partitions() {
 }
 
 void Producer::find_leaders() {
-  const Metadata::Reply cluster = look_up();
+  const Metadata::Reply cluster = fetch_metadata();
   const Metadata::Topic& topic = cluster.topics.at(0);
   if (topic.error == Error::invalid_topic) {
     throw std::runtime_error(fmt::format("\"{}\" cannot be the name of a topic", topic_));
@@ -96,16 +96,16 @@ void Producer::find_leaders() {
 }
 
 /// Asks any broker that answers.
-Metadata::Reply Producer::look_up() {
+Metadata::Reply Producer::fetch_metadata() {
   Metadata request;
   request.topics.emplace().push_back(topic_);
-  request.may_create.value = true;
+  request.allow_auto_creation.value = true;
   while (true) {
     std::string problem;
     std::istringstream servers(servers_);
     for (std::string address; std::getline(servers, address, ',');) {
       try {
-        return connect(address)->ask(request);
+        return connect(address)->call(request);
       } catch (const RequestTimeout& error) {
         problem = error.what();
       }
@@ -135,7 +135,7 @@ bool Producer::try_to_send(std::int32_t partition, const std::string& batch) {
     if (leader.empty()) return false;
     auto& broker = brokers_[leader];
     if (!broker) broker = connect(leader);
-    const Error error = broker->ask(request).topics.at(0).partitions.at(0).error;
+    const Error error = broker->call(request).topics.at(0).partitions.at(0).error;
     if (error == Error::none) return true;
     if (error == Error::out_of_order_sequence_number || error == Error::corrupt_message) {
       throw std::runtime_error(

@@ -25,11 +25,11 @@ class Connection {
  public:
   static constexpr std::chrono::seconds request_timeout{10};
 
-  /// Throws RequestTimeout, as ask() does.
+  /// Throws RequestTimeout, as call() does.
   Connection(const std::string& host, const std::string& port);
 
   template <class Request>
-  typename Request::Reply ask(const Request& request) {
+  typename Request::Reply call(const Request& request) {
     const RequestHeader header{Request::api.key, Request::api.last, ++requests_, "octet"};
     const std::string reply = exchange(write(header) + write(request, Request::api.last));
     return read<typename Request::Reply>(reply, Request::api.last);
@@ -60,7 +60,7 @@ class Producer {
 
  private:
   void find_leaders();
-  Metadata::Reply look_up();
+  Metadata::Reply fetch_metadata();
   bool try_to_send(std::int32_t partition, const std::string& batch);
 
   std::string servers_;

@@ -31,7 +31,7 @@ struct ClusterMap {
 
 /// The answer of a broker.
 struct BrokerHeartbeat {
-  IncarnationId start = 0;
+  IncarnationId incarnation = 0;
   std::map<PartitionId, topics::Offset> ends;  // of its logs
   bool operator==(const BrokerHeartbeat&) const = default;
 };
@@ -49,11 +49,12 @@ struct AlterPartition {
 };
 
 /// A message between two replicas of a partition.
-struct ForReplica {
+struct ReplicaMessage {
   PartitionId partition = 0;
   Bytes message;
 };
 
-using Message = std::variant<ClusterMap, BrokerHeartbeat, CreateTopic, AlterPartition, ForReplica>;
+using Message =
+    std::variant<ClusterMap, BrokerHeartbeat, CreateTopic, AlterPartition, ReplicaMessage>;
 
 }  // namespace octet::kafka

@@ -33,8 +33,8 @@ void Controller::on(const ReconcileDue&, Context& ctx) {
 
 std::map<NodeId, IncarnationId> Controller::find_brokers(Time now) const {
   std::map<NodeId, IncarnationId> found;
-  for (const auto& [id, heard] : sessions_) {
-    if (now - heard.at < broker_timeout) found[id] = heard.alive.start;
+  for (const auto& [id, session] : sessions_) {
+    if (now - session.at < broker_timeout) found[id] = session.heartbeat.incarnation;
   }
   return found;
 }
@@ -44,14 +44,14 @@ std::map<NodeId, IncarnationId> Controller::find_brokers(Time now) const {
 bool Controller::reconcile(const std::map<NodeId, IncarnationId>& found, Time now) {
   const auto last = std::exchange(map_.brokers, found);
   bool has_changed = found != last;
-  std::set<NodeId> steady;  // those that have not restarted
-  for (const auto& [id, start] : found) {
+  std::set<NodeId> survivors;  // those that have not restarted
+  for (const auto& [id, incarnation] : found) {
     const auto known = last.find(id);
-    if (known != last.end() && known->second == start) steady.insert(id);
+    if (known != last.end() && known->second == incarnation) survivors.insert(id);
   }
   for (auto& [id, decision] : map_.partitions) {
     const bool had_leader = last.contains(decision.leader);
-    topics::LeaderAndIsr next = elect_leader(id, had_leader ? steady : std::set<NodeId>(), now);
+    topics::LeaderAndIsr next = elect_leader(id, had_leader ? survivors : std::set<NodeId>(), now);
     if (found == last && next.leader == decision.leader) continue;
     next.epoch = decision.epoch + 1;
     decision = next;
@@ -65,11 +65,11 @@ bool Controller::reconcile(const std::map<NodeId, IncarnationId>& found, Time no
 /// If all have crashed, the partition waits until one of them returns. If several have crashed
 /// together, it waits for a while until all are back, and takes the one with the longest log.
 /// Meanwhile it has a leader that is down.
-topics::LeaderAndIsr Controller::elect_leader(PartitionId id, const std::set<NodeId>& steady,
+topics::LeaderAndIsr Controller::elect_leader(PartitionId id, const std::set<NodeId>& survivors,
                                               Time now) const {
   topics::LeaderAndIsr next = map_.partitions.at(id);
   std::set<NodeId> left;
-  std::ranges::set_intersection(next.in_sync, steady, std::inserter(left, left.end()));
+  std::ranges::set_intersection(next.in_sync, survivors, std::inserter(left, left.end()));
   if (left.empty()) {
     for (const NodeId broker : next.in_sync) {
       if (map_.brokers.contains(broker) || !may_return(broker, now)) continue;
@@ -86,8 +86,8 @@ topics::LeaderAndIsr Controller::elect_leader(PartitionId id, const std::set<Nod
 }
 
 bool Controller::may_return(NodeId broker, Time now) const {
-  const auto heard = sessions_.find(broker);
-  const Time last = heard == sessions_.end() ? started_at_ : heard->second.at;
+  const auto session = sessions_.find(broker);
+  const Time last = session == sessions_.end() ? started_at_ : session->second.at;
   return now - last < return_timeout;
 }
 
@@ -95,15 +95,15 @@ bool Controller::may_return(NodeId broker, Time now) const {
 std::set<NodeId> Controller::with_longest_log(PartitionId id, const std::set<NodeId>& among) const {
   std::map<topics::Offset, std::set<NodeId>> by_end;
   for (const NodeId broker : up_among(among)) {
-    const auto& ends = sessions_.at(broker).alive.ends;
+    const auto& ends = sessions_.at(broker).heartbeat.ends;
     const auto end = ends.find(id);
     by_end[end == ends.end() ? 0 : end->second].insert(broker);
   }
   return by_end.empty() ? std::set<NodeId>() : by_end.rbegin()->second;
 }
 
-void Controller::on(const BrokerHeartbeat& alive, NodeId from, Context& ctx) {
-  sessions_[from] = {ctx.now(), alive};
+void Controller::on(const BrokerHeartbeat& heartbeat, NodeId from, Context& ctx) {
+  sessions_[from] = {ctx.now(), heartbeat};
 }
 
 void Controller::on(const CreateTopic& topic, NodeId, Context& ctx) {
@@ -112,13 +112,13 @@ void Controller::on(const CreateTopic& topic, NodeId, Context& ctx) {
   if (!is_possible || map_.topics.contains(topic.name)) return;
   for (std::uint32_t number = 0; number < topic.partitions; ++number) {
     const auto id = static_cast<PartitionId>(map_.partitions.size());
-    map_.partitions[id] = first_decision(id);
+    map_.partitions[id] = initial_assignment(id);
     map_.topics[topic.name].push_back(id);
   }
   publish(ctx);
 }
 
-topics::LeaderAndIsr Controller::first_decision(PartitionId id) const {
+topics::LeaderAndIsr Controller::initial_assignment(PartitionId id) const {
   topics::LeaderAndIsr decision;
   decision.epoch = 1;
   for (std::size_t i = 0; i < std::min(max_replicas, brokers_.size()); ++i) {

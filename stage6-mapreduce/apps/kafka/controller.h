@@ -35,11 +35,11 @@ class Controller {
 
   void start(std::span<const Protocol::Record> recovered, Context& ctx);
   void on(const ReconcileDue&, Context& ctx);
-  void on(const BrokerHeartbeat& alive, NodeId from, Context& ctx);
+  void on(const BrokerHeartbeat& heartbeat, NodeId from, Context& ctx);
   void on(const CreateTopic& topic, NodeId from, Context& ctx);
   void on(const AlterPartition& proposal, NodeId from, Context& ctx);
-  void on(const ClusterMap&, NodeId, Context&) {}  // only for brokers
-  void on(const ForReplica&, NodeId, Context&) {}  // the same
+  void on(const ClusterMap&, NodeId, Context&) {}      // only for brokers
+  void on(const ReplicaMessage&, NodeId, Context&) {}  // the same
 
   View view() const { return map_; }
   bool operator==(const Controller&) const = default;
@@ -51,16 +51,17 @@ class Controller {
  private:
   struct BrokerSession {
     Time at{};
-    BrokerHeartbeat alive;
+    BrokerHeartbeat heartbeat;
     bool operator==(const BrokerSession&) const = default;
   };
 
   std::map<NodeId, IncarnationId> find_brokers(Time now) const;
   bool reconcile(const std::map<NodeId, IncarnationId>& found, Time now);
-  topics::LeaderAndIsr elect_leader(PartitionId id, const std::set<NodeId>& steady, Time now) const;
+  topics::LeaderAndIsr elect_leader(PartitionId id, const std::set<NodeId>& survivors,
+                                    Time now) const;
   bool may_return(NodeId broker, Time now) const;
   std::set<NodeId> with_longest_log(PartitionId id, const std::set<NodeId>& among) const;
-  topics::LeaderAndIsr first_decision(PartitionId id) const;
+  topics::LeaderAndIsr initial_assignment(PartitionId id) const;
   std::set<NodeId> up_among(const std::set<NodeId>& brokers) const;
   void publish(Context& ctx);
 

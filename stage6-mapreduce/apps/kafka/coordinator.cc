@@ -31,10 +31,10 @@ bool is_of_consumers(const JoinGroup& request) {
 
 /// The topics that a consumer asks for.
 TopicSizes topics_of(const JoinGroup& request) {
-  TopicSizes wanted;
+  TopicSizes subscribed;
   const auto subscription = read<Subscription>(request.protocols.front().subscription.bytes);
-  for (const std::string& topic : subscription.topics) wanted[topic] = 0;
-  return wanted;
+  for (const std::string& topic : subscription.topics) subscribed[topic] = 0;
+  return subscribed;
 }
 
 GroupCommand command_of(const topics::Batch& batch) try {
@@ -46,7 +46,7 @@ GroupCommand command_of(const topics::Batch& batch) try {
       "the consumer groups are those of an older version; choose another folder with --data");
 }
 
-bool tells_to_rejoin(const std::vector<topics::Event>& events, const std::string& member) {
+bool requires_rejoin(const std::vector<topics::Event>& events, const std::string& member) {
   return std::ranges::find(events, topics::Event(topics::Rejoin{member})) != events.end();
 }
 
@@ -82,7 +82,7 @@ asio::awaitable<bool> Coordinator::read_log(PartitionId log) {
     next_ = batch.offset + batch.count;
   }
   if (records->batches.empty() && std::exchange(ready_epoch_, epoch) != epoch) {
-    clock_ahead_ = groups_.now() - Time(steady_clock::now().time_since_epoch());
+    clock_offset_ = groups_.now() - Time(steady_clock::now().time_since_epoch());
   }
   executed_.raise();
   co_return !records->batches.empty();
@@ -91,7 +91,7 @@ asio::awaitable<bool> Coordinator::read_log(PartitionId log) {
 /// The time goes on where the last coordinator was. So a member has its whole session to find the
 /// new one.
 Time Coordinator::now() const {
-  return Time(steady_clock::now().time_since_epoch()) + clock_ahead_;
+  return Time(steady_clock::now().time_since_epoch()) + clock_offset_;
 }
 
 /// Says why this broker cannot serve groups now.
@@ -122,12 +122,13 @@ TopicSizes Coordinator::sizes_now(TopicSizes sizes) const {
 /// Returns nothing if this broker is no longer the coordinator. The command may be executed all the
 /// same.
 asio::awaitable<std::optional<Coordinator::Events>> Coordinator::execute(std::string group,
-                                                                         TopicSizes about,
+                                                                         TopicSizes topic_sizes,
                                                                          Operation what) {
   const auto log = partitions_.find(topic, 0);
   if (problem() != Error::none) co_return std::nullopt;
   const std::uint64_t call = ++calls_;
-  const GroupCommand command{call, std::move(group), std::move(about), {now(), std::move(what)}};
+  const GroupCommand command{
+      call, std::move(group), std::move(topic_sizes), {now(), std::move(what)}};
   results_[call];
   topics::Batch batch{.records = encode(command)};
   const auto end = co_await partitions_.append(std::get<PartitionId>(log), std::move(batch),
@@ -148,10 +149,10 @@ asio::awaitable<JoinGroup::Reply> Coordinator::join(JoinGroup request) {
   reply.member = request.member;
   reply.error = is_of_consumers(request) ? problem() : Error::inconsistent_group_protocol;
   if (reply.error != Error::none) co_return reply;
-  const TopicSizes wanted = sizes_now(topics_of(request));
+  const TopicSizes subscribed = sizes_now(topics_of(request));
   if (reply.member.empty()) reply.member = fmt::format("consumer-{:016x}", random_number());
   Operation what = topics::Join{reply.member};
-  auto events = co_await execute(request.group, wanted, std::move(what));
+  auto events = co_await execute(request.group, subscribed, std::move(what));
   while (events) {
     const Groups::Member* const member = groups_.find(request.group, reply.member);
     if (member == nullptr) break;
@@ -164,7 +165,7 @@ asio::awaitable<JoinGroup::Reply> Coordinator::join(JoinGroup request) {
     co_await executed_.wait(seen, steady_clock::now() + seconds(1));
     if (executed_.count() != seen) continue;
     Operation tick = topics::Tick{};
-    events = co_await execute(request.group, wanted, std::move(tick));
+    events = co_await execute(request.group, subscribed, std::move(tick));
   }
   reply.error = events ? Error::unknown_member : Error::not_coordinator;
   co_return reply;
@@ -194,14 +195,14 @@ asio::awaitable<Heartbeat::Reply> Coordinator::heartbeat(Heartbeat request) {
   Heartbeat::Reply reply;
   reply.error = problem(member, request.generation);
   if (reply.error != Error::none) co_return reply;
-  if (member->must_join || sizes_now(member->wanted) != member->wanted) {
+  if (member->must_join || sizes_now(member->subscribed) != member->subscribed) {
     reply.error = Error::rebalance_in_progress;
     co_return reply;
   }
   Operation what = topics::Heartbeat{request.member};
-  const auto events = co_await execute(request.group, member->wanted, std::move(what));
+  const auto events = co_await execute(request.group, member->subscribed, std::move(what));
   if (!events) reply.error = Error::not_coordinator;
-  if (events && tells_to_rejoin(*events, request.member)) {
+  if (events && requires_rejoin(*events, request.member)) {
     reply.error = Error::rebalance_in_progress;
   }
   co_return reply;
@@ -214,7 +215,7 @@ asio::awaitable<LeaveGroup::Reply> Coordinator::leave(LeaveGroup request) {
   if (reply.error == Error::none && member == nullptr) reply.error = Error::unknown_member;
   if (reply.error != Error::none) co_return reply;
   Operation what = topics::Leave{request.member};
-  const auto events = co_await execute(request.group, member->wanted, std::move(what));
+  const auto events = co_await execute(request.group, member->subscribed, std::move(what));
   if (!events) reply.error = Error::not_coordinator;
   co_return reply;
 }

@@ -36,7 +36,7 @@ class Coordinator {
 
   asio::awaitable<void> follow_log();
   asio::awaitable<bool> read_log(PartitionId log);
-  asio::awaitable<std::optional<Events>> execute(std::string group, TopicSizes about,
+  asio::awaitable<std::optional<Events>> execute(std::string group, TopicSizes topic_sizes,
                                                  Operation what);
   asio::awaitable<Error> commit_one(const OffsetCommit& request, std::string topic,
                                     OffsetCommit::Partition what);
@@ -50,7 +50,7 @@ class Coordinator {
   topics::Offset next_ = 0;  // the first command that is not executed yet
   /// In this epoch, this broker has executed all commands of earlier leaders.
   topics::Epoch ready_epoch_ = 0;
-  Duration clock_ahead_{};  // the groups' time minus this machine's
+  Duration clock_offset_{};  // the groups' time minus this machine's
   std::uint64_t calls_;
   std::map<std::uint64_t, std::optional<Events>> results_;  // of calls that wait
   Signal executed_;

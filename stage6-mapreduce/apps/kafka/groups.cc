@@ -23,7 +23,7 @@ void set_generation(topics::Command& command, std::uint64_t generation) {
 }
 
 /// A client that chooses its partitions itself joins for a moment.
-std::vector<topics::Event> commit_alone(topics::AnyGroup& group, topics::Command command) {
+std::vector<topics::Event> commit_standalone(topics::AnyGroup& group, topics::Command command) {
   const std::string name = "alone";
   std::get<topics::Commit>(command.what).member = name;
   for (const topics::Event& event : group.apply({command.now, topics::Join{name}})) {
@@ -43,7 +43,7 @@ bool have_same_partitions(const topics::Assigned& one, const topics::Assigned& o
 }  // namespace
 
 bool Groups::Member::is_waiting() const {
-  return std::ranges::any_of(wanted, [this](const auto& topic) {
+  return std::ranges::any_of(subscribed, [this](const auto& topic) {
     return topic.second > 0 && !assigned.contains(topic.first);
   });
 }
@@ -57,13 +57,13 @@ std::vector<topics::Event> Groups::apply(const GroupCommand& command) {
   const bool is_alone = sender.second.empty() && !has_members &&
                         std::holds_alternative<topics::Commit>(command.command.what);
   std::vector<topics::Event> all;
-  for (const auto& [topic, partitions] : command.about) {
+  for (const auto& [topic, partitions] : command.topic_sizes) {
     if (partitions == 0) continue;
     auto& group = groups_[{command.group, topic}];
     if (!group) group = topics::make_group({.partitions = partitions});
     topics::Command own{now_, command.command.what};
     set_generation(own, generation(sender, topic));
-    const auto events = is_alone ? commit_alone(*group, own) : group->apply(own);
+    const auto events = is_alone ? commit_standalone(*group, own) : group->apply(own);
     for (const topics::Event& event : events) note(command.group, topic, event);
     all.insert(all.end(), events.begin(), events.end());
   }
@@ -74,13 +74,13 @@ std::vector<topics::Event> Groups::apply(const GroupCommand& command) {
 void Groups::update_members(const GroupCommand& command, const MemberId& sender) {
   if (std::holds_alternative<topics::Join>(command.command.what)) {
     Member& member = members_[sender];
-    member = {.wanted = command.about, .joins = member.joins + 1};
+    member = {.subscribed = command.topic_sizes, .joins = member.joins + 1};
   }
   if (std::holds_alternative<topics::Leave>(command.command.what)) members_.erase(sender);
   const auto known = members_.find(sender);
-  if (known != members_.end()) known->second.heard = now_;
+  if (known != members_.end()) known->second.last_heartbeat = now_;
   std::erase_if(members_, [this](const auto& member) {
-    const Time end = member.second.heard + topics::GroupConfig().session_timeout;
+    const Time end = member.second.last_heartbeat + topics::GroupConfig().session_timeout;
     return !member.second.is_waiting() && end <= now_;
   });
 }
@@ -105,7 +105,7 @@ void Groups::note(const std::string& group, const std::string& topic, const topi
   const auto found = members_.find({group, assigned->member});
   if (found == members_.end()) return;
   Member& member = found->second;
-  member.heard = now_;
+  member.last_heartbeat = now_;
   const bool was_waiting = member.is_waiting();
   topics::Assigned& last = member.assigned[topic];
   if (!was_waiting && !have_same_partitions(last, *assigned)) member.must_join = true;

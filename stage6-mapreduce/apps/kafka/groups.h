@@ -19,7 +19,7 @@ using TopicSizes = std::map<std::string, std::uint32_t>;
 struct GroupCommand {
   std::uint64_t call = 0;  // identifies the result for the broker that wrote it
   std::string group;
-  TopicSizes about;
+  TopicSizes topic_sizes;
   topics::Command command;  // without a generation, because each topic has another one
 };
 
@@ -27,9 +27,9 @@ struct GroupCommand {
 class Groups {
  public:
   struct Member {
-    TopicSizes wanted;
+    TopicSizes subscribed;
     std::int32_t joins = 0;  // Kafka's clients know this as the generation
-    Time heard{};
+    Time last_heartbeat{};
     std::map<std::string, topics::Assigned> assigned = {};  // by topic
     /// A group can assign other partitions to a member that has not joined again. Kafka's clients
     /// learn that only when they join.

@@ -56,12 +56,12 @@ struct RequestHeader {
 
 /// Most messages list partitions by topic.
 template <class Partition>
-struct OfTopic {
+struct TopicPartitions {
   std::string topic;
   std::vector<Partition> partitions;
 };
 template <class Partition>
-using ByTopic = std::vector<OfTopic<Partition>>;
+using ByTopic = std::vector<TopicPartitions<Partition>>;
 
 struct ApiVersions {
   static constexpr Api api = {18, 0, 2};
@@ -76,7 +76,7 @@ struct Metadata {
   static constexpr Api api = {3, 0, 7};
   Version version;
   std::optional<std::vector<std::string>> topics;  // null: all; in version 0, an empty list
-  Since<4, bool> may_create = {true};
+  Since<4, bool> allow_auto_creation = {true};
 
   struct Broker {
     std::int32_t id = 0;
@@ -127,16 +127,16 @@ struct CreateTopics {
   };
   std::vector<Topic> topics;
   std::int32_t timeout_ms = 0;
-  Since<1, bool> only_checks;
+  Since<1, bool> validate_only;
 
-  struct Done {
+  struct Outcome {
     std::string name;
     Error error = Error::none;
     Since<1, std::optional<std::string>> message;
   };
   struct Reply {
     Since<2, std::int32_t> throttle_ms;
-    std::vector<Done> topics;
+    std::vector<Outcome> topics;
   };
 };
 
@@ -164,7 +164,7 @@ struct Produce {
   std::int32_t timeout_ms = 0;
   ByTopic<Partition> topics;
 
-  struct Done {
+  struct Outcome {
     std::int32_t number = 0;
     Error error = Error::none;
     std::int64_t offset = -1;
@@ -172,7 +172,7 @@ struct Produce {
     Since<5, std::int64_t> start;
   };
   struct Reply {
-    ByTopic<Done> topics;
+    ByTopic<Outcome> topics;
     std::int32_t throttle_ms = 0;
   };
 };
@@ -196,7 +196,7 @@ struct Fetch {
   ByTopic<Partition> topics;
   Since<7, ByTopic<std::int32_t>> forgotten;
 
-  struct Found {
+  struct PartitionData {
     std::int32_t number = 0;
     Error error = Error::none;
     std::int64_t high_watermark = -1;
@@ -209,7 +209,7 @@ struct Fetch {
     std::int32_t throttle_ms = 0;
     Since<7, Error> error;
     Since<7, std::int32_t> session;
-    ByTopic<Found> topics;
+    ByTopic<PartitionData> topics;
   };
 };
 
@@ -225,7 +225,7 @@ struct ListOffsets {
   Since<2, std::int8_t> isolation;
   ByTopic<Partition> topics;
 
-  struct Found {
+  struct PartitionData {
     std::int32_t number = 0;
     Error error = Error::none;
     std::int64_t time = -1;
@@ -233,7 +233,7 @@ struct ListOffsets {
   };
   struct Reply {
     Since<2, std::int32_t> throttle_ms;
-    ByTopic<Found> topics;
+    ByTopic<PartitionData> topics;
   };
 };
 
@@ -326,13 +326,13 @@ struct OffsetCommit {
   std::int64_t retention_ms = -1;
   ByTopic<Partition> topics;
 
-  struct Done {
+  struct Outcome {
     std::int32_t number = 0;
     Error error = Error::none;
   };
   struct Reply {
     Since<3, std::int32_t> throttle_ms;
-    ByTopic<Done> topics;
+    ByTopic<Outcome> topics;
   };
 };
 
@@ -341,14 +341,14 @@ struct OffsetFetch {
   std::string group;
   ByTopic<std::int32_t> topics;
 
-  struct Found {
+  struct PartitionData {
     std::int32_t number = 0;
     std::int64_t offset = -1;
     std::optional<std::string> metadata;
     Error error = Error::none;
   };
   struct Reply {
-    ByTopic<Found> topics;
+    ByTopic<PartitionData> topics;
   };
 };
 

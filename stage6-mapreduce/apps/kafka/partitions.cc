@@ -59,7 +59,7 @@ Result<PartitionId> Partitions::find(const std::string& topic, std::int32_t numb
   }
   const PartitionId id = found->second[static_cast<std::size_t>(number)];
   if (!is_leader(id)) return Error::not_leader;
-  if (unsure_.contains(id)) return Error::leader_not_available;
+  if (epoch_start_offsets_.contains(id)) return Error::leader_not_available;
   return id;
 }
 
@@ -68,18 +68,19 @@ topics::ReplicaView Partitions::view(const std::string& topic, std::int32_t numb
   return views.at(name_of(topic, static_cast<std::size_t>(number)));
 }
 
-asio::awaitable<Result<topics::Output>> Partitions::ask(PartitionId id, std::uint64_t call,
-                                                        topics::Input what, Duration longest) {
+asio::awaitable<Result<topics::Output>> Partitions::call_replica(PartitionId id, std::uint64_t call,
+                                                                 topics::Input what,
+                                                                 Duration timeout) {
   co_await runner_.room();
   PendingCall& open =
-      open_.try_emplace(call, PendingCall{id, asio::steady_timer(io_, longest)}).first->second;
+      pending_.try_emplace(call, PendingCall{id, asio::steady_timer(io_, timeout)}).first->second;
   runner_.input(encode(Broker::Protocol::Input(ReplicaRequest{id, std::move(what)})));
   if (!open.answer) {
     asio::error_code is_over;  // cancelling the timer wakes this coroutine
     co_await open.ended.async_wait(asio::redirect_error(asio::use_awaitable, is_over));
   }
   std::optional<topics::Output> answer = std::move(open.answer);
-  open_.erase(call);
+  pending_.erase(call);
   if (!answer) co_return is_leader(id) ? Error::request_timed_out : Error::not_leader;
   if (const auto* const refused = std::get_if<topics::Refused>(&*answer)) {
     co_return error_of(refused->reason);
@@ -88,10 +89,10 @@ asio::awaitable<Result<topics::Output>> Partitions::ask(PartitionId id, std::uin
 }
 
 asio::awaitable<Result<topics::Offset>> Partitions::append(PartitionId id, topics::Batch batch,
-                                                           topics::Acks acks, Duration longest) {
+                                                           topics::Acks acks, Duration timeout) {
   const std::uint64_t call = ++calls_;
   topics::Input what = topics::Append{call, acks, std::move(batch)};
-  const auto answer = co_await ask(id, call, std::move(what), longest);
+  const auto answer = co_await call_replica(id, call, std::move(what), timeout);
   if (const auto* const error = std::get_if<Error>(&answer)) co_return *error;
   co_return std::get<topics::Appended>(std::get<topics::Output>(answer)).offset;
 }
@@ -100,7 +101,7 @@ asio::awaitable<Result<topics::Records>> Partitions::read(PartitionId id, topics
                                                           std::size_t max_bytes) {
   const std::uint64_t call = ++calls_;
   topics::Input what = topics::Read{call, offset, max_bytes};
-  auto answer = co_await ask(id, call, std::move(what), std::chrono::seconds(10));
+  auto answer = co_await call_replica(id, call, std::move(what), std::chrono::seconds(10));
   if (const auto* const error = std::get_if<Error>(&answer)) co_return *error;
   co_return std::get<topics::Records>(std::get<topics::Output>(std::move(answer)));
 }
@@ -114,13 +115,13 @@ void Partitions::handle(ClusterMap map) {
       const PartitionId id = ids[number];
       const auto before = last.partitions.find(id);
       const bool has_led = before != last.partitions.end() && before->second.leader == runner_.id();
-      if (!is_leader(id)) unsure_.erase(id);
+      if (!is_leader(id)) epoch_start_offsets_.erase(id);
       if (!is_leader(id) || has_led) continue;
       const topics::ReplicaView& view = views.at(name_of(topic, number));
-      if (view.high_watermark < view.end) unsure_[id] = view.end;
+      if (view.high_watermark < view.end) epoch_start_offsets_[id] = view.end;
     }
   }
-  for (auto& [call, open] : open_) {
+  for (auto& [call, open] : pending_) {
     if (!is_leader(open.partition)) open.ended.cancel();
   }
   changes_.raise();
@@ -128,14 +129,14 @@ void Partitions::handle(ClusterMap map) {
 
 void Partitions::handle(ReplicaResponse response) {
   if (const auto* const advanced = std::get_if<topics::HighWatermarkAdvanced>(&response.what)) {
-    const auto unsure = unsure_.find(response.partition);
-    if (unsure != unsure_.end() && advanced->high_watermark >= unsure->second) {
-      unsure_.erase(unsure);
+    const auto unsure = epoch_start_offsets_.find(response.partition);
+    if (unsure != epoch_start_offsets_.end() && advanced->high_watermark >= unsure->second) {
+      epoch_start_offsets_.erase(unsure);
     }
     return changes_.raise();
   }
-  const auto open = open_.find(call_of(response.what));
-  if (open == open_.end() || open->second.answer) return;
+  const auto open = pending_.find(call_of(response.what));
+  if (open == pending_.end() || open->second.answer) return;
   open->second.answer = std::move(response.what);
   open->second.ended.cancel();
 }

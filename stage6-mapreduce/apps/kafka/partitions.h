@@ -38,7 +38,7 @@ class Partitions {
 
   /// Returns the offset of the first record.
   asio::awaitable<Result<topics::Offset>> append(PartitionId id, topics::Batch batch,
-                                                 topics::Acks acks, Duration longest);
+                                                 topics::Acks acks, Duration timeout);
   asio::awaitable<Result<topics::Records>> read(PartitionId id, topics::Offset offset,
                                                 std::size_t max_bytes);
 
@@ -52,8 +52,8 @@ class Partitions {
     std::optional<topics::Output> answer = {};
   };
 
-  asio::awaitable<Result<topics::Output>> ask(PartitionId id, std::uint64_t call,
-                                              topics::Input what, Duration longest);
+  asio::awaitable<Result<topics::Output>> call_replica(PartitionId id, std::uint64_t call,
+                                                       topics::Input what, Duration timeout);
   bool is_leader(PartitionId id) const;
   void handle(ClusterMap map);
   void handle(ReplicaResponse response);
@@ -63,10 +63,10 @@ class Partitions {
   ClusterMap map_;
   Signal changes_;
   std::uint64_t calls_ = 0;
-  std::map<std::uint64_t, PendingCall> open_;
+  std::map<std::uint64_t, PendingCall> pending_;
   /// For partitions that this broker has begun to lead: the end of the log at that time. Clients
   /// may know all records below, so they wait until the new leader knows that these are committed.
-  std::map<PartitionId, topics::Offset> unsure_;
+  std::map<PartitionId, topics::Offset> epoch_start_offsets_;
 };
 
 }  // namespace octet::kafka

@@ -94,7 +94,7 @@ class Port {
     if (!map.brokers.empty()) {
       reply.controller.value = static_cast<std::int32_t>(map.brokers.begin()->first.value);
     }
-    for (const auto& [id, start] : map.brokers) {
+    for (const auto& [id, incarnation] : map.brokers) {
       reply.brokers.push_back({static_cast<std::int32_t>(id.value), host, port_of(id), {}});
     }
     const bool wants_all = request.version.number == 0 && request.topics && request.topics->empty();
@@ -104,13 +104,13 @@ class Port {
       std::erase(*request.topics, Coordinator::topic);  // its records are not for consumers
     }
     for (const std::string& name : *request.topics) {
-      reply.topics.push_back(describe_topic(name, request.may_create.value));
+      reply.topics.push_back(describe_topic(name, request.allow_auto_creation.value));
     }
     co_return reply;
   }
 
   /// A new topic is there when the client asks again.
-  Metadata::Topic describe_topic(const std::string& name, bool may_create) {
+  Metadata::Topic describe_topic(const std::string& name, bool allow_auto_creation) {
     const ClusterMap& map = partitions_.map();
     Metadata::Topic topic;
     topic.name = name;
@@ -120,8 +120,9 @@ class Port {
     }
     const auto found = map.topics.find(name);
     if (found == map.topics.end()) {
-      topic.error = may_create ? Error::leader_not_available : Error::unknown_topic_or_partition;
-      if (may_create) partitions_.create(name, partitions_of_topics_);
+      topic.error =
+          allow_auto_creation ? Error::leader_not_available : Error::unknown_topic_or_partition;
+      if (allow_auto_creation) partitions_.create(name, partitions_of_topics_);
       return topic;
     }
     for (std::size_t number = 0; number < found->second.size(); ++number) {
@@ -140,7 +141,7 @@ class Port {
         error = Error::invalid_topic;
       } else if (partitions_.map().topics.contains(topic.name)) {
         error = Error::topic_already_exists;
-      } else if (!request.only_checks.value) {
+      } else if (!request.validate_only.value) {
         error = co_await create_topic(topic, latest);
       }
       reply.topics.push_back({topic.name, error, {}});

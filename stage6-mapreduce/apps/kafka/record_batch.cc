@@ -10,10 +10,10 @@
 namespace octet::kafka {
 namespace {
 
-bool is_valid(const BatchStart& start, std::string_view batch) {
-  return start.format == 2 && batch.size() <= std::numeric_limits<std::int32_t>::max() &&
-         start.size == static_cast<std::int32_t>(batch.size() - uncounted_bytes) &&
-         start.checksum == crc32c(batch.substr(start_bytes));
+bool is_valid(const BatchPrefix& prefix, std::string_view batch) {
+  return prefix.format == 2 && batch.size() <= std::numeric_limits<std::int32_t>::max() &&
+         prefix.size == static_cast<std::int32_t>(batch.size() - uncounted_bytes) &&
+         prefix.checksum == crc32c(batch.substr(prefix_bytes));
 }
 
 /// The number by which replicas know a producer. After a restart, Kafka's producers have a new
@@ -26,20 +26,20 @@ std::uint64_t producer_number(std::int64_t producer, std::int16_t epoch) {
 
 std::optional<topics::Batch> batch_of(std::string records) try {
   Reader reader(records, 0);
-  BatchStart start;
-  reader.read(start);
-  BatchSummary summary;
-  reader.read(summary);
-  const bool is_plain = (summary.attributes & transaction_bits) == 0;
-  const bool is_counted = summary.count > 0 && summary.last_offset == summary.count - 1;
-  const bool is_numbered = summary.producer >= 0;
-  if (!is_valid(start, records) || !is_plain || !is_counted) return std::nullopt;
-  if (is_numbered && (summary.epoch < 0 || summary.sequence < 0)) return std::nullopt;
+  BatchPrefix prefix;
+  reader.read(prefix);
+  BatchHeader header;
+  reader.read(header);
+  const bool is_plain = (header.attributes & transaction_bits) == 0;
+  const bool is_counted = header.count > 0 && header.last_offset == header.count - 1;
+  const bool is_numbered = header.producer >= 0;
+  if (!is_valid(prefix, records) || !is_plain || !is_counted) return std::nullopt;
+  if (is_numbered && (header.epoch < 0 || header.sequence < 0)) return std::nullopt;
   topics::Batch batch;
-  batch.count = static_cast<std::uint32_t>(summary.count);
+  batch.count = static_cast<std::uint32_t>(header.count);
   if (is_numbered) {
-    batch.producer = producer_number(summary.producer, summary.epoch);
-    batch.sequence = static_cast<std::uint64_t>(summary.sequence);
+    batch.producer = producer_number(header.producer, header.epoch);
+    batch.sequence = static_cast<std::uint64_t>(header.sequence);
   }
   batch.records = std::move(records);
   return batch;

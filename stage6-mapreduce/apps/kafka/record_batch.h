@@ -12,18 +12,18 @@
 namespace octet::kafka {
 
 /// Begins a batch. The checksum covers all bytes behind it.
-struct BatchStart {
+struct BatchPrefix {
   std::int64_t offset = 0;
   std::int32_t size = 0;  // of what follows this field
   std::int32_t leader_epoch = -1;
   std::int8_t format = 2;
   std::uint32_t checksum = 0;
 };
-constexpr std::size_t start_bytes = 21;
+constexpr std::size_t prefix_bytes = 21;
 constexpr std::size_t uncounted_bytes = 12;  // offset and size
 
-/// Follows the start. Then come the records, which may be compressed.
-struct BatchSummary {
+/// Follows the prefix. Then come the records, which may be compressed.
+struct BatchHeader {
   std::int16_t attributes = 0;
   std::int32_t last_offset = 0;  // relative to the first one
   std::int64_t first_time = 0;   // in ms since 1970

@@ -15,9 +15,9 @@ using std::chrono::steady_clock;
 
 constexpr std::int32_t max_fetch_wait_ms = 60'000;
 
-asio::awaitable<Produce::Done> append(Partitions& partitions, const Produce& request,
-                                      const std::string& topic, Produce::Partition& what) {
-  Produce::Done done;
+asio::awaitable<Produce::Outcome> append(Partitions& partitions, const Produce& request,
+                                         const std::string& topic, Produce::Partition& what) {
+  Produce::Outcome done;
   done.number = what.number;
   const auto found = partitions.find(topic, what.number);
   auto batch = batch_of(std::move(what.records.bytes));
@@ -41,9 +41,11 @@ asio::awaitable<Produce::Done> append(Partitions& partitions, const Produce& req
   co_return done;
 }
 
-asio::awaitable<Fetch::Found> fetch_partition(Partitions& partitions, const std::string& topic,
-                                              const Fetch::Partition& what, std::size_t max_bytes) {
-  Fetch::Found found;
+asio::awaitable<Fetch::PartitionData> fetch_partition(Partitions& partitions,
+                                                      const std::string& topic,
+                                                      const Fetch::Partition& what,
+                                                      std::size_t max_bytes) {
+  Fetch::PartitionData found;
   found.number = what.number;
   const auto id = partitions.find(topic, what.number);
   if (const auto* const error = std::get_if<Error>(&id)) {
@@ -78,7 +80,7 @@ asio::awaitable<FetchResult> try_fetch(Partitions& partitions, const Fetch& requ
     all.reply.topics.push_back({topic, {}});
     for (const Fetch::Partition& what : wanted) {
       const std::size_t left = max_bytes - std::min(max_bytes, all.bytes);
-      Fetch::Found found = co_await fetch_partition(partitions, topic, what, left);
+      Fetch::PartitionData found = co_await fetch_partition(partitions, topic, what, left);
       all.bytes += found.records.bytes.size();
       all.has_error = all.has_error || found.error != Error::none;
       all.reply.topics.back().partitions.push_back(std::move(found));
@@ -94,7 +96,7 @@ asio::awaitable<Produce::Reply> produce(Partitions& partitions, Produce request)
   for (auto& [topic, batches] : request.topics) {
     reply.topics.push_back({topic, {}});
     for (Produce::Partition& what : batches) {
-      const Produce::Done done = co_await append(partitions, request, topic, what);
+      const Produce::Outcome done = co_await append(partitions, request, topic, what);
       reply.topics.back().partitions.push_back(done);
     }
   }
@@ -122,7 +124,7 @@ asio::awaitable<ListOffsets::Reply> list_offsets(const Partitions& partitions,
   for (const auto& [topic, wanted] : request.topics) {
     reply.topics.push_back({topic, {}});
     for (const auto& [number, time] : wanted) {
-      ListOffsets::Found found;
+      ListOffsets::PartitionData found;
       found.number = number;
       const auto id = partitions.find(topic, number);
       if (const auto* const error = std::get_if<Error>(&id)) {

@@ -15,7 +15,7 @@
 namespace octet::kafka {
 
 /// A port for Kafka clients. As in Kafka, each connection has one request in flight at a time. An
-/// invalid request closes its connection, and somebody is told why.
+/// invalid request closes its connection, and `refused` gets the reason.
 class Server {
  public:
   static constexpr std::size_t max_connections = 500;
@@ -31,7 +31,7 @@ class Server {
     const auto call = [handler](std::string_view body,
                                 int version) -> asio::awaitable<std::string> {
       auto request = read<Request>(body, version);
-      const bool wants_reply = wants_one(request);
+      const bool wants_reply = expects_reply(request);
       const typename Request::Reply reply = co_await handler(std::move(request));
       if (!wants_reply) co_return std::string();
       co_return write(reply, version);
@@ -46,10 +46,10 @@ class Server {
   };
 
   template <class Request>
-  static bool wants_one(const Request&) {
+  static bool expects_reply(const Request&) {
     return true;
   }
-  static bool wants_one(const Produce& request) { return request.acks != 0; }
+  static bool expects_reply(const Produce& request) { return request.acks != 0; }
 
   asio::awaitable<void> accept();
   asio::awaitable<void> serve(asio::ip::tcp::socket socket);

@@ -50,7 +50,7 @@ class Counter {
     progress_ = state.progress;
   }
 
-  /// The results that the outside may have now that this checkpoint is complete.
+  /// The results that the external system may have now that this checkpoint is complete.
   std::vector<streams::Batch> completed(std::uint64_t checkpoint) {
     return sink_->completed(checkpoint);
   }

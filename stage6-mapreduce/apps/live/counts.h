@@ -18,7 +18,8 @@ struct Verdict {
   std::string text;
 };
 
-/// The outside of part 6f: it has the results that the sinks of all partitions have written.
+/// The external system of part 6f: it has the results that the sinks of all partitions have
+/// written.
 class Counts {
  public:
   /// The lines of a minute.

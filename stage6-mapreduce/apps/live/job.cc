@@ -31,21 +31,21 @@ Instructions Job::receive(const std::vector<Report>& reports) {
       latest_ = checkpoints_->latest();
     }
     for (const streams::Batch& batch : report.batches) counts_.take(report.partition, batch);
-    if (report.start == start_) reports_.at(report.partition) = report;
+    if (report.epoch == epoch_) reports_.at(report.partition) = report;
   }
-  return {start_, latest_, workers_};
+  return {epoch_, latest_, workers_};
 }
 
 void Job::restart(std::uint32_t workers) {
   workers_ = workers;
   checkpoints_->restarted();
-  ++start_;
+  ++epoch_;
 }
 
 /// Confirmations from before the last start can still arrive, but none for a new checkpoint.
 std::optional<Barrier> Job::begin_checkpoint() {
   const bool all_work = std::ranges::all_of(
-      reports_, [this](const auto& report) { return report.second.start == start_; });
+      reports_, [this](const auto& report) { return report.second.epoch == epoch_; });
   if (!all_work) return std::nullopt;
   return Barrier{checkpoints_->begin()};
 }

@@ -30,7 +30,7 @@ class Job {
   /// The newest complete checkpoint.
   std::uint64_t latest() const { return latest_; }
 
-  /// Whether the outside has all results up to this checkpoint.
+  /// Whether the external system has all results up to this checkpoint.
   bool has_written(std::uint64_t checkpoint) const;
 
   /// How far the worker of a partition has come.
@@ -43,7 +43,7 @@ class Job {
   std::unique_ptr<streams::AnyCheckpointCoordinator> checkpoints_;
   std::uint32_t workers_;
   std::uint64_t latest_ = 0;
-  std::uint64_t start_ = 1;                  // counts the starts of all workers
+  std::uint64_t epoch_ = 1;                  // counts the starts of all workers
   std::map<std::uint32_t, Report> reports_;  // the last one of each partition
   Counts counts_;
 };

@@ -106,13 +106,13 @@ class Live {
                 [this](const http::Request& request) { return answer(request); }) {
     controller_.start();
     for (std::uint32_t broker = 1; broker <= broker_count; ++broker) {
-      keep_up(fmt::format("broker-{}", broker),
-              cluster::command_of(setup_of(options), static_cast<int>(broker)),
-              [] { return true; });
+      supervise(fmt::format("broker-{}", broker),
+                cluster::command_of(setup_of(options), static_cast<int>(broker)),
+                [] { return true; });
     }
     for (std::uint32_t worker = 1; worker <= partition_count; ++worker) {
-      keep_up(worker_name(worker), worker_command(options, worker),
-              [this, worker] { return worker <= job_.workers(); });
+      supervise(worker_name(worker), worker_command(options, worker),
+                [this, worker] { return worker <= job_.workers(); });
     }
   }
 
@@ -123,8 +123,8 @@ class Live {
   }
 
  private:
-  void keep_up(const std::string& name, const Fleet::Command& command,
-               const std::function<bool()>& is_needed) {
+  void supervise(const std::string& name, const Fleet::Command& command,
+                 const std::function<bool()>& is_needed) {
     asio::co_spawn(io_, restart_when_killed(name, command, is_needed), tcp::rethrow);
   }
 
@@ -136,7 +136,7 @@ class Live {
       while (processes_.is_up(name)) co_await wait(source_interval);
       processes_.check();  // throws if nobody has killed it
       if (!is_needed()) continue;
-      lose(name);
+      on_exit(name);
       co_await wait(pause_after_kill);
     }
   }
@@ -233,7 +233,7 @@ class Live {
     co_await timer.async_wait(asio::use_awaitable);
   }
 
-  void lose(std::string name) {
+  void on_exit(std::string name) {
     const bool is_worker = name.starts_with("worker");
     std::ranges::replace(name, '-', ' ');
     log(name + " was killed");

@@ -20,17 +20,17 @@ struct Progress {
 
 struct Report {
   std::uint32_t partition = 0;
-  std::uint64_t start = 0;                    // the start that it belongs to
+  std::uint64_t epoch = 0;                    // the epoch that it belongs to
   std::vector<std::uint64_t> confirmed = {};  // checkpoints, since the last report
-  std::vector<streams::Batch> batches = {};   // from the sink, for the outside
+  std::vector<streams::Batch> batches = {};   // from the sink, for the external system
   std::uint64_t written = 0;  // the sink has written everything up to this checkpoint
   Progress progress = {};
 };
 
 struct Instructions {
-  std::uint64_t start = 0;       // if it is a new one, the worker begins anew from `checkpoint`
+  std::uint64_t epoch = 0;       // if it is a new one, the worker begins anew from `checkpoint`
   std::uint64_t checkpoint = 0;  // the newest complete one
-  std::uint32_t workers = 0;     // that share the partitions in this start
+  std::uint32_t workers = 0;     // that share the partitions in this epoch
 };
 
 }  // namespace octet::live

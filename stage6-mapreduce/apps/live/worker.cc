@@ -29,7 +29,7 @@ using std::chrono::steady_clock;
 constexpr milliseconds report_interval(100);
 constexpr std::chrono::microseconds time_per_record(static_cast<int>(1e6 / worker_capacity));
 
-Instructions ask(std::uint16_t port, const std::vector<Report>& reports) {
+Instructions post_reports(std::uint16_t port, const std::vector<Report>& reports) {
   asio::io_context io(1);
   http::Client client(io, {asio::ip::address_v4::loopback(), port});
   const http::Request request{.method = "POST", .target = "/report", .body = encode(reports)};
@@ -50,12 +50,12 @@ Instructions ask(std::uint16_t port, const std::vector<Report>& reports) {
 class Worker {
  public:
   Worker(const Options& options, std::uint32_t number, const Instructions& instructions)
-      : options_(options), start_(instructions.start) {
+      : options_(options), epoch_(instructions.epoch) {
     std::map<std::uint32_t, std::uint64_t> offsets;
     for (std::uint32_t partition = 0; partition < partition_count; ++partition) {
       if (worker_of(partition, instructions.workers) != number) continue;
       Input& input = inputs_.emplace_back();
-      input.report = {.partition = partition, .start = start_};
+      input.report = {.partition = partition, .epoch = epoch_};
       if (instructions.checkpoint > 0) restore(input, instructions.checkpoint);
       offsets[partition] = input.counter.progress().offset;
     }
@@ -63,12 +63,12 @@ class Worker {
     topic_ = std::make_unique<TopicReader>(servers_of(options), offsets);
   }
 
-  /// Works until the job restarts, and returns the orders for the next start. The outside gets
-  /// the batches of a checkpoint before the worker does anything else.
+  /// Works until the job restarts, and returns the instructions for the next epoch. The external
+  /// system gets the batches of a checkpoint before the worker does anything else.
   Instructions run() {
     while (true) {
       const Instructions instructions = send_report();
-      if (instructions.start != start_) return instructions;
+      if (instructions.epoch != epoch_) return instructions;
       if (instructions.checkpoint == inputs_.front().report.written) {
         work();
       } else {
@@ -79,7 +79,7 @@ class Worker {
 
  private:
   /// What a checkpoint has of a partition. Any worker can continue from it.
-  struct Saved {
+  struct Snapshot {
     std::string state;               // of the Counter
     std::uint64_t offset = 0;        // behind the barrier
     std::vector<std::string> items;  // with SaveItem
@@ -88,12 +88,12 @@ class Worker {
   struct Input {
     Report report;
     Counter counter;
-    std::deque<std::string> items;         // from the checkpoint
-    std::map<std::uint64_t, Saved> saved;  // checkpoints that are not confirmed
+    std::deque<std::string> items;            // from the checkpoint
+    std::map<std::uint64_t, Snapshot> saved;  // checkpoints that are not confirmed
   };
 
   void restore(Input& input, std::uint64_t checkpoint) const {
-    Saved saved;
+    Snapshot saved;
     decode(content_of(file_of(input, checkpoint)), saved);
     input.counter.restore(saved.state);
     input.counter.progress().offset = saved.offset;
@@ -114,7 +114,7 @@ class Worker {
       input.report.batches.clear();
       input.report.confirmed.clear();
     }
-    return ask(options_.port, reports);
+    return post_reports(options_.port, reports);
   }
 
   /// Reads from all inputs in turn until the next report is due, but no faster than the capacity.
@@ -192,7 +192,7 @@ class Worker {
   }
 
   Options options_;
-  std::uint64_t start_;
+  std::uint64_t epoch_;
   std::deque<Input> inputs_;
   steady_clock::time_point busy_until_;  // with the records that it has read
   std::unique_ptr<streams::AnyTask> task_;
@@ -202,7 +202,7 @@ class Worker {
 }  // namespace
 
 void run_worker(const Options& options, std::uint32_t number) {
-  Instructions instructions = ask(options.port, {});
+  Instructions instructions = post_reports(options.port, {});
   while (true) instructions = Worker(options, number, instructions).run();
 }
 

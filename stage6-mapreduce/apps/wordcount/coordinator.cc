@@ -129,7 +129,7 @@ class Cluster {
     asio::posix::stream_descriptor output(io_, workers_.at(worker).take_output().release());
     const auto on_line = [&](const std::string& line) { on_worker_line(worker, line); };
     co_await each_line(output, on_line);
-    lose(worker);
+    on_worker_exit(worker);
   }
 
   /// A worker tells what it does (worker.cc).
@@ -151,7 +151,7 @@ class Cluster {
     }
   }
 
-  void lose(NodeId worker) {
+  void on_worker_exit(NodeId worker) {
     workers_.erase(worker);
     fs::remove_all(disk_of(job_, worker));
     if (workers_.empty()) io_.stop();
@@ -209,7 +209,7 @@ void refuse_old_results(const std::string& folder) {
 
 /// Large splits are efficient: each of them has most words, and each word costs something in each
 /// split. But a worker that has crashed or is slow should not take too much work with it.
-std::uint64_t usual_split(const Options& options) {
+std::uint64_t default_split_bytes(const Options& options) {
   const std::uint64_t all = fs::file_size(options.job.input);
   return std::clamp<std::uint64_t>(all / (2 * options.workers) + 1, 1 << 20, 256 << 20);
 }
@@ -228,7 +228,7 @@ void run_job(Options options) {
   fs::create_directories(options.output);
   const TemporaryFolder folder(options.output);
   options.job.folder = folder.path();
-  if (options.job.split_bytes == 0) options.job.split_bytes = usual_split(options);
+  if (options.job.split_bytes == 0) options.job.split_bytes = default_split_bytes(options);
   options.job.endpoints = free_endpoints(options.workers);
   Cluster cluster(options);
   cluster.run();

@@ -50,7 +50,7 @@ std::string table_of(const std::map<NodeId, ReplicaStatus>& replicas) {
                                   : "\nTHE CORRECT REPLICAS HAVE DIFFERENT ACCOUNTS");
 }
 
-ReplicaView view_in(std::string_view json) {
+ReplicaView parse_view(std::string_view json) {
   const auto view = nlohmann::json::parse(json);
   return {.view = view.at("view"),
           .primary = view.at("primary").get<std::uint32_t>(),

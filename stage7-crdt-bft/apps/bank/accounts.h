@@ -21,6 +21,6 @@ struct ReplicaStatus {
 std::string table_of(const std::map<NodeId, ReplicaStatus>& replicas);
 
 /// Reads a view as a replica's control port shows it.
-ReplicaView view_in(std::string_view json);
+ReplicaView parse_view(std::string_view json);
 
 }  // namespace octet::bank

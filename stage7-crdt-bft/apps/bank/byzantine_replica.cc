@@ -40,7 +40,7 @@ class ByzantineReplica {
   }
 
   void on(const Envelope& envelope, NodeId from, Context& ctx) {
-    const NodeId sender = from == branch ? envelope.client : from;
+    const NodeId sender = from == gateway ? envelope.client : from;
     const bool names_twin = is_colluder(from) && envelope.twin > 0;
     const std::uint32_t twin = names_twin ? envelope.twin - 1 : twin_for(sender);
     if (twin < twins_.size()) run(twin, ctx, &AnyNode::deliver, envelope.message, sender);
@@ -118,7 +118,7 @@ class ByzantineReplica {
     if (is_colluder(to)) return ctx.send(to, Envelope{{}, twin + 1, message.bytes});
     if (behaviour_.kind == Behaviour::Kind::silent || twin_for(to) != twin) return;
     if (is_replica(to)) return ctx.send(to, Envelope{{}, 0, message.bytes});
-    ctx.send(branch, Envelope{to, 0, falsified(message.bytes, to)});
+    ctx.send(gateway, Envelope{to, 0, falsified(message.bytes, to)});
   }
 
   void remember(const pbft::Executed& executed) {
@@ -129,15 +129,15 @@ class ByzantineReplica {
   /// Looks for the balance in the message, and writes a greater one there. Numbers are encoded in
   /// the same way in all messages.
   Bytes falsified(Bytes message, NodeId client) const {
-    constexpr std::uint64_t gift = 1000;
+    constexpr std::uint64_t forged_surplus = 1000;
     const auto balance = balances_.find(client);
     if (behaviour_.kind != Behaviour::Kind::wrong_replies || balance == balances_.end()) {
       return message;
     }
-    const Bytes truth = encode(balance->second);
-    const std::size_t place = message.rfind(truth);
-    if (place == Bytes::npos) return message;
-    return message.replace(place, truth.size(), encode(balance->second + gift));
+    const Bytes genuine = encode(balance->second);
+    const std::size_t offset = message.rfind(genuine);
+    if (offset == Bytes::npos) return message;
+    return message.replace(offset, genuine.size(), encode(balance->second + forged_surplus));
   }
 
   std::vector<NodeId> replicas_;
@@ -149,7 +149,7 @@ class ByzantineReplica {
     bool operator==(const Span&) const = default;
   };
   std::map<Bytes, Span> timers_;              // of the first twin, as they were set
-  std::map<NodeId, std::uint64_t> balances_;  // that each client should hear
+  std::map<NodeId, std::uint64_t> balances_;  // that each client should receive
 };
 
 std::unique_ptr<AnyNode> make_byzantine_replica(NodeId id, const Setup& setup) {

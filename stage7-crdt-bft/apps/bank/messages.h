@@ -15,7 +15,7 @@ namespace octet::bank {
 using pbft::Payment;
 
 /// The process of all clients. ./lab cluster gives this id to the gateway.
-inline constexpr NodeId branch = 100;
+inline constexpr NodeId gateway = 100;
 
 /// The clients are 201, 202 and so on.
 inline constexpr std::uint32_t first_client = 201;
@@ -45,7 +45,7 @@ using ReplicaInput = std::variant<Behaviour>;
 struct Pay {
   std::vector<Payment> payments;
 };
-using BranchInput = std::variant<Pay>;
+using GatewayInput = std::variant<Pay>;
 
 /// A client has got this message from a replica.
 struct Received {
@@ -63,6 +63,6 @@ struct Paid {
 struct Refused {
   Payment payment;
 };
-using BranchOutput = std::variant<Received, Paid, Refused>;
+using GatewayOutput = std::variant<Received, Paid, Refused>;
 
 }  // namespace octet::bank

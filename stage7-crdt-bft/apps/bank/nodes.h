@@ -31,7 +31,7 @@ struct Setup {
 /// A replica of the solution, which lies when it gets a ReplicaInput. Its view is a ReplicaView.
 std::unique_ptr<AnyNode> make_byzantine_replica(NodeId id, const Setup& setup);
 
-/// All clients in one node, with a BranchInput and a BranchOutput.
-std::unique_ptr<AnyNode> make_branch(const Setup& setup);
+/// All clients in one node, with a GatewayInput and a GatewayOutput.
+std::unique_ptr<AnyNode> make_gateway(const Setup& setup);
 
 }  // namespace octet::bank

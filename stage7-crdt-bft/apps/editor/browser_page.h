@@ -12,7 +12,7 @@
 namespace octet::editor {
 
 /// What somebody has done in a page.
-struct Typed {
+struct LocalEdit {
   std::size_t at = 0;      // in the text that the page shows
   std::size_t erased = 0;  // characters
   std::u32string inserted = {};
@@ -35,14 +35,14 @@ class BrowserPage {
   /// Edits the document where the user has edited the page. `first` counts the page's earlier
   /// edits, so that those that come again are skipped. Throws std::runtime_error if they are not
   /// possible.
-  void edit(std::uint32_t first, const std::vector<Typed>& edits, Document& document);
+  void edit(std::uint32_t first, const std::vector<LocalEdit>& edits, Document& document);
 
   void move_cursor(std::size_t index, Document& document) const;
 
   Clock::time_point last_used;
 
  private:
-  void edit(const Typed& typed, Document& document);
+  void edit(const LocalEdit& typed, Document& document);
 
   Characters shown_;
   Characters offered_;

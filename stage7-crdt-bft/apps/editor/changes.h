@@ -11,7 +11,7 @@
 namespace octet::editor {
 
 /// A vector clock: how many changes of each author a replica has.
-using VectorClock = std::array<std::uint32_t, people.size()>;
+using VectorClock = std::array<std::uint32_t, authors.size()>;
 
 /// What take_changes() has returned after an edit.
 struct Change {

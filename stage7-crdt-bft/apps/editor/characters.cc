@@ -66,9 +66,9 @@ std::vector<Edit> difference(const Characters& before, const Characters& after) 
   return edits;
 }
 
-std::size_t moved(std::size_t place, const Characters& before, const Characters& after) {
-  for (; place > 0; --place) {
-    const auto left = std::ranges::find(after, before[place - 1].stamp, &Character::stamp);
+std::size_t map_position(std::size_t position, const Characters& before, const Characters& after) {
+  for (; position > 0; --position) {
+    const auto left = std::ranges::find(after, before[position - 1].stamp, &Character::stamp);
     if (left != after.end()) return static_cast<std::size_t>(left - after.begin()) + 1;
   }
   return 0;

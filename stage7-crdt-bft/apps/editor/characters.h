@@ -12,7 +12,7 @@
 namespace octet::editor {
 
 /// The people who write, one at each server. An Author is an index in this list.
-inline constexpr std::array<const char*, 3> people = {"Ann", "Bob", "Cem"};
+inline constexpr std::array<const char*, 3> authors = {"Ann", "Bob", "Cem"};
 using Author = std::uint32_t;
 
 /// Names a character: its author, and how many characters that author had written before. A stamp
@@ -25,7 +25,7 @@ constexpr Stamp stamp_of(Author author, std::uint32_t number) {
   return first_stamp + author * max_characters + number;
 }
 constexpr bool is_stamp(char32_t code) {
-  return code >= first_stamp && code < stamp_of(people.size(), 0);
+  return code >= first_stamp && code < stamp_of(authors.size(), 0);
 }
 constexpr Author author_of(Stamp stamp) {
   return (stamp - first_stamp) / max_characters;
@@ -60,8 +60,8 @@ struct Edit {
 /// The edits that turn `before` into `after`, one after the other, from left to right.
 std::vector<Edit> difference(const Characters& before, const Characters& after);
 
-/// Where a place of `before` is in `after`: behind the nearest character to its left that is still
-/// there.
-std::size_t moved(std::size_t place, const Characters& before, const Characters& after);
+/// Where a position of `before` is in `after`: behind the nearest character to its left that is
+/// still there.
+std::size_t map_position(std::size_t position, const Characters& before, const Characters& after);
 
 }  // namespace octet::editor

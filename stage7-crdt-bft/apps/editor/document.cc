@@ -8,7 +8,7 @@
 namespace octet::editor {
 namespace {
 
-constexpr std::size_t max_piece = 500;  // characters of one change
+constexpr std::size_t max_change_length = 500;  // characters of one change
 
 bool includes(const VectorClock& more, const VectorClock& less) {
   return std::ranges::equal(more, less, std::ranges::greater_equal());
@@ -26,7 +26,7 @@ Characters Document::insert(std::size_t index, std::u32string_view typed) {
   Characters inserted;
   while (!typed.empty()) {
     Characters piece;
-    for (const char32_t code : typed.substr(0, max_piece)) {
+    for (const char32_t code : typed.substr(0, max_change_length)) {
       piece.push_back({is_stamp(code) ? U'\ufffd' : code, stamp_of(self_, characters_++)});
     }
     typed.remove_prefix(piece.size());
@@ -65,7 +65,8 @@ void Document::receive(const Message& message) {
   const VectorClock ours = known_;
   VectorClock theirs = ours;
   for (const Change& change : message.changes) {
-    if (change.author != message.from || change.author == self_ || change.author >= people.size()) {
+    if (change.author != message.from || change.author == self_ ||
+        change.author >= authors.size()) {
       throw std::runtime_error("a server sends only its own changes");
     }
     theirs = change.known;
@@ -77,7 +78,7 @@ void Document::receive(const Message& message) {
   if (message.was_delayed && known_ != ours && !includes(theirs, ours)) {
     merges_.push_back({message.from, ours, theirs});
   }
-  if (!message.cursor || message.from >= people.size()) return;
+  if (!message.cursor || message.from >= authors.size()) return;
   const auto left = std::ranges::find(text_, *message.cursor, &Character::stamp);
   if (*message.cursor == 0) cursors_[message.from] = 0;
   if (left != text_.end()) {
@@ -106,19 +107,19 @@ void Document::remember(const Change& change) {
   if (edits.empty()) return;  // it waits for a change that it builds on, or had no effect
   history_.push_back({change.author, std::move(edits)});
   for (auto& cursor : cursors_) {
-    if (cursor) cursor = moved(*cursor, before, text_);
+    if (cursor) cursor = map_position(*cursor, before, text_);
   }
 }
 
 std::optional<Stamp> Document::own_cursor() const {
-  const auto& place = cursors_[self_];
-  if (!place) return std::nullopt;
-  return *place == 0 ? 0 : text_[*place - 1].stamp;
+  const auto& position = cursors_[self_];
+  if (!position) return std::nullopt;
+  return *position == 0 ? 0 : text_[*position - 1].stamp;
 }
 
 /// A new replica that has received these changes.
 Document::Replica Document::replay(const VectorClock& known) {
-  Replica replica = crdt::make_text(newest_replica_ += people.size());
+  Replica replica = crdt::make_text(newest_replica_ += authors.size());
   for (const Change& change : changes_) {
     if (change.known[change.author] <= known[change.author]) replica->receive(change.bytes);
   }
@@ -143,7 +144,7 @@ Explanation Document::explain(const Merge& merge) {
   const VectorClock ours = shown(merge.ours);
   VectorClock both = {};
   VectorClock all = {};
-  for (Author author = 0; author < people.size(); ++author) {
+  for (Author author = 0; author < authors.size(); ++author) {
     both[author] = std::min(ours[author], merge.theirs[author]);
     all[author] = std::max(ours[author], merge.theirs[author]);
   }

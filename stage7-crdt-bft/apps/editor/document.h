@@ -37,7 +37,7 @@ struct Explanation {
   Characters together;
 };
 
-/// Says in which order two texts stand that both sides have written at one place.
+/// Says in which order two texts stand that both sides have written at one position.
 std::string order_of(const Explanation& merge);
 
 /// The replica of one server, and everything that has happened to it.
@@ -57,8 +57,8 @@ class Document {
   /// is not valid.
   void receive(const Message& message);
 
-  /// The place of each author's cursor, if they have one.
-  using Cursors = std::array<std::optional<std::size_t>, people.size()>;
+  /// The position of each author's cursor, if they have one.
+  using Cursors = std::array<std::optional<std::size_t>, authors.size()>;
   const Cursors& cursors() const { return cursors_; }
   void set_own_cursor(std::size_t index) { cursors_[self_] = index; }
   /// Message::cursor of this server's author.

@@ -49,7 +49,7 @@ std::string order_of(const Explanation& merge) {
   return fmt::format(
       "{0} wrote {1} and {2} wrote {3} at the same place. All replicas put {0}'s text first, "
       "because they compare the same ids.",
-      people[author_of(last->stamp)], quoted(first, second), people[author_of(second->stamp)],
+      authors[author_of(last->stamp)], quoted(first, second), authors[author_of(second->stamp)],
       quoted(second, end));
 }
 

@@ -94,7 +94,7 @@ http::Response Server::answer(const http::Request& request) {
 json Server::exchange(const json& request) {
   BrowserPage& page = this->page(request.at("page"));
   page.accept(request.at("offer"));
-  std::vector<Typed> edits;
+  std::vector<LocalEdit> edits;
   for (const json& edit : request.at("edits")) {
     edits.push_back({edit.at(0), edit.at(1), code_points(edit.at(2).get<std::string>())});
   }
@@ -110,7 +110,7 @@ json Server::exchange(const json& request) {
 
 json Server::state() const {
   json cursors = json::array();
-  for (Author author = 0; author < people.size(); ++author) {
+  for (Author author = 0; author < authors.size(); ++author) {
     const auto& cursor = document_.cursors()[author];
     if (cursor && author != document_.self()) cursors.push_back(json::array({author, *cursor}));
   }
@@ -119,13 +119,13 @@ json Server::state() const {
   for (const auto& [author, link] : links_) {
     if (link.waiting() > 0) waiting.push_back(json::array({author, link.waiting()}));
     if (!link.refusal().empty()) {
-      problem = people[author] + (" refuses a change: " + link.refusal());
+      problem = authors[author] + (" refuses a change: " + link.refusal());
     }
   }
   json merges = json::array();
   for (const Merge& merge : document_.merges()) merges.push_back(merge.from);
   return {{"self", document_.self()},
-          {"people", people},
+          {"people", authors},
           {"cursors", cursors},
           {"isCut", is_cut_},
           {"waiting", waiting},
@@ -169,8 +169,8 @@ json Server::merge(std::size_t number) {
   const Merge& merge = document_.merges()[number];
   const Explanation texts = document_.explain(merge);
   const json rows = json::array({json::array({"before", runs_of(texts.before)}),
-                                 json::array({people[document_.self()], runs_of(texts.ours)}),
-                                 json::array({people[merge.from], runs_of(texts.theirs)}),
+                                 json::array({authors[document_.self()], runs_of(texts.ours)}),
+                                 json::array({authors[merge.from], runs_of(texts.theirs)}),
                                  json::array({"merged", runs_of(texts.together)})});
   return {{"texts", rows}, {"order", order_of(texts)}};
 }
@@ -197,7 +197,7 @@ void Server::cut(bool is_cut) {
   for (auto& [author, link] : links_) link.cut(is_cut);
 }
 
-Servers::Servers(asio::io_context& io, const std::array<std::uint16_t, people.size()>& ports)
+Servers::Servers(asio::io_context& io, const std::array<std::uint16_t, authors.size()>& ports)
     : all{Server(io, 0, ports[0]), Server(io, 1, ports[1]), Server(io, 2, ports[2])} {
   for (Server& server : all) server.connect(all);
 }

@@ -58,8 +58,8 @@ class Server {
 /// A server for each of the people, connected with the others. The system chooses a port that is 0.
 struct Servers {
   explicit Servers(asio::io_context& io,
-                   const std::array<std::uint16_t, people.size()>& ports = {});
-  std::array<Server, people.size()> all;
+                   const std::array<std::uint16_t, authors.size()>& ports = {});
+  std::array<Server, authors.size()> all;
 };
 
 http::Response html(std::string_view page);

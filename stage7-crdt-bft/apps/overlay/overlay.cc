@@ -37,8 +37,8 @@ class PeerEnvironment final : public Environment {
 /// Runs one peer, in virtual time, until its lookup ends. All others only answer it.
 class LookupRun {
  public:
-  LookupRun(NodeId asks, AnyNode& peer, Random& random)
-      : asks_(asks), peer_(peer), random_(random) {}
+  LookupRun(NodeId initiator, AnyNode& peer, Random& random)
+      : initiator_(initiator), peer_(peer), random_(random) {}
 
   /// What a node does when this message arrives. A node that has left does nothing.
   using Answer =
@@ -46,12 +46,12 @@ class LookupRun {
 
   Lookup run(const kademlia::Find& find, const Answer& answer) {
     std::vector<AnyEffect> effects;
-    PeerEnvironment machine(asks_, now_, random_);
+    PeerEnvironment machine(initiator_, now_, random_);
     peer_.input(encode(kademlia::Input(find)), machine, effects);
     for (int i = 0; i < max_events; ++i) {
       for (const AnyEffect& effect : std::exchange(effects, {})) perform(effect, answer);
-      if (is_over_ && !lookup_.found.empty()) return std::move(lookup_);
-      if (is_over_ || events_.empty()) break;
+      if (is_done_ && !lookup_.found.empty()) return std::move(lookup_);
+      if (is_done_ || events_.empty()) break;
       const auto next = events_.extract(events_.begin());
       now_ = next.key();
       handle(next.mapped(), effects);
@@ -66,7 +66,7 @@ class LookupRun {
   };
 
   void handle(const Event& event, std::vector<AnyEffect>& effects) {
-    PeerEnvironment machine(asks_, now_, random_);
+    PeerEnvironment machine(initiator_, now_, random_);
     if (event.from) {
       peer_.deliver(event.bytes, *event.from, machine, effects);
       return;
@@ -90,11 +90,11 @@ class LookupRun {
       decode(effect.bytes, output);
       lookup_.found = std::get<kademlia::Found>(output).nodes;
       lookup_.took = now_;
-      is_over_ = true;
+      is_done_ = true;
     }
   }
 
-  /// The first message of a lookup is a question. Others, such as pings, have another name.
+  /// The first message of a lookup is a query. Others, such as pings, have another name.
   void send(const AnyEffect& message, const Answer& answer) {
     const std::string name = peer_.show(List::message, message.bytes).name;
     if (query_.empty()) query_ = name;
@@ -102,13 +102,13 @@ class LookupRun {
       if (std::exchange(last_query_, now_) != now_) ++round_;
       lookup_.queries.push_back({message.to, round_});
     }
-    for (AnyEffect& effect : answer(message.to, message.bytes, asks_)) {
-      if (effect.kind != AnyEffect::Kind::send || effect.to != asks_) continue;
+    for (AnyEffect& effect : answer(message.to, message.bytes, initiator_)) {
+      if (effect.kind != AnyEffect::Kind::send || effect.to != initiator_) continue;
       events_.emplace(now_ + 2 * latency, Event{message.to, std::move(effect.bytes)});
     }
   }
 
-  NodeId asks_;
+  NodeId initiator_;
   AnyNode& peer_;
   Random& random_;
   Duration now_{};
@@ -118,7 +118,7 @@ class LookupRun {
   Duration last_query_{-1};
   int round_ = 0;
   Lookup lookup_;
-  bool is_over_ = false;
+  bool is_done_ = false;
 };
 
 }  // namespace
@@ -150,8 +150,8 @@ std::vector<std::vector<NodeId>> Overlay::buckets(NodeId id) {
   return std::any_cast<kademlia::View>(peer(id).view()).buckets;
 }
 
-Lookup Overlay::look_up(NodeId asks, Key key) {
-  LookupRun search(asks, peer(asks), random_);
+Lookup Overlay::look_up(NodeId initiator, Key key) {
+  LookupRun search(initiator, peer(initiator), random_);
   const auto answer = [this](NodeId node, const Bytes& query, NodeId from) {
     std::vector<AnyEffect> effects;
     if (is_gone(node)) return effects;
@@ -186,8 +186,8 @@ std::vector<NodeId> Overlay::contacts_of(NodeId id) {
     const auto count = static_cast<std::size_t>(end - begin);
     std::set<std::size_t> chosen;
     while (chosen.size() < std::min(count, Config().k)) chosen.insert(random_.below(count));
-    for (const std::size_t place : chosen) {
-      contacts.push_back(begin[static_cast<std::ptrdiff_t>(place)]);
+    for (const std::size_t index : chosen) {
+      contacts.push_back(begin[static_cast<std::ptrdiff_t>(index)]);
     }
   }
   return contacts;

@@ -18,7 +18,7 @@ using kademlia::Key;
 struct Lookup {
   struct Query {
     NodeId node;
-    int round = 1;  // questions at the same time have the same number
+    int round = 1;  // queries at the same time have the same number
   };
   std::vector<Query> queries;  // in order
   std::vector<NodeId> found;   // the closest first
@@ -49,7 +49,7 @@ class Overlay {
 
   /// Lets a node look for a key. Each message takes 50 ms. Throws std::runtime_error if the lookup
   /// does not end.
-  Lookup look_up(NodeId asks, Key key);
+  Lookup look_up(NodeId initiator, Key key);
 
   /// The contacts of a node, by bucket.
   std::vector<std::vector<NodeId>> buckets(NodeId id);

@@ -37,7 +37,7 @@ struct Region {
   }
   bool contains(NodeId id) const { return id.value >= first && id.value <= last(); }
   /// The bits that are the same, or the first 16 of them.
-  std::string beginning() const {
+  std::string prefix() const {
     constexpr int most = 16;
     std::string same;
     for (int bit = 31; bit >= bits && bit > 31 - most; --bit) {
@@ -118,14 +118,14 @@ std::string text(double x, double y, const std::string& words, const std::string
 }
 
 /// A contact is a blue dot above the line. The larger buckets have a bracket with their number.
-std::string buckets_above(Overlay& overlay, const Line& line, NodeId asks) {
+std::string buckets_above(Overlay& overlay, const Line& line, NodeId initiator) {
   std::string all;
-  for (const std::vector<NodeId>& bucket : overlay.buckets(asks)) {
+  for (const std::vector<NodeId>& bucket : overlay.buckets(initiator)) {
     for (const NodeId id : bucket) {
       all += fmt::format("<circle class=\"contact\" cx=\"{:.1f}\" cy=\"{}\" r=\"2.5\"/>\n",
                          line.x(id), line.y - 14);
     }
-    const int number = std::bit_width(bucket.front().value ^ asks.value) - 1;
+    const int number = std::bit_width(bucket.front().value ^ initiator.value) - 1;
     const Region region{bucket.front().value >> number << number, number};
     const double from = line.x(region.first) + 1;
     const double to = line.x(region.last()) - 1;
@@ -134,8 +134,8 @@ std::string buckets_above(Overlay& overlay, const Line& line, NodeId asks) {
                        to);
     all += text((from + to) / 2, line.y - 33, std::to_string(number), "number");
   }
-  return all + fmt::format("<path class=\"contact\" d=\"M{:.1f} {}l-7 -12h14z\"/>\n", line.x(asks),
-                           line.y);
+  return all + fmt::format("<path class=\"contact\" d=\"M{:.1f} {}l-7 -12h14z\"/>\n",
+                           line.x(initiator), line.y);
 }
 
 std::vector<NodeId> asked_in(const Lookup& lookup, int round) {
@@ -146,14 +146,14 @@ std::vector<NodeId> asked_in(const Lookup& lookup, int round) {
   return nodes;
 }
 
-/// Draws the line of a round, and marks the round's questions in the line above it, too.
+/// Draws the line of a round, and marks the round's queries in the line above it, too.
 std::string drawn_round(const Overlay& overlay, Key key, const std::vector<NodeId>& asked,
                         int round, const Line& upper, const Line& lower) {
   const auto near =
       std::ranges::count_if(overlay.nodes(), [&](NodeId id) { return lower.region.contains(id); });
   const std::string about =
       fmt::format("Round {} asks {} of the {} nodes whose ids begin with {}, like the key", round,
-                  asked.size(), near, lower.region.beginning());
+                  asked.size(), near, lower.region.prefix());
   return magnifier(upper, lower) + asked_on(upper, asked, round) + drawn(lower, overlay.nodes()) +
          asked_on(lower, asked, round) + key_on(lower, key) + dot(left + 7, lower.y - 19, round) +
          text(left + 20, lower.y - 14, about);
@@ -161,10 +161,10 @@ std::string drawn_round(const Overlay& overlay, Key key, const std::vector<NodeI
 
 }  // namespace
 
-std::string picture_of(Overlay& overlay, NodeId asks, Key key, const Lookup& lookup) {
+std::string picture_of(Overlay& overlay, NodeId initiator, Key key, const Lookup& lookup) {
   Line line{Region(), top};
   std::string drawing =
-      drawn(line, overlay.nodes()) + buckets_above(overlay, line, asks) + key_on(line, key);
+      drawn(line, overlay.nodes()) + buckets_above(overlay, line, initiator) + key_on(line, key);
   for (int round = 1; round <= lookup.hops(); ++round) {
     const std::vector<NodeId> asked = asked_in(lookup, round);
     const Region near = region_around(key, asked);

@@ -13,6 +13,6 @@ inline constexpr std::string_view first_line =
 
 /// Draws a lookup as an SVG. The first line shows all nodes, and the buckets of the one that asks.
 /// Below it, each round has a line that magnifies the surroundings of the key.
-std::string picture_of(Overlay& overlay, NodeId asks, Key key, const Lookup& lookup);
+std::string picture_of(Overlay& overlay, NodeId initiator, Key key, const Lookup& lookup);
 
 }  // namespace octet::overlay

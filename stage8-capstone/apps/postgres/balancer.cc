@@ -24,7 +24,7 @@ using asio::ip::tcp;
 /// as many statements at a time as it has processors.
 constexpr std::size_t pool_size = 20;
 
-void allow_many_clients() {
+void raise_descriptor_limit() {
   rlimit files{};
   getrlimit(RLIMIT_NOFILE, &files);
   files.rlim_cur = files.rlim_max;
@@ -37,7 +37,7 @@ class Clients {
  public:
   Clients(asio::io_context& io, Pool& pool, HealthChecker& health)
       : io_(io), pool_(pool), health_(health) {
-    asio::co_spawn(io, look(), asio::detached);
+    asio::co_spawn(io, check_clients(), asio::detached);
   }
 
   /// Returns when the client has left.
@@ -45,7 +45,7 @@ class Clients {
 
  private:
   std::string new_key();
-  Task<void> look();
+  Task<void> check_clients();
 
   asio::io_context& io_;
   Pool& pool_;
@@ -56,13 +56,14 @@ class Clients {
 };
 
 Task<void> Clients::serve(Stream::Socket socket) {
-  Peer client(std::move(socket));
+  ClientConnection client(std::move(socket));
   const std::string greeting = co_await client.handshake();
   if (greeting.empty()) co_return;
   if (code_of(greeting) == cancel_request) {
     const auto found = sessions_.find(greeting.substr(8));
-    const std::shared_ptr<Link> link = found == sessions_.end() ? nullptr : found->second->link();
-    if (link) co_await link->cancel();
+    const std::shared_ptr<ServerConnection> connection =
+        found == sessions_.end() ? nullptr : found->second->connection();
+    if (connection) co_await connection->cancel();
     co_return;
   }
   const SessionId id = ++last_;
@@ -88,10 +89,10 @@ std::string Clients::new_key() {
 
 /// A session that waits for its server does not read from its client. So this notices which clients
 /// have left.
-Task<void> Clients::look() {
+Task<void> Clients::check_clients() {
   for (;;) {
     co_await pause(io_, std::chrono::milliseconds(100));
-    for (const auto& [key, session] : sessions_) session->look();
+    for (const auto& [key, session] : sessions_) session->check_client();
   }
 }
 
@@ -115,7 +116,7 @@ Task<void> accept(asio::io_context& io, tcp::acceptor& acceptor, const HealthChe
 
 void run_balancer(const Layout& layout, const MetricsPage& page) {
   drop_privileges();
-  allow_many_clients();
+  raise_descriptor_limit();
   asio::io_context io(ASIO_CONCURRENCY_HINT_UNSAFE);  // one thread needs no locks
   Pool pool(io, layout, pool_size);
   HealthChecker health(io, layout, pool);

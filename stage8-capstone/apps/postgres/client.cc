@@ -21,7 +21,7 @@ class Client::Connection {
       : connection_(PQconnectStart(server.c_str()), PQfinish), socket_(io) {}
 
   asio::awaitable<void> open();
-  asio::awaitable<Rows> ask(const char* sql, const Values& values);
+  asio::awaitable<Rows> query(const char* sql, const Values& values);
 
  private:
   [[noreturn]] void fail() const { fail(PQerrorMessage(connection_.get())); }
@@ -59,7 +59,7 @@ asio::awaitable<void> Client::Connection::flush() {
   if (left < 0) fail();
 }
 
-asio::awaitable<Rows> Client::Connection::ask(const char* sql, const Values& values) {
+asio::awaitable<Rows> Client::Connection::query(const char* sql, const Values& values) {
   PGconn* const connection = connection_.get();
   std::vector<const char*> texts;
   for (const std::string& value : values) {
@@ -96,7 +96,7 @@ Client::Client(asio::io_context& io, std::string server) : io_(io), server_(std:
 
 Client::~Client() = default;
 
-asio::awaitable<Rows> Client::ask(const char* sql, const Values& values) {
+asio::awaitable<Rows> Client::query(const char* sql, const Values& values) {
   std::unique_ptr<Connection> connection;
   if (idle_.empty()) {
     connection = std::make_unique<Connection>(io_, server_);
@@ -105,7 +105,7 @@ asio::awaitable<Rows> Client::ask(const char* sql, const Values& values) {
     connection = std::move(idle_.back());
     idle_.pop_back();
   }
-  Rows rows = co_await connection->ask(sql, values);
+  Rows rows = co_await connection->query(sql, values);
   idle_.push_back(std::move(connection));
   co_return rows;
 }

@@ -24,7 +24,7 @@ class Client {
   /// Runs a statement and returns its rows. The values take the places of $1, $2 and so on, and
   /// have no zero bytes. Throws std::runtime_error with the reason if the statement fails or the
   /// server cannot be reached.
-  asio::awaitable<Rows> ask(const char* sql, const Values& values);
+  asio::awaitable<Rows> query(const char* sql, const Values& values);
 
  private:
   class Connection;

@@ -52,22 +52,22 @@ HealthChecker::HealthChecker(asio::io_context& io, const Layout& layout, Pool& p
         io, fmt::format("host=127.0.0.1 port={} user=postgres password={} dbname=postgres "
                         "sslmode=disable gssencmode=disable",
                         layout_.port_of(id), layout_.password()));
-    asio::co_spawn(io, ask(id), asio::detached);
+    asio::co_spawn(io, poll(id), asio::detached);
   }
   asio::co_spawn(io, decide(), asio::detached);
 }
 
 bool HealthChecker::takes_writes() const {
   const bool has_lease = roles_.epoch == lease_.epoch && Clock::now() < lease_.until;
-  return has_lease && is_up(roles_.primary) && !is_alone();
+  return has_lease && is_up(roles_.primary) && !has_no_replica();
 }
 
 std::optional<Position> HealthChecker::position_after(Clock::time_point time) const {
-  if (asked_at_ <= time) return std::nullopt;
+  if (polled_at_ <= time) return std::nullopt;
   return servers_.at(lease_.server).position;
 }
 
-asio::awaitable<void> HealthChecker::ask(NodeId id) {
+asio::awaitable<void> HealthChecker::poll(NodeId id) {
   for (;;) {
     bool is_answered = false;
     try {
@@ -84,7 +84,7 @@ asio::awaitable<void> HealthChecker::poll_once(NodeId id) {
   Server& server = servers_.at(id);
   const Clock::time_point asked_at = Clock::now();
   const Values none;
-  const Rows rows = co_await server.client->ask(status_query, none);
+  const Rows rows = co_await server.client->query(status_query, none);
   const Values& answer = rows.at(0);
   server.is_replica = answer.at(0) == "t";
   const Position stored = std::stoull(answer.at(1));
@@ -97,27 +97,27 @@ asio::awaitable<void> HealthChecker::poll_once(NodeId id) {
   monitor_->on_heartbeat(id, stored, server.last_heartbeat);
   assign_roles();
   if (server.is_replica) {
-    co_await correct(id, answer.at(3));
+    co_await reconcile(id, answer.at(3));
   } else {
-    asked_at_ = asked_at;
-    if (is_alone()) co_await server.client->ask(end_waiting_writes, none);
+    polled_at_ = asked_at;
+    if (has_no_replica()) co_await server.client->query(end_waiting_writes, none);
   }
 }
 
 /// Makes a replica the primary if the monitor has chosen it, and lets all others copy the primary.
-asio::awaitable<void> HealthChecker::correct(NodeId id, const std::string& follows) {
+asio::awaitable<void> HealthChecker::reconcile(NodeId id, const std::string& follows) {
   Client& client = *servers_.at(id).client;
   const Values none;
   if (id == lease_.server) {
-    co_await client.ask("select pg_promote(false)", none);
+    co_await client.query("select pg_promote(false)", none);
     co_return;
   }
   const std::string port = fmt::format("port={}", layout_.port_of(lease_.server));
   if (follows.find(port) != follows.npos) co_return;
   const std::string follow =
       fmt::format("alter system set primary_conninfo = 'host=127.0.0.1 {} user=postgres'", port);
-  co_await client.ask(follow.c_str(), none);
-  co_await client.ask("select pg_reload_conf()", none);
+  co_await client.query(follow.c_str(), none);
+  co_await client.query("select pg_reload_conf()", none);
 }
 
 /// Tells the router which servers answer, and who the primary is since it takes writes.

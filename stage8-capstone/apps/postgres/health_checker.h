@@ -18,7 +18,7 @@
 namespace octet::service::demo::postgres {
 
 /// Asks the database servers ten times a second how far they are, and tells the router and the
-/// monitor of part 8g. When the monitor chooses another primary, the watch promotes that server.
+/// monitor of part 8g. When the monitor chooses another primary, this class promotes that server.
 ///
 /// PostgreSQL has no leases. The balancer keeps them in its place: it passes writes on only while
 /// the primary's lease is valid. A program that connects to an old primary directly still reaches
@@ -59,12 +59,12 @@ class HealthChecker {
     std::uint64_t requests = 0;
   };
 
-  asio::awaitable<void> ask(NodeId id);
+  asio::awaitable<void> poll(NodeId id);
   asio::awaitable<void> poll_once(NodeId id);
-  asio::awaitable<void> correct(NodeId id, const std::string& follows);
+  asio::awaitable<void> reconcile(NodeId id, const std::string& follows);
   asio::awaitable<void> decide();
   void assign_roles();
-  bool is_alone() const { return roles_.replicas.front() == roles_.primary; }
+  bool has_no_replica() const { return roles_.replicas.front() == roles_.primary; }
   void mark_down(NodeId id);
 
   asio::io_context& io_;
@@ -74,8 +74,8 @@ class HealthChecker {
   std::unique_ptr<AnyRouter> router_;
   std::unique_ptr<AnyMonitor> monitor_;
   Lease lease_;
-  Roles roles_;                      // as the router knows them
-  Clock::time_point asked_at_ = {};  // when the primary was asked for its position
+  Roles roles_;                       // as the router knows them
+  Clock::time_point polled_at_ = {};  // when the primary was asked for its position
 };
 
 }  // namespace octet::service::demo::postgres

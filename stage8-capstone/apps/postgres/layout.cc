@@ -28,7 +28,7 @@ void check(int result, const char* attempt) {
   if (result != 0) throw std::system_error(errno, std::generic_category(), attempt);
 }
 
-bool can_everybody_enter(fs::path folder) {
+bool is_world_searchable(fs::path folder) {
   for (; folder.has_relative_path(); folder = folder.parent_path()) {
     if ((fs::status(folder).permissions() & fs::perms::others_exec) == fs::perms::none) {
       return false;
@@ -67,7 +67,7 @@ void Layout::prepare(const fs::path& data) {
   const bool is_root = geteuid() == 0;
   fs::create_directories(data);
   folder = fs::absolute(data) / "postgres";
-  if (is_root && !can_everybody_enter(fs::absolute(data))) {
+  if (is_root && !is_world_searchable(fs::absolute(data))) {
     folder = fs::path(postgres_user().pw_dir) / "octet";
   }
   fs::create_directories(folder);

@@ -10,8 +10,10 @@
 namespace octet::service::demo::postgres {
 namespace {
 
-void forget_closed(std::vector<std::weak_ptr<Link>>& links) {
-  std::erase_if(links, [](const std::weak_ptr<Link>& link) { return link.expired(); });
+void forget_closed(std::vector<std::weak_ptr<ServerConnection>>& links) {
+  std::erase_if(links, [](const std::weak_ptr<ServerConnection>& connection) {
+    return connection.expired();
+  });
 }
 
 }  // namespace
@@ -22,14 +24,14 @@ Pool::Pool(asio::io_context& io, Layout layout, std::size_t max_connections)
       max_connections_(max_connections),
       pooler_(make_pooler(max_connections)) {}
 
-Task<void> Pool::turn(SessionId session) {
+Task<void> Pool::wait_for_slot(SessionId session) {
   Timer called(io_, Clock::time_point::max());
   waiting_[session] = &called;
   asio::error_code cancelled;
   co_await called.async_wait(asio::redirect_error(use_task, cancelled));
 }
 
-void Pool::end_turn(SessionId session) {
+void Pool::release_slot(SessionId session) {
   const auto next = pooler_->release(session);
   if (!next) return;
   const auto called = waiting_.extract(*next);
@@ -46,56 +48,57 @@ bool Pool::pin() {
 /// Takes the connection of another session only if no further one may be opened. So sessions that
 /// are few enough do without resets. Of equal connections it takes the one that was used last: each
 /// has a process at the server, and few processes fit better into the processor's caches.
-std::shared_ptr<Link> Pool::idle(NodeId server, const std::string& startup, SessionId session) {
+std::shared_ptr<ServerConnection> Pool::idle(NodeId server, const std::string& startup,
+                                             SessionId session) {
   enum Choice { own, clean, foreign, unusable };
   auto& [idle, all] = server_pools_[server];
-  const auto choice = [&](const std::shared_ptr<Link>& link) {
-    if (link->startup() != startup) return unusable;
-    return !link->needs_reset ? clean : link->user == session ? own : foreign;
+  const auto choice = [&](const std::shared_ptr<ServerConnection>& connection) {
+    if (connection->startup() != startup) return unusable;
+    return !connection->needs_reset ? clean : connection->user == session ? own : foreign;
   };
   const auto best = std::ranges::min_element(idle.rbegin(), idle.rend(), {}, choice);
   if (best == idle.rend() || choice(*best) == unusable) return nullptr;
   forget_closed(all);
   if (choice(*best) == foreign && all.size() < max_connections_) return nullptr;
-  auto link = std::move(*best);
+  auto connection = std::move(*best);
   idle.erase(std::next(best).base());
-  return link;
+  return connection;
 }
 
-Task<std::shared_ptr<Link>> Pool::open(NodeId server, const std::string& startup) {
+Task<std::shared_ptr<ServerConnection>> Pool::open(NodeId server, const std::string& startup) {
   auto& all = server_pools_[server].all;
   forget_closed(all);
-  auto link = std::make_shared<Link>(io_, startup);
-  all.push_back(link);
-  co_await link->open(layout_.endpoint_of(server));
-  co_return link;
+  auto connection = std::make_shared<ServerConnection>(io_, startup);
+  all.push_back(connection);
+  co_await connection->open(layout_.endpoint_of(server));
+  co_return connection;
 }
 
-void Pool::release_link(NodeId server, std::shared_ptr<Link> link) {
-  if (!link->is_open() || link->is_cancelled) return;
+void Pool::release_connection(NodeId server, std::shared_ptr<ServerConnection> connection) {
+  if (!connection->is_open() || connection->is_cancelled) return;
   auto& idle = server_pools_[server].idle;
-  idle.push_back(std::move(link));
+  idle.push_back(std::move(connection));
   if (idle.size() > max_connections_) idle.erase(idle.begin());
 }
 
 Task<void> Pool::clean(SessionId session) {
   for (auto& [server, server_pool] : server_pools_) {
-    const auto last = std::ranges::find_if(server_pool.idle, [&](const auto& link) {
-      return link->user == session && link->needs_reset;
+    const auto last = std::ranges::find_if(server_pool.idle, [&](const auto& connection) {
+      return connection->user == session && connection->needs_reset;
     });
     if (last == server_pool.idle.end()) continue;
-    const auto link = std::move(*last);
+    const auto connection = std::move(*last);
     server_pool.idle.erase(last);
-    co_await link->reset();
-    release_link(server, link);
+    co_await connection->reset();
+    release_connection(server, connection);
   }
 }
 
 void Pool::disconnect_all(NodeId server) {
   ServerPool& server_pool = server_pools_[server];
   server_pool.idle.clear();
-  for (const std::weak_ptr<Link>& link : server_pool.all) {
-    if (const auto open = link.lock()) open->close();
+  for (const std::weak_ptr<ServerConnection>& connection : server_pool.all) {
+    if (const auto open = connection.lock()) open->close();
   }
   server_pool.all.clear();
 }

@@ -28,13 +28,13 @@ std::string close(std::string_view name) {
 
 }  // namespace
 
-std::string_view Prepared::sql_of(std::string_view request) const {
+std::string_view PreparedStatements::sql_of(std::string_view request) const {
   if (!request.starts_with('B')) return sql_in(request);
   const auto statement = statements_.find(name_in('B', content_of(first_message(request))));
   return statement == statements_.end() ? "" : sql_in(statement->second);
 }
 
-std::string Prepared::missing(std::string_view request, Statements& known) {
+std::string PreparedStatements::missing(std::string_view request, Statements& known) {
   std::string messages;
   known.erase("");  // any request may have replaced the statement without a name
   while (!request.empty()) {

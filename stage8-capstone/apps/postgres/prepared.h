@@ -12,7 +12,7 @@ using Statements = std::map<std::string, std::string, std::less<>>;
 
 /// The statements that one client has prepared. Its next request may use another connection, which
 /// does not know them, or knows another client's statement of the same name.
-class Prepared {
+class PreparedStatements {
  public:
   /// The text of the first statement that a request executes.
   std::string_view sql_of(std::string_view request) const;

@@ -15,7 +15,7 @@ using MetricsPage = std::function<http::Response(const std::vector<ServerStatus>
 /// Turns this process into a PostgreSQL server. The primary keeps its data, or makes new data. Any
 /// other server first copies the primary's data, because its own can have writes that the primary
 /// has never had. What the server says is in the file NAME.log in the layout's folder.
-[[noreturn]] void become_server(const Layout& layout, NodeId server);
+[[noreturn]] void exec_server(const Layout& layout, NodeId server);
 
 /// Runs the balancer before the database servers. PostgreSQL's clients connect to it as to a
 /// server, as users without a password. Returns when a signal ends it.

@@ -9,17 +9,17 @@ namespace {
 using namespace std::string_view_literals;
 
 struct Exchange {
-  Peer& client;
+  ClientConnection& client;
   Batch& request;
-  Link& server;
+  ServerConnection& server;
   bool may_refuse;
-  Answer answer = {};
+  ResponseParser answer = {};
   bool has_begun = false;  // the client has a part of the answer
 };
 
 /// After "copy ... from stdin" the client sends rows until it says that they end. False if it has
 /// left.
-Task<bool> pass_rows(Exchange& exchange) {
+Task<bool> relay_rows(Exchange& exchange) {
   const std::string_view ends = exchange.request.last == 'S' ? "S"sv : "cf"sv;
   exchange.client.take(exchange.request.bytes.size());
   exchange.request.bytes = {};
@@ -33,7 +33,7 @@ Task<bool> pass_rows(Exchange& exchange) {
 }
 
 /// Passes the answer on, unless it is refused. False if the client has left.
-Task<bool> pass_answer(Exchange& exchange) {
+Task<bool> relay_response(Exchange& exchange) {
   while (!exchange.answer.is_complete()) {
     if (!co_await exchange.server.receive()) break;
     std::string_view bytes = exchange.server.received();
@@ -43,7 +43,7 @@ Task<bool> pass_answer(Exchange& exchange) {
     if (!is_refused) {
       exchange.has_begun = true;
       bool is_there = exchange.client.try_send(bytes) || co_await exchange.client.send(bytes);
-      if (is_there && exchange.answer.wants_rows()) is_there = co_await pass_rows(exchange);
+      if (is_there && exchange.answer.wants_rows()) is_there = co_await relay_rows(exchange);
       if (!is_there) co_return false;
     }
     exchange.server.take(exchange.server.received().size());
@@ -53,37 +53,38 @@ Task<bool> pass_answer(Exchange& exchange) {
 
 /// The server answers the first statements of a long request before it has read the others. So
 /// nobody may wait until everything is sent.
-Task<bool> pass_both(Exchange& exchange, std::string_view rest) {
+Task<bool> relay_duplex(Exchange& exchange, std::string_view rest) {
   using asio::experimental::awaitable_operators::operator&&;
-  const auto ended = co_await (exchange.server.send(rest) && pass_answer(exchange));
+  const auto ended = co_await (exchange.server.send(rest) && relay_response(exchange));
   co_return std::get<1>(ended);
 }
 
 }  // namespace
 
-Task<End> relay(Peer& client, Batch& request, Link& server, bool may_refuse) {
+Task<RelayStatus> relay(ClientConnection& client, Batch& request, ServerConnection& server,
+                        bool may_refuse) {
   Exchange exchange{
       .client = client, .request = request, .server = server, .may_refuse = may_refuse};
   std::string_view rest = request.bytes;
-  bool is_client_there = false;
+  bool is_client_connected = false;
   if (server.try_send(rest)) {
-    is_client_there = co_await pass_answer(exchange);
+    is_client_connected = co_await relay_response(exchange);
   } else {
-    is_client_there = co_await pass_both(exchange, rest);
+    is_client_connected = co_await relay_duplex(exchange, rest);
   }
-  const Answer& answer = exchange.answer;
+  const ResponseParser& answer = exchange.answer;
   if (answer.has_error()) server.statements.clear();  // it may have failed to prepare one
   if (!answer.is_complete()) server.close();
-  if (!is_client_there || !client.is_open()) co_return End::over;
+  if (!is_client_connected || !client.is_open()) co_return RelayStatus::client_lost;
   if (may_refuse && !exchange.has_begun) {
-    co_return answer.is_complete() ? End::refused : End::gone;
+    co_return answer.is_complete() ? RelayStatus::refused : RelayStatus::server_lost;
   }
   if (answer.is_complete()) {
-    co_return answer.is_in_transaction() ? End::in_transaction : End::complete;
+    co_return answer.is_in_transaction() ? RelayStatus::in_transaction : RelayStatus::complete;
   }
-  if (!answer.is_between_messages()) co_return End::over;
-  const bool is_told = co_await client.fail("08007", "the server has left; it may have done this");
-  co_return is_told ? End::complete : End::over;
+  if (!answer.is_between_messages()) co_return RelayStatus::client_lost;
+  const bool is_sent = co_await client.fail("08007", "the server has left; it may have done this");
+  co_return is_sent ? RelayStatus::complete : RelayStatus::client_lost;
 }
 
 }  // namespace octet::service::demo::postgres

@@ -74,7 +74,7 @@ std::vector<std::string> server_command(const Layout& layout, NodeId server, con
 
 }  // namespace
 
-void become_server(const Layout& layout, NodeId server) {
+void exec_server(const Layout& layout, NodeId server) {
   drop_privileges();
   fs::current_path("/");
   setenv("PGPASSWORD", layout.password().c_str(), 1);

@@ -20,15 +20,15 @@ Statement at_primary(Statement kind) {
   return kind == Statement::begin_read_only ? Statement::begin : kind;
 }
 
-bool is_answered(End end) {
-  return end != End::refused && end != End::gone;
+bool is_answered(RelayStatus status) {
+  return status != RelayStatus::refused && status != RelayStatus::server_lost;
 }
 
 }  // namespace
 
 Session::~Session() {
-  link_.reset();  // the server rolls an open transaction back
-  if (has_turn_) pool_.end_turn(id_);
+  connection_.reset();  // the server rolls an open transaction back
+  if (has_slot_) pool_.release_slot(id_);
   if (is_pinned_) pool_.unpin();
   health_.router().left(id_);
 }
@@ -43,63 +43,64 @@ Task<void> Session::run(std::string_view key) {
     }
     if (request.last == 'H') co_await client_.fail("0A000", "a request has to end with a Sync");
     if (request.last == 'X' || request.last == 'H') co_return;
-    if (co_await serve(request) == End::over) co_return;
+    if (co_await serve(request) == RelayStatus::client_lost) co_return;
     client_.take(request.bytes.size());
   }
 }
 
-void Session::look() {
-  if (!link_ || !client_.is_open() || !client_.has_left()) return;
-  link_->close();
+void Session::check_client() {
+  if (!connection_ || !client_.is_open() || !client_.has_disconnected()) return;
+  connection_->close();
   client_.close();
 }
 
 /// Lets a server decide whether the client can begin: the primary, or a replica while there is no
 /// primary.
 Task<bool> Session::handshake(std::string_view key) {
-  if (!pool_.acquire(id_)) co_await pool_.turn(id_);
-  has_turn_ = true;
-  for (std::uint32_t i = 0; !link_ && refusal_.empty() && i < Layout::servers; ++i) {
+  if (!pool_.acquire(id_)) co_await pool_.wait_for_slot(id_);
+  has_slot_ = true;
+  for (std::uint32_t i = 0; !connection_ && refusal_.empty() && i < Layout::servers; ++i) {
     kind_ = health_.takes_writes() ? Statement::write : Statement::read;
-    if (choose_server(kind_) && !has_own_link()) co_await open();
+    if (choose_server(kind_) && !has_own_connection()) co_await open();
   }
-  const bool is_admitted = link_ != nullptr;
+  const bool is_admitted = connection_ != nullptr;
   if (refusal_.empty()) refusal_ = error_message("57P03", problem_);
   const std::string answer =
-      is_admitted ? link_->greeting() + message('K', key) + ready_message() : refusal_;
+      is_admitted ? connection_->greeting() + message('K', key) + ready_message() : refusal_;
   end_request(false);
-  end_turn();
+  release_slot();
   if (!co_await client_.send(answer)) co_return false;
   co_return is_admitted;
 }
 
-void Session::end_turn() {
-  if (link_) return;
-  has_turn_ = false;
-  pool_.end_turn(id_);
+void Session::release_slot() {
+  if (connection_) return;
+  has_slot_ = false;
+  pool_.release_slot(id_);
 }
 
-Task<End> Session::serve(Batch& request) {
-  if (!has_turn_ && !pool_.acquire(id_)) co_await pool_.turn(id_);
+Task<RelayStatus> Session::serve(Batch& request) {
+  if (!has_slot_ && !pool_.acquire(id_)) co_await pool_.wait_for_slot(id_);
   const Classification statement = classify(prepared_.sql_of(request.bytes));
-  const bool is_alone = !has_turn_ && request.statements == 1;  // otherwise its kind is not enough
-  kind_ = is_alone ? statement.kind : Statement::write;
-  is_harmless_ = request.statements == 1 && statement.is_harmless;
-  has_turn_ = true;
-  if (statement.changes_connection && !may_change_link()) {
+  const bool has_no_replica =
+      !has_slot_ && request.statements == 1;  // otherwise its kind is not enough
+  kind_ = has_no_replica ? statement.kind : Statement::write;
+  is_stateless_ = request.statements == 1 && statement.is_stateless;
+  has_slot_ = true;
+  if (statement.changes_connection && !may_change_connection()) {
     co_await client_.fail("53300", "too many sessions keep a connection for their settings");
-    co_return End::over;
+    co_return RelayStatus::client_lost;
   }
-  End end = co_await answer(request);
-  if (!is_answered(end)) end = co_await fail();
-  end_turn();
-  const bool has_lost_link = is_pinned_ && (!link_ || !link_->is_open());
-  co_return has_lost_link ? End::over : end;
+  RelayStatus status = co_await answer(request);
+  if (!is_answered(status)) status = co_await fail();
+  release_slot();
+  const bool has_lost_connection = is_pinned_ && (!connection_ || !connection_->is_open());
+  co_return has_lost_connection ? RelayStatus::client_lost : status;
 }
 
 /// What a statement changes at a replica ends with its read-only transaction. The next transaction
 /// may need the primary.
-bool Session::may_change_link() {
+bool Session::may_change_connection() {
   const bool is_at_replica = is_in_transaction_ && health_.is_replica(server_);
   if (!is_pinned_ && !is_at_replica) is_pinned_ = pool_.pin();
   return is_pinned_ || is_at_replica;
@@ -107,30 +108,32 @@ bool Session::may_change_link() {
 
 /// A read may need several servers: one may have left a moment ago, and a replica refuses what it
 /// does not have yet, and statements that write. The primary has the last word.
-Task<End> Session::answer(Batch& request) {
-  End end = End::gone;
-  for (std::uint32_t i = 0; reads(kind_) && end == End::gone && i < Layout::servers; ++i) {
-    end = co_await ask(request, read_for_router());
+Task<RelayStatus> Session::answer(Batch& request) {
+  RelayStatus status = RelayStatus::server_lost;
+  for (std::uint32_t i = 0;
+       reads(kind_) && status == RelayStatus::server_lost && i < Layout::servers; ++i) {
+    status = co_await forward(request, read_for_router());
   }
-  if (is_answered(end)) co_return end;
-  end = co_await ask(request, at_primary(kind_));
-  if (is_answered(end)) wrote_at_ = Clock::now();
-  co_return end;
+  if (is_answered(status)) co_return status;
+  status = co_await forward(request, at_primary(kind_));
+  if (is_answered(status)) wrote_at_ = Clock::now();
+  co_return status;
 }
 
 /// Lets the server answer that the router chooses for such a statement.
-Task<End> Session::ask(Batch& request, Statement routed) {
-  if (choose_server(routed) && !has_own_link()) co_await open();
-  End end = End::gone;
-  if (link_) {
+Task<RelayStatus> Session::forward(Batch& request, Statement routed) {
+  if (choose_server(routed) && !has_own_connection()) co_await open();
+  RelayStatus status = RelayStatus::server_lost;
+  if (connection_) {
     health_.count(server_);
-    link_->needs_reset = link_->needs_reset || !is_harmless_;
+    connection_->needs_reset = connection_->needs_reset || !is_stateless_;
     if (request.last == 'S') co_await prepare(request);
-    end = co_await relay(client_, request, *link_, reads(kind_) && health_.is_replica(server_));
-    if (end == End::gone) health_.suspect(server_);
+    status =
+        co_await relay(client_, request, *connection_, reads(kind_) && health_.is_replica(server_));
+    if (status == RelayStatus::server_lost) health_.suspect(server_);
   }
-  end_request(end == End::in_transaction);
-  co_return end;
+  end_request(status == RelayStatus::in_transaction);
+  co_return status;
 }
 
 /// Until the position of the session's last write is known, only the primary surely has it.
@@ -150,29 +153,29 @@ bool Session::choose_server(Statement routed) {
   if (!server) {
     problem_ = "the transaction is lost, because another server is the primary now";
     is_in_transaction_ = false;
-    link_.reset();
+    connection_.reset();
     return false;
   }
   if (routed == Statement::begin || routed == Statement::begin_read_only) is_in_transaction_ = true;
-  if (link_) return true;
+  if (connection_) return true;
   if (reads(kind_) ? !health_.is_up(*server) : !health_.takes_writes()) {
     problem_ = reads(kind_) ? "no database server can answer this at the moment"
                             : "no database server takes writes at the moment";
     return false;
   }
   server_ = *server;
-  link_ = pool_.idle(server_, startup_, id_);
+  connection_ = pool_.idle(server_, startup_, id_);
   return true;
 }
 
 /// Opens a connection, or resets an idle one that another session has used.
 Task<void> Session::open() {
   try {
-    if (link_ && link_->needs_reset) co_await link_->reset();
-    if (link_ && !link_->is_open()) link_.reset();
-    if (!link_) link_ = co_await pool_.open(server_, startup_);
-    link_->user = id_;
-  } catch (const Refusal& refusal) {
+    if (connection_ && connection_->needs_reset) co_await connection_->reset();
+    if (connection_ && !connection_->is_open()) connection_.reset();
+    if (!connection_) connection_ = co_await pool_.open(server_, startup_);
+    connection_->user = id_;
+  } catch (const StartupError& refusal) {
     refusal_ = refusal.error;
     problem_ = refusal.what();
   } catch (const std::exception& error) {
@@ -183,27 +186,27 @@ Task<void> Session::open() {
 
 /// Prepares the statements of the request that this connection does not have.
 Task<void> Session::prepare(const Batch& request) {
-  const std::string missing = prepared_.missing(request.bytes, link_->statements);
-  if (!missing.empty()) co_await link_->run(missing);
+  const std::string missing = prepared_.missing(request.bytes, connection_->statements);
+  if (!missing.empty()) co_await connection_->run(missing);
 }
 
 /// Tells the router about the transaction. Without one, other sessions can have the connection. A
 /// session that keeps its connection is like one whose transaction never ends.
 void Session::end_request(bool is_in_transaction) {
-  is_in_transaction = is_in_transaction || (is_pinned_ && link_);
+  is_in_transaction = is_in_transaction || (is_pinned_ && connection_);
   if (is_in_transaction != is_in_transaction_) {
     health_.router().route(id_, is_in_transaction ? Statement::begin : Statement::end);
   }
   is_in_transaction_ = is_in_transaction;
   if (is_in_transaction) return;
-  if (link_) pool_.release_link(server_, std::move(link_));
-  link_.reset();
+  if (connection_) pool_.release_connection(server_, std::move(connection_));
+  connection_.reset();
 }
 
 /// The code says that nothing has happened, and that the client can try again.
-Task<End> Session::fail() {
-  const bool is_told = co_await client_.fail("40001", problem_);
-  co_return is_told ? End::complete : End::over;
+Task<RelayStatus> Session::fail() {
+  const bool is_sent = co_await client_.fail("40001", problem_);
+  co_return is_sent ? RelayStatus::complete : RelayStatus::client_lost;
 }
 
 }  // namespace octet::service::demo::postgres

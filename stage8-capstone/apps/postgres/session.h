@@ -6,8 +6,8 @@
 #include <string_view>
 #include <utility>
 
+#include "stage8-capstone/apps/postgres/client_connection.h"
 #include "stage8-capstone/apps/postgres/health_checker.h"
-#include "stage8-capstone/apps/postgres/peer.h"
 #include "stage8-capstone/apps/postgres/pool.h"
 #include "stage8-capstone/apps/postgres/prepared.h"
 #include "stage8-capstone/apps/postgres/relay.h"
@@ -20,7 +20,8 @@ namespace octet::service::demo::postgres {
 class Session {
  public:
   /// `startup` is the client's first message.
-  Session(Pool& pool, HealthChecker& health, SessionId id, Peer client, std::string startup)
+  Session(Pool& pool, HealthChecker& health, SessionId id, ClientConnection client,
+          std::string startup)
       : pool_(pool),
         health_(health),
         id_(id),
@@ -35,40 +36,41 @@ class Session {
   Task<void> run(std::string_view key);
 
   /// The connection that the session has now, or null.
-  std::shared_ptr<Link> link() const { return link_; }
+  std::shared_ptr<ServerConnection> connection() const { return connection_; }
 
   /// Ends the client's request if the client has left.
-  void look();
+  void check_client();
 
  private:
   Task<bool> handshake(std::string_view key);
-  void end_turn();
-  Task<End> serve(Batch& request);
-  Task<End> answer(Batch& request);
-  Task<End> ask(Batch& request, Statement routed);
-  bool may_change_link();
+  void release_slot();
+  Task<RelayStatus> serve(Batch& request);
+  Task<RelayStatus> answer(Batch& request);
+  Task<RelayStatus> forward(Batch& request, Statement routed);
+  bool may_change_connection();
   Statement read_for_router();
   bool choose_server(Statement routed);
-  bool has_own_link() const { return link_ && link_->user == id_; }
+  bool has_own_connection() const { return connection_ && connection_->user == id_; }
   Task<void> open();
   Task<void> prepare(const Batch& request);
   void end_request(bool is_in_transaction);
-  Task<End> fail();
+  Task<RelayStatus> fail();
 
   Pool& pool_;
   HealthChecker& health_;
   SessionId id_;
-  Peer client_;
+  ClientConnection client_;
   std::string startup_;
-  Prepared prepared_;
+  PreparedStatements prepared_;
 
   Statement kind_ = Statement::write;  // what the current request does
-  bool is_harmless_ = false;           // it leaves its connection as it is
-  bool has_turn_ = false;
-  NodeId server_;                   // that the router has chosen
-  std::shared_ptr<Link> link_;      // to this server
-  bool is_pinned_ = false;          // until the client leaves
-  bool is_in_transaction_ = false;  // as the router knows it; true while the session keeps its link
+  bool is_stateless_ = false;          // it leaves its connection as it is
+  bool has_slot_ = false;
+  NodeId server_;                                 // that the router has chosen
+  std::shared_ptr<ServerConnection> connection_;  // to this server
+  bool is_pinned_ = false;                        // until the client leaves
+  bool is_in_transaction_ =
+      false;  // as the router knows it; true while the session keeps its connection
   std::optional<Clock::time_point> wrote_at_;  // until the position of the last write is known
   std::string problem_;                        // why no server has answered
   std::string refusal_;                        // a server's error that ends the session

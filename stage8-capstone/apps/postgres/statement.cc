@@ -63,7 +63,7 @@ Classification classify_one(const ParseTree& tree) {
                       tree.has(R"("lockingClause":)") || tree.calls("pg_advisory") ||
                       tree.calls("pg_try_advisory");
   if (!is_query || writes) return {};
-  return {.kind = Statement::read, .is_harmless = !tree.has(R"("FuncCall":)")};
+  return {.kind = Statement::read, .is_stateless = !tree.has(R"("FuncCall":)")};
 }
 
 std::vector<std::string> split(const std::string& sql) {

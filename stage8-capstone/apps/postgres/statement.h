@@ -18,7 +18,7 @@ struct Classification {
   bool changes_connection = false;
 
   /// Whether the statement surely leaves its connection as it is: it reads, and calls no function.
-  bool is_harmless = false;
+  bool is_stateless = false;
 };
 
 Classification classify(std::string_view sql);

@@ -96,7 +96,7 @@ std::string ready_message() {
   return message('Z', "I");
 }
 
-void Answer::feed(std::string_view bytes) {
+void ResponseParser::feed(std::string_view bytes) {
   while (!bytes.empty()) {
     if (head_size_ < head_.size()) {
       const std::string_view head = bytes.substr(0, head_.size() - head_size_);

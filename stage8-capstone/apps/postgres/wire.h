@@ -59,7 +59,7 @@ std::string_view error_field(std::string_view error, char field);
 std::string ready_message();
 
 /// Follows the answer to one request while its bytes pass by.
-class Answer {
+class ResponseParser {
  public:
   void feed(std::string_view bytes);
 

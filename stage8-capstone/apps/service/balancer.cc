@@ -8,7 +8,7 @@
 #include "stage8-capstone/api/solution.h"
 #include "stage8-capstone/apps/service/observing/request_counter.h"
 #include "stage8-capstone/apps/service/observing/tracer.h"
-#include "stage8-capstone/apps/service/observing/traffic.h"
+#include "stage8-capstone/apps/service/observing/upstream_stats.h"
 #include "stage8-capstone/apps/service/parts.h"
 #include "stage8-capstone/apps/service/tls/terminator.h"
 #include "stage8-capstone/demo/algorithms.h"
@@ -33,8 +33,9 @@ ProxyConfig config_of(const std::string& text) {
 }
 
 /// The id of an upstream is its port.
-http::Response page_of(const AnyProxy& proxy, std::map<NodeId, Traffic> traffic, Metrics all) {
-  std::map<std::uint16_t, Traffic> upstreams;
+http::Response page_of(const AnyProxy& proxy, std::map<NodeId, UpstreamStats> traffic,
+                       Metrics all) {
+  std::map<std::uint16_t, UpstreamStats> upstreams;
   for (const UpstreamState& state : proxy.upstreams()) {
     traffic[state.host].is_usable = state.is_usable;
     traffic[state.host].in_progress = state.in_progress;
@@ -49,7 +50,7 @@ http::Response page_of(const AnyProxy& proxy, std::map<NodeId, Traffic> traffic,
 void run_balancer(const BalancerOptions& options) {
   asio::io_context io(1);
   Tracer tracer(io, options.name, options.collector);
-  std::map<NodeId, Traffic> traffic;
+  std::map<NodeId, UpstreamStats> traffic;
   RequestCounter requests;
   ProxyConfig config = config_of(options.upstreams);
   if (tracing_part.is_written()) {

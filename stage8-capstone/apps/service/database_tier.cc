@@ -85,7 +85,7 @@ std::function<bool()> add_commands(CLI::App& app) {
     command->add_option("--port", options->layout.port, "the balancer's port");
   }
   return [=] {
-    if (*server) become_server(options->layout, options->id);
+    if (*server) exec_server(options->layout, options->id);
     if (*balancer) run_balancer(options->layout, page_of_databases);
     if (*tier) run_tier(options->data, options->layout);
     return *server || *balancer || *tier;

@@ -17,9 +17,9 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-constexpr int copies = 3;      // of a server, at the start
-constexpr int max_copies = 6;  // more do not fit on the dashboard
-constexpr int delay_ms = 200;  // of a slow server
+constexpr int initial_instances = 3;  // of a server, at the start
+constexpr int max_instances = 6;      // more do not fit on the dashboard
+constexpr int delay_ms = 200;         // of a slow server
 
 /// The ports of the servers of a tier: 18,010 and so on for tier 1.
 std::uint16_t port_of(int tier, int server) {
@@ -33,7 +33,8 @@ std::uint16_t control_of(int tier, int server) {
 
 /// The port at which a frontend finds the backends. Without part 8d, it asks one of them directly.
 std::uint16_t backends_of(int frontend) {
-  return proxy_part.is_written() ? port_of(2, 0) : port_of(3, 1 + (frontend - 1) % copies);
+  return proxy_part.is_written() ? port_of(2, 0)
+                                 : port_of(3, 1 + (frontend - 1) % initial_instances);
 }
 
 /// "group-2a" for the first server of group 2.
@@ -49,24 +50,24 @@ Fleet::Fleet(asio::io_context& io, const FleetConfig& config) : io_(io), config_
   } else {
     add_database();
   }
-  for (int i = 1; i <= copies; ++i) add_copy("backends");
+  for (int i = 1; i <= initial_instances; ++i) add_instance("backends");
   add_balancer("balancer-2", port_of(2, 0), "backends");
   if (!config_.kv_server.empty() || !config_.starts_servers) add_caches();
-  for (int i = 1; i <= copies; ++i) add_copy("frontends");
+  for (int i = 1; i <= initial_instances; ++i) add_instance("frontends");
   add_balancer("balancer-1", config.port, "frontends");
 }
 
 /// Three servers or controllers of the store, and a client of it for each backend. The client finds
 /// the leader.
 void Fleet::add_database() {
-  for (int i = 1; i <= copies; ++i) {
+  for (int i = 1; i <= initial_instances; ++i) {
     if (is_sharded()) {
       add_node(i, fmt::format("controller-{}", i), "controllers");
     } else {
       add_node(i, fmt::format("database-{}", i), "database");
     }
   }
-  for (int i = 1; i <= copies; ++i) {
+  for (int i = 1; i <= initial_instances; ++i) {
     const std::string name = fmt::format("gateway-{}", i);
     Words command = node_command(config_.kv_gateway, 100 + i, port_of(8, i), name);
     command.insert(command.end(), {"--serve", std::to_string(port_of(4, i))});
@@ -75,8 +76,9 @@ void Fleet::add_database() {
 }
 
 void Fleet::start_group(std::uint32_t group) {
-  for (int i = 1; i <= copies; ++i) {
-    add_node(copies * static_cast<int>(group) + i, server_name(group, i), group_name(group));
+  for (int i = 1; i <= initial_instances; ++i) {
+    add_node(initial_instances * static_cast<int>(group) + i, server_name(group, i),
+             group_name(group));
   }
 }
 
@@ -106,10 +108,11 @@ Words Fleet::node_command(const std::filesystem::path& program, int id, std::uin
                    "--data",
                    config_.data / name,
                    "--nodes"};
-  const int node_count = copies * (is_sharded() ? 1 + static_cast<int>(max_groups) : 1);
+  const int node_count = initial_instances * (is_sharded() ? 1 + static_cast<int>(max_groups) : 1);
   for (int i = 1; i <= node_count; ++i) command.push_back(fmt::format("{}={}", i, node_port(i)));
   command.emplace_back("--clients");
-  for (int i = 1; i <= copies; ++i) command.push_back(fmt::format("{}={}", 100 + i, port_of(6, i)));
+  for (int i = 1; i <= initial_instances; ++i)
+    command.push_back(fmt::format("{}={}", 100 + i, port_of(6, i)));
   return command;
 }
 
@@ -141,17 +144,18 @@ void Fleet::add_caches() {
 Fleet::Ports Fleet::databases_of(int backend) const {
   if (config_.database == "postgres") return {port_of(4, 0)};
   Ports ports;
-  for (int i = 0; i < copies; ++i) ports.push_back(port_of(4, 1 + (backend - 1 + i) % copies));
+  for (int i = 0; i < initial_instances; ++i)
+    ports.push_back(port_of(4, 1 + (backend - 1 + i) % initial_instances));
   return ports;
 }
 
 /// A new server gets the first free name. Frontends talk to the balancer of the backends, and
 /// backends to the database.
-bool Fleet::add_copy(const std::string& tier) {
+bool Fleet::add_instance(const std::string& tier) {
   if (tier != "frontends" && tier != "backends") return false;
   const bool is_front = tier == "frontends";
   const std::string role = is_front ? "frontend" : "backend";
-  for (int i = 1; i <= max_copies; ++i) {
+  for (int i = 1; i <= max_instances; ++i) {
     const std::string name = fmt::format("{}-{}", role, i);
     if (std::ranges::count(servers_, name, &Server::name) > 0) continue;
     const int number = is_front ? 1 : 3;
@@ -217,7 +221,7 @@ void Fleet::start(const std::shared_ptr<Server>& server) {
 }
 
 /// Prints what a server writes to stderr. Several servers of an unfinished solution need the same
-/// place, and one line about it is enough.
+/// function, and one line about it is enough.
 void Fleet::on_output(Server& server, const std::string& line) {
   server.last_line = shortened(line);
   if (line != server.last_line) server.last_line += server.without;
@@ -226,7 +230,7 @@ void Fleet::on_output(Server& server, const std::string& line) {
 }
 
 bool Fleet::grow(const std::string& tier) {
-  if (!config_.starts_servers || !add_copy(tier)) return false;
+  if (!config_.starts_servers || !add_instance(tier)) return false;
   servers_.back()->is_new = true;
   return true;
 }

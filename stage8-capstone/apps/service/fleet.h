@@ -91,7 +91,7 @@ class Fleet {
   void add_postgres();
   void add_caches();
   Ports databases_of(int backend) const;
-  bool add_copy(const std::string& tier);
+  bool add_instance(const std::string& tier);
   void add_balancer(const std::string& name, std::uint16_t port, const std::string& tier);
   void add(Server server);
   void start(const std::shared_ptr<Server>& server);
@@ -100,7 +100,7 @@ class Fleet {
   asio::io_context& io_;
   FleetConfig config_;
   Servers servers_;
-  std::set<std::string> missing_;  // the places of a solution that are not written yet
+  std::set<std::string> missing_;  // the locations in a solution that are not written yet
   octet::Fleet processes_;
 };
 

@@ -51,8 +51,8 @@ struct Server {
 /// connection, and they are not in its group.
 void signal_children(pid_t process, int signal);
 
-/// Leaves the place of "not written yet: round_robin.cc:8 (RoundRobin::...)", and all of any other
-/// text.
+/// Keeps the location of "not written yet: round_robin.cc:8 (RoundRobin::...)", and all of any
+/// other text.
 std::string shortened(const std::string& problem);
 
 }  // namespace octet::service::demo

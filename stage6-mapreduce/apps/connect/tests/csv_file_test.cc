@@ -19,8 +19,8 @@ class CsvFile {
   /// As an editor does that keeps the file.
   void save(const std::string& text) const { std::ofstream(path) << text; }
 
-  Chunk read(const ChunkLimits& limits = {}, bool is_whole = false) const {
-    return read_csv(path, {}, limits, is_whole);
+  Chunk read(const ChunkLimits& limits = {}, bool is_final = false) const {
+    return read_csv(path, {}, limits, is_final);
   }
 
   /// Without the path of the file.
@@ -61,7 +61,7 @@ TEST(CsvFile, ALineWithoutItsEndWaits) {
   EXPECT_TRUE(read_csv(file.path, whole.end, {}, true).records.empty());
 }
 
-TEST(CsvFile, RecordsBetweenTwoPlacesStayTheSame) {
+TEST(CsvFile, RecordsBetweenTwoPositionsStayTheSame) {
   const CsvFile file("1\n2");
   const Chunk whole = file.read({}, true);
   std::ofstream(file.path, std::ios::app) << "3\n4\n";
@@ -113,7 +113,7 @@ TEST(CsvFile, AFileThatIsBeingSavedWaits) {
   EXPECT_EQ(texts_of(read_csv(file.path, end, {}, false)), Texts({"2"}));
 }
 
-TEST(CsvFile, ChangesBeforeThePlaceAreRefused) {
+TEST(CsvFile, ChangesBeforeThePositionAreRefused) {
   const CsvFile file("one\ntwo\n");
   const Chunk chunk = file.read();
   file.save("one\n2\nthree\n");

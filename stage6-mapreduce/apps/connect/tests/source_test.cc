@@ -60,7 +60,7 @@ void wait_for_line(ChildProcess& source, int line) {
   } while (said->find(fmt::format("up to line {};", line)) == std::string::npos);
 }
 
-TEST(Kafka, ASourceHearsOfEachWayToSaveAFile) {
+TEST(Kafka, ASourceDetectsEachWayToSaveAFile) {
   Brokers brokers;
   brokers.write("data.csv", "1\n");
   brokers.write("source.properties",

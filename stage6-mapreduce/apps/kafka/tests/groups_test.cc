@@ -12,9 +12,9 @@ using Operation = decltype(topics::Command::what);
 
 class Log {
  public:
-  void run(const TopicSizes& about, const Operation& what) {
+  void run(const TopicSizes& topic_sizes, const Operation& what) {
     now += std::chrono::seconds(1);
-    groups.apply({0, "readers", about, {now, what}});
+    groups.apply({0, "readers", topic_sizes, {now, what}});
   }
 
   /// How many partitions a member has of a topic.

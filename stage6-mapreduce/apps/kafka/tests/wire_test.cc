@@ -57,10 +57,10 @@ TEST(KafkaWire, Produce) {
 TEST(KafkaWire, OlderVersionsLackFields) {
   const auto all = read<Metadata>(bytes_of("ffffffff"), 1);
   EXPECT_FALSE(all.topics);
-  EXPECT_TRUE(all.may_create.value);
+  EXPECT_TRUE(all.allow_auto_creation.value);
   const auto none = read<Metadata>(bytes_of("0000000000"), 4);
   EXPECT_EQ(none.topics, std::vector<std::string>());
-  EXPECT_FALSE(none.may_create.value);
+  EXPECT_FALSE(none.allow_auto_creation.value);
   Metadata::Reply reply;
   reply.brokers.push_back({1, "a", 9092, {}});
   EXPECT_EQ(write(reply, 0), bytes_of("00000001000000010001610000238400000000"));

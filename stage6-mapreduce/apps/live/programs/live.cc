@@ -10,7 +10,8 @@
 
 namespace {
 
-/// Leaves the place of "not written yet: windows.cc:8 (octet::...)", and all of any other problem.
+/// Keeps the location of "not written yet: windows.cc:8 (octet::...)", and all of any other
+/// problem.
 std::string explained(const std::string& problem) {
   const std::size_t begin = problem.find("not written yet: ");
   if (begin == std::string::npos) return problem;

@@ -125,7 +125,7 @@ TEST(Scaler, GrowsAtOnceWhenAWorkerCannotKeepUp) {
   EXPECT_EQ(Scaler().decide(evenly(1'000'000)), 4U);
 }
 
-TEST(Scaler, ShrinksOnlyAfterACalmTimeWithoutABreak) {
+TEST(Scaler, ShrinksOnlyAfterTheCooldown) {
   Scaler scaler;
   for (const double rate : {2'000, 200, 200, 200, 200, 1'600, 200, 200, 200, 200}) {
     EXPECT_EQ(scaler.decide(evenly(rate)), 4U);

@@ -1,29 +1,29 @@
-// The clients of the bank as a process: several of your Clients. It prints what they hear from each
-// replica, and what they believe.
+// The clients of the bank as a process: several of your Clients. It prints what they receive from
+// each replica, and what they believe.
 #include <fmt/format.h>
 
 #include "runtime/tcp/process.h"
+#include "stage7-crdt-bft/apps/bank/commands.h"
 #include "stage7-crdt-bft/apps/bank/nodes.h"
-#include "stage7-crdt-bft/apps/bank/orders.h"
 
 int main(int argc, char** argv) {
   using namespace octet;
   using namespace octet::bank;
-  std::size_t enough = 0;  // f + 1
+  std::size_t quorum = 0;  // f + 1
   const auto make = [&](NodeId, const std::vector<NodeId>& replicas) {
-    enough = (replicas.size() - 1) / 3 + 1;
-    return make_branch({.common = {.replicas = replicas}});
+    quorum = (replicas.size() - 1) / 3 + 1;
+    return make_gateway({.common = {.replicas = replicas}});
   };
   const auto parse = [](std::string_view line) -> std::optional<Bytes> {
     const auto pay = parse_payments(line);
     if (!pay) return std::nullopt;
-    return encode(BranchInput(*pay));
+    return encode(GatewayInput(*pay));
   };
   const auto print_output = [&](const Bytes& bytes) {
-    BranchOutput output;
+    GatewayOutput output;
     decode(bytes, output);
     fmt::print("{}\n",
-               std::visit([&](const auto& event) { return text_of(event, enough); }, output));
+               std::visit([&](const auto& event) { return text_of(event, quorum); }, output));
     std::fflush(stdout);
   };
   return tcp::run_process(

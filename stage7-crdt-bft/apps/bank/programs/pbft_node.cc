@@ -1,7 +1,7 @@
 // A replica of the bank as a process: your Replica, which lies when somebody tells it to.
 #include "runtime/tcp/process.h"
+#include "stage7-crdt-bft/apps/bank/commands.h"
 #include "stage7-crdt-bft/apps/bank/nodes.h"
-#include "stage7-crdt-bft/apps/bank/orders.h"
 
 int main(int argc, char** argv) {
   using namespace octet;

@@ -13,8 +13,8 @@
 #include "runtime/tcp/operator.h"
 #include "runtime/tcp/spawn.h"
 #include "stage7-crdt-bft/apps/bank/accounts.h"
+#include "stage7-crdt-bft/apps/bank/commands.h"
 #include "stage7-crdt-bft/apps/bank/messages.h"
-#include "stage7-crdt-bft/apps/bank/orders.h"
 
 namespace {
 
@@ -34,8 +34,8 @@ class Operator {
   Operator(asio::io_context& io, const tcp::Operated& cluster)
       : io_(io), replicas_(cluster.members) {
     for (const auto& [id, at] : cluster.controls) {
-      // A replica that has restarted is honest, and must hear again how to lie.
-      lines_[id] = std::make_unique<tcp::NodeLine>(io, at, [this, id = id] { send(id); });
+      // A replica that has restarted is honest, and must receive its behaviour again.
+      connections_[id] = std::make_unique<tcp::NodeLine>(io, at, [this, id = id] { send(id); });
     }
   }
 
@@ -46,7 +46,7 @@ class Operator {
     std::string how;
     words >> command >> id >> how;
     if (parse_payments(line)) {
-      lines_.at(branch)->ask("input " + std::string(line));
+      connections_.at(gateway)->ask("input " + std::string(line));
     } else if (command == "accounts") {
       asio::co_spawn(io_, [this] { return show_accounts(); }, tcp::rethrow);
     } else if (command == "lie" && std::ranges::count(replicas_, NodeId(id)) > 0 &&
@@ -78,7 +78,8 @@ class Operator {
 
   void send(NodeId id) {
     const auto behaviour = behaviours_.find(id);
-    if (behaviour != behaviours_.end()) lines_.at(id)->ask("input " + text_of(behaviour->second));
+    if (behaviour != behaviours_.end())
+      connections_.at(id)->ask("input " + text_of(behaviour->second));
   }
 
   asio::awaitable<void> show_accounts() {
@@ -89,7 +90,8 @@ class Operator {
       const bool is_byzantine =
           behaviour != behaviours_.end() && behaviour->second.kind != Behaviour::Kind::honest;
       (*seen)[id].behaviour = is_byzantine ? text_of(Behaviour{behaviour->second.kind, {}}) : "";
-      lines_.at(id)->ask("view", [=](std::string_view view) { (*seen)[id].view = view_in(view); });
+      connections_.at(id)->ask("view",
+                               [=](std::string_view view) { (*seen)[id].view = parse_view(view); });
     }
     asio::steady_timer timer(io_, reply_timeout);
     co_await timer.async_wait(asio::use_awaitable);
@@ -98,7 +100,7 @@ class Operator {
 
   asio::io_context& io_;
   std::vector<NodeId> replicas_;
-  std::map<NodeId, std::unique_ptr<tcp::NodeLine>> lines_;
+  std::map<NodeId, std::unique_ptr<tcp::NodeLine>> connections_;
   std::map<NodeId, Behaviour> behaviours_;
 };
 
@@ -107,7 +109,7 @@ class Operator {
 int main(int argc, char** argv) {
   return tcp::run_operator(argc, argv, help,
                            [](asio::io_context& io, const tcp::Operated& cluster) {
-                             const auto told = std::make_shared<Operator>(io, cluster);
-                             return [told](std::string_view line) { told->execute(line); };
+                             const auto console = std::make_shared<Operator>(io, cluster);
+                             return [console](std::string_view line) { console->execute(line); };
                            });
 }

@@ -44,8 +44,8 @@ void run(std::uint16_t port) {
   const auto after = [=](int count) { return static_cast<std::uint16_t>(port + count); };
   Servers servers(io, {after(1), after(2), after(3)});
   fmt::print("all three  http://127.0.0.1:{}\n", port);
-  for (Author author = 0; author < people.size(); ++author) {
-    fmt::print("{}        http://127.0.0.1:{}\n", people[author], port + 1 + author);
+  for (Author author = 0; author < authors.size(); ++author) {
+    fmt::print("{}        http://127.0.0.1:{}\n", authors[author], port + 1 + author);
   }
   fmt::print("Ctrl-C stops\n");
   std::fflush(stdout);

@@ -38,11 +38,11 @@ TEST(Characters, DifferencesTurnOneTextIntoTheOther) {
   EXPECT_EQ(difference(text(U"abcde"), text(U"a1bd2e")).size(), 3u);
 }
 
-TEST(Characters, APlaceStaysBehindTheCharacterToItsLeft) {
-  EXPECT_EQ(moved(2, text(U"abc"), text(U"xabyc")), 3u);
-  EXPECT_EQ(moved(2, text(U"abc"), text(U"xayc")), 2u);
-  EXPECT_EQ(moved(0, text(U"abc"), text(U"xabc")), 0u);
-  EXPECT_EQ(moved(3, text(U"abc"), text(U"")), 0u);
+TEST(Characters, APositionStaysBehindTheCharacterToItsLeft) {
+  EXPECT_EQ(map_position(2, text(U"abc"), text(U"xabyc")), 3u);
+  EXPECT_EQ(map_position(2, text(U"abc"), text(U"xayc")), 2u);
+  EXPECT_EQ(map_position(0, text(U"abc"), text(U"xabc")), 0u);
+  EXPECT_EQ(map_position(3, text(U"abc"), text(U"")), 0u);
 }
 
 TEST(Characters, StampsStandBehindTheirCharacters) {

@@ -56,7 +56,7 @@ class BrowserTest {
       return {};
     }
     const auto number = static_cast<std::size_t>(target[1] - '0');
-    if (number >= people.size()) return {.status = 404};
+    if (number >= authors.size()) return {.status = 404};
     request.target = target.substr(2);
     return servers_.all[number].answer(request);
   }

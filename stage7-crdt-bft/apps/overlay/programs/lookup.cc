@@ -21,9 +21,9 @@ using namespace octet::overlay;
 /// Refuses to overwrite a file that is no such picture.
 void check_replaceable(const std::string& file) {
   if (!std::filesystem::exists(file)) return;
-  std::string beginning(first_line.size(), '\0');
-  std::ifstream(file).read(beginning.data(), static_cast<std::streamsize>(beginning.size()));
-  if (beginning == first_line) return;
+  std::string prefix(first_line.size(), '\0');
+  std::ifstream(file).read(prefix.data(), static_cast<std::streamsize>(prefix.size()));
+  if (prefix == first_line) return;
   throw std::runtime_error(file +
                            " exists and is no such picture; name another file with --picture");
 }
@@ -49,12 +49,12 @@ void print_rounds(const Lookup& lookup, Key key) {
 void run(const Overlay::Options& options, const std::string& file) {
   check_replaceable(file);
   Overlay overlay(options);
-  const NodeId asks = overlay.any_node();
+  const NodeId initiator = overlay.any_node();
   const Key key = overlay.any_key();
-  const Lookup lookup = overlay.look_up(asks, key);
+  const Lookup lookup = overlay.look_up(initiator, key);
   print_rounds(lookup, key);
   std::ofstream out(file);
-  out << picture_of(overlay, asks, key, lookup);
+  out << picture_of(overlay, initiator, key, lookup);
   if (!out.flush()) throw std::runtime_error("cannot write " + file);
   fmt::print("the picture: {}\n", std::filesystem::absolute(file).string());
 }

@@ -43,11 +43,11 @@ TEST(Statements, SomeChangeTheirConnection) {
   }
 }
 
-TEST(Statements, OnlyPlainReadsAreHarmless) {
-  EXPECT_TRUE(classify("select text from notes where id = 1").is_harmless);
+TEST(Statements, OnlyPlainReadsAreStateless) {
+  EXPECT_TRUE(classify("select text from notes where id = 1").is_stateless);
   for (const char* const sql : {"select f()", "select 1 into temp a", "insert into a values (1)",
                                 "select 1; select 2", "call f()", ""}) {
-    EXPECT_FALSE(classify(sql).is_harmless) << sql;
+    EXPECT_FALSE(classify(sql).is_stateless) << sql;
   }
 }
 

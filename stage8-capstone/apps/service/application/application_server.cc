@@ -31,7 +31,7 @@ asio::awaitable<http::Response> ApplicationServer::answer(const http::Request& r
   http::Response response = co_await handle(request, context);
   tracer_.finish(context.span, response.status >= 500);
   count(Clock::now() - begin, response.status);
-  sign(response, context.span);
+  add_trace_headers(response, context.span);
   co_return response;
 }
 
@@ -63,7 +63,7 @@ http::Response ApplicationServer::metrics() const {
   return metrics_page(all);
 }
 
-void ApplicationServer::sign(http::Response& response, const SpanRecord& span) const {
+void ApplicationServer::add_trace_headers(http::Response& response, const SpanRecord& span) const {
   const std::string others = passed(response);
   std::erase_if(response.headers, [](const auto& header) { return header.first == "Passed"; });
   response.headers.emplace_back("Passed", others.empty() ? name_ : name_ + ", " + others);

@@ -39,7 +39,7 @@ class ApplicationServer {
   asio::awaitable<http::Response> handle(const http::Request& request, const CallContext& context);
   void count(Clock::duration duration, unsigned status);
   http::Response metrics() const;
-  void sign(http::Response& response, const SpanRecord& span) const;
+  void add_trace_headers(http::Response& response, const SpanRecord& span) const;
 
   std::string name_;
   Handler handler_;

@@ -30,17 +30,17 @@ asio::awaitable<http::Response> Backend::answer(const http::Request& request,
   if (path == "/notes" && request.method == "POST") {
     if (request.body.size() > max_text) co_return refuse("the text is too long", 413);
     if (!is_text(request.body)) co_return refuse("the note is no text in UTF-8", 400);
-    const std::uint64_t id = co_await writes_.ask(context, "add", notes_->add(request.body));
+    const std::uint64_t id = co_await writes_.run(context, "add", notes_->add(request.body));
     co_return json_response({{"id", id}});
   }
   if (path == "/notes") {
     const std::string word = form_value(query, "search");
     if (!is_text(word)) co_return refuse("the word is no text in UTF-8", 400);
-    const std::vector<Note> notes = co_await reads_.ask(context, "latest", notes_->latest(word));
+    const std::vector<Note> notes = co_await reads_.run(context, "latest", notes_->latest(word));
     co_return list_of(notes);
   }
   if (path == "/summary") {
-    const Summary summary = co_await reads_.ask(context, "summarise", notes_->summarise());
+    const Summary summary = co_await reads_.run(context, "summarise", notes_->summarise());
     co_return json_response({{"notes", summary.notes},
                              {"mean_length", summary.mean_length},
                              {"max_length", summary.max_length}});

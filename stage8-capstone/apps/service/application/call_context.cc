@@ -31,17 +31,17 @@ CallContext::CallContext(Tracer& its_tracer, const http::Request& request)
                         find_header(request.headers, "traceparent"))),
       deadline(deadline_of(request)) {}
 
-SpanRecord CallContext::ask(std::string what, std::string server) const {
+SpanRecord CallContext::begin_span(std::string what, std::string server) const {
   return tracer.begin(std::move(what), traceparent_of(span), std::move(server));
 }
 
-bool CallContext::prepare(http::Request& question, const SpanRecord& its_span) const {
+bool CallContext::prepare(http::Request& outgoing, const SpanRecord& its_span) const {
   if (const auto parent = traceparent_of(its_span)) {
-    question.headers.emplace_back("traceparent", *parent);
+    outgoing.headers.emplace_back("traceparent", *parent);
   }
   if (!has_deadlines()) return true;
   const auto left = call_time_left(deadline, Clock::now());
-  if (left) question.headers.emplace_back(time_left_header, *left);
+  if (left) outgoing.headers.emplace_back(time_left_header, *left);
   return left.has_value();
 }
 

@@ -13,12 +13,12 @@ namespace octet::service::demo {
 struct CallContext {
   CallContext(Tracer& its_tracer, const http::Request& request);
 
-  /// Begins a question to another server: a span within this one.
-  SpanRecord ask(std::string what, std::string server) const;
+  /// Begins a call to another server: a span within this one.
+  SpanRecord begin_span(std::string what, std::string server) const;
 
   /// Adds the headers that tell the next tier the span and the time that is left. False if none is
   /// left.
-  bool prepare(http::Request& question, const SpanRecord& its_span) const;
+  bool prepare(http::Request& outgoing, const SpanRecord& its_span) const;
 
   Tracer& tracer;
   SpanRecord span;

@@ -27,7 +27,8 @@ DatabaseGuard::Admission DatabaseGuard::admit(const CallContext& context) {
           .has_short_deadline = context.deadline < now + query_timeout};
 }
 
-/// A question that ended early because its client is in a hurry says nothing about the database.
+/// A query that ended early because its client has a short deadline says nothing about the
+/// database.
 void DatabaseGuard::finish(const Admission& admission, bool has_failed, bool is_late) {
   is_open_ = is_open_ && has_failed;
   if (!breaker_) return;

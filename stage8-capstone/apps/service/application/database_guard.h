@@ -17,24 +17,24 @@
 
 namespace octet::service::demo {
 
-/// Stands between a backend and its database. No question begins after the deadline of its request.
-/// While the database fails, a circuit breaker (part 8b) refuses questions at once. Otherwise all
+/// Stands between a backend and its database. No query begins after the deadline of its request.
+/// While the database fails, a circuit breaker (part 8b) refuses queries at once. Otherwise all
 /// requests would wait for nothing, and come together when the database recovers.
 class DatabaseGuard {
  public:
   DatabaseGuard();
 
-  /// Returns the answer to a question that has not begun. Throws std::runtime_error if there is
+  /// Returns the answer to a query that has not begun. Throws std::runtime_error if there is
   /// none in time.
   template <class Result>
-  asio::awaitable<Result> ask(const CallContext& context, const char* what,
+  asio::awaitable<Result> run(const CallContext& context, const char* what,
                               asio::awaitable<Result>&& query) {
     using asio::experimental::awaitable_operators::operator||;
     const Admission admission = admit(context);
-    const SpanRecord span = context.ask(what, "database");
+    const SpanRecord span = context.begin_span(what, "database");
     Timer limit(co_await asio::this_coro::executor, admission.limit);
     const auto first =
-        co_await (answer_to(std::move(query)) || limit.async_wait(asio::use_awaitable));
+        co_await (try_query(std::move(query)) || limit.async_wait(asio::use_awaitable));
     const auto* const answer = std::get_if<0>(&first);
     const bool has_failed = answer == nullptr || !answer->result;
     context.tracer.finish(span, has_failed);
@@ -44,7 +44,7 @@ class DatabaseGuard {
     co_return *answer->result;
   }
 
-  /// Whether it has refused a question, and no other one has succeeded since.
+  /// Whether it has refused a query, and no other one has succeeded since.
   bool is_open() const { return is_open_; }
 
  private:
@@ -65,7 +65,7 @@ class DatabaseGuard {
 
   /// Catches errors, because an exception would not end the race against the time limit.
   template <class Result>
-  static asio::awaitable<Answer<Result>> answer_to(asio::awaitable<Result> query) {
+  static asio::awaitable<Answer<Result>> try_query(asio::awaitable<Result> query) {
     Answer<Result> answer;
     try {
       answer.result = co_await std::move(query);

@@ -59,7 +59,7 @@ std::string form_value(std::string_view form, std::string_view field) {
   return {};
 }
 
-std::string form_text(std::string_view value) {
+std::string url_encode(std::string_view value) {
   std::string text;
   for (const char c : value) {
     const auto code = static_cast<unsigned char>(c);

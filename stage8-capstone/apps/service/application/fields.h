@@ -23,7 +23,7 @@ std::string cookie_value(const std::vector<std::pair<std::string, std::string>>&
 std::string form_value(std::string_view form, std::string_view field);
 
 /// The opposite: "two words!" as "two%20words%21".
-std::string form_text(std::string_view value);
+std::string url_encode(std::string_view value);
 
 /// Whether these bytes are a text that every database can store: UTF-8 without zero bytes.
 bool is_text(std::string_view bytes);

@@ -36,7 +36,7 @@ constexpr std::string_view page = R"(<!doctype html>
 )";
 
 std::string searches_of(const Visitor& visitor) {
-  if (visitor.is_cache_silent) {
+  if (visitor.is_cache_unavailable) {
     return "Your last searches are missing: " + visitor.cache + " does not answer.";
   }
   if (visitor.searches.empty()) return "";
@@ -62,7 +62,7 @@ http::Response page_of(const http::Response& answer, const std::string& word,
 }
 
 /// The response of a backend, without the headers that concern only its connection.
-http::Response passed_on(const std::optional<http::Response>& answer) {
+http::Response forwarded(const std::optional<http::Response>& answer) {
   if (!answer) return json_response({{"error", "no backend has answered in time"}}, 504);
   http::Response response{.status = answer->status, .body = answer->body};
   for (const char* const name : {"Content-Type", "Cache-Control", "Passed"}) {
@@ -110,15 +110,17 @@ asio::awaitable<http::Response> Frontend::show_page(const http::Request& request
                                                     const CallContext& context) {
   const std::string_view query = split_target(request.target).second;
   const std::string word = form_value(query, "search");
-  http::Request question{.target = "/notes"};
-  if (!word.empty()) question.target += "?search=" + form_text(word);
-  const ResponseCache::Fetcher ask = [&] { return call_backend(question, context); };
-  const ResponseCache::Fetcher ask_shared = [&] { return shared_notes(caches_, context, ask); };
+  http::Request outgoing{.target = "/notes"};
+  if (!word.empty()) outgoing.target += "?search=" + url_encode(word);
+  const ResponseCache::Fetcher fetcher = [&] { return call_backend(outgoing, context); };
+  const ResponseCache::Fetcher shared_fetcher = [&] {
+    return shared_notes(caches_, context, fetcher);
+  };
   http::Response answer;
   if (query.empty()) {
-    answer = co_await latest_.get(question.target, context.deadline, ask_shared);
+    answer = co_await latest_.get(outgoing.target, context.deadline, shared_fetcher);
   } else {
-    answer = co_await ask();
+    answer = co_await fetcher();
   }
   if (answer.status != 200) co_return answer;
   const Visitor visitor = co_await visitors_.visit(request, word, context);
@@ -131,9 +133,9 @@ asio::awaitable<http::Response> Frontend::show_page(const http::Request& request
 /// of a second ago, without the new one.
 asio::awaitable<http::Response> Frontend::add_note(const http::Request& request,
                                                    const CallContext& context) {
-  const http::Request question{
+  const http::Request outgoing{
       .method = "POST", .target = "/notes", .body = form_value(request.body, "text")};
-  http::Response response = co_await call_backend(question, context);
+  http::Response response = co_await call_backend(outgoing, context);
   if (response.status != 200) co_return response;
   const auto id = nlohmann::json::parse(response.body).at("id").get<std::uint64_t>();
   response.status = 303;
@@ -143,18 +145,18 @@ asio::awaitable<http::Response> Frontend::add_note(const http::Request& request,
 
 asio::awaitable<http::Response> Frontend::call_backend(const http::Request& request,
                                                        const CallContext& context) {
-  const SpanRecord span = context.ask("ask a backend", std::to_string(balancer_.port()));
-  http::Request question{.method = request.method, .target = request.target, .body = request.body};
+  const SpanRecord span = context.begin_span("ask a backend", std::to_string(balancer_.port()));
+  http::Request outgoing{.method = request.method, .target = request.target, .body = request.body};
   std::optional<http::Response> answer;
-  if (context.prepare(question, span)) {
-    answer = co_await backends_.ask(question, context.deadline - Clock::now());
+  if (context.prepare(outgoing, span)) {
+    answer = co_await backends_.ask(outgoing, context.deadline - Clock::now());
   }
   context.tracer.finish(span, !answer || answer->status >= 400);
   if (request.method != "GET") {
-    co_await forget_shared_notes(caches_, context);  // first, because it fills the own cache
+    co_await invalidate_shared_notes(caches_, context);  // first, because it fills the own cache
     latest_.invalidate("/notes");
   }
-  co_return passed_on(answer);
+  co_return forwarded(answer);
 }
 
 }  // namespace octet::service::demo

@@ -26,10 +26,10 @@ class KvNoteRepository final : public NoteRepository {
 
   asio::awaitable<std::uint64_t> add(const std::string& text) override {
     std::vector<Command> commands = {{"INCR", "notes"}};
-    const std::vector<Answer> count = co_await store_.ask(commands);
+    const std::vector<Answer> count = co_await store_.execute(commands);
     const std::uint64_t id = std::stoull(count.at(0).value_or("0"));
     commands = {{"SET", key_of(id), text}};
-    co_await store_.ask(commands);
+    co_await store_.execute(commands);
     co_return id;
   }
 
@@ -54,13 +54,13 @@ class KvNoteRepository final : public NoteRepository {
  private:
   asio::awaitable<std::vector<Note>> read(std::uint64_t count) {
     std::vector<Command> commands = {{"GET", "notes"}};
-    const std::vector<Answer> written = co_await store_.ask(commands);
+    const std::vector<Answer> written = co_await store_.execute(commands);
     const std::uint64_t last = std::stoull(written.at(0).value_or("0"));
     commands.clear();
     for (std::uint64_t id = last; id > 0 && id + count > last; --id) {
       commands.push_back({"GET", key_of(id)});
     }
-    std::vector<Answer> texts = co_await store_.ask(commands);
+    std::vector<Answer> texts = co_await store_.execute(commands);
     std::vector<Note> notes;
     for (std::size_t i = 0; i < texts.size(); ++i) {
       if (texts[i]) notes.push_back({.id = last - i, .text = std::move(*texts[i])});

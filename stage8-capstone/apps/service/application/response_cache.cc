@@ -12,7 +12,7 @@
 namespace octet::service::demo {
 namespace {
 
-CacheResponse to_keep(const http::Response& response) {
+CacheResponse to_cached(const http::Response& response) {
   CacheResponse kept{.status = response.status, .body = response.body};
   for (const char* const name : {"cache-control", "passed"}) {
     kept.headers[name] = find_header(response.headers, name).value_or("");
@@ -20,7 +20,7 @@ CacheResponse to_keep(const http::Response& response) {
   return kept;
 }
 
-http::Response from_memory(const CacheResponse& kept, const std::string& passed) {
+http::Response from_cached(const CacheResponse& kept, const std::string& passed) {
   return {.status = kept.status, .headers = {{"Passed", passed}}, .body = kept.body};
 }
 
@@ -31,20 +31,21 @@ ResponseCache::ResponseCache(asio::io_context& io) : io_(io) {
 }
 
 asio::awaitable<http::Response> ResponseCache::get(const std::string& target,
-                                                   Clock::time_point deadline, const Fetcher& ask) {
-  if (!cache_) co_return co_await ask();
+                                                   Clock::time_point deadline,
+                                                   const Fetcher& fetcher) {
+  if (!cache_) co_return co_await fetcher();
   const std::uint64_t caller = ++last_caller_;
   const CacheRequest request{.target = target};
   while (Clock::now() < deadline) {
     const Decision decision = cache_->look_up(request, caller, Clock::now());
     if (const auto* const hit = std::get_if<Hit>(&decision)) {
-      co_return from_memory(hit->response, "its cache");
+      co_return from_cached(hit->response, "its cache");
     }
     if (const auto* const fetch = std::get_if<Fetch>(&decision)) {
       http::Response response{.status = 502};
       std::exception_ptr problem;
       try {
-        response = co_await ask();
+        response = co_await fetcher();
       } catch (...) {
         problem = std::current_exception();
       }
@@ -57,14 +58,14 @@ asio::awaitable<http::Response> ResponseCache::get(const std::string& target,
     co_await waiting.wake.async_wait(asio::redirect_error(asio::use_awaitable, woken));
     const std::optional<CacheResponse> response = std::move(waiting.response);
     waiting_.erase(caller);
-    if (response) co_return from_memory(*response, response->headers.at("passed"));
+    if (response) co_return from_cached(*response, response->headers.at("passed"));
   }
   co_return http::Response{.status = 504};
 }
 
 /// Wakes those who have waited. A caller whose time is over is not there any more.
 void ResponseCache::finish(std::uint64_t fetch, const http::Response& response) {
-  const CacheResponse kept = to_keep(response);
+  const CacheResponse kept = to_cached(response);
   const Fetched fetched = cache_->fetched(fetch, kept, Clock::now());
   const auto wake = [&](std::uint64_t caller, const std::optional<CacheResponse>& its_response) {
     const auto found = waiting_.find(caller);

@@ -23,9 +23,9 @@ class ResponseCache {
 
   explicit ResponseCache(asio::io_context& io);
 
-  /// The response to a GET of this target. `ask` fetches it if necessary.
+  /// The response to a GET of this target. `fetcher` fetches it if necessary.
   asio::awaitable<http::Response> get(const std::string& target, Clock::time_point deadline,
-                                      const Fetcher& ask);
+                                      const Fetcher& fetcher);
 
   /// The data behind this target has changed.
   void invalidate(const std::string& target);

@@ -23,10 +23,10 @@ Clock::duration SharedCache::timeout_for(const CallContext& context) {
                                    (context.deadline - Clock::now()) / 4);
 }
 
-asio::awaitable<SharedCache::Answers> SharedCache::ask(const CallContext& context,
-                                                       const Commands& commands) {
+asio::awaitable<SharedCache::Answers> SharedCache::execute(const CallContext& context,
+                                                           const Commands& commands) {
   using asio::experimental::awaitable_operators::operator||;
-  const SpanRecord span = context.ask("ask a cache", std::to_string(port_));
+  const SpanRecord span = context.begin_span("ask a cache", std::to_string(port_));
   auto first = co_await (try_request(commands) || wait_for(timeout_for(context)));
   Answers answers = first.index() == 0 ? std::move(std::get<0>(first)) : Answers();
   context.tracer.finish(span, answers.empty());
@@ -36,7 +36,7 @@ asio::awaitable<SharedCache::Answers> SharedCache::ask(const CallContext& contex
 /// Catches errors, because an exception would not end the race against the timeout.
 asio::awaitable<SharedCache::Answers> SharedCache::try_request(const Commands& commands) {
   try {
-    co_return co_await client_.ask(commands);
+    co_return co_await client_.execute(commands);
   } catch (const std::system_error&) {
     co_return Answers();  // it is down or too slow, which is no mistake in its code
   } catch (const std::exception&) {

@@ -29,12 +29,12 @@ class SharedCache {
   static Clock::duration timeout_for(const CallContext& context);
 
   /// Returns an answer for each command, or none at all if the cache fails or takes too long.
-  asio::awaitable<Answers> ask(const CallContext& context, const Commands& commands);
+  asio::awaitable<Answers> execute(const CallContext& context, const Commands& commands);
 
   /// The value with a signature, which is what a frontend stores under this key.
   std::string sign(const std::string& key, const std::string& value) const;
 
-  /// The opposite. Nothing unless a frontend has sealed exactly this answer for this key.
+  /// The opposite. Nothing unless a frontend has signed exactly this answer for this key.
   std::optional<std::string> verify(const std::string& key, const StoreClient::Answer& answer);
 
  private:

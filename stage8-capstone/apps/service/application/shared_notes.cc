@@ -35,41 +35,41 @@ StoreClient::Command end_of_lease(const SharedCache& cache, const http::Response
 }
 
 asio::awaitable<http::Response> fetch_for_all(SharedCache& cache, const CallContext& context,
-                                              const ResponseCache::Fetcher& ask) {
+                                              const ResponseCache::Fetcher& fetcher) {
   const Clock::time_point expiry = Clock::now() + notes_lifetime;
-  const http::Response response = co_await ask();
+  const http::Response response = co_await fetcher();
   const SharedCache::Commands commands = {end_of_lease(cache, response, expiry)};
-  co_await cache.ask(context, commands);
+  co_await cache.execute(context, commands);
   co_return response;
 }
 
 }  // namespace
 
 asio::awaitable<http::Response> shared_notes(const Caches& caches, const CallContext& context,
-                                             const ResponseCache::Fetcher& ask) {
-  if (caches.current().empty()) co_return co_await ask();
+                                             const ResponseCache::Fetcher& fetcher) {
+  if (caches.current().empty()) co_return co_await fetcher();
   SharedCache& cache = *caches.current().front();
   const SharedCache::Commands poll = {
       {"SET", notes_key, lease_mark, "NX", "PX", std::to_string(notes_lifetime.count())},
       {"GET", notes_key}};
   const Clock::time_point give_up = Clock::now() + SharedCache::timeout_for(context);
   while (Clock::now() < give_up) {
-    const SharedCache::Answers answers = co_await cache.ask(context, poll);
+    const SharedCache::Answers answers = co_await cache.execute(context, poll);
     if (answers.empty()) break;
-    if (answers[0]) co_return co_await fetch_for_all(cache, context, ask);
+    if (answers[0]) co_return co_await fetch_for_all(cache, context, fetcher);
     if (answers[1] != lease_mark) {
       if (auto response = response_of(cache, answers[1])) co_return *response;
       break;
     }
     co_await wait_for(lease_interval);
   }
-  co_return co_await ask();
+  co_return co_await fetcher();
 }
 
-asio::awaitable<void> forget_shared_notes(const Caches& caches, const CallContext& context) {
+asio::awaitable<void> invalidate_shared_notes(const Caches& caches, const CallContext& context) {
   if (caches.current().empty()) co_return;
   const SharedCache::Commands commands = {{"DEL", notes_key}};
-  co_await caches.current().front()->ask(context, commands);
+  co_await caches.current().front()->execute(context, commands);
 }
 
 }  // namespace octet::service::demo

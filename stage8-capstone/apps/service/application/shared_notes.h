@@ -14,11 +14,11 @@
 /// read before the write (after Nishtala et al., Scaling Memcache at Facebook, 2013, §3.2.1).
 namespace octet::service::demo {
 
-/// The response to GET /notes. `ask` fetches it from a backend if necessary.
+/// The response to GET /notes. `fetcher` fetches it from a backend if necessary.
 asio::awaitable<http::Response> shared_notes(const Caches& caches, const CallContext& context,
-                                             const ResponseCache::Fetcher& ask);
+                                             const ResponseCache::Fetcher& fetcher);
 
 /// The notes have changed.
-asio::awaitable<void> forget_shared_notes(const Caches& caches, const CallContext& context);
+asio::awaitable<void> invalidate_shared_notes(const Caches& caches, const CallContext& context);
 
 }  // namespace octet::service::demo

@@ -25,13 +25,13 @@ class SqlNoteRepository final : public NoteRepository {
 
   asio::awaitable<std::uint64_t> add(const std::string& text) override {
     const Values values = {text};
-    const Rows rows = co_await ask("insert into notes (text) values ($1) returning id", values);
+    const Rows rows = co_await query("insert into notes (text) values ($1) returning id", values);
     co_return std::stoull(rows.at(0).at(0));
   }
 
   asio::awaitable<std::vector<Note>> latest(const std::string& word) override {
     const Values values = {word};
-    const Rows rows = co_await ask(
+    const Rows rows = co_await query(
         "select id, text from notes where position($1 in text) > 0 order by id desc limit 20",
         values);
     std::vector<Note> notes;
@@ -41,7 +41,7 @@ class SqlNoteRepository final : public NoteRepository {
 
   asio::awaitable<Summary> summarise() override {
     const Values values;
-    const Rows rows = co_await ask(
+    const Rows rows = co_await query(
         "select count(*), coalesce(avg(octet_length(text)), 0), "
         "coalesce(max(octet_length(text)), 0) from notes",
         values);
@@ -53,14 +53,14 @@ class SqlNoteRepository final : public NoteRepository {
 
  private:
   /// Looks for the table before it creates one, because a read has to do without the primary.
-  asio::awaitable<Rows> ask(const char* sql, const Values& values) {
+  asio::awaitable<Rows> query(const char* sql, const Values& values) {
     if (!has_table_) {
       const Values none;
-      const Rows table = co_await database_.ask("select to_regclass('notes')", none);
-      if (table.at(0).at(0).empty()) co_await database_.ask(create_table, none);
+      const Rows table = co_await database_.query("select to_regclass('notes')", none);
+      if (table.at(0).at(0).empty()) co_await database_.query(create_table, none);
       has_table_ = true;
     }
-    co_return co_await database_.ask(sql, values);
+    co_return co_await database_.query(sql, values);
   }
 
   postgres::Client database_;

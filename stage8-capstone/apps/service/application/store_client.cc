@@ -60,22 +60,22 @@ asio::awaitable<StoreClient::Socket> StoreClient::connect() {
   co_return socket;
 }
 
-asio::awaitable<std::vector<StoreClient::Answer>> StoreClient::ask(
+asio::awaitable<std::vector<StoreClient::Answer>> StoreClient::execute(
     const std::vector<Command>& commands) {
   // A gateway that is being killed may still accept a connection, so one more try may not be
   // enough.
   for (std::size_t tries = 0; tries < gateways_.size(); ++tries) {
     try {
-      co_return co_await ask_once(commands);
+      co_return co_await execute_once(commands);
     } catch (const std::system_error& error) {
       if (error.code() == asio::error::operation_aborted) throw;  // the caller wants no answer
       idle_.clear();  // these connections have ended with their gateway, too
     }
   }
-  co_return co_await ask_once(commands);
+  co_return co_await execute_once(commands);
 }
 
-asio::awaitable<std::vector<StoreClient::Answer>> StoreClient::ask_once(
+asio::awaitable<std::vector<StoreClient::Answer>> StoreClient::execute_once(
     const std::vector<Command>& commands) {
   const std::string bytes = encoded(commands);
   Socket socket = co_await connect();

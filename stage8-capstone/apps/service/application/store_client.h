@@ -25,11 +25,11 @@ class StoreClient {
   /// Sends all commands at once and returns their answers. If the gateway ends meanwhile, sends
   /// them again, so they must be harmless if they take effect twice. Throws std::runtime_error if
   /// the store cannot be reached or refuses a command.
-  asio::awaitable<std::vector<Answer>> ask(const std::vector<Command>& commands);
+  asio::awaitable<std::vector<Answer>> execute(const std::vector<Command>& commands);
 
  private:
   using Socket = std::unique_ptr<asio::ip::tcp::socket>;
-  asio::awaitable<std::vector<Answer>> ask_once(const std::vector<Command>& commands);
+  asio::awaitable<std::vector<Answer>> execute_once(const std::vector<Command>& commands);
   asio::awaitable<Socket> connect();
 
   asio::io_context& io_;

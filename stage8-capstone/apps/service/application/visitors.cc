@@ -25,9 +25,9 @@ std::string session_key(const std::string& id) {
 asio::awaitable<Visitor> load_session(SharedCache& cache, const std::string& id,
                                       const CallContext& context) {
   const SharedCache::Commands commands = {{"GET", session_key(id)}};
-  const SharedCache::Answers answers = co_await cache.ask(context, commands);
-  Visitor visitor{.cache = cache.name(), .is_cache_silent = answers.empty()};
-  if (visitor.is_cache_silent) co_return visitor;
+  const SharedCache::Answers answers = co_await cache.execute(context, commands);
+  Visitor visitor{.cache = cache.name(), .is_cache_unavailable = answers.empty()};
+  if (visitor.is_cache_unavailable) co_return visitor;
   if (const auto value = cache.verify(session_key(id), answers[0])) {
     nlohmann::json::parse(*value).get_to(visitor.searches);
   }
@@ -56,7 +56,7 @@ asio::awaitable<Visitor> Visitors::visit(const http::Request& request, const std
   std::string id = cookie.substr(0, id_size);
   Visitor visitor;
   if (cache != nullptr) visitor = co_await load_session(*cache, id, context);
-  if (!adds || visitor.is_cache_silent) co_return visitor;
+  if (!adds || visitor.is_cache_unavailable) co_return visitor;
   if (cache == nullptr) {
     cache = caches_.current()[std::random_device()() % caches_.current().size()];
   }
@@ -89,8 +89,8 @@ asio::awaitable<Visitor> Visitors::save(Visitor visitor, SharedCache& cache, std
   const std::string value = cache.sign(session_key(id), nlohmann::json(visitor.searches).dump());
   const SharedCache::Commands commands = {
       {"SET", session_key(id), value, "EX", session_lifetime_s}};
-  const SharedCache::Answers answers = co_await cache.ask(context, commands);
-  if (answers.empty()) visitor = {.is_cache_silent = true};
+  const SharedCache::Answers answers = co_await cache.execute(context, commands);
+  if (answers.empty()) visitor = {.is_cache_unavailable = true};
   visitor.cache = cache.name();
   co_return visitor;
 }

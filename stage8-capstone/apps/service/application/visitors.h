@@ -15,7 +15,7 @@ namespace octet::service::demo {
 struct Visitor {
   std::vector<std::string> searches = {};  // the latest one first
   std::string cache = {};                  // the name of the cache that keeps them
-  bool is_cache_silent = false;            // it has not answered, so the searches are unknown
+  bool is_cache_unavailable = false;       // it has not answered, so the searches are unknown
   std::string set_cookie = {};             // the value of that header, if the session is new
 };
 

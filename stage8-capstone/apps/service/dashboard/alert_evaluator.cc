@@ -8,7 +8,7 @@
 #include <chrono>
 
 #include "runtime/http/client.h"
-#include "stage8-capstone/apps/service/observing/traffic.h"
+#include "stage8-capstone/apps/service/observing/upstream_stats.h"
 #include "stage8-capstone/demo/event_loop.h"
 
 namespace octet::service::demo {
@@ -22,7 +22,7 @@ bool runs(const Server& server) {
   return server.is_up() && !server.is_paused;
 }
 
-double error_share_between(const std::string& earlier, const std::string& later) {
+double error_ratio_between(const std::string& earlier, const std::string& later) {
   Gauges before;
   Gauges after;
   read_gauges(earlier, before);
@@ -37,15 +37,15 @@ double error_share_between(const std::string& earlier, const std::string& later)
 }  // namespace
 
 Readings readings_between(const std::string& earlier, const std::string& later) {
-  std::map<std::uint16_t, Traffic> before = read_traffic(earlier);
-  Traffic recent;
+  std::map<std::uint16_t, UpstreamStats> before = read_traffic(earlier);
+  UpstreamStats recent;
   bool has_upstream = false;
   for (const auto& [port, traffic] : read_traffic(later)) {
     recent.merge(traffic.since(before[port]));
     has_upstream |= traffic.is_usable;
   }
   // A balancer without upstreams refuses all requests, and has no attempts to count.
-  return {.error_share = has_upstream ? error_share_between(earlier, later) : 1,
+  return {.error_ratio = has_upstream ? error_ratio_between(earlier, later) : 1,
           .p99_ms = recent.attempts() > 0 ? recent.percentile(0.99) : 0};
 }
 
@@ -65,7 +65,7 @@ Metrics AlertEvaluator::metrics() const {
 asio::awaitable<void> AlertEvaluator::watch() {
   for (;;) {
     co_await wait_for(reading_interval);
-    Readings readings = co_await ask_first_balancer();
+    Readings readings = co_await scrape_first_balancer();
     for (const auto& server : fleet_.servers()) {
       if (!runs(*server)) readings.down.push_back(server->name);
     }
@@ -76,14 +76,14 @@ asio::awaitable<void> AlertEvaluator::watch() {
 }
 
 /// A dead balancer counts no errors, although all clients see one.
-asio::awaitable<Readings> AlertEvaluator::ask_first_balancer() {
+asio::awaitable<Readings> AlertEvaluator::scrape_first_balancer() {
   const auto balancer = std::ranges::find(fleet_.servers(), first_balancer, &Server::name);
   http::Client client(io_, loopback((*balancer)->control));
   const http::Request request{.target = "/metrics"};
   const auto response = co_await client.ask(request, reading_interval);
   if (!response) {
     pages_.clear();
-    co_return Readings{.error_share = 1};
+    co_return Readings{.error_ratio = 1};
   }
   if (response->status != 200) co_return Readings();  // the proxy has no upstreams() yet
   pages_.push_back(response->body);

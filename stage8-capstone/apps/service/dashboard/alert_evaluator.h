@@ -27,7 +27,7 @@ class AlertEvaluator {
 
  private:
   asio::awaitable<void> watch();
-  asio::awaitable<Readings> ask_first_balancer();
+  asio::awaitable<Readings> scrape_first_balancer();
 
   asio::io_context& io_;
   const Fleet& fleet_;

@@ -44,7 +44,7 @@ asio::awaitable<http::Response> Dashboard::answer(const http::Request& request) 
   http::Response response;
   if (request.method == "POST") {
     response.status = act(request.target) ? 200 : 404;
-    co_await settle();
+    co_await push_settings();
   } else if (request.target == "/state") {
     response.headers.emplace_back("Content-Type", "application/json");
     response.body = state();
@@ -79,12 +79,12 @@ std::string Dashboard::state() const {
          {"isSlow", server->is_slow},
          {"isDrained", server->is_drained},
          {"isIdle", server->is_idle},
-         {"numbers", monitor_.numbers(server->port)},
+         {"numbers", monitor_.stats(server->port)},
          {"gauges", gauges == gauges_.end() ? Gauges::mapped_type() : gauges->second}});
   }
   nlohmann::json history = nlohmann::json::array();
-  for (const Monitor::Second& second : monitor_.history()) {
-    history.push_back({{"numbers", second.numbers}, {"mark", second.mark}});
+  for (const Monitor::Sample& second : monitor_.history()) {
+    history.push_back({{"numbers", second.stats}, {"mark", second.annotation}});
   }
   nlohmann::json names = nlohmann::json::array();
   for (const auto& [name, algorithm] : algorithms()) names.push_back(name);
@@ -111,24 +111,24 @@ bool Dashboard::act(const std::string& target) {
   }
   if (groups_ && target == "/add/groups") {
     if (!groups_->add()) return false;
-    mark_ = "add " + fleet_.servers().back()->tier;
+    annotation_ = "add " + fleet_.servers().back()->tier;
     return true;
   }
   if (groups_ && action == "remove" && groups_->remove(what)) {
-    mark_ = "remove " + what;
+    annotation_ = "remove " + what;
     return true;
   }
   const bool is_done = action == "add"         ? fleet_.grow(what)
                        : action == "algorithm" ? fleet_.choose(what, value)
                                                : fleet_.act(action, what);
   const std::string& whom = action == "add" ? fleet_.servers().back()->name : what;
-  if (is_done) mark_ = action + " " + (value.empty() ? whom : value);
+  if (is_done) annotation_ = action + " " + (value.empty() ? whom : value);
   return is_done;
 }
 
 asio::awaitable<void> Dashboard::watch() {
   for (;;) {
-    co_await settle();
+    co_await push_settings();
     const Fleet::Servers servers = fleet_.servers();
     for (const auto& server : servers) {
       if (!server->balances.empty()) co_await poll(server);
@@ -136,13 +136,13 @@ asio::awaitable<void> Dashboard::watch() {
     }
     gauges_ = co_await all_gauges();
     scale();
-    monitor_.remember(fleet_.port(), std::exchange(mark_, {}));
+    monitor_.remember(fleet_.port(), std::exchange(annotation_, {}));
     co_await wait_for(1s);
   }
 }
 
 /// Servers that have just started do not answer yet. They get their settings a second later.
-asio::awaitable<void> Dashboard::settle() {
+asio::awaitable<void> Dashboard::push_settings() {
   const Fleet::Servers servers = fleet_.servers();
   for (const auto& server : servers) {
     if (!server->is_up()) server->settings.clear();  // it has lost them
@@ -174,7 +174,7 @@ asio::awaitable<void> Dashboard::poll(std::shared_ptr<Server> balancer) {
   const bool is_current = settings == fleet_.settings_for(*balancer);
   for (const auto& server : fleet_.behind(*balancer)) {
     server->is_idle =
-        is_current && server->is_drained && monitor_.numbers(server->port)["inProgress"] == 0;
+        is_current && server->is_drained && monitor_.stats(server->port)["inProgress"] == 0;
   }
 }
 
@@ -200,7 +200,7 @@ void Dashboard::scale() {
     last = server->name;
     ++(server->is_new ? report.starting : report.running);
     if (server->is_new) continue;
-    const double load = monitor_.numbers(server->port)["load"];
+    const double load = monitor_.stats(server->port)["load"];
     report.busy_percent.push_back(static_cast<std::uint32_t>(100 * load / full_load));
   }
   try {

@@ -40,7 +40,7 @@ class Dashboard {
 
   /// Once a second, gives the servers their settings and looks at the balancers.
   asio::awaitable<void> watch();
-  asio::awaitable<void> settle();
+  asio::awaitable<void> push_settings();
   asio::awaitable<void> poll(std::shared_ptr<Server> balancer);
   asio::awaitable<Gauges> all_gauges();
   void scale();
@@ -51,7 +51,7 @@ class Dashboard {
   Monitor monitor_;
   AlertEvaluator alert_evaluator_{io_, fleet_};
   Gauges gauges_;
-  std::string mark_;  // what the operator did in this second
+  std::string annotation_;  // what the operator did in this second
   bool is_scaling_ = false;
   std::unique_ptr<AnyAutoscaler> scaler_;
   std::string problem_;  // why it does not scale

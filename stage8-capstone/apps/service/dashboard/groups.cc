@@ -88,7 +88,7 @@ nlohmann::json Groups::state() const {
   return {{"groups", groups},
           {"shardCount", shard_count},
           {"maxGroups", max_groups},
-          {"areMovesOver", are_moves_over()}};
+          {"areMovesOver", is_migration_done()}};
 }
 
 void Groups::start(std::uint32_t group, Phase phase) {
@@ -109,12 +109,12 @@ asio::awaitable<void> Groups::watch() {
 
 void Groups::poll_server(const Server& server) {
   Watched& watched = watched_[server.name];
-  if (!watched.line) {
-    watched.line = std::make_unique<tcp::NodeLine>(io_, loopback(server.view), [] {});
+  if (!watched.connection) {
+    watched.connection = std::make_unique<tcp::NodeLine>(io_, loopback(server.view), [] {});
   }
-  if (!watched.line->is_up() || server.is_paused) watched.view = nullptr;
-  if (watched.line->is_waiting()) return;
-  watched.line->ask(
+  if (!watched.connection->is_up() || server.is_paused) watched.view = nullptr;
+  if (watched.connection->is_waiting()) return;
+  watched.connection->ask(
       "view", [&watched](std::string_view view) { watched.view = nlohmann::json::parse(view); });
 }
 
@@ -128,7 +128,7 @@ void Groups::admit_new_groups() {
 }
 
 void Groups::stop_old_groups() {
-  if (!are_moves_over()) quiet_since_ = Clock::now();
+  if (!is_migration_done()) quiet_since_ = Clock::now();
   if (Clock::now() - quiet_since_ < linger_time) return;
   std::erase_if(groups_, [this](const auto& entry) {
     const auto& [number, group] = entry;
@@ -151,7 +151,7 @@ asio::awaitable<void> Groups::send_to_controllers() {
     for (const std::uint32_t group : wanted) commands[0].push_back(std::to_string(group));
     confirmed_.clear();
     try {
-      co_await store_.ask(commands);
+      co_await store_.execute(commands);
       confirmed_ = wanted;
     } catch (const std::runtime_error&) {
       continue;  // the gateways or most controllers are down, and the page shows that
@@ -160,11 +160,11 @@ asio::awaitable<void> Groups::send_to_controllers() {
 }
 
 std::set<std::uint32_t> Groups::members() const {
-  std::set<std::uint32_t> numbers;
+  std::set<std::uint32_t> stats;
   for (const auto& [number, group] : groups_) {
-    if (group.phase == Phase::member) numbers.insert(number);
+    if (group.phase == Phase::member) stats.insert(number);
   }
-  return numbers;
+  return stats;
 }
 
 /// The view of the leader, or else of the server that has applied most. Null if no server answers.
@@ -183,7 +183,7 @@ nlohmann::json Groups::view_of(std::uint32_t group) const {
 
 /// Whether the members serve all shards, each has some, and no old copy is left. Only leaders
 /// count, because a server that has just restarted shows what it held long ago.
-bool Groups::are_moves_over() const {
+bool Groups::is_migration_done() const {
   std::set<std::string> served;
   for (const auto& [number, group] : groups_) {
     if (group.phase == Phase::starting) continue;

@@ -18,7 +18,7 @@ namespace octet::service::demo {
 
 /// Lets groups join and leave the sharded store of part 5h, and asks its servers what they hold.
 ///
-/// The service always begins with the founders. Other groups of an earlier run may still have
+/// The service always begins with the initial groups. Other groups of an earlier run may still have
 /// shards on their disks, so they start, too, and leave.
 class Groups {
  public:
@@ -47,7 +47,7 @@ class Groups {
   };
 
   struct Watched {
-    std::unique_ptr<tcp::NodeLine> line;
+    std::unique_ptr<tcp::NodeLine> connection;
     nlohmann::json view;  // a shards::View; null if the server is down or paused
   };
 
@@ -60,7 +60,7 @@ class Groups {
 
   std::set<std::uint32_t> members() const;
   nlohmann::json view_of(std::uint32_t group) const;
-  bool are_moves_over() const;
+  bool is_migration_done() const;
 
   asio::io_context& io_;
   Fleet& fleet_;

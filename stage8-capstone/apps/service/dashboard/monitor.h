@@ -6,7 +6,7 @@
 #include <string>
 
 #include "runtime/clock.h"
-#include "stage8-capstone/apps/service/observing/traffic.h"
+#include "stage8-capstone/apps/service/observing/upstream_stats.h"
 
 namespace octet::service::demo {
 
@@ -16,11 +16,11 @@ class Monitor {
  public:
   /// By their names on the dashboard: "rate", "p99" and so on. p50 and p99 are missing if there
   /// were no requests.
-  using Numbers = std::map<std::string, double>;
+  using Stats = std::map<std::string, double>;
 
-  struct Second {
-    Numbers numbers;   // of the whole service
-    std::string mark;  // what an operator did
+  struct Sample {
+    Stats stats;             // of the whole service
+    std::string annotation;  // what an operator did
   };
 
   /// Reads the metrics of a balancer.
@@ -31,21 +31,21 @@ class Monitor {
 
   /// The latest numbers of an upstream, or of all upstreams of a balancer together. Empty if nobody
   /// has reported any.
-  Numbers numbers(std::uint16_t server) const;
+  Stats stats(std::uint16_t server) const;
 
   /// Adds the numbers of the first balancer to the history.
-  void remember(std::uint16_t balancer, const std::string& mark);
-  const std::deque<Second>& history() const { return history_; }
+  void remember(std::uint16_t balancer, const std::string& annotation);
+  const std::deque<Sample>& history() const { return history_; }
 
  private:
   struct Report {
     Clock::time_point at;
-    std::map<std::uint16_t, Traffic> upstreams;
+    std::map<std::uint16_t, UpstreamStats> upstreams;
   };
 
   std::map<std::uint16_t, Report> reports_;  // by balancer
-  std::map<std::uint16_t, Numbers> numbers_;
-  std::deque<Second> history_;
+  std::map<std::uint16_t, Stats> stats_;
+  std::deque<Sample> history_;
 };
 
 }  // namespace octet::service::demo

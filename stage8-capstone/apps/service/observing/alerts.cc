@@ -8,8 +8,8 @@ namespace {
 /// The names of the alerts whose conditions hold, each with the words that follow it.
 std::map<std::string, std::string> conditions_in(const Readings& readings) {
   std::map<std::string, std::string> conditions;
-  if (readings.error_share > Alerts::max_error_share) {
-    conditions["ClientsSeeErrors"] = fmt::format(" ({:.0f} %)", 100 * readings.error_share);
+  if (readings.error_ratio > Alerts::max_error_ratio) {
+    conditions["ClientsSeeErrors"] = fmt::format(" ({:.0f} %)", 100 * readings.error_ratio);
   }
   if (readings.p99_ms > Alerts::max_p99_ms) {
     conditions["ClientsWait"] = fmt::format(" (p99 {:.0f} ms)", readings.p99_ms);

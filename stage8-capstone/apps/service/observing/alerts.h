@@ -11,7 +11,7 @@ namespace octet::service::demo {
 
 /// What the rules of the alerts look at.
 struct Readings {
-  double error_share = 0;              // of the clients' requests, from 0 to 1
+  double error_ratio = 0;              // of the clients' requests, from 0 to 1
   double p99_ms = 0;                   // 0 without requests
   std::vector<std::string> down = {};  // the servers that have ended or are paused
 };
@@ -20,7 +20,7 @@ struct Readings {
 /// held for `hold_time` without a break. It resolves as soon as the condition does not hold.
 class Alerts {
  public:
-  static constexpr double max_error_share = 0.05;
+  static constexpr double max_error_ratio = 0.05;
   static constexpr double max_p99_ms = 150;
   static constexpr Clock::duration hold_time = std::chrono::seconds(10);
 

@@ -121,7 +121,7 @@ http::Response Collector::show(const std::string& trace) const {
                 "under high load only some are kept.\n"};
   }
   std::vector<SpanRecord> spans = found->second;
-  for (SpanRecord& span : spans) span.asked = name_of_(span.asked);
+  for (SpanRecord& span : spans) span.callee = name_of_(span.callee);
   return {.headers = {{"Content-Type", "image/svg+xml"}}, .body = request_picture(spans)};
 }
 

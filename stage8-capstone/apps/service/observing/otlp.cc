@@ -51,17 +51,17 @@ Json json_of(const SpanRecord& record) {
           {"spanId", record.span.span_id},
           {"parentSpanId", record.span.parent_id},
           {"name", record.name},
-          {"kind", record.asked.empty() ? kind_server : kind_client},
+          {"kind", record.callee.empty() ? kind_server : kind_client},
           {"startTimeUnixNano", nanoseconds_of(record.begin)},
           {"endTimeUnixNano", nanoseconds_of(record.end)},
-          {"attributes", attributes("peer.service", record.asked)},
+          {"attributes", attributes("peer.service", record.callee)},
           {"status", {{"code", record.has_failed ? status_error : 0}}}};
 }
 
 SpanRecord record_of(const std::string& server, const Json& span) {
   return {.server = server,
           .name = text(span, "name"),
-          .asked = attribute(span, "peer.service"),
+          .callee = attribute(span, "peer.service"),
           .span = {.trace_id = text(span, "traceId"),
                    .span_id = text(span, "spanId"),
                    .parent_id = text(span, "parentSpanId")},

@@ -15,9 +15,9 @@ namespace {
 
 using Time = std::chrono::system_clock::time_point;
 
-constexpr double left = 130;       // the place of the first server
+constexpr double left = 130;       // the x of the first server
 constexpr double between = 150;    // servers
-constexpr double top = 110;        // the place of the first moment
+constexpr double top = 110;        // the y of the first moment
 constexpr double row_height = 17;  // the least distance of two moments, so that their times fit
 constexpr double stretch = 220;    // is shared among the moments by the time between them
 constexpr double half_bar = 6;
@@ -40,7 +40,7 @@ class Drawing {
     for (const SpanRecord& span : spans_) {
       moments_.insert({span.begin, span.end});
       add_server(span.server);
-      if (is_silent(span)) add_server(span.asked);
+      if (is_silent(span)) add_server(span.callee);
     }
   }
 
@@ -63,7 +63,7 @@ class Drawing {
  private:
   /// Whether the server that was asked has left no span: it has failed, or records none.
   bool is_silent(const SpanRecord& span) const {
-    return !span.asked.empty() && std::ranges::none_of(spans_, [&](const SpanRecord& other) {
+    return !span.callee.empty() && std::ranges::none_of(spans_, [&](const SpanRecord& other) {
       return is_child(other, span);
     });
   }
@@ -118,7 +118,7 @@ class Drawing {
     const std::string_view light = span.has_failed ? "#f8d9cf" : "#c7e0f0";
     add(R"(<rect x="{}" y="{:.1f}" width="{}" height="{:.1f}" fill="{}" stroke="{}">)"
         R"(<title>{}: {}</title></rect>)",
-        x - half_bar, from, 2 * half_bar, to - from, span.asked.empty() ? colour : light, colour,
+        x - half_bar, from, 2 * half_bar, to - from, span.callee.empty() ? colour : light, colour,
         xml_escaped(span.name), milliseconds(span.duration()));
     const bool is_within = std::ranges::any_of(spans_, [&](const SpanRecord& other) {
       return is_child(span, other) && other.server == span.server && other.end >= span.end;
@@ -161,7 +161,7 @@ class Drawing {
   /// The server that was asked has no span. What is known are the times of the one that asked.
   void draw_silent(const SpanRecord& span) {
     const double here = x_of(span.server);
-    const double there = x_of(span.asked);
+    const double there = x_of(span.callee);
     const double from = y_of(span.begin);
     const double to = y_of(span.end);
     const std::string_view colour = span.has_failed ? failure : work;
@@ -192,7 +192,7 @@ RequestSummary summary_of(const std::vector<SpanRecord>& trace) {
   RequestSummary summary{.name = first->name, .duration = last->end - first->begin};
   Time earliest = Time::max();
   for (const SpanRecord& span : trace) {
-    if (span.asked.empty() && span.begin < earliest) {
+    if (span.callee.empty() && span.begin < earliest) {
       summary.name = span.name;
       earliest = span.begin;
     }

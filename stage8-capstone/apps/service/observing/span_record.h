@@ -10,9 +10,9 @@ namespace octet::service::demo {
 /// A span with what a person needs to find the slow server. It is the work of a server, or the time
 /// in which one server waited for another.
 struct SpanRecord {
-  std::string server;      // "frontend-2"
-  std::string name;        // "GET /notes"
-  std::string asked = {};  // the server that it waited for, by its name or port; may be empty
+  std::string server;       // "frontend-2"
+  std::string name;         // "GET /notes"
+  std::string callee = {};  // the server that it waited for, by its name or port; may be empty
   Span span = {};
   std::chrono::system_clock::time_point begin = {};
   std::chrono::system_clock::time_point end = {};

@@ -40,10 +40,10 @@ Tracer::Tracer(asio::io_context& io, std::string server, const asio::ip::tcp::en
       is_written_(tracing_part.is_written()) {}
 
 SpanRecord Tracer::begin(std::string name, const std::optional<std::string>& parent,
-                         std::string asked) {
+                         std::string callee) {
   SpanRecord record{.server = server_,
                     .name = std::move(name),
-                    .asked = std::move(asked),
+                    .callee = std::move(callee),
                     .begin = std::chrono::system_clock::now()};
   if (is_written_) record.span = call_begin_span(parent, random_());
   return record;
@@ -55,11 +55,11 @@ void Tracer::finish(SpanRecord span, bool has_failed) {
   record(std::move(span));
 }
 
-void Tracer::finish(const Attempt& attempt, std::string asked) {
+void Tracer::finish(const Attempt& attempt, std::string callee) {
   const auto now = std::chrono::system_clock::now();
   record({.server = server_,
           .name = "attempt",
-          .asked = std::move(asked),
+          .callee = std::move(callee),
           .span = attempt.span,
           .begin = now - (attempt.end - attempt.begin),
           .end = now,

@@ -20,16 +20,16 @@ class Tracer {
  public:
   Tracer(asio::io_context& io, std::string server, const asio::ip::tcp::endpoint& collector);
 
-  /// Begins a span. `parent` is the traceparent header of the request that causes it, and `asked`
+  /// Begins a span. `parent` is the traceparent header of the request that causes it, and `callee`
   /// the server that it waits for, if it does.
   SpanRecord begin(std::string name, const std::optional<std::string>& parent,
-                   std::string asked = {});
+                   std::string callee = {});
 
   /// The span ends now.
   void finish(SpanRecord span, bool has_failed);
 
   /// An attempt of a balancer, which ends now.
-  void finish(const Attempt& attempt, std::string asked);
+  void finish(const Attempt& attempt, std::string callee);
 
   /// The address at which the collector shows the trace of this span. Empty without part 8i.
   std::string page_of(const SpanRecord& span) const;

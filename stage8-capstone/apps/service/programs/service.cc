@@ -72,7 +72,8 @@ void serve(asio::io_context& io, const Options& options, Application application
 }
 
 /// Listens at a port for as long as the result lives.
-tcp::acceptor take(asio::io_context& io, std::uint16_t port, const std::string& otherwise) try {
+tcp::acceptor reserve_port(asio::io_context& io, std::uint16_t port,
+                           const std::string& otherwise) try {
   return {io, loopback(port)};
 } catch (const std::system_error&) {
   throw std::runtime_error(fmt::format("port {} is in use: {}", port, otherwise));
@@ -105,9 +106,9 @@ void watch(asio::io_context& io, const Options& options) {
 }
 
 void prepare_https(asio::io_context& io, const Options& options) {
-  take(io, https_port(options.port), "choose another one with --port");
+  reserve_port(io, https_port(options.port), "choose another one with --port");
   const Certificate certificate{options.fleet.tls};
-  certificate.provide(std::time(nullptr));
+  certificate.ensure_valid(std::time(nullptr));
   fmt::print("with TLS         https://127.0.0.1:{}\nits certificate  {}\n",
              https_port(options.port), proximate(certificate.file()).string());
 }
@@ -115,9 +116,9 @@ void prepare_https(asio::io_context& io, const Options& options) {
 void start_all(asio::io_context& io, const Options& options) {
   if (options.fleet.data.empty()) throw std::runtime_error("start the service with: ./lab up 8");
   print_missing_parts();
-  const tcp::acceptor only_one = take(io, fleet_port, "stop the other ./lab up 8 first");
+  const tcp::acceptor only_one = reserve_port(io, fleet_port, "stop the other ./lab up 8 first");
   for (const std::uint16_t port : {options.port, options.dashboard}) {
-    take(io, port, "choose another one with --port");
+    reserve_port(io, port, "choose another one with --port");
   }
   if (!options.fleet.tls.empty()) prepare_https(io, options);
   // All servers run this program, and find these options in their environment.

@@ -6,7 +6,7 @@
 
 #include "stage8-capstone/apps/service/dashboard/alert_evaluator.h"
 #include "stage8-capstone/apps/service/observing/request_counter.h"
-#include "stage8-capstone/apps/service/observing/traffic.h"
+#include "stage8-capstone/apps/service/observing/upstream_stats.h"
 
 namespace octet::service::demo {
 namespace {
@@ -20,21 +20,21 @@ Clock::time_point second(int count) {
 
 /// The metrics of the first balancer, which has one upstream.
 std::string balancer_page(RequestCounter& requests, Clock::time_point now,
-                          const Traffic& traffic = {}) {
+                          const UpstreamStats& traffic = {}) {
   return metrics_page(metrics_of({{18'011, traffic}})).body +
          metrics_page(requests.metrics("balancer-1", now)).body;
 }
 
 TEST(Alerts, FireOnceAfterTenSecondsAndResolveOnce) {
   Alerts alerts;
-  EXPECT_EQ(alerts.update({.error_share = 0.2}, second(100)), Texts());
-  EXPECT_EQ(alerts.update({.error_share = 0.2}, second(109)), Texts());
+  EXPECT_EQ(alerts.update({.error_ratio = 0.2}, second(100)), Texts());
+  EXPECT_EQ(alerts.update({.error_ratio = 0.2}, second(109)), Texts());
   EXPECT_EQ(alerts.firing(), Texts());
-  EXPECT_EQ(alerts.update({.error_share = 0.3}, second(110)),
+  EXPECT_EQ(alerts.update({.error_ratio = 0.3}, second(110)),
             Texts{"alert fires: ClientsSeeErrors (30 %)"});
-  EXPECT_EQ(alerts.update({.error_share = 0.4}, second(111)), Texts());
+  EXPECT_EQ(alerts.update({.error_ratio = 0.4}, second(111)), Texts());
   EXPECT_EQ(alerts.firing(), Texts{"ClientsSeeErrors (40 %)"});
-  EXPECT_EQ(alerts.update({.error_share = 0.05}, second(112)),
+  EXPECT_EQ(alerts.update({.error_ratio = 0.05}, second(112)),
             Texts{"alert resolved: ClientsSeeErrors"});
   EXPECT_EQ(alerts.update({}, second(113)), Texts());
   EXPECT_EQ(alerts.firing(), Texts());
@@ -64,18 +64,18 @@ TEST(Readings, OnlyTheLastAttemptOfARequestCounts) {
   const std::string earlier = balancer_page(requests, second(5));
   requests.add("retried", true, second(5));
   requests.add("lost", true, second(5));
-  EXPECT_EQ(readings_between(earlier, balancer_page(requests, second(6))).error_share, 0);
+  EXPECT_EQ(readings_between(earlier, balancer_page(requests, second(6))).error_ratio, 0);
   requests.add("retried", false, second(6));
   requests.add("lost", true, second(6));
-  EXPECT_EQ(readings_between(earlier, balancer_page(requests, second(8))).error_share, 0.5);
+  EXPECT_EQ(readings_between(earlier, balancer_page(requests, second(8))).error_ratio, 0.5);
 }
 
 TEST(Readings, ABalancerWithoutUpstreamsFailsAllClients) {
   RequestCounter requests;
-  Traffic drained;
+  UpstreamStats drained;
   drained.is_usable = false;
   const std::string page = balancer_page(requests, second(0), drained);
-  EXPECT_EQ(readings_between(page, page).error_share, 1);
+  EXPECT_EQ(readings_between(page, page).error_ratio, 1);
 }
 
 }  // namespace

@@ -142,10 +142,10 @@ TEST(Databases, AHiddenLockEndsWithItsSession) {
 
 /// Waits until one of the servers runs this statement.
 void wait_for(const std::string& sql) {
-  const std::string question = fmt::format(
+  const std::string query = fmt::format(
       "select count(*) from pg_stat_activity where state = 'active' and query = '{}'", sql);
   for (int server = 1;; server = server % 3 + 1) {
-    if (Session(fmt::format("port={}", port + 10 + server)).ask(question) == "1") return;
+    if (Session(fmt::format("port={}", port + 10 + server)).ask(query) == "1") return;
   }
 }
 

@@ -3,7 +3,7 @@
 #include <chrono>
 
 #include "stage8-capstone/apps/service/dashboard/monitor.h"
-#include "stage8-capstone/apps/service/observing/traffic.h"
+#include "stage8-capstone/apps/service/observing/upstream_stats.h"
 
 namespace octet::service::demo {
 namespace {
@@ -14,30 +14,30 @@ constexpr std::uint16_t balancer = 8080;
 constexpr std::uint16_t fast = 18'011;
 constexpr std::uint16_t slow = 18'012;
 
-Traffic traffic_of(Clock::duration duration, int count) {
-  Traffic traffic;
+UpstreamStats traffic_of(Clock::duration duration, int count) {
+  UpstreamStats traffic;
   for (int i = 0; i < count; ++i) traffic.add(duration, false);
   return traffic;
 }
 
-std::string page_of(const std::map<std::uint16_t, Traffic>& upstreams) {
+std::string page_of(const std::map<std::uint16_t, UpstreamStats>& upstreams) {
   return metrics_page(metrics_of(upstreams)).body;
 }
 
-TEST(Traffic, PercentilesAreCloseToTheDurations) {
-  Traffic traffic = traffic_of(3ms, 98);
+TEST(UpstreamStats, PercentilesAreCloseToTheDurations) {
+  UpstreamStats traffic = traffic_of(3ms, 98);
   traffic.merge(traffic_of(700ms, 2));
   EXPECT_NEAR(traffic.percentile(0.5), 3, 0.5);
   EXPECT_NEAR(traffic.percentile(0.99), 700, 100);
   EXPECT_EQ(traffic_of(1h, 1).percentile(0.99), 8000);
 }
 
-TEST(Traffic, MetricsAreReadAsTheyWereWritten) {
-  Traffic traffic = traffic_of(3ms, 5);
+TEST(UpstreamStats, MetricsAreReadAsTheyWereWritten) {
+  UpstreamStats traffic = traffic_of(3ms, 5);
   traffic.add(20s, true);
   traffic.is_usable = false;
   traffic.in_progress = 7;
-  const auto read = read_traffic(page_of({{fast, traffic}, {slow, Traffic()}}));
+  const auto read = read_traffic(page_of({{fast, traffic}, {slow, UpstreamStats()}}));
   ASSERT_EQ(read.size(), 2U);
   EXPECT_EQ(read.at(fast).buckets, traffic.buckets);
   EXPECT_EQ(read.at(fast).failures, 1U);
@@ -61,14 +61,14 @@ TEST(Gauges, AreReadAsTheyWereWritten) {
 TEST(Monitor, NumbersAreThoseOfTheLatestTime) {
   Monitor monitor;
   const Clock::time_point begin(1h);
-  Traffic traffic = traffic_of(700ms, 100);
+  UpstreamStats traffic = traffic_of(700ms, 100);
   monitor.read(balancer, page_of({{fast, traffic}}), begin);
   traffic.merge(traffic_of(3ms, 50));
   monitor.read(balancer, page_of({{fast, traffic}, {slow, traffic_of(250ms, 10)}}), begin + 2s);
-  EXPECT_EQ(monitor.numbers(fast)["rate"], 25);
-  EXPECT_LT(monitor.numbers(fast)["p99"], 4);
-  EXPECT_EQ(monitor.numbers(balancer)["rate"], 30);
-  EXPECT_GT(monitor.numbers(balancer)["p99"], 190);
+  EXPECT_EQ(monitor.stats(fast)["rate"], 25);
+  EXPECT_LT(monitor.stats(fast)["p99"], 4);
+  EXPECT_EQ(monitor.stats(balancer)["rate"], 30);
+  EXPECT_GT(monitor.stats(balancer)["p99"], 190);
 }
 
 TEST(Monitor, ABalancerThatRestartsCountsFromZero) {
@@ -76,9 +76,9 @@ TEST(Monitor, ABalancerThatRestartsCountsFromZero) {
   const Clock::time_point begin(1h);
   monitor.read(balancer, page_of({{fast, traffic_of(3ms, 100)}}), begin);
   monitor.forget(balancer);
-  EXPECT_TRUE(monitor.numbers(fast).empty());
+  EXPECT_TRUE(monitor.stats(fast).empty());
   monitor.read(balancer, page_of({{fast, traffic_of(3ms, 8)}}), begin + 2s);
-  EXPECT_EQ(monitor.numbers(fast)["rate"], 4);
+  EXPECT_EQ(monitor.stats(fast)["rate"], 4);
 }
 
 }  // namespace

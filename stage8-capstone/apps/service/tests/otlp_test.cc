@@ -12,7 +12,7 @@ using namespace std::chrono_literals;
 const SpanRecord attempt{
     .server = "balancer",
     .name = "attempt",
-    .asked = "18011",
+    .callee = "18011",
     .span = {.trace_id = "0af7651916cd43dd8448eb211c80319c",
              .span_id = "b7ad6b7169203331",
              .parent_id = "00f067aa0ba902b7"},
@@ -45,7 +45,7 @@ TEST(Otlp, CanBeReadAgain) {
   const std::vector<SpanRecord> read = read_otlp(write_otlp("balancer", {attempt}));
   ASSERT_EQ(read.size(), 1u);
   EXPECT_EQ(read[0].server, "balancer");
-  EXPECT_EQ(read[0].asked, "18011");
+  EXPECT_EQ(read[0].callee, "18011");
   EXPECT_EQ(read[0].span, attempt.span);
   EXPECT_EQ(read[0].begin, attempt.begin);
   EXPECT_EQ(read[0].duration(), attempt.duration());

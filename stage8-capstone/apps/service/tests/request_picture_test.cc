@@ -9,11 +9,11 @@ namespace {
 
 using namespace std::chrono_literals;
 
-SpanRecord span(std::string server, std::string asked, std::string parent, std::string id,
+SpanRecord span(std::string server, std::string callee, std::string parent, std::string id,
                 std::chrono::milliseconds begin, std::chrono::milliseconds end) {
   return {.server = std::move(server),
           .name = "GET /?search=\"<>&",
-          .asked = std::move(asked),
+          .callee = std::move(callee),
           .span = {.trace_id = "1", .span_id = std::move(id), .parent_id = std::move(parent)},
           .begin = std::chrono::system_clock::time_point(begin),
           .end = std::chrono::system_clock::time_point(end)};

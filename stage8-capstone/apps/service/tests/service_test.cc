@@ -27,12 +27,12 @@ namespace {
 using namespace std::chrono_literals;
 
 /// While it exists, no time passes, so a slow machine changes nothing.
-class StoppedClock {
+class FakeClock {
  public:
-  StoppedClock() { Clock::follow(&now_); }
-  ~StoppedClock() { Clock::follow(nullptr); }
-  StoppedClock(const StoppedClock&) = delete;
-  StoppedClock& operator=(const StoppedClock&) = delete;
+  FakeClock() { Clock::follow(&now_); }
+  ~FakeClock() { Clock::follow(nullptr); }
+  FakeClock(const FakeClock&) = delete;
+  FakeClock& operator=(const FakeClock&) = delete;
 
   void advance(Clock::duration time) { now_ += time.count(); }
 
@@ -43,20 +43,20 @@ class StoppedClock {
 /// What a test knows about the database.
 struct Database {
   std::vector<Note> notes = {};
-  int questions = 0;
+  int queries = 0;
   bool fails = false;
 };
 
-class NotesInMemory final : public NoteRepository {
+class InMemoryRepository final : public NoteRepository {
  public:
-  explicit NotesInMemory(Database& database) : database_(database) {}
+  explicit InMemoryRepository(Database& database) : database_(database) {}
 
   asio::awaitable<std::uint64_t> add(const std::string& text) override {
     database_.notes.insert(database_.notes.begin(), {database_.notes.size() + 1, text});
     co_return database_.notes.size();
   }
   asio::awaitable<std::vector<Note>> latest(const std::string&) override {
-    ++database_.questions;
+    ++database_.queries;
     if (database_.fails) throw std::runtime_error("the disk is full");
     co_return database_.notes;
   }
@@ -144,7 +144,7 @@ class Service {
   std::vector<SpanRecord> spans_;
   std::size_t awaited_ = SIZE_MAX;
   http::Server collector_{io_, loopback(0), [this](const http::Request& r) { return collect(r); }};
-  Backend backend_{std::make_unique<NotesInMemory>(database)};
+  Backend backend_{std::make_unique<InMemoryRepository>(database)};
   ApplicationServer backend_server_{io_, "backend-1", loopback(0), loopback(collector_.port()),
                                     [this](const http::Request& r, const CallContext& context) {
                                       return backend_.answer(r, context);
@@ -158,13 +158,13 @@ class Service {
   http::Client client_{io_, loopback(frontend_server_.port())};
 };
 
-TEST(Service, ManyReadersCauseOneQuestion) {
-  const StoppedClock clock;
+TEST(Service, ManyReadersCauseOneQuery) {
+  const FakeClock clock;
   Service service;
   for (const http::Response& page : service.ask(std::vector<http::Request>(20))) {
     EXPECT_EQ(page.status, 200u);
   }
-  EXPECT_EQ(service.database.questions, 1);
+  EXPECT_EQ(service.database.queries, 1);
 }
 
 TEST(Service, ANewNoteIsOnTheNextPage) {
@@ -179,29 +179,29 @@ bool has(const std::string& page, const std::string& text) {
 }
 
 TEST(Service, FrontendsShareTheNotesUntilAWrite) {
-  const StoppedClock clock;
+  const FakeClock clock;
   Service service(1);
   service.browse("/");
   service.change_frontend();
   EXPECT_TRUE(has(service.browse("/"), "through frontend-1, cache-1."));
-  EXPECT_EQ(service.database.questions, 1);
+  EXPECT_EQ(service.database.queries, 1);
   service.ask({{.method = "POST", .body = "text=milk"}});
   service.change_frontend();
   EXPECT_TRUE(has(service.browse("/"), "milk"));
 }
 
 TEST(Service, SharedNotesExpireEvenIfTheCacheKeepsThem) {
-  StoppedClock clock;
+  FakeClock clock;
   Service service(1);
   service.browse("/");
   clock.advance(1s);
   service.change_frontend();
   service.browse("/");
-  EXPECT_EQ(service.database.questions, 2);
+  EXPECT_EQ(service.database.queries, 2);
 }
 
 TEST(Service, AReaderCostsNoSession) {
-  const StoppedClock clock;
+  const FakeClock clock;
   Service service(1);
   service.browse("/");
   service.caches[0].commands = 0;
@@ -211,7 +211,7 @@ TEST(Service, AReaderCostsNoSession) {
 }
 
 TEST(Service, ASessionServesAllFrontendsAndMovesOnce) {
-  const StoppedClock clock;
+  const FakeClock clock;
   Service service(2);
   service.caches[1].is_listed = false;
   service.change_frontend();
@@ -227,7 +227,7 @@ TEST(Service, ASessionServesAllFrontendsAndMovesOnce) {
 }
 
 TEST(Service, NobodySeesTheSessionOfAnother) {
-  const StoppedClock clock;
+  const FakeClock clock;
   Service service(1);
   service.browse("/?search=milk");
   const std::string genuine = service.cookie;
@@ -242,7 +242,7 @@ TEST(Service, NobodySeesTheSessionOfAnother) {
 }
 
 TEST(Service, AWrongCacheFailsNoRequest) {
-  const StoppedClock clock;
+  const FakeClock clock;
   for (const char* const reply :
        {"-ERR no\r\n", "$-1\r\n", "+OK\r\n", "*0\r\n", ":1\r\n:2\r\n", "?"}) {
     Service service(1);
@@ -261,14 +261,14 @@ TEST(Service, APausedCacheFailsNoRequest) {
   EXPECT_EQ(service.ask({{.method = "POST", .body = "text=milk"}}).at(0).status, 303u);
 }
 
-TEST(Service, ADatabaseThatFailsIsLeftAlone) {
-  const StoppedClock clock;
+TEST(Service, AFailingDatabaseOpensTheBreaker) {
+  const FakeClock clock;
   Service service;
   service.database.fails = true;
   for (int i = 0; i < 20; ++i) {
     EXPECT_EQ(service.ask({{.target = "/notes"}}).at(0).status, 503u);
   }
-  EXPECT_EQ(service.database.questions, static_cast<int>(BreakerConfig().min_requests));
+  EXPECT_EQ(service.database.queries, static_cast<int>(BreakerConfig().min_requests));
 }
 
 TEST(Service, BytesThatAreNoTextNeverReachTheDatabase) {
@@ -277,15 +277,15 @@ TEST(Service, BytesThatAreNoTextNeverReachTheDatabase) {
     EXPECT_EQ(service.ask({{.target = target}}).at(0).status, 400u) << target;
   }
   EXPECT_EQ(service.ask({{.method = "POST", .body = "text=left%00right"}}).at(0).status, 400u);
-  EXPECT_EQ(service.database.questions, 0);
+  EXPECT_EQ(service.database.queries, 0);
   EXPECT_TRUE(service.database.notes.empty());
 }
 
-TEST(Service, NothingBeginsWithoutTime) {
+TEST(Service, NothingBeginsAfterTheDeadline) {
   Service service;
   const http::Request late{.target = "/notes", .headers = {{"Time-Left-Ms", "0"}}};
   EXPECT_EQ(service.ask({late}).at(0).status, 504u);
-  EXPECT_EQ(service.database.questions, 0);
+  EXPECT_EQ(service.database.queries, 0);
 }
 
 TEST(Service, ARequestLeavesOneTrace) {

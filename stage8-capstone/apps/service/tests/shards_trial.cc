@@ -98,7 +98,7 @@ class ShardFixture {
     StoreClient store(io_, {loopback(gateway_port)});
     for (const auto& [id, text] : notes_) {
       const std::vector<StoreClient::Command> get = {{"GET", fmt::format("note:{}", id)}};
-      const std::string found = finish(store.ask(get)).at(0).value_or("");
+      const std::string found = finish(store.execute(get)).at(0).value_or("");
       if (found == text) continue;
       throw std::runtime_error(fmt::format("note {} must be \"{}\", not \"{}\"", id, text, found));
     }
@@ -169,9 +169,9 @@ class ShardFixture {
 
   /// Lets the clients go on until there is a result.
   template <class Result>
-  Result finish(asio::awaitable<Result> question) {
+  Result finish(asio::awaitable<Result> query) {
     std::optional<Result> result;
-    asio::co_spawn(io_, std::move(question), [&](std::exception_ptr error, Result answer) {
+    asio::co_spawn(io_, std::move(query), [&](std::exception_ptr error, Result answer) {
       if (error) std::rethrow_exception(error);
       result.emplace(std::move(answer));
     });

@@ -23,7 +23,7 @@ using namespace std::chrono_literals;
 class SecureEcho {
  public:
   SecureEcho(Clock::duration handshake_timeout, std::size_t max_handshakes) {
-    certificate_.provide(std::time(nullptr));
+    certificate_.ensure_valid(std::time(nullptr));
     asio::ip::tcp::acceptor acceptor(io_, loopback(0));
     at_ = acceptor.local_endpoint();
     terminate_tls(std::move(acceptor),
@@ -103,7 +103,7 @@ TEST(Certificate, IsKeptUntilItExpiresOrIsDamaged) {
   const TemporaryFolder folder;
   const Certificate certificate{folder.path() / "tls"};
   const auto on_day = [&](std::time_t day) {
-    certificate.provide(1'800'000'000 + day * 86'400);
+    certificate.ensure_valid(1'800'000'000 + day * 86'400);
     return content_of(certificate.file());
   };
   const std::string first = on_day(0);

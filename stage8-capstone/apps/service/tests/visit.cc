@@ -51,7 +51,7 @@ class BrowserTest {
         server_(io, loopback(0), [this](const http::Request& request) { return answer(request); }),
         deadline_(io) {
     for (int i = 0; i < client_count; ++i) {
-      asio::co_spawn(io, ask_often("/missing", 10ms), asio::detached);
+      asio::co_spawn(io, generate_load("/missing", 10ms), asio::detached);
     }
     begin("the page opens");
   }
@@ -64,7 +64,7 @@ class BrowserTest {
     if (request.target == "/answered") co_return http::Response{.body = std::to_string(answered_)};
     if (request.target == "/read") {
       for (int i = 0; i < reader_count; ++i) {
-        asio::co_spawn(io_, ask_often("/notes", 1s), asio::detached);
+        asio::co_spawn(io_, generate_load("/notes", 1s), asio::detached);
       }
       co_return http::Response();
     }
@@ -77,9 +77,9 @@ class BrowserTest {
       fail(request.body);
       co_return http::Response();
     }
-    const http::Request question{
+    const http::Request outgoing{
         .method = request.method, .target = request.target, .body = request.body};
-    const auto response = co_await dashboard_.ask(question, step_timeout);
+    const auto response = co_await dashboard_.ask(outgoing, step_timeout);
     if (!response) co_return http::Response{.status = 502};
     http::Response shown{.status = response->status, .body = response->body};
     if (request.target == "/") shown.body += "<script>" + script_ + "</script>";
@@ -102,7 +102,7 @@ class BrowserTest {
 
   /// A client that asks for a page again and again. A backend answers a missing page without the
   /// database, which may lack a leader for a while on a busy machine.
-  asio::awaitable<void> ask_often(std::string target, Clock::duration interval) {
+  asio::awaitable<void> generate_load(std::string target, Clock::duration interval) {
     const http::Request request{.target = std::move(target)};
     for (;;) {
       const auto response = co_await service_.ask(request, step_timeout);

@@ -73,7 +73,7 @@ File created(const std::filesystem::path& path, mode_t mode) {
 
 }  // namespace
 
-void Certificate::provide(std::time_t now) const {
+void Certificate::ensure_valid(std::time_t now) const {
   if (is_usable(*this, now)) return;
   const Key key(EVP_EC_gen("P-256"), EVP_PKEY_free);
   require(key != nullptr, "make a key");

@@ -15,7 +15,7 @@ struct Certificate {
 
   /// Makes both files for 90 days, unless they fit together and are valid from now until tomorrow.
   /// Throws if it cannot.
-  void provide(std::time_t now) const;
+  void ensure_valid(std::time_t now) const;
 };
 
 }  // namespace octet::service::demo

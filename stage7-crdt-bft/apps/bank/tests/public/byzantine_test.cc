@@ -25,8 +25,8 @@ class Demo {
     for (const NodeId id : replicas) {
       world.add(id, [=] { return make_byzantine_replica(id, setup); });
     }
-    world.add(branch, [=] { return make_branch(setup); });
-    world.listen<BranchOutput>(branch, [this](const BranchOutput& output) {
+    world.add(gateway, [=] { return make_gateway(setup); });
+    world.listen<GatewayOutput>(gateway, [this](const GatewayOutput& output) {
       if (const auto* paid = std::get_if<Paid>(&output)) results_.push_back(paid->balance);
     });
   }
@@ -40,7 +40,7 @@ class Demo {
   /// Returns the balances that the clients believe.
   Balances pay(const std::vector<Payment>& payments) {
     results_.clear();
-    world.input(branch, BranchInput(Pay{payments}));
+    world.input(gateway, GatewayInput(Pay{payments}));
     world.run_until([&] { return results_.size() == payments.size(); }, 20s);
     world.run_for(2s);  // the slowest replicas, too
     return results_;
@@ -54,7 +54,7 @@ class Demo {
   Balances results_;
 };
 
-TEST(BankDemo, OneLiarOfFourChangesNothing) {
+TEST(BankDemo, OneFaultyReplicaOfFourChangesNothing) {
   for (const Kind kind : {Kind::silent, Kind::wrong_replies, Kind::equivocate}) {
     for (const NodeId faulty : replicas) {
       Demo demo;
@@ -73,16 +73,18 @@ TEST(BankDemo, OneLiarOfFourChangesNothing) {
   }
 }
 
-TEST(BankDemo, TwoLiarsOfFourMakeAClientBelieveThem) {
+TEST(BankDemo, TwoFaultyReplicasOfFourForgeAResult) {
   Demo demo;
   demo.set_behaviour(Kind::wrong_replies, {3, 4});
   demo.world.delay(
-      [](const sim::Envelope& message) { return message.to == branch && message.from < NodeId(3); },
+      [](const sim::Envelope& message) {
+        return message.to == gateway && message.from < NodeId(3);
+      },
       100ms);
   EXPECT_EQ(demo.pay({{"", "till", 100}}), Balances{1100});
 }
 
-TEST(BankDemo, TwoLiarsOfFourSpendTheSameMoneyTwice) {
+TEST(BankDemo, TwoFaultyReplicasOfFourDoubleSpend) {
   Demo demo;
   demo.pay({{"", "till", 100}});
   demo.set_behaviour(Kind::equivocate, {1, 2});

@@ -10,9 +10,9 @@ namespace octet::overlay {
 namespace {
 
 /// The closest node that has not left, apart from the one that asks.
-NodeId closest(const Overlay& overlay, NodeId asks, Key key) {
+NodeId closest(const Overlay& overlay, NodeId initiator, Key key) {
   std::vector<NodeId> nodes = overlay.nodes();
-  std::erase_if(nodes, [&](NodeId id) { return id == asks || overlay.is_gone(id); });
+  std::erase_if(nodes, [&](NodeId id) { return id == initiator || overlay.is_gone(id); });
   return std::ranges::min(nodes, {}, [=](NodeId id) { return id.value ^ key.value; });
 }
 
@@ -20,10 +20,10 @@ TEST(Overlay, LookupsFindTheClosestNodeAlthoughManyHaveLeft) {
   for (const double gone : {0.0, 0.5}) {
     Overlay overlay({.nodes = 500, .gone = gone});
     for (int i = 0; i < 5; ++i) {
-      const NodeId asks = overlay.any_node();
+      const NodeId initiator = overlay.any_node();
       const Key key = overlay.any_key();
-      const Lookup lookup = overlay.look_up(asks, key);
-      EXPECT_EQ(lookup.found.front(), closest(overlay, asks, key));
+      const Lookup lookup = overlay.look_up(initiator, key);
+      EXPECT_EQ(lookup.found.front(), closest(overlay, initiator, key));
       EXPECT_GE(lookup.hops(), 1);
       EXPECT_LE(lookup.hops(), lookup.queries.back().round);
     }

@@ -11,14 +11,14 @@
 namespace octet::service::demo {
 
 /// What a balancer knows about one of its upstreams. The counters begin when the balancer starts.
-struct Traffic {
+struct UpstreamStats {
   bool is_usable = true;          // whether it gets requests
   std::uint64_t in_progress = 0;  // requests that it has now
   std::uint64_t failures = 0;     // attempts without a response, or with a status of 500 or more
   double seconds = 0;             // the sum of the durations of all attempts
   std::vector<std::uint64_t> buckets;  // how many attempts took at most 100 us, 125 us and so on
 
-  Traffic();
+  UpstreamStats();
 
   std::uint64_t attempts() const { return buckets.back(); }
 
@@ -26,10 +26,10 @@ struct Traffic {
   void add(Clock::duration duration, bool has_failed);
 
   /// Counts the attempts of several upstreams together.
-  void merge(const Traffic& other);
+  void merge(const UpstreamStats& other);
 
   /// Leaves only the attempts after an earlier state of the same counters.
-  Traffic since(const Traffic& earlier) const;
+  UpstreamStats since(const UpstreamStats& earlier) const;
 
   /// The duration that this share of the attempts did not exceed, in milliseconds. Between two
   /// buckets it is an estimate, as with Prometheus' histogram_quantile(). There must be attempts.
@@ -37,9 +37,9 @@ struct Traffic {
 };
 
 /// The upstreams of a balancer, by their ports.
-Metrics metrics_of(const std::map<std::uint16_t, Traffic>& upstreams);
+Metrics metrics_of(const std::map<std::uint16_t, UpstreamStats>& upstreams);
 
 /// Reads the page with these metrics.
-std::map<std::uint16_t, Traffic> read_traffic(const std::string& text);
+std::map<std::uint16_t, UpstreamStats> read_traffic(const std::string& text);
 
 }  // namespace octet::service::demo

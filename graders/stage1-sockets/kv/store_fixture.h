@@ -12,7 +12,7 @@
 namespace octet::grading {
 
 /// A solution's keyspace with its commands, without sockets, at a time that the test sets.
-class Keys {
+class StoreFixture {
  public:
   /// Runs a command and logs it with its reply.
   RespValue run(const Words& command) {
@@ -36,7 +36,7 @@ class Keys {
   }
 
   /// Moves the time forward. Nothing runs meanwhile, so a keyspace cannot rely on a timer.
-  void pass(std::chrono::microseconds time) {
+  void advance(std::chrono::microseconds time) {
     now_ += time;
     const bool is_whole = time.count() % 1000 == 0;
     tell(is_whole ? std::to_string(time.count() / 1000) + " ms pass"

@@ -1,4 +1,4 @@
-#include "stage8-capstone/apps/service/observing/traffic.h"
+#include "stage8-capstone/apps/service/observing/upstream_stats.h"
 
 #include <algorithm>
 #include <functional>
@@ -10,62 +10,62 @@ namespace {
 
 /// The upper ends of the buckets in seconds, from 100 us to 8 s. Each is about 25 % above the one
 /// before. One more bucket holds all longer attempts.
-std::vector<double> make_ends() {
-  std::vector<double> ends;
+std::vector<double> make_bucket_bounds() {
+  std::vector<double> bucket_bounds;
   for (const double scale : {1e6, 1e5, 1e4, 1e3, 1e2}) {
     for (const double end : {100, 125, 160, 200, 250, 315, 400, 500, 630, 800}) {
-      ends.push_back(end / scale);
+      bucket_bounds.push_back(end / scale);
     }
   }
-  return ends;
+  return bucket_bounds;
 }
 
-const std::vector<double>& ends() {
-  static const std::vector<double> all = make_ends();
+const std::vector<double>& bucket_bounds() {
+  static const std::vector<double> all = make_bucket_bounds();
   return all;
 }
 
 }  // namespace
 
-Traffic::Traffic() : buckets(ends().size() + 1) {}
+UpstreamStats::UpstreamStats() : buckets(bucket_bounds().size() + 1) {}
 
-void Traffic::add(Clock::duration duration, bool has_failed) {
+void UpstreamStats::add(Clock::duration duration, bool has_failed) {
   const double taken = std::chrono::duration<double>(duration).count();
   if (has_failed) ++failures;
   seconds += taken;
-  const auto first = std::ranges::lower_bound(ends(), taken) - ends().begin();
+  const auto first = std::ranges::lower_bound(bucket_bounds(), taken) - bucket_bounds().begin();
   for (auto bucket = buckets.begin() + first; bucket != buckets.end(); ++bucket) ++*bucket;
 }
 
-void Traffic::merge(const Traffic& other) {
+void UpstreamStats::merge(const UpstreamStats& other) {
   in_progress += other.in_progress;
   failures += other.failures;
   seconds += other.seconds;
   std::ranges::transform(buckets, other.buckets, buckets.begin(), std::plus());
 }
 
-Traffic Traffic::since(const Traffic& earlier) const {
+UpstreamStats UpstreamStats::since(const UpstreamStats& earlier) const {
   const bool is_earlier = std::ranges::equal(earlier.buckets, buckets, std::less_equal());
   if (!is_earlier) return *this;  // the balancer was restarted
-  Traffic later = *this;
+  UpstreamStats later = *this;
   later.failures -= earlier.failures;
   later.seconds -= earlier.seconds;
   std::ranges::transform(buckets, earlier.buckets, later.buckets.begin(), std::minus());
   return later;
 }
 
-double Traffic::percentile(double share) const {
+double UpstreamStats::percentile(double share) const {
   const double rank = share * static_cast<double>(attempts());
   const auto bucket = static_cast<std::size_t>(
       std::ranges::lower_bound(buckets, rank, std::less<double>()) - buckets.begin());
-  if (bucket >= ends().size()) return 1000 * ends().back();
-  const double begin = bucket == 0 ? 0 : ends()[bucket - 1];
+  if (bucket >= bucket_bounds().size()) return 1000 * bucket_bounds().back();
+  const double begin = bucket == 0 ? 0 : bucket_bounds()[bucket - 1];
   const double below = bucket == 0 ? 0 : static_cast<double>(buckets[bucket - 1]);
   const double inside = static_cast<double>(buckets[bucket]) - below;
-  return 1000 * (begin + (ends()[bucket] - begin) * (rank - below) / inside);
+  return 1000 * (begin + (bucket_bounds()[bucket] - begin) * (rank - below) / inside);
 }
 
-Metrics metrics_of(const std::map<std::uint16_t, Traffic>& upstreams) {
+Metrics metrics_of(const std::map<std::uint16_t, UpstreamStats>& upstreams) {
   using prometheus::ClientMetric;
   using prometheus::MetricType;
   prometheus::MetricFamily usable{
@@ -89,16 +89,16 @@ Metrics metrics_of(const std::map<std::uint16_t, Traffic>& upstreams) {
     failures.metric.push_back(metric);
     metric.histogram.sample_count = traffic.attempts();
     metric.histogram.sample_sum = traffic.seconds;
-    for (std::size_t i = 0; i < ends().size(); ++i) {
-      metric.histogram.bucket.push_back({traffic.buckets[i], ends()[i]});
+    for (std::size_t i = 0; i < bucket_bounds().size(); ++i) {
+      metric.histogram.bucket.push_back({traffic.buckets[i], bucket_bounds()[i]});
     }
     seconds.metric.push_back(std::move(metric));
   }
   return {usable, in_progress, failures, seconds};
 }
 
-std::map<std::uint16_t, Traffic> read_traffic(const std::string& text) {
-  std::map<std::uint16_t, Traffic> upstreams;
+std::map<std::uint16_t, UpstreamStats> read_traffic(const std::string& text) {
+  std::map<std::uint16_t, UpstreamStats> upstreams;
   std::map<std::uint16_t, std::size_t> next_bucket;
   std::istringstream lines(text);
   for (std::string line; std::getline(lines, line);) {
@@ -107,7 +107,7 @@ std::map<std::uint16_t, Traffic> read_traffic(const std::string& text) {
     const std::string name = line.substr(0, label);
     const auto port = static_cast<std::uint16_t>(std::stoul(line.substr(label + 11)));
     const std::string value = line.substr(line.rfind(' ') + 1);
-    Traffic& traffic = upstreams[port];
+    UpstreamStats& traffic = upstreams[port];
     if (name.ends_with("_usable")) traffic.is_usable = value == "1";
     if (name.ends_with("_in_progress")) traffic.in_progress = std::stoull(value);
     if (name.ends_with("_failures_total")) traffic.failures = std::stoull(value);

@@ -1,4 +1,4 @@
-#include "graders/stage1-sockets/kv/decoding.h"
+#include "graders/stage1-sockets/kv/decoder_fixture.h"
 
 #include "graders/dsl/graded_test.h"
 

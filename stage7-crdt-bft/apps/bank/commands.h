@@ -20,9 +20,9 @@ std::string text_of(const Behaviour& behaviour);
 /// the same time: "pay till bob 100 and till dan 100".
 std::optional<Pay> parse_payments(std::string_view text);
 
-/// What a client has heard or knows, in a sentence. `enough` equal replies decide.
-std::string text_of(const Received& received, std::size_t enough);
-std::string text_of(const Paid& paid, std::size_t enough);
-std::string text_of(const Refused& refused, std::size_t enough);
+/// What a client has received or knows, in a sentence. `quorum` equal replies decide.
+std::string text_of(const Received& received, std::size_t quorum);
+std::string text_of(const Paid& paid, std::size_t quorum);
+std::string text_of(const Refused& refused, std::size_t quorum);
 
 }  // namespace octet::bank

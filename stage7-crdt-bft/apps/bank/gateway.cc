@@ -16,17 +16,17 @@ struct ClientTimer {
   Bytes timer;
 };
 
-struct BranchProtocol : ProtocolDefaults {
+struct GatewayProtocol : ProtocolDefaults {
   using Message = std::variant<Envelope>;
   using Timer = std::variant<ClientTimer>;
-  using Input = BranchInput;
-  using Output = BranchOutput;
+  using Input = GatewayInput;
+  using Output = GatewayOutput;
 };
 
-/// What a client sees. It has an id of its own, and shares the rest with the branch.
-class OwnId final : public Environment {
+/// What a client sees. It has an id of its own, and shares the rest with the gateway.
+class ClientEnvironment final : public Environment {
  public:
-  OwnId(Environment& shared, NodeId id) : shared_(shared), id_(id) {}
+  ClientEnvironment(Environment& shared, NodeId id) : shared_(shared), id_(id) {}
   NodeId id() const override { return id_; }
   Time now() const override { return shared_.now(); }
   WallTime wall_clock() const override { return shared_.wall_clock(); }
@@ -48,13 +48,13 @@ static std::string text_of(const AnyNode& client, const Bytes& message) {
 }
 
 /// The clients of the bank, in one process.
-class Branch {
+class Gateway {
  public:
-  using Protocol = BranchProtocol;
+  using Protocol = GatewayProtocol;
   using Context = octet::Context<Protocol>;
   struct View {};
 
-  explicit Branch(const Setup& setup) {
+  explicit Gateway(const Setup& setup) {
     const std::map<NodeId, pbft::Config> configs = setup.configs();
     for (std::uint32_t id = first_client; id < first_client + setup.clients; ++id) {
       clients_.emplace(id, Client{NestedNode(pbft::make_client(configs.at(id)))});
@@ -92,7 +92,7 @@ class Branch {
   }
 
   View view() const { return {}; }
-  bool operator==(const Branch&) const = default;
+  bool operator==(const Gateway&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
     archive(clients_);
@@ -113,7 +113,7 @@ class Branch {
   /// Calls a handler of this client with these arguments, and performs its effects.
   template <class Handler, class... Arguments>
   void run(NodeId id, Context& ctx, Handler handler, const Arguments&... arguments) {
-    OwnId environment(ctx.environment(), id);
+    ClientEnvironment environment(ctx.environment(), id);
     std::vector<AnyEffect> effects;
     std::invoke(handler, *clients_.at(id).node, arguments..., environment, effects);
     for (const AnyEffect& effect : effects) perform(id, effect, ctx);
@@ -143,8 +143,8 @@ class Branch {
   std::map<NodeId, Client> clients_;
 };
 
-std::unique_ptr<AnyNode> make_branch(const Setup& setup) {
-  return make_node(Branch(setup));
+std::unique_ptr<AnyNode> make_gateway(const Setup& setup) {
+  return make_node(Gateway(setup));
 }
 
 }  // namespace octet::bank

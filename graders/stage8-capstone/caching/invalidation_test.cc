@@ -17,18 +17,19 @@ using namespace std::chrono_literals;
 
 /// Clients ask for two targets in two languages, while the targets change and fetches end in any
 /// order. The body of a response names its target, its version and its language.
-struct Site {
+struct RandomWorkload {
   struct Caller {
     std::string target;
     std::string page;  // the body that was current when it asked
     Clock::time_point at;
   };
 
-  void ask(const std::string& target, const std::string& language) {
+  void look_up(const std::string& target, const std::string& language) {
     const Caller asker{target, fmt::format("{} {:04} {}", target, versions[target], language),
                        fixture.now};
     const bool is_in_flight = is_fetched(asker.page);
-    const std::string got = fixture.ask({.target = target, .headers = {{"language", language}}});
+    const std::string got =
+        fixture.look_up({.target = target, .headers = {{"language", language}}});
     grading::tell(fmt::format("client {} asks for {}: {}", fixture.caller, asker.page, got));
     // The age may count from the beginning of the fetch, or from its end.
     const bool may_be_kept = fixture.now - came_at[asker.page] <= 60s;
@@ -52,18 +53,18 @@ struct Site {
         fetches, [&](const auto& fetch) { return fetch.second.page.starts_with(begin); });
   }
 
-  void end_fetch(std::size_t place, bool fails) {
-    const auto node = fetches.extract(std::next(fetches.begin(), static_cast<int>(place)));
+  void end_fetch(std::size_t index, bool fails) {
+    const auto node = fetches.extract(std::next(fetches.begin(), static_cast<int>(index)));
     const std::string& body = node.mapped().page;
     grading::tell(fmt::format("the fetch of {} {}", body, fails ? "fails" : "succeeds"));
     const std::optional response = with_header(page(body), "vary", "Language");
-    const Fetched told =
+    const Fetched actual =
         fixture.cache().fetched(node.key(), fails ? std::nullopt : response, fixture.now);
     if (!fails) {
       began_at[body] = node.mapped().at;
       came_at[body] = fixture.now;
     }
-    for (const std::uint64_t caller : told.respond) {
+    for (const std::uint64_t caller : actual.respond) {
       const Caller& asker = waiting[caller];
       const bool fits = !fails && asker.target == node.mapped().target && body >= asker.page &&
                         body.back() == asker.page.back();
@@ -71,7 +72,7 @@ struct Site {
               body);
       waiting.erase(caller);
     }
-    for (const std::uint64_t caller : told.retry) {
+    for (const std::uint64_t caller : actual.retry) {
       require(waiting.erase(caller) == 1, "client {} does not wait, but must ask again (8f.1)",
               caller);
     }
@@ -91,21 +92,21 @@ struct Site {
 };
 
 void expect_any_order_to_work() {
-  Site site;
+  RandomWorkload workload;
   Random random(grading::seed(), "site");
   for (int step = 0; step < 10'000; ++step) {
     const std::string target = random.below(2) == 0 ? "/top" : "/topic";
     const std::uint64_t what = random.below(11);
-    if (what < 6) site.ask(target, what % 2 == 0 ? "en" : "fr");
-    if (what == 6) site.fixture.now += random.below(50) * 1s;
+    if (what < 6) workload.look_up(target, what % 2 == 0 ? "en" : "fr");
+    if (what == 6) workload.fixture.now += random.below(50) * 1s;
     if (what == 7) {
       grading::tell(target + " changes");
-      site.fixture.cache().invalidate(target);
-      ++site.versions[target];
+      workload.fixture.cache().invalidate(target);
+      ++workload.versions[target];
     }
-    if (what > 7 && !site.fetches.empty()) {
+    if (what > 7 && !workload.fetches.empty()) {
       const bool fails = random.below(4) == 0;
-      site.end_fetch(random.below(site.fetches.size()), fails);
+      workload.end_fetch(random.below(workload.fetches.size()), fails);
     }
   }
 }
@@ -113,7 +114,7 @@ void expect_any_order_to_work() {
 GRADED_TEST(Cache, Invalidation, 2,
             "after invalidate(), no new request gets an older response (8f.4)") {
   CacheFixture fixture;
-  fixture.ask({.target = "/top"});
+  fixture.look_up({.target = "/top"});
   fixture.answer(page("old"));
   fixture.cache().invalidate("/top");
   fixture.expect({.target = "/top"}, "fetch", "/top has changed (8f.4)");

@@ -30,7 +30,7 @@ void expect_queued_requests_to_time_out() {
   ProxyProcess proxy({&upstream},
                      {.check_interval = 1h, .max_connections = 1, .response_timeout = 10s});
   Wire busy(proxy, {.name = "the first client"});
-  const Request first = proxy.ask(busy, "/busy");
+  const Request first = proxy.forward_get(busy, "/busy");
   Wire patient(proxy, {.name = "a client with more time"});
   patient.send(get("/patient"));
   proxy.settle();
@@ -54,7 +54,7 @@ void expect_used_connections_to_have_deadlines() {
                                    .response_timeout = 3s});
   Wire client(proxy);
   proxy.expect_served(client, "/first");
-  proxy.ask(client, "/slow");
+  proxy.forward_get(client, "/slow");
   for (int second = 0; second < 4; ++second) proxy.advance(1s);
   expect_response(client, 504);
   Wire next(proxy, {.name = "the next client"});
@@ -112,7 +112,7 @@ GRADED_TEST(Proxy, DeadlinesAndCancellation, 1,
        {std::pair("", 10), std::pair("4000", 4), std::pair("60000", 10)}) {
     Wire client(proxy);
     const std::string header = fmt::format("{}: {}\r\n", time_left_header, wish);
-    const Request first = proxy.ask(client, "/slow", *wish == '\0' ? "" : header);
+    const Request first = proxy.forward_get(client, "/slow", *wish == '\0' ? "" : header);
     expect_time_left(first, 1'000 * seconds);
     proxy.advance(2s);
     first.close();
@@ -125,21 +125,21 @@ GRADED_TEST(Proxy, DeadlinesAndCancellation, 1,
   }
   Wire hurried(proxy, {.name = "a client with little time"});
   for (int i = 0; i < 2; ++i) proxy.expect_served(hurried, "/first");
-  const Request brief = proxy.ask(hurried, "/brief", "time-left-ms: 100\r\n");
+  const Request brief = proxy.forward_get(hurried, "/brief", "time-left-ms: 100\r\n");
   require(brief.head.find(": 100\r\n") == brief.head.rfind(": 100\r\n"),
           "the upstream must be told once how much time is left, but it is told twice (8d.10)");
   proxy.advance(500ms);
   expect_response(hurried, 504);
 
   Wire reader(proxy, {.name = "a client with a long download"});
-  const Request download = proxy.ask(reader, "/long");
+  const Request download = proxy.forward_get(reader, "/long");
   download.send("HTTP/1.1 200 OK\r\nContent-Length: 12\r\n\r\npart");
   for (int i = 0; i < 2; ++i) {  // the response has begun in time, and is never silent for long
     proxy.advance(6s);
     download.send("part");
   }
   EXPECT_EQ(expect_response(reader, 200), "partpartpart") << "(8d.10)";
-  const Request unread = proxy.ask(reader, "/unread");
+  const Request unread = proxy.forward_get(reader, "/unread");
   unread.send("HTTP/1.1 200 OK\r\nContent-Length: 12\r\n\r\npart");
   reader.receive_until("part");
   reader.reset();
@@ -148,7 +148,7 @@ GRADED_TEST(Proxy, DeadlinesAndCancellation, 1,
           "a client has left its download, so the attempt must end, but it goes on (8d.10)");
 
   Wire client(proxy, {.name = "a client that leaves"});
-  const Request request = proxy.ask(client, "/left");
+  const Request request = proxy.forward_get(client, "/left");
   client.reset();
   proxy.advance(1s);
   require(request.has_ended(),

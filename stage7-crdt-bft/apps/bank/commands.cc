@@ -1,4 +1,4 @@
-#include "stage7-crdt-bft/apps/bank/orders.h"
+#include "stage7-crdt-bft/apps/bank/commands.h"
 
 #include <fmt/format.h>
 
@@ -90,11 +90,11 @@ std::string text_of(const Received& received, std::size_t) {
                      received.replica.value, received.message);
 }
 
-std::string text_of(const Paid& paid, std::size_t enough) {
+std::string text_of(const Paid& paid, std::size_t quorum) {
   const std::string result = paid.balance
                                  ? fmt::format("{} has {}", paid.payment.to, *paid.balance)
                                  : fmt::format("{} has too little money", paid.payment.from);
-  return fmt::format("client {} believes {} equal replies: {}", paid.client.value, enough, result);
+  return fmt::format("client {} believes {} equal replies: {}", paid.client.value, quorum, result);
 }
 
 std::string text_of(const Refused& refused, std::size_t) {

@@ -50,8 +50,8 @@ enum class Kind { read, write };
 
 struct Scenario {
   std::string name;
-  std::vector<std::pair<Side, Kind>> together;  // concurrent requests
-  bool after_half_a_write = false;              // at the right; its last messages were lost
+  std::vector<std::pair<Side, Kind>> concurrent;  // concurrent requests
+  bool after_partial_write = false;               // at the right; its last messages were lost
 };
 
 /// Begins a request. Each write has a value of its own.
@@ -68,7 +68,7 @@ void run_alone(RegisterPair& pair, Side at, Kind kind) {
 }
 
 /// Runs a write until its version is known, and loses what follows. It may take effect later.
-void run_half_a_write(RegisterPair& pair, Side at) {
+void run_partial_write(RegisterPair& pair, Side at) {
   const Request write = start(pair, at, Kind::write);
   for (int i = 0; i < 2 && pair.in_flight() > 0; ++i) pair.deliver(0);
   pair.drop_all();
@@ -103,8 +103,8 @@ RegisterPair run(const Scenario& scenario, RegisterPair::Options options,
                  ChoiceEnumerator& choice) {
   RegisterPair pair(options);
   run_alone(pair, left, Kind::write);
-  if (scenario.after_half_a_write) run_half_a_write(pair, right);
-  for (const auto& [at, kind] : scenario.together) start(pair, at, kind);
+  if (scenario.after_partial_write) run_partial_write(pair, right);
+  for (const auto& [at, kind] : scenario.concurrent) start(pair, at, kind);
   interleave(pair, choice);
   // Messages that are still in flight are lost, or they arrive before or between the last reads.
   const std::size_t leftovers = pair.in_flight() == 0 ? 0 : choice.choose(3);
@@ -140,7 +140,7 @@ void expect_every_run_to_be_linearizable(const Scenario& scenario, RegisterPair:
     const RegisterPair pair = run(scenario, options, choice);
     if (!pair.is_linearizable()) report_counterexample(scenario, options, choice);
     const auto refused = std::ranges::count(pair.history(), false, &Operation::has_succeeded);
-    all_were_answered |= refused <= (scenario.after_half_a_write ? 1 : 0);
+    all_were_answered |= refused <= (scenario.after_partial_write ? 1 : 0);
   } while (++runs < max_runs && choice.advance());
   tell(fmt::format("{}: {} runs, all linearizable", scenario.name, runs));
   EXPECT_TRUE(all_were_answered) << scenario.name << ": at least one run must answer all requests";

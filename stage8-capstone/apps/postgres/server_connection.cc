@@ -1,4 +1,4 @@
-#include "stage8-capstone/apps/postgres/link.h"
+#include "stage8-capstone/apps/postgres/server_connection.h"
 
 #include <array>
 #include <asio/buffer.hpp>
@@ -15,17 +15,17 @@ using namespace std::string_view_literals;
 /// An error is no mistake of the client if the server starts, stops, or has too many clients.
 [[noreturn]] void refuse(const std::string& error) {
   const std::string_view code = error_field(error, 'C');
-  if (!code.starts_with("57") && !code.starts_with("53")) throw Refusal(error);
+  if (!code.starts_with("57") && !code.starts_with("53")) throw StartupError(error);
   throw std::runtime_error(std::string(error_field(error, 'M')));
 }
 
 }  // namespace
 
-Refusal::Refusal(std::string server_error)
+StartupError::StartupError(std::string server_error)
     : std::runtime_error(std::string(error_field(server_error, 'M'))),
       error(std::move(server_error)) {}
 
-Task<std::string> Link::next_message() {
+Task<std::string> ServerConnection::next_message() {
   while (whole_messages(received(), "").bytes.empty()) {
     if (!co_await receive()) throw std::runtime_error("the server has closed the connection");
   }
@@ -34,7 +34,7 @@ Task<std::string> Link::next_message() {
   co_return next;
 }
 
-Task<void> Link::open(const asio::ip::tcp::endpoint& server) {
+Task<void> ServerConnection::open(const asio::ip::tcp::endpoint& server) {
   server_ = server;
   co_await socket().async_connect(server, use_task);
   socket().set_option(asio::ip::tcp::no_delay(true));
@@ -51,7 +51,7 @@ Task<void> Link::open(const asio::ip::tcp::endpoint& server) {
   }
 }
 
-Task<void> Link::run(std::string_view messages) {
+Task<void> ServerConnection::run(std::string_view messages) {
   const std::string all = std::string(messages) + message('S', "");
   co_await send(all);
   while (whole_messages(received(), "Z").last != 'Z') {
@@ -60,13 +60,13 @@ Task<void> Link::run(std::string_view messages) {
   take(received().size());
 }
 
-Task<void> Link::reset() {
+Task<void> ServerConnection::reset() {
   statements.clear();
   user = 0;
   needs_reset = false;
   const std::string request = message('Q', "discard all\0"sv);
   co_await send(request);
-  Answer answer;
+  ResponseParser answer;
   while (!answer.is_complete()) {
     if (!co_await receive()) co_return;
     answer.feed(received());
@@ -76,7 +76,7 @@ Task<void> Link::reset() {
 }
 
 /// The server closes this other connection after it has told the right process.
-Task<void> Link::cancel() {
+Task<void> ServerConnection::cancel() {
   is_cancelled = true;
   const std::string request = cancel_message(key_);
   Socket other(socket().get_executor());

@@ -1,4 +1,4 @@
-#include "stage7-crdt-bft/apps/bank/orders.h"
+#include "stage7-crdt-bft/apps/bank/commands.h"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 namespace octet::bank {
 namespace {
 
-TEST(BankOrders, PaymentsAreReadAndMistakesRefused) {
+TEST(BankCommands, PaymentsAreReadAndMistakesRefused) {
   const auto pay = parse_payments("pay till 100 and till bob 30");
   ASSERT_TRUE(pay.has_value());
   const std::vector<Payment> expected = {{"", "till", 100}, {"till", "bob", 30}};
@@ -18,7 +18,7 @@ TEST(BankOrders, PaymentsAreReadAndMistakesRefused) {
   }
 }
 
-TEST(BankOrders, LiesAreReadAsTheyAreWritten) {
+TEST(BankCommands, BehavioursAreReadAsTheyAreWritten) {
   for (const char* behaviour : {"honest", "silent", "wrong-replies", "equivocate 1 3"}) {
     ASSERT_TRUE(parse_behaviour(behaviour).has_value()) << behaviour;
     EXPECT_EQ(text_of(*parse_behaviour(behaviour)), behaviour);
@@ -28,7 +28,7 @@ TEST(BankOrders, LiesAreReadAsTheyAreWritten) {
   }
 }
 
-TEST(BankOrders, TheTableShowsWhetherCorrectReplicasAgree) {
+TEST(BankCommands, TheTableShowsWhetherCorrectReplicasAgree) {
   const auto view = [](std::uint64_t bob) {
     return ReplicaView{.view = 0, .primary = 1, .executed = 2, .bank = {{{"bob", bob}}}};
   };

@@ -12,21 +12,21 @@
 namespace octet::service::demo::postgres {
 
 /// A server does not accept a client. It knows no such database, for example.
-struct Refusal : std::runtime_error {
-  explicit Refusal(std::string server_error);
+struct StartupError : std::runtime_error {
+  explicit StartupError(std::string server_error);
 
   std::string error;  // the server's message for the client
 };
 
 /// A connection to a database server. Several clients use it, one after the other.
-class Link : public Stream {
+class ServerConnection : public Stream {
  public:
   /// `startup` is the message with which its clients begin their sessions: the user, the database
   /// and settings.
-  Link(asio::io_context& io, std::string startup)
+  ServerConnection(asio::io_context& io, std::string startup)
       : Stream(Socket(io)), startup_(std::move(startup)) {}
 
-  /// Throws Refusal, or another std::exception if the server cannot take any client now.
+  /// Throws StartupError, or another std::exception if the server cannot take any client now.
   Task<void> open(const asio::ip::tcp::endpoint& server);
 
   const std::string& startup() const { return startup_; }

@@ -1,4 +1,4 @@
-#include "stage8-capstone/apps/postgres/peer.h"
+#include "stage8-capstone/apps/postgres/client_connection.h"
 
 #include <poll.h>
 
@@ -11,13 +11,13 @@ constexpr std::size_t max_greeting = 10'000;
 
 }  // namespace
 
-Peer::Peer(Socket client) : Stream(std::move(client)) {
+ClientConnection::ClientConnection(Socket client) : Stream(std::move(client)) {
   asio::error_code ignored;  // if the client has left already, receive() notices it
   socket().set_option(asio::ip::tcp::no_delay(true), ignored);
   socket().non_blocking(true, ignored);
 }
 
-Task<std::string> Peer::handshake() {
+Task<std::string> ClientConnection::handshake() {
   for (;;) {
     while (received().size() < 8 || received().size() < number_in(received())) {
       const bool is_greeting = received().size() < 4 || number_in(received()) <= max_greeting;
@@ -33,12 +33,12 @@ Task<std::string> Peer::handshake() {
   }
 }
 
-bool Peer::has_left() {
+bool ClientConnection::has_disconnected() {
   pollfd client{.fd = socket().native_handle(), .events = POLLRDHUP, .revents = 0};
   return poll(&client, 1, 0) > 0;
 }
 
-Task<bool> Peer::fail(std::string_view code, std::string_view text) {
+Task<bool> ClientConnection::fail(std::string_view code, std::string_view text) {
   const std::string answer = error_message(code, text) + ready_message();
   co_return co_await send(answer);
 }
