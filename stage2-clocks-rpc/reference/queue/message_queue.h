@@ -55,7 +55,7 @@ class MessageQueue {
 
   struct View {
     std::size_t messages = 0;
-    std::size_t out_of_sight = 0;
+    std::size_t hidden = 0;
   };
 
   explicit MessageQueue(const Config& config) : config_(config) {}
@@ -67,7 +67,7 @@ class MessageQueue {
   void on(const Acknowledge& acknowledge, Context& ctx);
   void on(const VisibilityTimeout& timer, Context& ctx);
 
-  View view() const { return {.messages = messages_.size(), .out_of_sight = in_flight_.size()}; }
+  View view() const { return {.messages = messages_.size(), .hidden = in_flight_.size()}; }
   bool operator==(const MessageQueue& other) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
