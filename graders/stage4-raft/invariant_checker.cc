@@ -47,7 +47,7 @@ void InvariantChecker::observe(const Step& seen) {
   check_timers(step);
 }
 
-std::string InvariantChecker::verdict() {
+Description InvariantChecker::verdict() {
   for (auto& [id, server] : servers_) {
     if (world_.is_up(id) && world_.is_durable(id)) server.durable = server.exposed;
   }

@@ -28,7 +28,7 @@ class InvariantChecker {
   void observe(const Step& step);
 
   /// Call it after each event. Returns what is wrong, or "".
-  std::string verdict();
+  Description verdict();
 
  private:
   struct State {
@@ -145,7 +145,7 @@ class InvariantChecker {
 
   World& world_;
   Config config_;
-  std::string violation_;
+  Description violation_;
   std::uint64_t steps_ = 0;
   std::map<NodeId, Server> servers_;
   std::unordered_map<std::uint64_t, Message> messages_;           // by a hash

@@ -43,7 +43,7 @@ class WatchedLog : public LogCluster {
   }
 
   /// Fails the world after this event, unless `violation` is empty. The first violation counts.
-  void report_violation(std::string violation);
+  void report_violation(Description violation);
 
   /// Reports a violation if the server cannot know that a majority has joined this term. `does`
   /// says why it must.
@@ -62,7 +62,7 @@ class WatchedLog : public LogCluster {
   std::map<NodeId, Status> statuses_;
   std::map<Term, NodeId> leaders_;
   CausalityTracker causality_;
-  std::string violation_;
+  Description violation_;
 };
 
 /// Makes a cluster of one of the three protocols.

@@ -38,7 +38,7 @@ class PaxosCluster {
  private:
   std::unique_ptr<AnyNode> watched(std::unique_ptr<AnyNode> proposer_or_learner);
   std::unique_ptr<AnyNode> watched_acceptor();
-  std::string check_step(const StepOf<View>& step);
+  Description check_step(const StepOf<View>& step);
   void on_output(NodeId learner, const Chosen& chosen);
 
   World& world_;
@@ -47,7 +47,7 @@ class PaxosCluster {
   CausalityTracker causality_;
   std::set<std::string> proposed_;
   std::map<NodeId, std::uint64_t> learned_in_;  // the last incarnation that has reported
-  std::string violation_;
+  Description violation_;
 };
 
 Config config_of(std::size_t acceptors);
