@@ -1,16 +1,15 @@
 #include "graders/stage4-raft/cluster.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include "runtime/describe.h"
 
 namespace octet::raft::trial {
 namespace {
 
-constexpr Sources the_paper = {.agreement = "State Machine Safety, §5.4",
-                               .majority = "§5.3",
-                               .leader = "§5.2",
-                               .progress = "§5.3"};
+constexpr Citations the_paper = {.agreement = "State Machine Safety, §5.4",
+                                 .majority = "§5.3",
+                                 .leader = "§5.2",
+                                 .progress = "§5.3"};
 
 Config with_servers(Config config, std::size_t size) {
   config.servers = servers_of_size(size);
@@ -36,7 +35,7 @@ std::uint64_t Cluster::promises(NodeId id) const {
 }
 
 bool Cluster::holds(NodeId id, const Committed& committed) const {
-  return Figure3::has(figure3_.view(id), committed);
+  return Figure3Checker::has(figure3_.view(id), committed);
 }
 
 bool Cluster::has_caught_up(NodeId id) const {
@@ -55,8 +54,8 @@ Index Cluster::end_of_log(NodeId id) const {
 
 void Cluster::wait_until_in_log(const std::string& command, NodeId id, Duration within) {
   if (world_.run_until([&] { return has_in_log(id, command); }, within)) return;
-  grading::fail(fmt::format("{} lacks {}, although its leader has it and reaches it (§5.3)",
-                            name(id), in_quotes(command)));
+  grading::fail(describe("{} lacks {}, although its leader has it and reaches it (§5.3)", name(id),
+                         in_quotes(command)));
 }
 
 }  // namespace octet::raft::trial

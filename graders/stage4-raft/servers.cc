@@ -6,8 +6,7 @@
 namespace octet::raft::trial {
 
 std::vector<NodeId> servers_of_size(std::size_t size) {
-  const std::vector<NodeId> pool = {21, 4, 9, 37, 2, 50, 13};
-  return {pool.begin(), pool.begin() + static_cast<std::ptrdiff_t>(size)};
+  return grading::first_of({21, 4, 9, 37, 2, 50, 13}, size);
 }
 
 Config with_long_timeouts() {
@@ -18,19 +17,12 @@ Config with_max_bytes(std::size_t bytes) {
   return {.servers = {}, .max_bytes = bytes};
 }
 
-Config that_reads(Reads reads, std::uint32_t max_drift_ppm) {
+Config with_reads(Reads reads, std::uint32_t max_drift_ppm) {
   return {.servers = {}, .reads = reads, .max_drift_ppm = max_drift_ppm};
 }
 
 bool contains(const std::vector<NodeId>& servers, NodeId id) {
   return std::ranges::find(servers, id) != servers.end();
-}
-
-std::vector<NodeId> without(const std::vector<NodeId>& servers, const std::vector<NodeId>& these) {
-  std::vector<NodeId> rest;
-  std::ranges::copy_if(servers, std::back_inserter(rest),
-                       [&](NodeId id) { return !contains(these, id); });
-  return rest;
 }
 
 std::optional<NodeId> latest_leader(const World& world, const std::vector<NodeId>& among,
@@ -47,8 +39,8 @@ std::optional<NodeId> latest_leader(const World& world, const std::vector<NodeId
   return leader;
 }
 
-bool may_forget(const World& world, NodeId id, const std::vector<NodeId>& servers,
-                const std::function<Status(NodeId)>& status) {
+bool may_lose_state(const World& world, NodeId id, const std::vector<NodeId>& servers,
+                    const std::function<Status(NodeId)>& status) {
   const auto remembers = [&](NodeId other) {
     return other != id && world.is_up(other) && !status(other).is_recovering;
   };

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
+#include "graders/dsl/node_lists.h"
 #include "graders/dsl/world/simulate.h"
 #include "graders/stage4-raft/text.h"
 
@@ -15,6 +16,7 @@ namespace octet::raft::trial {
 using namespace std::chrono_literals;
 using consensus::Status;
 using grading::simulate;
+using grading::without;
 using sim::Envelope;
 using sim::World;
 
@@ -22,31 +24,30 @@ using sim::World;
 inline const sim::WorldOptions limited = {.max_events = 100'000};
 
 /// A network that loses, duplicates and delays messages, by up to three seconds.
-inline const sim::WorldOptions rough = {.network = {.loss = 30'000,
-                                                    .duplication = 100'000,
-                                                    .long_delay = 20'000,
-                                                    .longest_delay = std::chrono::seconds(3)},
-                                        .max_events = 500'000};
+inline const sim::WorldOptions unreliable = {.network = {.loss = 3_percent,
+                                                         .duplication = 10_percent,
+                                                         .long_delay = 2_percent,
+                                                         .longest_delay = std::chrono::seconds(3)},
+                                             .max_events = 500'000};
 
 /// A fast network, so that much happens during a lease.
-inline const sim::WorldOptions quick = {.network = {.min_latency = 500us, .max_latency = 2ms},
-                                        .max_events = 500'000};
+inline const sim::WorldOptions fast = {.network = {.min_latency = 500us, .max_latency = 2ms},
+                                       .max_events = 500'000};
 
 /// The ids of `size` servers, neither contiguous nor in order.
 std::vector<NodeId> servers_of_size(std::size_t size);
 
 /// The default configuration with timeouts of a minute, so that hours pass in few events. Some
-/// solutions lose patience only then.
+/// solutions time out only then.
 Config with_long_timeouts();
 
 /// The default configuration with this max_bytes.
 Config with_max_bytes(std::size_t bytes);
 
-Config that_reads(Reads reads, std::uint32_t max_drift_ppm = 10'000);
-inline constexpr Reads both_ways[] = {Reads::index, Reads::lease};
+Config with_reads(Reads reads, std::uint32_t max_drift_ppm = 10'000);
+inline constexpr Reads read_modes[] = {Reads::index, Reads::lease};
 
 bool contains(const std::vector<NodeId>& servers, NodeId id);
-std::vector<NodeId> without(const std::vector<NodeId>& servers, const std::vector<NodeId>& these);
 
 /// The one of the servers `among` that leads in the latest term that any of them has reached.
 std::optional<NodeId> latest_leader(const World& world, const std::vector<NodeId>& among,
@@ -54,8 +55,8 @@ std::optional<NodeId> latest_leader(const World& world, const std::vector<NodeId
 
 /// Whether servers without disks survive a crash of this one: a majority of them still has its
 /// state, and the disk has counted this one's start.
-bool may_forget(const World& world, NodeId id, const std::vector<NodeId>& servers,
-                const std::function<Status(NodeId)>& status);
+bool may_lose_state(const World& world, NodeId id, const std::vector<NodeId>& servers,
+                    const std::function<Status(NodeId)>& status);
 
 /// Counts sent messages, including those that are lost.
 struct Traffic {

@@ -1,7 +1,6 @@
 add_unit_tests(tools_test
   chaos_test.cc
   launcher_test.cc
-  parse_test.cc
   parts_test.cc
   plan_test.cc
   project_test.cc
@@ -10,8 +9,9 @@ add_unit_tests(tools_test
   steps_test.cc
   submission_test.cc
   syllabus_test.cc
+  text_table_test.cc
   verbs_test.cc
-  LIBRARIES octet_lab octet_chaos octet_plan_formats octet_release octet_replay
+  LIBRARIES octet_lab octet_chaos octet_plan_formats octet_release octet_replay octet_text_table
   PROGRAMS OCTET_LAB=lab_staff
   TIMEOUT 60)
 target_compile_definitions(tools_test PRIVATE OCTET_ROOT="${CMAKE_SOURCE_DIR}" OCTET_BUILD="${CMAKE_BINARY_DIR}")

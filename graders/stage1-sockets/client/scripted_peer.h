@@ -40,7 +40,7 @@ class ScriptedPeer {
   /// now on the server accepts nothing.
   void ignore_attempts();
   /// The number of attempts that wait for an answer now.
-  std::size_t attempts_under_way() const;
+  std::size_t attempts_in_flight() const;
 
   /// Stops reading until read_again(). Until then the server does not notice that the client ends a
   /// connection.
@@ -51,7 +51,7 @@ class ScriptedPeer {
   void expect(std::string body);
 
   /// Accepts, reads and writes what it can. Returns true if it did anything.
-  bool look();
+  bool pump();
 
   /// Fails the test if the client has more than one connection. It is exact while nothing is in
   /// flight.
@@ -87,15 +87,15 @@ class ScriptedPeer {
   struct Expected {
     std::string header;  // of its frame
     std::string body;
-    bool has_come = false;
+    bool is_received = false;
   };
 
   void listen(int backlog);
   bool accept_all();
   bool read_all(std::size_t connection);
   bool write_all(Connection& connection);
-  void recognise(std::size_t connection);
-  Expected* complete_in(std::string_view bytes);
+  void parse_requests(std::size_t connection);
+  Expected* match_request(std::string_view bytes);
   int socket_of(std::size_t connection) const { return connections_[connection].socket.number(); }
 
   Descriptor listener_;
@@ -112,6 +112,6 @@ class ScriptedPeer {
 
 /// The size of a request that does not fit into the buffers of a connection, in bytes. After the
 /// server has read everything, what is left does not fit either.
-std::uint32_t more_than_buffers_hold();
+std::uint32_t oversized_body_bytes();
 
 }  // namespace octet::sockets::trial

@@ -20,7 +20,7 @@ using namespace std::chrono_literals;
 
 GRADED_TEST(Rpc, EveryCallReturnsUnderLoss, 1,
             "with enough time, every call returns although 70% of the messages are lost (2c.1)") {
-  simulate({.options = {.network = {.loss = 700'000}, .max_events = 1'000'000}, .runs = 20},
+  simulate({.options = {.network = {.loss = 70_percent}, .max_events = 1'000'000}, .runs = 20},
            [](sim::World& world) {
              RpcRun run(world, {.clients = {7, 300}, .call_timeout = 250s});
              for (int i = 0; i < 4; ++i) {
@@ -144,7 +144,7 @@ void reply_to_many_others(World& world) {
          "retry_interval of 100 ms (2c.1)";
 }
 
-GRADED_TEST(Rpc, CopiesMakeNoTraffic, 1,
+GRADED_TEST(Rpc, DuplicatesAddNoTraffic, 1,
             "a slow handler and duplicated messages do not multiply requests and replies (2c.1)") {
   simulate({}, [](sim::World& world) {
     const auto slow = [](std::uint64_t, std::string_view) { return 8s; };

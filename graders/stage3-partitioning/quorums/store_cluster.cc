@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "graders/dsl/text.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 #include "runtime/erase/shown.h"
 
@@ -22,9 +23,9 @@ trace::Outcome outcome_of(const Output& output) {
   return std::holds_alternative<Unknown>(output) ? trace::Outcome::unknown : trace::Outcome::ok;
 }
 
-[[noreturn]] void fail_by_its_end(const Asked& asked, const char* why) {
-  fail(fmt::format("{} at node {} {}, but it ended as {} (3e.1)", text_of(asked.what),
-                   asked.node.value, why, erase::shown(*asked.end).name));
+[[noreturn]] void fail_by_its_end(const ClientCall& asked, const char* why) {
+  fail(describe("{} at node {} {}, but it ended as {} (3e.1)", text_of(asked.what), asked.node, why,
+                erase::shown(*asked.end).name));
 }
 
 }  // namespace
@@ -79,14 +80,14 @@ StoreCluster::StoreCluster(World& world, const Setup& setup)
       asked_(world),
       rules_(!setup.sloppy && setup.reads + setup.writes > setup.copies) {
   check_each_end("a read shows what was written", [this](std::size_t request) {
-    const Asked& asked = asked_[request];
-    const std::string wrong = rules_.end(request, *asked.end);
+    const ClientCall& asked = asked_[request];
+    const Description wrong = rules_.end(request, *asked.end);
     if (wrong.empty()) return wrong;
-    return fmt::format("node {} answered {}: {}", asked.node.value, text_of(asked.what), wrong);
+    return describe("node {} answered {}: {}", asked.node, text_of(asked.what), wrong);
   });
   for (const NodeId id : nodes_) {
     world.add(id, [config = config_] { return make_store_node(config); });
-    world.listen<Output>(id, [this, id](const Output& told) { hear(id, told); });
+    world.listen<Output>(id, [this, id](const Output& told) { on_output(id, told); });
   }
 }
 
@@ -95,7 +96,7 @@ void StoreCluster::announce(const SlotMap& map, const std::vector<NodeId>& to) {
 }
 
 void StoreCluster::check_each_end(std::string property,
-                                  std::function<std::string(std::size_t)> check) {
+                                  std::function<Description(std::size_t)> check) {
   checks_.emplace_back(std::move(property), std::move(check));
 }
 
@@ -129,19 +130,19 @@ std::size_t StoreCluster::ask(NodeId node, const Input& input) {
   return request;
 }
 
-void StoreCluster::hear(NodeId node, const Output& output) {
+void StoreCluster::on_output(NodeId node, const Output& output) {
   const auto request = asked_.end(node, number_of(output), output);
   if (!request) {
-    world_.fail("each request ends exactly once (3e.6)",
-                fmt::format("node {} answers {}, but has no such request in flight", node.value,
-                            text_of(output)));
+    world_.fail(
+        "each request ends exactly once (3e.6)",
+        describe("node {} answers {}, but has no such request in flight", node, text_of(output)));
     return;
   }
   if (is_success(output)) ++done_;
   std::visit([&](const auto& end) { world_.end(asked_[*request].bar, outcome_of(output), end); },
              output);
   for (const auto& [property, check] : checks_) {
-    if (const std::string wrong = check(*request); !wrong.empty()) world_.fail(property, wrong);
+    if (const Description wrong = check(*request); !wrong.empty()) world_.fail(property, wrong);
   }
 }
 
@@ -175,7 +176,7 @@ Stored StoreCluster::stored(std::size_t request) {
   return *stored;
 }
 
-void StoreCluster::expect_in_vain(std::size_t request) {
+void StoreCluster::expect_failure(std::size_t request) {
   if (!is_success(wait(request))) return;
   fail_by_its_end(asked(request), "reaches too few copies and must not succeed");
 }

@@ -2,13 +2,14 @@
 
 #include <fmt/format.h>
 
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 #include "runtime/erase/shown.h"
 
 namespace octet::rebalancing::trial {
 namespace {
 
-/// A client retries after `soon` when it gets NotHere, and after `later` when it gets no answer.
+/// A client retries after `soon` when it gets NotOwner, and after `later` when it gets no answer.
 constexpr Duration soon = 20ms;
 constexpr Duration later = 200ms;
 
@@ -23,19 +24,19 @@ RequestId id_of(const Output& output) {
 }  // namespace
 
 ShardCluster::ShardCluster(World& world, const std::vector<NodeId>& servers,
-                           const SlotMap& founding, Duration retry)
-    : world_(world), servers_(servers), founding_(founding), retry_(retry) {
-  const Config config{.founding = founding, .retry_interval = retry};
+                           const SlotMap& initial_map, Duration retry)
+    : world_(world), servers_(servers), initial_map_(initial_map), retry_(retry) {
+  const Config config{.initial_map = initial_map, .retry_interval = retry};
   for (const NodeId id : servers) {
     world.add(id, [config] { return make_shard_server(config); });
-    world.listen<Output>(id, [this, id](const Output& output) { hear(id, output); });
+    world.listen<Output>(id, [this, id](const Output& output) { on_output(id, output); });
   }
-  world.always("a slot has one server at most (3b.2)", [this] { return two_who_serve(); });
-  world.always("a server keeps its latest map (3b.5)", [this] { return forgotten_map(); });
+  world.always("a slot has one server at most (3b.2)", [this] { return check_single_owner(); });
+  world.always("a server keeps its latest map (3b.5)", [this] { return check_map_epochs(); });
 }
 
-ShardCluster::Known& ShardCluster::look_at(NodeId server) {
-  Known& known = known_[server];
+ShardCluster::Observed& ShardCluster::observe(NodeId server) {
+  Observed& known = known_[server];
   if (known.handled == world_.handled(server)) return known;
   const View now = view(server);
   known = {.handled = world_.handled(server), .epoch = now.epoch, .durable = known.durable};
@@ -45,27 +46,27 @@ ShardCluster::Known& ShardCluster::look_at(NodeId server) {
   return known;
 }
 
-std::string ShardCluster::forgotten_map() {
+Description ShardCluster::check_map_epochs() {
   for (const NodeId id : servers_) {
     if (!world_.is_up(id)) continue;
-    Known& known = look_at(id);
+    Observed& known = observe(id);
     if (known.epoch < known.durable) {
-      return fmt::format("{} must keep map {}, even after a restart, but it shows map {} (3b.5)",
-                         name(id), number(known.durable), number(known.epoch));
+      return describe("{} must keep map {}, even after a restart, but it shows map {} (3b.5)",
+                      name(id), number(known.durable), number(known.epoch));
     }
     if (world_.is_durable(id)) known.durable = known.epoch;
   }
   return "";
 }
 
-std::string ShardCluster::two_who_serve() {
+Description ShardCluster::check_single_owner() {
   std::map<Slot, NodeId> servers;
   for (const NodeId id : servers_) {
     if (!world_.is_up(id)) continue;
-    for (const Slot slot : look_at(id).serves) {
+    for (const Slot slot : observe(id).serves) {
       const auto [other, is_first] = servers.emplace(slot, id);
       if (is_first) continue;
-      return fmt::format(
+      return describe(
           "a slot must have at most one server, but {} and {} both serve slot {} (3b.2)",
           name(other->second), name(id), slots::number(slot));
     }
@@ -90,17 +91,17 @@ void ShardCluster::announce(const SlotMap& map, const std::vector<NodeId>& to) {
 
 void ShardCluster::wait_until_settled(const SlotMap& map) {
   if (world_.run_until([&] { return unsettled(map).empty(); }, bound())) return;
-  fail(fmt::format("map {}, {}, must be in place after {}, but {} (3b.7)", number(map.epoch),
-                   text_of(map), erase::duration_text(bound()), unsettled(map)));
+  fail(describe("map {}, {}, must be in place after {}, but {} (3b.7)", number(map.epoch),
+                text_of(map), erase::duration_text(bound()), unsettled(map)));
 }
 
 void ShardCluster::wait_until_serving(NodeId server, bool is_serving) {
   if (world_.run_until([&] { return serves(server, Slot{0}) == is_serving; }, bound())) return;
-  fail(fmt::format("{} must {} slot 0, but it does not (3b.7)", name(server),
-                   is_serving ? "serve" : "give away"));
+  fail(describe("{} must {} slot 0, but it does not (3b.7)", name(server),
+                is_serving ? "serve" : "give away"));
 }
 
-std::string ShardCluster::unsettled(const SlotMap& map) const {
+Description ShardCluster::unsettled(const SlotMap& map) const {
   for (const NodeId id : servers_) {
     if (!world_.is_up(id)) continue;
     const View view = this->view(id);
@@ -108,11 +109,11 @@ std::string ShardCluster::unsettled(const SlotMap& map) const {
       const auto held = view.held.find(Slot{i});
       const bool is_owner = map.owners[i] == id;
       if (is_owner && (held == view.held.end() || !held->second.serves)) {
-        return fmt::format("{} does not serve its slot {}", name(id), i);
+        return describe("{} does not serve its slot {}", name(id), i);
       }
       if (!is_owner && held != view.held.end()) {
-        return fmt::format("{} still holds slot {}, which belongs to {}", name(id), i,
-                           name(map.owners[i]));
+        return describe("{} still holds slot {}, which belongs to {}", name(id), i,
+                        name(map.owners[i]));
       }
     }
   }
@@ -120,7 +121,7 @@ std::string ShardCluster::unsettled(const SlotMap& map) const {
 }
 
 ShardCluster::Application& ShardCluster::application(std::uint64_t client) {
-  return applications_.try_emplace(client, Application{.map = founding_}).first->second;
+  return applications_.try_emplace(client, Application{.map = initial_map_}).first->second;
 }
 
 NodeId ShardCluster::owner(std::uint64_t client, const Operation& operation) {
@@ -166,15 +167,15 @@ void ShardCluster::hand_over(NodeId server, const Request& request) {
   world_.input(server, Input(request));
 }
 
-void ShardCluster::hear(NodeId server, const Output& output) {
+void ShardCluster::on_output(NodeId server, const Output& output) {
   const RequestId id = id_of(output);
   if (std::uint64_t& left = unanswered_[{server, id}]; left > 0) {
     --left;
   } else {
     world_.fail("a request has one answer",
-                fmt::format("a request must get one answer each time it is sent, but {} answers "
-                            "request {} of {} more often (3b.5)",
-                            name(server), id.number, client_name(id.client)));
+                describe("a request must get one answer each time it is sent, but {} answers "
+                         "request {} of {} more often (3b.5)",
+                         name(server), id.number, client_name(id.client)));
     return;
   }
   const auto asked = asked_.find({server, id});
@@ -184,7 +185,7 @@ void ShardCluster::hear(NodeId server, const Output& output) {
   Application& its = known->second;
   if (!its.call || calls_[*its.call].id != id) return;  // the client has gone on
   if (const auto* done = std::get_if<Done>(&output)) return end(*its.call, done->result);
-  const SlotMap& map = std::get<NotHere>(output).map;
+  const SlotMap& map = std::get<NotOwner>(output).map;
   if (map.epoch > its.map.epoch) its.map = map;
   ask_again_in(id.client, soon);
 }
@@ -203,7 +204,7 @@ void ShardCluster::end(std::size_t call, const Result& result) {
   }
   ++done_;
   history_.done(call, result);
-  if (std::string problem = history_.problem(call); !problem.empty()) {
+  if (Description problem = history_.problem(call); !problem.empty()) {
     world_.fail("nothing is lost or done twice (3b.1, 3b.3)", std::move(problem));
   }
 }
@@ -226,8 +227,8 @@ Output ShardCluster::ask(NodeId server, RequestId id, const Operation& operation
   answer.reset();
   hand_over(server, {id, operation});
   if (!world_.run_until([&] { return answer.has_value(); }, bound())) {
-    fail(fmt::format("{} must answer {}, but it does not in {} (3b.5)", name(server),
-                     text_of(operation), erase::duration_text(bound())));
+    fail(describe("{} must answer {}, but it does not in {} (3b.5)", name(server),
+                  text_of(operation), erase::duration_text(bound())));
   }
   return *answer;
 }
@@ -238,8 +239,8 @@ Result ShardCluster::ask_until_done(NodeId server, RequestId id, const Operation
     const Output answer = ask(server, id, operation);
     if (const auto* done = std::get_if<Done>(&answer)) return done->result;
     if (world_.now() >= end) {
-      fail(fmt::format("{} must do {}, but it answers NotHere for {} (3b.7)", name(server),
-                       text_of(operation), erase::duration_text(bound())));
+      fail(describe("{} must do {}, but it answers NotOwner for {} (3b.7)", name(server),
+                    text_of(operation), erase::duration_text(bound())));
     }
     world_.run_for(soon);
   }

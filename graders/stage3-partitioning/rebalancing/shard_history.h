@@ -6,7 +6,8 @@
 #include <ostream>
 #include <string>
 
-#include "checker/linearizability/operation.h"
+#include "checker/linearizability/recorder.h"
+#include "runtime/description.h"
 #include "stage3-partitioning/api/rebalancing.h"
 
 namespace octet::rebalancing::trial {
@@ -23,23 +24,19 @@ class ShardHistory {
 
   /// Explains why the result is wrong: because of its version, or because the history of its key is
   /// not linearizable. Returns "" if it is right.
-  std::string problem(std::size_t call) const;
+  Description problem(std::size_t call) const;
 
  private:
   struct Called {
     Operation what;
-    std::string key;
-    checker::Operation operation;
     std::optional<Result> result = {};
   };
 
-  std::string problem_of_versions(const Called& call) const;
-  std::string problem_of_value(const Called& call) const;
-  std::string_view keep(std::string text) { return texts_.emplace_back(std::move(text)); }
+  std::string check_versions(std::size_t index) const;
+  Description check_value(std::size_t index) const;
 
   std::deque<Called> calls_;
-  std::deque<std::string> texts_;  // what operations refer to
-  std::size_t last_place_ = 0;
+  checker::Recorder history_{"request"};  // counts calls as calls_ does
 };
 
 /// Whether the result is of the right kind for this operation.
@@ -68,7 +65,7 @@ namespace octet::rebalancing {
 [[maybe_unused]] static void PrintTo(const Done& done, std::ostream* out) {
   *out << trial::text_of(Output(done));
 }
-[[maybe_unused]] static void PrintTo(const NotHere& refused, std::ostream* out) {
+[[maybe_unused]] static void PrintTo(const NotOwner& refused, std::ostream* out) {
   *out << trial::text_of(Output(refused));
 }
 

@@ -31,7 +31,7 @@ void expect_transfer(sim::World& world, Cluster& cluster, NodeId from, NodeId to
 }
 
 void expect_some_transfer(sim::World& world, Cluster& cluster) {
-  const NodeId leader = cluster.wait_for_a_working_leader();
+  const NodeId leader = cluster.wait_for_committing_leader();
   expect_transfer(world, cluster, leader, cluster.others({leader}).back());
 }
 
@@ -56,7 +56,7 @@ void Proposals::keep_proposing(NodeId at, Duration every, Duration until) {
 void Proposals::expect_ended() const {
   for (const std::string& command : proposed_) {
     EXPECT_TRUE(refused_.contains(command) || cluster_.is_committed(command))
-        << "\"" << command << "\" is lost: a leader neither refused it nor passed it on in its log "
+        << quote(command) << " is lost: a leader neither refused it nor passed it on in its log "
         << "to the new leader (4g.1)";
   }
 }

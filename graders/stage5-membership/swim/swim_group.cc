@@ -7,6 +7,7 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/world/steps.h"
+#include "runtime/describe.h"
 #include "runtime/erase/json.h"
 
 namespace octet::membership::trial {
@@ -15,13 +16,13 @@ namespace {
 using grading::fail;
 
 /// "believes that member 9 has failed".
-std::string belief(std::optional<Status> status, NodeId about) {
+Description belief(std::optional<Status> status, NodeId about) {
   if (!status) return "does not know " + name(about);
   if (status == Status::suspect) return "suspects " + name(about);
-  return fmt::format("believes that {} {}", name(about),
-                     status == Status::alive    ? "is alive"
-                     : status == Status::failed ? "has failed"
-                                                : "has left");
+  return describe("believes that {} {}", name(about),
+                  status == Status::alive    ? "is alive"
+                  : status == Status::failed ? "has failed"
+                                             : "has left");
 }
 
 bool is_present(std::optional<Status> status) {
@@ -30,14 +31,14 @@ bool is_present(std::optional<Status> status) {
 
 }  // namespace
 
-std::string name(NodeId id) {
-  return fmt::format("member {}", id.value);
+Description name(NodeId id) {
+  return describe("member {}", id);
 }
 
 Group::Group(sim::World& world, std::size_t size, SwimConfig config)
     : world_(world), config_(std::move(config)) {
   for (std::size_t i = 0; i < size; ++i) add();
-  world.always("views follow the order of news", [this] { return wrong_number(); });
+  world.always("views follow the order of updates", [this] { return check_incarnations(); });
   world.always("a member reports changes", [this] { return missing_report(); });
 }
 
@@ -48,24 +49,24 @@ NodeId Group::add(std::vector<NodeId> seeds) {
   config.seeds = seeds.empty() ? std::vector<NodeId>{ids_.front()} : std::move(seeds);
   world_.add(id, [config] { return make_member(config); });
   world_.listen<SwimOutput>(
-      id, [this, id](const SwimOutput& output) { hear(id, std::get<Changed>(output)); });
+      id, [this, id](const SwimOutput& output) { on_output(id, std::get<Changed>(output)); });
   return id;
 }
 
-Duration Group::time_for_news() const {
+Duration Group::dissemination_time() const {
   return periods(4 * (1 + std::bit_width(ids_.size())));
 }
 
-Duration Group::time_to_fail() const {
-  return periods(config_.suspicion_periods) + time_for_news();
+Duration Group::detection_time() const {
+  return periods(config_.suspicion_periods) + dissemination_time();
 }
 
-Duration Group::time_to_reunite() const {
-  return 2 * time_for_news() + periods(2 * ids_.size());
+Duration Group::rejoin_time() const {
+  return 2 * dissemination_time() + periods(2 * ids_.size());
 }
 
 void Group::leave(NodeId id) {
-  left_[id] = std::max(highest_[id], own_number(id));
+  left_[id] = std::max(highest_[id], own_incarnation(id));
   world_.input(id, SwimInput(Leave{}));
 }
 
@@ -74,16 +75,16 @@ void Group::restart(NodeId id) {
   world_.restart(id);
 }
 
-void Group::hear(NodeId by, const Changed& change) {
+void Group::on_output(NodeId by, const Changed& change) {
   reports_.push_back({world_.now(), by, change});
   auto& reported = reported_[{by, world_.lives(by)}];
   // A member may forget those that are gone, and report them again when it hears of them.
   if (is_present(change.status) && reported.contains(change.node) &&
       reported.at(change.node) == change.status) {
     world_.fail("a member reports changes",
-                fmt::format("{} must report only changes, but it reports twice in a row that it {} "
-                            "(5b.10)",
-                            name(by), belief(change.status, change.node)));
+                describe("{} must report only changes, but it reports twice in a row that it {} "
+                         "(5b.10)",
+                         name(by), belief(change.status, change.node)));
   }
   reported[change.node] = change.status;
   unreported_.erase({by, world_.lives(by), change.node});
@@ -102,20 +103,20 @@ std::optional<Status> Group::status(NodeId at, NodeId about) const {
   return known == view.members.end() ? std::nullopt : std::optional(known->second.status);
 }
 
-std::uint64_t Group::own_number(NodeId id) const {
+std::uint64_t Group::own_incarnation(NodeId id) const {
   return world_.view<SwimView>(id).members.at(id).incarnation;
 }
 
-void Group::wait_until(const std::function<std::string()>& wrong, Duration within,
+void Group::wait_until(const std::function<Description()>& violation, Duration within,
                        const std::string& expected) {
   std::string what;
-  const auto is_right = [&] { return (what = wrong()).empty(); };
+  const auto is_right = [&] { return (what = violation()).empty(); };
   if (grading::run_in_steps(world_, is_right, within, config_.protocol_period / 4)) return;
   fail(fmt::format("within {} {}, but {}", erase::duration_text(within), expected, what));
 }
 
 /// Compares the view of one member, and what it has reported, with those that are here.
-std::string Group::wrong_view(NodeId at) const {
+Description Group::check_view(NodeId at) const {
   const SwimView view = world_.view<SwimView>(at);
   const auto reports = reported_.find({at, world_.lives(at)});
   for (const NodeId id : ids_) {
@@ -123,72 +124,73 @@ std::string Group::wrong_view(NodeId at) const {
     const auto known = view.members.find(id);
     std::optional<Status> shown;
     if (known != view.members.end()) shown = known->second.status;
-    if (is_here(id) ? shown != Status::alive : is_present(shown)) {
+    if (is_active(id) ? shown != Status::alive : is_present(shown)) {
       return name(at) + " " + belief(shown, id);
     }
     std::optional<Status> reported;
     if (reports != reported_.end() && reports->second.contains(id)) {
       reported = reports->second.at(id);
     }
-    if (is_here(id) ? reported != Status::alive : is_present(reported)) {
-      return fmt::format("by its outputs, {} {} (5b.10)", name(at), belief(reported, id));
+    if (is_active(id) ? reported != Status::alive : is_present(reported)) {
+      return describe("by its outputs, {} {} (5b.10)", name(at), belief(reported, id));
     }
   }
   return "";
 }
 
-void Group::expect_together(Duration within) {
-  const auto wrong = [this] {
+void Group::expect_convergence(Duration within) {
+  const auto violation = [this] {
     for (const NodeId id : ids_) {
-      if (!is_here(id)) continue;
-      if (std::string what = wrong_view(id); !what.empty()) return what;
+      if (!is_active(id)) continue;
+      if (Description what = check_view(id); !what.empty()) return what;
     }
-    return std::string();
+    return Description();
   };
-  wait_until(wrong, within, "all members must know who is here");
+  wait_until(violation, within, "all members must know who is here");
 }
 
 void Group::expect_failed(NodeId id, Duration within) {
-  const auto wrong = [&] {
+  const auto violation = [&] {
     for (const NodeId at : ids_) {
-      if (!is_here(at) || at == id) continue;
+      if (!is_active(at) || at == id) continue;
       const std::optional<Status> shown = status(at, id);
       if (is_present(shown)) return name(at) + " " + belief(shown, id);
     }
-    return std::string();
+    return Description();
   };
-  wait_until(wrong, within, fmt::format("all others must know that {} has failed", name(id)));
+  wait_until(violation, within, describe("all others must know that {} has failed", name(id)));
 }
 
-void Group::expect_patience(NodeId id, Duration crash, std::size_t least, std::size_t most) const {
+void Group::expect_suspicion_timeout(NodeId id, Duration crash, std::size_t least,
+                                     std::size_t most) const {
   const auto suspected = first({id, Status::suspect}, crash);
   const auto failed = first({id, Status::failed}, crash);
   if (!suspected || !failed) {
     fail(
-        fmt::format("somebody must report that {} is suspected, and later that it has failed "
-                    "(5b.10)",
-                    name(id)));
+        describe("somebody must report that {} is suspected, and later that it has failed "
+                 "(5b.10)",
+                 name(id)));
   }
   const Duration time = failed->at - suspected->at;
   // A member may count its own periods, and begin in one. Its output may wait for the disk.
   const bool is_early = time <= periods(least - 1);
   if (!is_early && time <= periods(most + 1) + 10ms) return;
-  fail(fmt::format(
+  fail(describe(
       "{} must have {}{} to refute, but {} reports its failure {} after the first suspicion",
       name(id), is_early ? "" : "at most ", erase::duration_text(periods(is_early ? least : most)),
       name(failed->by), erase::duration_text(time)));
 }
 
-void Group::expect_no_change(Duration time, const std::string& because) {
+void Group::expect_no_change(Duration time, const Description& because) {
   const std::size_t before = reports_.size();
   if (!world_.run_until([&] { return reports_.size() > before; }, time)) return;
   const Report& report = reports_[before];
-  fail(fmt::format("nobody must report a change, because {}; but {} {}", because, name(report.by),
-                   belief(report.change.status, report.change.node)));
+  fail(describe("nobody must report a change, because {}; but {} {}", because, name(report.by),
+                belief(report.change.status, report.change.node)));
 }
 
 /// Compares the view of a member with its last one.
-std::string Group::wrong_change(NodeId at, const SwimView& view) {
+Description Group::check_transition(NodeId at, const SwimView& view) {
   const auto before = std::exchange(shown_[{at, world_.lives(at)}], view.members);
   const auto& reported = reported_[{at, world_.lives(at)}];
   for (const auto& [id, is] : view.members) {
@@ -198,36 +200,37 @@ std::string Group::wrong_change(NodeId at, const SwimView& view) {
       unreported_.try_emplace({at, world_.lives(at), id}, world_.now());
     }
     if (is_present(status) && left_.contains(id) && number > left_.at(id)) {
-      return fmt::format("{} has left with number {}, but later {} {}, with number {} (5b.9)",
-                         name(id), left_.at(id), name(at), belief(status, id), number);
+      return describe("{} has left with number {}, but later {} {}, with number {} (5b.9)",
+                      name(id), left_.at(id), name(at), belief(status, id), number);
     }
     if (!before.contains(id)) continue;
-    const Known was = before.at(id);
+    const MemberState was = before.at(id);
     if (number > was.incarnation || (number == was.incarnation && status >= was.status)) continue;
     const auto gone = is_present(was.status) ? std::nullopt : first({id, was.status});
     if (gone && world_.now() > gone->at + periods(99)) continue;  // it may have forgotten that
-    return fmt::format(
-        "only newer news may change a view. {} {}, with number {}; but then it {}, with number {} "
+    return describe(
+        "only a newer update may change a view. {} {}, with number {}; but then it {}, with number "
+        "{} "
         "(5b.4)",
         name(at), belief(was.status, id), was.incarnation, belief(status, id), number);
   }
   return "";
 }
 
-std::string Group::missing_report() const {
+Description Group::missing_report() const {
   for (const auto& [what, since] : unreported_) {
-    const auto [at, life, about] = what;
-    if (!world_.is_up(at) || world_.lives(at) != life) continue;
+    const auto [at, incarnation, about] = what;
+    if (!world_.is_up(at) || world_.lives(at) != incarnation) continue;
     // Outputs may wait for the disk, and then for the end of a pause.
     if (active_.at(at) < since + 50ms || active_.at(at) == world_.now()) continue;
-    return fmt::format(
+    return describe(
         "{} must report each change of its view, but it has not reported that it {} (5b.10)",
         name(at), belief(status(at, about), about));
   }
   return "";
 }
 
-std::string Group::wrong_number() {
+Description Group::check_incarnations() {
   std::vector<std::pair<NodeId, SwimView>> changed;
   for (const NodeId id : ids_) {
     if (!world_.is_up(id) ||
@@ -242,10 +245,10 @@ std::string Group::wrong_number() {
     changed.emplace_back(id, std::move(view));
   }
   for (const auto& [at, view] : changed) {
-    if (std::string what = wrong_change(at, view); !what.empty()) return what;
+    if (Description what = check_transition(at, view); !what.empty()) return what;
     for (const auto& [id, known] : view.members) {
       if (known.incarnation <= highest_[id]) continue;
-      return fmt::format(
+      return describe(
           "only {0} may raise its incarnation number, which is {1}; but {2} knows it with number "
           "{3} (5b.4)",
           name(id), highest_[id], name(at), known.incarnation);

@@ -11,7 +11,7 @@
 namespace octet::streams::trial {
 namespace {
 
-constexpr std::size_t room = 3;  // of a channel
+constexpr std::size_t channel_capacity = 3;  // of a channel
 
 }  // namespace
 
@@ -33,7 +33,7 @@ Job::Job(std::uint64_t seed) : random_(seed, "job") {
   workers_.push_back({.name = "sink", .inputs = counters});
   for (const Worker& worker : workers_) names.insert(worker.name);
   grading::tell(fmt::format("--- a new job: {}", fmt::join(names, ", ")));
-  checkpoints_ = make_checkpoints(names);
+  checkpoints_ = make_checkpoint_coordinator(names);
   start();
 }
 
@@ -47,7 +47,7 @@ void Job::run_with_crashes(int events) {
     } else if (what < 35) {
       deliver_confirmation();
     } else if (what < 40) {
-      tell_sink();
+      notify_sink();
     } else {
       work();
     }
@@ -66,7 +66,7 @@ void Job::finish() {
         "all confirmations have arrived, so latest() must be {}, but it is {} (6f.4, 6f.5)", begun_,
         latest_));
   }
-  outside_.take(sink_->completed(latest_));
+  external_.take(sink_->completed(latest_));
   expect_each_letter_once();
 }
 
@@ -87,12 +87,12 @@ void Job::start() {
     worker.steps.clear();
     worker.counts.clear();
     worker.fetched = 0;
-    if (latest_ > 0) restore(worker, saved_.at({latest_, worker.name}));
+    if (latest_ > 0) restore(worker, snapshots_.at({latest_, worker.name}));
   }
-  if (latest_ > 0) outside_.take(sink_->completed(latest_));
+  if (latest_ > 0) external_.take(sink_->completed(latest_));
 }
 
-void Job::restore(Worker& worker, const Saved& saved) {
+void Job::restore(Worker& worker, const Snapshot& saved) {
   if (worker.outputs.empty()) {
     sink_->restore(saved.state);
   } else {
@@ -121,11 +121,11 @@ void Job::deliver_confirmation() {
   const auto [task, checkpoint] = *next;
   if (random_.below(4) > 0) confirmations_.erase(next);
   checkpoints_->confirmed(task, checkpoint);
-  look_at_latest();
+  check_latest();
 }
 
 /// Expects that the solution is right if another checkpoint is complete now.
-void Job::look_at_latest() {
+void Job::check_latest() {
   const std::uint64_t latest = checkpoints_->latest();
   if (latest == latest_) return;
   if (!open_.contains(latest)) {
@@ -135,7 +135,7 @@ void Job::look_at_latest() {
         latest_, latest));
   }
   for (const Worker& worker : workers_) {
-    if (saved_.contains({latest, worker.name})) continue;
+    if (snapshots_.contains({latest, worker.name})) continue;
     grading::fail(fmt::format("latest() is {}, but {} has not saved its state for it (6f.5)",
                               latest, worker.name));
   }
@@ -146,10 +146,10 @@ void Job::look_at_latest() {
 }
 
 /// The job may crash when some of the batches are outside.
-void Job::tell_sink() {
+void Job::notify_sink() {
   const std::vector<Batch> batches = sink_->completed(latest_);
   const std::size_t written = random_.below(2 * batches.size() + 2);
-  for (std::size_t i = 0; i < std::min(written, batches.size()); ++i) outside_.take(batches[i]);
+  for (std::size_t i = 0; i < std::min(written, batches.size()); ++i) external_.take(batches[i]);
   if (written < batches.size()) crash();
 }
 
@@ -179,7 +179,7 @@ bool Job::read(Worker& worker) {
   for (std::size_t i = 0; i < worker.inputs; ++i) {
     const std::size_t input = (first + i) % worker.inputs;
     if (worker.channels[input].empty() || !worker.task->reads(input)) continue;
-    const Arrival next = worker.channels[input].front();
+    const StreamElement next = worker.channels[input].front();
     worker.channels[input].pop_front();
     const auto* const item = std::get_if<std::string>(&next);
     const std::vector<Step> steps = item != nullptr
@@ -193,11 +193,11 @@ bool Job::read(Worker& worker) {
 
 bool Job::has_room(const Worker& worker) const {
   return std::ranges::all_of(worker.outputs, [this](const auto& output) {
-    return workers_[output.first].channels[output.second].size() < room;
+    return workers_[output.first].channels[output.second].size() < channel_capacity;
   });
 }
 
-void Job::send(const std::pair<std::size_t, std::size_t>& output, const Arrival& what) {
+void Job::send(const std::pair<std::size_t, std::size_t>& output, const StreamElement& what) {
   workers_[output.first].channels[output.second].push_back(what);
 }
 
@@ -216,11 +216,12 @@ void Job::perform(Worker& worker, const SaveState& step) {
   grading::tell(fmt::format("{} saves its state for checkpoint {}", worker.name, step.checkpoint));
   const bool is_sink = worker.outputs.empty();
   if (is_sink) sink_->barrier(step.checkpoint);
-  saved_[{step.checkpoint, worker.name}].state = is_sink ? sink_->save() : encode(worker.counts);
+  snapshots_[{step.checkpoint, worker.name}].state =
+      is_sink ? sink_->save() : encode(worker.counts);
 }
 
 void Job::perform(Worker& worker, const SaveItem& step) {
-  saved_[{step.checkpoint, worker.name}].items[step.input].push_back(step.item);
+  snapshots_[{step.checkpoint, worker.name}].items[step.input].push_back(step.item);
 }
 
 void Job::perform(Worker& worker, const SendBarrier& step) {
@@ -228,7 +229,7 @@ void Job::perform(Worker& worker, const SendBarrier& step) {
 }
 
 void Job::perform(Worker& worker, const Confirm& step) {
-  if (!saved_.contains({step.checkpoint, worker.name})) {
+  if (!snapshots_.contains({step.checkpoint, worker.name})) {
     grading::fail(fmt::format("{} must save its state before it confirms checkpoint {} (6f.1)",
                               worker.name, step.checkpoint));
   }
@@ -250,7 +251,7 @@ void Job::expect_all_read() const {
 void Job::expect_each_letter_once() const {
   std::map<std::string, int> lines;
   std::map<char, int> letters;
-  for (const std::string& line : outside_.lines()) ++lines[line];
+  for (const std::string& line : external_.lines()) ++lines[line];
   for (const Worker& worker : workers_) {
     for (const char letter : worker.log) {
       const std::string line = fmt::format("{} {}", letter, ++letters[letter]);
@@ -263,9 +264,9 @@ void Job::expect_each_letter_once() const {
   }
   std::size_t records = 0;
   for (const auto& [letter, count] : letters) records += static_cast<std::size_t>(count);
-  if (outside_.lines().size() == records) return;
+  if (external_.lines().size() == records) return;
   grading::fail(fmt::format("the logs have {} records, but {} lines are outside (6f.1 to 6f.6)",
-                            records, outside_.lines().size()));
+                            records, external_.lines().size()));
 }
 
 }  // namespace octet::streams::trial

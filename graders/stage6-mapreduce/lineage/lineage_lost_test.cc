@@ -65,16 +65,17 @@ GRADED_TEST(Lineage, CheckpointsSurvive, 1,
   });
 }
 
-GRADED_TEST(Lineage, AnExecutorIsLostInTheMiddle, 2,
-            "a dataset is computed although executors are lost in the middle, and the driver hears "
-            "of it late (6c.5)") {
+GRADED_TEST(
+    Lineage, AnExecutorIsLostInTheMiddle, 2,
+    "a dataset is computed although executors are lost in the middle, and the driver learns "
+    "of it late (6c.5)") {
   for (Duration moment = 500ms; moment < 10s; moment += 1s) {
-    for (const Duration told_after : {Duration(10ms), Duration(3s)}) {
+    for (const Duration report_delay : {Duration(10ms), Duration(3s)}) {
       simulate({.options = limited}, [=](World& world) {
         Executors executors(world, 3);
         executors.collect(declare_word_count(executors, 6, false));
         world.run_for(moment);
-        executors.lose(executors.ids()[1], told_after);
+        executors.lose(executors.ids()[1], report_delay);
         executors.expect_collected();
         executors.expect_all_used();
       });
@@ -82,10 +83,11 @@ GRADED_TEST(Lineage, AnExecutorIsLostInTheMiddle, 2,
   }
 }
 
-/// The driver hears of the loss after 1 second, and of all results after 2 seconds.
-GRADED_TEST(Lineage, LateResults, 2,
-            "results of a lost executor do not count, and old news about a missing input does not "
-            "touch the new copy (6c.6)") {
+/// The driver learns of the loss after 1 second, and of all results after 2 seconds.
+GRADED_TEST(
+    Lineage, LateResults, 2,
+    "results of a lost executor do not count, and an old report of a missing input does not "
+    "touch the new copy (6c.6)") {
   for (Duration moment = 500ms; moment < 15s; moment += 500ms) {
     simulate({.options = limited}, [=](World& world) {
       Executors executors(world, 3);
@@ -104,14 +106,14 @@ GRADED_TEST(Lineage, LateResults, 2,
   }
 }
 
-GRADED_TEST(Lineage, DataThatVaries, 1,
+GRADED_TEST(Lineage, NondeterministicData, 1,
             "a collected dataset is never computed from two versions of one partition (6c.7)") {
   for (const bool checkpoint : {false, true}) {
     simulate({.options = limited, .runs = 10}, [=](World& world) {
       Executors executors(world, 4);
       const DatasetId file = executors.declare({.partitions = 8});
       const DatasetId sample =
-          executors.declare({.partitions = 8, .parents = {{file}}, .varies = true});
+          executors.declare({.partitions = 8, .parents = {{file}}, .is_nondeterministic = true});
       const DatasetId groups = executors.declare({.partitions = 8,
                                                   .parents = {{.parent = sample, .is_wide = true}},
                                                   .is_checkpointed = checkpoint});
@@ -134,7 +136,7 @@ GRADED_TEST(Lineage, DataThatVaries, 1,
 }
 
 /// A dataset with one or two parents among the earlier ones.
-Declare draw_dataset(grading::Random& random, const std::vector<DatasetId>& earlier) {
+Declare random_dataset(grading::Random& random, const std::vector<DatasetId>& earlier) {
   Declare dataset{.partitions = static_cast<std::uint32_t>(1 + random.below(6))};
   for (std::uint64_t parents = earlier.empty() ? 0 : 1 + random.below(2); parents > 0; --parents) {
     dataset.parents.push_back({.parent = earlier[random.below(earlier.size())],
@@ -151,15 +153,15 @@ void collect_between_losses(World& world, bool may_vary) {
   Executors executors(world, 2 + random.below(5));
   std::vector<DatasetId> datasets;
   while (datasets.size() < 6) {
-    Declare dataset = draw_dataset(random, datasets);
-    dataset.varies = may_vary && datasets.size() < 3 && random.below(2) == 0;
+    Declare dataset = random_dataset(random, datasets);
+    dataset.is_nondeterministic = may_vary && datasets.size() < 3 && random.below(2) == 0;
     datasets.push_back(executors.declare(dataset));
   }
   for (int i = 0; i < 10; ++i) {
     const ExecutorId lost = executors.ids()[random.below(executors.ids().size())];
-    const Duration told_after = 1ms + random.below(3'000) * 1ms;
-    executors.lose(lost, told_after);
-    world.at(world.now() + told_after + 1ms, [&executors, lost] { executors.join(lost); });
+    const Duration report_delay = 1ms + random.below(3'000) * 1ms;
+    executors.lose(lost, report_delay);
+    world.at(world.now() + report_delay + 1ms, [&executors, lost] { executors.join(lost); });
     for (int wishes = 0; wishes < 3; ++wishes) {
       world.run_for(1s + random.below(1'000) * 1ms);
       executors.collect(datasets[random.below(datasets.size())]);
@@ -180,8 +182,8 @@ GRADED_TEST(Lineage, RandomGraphs, 1,
       executors.delay_results(1ms + random.below(2'000) * 1ms);
       std::vector<DatasetId> datasets;
       for (int i = 0; i < 8; ++i) {
-        Declare dataset = draw_dataset(random, datasets);
-        dataset.varies = may_vary && random.below(2) == 0;
+        Declare dataset = random_dataset(random, datasets);
+        dataset.is_nondeterministic = may_vary && random.below(2) == 0;
         datasets.push_back(executors.declare(dataset));
         executors.collect(datasets.back());
         world.run_for(random.below(8'000) * 1ms);

@@ -67,8 +67,8 @@ int execute(const std::function<void()>& task, int errors) {
   } catch (...) {
     message = grading::describe_current_exception();
   }
-  const bool is_told = write(errors, message.data(), message.size()) >= 0;
-  return is_told ? status : thrown;
+  const bool is_reported = write(errors, message.data(), message.size()) >= 0;
+  return is_reported ? status : thrown;
 }
 
 std::string read_all(int from) {
@@ -110,7 +110,7 @@ Attempt::~Attempt() {
   waitpid(pid_, nullptr, 0);
 }
 
-void Attempt::go_on() {
+void Attempt::resume() {
   kill(pid_, SIGCONT);
   wait();
 }

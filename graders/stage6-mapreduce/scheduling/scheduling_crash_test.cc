@@ -13,7 +13,7 @@ using namespace std::chrono_literals;
 using grading::simulate;
 using sim::World;
 
-const std::vector<std::optional<Duration>> returns = {std::nullopt, 50ms, 10s};
+const std::vector<std::optional<Duration>> downtimes = {std::nullopt, 50ms, 10s};
 
 /// The worker crashes now, and comes back after this time, if ever.
 void crash(World& world, NodeId worker, const std::optional<Duration>& comes_back) {
@@ -24,7 +24,7 @@ void crash(World& world, NodeId worker, const std::optional<Duration>& comes_bac
 
 GRADED_TEST(Scheduling, AWorkerCrashes, 2,
             "when a worker crashes at any moment, others execute its tasks again (6b.5)") {
-  for (const auto& comes_back : returns) {
+  for (const auto& comes_back : downtimes) {
     for (Duration moment = 1s; moment < 33s; moment += 4s) {
       simulate({.options = limited}, [&](World& world) {
         Cluster cluster(world, {.workers = 3, .maps = 12, .reduces = 9});
@@ -51,7 +51,7 @@ GRADED_TEST(Scheduling, AWorkerCrashes, 2,
 GRADED_TEST(Scheduling, OutputsAreLost, 2,
             "when a worker crashes after its map tasks, others execute them again, and reduce "
             "tasks get the outputs from there (6b.5)") {
-  for (const auto& comes_back : returns) {
+  for (const auto& comes_back : downtimes) {
     simulate({.options = limited, .runs = 3}, [&](World& world) {
       Cluster cluster(world, {.workers = 4, .maps = 16, .reduces = 8});
       cluster.start_job();
@@ -64,7 +64,7 @@ GRADED_TEST(Scheduling, OutputsAreLost, 2,
   }
   // There is no time to execute all map tasks again, or the lost ones one after the other.
   for (const std::uint32_t reduces : {10U, 1U}) {
-    for (const auto& comes_back : returns) {
+    for (const auto& comes_back : downtimes) {
       simulate({.options = limited}, [&](World& world) {
         Cluster cluster(world, {.workers = 10, .maps = 200, .reduces = reduces});
         cluster.start_job();
@@ -91,10 +91,10 @@ GRADED_TEST(Scheduling, NewWorkersTakeOver, 1,
 }
 
 /// The task runs again, because its function fails or an output is lost. One attempt is stuck.
-void stick_in_attempt(World& world, const Task& task, std::uint32_t attempt, bool is_lost) {
+void hang_in_attempt(World& world, const Task& task, std::uint32_t attempt, bool is_lost) {
   Cluster cluster(world, {.workers = 4, .maps = 8, .reduces = 8, .max_failures = 5});
-  cluster.let_stick(task, attempt);
-  if (!is_lost) cluster.let_fail(task, attempt - 1);
+  cluster.inject_hang(task, attempt);
+  if (!is_lost) cluster.inject_failures(task, attempt - 1);
   cluster.start_job();
   if (is_lost) {
     const NodeId worker = cluster.wait_for_attempt({Phase::map, 0});
@@ -127,13 +127,13 @@ GRADED_TEST(Scheduling, AWorkerIsStuck, 2,
     }
   }
   for (const Task& task : {Task{Phase::map, 0}, Task{Phase::reduce, 0}}) {
-    simulate({.options = limited}, [=](World& world) { stick_in_attempt(world, task, 2, true); });
-    simulate({.options = limited}, [=](World& world) { stick_in_attempt(world, task, 5, false); });
+    simulate({.options = limited}, [=](World& world) { hang_in_attempt(world, task, 2, true); });
+    simulate({.options = limited}, [=](World& world) { hang_in_attempt(world, task, 5, false); });
   }
 }
 
 /// Its late results come while the others are already further.
-GRADED_TEST(Scheduling, AWorkerIsSlow, 1,
+GRADED_TEST(Scheduling, Stragglers, 1,
             "a slow worker does not delay the job, and its late results count only once (6b.2, "
             "6b.6)") {
   for (const std::int64_t factor : {4, 10, 100}) {

@@ -5,9 +5,9 @@
 
 #include "graders/dsl/graded_test.h"
 #include "graders/dsl/random.h"
-#include "graders/stage6-mapreduce/topics/watched_group.h"
+#include "graders/stage6-mapreduce/topics/group_checker.h"
 
-/// Each test writes a log. WatchedGroup checks every event.
+/// Each test writes a log. GroupChecker checks every event.
 namespace octet::topics::trial {
 namespace {
 
@@ -17,20 +17,20 @@ using grading::fail;
 GRADED_TEST(Groups, EveryPartitionHasAnOwner, 1,
             "the members of a group share all partitions evenly, whoever joins or leaves (6d.10)") {
   for (const std::uint32_t partitions : {1U, 5U, 12U}) {
-    WatchedGroup group(partitions);
+    GroupChecker group(partitions);
     std::set<std::string> members;
     for (const char* const name : {"ann", "bob", "cem", "dora", "eli", "fay"}) {
       members.insert(name);
-      group.expect_shared(members);
+      group.expect_balanced(members);
     }
     for (const char* const name : {"dora", "ann", "eli"}) {
       members.erase(name);
       group.run(Leave{name});
-      group.expect_shared(members);
+      group.expect_balanced(members);
     }
     const std::size_t generations = group.count_generations();
     group.run(Leave{"eli"});  // a second time
-    group.expect_shared(members);
+    group.expect_balanced(members);
     EXPECT_EQ(group.count_generations(), generations)
         << "the members have stayed the same, so they must keep their partitions (6d.10)";
   }
@@ -38,92 +38,93 @@ GRADED_TEST(Groups, EveryPartitionHasAnOwner, 1,
 
 GRADED_TEST(Groups, HandoversDoNotOverlap, 1,
             "a member gets a partition only after the last owner has given it up (6d.10)") {
-  WatchedGroup group(4);
-  group.expect_shared({"ann", "bob"});
+  GroupChecker group(4);
+  group.expect_balanced({"ann", "bob"});
   group.run(Join{"cem"});
-  group.live({"bob", "cem"}, 5);  // ann still works on an old record
-  for (const std::uint32_t partition : group.partitions_of("ann"))
+  group.keep_alive({"bob", "cem"}, 5);  // ann still works on an old record
+  for (const std::uint32_t partition : group.partitions_of("ann")) {
     group.commit("ann", partition, 7);
-  group.expect_shared({"ann", "bob", "cem"});
+  }
+  group.expect_balanced({"ann", "bob", "cem"});
   group.run(Join{"bob"});  // has restarted
   group.run(Join{"bob"});
-  group.expect_shared({"ann", "bob", "cem"});
+  group.expect_balanced({"ann", "bob", "cem"});
 }
 
 GRADED_TEST(Groups, SilentMembersLoseTheirPartitions, 1,
             "a member that is silent or does not join again loses its partitions after "
             "session_timeout (6d.11)") {
-  WatchedGroup group(5);
-  group.expect_shared({"ann", "bob", "cem"});
+  GroupChecker group(5);
+  group.expect_balanced({"ann", "bob", "cem"});
   group.heartbeat("cem");
-  group.pass(10s - 1ns);
+  group.advance(10s - 1ns);
   for (const char* const name : {"ann", "bob", "cem"}) {
     group.commit(name, *group.partitions_of(name).begin(), 3);  // is still in time
   }
   group.heartbeat("cem");
-  group.pass(1ns);
+  group.advance(1ns);
   group.run(Tick{});
   group.heartbeat("ann");  // too late
-  group.expect_shared({"cem"});
+  group.expect_balanced({"cem"});
   group.run(Join{"dora"});
   for (int second = 0; second < 20; ++second) {
-    group.live({"dora"}, 1);
+    group.keep_alive({"dora"}, 1);
     group.heartbeat("cem");  // it is alive, but does not join again
   }
-  group.expect_shared({"dora"});
-  group.expect_shared({"ann", "bob", "cem", "dora"});
+  group.expect_balanced({"dora"});
+  group.expect_balanced({"ann", "bob", "cem", "dora"});
   group.run(Join{"eli"});
-  group.pass(15s);
+  group.advance(15s);
   group.run(Tick{});  // the others are out, but not eli, who has been waiting for them
-  group.expect_shared({"eli"});
-  group.pass(10s);
+  group.expect_balanced({"eli"});
+  group.advance(10s);
   group.heartbeat("eli");  // too late, even without a Tick before
-  group.expect_shared({"eli"});
-  group.pass(10s);
+  group.expect_balanced({"eli"});
+  group.advance(10s);
   group.commit("eli", 0, 4);  // the same
 }
 
 GRADED_TEST(Groups, OldGenerationsCannotCommit, 1,
             "only the owner of a partition can move its position, where the next owner begins "
             "(6d.12)") {
-  WatchedGroup group(2);
-  group.expect_shared({"ann", "bob"});
+  GroupChecker group(2);
+  group.expect_balanced({"ann", "bob"});
   const std::uint32_t partition = *group.partitions_of("ann").begin();
   const Commit old{"ann", group.generation_of("ann"), partition, 43};
   group.commit("ann", partition, 40);
   group.commit("bob", partition, 50);
   group.commit("ann", partition, 41);
-  group.live({"bob"}, 10);  // ann stands still
-  group.expect_shared({"bob"});
+  group.keep_alive({"bob"}, 10);  // ann stands still
+  group.expect_balanced({"bob"});
   group.commit("bob", partition, 60);
   group.commit("ann", partition, 42);  // and wakes up
-  group.expect_shared({"ann", "bob"});
+  group.expect_balanced({"ann", "bob"});
   group.run(old);
   group.run(Heartbeat{"ann", old.generation});
   group.commit("bob", 2, 61);  // there is no such partition
   group.run(Join{"ann"});
   group.commit("ann", *group.partitions_of("ann").begin(), 70);  // she has just given it up
   group.run(Leave{"ann"});
-  group.expect_shared({"bob"});
+  group.expect_balanced({"bob"});
   group.commit("ann", partition, 44);
   group.run(Commit{"zoe", group.generation_of("bob"), partition, 45});
   group.run(Leave{"bob"});  // the positions outlive the last member
-  group.expect_shared({"cem"});
+  group.expect_balanced({"cem"});
 }
 
 /// Members join, leave, stand still, wake up, and commit.
-void live_at_random(WatchedGroup& group, grading::Random& random) {
+void run_random_members(GroupChecker& group, grading::Random& random) {
   const std::array<std::string, 4> names = {"ann", "anna", "bob", "cem"};
   std::set<std::string> alive = {names.begin(), names.end()};
-  group.live(alive, 3);
+  group.keep_alive(alive, 3);
   for (int i = 0; i < 100; ++i) {
     const std::string& name = names[random.below(names.size())];
     const std::uint64_t what = random.below(20);
     if (what < 3) group.run(Leave{name});
     if (what < 6) alive.erase(name);
     if (what > 12) alive.insert(name);
-    group.pass(random.below(1'500) * 1ms);
-    group.live(alive, 1);
+    group.advance(random.below(1'500) * 1ms);
+    group.keep_alive(alive, 1);
     const auto partition = static_cast<std::uint32_t>(random.below(5));
     const std::uint64_t other = group.generation_of(name) + (what % 2 == 0 ? 1 : -1);
     if (random.below(4) == 0) group.run(Commit{name, other, partition, 1});
@@ -131,7 +132,7 @@ void live_at_random(WatchedGroup& group, grading::Random& random) {
     group.commit(name, partition, factor * random.below(10'000'000'000));
     if (random.below(20) == 0) group.run(Join{name});  // has restarted
   }
-  group.expect_shared({names.begin(), names.end()});
+  group.expect_balanced({names.begin(), names.end()});
 }
 
 GRADED_TEST(Groups, RandomMembers, 1,
@@ -140,9 +141,9 @@ GRADED_TEST(Groups, RandomMembers, 1,
   std::size_t generations = 0;
   for (std::uint64_t run = 0; run < 30; ++run) {
     grading::Random random(grading::seed() + run, "members");
-    WatchedGroup group(std::array{5U, 2U, 4U, 11U}.at(run % 4),
+    GroupChecker group(std::array{5U, 2U, 4U, 11U}.at(run % 4),
                        std::array{10'000ms, 6'500ms, 15'000ms}.at(run % 3));
-    live_at_random(group, random);
+    run_random_members(group, random);
     group.expect_equal_replica();
     generations += group.count_generations();
   }

@@ -26,10 +26,10 @@ class TextEditors {
   /// One editor for each of these ids.
   explicit TextEditors(const std::vector<ReplicaId>& ids);
 
-  /// Inserts a text behind `place`, which the editor sees. "" is the beginning of the text.
-  void insert(Editor editor, const std::string& place, const std::string& text);
+  /// Inserts a text behind `anchor`, which the editor sees. "" is the beginning of the text.
+  void insert(Editor editor, const std::string& anchor, const std::string& text);
   /// The same, but one character after the other.
-  void type(Editor editor, const std::string& place, const std::string& text);
+  void type(Editor editor, const std::string& anchor, const std::string& text);
   void erase(Editor editor, const std::string& text);
 
   /// Takes the editor's changes, if there are new ones. Returns the number of the latest changes,
@@ -51,11 +51,11 @@ class TextEditors {
   /// The editor's replica crashes. A new one, with this id, goes on from the backup.
   void restore(Editor editor, const Backup& backup, ReplicaId id);
 
-  const std::string& text(Editor editor) const { return people_.at(editor).text; }
+  const std::string& text(Editor editor) const { return sites_.at(editor).text; }
   std::size_t sent() const { return sent_.size(); }
 
  private:
-  struct Person {
+  struct Site {
     std::string name;
     std::unique_ptr<AnyText> replica;
     std::string text = {};                // what it shows
@@ -65,12 +65,12 @@ class TextEditors {
   };
 
   void finish_edit(Editor editor, const std::string& expected);
-  void look(Editor editor);
-  void expect_one_order(const Person& person);
+  void observe(Editor editor);
+  void expect_one_order(const Site& site);
   std::string proof(const std::string& first, const std::string& second) const;
-  void expect_all_characters(const Person& person) const;
+  void expect_all_characters(const Site& site) const;
 
-  std::vector<Person> people_;
+  std::vector<Site> sites_;
   std::vector<Bytes> sent_;
   std::set<std::string> inserted_;  // characters
   std::set<std::string> erased_;    // characters

@@ -88,7 +88,7 @@ GRADED_TEST(RateLimit, NeverMoreThanTheBucketHolds, 1,
 }
 
 GRADED_TEST(
-    RateLimit, WhoAsksOftenStillGetsItsShare, 1,
+    RateLimit, BusyClientsGetTheirRate, 1,
     "a client that asks all the time gets its share, and one that rests saves a burst (8f.6)") {
   for (const Clock::duration pause :
        {Clock::duration(1ms), Clock::duration(333us), Clock::duration(70ms)}) {
@@ -120,8 +120,9 @@ GRADED_TEST(
   for (const std::uint32_t rate : {7, 600, 4'000, 7'000}) {
     const auto limiter = make_rate_limiter({.burst = 5, .per_second = rate});
     std::uint32_t admitted = 0;
-    for (int i = 0; i < 10'000; ++i)
+    for (int i = 0; i < 10'000; ++i) {
       admitted += limiter->admits("a", Clock::time_point(1h) + i * 100us);
+    }
     require(admitted >= rate && admitted <= rate + 5,
             "a client asks all the time for 1 s; with a burst of 5 and {} per second, about {} "
             "requests "
@@ -132,19 +133,19 @@ GRADED_TEST(
 
 /// Two threads ask for the only request in a new bucket. The first one stops at an allocation,
 /// where it may be about to make the bucket. Returns how many requests pass.
-int ask_in_the_middle(int allocation) {
+int race_for_new_bucket(int allocation) {
   const auto limiter = make_rate_limiter({.burst = 1, .per_second = 1});
-  const auto ask = [&] { return limiter->admits("a", Clock::time_point(1h)) ? 1 : 0; };
+  const auto look_up = [&] { return limiter->admits("a", Clock::time_point(1h)) ? 1 : 0; };
   int first = 0;
   int second = 0;
-  grading::interleave(allocation, [&] { first = ask(); }, [&] { second = ask(); });
+  grading::interleave(allocation, [&] { first = look_up(); }, [&] { second = look_up(); });
   return first + second;
 }
 
 GRADED_TEST(RateLimit, ThreadsShareABucket, 1,
             "a client gets no more requests when several threads ask at the same time (8f.6)") {
   for (int allocation = 1; allocation <= 5; ++allocation) {
-    const int admitted = ask_in_the_middle(allocation);
+    const int admitted = race_for_new_bucket(allocation);
     require(admitted == 1,
             "a client may have one request, and asks on two threads at the same time; one request "
             "must pass, but {} do (8f.6)",

@@ -14,10 +14,10 @@ namespace {
 
 constexpr std::size_t sessions = 500;
 constexpr std::size_t connections = 20;
-constexpr std::size_t patient = 400;  // the others leave while they wait, and come again
+constexpr std::size_t staying_sessions = 400;  // the others leave while they wait, and come again
 
-void come(AnyPooler& pooler, SessionId session, bool gets_one) {
-  require(pooler.want(session) == gets_one, "{}, so session {} must {} (8g.8)",
+void arrive(AnyPooler& pooler, SessionId session, bool gets_one) {
+  require(pooler.acquire(session) == gets_one, "{}, so session {} must {} (8g.8)",
           gets_one ? "a connection is free" : "all 20 connections are in use", session,
           gets_one ? "get one" : "wait");
 }
@@ -37,15 +37,15 @@ void serve_all(AnyPooler& pooler, Random& random) {
   std::iota(order.begin(), order.end(), 1);
   for (SessionId& session : order) session <<= 30;
   grading::shuffle(order, random);
-  std::vector<SessionId> arrivals(order.begin(), order.begin() + patient);
-  for (std::size_t i = patient; i < sessions; ++i) {
-    const std::size_t place = connections + random.below(arrivals.size() - connections + 1);
-    arrivals.insert(arrivals.begin() + static_cast<std::ptrdiff_t>(place), order[i]);
+  std::vector<SessionId> arrivals(order.begin(), order.begin() + staying_sessions);
+  for (std::size_t i = staying_sessions; i < sessions; ++i) {
+    const std::size_t index = connections + random.below(arrivals.size() - connections + 1);
+    arrivals.insert(arrivals.begin() + static_cast<std::ptrdiff_t>(index), order[i]);
   }
-  for (std::size_t i = 0; i < sessions; ++i) come(pooler, arrivals[i], i < connections);
-  for (std::size_t i = patient; i < sessions; ++i) {
+  for (std::size_t i = 0; i < sessions; ++i) arrive(pooler, arrivals[i], i < connections);
+  for (std::size_t i = staying_sessions; i < sessions; ++i) {
     leave(pooler, order[i], std::nullopt);
-    come(pooler, order[i], false);
+    arrive(pooler, order[i], false);
   }
   std::vector<SessionId> served(order.begin(), order.begin() + connections);
   for (std::size_t i = connections; i < sessions; ++i) {
@@ -62,12 +62,12 @@ GRADED_TEST(Pooler, ManySessionsAndFewConnections, 2,
   Random random(grading::seed(), "sessions");
   for (int round = 0; round < 20; ++round) serve_all(*pooler, random);
   const auto small = make_pooler(1);
-  require(small->want(0) && !small->want(7),
+  require(small->acquire(0) && !small->acquire(7),
           "there is one connection, so the first session must get it, and the second one must wait "
           "(8g.8)");
   leave(*small, 0, 7);
   for (const SessionId idle : {0, 9}) leave(*small, idle, std::nullopt);  // they have no connection
-  require(!small->want(0), "session 7 has the only connection, so session 0 must wait (8g.8)");
+  require(!small->acquire(0), "session 7 has the only connection, so session 0 must wait (8g.8)");
   leave(*small, 9, std::nullopt);
   leave(*small, 7, 0);
 }

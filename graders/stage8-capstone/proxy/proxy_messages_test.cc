@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "graders/dsl/graded_test.h"
-#include "graders/stage8-capstone/proxy/proxy_rig.h"
+#include "graders/stage8-capstone/proxy/proxy_fixture.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/http/reader.h"
 
@@ -64,7 +64,7 @@ void expect_responses_to_pass(ProxyProcess& proxy) {
 }
 
 /// The same lines pass in both directions. The value of each header says what must happen to it.
-void expect_headers_of_one_connection_to_stop(ProxyProcess& proxy) {
+void expect_hop_by_hop_headers_to_stop(ProxyProcess& proxy) {
   const std::string lines =
       "X-First: stops\r\nConnection: x-listed , X-First,  X-Token-Id,keep-alive\r\n"
       "connection: X-Secret\r\nX-Secret: stops\r\nX-Listed: stops\r\nX-Listed: stops\r\n"
@@ -84,7 +84,7 @@ void expect_headers_of_one_connection_to_stop(ProxyProcess& proxy) {
   Wire client(proxy);
   for (const auto& [sent, staying] :
        {std::pair(lines, 9), {"X-Secret: stays-0\r\nKeep-Alive: stops\r\n", 1}}) {
-    const Request request = proxy.ask(client, "/", sent);
+    const Request request = proxy.forward_get(client, "/", sent);
     expect(request.head, "the upstream", staying);
     for (const char* const status : {"103 Early Hints", "204 No Content"}) {
       request.send(fmt::format("HTTP/1.1 {}\r\n{}\r\n", status, sent));
@@ -120,7 +120,7 @@ void expect_lengths_to_stay(ProxyProcess& proxy) {
 }
 
 /// An upstream may ask for the body of a request before it responds.
-void expect_announcements_to_pass(ProxyProcess& proxy) {
+void expect_interim_responses_to_pass(ProxyProcess& proxy) {
   Wire client(proxy);
   client.send(
       "POST /upload HTTP/1.1\r\nHost: notes\r\nContent-Length: 4\r\nExpect: 100-continue\r\n\r\n");
@@ -147,7 +147,7 @@ void expect_connections_to_end(ProxyProcess& proxy) {
     if (*line == '\0' || said == nullptr || !http::is_same(*said, "keep-alive")) old.expect_close();
   }
   Wire client(proxy);
-  const Request endless = proxy.ask(client, "/endless");
+  const Request endless = proxy.forward_get(client, "/endless");
   endless.send("HTTP/1.1 200 OK\r\n\r\nall of it");
   proxy.settle();
   endless.close();
@@ -156,10 +156,10 @@ void expect_connections_to_end(ProxyProcess& proxy) {
 }
 
 /// An upstream says that it will close its connection, but has not done so yet.
-void expect_no_request_after_a_farewell(ProxyProcess& proxy) {
+void expect_no_request_after_connection_close(ProxyProcess& proxy) {
   for (const char* const farewell : {"Connection: close", "connection: X-Hop, Close"}) {
     Wire client(proxy);
-    const Request last = proxy.ask(client, "/last");
+    const Request last = proxy.forward_get(client, "/last");
     last.send(fmt::format("HTTP/1.1 200 OK\r\n{}\r\nContent-Length: 4\r\n\r\ndone", farewell));
     EXPECT_EQ(expect_response(client, 200), "done");
     Wire next(proxy);
@@ -176,15 +176,15 @@ GRADED_TEST(
   ScriptedUpstream upstream("the upstream");
   ProxyProcess proxy({&upstream});
   expect_responses_to_pass(proxy);
-  expect_headers_of_one_connection_to_stop(proxy);
+  expect_hop_by_hop_headers_to_stop(proxy);
   expect_lengths_to_stay(proxy);
-  expect_announcements_to_pass(proxy);
+  expect_interim_responses_to_pass(proxy);
   expect_connections_to_end(proxy);
-  expect_no_request_after_a_farewell(proxy);
+  expect_no_request_after_connection_close(proxy);
 }
 
 GRADED_TEST(
-    Proxy, InvalidRequestsEndHere, 1,
+    Proxy, InvalidRequestsAreRejected, 1,
     "a request that is no valid HTTP/1.1 gets 400, reaches no upstream, and disturbs nobody "
     "(8d.11)") {
   ScriptedUpstream upstream("the upstream");

@@ -2,8 +2,8 @@
 
 #include "runtime/erase/erased_node.h"
 #include "shards/client.h"
+#include "shards/controller_state.h"
 #include "shards/group_state.h"
-#include "shards/operator_state.h"
 #include "shards/replica.h"
 #include "stage5-membership/api/solution.h"
 
@@ -18,8 +18,8 @@ std::unique_ptr<AnyNode> make_group_server(const Config& config, Group group) {
   return make_node(node);
 }
 
-std::unique_ptr<AnyNode> make_operator(const Config& config) {
-  const Replica node(config, config.operators, OperatorState(config));
+std::unique_ptr<AnyNode> make_controller(const Config& config) {
+  const Replica node(config, config.controllers, ControllerState(config));
   return make_node(node);
 }
 

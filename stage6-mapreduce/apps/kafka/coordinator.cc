@@ -17,7 +17,7 @@ namespace {
 using std::chrono::seconds;
 using std::chrono::steady_clock;
 
-constexpr seconds longest_command(10);
+constexpr seconds max_command_bytes(10);
 
 std::uint64_t random_number() {
   std::random_device random;
@@ -31,10 +31,10 @@ bool is_of_consumers(const JoinGroup& request) {
 
 /// The topics that a consumer asks for.
 TopicSizes topics_of(const JoinGroup& request) {
-  TopicSizes wanted;
+  TopicSizes subscribed;
   const auto subscription = read<Subscription>(request.protocols.front().subscription.bytes);
-  for (const std::string& topic : subscription.topics) wanted[topic] = 0;
-  return wanted;
+  for (const std::string& topic : subscription.topics) subscribed[topic] = 0;
+  return subscribed;
 }
 
 GroupCommand command_of(const topics::Batch& batch) try {
@@ -46,7 +46,7 @@ GroupCommand command_of(const topics::Batch& batch) try {
       "the consumer groups are those of an older version; choose another folder with --data");
 }
 
-bool tells_to_rejoin(const std::vector<topics::Event>& events, const std::string& member) {
+bool requires_rejoin(const std::vector<topics::Event>& events, const std::string& member) {
   return std::ranges::find(events, topics::Event(topics::Rejoin{member})) != events.end();
 }
 
@@ -82,7 +82,7 @@ asio::awaitable<bool> Coordinator::read_log(PartitionId log) {
     next_ = batch.offset + batch.count;
   }
   if (records->batches.empty() && std::exchange(ready_epoch_, epoch) != epoch) {
-    clock_ahead_ = groups_.now() - Time(steady_clock::now().time_since_epoch());
+    clock_offset_ = groups_.now() - Time(steady_clock::now().time_since_epoch());
   }
   executed_.raise();
   co_return !records->batches.empty();
@@ -91,7 +91,7 @@ asio::awaitable<bool> Coordinator::read_log(PartitionId log) {
 /// The time goes on where the last coordinator was. So a member has its whole session to find the
 /// new one.
 Time Coordinator::now() const {
-  return Time(steady_clock::now().time_since_epoch()) + clock_ahead_;
+  return Time(steady_clock::now().time_since_epoch()) + clock_offset_;
 }
 
 /// Says why this broker cannot serve groups now.
@@ -122,17 +122,18 @@ TopicSizes Coordinator::sizes_now(TopicSizes sizes) const {
 /// Returns nothing if this broker is no longer the coordinator. The command may be executed all the
 /// same.
 asio::awaitable<std::optional<Coordinator::Events>> Coordinator::execute(std::string group,
-                                                                         TopicSizes about,
-                                                                         What what) {
+                                                                         TopicSizes topic_sizes,
+                                                                         Operation what) {
   const auto log = partitions_.find(topic, 0);
   if (problem() != Error::none) co_return std::nullopt;
   const std::uint64_t call = ++calls_;
-  const GroupCommand command{call, std::move(group), std::move(about), {now(), std::move(what)}};
+  const GroupCommand command{
+      call, std::move(group), std::move(topic_sizes), {now(), std::move(what)}};
   results_[call];
   topics::Batch batch{.records = encode(command)};
   const auto end = co_await partitions_.append(std::get<PartitionId>(log), std::move(batch),
-                                               topics::Acks::all, longest_command);
-  const auto latest = steady_clock::now() + longest_command;
+                                               topics::Acks::all, max_command_bytes);
+  const auto latest = steady_clock::now() + max_command_bytes;
   while (std::holds_alternative<topics::Offset>(end) && !results_[call]) {
     if (steady_clock::now() >= latest || problem() == Error::not_coordinator) break;
     const std::uint64_t seen = executed_.count();
@@ -148,10 +149,10 @@ asio::awaitable<JoinGroup::Reply> Coordinator::join(JoinGroup request) {
   reply.member = request.member;
   reply.error = is_of_consumers(request) ? problem() : Error::inconsistent_group_protocol;
   if (reply.error != Error::none) co_return reply;
-  const TopicSizes wanted = sizes_now(topics_of(request));
+  const TopicSizes subscribed = sizes_now(topics_of(request));
   if (reply.member.empty()) reply.member = fmt::format("consumer-{:016x}", random_number());
-  What what = topics::Join{reply.member};
-  auto events = co_await execute(request.group, wanted, std::move(what));
+  Operation what = topics::Join{reply.member};
+  auto events = co_await execute(request.group, subscribed, std::move(what));
   while (events) {
     const Groups::Member* const member = groups_.find(request.group, reply.member);
     if (member == nullptr) break;
@@ -163,8 +164,8 @@ asio::awaitable<JoinGroup::Reply> Coordinator::join(JoinGroup request) {
     const std::uint64_t seen = executed_.count();
     co_await executed_.wait(seen, steady_clock::now() + seconds(1));
     if (executed_.count() != seen) continue;
-    What tick = topics::Tick{};
-    events = co_await execute(request.group, wanted, std::move(tick));
+    Operation tick = topics::Tick{};
+    events = co_await execute(request.group, subscribed, std::move(tick));
   }
   reply.error = events ? Error::unknown_member : Error::not_coordinator;
   co_return reply;
@@ -194,14 +195,14 @@ asio::awaitable<Heartbeat::Reply> Coordinator::heartbeat(Heartbeat request) {
   Heartbeat::Reply reply;
   reply.error = problem(member, request.generation);
   if (reply.error != Error::none) co_return reply;
-  if (member->must_join || sizes_now(member->wanted) != member->wanted) {
+  if (member->must_join || sizes_now(member->subscribed) != member->subscribed) {
     reply.error = Error::rebalance_in_progress;
     co_return reply;
   }
-  What what = topics::Heartbeat{request.member};
-  const auto events = co_await execute(request.group, member->wanted, std::move(what));
+  Operation what = topics::Heartbeat{request.member};
+  const auto events = co_await execute(request.group, member->subscribed, std::move(what));
   if (!events) reply.error = Error::not_coordinator;
-  if (events && tells_to_rejoin(*events, request.member)) {
+  if (events && requires_rejoin(*events, request.member)) {
     reply.error = Error::rebalance_in_progress;
   }
   co_return reply;
@@ -213,8 +214,8 @@ asio::awaitable<LeaveGroup::Reply> Coordinator::leave(LeaveGroup request) {
   reply.error = problem();
   if (reply.error == Error::none && member == nullptr) reply.error = Error::unknown_member;
   if (reply.error != Error::none) co_return reply;
-  What what = topics::Leave{request.member};
-  const auto events = co_await execute(request.group, member->wanted, std::move(what));
+  Operation what = topics::Leave{request.member};
+  const auto events = co_await execute(request.group, member->subscribed, std::move(what));
   if (!events) reply.error = Error::not_coordinator;
   co_return reply;
 }
@@ -242,7 +243,7 @@ asio::awaitable<Error> Coordinator::commit_one(const OffsetCommit& request, std:
   const TopicSizes sizes = sizes_now({{of, 0}});
   const auto number = static_cast<std::uint32_t>(position.number);
   if (number >= sizes.at(of)) co_return Error::unknown_topic_or_partition;
-  What what =
+  Operation what =
       topics::Commit{request.member, 0, number, static_cast<topics::Offset>(position.offset)};
   const auto events = co_await execute(request.group, sizes, std::move(what));
   if (!events) co_return Error::not_coordinator;

@@ -12,13 +12,13 @@
 
 namespace octet::live {
 
-/// Coordinates the workers with your Checkpoints (part 6f). Its tasks are the partitions, so a
-/// checkpoint fits any number of workers.
+/// Coordinates the workers with your CheckpointCoordinator (part 6f). Its tasks are the partitions,
+/// so a checkpoint fits any number of workers.
 class Job {
  public:
   explicit Job(std::uint32_t workers);
 
-  Orders hear(const std::vector<Report>& reports);
+  Instructions receive(const std::vector<Report>& reports);
 
   /// This many workers begin anew from the latest complete checkpoint, after a crash or to rescale.
   void restart(std::uint32_t workers);
@@ -30,7 +30,7 @@ class Job {
   /// The newest complete checkpoint.
   std::uint64_t latest() const { return latest_; }
 
-  /// Whether the outside has all results up to this checkpoint.
+  /// Whether the external system has all results up to this checkpoint.
   bool has_written(std::uint64_t checkpoint) const;
 
   /// How far the worker of a partition has come.
@@ -40,10 +40,10 @@ class Job {
   const Counts& counts() const { return counts_; }
 
  private:
-  std::unique_ptr<streams::AnyCheckpoints> checkpoints_;
+  std::unique_ptr<streams::AnyCheckpointCoordinator> checkpoints_;
   std::uint32_t workers_;
   std::uint64_t latest_ = 0;
-  std::uint64_t start_ = 1;                  // counts the starts of all workers
+  std::uint64_t epoch_ = 1;                  // counts the starts of all workers
   std::map<std::uint32_t, Report> reports_;  // the last one of each partition
   Counts counts_;
 };

@@ -106,13 +106,13 @@ class Live {
                 [this](const http::Request& request) { return answer(request); }) {
     controller_.start();
     for (std::uint32_t broker = 1; broker <= broker_count; ++broker) {
-      keep_up(fmt::format("broker-{}", broker),
-              cluster::command_of(setup_of(options), static_cast<int>(broker)),
-              [] { return true; });
+      supervise(fmt::format("broker-{}", broker),
+                cluster::command_of(setup_of(options), static_cast<int>(broker)),
+                [] { return true; });
     }
     for (std::uint32_t worker = 1; worker <= partition_count; ++worker) {
-      keep_up(worker_name(worker), worker_command(options, worker),
-              [this, worker] { return worker <= job_.workers(); });
+      supervise(worker_name(worker), worker_command(options, worker),
+                [this, worker] { return worker <= job_.workers(); });
     }
   }
 
@@ -123,8 +123,8 @@ class Live {
   }
 
  private:
-  void keep_up(const std::string& name, const Fleet::Command& command,
-               const std::function<bool()>& is_needed) {
+  void supervise(const std::string& name, const Fleet::Command& command,
+                 const std::function<bool()>& is_needed) {
     asio::co_spawn(io_, restart_when_killed(name, command, is_needed), tcp::rethrow);
   }
 
@@ -136,7 +136,7 @@ class Live {
       while (processes_.is_up(name)) co_await wait(source_interval);
       processes_.check();  // throws if nobody has killed it
       if (!is_needed()) continue;
-      lose(name);
+      on_exit(name);
       co_await wait(pause_after_kill);
     }
   }
@@ -156,12 +156,12 @@ class Live {
     if (request.target == "/report") {
       std::vector<Report> reports;
       decode(request.body, reports);
-      response.body = encode(job_.hear(reports));
+      response.body = encode(job_.receive(reports));
     } else if (request.target == "/state") {
       if (!is_watched_) begin();
       response.headers.emplace_back("Content-Type", "application/json");
       const auto brokers = std::any_cast<kafka::ClusterMap>(controller_.node().view());
-      response.body = json_of({source_, job_, processes_, brokers, meter_, news_, verdict_});
+      response.body = json_of({source_, job_, processes_, brokers, meter_, events_, verdict_});
     } else if (request.target == "/") {
       response.headers.emplace_back("Content-Type", "text/html; charset=utf-8");
       response.body = live_page;
@@ -183,7 +183,7 @@ class Live {
       return {.status = 400, .body = fmt::format("choose a rate from 1 to {}\n", max_rate)};
     }
     source_.set_rate(rate);
-    say(fmt::format("the source sends {} lines per second", rate));
+    log(fmt::format("the source sends {} lines per second", rate));
     return {};
   }
 
@@ -220,10 +220,11 @@ class Live {
   /// Spare workers end first. Otherwise one could overwrite a file of a partition's new owner.
   void rescale(std::uint32_t workers) {
     const std::uint32_t before = job_.workers();
-    for (std::uint32_t spare = before; spare > workers; --spare)
+    for (std::uint32_t spare = before; spare > workers; --spare) {
       processes_.kill(worker_name(spare));
+    }
     job_.restart(workers);
-    say(fmt::format("the number of workers goes from {} to {}, at checkpoint {}", before, workers,
+    log(fmt::format("the number of workers goes from {} to {}, at checkpoint {}", before, workers,
                     job_.latest()));
   }
 
@@ -232,13 +233,13 @@ class Live {
     co_await timer.async_wait(asio::use_awaitable);
   }
 
-  void lose(std::string name) {
+  void on_exit(std::string name) {
     const bool is_worker = name.starts_with("worker");
     std::ranges::replace(name, '-', ' ');
-    say(name + " was killed");
+    log(name + " was killed");
     if (!is_worker) return;
     job_.restart(job_.workers());
-    say(fmt::format("all workers continue from checkpoint {}", job_.latest()));
+    log(fmt::format("all workers continue from checkpoint {}", job_.latest()));
   }
 
   double now() const {
@@ -250,8 +251,8 @@ class Live {
     std::fflush(stdout);
   }
 
-  void say(const std::string& text) {
-    news_.push_back({now(), text});
+  void log(const std::string& text) {
+    events_.push_back({now(), text});
     print(text);
   }
 
@@ -263,7 +264,7 @@ class Live {
   Source source_;
   Job job_;
   Meter meter_;
-  std::vector<News> news_;
+  std::vector<LogEntry> events_;
   bool is_watched_ = false;
   std::optional<Verdict> verdict_;
   http::Server server_;

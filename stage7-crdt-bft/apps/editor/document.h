@@ -12,7 +12,7 @@
 
 #include "stage7-crdt-bft/api/solution.h"
 #include "stage7-crdt-bft/apps/editor/changes.h"
-#include "stage7-crdt-bft/apps/editor/letters.h"
+#include "stage7-crdt-bft/apps/editor/characters.h"
 
 namespace octet::editor {
 
@@ -25,19 +25,19 @@ struct Step {
 /// Changes of another author that came late, and had to be merged with what this side had edited.
 struct Merge {
   Author from = 0;
-  Known ours = {};
-  Known theirs = {};
+  VectorClock ours = {};
+  VectorClock theirs = {};
 };
 
 /// A merge as texts.
 struct Explanation {
-  Letters before;  // what both sides had
-  Letters ours;
-  Letters theirs;
-  Letters together;
+  Characters before;  // what both sides had
+  Characters ours;
+  Characters theirs;
+  Characters together;
 };
 
-/// Says in which order two texts stand that both sides have written at one place.
+/// Says in which order two texts stand that both sides have written at one position.
 std::string order_of(const Explanation& merge);
 
 /// The replica of one server, and everything that has happened to it.
@@ -46,19 +46,19 @@ class Document {
   explicit Document(Author self);
 
   Author self() const { return self_; }
-  const Letters& text() const { return text_; }
+  const Characters& text() const { return text_; }
 
   /// Inserts what this server's author has typed, and returns it with its stamps.
-  Letters insert(std::size_t index, std::u32string_view typed);
-  /// Erases those of these letters that are still there.
-  void erase(std::span<const Letter> letters);
+  Characters insert(std::size_t index, std::u32string_view typed);
+  /// Erases those of these characters that are still there.
+  void erase(std::span<const Character> characters);
 
   /// Takes what another server has sent. Throws std::runtime_error, and forgets the change, if it
   /// is not valid.
   void receive(const Message& message);
 
-  /// The place of each author's cursor, if they have one.
-  using Cursors = std::array<std::optional<std::size_t>, people.size()>;
+  /// The position of each author's cursor, if they have one.
+  using Cursors = std::array<std::optional<std::size_t>, authors.size()>;
   const Cursors& cursors() const { return cursors_; }
   void set_own_cursor(std::size_t index) { cursors_[self_] = index; }
   /// Message::cursor of this server's author.
@@ -77,16 +77,16 @@ class Document {
   void publish();
   void take(const Change& change);
   void remember(const Change& change);
-  Replica replay(const Known& known);
-  Known shown(Known known) const;
+  Replica replay(const VectorClock& known);
+  VectorClock shown(VectorClock known) const;
 
   Author self_;
   std::vector<Change> changes_;
   crdt::ReplicaId newest_replica_;
   Replica replica_;
-  Letters text_;  // what replica_ shows
-  Known known_ = {};
-  std::uint32_t letters_ = 0;  // that its author has written
+  Characters text_;  // what replica_ shows
+  VectorClock known_ = {};
+  std::uint32_t characters_ = 0;  // that its author has written
   Cursors cursors_ = {};
   std::vector<Step> history_;
   std::vector<Merge> merges_;

@@ -16,12 +16,12 @@ using kademlia::Key;
 
 /// What a lookup has done.
 struct Lookup {
-  struct Question {
+  struct Query {
     NodeId node;
-    int round = 1;  // questions at the same time have the same number
+    int round = 1;  // queries at the same time have the same number
   };
-  std::vector<Question> questions;  // in order
-  std::vector<NodeId> found;        // the closest first
+  std::vector<Query> queries;  // in order
+  std::vector<NodeId> found;   // the closest first
   Duration took{};
 
   /// The round in which the closest node was asked.
@@ -49,7 +49,7 @@ class Overlay {
 
   /// Lets a node look for a key. Each message takes 50 ms. Throws std::runtime_error if the lookup
   /// does not end.
-  Lookup look_up(NodeId asks, Key key);
+  Lookup look_up(NodeId initiator, Key key);
 
   /// The contacts of a node, by bucket.
   std::vector<std::vector<NodeId>> buckets(NodeId id);
@@ -61,7 +61,7 @@ class Overlay {
 
   Options options_;
   Random random_;
-  Draws leavers_;
+  Draws departed_;
   std::vector<NodeId> nodes_;
   std::map<NodeId, std::unique_ptr<AnyNode>> peers_;  // those that lookups have reached
   std::uint64_t lookups_ = 0;

@@ -24,7 +24,7 @@ using asio::ip::tcp;
 /// as many statements at a time as it has processors.
 constexpr std::size_t pool_size = 20;
 
-void allow_many_clients() {
+void raise_descriptor_limit() {
   rlimit files{};
   getrlimit(RLIMIT_NOFILE, &files);
   files.rlim_cur = files.rlim_max;
@@ -35,8 +35,9 @@ void allow_many_clients() {
 /// its session.
 class Clients {
  public:
-  Clients(asio::io_context& io, Pool& pool, Watch& watch) : io_(io), pool_(pool), watch_(watch) {
-    asio::co_spawn(io, look(), asio::detached);
+  Clients(asio::io_context& io, Pool& pool, HealthChecker& health)
+      : io_(io), pool_(pool), health_(health) {
+    asio::co_spawn(io, check_clients(), asio::detached);
   }
 
   /// Returns when the client has left.
@@ -44,30 +45,31 @@ class Clients {
 
  private:
   std::string new_key();
-  Task<void> look();
+  Task<void> check_clients();
 
   asio::io_context& io_;
   Pool& pool_;
-  Watch& watch_;
+  HealthChecker& health_;
   SessionId last_ = 0;
   std::map<std::string, Session*> sessions_;  // by key
   std::random_device random_;
 };
 
 Task<void> Clients::serve(Stream::Socket socket) {
-  Peer client(std::move(socket));
-  const std::string greeting = co_await client.greet();
+  ClientConnection client(std::move(socket));
+  const std::string greeting = co_await client.handshake();
   if (greeting.empty()) co_return;
   if (code_of(greeting) == cancel_request) {
     const auto found = sessions_.find(greeting.substr(8));
-    const std::shared_ptr<Link> link = found == sessions_.end() ? nullptr : found->second->link();
-    if (link) co_await link->cancel();
+    const std::shared_ptr<ServerConnection> connection =
+        found == sessions_.end() ? nullptr : found->second->connection();
+    if (connection) co_await connection->cancel();
     co_return;
   }
   const SessionId id = ++last_;
   const std::string key = new_key();
   {
-    Session session(pool_, watch_, id, std::move(client), greeting);
+    Session session(pool_, health_, id, std::move(client), greeting);
     sessions_[key] = &session;
     try {
       co_await session.run(key);
@@ -87,17 +89,17 @@ std::string Clients::new_key() {
 
 /// A session that waits for its server does not read from its client. So this notices which clients
 /// have left.
-Task<void> Clients::look() {
+Task<void> Clients::check_clients() {
   for (;;) {
     co_await pause(io_, std::chrono::milliseconds(100));
-    for (const auto& [key, session] : sessions_) session->look();
+    for (const auto& [key, session] : sessions_) session->check_client();
   }
 }
 
 /// Clients that come before the primary is up wait.
-Task<void> accept(asio::io_context& io, tcp::acceptor& acceptor, const Watch& watch,
+Task<void> accept(asio::io_context& io, tcp::acceptor& acceptor, const HealthChecker& health,
                   Clients& clients) {
-  while (!watch.takes_writes()) co_await pause(io, std::chrono::milliseconds(100));
+  while (!health.takes_writes()) co_await pause(io, std::chrono::milliseconds(100));
   for (;;) {
     asio::error_code error;
     Stream::Socket client(io);
@@ -113,17 +115,17 @@ Task<void> accept(asio::io_context& io, tcp::acceptor& acceptor, const Watch& wa
 }  // namespace
 
 void run_balancer(const Layout& layout, const MetricsPage& page) {
-  leave_root();
-  allow_many_clients();
+  drop_privileges();
+  raise_descriptor_limit();
   asio::io_context io(ASIO_CONCURRENCY_HINT_UNSAFE);  // one thread needs no locks
   Pool pool(io, layout, pool_size);
-  Watch watch(io, layout, pool);
-  Clients clients(io, pool, watch);
+  HealthChecker health(io, layout, pool);
+  Clients clients(io, pool, health);
   tcp::acceptor acceptor(io, loopback(layout.port));
-  asio::co_spawn(io, accept(io, acceptor, watch, clients), asio::detached);
+  asio::co_spawn(io, accept(io, acceptor, health, clients), asio::detached);
   const http::Server metrics(io, loopback(layout.metrics_port()),
                              [&](const http::Request&) -> asio::awaitable<http::Response> {
-                               co_return page(watch.statuses());
+                               co_return page(health.statuses());
                              });
   run_until_stopped(io);
   std::quick_exit(0);  // sessions refer to each other, and nobody needs to take them apart

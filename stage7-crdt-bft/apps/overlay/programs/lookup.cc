@@ -21,40 +21,40 @@ using namespace octet::overlay;
 /// Refuses to overwrite a file that is no such picture.
 void check_replaceable(const std::string& file) {
   if (!std::filesystem::exists(file)) return;
-  std::string beginning(first_line.size(), '\0');
-  std::ifstream(file).read(beginning.data(), static_cast<std::streamsize>(beginning.size()));
-  if (beginning == first_line) return;
+  std::string prefix(first_line.size(), '\0');
+  std::ifstream(file).read(prefix.data(), static_cast<std::streamsize>(prefix.size()));
+  if (prefix == first_line) return;
   throw std::runtime_error(file +
                            " exists and is no such picture; name another file with --picture");
 }
 
 /// Prints how close each round comes to the key.
-void tell(const Lookup& lookup, Key key) {
+void print_rounds(const Lookup& lookup, Key key) {
   struct Round {
-    int questions = 0;
+    int queries = 0;
     int common_bits = 0;  // of the key and the closest node
   };
   std::map<int, Round> rounds;
-  for (const auto& [node, number] : lookup.questions) {
+  for (const auto& [node, number] : lookup.queries) {
     Round& round = rounds[number];
-    ++round.questions;
+    ++round.queries;
     round.common_bits = std::max(round.common_bits, std::countl_zero(node.value ^ key.value));
   }
   for (const auto& [number, round] : rounds) {
     fmt::print("round {:<2} asks {}; the closest node shares {} bits with the key\n", number,
-               round.questions, round.common_bits);
+               round.queries, round.common_bits);
   }
 }
 
 void run(const Overlay::Options& options, const std::string& file) {
   check_replaceable(file);
   Overlay overlay(options);
-  const NodeId asks = overlay.any_node();
+  const NodeId initiator = overlay.any_node();
   const Key key = overlay.any_key();
-  const Lookup lookup = overlay.look_up(asks, key);
-  tell(lookup, key);
+  const Lookup lookup = overlay.look_up(initiator, key);
+  print_rounds(lookup, key);
   std::ofstream out(file);
-  out << picture_of(overlay, asks, key, lookup);
+  out << picture_of(overlay, initiator, key, lookup);
   if (!out.flush()) throw std::runtime_error("cannot write " + file);
   fmt::print("the picture: {}\n", std::filesystem::absolute(file).string());
 }

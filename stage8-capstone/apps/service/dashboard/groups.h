@@ -18,11 +18,11 @@ namespace octet::service::demo {
 
 /// Lets groups join and leave the sharded store of part 5h, and asks its servers what they hold.
 ///
-/// The service always begins with the founders. Other groups of an earlier run may still have
+/// The service always begins with the initial groups. Other groups of an earlier run may still have
 /// shards on their disks, so they start, too, and leave.
 class Groups {
  public:
-  /// Starts the groups. The fleet has the operators and the gateways.
+  /// Starts the groups. The fleet has the controllers and the gateways.
   Groups(asio::io_context& io, Fleet& fleet);
 
   /// Starts a group, which gets its shards when it is ready. False if no more groups fit.
@@ -47,20 +47,20 @@ class Groups {
   };
 
   struct Watched {
-    std::unique_ptr<tcp::NodeLine> line;
+    std::unique_ptr<tcp::NodeLine> connection;
     nlohmann::json view;  // a shards::View; null if the server is down or paused
   };
 
   void start(std::uint32_t group, Phase phase);
   asio::awaitable<void> watch();
-  void look_at(const Server& server);
+  void poll_server(const Server& server);
   void admit_new_groups();
   void stop_old_groups();
-  asio::awaitable<void> tell_operators();
+  asio::awaitable<void> send_to_controllers();
 
   std::set<std::uint32_t> members() const;
   nlohmann::json view_of(std::uint32_t group) const;
-  bool are_moves_over() const;
+  bool is_migration_done() const;
 
   asio::io_context& io_;
   Fleet& fleet_;

@@ -50,9 +50,9 @@ void serve(asio::io_context& io, const Options& options, Application application
   const auto milliseconds = [](unsigned count) { return std::chrono::milliseconds(count); };
   Workers workers(io, milliseconds(options.service_time_ms));
   const auto answer = [&](const http::Request& request,
-                          const Task& task) -> asio::awaitable<http::Response> {
+                          const CallContext& context) -> asio::awaitable<http::Response> {
     co_await workers.serve();
-    co_return co_await application.answer(request, task);
+    co_return co_await application.answer(request, context);
   };
   const auto control = [&](const http::Request& request) -> asio::awaitable<http::Response> {
     unsigned ms = 0;
@@ -72,7 +72,8 @@ void serve(asio::io_context& io, const Options& options, Application application
 }
 
 /// Listens at a port for as long as the result lives.
-tcp::acceptor take(asio::io_context& io, std::uint16_t port, const std::string& otherwise) try {
+tcp::acceptor reserve_port(asio::io_context& io, std::uint16_t port,
+                           const std::string& otherwise) try {
   return {io, loopback(port)};
 } catch (const std::system_error&) {
   throw std::runtime_error(fmt::format("port {} is in use: {}", port, otherwise));
@@ -105,9 +106,9 @@ void watch(asio::io_context& io, const Options& options) {
 }
 
 void prepare_https(asio::io_context& io, const Options& options) {
-  take(io, https_port(options.port), "choose another one with --port");
+  reserve_port(io, https_port(options.port), "choose another one with --port");
   const Certificate certificate{options.fleet.tls};
-  certificate.provide(std::time(nullptr));
+  certificate.ensure_valid(std::time(nullptr));
   fmt::print("with TLS         https://127.0.0.1:{}\nits certificate  {}\n",
              https_port(options.port), proximate(certificate.file()).string());
 }
@@ -115,9 +116,9 @@ void prepare_https(asio::io_context& io, const Options& options) {
 void start_all(asio::io_context& io, const Options& options) {
   if (options.fleet.data.empty()) throw std::runtime_error("start the service with: ./lab up 8");
   print_missing_parts();
-  const tcp::acceptor only_one = take(io, fleet_port, "stop the other ./lab up 8 first");
+  const tcp::acceptor only_one = reserve_port(io, fleet_port, "stop the other ./lab up 8 first");
   for (const std::uint16_t port : {options.port, options.dashboard}) {
-    take(io, port, "choose another one with --port");
+    reserve_port(io, port, "choose another one with --port");
   }
   if (!options.fleet.tls.empty()) prepare_https(io, options);
   // All servers run this program, and find these options in their environment.
@@ -188,7 +189,7 @@ int main(int argc, char** argv) try {
   } else if (app.got_subcommand("backend")) {
     const bool is_store = options.fleet.database != "postgres";
     serve(io, options,
-          Backend(is_store ? store_notebook(io, next) : sql_notebook(io, next.front())));
+          Backend(is_store ? make_kv_repository(io, next) : make_sql_repository(io, next.front())));
   } else if (app.got_subcommand("proxy")) {
     run_balancer({.name = options.name,
                   .collector = loopback(options.dashboard),

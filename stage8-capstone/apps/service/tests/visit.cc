@@ -41,9 +41,9 @@ void wait_until_ready(ChildProcess& service) {
 /// Stands between the browser and the dashboard, and puts a script into the page. The script
 /// clicks, and announces each step with POST /next. A step has passed when the next one begins.
 /// POST /failed says why it has not.
-class Visit {
+class BrowserTest {
  public:
-  Visit(asio::io_context& io, std::string script)
+  BrowserTest(asio::io_context& io, std::string script)
       : io_(io),
         script_(std::move(script)),
         dashboard_(io, loopback(service_port + 1)),
@@ -51,7 +51,7 @@ class Visit {
         server_(io, loopback(0), [this](const http::Request& request) { return answer(request); }),
         deadline_(io) {
     for (int i = 0; i < client_count; ++i) {
-      asio::co_spawn(io, ask_often("/missing", 10ms), asio::detached);
+      asio::co_spawn(io, generate_load("/missing", 10ms), asio::detached);
     }
     begin("the page opens");
   }
@@ -64,7 +64,7 @@ class Visit {
     if (request.target == "/answered") co_return http::Response{.body = std::to_string(answered_)};
     if (request.target == "/read") {
       for (int i = 0; i < reader_count; ++i) {
-        asio::co_spawn(io_, ask_often("/notes", 1s), asio::detached);
+        asio::co_spawn(io_, generate_load("/notes", 1s), asio::detached);
       }
       co_return http::Response();
     }
@@ -77,9 +77,9 @@ class Visit {
       fail(request.body);
       co_return http::Response();
     }
-    const http::Request question{
+    const http::Request outgoing{
         .method = request.method, .target = request.target, .body = request.body};
-    const auto response = co_await dashboard_.ask(question, step_timeout);
+    const auto response = co_await dashboard_.ask(outgoing, step_timeout);
     if (!response) co_return http::Response{.status = 502};
     http::Response shown{.status = response->status, .body = response->body};
     if (request.target == "/") shown.body += "<script>" + script_ + "</script>";
@@ -102,7 +102,7 @@ class Visit {
 
   /// A client that asks for a page again and again. A backend answers a missing page without the
   /// database, which may lack a leader for a while on a busy machine.
-  asio::awaitable<void> ask_often(std::string target, Clock::duration interval) {
+  asio::awaitable<void> generate_load(std::string target, Clock::duration interval) {
     const http::Request request{.target = std::move(target)};
     for (;;) {
       const auto response = co_await service_.ask(request, step_timeout);
@@ -134,7 +134,7 @@ int main(int argc, char** argv) try {
                    .errors = Launch::Output::pipe});
   wait_until_ready(up);
   asio::io_context io(1);
-  Visit visit(io, content_of(argv[3]));
+  BrowserTest visit(io, content_of(argv[3]));
   ChildProcess browser(
       {.command = {argv[2], "--headless", "--no-sandbox", "--disable-gpu",
                    "--remote-debugging-port=0", "--window-size=1400,900",

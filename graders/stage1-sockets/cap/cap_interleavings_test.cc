@@ -1,0 +1,168 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/stage1-sockets/cap/register_pair.h"
+
+namespace octet::sockets::trial {
+namespace {
+
+using grading::tell;
+
+/// Makes the choices of each run, so that the runs together try every combination. It works like an
+/// odometer that gets a new digit whenever a run needs another choice.
+class ChoiceEnumerator {
+ public:
+  /// Returns a number from 0 to options - 1.
+  std::size_t choose(std::size_t options) {
+    if (index_ == digits_.size()) digits_.push_back({0, options});
+    return digits_[index_++].value;
+  }
+
+  /// Repeats the same choices.
+  void rewind() { index_ = 0; }
+
+  /// Goes to the next combination. Returns false if there is none.
+  bool advance() {
+    rewind();
+    while (!digits_.empty() && ++digits_.back().value == digits_.back().options) digits_.pop_back();
+    return !digits_.empty();
+  }
+
+ private:
+  struct Digit {
+    std::size_t value;
+    std::size_t options;
+  };
+  std::vector<Digit> digits_;
+  std::size_t index_ = 0;
+};
+
+// The runs of one scenario. If a design has more orders of messages, only the first ones are tried.
+constexpr int max_runs = 10'000;
+
+enum class Kind { read, write };
+
+struct Scenario {
+  std::string name;
+  std::vector<std::pair<Side, Kind>> concurrent;  // concurrent requests
+  bool after_partial_write = false;               // at the right; its last messages were lost
+};
+
+/// Begins a request. Each write has a value of its own.
+Request start(RegisterPair& pair, Side at, Kind kind) {
+  if (kind == Kind::read) return pair.begin(at);
+  return pair.begin(at, fmt::format("w{}", pair.history().size() + 1));
+}
+
+/// Runs one request without any other.
+void run_alone(RegisterPair& pair, Side at, Kind kind) {
+  const Request request = start(pair, at, kind);
+  while (!pair.answer(request) && pair.in_flight() > 0) pair.deliver(0);
+  if (!pair.answer(request)) pair.report_timeout(request);
+}
+
+/// Runs a write until its version is known, and loses what follows. It may take effect later.
+void run_partial_write(RegisterPair& pair, Side at) {
+  const Request write = start(pair, at, Kind::write);
+  for (int i = 0; i < 2 && pair.in_flight() > 0; ++i) pair.deliver(0);
+  pair.drop_all();
+  if (!pair.answer(write)) pair.report_timeout(write);
+}
+
+std::vector<Request> unanswered(const RegisterPair& pair) {
+  std::vector<Request> open;
+  for (const Operation& operation : pair.history()) {
+    if (!operation.answer) open.push_back(operation.request);
+  }
+  return open;
+}
+
+/// Any message may be the next one to arrive. One request may give up too early.
+void interleave(RegisterPair& pair, ChoiceEnumerator& choice) {
+  bool all_patient = true;
+  for (auto open = unanswered(pair); !open.empty(); open = unanswered(pair)) {
+    const std::size_t messages = pair.in_flight();
+    const bool may_give_up = all_patient || messages == 0;
+    const std::size_t chosen = choice.choose(messages + (may_give_up ? open.size() : 0));
+    if (chosen < messages) {
+      pair.deliver(chosen);
+    } else {
+      pair.report_timeout(open[chosen - messages]);
+      all_patient = false;
+    }
+  }
+}
+
+RegisterPair run(const Scenario& scenario, RegisterPair::Options options,
+                 ChoiceEnumerator& choice) {
+  RegisterPair pair(options);
+  run_alone(pair, left, Kind::write);
+  if (scenario.after_partial_write) run_partial_write(pair, right);
+  for (const auto& [at, kind] : scenario.concurrent) start(pair, at, kind);
+  interleave(pair, choice);
+  // Messages that are still in flight are lost, or they arrive before or between the last reads.
+  const std::size_t leftovers = pair.in_flight() == 0 ? 0 : choice.choose(3);
+  if (leftovers == 0) pair.drop_all();
+  if (leftovers == 1) pair.deliver_all();
+  const Side first = choice.choose(2) == 0 ? left : right;
+  for (const Side at : {first, other(first), first}) run_alone(pair, at, Kind::read);
+  return pair;
+}
+
+/// Repeats a run that is not linearizable, logs it, and fails the test.
+[[noreturn]] void report_counterexample(const Scenario& scenario, RegisterPair::Options options,
+                                        ChoiceEnumerator& choice) {
+  options.is_logged = true;
+  choice.rewind();
+  const RegisterPair pair = run(scenario, options, choice);
+  std::string lines;
+  for (const Operation& each : pair.history()) {
+    lines += fmt::format("\n  steps {} to {}: {} \"{}\"{}", each.began, each.ended,
+                         each.written ? "write" : "read", each.written.value_or(each.answer->value),
+                         each.has_succeeded() ? "" : " (not available)");
+  }
+  grading::fail(scenario.name + ": expected answers as from one register, but no order of these " +
+                "operations explains them" + lines);
+}
+
+void expect_every_run_to_be_linearizable(const Scenario& scenario, RegisterPair::Options options) {
+  tell(fmt::format("votes {} to {}", options.left_votes, options.right_votes));
+  int runs = 0;
+  bool all_were_answered = false;  // in some run; half a write may be refused
+  ChoiceEnumerator choice;
+  do {
+    const RegisterPair pair = run(scenario, options, choice);
+    if (!pair.is_linearizable()) report_counterexample(scenario, options, choice);
+    const auto refused = std::ranges::count(pair.history(), false, &Operation::has_succeeded);
+    all_were_answered |= refused <= (scenario.after_partial_write ? 1 : 0);
+  } while (++runs < max_runs && choice.advance());
+  tell(fmt::format("{}: {} runs, all linearizable", scenario.name, runs));
+  EXPECT_TRUE(all_were_answered) << scenario.name << ": at least one run must answer all requests";
+}
+
+GRADED_TEST(Cap, EveryOrderOfMessagesIsLinearizable, 1,
+            "with consistency, clients see one register in every order of messages (1e.1)") {
+  const std::vector<Scenario> scenarios = {
+      {"a write on each side", {{left, Kind::write}, {right, Kind::write}}},
+      {"two writes on one side", {{right, Kind::write}, {right, Kind::write}}},
+      {"a write left, a read right", {{left, Kind::write}, {right, Kind::read}}},
+      {"half a write, and then a write and a read right",
+       {{right, Kind::write}, {right, Kind::read}},
+       true},
+  };
+  for (const Scenario& scenario : scenarios) {
+    for (const auto& [of_left, of_right] : {std::pair(1u, 1u), {2u, 1u}, {1u, 2u}}) {
+      expect_every_run_to_be_linearizable(
+          scenario, {.left_votes = of_left, .right_votes = of_right, .is_logged = false});
+    }
+  }
+}
+
+}  // namespace
+}  // namespace octet::sockets::trial

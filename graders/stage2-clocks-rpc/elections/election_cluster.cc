@@ -1,0 +1,158 @@
+#include "graders/stage2-clocks-rpc/elections/election_cluster.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "graders/dsl/graded_test.h"
+#include "runtime/describe.h"
+#include "runtime/erase/json.h"
+
+namespace octet::election::trial {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// In the order of the ring.
+const std::vector<NodeId> pool = {12, 3, 40, 7, 88, 21, 5, 4'000'000'000, 64, 1, 65'539, 30};
+
+Description name_of(const std::optional<NodeId>& leader) {
+  return leader ? describe("process {}", *leader) : "no leader";
+}
+
+}  // namespace
+
+ElectionCluster::ElectionCluster(sim::World& world, Make make, std::size_t size, Duration max_delay)
+    : world_(world),
+      config_{.members = {pool.begin(), pool.begin() + static_cast<std::ptrdiff_t>(size)},
+              .max_delay = max_delay},
+      ranks_(config_.members) {
+  std::ranges::sort(ranks_);
+  world.drop([count = messages_](const sim::Envelope&) {
+    ++*count;
+    return false;  // count only, drop nothing
+  });
+  for (const NodeId id : config_.members) {
+    world.add(id, [make, config = config_] { return make(config); });
+    const auto listen = [this, id](const Output& output) {
+      on_output(id, std::get<Elected>(output));
+    };
+    for (const Output& output : world.outputs<Output>(id)) listen(output);  // outputs of start()
+    world.listen<Output>(id, listen);
+  }
+  run_for_an_election();
+  expect_agreement("all processes have started");
+  expect_silence();
+}
+
+void ElectionCluster::on_output(NodeId id, const Elected& elected) {
+  leaders_[id] = elected.leader;
+  if (elected.leader < id) {
+    world_.fail("no process reports a lower leader",
+                describe("process {} must not accept a lower leader, but accepts process {} (2f.3)",
+                         id, elected.leader));
+  }
+  if (only_ && elected.leader != *only_) {
+    world_.fail("only the highest process leads",
+                describe("process {} must follow process {}, the highest that is up all the time, "
+                         "but follows process {} (2f.2)",
+                         id, *only_, elected.leader));
+  }
+  if (std::ranges::count(ranks_, elected.leader) == 0) {
+    world_.fail("the leader is a member",
+                describe("process {} must follow a member, but follows {}, which is not one", id,
+                         elected.leader.value));
+  }
+}
+
+/// The processes that follow on the ring, up to the first one that is up.
+std::vector<NodeId> ElectionCluster::ahead_of(NodeId id) const {
+  const std::vector<NodeId>& ring = config_.members;
+  auto next = std::ranges::find(ring, id);
+  std::vector<NodeId> ahead;
+  do {
+    if (++next == ring.end()) next = ring.begin();
+    ahead.push_back(*next);
+  } while (!world_.is_up(*next));
+  return ahead;
+}
+
+void ElectionCluster::expect_messages_along_the_ring() {
+  std::set<std::pair<NodeId, NodeId>> sent;
+  world_.drop([this, sent](const sim::Envelope& message) mutable {
+    const std::vector<NodeId> ahead = ahead_of(message.from);
+    const bool is_answer = sent.contains({message.to, message.from});
+    if (!is_answer && message.from != message.to && std::ranges::count(ahead, message.to) == 0) {
+      world_.fail("messages follow the ring",
+                  describe("process {} must send to process {}, the next one on the ring that "
+                           "is up, but it sends to process {} (2f.7)",
+                           message.from, ahead.back(), message.to));
+    }
+    sent.emplace(message.from, message.to);
+    return false;  // observe only, drop nothing
+  });
+}
+
+void ElectionCluster::elect(NodeId id) {
+  grading::tell(describe("process {} gets an Elect", id));
+  world_.input(id, Input(Elect{}));
+}
+
+void ElectionCluster::restart(NodeId id) {
+  leaders_.erase(id);
+  world_.restart(id);
+}
+
+std::optional<NodeId> ElectionCluster::leader(NodeId id) const {
+  const auto known = leaders_.find(id);
+  return known == leaders_.end() ? std::nullopt : std::optional(known->second);
+}
+
+std::vector<NodeId> ElectionCluster::up() const {
+  std::vector<NodeId> up = ranks_;
+  std::erase_if(up, [&](NodeId id) { return !world_.is_up(id); });
+  return up;
+}
+
+void ElectionCluster::expect_agreement(const std::string& what) {
+  for (const NodeId id : up()) {
+    if (leader(id) == highest_up()) continue;
+    world_.fail(
+        "all processes follow the highest that is up",
+        describe("process {} must follow process {}, the highest that is up, {} after {}, but "
+                 "follows {} (2f.1, 2f.5)",
+                 id, highest_up(), erase::duration_text(bound()), what, name_of(leader(id))));
+  }
+}
+
+void ElectionCluster::expect_one_leader() {
+  const NodeId first = up().front();
+  for (const NodeId id : up()) {
+    if (leader(id) && leader(id) == leader(first)) continue;
+    world_.fail("all processes follow the same leader",
+                describe("all processes must follow one leader {} after the last crash, but "
+                         "process {} follows {}, and process {} follows {} (2f.1, 2f.5)",
+                         erase::duration_text(bound()), first, name_of(leader(first)), id,
+                         name_of(leader(id))));
+  }
+}
+
+void ElectionCluster::expect_silence() {
+  const std::uint64_t before = messages();
+  run_for_an_election();
+  if (messages() == before) return;
+  world_.fail(
+      "messages stop",
+      fmt::format("there must be no messages after an election, but there are {} in {} (2f.6)",
+                  messages() - before, erase::duration_text(bound())));
+}
+
+std::vector<sim::NetworkOptions> latencies() {
+  return {{.min_latency = 1ms, .max_latency = 9'900us},
+          {.min_latency = 1ms, .max_latency = 1ms},
+          {.min_latency = 9'900us, .max_latency = 9'900us}};
+}
+
+}  // namespace octet::election::trial

@@ -1,0 +1,178 @@
+#include "graders/stage2-clocks-rpc/gossip/rumour_cluster.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <bit>
+#include <optional>
+#include <set>
+
+#include "graders/dsl/graded_test.h"
+#include "runtime/describe.h"
+#include "stage2-clocks-rpc/api/solution.h"
+
+namespace octet::gossip::rumour::trial {
+namespace {
+
+Description shown(const std::string& rumour) {
+  return rumour.size() > 40 ? fmt::format("a rumour of {} bytes", rumour.size()) : quote(rumour);
+}
+
+}  // namespace
+
+RumourCluster::RumourCluster(sim::World& world, const Options& options) : world_(world) {
+  config_.fanout = options.fanout;
+  config_.round_interval = options.round_interval;
+  for (std::size_t i = 0; i < options.size; ++i) {
+    config_.members.push_back(static_cast<std::uint32_t>(7 * i * (options.size + 1) % 997 + 2));
+  }
+  world.drop([&world, sent = sent_](const sim::Envelope& message) {
+    sent->push_back({message.from, message.to, world.now()});
+    return false;  // observe only, drop nothing
+  });
+  for (const NodeId id : config_.members) {
+    world.add(id, [config = config_] { return make_rumour(config); });
+    world.listen<Output>(
+        id, [this, id](const Output& output) { ++heard_[id][std::get<Delivered>(output).rumour]; });
+  }
+}
+
+void RumourCluster::broadcast(NodeId id, const std::string& rumour) {
+  told_.push_back(rumour);
+  sent_before_ = sent_->size();
+  world_.input(id, Input(Broadcast{rumour}));
+}
+
+std::int64_t RumourCluster::rounds_to_hear() const {
+  return 10 * static_cast<std::int64_t>(std::bit_width(size()) + 1);
+}
+
+bool RumourCluster::has_heard(NodeId id, const std::string& rumour) const {
+  const auto by = heard_.find(id);
+  return by != heard_.end() && by->second.contains(rumour);
+}
+
+std::size_t RumourCluster::count_reached(const std::string& rumour) const {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(config_.members, [&](NodeId id) { return has_heard(id, rumour); }));
+}
+
+void RumourCluster::expect_heard_by_all(const std::string& rumour) {
+  const auto all_heard = [&] { return count_reached(rumour) == size(); };
+  if (world_.run_until(all_heard, rounds_to_hear() * config_.round_interval)) return;
+  world_.fail(
+      "all processes hear a rumour",
+      describe("all {} processes must have heard {} after {} rounds, but only {} have (2g.1)",
+               size(), shown(rumour), rounds_to_hear(), count_reached(rumour)));
+}
+
+void RumourCluster::expect_a_full_round(NodeId id) {
+  const Duration latest = world_.now() + config_.round_interval;
+  world_.run_for(2 * config_.round_interval);
+  std::optional<Duration> begin;
+  std::set<NodeId> reached;
+  for (std::size_t i = sent_before_; i < sent_->size(); ++i) {
+    const Message& message = sent_->at(i);
+    if (message.from != id) continue;
+    if (!begin) begin = message.at;
+    if (*begin <= latest && message.at < *begin + config_.round_interval)
+      reached.insert(message.to);
+  }
+  const std::size_t expected = std::min(config_.fanout, size() - 1);
+  if (reached.size() >= expected) return;
+  world_.fail("a round reaches `fanout` members",
+              describe("process {} must begin a round within round_interval and send to {} "
+                       "different members in it, but it sends to {} (2g.3)",
+                       id, expected, reached.size()));
+}
+
+void RumourCluster::expect_a_round_in_time(NodeId id) {
+  const auto check = [this, id, before = sent_before_, rumour = told_.back()] {
+    for (std::size_t i = before; i < sent_->size(); ++i) {
+      if (sent_->at(i).from == id) return;
+    }
+    world_.fail("a round begins in time",
+                describe("process {} must begin a round within round_interval after it hears "
+                         "{}, but it sends nothing (2g.3)",
+                         id, shown(rumour)));
+  };
+  // A tenth more, because messages may wait for the disk.
+  world_.at(world_.now() + config_.round_interval * 11 / 10, check);
+}
+
+void RumourCluster::expect_spreading(const std::string& rumour, std::size_t others) {
+  if (count_reached(rumour) > others) return;
+  world_.fail(
+      "a rumour does not wait",
+      describe("later rumours must not delay {}, but many rounds after its Broadcast only {} of {} "
+               "processes have heard it (2g.3)",
+               shown(rumour), count_reached(rumour), size()));
+}
+
+void RumourCluster::expect_heard_once() const {
+  for (const auto& [id, rumours] : heard_) {
+    for (const auto& [rumour, times] : rumours) {
+      if (std::ranges::count(told_, rumour) == 0) {
+        world_.fail(
+            "a rumour was told",
+            describe("process {} reports {}, but no application told it", id, shown(rumour)));
+      }
+      if (times > 1) {
+        world_.fail(
+            "each process reports a rumour once",
+            describe("process {} must report a rumour once, but reports it {} times: {} (2g.1)", id,
+                     times, shown(rumour)));
+      }
+    }
+  }
+}
+
+void RumourCluster::expect_silence() {
+  const std::size_t before = sent_->size();
+  if (before == 0 && size() > 1)
+    world_.fail("processes send messages",
+                "a rumour must spread by messages, but no process has sent one");
+  world_.run_for(20 * config_.round_interval);
+  if (sent_->size() == before) return;
+  world_.fail("messages stop",
+              fmt::format("messages must have stopped by now, but there are {} in 20 rounds (2g.2)",
+                          sent_->size() - before));
+}
+
+void RumourCluster::expect_fanout() const {
+  for (const Message& message : *sent_) {
+    if (message.from != message.to) continue;
+    world_.fail(
+        "not to itself",
+        describe("a process must not send to itself, but process {} does (2g.3)", message.from));
+    return;
+  }
+  for (const NodeId id : config_.members) expect_fanout(id);
+}
+
+void RumourCluster::expect_fanout(NodeId id) const {
+  std::vector<Duration> sends;  // their times, in order
+  std::vector<Duration> arrivals;
+  for (const Message& message : *sent_) {
+    if (message.from == id) sends.push_back(message.at);
+    if (message.to == id) arrivals.push_back(message.at);
+  }
+  const auto count = [](const std::vector<Duration>& times, Duration after, Duration until) {
+    return std::ranges::upper_bound(times, until) - std::ranges::upper_bound(times, after);
+  };
+  for (const Duration now : sends) {
+    const auto sent = count(sends, now - config_.round_interval, now);
+    const auto received = count(arrivals, now - 2 * config_.round_interval, now);
+    const auto limit = 2 * static_cast<std::int64_t>(config_.fanout) + received;
+    if (sent <= limit) continue;
+    world_.fail(
+        "no more than the fanout",
+        describe(
+            "process {} may send {} messages in this time: {} for two rounds, and one answer to "
+            "each of {} messages. But it sends {} (2g.3)",
+            id, limit, limit - received, received, sent));
+    return;
+  }
+}
+
+}  // namespace octet::gossip::rumour::trial

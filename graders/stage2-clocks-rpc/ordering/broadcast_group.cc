@@ -1,0 +1,168 @@
+#include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "graders/dsl/random.h"
+#include "runtime/describe.h"
+
+namespace octet::grading {
+
+BroadcastGroup::BroadcastGroup(sim::World& world, const std::vector<NodeId>& members,
+                               const Kind& kind)
+    : world_(world), members_(members), kind_(kind) {
+  for (const NodeId id : members_) {
+    delivered_.try_emplace(id);
+    world_.add(id, [this] { return kind_.make(members_); });
+    world_.listen_to_bytes(id,
+                           [this, id](const Bytes& bytes) { deliver(id, kind_.output(bytes)); });
+  }
+  const char* rule = kind_.all_in_one_order
+                         ? "all members deliver in one order, and dependencies first"
+                         : "all members deliver each text once, and dependencies first";
+  world_.always(rule, [this] { return problem_; });
+}
+
+void BroadcastGroup::broadcast(NodeId who, const std::string& text) {
+  auto& known = known_[who];
+  std::size_t chain = 1;
+  for (const std::size_t each : known) chain = std::max(chain, texts_[each].chain + 1);
+  index_[text].push_back(texts_.size());
+  texts_.push_back({.from = who, .text = text, .known = known.size(), .chain = chain});
+  known.push_back(texts_.size() - 1);
+  world_.input_bytes(who, kind_.input(text));
+}
+
+void BroadcastGroup::on_delivery(std::function<void(NodeId, const Delivery&)> listener) {
+  listener_ = std::move(listener);
+}
+
+void BroadcastGroup::deliver(NodeId at, const Delivery& delivery) {
+  if (problem_.empty()) problem_ = check_delivery(at, delivery);
+  if (!problem_.empty()) return;
+  const std::size_t text = next_of(at, delivery).value();
+  known_[at].push_back(text);
+  delivered_[at].insert(text);
+  if (delivered(at) > order_.size()) order_.push_back(text);
+  if (listener_) listener_(at, delivery);
+}
+
+/// Of equal texts of one sender, a member must deliver the earliest one first.
+std::optional<std::size_t> BroadcastGroup::next_of(NodeId at, const Delivery& delivery) const {
+  for (const std::size_t text : index_.at(delivery.text)) {
+    if (texts_[text].from == delivery.from && !delivered_.at(at).contains(text)) return text;
+  }
+  return std::nullopt;
+}
+
+Description BroadcastGroup::check_delivery(NodeId at, const Delivery& delivery) const {
+  const auto found = index_.find(delivery.text);
+  if (found == index_.end()) {
+    return describe("process {} delivers {}, but no member has sent that text", at,
+                    quote(delivery.text));
+  }
+  if (const auto next = next_of(at, delivery)) return out_of_order(at, *next);
+  const auto sender = [this](std::size_t text) { return texts_[text].from; };
+  if (std::ranges::count(found->second, delivery.from, sender) == 0) {
+    return describe("process {} delivers {} as from process {}, but process {} sent it", at,
+                    quote(delivery.text), delivery.from, sender(found->second[0]));
+  }
+  return describe("each text must be delivered once, but process {} delivers {} a second time", at,
+                  quote(delivery.text));
+}
+
+void BroadcastGroup::expect_no_waiting(NodeId at, std::size_t arrived) {
+  arrived_[at].push_back(arrived);
+  for (const std::size_t text : arrived_[at]) {
+    if (delivered_[at].contains(text) || !out_of_order(at, text).empty()) continue;
+    world_.fail("a broadcast waits only for its dependencies",
+                describe("process {} must deliver {} from process {}, which has arrived and "
+                         "whose dependencies are delivered, but it waits (2e.3)",
+                         at, quote(texts_[text].text), texts_[text].from));
+  }
+}
+
+Description BroadcastGroup::out_of_order(NodeId at, std::size_t index) const {
+  const Text& text = texts_[index];
+  for (std::size_t i = 0; i < text.known; ++i) {
+    const Text& before = texts_[known_.at(text.from)[i]];
+    if (delivered_.at(at).contains(known_.at(text.from)[i])) continue;
+    return describe(
+        "process {} must deliver {} before {}, which depends on it, but delivers {} "
+        "first",
+        at, quote(before.text), quote(text.text), quote(text.text));
+  }
+  const std::size_t place = delivered(at);
+  if (!kind_.all_in_one_order || place >= order_.size() || order_[place] == index) return "";
+  return describe(
+      "process {} must deliver {} as its text {}, like another process, but delivers {}", at,
+      quote(texts_[order_[place]].text), place + 1, quote(text.text));
+}
+
+bool BroadcastGroup::has_delivered(NodeId at, const std::string& text) const {
+  const auto found = index_.find(text);
+  return found != index_.end() && delivered_.at(at).contains(found->second.back());
+}
+
+Description BroadcastGroup::missing() const {
+  for (std::size_t i = 0; i < texts_.size(); ++i) {
+    const Text& text = texts_[i];
+    for (const NodeId member : members_) {
+      if (delivered_.at(member).contains(i)) continue;
+      return describe("process {} has not delivered {} from process {}", member, quote(text.text),
+                      text.from);
+    }
+  }
+  return "";
+}
+
+std::size_t BroadcastGroup::longest_chain() const {
+  std::size_t longest = 0;
+  for (const Text& text : texts_) longest = std::max(longest, text.chain);
+  return longest;
+}
+
+void broadcast_at_random(sim::World& world, std::size_t size, std::size_t count,
+                         const BroadcastGroup::Kind& kind) {
+  using namespace std::chrono_literals;
+  BroadcastGroup group(world, members_of_size(size), kind);
+  Random random(world.seed(), "chatter");
+  const std::vector<std::string> words = {"", "ok", "yes"};
+  const bool one_lags = random.below(2) == 0;  // it gets the first texts after a long dialogue
+  for (std::size_t i = 0; i < count; ++i) {
+    world.heal();
+    for (const NodeId at : group.members()) {
+      Duration delay = std::chrono::milliseconds(random.below(5) == 0 ? random.below(900) : 0);
+      if (one_lags) delay = i < 2 && at == group.members().back() ? 3s : 0s;
+      world.delay([at](const sim::Envelope& message) { return message.to == at; }, delay);
+      if (kind.all_in_one_order) continue;
+      world.at(world.now() + delay + 30ms, [&group, at, i] { group.expect_no_waiting(at, i); });
+    }
+    const NodeId who = group.members()[random.below(size)];
+    group.broadcast(who, words[random.below(words.size())]);
+    world.run_for(random.below(2) == 0 ? 2ms : 40ms);
+  }
+  world.heal().run_for(1min);  // the delays may have left a long backlog
+  if (!group.missing().empty()) world.fail("every text is delivered", group.missing());
+}
+
+void overtake_by_many(sim::World& world, const BroadcastGroup::Kind& kind) {
+  using namespace std::chrono_literals;
+  BroadcastGroup group(world, members_of_size(2), kind);
+  world.delay([](const sim::Envelope&) { return true; }, 10s);
+  for (int i = 1; i <= 1'100; ++i) {
+    group.broadcast(group.members().front(), std::to_string(i));
+    world.heal().run_for(1ms);
+  }
+  world.run_for(2min);
+  if (!group.missing().empty()) world.fail("every text is delivered", group.missing());
+}
+
+std::vector<NodeId> members_of_size(std::size_t size) {
+  std::vector<NodeId> members;
+  for (std::uint32_t i = 1; i <= size; ++i) members.emplace_back(i % 2 == 0 ? 3 * i : 1000 - 7 * i);
+  if (size >= 5) members[4] = members[0].value + (1U << 31);  // the ids differ in one high bit
+  return members;
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,114 @@
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "runtime/description.h"
+#include "runtime/sim/world.h"
+
+namespace octet::grading {
+
+/// Members that send each other texts. After every event this class checks what they deliver. Each
+/// text must have been sent by the named member, must be delivered once, and only after every text
+/// that its sender had sent or delivered before it. With `all_in_one_order`, all members must also
+/// deliver in the same order.
+class BroadcastGroup {
+ public:
+  struct Delivery {
+    NodeId from;
+    std::string text;
+  };
+
+  /// The protocol of the members.
+  struct Kind {
+    std::function<std::unique_ptr<AnyNode>(const std::vector<NodeId>& members)> make;
+    std::function<Bytes(const std::string& text)> input;
+    std::function<Delivery(const Bytes& output)> output;
+    bool all_in_one_order = false;
+  };
+
+  /// Returns the protocol of the members that `make` creates. Each list has one alternative.
+  template <class Input, class Output, class Make>
+  static Kind kind_of(Make make, bool all_in_one_order) {
+    const auto input = [](const std::string& text) {
+      return encode(Input(std::variant_alternative_t<0, Input>{text}));
+    };
+    const auto output = [](const Bytes& bytes) {
+      Output delivered;
+      decode(bytes, delivered);
+      return Delivery{std::get<0>(delivered).from, std::get<0>(delivered).text};
+    };
+    return {[make](const std::vector<NodeId>& members) { return make({members}); }, input, output,
+            all_in_one_order};
+  }
+
+  /// Adds the members to the world.
+  BroadcastGroup(sim::World& world, const std::vector<NodeId>& members, const Kind& kind);
+  BroadcastGroup(const BroadcastGroup&) = delete;
+  BroadcastGroup& operator=(const BroadcastGroup&) = delete;
+
+  void broadcast(NodeId who, const std::string& text);
+
+  /// Calls `listener` for each delivery at member `at`. The listener may send texts.
+  void on_delivery(std::function<void(NodeId at, const Delivery&)> listener);
+
+  const std::vector<NodeId>& members() const { return members_; }
+  std::size_t broadcast_count() const { return texts_.size(); }
+  std::size_t delivered(NodeId at) const { return delivered_.at(at).size(); }
+  bool has_delivered(NodeId at, const std::string& text) const;
+
+  /// Notes that the text with this index has arrived at a member. Then checks that every text that
+  /// has arrived there is delivered, or waits for a dependency.
+  void expect_no_waiting(NodeId at, std::size_t arrived);
+
+  /// Names a text that some member has not delivered, or returns "".
+  Description missing() const;
+
+  /// Returns the length of the longest chain of texts in which each depends on the one before.
+  std::size_t longest_chain() const;
+
+ private:
+  struct Text {
+    NodeId from;
+    std::string text;
+    std::size_t known = 0;  // how many texts its sender had sent or delivered
+    std::size_t chain = 1;  // length of the longest chain that ends here
+  };
+
+  void deliver(NodeId at, const Delivery& delivery);
+  std::optional<std::size_t> next_of(NodeId at, const Delivery& delivery) const;
+  Description check_delivery(NodeId at, const Delivery& delivery) const;
+  Description out_of_order(NodeId at, std::size_t text) const;
+
+  sim::World& world_;
+  std::vector<NodeId> members_;
+  Kind kind_;
+  std::function<void(NodeId, const Delivery&)> listener_;
+  std::vector<Text> texts_;
+  std::map<std::string, std::vector<std::size_t>> index_;  // of each text, each time it was sent
+  std::map<NodeId, std::vector<std::size_t>> arrived_;
+  std::map<NodeId, std::vector<std::size_t>> known_;   // sent or delivered, in order
+  std::map<NodeId, std::set<std::size_t>> delivered_;  // has an entry for each member
+  std::vector<std::size_t> order_;                     // of the member that has delivered most
+  Description problem_;
+};
+
+/// Random members send short texts in bursts, and many texts are equal. Each has its own delay to
+/// each member. In the end all must be delivered; without `all_in_one_order`, as early as possible.
+void broadcast_at_random(sim::World& world, std::size_t size, std::size_t count,
+                         const BroadcastGroup::Kind& kind);
+
+/// More than a thousand texts of one member overtake its first one. All must be delivered.
+void overtake_by_many(sim::World& world, const BroadcastGroup::Kind& kind);
+
+/// Returns `size` ids, with gaps and not sorted.
+std::vector<NodeId> members_of_size(std::size_t size);
+
+}  // namespace octet::grading

@@ -1,0 +1,152 @@
+#include <fmt/format.h>
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/dsl/random.h"
+#include "graders/dsl/world/simulate.h"
+#include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
+
+/// Clients that crash and restart (2c.7).
+namespace octet::rpc::trial {
+namespace {
+
+using grading::simulate;
+using namespace std::chrono_literals;
+
+/// Restarts the client. Its wall clock may show a time of its earlier incarnation.
+void restart_client(RpcRun& run, sim::World& world, int incarnation) {
+  run.crash(caller, 10ms);
+  world.jump_clock(caller, incarnation % 2 == 0 ? -1h : 30min);
+}
+
+/// Everything that the client hears comes again a second later, when its next incarnation makes its
+/// call.
+void replay_old_messages(sim::World& world) {
+  RpcRun run(world, {});
+  world.duplicate(to(caller), 1s);
+  for (int incarnation = 1; incarnation <= 20; ++incarnation) {
+    run.call(caller, fmt::format("call of life {}", incarnation), 1);
+    world.run_for(990ms);
+    run.crash(caller, 10ms);
+  }
+  run.expect_all_returned();
+}
+
+/// Most incarnations make no call. Meanwhile, another client makes slow calls.
+void restart_many_times(sim::World& world) {
+  const auto takes = [](std::uint64_t, std::string_view body) {
+    return body == "slow" ? 500ms : 0ms;
+  };
+  RpcRun run(world, {.clients = {caller, 8}, .takes = takes});
+  Random random(world.seed(), "lives");
+  for (int incarnation = 1; incarnation <= 1'100; ++incarnation) {
+    if (incarnation % 100 == 1) run.call(8, "slow");
+    if (incarnation == 1 || random.below(8) == 0) {
+      run.call(caller, fmt::format("call of life {}", incarnation));
+      world.run_until([&] { return run.calls().all().back().end.has_value(); }, 11s);
+    }
+    world.run_for(5ms);
+    run.crash(caller);
+  }
+  run.run_to_the_end(11s);
+  run.expect_all_returned();
+}
+
+GRADED_TEST(
+    Rpc, ARestartedClientIsNew, 1,
+    "a restarted client's calls get their own replies, while old messages still arrive (2c.7)") {
+  simulate({.runs = 5}, [](sim::World& world) {
+    // Delayed messages of one incarnation arrive while the next incarnation waits for slow calls.
+    const auto takes = [](std::uint64_t, std::string_view body) {
+      return (body.back() - '0') % 2 == 0 ? 700ms : 0ms;
+    };
+    RpcRun run(world, {.clients = {caller, 8}, .takes = takes});
+    duplicate_everything(world);
+    for (int incarnation = 1; incarnation <= 6; ++incarnation) {
+      for (std::uint64_t tag = 1; tag <= 3; ++tag) {
+        run.call(caller, fmt::format("call {} of life {}", tag, incarnation), tag);
+        run.call(8, fmt::format("call {} beside life {}", tag, incarnation));
+        world.run_for(incarnation % 3 == 0 ? 400ms : 30ms);
+      }
+      run.run_to_the_end(10s);
+      run.expect_all_returned();
+      restart_client(run, world, incarnation);
+    }
+    world.run_for(70s);
+  });
+  simulate({.runs = 2}, replay_old_messages);
+  simulate({}, restart_many_times);
+}
+
+/// The handler still executes calls of an earlier incarnation when the next incarnation makes its
+/// own.
+void answers_come_late(sim::World& world) {
+  constexpr std::size_t calls = 3;
+  constexpr int incarnations = 4;
+  RpcRun run(world, {.takes = [](std::uint64_t, std::string_view) { return 500ms; }});
+  for (int incarnation = 1; incarnation <= incarnations; ++incarnation) {
+    for (std::uint64_t tag = 1; tag <= calls; ++tag) {
+      run.call(caller, fmt::format("call {} of life {}", tag, incarnation), tag);
+    }
+    if (incarnation == incarnations) break;
+    world.run_for(100ms);
+    restart_client(run, world, incarnation);
+  }
+  run.run_to_the_end(10s);
+  EXPECT_EQ(run.returned(), calls) << "returned calls; those of the last incarnation must return";
+}
+
+GRADED_TEST(Rpc, OldIncarnationsGetNoReplies, 1,
+            "a restarted client gets no replies to earlier calls, which are executed at most once "
+            "(2c.2, 2c.7)") {
+  simulate({.runs = 3}, answers_come_late);
+  simulate({.runs = 10}, [](sim::World& world) {
+    const auto slow = [](std::uint64_t execution, std::string_view) {
+      return 20ms * static_cast<int>(execution % 7);
+    };
+    RpcRun run(world, {.takes = slow});
+    std::uint64_t requests = 0;
+    world.delay(
+        [&](const sim::Envelope& message) { return message.to == server && ++requests % 3 == 1; },
+        700ms);
+    for (int incarnation = 1; incarnation <= 8; ++incarnation) {
+      for (std::uint64_t tag = 1; tag <= 4; ++tag) {
+        run.call(caller, fmt::format("call {} of life {}", tag, incarnation), tag);
+        world.run_for(5ms * incarnation);
+      }
+      if (incarnation < 8) restart_client(run, world, incarnation);
+    }
+    run.run_to_the_end(10s);
+    world.run_for(20s);
+    EXPECT_GE(run.returned(), 4U) << "returned calls; those of the last incarnation must return";
+    EXPECT_GT(run.executions(), 4U) << "executions: too few for a meaningful test";
+  });
+}
+
+/// The client crashes before its disk has written anything.
+GRADED_TEST(Rpc, CrashBeforeTheFirstRecord, 1,
+            "a client that crashes before its first record is durable is still a new client "
+            "afterwards (2c.7)") {
+  simulate({.runs = 10}, [](sim::World& world) {
+    RpcRun run(world, {});
+    duplicate_everything(world);
+    for (int incarnation = 1; incarnation <= 12; ++incarnation) {
+      run.call(caller, fmt::format("call of life {}", incarnation), 1);
+      world.run_for(100us * incarnation);
+      if (incarnation % 3 == 0) world.run_for(20ms);
+      restart_client(run, world, incarnation);
+    }
+    run.call(caller, "the last call", 1);
+    run.run_to_the_end(10s);
+    world.run_for(70s);
+    EXPECT_EQ(run.executions_of("the last call"), 1U)
+        << "executions of the last call, after which the client does not crash";
+    EXPECT_GT(run.executions(), 1U) << "executions: too few for a meaningful test";
+  });
+}
+
+}  // namespace
+}  // namespace octet::rpc::trial

@@ -1,0 +1,102 @@
+#include "graders/stage3-partitioning/multi-leader/leaders_checker.h"
+
+#include "runtime/describe.h"
+
+namespace octet::multi_leader::trial {
+namespace {
+
+constexpr const char* property = "what leaders show";
+
+}  // namespace
+
+InvariantChecker::InvariantChecker(sim::World& world, const std::vector<NodeId>& leaders,
+                                   const Config& config)
+    : world_(world), config_(config) {
+  for (const NodeId id : leaders) leaders_[id];
+  world.always(property, [this] { return check_all(); });
+}
+
+void InvariantChecker::check_now() {
+  if (const Description wrong = check_all(); !wrong.empty()) world_.fail(property, wrong);
+}
+
+Description InvariantChecker::check_all() {
+  for (auto& [id, leader] : leaders_) {
+    if (!world_.is_up(id)) continue;
+    if (world_.handled(id) != leader.handled) {
+      if (Description wrong = check_node(id, leader); !wrong.empty()) return wrong;
+    }
+    settle(id, leader);
+  }
+  return "";
+}
+
+Description InvariantChecker::check_node(NodeId id, Leader& leader) {
+  leader.handled = world_.handled(id);
+  View view = world_.view<View>(id);
+  const bool is_new = leader.incarnation != world_.lives(id);
+  if (!is_new && view == leader.view) return "";
+  const auto [shown, wrong] = writes_.shown_in(view);
+  if (!wrong.empty())
+    return describe("leaders must show only what clients wrote, but leader {} shows {}", id, wrong);
+  if (Description lost = gone(id, leader, shown); !lost.empty()) return lost;
+  if (config_.causal) {
+    if (Description early = check_causality(id, shown); !early.empty()) return early;
+  }
+  if (is_new) {
+    leader.incarnation = world_.lives(id);
+    leader.shown.reset();
+    leader.arrived.clear();
+  }
+  for (Writes::Number each = 0; each < writes_.size(); ++each) {
+    if (!shown[each] || leader.shown[each]) continue;
+    if (writes_.at(each) != id) certain_.set(each);
+    leader.arrived[each] = world_.now();
+  }
+  leader.shown |= shown;
+  leader.view = std::move(view);
+  return "";
+}
+
+/// While a leader is up, a write disappears only when a later one replaces it. After a restart it
+/// shows everything that was on disk.
+Description InvariantChecker::gone(NodeId id, const Leader& leader,
+                                   const Writes::Numbers& shown) const {
+  const bool is_new = leader.incarnation != world_.lives(id);
+  const Description missing = writes_.missing(is_new ? leader.on_disk : leader.shown, shown);
+  if (missing.empty()) return "";
+  return is_new ? describe(
+                      "after a restart leader {} must still show {}, which was on its disk (3d.5)",
+                      id, missing)
+                : describe("a leader must not lose a write, but leader {} has lost {} (3d.1)", id,
+                           missing);
+}
+
+Description InvariantChecker::check_causality(NodeId id, const Writes::Numbers& shown) const {
+  Writes::Numbers causes;  // of all writes together, because that is quicker to check
+  for (Writes::Number each = 0; each < writes_.size(); ++each) {
+    if (shown[each]) causes |= writes_.causes(each);
+  }
+  if (writes_.missing(causes, shown).empty()) return "";
+  for (Writes::Number each = 0; each < writes_.size(); ++each) {
+    if (!shown[each]) continue;
+    const Description missing = writes_.missing(writes_.causes(each), shown);
+    if (missing.empty()) continue;
+    return describe("leader {} must show a cause before its effect, but shows {} without {} (3d.4)",
+                    id, writes_.text_of(each), missing);
+  }
+  return "";
+}
+
+/// A leader has two intervals to put an update on disk (3d.5).
+void InvariantChecker::settle(NodeId id, Leader& leader) {
+  if (leader.arrived.empty() || !world_.is_durable(id)) return;
+  std::erase_if(leader.arrived, [&](const auto& entry) {
+    if (world_.now() < entry.second + 2 * config_.sync_interval) return false;
+    leader.on_disk.set(entry.first);
+    certain_.set(entry.first);
+    return true;
+  });
+}
+
+}  // namespace octet::multi_leader::trial

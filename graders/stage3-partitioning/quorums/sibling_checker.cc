@@ -1,0 +1,158 @@
+#include "graders/stage3-partitioning/quorums/sibling_checker.h"
+
+#include <algorithm>
+#include <span>
+
+#include "graders/dsl/text.h"
+#include "runtime/describe.h"
+#include "runtime/erase/shown.h"
+
+namespace octet::store::trial {
+namespace {
+
+Description in_quotes(std::string_view value) {
+  return quote(grading::shortened(value, 40));
+}
+
+Description name_of(const std::optional<std::string>& value) {
+  return value ? in_quotes(*value) : "a deletion";
+}
+
+Description shows_unwritten(const std::string& value) {
+  return "it shows " + in_quotes(value) + ", which was never written";
+}
+
+}  // namespace
+
+void SiblingChecker::begin(std::size_t request, const Input& asked) {
+  const auto begin_one = [&](const auto& what) -> Key& {
+    Key& key = keys_[what.key];
+    if (what.level == Level::strong) key.can_tell = false;
+    requests_[request] = {.key = what.key, .stored_before = key.stored.size()};
+    return key;
+  };
+  std::optional<WriteIndex> write;
+  if (const auto* get = std::get_if<Get>(&asked)) begin_one(*get);
+  if (const auto* put = std::get_if<Put>(&asked)) {
+    write = begin_write(begin_one(*put), put->value, put->context);
+  }
+  if (const auto* del = std::get_if<Delete>(&asked)) {
+    write = begin_write(begin_one(*del), std::nullopt, del->context);
+  }
+  requests_.at(request).write = write;
+}
+
+SiblingChecker::WriteIndex SiblingChecker::begin_write(Key& key, std::optional<std::string> value,
+                                                       const std::string& context) {
+  const WriteIndex place = key.writes.size();
+  if (value && !key.by_value.emplace(*value, place).second) key.can_tell = false;
+  Write& write = key.writes.emplace_back(Write{std::move(value), std::vector<bool>(place)});
+  if (context.empty()) return place;
+  for (const WriteIndex seen : key.shown_with[context]) {
+    key.writes[seen].replaced_by.push_back(place);
+    write.had_seen[seen] = true;
+    for (WriteIndex earlier = 0; earlier < seen; ++earlier) {
+      if (key.writes[seen].had_seen[earlier]) write.had_seen[earlier] = true;
+    }
+  }
+  return place;
+}
+
+Description SiblingChecker::end(std::size_t number, const Output& how) {
+  const Request& request = requests_.at(number);
+  const bool has_failed = std::holds_alternative<Failed>(how);
+  if (!has_failed && request.write.has_value() == std::holds_alternative<Got>(how)) {
+    return "a Get must end as Got or Failed, and a write as Stored, Failed or Unknown, but it "
+           "ended as " +
+           erase::shown(how).name;
+  }
+  if (!request.write) return has_failed ? "" : end_read(request, std::get<Got>(how));
+  Key& key = keys_.at(request.key);
+  if (std::holds_alternative<Stored>(how)) key.stored.push_back(*request.write);
+  Write& write = key.writes[*request.write];
+  write.has_failed = has_failed;
+  if (!has_failed || !write.was_read) return "";
+  return "it Failed, but a read has shown " + name_of(write.value) + " (3e.6)";
+}
+
+Description SiblingChecker::end_read(const Request& request, const Got& got) {
+  Key& key = keys_.at(request.key);
+  if (!key.can_tell) return "";
+  if (!std::ranges::is_sorted(got.values)) return "its values are not sorted by their bytes";
+  std::set<WriteIndex> shown;
+  for (const std::string& value : got.values) {
+    const auto place = key.by_value.find(value);
+    if (place == key.by_value.end()) return shows_unwritten(value);
+    Write& write = key.writes[place->second];
+    write.was_read = true;
+    if (write.has_failed) return "it shows " + in_quotes(value) + ", whose write had Failed (3e.6)";
+    if (!shown.insert(place->second).second) {
+      return "it shows " + in_quotes(value) + " twice, which was written once (3e.5)";
+    }
+  }
+  key.shown_with[got.context].insert(shown.begin(), shown.end());
+  return check(key, shown, quorums_overlap_ ? request.stored_before : 0);
+}
+
+Description SiblingChecker::whole(const std::string& name,
+                                  const std::vector<std::string>& values) const {
+  const auto place = keys_.find(name);
+  if (place == keys_.end()) return values.empty() ? "" : "it shows a key that was never written";
+  const Key& key = place->second;
+  if (!key.can_tell) return "";
+  std::set<WriteIndex> shown;
+  for (const std::string& value : values) {
+    const auto write = key.by_value.find(value);
+    if (write == key.by_value.end()) return shows_unwritten(value);
+    shown.insert(write->second);
+  }
+  return check(key, shown, key.stored.size());
+}
+
+/// The first `stored` writes that were Stored must be among those that the values explain.
+Description SiblingChecker::check(const Key& key, const std::set<WriteIndex>& shown,
+                                  std::size_t stored) {
+  const auto replaced_by = [&](const Write& write) -> const Write* {
+    for (const WriteIndex one : shown) {
+      if (one < write.had_seen.size() && write.had_seen[one]) return &key.writes[one];
+    }
+    return nullptr;
+  };
+  for (const WriteIndex place : shown) {
+    const Write& write = key.writes[place];
+    if (const Write* old = replaced_by(write)) {
+      return describe("it shows {0} beside {1}, whose writer had seen {0} (3e.2)",
+                      name_of(old->value), name_of(write.value));
+    }
+  }
+  const std::vector<bool> is_explained = explained(key, shown);
+  for (const WriteIndex place : std::span(key.stored).first(stored)) {
+    const Write& write = key.writes[place];
+    if (const Write* old = replaced_by(write)) {
+      return describe("it shows {0}, but {1} has replaced that and was Stored before (3e.2)",
+                      name_of(old->value), name_of(write.value));
+    }
+    if (!is_explained[place]) {
+      return describe(
+          "it shows neither {}, which was Stored before, nor a value that replaced it "
+          "(3e.3)",
+          name_of(write.value));
+    }
+  }
+  return "";
+}
+
+/// A write is explained if it is shown, is a deletion, or was replaced by one that is explained.
+std::vector<bool> SiblingChecker::explained(const Key& key, const std::set<WriteIndex>& shown) {
+  std::vector<bool> is_explained(key.writes.size());
+  for (WriteIndex place = key.writes.size(); place-- > 0;) {  // only later writes replace this one
+    const Write& write = key.writes[place];
+    const bool is_replaced = std::ranges::any_of(
+        write.replaced_by, [&](WriteIndex later) -> bool { return is_explained[later]; });
+    is_explained[place] =
+        !write.has_failed && (!write.value || shown.contains(place) || is_replaced);
+  }
+  return is_explained;
+}
+
+}  // namespace octet::store::trial

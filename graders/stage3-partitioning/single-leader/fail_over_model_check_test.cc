@@ -1,0 +1,135 @@
+// Bounded model checking of all orders of events in a fail-over.
+#include <algorithm>
+#include <map>
+#include <optional>
+
+#include "graders/stage3-partitioning/single-leader/replica_model.h"
+#include "graders/stage3-partitioning/single-leader/replicas.h"
+#include "graders/stage3-partitioning/verdicts/verdicts.h"
+#include "runtime/describe.h"
+
+namespace octet::single_leader::trial {
+namespace {
+
+using search::GivenInput;
+using search::Snapshot;
+
+GivenInput given(NodeId id, const Input& input) {
+  return {id, encode(input)};
+}
+
+bool leads_in(const Snapshot& at, NodeId id, std::uint64_t epoch) {
+  const View* const view = at.view<View>(id);
+  return view != nullptr && view->role == Role::leader && number(view->epoch) == epoch;
+}
+
+bool somebody_leads_in(const Snapshot& at, std::uint64_t epoch) {
+  return std::ranges::any_of(at.nodes(), [&](NodeId id) { return leads_in(at, id, epoch); });
+}
+
+Description two_leaders(const Snapshot& at) {
+  std::map<Epoch, NodeId> leaders;
+  for (const NodeId id : at.nodes()) {
+    const View* const view = at.view<View>(id);
+    if (view == nullptr || view->role != Role::leader) continue;
+    const auto [leader, is_new] = leaders.emplace(view->epoch, id);
+    if (is_new) continue;
+    return describe(
+        "an epoch must have at most one leader, but {} and {} both lead in epoch {} (3c.4)",
+        name(leader->second), name(id), number(view->epoch));
+  }
+  return "";
+}
+
+/// Each later leader must have every acknowledged write in its log.
+Description lost_write(const Snapshot& at) {
+  for (const NodeId id : at.nodes()) {
+    for (const Output& output : at.outputs<Output>(id)) {
+      const auto* const told = std::get_if<Acknowledged>(&output);
+      if (told == nullptr) continue;
+      for (const NodeId other : at.nodes()) {
+        const View* const view = at.view<View>(other);
+        if (view == nullptr || view->role != Role::leader) continue;
+        if (view->epoch <= told->token.epoch || has(view->log, told->token)) continue;
+        return describe(
+            "{}, which leads in epoch {}, must have the write that {} acknowledged in epoch {} at "
+            "index {}, but its log lacks it (3c.4)",
+            name(other), number(view->epoch), name(id), number(told->token.epoch),
+            number(told->token.index));
+      }
+    }
+  }
+  return "";
+}
+
+search::Model three_replicas(const std::vector<GivenInput>& inputs) {
+  const Config config{.replicas = ids_of_size(3), .min_copies = 2};
+  search::Model model{.nodes = config.replicas,
+                      .make = [config](NodeId) { return make_replica(config); },
+                      .inputs = inputs,
+                      .max_copies = 1};
+  model.invariant("one leader in an epoch", two_leaders);
+  model.invariant("no acknowledged write is lost", lost_write);
+  return model;
+}
+
+/// Opens the model with the shortest run to a leader in epoch 1, and returns that leader.
+NodeId open_with_a_leader(search::Model& model) {
+  std::optional<NodeId> leader;
+  search::Model way = model;
+  way.goal("somebody leads in epoch 1", [&](const Snapshot& at) {
+    for (const NodeId id : at.nodes()) {
+      if (leads_in(at, id, 1)) leader = id;
+    }
+    return leader.has_value();
+  });
+  const search::Result result = search::explore(way, {.max_states = 50'000, .until_goals = true});
+  if (result.end != search::Result::End::goals) {
+    fail("a replica must lead after one got epoch 1, but in no order of messages does any: " +
+         result.summary());
+  }
+  model.opening = result.trace;
+  return *leader;
+}
+
+void check_one_epoch() {
+  const auto ids = ids_of_size(3);
+  search::Model model =
+      three_replicas({given(ids[0], FailOver{Epoch{1}}), given(ids[1], FailOver{Epoch{1}}),
+                      given(ids[0], FailOver{Epoch{1}})});
+  model.max_crashes = 1;
+  model.goal("somebody leads, and somebody is down", [](const Snapshot& at) {
+    return somebody_leads_in(at, 1) &&
+           std::ranges::any_of(at.nodes(), [&](NodeId id) { return !at.is_up(id); });
+  });
+  check_to_all_goals(model, 60'000);
+}
+
+/// A write is in flight when the next epoch begins.
+void check_two_epochs() {
+  const auto ids = ids_of_size(3);
+  search::Model model = three_replicas({given(ids[0], FailOver{Epoch{1}})});
+  const NodeId leader = open_with_a_leader(model);
+  const NodeId next = leader == ids[2] ? ids[1] : ids[2];
+  model.inputs.push_back(given(leader, Submit{1, Put{"x", "1"}}));
+  model.inputs.push_back(given(next, FailOver{Epoch{2}}));
+  model.max_crashes = 1;
+  model.goal("epoch 2 begins with the write", [](const Snapshot& at) {
+    return std::ranges::any_of(at.nodes(), [&](NodeId id) {
+      return leads_in(at, id, 2) && std::ranges::any_of(at.view<View>(id)->log, [](const Entry& e) {
+               return e.write.has_value();
+             });
+    });
+  });
+  check_to_all_goals(model, 60'000);
+}
+
+GRADED_TEST(FailOver, ModelCheck, 1,
+            "in every order of messages, timers and a crash, an epoch has one leader, with every "
+            "acknowledged write (3c.4, 3c.5)") {
+  check_one_epoch();
+  check_two_epochs();
+}
+
+}  // namespace
+}  // namespace octet::single_leader::trial

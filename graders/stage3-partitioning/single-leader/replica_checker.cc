@@ -1,0 +1,314 @@
+#include "graders/stage3-partitioning/single-leader/replica_checker.h"
+
+#include <algorithm>
+#include <functional>
+
+#include "runtime/describe.h"
+#include "runtime/random.h"
+
+namespace octet::single_leader::trial {
+namespace {
+
+/// Differs for different writes.
+std::string key_of(const Write& write) {
+  if (const auto* put = std::get_if<Put>(&write)) return "put " + put->key + '\0' + put->value;
+  const auto& add = std::get<Add>(write);
+  return "add " + std::to_string(add.amount) + " " + add.key;
+}
+
+std::uint64_t digest(std::uint64_t before, const Entry& entry) {
+  const std::string write = entry.write ? key_of(*entry.write) : "";
+  return mix(mix(before ^ number(entry.epoch)) ^ std::hash<std::string>()(write));
+}
+
+}  // namespace
+
+ReplicaChecker::ReplicaChecker(sim::World& world, const Config& config)
+    : world_(world), config_(config) {
+  for (const NodeId id : config.replicas) known_[id];
+  world.always("the rules of replicas", [this] { return check_all(); });
+}
+
+const std::vector<Entry>* ReplicaChecker::log_with(Token place) const {
+  for (const auto& [id, known] : known_) {
+    if (has(known.log, place)) return &known.log;
+  }
+  return nullptr;
+}
+
+bool ReplicaChecker::is_lost(Token place, Epoch until) const {
+  return std::ranges::any_of(beginnings_, [&](const auto& beginning) {
+    const auto& [epoch, epochs] = beginning;
+    if (epoch <= place.epoch || until < epoch) return false;
+    const std::size_t at = place.index - Index{1};
+    return at >= epochs.size() || epochs[at] != place.epoch;
+  });
+}
+
+void ReplicaChecker::submitted(const Write& write) {
+  ++submitted_[key_of(write)];
+}
+
+Description ReplicaChecker::refused(const Write& write) {
+  const std::size_t left = --submitted_[key_of(write)];
+  for (const auto& [id, known] : known_) {
+    if (known.writes.count(key_of(write)) <= left) continue;
+    return describe(
+        "[{}] was answered NotLeader and must be in no log, but it is in the log of {} (3c.11)",
+        text_of(write), name(id));
+  }
+  return "";
+}
+
+Description ReplicaChecker::check_all() {
+  for (auto& [id, known] : known_) {
+    if (!world_.is_up(id)) continue;
+    if (world_.handled(id) != known.handled) {
+      if (Description wrong = check_node(id); !wrong.empty()) return wrong;
+    }
+    if (world_.is_durable(id)) known.durable_epoch = known.epoch;
+    // A crash may still undo what is not on disk.
+    if (config_.min_copies == 1 || known.settled >= known.applied || !world_.is_durable(id)) {
+      continue;
+    }
+    if (Description wrong = settle(id, known.applied); !wrong.empty()) return wrong;
+    known.settled = known.applied;
+  }
+  return "";
+}
+
+Description ReplicaChecker::check_node(NodeId id) {
+  Observed& known = known_.at(id);
+  known.handled = world_.handled(id);
+  if (known.incarnation != world_.lives(id)) {
+    known.incarnation = world_.lives(id);
+    known.is_new = true;
+    known.settled = {};
+  }
+  const View now = world_.view<View>(id);
+  const std::size_t same = common_length(known.log, now.log);
+  Description wrong = check_epoch(id, known, now);
+  if (wrong.empty()) wrong = check_applied(id, known, now);
+  if (wrong.empty()) wrong = check_log_change(id, known, now, same);
+  if (!wrong.empty()) return wrong;
+  remember(known, now, same);
+  wrong = check_writes(id, known, same);
+  if (wrong.empty()) wrong = check_values(id, known, now);
+  if (wrong.empty()) wrong = check_log_matching(id);
+  if (wrong.empty()) wrong = check_leader(id, known);
+  return wrong;
+}
+
+void ReplicaChecker::remember(Observed& known, const View& view, std::size_t same) {
+  if (view.applied < known.applied || same < number(known.applied)) {
+    known.values = replay(view.log.first(number(view.applied)));
+  } else {
+    for (std::uint64_t at = number(known.applied); at < number(view.applied); ++at) {
+      apply(view.log[at], known.values);
+    }
+  }
+  known.is_new = false;
+  known.role = view.role;
+  known.epoch = view.epoch;
+  known.applied = view.applied;
+  known.settled = std::min(known.settled, known.applied);
+  for (const Entry& entry : std::span(known.log).subspan(same)) {
+    if (entry.write) known.writes.extract(key_of(*entry.write));
+  }
+  known.log.resize(same);
+  known.digests.resize(same);
+  for (const Entry& entry : view.log.subspan(same)) {
+    known.digests.push_back(digest(known.digests.empty() ? 0 : known.digests.back(), entry));
+    known.log.push_back(entry);
+  }
+}
+
+Description ReplicaChecker::check_epoch(NodeId id, const Observed& known, const View& now) const {
+  if (!known.is_new && now.epoch < known.epoch) {
+    return describe("epochs must never go back, but {} went from epoch {} to epoch {} (3c.5)",
+                    name(id), number(known.epoch), number(now.epoch));
+  }
+  if (now.epoch < known.durable_epoch) {
+    return describe("a restarted replica must remember epoch {}, but {} is in epoch {} (3c.5)",
+                    number(known.durable_epoch), name(id), number(now.epoch));
+  }
+  const bool steps_down = !known.is_new && known.role == Role::leader && now.role != Role::leader;
+  if (steps_down && now.epoch == known.epoch) {
+    return describe(
+        "a leader must lead until it hears of a later epoch, but {} steps down in epoch {} (3c.5)",
+        name(id), number(now.epoch));
+  }
+  if (!now.log.empty() && now.log.back().epoch > now.epoch) {
+    return describe(
+        "no log may have entries of a later epoch than its replica, but {} is in epoch {} and its "
+        "last entry is of epoch {} (3c.2)",
+        name(id), number(now.epoch), number(now.log.back().epoch));
+  }
+  if (now.role == Role::leader && now.epoch == Epoch{}) {
+    return "nobody may lead in epoch 0, before the first fail-over, but " + name(id) +
+           " does (3c.11)";
+  }
+  return "";
+}
+
+Description ReplicaChecker::check_applied(NodeId id, const Observed& known, const View& now) const {
+  if (number(now.applied) > now.log.size()) {
+    return describe(
+        "a replica can apply only entries in its log, but {} has applied up to index {} and its "
+        "log ends at index {} (3c.3)",
+        name(id), number(now.applied), now.log.size());
+  }
+  if (known.is_new || now.applied >= known.applied || config_.min_copies == 1) return "";
+  return describe(
+      "with min_copies above 1 applied must never go back, but at {} it went from index {} to "
+      "index {} (3c.3)",
+      name(id), number(known.applied), number(now.applied));
+}
+
+Description ReplicaChecker::check_log_change(NodeId id, const Observed& known, const View& now,
+                                             std::size_t same) const {
+  for (std::size_t at = std::max<std::size_t>(same, 1); at < now.log.size(); ++at) {
+    if (now.log[at - 1].epoch <= now.log[at].epoch) continue;
+    return describe(
+        "epochs must never decrease along a log, but {} has {} after an entry of epoch {} (3c.2)",
+        name(id), text_of(now.log[at], Index{at + 1}), number(now.log[at - 1].epoch));
+  }
+  if (known.is_new || same == known.log.size()) return "";
+  const Description entry = text_of(known.log[same], Index{same + 1});
+  if (same < number(known.applied) && config_.min_copies > 1) {
+    return describe(
+        "with min_copies above 1 an applied entry must stay in the log, but {} has removed {} "
+        "(3c.3)",
+        name(id), entry);
+  }
+  if (known.role == Role::leader && now.role == Role::leader && known.epoch == now.epoch) {
+    return describe(
+        "a leader must not remove entries from its log, but {} leads in epoch {} and has removed "
+        "{} (3c.2)",
+        name(id), number(now.epoch), entry);
+  }
+  return "";
+}
+
+Description ReplicaChecker::check_writes(NodeId id, Observed& known, std::size_t same) {
+  for (std::size_t at = same; at < known.log.size(); ++at) {
+    const Entry& entry = known.log[at];
+    if (!entry.write) continue;
+    const std::string key = key_of(*entry.write);
+    known.writes.insert(key);
+    const auto submitted = submitted_.find(key);
+    if (submitted == submitted_.end() || submitted->second == 0) {
+      return describe("a log may have only writes that a leader took, but {} has {}, {} (3c.11)",
+                      name(id), text_of(entry, Index{at + 1}),
+                      submitted == submitted_.end() ? "which no client submitted"
+                                                    : "which was answered NotLeader");
+    }
+    if (known.writes.count(key) <= submitted->second) continue;
+    return describe("a write must be in a log at most once, but {} has it twice: {} (3c.3)",
+                    name(id), text_of(entry, Index{at + 1}));
+  }
+  return "";
+}
+
+Description ReplicaChecker::check_values(NodeId id, const Observed& known, const View& now) const {
+  if (known.values == now.values) return "";
+  for (const Values* all : {&known.values, &now.values}) {
+    for (const auto& [key, value] : *all) {
+      const auto there = value_of(known.values, key);
+      const auto here = value_of(now.values, key);
+      if (there == here) continue;
+      return describe(
+          "{}, which has applied its log up to index {}, must show {} for {}, but shows {} (3c.3)",
+          name(id), number(now.applied), text_of(there), text_of(std::optional(key)),
+          text_of(here));
+    }
+  }
+  return "";
+}
+
+/// Two logs that have an entry with the same index and epoch are equal up to it. It is enough to
+/// check the last such entry.
+Description ReplicaChecker::check_log_matching(NodeId id) const {
+  const Observed& one = known_.at(id);
+  for (const auto& [other_id, other] : known_) {
+    if (other_id == id) continue;
+    std::size_t at = std::min(one.log.size(), other.log.size());
+    while (at > 0 && one.log[at - 1].epoch != other.log[at - 1].epoch) --at;
+    if (at == 0 || one.digests[at - 1] == other.digests[at - 1]) continue;
+    const std::size_t same = common_length(one.log, other.log);
+    const Index place{same + 1};
+    return describe(
+        "{} and {} both have an entry of epoch {} at index {}, so their logs must be equal up to "
+        "there, but they have {} and {} (3c.2)",
+        name(id), name(other_id), number(one.log[at - 1].epoch), at, text_of(one.log[same], place),
+        text_of(other.log[same], place));
+  }
+  return "";
+}
+
+Description ReplicaChecker::check_leader(NodeId id, const Observed& known) {
+  if (known.role != Role::leader) return "";
+  const auto [leader, is_new] = leaders_.emplace(known.epoch, id);
+  if (leader->second != id) {
+    return describe(
+        "an epoch must have at most one leader, but {} and {} both lead in epoch {} (3c.4)",
+        name(leader->second), name(id), number(known.epoch));
+  }
+  if (!is_new) return "";
+  std::vector<Epoch>& beginning = beginnings_[known.epoch];
+  for (const Entry& entry : known.log) beginning.push_back(entry.epoch);
+  return check_leader_completeness(id, known);
+}
+
+Description ReplicaChecker::check_leader_completeness(NodeId id, const Observed& known) const {
+  for (std::size_t at = 0; at < safe_.size(); ++at) {
+    const Safe& safe = safe_[at];
+    if (safe.in >= known.epoch) continue;
+    if (at < known.digests.size() && known.digests[at] == safe.digest) continue;
+    return describe(
+        "{}, which leads in epoch {}, must have {}, which {} acknowledged or applied in epoch {}, "
+        "but its log lacks it (3c.4)",
+        name(id), number(known.epoch), text_of(safe.entry, Index{at + 1}), name(safe.by),
+        number(safe.in));
+  }
+  return "";
+}
+
+Description ReplicaChecker::settle(NodeId id, Index index) {
+  const Observed& known = known_.at(id);
+  for (std::size_t at = 0; at < number(index); ++at) {
+    if (at < safe_.size()) {
+      if (safe_[at].digest == known.digests[at]) continue;
+      return describe(
+          "replicas must apply the same entries, but {} has applied or acknowledged {}, and {} had "
+          "{} there (3c.3)",
+          name(id), text_of(known.log[at], Index{at + 1}), name(safe_[at].by),
+          text_of(safe_[at].entry, Index{at + 1}));
+    }
+    if (Description wrong = settled_too_early(id, at); !wrong.empty()) return wrong;
+    safe_.push_back({known.digests[at], known.log[at], id, known.epoch});
+    for (const auto& [epoch, leader] : leaders_) {
+      const Observed& other = known_.at(leader);
+      if (epoch <= known.epoch || other.epoch != epoch || other.role != Role::leader) continue;
+      if (Description wrong = check_leader_completeness(leader, other); !wrong.empty())
+        return wrong;
+    }
+  }
+  return "";
+}
+
+Description ReplicaChecker::settled_too_early(NodeId id, std::size_t at) const {
+  const std::uint64_t digest = known_.at(id).digests[at];
+  const auto replicas = std::ranges::count_if(known_, [&](const auto& each) {
+    const auto& digests = each.second.digests;
+    return at < digests.size() && digests[at] == digest;
+  });
+  if (static_cast<std::size_t>(replicas) >= config_.min_copies) return "";
+  return describe(
+      "{} copies must exist before an entry is acknowledged or applied, but {} did so with {}, "
+      "which is in {} (3c.1)",
+      config_.min_copies, name(id), text_of(known_.at(id).log[at], Index{at + 1}),
+      replicas == 1 ? "1 log" : fmt::format("{} logs", replicas));
+}
+
+}  // namespace octet::single_leader::trial

@@ -1,0 +1,125 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <string>
+
+#include "graders/dsl/graded_test.h"
+#include "graders/stage8-capstone/caching/cache_fixture.h"
+#include "graders/stage8-capstone/require.h"
+#include "runtime/random.h"
+
+namespace octet::service::trial {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Clients ask for two targets in two languages, while the targets change and fetches end in any
+/// order. The body of a response names its target, its version and its language.
+struct RandomWorkload {
+  struct Caller {
+    std::string target;
+    std::string page;  // the body that was current when it asked
+    Clock::time_point at;
+  };
+
+  void look_up(const std::string& target, const std::string& language) {
+    const Caller asker{target, fmt::format("{} {:04} {}", target, versions[target], language),
+                       fixture.now};
+    const bool is_in_flight = is_fetched(asker.page);
+    const std::string got =
+        fixture.look_up({.target = target, .headers = {{"language", language}}});
+    grading::tell(fmt::format("client {} asks for {}: {}", fixture.caller, asker.page, got));
+    // The age may count from the beginning of the fetch, or from its end.
+    const bool may_be_kept = fixture.now - came_at[asker.page] <= 60s;
+    const bool may_be_old = fixture.now - began_at[asker.page] > 53s;
+    const bool is_hit = got != "fetch" && got != "wait";
+    require(is_hit ? got == asker.page && may_be_kept : may_be_old,
+            "a client must get \"{}\" if it is kept, and nothing else; but the cache says \"{}\" "
+            "(8f.2 to 8f.4)",
+            asker.page, got);
+    require(got != "fetch" || !is_in_flight, "\"{}\" is fetched twice at a time (8f.1)",
+            asker.page);
+    if (got == "fetch") fetches[fixture.latest] = asker;
+    if (got == "wait") waiting[fixture.caller] = asker;
+    require(got != "wait" || is_fetched(asker.page.substr(0, asker.page.rfind(' '))),
+            "no fetch of {} has begun since it changed, but a client waits (8f.4)", target);
+  }
+
+  /// Whether a fetch is in flight whose body begins like this.
+  bool is_fetched(const std::string& begin) const {
+    return std::ranges::any_of(
+        fetches, [&](const auto& fetch) { return fetch.second.page.starts_with(begin); });
+  }
+
+  void end_fetch(std::size_t index, bool fails) {
+    const auto node = fetches.extract(std::next(fetches.begin(), static_cast<int>(index)));
+    const std::string& body = node.mapped().page;
+    grading::tell(fmt::format("the fetch of {} {}", body, fails ? "fails" : "succeeds"));
+    const std::optional response = with_header(page(body), "vary", "Language");
+    const Fetched actual =
+        fixture.cache().fetched(node.key(), fails ? std::nullopt : response, fixture.now);
+    if (!fails) {
+      began_at[body] = node.mapped().at;
+      came_at[body] = fixture.now;
+    }
+    for (const std::uint64_t caller : actual.respond) {
+      const Caller& asker = waiting[caller];
+      const bool fits = !fails && asker.target == node.mapped().target && body >= asker.page &&
+                        body.back() == asker.page.back();
+      require(fits, "client {} waits for \"{}\", but gets \"{}\" (8f.3, 8f.4)", caller, asker.page,
+              body);
+      waiting.erase(caller);
+    }
+    for (const std::uint64_t caller : actual.retry) {
+      require(waiting.erase(caller) == 1, "client {} does not wait, but must ask again (8f.1)",
+              caller);
+    }
+    for (const auto& [caller, asker] : waiting) {
+      require(is_fetched(asker.target + " "),
+              "no fetch of {} is in flight, but client {} still waits (8f.1)", asker.target,
+              caller);
+    }
+  }
+
+  CacheFixture fixture;
+  std::map<std::string, int> versions;
+  std::map<std::uint64_t, Caller> fetches;
+  std::map<std::uint64_t, Caller> waiting;
+  std::map<std::string, Clock::time_point> began_at;
+  std::map<std::string, Clock::time_point> came_at;
+};
+
+void expect_any_order_to_work() {
+  RandomWorkload workload;
+  Random random(grading::seed(), "site");
+  for (int step = 0; step < 10'000; ++step) {
+    const std::string target = random.below(2) == 0 ? "/top" : "/topic";
+    const std::uint64_t what = random.below(11);
+    if (what < 6) workload.look_up(target, what % 2 == 0 ? "en" : "fr");
+    if (what == 6) workload.fixture.now += random.below(50) * 1s;
+    if (what == 7) {
+      grading::tell(target + " changes");
+      workload.fixture.cache().invalidate(target);
+      ++workload.versions[target];
+    }
+    if (what > 7 && !workload.fetches.empty()) {
+      const bool fails = random.below(4) == 0;
+      workload.end_fetch(random.below(workload.fetches.size()), fails);
+    }
+  }
+}
+
+GRADED_TEST(Cache, Invalidation, 2,
+            "after invalidate(), no new request gets an older response (8f.4)") {
+  CacheFixture fixture;
+  fixture.look_up({.target = "/top"});
+  fixture.answer(page("old"));
+  fixture.cache().invalidate("/top");
+  fixture.expect({.target = "/top"}, "fetch", "/top has changed (8f.4)");
+  expect_any_order_to_work();
+}
+
+}  // namespace
+}  // namespace octet::service::trial

@@ -1,3 +1,0 @@
-#include "hash_tree.h"
-
-namespace octet::store {}

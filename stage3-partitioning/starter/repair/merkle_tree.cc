@@ -1,0 +1,3 @@
+#include "merkle_tree.h"
+
+namespace octet::store {}

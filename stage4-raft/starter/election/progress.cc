@@ -1,0 +1,4 @@
+#include "progress.h"
+
+/// What a leader knows about another server.
+namespace octet::raft {}

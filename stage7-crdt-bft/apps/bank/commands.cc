@@ -1,0 +1,105 @@
+#include "stage7-crdt-bft/apps/bank/commands.h"
+
+#include <fmt/format.h>
+
+#include <charconv>
+#include <map>
+#include <sstream>
+
+namespace octet::bank {
+namespace {
+
+const std::map<std::string, Behaviour::Kind> behaviours = {
+    {"honest", Behaviour::Kind::honest},
+    {"silent", Behaviour::Kind::silent},
+    {"wrong-replies", Behaviour::Kind::wrong_replies},
+    {"equivocate", Behaviour::Kind::equivocate}};
+
+std::vector<std::string> words_of(std::string_view text) {
+  std::istringstream in{std::string(text)};
+  std::vector<std::string> words;
+  for (std::string word; in >> word;) words.push_back(word);
+  return words;
+}
+
+template <class Number>
+std::optional<Number> parse_number(const std::string& word) {
+  Number number = 0;
+  const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), number);
+  if (error != std::errc() || end != word.data() + word.size()) return std::nullopt;
+  return number;
+}
+
+/// "till 100" or "till bob 100".
+std::optional<Payment> parse_payment(const std::vector<std::string>& words) {
+  if (words.size() < 2 || words.size() > 3) return std::nullopt;
+  const auto amount = parse_number<std::uint32_t>(words.back());
+  if (!amount) return std::nullopt;
+  return Payment{words.size() == 3 ? words[0] : "", words[words.size() - 2], *amount};
+}
+
+std::string text_of(const Payment& payment) {
+  const std::string from = payment.from.empty() ? "" : fmt::format("from {} ", payment.from);
+  return fmt::format("{} {}to {}", payment.amount, from, payment.to);
+}
+
+}  // namespace
+
+std::optional<Behaviour> parse_behaviour(std::string_view text) {
+  const std::vector<std::string> words = words_of(text);
+  if (words.empty() || !behaviours.contains(words[0])) return std::nullopt;
+  Behaviour behaviour{behaviours.at(words[0]), {}};
+  for (std::size_t i = 1; i < words.size(); ++i) {
+    const auto id = parse_number<std::uint32_t>(words[i]);
+    if (!id) return std::nullopt;
+    behaviour.colluders.emplace_back(*id);
+  }
+  return behaviour;
+}
+
+std::string text_of(const Behaviour& behaviour) {
+  std::string text;
+  for (const auto& [name, kind] : behaviours) {
+    if (kind == behaviour.kind) text = name;
+  }
+  for (const NodeId id : behaviour.colluders) text += fmt::format(" {}", id.value);
+  return text;
+}
+
+std::optional<Pay> parse_payments(std::string_view text) {
+  std::vector<std::string> words = words_of(text);
+  if (words.empty() || words[0] != "pay") return std::nullopt;
+  words.emplace_back("and");
+  Pay pay;
+  std::vector<std::string> some;
+  for (std::size_t i = 1; i < words.size(); ++i) {
+    if (words[i] != "and") {
+      some.push_back(words[i]);
+      continue;
+    }
+    const auto payment = parse_payment(some);
+    if (!payment) return std::nullopt;
+    pay.payments.push_back(*payment);
+    some.clear();
+  }
+  return pay;
+}
+
+std::string text_of(const Received& received, std::size_t) {
+  return fmt::format("client {} hears from replica {}: {}", received.client.value,
+                     received.replica.value, received.message);
+}
+
+std::string text_of(const Paid& paid, std::size_t quorum) {
+  const std::string result = paid.balance
+                                 ? fmt::format("{} has {}", paid.payment.to, *paid.balance)
+                                 : fmt::format("{} has too little money", paid.payment.from);
+  return fmt::format("client {} believes {} equal replies: {}", paid.client.value, quorum, result);
+}
+
+std::string text_of(const Refused& refused, std::size_t) {
+  return fmt::format("nobody can pay {}: all clients still wait for results",
+                     text_of(refused.payment));
+}
+
+}  // namespace octet::bank
