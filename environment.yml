@@ -17,6 +17,7 @@ dependencies:
   - libhiredis
   - libseccomp
   - libsodium
+  - libutf8proc
   - ninja
   - nlohmann_json
   - zlib

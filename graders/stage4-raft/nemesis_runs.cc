@@ -8,7 +8,7 @@ namespace {
 
 /// Returns the number of leaders.
 std::size_t run_once(World& world, const NemesisRuns& nemesis) {
-  Random random(world.seed(), "turmoil");
+  Random random(world.seed(), "nemesis");
   const Config config = randomized(nemesis.config, random);
   WatchedCluster cluster(world, one_of(random, cluster_sizes), config);
   Reader reader(world, cluster);

@@ -4,6 +4,7 @@
 
 #include <regex>
 
+#include "runtime/version.h"
 #include "tools/project/csv_cell.h"
 
 namespace octet::classroom {
@@ -42,7 +43,7 @@ std::string title_of(const lab::StageFolder& stage) {
 std::string results_table(const Class& all) {
   std::string text = "student,total,bonus";
   for (const lab::Part& part : all.stage.parts) text += "," + part.id;
-  text += ",attempts,seed,seconds,problem,remarks,other seeds,signs of an attack\n";
+  text += ",version,attempts,seed,seconds,problem,remarks,other seeds,signs of an attack\n";
   for (const Graded& student : all.students) {
     const lab::Grade& grade = student.grade();
     text +=
@@ -50,12 +51,12 @@ std::string results_table(const Class& all) {
     for (const lab::Part& part : all.stage.parts)
       text += fmt::format(",{}", student.score_of(part));
     text += fmt::format(
-        ",{},{},{:.0f},{},{},{},{}\n", student.grades.size(), grade.value("first_seed", 1),
-        grade.value("seconds", 0.0), csv_cell(student.problem()),
+        ",{},{},{},{:.0f},{},{},{},{}\n", octet_version, student.grades.size(),
+        grade.value("first_seed", 1), grade.value("seconds", 0.0), csv_cell(student.problem()),
         csv_cell(one_line(student.student.attempts.back().remarks)),
         csv_cell(dependence_on_seed(student)), csv_cell(one_line(signs_of_attack(student))));
   }
-  const std::string no_points(all.stage.parts.size() + 6, ',');
+  const std::string no_points(all.stage.parts.size() + 7, ',');
   for (const Ungraded& student : all.ungraded) {
     text += csv_cell(student.name) + no_points + csv_cell(student.reason) + ",,,\n";
   }

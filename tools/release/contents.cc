@@ -34,7 +34,7 @@ std::string message_of(const Contents& contents) {
     message += fmt::format("Octet-left-out: {}\n", fmt::join(contents.left_out, " "));
   }
   if (!contents.kept_back.empty()) {
-    message += fmt::format("Octet-kept-back: {}\n", fmt::join(contents.kept_back, " "));
+    message += fmt::format("Octet-hidden: {}\n", fmt::join(contents.kept_back, " "));
   }
   return message;
 }
@@ -49,7 +49,7 @@ Contents contents_of(const std::string& message) {
     if (key == "Octet-solutions:") words >> contents.solutions;
     for (std::string word; words >> word;) {
       if (key == "Octet-left-out:") contents.left_out.push_back(word);
-      if (key == "Octet-kept-back:") contents.kept_back.push_back(word);
+      if (key == "Octet-hidden:") contents.kept_back.push_back(word);
     }
   }
   return contents;

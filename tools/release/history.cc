@@ -8,6 +8,7 @@
 #include <set>
 
 #include "runtime/temporary_folder.h"
+#include "runtime/version.h"
 #include "tools/project/errors.h"
 #include "tools/project/files.h"
 #include "tools/release/git.h"
@@ -61,7 +62,15 @@ bool has_release(const fs::path& course) {
 }
 
 Contents last_contents(const fs::path& course) {
-  return contents_of(Git(course)({"log", "-1", "--format=%B", last_release(course)}));
+  const std::string message = Git(course)({"log", "-1", "--format=%B", last_release(course)});
+  // Students keep their files, which fit only one major version.
+  if (message.find(fmt::format("\nOctet-version: {}.", std::stoi(octet_version))) == message.npos) {
+    throw lab::Failure(
+        fmt::format("this course began with another major version than Octet {}; finish it with "
+                    "that version (CHANGELOG.md)",
+                    octet_version));
+  }
+  return contents_of(message);
 }
 
 Draft draft_release(const fs::path& course, const fs::path& tree, const Contents& contents,

@@ -25,6 +25,7 @@ class FreshTree {
     const fs::path root = OCTET_ROOT;
     fs::create_directories(tree_ / "tools/packages");
     fs::copy_file(root / "lab", tree_ / "lab");
+    fs::copy_file(root / "tools/repair-build", tree_ / "tools/repair-build");
     fs::copy(root / "tools/help", tree_ / "tools/help");
     fs::create_directories(tree_ / "stage1-sockets");
     std::ofstream(tree_ / "stage1-sockets/README.md") << "# Sockets\n";

@@ -133,6 +133,15 @@ TEST(Release, AnUpdateMergesWithTheWorkOfStudents) {
   EXPECT_EQ(contents.solutions, 1);
 }
 
+TEST(Release, RefusesACourseOfAnotherMajorVersion) {
+  const Department department;
+  department.release({.through = 1});
+  const Git git(department.course());
+  git({"-c", "user.name=a", "-c", "user.email=a@b", "commit", "--amend", "-m",
+       "Octet-stages: 1\nOctet-version: 0.9.0"});
+  EXPECT_THROW(last_contents(department.course()), lab::Failure);
+}
+
 TEST(Release, StudentsKeepTheirStarterUnlessItIsCorrected) {
   const Department department;
   department.release({.through = 1});

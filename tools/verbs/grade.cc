@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "runtime/temporary_folder.h"
+#include "runtime/version.h"
 #include "tools/project/files.h"
 #include "tools/project/grader_program.h"
 #include "tools/project/grades.h"
@@ -157,6 +158,7 @@ int run_grader(const Project& project, const StageFolder& stage, const Options& 
   if (status == 2 && grade) throw NoResult("the grader could not write its results");
   const bool is_own = !options.reference && options.submission.empty();
   const bool is_complete = grade && grade->value("complete", false);
+  if (status == 0 && !is_complete) throw NoResult("the grader ended without a scorecard");
   if (is_complete && is_own) remember(project, stage.number, options, *grade);
   const bool has_sanitizer = options.submission.empty() && !options.sealed && !options.on_reference;
   if (is_complete && has_sanitizer) repeat_with_sanitizer(project, stage, options, *grade);
@@ -199,8 +201,9 @@ int compile_and_grade(const Project& project, const StageFolder& stage, const Op
 }
 
 /// The grader writes the results for Gradescope, if it runs. This writes them in all other cases.
-void tell_gradescope(const Options& options, const Results& results) {
+void tell_gradescope(const Options& options, Results results) {
   if (options.gradescope.empty()) return;
+  results["extra_data"]["version"] = octet_version;
   // Names of a student's files may be no UTF-8.
   write_file(options.gradescope,
              results.dump(2, ' ', false, Results::error_handler_t::replace) + '\n');

@@ -7,6 +7,7 @@
 #include "graders/dsl/results/violation_json.h"
 #include "graders/dsl/results/work_json.h"
 #include "runtime/untrusted_text.h"
+#include "runtime/version.h"
 
 namespace octet::grading {
 namespace {
@@ -39,7 +40,8 @@ struct JunitCounts {
 };
 
 std::string test_suite(const Results& results, const Part& part) {
-  std::string cases;
+  std::string cases = fmt::format(
+      "    <properties><property name=\"version\" value=\"{}\"/></properties>\n", octet_version);
   JunitCounts counts;
   for (const TestResult& result : results.tests) {
     if (result.placed.part != &part) continue;
@@ -67,6 +69,7 @@ std::string to_json(const Results& results) {
   nlohmann::ordered_json json{{"stage", results.stage->number},
                               {"name", results.stage->name},
                               {"solution", results.solution},
+                              {"version", octet_version},
                               {"score", results.score()},
                               {"max_score", results.max_score()},
                               {"bonus", results.bonus()},
@@ -121,6 +124,7 @@ std::string to_gradescope(const Results& results) {
                              results.stage->name, results.score(), results.max_score(),
                              results.bonus(), incomplete(results))},
       {"visibility", "visible"},
+      {"extra_data", {{"version", octet_version}}},
       {"tests", nlohmann::ordered_json::array()}};
   for (const TestResult& result : results.tests) {
     const std::string number =

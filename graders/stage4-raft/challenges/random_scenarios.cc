@@ -63,7 +63,7 @@ void run_randomized(MakeLog make, std::uint64_t runs, const std::vector<std::siz
                     void (*run_scenario)(World&, WatchedLog&, Random&)) {
   std::size_t terms = 0;
   simulate({.options = limited, .runs = runs}, [&](World& world) {
-    Random random(world.seed(), "turmoil");
+    Random random(world.seed(), "nemesis");
     const consensus::Config config = randomized(consensus::Config(), random);
     const auto cluster = make(world, one_of(random, sizes), config);
     run_scenario(world, *cluster, random);

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "runtime/version.h"
 #include "tools/class/results_folder.h"
 #include "tools/class/roll.h"
 #include "tools/class/tables.h"
@@ -41,8 +42,10 @@ TEST(Reports, ARunForOneStudentKeepsTheOthers) {
   all = {.stage = desk.stage(), .students = {graded("bob", ""), graded("cem", "")}};
   all.students[1].grades[0]["score"] = 7;
   write_reports(all, results, {});
-  EXPECT_NE(results.read("results.csv").find("\nann,0,0,0,1,1,0,,,,\nbob,0,"), std::string::npos);
-  EXPECT_TRUE(results.read("results.csv").ends_with("\ndan,,,,,,,not fetched,,,\n"));
+  EXPECT_NE(results.read("results.csv")
+                .find(std::string("\nann,0,0,0,") + octet_version + ",1,1,0,,,,\nbob,0,"),
+            std::string::npos);
+  EXPECT_TRUE(results.read("results.csv").ends_with("\ndan,,,,,,,,not fetched,,,\n"));
   EXPECT_NE(results.read("class.html").find("3 students"), std::string::npos);
   EXPECT_TRUE(results.read("canvas.csv").ends_with("\nann,,,ann,,0\nbob,,,bob,,0\ncem,,,cem,,7\n"))
       << results.read("canvas.csv");
@@ -61,7 +64,8 @@ TEST(Tables, StudentsWithoutAScoreHaveNoPoints) {
   const Desk desk;
   const Class all{
       .stage = desk.stage(), .students = {graded("ann", "")}, .ungraded = {{"bob", "not fetched"}}};
-  EXPECT_TRUE(results_table(all).ends_with("\nann,0,0,0,1,1,0,,,,\nbob,,,,,,,not fetched,,,\n"))
+  EXPECT_TRUE(results_table(all).ends_with(std::string("\nann,0,0,0,") + octet_version +
+                                           ",1,1,0,,,,\nbob,,,,,,,,not fetched,,,\n"))
       << results_table(all);
   EXPECT_EQ(canvas_table(all).find("bob"), std::string::npos);
   EXPECT_EQ(gradescope_table(all).find("bob"), std::string::npos);

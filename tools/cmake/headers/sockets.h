@@ -14,6 +14,7 @@
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
 
+#ifdef __clang__  // GCC would compile this coroutine into every object
 namespace octet::precompiled {
 
 /// Nobody calls this. It makes the compiler instantiate the templates that most servers use.
@@ -27,3 +28,4 @@ inline asio::awaitable<void> use_sockets(asio::ip::tcp::acceptor& acceptor, std:
 }
 
 }  // namespace octet::precompiled
+#endif
