@@ -1,15 +1,15 @@
 set(CMAKE_UNITY_BUILD OFF)  # what is measured is compiled as it is elsewhere: each file by itself
 
 add_library(octet_bench STATIC
-  ../graders/dsl/net/proc.cc
-  ../graders/dsl/sandbox/process_tree.cc
+  ../graders/harness/net/proc.cc
+  ../graders/harness/sandbox/process_tree.cc
   flushes.cc
-  foreign.cc
+  background_load.cc
   interrupt.cc
   page.cc
   plot.cc
   process.cc
-  processor_time.cc
+  cpu_time.cc
   program.cc
   samples.cc
   tables.cc)

@@ -39,7 +39,7 @@ double flushes_per_second(const std::filesystem::path& folder, std::size_t recor
   return count / taken.count();
 }
 
-void refuse_memory(const std::filesystem::path& folder) {
+void refuse_tmpfs(const std::filesystem::path& folder) {
   struct statfs about{};
   if (statfs(folder.c_str(), &about) != 0) throw failed("look at " + folder.string());
   if (about.f_type == TMPFS_MAGIC || about.f_type == RAMFS_MAGIC) {

@@ -6,8 +6,8 @@
 #include <fstream>
 #include <regex>
 
-#include "runtime/content_of.h"
 #include "runtime/process/child_process.h"
+#include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 
 namespace octet::bench {
@@ -27,8 +27,9 @@ std::string run_gnuplot(std::size_t width, std::size_t height, const std::string
       "set output 'plot.svg'; set encoding utf8; set border 3; set tics nomirror; set grid\n{}",
       width, height, commands);
   ChildProcess gnuplot({.command = {"env", "-C", folder.path(), "gnuplot", "-d", "script"}});
-  if (gnuplot.wait() != Ending{}) throw std::runtime_error("no plots: is gnuplot-nox installed?");
-  const std::string file = content_of(folder.path() / "plot.svg");
+  if (gnuplot.wait() != ExitStatus{})
+    throw std::runtime_error("no plots: is gnuplot-nox installed?");
+  const std::string file = read_file(folder.path() / "plot.svg");
   return file.substr(file.find("<svg"));
 }
 
@@ -59,10 +60,10 @@ std::string svg(const Plot& plot) {
 
 std::string svg(const std::vector<Bar>& bars) {
   std::string data;
-  double most = 1e-9;
+  double maximum = 1e-9;
   for (const auto& [name, value, text] : bars) {
     data += fmt::format("\"{}\" {} {} {} \"{}\"\n", name, value.median, value.min, value.max, text);
-    most = std::max(most, value.max);
+    maximum = std::max(maximum, value.max);
   }
   return run_gnuplot(
       plot_width, 50 + 34 * bars.size(),
@@ -71,7 +72,7 @@ std::string svg(const std::vector<Bar>& bars) {
                   "boxxyerror linecolor 3, "
                   "'' using 2:0:3:4 with xerrorbars linecolor 'black', '' using 4:0:5 with labels "
                   "left offset 1,0\n",
-                  data, 1.35 * most, bars.size()));
+                  data, 1.35 * maximum, bars.size()));
 }
 
 std::string picture(const std::vector<Plot>& plots) {

@@ -13,7 +13,7 @@ std::string output_of(const std::vector<std::string>& command) {
       {.command = command, .output = Launch::Output::pipe, .errors = Launch::Output::nowhere});
   std::string output;
   while (const auto line = process.read_line()) output += *line + "\n";
-  if (process.wait() == Ending{}) return output;
+  if (process.wait() == ExitStatus{}) return output;
   stop_if_interrupted();  // which has ended the program, too
   throw std::runtime_error(command[0] + " failed");
 }

@@ -40,7 +40,7 @@ optimise(octet_history)  # fast enough for long histories in everyday work
 add_unit_tests(history_test
   linearizability/tests/brute_force.cc
   linearizability/tests/linearizability_test.cc
-  linearizability/tests/made_history.cc
+  linearizability/tests/random_history.cc
   linearizability/tests/read_test.cc
   linearizability/tests/report_test.cc
   linearizability/tests/shrink_test.cc

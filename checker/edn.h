@@ -7,7 +7,7 @@
 
 namespace octet::checker {
 
-using trace::Unreadable;
+using trace::ParseError;
 
 /// A value in EDN, the notation of Clojure, in which Jepsen writes histories. It refers to the text
 /// of the file.
@@ -32,7 +32,7 @@ class FormReader {
   /// Whether another form follows. Requires that the last one was complete.
   bool has_next();
 
-  /// Throws Unreadable if the text ends within the form.
+  /// Throws ParseError if the text ends within the form.
   Form next();
 
   /// The rest of this line.
@@ -48,8 +48,8 @@ class FormReader {
   /// The same as next(), but much faster for a long list of words in square brackets.
   Form next_long();
 
-  /// The place of the next form in the text.
-  std::size_t place() const { return place_; }
+  /// The position of the next form in the text.
+  std::size_t offset() const { return offset_; }
 
  private:
   Form form();
@@ -58,7 +58,7 @@ class FormReader {
   Form word();
 
   std::string_view all_;
-  std::size_t place_ = 0;
+  std::size_t offset_ = 0;
 };
 
 }  // namespace octet::checker

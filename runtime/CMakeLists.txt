@@ -4,7 +4,7 @@ target_link_libraries(octet_asio PUBLIC Asio::Asio)
 compile_alone(octet_asio)
 
 add_library(octet_runtime STATIC
-  check.cc description.cc erase/id_text.cc random.cc resp/words.cc undefined_behaviour.cc untrusted_text.cc utf8.cc)
+  check.cc description.cc codec/id_text.cc random.cc resp/words.cc undefined_behaviour.cc untrusted_text.cc utf8.cc)
 target_include_directories(octet_runtime PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(octet_runtime PUBLIC octet_asio PRIVATE octet_strict Utf8proc::Utf8proc)
 optimise(octet_runtime)  # the worlds show each state as text
@@ -24,24 +24,24 @@ target_link_libraries(octet_fleet PUBLIC octet_asio octet_process PRIVATE octet_
 add_library(octet_worlds STATIC
   durable/durable.cc
   durable/links.cc
-  erase/bytes.cc
-  erase/json.cc
-  erase/names.cc
-  erase/strange_record.cc
+  codec/bytes.cc
+  codec/json.cc
+  codec/names.cc
+  type_erasure/invalid_record.cc
   minimize/minimize.cc
-  search/catalogue.cc
-  search/handler.cc
-  search/search.cc
-  search/snapshot.cc
-  search/state.cc
-  search/story.cc
-  search/trace_of.cc
-  search/transitions.cc
+  model_checker/catalogue.cc
+  model_checker/handler.cc
+  model_checker/explore.cc
+  model_checker/snapshot.cc
+  model_checker/state.cc
+  model_checker/counterexample.cc
+  model_checker/trace_of.cc
+  model_checker/transitions.cc
   sim/disk.cc
   sim/fault.cc
   sim/network.cc
   sim/recorder.cc
-  sim/storm.cc
+  sim/random_faults.cc
   sim/world.cc
   sim/world_effects.cc
   sim/world_faults.cc
@@ -55,7 +55,7 @@ add_library(octet_worlds STATIC
   trace/history.cc
   trace/json_lines.cc
   trace/shiviz.cc
-  trace/story.cc
+  trace/summary.cc
   trace/text.cc
   trace/vector_clocks.cc)
 target_link_libraries(octet_worlds
@@ -73,9 +73,9 @@ add_library(octet_tcp STATIC
   tcp/control.cc
   tcp/frames.cc
   tcp/link.cc
-  tcp/node_line.cc
+  tcp/control_connection.cc
   tcp/operator.cc
-  tcp/places.cc
+  tcp/endpoints.cc
   tcp/process.cc
   tcp/runner.cc)
 target_link_libraries(octet_tcp

@@ -6,16 +6,16 @@
 
 namespace octet {
 
-/// Thrown where a student has not written anything yet; the grader names the place.
+/// Thrown where a student has not written anything yet; the grader names the location.
 class NotWritten : public std::logic_error {
  public:
   using std::logic_error::logic_error;
 };
 
-/// Throws NotWritten with this place.
+/// Throws NotWritten with this location.
 [[noreturn]] void not_written(const char* file, int line, const char* function);
 
-/// Prints the broken condition, the reason and the place on stderr, and aborts.
+/// Prints the broken condition, the reason and the location on stderr, and aborts.
 [[noreturn]] void check_failed(std::string_view condition, std::string_view why, const char* file,
                                int line) noexcept;
 

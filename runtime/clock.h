@@ -21,18 +21,20 @@ class Clock {
   static constexpr bool is_steady = true;
 
   static time_point now() noexcept {
-    const auto* hand = hand_.load();
-    return time_point(hand ? duration(hand->load())
-                           : std::chrono::steady_clock::now().time_since_epoch());
+    const auto* virtual_time = virtual_time_.load();
+    return time_point(virtual_time ? duration(virtual_time->load())
+                                   : std::chrono::steady_clock::now().time_since_epoch());
   }
 
-  /// For graders: from now on, `hand` is the time in nanoseconds.
-  static void follow(const std::atomic<std::int64_t>* hand) noexcept { hand_ = hand; }
+  /// For graders: from now on, `virtual_time` is the time in nanoseconds.
+  static void follow(const std::atomic<std::int64_t>* virtual_time) noexcept {
+    virtual_time_ = virtual_time;
+  }
 
-  static bool is_held() noexcept { return hand_.load() != nullptr; }
+  static bool is_held() noexcept { return virtual_time_.load() != nullptr; }
 
  private:
-  static inline std::atomic<const std::atomic<std::int64_t>*> hand_ = nullptr;
+  static inline std::atomic<const std::atomic<std::int64_t>*> virtual_time_ = nullptr;
 };
 
 /// Tells Asio how long to sleep until a time of Clock. While a grader sets the time, the event loop

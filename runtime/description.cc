@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <ostream>
 
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 
 namespace octet {
 namespace {
@@ -35,7 +35,7 @@ void PrintTo(const Description& description, std::ostream* out) {
 }
 
 Description mention(NodeId node) {
-  return {erase::id_text(node), {.nodes = {node}}};
+  return {codec::id_text(node), {.nodes = {node}}};
 }
 
 Description quote(std::string_view value) {

@@ -17,24 +17,24 @@ class FlatMap {
   auto begin() const { return entries_.begin(); }
   auto end() const { return entries_.end(); }
   std::size_t size() const { return entries_.size(); }
-  bool contains(const Key& key) const { return is_at(place_of(key), key); }
+  bool contains(const Key& key) const { return is_at(lower_bound(key), key); }
 
   /// Throws std::out_of_range if there is no such key.
   const Value& at(const Key& key) const {
-    const auto place = place_of(key);
-    if (!is_at(place, key)) throw std::out_of_range("FlatMap::at: there is no such key");
-    return place->second;
+    const auto position = lower_bound(key);
+    if (!is_at(position, key)) throw std::out_of_range("FlatMap::at: there is no such key");
+    return position->second;
   }
   Value& at(const Key& key) { return const_cast<Value&>(std::as_const(*this).at(key)); }
 
   Value& operator[](const Key& key) {
-    const auto place = place_of(key);
-    if (is_at(place, key)) return at(key);
-    return entries_.emplace(place, key, Value())->second;
+    const auto position = lower_bound(key);
+    if (is_at(position, key)) return at(key);
+    return entries_.emplace(position, key, Value())->second;
   }
 
   void erase(const Key& key) {
-    if (const auto place = place_of(key); is_at(place, key)) entries_.erase(place);
+    if (const auto position = lower_bound(key); is_at(position, key)) entries_.erase(position);
   }
 
   operator std::map<Key, Value>() const { return {begin(), end()}; }
@@ -46,13 +46,15 @@ class FlatMap {
 
  private:
   using Entries = std::vector<std::pair<Key, Value>>;
-  using Place = typename Entries::const_iterator;
+  using Iterator = typename Entries::const_iterator;
 
   /// The first entry whose key is not less.
-  Place place_of(const Key& key) const {
+  Iterator lower_bound(const Key& key) const {
     return std::ranges::lower_bound(entries_, key, {}, &std::pair<Key, Value>::first);
   }
-  bool is_at(Place place, const Key& key) const { return place != end() && place->first == key; }
+  bool is_at(Iterator position, const Key& key) const {
+    return position != end() && position->first == key;
+  }
 
   Entries entries_;
 };

@@ -23,13 +23,13 @@ namespace octet {
 
 namespace detail {
 
-/// Names the inner node as the owner of its records: by the place of its list among the outer
+/// Names the inner node as the owner of its records: by the position of its list among the outer
 /// records.
 template <class InnerRecord, class... OuterRecords>
 std::string owner(const std::variant<OuterRecords...>*) {
-  char place = 0;
-  (void)((std::is_same_v<InnerRecord, OuterRecords> || (++place, false)) || ...);
-  return {place};
+  char position = 0;
+  (void)((std::is_same_v<InnerRecord, OuterRecords> || (++position, false)) || ...);
+  return {position};
 }
 
 /// The inner list's value as one alternative of the outer list.

@@ -12,8 +12,8 @@
 namespace octet {
 
 /// The contract between a protocol that you write and the worlds that run it: the simulator, the
-/// search, and real processes over TCP. Every world keeps the rules of this page. docs/NODES.md
-/// explains how to write a node.
+/// model checker, and real processes over TCP. Every world keeps the rules of this page.
+/// docs/NODES.md explains how to write a node.
 ///
 /// A protocol is lists of plain structs. A node is a class with one `on` for each of these structs:
 ///
@@ -76,7 +76,7 @@ struct ProtocolDefaults {
   using Message = std::variant<Never>;  // from node to node
   using Timer = std::variant<Never>;    // from a node to itself, later
   using Input = std::variant<Never>;    // requests of the application
-  using Output = std::variant<Never>;   // answers and news for the application
+  using Output = std::variant<Never>;   // results and notifications for the application
   using Record = std::variant<Never>;   // written to disk; start() gets them after a crash
 };
 

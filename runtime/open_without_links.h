@@ -14,14 +14,14 @@ namespace octet {
 inline Descriptor open_without_links(const std::filesystem::path& folder,
                                      const std::filesystem::path& file, int flags) {
   constexpr int as_folder = O_PATH | O_DIRECTORY | O_CLOEXEC;
-  Descriptor place(open(folder.c_str(), as_folder));
+  Descriptor directory(open(folder.c_str(), as_folder));
   for (const std::filesystem::path& name : file.parent_path()) {
-    if (!place.is_open()) break;
-    place = Descriptor(openat(place.number(), name.c_str(), as_folder | O_NOFOLLOW));
+    if (!directory.is_open()) break;
+    directory = Descriptor(openat(directory.number(), name.c_str(), as_folder | O_NOFOLLOW));
   }
-  if (!place.is_open()) return place;
+  if (!directory.is_open()) return directory;
   flags |= O_NOFOLLOW | O_CLOEXEC | O_NONBLOCK;
-  return Descriptor(openat(place.number(), file.filename().c_str(), flags, 0666));
+  return Descriptor(openat(directory.number(), file.filename().c_str(), flags, 0666));
 }
 
 }  // namespace octet

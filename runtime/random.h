@@ -22,8 +22,8 @@ constexpr std::uint64_t mix(std::uint64_t seed, std::string_view stream) {
   return key;
 }
 
-/// A stream of random numbers. They depend only on the seed, the stream's name and their place in
-/// the stream, so drawing from one stream never changes another.
+/// A stream of random numbers. They depend only on the seed, the stream's name and their position
+/// in the stream, so drawing from one stream never changes another.
 class Random {
  public:
   Random(std::uint64_t seed, std::string_view stream) : key_(mix(seed, stream)) {}

@@ -55,8 +55,8 @@ std::string xml_escaped(std::string_view text) {
   constexpr const char* entities[] = {"&amp;", "&lt;", "&gt;", "&quot;", "&#39;", "&#10;", "&#9;"};
   std::string escaped;
   for (const char byte : text) {
-    const std::size_t place = special.find(byte);
-    escaped += place == std::string_view::npos ? std::string(1, byte) : entities[place];
+    const std::size_t position = special.find(byte);
+    escaped += position == std::string_view::npos ? std::string(1, byte) : entities[position];
   }
   return escaped;
 }

@@ -7,7 +7,7 @@ add_subdirectory(source)
 add_subdirectory(stubs)
 add_subdirectory(view)
 
-# What the verbs share: the tree, its builds, its grades.
+# What the subcommands share: the tree, its builds, its grades.
 add_library(octet_lab STATIC
   plan/pace.cc
   plan/schedule.cc
@@ -21,7 +21,7 @@ add_library(octet_lab STATIC
   project/parts.cc
   project/project.cc
   project/sealed.cc
-  project/signs.cc
+  project/suspicious_code.cc
   project/submission.cc
   project/submission_compiler.cc
   project/subprocess.cc
@@ -37,34 +37,34 @@ target_link_libraries(octet_plan_formats PUBLIC octet_lab PRIVATE octet_runtime 
 add_subdirectory(class)
 add_subdirectory(compare)
 
-# ./lab. Students begin with `grade`, so lab_grade has this verb alone. The verbs of the staff are in
+# ./lab. Students begin with `grade`, so lab_grade has this subcommand alone. The subcommands of the staff are in
 # lab_staff, which lab builds when somebody uses them.
-add_library(lab_first OBJECT main.cc verbs/grade.cc verbs/status.cc)
+add_library(lab_first OBJECT main.cc subcommands/grade.cc subcommands/status.cc)
 target_link_libraries(lab_first PUBLIC octet_lab PRIVATE octet_strict)
-add_executable(lab_grade verbs/grade_alone.cc)
+add_executable(lab_grade subcommands/grade_alone.cc)
 target_link_libraries(lab_grade PRIVATE lab_first octet_strict)
-add_library(lab_verbs OBJECT
-  verbs/bench.cc
-  verbs/chaos.cc
-  verbs/check_history.cc
-  verbs/cluster.cc
-  verbs/compare.cc
-  verbs/plan.cc
-  verbs/replay.cc
-  verbs/run.cc
-  verbs/up.cc
-  verbs/view.cc
-  verbs/verbs.cc)
-set_target_properties(lab_verbs PROPERTIES UNITY_BUILD OFF)  # each verb has its options
-target_link_libraries(lab_verbs
+add_library(lab_subcommands OBJECT
+  subcommands/bench.cc
+  subcommands/chaos.cc
+  subcommands/check_history.cc
+  subcommands/cluster.cc
+  subcommands/compare.cc
+  subcommands/plan.cc
+  subcommands/replay.cc
+  subcommands/run.cc
+  subcommands/up.cc
+  subcommands/view.cc
+  subcommands/subcommands.cc)
+set_target_properties(lab_subcommands PROPERTIES UNITY_BUILD OFF)  # each subcommand has its options
+target_link_libraries(lab_subcommands
   PUBLIC octet_lab octet_chaos octet_cluster octet_compare octet_history octet_jailed octet_plan_formats octet_replay
          octet_view
   PRIVATE octet_strict)
-add_executable(lab verbs/staff.cc)
-target_link_libraries(lab PRIVATE lab_first lab_verbs octet_strict)
-add_executable(lab_staff verbs/grade_class.cc verbs/release.cc verbs/test.cc)
+add_executable(lab subcommands/staff.cc)
+target_link_libraries(lab PRIVATE lab_first lab_subcommands octet_strict)
+add_executable(lab_staff subcommands/grade_class.cc subcommands/release.cc subcommands/test.cc)
 set_target_properties(lab_staff PROPERTIES UNITY_BUILD OFF)
-target_link_libraries(lab_staff PRIVATE lab_first lab_verbs octet_classroom octet_release octet_testing octet_strict)
+target_link_libraries(lab_staff PRIVATE lab_first lab_subcommands octet_classroom octet_release octet_selftest octet_strict)
 
-add_subdirectory(testing)
+add_subdirectory(selftest)
 add_subdirectory(tests)

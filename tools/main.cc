@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "runtime/content_of.h"
+#include "runtime/read_file.h"
 #include "tools/project/files.h"
-#include "tools/verbs/verb.h"
+#include "tools/subcommands/subcommand.h"
 
 namespace octet::lab {
 namespace {
@@ -16,7 +16,7 @@ namespace {
 /// does not describe exactly these options.
 int show_help(const std::string& name, const CLI::App& options) {
   const std::string file = "tools/help/" + name + ".txt";
-  const std::string text = content_of(find_project().root() / file);
+  const std::string text = read_file(find_project().root() / file);
   for (const CLI::Option* const option : options.get_options()) {
     if (text.find(option->get_name()) != std::string::npos) continue;
     throw Failure(fmt::format("add {} to {}", option->get_name(), file));
@@ -31,22 +31,22 @@ int show_help(const std::string& name, const CLI::App& options) {
   return 0;
 }
 
-const Verb& find_verb(std::string_view name) {
-  const auto found = std::ranges::find(verbs(), name, &Verb::name);
-  if (found != verbs().end()) return *found;
-  throw UsageError(fmt::format("there is no verb \"{}\"; ./lab --help lists them", name));
+const Subcommand& find_subcommand(std::string_view name) {
+  const auto found = std::ranges::find(subcommands(), name, &Subcommand::name);
+  if (found != subcommands().end()) return *found;
+  throw UsageError(fmt::format("there is no subcommand \"{}\"; ./lab --help lists them", name));
 }
 
-int run_one(const Verb& verb, std::vector<std::string> arguments) {
+int run_one(const Subcommand& subcommand, std::vector<std::string> arguments) {
   CLI::App options;
-  const Action action = verb.define(options, find_project());
+  const Action action = subcommand.define(options, find_project());
   std::ranges::reverse(arguments);  // CLI11 expects them in reverse order
   try {
     options.parse(std::move(arguments));
   } catch (const CLI::CallForHelp&) {
-    return show_help(std::string(verb.name), options);
+    return show_help(std::string(subcommand.name), options);
   } catch (const CLI::ParseError& error) {
-    throw UsageError(fmt::format("{} (./lab {} --help)", error.what(), verb.name));
+    throw UsageError(fmt::format("{} (./lab {} --help)", error.what(), subcommand.name));
   }
   return action();
 }
@@ -54,9 +54,9 @@ int run_one(const Verb& verb, std::vector<std::string> arguments) {
 int run_command_line(std::vector<std::string> arguments) {
   if (arguments.empty()) return show_status(find_project());
   if (arguments[0] == "--help") return show_help("lab", CLI::App());
-  const Verb& verb = find_verb(arguments[0]);
+  const Subcommand& subcommand = find_subcommand(arguments[0]);
   arguments.erase(arguments.begin());
-  return run_one(verb, std::move(arguments));
+  return run_one(subcommand, std::move(arguments));
 }
 
 }  // namespace

@@ -1,4 +1,5 @@
-// ./lab bench runtime: a table for the simulator, one for the search, and one for a node's disk.
+// ./lab bench runtime: a table for the simulator, one for the model checker, and one for a node's
+// disk.
 #include <fmt/format.h>
 #include <sys/resource.h>
 
@@ -12,12 +13,12 @@
 #include "bench/flushes.h"
 #include "bench/program.h"
 #include "bench/samples.h"
-#include "runtime/erase/erased_node.h"
 #include "runtime/sim/world.h"
 #include "runtime/storage/file_disk.h"
 #include "runtime/tcp/runner.h"
 #include "runtime/temporary_folder.h"
-#include "runtime/tests/search/election_model.h"
+#include "runtime/tests/model_checker/election_model.h"
+#include "runtime/type_erasure/erased_node.h"
 
 namespace octet::bench {
 namespace {
@@ -112,10 +113,10 @@ double peak_bytes() {
 /// Sizes have to ascend, since the peak is the process's.
 void measure_election(std::uint32_t crashes, std::uint32_t last_term) {
   const double before = peak_bytes();
-  search::Result result;
+  model_checker::Result result;
   const double took = seconds([&] {
-    result =
-        search::explore(election::three_voters(crashes, last_term), {.max_states = 10'000'000});
+    result = model_checker::explore(election::three_voters(crashes, last_term),
+                                    {.max_states = 10'000'000});
   });
   const auto states = static_cast<double>(result.states);
   fmt::print(
@@ -126,7 +127,7 @@ void measure_election(std::uint32_t crashes, std::uint32_t last_term) {
 }
 
 void measure_search() {
-  fmt::print("search, one core; an election of three voters in two terms, to its end\n");
+  fmt::print("model checker, one core; an election of three voters in two terms, to its end\n");
   measure_election(0, 2);
   measure_election(1, 2);
   fmt::print("\n");
@@ -146,7 +147,7 @@ struct Ledger : ProtocolDefaults {
 };
 
 /// Says that a note is kept when it is on the disk.
-struct Clerk {
+struct Persister {
   using Protocol = Ledger;
   struct View {};
   void start(std::span<const Protocol::Record>, Context<Ledger>&) {}
@@ -155,7 +156,7 @@ struct Clerk {
     ctx.emit(Note{});
   }
   View view() const { return {}; }
-  bool operator==(const Clerk&) const = default;
+  bool operator==(const Persister&) const = default;
   template <class Archive>
   void serialize(Archive&) {}
 };
@@ -166,7 +167,7 @@ double notes_per_second(const TemporaryFolder& folder, int at_a_time) {
   tcp::Runner runner(
       io,
       {.id = 1, .protocol = "ledger", .listen = {asio::ip::address_v4::loopback(), 0}, .peers = {}},
-      make_node(Clerk()),
+      make_node(Persister()),
       std::make_unique<FileDisk>(folder.path() / std::to_string(at_a_time), "ledger"));
   const Bytes note = encode(Ledger::Input(Note{std::string(record_bytes, 'x')}));
   int kept = 0;
@@ -209,7 +210,7 @@ void measure_disk() {
 
 int main(int argc, char** argv) {
   using namespace octet::bench;
-  CLI::App app("The simulator, the search and a node's disk.", "bench_runtime");
+  CLI::App app("The simulator, the model checker and a node's disk.", "bench_runtime");
   return run_program(app, argc, argv, [] {
     measure_simulator();
     measure_search();

@@ -16,9 +16,9 @@
 #include <utility>
 #include <vector>
 
+#include "bench/cpu_time.h"
 #include "bench/interrupt.h"
 #include "bench/process.h"
-#include "bench/processor_time.h"
 #include "bench/program.h"
 #include "bench/samples.h"
 #include "runtime/process/fleet.h"
@@ -40,7 +40,7 @@ struct Options {
   int rounds = 5;      // each measures every case once with each server
 };
 
-/// Programs that this process starts from now on run on this processor, if there is one.
+/// Programs that this process starts from now on run on this CPU, if there is one.
 void use_cpu(int cpu) {
   cpu_set_t set;
   CPU_ZERO(&set);
@@ -94,13 +94,13 @@ class Servers {
 /// What a server has achieved in each round.
 struct Speed {
   std::vector<double> per_second;
-  std::vector<double> processor_us;  // for each request
+  std::vector<double> cpu_us;  // for each request
 };
 
 /// Takes the requests per second from the second line of: "test","rps",...
 void measure(const Subject& subject, const std::string& operation, int pipeline, Speed& speed) {
   const std::size_t requests = pipeline == 1 ? few_requests : few_requests * 8;
-  const ProcessorTime used(subject.process);
+  const CpuTime used(subject.process);
   const std::string csv =
       output_of({"redis-benchmark", "-h", "127.0.0.1", "-p", std::to_string(subject.port), "-t",
                  operation, "-c", "50", "-n", std::to_string(requests), "-P",
@@ -111,7 +111,7 @@ void measure(const Subject& subject, const std::string& operation, int pipeline,
     throw std::runtime_error("redis-benchmark printed no " + operation);
   }
   speed.per_second.push_back(std::stod(csv.substr(found + start.size())));
-  speed.processor_us.push_back(used.us_for_each(static_cast<double>(requests)));
+  speed.cpu_us.push_back(used.us_per_request(static_cast<double>(requests)));
 }
 
 using Case = std::pair<int, std::string>;  // pipeline, operation
@@ -124,9 +124,8 @@ struct Measured {
 /// Requests per second, the CPU time for each, and how busy that keeps the server.
 std::string columns_of(const Speed& speed) {
   const double per_second = summarise(speed.per_second).median;
-  const double processor_us = summarise(speed.processor_us).median;
-  return fmt::format("\t{:.0f}\t{:.2f}\t{:.0f} %", per_second, processor_us,
-                     per_second * processor_us / 1e4);
+  const double cpu_us = summarise(speed.cpu_us).median;
+  return fmt::format("\t{:.0f}\t{:.2f}\t{:.0f} %", per_second, cpu_us, per_second * cpu_us / 1e4);
 }
 
 void print_throughput(const std::map<Case, Measured>& all) {

@@ -80,19 +80,19 @@ void bench_order(const std::string& what, const Order& order, int rounds) {
     if (!encoding.decode(encoding.encode())) throw std::runtime_error(encoding.name + " fails");
   }
   const std::vector<Times> times = measure(encodings, rounds);
-  const auto least = static_cast<double>(encodings[0].encode().size());
+  const auto min = static_cast<double>(encodings[0].encode().size());
   TextTable table;
   table.add("\n\t{}\t{}\t{}\t{}\t{}\t{}\t{}\n", what, "bytes", "ratio", "encode", "ratio", "decode",
             "ratio");
   for (std::size_t i = 0; i < encodings.size(); ++i) {
     const std::size_t size = encodings[i].encode().size();
-    table.add("\t{}\t{}\t{:.2f}", encodings[i].name, size, static_cast<double>(size) / least);
+    table.add("\t{}\t{}\t{:.2f}", encodings[i].name, size, static_cast<double>(size) / min);
     add_times(table, times[i].encode, times[0].encode);
     add_times(table, times[i].decode, times[0].decode);
     table.add("\n");
   }
   const std::size_t avro = avro_size(order);
-  table.add("\t{}\t{}\t{:.2f}\n", "Avro, by its rules", avro, static_cast<double>(avro) / least);
+  table.add("\t{}\t{}\t{:.2f}\n", "Avro, by its rules", avro, static_cast<double>(avro) / min);
   table.print();
 }
 

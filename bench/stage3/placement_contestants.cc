@@ -58,9 +58,9 @@ class Ranged final : public Contestant {
     std::vector<std::string>& mine = held[++nodes_];
     const std::size_t part = std::size_t{parts} * (nodes_ - 1) / nodes_;
     while (mine.size() < part) {
-      auto& most = std::ranges::max_element(held, {}, size)->second;
-      mine.push_back(std::move(most.back()));
-      most.pop_back();
+      auto& max_load = std::ranges::max_element(held, {}, size)->second;
+      mine.push_back(std::move(max_load.back()));
+      max_load.pop_back();
       map_.move(mine.back(), nodes_);
     }
   }
@@ -71,9 +71,9 @@ class Ranged final : public Contestant {
     auto held = ranges_by_owner();
     const auto orphans = held.extract(gone);
     for (const std::string& range : orphans.mapped()) {
-      const auto least = std::ranges::min_element(held, {}, size);
-      map_.move(range, least->first);
-      least->second.push_back(range);
+      const auto min = std::ranges::min_element(held, {}, size);
+      map_.move(range, min->first);
+      min->second.push_back(range);
     }
   }
 

@@ -49,7 +49,7 @@ std::vector<std::string> in_no_order(std::vector<std::string> keys) {
   return keys;
 }
 
-/// Processor time, so that other programs on the machine do not count.
+/// CPU time, so that other programs on the machine do not count.
 double lookup_ns(const Contestant& contestant, const std::vector<std::string>& keys) {
   Owners owners(block);
   std::size_t done = 0;
@@ -74,8 +74,8 @@ PlacementResult measure_placement(const Placement& placement, std::uint32_t node
 
   const Owners owners = owners_of(*contestant, keys);
   const std::vector<double> all = loads(owners, nodes);
-  result.most = all.back();
-  result.most_of_99 = all[static_cast<std::size_t>(std::ceil(0.99 * nodes)) - 1];
+  result.max_load = all.back();
+  result.max_of_99 = all[static_cast<std::size_t>(std::ceil(0.99 * nodes)) - 1];
 
   const std::vector<std::string> mixed = in_no_order(keys);
   std::vector<double> times;

@@ -32,8 +32,8 @@ void print_placements(std::uint32_t nodes, const Results& results) {
   table.add("\tthe least\t\t\t{}\t{}\n", as_percent(1.0 / (nodes + 1)), as_percent(1.0 / nodes));
   for (const PlacementResult& each : results) {
     if (each.nodes != nodes) continue;
-    table.add("\t{}\t{:.2f}\t{:.2f}\t{}\t{}\t{:.0f} ns\t{:.1f} kB\n", each.placement, each.most,
-              each.most_of_99, as_percent(each.moved_by_add), as_percent(each.moved_by_remove),
+    table.add("\t{}\t{:.2f}\t{:.2f}\t{}\t{}\t{:.0f} ns\t{:.1f} kB\n", each.placement, each.max_load,
+              each.max_of_99, as_percent(each.moved_by_add), as_percent(each.moved_by_remove),
               each.lookup_ns, each.bytes / 1e3);
   }
   table.print();
@@ -66,7 +66,7 @@ std::string bench_placements(const Options& options) {
       "the same number of keys in each; a node that joins or leaves takes or gives whole ranges. "
       "Lookups are medians of {} rounds.</p>\n<div class=\"plots\">\n",
       options.keys, options.rounds);
-  return section + drawn("The fullest node", {"keys / mean"}, &PlacementResult::most, results) +
+  return section + drawn("The fullest node", {"keys / mean"}, &PlacementResult::max_load, results) +
          drawn("One node joins", {"share of keys that move", true}, &PlacementResult::moved_by_add,
                results) +
          drawn("A lookup", {"ns", true}, &PlacementResult::lookup_ns, results) +

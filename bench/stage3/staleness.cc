@@ -22,7 +22,7 @@ using namespace std::chrono_literals;
 constexpr std::array<Duration, 9> read_after = {0ms, 1ms, 2ms, 5ms, 10ms, 20ms, 30ms, 40ms, 50ms};
 
 constexpr sim::NetworkOptions network_with_a_tail = {
-    .min_latency = 1ms, .max_latency = 3ms, .long_delay = 10_percent, .longest_delay = 40ms};
+    .min_latency = 1ms, .max_latency = 3ms, .long_delay = 10_percent, .max_delay = 40ms};
 
 double ms(Duration time) {
   return std::chrono::duration<double, std::milli>(time).count();

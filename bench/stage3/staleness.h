@@ -44,7 +44,7 @@ struct Staleness {
 };
 
 /// The network of the simulation. All values between these bounds are equally likely.
-constexpr const char* network_in_words =
+constexpr const char* network_description =
     "A message takes 1 to 3 ms, and one in ten up to 40 ms longer; a disk takes 0.5 ms";
 
 /// Runs three of the solution's store nodes in the simulator. Each has a copy of every key and a

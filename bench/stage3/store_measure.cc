@@ -6,8 +6,8 @@
 #include <cstdio>
 #include <stdexcept>
 
+#include "bench/background_load.h"
 #include "bench/flushes.h"
-#include "bench/foreign.h"
 #include "bench/interrupt.h"
 #include "bench/stage3/store_load.h"
 #include "runtime/cluster/setup.h"
@@ -26,7 +26,7 @@ constexpr double flushing_s = 0.5;
 constexpr std::size_t keys_to_set = 1'000'000'000;
 constexpr std::size_t keys_to_get = 1'000;
 constexpr std::size_t fill = 5 * keys_to_get;  // requests; they miss one in 150 keys
-constexpr std::size_t least = 1'000;           // requests of a measurement
+constexpr std::size_t min = 1'000;             // requests of a measurement
 
 using Words = std::vector<std::string>;
 
@@ -59,10 +59,10 @@ std::uint16_t start_redis(Fleet& processes, const std::filesystem::path& folder)
 /// Sends as many requests as fill the time, estimated from a few.
 void add_round(Rates& rates, std::uint16_t port, const Words& command, std::size_t keys,
                double seconds) {
-  const Load few = run_load(port, command, keys, least);
+  const Load few = run_load(port, command, keys, min);
   const auto fitting = static_cast<std::size_t>(few.per_second * seconds);
   stop_if_interrupted();
-  const Load load = run_load(port, command, keys, std::max(fitting, least));
+  const Load load = run_load(port, command, keys, std::max(fitting, min));
   rates.per_second.push_back(load.per_second);
   rates.p99_ms.push_back(load.p99_ms);
 }
@@ -90,7 +90,7 @@ MeasuredStores measure_stores(const Options& options, const std::vector<Quorums>
   for (const Quorums& quorums : settings) {
     all.results.push_back({.name = as_text(quorums), .quorums = quorums});
   }
-  const ForeignWork foreign;
+  const BackgroundLoad background;
   const TemporaryFolder folder(options.folder);
   for (int round = 1; round <= options.rounds; ++round) {
     all.flushes_per_second.push_back(flushes_per_second(folder.path(), record_bytes, flushing_s));
@@ -106,7 +106,7 @@ MeasuredStores measure_stores(const Options& options, const std::vector<Quorums>
                  result.gets.per_second.back());
     }
   }
-  all.foreign_processors = foreign.processors();
+  all.background_cpus = background.cpus();
   return all;
 }
 

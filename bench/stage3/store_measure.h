@@ -26,7 +26,7 @@ struct StoreResult {
 struct MeasuredStores {
   std::vector<StoreResult> results = {};        // redis first, then by setting
   std::vector<double> flushes_per_second = {};  // of the disk without a server, by round
-  double foreign_processors = 0;                // that other programs kept busy, on average
+  double background_cpus = 0;                   // that other programs kept busy, on average
 };
 
 /// Puts real processes under load: redis, and the store with each of these R and W. Each round

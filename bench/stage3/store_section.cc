@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <chrono>
 
+#include "bench/background_load.h"
 #include "bench/flushes.h"
-#include "bench/foreign.h"
 #include "bench/interrupt.h"
 #include "bench/page.h"
 #include "bench/plot.h"
@@ -96,9 +96,9 @@ std::string about_the_processes(const MeasuredStores& measured, const Options& o
       "Medians of {} rounds of {} s, with the lowest and highest ratio in brackets.\n"
       "Redis is one server, which flushes each write to the disk, as the nodes do.\n"
       "The disk flushes {:.0f} ({:.0f} to {:.0f}) small records a second. "
-      "Other programs kept {:.1f} of {:.0f} processors busy.",
+      "Other programs kept {:.1f} of {:.0f} CPUs busy.",
       load_clients, value_bytes, options.rounds, options.seconds, flushes.median, flushes.min,
-      flushes.max, measured.foreign_processors, ForeignWork::all_processors());
+      flushes.max, measured.background_cpus, BackgroundLoad::cpu_count());
 }
 
 }  // namespace
@@ -106,7 +106,7 @@ std::string about_the_processes(const MeasuredStores& measured, const Options& o
 /// Starts with the simulator, which reports a store that is not written yet.
 std::string bench_store(const Options& options) {
   constexpr std::uint64_t seed = 1;
-  refuse_memory(options.folder);
+  refuse_tmpfs(options.folder);
   StoreReport report;
   for (const Quorums& quorums : simulated_settings) {
     stop_if_interrupted();
@@ -121,7 +121,7 @@ std::string bench_store(const Options& options) {
   table.add(
       "\n\nStale reads are simulated, with {} trials for each number: a key is written through one "
       "node\nand read through another one.\n{}.\n\n",
-      options.trials, network_in_words);
+      options.trials, network_description);
   add_simulated(table, report.simulated);
   table.print();
   return fmt::format(

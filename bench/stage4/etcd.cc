@@ -22,7 +22,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr std::size_t members = 3;
-constexpr auto patience = 30s;  // for a leader
+constexpr auto timeout = 30s;  // for a leader
 
 std::string url(std::uint16_t port) {
   return fmt::format("http://127.0.0.1:{}", port);
@@ -47,7 +47,7 @@ class EtcdClient : public Client {
   }
 
   ~EtcdClient() override {
-    for (const auto& [id, call] : under_way_) call->context.TryCancel();
+    for (const auto& [id, call] : in_flight_) call->context.TryCancel();
     queue_.Shutdown();
     void* tag = nullptr;
     bool ok = false;
@@ -63,7 +63,7 @@ class EtcdClient : public Client {
     call->reader =
         connections_[id % connections_.size()]->AsyncPut(&call->context, request, &queue_);
     call->reader->Finish(&call->response, &call->status, call.get());
-    under_way_.emplace(id, std::move(call));
+    in_flight_.emplace(id, std::move(call));
   }
 
   std::optional<Answer> next(Clock::time_point until) override {
@@ -75,7 +75,7 @@ class EtcdClient : public Client {
         grpc::CompletionQueue::GOT_EVENT) {
       return std::nullopt;
     }
-    const auto call = std::move(under_way_.extract(static_cast<Call*>(tag)->id).mapped());
+    const auto call = std::move(in_flight_.extract(static_cast<Call*>(tag)->id).mapped());
     if (call->status.ok()) return Answer{call->id, std::nullopt};
     return Answer{call->id, call->status.error_message()};
   }
@@ -91,7 +91,7 @@ class EtcdClient : public Client {
 
   grpc::CompletionQueue queue_;
   std::vector<std::unique_ptr<etcdserverpb::KV::Stub>> connections_;
-  std::map<std::size_t, std::unique_ptr<Call>> under_way_;  // by id
+  std::map<std::size_t, std::unique_ptr<Call>> in_flight_;  // by id
 };
 
 struct Member {
@@ -148,7 +148,7 @@ class Etcd : public Store {
   }
 
   void find_leader() {
-    const auto give_up = Clock::now() + patience;
+    const auto give_up = Clock::now() + timeout;
     while (!all_agree()) {
       check();
       if (Clock::now() > give_up) throw std::runtime_error("its members agree on no leader");

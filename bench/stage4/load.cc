@@ -17,8 +17,8 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr auto warm_up = 500ms;
-constexpr auto patience = 30s;  // for an answer
-constexpr auto pace = 10ms;     // between two puts, whether the first has ended or not
+constexpr auto timeout = 30s;  // for an answer
+constexpr auto pace = 10ms;    // between two puts, whether the first has ended or not
 constexpr std::size_t puts_before_the_kill = 100;
 
 class Puts {
@@ -41,16 +41,16 @@ class ClosedLoop {
  public:
   ClosedLoop(Store& store, int clients, Seconds duration)
       : store_(store),
-        client_(store.connect(Store::Through::leader, std::min(clients, most_connections))),
+        client_(store.connect(Store::Through::leader, std::min(clients, max_connections))),
         sent_(static_cast<std::size_t>(clients)),
         begin_(Clock::now() + warm_up),
         end_(begin_ + std::chrono::duration_cast<Clock::duration>(duration)) {}
 
   LoadResult run() {
     for (std::size_t id = 0; id < sent_.size(); ++id) send(id);
-    while (under_way_ > 0) {
+    while (in_flight_ > 0) {
       stop_if_interrupted();
-      const auto answer = client_->next(end_ + patience);
+      const auto answer = client_->next(end_ + timeout);
       if (!answer) throw std::runtime_error("a put gets no answer");
       take(*answer, Clock::now());
     }
@@ -62,11 +62,11 @@ class ClosedLoop {
   void send(std::size_t id) {
     sent_[id] = Clock::now();
     puts_.send(id);
-    ++under_way_;
+    ++in_flight_;
   }
 
   void take(const Answer& answer, Clock::time_point now) {
-    --under_way_;
+    --in_flight_;
     if (answer.error) {
       ++failed_;
       last_error_ = *answer.error;
@@ -98,7 +98,7 @@ class ClosedLoop {
   std::vector<Clock::time_point> sent_;  // by id
   const Clock::time_point begin_;
   const Clock::time_point end_;
-  std::size_t under_way_ = 0;
+  std::size_t in_flight_ = 0;
   std::size_t answered_ = 0;
   std::size_t failed_ = 0;
   std::string last_error_ = "none was sent";
@@ -107,13 +107,13 @@ class ClosedLoop {
 
 /// Sends puts at a fixed pace. The dead leader may have answered puts from before the kill, so only
 /// later puts show that the store is back.
-class Impatient {
+class OutageProbe {
  public:
-  explicit Impatient(Client& client) : client_(client), puts_(client) {}
+  explicit OutageProbe(Client& client) : client_(client), puts_(client) {}
 
   /// Runs until `wanted` puts with this id or a later one have succeeded.
   void until_succeeded(std::size_t wanted, std::size_t first_id) {
-    const auto give_up = Clock::now() + patience;
+    const auto give_up = Clock::now() + timeout;
     while (wanted > 0) {
       stop_if_interrupted();
       if (Clock::now() > give_up) throw std::runtime_error("no put succeeds: " + last_error_);
@@ -151,12 +151,12 @@ LoadResult measure_load(Store& store, int clients, Seconds duration) {
 
 Seconds measure_outage(Store& store) {
   const auto client = store.connect(Store::Through::follower, 1);
-  Impatient impatient(*client);
-  impatient.until_succeeded(puts_before_the_kill, 0);
+  OutageProbe probe(*client);
+  probe.until_succeeded(puts_before_the_kill, 0);
   store.check();
   const auto killed = Clock::now();
   store.kill_leader();
-  impatient.until_succeeded(1, impatient.next_id());
+  probe.until_succeeded(1, probe.next_id());
   return Clock::now() - killed;
 }
 

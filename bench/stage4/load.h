@@ -8,7 +8,7 @@ namespace octet::bench {
 
 inline constexpr std::size_t value_bytes = 64;
 inline constexpr std::size_t keys = 2000;
-inline constexpr int most_connections = 10;  // shared by the clients
+inline constexpr int max_connections = 10;  // shared by the clients
 
 struct LoadResult {
   double puts_per_second = 0;

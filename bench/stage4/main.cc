@@ -7,8 +7,8 @@
 #include <filesystem>
 #include <stdexcept>
 
+#include "bench/background_load.h"
 #include "bench/flushes.h"
-#include "bench/foreign.h"
 #include "bench/interrupt.h"
 #include "bench/program.h"
 #include "bench/samples.h"
@@ -37,7 +37,7 @@ class Bench {
  public:
   Bench(const Options& options, std::vector<Contestant> contestants)
       : options_(options), contestants_(std::move(contestants)), folder_(options.folder) {
-    refuse_memory(folder_.path().parent_path());
+    refuse_tmpfs(folder_.path().parent_path());
     for (const Contestant& contestant : contestants_) {
       results_.push_back({.name = contestant.name, .loads = {}, .outages_s = {}});
     }
@@ -93,14 +93,14 @@ class Bench {
   void print() const {
     const Summary flushes = summarise(flushes_);
     fmt::print("{} rounds of {} s each; {} keys, values of {} bytes; at most {} connections\n",
-               options_.rounds, options_.seconds, keys, value_bytes, most_connections);
+               options_.rounds, options_.seconds, keys, value_bytes, max_connections);
     fmt::print(
         "data in {}, where {:.0f} ({:.0f} to {:.0f}) records of {} bytes a second are "
         "flushed one by one\n",
         folder_.path().parent_path().string(), flushes.median, flushes.min, flushes.max,
         record_bytes);
-    fmt::print("meanwhile others kept {:.1f} of {:.0f} processors busy\n", foreign_.processors(),
-               ForeignWork::all_processors());
+    fmt::print("meanwhile others kept {:.1f} of {:.0f} CPUs busy\n", background_.cpus(),
+               BackgroundLoad::cpu_count());
   }
 
   const Options options_;
@@ -108,7 +108,7 @@ class Bench {
   const TemporaryFolder folder_;
   std::vector<Results> results_;  // in the order of the contestants
   std::vector<double> flushes_;
-  const ForeignWork foreign_;
+  const BackgroundLoad background_;
   int round_ = 0;
 };
 

@@ -24,14 +24,14 @@ using asio::ip::tcp;
 
 constexpr int servers = 3;
 constexpr int clients = 2;
-constexpr auto patience = 30s;  // for a leader
+constexpr auto timeout = 30s;  // for a leader
 
-using Places = std::map<NodeId, tcp::endpoint>;
+using Endpoints = std::map<NodeId, tcp::endpoint>;
 
 /// A client of the store, as a node in this process.
 class OctetClient : public Client {
  public:
-  OctetClient(NodeId id, Places nodes, const std::filesystem::path& folder, NodeId first) {
+  OctetClient(NodeId id, Endpoints nodes, const std::filesystem::path& folder, NodeId first) {
     kv::ClientConfig config;
     config.servers = {first};
     for (std::uint32_t server = 1; server <= servers; ++server) {
@@ -42,7 +42,7 @@ class OctetClient : public Client {
         io_, octet::tcp::RunnerOptions{id, "octet store on a log", own, std::move(nodes)},
         kv::make_kv_client(config),
         std::make_unique<FileDisk>(folder / std::to_string(id.value), "octet store on a log"));
-    runner_->on_output = [this](const Bytes& bytes) { hear(bytes); };
+    runner_->on_output = [this](const Bytes& bytes) { on_output(bytes); };
     runner_->start();
   }
 
@@ -61,7 +61,7 @@ class OctetClient : public Client {
   }
 
  private:
-  void hear(const Bytes& bytes) {
+  void on_output(const Bytes& bytes) {
     kv::ClientOutput output;
     decode(bytes, output);
     const auto number = std::visit([](const auto& end) { return end.number; }, output);
@@ -95,23 +95,23 @@ class Octet : public Store {
   std::unique_ptr<Client> connect(Through through, int) override {
     const int first = through == Through::leader ? leader_ : leader_ % servers + 1;
     const int own = servers + ++clients_;
-    return std::make_unique<OctetClient>(own, places(), folder_.path(), first);
+    return std::make_unique<OctetClient>(own, endpoints(), folder_.path(), first);
   }
 
   void kill_leader() override { processes_.kill(cluster::title_of(leader_)); }
   void check() override { processes_.check(); }
 
  private:
-  Places places() const {
-    Places places;
+  Endpoints endpoints() const {
+    Endpoints endpoints;
     for (int id = 1; id <= servers + clients; ++id) {
-      places[id] = {asio::ip::address_v4::loopback(), cluster::port_of(setup_, id)};
+      endpoints[id] = {asio::ip::address_v4::loopback(), cluster::port_of(setup_, id)};
     }
-    return places;
+    return endpoints;
   }
 
   void find_leader() {
-    const auto give_up = Clock::now() + patience;
+    const auto give_up = Clock::now() + timeout;
     while (leader_ == 0) {
       check();
       if (Clock::now() > give_up) throw std::runtime_error("none of its servers leads");

@@ -24,7 +24,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr Clock::duration patience = 90s;
+constexpr Clock::duration timeout = 90s;
 
 bool start_loopback() {
   const Descriptor socket(::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
@@ -60,7 +60,7 @@ std::uint64_t messages_sent() {
 
 }  // namespace
 
-bool enter_own_network() {
+bool enter_network_namespace() {
   const bool is_alone = unshare(CLONE_NEWNET) == 0 ||                // for root
                         unshare(CLONE_NEWUSER | CLONE_NEWNET) == 0;  // for others
   return is_alone && start_loopback();
@@ -76,17 +76,18 @@ Agents::Agents(System system, int count) : system_(std::move(system)), count_(co
 
 void Agents::start(int member) {
   const auto on_line = [this, member](const std::string& line) {
-    hear(member, line);
+    on_output(member, line);
     if (line.ends_with("is ready")) asio::co_spawn(io_, listen(member), octet::tcp::rethrow);
   };
-  members_.start(std::to_string(member), system_.command(member), {io_, on_line, [](Ending) {}});
+  members_.start(std::to_string(member), system_.command(member),
+                 {io_, on_line, [](ExitStatus) {}});
 }
 
-/// Hears what a member says at its control port.
+/// Reads what a member says at its control port.
 asio::awaitable<void> Agents::listen(int member) {
   asio::ip::tcp::socket control(io_);
   control.connect({asio::ip::address_v4::loopback(), system_.control(member)});
-  const auto on_line = [this, member](const std::string& line) { hear(member, line); };
+  const auto on_line = [this, member](const std::string& line) { on_output(member, line); };
   co_await each_line(control, on_line);
 }
 
@@ -112,7 +113,7 @@ Detection Agents::kill() {
           .known = in_seconds(failed.second - begin)};
 }
 
-void Agents::hear(int by, const std::string& line) {
+void Agents::on_output(int by, const std::string& line) {
   const Clock::time_point now = Clock::now();
   for (const auto& [belief, pattern] :
        {std::pair(Belief::alive, &system_.alive), std::pair(Belief::suspect, &system_.suspect),
@@ -148,7 +149,7 @@ void Agents::run_for(double seconds) {
 }
 
 void Agents::wait_until(const std::function<bool()>& condition, const std::string& what) {
-  const Clock::time_point give_up = Clock::now() + patience;
+  const Clock::time_point give_up = Clock::now() + timeout;
   while (!condition()) {
     stop_if_interrupted();
     if (Clock::now() > give_up) throw std::runtime_error(fmt::format("{}: {}", system_.name, what));

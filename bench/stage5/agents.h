@@ -19,7 +19,7 @@ namespace octet::bench {
 /// Moves this thread, and the processes that it starts from now on, into a network of their own. It
 /// has the loopback address only, so nobody else sends anything there. False if the system does not
 /// allow it.
-bool enter_own_network();
+bool enter_network_namespace();
 
 /// A system whose members are processes. They print what they believe of each other.
 struct System {
@@ -39,7 +39,7 @@ class Agents {
   /// Starts them, and returns when all know each other.
   Agents(System system, int count);
 
-  /// What a member sends in a second. Needs enter_own_network().
+  /// What a member sends in a second. Needs enter_network_namespace().
   double messages(double seconds);
 
   /// Kills the last member, waits until all others know it, and restarts it.
@@ -50,7 +50,7 @@ class Agents {
 
   void start(int member);
   asio::awaitable<void> listen(int member);
-  void hear(int by, const std::string& line);
+  void on_output(int by, const std::string& line);
   bool all_believe(Belief belief, int about) const;
   bool know_each_other() const;
   void run_for(double seconds);

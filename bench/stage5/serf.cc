@@ -17,7 +17,7 @@
 namespace octet::bench {
 namespace {
 
-/// Our members tell each change at their control ports.
+/// Our members report each change at their control ports.
 System octet_members(const Stage5& options, const TemporaryFolder& folder, int count) {
   cluster::Setup setup{
       .program = options.swim_node, .data = folder.path(), .nodes = count, .first_port = 20'000};
@@ -78,7 +78,7 @@ Result measure(const System& system, int count, const Stage5& options, bool coun
   return result;
 }
 
-std::string text_of(const Summary& times) {
+std::string to_string(const Summary& times) {
   return fmt::format("{:.1f} s ({:.1f} to {:.1f})", times.median, times.min, times.max);
 }
 
@@ -90,8 +90,8 @@ void print_table(const std::vector<Result>& results) {
       "\tmembers\t\tfirst suspicion\tfailed for one\tfailed for all\teach sends\n");
   for (const Result& result : results) {
     table.add("\t{}\t{}\t{}\t{}\t{}\t{:.1f}/s\n", result.members, result.system,
-              text_of(result.of(&Detection::suspected)), text_of(result.of(&Detection::failed)),
-              text_of(result.of(&Detection::known)), result.messages);
+              to_string(result.of(&Detection::suspected)), to_string(result.of(&Detection::failed)),
+              to_string(result.of(&Detection::known)), result.messages);
   }
   table.print();
 }
@@ -125,7 +125,7 @@ std::string section(const std::vector<Result>& results) {
 }  // namespace
 
 std::string compare_serf(const Stage5& options) {
-  const bool counts = enter_own_network();
+  const bool counts = enter_network_namespace();
   if (!counts) fmt::print(stderr, "messages are not counted: this system allows no own network\n");
   std::vector<Result> results;
   for (const int count : {5, 20, 40}) {

@@ -142,7 +142,7 @@ class ShardedStore {
   std::uint64_t results_ = 0;
 };
 
-/// The simulator has no cost for processors or bytes. So a small batch gives each group a capacity,
+/// The simulator has no cost for CPUs or bytes. So a small batch gives each group a capacity,
 /// and the same clients load stores of all sizes. `hot_percent` of their Puts write the same key.
 double puts_per_second(std::uint32_t groups, std::uint64_t hot_percent) {
   constexpr std::uint64_t measured = 8'000;
@@ -205,14 +205,14 @@ void add_pauses(TextTable& table, const char* label, const sim::NetworkOptions& 
   table.add("\n");
 }
 
-struct Price {
+struct Cost {
   Milliseconds time;  // until the result
   double flushes;     // of all nodes, even after the result
   double messages;    // likewise
 };
 
 /// The price of one call in an idle store, without the heartbeats that the store sends anyway.
-Price price_of(const shards::Operation& operation, Duration flush) {
+Cost cost_of(const shards::Operation& operation, Duration flush) {
   ShardedStore store(config_with(4), steady, flush);
   auto& client = store.add_client();
   store.call(client, operation);  // the first call may have to find the leaders
@@ -231,8 +231,8 @@ Price price_of(const shards::Operation& operation, Duration flush) {
 
 /// With disks that take no time, a call waits only for messages. The rest is its wait for flushes.
 void add_price(TextTable& table, const char* label, const shards::Operation& operation) {
-  const Price price = price_of(operation, flush_time);
-  const Milliseconds on_the_network = price_of(operation, 0ms).time;
+  const Cost price = cost_of(operation, flush_time);
+  const Milliseconds on_the_network = cost_of(operation, 0ms).time;
   table.add("\t{}\t{:.1f}\t{:.1f}\t{:.0f}\t{:.0f}\t{:.0f}\n", label, price.time.count(),
             on_the_network / round_trip, (price.time - on_the_network) / flush_time, price.flushes,
             price.messages);

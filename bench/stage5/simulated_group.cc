@@ -27,7 +27,7 @@ SimulatedGroup::SimulatedGroup(std::uint32_t size)
   world_.drop([this](const sim::Envelope& message) {
     ++messages_;
     const bool is_lost = lost_ > 0 && static_cast<double>(random_.below(1'000'000)) < lost_ * 1e6;
-    return is_lost || (is_deaf_ && message.from == seed);
+    return is_lost || (is_muted_ && message.from == seed);
   });
   for (std::uint32_t id = 1; id <= size_; ++id) {
     world_.add(id, [] { return membership::make_member({.seeds = {seed}}); });
@@ -35,19 +35,19 @@ SimulatedGroup::SimulatedGroup(std::uint32_t size)
   introduce();
   for (std::uint32_t id = 1; id <= size_; ++id) {
     world_.listen<SwimOutput>(
-        id, [this, id](const SwimOutput& output) { hear(id, std::get<Changed>(output)); });
+        id, [this, id](const SwimOutput& output) { on_output(id, std::get<Changed>(output)); });
   }
 }
 
 /// The first member hears of all others. Long after that, they restart and ask it. So nobody learns
 /// anything new of anybody. Otherwise each message would list the whole group at first.
 void SimulatedGroup::introduce() {
-  is_deaf_ = true;
+  is_muted_ = true;
   run(1);
   world_.run_for(10ms);  // the last messages arrive
   for (std::uint32_t id = 2; id <= size_; ++id) world_.crash(id);
   world_.pause(seed).run_for(1h).resume(seed);
-  is_deaf_ = false;
+  is_muted_ = false;
   for (std::uint32_t id = 2; id <= size_; ++id) world_.restart(id);
   settle();
   for (std::uint32_t id = 1; id <= size_; id += 1 + size_ / 100) {
@@ -109,7 +109,7 @@ void SimulatedGroup::restart() {
   settle();
 }
 
-void SimulatedGroup::hear(NodeId by, const Changed& change) {
+void SimulatedGroup::on_output(NodeId by, const Changed& change) {
   Reported& reported = reported_[change.node];
   if (change.status == Status::suspect && reported.suspected == Duration::zero()) {
     reported.suspected = world_.now();

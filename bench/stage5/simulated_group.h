@@ -40,7 +40,7 @@ class SimulatedGroup {
   void introduce();
   void settle();
   void run(std::uint32_t periods);
-  void hear(NodeId by, const membership::Changed& change);
+  void on_output(NodeId by, const membership::Changed& change);
   bool all_know_the_crashed() const;
   std::uint64_t refutations() const;
 
@@ -54,8 +54,8 @@ class SimulatedGroup {
 
   std::uint32_t size_;
   Random random_{1, "lost messages"};
-  double lost_ = 0;       // the share of messages
-  bool is_deaf_ = false;  // nobody hears the first member
+  double lost_ = 0;        // the share of messages
+  bool is_muted_ = false;  // nobody hears the first member
   std::uint64_t messages_ = 0;
   std::uint64_t failures_ = 0;
   std::map<NodeId, Reported> reported_;

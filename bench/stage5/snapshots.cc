@@ -143,7 +143,7 @@ Result measure(const Stage5& options, std::uint64_t snapshot_interval) {
 }  // namespace
 
 std::string measure_snapshots(const Stage5& options) {
-  refuse_memory(options.folder);
+  refuse_tmpfs(options.folder);
   fmt::print(stderr, "a million writes, without snapshots\n");
   const Result log = measure(options, 0);
   fmt::print(stderr, "a million writes, with snapshots\n");

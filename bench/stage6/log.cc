@@ -103,7 +103,7 @@ void measure(const Brokers& brokers, const Case& each, Rates& rates) {
 }  // namespace
 
 std::string measure_log(const Stage6& options) {
-  refuse_memory(options.folder);
+  refuse_tmpfs(options.folder);
   const TemporaryFolder folder(options.folder);
   constexpr double megabytes_per_record = 100 / 1e6;
   std::array<std::array<Rates, cases.size()>, broker_counts.size()> all;

@@ -17,7 +17,7 @@ struct WordSums {
   bool operator==(const WordSums&) const = default;
 };
 
-/// Counts how often each word occurs, with a thread on each processor, and keeps the counts in
+/// Counts how often each word occurs, with a thread on each CPU, and keeps the counts in
 /// memory. This is the yardstick: one program for one task, tuned by hand.
 WordSums count_in_a_loop(const std::filesystem::path& file);
 

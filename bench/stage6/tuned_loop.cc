@@ -68,7 +68,7 @@ class alignas(128) Counts {
  public:
   Counts() : slots_(make_slots(1 << 17)) {}
 
-  /// Waits with the word until its place in the table is in the processor's cache.
+  /// Waits with the word until its place in the table is in the CPU's cache.
   void add(const char* word, std::size_t length) {
     ++words_;
     if (length > sizeof(Key)) {
@@ -76,7 +76,7 @@ class alignas(128) Counts {
       return;
     }
     waiting_[waiting_count_] = key_of(word, length);
-    __builtin_prefetch(&slots_[place_of(waiting_[waiting_count_])], 1);
+    __builtin_prefetch(&slots_[index_of(waiting_[waiting_count_])], 1);
     if (++waiting_count_ == waiting_.size()) count_waiting();
   }
 
@@ -105,7 +105,7 @@ class alignas(128) Counts {
   };
   using Slots = std::unique_ptr<Slot[], Free>;
 
-  /// Large pages save the processor most searches for addresses.
+  /// Large pages save the CPU most searches for addresses.
   static Slots make_slots(std::size_t size) {
     constexpr std::size_t large_page = 2 << 20;
     const std::size_t bytes = std::max(size * sizeof(Slot), large_page);
@@ -116,13 +116,13 @@ class alignas(128) Counts {
     return Slots(static_cast<Slot*>(memory));
   }
 
-  std::size_t place_of(const Key& key) const {
+  std::size_t index_of(const Key& key) const {
     const std::uint64_t hash = (key.begin ^ key.end * 0x9e3779b97f4a7c15) * 0xff51afd7ed558ccd;
     return (hash ^ hash >> 32) & (size_ - 1);
   }
 
   void add(const Key& key, std::uint64_t count) {
-    std::size_t at = place_of(key);
+    std::size_t at = index_of(key);
     while (slots_[at].count > 0 && slots_[at].key != key) at = (at + 1) & (size_ - 1);
     const bool is_new = slots_[at].count == 0;
     slots_[at].key = key;

@@ -126,12 +126,12 @@ std::string compare_word_counts(const Stage6& options) {
   fmt::print(stderr, "writing {} MB of text\n", options.size >> 20);
   write_text(text, options.size);
 
-  const unsigned processors = std::max(1U, std::thread::hardware_concurrency());
+  const unsigned cpus = std::max(1U, std::thread::hardware_concurrency());
   WordSums expected;
   std::vector<Contestant> contestants = {
       {"a loop, tuned by hand", [&] { expected = count_in_a_loop(text); }, options.rounds},
-      {fmt::format("octet, {} workers", processors),
-       [&] { run_job(options, text, results, processors); }, options.rounds},
+      {fmt::format("octet, {} workers", cpus), [&] { run_job(options, text, results, cpus); },
+       options.rounds},
       {"mawk",
        shell("mawk '{for (i = 1; i <= NF; ++i) ++n[$i]} END {for (w in n) print n[w], w}' \"$1\" "
              "> \"$2/mawk\"",
@@ -151,8 +151,8 @@ std::string compare_word_counts(const Stage6& options) {
       }
     }
   }
-  fmt::print("\n{} million words, {} different ones, on {} processors\n",
-             expected.words / 1'000'000, expected.distinct, processors);
+  fmt::print("\n{} million words, {} different ones, on {} CPUs\n", expected.words / 1'000'000,
+             expected.distinct, cpus);
   print(contestants, options.size);
   return {};
 }

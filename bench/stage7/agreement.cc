@@ -11,11 +11,11 @@
 #include <string>
 #include <vector>
 
+#include "bench/background_load.h"
+#include "bench/cpu_time.h"
 #include "bench/flushes.h"
-#include "bench/foreign.h"
 #include "bench/interrupt.h"
 #include "bench/process.h"
-#include "bench/processor_time.h"
 #include "bench/program.h"
 #include "bench/samples.h"
 #include "bench/stage7/service.h"
@@ -43,7 +43,7 @@ const std::vector<System> systems = {
 struct Speed {
   std::vector<double> per_second;
   std::vector<double> p99_ms;
-  std::vector<double> processor_us;  // of all nodes, for each request
+  std::vector<double> cpu_us;  // of all nodes, for each request
 };
 
 /// Each client sends its next request when it has the result of the last one.
@@ -67,7 +67,7 @@ class ClosedLoop {
     run_until(Clock::now() + warm_up, [] { return false; });
     times_ms_.clear();
     const auto begin = Clock::now();
-    const ProcessorTime used(getpid());
+    const CpuTime used(getpid());
     const std::chrono::duration<double> length(seconds);
     run_until(begin + std::chrono::duration_cast<Clock::duration>(length), [] { return false; });
     run_until(Clock::now() + 30s, [this] { return !times_ms_.empty(); });
@@ -76,7 +76,7 @@ class ClosedLoop {
     std::ranges::sort(times_ms_);
     speed.per_second.push_back(static_cast<double>(times_ms_.size()) / measured.count());
     speed.p99_ms.push_back(percentile(times_ms_, 0.99));
-    speed.processor_us.push_back(used.us_for_each(static_cast<double>(times_ms_.size())));
+    speed.cpu_us.push_back(used.us_per_request(static_cast<double>(times_ms_.size())));
   }
 
  private:
@@ -102,7 +102,7 @@ class ClosedLoop {
 
   Scratch scratch_;
   asio::io_context io_{1};
-  /// Without work, the io_context would not sleep, and this thread would keep a processor busy.
+  /// Without work, the io_context would not sleep, and this thread would keep a CPU busy.
   asio::executor_work_guard<asio::io_context::executor_type> waits_{io_.get_executor()};
   std::vector<Clock::time_point> sent_;
   std::vector<double> times_ms_;
@@ -124,15 +124,15 @@ void add_row(TextTable& table, std::size_t max_faulty, const std::map<Case, Spee
     const Summary beside = ratio(speeds.at({i, client_counts.back()}).per_second,
                                  speeds.at({0, client_counts.back()}).per_second);
     table.add("\t{:.2f}\t{:.0f}\n", beside.median,
-              summarise(speeds.at({i, client_counts.back()}).processor_us).median);
+              summarise(speeds.at({i, client_counts.back()}).cpu_us).median);
   }
 }
 
 }  // namespace
 
 std::string compare_agreement(const Stage7& options) {
-  refuse_memory(options.folder);
-  const ForeignWork foreign;
+  refuse_tmpfs(options.folder);
+  const BackgroundLoad background;
   TextTable table;
   table.add(
       "Requests over TCP, with all replicas on this machine. Replicas of PBFT and HotStuff\n"
@@ -157,8 +157,8 @@ std::string compare_agreement(const Stage7& options) {
     add_row(table, max_faulty, speeds);
   }
   table.print();
-  fmt::print("\nMeanwhile others kept {:.1f} of {:.0f} processors busy.\n", foreign.processors(),
-             ForeignWork::all_processors());
+  fmt::print("\nMeanwhile others kept {:.1f} of {:.0f} CPUs busy.\n", background.cpus(),
+             BackgroundLoad::cpu_count());
   point_to_limits("stage7-crdt-bft");
   return "";
 }

@@ -50,23 +50,25 @@ class Machines : public Service {
   }
 
  protected:
-  /// Opens the ports of all nodes, and then starts them. `hear` gets their outputs in the thread of
-  /// the measurement.
+  /// Opens the ports of all nodes, and then starts them. `on_output` gets their outputs in the
+  /// thread of the measurement.
   template <class Output>
-  void start(const std::string& protocol, Nodes nodes, std::function<void(const Output&)> hear) {
+  void start(const std::string& protocol, Nodes nodes,
+             std::function<void(const Output&)> on_output) {
     const std::vector<std::uint16_t> ports = free_ports(nodes.size());
     auto port = ports.begin();
-    std::map<NodeId, asio::ip::tcp::endpoint> places;
-    for (const auto& [id, node] : nodes) places[id] = {asio::ip::address_v4::loopback(), *port++};
+    std::map<NodeId, asio::ip::tcp::endpoint> endpoints;
+    for (const auto& [id, node] : nodes)
+      endpoints[id] = {asio::ip::address_v4::loopback(), *port++};
     for (auto& [id, node] : nodes) {
-      octet::tcp::RunnerOptions own{id, protocol, places.at(id), places};
+      octet::tcp::RunnerOptions own{id, protocol, endpoints.at(id), endpoints};
       own.peers.erase(id);
       const auto folder = options_.folder / std::to_string(id.value);
       Machine& machine = machines_.try_emplace(id, own, std::move(node), folder).first->second;
-      machine.runner.on_output = [this, hear](const Bytes& bytes) {
+      machine.runner.on_output = [this, on_output](const Bytes& bytes) {
         Output output;
         decode(bytes, output);
-        asio::post(options_.io, [=] { hear(output); });
+        asio::post(options_.io, [=] { on_output(output); });
       };
     }
     for (auto& [id, machine] : machines_) {

@@ -39,7 +39,7 @@ struct Costs {
   std::vector<double> memory_bytes;
 };
 
-/// Processor time, because this work waits for nothing.
+/// CPU time, because this work waits for nothing.
 template <class Work>
 double seconds(Work work) {
   const std::clock_t start = std::clock();
@@ -52,14 +52,14 @@ std::size_t memory_in_use() {
   return memory.uordblks + memory.hblkhd;
 }
 
-void edit(crdt::AnyText& text, const Typing& typing) {
+void edit(crdt::AnyText& text, const EditingTrace& typing) {
   for (const auto& [index, erased, inserted] : typing.edits) {
     if (erased > 0) text.erase(index, erased);
     if (!inserted.empty()) text.insert(index, inserted);
   }
 }
 
-void measure_ours(const Typing& typing, Costs& costs) {
+void measure_ours(const EditingTrace& typing, Costs& costs) {
   const std::size_t before = memory_in_use();
   const auto author = crdt::make_text(1);
   costs.edit_s.push_back(seconds([&] { edit(*author, typing); }));
@@ -74,7 +74,7 @@ void measure_ours(const Typing& typing, Costs& costs) {
 }
 
 /// Sends and receives each change alone, as editors do while people type.
-std::pair<double, double> measure_changes(const Typing& typing) {
+std::pair<double, double> measure_changes(const EditingTrace& typing) {
   const auto author = crdt::make_text(1);
   const auto reader = crdt::make_text(2);
   std::vector<Bytes> changes;
@@ -127,7 +127,7 @@ void print_missing(const Stage7& options) {
 using Table = std::map<std::string, Costs>;
 
 /// Measures all libraries with this session.
-Table measure(const Typing& typing, const Stage7& options) {
+Table measure(const EditingTrace& typing, const Stage7& options) {
   const Scratch scratch(options.folder / "bench-7-text");
   const auto file_for = [&](Unit unit) {
     return scratch.path() + (unit == Unit::utf16 ? "/utf16.json" : "/characters.json");
@@ -135,7 +135,7 @@ Table measure(const Typing& typing, const Stage7& options) {
   for (const Unit unit : {Unit::utf16, Unit::characters}) {
     write(counted_in(unit, typing), file_for(unit));
   }
-  const Typing ours = counted_in(Unit::bytes, typing);
+  const EditingTrace ours = counted_in(Unit::bytes, typing);
   Table all;
   for (int round = 1; round <= options.rounds; ++round) {
     measure_ours(ours, all["octet"]);
@@ -149,7 +149,7 @@ Table measure(const Typing& typing, const Stage7& options) {
   return all;
 }
 
-void print(const Typing& typing, const Table& all) {
+void print(const EditingTrace& typing, const Table& all) {
   const std::size_t characters = count_characters(typing.end);
   fmt::print("\nA text after {} edits ({}), with {} characters. Seconds are CPU time.\n\n",
              typing.edits.size(), typing.name, characters);
@@ -186,11 +186,11 @@ void print_ratios(const std::map<std::string, Table>& tables) {
 }  // namespace
 
 std::string compare_texts(const Stage7& options) {
-  std::vector<Typing> sessions;
+  std::vector<EditingTrace> sessions;
   for (const std::string& file : options.typing) sessions.push_back(recorded(file));
-  if (sessions.empty()) sessions.push_back(made_up());
+  if (sessions.empty()) sessions.push_back(synthetic());
   std::map<std::string, Table> tables;
-  for (const Typing& typing : sessions) {
+  for (const EditingTrace& typing : sessions) {
     tables[typing.name] = measure(typing, options);
     print(typing, tables[typing.name]);
   }

@@ -23,10 +23,10 @@ std::size_t units_of(char byte, Unit unit) {
   return is_pair ? 2 : 1;
 }
 
-/// A place in a text. It stays right while only the text behind it changes.
-class Place {
+/// A position in a text. It stays right while only the text behind it changes.
+class Cursor {
  public:
-  explicit Place(Unit unit) : unit_(unit) {}
+  explicit Cursor(Unit unit) : unit_(unit) {}
 
   /// Walks from where it is, because people rarely type far from there.
   void move_to(std::size_t character, const std::string& text) {
@@ -55,9 +55,9 @@ class Place {
 
 }  // namespace
 
-Typing recorded(const std::filesystem::path& file) {
+EditingTrace recorded(const std::filesystem::path& file) {
   const auto json = nlohmann::json::parse(output_of({"zcat", "-f", file}));
-  Typing typing{file.stem().stem(), {}, json.at("endContent")};
+  EditingTrace typing{file.stem().stem(), {}, json.at("endContent")};
   for (const auto& transaction : json.at("txns")) {
     for (const auto& patch : transaction.at("patches")) {
       typing.edits.push_back({patch.at(0), patch.at(1), patch.at(2)});
@@ -66,12 +66,12 @@ Typing recorded(const std::filesystem::path& file) {
   return typing;
 }
 
-Typing made_up() {
+EditingTrace synthetic() {
   constexpr std::size_t inserted = 182'315;
   constexpr std::size_t deleted = 77'463;
   constexpr std::size_t longest_run = 40;
   Random random(1, "typing");
-  Typing typing{"made up", {}, {}};
+  EditingTrace typing{"made up", {}, {}};
   std::string& text = typing.end;
   std::size_t cursor = 0;
   for (std::size_t left = deleted; text.size() < inserted - deleted || left > 0;) {
@@ -92,13 +92,13 @@ Typing made_up() {
   return typing;
 }
 
-Typing counted_in(Unit unit, const Typing& typing) {
-  Typing counted{typing.name, {}, typing.end};
+EditingTrace counted_in(Unit unit, const EditingTrace& typing) {
+  EditingTrace counted{typing.name, {}, typing.end};
   std::string text;
-  Place begin(unit);
+  Cursor begin(unit);
   for (const auto& [index, erased, inserted] : typing.edits) {
     begin.move_to(index, text);
-    Place end = begin;
+    Cursor end = begin;
     end.move_to(index + erased, text);
     counted.edits.push_back({begin.units(), end.units() - begin.units(), inserted});
     text.replace(begin.byte(), end.byte() - begin.byte(), inserted);
@@ -110,7 +110,7 @@ std::size_t count_characters(std::string_view text) {
   return static_cast<std::size_t>(std::ranges::count_if(text, begins_character));
 }
 
-void write(const Typing& typing, const std::filesystem::path& file) {
+void write(const EditingTrace& typing, const std::filesystem::path& file) {
   auto patches = nlohmann::json::array();
   for (const auto& [index, erased, inserted] : typing.edits) {
     patches.push_back({index, erased, inserted});

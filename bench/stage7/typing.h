@@ -14,7 +14,7 @@ namespace octet::bench {
 enum class Unit : std::uint8_t { characters, bytes, utf16 };
 
 /// What somebody has typed, from an empty text on.
-struct Typing {
+struct EditingTrace {
   /// Replaces `erased` units at `index`.
   struct Edit {
     std::size_t index = 0;
@@ -27,18 +27,18 @@ struct Typing {
 };
 
 /// Reads a recorded session in the format of github.com/josephg/editing-traces, compressed or not.
-Typing recorded(const std::filesystem::path& file);
+EditingTrace recorded(const std::filesystem::path& file);
 
 /// Makes up a session that is as long as the most used recording: the paper that Martin Kleppmann
 /// and Alastair Beresford wrote, with 182,315 characters typed and 77,463 deleted.
-Typing made_up();
+EditingTrace synthetic();
 
 /// A recorded or made-up session, with each index in this unit.
-Typing counted_in(Unit unit, const Typing& typing);
+EditingTrace counted_in(Unit unit, const EditingTrace& typing);
 
 std::size_t count_characters(std::string_view text);
 
 /// Writes the session in the same format.
-void write(const Typing& typing, const std::filesystem::path& file);
+void write(const EditingTrace& typing, const std::filesystem::path& file);
 
 }  // namespace octet::bench

@@ -5,9 +5,9 @@
 #include <stdexcept>
 #include <utility>
 
+#include "bench/cpu_time.h"
 #include "bench/interrupt.h"
 #include "bench/process.h"
-#include "bench/processor_time.h"
 #include "bench/program.h"
 #include "bench/samples.h"
 #include "bench/stage8/table.h"
@@ -35,9 +35,9 @@ std::string nginx_config(const Scratch& scratch, const std::string& name, int wo
 }
 
 struct Figures {
-  std::vector<double> requests;      // per second
-  std::vector<double> p99;           // in milliseconds
-  std::vector<double> processor_us;  // of the balancer, for each request
+  std::vector<double> requests;  // per second
+  std::vector<double> p99;       // in milliseconds
+  std::vector<double> cpu_us;    // of the balancer, for each request
   std::size_t errors = 0;
 };
 
@@ -49,7 +49,7 @@ double milliseconds(const std::string& text) {
 }
 
 void measure(pid_t balancer, std::uint16_t port, int clients, double seconds, Figures& figures) {
-  const ProcessorTime used(balancer);
+  const CpuTime used(balancer);
   const std::string said =
       output_of({"wrk", "-t1", fmt::format("-c{}", clients), fmt::format("-d{:.0f}s", seconds),
                  "--latency", fmt::format("http://127.0.0.1:{}/", port)});
@@ -59,7 +59,7 @@ void measure(pid_t balancer, std::uint16_t port, int clients, double seconds, Fi
   }
   figures.requests.push_back(std::stod(found[1]));
   if (std::regex_search(said, found, std::regex("([0-9]+) requests in"))) {
-    figures.processor_us.push_back(used.us_for_each(std::stod(found[1])));
+    figures.cpu_us.push_back(used.us_per_request(std::stod(found[1])));
   }
   if (std::regex_search(said, found, std::regex("99% +([0-9.]+[mu]?s)"))) {
     figures.p99.push_back(milliseconds(found[1]));
@@ -154,7 +154,7 @@ std::string compare_balancers(const Stage8& options) {
       const Summary beside = ratio(figures.requests, all.at({clients, "haproxy"}).requests);
       table.add("\t{}\t{}\t{:.0f}\t{:.1f}\t{:.1f}\t{}\t{:.2f} ({:.2f} to {:.2f})\n", clients, name,
                 summarise(figures.requests).median, summarise(figures.p99).median,
-                summarise(figures.processor_us).median, figures.errors, beside.median, beside.min,
+                summarise(figures.cpu_us).median, figures.errors, beside.median, beside.min,
                 beside.max);
     }
   }

@@ -22,7 +22,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr int per_second = 100;
-constexpr Clock::duration patience = 30s;
+constexpr Clock::duration timeout = 30s;
 constexpr std::uint16_t database_control = 18'070;  // 18,071 for database-1; see Fleet
 
 /// The service, as `./lab up 8` starts it, with an empty database.
@@ -56,7 +56,7 @@ void refuse_second_service() {
 
 /// Sends requests until some have passed each server.
 void warm_up(std::uint16_t port) {
-  const Clock::time_point give_up = Clock::now() + patience;
+  const Clock::time_point give_up = Clock::now() + timeout;
   const auto is_seen = [](const Load& load, const std::string& server) {
     return std::ranges::any_of(load.sent(), [&](const Sent& sent) {
       return !sent.has_failed() && sent.servers.find(server) != std::string::npos;
@@ -94,7 +94,7 @@ asio::awaitable<void> wait(Clock::duration time) {
 asio::awaitable<void> act(http::Client& dashboard, const char* action, const std::string& server) {
   fmt::print(stderr, "{} {}\n", action, server);
   const http::Request request{.method = "POST", .target = fmt::format("/{}/{}", action, server)};
-  const auto response = co_await dashboard.ask(request, patience);
+  const auto response = co_await dashboard.ask(request, timeout);
   if (!response || response->status != 200) {
     throw std::runtime_error(fmt::format("the dashboard does not {} {}", action, server));
   }

@@ -17,7 +17,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr Clock::duration patience = 30s;
+constexpr Clock::duration timeout = 30s;
 constexpr std::size_t requests_per_write = 5;
 
 std::string servers_of(const http::Response& response) {
@@ -70,7 +70,7 @@ asio::awaitable<void> Load::ask(std::size_t number, Clock::time_point due) {
     request.method = "POST";
     request.body = "note " + std::to_string(number);
   }
-  const auto response = co_await client_.ask(request, patience);
+  const auto response = co_await client_.ask(request, timeout);
   sent_.push_back({.due = due,
                    .end = Clock::now(),
                    .is_write = is_write,

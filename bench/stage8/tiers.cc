@@ -12,12 +12,12 @@
 #include <stdexcept>
 #include <vector>
 
-#include "bench/foreign.h"
+#include "bench/background_load.h"
 #include "bench/leader.h"
 #include "bench/stage8/load.h"
 #include "bench/stage8/table.h"
 #include "bench/stage8/tiers_report.h"
-#include "graders/dsl/net/proc.h"
+#include "graders/harness/net/proc.h"
 #include "runtime/process/fleet.h"
 #include "runtime/process/ports.h"
 #include "runtime/temporary_folder.h"
@@ -27,7 +27,7 @@ namespace {
 
 using Seconds = std::chrono::duration<double>;
 
-constexpr int service_time_ms = 50;  // with less, three servers may need all processors
+constexpr int service_time_ms = 50;  // with less, three servers may need all CPUs
 
 struct Process {
   std::string name;
@@ -176,7 +176,7 @@ void run_requests(asio::io_context& io, const Load& load, std::size_t count) {
   while (load.sent().size() < goal) io.run_one();
 }
 
-double processor_seconds(const Process& process) {
+double cpu_seconds(const Process& process) {
   return Seconds(grading::cpu_time_of(process.pid)).count();
 }
 
@@ -184,7 +184,7 @@ double processor_seconds(const Process& process) {
 Run observe(asio::io_context& io, const Load& load, const std::vector<Process>& processes,
             Seconds length) {
   std::vector<double> before;
-  std::ranges::transform(processes, std::back_inserter(before), processor_seconds);
+  std::ranges::transform(processes, std::back_inserter(before), cpu_seconds);
   const std::size_t first = load.sent().size();
   const Clock::time_point begin = Clock::now();
   io.run_for(std::chrono::duration_cast<Clock::duration>(length));
@@ -194,7 +194,7 @@ Run observe(asio::io_context& io, const Load& load, const std::vector<Process>& 
   for (std::size_t i = 0; i < processes.size(); ++i) {
     const std::size_t bytes = grading::bytes_of(processes[i].pid, "status", "VmRSS");
     run.uses.push_back({.name = processes[i].name,
-                        .processors = (processor_seconds(processes[i]) - before[i]) / seconds,
+                        .cpus = (cpu_seconds(processes[i]) - before[i]) / seconds,
                         .megabytes = static_cast<double>(bytes) / 1e6});
   }
   run.served = served(std::span(load.sent()).subspan(first), seconds);
@@ -231,15 +231,15 @@ void write_picture(const std::filesystem::path& file, const std::string& picture
 
 std::string compare_tiers(const Stage8& options) {
   allow_connections();
-  const ForeignWork foreign;
+  const BackgroundLoad background;
   Setups setups = {{{service_time_ms, 1}, {service_time_ms, 3}, {0, 1}, {0, 3}}};
   for (int round = 1; round <= options.rounds; ++round) {
     fmt::print(stderr, "round {} of {}\n", round, options.rounds);
     for (Setup& setup : setups) measure(options, setup);
   }
   print_tables(setups);
-  fmt::print("\nMeanwhile others kept {:.1f} of {:.0f} processors busy.\n", foreign.processors(),
-             ForeignWork::all_processors());
+  fmt::print("\nMeanwhile others kept {:.1f} of {:.0f} CPUs busy.\n", background.cpus(),
+             BackgroundLoad::cpu_count());
   write_picture(options.folder / "tiers.svg", tiers_picture(setups));
   return tiers_section(setups);
 }

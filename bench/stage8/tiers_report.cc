@@ -28,13 +28,13 @@ Run median(const std::vector<Run>& rounds) {
 Use total(const Run& run) {
   Use all{.name = "all"};
   for (const Use& use : run.uses) {
-    all.processors += use.processors;
+    all.cpus += use.cpus;
     all.megabytes += use.megabytes;
   }
   return all;
 }
 
-int most_clients(const Setups& setups) {
+int max_clients(const Setups& setups) {
   return setups[0].runs.rbegin()->first;
 }
 
@@ -55,7 +55,7 @@ void add_row(TextTable& table, const Setup& setup, int clients, const Setup& sin
   for (const double share : {0.5, 0.9, 0.95, 0.99}) {
     table.add("\t{:.0f}", percentile(run.served.latencies_ms, share));
   }
-  table.add("\t{:.0f}\t{}\n", 100 * total(run).processors, failed.size());
+  table.add("\t{:.0f}\t{}\n", 100 * total(run).cpus, failed.size());
   print_problems(failed);
 }
 
@@ -76,8 +76,8 @@ std::string cell(const Run& run, const std::string& name) {
   const auto found = std::ranges::find(run.uses, name, &Use::name);
   if (found == run.uses.end() && name != "all") return "\t\t";
   const Use use = name == "all" ? total(run) : *found;
-  return fmt::format("{:.0f}\t{:.0f}\t{:.0f}", 100 * use.processors,
-                     1e6 * use.processors / per_second(run), use.megabytes);
+  return fmt::format("{:.0f}\t{:.0f}\t{:.0f}", 100 * use.cpus, 1e6 * use.cpus / per_second(run),
+                     use.megabytes);
 }
 
 template <class Cell>
@@ -88,9 +88,9 @@ void add_across(TextTable& table, const std::string& label, const Setups& setups
 }
 
 void print_uses(const Setups& setups) {
-  const int clients = most_clients(setups);
+  const int clients = max_clients(setups);
   fmt::print(
-      "\nEach process, with {} clients. 100 % is one processor. µs is its CPU time, divided "
+      "\nEach process, with {} clients. 100 % is one CPU. µs is its CPU time, divided "
       "by all\nrequests of the service. MB is its resident memory.\n\n",
       clients);
   TextTable table;
@@ -125,23 +125,22 @@ std::vector<Plot> plots(const Setups& setups) {
   return {
       by_clients(setups, "Throughput", "requests/s", per_second),
       by_clients(setups, "Mean latency", "ms", [](const Run& run) { return run.served.mean_ms; }),
-      by_clients(setups, "Processor time of all processes", "% of one processor",
-                 [](const Run& run) { return 100 * total(run).processors; }),
+      by_clients(setups, "CPU time of all processes", "% of one CPU",
+                 [](const Run& run) { return 100 * total(run).cpus; }),
       by_clients(setups, "The 99th percentile of the latency", "ms",
                  [](const Run& run) { return percentile(run.served.latencies_ms, 0.99); })};
 }
 
 std::string processes(const Setups& setups, std::size_t number) {
-  const Run run = median(setups[number].runs.at(most_clients(setups)));
+  const Run run = median(setups[number].runs.at(max_clients(setups)));
   std::vector<Bar> bars;
   for (const Use& use : run.uses) {
-    bars.push_back({use.name, summarise({100 * use.processors}),
-                    fmt::format("{:.0f} %, {:.0f} MB", 100 * use.processors, use.megabytes)});
+    bars.push_back({use.name, summarise({100 * use.cpus}),
+                    fmt::format("{:.0f} %, {:.0f} MB", 100 * use.cpus, use.megabytes)});
   }
-  return figure(
-      "Each process: " + setups[number].name(),
-      fmt::format("Share of one processor, and memory, with {} clients.", most_clients(setups)),
-      svg(bars));
+  return figure("Each process: " + setups[number].name(),
+                fmt::format("Share of one CPU, and memory, with {} clients.", max_clients(setups)),
+                svg(bars));
 }
 
 }  // namespace

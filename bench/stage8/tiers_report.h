@@ -13,8 +13,8 @@ namespace octet::bench {
 /// What one process has needed during a run.
 struct Use {
   std::string name;
-  double processors = 0;  // that it kept busy, on average
-  double megabytes = 0;   // resident, at the end
+  double cpus = 0;       // that it kept busy, on average
+  double megabytes = 0;  // resident, at the end
 };
 
 /// One measurement of the service under load.

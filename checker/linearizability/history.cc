@@ -18,13 +18,13 @@ std::string_view name_of(Model model) {
 }  // namespace
 
 void History::add(std::string_view object, const Operation& operation) {
-  auto place = objects.find(object);
-  if (place == objects.end()) place = objects.emplace(object, Operations()).first;
-  Operations& all = place->second;
+  auto position = objects.find(object);
+  if (position == objects.end()) position = objects.emplace(object, Operations()).first;
+  Operations& all = position->second;
   if (!all.empty() && model_of(all.front().kind) != model_of(operation.kind)) {
-    throw Unreadable(fmt::format("{} {}: \"{}\" is {} here and {} at {} {}", places, operation.line,
+    throw ParseError(fmt::format("{} {}: \"{}\" is {} here and {} at {} {}", unit, operation.line,
                                  object, name_of(model_of(operation.kind)),
-                                 name_of(model_of(all.front().kind)), places, all.front().line));
+                                 name_of(model_of(all.front().kind)), unit, all.front().line));
   }
   all.push_back(operation);
 }
@@ -42,7 +42,7 @@ bool is_trace(std::string_view text) {
 History read_history(std::string text) {
   constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
   if (text.starts_with(byte_order_mark)) text.erase(0, byte_order_mark.size());
-  if (text.empty()) throw Unreadable("the history is empty");
+  if (text.empty()) throw ParseError("the history is empty");
   if (text.starts_with("{\"octet_history\"")) return read_json_history(text);
   if (is_trace(text)) {
     std::istringstream in(std::move(text));
@@ -51,7 +51,7 @@ History read_history(std::string text) {
   if (text.starts_with("{:") || text.find(":invoke") != std::string::npos) {
     return read_text_history(std::move(text));
   }
-  throw Unreadable(
+  throw ParseError(
       "line 1 is not that of a history: it begins with {\"octet_history\", {\"octet_trace\" or "
       "{:process");
 }

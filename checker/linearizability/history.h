@@ -10,16 +10,16 @@
 
 namespace octet::checker {
 
-using trace::Unreadable;
+using trace::ParseError;
 
 /// The operations of clients, by object. A history is linearizable if the history of each object is
 /// (Herlihy and Wing 1990, "locality").
 struct History {
   std::map<std::string, Operations, std::less<>> objects;
-  std::string places = "line";  // the unit of Operation::line: lines of a file, or events of a run
+  std::string unit = "line";  // the unit of Operation::line: lines of a file, or events of a run
   std::deque<std::string> texts;  // owns the texts of the operations
 
-  /// Adds an operation on this object. Throws Unreadable if the object is of another kind.
+  /// Adds an operation on this object. Throws ParseError if the object is of another kind.
   void add(std::string_view object, const Operation& operation);
 
   std::size_t count() const;
@@ -32,7 +32,7 @@ struct History {
 /// - a history of Jepsen, with lines such as {:process 1, :type :invoke, :f :read, :value nil}
 ///   (text_history.h).
 ///
-/// Throws Unreadable with a sentence that names the line.
+/// Throws ParseError with a sentence that names the line.
 History read_history(std::string text);
 
 /// Whether the first line is that of a trace.

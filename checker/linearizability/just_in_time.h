@@ -6,13 +6,13 @@
 #include <utility>
 #include <vector>
 
+#include "checker/linearizability/configuration.h"
 #include "checker/linearizability/linearizability.h"
-#include "checker/linearizability/possibility.h"
 
 namespace octet::checker {
 
 /// A model: how an object behaves without concurrency. It is built from all operations and refers
-/// to them by their places. So it knows which parts of a state will be seen later, and can treat
+/// to them by their positions. So it knows which parts of a state will be seen later, and can treat
 /// states as equal if no later operation can tell them apart.
 template <class M>
 concept SequentialModel = requires(const M& model, const typename M::State& state, std::size_t i) {
@@ -37,30 +37,30 @@ concept SequentialModel = requires(const M& model, const typename M::State& stat
 
 /// The search. It goes through the history once, and decides at each return which operations must
 /// have taken effect by then (Lowe 2017, "Testing for linearizability", section 6: just in time).
-/// It keeps the possibilities that no other one covers: a state, and the operations that are open.
+/// It keeps the configurations that no other one covers: a state, and the operations that are open.
 template <SequentialModel M, class Slots>
 class JustInTime {
  public:
-  /// Follows at most about `width` possibilities, and visits at most `budget` states.
+  /// Follows at most about `width` configurations, and visits at most `budget` states.
   JustInTime(const Operations& operations, const M& model, std::size_t width, std::uint64_t budget)
       : operations_(operations), model_(model), width_(width), budget_(budget) {}
 
   Linearizability run() {
-    possible_.add(One());
+    configurations_.add(One());
     for (const auto& [when, operation] : events()) {
-      result_.visited += possible_.size();
+      result_.visited += configurations_.size();
       const bool is_call = operations_[operation].called == when;
-      if (!(is_call ? call(operation) : give_back(operation, when))) return std::move(result_);
+      if (!(is_call ? call(operation) : on_return(operation, when))) return std::move(result_);
     }
-    result_.explanations.push_back(explanation(*possible_.begin()));
+    result_.explanations.push_back(explanation(*configurations_.begin()));
     return std::move(result_);
   }
 
-  /// Whether the search has left out possibilities. Then only the verdict `yes` is certain.
+  /// Whether the search has left out configurations. Then only the verdict `yes` is certain.
   bool is_incomplete() const { return is_incomplete_; }
 
  private:
-  using One = Possibility<typename M::State, Slots>;
+  using One = Configuration<typename M::State, Slots>;
 
   std::vector<std::pair<std::size_t, std::size_t>> events() const {
     std::vector<std::pair<std::size_t, std::size_t>> events;
@@ -83,10 +83,10 @@ class JustInTime {
     set(helpful_, slot, model_.helps(operation));
     set(hideable_, slot, model_.may_be_overwritten(operation));
     find_equal(slot);
-    for (One& each : possible_) {
+    for (One& each : configurations_) {
       each.open.insert(slot);
       if (operations_[operation].is_known()) each.due.insert(slot);
-      take_for_granted(each);
+      linearize_no_ops(each);
     }
     return true;
   }
@@ -107,11 +107,11 @@ class JustInTime {
     });
   }
 
-  /// Keeps only possibilities in which this operation has taken effect or need not.
-  bool give_back(std::size_t operation, std::size_t now) {
+  /// Keeps only configurations in which this operation has taken effect or need not.
+  bool on_return(std::size_t operation, std::size_t now) {
     const std::size_t slot = slot_of_[operation];
-    Possibilities<M, Slots> next;
-    Possibilities<M, Slots> known;
+    Configurations<M, Slots> next;
+    Configurations<M, Slots> known;
     std::vector<One> todo;
     const auto reach = [&](One one) {
       const bool is_new = candidates(one, slot).contains(slot) && known.add(one);
@@ -121,7 +121,7 @@ class JustInTime {
       one.state = model_.seen_from(std::move(one.state), now + 1);
       return next.add(std::move(one)) || is_new;
     };
-    for (const One& each : possible_) reach(each);
+    for (const One& each : configurations_) reach(each);
     for (std::size_t i = 0; i < todo.size(); ++i) {
       if (next.size() >= width_) {
         is_incomplete_ = true;
@@ -137,7 +137,7 @@ class JustInTime {
     }
     if (next.size() == 0) return explain(operation);
     used_.erase(slot);
-    possible_ = std::move(next);
+    configurations_ = std::move(next);
     return true;
   }
 
@@ -160,7 +160,7 @@ class JustInTime {
     after.due.erase(slot);
     if (model_.overwrites(in_slot_[slot])) overwrite(after, returning);
     after.last_step = steps_.add(after.last_step, in_slot_[slot]);
-    take_for_granted(after);
+    linearize_no_ops(after);
     return after;
   }
 
@@ -172,7 +172,7 @@ class JustInTime {
     });
   }
 
-  void take_for_granted(One& one) {
+  void linearize_no_ops(One& one) {
     one.due.for_each([&](std::size_t slot) {
       if (model_.changes_nothing(one.state, in_slot_[slot])) settle(one, slot);
     });
@@ -189,14 +189,14 @@ class JustInTime {
   }
 
   bool explain(std::size_t operation) {
-    constexpr std::size_t most = 5;
+    constexpr std::size_t max = 5;
     result_.verdict = Linearizability::Verdict::no;
     result_.unexplained = operation;
-    std::vector<typename M::State> told;
-    for (const One& each : possible_) {
-      if (told.size() == most) break;
-      if (std::ranges::find(told, each.state) != told.end()) continue;
-      told.push_back(each.state);
+    std::vector<typename M::State> reported;
+    for (const One& each : configurations_) {
+      if (reported.size() == max) break;
+      if (std::ranges::find(reported, each.state) != reported.end()) continue;
+      reported.push_back(each.state);
       result_.explanations.push_back(explanation(each));
     }
     return false;
@@ -223,7 +223,7 @@ class JustInTime {
   std::vector<std::size_t> in_slot_ = std::vector<std::size_t>(Slots::room);
   std::vector<Slots> first_ = std::vector<Slots>(Slots::room);  // equal ones that return first
   std::vector<std::size_t> slot_of_ = std::vector<std::size_t>(operations_.size());
-  Possibilities<M, Slots> possible_;
+  Configurations<M, Slots> configurations_;
   Steps steps_;
   Linearizability result_;
 };

@@ -13,7 +13,7 @@ namespace octet::checker {
 
 namespace {
 
-/// Follows a few possibilities first, because one of them is usually enough to find an order. If
+/// Follows a few configurations first, because one of them is usually enough to find an order. If
 /// none is, follows more and more, until it has left out none.
 template <class Slots, class M>
 Linearizability search(const Operations& operations, const M& model, std::uint64_t budget) {
@@ -27,7 +27,7 @@ Linearizability search(const Operations& operations, const M& model, std::uint64
 }
 
 /// The largest number of operations that are open at a time.
-std::size_t most_open(const Operations& operations) {
+std::size_t max_open(const Operations& operations) {
   std::vector<std::pair<std::size_t, int>> changes;
   for (const Operation& each : operations) {
     changes.emplace_back(each.called, 1);
@@ -35,9 +35,9 @@ std::size_t most_open(const Operations& operations) {
   }
   std::ranges::sort(changes);
   int open = 0;
-  int most = 0;
-  for (const auto& [when, change] : changes) most = std::max(most, open += change);
-  return static_cast<std::size_t>(most);
+  int max = 0;
+  for (const auto& [when, change] : changes) max = std::max(max, open += change);
+  return static_cast<std::size_t>(max);
 }
 
 }  // namespace
@@ -45,7 +45,7 @@ std::size_t most_open(const Operations& operations) {
 Linearizability check_linearizability(const Operations& operations, std::uint64_t budget) {
   if (operations.empty()) return {};
   const auto check = [&](const auto& model) {
-    const std::size_t open = most_open(operations);
+    const std::size_t open = max_open(operations);
     if (open <= 64) return search<SlotSet<1>>(operations, model, budget);
     if (open <= 512) return search<SlotSet<8>>(operations, model, budget);
     return search<SlotSet<64>>(operations, model, budget);

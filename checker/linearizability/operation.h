@@ -39,8 +39,8 @@ struct Operation {
   Kind kind = Kind::get;
   bool succeeded = true;         // whether a cas swapped, a dequeue got a value, or an acquire got
                                  // the lock; always true for the others
-  std::size_t called = 0;        // place of its call in the order of all calls and returns
-  std::size_t returned = never;  // place of its return; `never` if the outcome is unknown
+  std::size_t called = 0;        // position of its call in the order of all calls and returns
+  std::size_t returned = never;  // position of its return; `never` if the outcome is unknown
   std::string_view argument = {};
   std::string_view expected = {};
   std::string_view result = {};  // of a get, read or dequeue

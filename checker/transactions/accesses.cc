@@ -10,29 +10,29 @@
 namespace octet::checker {
 namespace {
 
-void add_write(const Step& step, Place place, Accesses& key) {
+void add_write(const Step& step, StepId step_id, Accesses& key) {
   key.is_list = step.kind == Step::Kind::append;
-  if (!key.writes.empty() && key.writes.back().place.transaction == place.transaction) {
+  if (!key.writes.empty() && key.writes.back().step_id.transaction == step_id.transaction) {
     key.writes.back().is_last = false;
   }
-  key.writes.push_back({place, step.values.front()});
+  key.writes.push_back({step_id, step.values.front()});
 }
 
 /// Returns the earlier step of the same transaction that the read contradicts, if there is one.
-std::optional<Place> add_read(Values values, Place place, Accesses& key) {
+std::optional<StepId> add_read(Values values, StepId step_id, Accesses& key) {
   for (const Accesses::Write& own : key.writes | std::views::reverse) {
-    if (own.place.transaction != place.transaction) break;
-    if (values.empty() || values.back() != own.value) return own.place;
+    if (own.step_id.transaction != step_id.transaction) break;
+    if (values.empty() || values.back() != own.value) return own.step_id;
     if (!key.is_list) return std::nullopt;  // the write hides what others wrote
     values = values.first(values.size() - 1);
   }
-  if (key.reads.empty() || key.reads.back().place.transaction != place.transaction) {
-    key.reads.push_back({place, values});
+  if (key.reads.empty() || key.reads.back().step_id.transaction != step_id.transaction) {
+    key.reads.push_back({step_id, values});
   }
   const Accesses::Read& first = key.reads.back();
   if (first.values.size() == values.size() && starts_with(first.values, values))
     return std::nullopt;
-  return first.place;
+  return first.step_id;
 }
 
 }  // namespace
@@ -40,17 +40,17 @@ std::optional<Place> add_read(Values values, Place place, Accesses& key) {
 std::optional<Isolation> collect_accesses(const Transactions& history,
                                           std::vector<Accesses>& keys) {
   std::unordered_map<std::string_view, std::size_t> indexes;
-  for (Place place; place.transaction < history.size(); ++place.transaction) {
-    const Transaction& transaction = history[place.transaction];
-    for (place.step = 0; place.step < transaction.steps.size(); ++place.step) {
-      const Step& step = place.in(history);
+  for (StepId step_id; step_id.transaction < history.size(); ++step_id.transaction) {
+    const Transaction& transaction = history[step_id.transaction];
+    for (step_id.step = 0; step_id.step < transaction.steps.size(); ++step_id.step) {
+      const Step& step = step_id.in(history);
       const auto [index, is_new] = indexes.try_emplace(step.key, keys.size());
       Accesses& key = is_new ? keys.emplace_back() : keys[index->second];
       if (step.kind != Step::Kind::read) {
-        add_write(step, place, key);
+        add_write(step, step_id, key);
       } else if (transaction.outcome == Transaction::Outcome::committed) {
-        const std::optional<Place> earlier = add_read(step.seen(), place, key);
-        if (earlier) return anomaly(history, internal_inconsistency, {*earlier, place});
+        const std::optional<StepId> earlier = add_read(step.seen(), step_id, key);
+        if (earlier) return anomaly(history, internal_inconsistency, {*earlier, step_id});
       }
     }
   }

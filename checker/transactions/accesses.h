@@ -10,11 +10,11 @@ namespace octet::checker {
 /// What the transactions do with one key, in the order of the history.
 struct Accesses {
   struct Read {
-    Place place;
+    StepId step_id;
     Values values;  // what other transactions wrote: a list without the reader's own appends
   };
   struct Write {
-    Place place;
+    StepId step_id;
     std::uint64_t value = 0;
     bool is_last = true;  // of its transaction on this key
   };

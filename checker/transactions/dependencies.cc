@@ -66,12 +66,12 @@ void Dependencies::add_chains(const VersionOrder& key) {
       add(dependency);
   };
   for (const Version& version : key.versions) {
-    for (const Place read : version.readers) {
+    for (const StepId read : version.readers) {
       if (version.write) add_from(Scope::information, {write_read, *version.write, read});
     }
     if (version.next == 0) continue;
     const Version& next = key.versions[version.next];
-    for (const Place read : version.readers) {
+    for (const StepId read : version.readers) {
       add_from(Scope::snapshots, {read_write, read, *next.write});
     }
     // The write-read dependency says the same more directly.
@@ -88,11 +88,11 @@ void Dependencies::add_open(const VersionOrder& key) {
   if (key.open.empty()) return;
   const Version& last = key.versions[key.known.last];
   const Graph::Node junction = graph_.add_nodes(1);
-  for (const Place read : last.readers) {
+  for (const StepId read : last.readers) {
     if (scope_ >= Scope::snapshots) add({start(read.transaction), junction}, {read_write, read});
   }
   for (const Chain& chain : key.open) {
-    const Place write = *key.versions[chain.first].write;
+    const StepId write = *key.versions[chain.first].write;
     add({junction, commit(write.transaction), 0}, {.to = write});
     if (!last.write) continue;
     const Dependency dependency = overwriting(last, write);
@@ -118,7 +118,7 @@ void Dependencies::add_real_time(const Transactions& history) {
   }
 }
 
-Dependency overwriting(const Version& earlier, Place write) {
+Dependency overwriting(const Version& earlier, StepId write) {
   const bool is_update =
       earlier.witness && earlier.witness->transaction == earlier.write->transaction;
   return {write_write, is_update ? *earlier.witness : *earlier.write, write, earlier.witness};

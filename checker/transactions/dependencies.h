@@ -54,7 +54,7 @@ class Dependencies {
 /// `earlier` may have read the key, and no other read may show the order. Then the dependency
 /// begins at that read. It orders the transactions like two writes, but a proof calls it
 /// read-write.
-Dependency overwriting(const Version& earlier, Place write);
+Dependency overwriting(const Version& earlier, StepId write);
 
 /// The committed transactions, in the order of their returns.
 std::vector<std::uint32_t> by_return(const Transactions& history);

@@ -28,7 +28,7 @@ class Graph {
   const Path& out(Node node) const { return out_[node]; }
   const Path& in(Node node) const { return in_[node]; }
 
-  /// The place of each node in a topological order, if the graph has no cycle. The `preferred`
+  /// The position of each node in a topological order, if the graph has no cycle. The `preferred`
   /// nodes keep their order where they can, and every other node comes as late as it can.
   std::vector<std::uint32_t> ranks(std::vector<Node> preferred = {}) const;
 

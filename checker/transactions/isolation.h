@@ -20,10 +20,10 @@ struct Dependency {
     real_time,    // `from` returned before the call of `to`; their steps do not matter
   };
   Kind kind = Kind::write_write;
-  Place from = {};
-  Place to = {};
-  std::optional<Place> witness = {};  // of `write_write`: a read that shows the order
-  bool is_supposed = false;           // whether the search chose the order of the two versions
+  StepId from = {};
+  StepId to = {};
+  std::optional<StepId> witness = {};  // of `write_write`: a read that shows the order
+  bool is_assumed = false;             // whether the search chose the order of the two versions
 };
 
 /// Each dependency begins at the transaction at which the one before it ends.
@@ -36,7 +36,7 @@ struct Isolation {
   std::vector<std::string> proof;  // if `no`: a few sentences; if `undecided`: the reason
   std::string phenomenon = {};     // the anomaly's short name, such as "G2-item", if it has one
   Cycle cycle = {};                // the first cycle of the proof, if it has one
-  std::vector<Place> steps = {};   // otherwise, the steps that the proof names
+  std::vector<StepId> steps = {};  // otherwise, the steps that the proof names
 };
 
 /// The steps that a search may take. They last a few seconds.

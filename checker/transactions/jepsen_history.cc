@@ -46,7 +46,7 @@ Entry read_columns(FormReader columns, StepReader& steps) {
   const auto column = [&] { return columns.has_next() ? columns.next() : Form(); };
   Entry entry{.process = column(), .type = column(), .function = column()};
   if (!entry.has_known_type())
-    throw Unreadable("expected a map such as {:process 1, :type :invoke, :value [[:r :x nil]]}");
+    throw ParseError("expected a map such as {:process 1, :type :invoke, :value [[:r :x nil]]}");
   if (entry.process.text != "nemesis") read_value(columns, steps, entry);
   return entry;
 }
@@ -88,13 +88,13 @@ class Pairing {
     if (!is_client || entry.is_ignored()) return;
     const std::string_view type = entry.type.text;
     if (!entry.has_known_type()) {
-      throw Unreadable(fmt::format("{:?} is no :type; there are invoke, ok, fail and info", type));
+      throw ParseError(fmt::format("{:?} is no :type; there are invoke, ok, fail and info", type));
     }
     const std::uint64_t id = process.value_or(first_named_id + clients_.size());
     Client& client = clients_.try_emplace(entry.process.text, Client{id}).first->second;
     const bool is_new = type == "invoke" || client.open.empty();
     if (entry.has_other_value() && (type == "ok" || is_new)) {
-      throw Unreadable("a :value must be a list of steps, such as [[:append :x 1] [:r :y nil]]");
+      throw ParseError("a :value must be a list of steps, such as [[:append :x 1] [:r :y nil]]");
     }
     if (is_new) {
       client.open.push_back(history_.size());
@@ -126,12 +126,12 @@ class Pairing {
       return client.open.size() == 1 ||
              std::ranges::equal(history_[index].steps, entry.steps, is_same_request);
     });
-    if (call == client.open.end()) throw Unreadable("this return fits no open call of its process");
+    if (call == client.open.end()) throw ParseError("this return fits no open call of its process");
     Transaction& transaction = history_[*call];
     if (transaction.steps.empty()) transaction.steps = entry.steps;
     if (!entry.steps.empty() &&
         !std::ranges::equal(transaction.steps, entry.steps, is_same_request)) {
-      throw Unreadable("a return must have the same steps as its call, except for the results");
+      throw ParseError("a return must have the same steps as its call, except for the results");
     }
     client.open.erase(call);
     client.last_return = now_;
@@ -139,7 +139,7 @@ class Pairing {
     if (entry.type.text == "fail") transaction.outcome = Transaction::Outcome::aborted;
     if (entry.type.text != "ok") return;
     if (entry.steps.empty() && !transaction.steps.empty()) {
-      throw Unreadable("the :value of :ok must repeat the steps, with the results of the reads");
+      throw ParseError("the :value of :ok must repeat the steps, with the results of the reads");
     }
     transaction.outcome = Transaction::Outcome::committed;
     transaction.steps = std::move(entry.steps);
@@ -164,19 +164,19 @@ Transactions read_transactions(std::string_view text) {
   std::size_t begin = 0;  // of the current entry
   try {
     bool is_in_brackets = forms.enter_list();
-    if (!is_in_brackets && !forms.has_next()) throw Unreadable("the history is empty");
+    if (!is_in_brackets && !forms.has_next()) throw ParseError("the history is empty");
     while (forms.has_next()) {
-      begin = forms.place();
+      begin = forms.offset();
       if (is_in_brackets && forms.leave_list()) {
         is_in_brackets = false;
       } else {
         pairing.take(read_entry(forms, steps));
       }
     }
-    if (is_in_brackets) throw Unreadable("the text ends too early");
-  } catch (const Unreadable& problem) {
+    if (is_in_brackets) throw ParseError("the text ends too early");
+  } catch (const ParseError& problem) {
     const auto line = std::ranges::count(text.substr(0, begin), '\n') + 1;
-    throw Unreadable(fmt::format("line {}: {}", line, problem.what()));
+    throw ParseError(fmt::format("line {}: {}", line, problem.what()));
   }
   Transactions history = std::move(pairing).history();
   steps.describe(history);
@@ -195,7 +195,7 @@ bool has_transactions(std::string_view text) {
       if (integer_of(entry.process) && (entry.has_other_value() || is_nil(entry.type)))
         return false;
     }
-  } catch (const Unreadable&) {
+  } catch (const ParseError&) {
     return steps.has_begun();
   }
 }

@@ -24,7 +24,7 @@ namespace octet::checker {
 /// A key is a value or a list of values. Spelling does not matter: 1, 1N and 1.0 are equal. The
 /// keys 1 and "1", or :x and "x", must not both occur.
 ///
-/// Throws Unreadable with a sentence that names the line.
+/// Throws ParseError with a sentence that names the line.
 Transactions read_transactions(std::string_view text);
 
 /// Whether the first operation of a client in the text is a transaction.

@@ -34,10 +34,10 @@ std::string plain_word(std::string_view word) {
 /// The same text for all spellings of a value. A string has no quotes and no escapes.
 std::string plain_text(const Form& form) {
   if (form.kind == Form::Kind::word) return plain_word(form.text);
-  if (form.kind != Form::Kind::text) throw Unreadable(no_value);
+  if (form.kind != Form::Kind::text) throw ParseError(no_value);
   if (form.text.find('\\') == std::string_view::npos) return std::string(form.text);
   const auto text = nlohmann::json::parse(fmt::format("\"{}\"", form.text), nullptr, false);
-  if (!text.is_string()) throw Unreadable("a string may only have the escapes of JSON");
+  if (!text.is_string()) throw ParseError("a string may only have the escapes of JSON");
   return text.get<std::string>();
 }
 
@@ -85,31 +85,31 @@ void StepReader::describe(Transactions& history) const {
 
 Step StepReader::read_step(FormReader& forms) {
   const auto part = [&] {
-    if (forms.leave_list()) throw Unreadable(no_step);
+    if (forms.leave_list()) throw ParseError(no_step);
     return forms.next();
   };
-  if (!forms.enter_list()) throw Unreadable(forms.has_next() ? no_step : "the text ends too early");
+  if (!forms.enter_list()) throw ParseError(forms.has_next() ? no_step : "the text ends too early");
   const std::optional<Step::Kind> kind = kind_of(part().text);
   const Form name = part();
-  if (!kind) throw Unreadable(no_step);
+  if (!kind) throw ParseError(no_step);
   Step step{*kind, key_of(name), {}};
   Key& key = keys_[step.key];
   if (key.kind == Form::Kind::nil) key.kind = name.kind;
   if (key.kind != name.kind) {
-    throw Unreadable(
+    throw ParseError(
         fmt::format("the key {:?} occurs with and without quotes; rename one of them", step.key));
   }
   const bool reads = kind == Step::Kind::read;
   if (reads && forms.leave_list()) return step;  // a call may leave out the result
-  if (forms.leave_list()) throw Unreadable(no_step);
+  if (forms.leave_list()) throw ParseError(no_step);
   const Form value = forms.next_long();
-  if (!forms.leave_list()) throw Unreadable(forms.has_next() ? no_step : "the text ends too early");
+  if (!forms.leave_list()) throw ParseError(forms.has_next() ? no_step : "the text ends too early");
   if (reads && is_nil(value)) return step;
 
   const bool reads_list = reads && value.kind == Form::Kind::list;
   const bool is_list = reads_list || kind == Step::Kind::append;
   if (key.is_list == !is_list) {
-    throw Unreadable(
+    throw ParseError(
         fmt::format("the key {:?} is used both as a list and as a register", step.key));
   }
   key.is_list = is_list;
@@ -132,7 +132,7 @@ void StepReader::share(List& list, std::string_view text, Step& step) {
   if (text.size() > list.text.size()) {
     for (FormReader rest(text.substr(list.text.size())); rest.has_next();) {
       list.values->push_back(value_of(rest.next()));
-      list.ends.push_back(list.text.size() + rest.place());
+      list.ends.push_back(list.text.size() + rest.offset());
     }
     list.text = text.substr(0, list.ends.back());
   }
@@ -143,7 +143,7 @@ void StepReader::share(List& list, std::string_view text, Step& step) {
 std::uint64_t StepReader::value_of(const Form& form) {
   constexpr std::uint64_t first_named = 1ULL << 63;
   if (const auto integer = integer_of(form); integer >= 0) return *integer;
-  if (is_nil(form)) throw Unreadable(no_value);
+  if (is_nil(form)) throw ParseError(no_value);
   const std::string text = quoted_text(form);
   if (const auto integer = integer_of({form.kind, text}); integer >= 0) return *integer;
   return numbers_.try_emplace(text, first_named + numbers_.size()).first->second;

@@ -16,7 +16,7 @@ class StepReader {
   /// Whether the next form is a list that begins with a step.
   static bool is_next(FormReader forms);
 
-  /// Requires is_next(forms). Throws Unreadable.
+  /// Requires is_next(forms). Throws ParseError.
   std::vector<Step> read(FormReader& forms);
 
   /// Sets the fields that explanations use. They depend on all steps that have been read.

@@ -23,10 +23,10 @@ struct Before {
 
   std::vector<Dependency> consequences() const {
     const Version& last = key->versions[earlier.last];
-    const Place next = *key->versions[later.first].write;
+    const StepId next = *key->versions[later.first].write;
     std::vector<Dependency> all = {overwriting(last, next)};
-    all.front().is_supposed = true;
-    for (const Place read : last.readers) {
+    all.front().is_assumed = true;
+    for (const StepId read : last.readers) {
       all.push_back({Dependency::Kind::read_write, read, next, {}, true});
     }
     return all;
@@ -131,7 +131,7 @@ class OrderSearch {
     if (doubt(claim.reversed()) < doubt(claim)) claim = claim.reversed();
     Refutation both;
     for (const Before& one : {claim, claim.reversed()}) {
-      if (!is_refuted(one) && suppose(one)) {
+      if (!is_refuted(one) && assume(one)) {
         pending_.pop_back();
         return std::nullopt;
       }
@@ -144,7 +144,7 @@ class OrderSearch {
     }
     const std::uint32_t culprit = both.blamed.extract(std::prev(both.blamed.end())).value();
     pending_.push_back(choices_.at(culprit).claim);
-    take_back(culprit, std::move(both));
+    backtrack(culprit, std::move(both));
     return std::nullopt;
   }
 
@@ -155,7 +155,7 @@ class OrderSearch {
   }
 
   /// Adds the consequences of the claim. If they close a cycle, it refutes the claim instead.
-  bool suppose(const Before& claim) {
+  bool assume(const Before& claim) {
     const std::uint32_t name = dependencies_.graph().edge_count();
     Choice& choice = choices_[name] = {claim, name};
     for (const Dependency& dependency : claim.consequences()) {
@@ -170,13 +170,13 @@ class OrderSearch {
         if (edge < choices_.begin()->first || edge >= name) continue;
         refutation.blamed.insert(std::prev(choices_.upper_bound(edge))->first);
       }
-      take_back(name, std::move(refutation));
+      backtrack(name, std::move(refutation));
       return false;
     }
     return true;
   }
 
-  void take_back(std::uint32_t name, Refutation refutation) {
+  void backtrack(std::uint32_t name, Refutation refutation) {
     const Choice choice = choices_.extract(name).mapped();
     for (std::uint32_t edge = name; edge < choice.end; ++edge) dependencies_.remove(edge);
     effort_ += effort_of_memory * refutation.blamed.size();

@@ -10,18 +10,18 @@
 namespace octet::checker {
 namespace {
 
-std::string name_of(const Transactions& history, Place place) {
-  return fmt::format("T{}", history[place.transaction].number);
+std::string name_of(const Transactions& history, StepId step_id) {
+  return fmt::format("T{}", history[step_id.transaction].number);
 }
 
 /// `appended 2`
-std::string action_of(const Transactions& history, Place place) {
+std::string action_of(const Transactions& history, StepId step_id) {
   constexpr std::size_t max_shown = 6;
-  const Step& step = place.in(history);
+  const Step& step = step_id.in(history);
   const Values all = step.seen();
   std::string text;
   for (const std::uint64_t value : all.last(std::min(all.size(), max_shown))) {
-    text += (text.empty() ? "" : " ") + text_of(step, value);
+    text += (text.empty() ? "" : " ") + to_string(step, value);
   }
   if (step.kind == Step::Kind::append) return "appended " + text;
   if (step.kind == Step::Kind::write) return "wrote " + text;
@@ -96,9 +96,9 @@ std::string reason_of(const Transactions& history, const Dependency& dependency)
   const std::string second = name_of(history, dependency.to);
   if (dependency.kind == Dependency::Kind::real_time)
     return "returned before " + second + " was called";
-  const std::string first_did = text_of(history, dependency.from);
+  const std::string first_did = to_string(history, dependency.from);
   const std::string second_did = second + " " + action_of(history, dependency.to);
-  if (dependency.is_supposed)
+  if (dependency.is_assumed)
     return fmt::format("{}, and we suppose that {} later", first_did, second_did);
   if (dependency.kind == Dependency::Kind::write_read) return first_did + ", and " + second_did;
   if (dependency.kind == Dependency::Kind::read_write)
@@ -109,11 +109,11 @@ std::string reason_of(const Transactions& history, const Dependency& dependency)
 
 }  // namespace
 
-Isolation anomaly(const Transactions& history, const Pattern& pattern, std::vector<Place> steps,
+Isolation anomaly(const Transactions& history, const Pattern& pattern, std::vector<StepId> steps,
                   const std::string& detail) {
   std::array<std::string, 3> did;
   for (std::size_t i = 0; i < steps.size(); ++i) {
-    did.at(i) = name_of(history, steps[i]) + " " + text_of(history, steps[i]);
+    did.at(i) = name_of(history, steps[i]) + " " + to_string(history, steps[i]);
   }
   return {.verdict = Isolation::Verdict::no,
           .anomaly = std::string(pattern.name),
@@ -140,7 +140,7 @@ Isolation anomaly(const Transactions& history, const std::vector<Cycle>& cases) 
   return found;
 }
 
-Isolation lost_update(const Transactions& history, const std::vector<Place>& steps) {
+Isolation lost_update(const Transactions& history, const std::vector<StepId>& steps) {
   return anomaly(history, {Cycle{{Dependency::Kind::read_write, steps[0], steps[3]},
                                  {Dependency::Kind::read_write, steps[2], steps[1]}}});
 }
@@ -159,17 +159,17 @@ std::string sentence_of(const Transactions& history, const Dependency& dependenc
                      name_of(history, dependency.to), reason_of(history, dependency));
 }
 
-std::string text_of(const Step& step, std::uint64_t value) {
+std::string to_string(const Step& step, std::uint64_t value) {
   const bool has_name = step.names && step.names->contains(value);
   return has_name ? printable_line(step.names->at(value)) : std::to_string(value);
 }
 
-std::string text_of(const Transactions& history, Place place) {
-  const Step& step = place.in(history);
+std::string to_string(const Transactions& history, StepId step_id) {
+  const Step& step = step_id.in(history);
   if (step.kind != Step::Kind::read)
-    return fmt::format("{} to {:?}", action_of(history, place), step.key);
-  const bool has_result = history[place.transaction].outcome == Transaction::Outcome::committed;
-  return fmt::format("{} from {:?}", has_result ? action_of(history, place) : "read", step.key);
+    return fmt::format("{} to {:?}", action_of(history, step_id), step.key);
+  const bool has_result = history[step_id.transaction].outcome == Transaction::Outcome::committed;
+  return fmt::format("{} from {:?}", has_result ? action_of(history, step_id) : "read", step.key);
 }
 
 }  // namespace octet::checker

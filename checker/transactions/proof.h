@@ -34,7 +34,7 @@ constexpr Pattern no_valid_order{"no valid order", "",
                                  "No order of the transactions explains all reads. Write each "
                                  "value only once to a key to see a cycle."};
 
-Isolation anomaly(const Transactions& history, const Pattern& pattern, std::vector<Place> steps,
+Isolation anomaly(const Transactions& history, const Pattern& pattern, std::vector<StepId> steps,
                   const std::string& detail = "");
 
 /// A proof shows at most this many cycles.
@@ -48,16 +48,16 @@ int mildness_of(const Transactions& history, const Cycle& cycle);
 Isolation anomaly(const Transactions& history, const std::vector<Cycle>& cases);
 
 /// `steps` are the read and the write of one transaction, and then those of the other.
-Isolation lost_update(const Transactions& history, const std::vector<Place>& steps);
+Isolation lost_update(const Transactions& history, const std::vector<StepId>& steps);
 
 Isolation out_of_budget(std::uint64_t budget);
 
 /// `T1 comes before T2: T1 appended 2 to "x", and T2 read [1 2].`
 std::string sentence_of(const Transactions& history, const Dependency& dependency);
 
-std::string text_of(const Step& step, std::uint64_t value);
+std::string to_string(const Step& step, std::uint64_t value);
 
 /// `appended 2 to "x"`. Of a long list, it shows only the end.
-std::string text_of(const Transactions& history, Place place);
+std::string to_string(const Transactions& history, StepId step_id);
 
 }  // namespace octet::checker

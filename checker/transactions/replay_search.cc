@@ -15,11 +15,11 @@ class Replay {
   Replay(const Transactions& history, const std::vector<Accesses>& keys, Level level)
       : history_(history), keys_(keys), level_(level), runs_(history.size()), store_(keys.size()) {
     for (std::size_t key = 0; key < keys.size(); ++key) {
-      for (const auto& [place, values] : keys[key].reads) {
-        runs_[place.transaction].reads.emplace_back(key, values);
+      for (const auto& [step_id, values] : keys[key].reads) {
+        runs_[step_id.transaction].reads.emplace_back(key, values);
       }
       for (const Accesses::Write& write : keys[key].writes) {
-        runs_[write.place.transaction].writes.emplace_back(key, write.value);
+        runs_[write.step_id.transaction].writes.emplace_back(key, write.value);
       }
       cost_ += keys[key].reads.size() + keys[key].writes.size();
     }
@@ -92,8 +92,8 @@ class Replay {
     for (const Run& run : runs_) state += static_cast<char>(run.phase);
     for (std::size_t key = 0; key < keys_.size(); ++key) {
       bool will_be_read = false;
-      for (const auto& [place, values] : keys_[key].reads) {
-        if (runs_[place.transaction].phase != Phase::waiting) continue;
+      for (const auto& [step_id, values] : keys_[key].reads) {
+        if (runs_[step_id.transaction].phase != Phase::waiting) continue;
         if (keys_[key].is_list && !starts_with(values, store_[key])) return false;
         will_be_read = true;
       }

@@ -21,10 +21,10 @@ Graph::Path TopologicalOrder::admit_newest_edge() {
   std::ranges::sort(moved, {}, rank);
   std::ranges::sort(later, {}, rank);
   moved.insert(moved.end(), later.begin(), later.end());
-  std::vector<std::uint32_t> places(moved.size());
-  std::ranges::transform(moved, places.begin(), rank);
-  std::ranges::sort(places);
-  for (std::size_t i = 0; i < moved.size(); ++i) ranks_[moved[i]] = places[i];
+  std::vector<std::uint32_t> positions(moved.size());
+  std::ranges::transform(moved, positions.begin(), rank);
+  std::ranges::sort(positions);
+  for (std::size_t i = 0; i < moved.size(); ++i) ranks_[moved[i]] = positions[i];
   return {};
 }
 

@@ -11,7 +11,7 @@ class TopologicalOrder {
   TopologicalOrder(const Graph& graph, std::vector<Graph::Node> preferred)
       : graph_(graph), walk_(graph), ranks_(graph.ranks(std::move(preferred))) {}
 
-  /// By node: its place in the order.
+  /// By node: its position in the order.
   const std::vector<std::uint32_t>& ranks() const { return ranks_; }
 
   /// Makes the newest edge point forward, by moving only nodes between its ends (Pearce and Kelly

@@ -19,8 +19,8 @@ Step step_on_list(Step::Kind kind, const json& key, const json& value) {
 }
 
 /// A trace shows a variant as {"Name": content}.
-std::pair<std::string, json> content_of(const json& variant) {
-  if (!variant.is_object() || variant.size() != 1) throw trace::Unreadable("a step has no name");
+std::pair<std::string, json> read_file(const json& variant) {
+  if (!variant.is_object() || variant.size() != 1) throw trace::ParseError("a step has no name");
   return {variant.begin().key(), variant.front()};
 }
 
@@ -30,9 +30,9 @@ void add_operation(const std::string& name, const json& fields, const json& resu
   const bool keeps_value = name == "Cas" && fields.at("expected") == fields.at("value");
   if (name == "Append") {
     steps.push_back(step_on_list(Step::Kind::append, fields.at("key"), fields.at("value")));
-    if (steps.back().values.size() != 1) throw trace::Unreadable("it must append one number");
+    if (steps.back().values.size() != 1) throw trace::ParseError("it must append one number");
   } else if (name != "Get" && !keeps_value) {
-    throw trace::Unreadable(fmt::format("beside transactions, {} cannot be checked", name));
+    throw trace::ParseError(fmt::format("beside transactions, {} cannot be checked", name));
   } else if (!result.is_null() && result.value("swapped", true)) {
     const json& value = (keeps_value ? fields : result).at("value");
     steps.push_back(step_on_list(Step::Kind::read, fields.at("key"), value));
@@ -53,9 +53,9 @@ std::vector<Step> steps_of_call(const std::string& name, const json& fields, con
     steps.push_back(step_on_list(Step::Kind::read, condition.key(), condition.value()));
   }
   for (std::size_t i = 0; i < fields.at("steps").size(); ++i) {
-    const auto [kind, step] = content_of(fields.at("steps").at(i));
+    const auto [kind, step] = read_file(fields.at("steps").at(i));
     add_operation(kind, step,
-                  result.is_null() ? json() : content_of(result.at("results").at(i)).second, steps);
+                  result.is_null() ? json() : read_file(result.at("results").at(i)).second, steps);
   }
   return steps;
 }
@@ -96,9 +96,9 @@ Transactions transactions_of(const trace::Trace& run) {
            .steps = steps_of_call(call.name, json::parse(call.json), result),
            .number = history.size() + 1});
     } catch (const json::exception&) {
-      throw trace::Unreadable(fmt::format("event {}: its fields do not fit its name", called));
-    } catch (const trace::Unreadable& problem) {
-      throw trace::Unreadable(fmt::format("event {}: {}", called, problem.what()));
+      throw trace::ParseError(fmt::format("event {}: its fields do not fit its name", called));
+    } catch (const trace::ParseError& problem) {
+      throw trace::ParseError(fmt::format("event {}: {}", called, problem.what()));
     }
   }
   return history;

@@ -18,7 +18,7 @@ std::vector<std::uint64_t> list_of(std::string_view value);
 bool has_transactions(const trace::Trace& run);
 
 /// All calls of the run, numbered from 1. An operation on one key is a transaction, too. Throws
-/// Unreadable, which names the event, if a call changes a value in another way than by appending.
+/// ParseError, which names the event, if a call changes a value in another way than by appending.
 Transactions transactions_of(const trace::Trace& run);
 
 }  // namespace octet::checker

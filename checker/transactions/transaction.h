@@ -45,8 +45,8 @@ struct Transaction {
   };
   std::uint64_t client = 0;
   Outcome outcome = Outcome::unknown;
-  std::size_t called = 0;    // place of its call in the order of all calls and returns
-  std::size_t returned = 0;  // place of its return, unless the outcome is unknown
+  std::size_t called = 0;    // position of its call in the order of all calls and returns
+  std::size_t returned = 0;  // position of its return, unless the outcome is unknown
   std::vector<Step> steps;
   std::size_t number = 0;  // explanations call it T<number>
 };
@@ -55,12 +55,12 @@ struct Transaction {
 using Transactions = std::vector<Transaction>;
 
 /// Names a step of a history by two indexes.
-struct Place {
+struct StepId {
   std::uint32_t transaction = 0;
   std::uint32_t step = 0;
 
   const Step& in(const Transactions& history) const { return history[transaction].steps[step]; }
-  auto operator<=>(const Place&) const = default;
+  auto operator<=>(const StepId&) const = default;
 };
 
 }  // namespace octet::checker

@@ -15,7 +15,7 @@ class Inference {
   Inference(const Transactions& history, const Accesses& key) : history_(history), key_(key) {
     versions_.resize(key.writes.size() + 1);
     for (std::size_t version = 1; version < versions_.size(); ++version) {
-      versions_[version].write = write_of(version).place;
+      versions_[version].write = write_of(version).step_id;
       Writers& writers = writers_[write_of(version).value];
       if (can_be_seen(version)) ++writers.count;
       if (can_be_seen(version) || writers.count == 0) writers.version = version;
@@ -42,27 +42,27 @@ class Inference {
   const Accesses::Write& write_of(std::size_t version) const { return key_.writes[version - 1]; }
 
   bool is_aborted(std::size_t version) const {
-    return history_[write_of(version).place.transaction].outcome == Transaction::Outcome::aborted;
+    return history_[write_of(version).step_id.transaction].outcome == Transaction::Outcome::aborted;
   }
 
   bool can_be_seen(std::size_t version) const {
     return !is_aborted(version) && (key_.is_list || write_of(version).is_last);
   }
 
-  std::optional<Isolation> check_value(std::uint64_t value, Place read) {
+  std::optional<Isolation> check_value(std::uint64_t value, StepId read) {
     const auto writers = writers_.find(value);
     if (writers == writers_.end())
-      return anomaly(history_, garbage_read, {read}, text_of(read.in(history_), value));
+      return anomaly(history_, garbage_read, {read}, to_string(read.in(history_), value));
     const auto [version, count, listed] = writers->second;
     is_ambiguous_ |= count > 1;
     if (!is_aborted(version)) return std::nullopt;
-    return anomaly(history_, aborted_read, {write_of(version).place, read});
+    return anomaly(history_, aborted_read, {write_of(version).step_id, read});
   }
 
   std::optional<Isolation> check_values() {
-    for (const auto& [place, values] : key_.reads) {
+    for (const auto& [step_id, values] : key_.reads) {
       if (values.empty()) continue;
-      if (auto found = check_value(values.back(), place)) return found;
+      if (auto found = check_value(values.back(), step_id)) return found;
     }
     return std::nullopt;
   }
@@ -76,23 +76,25 @@ class Inference {
       if (auto found = check_value(value, longest)) return found;
       Writers& writers = writers_.at(value);
       if (++writers.listed <= writers.count) continue;
-      return anomaly(history_, duplicated_element, {longest}, text_of(longest.in(history_), value));
+      return anomaly(history_, duplicated_element, {longest},
+                     to_string(longest.in(history_), value));
     }
-    for (const auto& [place, values] : key_.reads) {
+    for (const auto& [step_id, values] : key_.reads) {
       if (starts_with(list, values)) continue;
       const auto differs = std::ranges::mismatch(values, list).in1 - values.begin();
-      return anomaly(history_, incompatible_orders, {place, longest}, std::to_string(differs + 1));
+      return anomaly(history_, incompatible_orders, {step_id, longest},
+                     std::to_string(differs + 1));
     }
     return is_ambiguous_ ? std::nullopt : link_elements(list, longest);
   }
 
-  std::optional<Isolation> link_elements(Values list, Place read) {
+  std::optional<Isolation> link_elements(Values list, StepId read) {
     std::size_t previous = 0;
     for (const std::uint64_t value : list) {
       const std::size_t version = writers_.at(value).version;
       if (version > 1 && !write_of(version - 1).is_last && !versions_[version - 1].witness) {
         return anomaly(history_, reordered_appends,
-                       {write_of(version - 1).place, write_of(version).place, read});
+                       {write_of(version - 1).step_id, write_of(version).step_id, read});
       }
       link(std::exchange(previous, version), version, read);
     }
@@ -100,17 +102,17 @@ class Inference {
   }
 
   std::optional<Isolation> find_readers() {
-    for (const auto& [place, values] : key_.reads) {
+    for (const auto& [step_id, values] : key_.reads) {
       const std::size_t version = values.empty() ? 0 : writers_.at(values.back()).version;
-      versions_[version].readers.push_back(place);
+      versions_[version].readers.push_back(step_id);
       if (version == 0) continue;
       const Accesses::Write& write = write_of(version);
-      if (write.place.transaction == place.transaction) {
-        return anomaly(history_, read_of_own_future, {place, write.place});
+      if (write.step_id.transaction == step_id.transaction) {
+        return anomaly(history_, read_of_own_future, {step_id, write.step_id});
       }
       if (!write.is_last) {
         return anomaly(history_, intermediate_read,
-                       {write.place, write_of(version + 1).place, place});
+                       {write.step_id, write_of(version + 1).step_id, step_id});
       }
     }
     return std::nullopt;
@@ -119,11 +121,11 @@ class Inference {
   /// If a transaction reads a version and writes the key, no level lets another write in between.
   std::optional<Isolation> follow_updates() {
     for (std::size_t version = 0; version < versions_.size(); ++version) {
-      std::vector<Place> updates;  // a read and a write of each
-      for (const Place read : versions_[version].readers) {
+      std::vector<StepId> updates;  // a read and a write of each
+      for (const StepId read : versions_[version].readers) {
         const std::size_t written = last_version_of(read.transaction);
         if (written == 0) continue;
-        updates.insert(updates.end(), {read, write_of(written).place});
+        updates.insert(updates.end(), {read, write_of(written).step_id});
         if (updates.size() > 2) return lost_update(history_, updates);
         if (versions_[version].next == 0 && !versions_[written].witness)
           link(version, written, read);
@@ -134,12 +136,12 @@ class Inference {
 
   /// 0 if the transaction does not write the key.
   std::size_t last_version_of(std::uint32_t transaction) const {
-    const auto writer = [](const Accesses::Write& write) { return write.place.transaction; };
+    const auto writer = [](const Accesses::Write& write) { return write.step_id.transaction; };
     const auto own = std::ranges::equal_range(key_.writes, transaction, {}, writer);
     return own.empty() ? 0 : own.end() - key_.writes.begin();
   }
 
-  void link(std::size_t version, std::size_t next, Place witness) {
+  void link(std::size_t version, std::size_t next, StepId witness) {
     versions_[version].next = next;
     versions_[next].witness = witness;
   }

@@ -9,10 +9,10 @@ namespace octet::checker {
 
 /// The state of a key after one write.
 struct Version {
-  std::optional<Place> write = {};  // the empty state at the beginning has no write
-  std::vector<Place> readers = {};
-  std::size_t next = 0;               // the version that directly follows; 0 if no read shows it
-  std::optional<Place> witness = {};  // the read that shows which version this one follows
+  std::optional<StepId> write = {};  // the empty state at the beginning has no write
+  std::vector<StepId> readers = {};
+  std::size_t next = 0;                // the version that directly follows; 0 if no read shows it
+  std::optional<StepId> witness = {};  // the read that shows which version this one follows
 };
 
 /// Versions that directly follow each other, by their indexes.

@@ -3,10 +3,10 @@
 #include <asio/ip/address_v4.hpp>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/bytes.h"
-#include "graders/dsl/net/leaks.h"
-#include "graders/dsl/net/wire.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/bytes.h"
+#include "graders/harness/net/leaks.h"
+#include "graders/harness/net/wire.h"
 #include "graders/stage1-sockets/frames.h"
 
 namespace octet::sockets::trial {

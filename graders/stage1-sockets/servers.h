@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "graders/dsl/net/server_process.h"
+#include "graders/harness/net/server_process.h"
 #include "stage1-sockets/api/solution.h"
 
 /// A solution's servers, each in its own process. With port 0, the system chooses the port.

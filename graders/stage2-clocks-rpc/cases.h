@@ -3,9 +3,9 @@
 #include <functional>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/guard.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/guard.h"
+#include "graders/harness/world/simulate.h"
 #include "runtime/sim/world.h"
 
 namespace octet::grading {

@@ -7,12 +7,12 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/node_lists.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/cut.h"
-#include "graders/dsl/world/filters.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/node_lists.h"
+#include "graders/harness/random.h"
+#include "graders/harness/world/cut.h"
+#include "graders/harness/world/filters.h"
+#include "graders/harness/world/simulate.h"
 #include "stage3-partitioning/api/slots.h"
 
 /// The words that the scenarios of parts 3b to 3g have in common.
@@ -38,7 +38,7 @@ inline const grading::Trial twice = {.options = limited, .runs = 2};
 inline const sim::WorldOptions unreliable = {.network = {.loss = 3_percent,
                                                          .duplication = 10_percent,
                                                          .long_delay = 2_percent,
-                                                         .longest_delay = 3s},
+                                                         .max_delay = 3s},
                                              .max_events = 500'000};
 
 /// Simulates a scenario that has more arguments than its world.

@@ -39,8 +39,8 @@ View Figure3Checker::view(NodeId id) const {
 
 Figure3Checker::Observed& Figure3Checker::known(NodeId id) {
   Observed& known = servers_.at(id);
-  if (known.incarnation != world_.lives(id)) {
-    known.incarnation = world_.lives(id);
+  if (known.incarnation != world_.incarnation(id)) {
+    known.incarnation = world_.incarnation(id);
     known.is_new = true;
   }
   return known;
@@ -127,7 +127,7 @@ Description Figure3Checker::check_truncation(NodeId id, const Observed& known, c
   if (known.is_new || known.first != now.first) return "";
   if (same == known.log.size()) return check_term_order(id, now, same);
   const Description entry =
-      describe("{} at index {}", text_of(known.log[same]), number(known.first + same));
+      describe("{} at index {}", to_string(known.log[same]), number(known.first + same));
   if (known.first + same <= known.commit_index) {
     return describe(
         "{} removed {} from its log, although it knew that the entry is committed "
@@ -151,7 +151,7 @@ Description Figure3Checker::check_term_order(NodeId id, const View& now, std::si
     return describe(
         "terms never decrease along a log, but {} has {} at index {} after an entry of "
         "term {} (§5.3)",
-        name(id), text_of(now.log[at]), number(now.first + at), number(now.log[at - 1].term));
+        name(id), to_string(now.log[at]), number(now.first + at), number(now.log[at - 1].term));
   }
   return "";
 }
@@ -189,7 +189,7 @@ Description Figure3Checker::check_log_matching(NodeId id, const View& now, std::
         "Matching, §5.3)",
         name(seen.at), name(id), number(entry.term), number(index),
         seen.entry == entry ? "the entries before it differ" : "the entries differ",
-        text_of(seen.entry), text_of(entry));
+        to_string(seen.entry), to_string(entry));
   }
   return "";
 }

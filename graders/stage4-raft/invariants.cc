@@ -1,8 +1,8 @@
 #include <algorithm>
 
 #include "graders/stage4-raft/invariant_checker.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 namespace octet::raft::trial {
 
@@ -12,7 +12,7 @@ void InvariantChecker::expect(bool holds, const Step& step, std::string_view rul
   const Description why =
       step.cause == Step::Cause::message ? ", on a message of " + name(step.from) : "";
   violation_ = describe("{}, but {} {} (in term {} at {}{})", rule, name(step.id), instead,
-                        number(step.view.term), erase::duration_text(world_.now()), why);
+                        number(step.view.term), codec::duration_text(world_.now()), why);
 }
 
 void InvariantChecker::check_restart(const Change& step) {

@@ -7,14 +7,14 @@
 #include <map>
 #include <utility>
 
-#include "graders/dsl/world/search.h"
+#include "graders/harness/world/model_check.h"
 #include "graders/stage4-raft/cluster.h"
 #include "runtime/describe.h"
 
 namespace octet::raft::trial {
 namespace {
 
-using search::Snapshot;
+using model_checker::Snapshot;
 
 Description two_leaders(const Snapshot& at) {
   std::map<Term, NodeId> leaders;
@@ -39,8 +39,8 @@ Description two_commands(const Snapshot& at) {
       const auto& [other, same] = known->second;
       if (is_new || same == *committed) continue;
       return describe("{} applies {} at index {}, and {} {} (State Machine Safety, §5.4)",
-                      name(other), text_of({same.term, same.command}), number(same.index), name(id),
-                      text_of({committed->term, committed->command}));
+                      name(other), to_string({same.term, same.command}), number(same.index),
+                      name(id), to_string({committed->term, committed->command}));
     }
   }
   return "";
@@ -53,15 +53,15 @@ bool is_in(const Snapshot& at, NodeId id, std::uint64_t term, Role role) {
 
 }  // namespace
 
-search::Model raft_model(std::size_t size, std::uint64_t last_term, Config config) {
+model_checker::Model raft_model(std::size_t size, std::uint64_t last_term, Config config) {
   config.servers = servers_of_size(size);
   // In the model checker, timers expire at any time, whatever their durations. Short durations mean
   // fewer states for solutions that count heartbeats or ticks.
   config.election_timeout = std::chrono::milliseconds(30);
   config.heartbeat_interval = std::chrono::milliseconds(10);
-  search::Model model{.nodes = config.servers,
-                      .make = [config](NodeId) { return make_server(config); },
-                      .max_copies = 1};
+  model_checker::Model model{.nodes = config.servers,
+                             .make = [config](NodeId) { return make_server(config); },
+                             .max_copies = 1};
   model.invariant("one leader in a term", two_leaders);
   model.invariant("one command at an index", two_commands);
   model.prune("a later term", [last_term](const Snapshot& at) {
@@ -88,11 +88,12 @@ bool has_in_log(const Snapshot& at, NodeId id, const std::string& command) {
 }
 
 bool is_in_flight_from(const Snapshot& at, NodeId sender) {
-  return std::ranges::any_of(
-      at.messages(), [=](const search::InFlight& message) { return message.from == sender; });
+  return std::ranges::any_of(at.messages(), [=](const model_checker::InFlight& message) {
+    return message.from == sender;
+  });
 }
 
-search::GivenInput proposal(NodeId at, const std::string& command) {
+model_checker::GivenInput proposal(NodeId at, const std::string& command) {
   return {at, encode(Input(Propose{command}))};
 }
 
@@ -102,10 +103,10 @@ std::size_t count_committed(const Snapshot& at, NodeId id) {
       outputs, [](const Output& output) { return std::holds_alternative<Committed>(output); }));
 }
 
-void check_model(const search::Model& model, std::uint64_t max_states) {
-  const search::Result result =
-      grading::search(model, {.max_states = max_states, .max_choices = max_choices});
-  for (const search::Result::Goal& goal : result.goals) {
+void check_model(const model_checker::Model& model, std::uint64_t max_states) {
+  const model_checker::Result result =
+      grading::model_check(model, {.max_states = max_states, .max_choices = max_choices});
+  for (const model_checker::Result::Goal& goal : result.goals) {
     EXPECT_TRUE(goal.reached || !result.is_complete())
         << "no order leads here: " << goal.name << ". " << result.summary();
   }

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-#include "runtime/search/search.h"
+#include "runtime/model_checker/explore.h"
 #include "stage4-raft/api/solution.h"
 
 namespace octet::raft::trial {
@@ -15,24 +15,24 @@ inline constexpr std::size_t max_choices = 1;
 
 /// A cluster of `size` servers as a model that stops before any term after last_term. The model
 /// checker fails if two servers lead in one term, or apply different commands at one index.
-search::Model raft_model(std::size_t size, std::uint64_t last_term, Config config = {});
+model_checker::Model raft_model(std::size_t size, std::uint64_t last_term, Config config = {});
 
-bool is_leader_in(const search::Snapshot& at, NodeId id, std::uint64_t term);
-bool is_candidate_in(const search::Snapshot& at, NodeId id, std::uint64_t term);
+bool is_leader_in(const model_checker::Snapshot& at, NodeId id, std::uint64_t term);
+bool is_candidate_in(const model_checker::Snapshot& at, NodeId id, std::uint64_t term);
 
 /// Whether the server is up and has an entry with this command in its log.
-bool has_in_log(const search::Snapshot& at, NodeId id, const std::string& command);
+bool has_in_log(const model_checker::Snapshot& at, NodeId id, const std::string& command);
 
-bool is_in_flight_from(const search::Snapshot& at, NodeId sender);
+bool is_in_flight_from(const model_checker::Snapshot& at, NodeId sender);
 
-search::GivenInput proposal(NodeId at, const std::string& command);
+model_checker::GivenInput proposal(NodeId at, const std::string& command);
 
 /// How many commands this server has reported as Committed, in all its incarnations.
-std::size_t count_committed(const search::Snapshot& at, NodeId id);
+std::size_t count_committed(const model_checker::Snapshot& at, NodeId id);
 
 /// Checks the model. Fails if the model checker has seen all states without reaching every goal,
 /// because then it proves nothing. A check that stops at max_states may miss goals: some designs
 /// have more states than others.
-void check_model(const search::Model& model, std::uint64_t max_states);
+void check_model(const model_checker::Model& model, std::uint64_t max_states);
 
 }  // namespace octet::raft::trial

@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "graders/dsl/random.h"
+#include "graders/harness/random.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 namespace octet::raft::trial {
 
@@ -18,7 +18,7 @@ Reader::Reader(sim::World& world, Cluster& cluster) : world_(world), cluster_(cl
 }
 
 Reader::Request Reader::read(NodeId at) {
-  const std::uint64_t incarnation = world_.lives(at);
+  const std::uint64_t incarnation = world_.incarnation(at);
   if (!world_.is_up(at)) return {at, incarnation, 0};
   auto& [known_incarnation, last] = last_[at];
   if (known_incarnation != incarnation) last = 0;
@@ -72,7 +72,7 @@ std::size_t Reader::answered(NodeId at) const {
 }
 
 void Reader::on_output(NodeId id, const Output& output) {
-  const std::uint64_t incarnation = world_.lives(id);
+  const std::uint64_t incarnation = world_.incarnation(id);
   if (const auto* at = std::get_if<ReadAt>(&output)) {
     const Request request{id, incarnation, at->number};
     check_open(request);
@@ -101,7 +101,7 @@ void Reader::check_index(const Request& request, Index index) {
               describe("{} answers read {} with index {}, but {} at index {} was committed before "
                        "the read arrived (4e.1)",
                        name(request.at), request.number, number(index),
-                       text_of({before.term, before.command}), number(before.index)));
+                       to_string({before.term, before.command}), number(before.index)));
 }
 
 void Reader::expect_read(const std::vector<NodeId>& among) {
@@ -116,7 +116,7 @@ void Reader::expect_read(const std::vector<NodeId>& among) {
   grading::fail(fmt::format(
       "expected the leader to answer a read, because a majority is connected; it gave no answer "
       "within {}, {} times in a row (4e.5)",
-      erase::duration_text(cluster_.election_bound() / 4), tries));
+      codec::duration_text(cluster_.election_bound() / 4), tries));
 }
 
 void Reader::expect_lease(NodeId leader) {

@@ -3,24 +3,24 @@
 #include <algorithm>
 #include <utility>
 
-#include "graders/dsl/world/search.h"
+#include "graders/harness/world/model_check.h"
 #include "graders/stage4-raft/cluster.h"
 
 namespace octet::raft::trial {
 
-using search::Event;
-using search::Snapshot;
+using model_checker::Event;
+using model_checker::Snapshot;
 
-Script::Script(std::size_t size, std::vector<search::GivenInput> inputs, Config config)
+Script::Script(std::size_t size, std::vector<model_checker::GivenInput> inputs, Config config)
     : config_(std::move(config)), servers_(servers_of_size(size)), inputs_(std::move(inputs)) {}
 
 Script& Script::until(const Description& what, std::uint64_t last_term,
                       const Predicate& predicate) {
-  search::Model model = from_here(last_term);
+  model_checker::Model model = from_here(last_term);
   model.goal(what, [&](const Snapshot& at) {
     if (!predicate(at)) return false;
     in_flight_.clear();
-    for (const search::InFlight& message : at.messages()) {
+    for (const model_checker::InFlight& message : at.messages()) {
       in_flight_.push_back({.kind = Event::Kind::lose,
                             .node = message.to,
                             .from = message.from,
@@ -28,7 +28,7 @@ Script& Script::until(const Description& what, std::uint64_t last_term,
     }
     return true;
   });
-  const auto result = grading::search(
+  const auto result = grading::model_check(
       model, {.max_states = 200'000, .max_choices = max_choices, .until_goals = true});
   if (!result.reached(what))
     grading::fail("no order leads here: " + what + ". " + result.summary());
@@ -75,12 +75,12 @@ Script& Script::crash_with(NodeId leader, const std::string& command, std::uint6
   return crash(leader);
 }
 
-search::Model Script::from_here(std::uint64_t last_term) const {
-  search::Model model = raft_model(servers_.size(), last_term, config_);
+model_checker::Model Script::from_here(std::uint64_t last_term) const {
+  model_checker::Model model = raft_model(servers_.size(), last_term, config_);
   model.inputs = inputs_;
   model.max_crashes = crashes_;
   model.max_losses = losses_;
-  model.opening = taken_;
+  model.prefix = taken_;
   model.prune("up again", [down = down_](const Snapshot& at) {
     return std::ranges::any_of(down, [&](NodeId id) { return at.is_up(id); });
   });

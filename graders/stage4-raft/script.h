@@ -16,9 +16,9 @@ namespace octet::raft::trial {
 /// messages stay lost, so the state space after the script is small.
 class Script {
  public:
-  using Predicate = std::function<bool(const search::Snapshot&)>;
+  using Predicate = std::function<bool(const model_checker::Snapshot&)>;
 
-  Script(std::size_t size, std::vector<search::GivenInput> inputs, Config config = {});
+  Script(std::size_t size, std::vector<model_checker::GivenInput> inputs, Config config = {});
 
   const std::vector<NodeId>& servers() const { return servers_; }
 
@@ -39,16 +39,17 @@ class Script {
   Script& crash_with(NodeId leader, const std::string& command, std::uint64_t term);
 
   /// The model of everything that can happen after the script, in no term after last_term.
-  search::Model from_here(std::uint64_t last_term) const;
+  model_checker::Model from_here(std::uint64_t last_term) const;
 
  private:
-  void lose(const std::function<bool(const search::Event&)>& is_lost);
+  void lose(const std::function<bool(const model_checker::Event&)>& is_lost);
 
   Config config_;
   std::vector<NodeId> servers_;
-  std::vector<search::GivenInput> inputs_;
-  std::vector<search::Event> taken_;
-  std::vector<search::Event> in_flight_;  // messages in flight, each as the event that loses it
+  std::vector<model_checker::GivenInput> inputs_;
+  std::vector<model_checker::Event> taken_;
+  std::vector<model_checker::Event>
+      in_flight_;  // messages in flight, each as the event that loses it
   std::set<NodeId> down_;
   std::uint32_t crashes_ = 0;
   std::uint32_t losses_ = 0;

@@ -5,9 +5,9 @@
 #include <optional>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/node_lists.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/node_lists.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage4-raft/text.h"
 
 /// What all scenarios of this stage use: networks, configurations and measurements.
@@ -27,7 +27,7 @@ inline const sim::WorldOptions limited = {.max_events = 100'000};
 inline const sim::WorldOptions unreliable = {.network = {.loss = 3_percent,
                                                          .duplication = 10_percent,
                                                          .long_delay = 2_percent,
-                                                         .longest_delay = std::chrono::seconds(3)},
+                                                         .max_delay = std::chrono::seconds(3)},
                                              .max_events = 500'000};
 
 /// A fast network, so that much happens during a lease.

@@ -2,7 +2,7 @@
 
 #include <ostream>
 
-#include "graders/dsl/text.h"
+#include "graders/harness/text.h"
 #include "runtime/describe.h"
 #include "runtime/untrusted_text.h"
 
@@ -27,7 +27,7 @@ void PrintTo(Role role, std::ostream* out) {
   *out << (role == Role::leader ? "leader" : role == Role::candidate ? "candidate" : "follower");
 }
 
-Description text_of(const Entry& entry) {
+Description to_string(const Entry& entry) {
   const std::string of_term = fmt::format("of term {}", number(entry.term));
   if (entry.command.empty()) return "an empty entry " + of_term;
   // The tests propose "command 1" and so on. In stage 5, solutions encode these as they like.
@@ -39,7 +39,7 @@ Description text_of(const Entry& entry) {
 }
 
 Description entry_at(const Committed& committed) {
-  return describe("{} at index {}", text_of({committed.term, committed.command}),
+  return describe("{} at index {}", to_string({committed.term, committed.command}),
                   number(committed.index));
 }
 

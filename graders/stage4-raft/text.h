@@ -31,7 +31,7 @@ Description in_quotes(const std::string& command);
 void PrintTo(Role role, std::ostream* out);
 
 /// "\"x\" of term 3", "an empty entry of term 3".
-Description text_of(const Entry& entry);
+Description to_string(const Entry& entry);
 
 /// "\"x\" of term 3 at index 7".
 Description entry_at(const Committed& committed);

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "runtime/erase/any_node.h"
 #include "runtime/random.h"
+#include "runtime/type_erasure/any_node.h"
 
 namespace octet::raft::trial {
 

@@ -8,8 +8,8 @@
 #include <memory>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/sandbox/test_process.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/sandbox/test_process.h"
 
 /// For tests that compare what a solution computes in two processes.
 namespace octet::grading {
@@ -21,7 +21,7 @@ inline bool is_other_process() {
 
 /// Starts this program again, which runs this test with this seed. Returns what it prints.
 inline std::string output_of_other_process() {
-  const TestOrder& order = current_order();
+  const TestInvocation& order = current_invocation();
   std::string command = fmt::format("OCTET_OTHER_PROCESS=1 /proc/{}/exe --run-one {} --seed {}",
                                     getpid(), order.test, seed());
   for (const std::string& word : order.worker) command += " '--worker=" + word + "'";

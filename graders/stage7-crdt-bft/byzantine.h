@@ -11,8 +11,8 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/world/filters.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/world/filters.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage7-crdt-bft/byzantine_wrapper.h"
 #include "graders/stage7-crdt-bft/scenarios.h"
 #include "runtime/describe.h"
@@ -73,7 +73,7 @@ class Replicas {
   /// address. Only the Byzantine node's own messages may reach other replicas from there.
   NodeId add_sybil(NodeId faulty, NodeId role) { return add_sybil(faulty, role, config(role)); }
   NodeId add_sybil(NodeId faulty, NodeId role, Config own) {
-    own.keys = keys_.at(faulty).posing_as(replicas());
+    own.keys = keys_.at(faulty).impersonating(replicas());
     return add_byzantine(faulty, role, [make = make_, own] { return make(own); });
   }
 
@@ -95,7 +95,7 @@ class Replicas {
           for (const NodeId id : replicas()) {
             if (!is_correct(id)) continue;
             const std::uint64_t view = world_.view<View>(id).view;
-            const std::uint64_t before = std::exchange(seen[{id, world_.lives(id)}], view);
+            const std::uint64_t before = std::exchange(seen[{id, world_.incarnation(id)}], view);
             if (view >= before) continue;
             return describe("replica {} has been in view {}, but it returns to view {} ({})", id,
                             before, view, rule);

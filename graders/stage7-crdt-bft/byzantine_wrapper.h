@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "runtime/erase/any_node.h"
 #include "runtime/random.h"
+#include "runtime/type_erasure/any_node.h"
 
 namespace octet::byzantine {
 
@@ -76,7 +76,7 @@ class ByzantineWrapper final : public AnyNode {
     }
     try {
       return node_->show(list, bytes);
-    } catch (const Undecodable&) {
+    } catch (const DecodeError&) {
       return {"undecodable bytes", ""};
     }
   }

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 namespace octet::chain {
 
@@ -30,14 +30,14 @@ Cluster::Cluster(World& world, const Part& part, std::size_t size, Duration view
 Description Cluster::commit(NodeId replica, const hotstuff::Committed& committed) {
   const auto& [height, command] = committed;
   Progress& progress = progress_[replica];
-  const bool has_restarted = progress.incarnation != world_.lives(replica);
+  const bool has_restarted = progress.incarnation != world_.incarnation(replica);
   const std::uint64_t first = has_restarted ? 1 : progress.last + 1;
   const std::uint64_t last = has_restarted ? progress.highest + 1 : progress.last + 1;
   if (height < first || height > last) {
     return describe("replica {} must commit height {} next, but it commits {} at {}", replica, last,
                     quote(command), height);
   }
-  progress = {world_.lives(replica), height, std::max(progress.highest, height)};
+  progress = {world_.incarnation(replica), height, std::max(progress.highest, height)};
   if (height > log_.size()) log_.push_back({command, replica});
   const Entry& entry = log_[height - 1];
   if (entry.command != command) {
@@ -77,7 +77,7 @@ std::string Cluster::submit(NodeId at) {
   if (has_committed(command)) {
     return submit(at);  // a Byzantine node has made it up, so it is not new
   }
-  if (world_.is_up(at)) pending_.emplace(command, Submitted{at, world_.lives(at)});
+  if (world_.is_up(at)) pending_.emplace(command, Submitted{at, world_.incarnation(at)});
   world_.input(at, hotstuff::Input(hotstuff::Submit{command}));
   return command;
 }
@@ -90,7 +90,7 @@ Description Cluster::describe_missing() {
   std::erase_if(pending_, [this](const auto& entry) {
     const auto& [command, submitted] = entry;
     return has_committed(command) || !is_correct(submitted.at) ||
-           world_.lives(submitted.at) != submitted.incarnation;
+           world_.incarnation(submitted.at) != submitted.incarnation;
   });
   if (!pending_.empty()) {
     const auto& [command, submitted] = *pending_.begin();
@@ -109,7 +109,7 @@ void Cluster::expect_agreement(Duration within, std::string_view rule) {
   if (world_.run_until([this] { return describe_missing().empty(); }, within)) return;
   if (!world_.failure().empty()) return;
   grading::fail(describe("expected all correct replicas to commit everything within {}; {} ({})",
-                         erase::duration_text(within), describe_missing(), rule));
+                         codec::duration_text(within), describe_missing(), rule));
 }
 
 void Cluster::expect_progress() {

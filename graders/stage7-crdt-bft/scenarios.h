@@ -6,7 +6,7 @@
 #include <map>
 #include <vector>
 
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/world/simulate.h"
 
 namespace octet::scenarios {
 

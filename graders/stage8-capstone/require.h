@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 
 namespace octet::service::trial {
 

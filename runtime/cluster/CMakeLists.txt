@@ -3,10 +3,10 @@ add_library(octet_cluster STATIC cluster.cc setup.cc)
 target_link_libraries(octet_cluster PUBLIC octet_fleet PRIVATE octet_strict fmt::fmt)
 
 # Runs a cluster for a test. Tests of stages use it, too.
-add_library(octet_desk STATIC tests/desk.cc)
-target_link_libraries(octet_desk PUBLIC octet_cluster PRIVATE octet_strict GTest::gtest)
+add_library(octet_cluster_fixture STATIC tests/fixture.cc)
+target_link_libraries(octet_cluster_fixture PUBLIC octet_cluster PRIVATE octet_strict GTest::gtest)
 
-add_unit_tests(cluster_test tests/cluster_test.cc LIBRARIES octet_desk)
+add_unit_tests(cluster_test tests/cluster_test.cc LIBRARIES octet_cluster_fixture)
 add_dependencies(cluster_test primary_backup_node)
 target_compile_definitions(cluster_test PRIVATE
   OCTET_PRIMARY_BACKUP_NODE="$<TARGET_FILE:primary_backup_node>")

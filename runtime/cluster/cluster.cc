@@ -23,9 +23,9 @@ struct Mistake : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-std::string in_words(const Ending& ending) {
-  return ending.signal == 0 ? fmt::format("ended with exit code {}", ending.exit_code)
-                            : fmt::format("was ended by {}", strsignal(ending.signal));
+std::string to_sentence(const ExitStatus& status) {
+  return status.signal == 0 ? fmt::format("ended with exit code {}", status.exit_code)
+                            : fmt::format("was ended by {}", strsignal(status.signal));
 }
 
 std::vector<std::string> words_of(std::string_view line) {
@@ -43,7 +43,7 @@ Cluster::Cluster(asio::io_context& io, Setup setup, Print print)
 void Cluster::start() {
   std::vector<int> first = ids_;
   std::erase_if(first, [this](int id) { return !runs_at_first(setup_, id); });
-  if (setup_.directed_by) first.push_back(Operator::id);
+  if (setup_.operator_program) first.push_back(Operator::id);
   starting_ = first.size();
   for (const int id : first) start(id);
 }
@@ -53,13 +53,13 @@ bool Cluster::start(int id) {
   failed_.erase(id);
   controls_.erase(id);
   const auto on_line = [this, id](const std::string& line) {
-    tell(id, line);
+    print_from(id, line);
     if (line.ends_with("is ready")) connect(id);
   };
-  const auto on_end = [this, id](const Ending& ending) {
+  const auto on_end = [this, id](const ExitStatus& status) {
     controls_.erase(id);
-    if (ending != Ending{}) failed_.insert(id);
-    tell(id, in_words(ending));
+    if (status != ExitStatus{}) failed_.insert(id);
+    print_from(id, to_sentence(status));
   };
   processes_.start(name_of(id), command_of(setup_, id), {io_, on_line, on_end});
   return true;
@@ -69,25 +69,25 @@ void Cluster::connect(int id) {
   const auto control = std::make_shared<asio::ip::tcp::socket>(io_);
   asio::error_code error;
   control->connect({asio::ip::address_v4::loopback(), control_of(setup_, id)}, error);
-  if (error) return tell(id, "its control port does not answer: " + error.message());
+  if (error) return print_from(id, "its control port does not answer: " + error.message());
   controls_[id] = control;
   asio::co_spawn(io_, listen(id, control), tcp::rethrow);
   if (starting_ > 0 && --starting_ == 0) print_("Ctrl-C stops");
 }
 
-/// Tells what a process says at its control port.
+/// Prints what a process says at its control port.
 asio::awaitable<void> Cluster::listen(int id, Control control) {
-  const auto on_line = [this, id](const std::string& line) { tell(id, line); };
+  const auto on_line = [this, id](const std::string& line) { print_from(id, line); };
   co_await each_line(*control, on_line);
 }
 
 /// The operator speaks to people in sentences of its own.
-void Cluster::tell(int id, const std::string& line) {
+void Cluster::print_from(int id, const std::string& line) {
   print_(id == Operator::id ? line : fmt::format("{} | {}", name_of(id), line));
 }
 
 /// False if nobody is connected to the process.
-bool Cluster::say(int id, const std::string& line) {
+bool Cluster::send(int id, const std::string& line) {
   const auto control = controls_.find(id);
   if (control == controls_.end()) return false;
   asio::error_code gone;
@@ -100,7 +100,7 @@ std::string_view Cluster::state_of(int id) const {
   return processes_.is_up(name_of(id)) ? "not ready" : "down";
 }
 
-bool Cluster::obey(std::string_view line) {
+bool Cluster::execute(std::string_view line) {
   const std::vector<std::string> words = words_of(line);
   if (!words.empty() && (words[0] == "quit" || words[0] == "exit")) return false;
   try {
@@ -118,12 +118,12 @@ bool Cluster::act(const std::vector<std::string>& words, std::string_view line) 
     for (std::size_t i = 1; i < words.size(); ++i) which.push_back(number(words[i]));
     view(which);
   } else if (words[0] == "heal" && words.size() == 1) {
-    for (const int id : ids_) say(id, "heal");
+    for (const int id : ids_) send(id, "heal");
   } else if (words[0] == "cut" && words.size() == 3) {
     cut(number(words[1]), number(words[2]));
   } else if (words[0] == "input" && words.size() > 2) {
     input(number(words[1]), line);
-  } else if (words[0] == "join" && words.size() == 2 && setup_.directed_by) {
+  } else if (words[0] == "join" && words.size() == 2 && setup_.operator_program) {
     start(number(words[1]));
     return false;  // the operator may have to do more
   } else {
@@ -144,7 +144,7 @@ bool Cluster::on_one(const std::vector<std::string>& words) {
   if (!(this->*found->second)(id)) {
     throw Mistake(fmt::format("{} is already {}", title_of(id), was_up ? "up" : "down"));
   }
-  if (words[0] != "restart") tell(id, words[0] + " done");
+  if (words[0] != "restart") print_from(id, words[0] + " done");
   return true;
 }
 
@@ -156,23 +156,23 @@ bool Cluster::kill(int id) {
 
 void Cluster::view(const std::vector<int>& which) {
   for (const int id : which.empty() ? ids_ : which) {
-    if (!say(id, "view")) tell(id, fmt::format("is {}", state_of(id)));
+    if (!send(id, "view")) print_from(id, fmt::format("is {}", state_of(id)));
   }
 }
 
 void Cluster::cut(int one, int other) {
   if (one == other) throw Mistake("a node has no link to itself; name two nodes");
   for (const auto& [id, peer] : {std::pair(one, other), std::pair(other, one)}) {
-    if (say(id, fmt::format("cut {}", peer))) continue;
-    tell(id, fmt::format("is {}, so it does not know about the cut", state_of(id)));
+    if (send(id, fmt::format("cut {}", peer))) continue;
+    print_from(id, fmt::format("is {}, so it does not know about the cut", state_of(id)));
   }
 }
 
 void Cluster::pass_on(std::string_view line) {
   const bool says_something = line.find_first_not_of(" \t") != std::string_view::npos;
-  const bool is_for_help = !setup_.directed_by || line == "help";
+  const bool is_for_help = !setup_.operator_program || line == "help";
   if (says_something && is_for_help) print_(std::string(help));
-  if (setup_.directed_by && !say(Operator::id, std::string(line)) && says_something) {
+  if (setup_.operator_program && !send(Operator::id, std::string(line)) && says_something) {
     throw Mistake(fmt::format("the {} is {}", Operator::name, state_of(Operator::id)));
   }
 }
@@ -182,7 +182,7 @@ void Cluster::input(int id, std::string_view line) {
   line.remove_prefix(line.find("input") + 5);
   line.remove_prefix(line.find(name_of(id)) + name_of(id).size());
   line.remove_prefix(std::min<std::size_t>(1, line.size()));
-  if (!say(id, "input " + std::string(line))) {
+  if (!send(id, "input " + std::string(line))) {
     throw Mistake(fmt::format("{} is {}", title_of(id), state_of(id)));
   }
 }

@@ -33,7 +33,7 @@ class Cluster {
   /// Obeys a command: "kill 2", "cut 1 2", "input 1 append x", ... Returns false for "quit". Prints
   /// an error for an invalid line. An operator gets the commands that are unknown here, and "join
   /// 9" after node 9 has started.
-  bool obey(std::string_view line);
+  bool execute(std::string_view line);
 
   static constexpr std::string_view help =
       "kill N     restart N     pause N     resume N     view [N]\n"
@@ -45,8 +45,8 @@ class Cluster {
   bool start(int id);
   void connect(int id);
   asio::awaitable<void> listen(int id, Control control);
-  void tell(int id, const std::string& line);
-  bool say(int id, const std::string& line);
+  void print_from(int id, const std::string& line);
+  bool send(int id, const std::string& line);
   std::string_view state_of(int id) const;
   bool act(const std::vector<std::string>& words, std::string_view line);
   bool on_one(const std::vector<std::string>& words);

@@ -28,7 +28,7 @@ std::uint16_t serve_of(const Setup& setup, int id) {
 
 /// Lists the nodes with their ports: "1=7700" and so on.
 template <class PortOf>
-Words places(const Setup& setup, int first, int last, PortOf port) {
+Words endpoints(const Setup& setup, int first, int last, PortOf port) {
   Words words;
   for (int id = first; id <= last; ++id) {
     words.push_back(fmt::format("{}={}", id, port(setup, id)));
@@ -45,9 +45,9 @@ Words option(const std::string& name, const Words& words) {
 
 /// The arguments with the ports of all nodes. The operator gets the control ports.
 template <class PortOf>
-Words who_is_where(const Setup& setup, PortOf port) {
-  Words words = option("--nodes", places(setup, 1, setup.nodes, port));
-  Words others = places(setup, setup.nodes + 1, all_nodes(setup), port);
+Words address_options(const Setup& setup, PortOf port) {
+  Words words = option("--nodes", endpoints(setup, 1, setup.nodes, port));
+  Words others = endpoints(setup, setup.nodes + 1, all_nodes(setup), port);
   for (const int id : ids_of(setup)) {
     if (!is_member(id)) others.push_back(fmt::format("{}={}", id, port(setup, id)));
   }
@@ -59,12 +59,13 @@ Words who_is_where(const Setup& setup, PortOf port) {
 std::filesystem::path program_of(const Setup& setup, int id) {
   if (id == Gateway::id) return setup.gateway->program;
   if (id == Controller::id) return setup.controller->program;
-  return id == Operator::id ? setup.directed_by->program : setup.program;
+  return id == Operator::id ? setup.operator_program->program : setup.program;
 }
 
 /// Arguments that only some of the processes get.
 Words own_options(const Setup& setup, int id) {
-  if (id == Operator::id) return setup.directed_by->on_terminal ? Words{"--terminal"} : Words();
+  if (id == Operator::id)
+    return setup.operator_program->on_terminal ? Words{"--terminal"} : Words();
   if (id == Controller::id) return {};
   if (id == Gateway::id) {
     const auto port = setup.gateway->port;
@@ -82,7 +83,7 @@ std::vector<std::uint16_t> ports_of(const Setup& setup) {
     if (setup.serve && is_member(id)) ports.push_back(serve_of(setup, id));
   }
   if (setup.gateway && setup.gateway->port) ports.push_back(*setup.gateway->port);
-  if (setup.directed_by) ports.push_back(control_of(setup, Operator::id));
+  if (setup.operator_program) ports.push_back(control_of(setup, Operator::id));
   return ports;
 }
 
@@ -135,7 +136,7 @@ std::vector<std::string> command_of(const Setup& setup, int id) {
   add({"--control", std::to_string(control_of(setup, id))});
   add({"--data", (setup.data / name_of(id)).string()});
   add(own_options(setup, id));
-  add(id == Operator::id ? who_is_where(setup, control_of) : who_is_where(setup, port_of));
+  add(id == Operator::id ? address_options(setup, control_of) : address_options(setup, port_of));
   return command;
 }
 
@@ -153,9 +154,9 @@ std::optional<std::uint16_t> taken_port(const Setup& setup) {
 /// Programs that do this at the same time begin at different places.
 void choose_ports(Setup& setup) {
   constexpr int room = 32;  // ports
-  constexpr int places = 800;
-  for (int place = getpid() % places;; place = (place + 1) % places) {
-    setup.first_port = static_cast<std::uint16_t>(4'000 + room * place);
+  constexpr int endpoints = 800;
+  for (int position = getpid() % endpoints;; position = (position + 1) % endpoints) {
+    setup.first_port = static_cast<std::uint16_t>(4'000 + room * position);
     const auto serve = static_cast<std::uint16_t>(setup.first_port + room - 9);
     if (setup.serve) setup.serve = serve;
     if (setup.gateway && setup.gateway->port) setup.gateway->port = serve;

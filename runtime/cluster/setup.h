@@ -50,7 +50,7 @@ struct Setup {
   std::optional<std::uint16_t> serve = {};  // node 1's port for other programs; node 2 has the next
   std::vector<std::string> options = {};    // further arguments for every node
   std::optional<Gateway> gateway = {};
-  std::optional<Operator> directed_by = {};
+  std::optional<Operator> operator_program = {};
   std::optional<Controller> controller = {};  // not together with a gateway
 };
 

@@ -3,20 +3,20 @@
 #include <map>
 #include <utility>
 
-#include "runtime/durable/happening.h"
 #include "runtime/durable/links.h"
+#include "runtime/durable/logged_event.h"
 
 namespace octet {
 namespace {
 
-using durable::Happening;
 using durable::Links;
+using durable::LoggedEvent;
 using durable::Packet;
-using durable::Witness;
-using Kind = Happening::Kind;
+using durable::ReplayEnvironment;
+using Kind = LoggedEvent::Kind;
 
 constexpr Duration resend_after = std::chrono::milliseconds(200);
-constexpr std::size_t most_at_a_time = 64;
+constexpr std::size_t max_at_a_time = 64;
 
 /// The first byte of a timer says whether it belongs to the inner node or to this one.
 constexpr char inner_timer = 'i';
@@ -41,11 +41,11 @@ class Durable final : public AnyNode {
     if (records.empty()) return happen({.kind = Kind::start}, world, effects);
     std::vector<AnyEffect> emitted;
     for (const Bytes& record : records) {
-      if (!happen_again(record, world.id(), emitted)) return false;
+      if (!replay(record, world.id(), emitted)) return false;
     }
     effects.insert(effects.end(), emitted.begin(), emitted.end());
     for (const auto& [timer, span] : timers_) set_timer(timer, span, effects);
-    send_again(effects);
+    retransmit(effects);
     return true;
   }
 
@@ -54,7 +54,7 @@ class Durable final : public AnyNode {
     Packet packet;
     try {
       decode(message, packet);
-    } catch (const Undecodable&) {
+    } catch (const DecodeError&) {
       return false;
     }
     if (links_.is_next(from, packet)) {
@@ -69,7 +69,7 @@ class Durable final : public AnyNode {
   bool fire(std::string_view timer, Environment& world, std::vector<AnyEffect>& effects) override {
     if (timer == resend_due) {
       is_resend_set_ = false;
-      send_again(effects);
+      retransmit(effects);
       return true;
     }
     if (!timer.starts_with(inner_timer)) return false;
@@ -106,9 +106,9 @@ class Durable final : public AnyNode {
       return inner_->show(list, bytes.substr(1));
     }
     if (list == List::record) {
-      Happening happening;
-      decode(bytes, happening);
-      return {.name = "Happening", .json = "{}"};
+      LoggedEvent event;
+      decode(bytes, event);
+      return {.name = "LoggedEvent", .json = "{}"};
     }
     return inner_->show(list, bytes);
   }
@@ -121,56 +121,55 @@ class Durable final : public AnyNode {
 
   /// Hands an event to the inner node. Its effects wait until the event is durable. False if the
   /// inner node cannot decode the event.
-  bool happen(Happening happening, Environment& world, std::vector<AnyEffect>& effects) {
-    Witness witness(world, happening, now_ns_);
+  bool happen(LoggedEvent event, Environment& world, std::vector<AnyEffect>& effects) {
+    ReplayEnvironment environment(world, event, now_ns_);
     std::vector<AnyEffect> asked;
-    if (!tell(happening, witness, asked)) return false;
-    effects.push_back({.kind = AnyEffect::Kind::persist, .bytes = encode(happening)});
+    if (!dispatch(event, environment, asked)) return false;
+    effects.push_back({.kind = AnyEffect::Kind::persist, .bytes = encode(event)});
     for (AnyEffect& effect : asked) perform(effect, &effects);
     set_resend(effects);
     return true;
   }
 
-  bool happen_again(const Bytes& record, NodeId id, std::vector<AnyEffect>& emitted) {
+  bool replay(const Bytes& record, NodeId id, std::vector<AnyEffect>& emitted) {
     try {
-      Happening happening;
-      decode(record, happening);
-      Witness witness(id, happening);
+      LoggedEvent event;
+      decode(record, event);
+      ReplayEnvironment environment(id, event);
       std::vector<AnyEffect> asked;
-      if (!tell(happening, witness, asked)) return false;
+      if (!dispatch(event, environment, asked)) return false;
       for (AnyEffect& effect : asked) {
         perform(effect, nullptr);
         if (effect.kind == AnyEffect::Kind::emit) emitted.push_back(std::move(effect));
       }
       return true;
-    } catch (const Undecodable&) {
+    } catch (const DecodeError&) {
       return false;
     }
   }
 
-  bool tell(const Happening& happening, Environment& world, std::vector<AnyEffect>& asked) {
-    now_ns_ = happening.now_ns;
-    switch (happening.kind) {
+  bool dispatch(const LoggedEvent& event, Environment& world, std::vector<AnyEffect>& asked) {
+    now_ns_ = event.now_ns;
+    switch (event.kind) {
       case Kind::start:
         return inner_->start({}, world, asked);
       case Kind::deliver:
-        return deliver_inside(happening, world, asked);
+        return deliver_inside(event, world, asked);
       case Kind::fire:
-        timers_.erase(happening.bytes);
-        return inner_->fire(happening.bytes, world, asked);
+        timers_.erase(event.bytes);
+        return inner_->fire(event.bytes, world, asked);
       case Kind::input:
-        return inner_->input(happening.bytes, world, asked);
+        return inner_->input(event.bytes, world, asked);
     }
     return false;
   }
 
   /// Drops bytes that are no message of the inner node. They use up their number on the link.
-  bool deliver_inside(const Happening& happening, Environment& world,
-                      std::vector<AnyEffect>& asked) {
+  bool deliver_inside(const LoggedEvent& event, Environment& world, std::vector<AnyEffect>& asked) {
     Packet packet;
-    decode(happening.bytes, packet);
-    links_.receive(happening.from, packet);
-    inner_->deliver(packet.content, happening.from, world, asked);
+    decode(event.bytes, packet);
+    links_.receive(event.from, packet);
+    inner_->deliver(packet.content, event.from, world, asked);
     return true;
   }
 
@@ -202,8 +201,8 @@ class Durable final : public AnyNode {
     }
   }
 
-  void send_again(std::vector<AnyEffect>& effects) {
-    for (const Links::Unsent& each : links_.unacknowledged(most_at_a_time)) {
+  void retransmit(std::vector<AnyEffect>& effects) {
+    for (const Links::Unsent& each : links_.unacknowledged(max_at_a_time)) {
       send(each.to, each.packet, effects);
     }
     set_resend(effects);

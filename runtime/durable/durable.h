@@ -2,7 +2,7 @@
 
 #include <memory>
 
-#include "runtime/erase/any_node.h"
+#include "runtime/type_erasure/any_node.h"
 
 namespace octet {
 

@@ -29,11 +29,11 @@ Packet Links::acknowledgement(NodeId to) const {
   return {.received = end == ends_.end() ? 0 : end->second.received};
 }
 
-std::vector<Links::Unsent> Links::unacknowledged(std::size_t most) const {
+std::vector<Links::Unsent> Links::unacknowledged(std::size_t max) const {
   std::vector<Unsent> all;
   for (const auto& [to, end] : ends_) {
     const std::uint64_t before = end.sent - end.waiting.size();
-    for (std::size_t i = 0; i < std::min(most, end.waiting.size()); ++i) {
+    for (std::size_t i = 0; i < std::min(max, end.waiting.size()); ++i) {
       all.push_back(
           {to, {.number = before + i + 1, .received = end.received, .content = end.waiting[i]}});
     }

@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 
 namespace octet::durable {
 
@@ -37,8 +37,8 @@ class Links {
     NodeId to;
     Packet packet;
   };
-  /// The messages to send again, at most `most` for each node.
-  std::vector<Unsent> unacknowledged(std::size_t most) const;
+  /// The messages to send again, at most `max` for each node.
+  std::vector<Unsent> unacknowledged(std::size_t max) const;
   bool is_all_acknowledged() const;
 
   template <class Archive>

@@ -1,7 +1,7 @@
-add_library(octet_examples STATIC application.cc ping.cc primary_backup.cc searches.cc storms.cc)
+add_library(octet_examples STATIC application.cc ping.cc primary_backup.cc models.cc simulations.cc)
 target_link_libraries(octet_examples PUBLIC octet_worlds PRIVATE octet_strict)
 
-# Programs for people: nodes as processes, storms of faults over two of them, and a search through all
+# Programs for people: nodes as processes, a simulation of two of them, and a model check of all
 # orders of their events.
 foreach(node primary_backup_node ping_node)
   add_executable(${node} ${node}.cc)
@@ -13,7 +13,7 @@ foreach(node primary_backup_node ping_node)
     sanitize(${node}_${sanitizer} ${sanitizer})
   endforeach()
 endforeach()
-add_executable(storm storm_main.cc)
-target_link_libraries(storm PRIVATE octet_examples octet_strict CLI11::CLI11)
+add_executable(simulate simulate_main.cc)
+target_link_libraries(simulate PRIVATE octet_examples octet_strict CLI11::CLI11)
 add_executable(explore explore_main.cc)
 target_link_libraries(explore PRIVATE octet_examples octet_strict CLI11::CLI11)

@@ -11,7 +11,7 @@ using primary_backup::Protocol;
 Application::Application(sim::World& world, trace::ClientId self, NodeId primary)
     : world_(world), self_(self), primary_(primary) {
   world_.listen<Protocol::Output>(primary_, [this](const Protocol::Output& output) {
-    hear_of(std::get<primary_backup::Stored>(output).number);
+    on_stored(std::get<primary_backup::Stored>(output).number);
   });
 }
 
@@ -20,7 +20,7 @@ void Application::store(const std::string& entry) {
 }
 
 /// A primary that has restarted reports earlier entries again.
-void Application::hear_of(std::uint64_t number) {
+void Application::on_stored(std::uint64_t number) {
   // The entry is on the primary's disk, even if the primary has crashed since.
   Protocol::Record record;
   decode(world_.durable_records(primary_).at(number - 1), record);

@@ -21,7 +21,7 @@ class Application {
   void store(const std::string& entry);
 
  private:
-  void hear_of(std::uint64_t number);
+  void on_stored(std::uint64_t number);
 
   sim::World& world_;
   trace::ClientId self_;

@@ -4,11 +4,11 @@
 #include <stdexcept>
 #include <string>
 
-#include "runtime/examples/searches.h"
-#include "runtime/search/trace_of.h"
+#include "runtime/examples/models.h"
+#include "runtime/model_checker/trace_of.h"
 #include "runtime/trace/json_lines.h"
 
-// Searches every order of events between the primary and its backup.
+// Explores every order of events between the primary and its backup.
 
 namespace {
 
@@ -20,8 +20,8 @@ struct Arguments {
   std::string trace;
 };
 
-void write_trace(const Arguments& arguments, const search::Model& model,
-                 const search::Result& result) {
+void write_trace(const Arguments& arguments, const model_checker::Model& model,
+                 const model_checker::Result& result) {
   if (result.trace.empty()) {
     std::printf("no rule was broken, so there is no trace to write\n");
     return;
@@ -37,7 +37,7 @@ void write_trace(const Arguments& arguments, const search::Model& model,
 int run(const Arguments& arguments) {
   const auto model = examples::primary_backup_model(arguments.is_hasty, arguments.crashes);
   const auto result = explore(model);
-  std::printf("%s", result.story().c_str());
+  std::printf("%s", result.report().c_str());
   if (!arguments.trace.empty()) write_trace(arguments, model, result);
   return result.ok() ? 0 : 1;
 }

@@ -1,8 +1,8 @@
 #include <charconv>
 
-#include "runtime/erase/erased_node.h"
 #include "runtime/examples/ping.h"
 #include "runtime/tcp/process.h"
+#include "runtime/type_erasure/erased_node.h"
 
 // A node of any number of processes. "ask 2" makes it send a ping to node 2.
 

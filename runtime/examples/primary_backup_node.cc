@@ -1,6 +1,6 @@
-#include "runtime/erase/erased_node.h"
 #include "runtime/examples/primary_backup.h"
 #include "runtime/tcp/process.h"
+#include "runtime/type_erasure/erased_node.h"
 
 // One of two processes. The first node is the primary, and the last one is its backup.
 

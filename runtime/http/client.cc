@@ -21,7 +21,7 @@ bool can_repeat(const Request& request) {
 }
 
 /// Only requests that can be repeated use a connection again. So any other one closes its own.
-std::string text_of(const Request& request) {
+std::string serialize(const Request& request) {
   std::string text =
       fmt::format("{} {} HTTP/1.1\r\nHost: octet\r\n", request.method, request.target);
   for (const auto& [name, value] : request.headers) {
@@ -39,7 +39,7 @@ std::string text_of(const Request& request) {
 /// The server may have closed an idle connection. A GET then gets a second chance on a new one.
 asio::awaitable<std::optional<Response>> Client::ask(const Request& request,
                                                      Clock::duration timeout) {
-  const std::string text = text_of(request);
+  const std::string text = serialize(request);
   Timer deadline(io_, timeout);
   while (can_repeat(request) && !idle_.empty()) {
     const Socket socket = std::exchange(idle_.back(), nullptr);

@@ -60,7 +60,7 @@ std::string_view reason(unsigned status) {
   return http_status_str(static_cast<http_status>(status));
 }
 
-std::string text_of(const Response& response, const Head& request, bool closes) {
+std::string serialize(const Response& response, const Head& request, bool closes) {
   std::string text;
   const auto out = std::back_inserter(text);
   fmt::format_to(out, "HTTP/1.1 {} {}\r\nContent-Length: {}\r\n", response.status,
@@ -148,7 +148,7 @@ asio::awaitable<void> Server::serve(tcp::socket socket) {
       response = {.status = refusal, .body = std::string(reason(refusal)) + "\n"};
     }
     const bool closes = refusal != 0 || !reader.head().keeps_alive;
-    const std::string text = text_of(response, reader.head(), closes);
+    const std::string text = serialize(response, reader.head(), closes);
     error = co_await send(socket, text);
     if (closes) co_return co_await finish(socket);
     reader.next();

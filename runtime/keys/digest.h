@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 
 namespace octet {
 

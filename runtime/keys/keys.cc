@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t simulated_bytes = 8;
 
-std::string text_of(std::uint64_t number) {
+std::string to_bytes(std::uint64_t number) {
   std::string text;
   for (std::size_t i = 0; i < simulated_bytes; ++i) text += static_cast<char>(number >> 8 * i);
   return text;
@@ -25,7 +25,7 @@ bool is_simulated(std::string_view key) {
 }
 
 std::string simulated_signature(std::string_view key, std::string_view text) {
-  return text_of(mix(hash_of(key) ^ mix(hash_of(text))));
+  return to_bytes(mix(hash_of(key) ^ mix(hash_of(text))));
 }
 
 const unsigned char* bytes_of(std::string_view text) {
@@ -48,13 +48,13 @@ std::string make_secret(Signing signing, Random& random) {
   const std::size_t size =
       signing == Signing::simulated ? simulated_bytes : crypto_sign_ed25519_SEEDBYTES;
   std::string secret;
-  while (secret.size() < size) secret += text_of(random.next());
+  while (secret.size() < size) secret += to_bytes(random.next());
   return secret;
 }
 
 struct Pair {
   std::string secret;
-  std::string open;
+  std::string public_keys;
 };
 
 Pair make_pair(Signing signing, Random& random) {
@@ -62,7 +62,8 @@ Pair make_pair(Signing signing, Random& random) {
   if (signing == Signing::simulated) return {seed, seed};
   Pair keys{std::string(crypto_sign_ed25519_SECRETKEYBYTES, '\0'),
             std::string(crypto_sign_ed25519_PUBLICKEYBYTES, '\0')};
-  crypto_sign_ed25519_seed_keypair(bytes_of(keys.open), bytes_of(keys.secret), bytes_of(seed));
+  crypto_sign_ed25519_seed_keypair(bytes_of(keys.public_keys), bytes_of(keys.secret),
+                                   bytes_of(seed));
   return keys;
 }
 
@@ -77,8 +78,8 @@ Signature Keys::sign_text(std::string_view text) const {
 }
 
 bool Keys::is_signed_text(std::string_view text, NodeId by, const Signature& signature) const {
-  const auto key = open_.find(by);
-  if (key == open_.end()) return false;
+  const auto key = public_keys_.find(by);
+  if (key == public_keys_.end()) return false;
   if (is_simulated(key->second)) return signature.bytes == simulated_signature(key->second, text);
   return signature.bytes.size() == crypto_sign_ed25519_BYTES &&
          crypto_sign_ed25519_verify_detached(bytes_of(std::string_view(signature.bytes)),
@@ -102,18 +103,18 @@ bool Keys::is_authentic_text(std::string_view text, NodeId by, const Authenticat
          codes.bytes.find(code_of(shared->second.reading, text)) != std::string::npos;
 }
 
-Keys Keys::posing_as(const std::vector<NodeId>& others) const {
-  std::string open = secret_;
+Keys Keys::impersonating(const std::vector<NodeId>& others) const {
+  std::string public_keys = secret_;
   if (!is_simulated(secret_)) {
-    open.resize(crypto_sign_ed25519_PUBLICKEYBYTES);
-    crypto_sign_ed25519_sk_to_pk(bytes_of(open), bytes_of(std::string_view(secret_)));
+    public_keys.resize(crypto_sign_ed25519_PUBLICKEYBYTES);
+    crypto_sign_ed25519_sk_to_pk(bytes_of(public_keys), bytes_of(std::string_view(secret_)));
   }
   // Only the secret that a node shares with itself is the same in both directions.
   const auto own = std::ranges::find_if(
       shared_, [](const auto& entry) { return entry.second.writing == entry.second.reading; });
   Keys keys = *this;
   for (const NodeId other : others) {
-    keys.open_[other] = open;
+    keys.public_keys_[other] = public_keys;
     if (own != shared_.end()) keys.shared_[other].reading = own->second.writing;
   }
   return keys;
@@ -123,11 +124,11 @@ std::map<NodeId, Keys> make_keys(const std::vector<NodeId>& nodes, Signing signi
                                  std::uint64_t seed) {
   Random random(seed, "keys");
   std::map<NodeId, std::string> secret;
-  std::map<NodeId, std::string> open;
+  std::map<NodeId, std::string> public_keys;
   for (const NodeId node : nodes) {
     Pair keys = make_pair(signing, random);
     secret[node] = std::move(keys.secret);
-    open[node] = std::move(keys.open);
+    public_keys[node] = std::move(keys.public_keys);
   }
   std::map<NodeId, std::map<NodeId, Keys::Shared>> shared;
   for (const NodeId writer : nodes) {
@@ -138,7 +139,7 @@ std::map<NodeId, Keys> make_keys(const std::vector<NodeId>& nodes, Signing signi
   }
   std::map<NodeId, Keys> all;
   for (const NodeId node : nodes) {
-    all.emplace(node, Keys(secret[node], open, std::move(shared[node])));
+    all.emplace(node, Keys(secret[node], public_keys, std::move(shared[node])));
   }
   return all;
 }

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "runtime/erase/bytes.h"
-#include "runtime/erase/names.h"
+#include "runtime/codec/bytes.h"
+#include "runtime/codec/names.h"
 #include "runtime/node.h"
 
 /// Signatures. A node can show a signed message to others, and they know who has written it.
@@ -20,7 +20,7 @@ struct Signature {
 
 /// A message authentication code (MAC) for each of some readers (Castro and Liskov 1999, §5.2). It
 /// is a hundred times as fast as a signature, but proves less: a reader can check only its own
-/// code, and a liar can make one code right and another one wrong.
+/// code, and a Byzantine node can make one code right and another one wrong.
 struct Authenticator {
   std::string bytes = {};
   bool operator==(const Authenticator&) const = default;
@@ -39,48 +39,51 @@ class Keys {
   };
 
   Keys() = default;
-  Keys(std::string secret, std::map<NodeId, std::string> open, std::map<NodeId, Shared> shared)
-      : secret_(std::move(secret)), open_(std::move(open)), shared_(std::move(shared)) {}
+  Keys(std::string secret, std::map<NodeId, std::string> public_keys,
+       std::map<NodeId, Shared> shared)
+      : secret_(std::move(secret)),
+        public_keys_(std::move(public_keys)),
+        shared_(std::move(shared)) {}
 
   /// Signs any struct that could be a message. The signature covers its type and all its fields.
   template <class Value>
   Signature sign(const Value& value) const {
-    return sign_text(text_of(value));
+    return sign_text(signed_bytes(value));
   }
 
   /// Whether node `by` has signed an equal value. False for a node that is not known.
   template <class Value>
   bool is_signed(const Value& value, NodeId by, const Signature& signature) const {
-    return is_signed_text(text_of(value), by, signature);
+    return is_signed_text(signed_bytes(value), by, signature);
   }
 
   /// Shows each of these readers that this node has written the value. Unknown readers get no code.
   template <class Value>
   Authenticator authenticate(const Value& value, const std::vector<NodeId>& readers) const {
-    return authenticate_text(text_of(value), readers);
+    return authenticate_text(signed_bytes(value), readers);
   }
 
   /// Whether node `by` has authenticated an equal value for this node.
   template <class Value>
   bool is_authentic(const Value& value, NodeId by, const Authenticator& authenticator) const {
-    return is_authentic_text(text_of(value), by, authenticator);
+    return is_authentic_text(signed_bytes(value), by, authenticator);
   }
 
-  /// The keys of a liar, for tests: a node with them takes its own signatures and authenticators
-  /// for those of these nodes, too. Nobody else does.
-  Keys posing_as(const std::vector<NodeId>& others) const;
+  /// The keys of a Byzantine node, for tests: a node with them takes its own signatures and
+  /// authenticators for those of these nodes, too. Nobody else does.
+  Keys impersonating(const std::vector<NodeId>& others) const;
 
   bool operator==(const Keys&) const = default;
 
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(secret_, open_, shared_);
+    archive(secret_, public_keys_, shared_);
   }
 
  private:
   template <class Value>
-  static std::string text_of(const Value& value) {
-    return std::string(erase::type_name<Value>()) + ' ' + encode(value);
+  static std::string signed_bytes(const Value& value) {
+    return std::string(codec::type_name<Value>()) + ' ' + encode(value);
   }
   Signature sign_text(std::string_view text) const;
   bool is_signed_text(std::string_view text, NodeId by, const Signature& signature) const;
@@ -88,7 +91,7 @@ class Keys {
   bool is_authentic_text(std::string_view text, NodeId by, const Authenticator& codes) const;
 
   std::string secret_;
-  std::map<NodeId, std::string> open_;
+  std::map<NodeId, std::string> public_keys_;
   std::map<NodeId, Shared> shared_;
 };
 

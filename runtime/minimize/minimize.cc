@@ -35,8 +35,8 @@ void change_magnitude(Fault& fault, const std::function<std::int64_t(std::int64_
 
 class Minimizer {
  public:
-  Minimizer(const Experiment& experiment, std::size_t most_runs)
-      : experiment_(experiment), options_(experiment.options), most_runs_(most_runs) {
+  Minimizer(const Experiment& experiment, std::size_t max_runs)
+      : experiment_(experiment), options_(experiment.options), max_runs_(max_runs) {
     options_.trace = false;
   }
 
@@ -55,7 +55,7 @@ class Minimizer {
     result.is_repeatable = fails(result.plan);
     if (result.is_repeatable) {
       result.plan = simplest(without_kinds(std::move(result.plan)));
-      result.is_minimal = runs_ < most_runs_;
+      result.is_minimal = runs_ < max_runs_;
     }
     result.failure = failure_;
     result.runs = runs_;
@@ -66,7 +66,7 @@ class Minimizer {
  private:
   /// Whether this plan violates the same property. The last failure is that of the smallest plan.
   bool fails(const Plan& plan) {
-    if (runs_ >= most_runs_) return false;
+    if (runs_ >= max_runs_) return false;
     ++runs_;
     sim::World world(experiment_.seed, options_);
     world.apply(plan);
@@ -89,7 +89,7 @@ class Minimizer {
 
   /// Alternates, because removing faults makes values easier to simplify, and vice versa.
   Plan simplest(Plan plan) {
-    for (bool changed = true; changed && runs_ < most_runs_;) {
+    for (bool changed = true; changed && runs_ < max_runs_;) {
       const Plan before = plan;
       plan = ddmin<Fault>(std::move(plan), [&](const Plan& some) { return fails(some); });
       for (std::size_t i = 0; i < plan.size(); ++i) simplify(plan, i);
@@ -133,7 +133,7 @@ class Minimizer {
 
   const Experiment& experiment_;
   sim::WorldOptions options_;
-  std::size_t most_runs_;
+  std::size_t max_runs_;
   std::size_t runs_ = 0;
   std::string property_;
   Description failure_;  // of the last run that failed
@@ -141,8 +141,8 @@ class Minimizer {
 
 }  // namespace
 
-Minimized minimize(const Experiment& experiment, const Plan& plan, std::size_t most_runs) {
-  return Minimizer(experiment, most_runs).run(plan);
+Minimized minimize(const Experiment& experiment, const Plan& plan, std::size_t max_runs) {
+  return Minimizer(experiment, max_runs).run(plan);
 }
 
 trace::Trace traced(const Experiment& experiment, const Plan& plan, std::uint64_t max_events,
@@ -164,7 +164,7 @@ trace::Trace traced(const Experiment& experiment, const Plan& plan, std::uint64_
   if (!world.failure().empty() && !trace.events.empty()) {
     trace.witnesses = {trace.events.size()};
   }
-  for (const Fault& fault : plan) trace.plan.push_back(text_of(fault));
+  for (const Fault& fault : plan) trace.plan.push_back(to_string(fault));
   return trace;
 }
 
@@ -174,7 +174,7 @@ trace::Trace traced(const Experiment& experiment, const Minimized& smallest,
                 smallest.plan, max_events, stop_at);
 }
 
-std::string Minimized::story() const {
+std::string Minimized::report() const {
   if (property.empty()) return "nothing failed";
   if (faults_before == 0) return failure;
   std::string text = failure + "\n" + count_of(faults_before, "fault") + " happened; ";
@@ -184,7 +184,7 @@ std::string Minimized::story() const {
   text += plan.size() == 1 ? "this one is enough" : "these " + count + " are enough";
   if (plan.size() > 1 && is_minimal) text += ", and all are needed";
   text += ':';
-  for (const Fault& fault : plan) text += "\n  - " + text_of(fault);
+  for (const Fault& fault : plan) text += "\n  - " + to_string(fault);
   return text;
 }
 

@@ -29,15 +29,15 @@ struct Minimized {
   sim::WorldOptions options;      // of the smallest run
 
   /// "two leaders in term 3 / 214 faults happened; these 2 are enough, and all are needed: ..."
-  std::string story() const;
+  std::string report() const;
 };
 
 /// Runs the experiment with these faults and those that its network draws. If it fails, looks for
 /// the smallest plan that violates the same property: first it removes whole kinds of faults, then
 /// single ones (ddmin), and then it simplifies their values, until nothing changes. Makes at most
-/// `most_runs` runs.
+/// `max_runs` runs.
 Minimized minimize(const Experiment& experiment, const sim::Plan& plan,
-                   std::size_t most_runs = 10'000);
+                   std::size_t max_runs = 10'000);
 
 /// Runs the experiment with these faults again and returns its trace. If it fails, the last event
 /// is the witness. `max_events` ends a run that never comes to rest. `stop_at` is for debuggers

@@ -46,7 +46,7 @@ bool redirect(Launch::Output to, int pipe, int nowhere, int number) {
 /// Runs in the child after the fork. Only system calls are allowed here, because another thread may
 /// have held a lock during the fork. Returns only if the program cannot be started.
 void become(const Launch& launch, char* const* arguments, int pipe, pid_t parent) {
-  prctl(PR_SET_PDEATHSIG, launch.at_our_end);
+  prctl(PR_SET_PDEATHSIG, launch.parent_death_signal);
   if (getppid() != parent) _exit(0);  // the parent ended before the prctl() call
   if (launch.own_group) setpgid(0, 0);
   const int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
@@ -104,19 +104,19 @@ std::optional<std::string> ChildProcess::read_line() {
 }
 
 bool ChildProcess::is_running() {
-  return !ending_ && !reap(WNOHANG);
+  return !exit_status_ && !reap(WNOHANG);
 }
 
 bool ChildProcess::signal(int number) {
   return is_running() && ::kill(pid_, number) == 0;
 }
 
-Ending ChildProcess::wait() {
-  while (!ending_) reap(0);
-  return *ending_;
+ExitStatus ChildProcess::wait() {
+  while (!exit_status_) reap(0);
+  return *exit_status_;
 }
 
-Ending ChildProcess::kill() {
+ExitStatus ChildProcess::kill() {
   signal(SIGKILL);
   return wait();
 }
@@ -126,8 +126,8 @@ bool ChildProcess::reap(int options) {
   const pid_t ended = waitpid(pid_, &status, options);
   if (ended < 0 && errno != EINTR) throw system_error(errno, "wait for a process");
   if (ended != pid_) return false;
-  ending_ = WIFSIGNALED(status) ? Ending{.signal = WTERMSIG(status)}
-                                : Ending{.exit_code = WEXITSTATUS(status)};
+  exit_status_ = WIFSIGNALED(status) ? ExitStatus{.signal = WTERMSIG(status)}
+                                     : ExitStatus{.exit_code = WEXITSTATUS(status)};
   return true;
 }
 

@@ -22,15 +22,15 @@ struct Launch {
   Output output = Output::ours;           // stdout
   Output errors = Output::ours;           // stderr; both can share one pipe
   bool own_group = false;                 // if true, Ctrl-C at the terminal does not reach it
-  int at_our_end = SIGKILL;               // the signal that it gets when the starting thread ends
+  int parent_death_signal = SIGKILL;      // the signal that it gets when the starting thread ends
   std::function<void()> prepare = [] {};  // runs in the child first; may make system calls only
 };
 
 /// How a process ended.
-struct Ending {
+struct ExitStatus {
   int exit_code = 0;
   int signal = 0;  // 0 if no signal ended it
-  bool operator==(const Ending&) const = default;
+  bool operator==(const ExitStatus&) const = default;
 };
 
 /// A program in a child process. The destructor kills it, and it also ends when this process ends.
@@ -54,10 +54,10 @@ class ChildProcess {
   bool signal(int number);
 
   /// Waits until it ends. Later calls return the same result.
-  Ending wait();
+  ExitStatus wait();
 
   /// Kills it with SIGKILL and waits until it has ended.
-  Ending kill();
+  ExitStatus kill();
 
   pid_t pid() const { return pid_; }
 
@@ -65,7 +65,7 @@ class ChildProcess {
   bool reap(int options);
 
   pid_t pid_ = -1;
-  std::optional<Ending> ending_;
+  std::optional<ExitStatus> exit_status_;
   Descriptor output_;
   std::string text_;  // read from the pipe and not yet returned
   std::size_t given_ = 0;

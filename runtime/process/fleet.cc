@@ -57,16 +57,16 @@ struct Fleet::Program {
     for (std::string line; std::getline(lines, line);) {
       if (!line.empty()) last = line;
     }
-    return last.empty() ? text_of(process.wait()) : last;
+    return last.empty() ? to_string(process.wait()) : last;
   }
 
-  Descriptor log;  // not open if somebody hears the program
+  Descriptor log;  // not open if a listener reads the output
   ChildProcess process;
 };
 
-std::string text_of(const Ending& ending) {
-  return ending.signal != 0 ? "signal " + std::to_string(ending.signal)
-                            : "exit code " + std::to_string(ending.exit_code);
+std::string to_string(const ExitStatus& status) {
+  return status.signal != 0 ? "signal " + std::to_string(status.signal)
+                            : "exit code " + std::to_string(status.exit_code);
 }
 
 void Fleet::start(const std::string& name, const Command& command) {
@@ -89,8 +89,8 @@ void Fleet::start(const std::string& name, const Command& command, const Listene
                  tcp::rethrow);
 }
 
-/// Hears a program until its end. It may close its output long before, as PostgreSQL does. A
-/// program that was killed or replaced is gone.
+/// Reads a program's output until its end. It may close its output long before, as PostgreSQL does.
+/// A program that was killed or replaced is gone.
 asio::awaitable<void> Fleet::listen(std::weak_ptr<Program> program, Descriptor output,
                                     Listener listener) {
   asio::posix::stream_descriptor pipe(listener.io, output.release());
@@ -98,8 +98,8 @@ asio::awaitable<void> Fleet::listen(std::weak_ptr<Program> program, Descriptor o
   asio::steady_timer pause(listener.io);
   while (!program.expired()) {
     // Keeps the program only for a moment. Otherwise kill() would not end it.
-    if (const auto heard = program.lock(); !heard->process.is_running()) {
-      co_return listener.on_end(heard->process.wait());
+    if (const auto running = program.lock(); !running->process.is_running()) {
+      co_return listener.on_end(running->process.wait());
     }
     pause.expires_after(std::chrono::milliseconds(20));
     co_await pause.async_wait(asio::use_awaitable);

@@ -18,7 +18,7 @@
 namespace octet {
 
 /// "exit code 1" or "signal 15".
-std::string text_of(const Ending& ending);
+std::string to_string(const ExitStatus& status);
 
 /// Servers and other programs that this process needs beside it, by name. The destructor kills
 /// them, and they also end when this process ends. Ctrl-C at the terminal does not reach them.
@@ -30,11 +30,11 @@ class Fleet {
   /// prints, but check() tells why it has ended. Throws std::system_error if it cannot be started.
   void start(const std::string& name, const Command& command);
 
-  /// Hears a program, in an io_context.
+  /// Reads a program's output, in an io_context.
   struct Listener {
     asio::io_context& io;
     std::function<void(const std::string& line)> on_line;  // that it prints
-    std::function<void(const Ending& ending)> on_end;      // not if kill() has ended it
+    std::function<void(const ExitStatus& status)> on_end;  // not if kill() has ended it
     Launch::Output output = Launch::Output::pipe;          // nowhere: on_line gets only stderr
   };
   void start(const std::string& name, const Command& command, const Listener& listener);

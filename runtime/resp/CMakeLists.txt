@@ -1,5 +1,5 @@
 # A port for Redis clients, for any store.
-add_library(octet_resp STATIC answers.cc commands.cc request_reader.cc server.cc)
+add_library(octet_resp STATIC replies.cc commands.cc request_reader.cc server.cc)
 target_link_libraries(octet_resp PUBLIC octet_tcp PRIVATE octet_strict Hiredis::hiredis fmt::fmt)
 
 # A client of such a port.

@@ -30,21 +30,21 @@ class Batches {
 
   /// Returns the reply to one write.
   asio::awaitable<std::string> reply_to(std::string key, Write write) {
-    std::deque<std::shared_ptr<Batch>>& line = lines_[key];
-    if (line.size() < 2) line.push_back(std::make_shared<Batch>(io_));
-    const std::shared_ptr<Batch> batch = line.back();
-    const std::size_t place = batch->writes.size();
+    std::deque<std::shared_ptr<Batch>>& queue = queues_[key];
+    if (queue.size() < 2) queue.push_back(std::make_shared<Batch>(io_));
+    const std::shared_ptr<Batch> batch = queue.back();
+    const std::size_t position = batch->writes.size();
     batch->writes.push_back(std::move(write));
-    if (place > 0) {
+    if (position > 0) {
       co_await end_of(batch);
-      co_return batch->replies[place];
+      co_return batch->replies[position];
     }
-    if (line.size() == 2) co_await end_of(line.front());
+    if (queue.size() == 2) co_await end_of(queue.front());
     batch->replies = co_await execute_(key, std::exchange(batch->writes, {}));
     batch->ended.cancel();
-    line.pop_front();
-    if (line.empty()) lines_.erase(key);
-    co_return batch->replies[place];
+    queue.pop_front();
+    if (queue.empty()) queues_.erase(key);
+    co_return batch->replies[position];
   }
 
  private:
@@ -63,7 +63,7 @@ class Batches {
   asio::io_context& io_;
   Execute execute_;
   /// The first batch of a key is in flight, and the second one waits.
-  std::map<std::string, std::deque<std::shared_ptr<Batch>>> lines_;
+  std::map<std::string, std::deque<std::shared_ptr<Batch>>> queues_;
 };
 
 }  // namespace octet::resp

@@ -10,7 +10,7 @@
 #include <optional>
 #include <variant>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "runtime/tcp/runner.h"
 
 namespace octet::resp {
@@ -21,13 +21,13 @@ namespace octet::resp {
 template <class Output>
 class Calls {
  public:
-  /// Takes over the outputs of the runner. A call ends after at most `longest`.
-  Calls(asio::io_context& io, tcp::Runner& runner, Duration longest)
-      : io_(io), runner_(runner), longest_(longest) {
+  /// Takes over the outputs of the runner. A call ends after at most `timeout`.
+  Calls(asio::io_context& io, tcp::Runner& runner, Duration timeout)
+      : io_(io), runner_(runner), timeout_(timeout) {
     runner_.on_output = [this](const Bytes& bytes) {
       Output output;
       decode(bytes, output);
-      hear(output);
+      on_output(output);
     };
   }
   Calls(const Calls&) = delete;
@@ -39,35 +39,35 @@ class Calls {
   asio::awaitable<std::optional<Output>> call(InputOf input_of) {
     co_await runner_.room();
     const std::uint64_t number = ++last_;
-    Open& open = open_.try_emplace(number, asio::steady_timer(io_, longest_)).first->second;
+    Open& open = open_.try_emplace(number, asio::steady_timer(io_, timeout_)).first->second;
     runner_.input(encode(input_of(number)));
-    if (!open.how) {
+    if (!open.result) {
       asio::error_code is_over;  // cancelling the timer wakes this coroutine
       co_await open.ended.async_wait(asio::redirect_error(asio::use_awaitable, is_over));
     }
-    const std::optional<Output> how = open.how;
+    const std::optional<Output> result = open.result;
     open_.erase(number);
-    co_return how;
+    co_return result;
   }
 
  private:
   struct Open {
     asio::steady_timer ended;  // cancelled by the output; expires when the call takes too long
-    std::optional<Output> how = {};
+    std::optional<Output> result = {};
   };
 
   /// Ends a call. A second output with the same number is ignored.
-  void hear(const Output& output) {
+  void on_output(const Output& output) {
     const std::uint64_t number = std::visit([](const auto& end) { return end.number; }, output);
     const auto open = open_.find(number);
-    if (open == open_.end() || open->second.how) return;
-    open->second.how = output;
+    if (open == open_.end() || open->second.result) return;
+    open->second.result = output;
     open->second.ended.cancel();
   }
 
   asio::io_context& io_;
   tcp::Runner& runner_;
-  Duration longest_;
+  Duration timeout_;
   std::uint64_t last_ = 0;
   std::map<std::uint64_t, Open> open_;  // by number
 };

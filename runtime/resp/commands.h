@@ -20,8 +20,10 @@ using Wanted = std::variant<Operation, std::string>;
 /// Returns an error for a command that a store does not have. `names` lists those that it has.
 std::string unknown_command(const Request& command, const std::string& names);
 
-/// Returns an error unless the command has `least` to `most` words, including its name.
-std::optional<std::string> wrong_size(const Request& command, std::size_t least, std::size_t most);
+/// Returns an error unless the command has `min_arguments` to `max_arguments` words, including its
+/// name.
+std::optional<std::string> wrong_size(const Request& command, std::size_t min_arguments,
+                                      std::size_t max_arguments);
 
 /// The commands of a store, by name. Case does not matter. The Server itself answers the commands
 /// that need no key.
@@ -29,8 +31,8 @@ template <class Operation>
 class Commands {
  public:
   struct Command {
-    std::size_t least;  // words, with its name
-    std::size_t most;
+    std::size_t min_arguments;  // words, with its name
+    std::size_t max_arguments;
     std::function<Wanted<Operation>(const Request&)> means;
   };
 
@@ -40,10 +42,10 @@ class Commands {
 
   /// Returns the meaning of a command, which has at least one word.
   Wanted<Operation> wanted(const Request& command) const {
-    const auto own = own_.find(in_capitals(command.at(0)));
+    const auto own = own_.find(to_upper(command.at(0)));
     if (own == own_.end()) return unknown_command(command, names_);
-    const auto& [least, most, means] = own->second;
-    if (auto wrong = wrong_size(command, least, most)) return *std::move(wrong);
+    const auto& [min_arguments, max_arguments, means] = own->second;
+    if (auto wrong = wrong_size(command, min_arguments, max_arguments)) return *std::move(wrong);
     return means(command);
   }
 

@@ -12,13 +12,13 @@
 namespace octet::resp {
 namespace {
 
-std::string text_of(const redisReply& reply) {
+std::string to_string(const redisReply& reply) {
   if (reply.type == REDIS_REPLY_NIL) return "nil";
   if (reply.type == REDIS_REPLY_INTEGER) return std::to_string(reply.integer);
   if (reply.type != REDIS_REPLY_ARRAY) return {reply.str, static_cast<std::size_t>(reply.len)};
   std::string all;
   for (std::size_t i = 0; i < reply.elements; ++i) {
-    all += (i == 0 ? "" : " ") + text_of(*reply.element[i]);
+    all += (i == 0 ? "" : " ") + to_string(*reply.element[i]);
   }
   return "[" + all + "]";
 }
@@ -42,11 +42,11 @@ void append(redisContext* context, const std::vector<std::string>& words) {
 
 }  // namespace
 
-RedisClient::RedisClient(std::uint16_t port, std::chrono::milliseconds patience)
+RedisClient::RedisClient(std::uint16_t port, std::chrono::milliseconds timeout)
     : context_(redisConnect("127.0.0.1", port)) {
   if (context_->err != REDIS_OK) return;
-  const auto seconds = std::chrono::floor<std::chrono::seconds>(patience);
-  const std::chrono::microseconds rest = patience - seconds;
+  const auto seconds = std::chrono::floor<std::chrono::seconds>(timeout);
+  const std::chrono::microseconds rest = timeout - seconds;
   redisSetTimeout(context_.get(), {.tv_sec = seconds.count(), .tv_usec = rest.count()});
 }
 
@@ -79,7 +79,7 @@ RedisClient::Reply RedisClient::receive() {
   const std::unique_ptr<void, decltype(&freeReplyObject)> owner(memory, freeReplyObject);
   const auto& reply = *static_cast<const redisReply*>(memory);
   return {reply.type == REDIS_REPLY_ERROR ? Reply::Kind::error : Reply::Kind::value,
-          text_of(reply)};
+          to_string(reply)};
 }
 
 void RedisClient::End::operator()(redisContext* context) const {

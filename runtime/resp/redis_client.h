@@ -13,8 +13,8 @@ namespace octet::resp {
 /// A Redis client, by the library that most of them are made of.
 class RedisClient {
  public:
-  /// Without an answer for `patience`, the connection is broken. 0 means that it waits forever.
-  explicit RedisClient(std::uint16_t port, std::chrono::milliseconds patience = {});
+  /// Without an answer for `timeout`, the connection is broken. 0 means that it waits forever.
+  explicit RedisClient(std::uint16_t port, std::chrono::milliseconds timeout = {});
 
   struct Reply {
     enum class Kind { value, error, disconnected } kind;

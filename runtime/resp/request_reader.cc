@@ -22,7 +22,7 @@ Request& words_of(const redisReadTask* task) {
 /// `count` is an int or a std::size_t, depending on the version of Hiredis.
 template <class Count>
 void* begin_request(const redisReadTask* task, Count count) {
-  if (task->parent != nullptr || count > static_cast<Count>(RequestReader::most_words)) {
+  if (task->parent != nullptr || count > static_cast<Count>(RequestReader::max_words)) {
     return nullptr;
   }
   words_of(task).clear();
@@ -62,7 +62,7 @@ std::optional<Request> RequestReader::next() {
   if (is_broken_) return std::nullopt;
   if (reader_->ridx == -1) {  // between two requests
     if (reader_->pos == reader_->len) return std::nullopt;
-    if (begins_typed_line(reader_->buf[reader_->pos])) return next_typed();
+    if (begins_inline_command(reader_->buf[reader_->pos])) return next_inline();
   }
   void* request = nullptr;
   if (redisReaderGetReply(reader_.get(), &request) != REDIS_OK) is_broken_ = true;
@@ -73,16 +73,16 @@ std::optional<Request> RequestReader::next() {
   return std::nullopt;
 }
 
-std::optional<Request> RequestReader::next_typed() {
+std::optional<Request> RequestReader::next_inline() {
   const std::string_view rest(reader_->buf + reader_->pos, reader_->len - reader_->pos);
   const std::size_t end = rest.find('\n');
-  if (std::min(end, rest.size()) > longest_line) {
+  if (std::min(end, rest.size()) > max_line) {
     is_broken_ = true;
     return std::nullopt;
   }
   if (end == std::string_view::npos) return std::nullopt;
-  std::optional<Request> words = typed_words(rest.substr(0, end));
-  is_broken_ = !words || words->size() > most_words;
+  std::optional<Request> words = parse_inline_command(rest.substr(0, end));
+  is_broken_ = !words || words->size() > max_words;
   restart(std::string(rest.substr(end + 1)));
   return is_broken_ ? std::nullopt : words;
 }

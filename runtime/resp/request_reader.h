@@ -20,8 +20,8 @@ using Request = std::vector<std::string>;
 class RequestReader {
  public:
   static constexpr std::size_t longest = 4U << 20;  // bytes of a request
-  static constexpr std::size_t longest_line = 64U << 10;
-  static constexpr std::size_t most_words = 1'000;
+  static constexpr std::size_t max_line = 64U << 10;
+  static constexpr std::size_t max_words = 1'000;
 
   RequestReader();
 
@@ -39,7 +39,7 @@ class RequestReader {
     void operator()(redisReader* reader) const;
   };
 
-  std::optional<Request> next_typed();
+  std::optional<Request> next_inline();
   void restart(std::string_view bytes);
 
   std::unique_ptr<Request> words_;  // of the request that is being read

@@ -14,8 +14,8 @@
 #include <utility>
 #include <vector>
 
-#include "runtime/resp/answers.h"
-#include "runtime/resp/usual.h"
+#include "runtime/resp/builtin.h"
+#include "runtime/resp/replies.h"
 #include "runtime/tcp/accept.h"
 #include "runtime/tcp/spawn.h"
 
@@ -30,7 +30,7 @@ asio::awaitable<bool> write(asio::ip::tcp::socket& socket, std::string_view text
   co_return !error;
 }
 
-/// The bytes of a reply, as usual_reply() makes them.
+/// The bytes of a reply, as builtin_reply() makes them.
 struct Encoded {
   std::string bytes;
 
@@ -46,17 +46,17 @@ struct Encoded {
 };
 
 /// One client: its session, and what the server must know about its connection.
-class Talk {
+class Connection {
  public:
-  explicit Talk(Server::Session session) : session_(std::move(session)) {}
+  explicit Connection(Server::Session session) : session_(std::move(session)) {}
 
   asio::awaitable<std::string> reply_to(const Request& request) {
     const std::vector<std::string_view> words(request.begin(), request.end());
-    const std::string name = in_capitals(words[0]);
+    const std::string name = to_upper(words[0]);
     is_over_ = name == "QUIT";
     if (name == "HELLO" && words.size() > 1) has_resp3_ = words[1] == "3";
     if (name == "HELLO" && has_resp3_) co_return hello3();
-    if (const auto usual = usual_reply<Encoded>(words)) co_return usual->bytes;
+    if (const auto usual = builtin_reply<Encoded>(words)) co_return usual->bytes;
     std::string reply = co_await session_(request);
     if (has_resp3_ && reply == nil()) reply = "_\r\n";  // the other replies are the same
     co_return reply;
@@ -77,12 +77,12 @@ class Talk {
 };
 
 /// Handles all complete requests. False at the end of the connection.
-asio::awaitable<bool> answer_all(Talk& talk, RequestReader& requests,
+asio::awaitable<bool> answer_all(Connection& connection, RequestReader& requests,
                                  asio::ip::tcp::socket& socket) {
   while (const auto request = requests.next()) {
     if (request->empty()) continue;  // Redis does not answer this either
-    if (!co_await write(socket, co_await talk.reply_to(*request))) co_return false;
-    if (talk.is_over()) co_return false;
+    if (!co_await write(socket, co_await connection.reply_to(*request))) co_return false;
+    if (connection.is_over()) co_return false;
   }
   if (!requests.is_broken()) co_return true;
   co_await write(socket, error("ERR Protocol error: this is no command, or it is too long"));
@@ -106,17 +106,17 @@ Server::Server(asio::io_context& io, const asio::ip::tcp::endpoint& listen,
 asio::awaitable<void> Server::serve(asio::ip::tcp::socket socket) {
   asio::error_code error;
   socket.set_option(asio::ip::tcp::no_delay(true), error);
-  Talk talk(connect_());
+  Connection connection(connect_());
   RequestReader requests;
   std::array<char, 16U << 10> piece;
-  bool goes_on = connections_ <= most_connections;
+  bool goes_on = connections_ <= max_connections;
   if (!goes_on) co_await write(socket, resp::error("ERR too many connections"));
   while (goes_on) {
     const std::size_t size = co_await socket.async_read_some(
         asio::buffer(piece), asio::redirect_error(asio::use_awaitable, error));
     if (error) break;
     requests.feed({piece.data(), size});
-    goes_on = co_await answer_all(talk, requests, socket);
+    goes_on = co_await answer_all(connection, requests, socket);
   }
   --connections_;
 }

@@ -15,11 +15,11 @@ namespace octet::resp {
 /// replies come in the order of the requests. After an invalid request the server replies with one
 /// error and closes the connection.
 ///
-/// The server itself answers the commands that need no key (usual.h), so a session sees only the
+/// The server itself answers the commands that need no key (builtin.h), so a session sees only the
 /// others. It speaks versions 2 and 3 of RESP.
 class Server {
  public:
-  static constexpr std::size_t most_connections = 500;
+  static constexpr std::size_t max_connections = 500;
 
   /// Returns the reply to a request of one connection. The request has at least one word.
   using Session = std::function<asio::awaitable<std::string>(const Request&)>;

@@ -47,7 +47,7 @@ bool take_quoted(std::string_view& line, char quote, std::string& word) {
 
 }  // namespace
 
-std::string in_capitals(std::string_view text) {
+std::string to_upper(std::string_view text) {
   std::string capitals(text);
   std::ranges::transform(capitals, capitals.begin(),
                          [](unsigned char letter) { return std::toupper(letter); });
@@ -58,12 +58,12 @@ std::string wrong_number_of_arguments(std::string_view name) {
   return "ERR wrong number of arguments for '" + std::string(name.substr(0, 64)) + "' command";
 }
 
-bool begins_typed_line(char first) {
+bool begins_inline_command(char first) {
   return ('a' <= first && first <= 'z') || ('A' <= first && first <= 'Z') || first == '\r' ||
          first == '\n';
 }
 
-std::optional<std::vector<std::string>> typed_words(std::string_view line) {
+std::optional<std::vector<std::string>> parse_inline_command(std::string_view line) {
   std::vector<std::string> words;
   while (!line.empty()) {
     if (is_space(line.front())) {

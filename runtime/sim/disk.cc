@@ -6,14 +6,14 @@
 namespace octet::sim {
 
 void Disk::arrive() {
-  apply(std::move(under_way_.front()), records_);
-  under_way_.pop_front();
+  apply(std::move(in_flight_.front()), records_);
+  in_flight_.pop_front();
 }
 
 void Disk::crash(std::size_t survivors) {
-  while (survivors-- > 0 && !under_way_.empty()) arrive();
-  issued_ -= under_way_.size();
-  under_way_.clear();
+  while (survivors-- > 0 && !in_flight_.empty()) arrive();
+  issued_ -= in_flight_.size();
+  in_flight_.clear();
 }
 
 void Disk::forget(std::size_t last) {

@@ -4,8 +4,8 @@
 #include <deque>
 #include <vector>
 
-#include "runtime/erase/any_node.h"
 #include "runtime/storage/stored_record.h"
+#include "runtime/type_erasure/any_node.h"
 
 namespace octet::sim {
 
@@ -16,13 +16,13 @@ class Disk {
  public:
   /// Begins a write, which is a persist or a compact.
   void issue(AnyEffect write) {
-    under_way_.push_back(std::move(write));
+    in_flight_.push_back(std::move(write));
     ++issued_;
   }
 
   std::uint64_t issued() const { return issued_; }
-  std::uint64_t arrived() const { return issued_ - under_way_.size(); }
-  const AnyEffect& next() const { return under_way_.front(); }
+  std::uint64_t arrived() const { return issued_ - in_flight_.size(); }
+  const AnyEffect& next() const { return in_flight_.front(); }
 
   /// The oldest unfinished write becomes durable.
   void arrive();
@@ -39,7 +39,7 @@ class Disk {
 
  private:
   std::vector<StoredRecord> records_;
-  std::deque<AnyEffect> under_way_;
+  std::deque<AnyEffect> in_flight_;
   std::uint64_t issued_ = 0;
 };
 

@@ -1,12 +1,12 @@
 #include "runtime/sim/fault.h"
 
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 
 namespace octet::sim {
 namespace {
 
 std::string number(NodeId node) {
-  return erase::id_text(node);
+  return codec::id_text(node);
 }
 
 std::string node_text(NodeId id) {
@@ -14,7 +14,7 @@ std::string node_text(NodeId id) {
 }
 
 std::string time(Duration at) {
-  return erase::duration_text(at);
+  return codec::duration_text(at);
 }
 
 std::string list(const std::vector<NodeId>& nodes) {
@@ -25,8 +25,8 @@ std::string list(const std::vector<NodeId>& nodes) {
 
 std::string after_effects(std::int64_t count) {
   if (count == 0) return "before the 1st effect";
-  const std::string ending = count == 1 ? "st" : count == 2 ? "nd" : count == 3 ? "rd" : "th";
-  return "after the " + std::to_string(count) + ending + " effect";
+  const std::string status = count == 1 ? "st" : count == 2 ? "nd" : count == 3 ? "rd" : "th";
+  return "after the " + std::to_string(count) + status + " effect";
 }
 
 /// A fault in words, and its end.
@@ -84,7 +84,7 @@ const faults::Message* Fault::message() const {
   return std::visit(message_of, what);
 }
 
-std::string text_of(const Fault& fault) {
+std::string to_string(const Fault& fault) {
   const Words words = std::visit([](const auto& what) { return words_of(what); }, fault.what);
   if (const faults::Message* const message = fault.message()) {
     return (message->name.empty() ? "a message" : message->name) + " from " +

@@ -96,7 +96,7 @@ struct Fault {
 using Plan = std::vector<Fault>;
 
 /// "node 2 crashes at 1.5s and restarts at 3s".
-std::string text_of(const Fault& fault);
+std::string to_string(const Fault& fault);
 
 /// How a clock runs: "100000 millionths fast", "500000 millionths slow".
 std::string speed_text(std::int64_t parts_per_million);

@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "runtime/erase/any_node.h"
 #include "runtime/random.h"
 #include "runtime/sim/clock.h"
 #include "runtime/sim/disk.h"
+#include "runtime/type_erasure/any_node.h"
 
 namespace octet::sim {
 
@@ -60,7 +60,7 @@ class Host final : public Environment {
 
   /// An event that waits for the end of a pause.
   struct Missed {
-    std::function<void()> happen;
+    std::function<void()> dispatch;
     NodeId from = {};           // of a message
     std::uint64_t message = 0;  // its id; 0 if the event is no message
   };
@@ -78,7 +78,7 @@ class Host final : public Environment {
   bool is_paused = false;
   std::vector<Missed> missed;
   std::optional<std::size_t> crash_after_effects;            // in the next handler
-  std::vector<Bytes> outputs;                                // of all lives
+  std::vector<Bytes> outputs;                                // of all incarnations
   std::vector<std::function<void(const Bytes&)>> listeners;  // called with each output
 
  private:

@@ -17,14 +17,15 @@ Network::Fate Network::decide(const Envelope& message, Duration now) {
   if (is_cut(message.from, message.to)) return {.lost = "the link is cut"};
   const std::uint64_t key = key_of(message);
   Fate fate{.latency = latency(key)};
-  follow_chance(message, key, now, fate);
-  if (!script_.empty()) follow_script(key, fate);
-  follow_rules(message, key, fate);
+  apply_random_faults(message, key, now, fate);
+  if (!script_.empty()) apply_script(key, fate);
+  apply_rules(message, key, fate);
   if (fate.twice) fate.second_latency += latency(~key);
   return fate;
 }
 
-void Network::follow_chance(const Envelope& message, std::uint64_t key, Duration now, Fate& fate) {
+void Network::apply_random_faults(const Envelope& message, std::uint64_t key, Duration now,
+                                  Fate& fate) {
   const auto hit = [&] { return faults::Message{message.from, message.to, key, name_(message)}; };
   if (loss_.happens(options_.loss, key)) {
     fate.lost = "the network lost it";
@@ -35,14 +36,14 @@ void Network::follow_chance(const Envelope& message, std::uint64_t key, Duration
     faults_.push_back({faults::Duplication{hit()}, now});
   }
   if (long_delay_.happens(options_.long_delay, key)) {
-    const auto longest = static_cast<std::uint64_t>(options_.longest_delay.count());
+    const auto longest = static_cast<std::uint64_t>(options_.max_delay.count());
     const Duration by(static_cast<std::int64_t>(long_delay_.between(0, longest, ~key)));
     fate.latency += by;
     faults_.push_back({faults::Delay{hit(), by}, now});
   }
 }
 
-void Network::follow_script(std::uint64_t key, Fate& fate) {
+void Network::apply_script(std::uint64_t key, Fate& fate) {
   const auto planned = script_.find(key);
   if (planned == script_.end()) return;
   for (const Fault& fault : planned->second) {
@@ -53,7 +54,7 @@ void Network::follow_script(std::uint64_t key, Fate& fate) {
   }
 }
 
-void Network::follow_rules(const Envelope& message, std::uint64_t key, Fate& fate) const {
+void Network::apply_rules(const Envelope& message, std::uint64_t key, Fate& fate) const {
   const auto rule = std::find_if(rules_.rbegin(), rules_.rend(),
                                  [&](const Rule& each) { return each.takes(message); });
   if (rule == rules_.rend()) return;

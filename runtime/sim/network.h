@@ -22,9 +22,8 @@ struct NetworkOptions {
   Duration max_latency = std::chrono::milliseconds(10);
   Probability loss = 0_percent;
   Probability duplication = 0_percent;
-  Probability long_delay =
-      0_percent;  // takes up to longest_delay, which is longer than every timer
-  Duration longest_delay = std::chrono::seconds(10);
+  Probability long_delay = 0_percent;  // takes up to max_delay, which is longer than every timer
+  Duration max_delay = std::chrono::seconds(10);
 };
 
 struct Envelope {
@@ -35,7 +34,7 @@ struct Envelope {
 using Filter = std::function<bool(const Envelope&)>;
 
 /// Decides the fate of each message: lost, duplicated or delayed. A message is identified by its
-/// link, its content and how often that content was sent before, not by its place in the run. So
+/// link, its content and how often that content was sent before, not by its position in the run. So
 /// its fate stays the same when other faults are removed from the run.
 class Network {
  public:
@@ -93,9 +92,9 @@ class Network {
 
   std::uint64_t key_of(const Envelope& message);
   Duration latency(std::uint64_t key) const;
-  void follow_chance(const Envelope& message, std::uint64_t key, Duration now, Fate& fate);
-  void follow_script(std::uint64_t key, Fate& fate);
-  void follow_rules(const Envelope& message, std::uint64_t key, Fate& fate) const;
+  void apply_random_faults(const Envelope& message, std::uint64_t key, Duration now, Fate& fate);
+  void apply_script(std::uint64_t key, Fate& fate);
+  void apply_rules(const Envelope& message, std::uint64_t key, Fate& fate) const;
 
   NetworkOptions options_;
   Namer name_;

@@ -8,7 +8,7 @@
 namespace octet::sim {
 
 /// Counts how often each content occurred, so that a random draw is identified by its purpose and
-/// not by its place in the run. The table never grows: some contents share a counter. They still
+/// not by its position in the run. The table never grows: some contents share a counter. They still
 /// get different keys, but the keys depend on each other.
 class Occurrences {
  public:

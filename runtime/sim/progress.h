@@ -9,12 +9,12 @@ namespace octet::sim {
 struct Progress {
   bool in_handler = false;
   std::uint32_t node = 0;
-  std::int64_t now_ns = 0;     // -1: in a search, which has no time
+  std::int64_t now_ns = 0;     // -1: in the model checker, which has no time
   std::uint64_t seed = 0;      // of the run
   std::uint64_t handlers = 0;  // how many handlers the process has begun
 
   /// This handler has ended an equal process. It throws DoesNotReturn instead of running, so that
-  /// the run can be told. 0: none.
+  /// the run can be reported. 0: none.
   std::uint64_t fatal = 0;
 };
 

@@ -2,8 +2,8 @@
 
 #include <utility>
 
+#include "runtime/codec/json.h"
 #include "runtime/count_of.h"
-#include "runtime/erase/json.h"
 #include "runtime/untrusted_text.h"
 
 namespace octet::sim {
@@ -11,8 +11,8 @@ namespace {
 
 /// "due in 300ms to 600ms".
 std::string due_text(const AnyEffect& timer) {
-  const std::string most = timer.max > timer.min ? " to " + erase::duration_text(timer.max) : "";
-  return "due in " + erase::duration_text(timer.min) + most;
+  const std::string maximum = timer.max > timer.min ? " to " + codec::duration_text(timer.max) : "";
+  return "due in " + codec::duration_text(timer.min) + maximum;
 }
 
 }  // namespace
@@ -25,7 +25,7 @@ Shown shown(const AnyNode& node, const NodeEvent& event) {
                                                 : List::input;
   try {
     return node.show(list, event.bytes);
-  } catch (const Undecodable& error) {
+  } catch (const DecodeError& error) {
     return {.name = "undecodable bytes", .json = {}};
   }
 }
@@ -48,7 +48,7 @@ std::uint64_t Recorder::call(trace::ClientId client, NodeId asks, std::uint64_t 
               .node = client.value,
               .peer = asks,
               .id = operation,
-              .cause = heard,
+              .cause = current_output,
               .name = std::move(what.name),
               .json = std::move(what.json)});
 }
@@ -58,7 +58,7 @@ void Recorder::result(trace::ClientId client, std::uint64_t operation, trace::Ou
   add({.kind = Kind::result,
        .node = client.value,
        .id = operation,
-       .cause = heard,
+       .cause = current_output,
        .name = std::string(name_of(outcome)),
        .json = std::move(result)});
 }

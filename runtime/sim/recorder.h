@@ -4,10 +4,10 @@
 #include <string>
 #include <string_view>
 
-#include "runtime/erase/any_node.h"
 #include "runtime/sim/host.h"
 #include "runtime/sim/network.h"
 #include "runtime/trace/event.h"
+#include "runtime/type_erasure/any_node.h"
 
 namespace octet::sim {
 
@@ -56,7 +56,8 @@ class Recorder {
   void fault(Kind kind, NodeId node, NodeId peer = {}, std::string text = {});
 
   std::uint64_t cause = 0;  // of the next events; 0: none
-  std::uint64_t heard = 0;  // the output that a listener is hearing: the cause of what clients do
+  std::uint64_t current_output =
+      0;  // the output that a listener is hearing: the cause of what clients do
 
  private:
   std::uint64_t add(trace::Event event);

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "runtime/check.h"
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 #include "runtime/sim/work.h"
 
 namespace octet::sim {
@@ -41,16 +41,16 @@ World& World::add_host(NodeId address, NodeId id, Factory make) {
 }
 
 World& World::input_bytes(NodeId id, Bytes input) {
-  hand_over(id, std::move(input), 0);
+  deliver_input(id, std::move(input), 0);
   return *this;
 }
 
-void World::hand_over(NodeId id, Bytes input, std::uint64_t cause) {
+void World::deliver_input(NodeId id, Bytes input, std::uint64_t cause) {
   Host& to = host(id);
   if (violated_ || !to.is_up()) return;
   if (to.is_paused) {
     to.missed.push_back(
-        {[this, id, input = std::move(input), cause] { hand_over(id, input, cause); }});
+        {[this, id, input = std::move(input), cause] { deliver_input(id, input, cause); }});
     return;
   }
   trace_.cause = cause;
@@ -62,7 +62,7 @@ std::uint64_t World::call_bytes(trace::ClientId client, NodeId asks, Bytes input
   const std::uint64_t operation = ++last_operation_;
   open_operations_.emplace(operation, client);
   clients_.insert(client);
-  hand_over(asks, std::move(input), trace_.call(client, asks, operation, std::move(what)));
+  deliver_input(asks, std::move(input), trace_.call(client, asks, operation, std::move(what)));
   return operation;
 }
 
@@ -85,7 +85,7 @@ World& World::run_for(Duration time) {
   const Duration end = now_ + time;
   while (!violated_ && !queue_.empty() && queue_.next() <= end) {
     now_ = queue_.next();
-    happen(queue_.take());
+    dispatch(queue_.take());
   }
   if (!violated_) now_ = std::max(now_, end);  // a listener may have let more time pass
   return *this;
@@ -100,7 +100,7 @@ bool World::run_until(const std::function<bool()>& condition, Duration within) {
       return false;
     }
     now_ = queue_.next();
-    happen(queue_.take());
+    dispatch(queue_.take());
   }
   work_so_far().waited_ns += static_cast<std::uint64_t>((now_ - begin).count());
   return true;
@@ -135,27 +135,27 @@ Host& World::host(NodeId address) const {
   return *found->second;
 }
 
-void World::happen(Pending event) {
+void World::dispatch(Pending event) {
   if (++events_ > options_.max_events) {
     return end_run("the nodes come to rest",
                    "the nodes never come to rest: " + std::to_string(options_.max_events) +
-                       " events in " + erase::duration_text(now_));
+                       " events in " + codec::duration_text(now_));
   }
   if (event.what == Pending::What::action) {
     const auto action = actions_.extract(event.id);
     action.mapped()();
   } else {
-    happen_to(*event.host, event);
+    dispatch_to(*event.host, event);
   }
   check_properties();
 }
 
-void World::happen_to(Host& host, Pending& event) {
+void World::dispatch_to(Host& host, Pending& event) {
   if (event.what == Pending::What::message) return receive(host, event);
-  if (event.incarnation != host.incarnation || !host.is_up()) return;  // of an earlier life
+  if (event.incarnation != host.incarnation || !host.is_up()) return;  // of an earlier incarnation
   if (event.what == Pending::What::write) return arrive(host);
   if (host.is_paused) {
-    host.missed.push_back({[this, &host, event]() mutable { happen_to(host, event); }});
+    host.missed.push_back({[this, &host, event]() mutable { dispatch_to(host, event); }});
     return;
   }
   if (host.now() < event.due) {  // the clock has become slower

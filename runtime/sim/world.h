@@ -12,11 +12,10 @@
 #include <unordered_map>
 #include <vector>
 
+#include "runtime/codec/bytes.h"
+#include "runtime/codec/json.h"
+#include "runtime/codec/shown.h"
 #include "runtime/description.h"
-#include "runtime/erase/any_node.h"
-#include "runtime/erase/bytes.h"
-#include "runtime/erase/json.h"
-#include "runtime/erase/shown.h"
 #include "runtime/random.h"
 #include "runtime/sim/event_queue.h"
 #include "runtime/sim/fault.h"
@@ -26,6 +25,7 @@
 #include "runtime/sim/progress.h"
 #include "runtime/sim/recorder.h"
 #include "runtime/trace/event.h"
+#include "runtime/type_erasure/any_node.h"
 
 namespace octet::sim {
 
@@ -33,7 +33,8 @@ struct WorldOptions {
   NetworkOptions network = {};
   Duration disk_latency = std::chrono::microseconds(500);  // from persist to durable
   bool trace = false;                                      // makes a run about ten times slower
-  bool keep_outputs = true;  // for outputs(), which returns nothing otherwise; listeners hear all
+  bool keep_outputs =
+      true;  // for outputs(), which returns nothing otherwise; listeners receive all
   bool keep_fingerprint = true;  // for fingerprint(); hashes every effect
   /// A run with more events fails. Otherwise nodes that never come to rest would make it endless.
   std::uint64_t max_events = std::numeric_limits<std::uint64_t>::max();
@@ -63,8 +64,8 @@ class World {
 
   /// Adds a second node that takes itself for `id`, and so do all others: a message to `id` goes to
   /// both, and what either sends comes from `id`. The functions of this class call it `twin`. When
-  /// the two see different parts of the network, `id` contradicts itself, as a liar would (Bano et
-  /// al. 2020).
+  /// the two see different parts of the network, `id` contradicts itself, as a Byzantine node would
+  /// (Bano et al. 2020).
   World& add_twin(NodeId twin, NodeId id, Factory make);
 
   /// Hands an input to a node at once. Does nothing if the node is down or the run has failed.
@@ -91,7 +92,7 @@ class World {
   /// number, for end(). An operation that never ends may or may not have taken effect.
   template <class Input, class What>
   std::uint64_t call(trace::ClientId client, NodeId asks, const Input& input, const What& what) {
-    return call_bytes(client, asks, encode(input), trace_.is_on() ? erase::shown(what) : Shown());
+    return call_bytes(client, asks, encode(input), trace_.is_on() ? codec::shown(what) : Shown());
   }
   template <class Input>
   std::uint64_t call(trace::ClientId client, NodeId asks, const Input& input) {
@@ -102,7 +103,7 @@ class World {
   /// already ended or never began.
   template <class Result>
   World& end(std::uint64_t operation, trace::Outcome outcome, const Result& result) {
-    return end_call(operation, outcome, trace_.is_on() ? erase::to_json(result) : "");
+    return end_call(operation, outcome, trace_.is_on() ? codec::to_json(result) : "");
   }
   World& end(std::uint64_t operation, trace::Outcome outcome) {
     return end_call(operation, outcome, "");
@@ -208,10 +209,10 @@ class World {
   const AnyNode& node(NodeId id) const;
 
   /// How many times the node was started.
-  std::uint64_t lives(NodeId id) const { return host(id).incarnation; }
+  std::uint64_t incarnation(NodeId id) const { return host(id).incarnation; }
 
-  /// How many handlers the node has run in all its lives, including start(). While this number is
-  /// the same, the node has not changed.
+  /// How many handlers the node has run in all its incarnations, including start(). While this
+  /// number is the same, the node has not changed.
   std::uint64_t handled(NodeId id) const { return host(id).handled; }
 
   /// Whether all records that the node has persisted are durable. Until then its memory may be
@@ -221,7 +222,7 @@ class World {
     return disk.arrived() == disk.issued();
   }
 
-  /// The outputs of the node in all its lives, if WorldOptions::keep_outputs is on.
+  /// The outputs of the node in all its incarnations, if WorldOptions::keep_outputs is on.
   template <class Output>
   std::vector<Output> outputs(NodeId id) const {
     std::vector<Output> decoded;
@@ -234,7 +235,7 @@ class World {
   /// decode.
   std::uint64_t events() const { return events_; }
   std::uint64_t delivered() const { return delivered_; }
-  std::uint64_t undecodable() const { return undecodable_; }
+  std::uint64_t decode_errors() const { return decode_errors_; }
 
   /// A hash of all effects of the nodes, their times, and the nodes' views now. Two different runs
   /// have the same one with a chance of 1 in 2^64. Needs WorldOptions::keep_fingerprint.
@@ -266,10 +267,10 @@ class World {
 
   std::uint64_t call_bytes(trace::ClientId client, NodeId asks, Bytes input, Shown what);
   World& end_call(std::uint64_t operation, trace::Outcome outcome, std::string result);
-  void hand_over(NodeId id, Bytes input, std::uint64_t cause);
+  void deliver_input(NodeId id, Bytes input, std::uint64_t cause);
 
-  void happen(Pending event);
-  void happen_to(Host& host, Pending& event);
+  void dispatch(Pending event);
+  void dispatch_to(Host& host, Pending& event);
   void receive(Host& host, const Pending& message);
   void deliver(Host& host, const Pending& message);
   void start(Host& host);
@@ -319,7 +320,7 @@ class World {
   std::set<trace::ClientId> clients_;
   std::uint64_t events_ = 0;
   std::uint64_t delivered_ = 0;
-  std::uint64_t undecodable_ = 0;
+  std::uint64_t decode_errors_ = 0;
   std::uint64_t effects_hash_ = 0;  // of all effects so far, for fingerprint()
   struct Property {
     std::string name;

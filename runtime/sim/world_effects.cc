@@ -139,9 +139,9 @@ void World::leave(Host& host, AnyEffect effect) {
   // another handler.
   for (std::size_t i = 0; i < host.listeners.size(); ++i) {
     actions_.emplace(++last_action_, [this, emitted, &host, i, output = effect.bytes] {
-      trace_.heard = emitted;
+      trace_.current_output = emitted;
       host.listeners[i](output);
-      trace_.heard = 0;
+      trace_.current_output = 0;
     });
     queue_.add_urgent(now_, {.what = Pending::What::action, .id = last_action_});
   }

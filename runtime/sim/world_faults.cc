@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "runtime/check.h"
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 #include "runtime/sim/world.h"
 
 namespace octet::sim {
@@ -21,9 +21,9 @@ World& World::crash_after_effects(NodeId id, std::size_t effects) {
 
 /// The node loses its memory. Of the unfinished writes, the disk keeps the first few.
 void World::go_down(Host& host) {
-  const std::uint64_t under_way = host.disk.issued() - host.disk.arrived();
+  const std::uint64_t in_flight = host.disk.issued() - host.disk.arrived();
   const std::uint64_t key = std::uint64_t{host.address().value} << 32 | host.incarnation;
-  const std::uint64_t kept = crash_draws_.between(0, under_way, key);
+  const std::uint64_t kept = crash_draws_.between(0, in_flight, key);
   host.disk.crash(kept);
   host.node.reset();
   host.timers.clear();
@@ -31,8 +31,8 @@ void World::go_down(Host& host) {
   host.is_paused = false;
   host.crash_after_effects.reset();
   std::string text;
-  if (under_way > 0) {
-    text = std::to_string(kept) + " of " + std::to_string(under_way) + " writes under way survive";
+  if (in_flight > 0) {
+    text = std::to_string(kept) + " of " + std::to_string(in_flight) + " writes in flight survive";
   }
   trace_.fault(Kind::crash, host.address(), {}, std::move(text));
   for (const Host::Missed& event : std::exchange(host.missed, {})) trace_.missed(host, event);
@@ -76,7 +76,7 @@ World& World::resume(NodeId id) {
   for (const Host::Missed& event : std::exchange(host.missed, {})) {
     if (violated_) break;
     if (host.is_up()) {
-      event.happen();
+      event.dispatch();
       check_properties();
     } else {  // an earlier one of these events has crashed the node
       trace_.missed(host, event);
@@ -185,13 +185,13 @@ World& World::skew_clock(NodeId id, std::int64_t parts_per_million) {
 
 World& World::jump_clock(NodeId id, Duration by) {
   host(id).clock.jump(by);
-  trace_.fault(Kind::clock, id, {}, "jumps by " + erase::duration_text(by));
+  trace_.fault(Kind::clock, id, {}, "jumps by " + codec::duration_text(by));
   return *this;
 }
 
 World& World::slow_disk(NodeId id, Duration latency) {
   host(id).disk_latency = latency;
-  trace_.fault(Kind::disk, id, {}, erase::duration_text(latency) + " for a write");
+  trace_.fault(Kind::disk, id, {}, codec::duration_text(latency) + " for a write");
   return *this;
 }
 

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "runtime/check.h"
-#include "runtime/erase/json.h"
-#include "runtime/erase/strange_record.h"
+#include "runtime/codec/json.h"
 #include "runtime/sim/world.h"
+#include "runtime/type_erasure/invalid_record.h"
 #include "runtime/untrusted_text.h"
 
 namespace octet::sim {
@@ -33,7 +33,7 @@ void World::handle(Host& host, const NodeEvent& event) {
   try {
     if (!run_handler(host, event)) {
       if (event.kind == Kind::start) return stop_with_unreadable_disk(host);
-      ++undecodable_;
+      ++decode_errors_;
       trace_.refused(number);
       trace_.cause = 0;
       return;
@@ -90,7 +90,7 @@ void World::stop_after_failure(Host& host, const NodeEvent& event, std::string_v
 void World::stop_with_unreadable_disk(Host& host) {
   stop(host, "a node can read its disk",
        "node " + mention(host.address()) + " (" + std::string(host.node->class_name()) +
-           ") cannot start: " + strange_record(*host.node, host.disk.records()));
+           ") cannot start: " + invalid_record(*host.node, host.disk.records()));
 }
 
 /// The other nodes continue.

@@ -10,7 +10,7 @@
 #include <system_error>
 #include <utility>
 
-#include "runtime/content_of.h"
+#include "runtime/read_file.h"
 #include "runtime/storage/record_file.h"
 
 namespace octet {
@@ -77,7 +77,7 @@ void FileDisk::open_file() {
         folder_.string(), content.substr(0, content.find('\n'))));
   }
   const auto scanned = record_file::scan(std::string_view(content).substr(header_.size()));
-  const std::size_t sound = header_.size() + scanned.sound_bytes;
+  const std::size_t sound = header_.size() + scanned.valid_bytes;
   if (scanned.is_damaged) {
     throw DiskError(fmt::format("record {} in {} was damaged, at byte {}; nothing was changed",
                                 scanned.records.size() + 1, path_.string(), sound));

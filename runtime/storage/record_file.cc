@@ -53,7 +53,7 @@ Scanned scan(std::string_view file) {
       break;
     }
     decode(record, scanned.records.emplace_back());
-    scanned.sound_bytes = file.size() - left.size();
+    scanned.valid_bytes = file.size() - left.size();
   }
   return scanned;
 }

@@ -15,7 +15,7 @@ void append(std::string& out, const StoredRecord& record);
 
 struct Scanned {
   std::vector<StoredRecord> records;
-  std::size_t sound_bytes = 0;  // the length of these records in the file
+  std::size_t valid_bytes = 0;  // the length of these records in the file
   bool is_torn = false;         // an incomplete last record follows
   bool is_damaged = false;      // an invalid record follows that no crash can have left
 };

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "runtime/erase/any_node.h"
+#include "runtime/type_erasure/any_node.h"
 
 namespace octet {
 

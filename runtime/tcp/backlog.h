@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "runtime/erase/any_node.h"
+#include "runtime/type_erasure/any_node.h"
 
 namespace octet::tcp {
 

@@ -18,9 +18,9 @@
 namespace octet::tcp {
 namespace {
 
-constexpr std::size_t longest_line = 1U << 20;    // bytes
-constexpr std::size_t longest_queue = 16U << 20;  // bytes
-constexpr std::size_t most_unheard = 1'000;       // outputs
+constexpr std::size_t longest_line = 1U << 20;  // bytes
+constexpr std::size_t max_queue = 16U << 20;    // bytes
+constexpr std::size_t max_unsent = 1'000;       // outputs
 
 std::optional<NodeId> parse_node(std::string_view text) {
   std::uint32_t number = 0;
@@ -36,7 +36,7 @@ struct Control::Session : std::enable_shared_from_this<Session> {
 
   /// Disconnects a client that does not read its answers.
   void say(std::string_view line) {
-    if (queue.size() > longest_queue) {
+    if (queue.size() > max_queue) {
       asio::error_code ignored;
       socket.close(ignored);
       return;
@@ -67,11 +67,11 @@ struct Control::Session : std::enable_shared_from_this<Session> {
 Control::Control(asio::io_context& io, const asio::ip::tcp::endpoint& listen, Runner& runner,
                  ParseInput parse_input)
     : io_(io), acceptor_(io, listen), runner_(runner), parse_input_(std::move(parse_input)) {
-  runner_.on_output = [this](const Bytes& output) { tell_all(output); };
+  runner_.on_output = [this](const Bytes& output) { broadcast(output); };
   const auto begin = [this](asio::ip::tcp::socket socket) {
     const auto session = std::make_shared<Session>(std::move(socket));
     sessions_.insert(session);
-    for (const std::string& line : std::exchange(unheard_, {})) session->say(line);
+    for (const std::string& line : std::exchange(unsent_, {})) session->say(line);
     asio::co_spawn(io_, serve(session), rethrow);
   };
   asio::co_spawn(io_, accept_each(acceptor_, begin), rethrow);
@@ -98,20 +98,20 @@ asio::awaitable<void> Control::serve(std::shared_ptr<Session> session) {
 }
 
 std::string Control::answer(std::string_view line) {
-  const std::string_view verb = line.substr(0, line.find(' '));
-  const std::string_view rest = line.substr(std::min(verb.size() + 1, line.size()));
+  const std::string_view command = line.substr(0, line.find(' '));
+  const std::string_view rest = line.substr(std::min(command.size() + 1, line.size()));
   if (line == "view") return runner_.node().view_json();
   if (line == "heal") {
     runner_.heal();
     return "ok";
   }
-  if (verb == "cut") {
+  if (command == "cut") {
     const auto peer = parse_node(rest);
     if (!peer || !runner_.has_peer(*peer)) return "error: no node has this number";
     runner_.cut(*peer);
     return "ok";
   }
-  if (verb == "input") {
+  if (command == "input") {
     const auto input = parse_input_(rest);
     if (!input) return "error: this is no input of the protocol";
     return runner_.input(*input) ? "ok" : "error: the node does not know this input";
@@ -119,13 +119,13 @@ std::string Control::answer(std::string_view line) {
   return "error: say view, cut NODE, heal or input TEXT";
 }
 
-void Control::tell_all(const Bytes& output) {
+void Control::broadcast(const Bytes& output) {
   const Shown shown = runner_.node().show(List::output, output);
   const std::string line = "output " + shown.name + " " + shown.json;
   for (const auto& session : sessions_) session->say(line);
   if (!sessions_.empty()) return;
-  unheard_.push_back(line);
-  if (unheard_.size() > most_unheard) unheard_.pop_front();
+  unsent_.push_back(line);
+  if (unsent_.size() > max_unsent) unsent_.pop_front();
 }
 
 }  // namespace octet::tcp

@@ -11,7 +11,7 @@
 #include <string>
 #include <string_view>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 
 namespace octet::tcp {
 
@@ -42,14 +42,14 @@ class Control {
 
   asio::awaitable<void> serve(std::shared_ptr<Session> session);
   std::string answer(std::string_view line);
-  void tell_all(const Bytes& output);
+  void broadcast(const Bytes& output);
 
   asio::io_context& io_;
   asio::ip::tcp::acceptor acceptor_;
   Runner& runner_;
   ParseInput parse_input_;
   std::set<std::shared_ptr<Session>> sessions_;
-  std::deque<std::string> unheard_;
+  std::deque<std::string> unsent_;
 };
 
 }  // namespace octet::tcp

@@ -22,7 +22,7 @@ std::optional<Bytes> FrameReader::take() {
   std::uint32_t length = 0;
   if (left < sizeof(length)) return std::nullopt;
   std::memcpy(&length, arrived_.data() + taken_, sizeof(length));
-  if (length > longest_frame) throw Undecodable("the bytes are no frame of a node");
+  if (length > max_frame) throw DecodeError("the bytes are no frame of a node");
   if (left < sizeof(length) + length) return std::nullopt;
   Bytes frame = arrived_.substr(taken_ + sizeof(length), length);
   taken_ += sizeof(length) + length;
@@ -31,20 +31,20 @@ std::optional<Bytes> FrameReader::take() {
 
 /// Reads all bytes that have arrived, possibly many frames. False at the end of the connection.
 asio::awaitable<bool> FrameReader::read_more() {
-  constexpr std::size_t most = 32U << 10;
+  constexpr std::size_t max = 32U << 10;
   arrived_.erase(0, std::exchange(taken_, 0));
   const std::size_t before = arrived_.size();
-  arrived_.resize(before + most);
+  arrived_.resize(before + max);
   asio::error_code error;
   const std::size_t more =
-      co_await socket_.async_read_some(asio::buffer(arrived_.data() + before, most),
+      co_await socket_.async_read_some(asio::buffer(arrived_.data() + before, max),
                                        asio::redirect_error(asio::use_awaitable, error));
   arrived_.resize(before + more);
   co_return !error;
 }
 
 void append_frame(std::string& out, const Bytes& bytes) {
-  OCTET_CHECK(bytes.size() <= longest_frame, "a message must fit into a frame");
+  OCTET_CHECK(bytes.size() <= max_frame, "a message must fit into a frame");
   const auto length = static_cast<std::uint32_t>(bytes.size());
   out.append(reinterpret_cast<const char*>(&length), sizeof(length));
   out.append(bytes);

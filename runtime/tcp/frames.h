@@ -6,14 +6,14 @@
 #include <optional>
 #include <string>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 
 /// The format of messages between the processes of a cluster. Each message is a frame: its length
 /// in four bytes, least significant first, and then its bytes. The first frame of a connection is a
 /// Hello.
 namespace octet::tcp {
 
-constexpr std::uint32_t longest_frame = 64U << 20;  // bytes
+constexpr std::uint32_t max_frame = 64U << 20;  // bytes
 
 /// Introduces a node and its protocol. A connection that begins with anything else is closed.
 struct Hello {
@@ -27,7 +27,7 @@ class FrameReader {
  public:
   explicit FrameReader(asio::ip::tcp::socket& socket) : socket_(socket) {}
 
-  /// The next frame, or nothing at the end of the connection. Throws Undecodable when the announced
+  /// The next frame, or nothing at the end of the connection. Throws DecodeError when the announced
   /// length is above the limit. Takes memory for bytes that have arrived, not for announced ones.
   asio::awaitable<std::optional<Bytes>> next();
 

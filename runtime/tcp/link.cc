@@ -47,8 +47,8 @@ void Link::send(const Bytes& message) {
 }
 
 bool Link::has_room(const Bytes& message) const {
-  if (message.size() > longest_frame) return false;
-  return queue_.empty() || queue_.size() + message.size() <= longest_queue;
+  if (message.size() > max_frame) return false;
+  return queue_.empty() || queue_.size() + message.size() <= max_queue;
 }
 
 void Link::cut(bool is_cut) {

@@ -6,7 +6,7 @@
 #include <memory>
 #include <string>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 
 namespace octet::tcp {
 
@@ -17,7 +17,7 @@ namespace octet::tcp {
 /// A message longer than the queue is sent alone.
 class Link : public std::enable_shared_from_this<Link> {
  public:
-  static constexpr std::size_t longest_queue = 16U << 20;  // bytes
+  static constexpr std::size_t max_queue = 16U << 20;  // bytes
 
   /// `hello` is the first frame of every connection.
   Link(asio::io_context& io, asio::ip::tcp::endpoint to, Bytes hello);

@@ -9,7 +9,7 @@
 #include <exception>
 
 #include "runtime/lines.h"
-#include "runtime/tcp/places.h"
+#include "runtime/tcp/endpoints.h"
 #include "runtime/tcp/spawn.h"
 
 namespace octet::tcp {
@@ -23,21 +23,21 @@ struct OperatorArguments {
   bool on_terminal = false;
 };
 
-Operated operated_by(const OperatorArguments& arguments) {
-  Operated cluster{.controls = places_of(arguments.nodes),
-                   .members = {},
-                   .data = arguments.data,
-                   .on_terminal = arguments.on_terminal};
+OperatorConfig config_of(const OperatorArguments& arguments) {
+  OperatorConfig cluster{.controls = parse_endpoints(arguments.nodes),
+                         .members = {},
+                         .data = arguments.data,
+                         .on_terminal = arguments.on_terminal};
   for (const auto& [id, at] : cluster.controls) cluster.members.push_back(id);
-  cluster.controls.merge(places_of(arguments.clients));
+  cluster.controls.merge(parse_endpoints(arguments.clients));
   return cluster;
 }
 
 /// Serves one connection at a time.
-asio::awaitable<void> take_lines(asio::ip::tcp::acceptor& acceptor, const Obey& obey) {
+asio::awaitable<void> take_lines(asio::ip::tcp::acceptor& acceptor, const CommandHandler& execute) {
   while (true) {
     asio::ip::tcp::socket socket = co_await acceptor.async_accept(asio::use_awaitable);
-    co_await each_line(socket, obey);
+    co_await each_line(socket, execute);
   }
 }
 
@@ -49,8 +49,9 @@ void print(const std::string& text) {
   std::fflush(stdout);
 }
 
-int run_operator(int argc, char** argv, std::string_view help,
-                 const std::function<Obey(asio::io_context&, const Operated&)>& make) {
+int run_operator(
+    int argc, char** argv, std::string_view help,
+    const std::function<CommandHandler(asio::io_context&, const OperatorConfig&)>& make) {
   CLI::App app("Understands the commands of a cluster's protocol.");
   OperatorArguments arguments;
   app.add_option("--control", arguments.control, "The port where it takes commands")->required();
@@ -71,9 +72,9 @@ int run_operator(int argc, char** argv, std::string_view help,
     asio::io_context io(1);
     asio::signal_set stop(io, SIGINT, SIGTERM);
     stop.async_wait([&](asio::error_code, int) { io.stop(); });
-    const Obey obey = make(io, operated_by(arguments));
+    const CommandHandler execute = make(io, config_of(arguments));
     asio::ip::tcp::acceptor acceptor(io, {asio::ip::address_v4::loopback(), arguments.control});
-    asio::co_spawn(io, take_lines(acceptor, obey), rethrow);
+    asio::co_spawn(io, take_lines(acceptor, execute), rethrow);
     print(std::string(help));
     print("the operator is ready");
     io.run();

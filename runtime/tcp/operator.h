@@ -14,7 +14,7 @@
 namespace octet::tcp {
 
 /// What an operator knows about its cluster. runtime/cluster/setup.h says what an operator is.
-struct Operated {
+struct OperatorConfig {
   std::map<NodeId, asio::ip::tcp::endpoint> controls;  // the control ports of all nodes
   std::vector<NodeId> members;                         // those that are members at first
   std::filesystem::path data;                          // a folder for the operator's files
@@ -22,7 +22,7 @@ struct Operated {
 };
 
 /// Carries out a line that a person has typed.
-using Obey = std::function<void(std::string_view line)>;
+using CommandHandler = std::function<void(std::string_view line)>;
 
 /// The main() of an operator's process, as runtime/cluster starts it:
 ///
@@ -30,8 +30,9 @@ using Obey = std::function<void(std::string_view line)>;
 ///
 /// The ports are the control ports of the nodes; --clients names nodes that are no members at
 /// first. The operator gets its lines at its own control port. `help` lists its commands.
-int run_operator(int argc, char** argv, std::string_view help,
-                 const std::function<Obey(asio::io_context&, const Operated&)>& make);
+int run_operator(
+    int argc, char** argv, std::string_view help,
+    const std::function<CommandHandler(asio::io_context&, const OperatorConfig&)>& make);
 
 /// Prints a line or several, at once.
 void print(const std::string& text);

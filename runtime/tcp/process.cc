@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "runtime/storage/file_disk.h"
-#include "runtime/tcp/places.h"
+#include "runtime/tcp/endpoints.h"
 #include "runtime/tcp/runner.h"
 
 namespace octet::tcp {
@@ -40,7 +40,7 @@ std::vector<std::string> all_texts(const Arguments& arguments) {
 
 std::vector<NodeId> members(const Arguments& arguments) {
   std::vector<NodeId> ids;
-  for (const auto& [id, endpoint] : places_of(arguments.nodes)) ids.push_back(id);
+  for (const auto& [id, endpoint] : parse_endpoints(arguments.nodes)) ids.push_back(id);
   return ids;
 }
 
@@ -48,7 +48,7 @@ RunnerOptions runner_options(const Arguments& arguments, const Program& program)
   RunnerOptions options{.id = arguments.id,
                         .protocol = program.protocol,
                         .listen = {},
-                        .peers = places_of(all_texts(arguments))};
+                        .peers = parse_endpoints(all_texts(arguments))};
   const auto own = options.peers.extract(options.id);
   if (!own) throw std::runtime_error("--nodes does not name node " + std::to_string(arguments.id));
   options.listen = own.mapped();
@@ -57,17 +57,17 @@ RunnerOptions runner_options(const Arguments& arguments, const Program& program)
 
 /// Prints each problem once, and at most 100 different ones, because a peer may repeat its
 /// mistakes.
-class Complaints {
+class ErrorLog {
  public:
-  explicit Complaints(std::uint32_t id) : id_(id) {}
+  explicit ErrorLog(std::uint32_t id) : id_(id) {}
 
   void operator()(const std::string& what) {
-    if (said_.size() == most || !said_.insert(what).second) return;
+    if (said_.size() == max || !said_.insert(what).second) return;
     std::fprintf(stderr, "node %u: %s\n", id_, what.c_str());
   }
 
  private:
-  static constexpr std::size_t most = 100;
+  static constexpr std::size_t max = 100;
 
   std::uint32_t id_;
   std::set<std::string> said_;
@@ -82,10 +82,10 @@ void run(const Arguments& arguments, const Program& program) {
   const std::size_t torn = disk->torn_bytes();
   Runner runner(io, options, program.make(options.id, members(arguments)), std::move(disk));
   const Control control(io, loopback(arguments.control), runner, program.parse_input);
-  if (program.tell) runner.on_output = program.tell;
+  if (program.on_output) runner.on_output = program.on_output;
   const auto served =
       program.serve ? program.serve(io, loopback(arguments.serve), runner) : nullptr;
-  runner.on_refusal = Complaints(arguments.id);
+  runner.on_refusal = ErrorLog(arguments.id);
   if (torn > 0) {
     std::fprintf(stderr, "node %u: a crash left an incomplete record; removed its %zu bytes\n",
                  arguments.id, torn);

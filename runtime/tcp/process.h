@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "runtime/erase/any_node.h"
 #include "runtime/tcp/control.h"
+#include "runtime/type_erasure/any_node.h"
 
 namespace CLI {
 class App;
@@ -27,8 +27,8 @@ struct Program {
       serve = {};
   /// Adds this program's own options to the command line.
   std::function<void(CLI::App&)> add_options = {};
-  /// Takes the node's outputs. Without it, the control port tells them.
-  std::function<void(const Bytes& output)> tell = {};
+  /// Takes the node's outputs. Without it, the control port sends them.
+  std::function<void(const Bytes& output)> on_output = {};
 };
 
 /// The main() of a node's process:

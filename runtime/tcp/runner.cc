@@ -9,10 +9,10 @@
 #include <string_view>
 #include <utility>
 
-#include "runtime/erase/strange_record.h"
 #include "runtime/tcp/accept.h"
 #include "runtime/tcp/frames.h"
 #include "runtime/tcp/spawn.h"
+#include "runtime/type_erasure/invalid_record.h"
 
 namespace octet::tcp {
 
@@ -23,7 +23,7 @@ Hello hello_in(const Bytes& bytes) {
   Hello hello;
   try {
     decode(bytes, hello);
-  } catch (const Undecodable&) {
+  } catch (const DecodeError&) {
     hello.magic.clear();
   }
   return hello;
@@ -58,7 +58,7 @@ void Runner::start() {
   asio::co_spawn(io_, accept_each(acceptor_, begin), rethrow);
   const std::vector<Bytes> records = disk_->read();
   if (!handle([&] { return node_->start(records, *this, effects_); })) {
-    throw DiskError("cannot start: " + strange_record(*node_, records));
+    throw DiskError("cannot start: " + invalid_record(*node_, records));
   }
 }
 
@@ -91,7 +91,7 @@ asio::awaitable<void> Runner::receive(asio::ip::tcp::socket socket) {
   const auto first = co_await next(frames, "refused a connection: ");
   if (!first) co_return;
   const Hello hello = hello_in(*first);
-  if (const std::string wrong = what_is_wrong(hello); !wrong.empty()) {
+  if (const std::string wrong = validate(hello); !wrong.empty()) {
     co_return on_refusal("refused a connection: " + wrong);
   }
   const std::string name = "node " + std::to_string(hello.from.value);
@@ -105,7 +105,7 @@ asio::awaitable<void> Runner::receive(asio::ip::tcp::socket socket) {
 }
 
 /// Says why a peer is refused, without quoting it: its bytes may be anything.
-std::string Runner::what_is_wrong(const Hello& hello) const {
+std::string Runner::validate(const Hello& hello) const {
   if (hello.magic != Hello().magic) return "the peer is no node";
   if (hello.protocol != options_.protocol) return "the node uses another protocol";
   if (!options_.peers.contains(hello.from)) return "the node does not belong to this cluster";
@@ -116,7 +116,7 @@ asio::awaitable<std::optional<Bytes>> Runner::next(FrameReader& frames,
                                                    std::string_view otherwise) {
   try {
     co_return co_await frames.next();
-  } catch (const Undecodable& error) {
+  } catch (const DecodeError& error) {
     on_refusal(std::string(otherwise) + error.what());
     co_return std::nullopt;
   }

@@ -16,11 +16,11 @@
 #include <string_view>
 #include <vector>
 
-#include "runtime/erase/any_node.h"
 #include "runtime/storage/disk.h"
 #include "runtime/tcp/backlog.h"
 #include "runtime/tcp/frames.h"
 #include "runtime/tcp/link.h"
+#include "runtime/type_erasure/any_node.h"
 
 namespace octet::tcp {
 
@@ -77,7 +77,7 @@ class Runner final : public Environment {
  private:
   asio::awaitable<void> receive(asio::ip::tcp::socket socket);
   asio::awaitable<std::optional<Bytes>> next(FrameReader& frames, std::string_view otherwise);
-  std::string what_is_wrong(const Hello& hello) const;
+  std::string validate(const Hello& hello) const;
   void perform(AnyEffect effect);
   void set_timer(const AnyEffect& effect);
   void write_batch();

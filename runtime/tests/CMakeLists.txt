@@ -30,6 +30,6 @@ register_test(tsan.runtime COMMAND runtime_test_thread --gtest_filter=Conformanc
 # What the compiler says to who forgets a handler.
 add_test(NAME Contract.AMissingHandlerIsOneSentence
   COMMAND ${CMAKE_CXX_COMPILER} -std=c++20 -fsyntax-only -I${CMAKE_SOURCE_DIR}
-          ${CMAKE_CURRENT_SOURCE_DIR}/erase/missing_handler.cc)
+          ${CMAKE_CURRENT_SOURCE_DIR}/codec/missing_handler.cc)
 set_tests_properties(Contract.AMissingHandlerIsOneSentence PROPERTIES LABELS "units;runtime;quick"
   PASS_REGULAR_EXPRESSION "a message of the protocol has no handler: write void on\\(")

@@ -57,10 +57,10 @@ TEST(ChildProcess, WhatNobodyWantsGoesNowhere) {
 
 TEST(ChildProcess, SaysHowItEnded) {
   ChildProcess failing(shell("exit 7"));
-  EXPECT_EQ(failing.wait(), (Ending{.exit_code = 7}));
-  EXPECT_EQ(failing.kill(), (Ending{.exit_code = 7}));
+  EXPECT_EQ(failing.wait(), (ExitStatus{.exit_code = 7}));
+  EXPECT_EQ(failing.kill(), (ExitStatus{.exit_code = 7}));
   ChildProcess killed(shell("kill -TERM $$"));
-  EXPECT_EQ(killed.wait(), (Ending{.signal = SIGTERM}));
+  EXPECT_EQ(killed.wait(), (ExitStatus{.signal = SIGTERM}));
 }
 
 TEST(ChildProcess, CanBeStoppedAndKilled) {
@@ -68,7 +68,7 @@ TEST(ChildProcess, CanBeStoppedAndKilled) {
   EXPECT_EQ(process.read_line(), "up");
   EXPECT_TRUE(process.signal(SIGSTOP));
   EXPECT_TRUE(process.is_running());
-  EXPECT_EQ(process.kill(), (Ending{.signal = SIGKILL}));
+  EXPECT_EQ(process.kill(), (ExitStatus{.signal = SIGKILL}));
   EXPECT_FALSE(process.is_running());
   EXPECT_FALSE(process.signal(SIGCONT));
 }

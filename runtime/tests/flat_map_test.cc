@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 
 namespace octet {
 namespace {

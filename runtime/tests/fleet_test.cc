@@ -39,7 +39,7 @@ TEST(Fleet, SaysWhyAProgramHasEnded) {
 TEST(Fleet, ProgramsAreKilledAndRestarted) {
   Fleet fleet;
   EXPECT_FALSE(fleet.is_up("it"));
-  for (int life = 0; life < 2; ++life) {
+  for (int incarnation = 0; incarnation < 2; ++incarnation) {
     fleet.start("it", {"sleep", "1000"});
     EXPECT_TRUE(fleet.pause("it"));
     EXPECT_TRUE(fleet.is_up("it"));
@@ -55,8 +55,8 @@ TEST(Fleet, WhatAProgramHasStartedEndsWithIt) {
   std::array<int, 2> ends{};
   ASSERT_EQ(pipe(ends.data()), 0);
   Fleet fleet;
-  const std::string tell = "echo > /dev/fd/" + std::to_string(ends[1]);
-  fleet.start("it", {"sh", "-c", "sleep 1000 & " + tell + "; wait"});
+  const std::string notify = "echo > /dev/fd/" + std::to_string(ends[1]);
+  fleet.start("it", {"sh", "-c", "sleep 1000 & " + notify + "; wait"});
   close(ends[1]);  // now only those two have this end
   char byte = 0;
   EXPECT_EQ(read(ends[0], &byte, 1), 1);
@@ -69,7 +69,7 @@ TEST(Fleet, AListenerHearsAProgramThatClosesItsOutputAndGoesOn) {
   asio::io_context io(1);
   Fleet fleet;
   std::vector<std::string> lines;
-  Ending end;
+  ExitStatus end;
   // Ends the program while the event loop runs, which must not wait for it.
   asio::steady_timer later(io);
   const auto on_line = [&](const std::string& line) {
@@ -79,17 +79,18 @@ TEST(Fleet, AListenerHearsAProgramThatClosesItsOutputAndGoesOn) {
   };
   const std::string script =
       "trap 'exit 3' TERM; echo one; exec >&- 2>&-; while :; do sleep 0.01; done";
-  fleet.start("it", {"sh", "-c", script}, {io, on_line, [&](const Ending& how) { end = how; }});
+  fleet.start("it", {"sh", "-c", script}, {io, on_line, [&](const ExitStatus& how) { end = how; }});
   io.run();
   EXPECT_EQ(lines, std::vector<std::string>{"one"});
-  EXPECT_EQ(end, Ending{.exit_code = 3});
+  EXPECT_EQ(end, ExitStatus{.exit_code = 3});
 }
 
 TEST(Fleet, AListenerDoesNotHearOfAKill) {
   asio::io_context io(1);
   Fleet fleet;
-  fleet.start("it", {"sleep", "1000"},
-              {io, [](const std::string&) {}, [](const Ending&) { FAIL() << "kill() ended it"; }});
+  fleet.start(
+      "it", {"sleep", "1000"},
+      {io, [](const std::string&) {}, [](const ExitStatus&) { FAIL() << "kill() ended it"; }});
   EXPECT_TRUE(fleet.kill("it"));
   io.run();
 }

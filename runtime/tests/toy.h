@@ -5,9 +5,9 @@
 #include <string>
 #include <variant>
 
-#include "runtime/erase/erased_node.h"
-#include "runtime/search/search.h"
+#include "runtime/model_checker/explore.h"
 #include "runtime/sim/world.h"
+#include "runtime/type_erasure/erased_node.h"
 
 /// A node that does what a test says, for what no protocol should do.
 namespace octet::toy {
@@ -21,7 +21,7 @@ struct Tick {
 struct Do {
   int number = 0;
 };
-struct Told {
+struct Emitted {
   int number = 0;
 };
 struct Note {
@@ -35,28 +35,28 @@ struct Protocol : ProtocolDefaults {
   using Message = std::variant<Say>;
   using Timer = std::variant<Tick>;
   using Input = std::variant<Do>;
-  using Output = std::variant<Told>;
+  using Output = std::variant<Emitted>;
   using Record = std::variant<Note, Mark>;
 };
 using Context = octet::Context<Protocol>;
 
 struct Toy;
 
-/// Adds a digit to what the toy has heard.
-inline void hear(Toy& toy, int number, Context&);
+/// Adds a digit to what the toy has received.
+inline void receive(Toy& toy, int number, Context&);
 
 struct Toy {
   using Protocol = toy::Protocol;
   struct View {
-    int heard = 0;
+    int received = 0;
     int restored = 0;
   };
 
   /// What it does when it is told to, and what when a message comes or a timer fires.
   struct Script {
     void (*on_do)(Toy&, int, Context&) = [](Toy&, int, Context&) {};
-    void (*on_say)(Toy&, int, Context&) = hear;
-    void (*on_tick)(Toy&, int, Context&) = hear;
+    void (*on_say)(Toy&, int, Context&) = receive;
+    void (*on_tick)(Toy&, int, Context&) = receive;
 
     bool operator==(const Script&) const = default;
   };
@@ -70,25 +70,25 @@ struct Toy {
   void on(const Say& say, NodeId, Context& ctx) { script.on_say(*this, say.number, ctx); }
   void on(const Tick& tick, Context& ctx) { script.on_tick(*this, tick.number, ctx); }
 
-  View view() const { return {heard, restored}; }
+  View view() const { return {received, restored}; }
   bool operator==(const Toy&) const = default;
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(heard, restored);
+    archive(received, restored);
   }
 
   Script script = {};
-  int heard = 0;
+  int received = 0;
   int restored = 0;
   int secret = 0;  // that serialize() forgets
 };
 
-inline Bytes told_to(int number) {
+inline Bytes input_of(int number) {
   return encode(Protocol::Input(Do{number}));
 }
 
-inline void hear(Toy& toy, int number, Context&) {
-  toy.heard = toy.heard * 10 + number;
+inline void receive(Toy& toy, int number, Context&) {
+  toy.received = toy.received * 10 + number;
 }
 
 inline void say_to_2(Toy&, int number, Context& ctx) {
@@ -102,21 +102,21 @@ inline void add_toys(sim::World& world, const Toy::Script& script) {
 }
 
 /// Toys 1 and 2; toy 1 is told to do 1, then 2, and so on.
-inline search::Model toys(Toy::Script script, int inputs = 1) {
-  search::Model model{.nodes = {1, 2},
-                      .make = [script](NodeId) { return make_node(Toy{.script = script}); }};
-  for (int i = 1; i <= inputs; ++i) model.inputs.push_back({1, told_to(i)});
+inline model_checker::Model toys(Toy::Script script, int inputs = 1) {
+  model_checker::Model model{.nodes = {1, 2},
+                             .make = [script](NodeId) { return make_node(Toy{.script = script}); }};
+  for (int i = 1; i <= inputs; ++i) model.inputs.push_back({1, input_of(i)});
   return model;
 }
 
-/// What a node has heard, in every state in which it is up.
-inline std::set<int> everything_heard(search::Model model, NodeId by) {
+/// What a node has received, in every state in which it is up.
+inline std::set<int> everything_received(model_checker::Model model, NodeId by) {
   std::set<int> all;
-  model.invariant("", [&all, by](const search::Snapshot& at) {
-    if (const auto* view = at.view<Toy::View>(by)) all.insert(view->heard);
+  model.invariant("", [&all, by](const model_checker::Snapshot& at) {
+    if (const auto* view = at.view<Toy::View>(by)) all.insert(view->received);
     return std::string();
   });
-  search::explore(model);
+  model_checker::explore(model);
   return all;
 }
 

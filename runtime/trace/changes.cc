@@ -105,7 +105,7 @@ std::vector<Change> changes(std::string_view before, std::string_view after) {
   return comparison.take();
 }
 
-std::string text_of(const Change& change) {
+std::string to_string(const Change& change) {
   if (change.before.empty()) return fmt::format("{}: {}", change.field, change.after);
   return fmt::format("{}: {}, {}", change.field, change.before,
                      change.after.empty() ? "gone" : "now " + change.after);
@@ -122,7 +122,7 @@ std::string notable_change(std::string_view before, std::string_view after) {
   };
   for (const auto& [name, value] : now.items()) {
     const bool is_word = value.is_string() && old.contains(name) && old[name].is_string();
-    if (is_word && old[name] != value) add(text_of({name, old[name].dump(), value.dump()}));
+    if (is_word && old[name] != value) add(to_string({name, old[name].dump(), value.dump()}));
   }
   add(shorter_log(old, now));
   return text;

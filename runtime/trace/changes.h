@@ -20,7 +20,7 @@ struct Change {
 std::vector<Change> changes(std::string_view before, std::string_view after);
 
 /// "copied: 4, now 5".
-std::string text_of(const Change& change);
+std::string to_string(const Change& change);
 
 /// The changes that say most about a mistake: a field that is a word has another one, such as
 /// `role`, or a list `log` gets shorter. Empty if there is none.

@@ -13,9 +13,9 @@ using Kind = Event::Kind;
 using Texts = std::vector<std::string>;
 using Before = std::vector<const std::string*>;  // of states_before()
 
-constexpr std::size_t most_nodes = 8;
-constexpr std::size_t most_quotes = 4;  // with more, the violation shows a whole state
-constexpr std::size_t most_shorter_logs = 3;
+constexpr std::size_t max_nodes = 8;
+constexpr std::size_t max_quotes = 4;  // with more, the violation shows a whole state
+constexpr std::size_t max_shorter_logs = 3;
 
 bool mentions(const Event& event, const Texts& quotes) {
   if (event.kind != Kind::deliver && event.kind != Kind::input) return false;
@@ -36,7 +36,7 @@ void add_mentions(const Trace& trace, const std::set<NodeId>& nodes,
                   std::map<std::uint64_t, std::string>& clues) {
   Texts quotes;
   for (const std::string& value : trace.violation.mentions.values) quotes.push_back(quote(value));
-  if (quotes.size() > most_quotes) return;
+  if (quotes.size() > max_quotes) return;
   std::vector<std::uint64_t> numbers;
   while (!quotes.empty()) {
     numbers = that_mention(trace, quotes);
@@ -47,7 +47,7 @@ void add_mentions(const Trace& trace, const std::set<NodeId>& nodes,
   for (const std::uint64_t number : numbers) {
     const NodeId node = trace.events[number - 1].node;
     const bool is_first = !last.contains(node);
-    if (is_first && last.size() < most_nodes) clues[number] = quotes.back();
+    if (is_first && last.size() < max_nodes) clues[number] = quotes.back();
     last[node] = number;
   }
   for (const auto& [node, number] : last) {
@@ -69,7 +69,7 @@ void add_last_changes(const Trace& trace, const Before& before, std::set<NodeId>
 void add_shorter_logs(const Trace& trace, const Before& before,
                       std::map<std::uint64_t, std::string>& clues) {
   std::size_t found = 0;
-  for (std::uint64_t number = trace.events.size(); number > 0 && found < most_shorter_logs;
+  for (std::uint64_t number = trace.events.size(); number > 0 && found < max_shorter_logs;
        --number) {
     const std::string& state = trace.events[number - 1].state;
     const std::string* const old = before[number - 1];

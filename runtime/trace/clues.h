@@ -11,7 +11,7 @@
 namespace octet::trace {
 
 /// For each event, the state that its node showed just before. Empty if the node had not shown one
-/// in this life. Refers to the trace.
+/// in this incarnation. Refers to the trace.
 std::vector<const std::string*> states_before(const Trace& trace);
 
 /// Whether a node handled this event and shows the same state as before. False if it has no view.

@@ -5,7 +5,7 @@
 #include <iterator>
 #include <map>
 
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 
 namespace octet::trace {
 namespace {
@@ -14,8 +14,8 @@ std::string first_line(const Trace& trace) {
   std::vector<std::uint32_t> clients;
   for (const ClientId client : trace.clients) clients.push_back(client.value);
   return fmt::format("{{\"octet_history\":{},\"title\":{},\"seed\":{},\"clients\":{},\"end\":{}}}",
-                     history_version, erase::to_json(trace.title), trace.seed,
-                     erase::to_json(clients), trace.end.count());
+                     history_version, codec::to_json(trace.title), trace.seed,
+                     codec::to_json(clients), trace.end.count());
 }
 
 std::string operation_line(const Trace& trace, const Operation& operation) {
@@ -24,7 +24,7 @@ std::string operation_line(const Trace& trace, const Operation& operation) {
   std::string line = fmt::format("{{\"client\":{},\"call\":{}", call.node.value, call.at.count());
   const auto out = std::back_inserter(line);
   if (result != nullptr) fmt::format_to(out, ",\"return\":{}", result->at.count());
-  fmt::format_to(out, ",\"op\":{},\"arguments\":{}", erase::to_json(call.name),
+  fmt::format_to(out, ",\"op\":{},\"arguments\":{}", codec::to_json(call.name),
                  call.json.empty() ? "{}" : call.json);
   const Outcome outcome = result != nullptr ? outcome_of(result->name) : Outcome::unknown;
   fmt::format_to(out, ",\"outcome\":\"{}\"", name_of(outcome));
@@ -40,7 +40,7 @@ std::string operation_line(const Trace& trace, const Operation& operation) {
 
 std::vector<Operation> operations(const Trace& trace) {
   std::vector<Operation> all;
-  std::map<std::uint64_t, std::size_t> open;  // places of those that have not ended
+  std::map<std::uint64_t, std::size_t> open;  // positions of those that have not ended
   for (std::uint64_t number = 1; number <= trace.events.size(); ++number) {
     const Event& event = trace.events[number - 1];
     if (event.kind == Event::Kind::call) {

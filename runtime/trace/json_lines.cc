@@ -5,8 +5,8 @@
 #include <iterator>
 #include <nlohmann/json.hpp>
 
+#include "runtime/codec/json.h"
 #include "runtime/count_of.h"
-#include "runtime/erase/json.h"
 
 namespace octet::trace {
 namespace {
@@ -17,7 +17,7 @@ using json = nlohmann::ordered_json;
 void append_text(std::string& line, std::string_view field, std::string_view text) {
   if (text.empty()) return;
   fmt::format_to(std::back_inserter(line), ",\"{}\":", field);
-  erase::write_json_string(line, text);
+  codec::write_json_string(line, text);
 }
 
 void append_number(std::string& line, std::string_view field, std::uint64_t number) {
@@ -43,15 +43,15 @@ std::string head_line(const Trace& trace) {
   append_number(line, "seed", trace.seed);
   append_text(line, "violation", trace.violation);
   if (const Mentions& about = trace.violation.mentions; about != Mentions()) {
-    append_json(line, "violation_nodes", erase::to_json(numbers_of(about.nodes)));
-    append_json(line, "violation_values", erase::to_json(about.values));
+    append_json(line, "violation_nodes", codec::to_json(numbers_of(about.nodes)));
+    append_json(line, "violation_values", codec::to_json(about.values));
   }
-  append_json(line, "witnesses", erase::to_json(trace.witnesses));
-  append_json(line, "plan", erase::to_json(trace.plan));
+  append_json(line, "witnesses", codec::to_json(trace.witnesses));
+  append_json(line, "plan", codec::to_json(trace.plan));
   append_text(line, "replay", trace.replay);
-  append_json(line, "nodes", erase::to_json(numbers_of(trace.nodes)));
+  append_json(line, "nodes", codec::to_json(numbers_of(trace.nodes)));
   if (!trace.clients.empty())
-    append_json(line, "clients", erase::to_json(numbers_of(trace.clients)));
+    append_json(line, "clients", codec::to_json(numbers_of(trace.clients)));
   fmt::format_to(std::back_inserter(line), ",\"end\":{}}}", trace.end.count());
   return line;
 }
@@ -89,12 +89,12 @@ bool is_shallow(std::string_view line) {
 
 json parse(const std::string& line, std::size_t number) {
   if (!is_shallow(line)) {
-    throw Unreadable(fmt::format("line {} of the trace is nested too deeply", number));
+    throw ParseError(fmt::format("line {} of the trace is nested too deeply", number));
   }
   try {
     return json::parse(line);
   } catch (const json::exception&) {
-    throw Unreadable(fmt::format("line {} of the trace is no JSON; was the file cut off?", number));
+    throw ParseError(fmt::format("line {} of the trace is no JSON; was the file cut off?", number));
   }
 }
 
@@ -122,9 +122,9 @@ Event read_event(const json& fields) {
 
 Trace read_head(const json& head) {
   const int version = head.is_object() ? head.value("octet_trace", 0) : 0;
-  if (version == 0) throw Unreadable("this is no trace: its first line has no \"octet_trace\"");
+  if (version == 0) throw ParseError("this is no trace: its first line has no \"octet_trace\"");
   if (version != format_version) {
-    throw Unreadable(fmt::format("this trace has version {}; this program reads version {}",
+    throw ParseError(fmt::format("this trace has version {}; this program reads version {}",
                                  version, format_version));
   }
   Trace trace{.title = head.value("title", ""),
@@ -164,7 +164,7 @@ void write_json_lines(std::ostream& out, const Trace& trace) {
 
 Trace read_json_lines(std::istream& in) {
   std::string line;
-  if (!std::getline(in, line)) throw Unreadable("the trace is empty");
+  if (!std::getline(in, line)) throw ParseError("the trace is empty");
   Trace trace;
   std::size_t number = 1;
   try {
@@ -176,15 +176,15 @@ Trace read_json_lines(std::istream& in) {
       } else if (fields["events"] == trace.events.size()) {
         return trace;
       } else {
-        throw Unreadable(fmt::format("the trace has {}, not {} as its last line says",
+        throw ParseError(fmt::format("the trace has {}, not {} as its last line says",
                                      count_of(trace.events.size(), "event"),
                                      fields["events"].dump()));
       }
     }
   } catch (const json::exception& error) {
-    throw Unreadable(fmt::format("line {} of the trace: {}", number, error.what()));
+    throw ParseError(fmt::format("line {} of the trace: {}", number, error.what()));
   }
-  throw Unreadable(fmt::format("the trace ends after {}, without its last line: it was cut off",
+  throw ParseError(fmt::format("the trace ends after {}, without its last line: it was cut off",
                                count_of(trace.events.size(), "event")));
 }
 

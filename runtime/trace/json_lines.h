@@ -29,13 +29,13 @@ constexpr int format_version = 1;
 std::string file_name(std::string_view test, std::uint64_t seed);
 
 /// Says in a sentence what is wrong with a file.
-struct Unreadable : std::runtime_error {
+struct ParseError : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
 void write_json_lines(std::ostream& out, const Trace& trace);
 
-/// Throws Unreadable.
+/// Throws ParseError.
 Trace read_json_lines(std::istream& in);
 
 }  // namespace octet::trace

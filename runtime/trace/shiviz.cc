@@ -4,14 +4,14 @@
 
 #include <algorithm>
 
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 #include "runtime/trace/text.h"
 
 namespace octet::trace {
 namespace {
 
 std::string host_of(NodeId node) {
-  return "node" + erase::id_text(node);
+  return "node" + codec::id_text(node);
 }
 
 /// "node2" or "client1", in the order of a clock.
@@ -47,7 +47,7 @@ void write_shiviz(std::ostream& out, const Trace& trace) {
     const std::string host =
         event.is_of_client() ? fmt::format("client{}", event.node.value) : host_of(event.node);
     out << fmt::format("{} {}\n#{} {} {}\n", host, clock_text(hosts, clocks[i]), i + 1,
-                       time_text(event.at), in_words(event));
+                       time_text(event.at), to_sentence(event));
   }
 }
 

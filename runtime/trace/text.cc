@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <array>
 
+#include "runtime/codec/json.h"
 #include "runtime/count_of.h"
-#include "runtime/erase/json.h"
 #include "runtime/trace/history.h"
 
 namespace octet::trace {
@@ -60,28 +60,28 @@ std::string origin(const Trace& trace, std::uint64_t number) {
   if (event.cause > 0) text = fmt::format("by #{}", event.cause);
   if (const std::uint64_t call = call_of(trace, number); call > 0) {
     text += fmt::format("{}{} after its call #{}", text.empty() ? "" : ", ",
-                        erase::duration_text(event.at - trace.events[call - 1].at), call);
+                        codec::duration_text(event.at - trace.events[call - 1].at), call);
   }
   return text.empty() ? text : "  (" + text + ')';
 }
 
 }  // namespace
 
-std::string in_words(const Event& event) {
+std::string to_sentence(const Event& event) {
   const std::string_view sentence = words[static_cast<std::size_t>(event.kind)];
   std::string text =
       fmt::format(fmt::runtime(sentence), fmt::arg("name", event.name + event.json),
                   fmt::arg("outcome", event.name + (event.json.empty() ? "" : ": " + event.json)),
-                  fmt::arg("peer", erase::id_text(event.peer)), fmt::arg("text", event.text));
+                  fmt::arg("peer", codec::id_text(event.peer)), fmt::arg("text", event.text));
   // The sentences of the other faults contain their text already.
   const bool is_shown = sentence.find("{text}") != std::string_view::npos;
   if (!event.text.empty() && !is_shown) text += ": " + event.text;
   return on_one_line(text);
 }
 
-std::string place_of(const Event& event) {
+std::string actor_of(const Event& event) {
   if (event.is_of_client()) return "client " + std::to_string(event.node.value);
-  return event.node == NodeId() ? "network" : "node " + erase::id_text(event.node);
+  return event.node == NodeId() ? "network" : "node " + codec::id_text(event.node);
 }
 
 std::string time_text(Duration at) {
@@ -111,7 +111,7 @@ void write_line(std::ostream& out, const Trace& trace, std::uint64_t number) {
   const Event& event = trace.events[number - 1];
   const bool is_witness = std::ranges::count(trace.witnesses, number) > 0;
   out << fmt::format("{:>6}{} {:>14}  {:<9} {}", number, is_witness ? '*' : ' ',
-                     time_text(event.at), place_of(event), in_words(event));
+                     time_text(event.at), actor_of(event), to_sentence(event));
   out << origin(trace, number) << '\n';
 }
 

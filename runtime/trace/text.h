@@ -9,10 +9,10 @@
 namespace octet::trace {
 
 /// "gets Ping{"number":1} from node 2".
-std::string in_words(const Event& event);
+std::string to_sentence(const Event& event);
 
 /// "node 3", "client 1", or "network" for an event of neither.
-std::string place_of(const Event& event);
+std::string actor_of(const Event& event);
 
 /// "0.001500 s".
 std::string time_text(Duration at);

@@ -15,8 +15,9 @@
 #include "stage1-sockets/api/frames.h"
 #include "stage1-sockets/api/resp.h"
 
-/// Everything that the graders of this stage call. The files in api/seam/ connect these functions
-/// to the classes that a student writes. So a grader is compiled once and linked with any solution.
+/// Everything that the graders of this stage call. The files in api/adapters/ connect these
+/// functions to the classes that a student writes. So a grader is compiled once and linked with any
+/// solution.
 namespace octet::sockets {
 
 using Endpoint = asio::ip::tcp::endpoint;

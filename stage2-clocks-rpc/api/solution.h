@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "runtime/erase/node_with.h"
+#include "runtime/type_erasure/node_with.h"
 #include "stage2-clocks-rpc/api/causal_broadcast.h"
 #include "stage2-clocks-rpc/api/clocks.h"
 #include "stage2-clocks-rpc/api/election.h"
@@ -19,9 +19,9 @@
 #include "stage2-clocks-rpc/api/rpc.h"
 #include "stage2-clocks-rpc/api/total_order.h"
 
-// Everything that this stage's graders may call of a solution. The files in api/seam/ connect these
-// functions to the classes that a student writes. So a grader is compiled once and linked with any
-// solution.
+// Everything that this stage's graders may call of a solution. The files in api/adapters/ connect
+// these functions to the classes that a student writes. So a grader is compiled once and linked
+// with any solution.
 
 namespace octet::clocks {
 

@@ -1,8 +1,8 @@
 // The same chat without clocks: each process shows a line when it arrives. It shows what goes
 // wrong.
 #include "runtime/durable/durable.h"
-#include "runtime/erase/erased_node.h"
 #include "runtime/tcp/process.h"
+#include "runtime/type_erasure/erased_node.h"
 #include "stage2-clocks-rpc/api/total_order.h"
 
 namespace {

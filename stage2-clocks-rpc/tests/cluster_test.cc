@@ -31,7 +31,7 @@ class Room {
     for (int id = 1; id <= nodes; ++id) await_ready(id, 1);
   }
 
-  void type(const std::string& line) { cluster_->obey(line); }
+  void type(const std::string& line) { cluster_->execute(line); }
 
   void restart(int id) {
     const std::size_t before = lines(id, "node ").size();

@@ -5,8 +5,8 @@
 #include <chrono>
 #include <vector>
 
-#include "runtime/erase/erased_node.h"
 #include "runtime/sim/world.h"
+#include "runtime/type_erasure/erased_node.h"
 
 namespace octet::election::ring {
 namespace {

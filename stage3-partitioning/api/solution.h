@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "runtime/erase/node_with.h"
+#include "runtime/type_erasure/node_with.h"
 #include "stage3-partitioning/api/hashes.h"
 #include "stage3-partitioning/api/multi_leader.h"
 #include "stage3-partitioning/api/placement.h"
@@ -17,8 +17,8 @@
 #include "stage3-partitioning/api/store.h"
 
 // The interface between this stage's graders and a solution: everything that a grader may call. The
-// files in api/seam/ connect it to the classes that a student writes, so a grader is compiled once
-// and linked with any solution.
+// files in api/adapters/ connect it to the classes that a student writes, so a grader is compiled
+// once and linked with any solution.
 
 namespace octet::placement {
 

@@ -2,7 +2,7 @@
 
 #include <memory>
 
-#include "runtime/erase/any_node.h"
+#include "runtime/type_erasure/any_node.h"
 #include "stage4-raft/api/log.h"
 
 // How an AnyLog holds a server of 4j to 4l without its header. You do not need to read this.
@@ -38,7 +38,7 @@ class StatusSource {
   virtual Status status() const = 0;
 };
 
-/// Throws Undecodable.
+/// Throws DecodeError.
 Shown show_encoded(Algorithm algorithm, List list, const Bytes& bytes);
 
 /// A message, timer or record of a challenge.

@@ -2,7 +2,7 @@
 
 #include <memory>
 
-#include "runtime/erase/node_with.h"
+#include "runtime/type_erasure/node_with.h"
 #include "stage4-raft/api/kv.h"
 #include "stage4-raft/api/multi_paxos.h"
 #include "stage4-raft/api/paxos.h"
@@ -10,9 +10,9 @@
 #include "stage4-raft/api/viewstamped.h"
 #include "stage4-raft/api/zab.h"
 
-// The seam between this stage's graders and a solution: everything that a grader may call. The
-// files in api/seam/ connect it to the classes that a student writes, so a grader is compiled once
-// and linked with any solution.
+// The interface between this stage's graders and a solution: everything that a grader may call. The
+// files in api/adapters/ connect it to the classes that a student writes, so a grader is compiled
+// once and linked with any solution.
 
 namespace octet::raft {
 NodeWith<raft::View> make_server(const Config& config);

@@ -47,8 +47,8 @@ void run(const std::string& protocol, const std::string& file) {
   const trace::Trace trace =
       excerpt(whole, static_cast<std::uint64_t>(whole.events.rend() - proposal));
   for (const trace::Event& event : trace.events) {
-    fmt::print("{}  {}: {}\n", trace::time_text(event.at), trace::place_of(event),
-               trace::in_words(event));
+    fmt::print("{}  {}: {}\n", trace::time_text(event.at), trace::actor_of(event),
+               trace::to_sentence(event));
   }
   if (file.empty()) return;
   std::ofstream out(file);

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "runtime/erase/node_with.h"
+#include "runtime/type_erasure/node_with.h"
 #include "stage5-membership/api/detectors.h"
 #include "stage5-membership/api/locks.h"
 #include "stage5-membership/api/raft.h"
@@ -13,8 +13,8 @@
 #include "stage5-membership/api/swim.h"
 #include "stage5-membership/api/transactions.h"
 
-// Everything that the graders of this stage call. The files in api/seam/ connect these functions to
-// the classes that a student writes.
+// Everything that the graders of this stage call. The files in api/adapters/ connect these
+// functions to the classes that a student writes.
 
 namespace octet::membership {
 /// A Heartbeats (starter/detectors/heartbeats.h).

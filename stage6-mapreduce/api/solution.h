@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "runtime/erase/node_with.h"
+#include "runtime/type_erasure/node_with.h"
 #include "stage6-mapreduce/api/checkpoints.h"
 #include "stage6-mapreduce/api/groups.h"
 #include "stage6-mapreduce/api/lineage.h"
@@ -18,8 +18,8 @@
 #include "stage6-mapreduce/api/topics.h"
 #include "stage6-mapreduce/api/windows.h"
 
-// Everything that the graders of this stage call. The files in api/seam/ connect these functions to
-// what a student writes.
+// Everything that the graders of this stage call. The files in api/adapters/ connect these
+// functions to what a student writes.
 
 namespace octet::mapreduce {
 /// Two functions of mapreduce.h.

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "runtime/erase/node_with.h"
+#include "runtime/type_erasure/node_with.h"
 #include "stage7-crdt-bft/api/counters.h"
 #include "stage7-crdt-bft/api/deltas.h"
 #include "stage7-crdt-bft/api/generals.h"
@@ -18,8 +18,8 @@
 #include "stage7-crdt-bft/api/tendermint.h"
 #include "stage7-crdt-bft/api/text.h"
 
-// Everything that the graders of this stage call. The files in api/seam/ connect these functions to
-// what a student writes.
+// Everything that the graders of this stage call. The files in api/adapters/ connect these
+// functions to what a student writes.
 
 namespace octet::crdt {
 /// What all replicas of parts 7a and 7b have in common.

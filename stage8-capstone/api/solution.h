@@ -15,8 +15,8 @@
 #include "stage8-capstone/api/scaling.h"
 #include "stage8-capstone/api/sessions.h"
 
-/// Everything that the graders of this stage call. The files in api/seam/ connect these functions
-/// to the classes that a student writes.
+/// Everything that the graders of this stage call. The files in api/adapters/ connect these
+/// functions to the classes that a student writes.
 namespace octet::service {
 
 /// One of the five algorithms of part 8a.

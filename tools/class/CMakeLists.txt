@@ -17,18 +17,18 @@ add_library(octet_classroom STATIC
   handed_in.cc
   html.cc
   layout.cc
-  likeness.cc
+  similarity.cc
   preconditions.cc
   reports.cc
   repositories.cc
   results_folder.cc
-  roll.cc
+  roster.cc
   student_page.cc
   tables.cc)
 target_link_libraries(octet_classroom
   PUBLIC octet_lab
-  PRIVATE octet_keys octet_kgrams octet_testing octet_view octet_strict LibArchive::LibArchive)
+  PRIVATE octet_keys octet_kgrams octet_selftest octet_view octet_strict LibArchive::LibArchive)
 
 add_unit_tests(class_test
-  tests/handed_in_test.cc tests/likeness_test.cc tests/reports_test.cc tests/repositories_test.cc
+  tests/handed_in_test.cc tests/similarity_test.cc tests/reports_test.cc tests/repositories_test.cc
   LIBRARIES octet_classroom)

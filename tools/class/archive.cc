@@ -62,33 +62,33 @@ bool is_generated(const fs::path& file) {
 }
 
 /// Where to write an entry. Empty if it is no file, not a student's, or outside of the folder.
-fs::path place_of(archive_entry* entry) {
+fs::path destination_of(archive_entry* entry) {
   const char* name = archive_entry_pathname_utf8(entry);
   if (name == nullptr) name = archive_entry_pathname(entry);
   if (name == nullptr || archive_entry_filetype(entry) != AE_IFREG) return {};
   const fs::path path = fs::path(name).lexically_normal();
   if (path.is_absolute() || *path.begin() == ".." || is_generated(path)) return {};
-  fs::path place;
+  fs::path target;
   for (const std::string part : path) {
     constexpr std::size_t longest = 255;
     constexpr std::size_t ending = 7;  // ".tar.gz"
-    place /= part.size() <= longest ? part : short_name(part) + part.substr(part.size() - ending);
+    target /= part.size() <= longest ? part : short_name(part) + part.substr(part.size() - ending);
   }
-  return place;
+  return target;
 }
 
-void write_entry(archive* reader, const fs::path& file, Allowance& left) {
-  std::uintmax_t most = is_archive(file) ? left.bytes : std::min(left.bytes, max_source);
+void write_entry(archive* reader, const fs::path& file, Quota& left) {
+  std::uintmax_t max = is_archive(file) ? left.bytes : std::min(left.bytes, max_source);
   fs::create_directories(file.parent_path());
   std::ofstream out(file, std::ios::binary);
   std::array<char, 65'536> bytes;
-  while (most > 0) {
+  while (max > 0) {
     const la_ssize_t count =
-        archive_read_data(reader, bytes.data(), std::min<std::uintmax_t>(bytes.size(), most));
+        archive_read_data(reader, bytes.data(), std::min<std::uintmax_t>(bytes.size(), max));
     if (count == 0) break;
     check_archive(static_cast<int>(std::min<la_ssize_t>(count, 0)), reader);
     out.write(bytes.data(), count);
-    most -= static_cast<std::uintmax_t>(count);
+    max -= static_cast<std::uintmax_t>(count);
     left.bytes -= static_cast<std::uintmax_t>(count);
   }
   if (!out.flush()) {
@@ -97,7 +97,7 @@ void write_entry(archive* reader, const fs::path& file, Allowance& left) {
 }
 
 /// Subtracts what reading an entry takes, whether it is unpacked or not.
-void subtract_read(archive_entry* entry, Allowance& left) {
+void subtract_read(archive_entry* entry, Quota& left) {
   constexpr la_int64_t header = 10'000;  // even empty files take time
   const la_int64_t size = std::max<la_int64_t>(0, archive_entry_size(entry));
   left.read -= std::min(left.read, static_cast<std::uintmax_t>(size) + header);
@@ -121,11 +121,11 @@ std::string name_of_archive(const fs::path& file) {
 }
 
 std::string short_name(const std::string& name) {
-  constexpr std::size_t most = 200;  // 255 are possible, and an ending may follow
-  return name.substr(0, character_boundary(name, most));
+  constexpr std::size_t max = 200;  // 255 are possible, and an ending may follow
+  return name.substr(0, character_boundary(name, max));
 }
 
-void unpack_archive(const Descriptor& archive, const fs::path& folder, Allowance& left) {
+void unpack_archive(const Descriptor& archive, const fs::path& folder, Quota& left) {
   if (!archive.is_open()) {
     throw std::system_error(errno, std::generic_category(), "open the archive");
   }
@@ -147,10 +147,10 @@ void unpack_archive(const Descriptor& archive, const fs::path& folder, Allowance
     if (result == ARCHIVE_EOF) return;
     check_archive(result, reader.get());
     subtract_read(entry, left);
-    const fs::path place = place_of(entry);
-    if (!place.empty()) {
+    const fs::path target = destination_of(entry);
+    if (!target.empty()) {
       --left.files;
-      write_entry(reader.get(), folder / place, left);
+      write_entry(reader.get(), folder / target, left);
     }
     if (left.files <= 0 || left.bytes == 0 || left.read == 0) {
       throw lab::Failure("unpacks to too many files or too much data");

@@ -18,7 +18,7 @@ std::string name_of_archive(const std::filesystem::path& file);
 std::string short_name(const std::string& name);
 
 /// What a submission may still unpack. An archive of 40 kB can contain terabytes.
-struct Allowance {
+struct Quota {
   std::uintmax_t bytes = 200'000'000;
   int files = 20'000;
   std::uintmax_t read = 20'000'000'000;  // bytes of all files, even of those that stay packed
@@ -28,7 +28,6 @@ struct Allowance {
 /// outside of it. Leaves out what programs have written. Cuts a file shortly after the size at
 /// which read_submission() refuses it. Subtracts from `left` what it has unpacked and read. Throws
 /// lab::Failure if that is not enough, or if the archive is broken.
-void unpack_archive(const Descriptor& archive, const std::filesystem::path& folder,
-                    Allowance& left);
+void unpack_archive(const Descriptor& archive, const std::filesystem::path& folder, Quota& left);
 
 }  // namespace octet::classroom

@@ -117,7 +117,7 @@ std::string remarks_table(const Class& all, const std::string& title, const std:
   return fmt::format("<h2>{}</h2><p>{}</p><table>{}</table>\n", title, note, rows);
 }
 
-std::string likeness(const Likeness& pair) {
+std::string similar_pair(const SimilarPair& pair) {
   std::string html = fmt::format(
       "<details><summary>{} {} and {}: {:.0f}% of the shorter one</summary>", share_bar(pair.share),
       link_to(pair.one), pair.other.empty() ? "<b>our solution</b>" : link_to(pair.other),
@@ -156,7 +156,7 @@ std::string everybody(const Class& all) {
 
 }  // namespace
 
-std::string class_page(const Class& all, const std::vector<Likeness>& pairs) {
+std::string class_page(const Class& all, const std::vector<SimilarPair>& pairs) {
   std::vector<double> scores;
   for (const Graded& student : all.students) scores.push_back(student.score());
   std::string html = fmt::format(
@@ -173,7 +173,7 @@ std::string class_page(const Class& all, const std::vector<Likeness>& pairs) {
         "solutions of fewer than 120 tokens, about 15 lines.</p><p>This is a reason to look, not a "
         "verdict, because chance does it, too.</p>\n";
   }
-  for (const Likeness& pair : pairs) html += likeness(pair);
+  for (const SimilarPair& pair : pairs) html += similar_pair(pair);
   html += remarks_table(all, "Scores that depend on the seed",
                         "These solutions need luck. The points are those of the usual seed.",
                         dependence_on_seed);

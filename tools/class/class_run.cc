@@ -55,7 +55,7 @@ class Tally {
   const std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
 };
 
-std::string in_words(const Grade& grade) {
+std::string to_sentence(const Grade& grade) {
   const std::string problem = grade.value("problem", "");
   if (grade.at("tests").empty()) return problem;
   return fmt::format("{} of {}{}", grade.value("score", 0.0), lab::full_marks(grade),
@@ -71,12 +71,12 @@ double processor_seconds() {
 
 /// Grades the starter, too, if it completes a submission that lacks files.
 std::vector<Task> tasks_of(const std::vector<Student>& students, const Attempt& starter,
-                           const ResultsFolder& results, const Order& order) {
+                           const ResultsFolder& results, const Job& job) {
   std::map<std::string, Task> tasks;
   const auto add = [&](const std::string& name, const Attempt& attempt) {
     if (!attempt.problem.empty()) return;
-    if (!order.regrades && results.find(attempt, order.seeds)) return;
-    Task& task = tasks[results.name_of(attempt, order.seeds)];
+    if (!job.regrades && results.find(attempt, job.seeds)) return;
+    Task& task = tasks[results.name_of(attempt, job.seeds)];
     task.students.insert(name);
     task.attempt = &attempt;
   };
@@ -93,29 +93,29 @@ std::vector<Task> tasks_of(const std::vector<Student>& students, const Attempt& 
   return all;
 }
 
-void grade_tasks(const lab::Project& project, const Order& order, const std::vector<Task>& tasks,
+void grade_tasks(const lab::Project& project, const Job& job, const std::vector<Task>& tasks,
                  const ResultsFolder& results) {
-  if (tasks.empty() || order.only_collects) return;
-  const lab::SubmissionCompiler compiler(project, order.stage, order.is_sealed);
-  if (order.is_sealed) lab::check_jail();
+  if (tasks.empty() || job.only_collects) return;
+  const lab::SubmissionCompiler compiler(project, job.stage, job.is_sealed);
+  if (job.is_sealed) lab::check_jail();
   const double before = processor_seconds();
   Tally tally(tasks.size());
-  lab::on_all_cores(tasks.size(), [&](std::size_t i) {
-    if (lab::DelayedInterrupt::has_come()) return;
+  lab::parallel_for(tasks.size(), [&](std::size_t i) {
+    if (lab::DelayedInterrupt::is_pending()) return;
     const Task& task = tasks[i];
     Grade grade;
     try {
-      grade = grade_attempt(compiler, *task.attempt, order.seeds);
+      grade = grade_attempt(compiler, *task.attempt, job.seeds);
     } catch (const std::exception& problem) {  // of this machine, so the others go on
-      if (lab::DelayedInterrupt::has_come()) return;
+      if (lab::DelayedInterrupt::is_pending()) return;
       tally.add(task.students, fmt::format("not graded: {}", problem.what()));
       return;
     }
-    results.save(*task.attempt, order.seeds, grade);
-    tally.add(task.students, in_words(grade));
+    results.save(*task.attempt, job.seeds, grade);
+    tally.add(task.students, to_sentence(grade));
   });
-  if (lab::DelayedInterrupt::has_come()) return;
-  fmt::print("{:.1f} s of processor time for each\n",
+  if (lab::DelayedInterrupt::is_pending()) return;
+  fmt::print("{:.1f} s of CPU time for each\n",
              (processor_seconds() - before) / static_cast<double>(tasks.size()));
 }
 
@@ -124,8 +124,8 @@ Grade without_tests(const std::string& problem) {
 }
 
 /// Adds the grades to the students.
-Class collect(const Order& order, std::vector<Student> students, const ResultsFolder& results) {
-  Class all{.stage = order.stage};
+Class collect(const Job& job, std::vector<Student> students, const ResultsFolder& results) {
+  Class all{.stage = job.stage};
   for (Student& student : students) {
     Graded graded{.student = std::move(student)};
     std::string reason;  // why the last attempt has no grade
@@ -135,11 +135,11 @@ Class collect(const Order& order, std::vector<Student> students, const ResultsFo
       if (!attempt.problem.empty()) {
         fmt::print("{}: {}\n", graded.student.name, attempt.problem);
         graded.grades.push_back(without_tests(attempt.problem));
-      } else if (auto grade = results.find(attempt, order.seeds)) {
+      } else if (auto grade = results.find(attempt, job.seeds)) {
         graded.grades.push_back(std::move(*grade));
       } else {
-        reason = order.only_collects ? "no job has graded it; slurm-*.txt may say why"
-                                     : "this machine could not grade it";
+        reason = job.only_collects ? "no job has graded it; slurm-*.txt may say why"
+                                   : "this machine could not grade it";
       }
     }
     if (reason.empty()) {
@@ -152,13 +152,13 @@ Class collect(const Order& order, std::vector<Student> students, const ResultsFo
 }
 
 /// Says so if the starter gets points by itself. Somebody may have committed a solution there.
-void check_points(const Attempt& starter, const Order& order, const ResultsFolder& results) {
-  const std::optional<Grade> grade = results.find(starter, order.seeds);
+void check_points(const Attempt& starter, const Job& job, const ResultsFolder& results) {
+  const std::optional<Grade> grade = results.find(starter, job.seeds);
   if (!grade || grade->value("score", 0.0) + grade->value("bonus", 0.0) == 0) return;
   fmt::print(
       "{0} gets {1} points by itself, and so does a submission that lacks its files.\n"
       "Does it have somebody's solution? This shows who has changed it: git log -- {0}\n",
-      (order.stage.folder.filename() / "starter").string(),
+      (job.stage.folder.filename() / "starter").string(),
       grade->value("score", 0.0) + grade->value("bonus", 0.0));
 }
 
@@ -176,26 +176,26 @@ void expect_scores(const Class& all) {
 
 }  // namespace
 
-void grade_class(const lab::Project& project, const Order& order) {
+void grade_class(const lab::Project& project, const Job& job) {
   const lab::DelayedInterrupt interrupt("run the same command again to go on");
-  check_tree(project, order.stage);
-  const ResultsFolder results(order.out, order.stage.number, order.is_sealed,
-                              grader_version(project, order.stage));
-  std::vector<Student> students = read_class(order.stage, order.places, order.deadline);
-  if (interrupt.has_come()) return;
-  check_stage(project, order.stage, students);
+  check_tree(project, job.stage);
+  const ResultsFolder results(job.out, job.stage.number, job.is_sealed,
+                              grader_version(project, job.stage));
+  std::vector<Student> students = read_class(job.stage, job.sources, job.deadline);
+  if (interrupt.is_pending()) return;
+  check_stage(project, job.stage, students);
   std::size_t number = 0;
   std::erase_if(students, [&](const Student&) {
-    return number++ % static_cast<std::size_t>(order.shard.count) !=
-           static_cast<std::size_t>(order.shard.number - 1);
+    return number++ % static_cast<std::size_t>(job.shard.count) !=
+           static_cast<std::size_t>(job.shard.number - 1);
   });
-  const Attempt starter = starter_alone(order.stage);
-  grade_tasks(project, order, tasks_of(students, starter, results, order), results);
-  if (interrupt.has_come()) return;
-  const Class all = collect(order, std::move(students), results);
+  const Attempt starter = starter_alone(job.stage);
+  grade_tasks(project, job, tasks_of(students, starter, results, job), results);
+  if (interrupt.is_pending()) return;
+  const Class all = collect(job, std::move(students), results);
   // If nobody has a score, as without a network, the last reports stay.
-  if (order.shard.count == 1 && !all.students.empty()) write_reports(all, results, order.formats);
-  check_points(starter, order, results);
+  if (job.shard.count == 1 && !all.students.empty()) write_reports(all, results, job.formats);
+  check_points(starter, job, results);
   expect_scores(all);
 }
 

@@ -15,9 +15,9 @@ struct Shard {
   int count = 1;
 };
 
-struct Order {
+struct Job {
   lab::StageFolder stage;
-  std::vector<std::filesystem::path> places = {};  // see read_class()
+  std::vector<std::filesystem::path> sources = {};  // see read_class()
   std::string deadline = {};
   std::filesystem::path out = {};
   bool is_sealed = false;  // solutions run in a process of their own
@@ -31,6 +31,6 @@ struct Order {
 /// Grades what has no grade yet, on all cores. Then writes the tables and pages, unless the order
 /// is for a part of the class. Throws lab::Failure if somebody has no score afterwards, because of
 /// this machine or because git could not read a repository.
-void grade_class(const lab::Project& project, const Order& order);
+void grade_class(const lab::Project& project, const Job& job);
 
 }  // namespace octet::classroom

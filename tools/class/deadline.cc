@@ -35,7 +35,7 @@ std::vector<Commit> read_log(const std::filesystem::path& clone, const std::stri
     commit.parents.assign(std::istream_iterator<std::string>(words), {});
     log.push_back(commit);
   }
-  if (log.empty()) throw NotRead("git cannot read the dates of the commits");
+  if (log.empty()) throw ReadError("git cannot read the dates of the commits");
   return log;
 }
 

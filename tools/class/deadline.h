@@ -16,7 +16,7 @@ struct GradedCommit {
 ///
 /// The author date counts, because a rebase keeps it. A merge after the deadline joins several such
 /// states, and one may be the instructor's. Then the state with the most work on the stage counts.
-/// Throws lab::Failure if all commits are late, and NotRead if git fails.
+/// Throws lab::Failure if all commits are late, and ReadError if git fails.
 GradedCommit commit_at_deadline(const std::filesystem::path& clone, const std::string& branch,
                                 const std::string& deadline, const lab::StageFolder& stage);
 

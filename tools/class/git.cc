@@ -20,10 +20,10 @@ std::string output_of(const lab::Command& command) {
   lab::Captured ran = lab::capture(command);
   while (ran.output.ends_with('\n')) ran.output.pop_back();
   if (ran.status == 0) return ran.output;
-  if (ran.status == too_late) throw NotRead("not fetched: this takes longer than an hour");
+  if (ran.status == too_late) throw ReadError("not fetched: this takes longer than an hour");
   std::string reason = ran.output.substr(0, ran.output.find("\n\n"));  // advice follows
   std::ranges::replace(reason, '\n', ' ');
-  throw NotRead("not fetched: " + printable(reason));
+  throw ReadError("not fetched: " + printable(reason));
 }
 
 }  // namespace octet::classroom

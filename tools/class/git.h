@@ -8,7 +8,7 @@
 namespace octet::classroom {
 
 /// A submission cannot be read. So nobody knows what the student has handed in.
-class NotRead : public lab::Failure {
+class ReadError : public lab::Failure {
  public:
   using Failure::Failure;
 };
@@ -17,7 +17,7 @@ class NotRead : public lab::Failure {
 /// repository was made to fill the memory or the disk.
 lab::Command git(lab::Command arguments);
 
-/// What such a call prints, without the last newline. Throws NotRead if it fails.
+/// What such a call prints, without the last newline. Throws ReadError if it fails.
 std::string output_of(const lab::Command& command);
 
 }  // namespace octet::classroom

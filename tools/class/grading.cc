@@ -9,7 +9,7 @@
 #include "runtime/temporary_folder.h"
 #include "runtime/trace/json_lines.h"
 #include "runtime/untrusted_text.h"
-#include "tools/class/roll.h"
+#include "tools/class/roster.h"
 #include "tools/project/errors.h"
 #include "tools/project/subprocess.h"
 #include "tools/view/picture/picture.h"
@@ -20,7 +20,7 @@ namespace {
 namespace fs = std::filesystem;
 using lab::Grade;
 
-constexpr const char* tests_at_a_time = "2";  // some wait, and other submissions use the processors
+constexpr const char* tests_at_a_time = "2";  // some wait, and other submissions use the CPUs
 
 /// Runs the grader of one submission. Nothing else here runs a student's code.
 Grade run_grader(lab::Command grader, const fs::path& folder, std::uint64_t seed) {
@@ -50,7 +50,7 @@ std::string picture_of(const Grade& test) {
     std::ostringstream picture;
     view::write_picture(picture, trace::read_json_lines(in));
     return picture.str();
-  } catch (const trace::Unreadable&) {
+  } catch (const trace::ParseError&) {
     return {};
   }
 }

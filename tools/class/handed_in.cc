@@ -21,8 +21,8 @@
 #include "tools/project/errors.h"
 #include "tools/project/interrupt.h"
 #include "tools/project/parallel.h"
-#include "tools/project/signs.h"
 #include "tools/project/submission.h"
+#include "tools/project/suspicious_code.h"
 
 namespace octet::classroom {
 namespace {
@@ -30,7 +30,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr int max_nested_archives = 3;
-constexpr Allowance for_a_class{
+constexpr Quota for_a_class{
     .bytes = 200'000'000'000, .files = 20'000'000, .read = 2'000'000'000'000};
 
 struct Opened {
@@ -39,7 +39,7 @@ struct Opened {
 };
 
 /// A submission that has not been read yet.
-struct Place {
+struct Source {
   std::string student;
   std::string from;                             // for messages
   std::function<Opened(const fs::path&)> open;  // may use an empty folder
@@ -67,12 +67,12 @@ std::vector<fs::path> archives_in(const fs::path& folder) {
 }
 
 /// Some platforms pack what a student has packed already.
-fs::path without_archives(const fs::path& place, const fs::path& room) {
-  Allowance left;
-  const bool is_folder = fs::is_directory(place);
-  fs::path folder = is_folder ? place : place.parent_path();
+fs::path without_archives(const fs::path& source, const fs::path& room) {
+  Quota left;
+  const bool is_folder = fs::is_directory(source);
+  fs::path folder = is_folder ? source : source.parent_path();
   std::vector<fs::path> archives =
-      is_folder ? archives_in(place) : std::vector<fs::path>{place.filename()};
+      is_folder ? archives_in(source) : std::vector<fs::path>{source.filename()};
   for (int depth = 0; depth < max_nested_archives && !archives.empty(); ++depth) {
     const fs::path inner = room / std::to_string(depth);
     fs::create_directories(inner);
@@ -93,25 +93,25 @@ bool is_of_names(const std::error_code& error) {
   return std::ranges::any_of(all, [&](std::errc each) { return error == each; });
 }
 
-Attempt read_attempt(const lab::StageFolder& stage, const Place& place) {
+Attempt read_attempt(const lab::StageFolder& stage, const Source& source) {
   Attempt attempt;
   const TemporaryFolder room;
   try {
-    const Opened opened = place.open(room.path());
+    const Opened opened = source.open(room.path());
     if (const auto rivals = rival_solutions(opened.folder, stage); !rivals.empty()) {
-      throw NotRead(
+      throw ReadError(
           printable_line(fmt::format("contains several solutions ({}); keep one, or give each "
                                      "student a folder in the class's folder",
                                      fmt::join(rivals, ", "))));
     }
     const lab::Submission submission = lab::read_submission(opened.folder, stage);
     attempt.remarks = opened.remarks + lab::remarks(submission);
-    attempt.signs = lab::signs_in(submission);
+    attempt.signs = lab::find_suspicious_code(submission);
     if (submission.taken.empty()) attempt.problem = "no source file of this stage was handed in";
     attempt.files = lab::completed(submission, stage);
     for (const auto& file : submission.taken) attempt.own.insert(file.to);
     attempt.replaced = lab::perhaps_replaced(submission);
-  } catch (const NotRead& problem) {
+  } catch (const ReadError& problem) {
     attempt.problem = problem.what();
     attempt.is_read = false;
   } catch (const std::system_error& problem) {
@@ -148,20 +148,20 @@ std::optional<Upload> upload_of(const std::string& name, bool is_folder) {
 }
 
 /// The uploads of one student. The last archive counts.
-using Uploads = std::map<std::tuple<bool, std::size_t, std::string>, Place>;
+using Uploads = std::map<std::tuple<bool, std::size_t, std::string>, Source>;
 
-Place last_of(const Uploads& uploads) {
-  const Place& last = uploads.rbegin()->second;
-  for (const auto& [number, place] : uploads) {
-    if (place.from == last.from) continue;
-    fmt::print(stderr, "{} does not count, because {} does\n", printable(place.from),
+Source last_of(const Uploads& uploads) {
+  const Source& last = uploads.rbegin()->second;
+  for (const auto& [number, source] : uploads) {
+    if (source.from == last.from) continue;
+    fmt::print(stderr, "{} does not count, because {} does\n", printable(source.from),
                printable(last.from));
   }
   return last;
 }
 
-std::vector<Place> places_in_folder(const fs::path& folder) {
-  std::vector<Place> places;
+std::vector<Source> sources_in_folder(const fs::path& folder) {
+  std::vector<Source> sources;
   std::map<std::string, Uploads> uploads;
   for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
     const fs::path path = entry.path();
@@ -174,57 +174,57 @@ std::vector<Place> places_in_folder(const fs::path& folder) {
     const bool is_link = entry.is_symlink();  // it could lead to another student's folder
     const bool is_folder = !is_link && entry.is_directory();
     const bool is_packed = !is_link && entry.is_regular_file() && is_archive(path);
-    Place place{student_name(is_packed ? name_of_archive(path) : name), path,
-                [path](const fs::path& room) { return Opened{without_archives(path, room)}; }};
-    const auto upload = upload_of(place.student, is_folder);
+    Source source{student_name(is_packed ? name_of_archive(path) : name), path,
+                  [path](const fs::path& room) { return Opened{without_archives(path, room)}; }};
+    const auto upload = upload_of(source.student, is_folder);
     if (!is_folder && !is_packed) {
       const std::string problem =
           printable(path.string()) + " is no submission: a student has a folder or a zip file";
       fmt::print(stderr, "{}\n", problem);
       if (!upload) continue;
-      place.open = [problem](const fs::path&) -> Opened { throw NotRead(problem); };
+      source.open = [problem](const fs::path&) -> Opened { throw ReadError(problem); };
     }
     if (upload) {
-      place.student = upload->student;
-      uploads[upload->student][{is_packed, upload->number.size(), upload->number}] = place;
+      source.student = upload->student;
+      uploads[upload->student][{is_packed, upload->number.size(), upload->number}] = source;
     } else {
-      places.push_back(place);
+      sources.push_back(source);
     }
   }
-  for (const auto& [student, all] : uploads) places.push_back(last_of(all));
-  return places;
+  for (const auto& [student, all] : uploads) sources.push_back(last_of(all));
+  return sources;
 }
 
-std::vector<Place> places_in_list(const fs::path& list, const std::string& deadline,
-                                  const lab::StageFolder& stage) {
-  std::vector<Place> places;
+std::vector<Source> sources_in_list(const fs::path& list, const std::string& deadline,
+                                    const lab::StageFolder& stage) {
+  std::vector<Source> sources;
   for (const Repository& repository : read_repositories(list)) {
     std::string name = student_name(repository.student);
     std::ranges::replace(name, '/', '-');  // the name of a file
     const std::string& last = repository.deadline.empty() ? deadline : repository.deadline;
-    places.push_back({name, repository.remote, [=](const fs::path& room) {
-                        const fs::path folder = room / "repository";
-                        return Opened{folder, check_out(repository, last, stage, folder)};
-                      }});
+    sources.push_back({name, repository.remote, [=](const fs::path& room) {
+                         const fs::path folder = room / "repository";
+                         return Opened{folder, check_out(repository, last, stage, folder)};
+                       }});
   }
-  return places;
+  return sources;
 }
 
 /// Sorts by name, and refuses names that two students share.
-void check_names(std::vector<Place>& places, const fs::path& of, const lab::StageFolder& stage) {
-  if (places.empty()) {
+void check_names(std::vector<Source>& sources, const fs::path& of, const lab::StageFolder& stage) {
+  if (sources.empty()) {
     throw lab::Failure(
         fmt::format("{} contains no submissions; it needs a folder or a zip file for each student",
                     of.string()));
   }
-  for (const Place& place : places) {
-    if (!is_inside_submission(place.student, stage)) continue;
+  for (const Source& source : sources) {
+    if (!is_inside_submission(source.student, stage)) continue;
     throw lab::Failure(
         fmt::format("{} is a submission itself; name the folder around it", of.string()));
   }
-  std::ranges::sort(places, {}, &Place::student);
-  const auto twice = std::ranges::adjacent_find(places, {}, &Place::student);
-  if (twice == places.end()) return;
+  std::ranges::sort(sources, {}, &Source::student);
+  const auto twice = std::ranges::adjacent_find(sources, {}, &Source::student);
+  if (twice == sources.end()) return;
   throw lab::Failure(fmt::format("two submissions are named {}: {} and {}; rename one of them",
                                  twice->student, twice->from, (twice + 1)->from));
 }
@@ -235,38 +235,38 @@ Attempt starter_alone(const lab::StageFolder& stage) {
   return {.files = lab::completed({}, stage)};
 }
 
-std::vector<Student> read_class(const lab::StageFolder& stage, const std::vector<fs::path>& places,
+std::vector<Student> read_class(const lab::StageFolder& stage, const std::vector<fs::path>& sources,
                                 const std::string& deadline) {
-  const auto is_list = [](const fs::path& place) {
-    return !fs::is_directory(place) && !is_archive(place);
+  const auto is_list = [](const fs::path& source) {
+    return !fs::is_directory(source) && !is_archive(source);
   };
-  if (!deadline.empty() && std::ranges::none_of(places, is_list)) {
+  if (!deadline.empty() && std::ranges::none_of(sources, is_list)) {
     throw lab::UsageError("leave out --deadline: only a list of git repositories needs it");
   }
   std::map<std::string, Student> students;
-  for (const fs::path& place : places) {
-    if (!fs::exists(place)) throw lab::Failure(fmt::format("there is no {}", place.string()));
-    if (has_results(place)) {
-      throw lab::Failure(fmt::format("{} has results, not submissions", place.string()));
+  for (const fs::path& source : sources) {
+    if (!fs::exists(source)) throw lab::Failure(fmt::format("there is no {}", source.string()));
+    if (has_results(source)) {
+      throw lab::Failure(fmt::format("{} has results, not submissions", source.string()));
     }
     const TemporaryFolder room;
-    const bool is_folder = fs::is_directory(place);
-    Allowance left = for_a_class;
-    if (!is_folder && is_archive(place)) {
-      const Descriptor archive(open(place.c_str(), O_RDONLY | O_CLOEXEC));
+    const bool is_folder = fs::is_directory(source);
+    Quota left = for_a_class;
+    if (!is_folder && is_archive(source)) {
+      const Descriptor archive(open(source.c_str(), O_RDONLY | O_CLOEXEC));
       if (!archive.is_open()) {
-        throw std::system_error(errno, std::generic_category(), "open " + place.string());
+        throw std::system_error(errno, std::generic_category(), "open " + source.string());
       }
       unpack_archive(archive, room.path(), left);
     }
-    std::vector<Place> found =
-        is_list(place)
-            ? places_in_list(place, deadline, stage)
-            : places_in_folder(folder_of_students(is_folder ? place : room.path(), stage));
-    check_names(found, place, stage);
+    std::vector<Source> found =
+        is_list(source)
+            ? sources_in_list(source, deadline, stage)
+            : sources_in_folder(folder_of_students(is_folder ? source : room.path(), stage));
+    check_names(found, source, stage);
     std::vector<Attempt> attempts(found.size());
-    lab::on_all_cores(found.size(), [&](std::size_t i) {
-      if (!lab::DelayedInterrupt::has_come()) attempts[i] = read_attempt(stage, found[i]);
+    lab::parallel_for(found.size(), [&](std::size_t i) {
+      if (!lab::DelayedInterrupt::is_pending()) attempts[i] = read_attempt(stage, found[i]);
     });
     for (std::size_t i = 0; i < found.size(); ++i) {
       Student& student = students[found[i].student];

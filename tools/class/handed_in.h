@@ -31,12 +31,12 @@ struct Student {
 /// A submission that lacks every file. It must get no points.
 Attempt starter_alone(const lab::StageFolder& stage);
 
-/// Reads the submissions in each of `places`, in the order of their deadlines. A place is a folder
-/// or an archive that contains a folder or an archive for each student, or a text file with a git
-/// repository for each. Takes a repository's last commit before the deadline, if there is one.
-/// Throws lab::Failure if a place contains no submissions, or two with the same name.
+/// Reads the submissions in each of `sources`, in the order of their deadlines. A source is a
+/// folder or an archive that contains a folder or an archive for each student, or a text file with
+/// a git repository for each. Takes a repository's last commit before the deadline, if there is
+/// one. Throws lab::Failure if a source contains no submissions, or two with the same name.
 std::vector<Student> read_class(const lab::StageFolder& stage,
-                                const std::vector<std::filesystem::path>& places,
+                                const std::vector<std::filesystem::path>& sources,
                                 const std::string& deadline);
 
 }  // namespace octet::classroom

@@ -67,11 +67,11 @@ std::string share_bar(double share) {
 std::string failure(const Grade& test, const std::string& picture) {
   const std::string why =
       joined(test.value("messages", Grade::array())) + joined(test.value("trace", Grade::array()));
-  const std::string story = joined(test.value("story", Grade::array()));
+  const std::string steps = joined(test.value("steps", Grade::array()));
   const std::string printed = test.value("printed", "");
   std::string html = fmt::format("<pre>{}</pre>", xml_escaped(why));
   if (!picture.empty()) html += "<div class='picture'>" + picture + "</div>";
-  if (!story.empty()) html += folded("The story in words", story);
+  if (!steps.empty()) html += folded("The counterexample in words", steps);
   if (!printed.empty()) html += folded("What your code printed", printed);
   return html;
 }

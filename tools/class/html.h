@@ -17,7 +17,7 @@ std::string folded(std::string_view title, std::string_view text);
 /// A bar of which `share` is filled, from 0 to 1.
 std::string share_bar(double share);
 
-/// How a test failed: its messages, the picture of the run if there is one, and the story.
+/// How a test failed: its messages, the picture of the run if there is one, and the counterexample.
 std::string failure(const lab::Grade& test, const std::string& picture);
 
 }  // namespace octet::classroom

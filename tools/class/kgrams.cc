@@ -45,9 +45,9 @@ std::vector<Kgrams::Match> Kgrams::matches_in(const Kgrams& other) const {
         std::ranges::lower_bound(other.index_, std::pair(hashes_[first], std::size_t{0}));
     if (found == other.index_.end() || found->first != hashes_[first]) continue;
     const std::size_t theirs = found->second;
-    const std::size_t most = std::min(token_count() - first, other.token_count() - theirs);
+    const std::size_t max = std::min(token_count() - first, other.token_count() - theirs);
     std::size_t length = k;
-    while (length < most && tokens_[first + length] == other.tokens_[theirs + length]) ++length;
+    while (length < max && tokens_[first + length] == other.tokens_[theirs + length]) ++length;
     matches.push_back({length,
                        {lines_[first], lines_[first + length - 1]},
                        {other.lines_[theirs], other.lines_[theirs + length - 1]}});

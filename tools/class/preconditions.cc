@@ -7,7 +7,7 @@
 
 #include "tools/project/errors.h"
 #include "tools/project/subprocess.h"
-#include "tools/testing/tree_files.h"
+#include "tools/selftest/tree_files.h"
 
 namespace octet::classroom {
 namespace {

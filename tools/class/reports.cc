@@ -104,7 +104,7 @@ void write_reports(Class all, const ResultsFolder& results,
   for (const Graded& student : all.students) {
     results.write("students/" + student.student.name + ".html", student_page(all, student));
   }
-  results.write("class.html", class_page(all, find_likeness(all)));
+  results.write("class.html", class_page(all, find_similar_pairs(all)));
   fmt::print("{0}/class.html\n{0}/results.csv\n", folder);
   for (const std::string& file : write_for_platforms(all, results, formats)) {
     fmt::print("{}/{}\n", folder, file);

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "tools/class/results_folder.h"
-#include "tools/class/roll.h"
+#include "tools/class/roster.h"
 
 namespace octet::classroom {
 

@@ -8,8 +8,8 @@
 #include <regex>
 #include <sstream>
 
-#include "runtime/content_of.h"
 #include "runtime/process/child_process.h"
+#include "runtime/read_file.h"
 #include "runtime/untrusted_text.h"
 #include "tools/class/archive.h"
 #include "tools/class/deadline.h"
@@ -21,7 +21,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr Allowance for_a_repository{.bytes = 1'000'000'000};  // some students commit their build
+constexpr Quota for_a_repository{.bytes = 1'000'000'000};  // some students commit their build
 
 /// A date, and perhaps a time and its zone.
 constexpr auto date_pattern = R"(\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01]))"
@@ -58,7 +58,7 @@ std::string from_utf16(std::string text, const fs::path& file) {
 /// Reads a text that somebody has written with any editor. Those of Windows begin a text with a
 /// byte order mark, and some save it in UTF-16. Returns UTF-8 without the mark.
 std::string read_edited_text(const fs::path& file) {
-  const std::string text = content_of(file);
+  const std::string text = read_file(file);
   if (text.starts_with("\xef\xbb\xbf")) return text.substr(3);
   if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) return from_utf16(text, file);
   return text;
@@ -126,16 +126,16 @@ std::string check_out(const Repository& repository, const std::string& deadline,
                                             "--format=tar", commit.hash + "^{tree}"}),
                             .output = Launch::Output::pipe,
                             .errors = Launch::Output::nowhere});
-  Allowance left = for_a_repository;
+  Quota left = for_a_repository;
   std::string problem;
   try {
     unpack_archive(git_archive.take_output(), folder, left);
   } catch (const lab::Failure& failure) {
     problem = failure.what();
   }
-  const Ending ending = git_archive.wait();
-  if (ending != Ending{} && ending.signal != SIGPIPE) {
-    throw NotRead("git cannot read the last commit");
+  const ExitStatus ending = git_archive.wait();
+  if (ending != ExitStatus{} && ending.signal != SIGPIPE) {
+    throw ReadError("git cannot read the last commit");
   }
   if (!problem.empty()) throw lab::Failure(problem);
   return commit.remarks;

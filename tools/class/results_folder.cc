@@ -8,10 +8,10 @@
 #include <fstream>
 #include <set>
 
-#include "runtime/content_of.h"
 #include "runtime/keys/digest.h"
+#include "runtime/read_file.h"
 #include "tools/project/errors.h"
-#include "tools/testing/tree_files.h"
+#include "tools/selftest/tree_files.h"
 
 namespace octet::classroom {
 
@@ -98,12 +98,9 @@ std::string ResultsFolder::name_of(const Attempt& attempt, const Seeds& seeds) c
 
 std::string grader_version(const lab::Project& project, const lab::StageFolder& stage) {
   const fs::path graders = project.root() / "graders";
-  std::set<fs::path> folders = {project.root() / "runtime",
-                                project.root() / "checker",
-                                graders / "dsl",
-                                graders / stage.folder.filename(),
-                                stage.folder / "api",
-                                project.root() / "tools/cmake"};
+  std::set<fs::path> folders = {project.root() / "runtime", project.root() / "checker",
+                                graders / "harness",        graders / stage.folder.filename(),
+                                stage.folder / "api",       project.root() / "tools/cmake"};
   for (const lab::StageFolder& earlier : project.stages()) {
     if (earlier.number < stage.number)
       folders.insert(graders / earlier.folder.filename());  // BORROWS
@@ -116,7 +113,7 @@ std::string grader_version(const lab::Project& project, const lab::StageFolder& 
   std::string all;
   for (const fs::path& folder : folders) {
     for (const fs::path& file : selftest::tree_files(folder, {".h", ".cc", ".cmake"})) {
-      const std::string text = content_of(file);
+      const std::string text = read_file(file);
       all += fmt::format("{} {}\n{}", file.lexically_relative(project.root()).string(), text.size(),
                          text);
     }

@@ -55,14 +55,14 @@ std::string student_page(const Class& all, const Graded& student) {
   std::map<std::string, std::string> missing;
   for (const Grade& test : student.grade().at("tests")) {
     if (test.value("passed", false)) continue;
-    const std::string place = missing_code(test);
-    if (place.empty()) failed += failed_test(all, student, test);
-    if (!place.empty()) missing[place] += " " + test.value("name", "");
+    const std::string location = missing_code(test);
+    if (location.empty()) failed += failed_test(all, student, test);
+    if (!location.empty()) missing[location] += " " + test.value("name", "");
   }
   if (!failed.empty()) html += "<h2>Failed tests</h2>\n" + failed;
   if (!missing.empty()) html += "<h2>Not written yet</h2>\n<table>";
-  for (const auto& [place, tests] : missing) {
-    html += fmt::format("<tr><td><code>{}</code><td class='quiet'>for{}\n", xml_escaped(place),
+  for (const auto& [location, tests] : missing) {
+    html += fmt::format("<tr><td><code>{}</code><td class='quiet'>for{}\n", xml_escaped(location),
                         xml_escaped(tests));
   }
   if (!missing.empty()) html += "</table>";

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/class/roll.h"
+#include "tools/class/roster.h"
 
 namespace octet::classroom {
 

@@ -53,7 +53,7 @@ endfunction()
 
 # add_grader_main(NAME STAGE SOURCES...): main() knows the stage, and all tests of these sources, even if they are not linked.
 function(add_grader_main name stage)
-  configure_file(${CMAKE_SOURCE_DIR}/graders/dsl/main.cc.in main.cc @ONLY)
+  configure_file(${CMAKE_SOURCE_DIR}/graders/harness/main.cc.in main.cc @ONLY)
   set(script ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/list_tests.cmake)
   set(list ${CMAKE_CURRENT_BINARY_DIR}/graded_tests.inc)
   add_custom_command(

@@ -6,7 +6,7 @@
 #
 #   starter/single-leader/                       what a student edits, helper files included
 #   reference/single-leader/                     the same files, finished
-#   api/seam/single-leader.cc                    connects them to api/solution.h; or a folder of such files
+#   api/adapters/single-leader.cc                connects them to api/solution.h; or a folder of such files
 #   mutants/single-leader.md                     mistakes that its tests must notice
 #   graders/stage3-partitioning/single-leader/   its tests
 #   3c-single-leader.md                          its page
@@ -19,13 +19,13 @@
 # EXTENDS 4b   code in the files of these parts can earn its points, so it is begun as soon as they are
 # HAS_FOLDERS  its folder holds folders, whose files include each other by names like "election/raft.h"
 # BORROWS ...  its tests use these sources of another stage's grader: stage4-raft/cluster
-# KEPT_BACK 5  tests that this tree does not have grade 5 of its points; ./lab release writes this
+# HIDDEN_POINTS 5: tests that this tree does not have grade 5 of its points; ./lab release writes this
 # LEFT_OUT     the course skips it, so it is compiled only for other parts; ./lab release writes this
 function(add_part id folder title)
   set(flags CHALLENGE HAS_FOLDERS LEFT_OUT)
-  set(numbers POINTS KEPT_BACK HOURS)
+  set(numbers POINTS HIDDEN_POINTS HOURS)
   set(lists SUITES NEEDS USES CALLS EXTENDS BORROWS)
-  cmake_parse_arguments(PART "${flags}" "${numbers}" "${lists}" KEPT_BACK 0 ${ARGN})
+  cmake_parse_arguments(PART "${flags}" "${numbers}" "${lists}" HIDDEN_POINTS 0 ${ARGN})
   foreach(needed POINTS HOURS SUITES)
     if(NOT PART_${needed})
       message(FATAL_ERROR "part ${id} lacks ${needed}")

@@ -4,8 +4,8 @@
 #
 # Compiles the parts in the folder WHOSE, and the parts that they use in the folder EARLIER of their stages. Defines:
 #
-#   NAME.FOLDER  object library: the files of a part, with its seam
-#   NAME.common  object library: the files of api/seam/ that belong to no part
+#   NAME.FOLDER  object library: the files of a part, with its adapters
+#   NAME.common  object library: the files of api/adapters/ that belong to no part
 #   NAME         static library with all of these; its property OBJECTS lists them
 function(add_solution name)
   cmake_parse_arguments(SOLUTION "" "WHOSE;EARLIER;HEADER;SANITIZER" "PARTS;LIBRARIES" ${ARGN})
@@ -16,14 +16,14 @@ function(add_solution name)
   target_link_libraries(${name} INTERFACE ${SOLUTION_LIBRARIES} $<TARGET_NAME_IF_EXISTS:common_code>)
   set(how HEADER ${SOLUTION_HEADER} SANITIZER ${SOLUTION_SANITIZER} OPTIONS ${includes} LIBRARIES ${SOLUTION_LIBRARIES})
 
-  find_files(common RECURSE ${CMAKE_CURRENT_SOURCE_DIR}/api/seam/*.cc)
+  find_files(common RECURSE ${CMAKE_CURRENT_SOURCE_DIR}/api/adapters/*.cc)
   foreach(id IN LISTS SOLUTION_PARTS)
     read_part(${id} FOLDER)
     find_sources(sources ${id} ${SOLUTION_WHOSE})
-    set(seam ${common})
-    list(FILTER seam INCLUDE REGEX "/api/seam/${part_folder}[./]")
-    list(REMOVE_ITEM common ${seam})
-    add_solution_folder(${name} ${part_folder} ${SOLUTION_WHOSE} ${how} SOURCES ${sources} ${seam})
+    set(adapters ${common})
+    list(FILTER adapters INCLUDE REGEX "/api/adapters/${part_folder}[./]")
+    list(REMOVE_ITEM common ${adapters})
+    add_solution_folder(${name} ${part_folder} ${SOLUTION_WHOSE} ${how} SOURCES ${sources} ${adapters})
   endforeach()
   add_solution_folder(${name} common reference ${how} SOURCES ${common})
   used_parts(used ${SOLUTION_PARTS})
@@ -89,36 +89,36 @@ function(include_options variable folder earlier)
   set(${variable} ${options} PARENT_SCOPE)
 endfunction()
 
-# add_woven_solution(NAME HEADER nodes [CATALOGUE file] PARTS ... LIBRARIES ...)
+# add_schemata_solution(NAME HEADER nodes [CATALOGUE file] PARTS ... LIBRARIES ...)
 #
 # An object library: the reference with the variants of one catalogue, or with all mutants and alternatives. The environment
 # variable OCTET_VARIANT chooses one (tools/variants/).
-function(add_woven_solution name)
-  cmake_parse_arguments(WOVEN "" "HEADER;CATALOGUE" "PARTS;LIBRARIES" ${ARGN})
+function(add_schemata_solution name)
+  cmake_parse_arguments(SCHEMATA "" "HEADER;CATALOGUE" "PARTS;LIBRARIES" ${ARGN})
   set(here ${CMAKE_CURRENT_SOURCE_DIR})
-  set(woven ${CMAKE_CURRENT_BINARY_DIR}/woven/${name})
+  set(schemata ${CMAKE_CURRENT_BINARY_DIR}/schemata/${name})
   find_files(files RECURSE RELATIVE ${here}/reference ${here}/reference/*)
   find_files(catalogues ${here}/mutants/*.md ${here}/alternatives/*.md)
-  list(TRANSFORM files PREPEND ${woven}/ OUTPUT_VARIABLE sources)
+  list(TRANSFORM files PREPEND ${schemata}/ OUTPUT_VARIABLE sources)
   list(TRANSFORM files PREPEND ${here}/reference/)
   add_custom_command(
     OUTPUT ${sources}
-    COMMAND weave_variants ${here} ${woven} ${WOVEN_CATALOGUE}
-    DEPENDS weave_variants ${files} ${catalogues} ${WOVEN_CATALOGUE}
-    COMMENT "Weaving ${name}"
+    COMMAND write_schemata ${here} ${schemata} ${SCHEMATA_CATALOGUE}
+    DEPENDS write_schemata ${files} ${catalogues} ${SCHEMATA_CATALOGUE}
+    COMMENT "Writing the mutant schemata of ${name}"
     VERBATIM)
-  used_parts(used ${WOVEN_PARTS})
+  used_parts(used ${SCHEMATA_PARTS})
   foreach(id IN LISTS used)
     find_sources(earlier ${id} reference)
     list(APPEND sources ${earlier})
   endforeach()
-  find_files(seam RECURSE ${here}/api/seam/*.cc)
-  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${sources} ${seam})
-  group_by_folder(${name} ${sources} ${seam})
-  use_header(${name} ${WOVEN_HEADER})
-  include_options(includes ${woven} reference ${WOVEN_PARTS})
+  find_files(adapters RECURSE ${here}/api/adapters/*.cc)
+  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${sources} ${adapters})
+  group_by_folder(${name} ${sources} ${adapters})
+  use_header(${name} ${SCHEMATA_HEADER})
+  include_options(includes ${schemata} reference ${SCHEMATA_PARTS})
   target_compile_options(${name} PRIVATE ${includes} -g0 -w)
-  target_link_libraries(${name} PUBLIC ${WOVEN_LIBRARIES} octet_chosen_variant)
+  target_link_libraries(${name} PUBLIC ${SCHEMATA_LIBRARIES} octet_chosen_variant)
 endfunction()
 
 # A starter has parameters and members that nothing uses yet. Without -fstandalone-debug, gdb cannot print a std::string.

@@ -15,7 +15,7 @@
 #   grade_N_judge       the grader for sealed grading, with stubs instead of a solution
 #   worker_N_SOLUTION   the solution as a program that the judge starts
 #   grade_N_variants    the grader with all mutants and alternatives
-#   grade_N_changes     the grader with the changes that ./lab test holes makes
+#   grade_N_changes     the grader with the changes that ./lab test survivors makes
 #
 # grade_N_starter and grade_N_reference also exist with the suffixes _address and _thread, for the sanitizers, and _debug.
 include(part)
@@ -88,8 +88,8 @@ function(add_sanitized_solutions n whose)
 endfunction()
 
 function(add_variants n)
-  add_woven_solution(variants${n} ${ARGN})
-  add_woven_solution(changes${n} CATALOGUE ${CMAKE_CURRENT_BINARY_DIR}/changes.md ${ARGN})
+  add_schemata_solution(variants${n} ${ARGN})
+  add_schemata_solution(changes${n} CATALOGUE ${CMAKE_CURRENT_BINARY_DIR}/changes.md ${ARGN})
   link_program(grade_${n}_variants variants${n} grader${n})
   link_program(worker_${n}_variants variants${n} worker${n})
   link_program(grade_${n}_changes changes${n} grader${n})

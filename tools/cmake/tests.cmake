@@ -108,7 +108,7 @@ function(add_students_tests n)
 endfunction()
 
 # add_suite(NAME ARGUMENTS... [SUITE label] ...): runs `./lab test ARGUMENTS`. The first argument is a suite of
-# tools/testing/suite.cc, and the default label. The other options are those of register_test().
+# tools/selftest/suite.cc, and the default label. The other options are those of register_test().
 function(add_suite name suite)
   cmake_parse_arguments(RUN "" "SUITE" "BUILDS;LABELS;PROPERTIES" SUITE ${suite} ${ARGN})
   add_lab_test(${name} COMMAND lab_staff test ${suite} ${RUN_UNPARSED_ARGUMENTS} BUILDS lab_staff ${RUN_BUILDS}

@@ -40,8 +40,8 @@ std::vector<fs::path> files_meant(const lab::StageFolder& stage, const fs::path&
 void print_difference(const lab::Project& project, const lab::StageFolder& stage,
                       const std::string& asked) {
   const fs::path starter =
-      project.solution(stage, lab::Whose::starter).lexically_relative(project.root());
-  const fs::path reference = stage.folder / name_of(lab::Whose::reference);
+      project.solution(stage, lab::SolutionKind::starter).lexically_relative(project.root());
+  const fs::path reference = stage.folder / name_of(lab::SolutionKind::reference);
   if (!fs::is_directory(reference)) {
     throw lab::Failure(
         fmt::format("this tree does not have our solution of stage {} yet", stage.number));

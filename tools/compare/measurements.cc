@@ -2,7 +2,7 @@
 
 #include <fstream>
 
-#include "graders/dsl/results/work_json.h"
+#include "graders/harness/results/work_json.h"
 #include "runtime/temporary_folder.h"
 #include "tools/project/errors.h"
 #include "tools/project/grades.h"
@@ -51,12 +51,12 @@ std::size_t lines_in(const fs::path& file) {
 
 }  // namespace
 
-Measurements measure(const fs::path& program, const lab::StageFolder& stage, lab::Whose whose,
+Measurements measure(const fs::path& program, const lab::StageFolder& stage, lab::SolutionKind kind,
                      const Selection& selection) {
   const TemporaryFolder folder;
   const fs::path results = folder.path() / "results.json";
   lab::Command command = {
-      program,  "--solution", name_of(whose), "--seed", std::to_string(selection.seed),
+      program,  "--solution", name_of(kind), "--seed", std::to_string(selection.seed),
       "--json", results};
   for (const std::string& part : selection.parts) command.insert(command.end(), {"--part", part});
   for (const std::string& test : selection.tests) command.insert(command.end(), {"--test", test});
@@ -73,7 +73,7 @@ Measurements measure(const fs::path& program, const lab::StageFolder& stage, lab
     }
   }
   for (const lab::Part& part : stage.parts) {
-    found.lines[part.id] = lines_of_code(stage.folder / name_of(whose) / part.folder);
+    found.lines[part.id] = lines_of_code(stage.folder / name_of(kind) / part.folder);
   }
   return found;
 }

@@ -48,7 +48,7 @@ struct Selection {
 /// Grades a solution with `program` and measures it. Throws lab::UsageError if there is no such
 /// part or test.
 Measurements measure(const std::filesystem::path& program, const lab::StageFolder& stage,
-                     lab::Whose whose, const Selection& selection);
+                     lab::SolutionKind kind, const Selection& selection);
 
 /// Counts the lines of C++ in a folder, without empty lines and comments.
 std::size_t lines_of_code(const std::filesystem::path& folder);

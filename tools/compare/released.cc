@@ -7,7 +7,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "graders/dsl/results/work_json.h"
+#include "graders/harness/results/work_json.h"
 #include "tools/project/build.h"
 #include "tools/project/errors.h"
 #include "tools/project/files.h"
@@ -20,7 +20,7 @@ using nlohmann::json;
 
 constexpr auto file_name = "measured.json";
 
-bool is_kept_back(const PassedTest& test, const std::vector<std::string>& words) {
+bool is_hidden(const PassedTest& test, const std::vector<std::string>& words) {
   return std::ranges::any_of(words, [&](const std::string& word) {
     return word == test.part || fnmatch(word.c_str(), test.name.c_str(), 0) == 0;
   });
@@ -29,8 +29,8 @@ bool is_kept_back(const PassedTest& test, const std::vector<std::string>& words)
 }  // namespace
 
 void release_measurements(const lab::Project& project, const lab::StageFolder& stage,
-                          const std::vector<std::string>& kept_back, const fs::path& tree) {
-  const auto ours = lab::Whose::reference;
+                          const std::vector<std::string>& hidden_tests, const fs::path& tree) {
+  const auto ours = lab::SolutionKind::reference;
   const fs::path program =
       build_stage_program(project, stage, ours, lab::grader_target(stage, ours));
   fmt::print(stderr, "measuring our solution of stage {}\n", stage.number);
@@ -38,7 +38,7 @@ void release_measurements(const lab::Project& project, const lab::StageFolder& s
       measure(program, stage, ours, {.parts = lab::ids_of(stage.parts), .seed = released_seed});
   json tests = json::array();
   for (const PassedTest& test : measured.tests) {
-    if (is_kept_back(test, kept_back)) continue;
+    if (is_hidden(test, hidden_tests)) continue;
     tests.push_back({{"name", test.name}, {"part", test.part}, {"work", test.cost.work}});
   }
   lab::write_file(tree / stage.folder.filename() / file_name,

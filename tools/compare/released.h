@@ -6,7 +6,7 @@
 #include "tools/compare/measurements.h"
 
 /// The measurements of our solution in a tree that does not have the solution yet. They are in the
-/// stage's folder, in measured.json. Processor time is not among them, because it depends on the
+/// stage's folder, in measured.json. CPU time is not among them, because it depends on the
 /// machine.
 namespace octet::compare {
 
@@ -14,9 +14,9 @@ namespace octet::compare {
 inline constexpr std::uint64_t released_seed = 1;
 
 /// Measures our solution of the stage's parts, and writes the results into the students' tree.
-/// Leaves out the parts and tests that are kept back.
+/// Leaves out the parts and tests that are hidden.
 void release_measurements(const lab::Project& project, const lab::StageFolder& stage,
-                          const std::vector<std::string>& kept_back,
+                          const std::vector<std::string>& hidden_tests,
                           const std::filesystem::path& tree);
 
 /// Reads the measurements of a stage. Nothing if this tree does not have them.

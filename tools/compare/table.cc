@@ -10,7 +10,7 @@
 namespace octet::compare {
 namespace {
 
-constexpr std::size_t most_width = 100;
+constexpr std::size_t max_width = 100;
 constexpr std::size_t column_width = 13;
 
 /// What a column shows of a side. Nothing if the tests do not tell.
@@ -38,7 +38,7 @@ constexpr std::array<Column, 6> columns{{
      [](const Side& side) { return share(side.cost.work.disk_writes, side.cost.work.requests); }},
     {"waiting", "simulated ms in a run for what the test awaits: a leader, an answer, equal copies",
      [](const Side& side) { return share(side.cost.work.waited_ns, side.cost.work.runs, 1e6); }},
-    {"processor", "seconds for all tests, with their own work; it varies by a tenth or more",
+    {"CPU", "seconds for all tests, with their own work; it varies by a tenth or more",
      [](const Side& side) { return unless_zero(side.cost.cpu_seconds); }},
     {"lines", "of code, without empty lines and comments",
      [](const Side& side) { return unless_zero(static_cast<double>(side.lines)); }},
@@ -125,7 +125,7 @@ std::vector<Row> rows_by_test(const Measurements& yours, const Measurements& our
 
 std::string table(const std::vector<Row>& rows) {
   const std::size_t width = width_of_names(rows);
-  const std::vector<Column> shown = columns_for(rows, most_width - width);
+  const std::vector<Column> shown = columns_for(rows, max_width - width);
   std::string head = std::string(width, ' ');
   std::string sides = head;
   for (const Column& column : shown) {
@@ -137,14 +137,15 @@ std::string table(const std::vector<Row>& rows) {
     std::string line = fmt::format("{:<{}}", row.name, width);
     for (const Column& column : shown) line += cell(column, row);
     const std::size_t end = line.find_last_not_of(' ') + 1;
-    if (end > row.name.size()) text += line.substr(0, end) + '\n';  // a search has no numbers
+    if (end > row.name.size())
+      text += line.substr(0, end) + '\n';  // the model checker has no numbers
   }
   return text;
 }
 
 std::string legend(const std::vector<Row>& rows) {
   std::string text;
-  for (const Column& column : columns_for(rows, most_width - width_of_names(rows))) {
+  for (const Column& column : columns_for(rows, max_width - width_of_names(rows))) {
     text += fmt::format("{:<12} {}\n", column.name, column.meaning);
   }
   return text + "=            the same number\n";

@@ -16,7 +16,7 @@
 #include <cstring>
 #include <system_error>
 
-#include "tools/jail/refusals.h"
+#include "tools/jail/syscall_filter.h"
 
 namespace octet::jail {
 namespace {
@@ -58,7 +58,8 @@ void become_user(unsigned user) {
 
 void set_environment(const Jail& jail) {
   clearenv();
-  // Programs read commands from files in their home. Without walls, everybody can write into /tmp.
+  // Programs read commands from files in their home. Without isolation, everybody can write into
+  // /tmp.
   for (const char* variable : {"PATH=/usr/bin:/bin", "HOME=/nonexistent", "LC_ALL=C.UTF-8"}) {
     putenv(const_cast<char*>(variable));
   }
@@ -99,7 +100,7 @@ void enter(const Entrance& entrance, const Jail& jail, const Command& command) {
   std::vector<char*> words;
   for (const std::string& word : command) words.push_back(const_cast<char*>(word.c_str()));
   words.push_back(nullptr);
-  send_descriptor(entrance.guard, refuse_calls(jail));
+  send_descriptor(entrance.guard, install_filter(jail));
   close(entrance.guard);
   execvp(words[0], words.data());
   if (program.is_open()) execveat(program.number(), "", words.data(), environ, AT_EMPTY_PATH);

@@ -22,7 +22,7 @@ struct Entrance {
 struct Entered {
   pid_t id = 0;
   Descriptor process;   // a pidfd, if the kernel has them
-  Descriptor refusals;  // for the class Refusals
+  Descriptor refusals;  // for the class SyscallFilter
 };
 
 /// Waits until a process has entered. Nothing if it ended before that. The socket must have

@@ -27,10 +27,10 @@
 #include "runtime/descriptor.h"
 #include "runtime/process/child_process.h"
 #include "tools/jail/entrance.h"
+#include "tools/jail/isolation.h"
 #include "tools/jail/permissions.h"
-#include "tools/jail/refusals.h"
 #include "tools/jail/stream.h"
-#include "tools/jail/walls.h"
+#include "tools/jail/syscall_filter.h"
 
 namespace octet::jail {
 namespace {
@@ -39,7 +39,7 @@ using namespace std::chrono_literals;
 using Steady = std::chrono::steady_clock;
 
 constexpr int no_jail = 125;
-constexpr std::chrono::milliseconds between_looks{200};
+constexpr std::chrono::milliseconds poll_interval{200};
 constexpr int max_refusals = 1000;
 constexpr std::size_t much_output = 10'000;  // a report keeps only the beginning and the end
 
@@ -70,22 +70,22 @@ Descriptor take_signals() {
 }
 
 /// The user inside, or 0 for our own. Root has no limit on its number of processes, so a solution
-/// becomes a user without other processes. Without walls, a compiler becomes another user, too:
+/// becomes a user without other processes. Without isolation, a compiler becomes another user, too:
 /// root could read everything.
-unsigned user_for(const Jail& jail, Walls walls) {
+unsigned user_for(const Jail& jail, Isolation isolation) {
   const bool is_solution = jail.writable.empty();
-  if (geteuid() != 0 || (!is_solution && walls != Walls::none)) return 0;
+  if (geteuid() != 0 || (!is_solution && isolation != Isolation::none)) return 0;
   constexpr unsigned compiler = 59'999;
   const unsigned user = is_solution ? 60'000 + static_cast<unsigned>(getpid()) % 5'000 : compiler;
   return open_to(user, jail) || is_solution ? user : 0;
 }
 
 /// The program octet_jail again, for the inside.
-Command entering(const Command& command, Jail jail, Walls walls, int socket) {
-  const unsigned user = user_for(jail, walls);
+Command entering(const Command& command, Jail jail, Isolation isolation, int socket) {
+  const unsigned user = user_for(jail, isolation);
   // The limit counts all processes of a user. Ours has others, and so has that of all compilers.
   const bool is_alone = user != 0 && jail.writable.empty();
-  if (walls == Walls::none && !is_alone) jail.max_tasks = 0;
+  if (isolation == Isolation::none && !is_alone) jail.max_tasks = 0;
   Command words = jailed(command, jail);
   words.insert(words.begin() + 1,
                {fmt::format("--guard={}", socket), fmt::format("--user={}", user)});
@@ -96,21 +96,21 @@ Command entering(const Command& command, Jail jail, Walls walls, int socket) {
 /// too: a program may still have them open.
 std::size_t written_by(pid_t process) {
   std::ifstream counters(fmt::format("/proc/{}/io", process));
-  std::size_t most = 0;  // what is left if it has ended
+  std::size_t max = 0;  // what is left if it has ended
   std::size_t bytes = 0;
   for (std::string name; counters >> name >> bytes;) {
     // By calls of write(), or to disks. Files in memory do not count as the latter.
-    if (name == "wchar:" || name == "write_bytes:") most = std::max(most, bytes);
+    if (name == "wchar:" || name == "write_bytes:") max = std::max(max, bytes);
   }
-  return most;
+  return max;
 }
 
 /// One program in its jail.
 class Guard {
  public:
-  Guard(const Command& command, const Jail& jail, Walls walls) : jail_(jail) {
+  Guard(const Command& command, const Jail& jail, Isolation isolation) : jail_(jail) {
     Sockets sockets = make_sockets();
-    start(behind(walls, entering(command, jail, walls, sockets.inside.number()), jail),
+    start(isolated(isolation, entering(command, jail, isolation, sockets.inside.number()), jail),
           sockets.inside);
     sockets.inside.close();
     if (auto entered = wait_for_entry(sockets.outside)) {
@@ -136,10 +136,10 @@ class Guard {
       errors_.end_line();
       refusals_->repeat();
     }
-    const Ending ending = process_->wait();
+    const ExitStatus status = process_->wait();
     while (waitpid(-1, nullptr, 0) > 0) {  // bubblewrap does not wait for its own children
     }
-    return ending.signal != 0 ? 128 + ending.signal : ending.exit_code;
+    return status.signal != 0 ? 128 + status.signal : status.exit_code;
   }
 
  private:
@@ -163,7 +163,7 @@ class Guard {
                                    {refusals_->descriptor(), POLLIN, 0},
                                    {out_.descriptor(), POLLIN, 0},
                                    {errors_.descriptor(), POLLIN, 0}}};
-    const int ready = poll(sources.data(), sources.size(), between_looks.count());
+    const int ready = poll(sources.data(), sources.size(), poll_interval.count());
     if (ready < 0) return;  // a signal
     if (Steady::now() > deadline_) stop(fmt::format("{} seconds", jail_.max_wall_seconds));
     if (sources[0].revents != 0 && next_signal() == SIGTERM) kill_program();
@@ -213,7 +213,7 @@ class Guard {
   Descriptor program_;
   Stream out_{STDOUT_FILENO};
   Stream errors_{STDERR_FILENO};
-  std::optional<Refusals> refusals_;
+  std::optional<SyscallFilter> refusals_;
   Steady::time_point deadline_ = Steady::now() + std::chrono::seconds(jail_.max_wall_seconds);
   std::size_t passed_ = 0;
   bool is_stopped_ = false;
@@ -224,23 +224,23 @@ class Guard {
 int guard(const Command& command, const Jail& jail) {
   prctl(PR_SET_CHILD_SUBREAPER, 1);  // wait() must see everything that is in the jail
   std::string complaint;
-  std::vector<Walls> attempts = {Walls::complete, Walls::shared_proc, Walls::none};
-  if (!jail.or_weaker) attempts.assign(600, Walls::complete);
-  for (const Walls walls : attempts) {
+  std::vector<Isolation> attempts = {Isolation::complete, Isolation::shared_proc, Isolation::none};
+  if (!jail.or_weaker) attempts.assign(600, Isolation::complete);
+  for (const Isolation isolation : attempts) {
     if (!complaint.empty() && !jail.or_weaker) {
       // Other submissions may have all processes that are possible (EAGAIN).
       if (complaint.find("temporarily unavailable") == std::string::npos) break;
       std::this_thread::sleep_for(100ms);
     }
     try {
-      Guard guard(command, jail, walls);
+      Guard guard(command, jail, isolation);
       if (guard.has_begun()) {
-        if (walls != Walls::complete && !jail.quiet) {
-          fmt::print(stderr, "jail: on this machine {} ({})\n", gap(walls), complaint);
+        if (isolation != Isolation::complete && !jail.quiet) {
+          fmt::print(stderr, "jail: on this machine {} ({})\n", weakness_of(isolation), complaint);
         }
         return guard.wait();
       }
-      if (complaint.empty() || walls == Walls::none) complaint = guard.complaint();
+      if (complaint.empty() || isolation == Isolation::none) complaint = guard.complaint();
     } catch (const std::system_error& problem) {  // bubblewrap is not installed
       if (complaint.empty()) complaint = problem.what();
     }

@@ -21,7 +21,7 @@ void each_option(AnyJail& jail, Visit&& visit) {
   visit("--max-file", jail.max_file_mb, "Megabytes of each file, and of /tmp");
   visit("--max-written", jail.max_written_mb, "Megabytes that it may write to files");
   visit("--max-output", jail.max_output_mb, "Megabytes on stdout and stderr");
-  visit("--max-cpu", jail.max_cpu_seconds, "Seconds of processor time of each process");
+  visit("--max-cpu", jail.max_cpu_seconds, "Seconds of CPU time of each process");
   visit("--max-wall", jail.max_wall_seconds, "Seconds until it is stopped in any case");
   visit("--or-weaker", jail.or_weaker, "Run it even if this machine cannot protect everything");
   visit("--quiet", jail.quiet, "Do not say what is not protected");

@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <regex>
 
-#include "runtime/content_of.h"
 #include "runtime/count_of.h"
+#include "runtime/read_file.h"
 #include "runtime/utf8.h"
 #include "tools/project/csv_cell.h"
 #include "tools/project/files.h"
@@ -21,7 +21,7 @@ std::string title_of(const Piece& piece) {
 }
 
 std::string reading_of(const Piece& piece) {
-  return piece.begins() ? first_reading(content_of(piece.task.page)) : "";
+  return piece.begins() ? first_reading(read_file(piece.task.page)) : "";
 }
 
 /// Points are expected to grow with the hours.
@@ -47,7 +47,7 @@ std::string details_of(const Week& week) {
 }
 
 std::string calendar_date(Date date) {
-  std::string text = text_of(date);
+  std::string text = to_string(date);
   std::erase(text, '-');
   return text;
 }
@@ -75,7 +75,7 @@ std::string as_text(const std::vector<Week>& weeks) {
   std::string text;
   for (const Week& week : weeks) {
     text += fmt::format("Week {}{}\n", week.number,
-                        week.first_day ? ", from " + text_of(*week.first_day) : "");
+                        week.first_day ? ", from " + to_string(*week.first_day) : "");
     for (const std::string& line : lab::lines_of(details_of(week))) text += "  " + line + "\n";
     text += "\n";
   }
@@ -87,7 +87,7 @@ std::string as_csv(const std::vector<Week>& weeks) {
   for (const Week& week : weeks) {
     for (const Piece& piece : week.pieces) {
       text += fmt::format("{},{},{},{},{},{},{},{}\n", week.number,
-                          week.first_day ? text_of(*week.first_day) : "", piece.task.part.id,
+                          week.first_day ? to_string(*week.first_day) : "", piece.task.part.id,
                           lab::csv_cell(piece.task.part.title), piece.hours,
                           piece.ends() ? "yes" : "no", lab::csv_cell(reading_of(piece)),
                           lab::csv_cell(goal_of(piece)));

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "runtime/content_of.h"
 #include "runtime/count_of.h"
+#include "runtime/read_file.h"
 #include "tools/project/files.h"
 #include "tools/project/grades.h"
 
@@ -45,7 +45,7 @@ std::string compared(double done, int all, int hours_per_week, std::chrono::days
 
 void follow(const lab::Project& project, const std::vector<Task>& tasks, int hours_per_week,
             Date first_day) {
-  nlohmann::json plan = {{"from", text_of(first_day)}, {"hours_per_week", hours_per_week}};
+  nlohmann::json plan = {{"from", to_string(first_day)}, {"hours_per_week", hours_per_week}};
   for (const Task& task : tasks) plan["parts"].push_back(task.part.id);
   lab::write_with_folders(file_of(project), plan.dump() + "\n");
 }
@@ -53,9 +53,9 @@ void follow(const lab::Project& project, const std::vector<Task>& tasks, int hou
 std::string pace(const lab::Project& project, Date today) {
   if (!std::filesystem::exists(file_of(project))) return "";
   try {
-    const auto plan = nlohmann::json::parse(content_of(file_of(project)));
+    const auto plan = nlohmann::json::parse(read_file(file_of(project)));
     const Date first_day = read_date(plan.at("from")).value();
-    if (today < first_day) return "Your plan begins on " + text_of(first_day) + ".";
+    if (today < first_day) return "Your plan begins on " + to_string(first_day) + ".";
     const int hours_per_week = std::max(plan.at("hours_per_week").get<int>(), 1);
     const std::vector<Task> tasks = choose(project.stages(), plan.at("parts"), false);
     return fmt::format(

@@ -79,10 +79,10 @@ std::optional<Date> read_date(const std::string& text) {
   unsigned day = 0;
   if (std::sscanf(text.c_str(), "%4d-%2u-%2u", &year, &month, &day) != 3) return std::nullopt;
   const Date date = std::chrono::year(year) / std::chrono::month(month) / std::chrono::day(day);
-  return text_of(date) == text ? std::optional(date) : std::nullopt;  // not February 30
+  return to_string(date) == text ? std::optional(date) : std::nullopt;  // not February 30
 }
 
-std::string text_of(Date date) {
+std::string to_string(Date date) {
   const std::chrono::year_month_day day(date);
   return fmt::format("{:04}-{:02}-{:02}", int{day.year()}, unsigned{day.month()},
                      unsigned{day.day()});

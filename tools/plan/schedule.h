@@ -50,6 +50,6 @@ std::vector<Week> schedule(const std::vector<Task>& tasks, int hours_per_week,
 
 /// Reads "2027-02-01". Nothing if that is no date.
 std::optional<Date> read_date(const std::string& text);
-std::string text_of(Date date);
+std::string to_string(Date date);
 
 }  // namespace octet::plan

@@ -10,10 +10,10 @@
 
 #include "tools/project/compiler_errors.h"
 #include "tools/project/errors.h"
+#include "tools/project/file_lock.h"
 #include "tools/project/files.h"
 #include "tools/project/subprocess.h"
 #include "tools/project/terminal.h"
-#include "tools/project/turn.h"
 
 namespace octet::lab {
 namespace {
@@ -86,7 +86,8 @@ void print_first(const CompilerErrors& errors) {
   std::size_t shown = 0;
   for (const CompilerError& error : errors.all()) {
     if (shown++ == shown_errors) break;
-    fmt::print(stderr, "{}{}{}\n", error.place, error.place.empty() ? "" : ": ", error.message);
+    fmt::print(stderr, "{}{}{}\n", error.location, error.location.empty() ? "" : ": ",
+               error.message);
   }
   if (errors.all().size() > shown_errors) {
     fmt::print(stderr, "... and {} more, in .lab/build.log\n", errors.all().size() - shown_errors);
@@ -97,37 +98,38 @@ DoesNotCompile explain(const CompilerErrors& errors, const BuildRequest& request
   const CompilerError& first = errors.all().front();
   if (first.message.starts_with("undefined ")) {
     return DoesNotCompile(fmt::format("{} declares a function but does not define it: {}",
-                                      request.whose, first.message));
+                                      request.owner, first.message));
   }
-  if (const auto place = errors.first_place(request.folder)) {
-    return DoesNotCompile(fmt::format("{} does not compile: fix {} first", request.whose, *place));
+  if (const auto location = errors.first_location(request.folder)) {
+    return DoesNotCompile(
+        fmt::format("{} does not compile: fix {} first", request.owner, *location));
   }
-  if (first.place.starts_with("runtime/erase/handlers.h")) {  // it says what a node lacks
-    return DoesNotCompile(fmt::format("{} does not compile: {}", request.whose, first.message));
+  if (first.location.starts_with("runtime/type_erasure/handlers.h")) {  // it says what a node lacks
+    return DoesNotCompile(fmt::format("{} does not compile: {}", request.owner, first.message));
   }
-  if (first.place.find("/starter/") != std::string::npos) {
+  if (first.location.find("/starter/") != std::string::npos) {
     return DoesNotCompile(
         fmt::format("{} uses your solution of an earlier stage, which does not compile: fix "
                     "{} first, or grade with --on-reference",
-                    request.whose, first.place));
+                    request.owner, first.location));
   }
-  if (first.place.empty()) {
-    return DoesNotCompile(fmt::format("{} does not link: {}", request.whose, first.message));
+  if (first.location.empty()) {
+    return DoesNotCompile(fmt::format("{} does not link: {}", request.owner, first.message));
   }
   // Code outside of the solution uses something that the solution lacks.
   return DoesNotCompile(
-      fmt::format("{} does not fit {}, which uses it", request.whose, first.place));
+      fmt::format("{} does not fit {}, which uses it", request.owner, first.location));
 }
 
 }  // namespace
 
-BuildRequest solution_request(const StageFolder& stage, Whose whose) {
-  return {.folder = fmt::format("{}/{}/", stage.folder.filename().string(), name_of(whose)),
-          .whose = whose == Whose::reference ? "the reference" : "your code"};
+BuildRequest solution_request(const StageFolder& stage, SolutionKind kind) {
+  return {.folder = fmt::format("{}/{}/", stage.folder.filename().string(), name_of(kind)),
+          .owner = kind == SolutionKind::reference ? "the reference" : "your code"};
 }
 
 void build(const Project& project, const BuildRequest& request) {
-  const Turn turn(project, "lock", "building");  // the launcher uses this lock, too
+  const FileLock lock(project, "lock", "building");  // the launcher uses this lock, too
   Logged logged(project);
   configure(project, request.preset, logged);
 
@@ -163,8 +165,8 @@ void build(const Project& project, const BuildRequest& request) {
 std::vector<std::string> build_commands(const Project& project,
                                         const std::vector<std::string>& files) {
   // A student may have added or removed a file.
-  build(project, {.target = "build.ninja", .whose = "the build", .title = "the list of files"});
-  const Turn turn(project, "lock", "building");
+  build(project, {.target = "build.ninja", .owner = "the build", .title = "the list of files"});
+  const FileLock lock(project, "lock", "building");
   Command ninja = {"ninja", "-C", build_folder(project, "dev"), "-t", "commands", "-s"};
   ninja.insert(ninja.end(), files.begin(), files.end());
   const Captured printed = capture(ninja);
@@ -174,7 +176,7 @@ std::vector<std::string> build_commands(const Project& project,
 }
 
 void run_linker(const Project& project, const BuildRequest& request, const std::string& command) {
-  const Turn turn(project, "lock", "building");
+  const FileLock lock(project, "lock", "building");
   Logged logged(project);
   CompilerErrors errors(project.root());
   const int status = logged.run({"env", "-C", build_folder(project, "dev"), "sh", "-c", command},
@@ -189,31 +191,32 @@ std::filesystem::path build_folder(const Project& project, const std::string& pr
 }
 
 std::filesystem::path build_stage_program(const Project& project, const StageFolder& stage,
-                                          Whose whose, const std::string& target,
+                                          SolutionKind kind, const std::string& target,
                                           const std::string& preset) {
-  project.solution(stage, whose);  // throws if this tree does not have it
-  BuildRequest request = solution_request(stage, whose);
+  project.solution(stage, kind);  // throws if this tree does not have it
+  BuildRequest request = solution_request(stage, kind);
   request.preset = preset;
   request.target = target;
   build(project, request);
   return build_folder(project, preset) / stage.folder.filename() / target;
 }
 
-std::filesystem::path build_demo(const Project& project, const StageFolder& stage, Whose whose,
-                                 const std::string& name, const std::string& preset) {
-  const std::string target = fmt::format("demo_{}_{}_{}", stage.number, name, name_of(whose));
-  return build_stage_program(project, stage, whose, target, preset);
+std::filesystem::path build_demo(const Project& project, const StageFolder& stage,
+                                 SolutionKind kind, const std::string& name,
+                                 const std::string& preset) {
+  const std::string target = fmt::format("demo_{}_{}_{}", stage.number, name, name_of(kind));
+  return build_stage_program(project, stage, kind, target, preset);
 }
 
-std::string grader_target(const StageFolder& stage, Whose whose, const std::string& sanitizer,
+std::string grader_target(const StageFolder& stage, SolutionKind kind, const std::string& sanitizer,
                           bool on_reference) {
-  std::string target = fmt::format("grade_{}_{}", stage.number, name_of(whose));
+  std::string target = fmt::format("grade_{}_{}", stage.number, name_of(kind));
   if (on_reference) target += "_on_reference";
   return sanitizer.empty() ? target : target + "_" + sanitizer;
 }
 
-std::string worker_target(const StageFolder& stage, Whose whose, bool on_reference) {
-  return fmt::format("worker_{}_{}{}", stage.number, name_of(whose),
+std::string worker_target(const StageFolder& stage, SolutionKind kind, bool on_reference) {
+  return fmt::format("worker_{}_{}{}", stage.number, name_of(kind),
                      on_reference ? "_on_reference" : "");
 }
 

@@ -37,8 +37,8 @@ bool is_consequence(std::string_view message) {
 
 /// Ninja compiles inside build/PRESET, so a path may begin with ../../ there.
 std::string normal(const std::string& path) {
-  const std::string place = std::filesystem::path(path).lexically_normal();
-  return place.starts_with("../../") ? place.substr(6) : place;
+  const std::string location = std::filesystem::path(path).lexically_normal();
+  return location.starts_with("../../") ? location.substr(6) : location;
 }
 
 /// Shortens the names of types, and leaves only the text of a static_assert.
@@ -70,8 +70,8 @@ void CompilerErrors::read(std::string_view full_line) {
   std::match_results<std::string_view::const_iterator> match;
   if (std::regex_search(line.begin(), line.end(), match, placed)) {
     const std::string file = match.prefix();
-    const std::string place = normal(file.substr(file.rfind(' ') + 1) + match[1].str());
-    places_.push_back(place);
+    const std::string location = normal(file.substr(file.rfind(' ') + 1) + match[1].str());
+    locations_.push_back(location);
     if (match[3].str().starts_with("in instantiation of template class ")) {
       read_instantiation(match[3]);
       if (!errors_.empty()) name_handler(errors_.back().message);
@@ -83,11 +83,11 @@ void CompilerErrors::read(std::string_view full_line) {
     }
     std::string message = readable(match[3]);
     name_handler(message);
-    if (errors_.empty() || !is_consequence(message)) errors_.push_back({place, message});
+    if (errors_.empty() || !is_consequence(message)) errors_.push_back({location, message});
   } else if (std::regex_search(line.begin(), line.end(), match, undefined)) {
-    const std::string place = match[1].matched ? normal(match[1]) : "";
-    if (!place.empty()) places_.push_back(place);
-    errors_.push_back({place, readable(match[2])});
+    const std::string location = match[1].matched ? normal(match[1]) : "";
+    if (!location.empty()) locations_.push_back(location);
+    errors_.push_back({location, readable(match[2])});
   } else if (line.find("In instantiation of ") != std::string_view::npos) {
     read_instantiation(text);
   } else if (says_machine_is_full(line)) {
@@ -99,15 +99,16 @@ void CompilerErrors::read(std::string_view full_line) {
   }
 }
 
-std::optional<std::string> CompilerErrors::first_place(std::string_view folder) const {
-  const auto inside =
-      std::ranges::find_if(places_, [&](const auto& place) { return place.starts_with(folder); });
-  return inside == places_.end() ? std::nullopt : std::optional(*inside);
+std::optional<std::string> CompilerErrors::first_location(std::string_view folder) const {
+  const auto inside = std::ranges::find_if(
+      locations_, [&](const auto& location) { return location.starts_with(folder); });
+  return inside == locations_.end() ? std::nullopt : std::optional(*inside);
 }
 
 /// GCC names the template before its error, and Clang in a note after it.
 void CompilerErrors::read_instantiation(const std::string& line) {
-  static const std::regex about(R"(octet::erase::HandlerOf\w+<(?:\w+::)*(\w+), (?:\w+::)*(\w+)>)");
+  static const std::regex about(
+      R"(octet::type_erasure::HandlerOf\w+<(?:\w+::)*(\w+), (?:\w+::)*(\w+)>)");
   std::smatch match;
   if (!std::regex_search(line, match, about)) return;
   node_ = match[1];

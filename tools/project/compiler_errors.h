@@ -9,7 +9,7 @@ namespace octet::lab {
 
 /// An error message of a compiler or linker.
 struct CompilerError {
-  std::string place;  // "stage1-sockets/starter/x.cc:12"; empty if the message names no place
+  std::string location;  // "stage1-sockets/starter/x.cc:12"; empty if the message names no location
   std::string message;
 };
 
@@ -22,9 +22,9 @@ class CompilerErrors {
 
   const std::vector<CompilerError>& all() const { return errors_; }
 
-  /// The place to look at first: the first one inside `folder` ("stage1-sockets/starter/") that an
-  /// error or one of its notes names.
-  std::optional<std::string> first_place(std::string_view folder) const;
+  /// The location to look at first: the first one inside `folder` ("stage1-sockets/starter/") that
+  /// an error or one of its notes names.
+  std::optional<std::string> first_location(std::string_view folder) const;
 
   /// True if a compiler or linker did not finish because the machine lacks memory or disk space.
   bool machine_is_full() const { return machine_is_full_; }
@@ -43,7 +43,7 @@ class CompilerErrors {
   bool machine_is_full_ = false;
   std::string missing_packages_;
   std::vector<CompilerError> errors_;
-  std::vector<std::string> places_;  // of errors and of their notes
+  std::vector<std::string> locations_;  // of errors and of their notes
 };
 
 }  // namespace octet::lab

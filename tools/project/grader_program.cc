@@ -26,13 +26,12 @@ class PartsBuilder {
   PartsBuilder(const Project& project, const StageFolder& stage, const GraderRequest& request)
       : project_(project),
         stage_(stage),
-        files_(read_sources(project.solution(stage, request.whose))),
-        request_(solution_request(stage, request.whose)),
+        files_(read_sources(project.solution(stage, request.kind))),
+        request_(solution_request(stage, request.kind)),
         whole_(project, stage,
                request.sealed
-                   ? worker_target(stage, request.whose, request.on_reference)
-                   : grader_target(stage, request.whose, request.sanitizer, request.on_reference)) {
-  }
+                   ? worker_target(stage, request.kind, request.on_reference)
+                   : grader_target(stage, request.kind, request.sanitizer, request.on_reference)) {}
 
   LinkCommand link_of(const std::vector<Part>& parts) const {
     return whole_.with_solution(solution_folders(stage_, parts, files_))
@@ -73,7 +72,7 @@ GraderProgram::GraderProgram(const Project& project, const StageFolder& stage,
                              const GraderRequest& request)
     : folder_(build_folder(project, "dev")) {
   const std::vector<Part> parts = requested_parts(stage, request);
-  const std::filesystem::path program = folder_.path() / grader_target(stage, request.whose);
+  const std::filesystem::path program = folder_.path() / grader_target(stage, request.kind);
   PartsBuilder builder(project, stage, request);
   const BrokenParts broken =
       without_broken_parts(parts, [&](const auto& some) { builder.make(some, program); });
@@ -100,7 +99,7 @@ void build_judge(const Project& project, const StageFolder& stage, const std::ve
   const LinkCommand command = judge_link(project, stage, parts);
   const BuildRequest request{.target = "octet_jail",
                              .files = command.inputs(),
-                             .whose = "the grader",
+                             .owner = "the grader",
                              .title = "the judge"};
   build(project, request);
   run_linker(project, request, command.text(program));

@@ -10,7 +10,7 @@
 namespace octet::lab {
 
 struct GraderRequest {
-  Whose whose = Whose::starter;
+  SolutionKind kind = SolutionKind::starter;
   std::vector<std::string> parts = {};  // "4a"; without any, the grader can only list its tests
   std::string sanitizer = {};           // "address", "thread" or empty
   bool on_reference = false;            // the starter uses our solutions of earlier stages

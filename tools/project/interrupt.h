@@ -12,14 +12,14 @@ class DelayedInterrupt {
  public:
   explicit DelayedInterrupt(const char* advice) : advice_(advice) { mask(SIG_BLOCK); }
   ~DelayedInterrupt() {
-    if (has_come()) std::fprintf(stderr, "\ninterrupted; %s\n", advice_);
+    if (is_pending()) std::fprintf(stderr, "\ninterrupted; %s\n", advice_);
     mask(SIG_UNBLOCK);
   }
   DelayedInterrupt(const DelayedInterrupt&) = delete;
   DelayedInterrupt& operator=(const DelayedInterrupt&) = delete;
 
   /// True in every thread as soon as the first command can have ended.
-  static bool has_come() {
+  static bool is_pending() {
     sigset_t pending;
     return sigpending(&pending) == 0 && sigismember(&pending, SIGINT) == 1;
   }

@@ -8,7 +8,7 @@
 
 #include "tools/project/build.h"
 #include "tools/project/errors.h"
-#include "tools/project/shell_word.h"
+#include "tools/project/shell_quote.h"
 
 namespace octet::lab {
 namespace {
@@ -79,7 +79,7 @@ std::map<std::string, std::vector<std::string>> LinkCommand::solution_objects() 
 std::string LinkCommand::text(const std::filesystem::path& program,
                               const std::string& first) const {
   std::vector<std::string> words = words_;
-  *std::next(std::ranges::find(words, "-o")) = shell_word(program);
+  *std::next(std::ranges::find(words, "-o")) = shell_quote(program);
   words.insert(std::ranges::find_if(words, is_input), first);
   return fmt::format("{}", fmt::join(words, " "));
 }

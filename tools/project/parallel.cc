@@ -8,7 +8,7 @@
 
 namespace octet::lab {
 
-void on_all_cores(std::size_t count, const std::function<void(std::size_t)>& work,
+void parallel_for(std::size_t count, const std::function<void(std::size_t)>& work,
                   unsigned per_core) {
   std::atomic<std::size_t> next = 0;
   std::vector<std::future<void>> workers;

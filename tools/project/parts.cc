@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <map>
 
-#include "runtime/content_of.h"
 #include "runtime/random.h"
+#include "runtime/read_file.h"
 #include "tools/project/files.h"
 
 namespace octet::lab {
@@ -80,10 +80,10 @@ void add_included(const fs::path& root, const std::string& own, const std::strin
     if (path.starts_with(own)) {
       needed.insert(grader_folder(path.substr(own.size())));
     } else if (path.starts_with("graders/stage")) {  // it is borrowed
-      add_included(root, own, content_of(root / path), needed);
+      add_included(root, own, read_file(root / path), needed);
     } else if (path.starts_with("checker/")) {
       needed.insert("octet_history");
-    } else if (path.starts_with("graders/dsl/processes/")) {
+    } else if (path.starts_with("graders/harness/processes/")) {
       needed.insert({"octet_hosted_nodes", "octet_tcp"});
     }
   }
@@ -125,7 +125,7 @@ SolutionFiles read_sources(const fs::path& folder) {
   for (const fs::directory_entry& entry :
        fs::recursive_directory_iterator(folder, fs::directory_options::follow_directory_symlink)) {
     if (!extensions.contains(entry.path().extension()) || !entry.is_regular_file()) continue;
-    files[entry.path().lexically_relative(folder)] = content_of(entry.path());
+    files[entry.path().lexically_relative(folder)] = read_file(entry.path());
   }
   return files;
 }
@@ -163,7 +163,7 @@ std::string starter_digests(const StageFolder& stage) {
 
 std::vector<Part> begun_parts(const StageFolder& stage) {
   const SolutionFiles files = read_sources(stage.folder / "starter");
-  const std::string given = content_of(stage.folder / "api/starter.digests");
+  const std::string given = read_file(stage.folder / "api/starter.digests");
   const auto is_changed = [&](const std::string& folder) {
     return given.find(digest_line(folder, files)) == std::string::npos;
   };

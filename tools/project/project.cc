@@ -77,11 +77,11 @@ StageFolder Project::stage(const std::string& asked) const {
       fmt::format("there is no stage \"{}\"; this tree has {}", asked, fmt::join(known, ", ")));
 }
 
-fs::path Project::solution(const StageFolder& stage, Whose whose) const {
-  const fs::path folder = stage.folder / name_of(whose);
+fs::path Project::solution(const StageFolder& stage, SolutionKind kind) const {
+  const fs::path folder = stage.folder / name_of(kind);
   if (fs::is_directory(folder)) return folder;
-  throw Failure(fmt::format("this tree has no {} for stage {}: {}/{}/ is missing", name_of(whose),
-                            stage.number, stage.folder.filename().string(), name_of(whose)));
+  throw Failure(fmt::format("this tree has no {} for stage {}: {}/{}/ is missing", name_of(kind),
+                            stage.number, stage.folder.filename().string(), name_of(kind)));
 }
 
 Project find_project() {
@@ -102,7 +102,7 @@ void check_earlier_references(const Project& project, const StageFolder& stage) 
     throw UsageError(fmt::format("stage {} uses no earlier stage", stage.number));
   }
   for (const std::string& part : stage.uses) {
-    project.solution(project.stage(part.substr(0, 1)), Whose::reference);
+    project.solution(project.stage(part.substr(0, 1)), SolutionKind::reference);
   }
 }
 

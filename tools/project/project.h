@@ -46,11 +46,11 @@ struct StageFolder {
 std::vector<std::string> ids_of(const std::vector<Part>& parts);
 
 /// The solutions of a stage.
-enum class Whose { starter, reference };
+enum class SolutionKind { starter, reference };
 
 /// Its folder in the stage.
-inline const char* name_of(Whose whose) {
-  return whose == Whose::starter ? "starter" : "reference";
+inline const char* name_of(SolutionKind kind) {
+  return kind == SolutionKind::starter ? "starter" : "reference";
 }
 
 /// The tree in which the lab program works.
@@ -70,7 +70,7 @@ class Project {
   StageFolder stage(const std::string& asked) const;
 
   /// The folder of a stage's solution. Throws Failure if this tree does not have it.
-  std::filesystem::path solution(const StageFolder& stage, Whose whose) const;
+  std::filesystem::path solution(const StageFolder& stage, SolutionKind kind) const;
 
  private:
   std::filesystem::path root_;

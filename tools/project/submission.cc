@@ -10,8 +10,8 @@
 #include <sstream>
 #include <system_error>
 
-#include "runtime/content_of.h"
 #include "runtime/open_without_links.h"
+#include "runtime/read_file.h"
 #include "runtime/untrusted_text.h"
 #include "tools/project/errors.h"
 
@@ -81,9 +81,9 @@ bool is_plain(const std::string& name) {
 }
 
 /// Finds the place of each file in starter/.
-class Places {
+class Destinations {
  public:
-  Places(const StageFolder& stage, const std::vector<fs::path>& known) : stage_(stage) {
+  Destinations(const StageFolder& stage, const std::vector<fs::path>& known) : stage_(stage) {
     for (const fs::path& file : known) known_[file.filename()] = file;
   }
 
@@ -108,8 +108,8 @@ class Places {
     }
     if (const auto known = known_.find(name); known != known_.end()) return known->second;
     for (const Part& part : stage_.parts) {
-      const fs::path place = part.folder / name;
-      if (included_.contains(place)) return place;
+      const fs::path target = part.folder / name;
+      if (included_.contains(target)) return target;
     }
     // Every part finds a header in starter/ itself, but only the files of parts are compiled.
     return is_library(source) ? stage_.parts.front().folder / name : name;
@@ -133,9 +133,9 @@ class Places {
 }  // namespace
 
 void check_depth(int depth) {
-  constexpr int most = 50;  // a search has as many open descriptors
-  if (depth <= most) return;
-  throw DoesNotCompile(fmt::format("more than {} folders are inside each other", most));
+  constexpr int max = 50;  // a search has as many open descriptors
+  if (depth <= max) return;
+  throw DoesNotCompile(fmt::format("more than {} folders are inside each other", max));
 }
 
 bool is_of_programs(const std::string& name) {
@@ -156,8 +156,9 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
                                      files.size(), max_files));
   }
 
-  const std::vector<fs::path> known = files_in(stage.folder / name_of(Whose::starter), stage);
-  Places places(stage, known);
+  const std::vector<fs::path> known =
+      files_in(stage.folder / name_of(SolutionKind::starter), stage);
+  Destinations destinations(stage, known);
   std::vector<Submission::File> sources;
   std::size_t size = 0;
   for (const fs::path& file : files) {
@@ -172,13 +173,13 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
       throw DoesNotCompile(
           fmt::format("the sources have more than {} MB together", max_size / 1'000'000));
     }
-    places.note_includes(source.text);
+    destinations.note_includes(source.text);
     sources.push_back(std::move(source));
   }
 
   std::map<fs::path, fs::path> taken;
   for (Submission::File& source : sources) {
-    source.to = places.of(source);
+    source.to = destinations.of(source);
     if (!std::ranges::all_of(source.to, [](const fs::path& name) { return is_plain(name); })) {
       submission.refused.push_back(
           {source.from, "is not used: rename it, with letters, digits and . _ - + alone"});
@@ -204,8 +205,8 @@ Submission read_submission(const fs::path& folder, const StageFolder& stage) {
 
 SolutionFiles completed(const Submission& submission, const StageFolder& stage) {
   SolutionFiles files;
-  const fs::path starter = stage.folder / name_of(Whose::starter);
-  for (const fs::path& file : files_in(starter, stage)) files[file] = content_of(starter / file);
+  const fs::path starter = stage.folder / name_of(SolutionKind::starter);
+  for (const fs::path& file : files_in(starter, stage)) files[file] = read_file(starter / file);
   for (const Submission::File& file : submission.taken) files[file.to] = file.text;
   std::set<std::string> folders;
   for (const auto& [name, text] : files) {

@@ -15,7 +15,7 @@
 #include "tools/project/files.h"
 #include "tools/project/grader_program.h"
 #include "tools/project/sealed.h"
-#include "tools/project/shell_word.h"
+#include "tools/project/shell_quote.h"
 
 namespace octet::lab {
 namespace {
@@ -26,12 +26,12 @@ constexpr auto longest_compilation = std::chrono::minutes(30);  // the last reso
 constexpr int max_objects_mb = 200;                             // of a submission
 
 /// What a submission can do to its compiler, and how the compiler's output shows it.
-struct Excess {
+struct ExceededLimit {
   std::string_view sign;
   const char* what;
 };
 constexpr const char* too_large = "the program has more than 200 MB";
-constexpr Excess excesses[] = {
+constexpr ExceededLimit excesses[] = {
     {"CPU time limit exceeded", "the compiler needs more than 2 minutes"},
     {"out of memory allocating", "the compiler needs more than 4 GB of memory"},
     {"LLVM ERROR: out of memory", "the compiler needs more than 4 GB of memory"},
@@ -66,7 +66,8 @@ std::string word_after(const std::string& command, const std::string& option) {
 /// solution uses the student's.
 bool has_references(const Project& project, const StageFolder& stage) {
   return !stage.uses.empty() && std::ranges::all_of(stage.uses, [&](const std::string& part) {
-    return fs::is_directory(project.stage(part.substr(0, 1)).folder / name_of(Whose::reference));
+    return fs::is_directory(project.stage(part.substr(0, 1)).folder /
+                            name_of(SolutionKind::reference));
   });
 }
 
@@ -76,15 +77,17 @@ std::string header_target(const StageFolder& stage) {
 
 LinkCommand link_of_starter(const Project& project, const StageFolder& stage, bool is_sealed) {
   const bool on_reference = has_references(project, stage);
-  const std::string target = is_sealed ? worker_target(stage, Whose::starter, on_reference)
-                                       : grader_target(stage, Whose::starter, "", on_reference);
+  const std::string target = is_sealed
+                                 ? worker_target(stage, SolutionKind::starter, on_reference)
+                                 : grader_target(stage, SolutionKind::starter, "", on_reference);
   return LinkCommand(project, stage, target).with_grader(grader_folders(stage, stage.parts));
 }
 
 /// What a solution may include: runtime/, each api/, its precompiled header, and the parts of
 /// earlier stages that it uses.
 std::vector<std::string> given_folders(const Project& project, const StageFolder& stage) {
-  const Whose whose = has_references(project, stage) ? Whose::reference : Whose::starter;
+  const SolutionKind kind =
+      has_references(project, stage) ? SolutionKind::reference : SolutionKind::starter;
   std::vector<std::string> folders = {
       project.root() / "runtime", project.root() / "tools/cmake/headers",
       build_folder(project, "dev") / "CMakeFiles" / (header_target(stage) + ".dir")};
@@ -92,7 +95,7 @@ std::vector<std::string> given_folders(const Project& project, const StageFolder
     folders.push_back(other.folder / "api");
     for (const Part& part : other.compiled_parts()) {
       if (std::ranges::count(stage.uses, part.id) == 0) continue;
-      folders.push_back(other.folder / name_of(whose) / part.folder);
+      folders.push_back(other.folder / name_of(kind) / part.folder);
     }
   }
   return folders;
@@ -110,12 +113,12 @@ int megabytes_left(const fs::path& folder) {
 }
 
 /// One of the compilers that may run at a time.
-class Place {
+class Permit {
  public:
-  explicit Place(std::counting_semaphore<>& all) : all_(all) { all_.acquire(); }
-  ~Place() { all_.release(); }
-  Place(const Place&) = delete;
-  Place& operator=(const Place&) = delete;
+  explicit Permit(std::counting_semaphore<>& all) : all_(all) { all_.acquire(); }
+  ~Permit() { all_.release(); }
+  Permit(const Permit&) = delete;
+  Permit& operator=(const Permit&) = delete;
 
  private:
   std::counting_semaphore<>& all_;
@@ -134,7 +137,7 @@ SubmissionCompiler::SubmissionCompiler(const Project& project, const StageFolder
   // The starter itself need not compile.
   BuildRequest given{.target = "octet_jail",
                      .files = link_.inputs(),
-                     .whose = "the grader",
+                     .owner = "the grader",
                      .title = "the grader"};
   given.files.push_back(header_target(stage));
   build(project, given);
@@ -161,7 +164,8 @@ void SubmissionCompiler::read_commands(const Project& project) {
   options_ = commands.front().substr(0, commands.front().find(" -MD "));
   for (std::size_t i = 0; i < commands.size(); ++i) {
     const std::string source = word_after(commands[i], " -c ");
-    if (source.starts_with((stage_.folder / "api/").string())) seam_[folders[i]].push_back(source);
+    if (source.starts_with((stage_.folder / "api/").string()))
+      adapters_[folders[i]].push_back(source);
   }
 }
 
@@ -171,7 +175,7 @@ void SubmissionCompiler::check_machine() const {
   const TemporaryFolder around;  // a jail may open the folder around its own
   const fs::path folder = around.path() / "empty";
   fs::create_directory(folder);
-  const std::string object = shell_word(folder / "empty.o");
+  const std::string object = shell_quote(folder / "empty.o");
   const Command steps[] = {compiler(fmt::format("-o {} -x c++ -c /dev/null", object), folder),
                            linker(object + " -Wl,--unresolved-symbols=ignore-all", folder)};
   for (const Command& step : steps) {
@@ -220,7 +224,7 @@ BrokenParts SubmissionCompiler::make_program(const SolutionFiles& files,
   const fs::path solution = folder / "solution";
   for (const auto& [name, text] : files) write_with_folders(solution / name, text);
   const Sources sources = sources_of(files, folder);
-  const Place place(compilers_);
+  const Permit permit(compilers_);
   if (compile_as_one(sources, folder)) return {};
   const auto compiled = compile_one_by_one(sources, folder);
   const auto check = [](const std::string& problem) {
@@ -253,8 +257,8 @@ SubmissionCompiler::Sources SubmissionCompiler::sources_of(const SolutionFiles& 
           around == part.folder || (part.has_folders && around.parent_path() == part.folder);
       if (is_of_part && name.ends_with(".cc")) own.push_back(folder / "solution" / name);
     }
-    if (seam_.contains(part.folder))
-      std::ranges::copy(seam_.at(part.folder), std::back_inserter(own));
+    if (adapters_.contains(part.folder))
+      std::ranges::copy(adapters_.at(part.folder), std::back_inserter(own));
   }
   return sources;
 }
@@ -268,9 +272,9 @@ bool SubmissionCompiler::compile_as_one(const Sources& sources, const fs::path& 
     for (const std::string& file : files) all += fmt::format("#include \"{}\"\n", file);
   }
   write_with_folders(folder / "solution.cc", all);
-  const std::string object = shell_word(folder / "solution.o");
+  const std::string object = shell_quote(folder / "solution.o");
   const std::string arguments = fmt::format("-Werror=unused-function -o {} -c {}", object,
-                                            shell_word(folder / "solution.cc"));
+                                            shell_quote(folder / "solution.cc"));
   return run(compiler(arguments, folder), folder / "solution").empty() &&
          run(linker(object, folder), folder / "solution").empty();
 }
@@ -286,10 +290,11 @@ std::map<std::string, SubmissionCompiler::Compiled> SubmissionCompiler::compile_
       if (std::chrono::steady_clock::now() > deadline) {
         throw TooExpensive("does not compile within half an hour");
       }
-      const std::string object = shell_word(folder / fmt::format("{}.o", number++));
+      const std::string object = shell_quote(folder / fmt::format("{}.o", number++));
       compiled.objects += object + " ";
-      compiled.problem = run(compiler(fmt::format("-o {} -c {}", object, shell_word(file)), folder),
-                             folder / "solution");
+      compiled.problem =
+          run(compiler(fmt::format("-o {} -c {}", object, shell_quote(file)), folder),
+              folder / "solution");
       if (!compiled.problem.empty()) break;
     }
   }
@@ -360,8 +365,8 @@ std::string SubmissionCompiler::run(const Command& command, const fs::path& solu
   }
   const CompilerError& first = errors.all().front();
   for (const Part& part : stage_.compiled_parts()) {
-    const auto place = errors.first_place(part.folder + "/");
-    if (place) return printable_line(fmt::format("{}: {}", *place, first.message));
+    const auto location = errors.first_location(part.folder + "/");
+    if (location) return printable_line(fmt::format("{}: {}", *location, first.message));
   }
   return printable_line(first.message);
 }

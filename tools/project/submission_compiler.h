@@ -68,7 +68,7 @@ class SubmissionCompiler {
   std::optional<TemporaryFolder> judge_;         // its folder, if grading is sealed
   std::vector<std::string> readable_;            // what the compiler of a submission sees
   std::string options_;                          // the compiler and its options for the starter
-  Sources seam_;                                 // given, but compiled with the student's headers
+  Sources adapters_;                             // given, but compiled with the student's headers
   LinkCommand link_;                             // without the starter
   mutable std::counting_semaphore<> compilers_;  // as many as the memory allows
 };

@@ -18,12 +18,12 @@ namespace octet::lab {
 namespace {
 
 /// Ignores Ctrl-C in this process while a command runs.
-class InterruptsWait {
+class IgnoreInterrupts {
  public:
-  InterruptsWait() : previous_(std::signal(SIGINT, SIG_IGN)) {}
-  ~InterruptsWait() { std::signal(SIGINT, previous_); }
-  InterruptsWait(const InterruptsWait&) = delete;
-  InterruptsWait& operator=(const InterruptsWait&) = delete;
+  IgnoreInterrupts() : previous_(std::signal(SIGINT, SIG_IGN)) {}
+  ~IgnoreInterrupts() { std::signal(SIGINT, previous_); }
+  IgnoreInterrupts(const IgnoreInterrupts&) = delete;
+  IgnoreInterrupts& operator=(const IgnoreInterrupts&) = delete;
 
  private:
   void (*previous_)(int);
@@ -31,21 +31,24 @@ class InterruptsWait {
 
 /// Restores the effect of Ctrl-C in the child.
 Launch launch(const Command& command, Launch::Output output) {
-  return {
-      .command = command, .output = output, .errors = output, .at_our_end = SIGTERM, .prepare = [] {
-        std::signal(SIGINT, SIG_DFL);
-        DelayedInterrupt::mask(SIG_UNBLOCK);
-      }};
+  return {.command = command,
+          .output = output,
+          .errors = output,
+          .parent_death_signal = SIGTERM,
+          .prepare = [] {
+            std::signal(SIGINT, SIG_DFL);
+            DelayedInterrupt::mask(SIG_UNBLOCK);
+          }};
 }
 
-int status_of(const Ending& ending) {
-  return ending.signal != 0 ? 128 + ending.signal : ending.exit_code;
+int status_of(const ExitStatus& exit_status) {
+  return exit_status.signal != 0 ? 128 + exit_status.signal : exit_status.exit_code;
 }
 
 }  // namespace
 
 int run(const Command& command) {
-  const InterruptsWait guard;
+  const IgnoreInterrupts guard;
   return status_of(ChildProcess(launch(command, Launch::Output::ours)).wait());
 }
 
@@ -53,7 +56,7 @@ int run_lines(const Command& command, const std::function<void(std::string_view)
   ChildProcess process(launch(command, Launch::Output::pipe));
   while (const auto line = process.read_line()) on_line(*line);
   const int status = status_of(process.wait());
-  if (DelayedInterrupt::has_come()) throw Failure("interrupted");
+  if (DelayedInterrupt::is_pending()) throw Failure("interrupted");
   return status;
 }
 
@@ -66,7 +69,7 @@ Captured capture(const Command& command) {
   return captured;
 }
 
-void become(const Command& command) {
+void exec(const Command& command) {
   std::vector<char*> arguments;
   for (const std::string& word : command) arguments.push_back(const_cast<char*>(word.c_str()));
   arguments.push_back(nullptr);

@@ -26,7 +26,7 @@ struct Captured {
 Captured capture(const Command& command);
 
 /// Replaces this process by the command. Throws Failure if it cannot be started.
-[[noreturn]] void become(const Command& command);
+[[noreturn]] void exec(const Command& command);
 
 /// True if an executable file of this name is on the PATH.
 bool is_installed(std::string_view program);

@@ -33,8 +33,8 @@ std::string message_of(const Contents& contents) {
   if (!contents.left_out.empty()) {
     message += fmt::format("Octet-left-out: {}\n", fmt::join(contents.left_out, " "));
   }
-  if (!contents.kept_back.empty()) {
-    message += fmt::format("Octet-hidden: {}\n", fmt::join(contents.kept_back, " "));
+  if (!contents.hidden_tests.empty()) {
+    message += fmt::format("Octet-hidden: {}\n", fmt::join(contents.hidden_tests, " "));
   }
   return message;
 }
@@ -49,7 +49,7 @@ Contents contents_of(const std::string& message) {
     if (key == "Octet-solutions:") words >> contents.solutions;
     for (std::string word; words >> word;) {
       if (key == "Octet-left-out:") contents.left_out.push_back(word);
-      if (key == "Octet-hidden:") contents.kept_back.push_back(word);
+      if (key == "Octet-hidden:") contents.hidden_tests.push_back(word);
     }
   }
   return contents;

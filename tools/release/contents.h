@@ -7,10 +7,10 @@ namespace octet::release {
 
 /// What students get.
 struct Contents {
-  int through = 0;                          // the last stage
-  int solutions = 0;                        // the last stage whose solution they get
-  std::vector<std::string> kept_back = {};  // tests that they do not get: "4e", "Reads.*"
-  std::vector<std::string> left_out = {};   // stages and parts that the course skips: "3", "1e"
+  int through = 0;                             // the last stage
+  int solutions = 0;                           // the last stage whose solution they get
+  std::vector<std::string> hidden_tests = {};  // tests that they do not get: "4e", "Reads.*"
+  std::vector<std::string> left_out = {};      // stages and parts that the course skips: "3", "1e"
 };
 
 /// "stages 1 to 3, with our solutions of stages 1 to 2".

@@ -11,7 +11,7 @@ using source::Declaration;
 using source::Tokens;
 
 Definition definition(Tokens code, Tokens name) {
-  Definition found{.text = text_of(code)};
+  Definition found{.text = spelling(code)};
   if (!name.empty()) found.name = name.back().text;
   for (const source::Token& token : code) {
     if (token.is_word()) found.words.insert(token.text);
@@ -28,7 +28,7 @@ void add_definitions(Tokens code, std::vector<Definition>& all) {
       add_definitions(each.body, all);
       all.push_back(definition(each.all.last(1), {}));
     } else {
-      const bool is_using_namespace = text_of(each.all).starts_with("using namespace");
+      const bool is_using_namespace = spelling(each.all).starts_with("using namespace");
       all.push_back(definition(each.all, is_using_namespace ? Tokens() : each.name));
     }
   }
@@ -46,15 +46,15 @@ std::size_t length_of_end(std::string_view between) {
 std::vector<Definition> definitions_of(std::string_view source) {
   std::vector<Definition> all;
   add_definitions(source::tokens_of(source), all);
-  const auto place = [&](std::string_view text) {
+  const auto position = [&](std::string_view text) {
     return static_cast<std::size_t>(text.data() - source.data());
   };
   std::size_t begin = 0;
   for (std::size_t i = 0; i < all.size(); ++i) {
-    std::size_t end = place(all[i].text) + all[i].text.size();
+    std::size_t end = position(all[i].text) + all[i].text.size();
     const bool is_last = i + 1 == all.size();
     end = is_last ? source.size()
-                  : end + length_of_end(source.substr(end, place(all[i + 1].text) - end));
+                  : end + length_of_end(source.substr(end, position(all[i + 1].text) - end));
     all[i].text = source.substr(begin, end - begin);
     begin = end;
   }

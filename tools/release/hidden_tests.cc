@@ -8,12 +8,12 @@
 #include <regex>
 #include <set>
 
-#include "runtime/content_of.h"
+#include "runtime/read_file.h"
 #include "tools/project/errors.h"
 #include "tools/project/files.h"
 #include "tools/release/definitions.h"
 #include "tools/release/git.h"
-#include "tools/testing/tree_files.h"
+#include "tools/selftest/tree_files.h"
 
 namespace octet::release {
 namespace {
@@ -76,7 +76,7 @@ class Selection {
 /// to those of their parts.
 void cut(const fs::path& file, const lab::StageFolder& stage, Selection& selection,
          std::map<std::string, int>& points) {
-  const std::string source = content_of(file);
+  const std::string source = read_file(file);
   std::vector<Definition> kept;
   std::set<std::string_view> removed;  // words of the tests
   bool has_tests = false;
@@ -106,7 +106,7 @@ void cut(const fs::path& file, const lab::StageFolder& stage, Selection& selecti
 void remove_unused_headers(const fs::path& tree, const fs::path& graders) {
   std::map<fs::path, std::string> texts;
   for (const fs::path& file : tree_files(tree / "graders", {".cc", ".h"})) {
-    texts[file] = content_of(file);
+    texts[file] = read_file(file);
   }
   bool has_removed = false;
   for (const fs::path& header : tree_files(graders, {".h"})) {
@@ -128,7 +128,7 @@ void remove_unused_headers(const fs::path& tree, const fs::path& graders) {
 void remove_tours(const fs::path& folder, const std::set<std::string>& tests) {
   if (!fs::exists(folder)) return;
   for (fs::path tour : tree_files(folder, {".txt"})) {
-    const std::string text = content_of(tour);
+    const std::string text = read_file(tour);
     const auto is_shown = [&](const std::string& test) {
       return text.find(" " + test + "\n") != std::string::npos;
     };
@@ -153,7 +153,7 @@ std::map<std::string, int> cut_stage(const fs::path& tree, const lab::StageFolde
 /// Adds an option to the declaration of a part.
 void declare(const fs::path& stage, const std::string& part, const std::string& option) {
   const fs::path file = stage / "CMakeLists.txt";
-  std::string text = content_of(file);
+  std::string text = read_file(file);
   const std::size_t begin = text.find("POINTS", text.find("add_part(" + part + " "));
   lab::write_file(file, text.insert(begin, option + " "));
 }
@@ -173,18 +173,18 @@ std::set<std::string> tests_in(const Git& git, const std::string& commit) {
 
 }  // namespace
 
-void keep_back(const fs::path& tree, const std::vector<lab::StageFolder>& stages,
-               const std::vector<std::string>& words) {
+void hide_tests(const fs::path& tree, const std::vector<lab::StageFolder>& stages,
+                const std::vector<std::string>& words) {
   if (words.empty()) return;
   Selection selection(words);
   for (const lab::StageFolder& stage : stages) {
     for (const auto& [part, points] : cut_stage(tree, stage, selection)) {
-      declare(tree / stage.folder.filename(), part, fmt::format("KEPT_BACK {}", points));
+      declare(tree / stage.folder.filename(), part, fmt::format("HIDDEN_POINTS {}", points));
     }
   }
   if (selection.unused().empty()) return;
   throw lab::UsageError(fmt::format(
-      "--keep-back {}: the students' tree has no such part or test; ./lab grade N --list shows all",
+      "--hide {}: the students' tree has no such part or test; ./lab grade N --list shows all",
       *selection.unused().begin()));
 }
 

@@ -12,8 +12,8 @@ namespace octet::release {
 /// parts ("4e") and tests ("Reads.*"). The declaration of each part then says how many of its
 /// points are missing, so the tree still builds and its grader is honest about them. Throws
 /// UsageError if a word means no test of the tree.
-void keep_back(const std::filesystem::path& tree, const std::vector<lab::StageFolder>& stages,
-               const std::vector<std::string>& words);
+void hide_tests(const std::filesystem::path& tree, const std::vector<lab::StageFolder>& stages,
+                const std::vector<std::string>& words);
 
 /// The same for all tests of the stage's left-out parts. Their declarations then say LEFT_OUT.
 void remove_tests_of_left_out(const std::filesystem::path& tree, const lab::StageFolder& stage);

@@ -8,11 +8,11 @@
 #include <regex>
 #include <unordered_map>
 
-#include "runtime/content_of.h"
+#include "runtime/read_file.h"
 #include "tools/project/errors.h"
 #include "tools/project/files.h"
 #include "tools/release/git.h"
-#include "tools/testing/tree_files.h"
+#include "tools/selftest/tree_files.h"
 
 namespace octet::release {
 namespace {
@@ -20,11 +20,11 @@ namespace {
 namespace fs = std::filesystem;
 
 /// Shorter lines, without spaces, stand in many programs.
-constexpr std::size_t telling_length = 20;
+constexpr std::size_t min_distinctive_length = 20;
 
 /// How many lines in a row give a solution away. Two programs may share an idiom of two lines, but
 /// a text has no reason to contain even one.
-std::size_t telling_lines(const fs::path& file) {
+std::size_t distinctive_lines(const fs::path& file) {
   const std::string extension = file.extension();
   const bool is_text =
       extension == ".md" || extension == ".svg" || extension == ".html" || extension == ".txt";
@@ -46,7 +46,7 @@ std::string bare(std::string line, const fs::path& file) {
   return line.starts_with('+') || line.starts_with('-') ? line.substr(1) : line;
 }
 
-/// The telling lines of solutions, with the file in which each stands.
+/// The distinctive lines of solutions, with the file in which each stands.
 using HeldBack = std::unordered_map<std::string, std::string>;
 
 HeldBack held_back_in(const lab::Project& project, const Git& git, const std::string& commit) {
@@ -55,9 +55,9 @@ HeldBack held_back_in(const lab::Project& project, const Git& git, const std::st
   const auto add = [&](const fs::path& folder, HeldBack& lines) {
     if (!fs::exists(folder)) return;
     for (const fs::path& file : selftest::tree_files(folder, {})) {
-      for (const std::string& text : lab::lines_of(content_of(file))) {
+      for (const std::string& text : lab::lines_of(read_file(file))) {
         const std::string line = bare(text, file);
-        if (line.size() < telling_length || line.starts_with("#include")) continue;
+        if (line.size() < min_distinctive_length || line.starts_with("#include")) continue;
         lines.emplace(line, file.lexically_relative(project.root()));
       }
     }
@@ -117,12 +117,12 @@ class Search {
       begin_ = number_;
       solution_ = solution->second;
     }
-    if (solution == held_back_.end() && line.size() >= telling_length) end_run();
+    if (solution == held_back_.end() && line.size() >= min_distinctive_length) end_run();
     ++number_;
   }
 
   void end_run() {
-    if (run_ > 0 && run_ >= telling_lines(file_)) {
+    if (run_ > 0 && run_ >= distinctive_lines(file_)) {
       leaks_.push_back(fmt::format("{}:{} has {} of {}", file_, begin_,
                                    run_ == 1 ? "a line" : fmt::format("{} lines", run_),
                                    solution_));
@@ -134,7 +134,7 @@ class Search {
   std::string file_;
   int left_ = 0;         // lines of this hunk
   int number_ = 0;       // of the next line in the file
-  std::size_t run_ = 0;  // telling lines in a row
+  std::size_t run_ = 0;  // distinctive lines in a row
   int begin_ = 0;
   std::string solution_;
   std::vector<std::string> leaks_;

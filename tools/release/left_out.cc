@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "runtime/content_of.h"
+#include "runtime/read_file.h"
 #include "tools/project/files.h"
 #include "tools/release/hidden_tests.h"
-#include "tools/testing/tree_files.h"
+#include "tools/selftest/tree_files.h"
 
 namespace octet::release {
 namespace {
@@ -27,7 +27,7 @@ bool builds_on(const fs::path& tree, const lab::StageFolder& later, int number) 
   if (later.number <= number || !fs::exists(tree / later.folder.filename())) return false;
   const auto is_of_it = [&](const std::string& id) { return std::stoi(id) == number; };
   const auto names_it = [&](const fs::path& file) {
-    return content_of(file).find(fmt::format("stage{}", number)) != std::string::npos;
+    return read_file(file).find(fmt::format("stage{}", number)) != std::string::npos;
   };
   return std::ranges::any_of(later.uses, is_of_it) ||
          std::ranges::any_of(folders_of(tree, later), [&](const fs::path& folder) {
@@ -62,7 +62,7 @@ void shorten_tables(const fs::path& readme, const lab::StageFolder& stage) {
       fmt::join(ids, ", "), stage.points());
   std::string text;
   bool has_removed = false;
-  for (const std::string& line : lab::lines_of(content_of(readme))) {
+  for (const std::string& line : lab::lines_of(read_file(readme))) {
     const bool is_row = std::ranges::any_of(
         ids, [&](const std::string& id) { return line.starts_with("| [" + id); });
     has_removed = has_removed || is_row;

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "runtime/content_of.h"
+#include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "tools/project/errors.h"
 #include "tools/project/files.h"
@@ -40,27 +40,14 @@ void check_committed(const Git& git) {
 
 /// Staff may have committed more than the course, even submissions and grades.
 bool belongs_to_course(const std::string& name, const std::vector<lab::StageFolder>& stages) {
-  static const std::set<std::string> others = {".clang-format",
-                                               ".clang-tidy",
-                                               ".clangd",
-                                               ".devcontainer",
-                                               ".dockerignore",
-                                               ".gitattributes",
-                                               ".gitignore",
-                                               "CMakeLists.txt",
-                                               "CMakePresets.json",
-                                               "LICENSE",
-                                               "README.md",
-                                               "bench",
-                                               "checker",
-                                               "compose.yaml",
-                                               "docs",
-                                               "environment.yml",
-                                               "graders",
-                                               "lab",
-                                               "runtime",
-                                               "tools",
-                                               "vcpkg.json"};
+  static const std::set<std::string> others = {
+      ".clang-format",   ".clang-tidy",    ".clangd",
+      ".devcontainer",   ".dockerignore",  ".gitattributes",
+      ".gitignore",      "CMakeLists.txt", "CMakePresets.json",
+      "LICENSE",         "README.md",      "bench",
+      "checker",         "compose.yaml",   "docs",
+      "environment.yml", "graders",        "lab",
+      "runtime",         "tools",          "vcpkg.json"};
   return others.contains(name) || std::ranges::any_of(stages, [&](const lab::StageFolder& stage) {
            return stage.folder.filename() == name;
          });
@@ -85,8 +72,8 @@ void copy_last_commit(const Git& git, const std::vector<lab::StageFolder>& stage
 /// Removes what would answer a graded test: tests of our own that contain a protocol, and the
 /// server of Redis's protocol until students have written one.
 void hold_back_answers(const fs::path& tree, const Stages& stages) {
-  for (const char* folder : {"runtime/tests", "graders/dsl/tests", "graders/dsl/net/tests",
-                             "graders/dsl/world/tests", "bench/runtime"}) {
+  for (const char* folder : {"runtime/tests", "graders/harness/tests", "graders/harness/net/tests",
+                             "graders/harness/world/tests", "bench/runtime"}) {
     fs::remove_all(tree / folder);
   }
   constexpr int first_store = 3;
@@ -134,7 +121,7 @@ void write_students_tree(const lab::Project& project, const Contents& contents,
   copy_last_commit(git, project.stages(), tree);
   for (const lab::StageFolder& stage : project.stages()) hold_back(tree, stage, contents);
   hold_back_answers(tree, stages);
-  keep_back(tree, project.stages(), contents.kept_back);
+  hide_tests(tree, project.stages(), contents.hidden_tests);
   leave_out(tree, stages);
   for (const char* file : {"docs/INSTRUCTORS.md", "docs/GRADING.md", "docs/MUTANTS.md",
                            "docs/SEALED.md", "graders/attacks"}) {
@@ -160,7 +147,7 @@ void write_autograder(const lab::Project& project, const lab::StageFolder& stage
     const fs::path file = folder.path() / script;
     fs::copy_file(tree / "tools/release/gradescope" / script, file);
     const std::string number = std::to_string(stage.number);
-    lab::write_file(file, std::regex_replace(content_of(file), std::regex("STAGE"), number));
+    lab::write_file(file, std::regex_replace(read_file(file), std::regex("STAGE"), number));
   }
   const Git git(folder.path());
   git({"init", "--quiet", "--template="});

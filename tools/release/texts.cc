@@ -4,9 +4,9 @@
 #include <regex>
 #include <utility>
 
-#include "runtime/content_of.h"
+#include "runtime/read_file.h"
 #include "tools/project/files.h"
-#include "tools/testing/tree_files.h"
+#include "tools/selftest/tree_files.h"
 
 namespace octet::release {
 namespace {
@@ -61,7 +61,7 @@ void write_for_students(const fs::path& tree, const std::vector<lab::StageFolder
            });
   };
   for (const fs::path& file : selftest::tree_files(tree, {".md"})) {
-    std::vector<std::string> lines = lab::lines_of(content_of(file));
+    std::vector<std::string> lines = lab::lines_of(read_file(file));
     if (file == tree / "README.md") std::erase_if(lines, names_missing);
     lab::write_file(file, page_for_students(lines, file.parent_path()));
   }

@@ -12,20 +12,20 @@ namespace octet::replay {
 
 namespace fs = std::filesystem;
 
-trace::Trace record(const Order& order) {
-  if (order.test.find('*') != std::string::npos) {
-    throw lab::UsageError("\"" + order.test +
+trace::Trace record(const Job& job) {
+  if (job.test.find('*') != std::string::npos) {
+    throw lab::UsageError("\"" + job.test +
                           "\" is not the full name of one test; ./lab grade STAGE --list has them");
   }
-  fs::create_directories(order.folder);
+  fs::create_directories(job.folder);
   const lab::Captured graded =
-      lab::capture({order.program, "--solution", order.solution, "--test", order.test, "--seed",
-                    std::to_string(order.seed), "--traces", order.folder, "--keep-passing"});
+      lab::capture({job.program, "--solution", job.solution, "--test", job.test, "--seed",
+                    std::to_string(job.seed), "--traces", job.folder, "--keep-passing"});
   if (graded.status > 1) throw lab::UsageError(lab::last_line(graded.output));
-  std::ifstream in(order.trace_file(), std::ios::binary);
+  std::ifstream in(job.trace_file(), std::ios::binary);
   if (in) return trace::read_json_lines(in);
   fmt::print("{}", graded.output);
-  throw lab::Failure(order.test + " has no run in the simulator to replay");
+  throw lab::Failure(job.test + " has no run in the simulator to replay");
 }
 
 }  // namespace octet::replay

@@ -9,7 +9,7 @@
 /// Runs a graded test again, to see what happens in it.
 namespace octet::replay {
 
-struct Order {
+struct Job {
   std::filesystem::path program;  // the grader with the solution
   std::string solution;           // "starter" or "reference"
   std::string test;               // "Election.InitialElection"
@@ -21,6 +21,6 @@ struct Order {
 
 /// Runs the test. Returns the trace of its run that failed, or of its first run, and leaves it in
 /// trace_file(). If there is no trace, prints the grader's output and throws lab::Failure.
-trace::Trace record(const Order& order);
+trace::Trace record(const Job& job);
 
 }  // namespace octet::replay

@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 #include "runtime/trace/changes.h"
 #include "runtime/trace/text.h"
 #include "tools/project/errors.h"
@@ -20,7 +20,7 @@ constexpr std::string_view margin = "                                   ";
 std::string list_of(const std::vector<NodeId>& nodes) {
   std::string text;
   for (const NodeId node : nodes) {
-    text += (text.empty() ? "" : ", ") + erase::id_text(node);
+    text += (text.empty() ? "" : ", ") + codec::id_text(node);
   }
   return text;
 }
@@ -34,7 +34,7 @@ void check(const trace::Trace& trace, const Selection& selection) {
   }
   if (selection.node && std::ranges::count(trace.nodes, NodeId(*selection.node)) == 0) {
     throw lab::UsageError(fmt::format("there is no node {}: this run has the nodes {}",
-                                      erase::id_text(*selection.node), list_of(trace.nodes)));
+                                      codec::id_text(*selection.node), list_of(trace.nodes)));
   }
 }
 
@@ -53,13 +53,13 @@ void write_steps(std::ostream& out, const trace::Trace& trace, const Selection& 
         selection.node && !event.is_of_client() && event.node == NodeId(*selection.node);
     if (selection.node && !is_of_node) continue;
     trace::write_line(out, trace, number);
-    for (const trace::Change& change : changes) out << margin << text_of(change) << '\n';
+    for (const trace::Change& change : changes) out << margin << to_string(change) << '\n';
   }
   if (!selection.until) return;
   out << fmt::format("\nafter event {}:\n", end);
   for (const NodeId node : trace.nodes) {
     const std::string state = states.contains(node) ? states[node] : "is down";
-    out << fmt::format("node {}: {}\n", erase::id_text(node), state);
+    out << fmt::format("node {}: {}\n", codec::id_text(node), state);
   }
 }
 

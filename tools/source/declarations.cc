@@ -32,7 +32,7 @@ class Reader {
     return {.kind = kind, .all = code_.first(end), .head = code_.first(end_of_head), .name = name_};
   }
 
-  /// Whether the sign at this place is the name of an operator.
+  /// Whether the sign at this position is the name of an operator.
   bool is_operator() const { return at_ > 0 && code_[at_ - 1].text == "operator"; }
 
   /// Other braces hold initial values, or the names of an enum.
@@ -61,7 +61,7 @@ class Reader {
     return found;
   }
 
-  /// Goes on to the ">" that closes the "<" at this place.
+  /// Goes on to the ">" that closes the "<" at this position.
   void skip_angles() {
     for (int depth = 1; depth > 0 && after(code_, at_) < code_.size();) {
       at_ = after(code_, at_);

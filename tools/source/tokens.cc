@@ -80,7 +80,7 @@ std::vector<Token> tokens_of(std::string_view source) {
   }
 }
 
-std::string_view text_of(Tokens code) {
+std::string_view spelling(Tokens code) {
   if (code.empty()) return {};
   const std::string_view last = code.back().text;
   return {code.front().text.data(), last.data() + last.size()};

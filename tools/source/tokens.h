@@ -24,14 +24,14 @@ using Tokens = std::span<const Token>;
 std::vector<Token> tokens_of(std::string_view source);
 
 /// The source from the first of these tokens to the last, with the comments between them.
-std::string_view text_of(Tokens code);
+std::string_view spelling(Tokens code);
 
-/// The place behind the token at `at`, or behind the bracket that closes it.
+/// The position behind the token at `at`, or behind the bracket that closes it.
 inline std::size_t after(Tokens code, std::size_t at) {
   return at + code[at].enclosed + 1;
 }
 
-/// The place of the first token with this text that stands in no brackets, or the end.
+/// The position of the first token with this text that stands in no brackets, or the end.
 std::size_t find(Tokens code, std::string_view text);
 
 }  // namespace octet::source

@@ -22,7 +22,7 @@ std::vector<std::string> parameters_in(Tokens list) {
       if (list[end].text == "," && depth == 0) break;
     }
     const Tokens parameter = list.first(end);
-    parameters.emplace_back(text_of(parameter.first(find(parameter, "="))));
+    parameters.emplace_back(spelling(parameter.first(find(parameter, "="))));
     list = list.subspan(std::min(end + 1, list.size()));
   }
   return parameters;
@@ -52,14 +52,14 @@ class Reader {
   }
 
   [[noreturn]] void refuse(const Declaration& declaration, const std::string& why) const {
-    throw Unreadable(file_ + ":" + std::to_string(line_of(declaration)) + ": error: " + why);
+    throw ParseError(file_ + ":" + std::to_string(line_of(declaration)) + ": error: " + why);
   }
 
   void read_space(const std::string& space, Tokens code) {
     for (const Declaration& each : source::declarations_of(code)) {
       const std::string_view first = each.all.front().text;
       if (each.kind == Kind::name_space) {
-        read_space(std::string(text_of(each.name)), each.body);
+        read_space(std::string(spelling(each.name)), each.body);
       } else if (each.kind == Kind::type && first == "class") {
         read_class(space, each);
       } else if (!each.body.empty()) {
@@ -71,7 +71,7 @@ class Reader {
   }
 
   void read_class(const std::string& space, const Declaration& declaration) {
-    Scope scope{.space = space, .name = std::string(text_of(declaration.name))};
+    Scope scope{.space = space, .name = std::string(spelling(declaration.name))};
     const Tokens head = declaration.head;
     if (find(head, ":") < head.size()) scope.base = head.back().text;
     for (const Declaration& each : source::declarations_of(declaration.body)) {
@@ -88,15 +88,15 @@ class Reader {
     const auto name = static_cast<std::size_t>(declaration.name.data() - head.data());
     const std::size_t list = name + 1;
     const std::string_view rest =
-        list < head.size() ? text_of(head.subspan(after(head, list))) : "no function";
+        list < head.size() ? spelling(head.subspan(after(head, list))) : "no function";
     const bool is_virtual = head.front().text == "virtual" && rest.ends_with("= 0");
     if (is_member ? !is_virtual : !rest.empty()) {
       refuse(declaration, "expected a function or a pure virtual function instead of " +
-                              std::string(text_of(head)));
+                              std::string(spelling(head)));
     }
     const std::size_t result = is_member ? 1 : 0;
     Function found{.line = line_of(declaration),
-                   .result = std::string(text_of(head.subspan(result, name - result))),
+                   .result = std::string(spelling(head.subspan(result, name - result))),
                    .name = std::string(head[name].text),
                    .parameters = parameters_in(head.subspan(list + 1, head[list].enclosed - 1)),
                    .is_const = rest.starts_with("const")};

@@ -36,7 +36,7 @@ struct Interface {
 };
 
 /// Says in one sentence what the header may not contain, with its line.
-struct Unreadable : std::runtime_error {
+struct ParseError : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 

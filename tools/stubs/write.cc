@@ -8,7 +8,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "runtime/content_of.h"
+#include "runtime/read_file.h"
 #include "tools/stubs/interface.h"
 
 namespace octet::stubs {
@@ -52,13 +52,13 @@ std::string view_of(const Function& function) {
 }
 
 /// Makes the compiler name the place in the header if a function cannot be called from afar.
-std::string place(const Function& function, const Header& header) {
+std::string location(const Function& function, const Header& header) {
   return fmt::format("#line {} \"{}\"\n", function.line, header.path);
 }
 
 /// In the judge of a stage whose solutions work in event loops.
 constexpr auto loops =
-    "#include \"graders/dsl/sealed/loops.h\"\n\nstatic const octet::sealed::UsesLoops "
+    "#include \"graders/harness/sealed/loops.h\"\n\nstatic const octet::sealed::UsesLoops "
     "uses_loops;\n";
 
 /// Counts the functions, which have the same numbers on both sides.
@@ -75,7 +75,7 @@ class Writer {
       scope.name.empty() ? define_functions(scope) : define_class(scope);
       code_ += "}\n";
     }
-    return fmt::format("#include \"{}\"\n\n#include \"graders/dsl/sealed/remote.h\"\n{}\n{}",
+    return fmt::format("#include \"{}\"\n\n#include \"graders/harness/sealed/remote.h\"\n{}\n{}",
                        header_.include, interface_.uses_loops() ? loops : "", code_);
   }
 
@@ -85,7 +85,7 @@ class Writer {
       code_ += fmt::format("namespace {} {{\n", scope.space);
       for (const Function& function : interface_.functions_of(scope)) {
         const std::string entry = fmt::format("entry{}", count_++);
-        code_ += place(function, header_);
+        code_ += location(function, header_);
         code_ += fmt::format("constexpr sealed::WorkerFunction {} = &sealed::{};\n", entry,
                              entry_of(scope, function));
         table_ += fmt::format("      {}::{},\n", scope.space, entry);
@@ -93,7 +93,8 @@ class Writer {
       code_ += "}\n";
     }
     return fmt::format(
-        "#include \"graders/dsl/sealed/worker.h\"\n#include \"{}\"\n\n{}\nnamespace octet::sealed "
+        "#include \"graders/harness/sealed/worker.h\"\n#include \"{}\"\n\n{}\nnamespace "
+        "octet::sealed "
         "{{\n"
         "std::span<const WorkerFunction> functions() {{\n"
         "  static constexpr WorkerFunction all[] = {{\n{}  }};\n  return all;\n}}\n}}\n",
@@ -129,7 +130,7 @@ class Writer {
         "class {0}Stub final : public {0}, public sealed::Stub {{\n public:\n  using Stub::Stub;\n",
         scope.name);
     for (const Function& function : interface_.functions_of(scope)) {
-      code_ += place(function, header_);
+      code_ += location(function, header_);
       code_ += fmt::format(
           "  {} {}({}){} override {{\n    return sealed::call<&{}::{}>(remote, {}{});\n  }}\n",
           function.result, function.name, joined(function.parameters),
@@ -144,7 +145,7 @@ class Writer {
       const std::string what = makes_node(function)
                                    ? fmt::format("make_node<{}>", view_of(function))
                                    : fmt::format("call<{}>", pointer_to(function));
-      code_ += place(function, header_);
+      code_ += location(function, header_);
       code_ += fmt::format("{} {}({}) {{\n  return sealed::{}({}{});\n}}\n", function.result,
                            function.name, joined(function.parameters), what, next(),
                            arguments(function));
@@ -174,12 +175,12 @@ class Writer {
 void write(const std::filesystem::path& file, const std::string& code) {
   std::ofstream out(file, std::ios::binary);
   out << code;
-  if (!out.flush()) throw Unreadable(fmt::format("cannot write {}", file.string()));
+  if (!out.flush()) throw ParseError(fmt::format("cannot write {}", file.string()));
 }
 
 void write_sides(const std::string& include, const std::filesystem::path& folder) {
-  const std::string text = content_of(include);
-  if (text.empty()) throw Unreadable(fmt::format("cannot read {}", include));
+  const std::string text = read_file(include);
+  if (text.empty()) throw ParseError(fmt::format("cannot read {}", include));
   const Interface interface = read_interface(text, include);
   const Header header{include, std::filesystem::absolute(include).string()};
   std::filesystem::create_directories(folder);
@@ -198,7 +199,7 @@ int main(int argc, char** argv) {
   }
   try {
     octet::stubs::write_sides(argv[1], argv[2]);
-  } catch (const octet::stubs::Unreadable& problem) {
+  } catch (const octet::stubs::ParseError& problem) {
     fmt::print(stderr, "{}\n", problem.what());
     return 1;
   }

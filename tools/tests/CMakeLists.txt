@@ -10,7 +10,7 @@ add_unit_tests(tools_test
   submission_test.cc
   syllabus_test.cc
   text_table_test.cc
-  verbs_test.cc
+  subcommands_test.cc
   LIBRARIES octet_lab octet_chaos octet_plan_formats octet_release octet_replay octet_text_table
   PROGRAMS OCTET_LAB=lab_staff
   TIMEOUT 60)

@@ -7,7 +7,7 @@
 #include <string>
 #include <thread>
 
-#include "runtime/content_of.h"
+#include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "runtime/version.h"
 #include "tools/project/files.h"
@@ -54,7 +54,7 @@ class FreshTree {
 
   void remove(const fs::path& path) const { fs::remove(tree_ / path); }
 
-  std::string read(const fs::path& path) const { return content_of(tree_ / path); }
+  std::string read(const fs::path& path) const { return read_file(tree_ / path); }
 
   Captured lab(Command arguments) const {
     const std::string path = fmt::format("PATH={}:{}", programs_.string(), std::getenv("PATH"));
@@ -186,16 +186,16 @@ TEST(Launcher, InstallsThePackagesOfAnApplicationOnlyWhenItRuns) {
   EXPECT_FALSE(installs({"test"}));
 }
 
-TEST(FirstVerdict, WaitsForNoOtherVerbAndNoBench) {
+TEST(FirstVerdict, WaitsForNoOtherSubcommandAndNoBench) {
   const Captured needed = capture({"ninja", "-C", OCTET_BUILD, "-t", "commands", "lab_grade"});
   ASSERT_EQ(needed.status, 0) << needed.output;
   for (const char* const folder : {"bench/", "checker/", "graders/", "tools/chaos/", "tools/class/",
-                                   "tools/release/", "tools/testing/", "tools/view/"}) {
+                                   "tools/release/", "tools/selftest/", "tools/view/"}) {
     EXPECT_EQ(needed.output.find(fmt::format(" -o {}", folder)), std::string::npos) << folder;
   }
 }
 
-/// The files of a machine with four processors that tools/build-jobs reads.
+/// The files of a machine with four CPUs that tools/build-jobs reads.
 class Machine {
  public:
   Machine(const std::string& groups, int free_megabytes) {

@@ -4,7 +4,7 @@
 #include <regex>
 #include <set>
 
-#include "runtime/content_of.h"
+#include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "tools/plan/formats.h"
 #include "tools/plan/pace.h"
@@ -22,7 +22,7 @@ class Tree {
  public:
   Tree() {
     lab::write_with_folders(folder_.path() / "build/dev/stages.json",
-                            content_of(OCTET_BUILD "/stages.json"));
+                            read_file(OCTET_BUILD "/stages.json"));
     for (const lab::StageFolder& stage : project().stages()) {
       std::filesystem::create_symlink(OCTET_ROOT / stage.folder.filename(), stage.folder);
     }
@@ -60,7 +60,7 @@ TEST(Plan, EachPartNeedsOnlyEarlierOnesAndHasItsHoursAndAReadingOnItsPage) {
   for (const Task& task : tree.tasks({}, true)) {
     for (const std::string& id : task.part.needs) EXPECT_TRUE(earlier.contains(id)) << task.part.id;
     earlier.insert(task.part.id);
-    const std::string page = content_of(task.page);
+    const std::string page = read_file(task.page);
     EXPECT_NE(page.find(fmt::format("about {} hours", task.part.hours)), page.npos) << task.part.id;
     EXPECT_NE(first_reading(page), "") << task.part.id;
   }
@@ -74,7 +74,7 @@ TEST(Plan, ALongPartContinuesInTheNextWeek) {
   EXPECT_EQ(weeks[0].pieces[1].hours, 2);
   EXPECT_FALSE(weeks[1].pieces[0].begins() || weeks[1].pieces[0].ends());
   EXPECT_TRUE(weeks[2].pieces[0].ends());
-  EXPECT_EQ(text_of(*weeks[1].first_day), "2028-01-03");
+  EXPECT_EQ(to_string(*weeks[1].first_day), "2028-01-03");
 }
 
 TEST(Plan, ADateMustExist) {
@@ -121,11 +121,11 @@ TEST(Plan, ThePaceComparesPointsWithTheDate) {
   EXPECT_NE(on_day(14).find("on schedule"), std::string::npos) << on_day(14);
 }
 
-/// Each programme has a command, and then a row for each milestone: "| 3 to 4 | 2a, 2c | 11 | ...".
-TEST(Plan, TheProgrammesAddUp) {
+/// Each syllabus has a command, and then a row for each milestone: "| 3 to 4 | 2a, 2c | 11 | ...".
+TEST(Plan, TheSyllabusesAddUp) {
   const Tree tree;
   const Words programmes =
-      matches(content_of(OCTET_ROOT "/docs/PROGRAMME.md"), R"(\./lab plan --weeks.*|\| \d+ to .*)");
+      matches(read_file(OCTET_ROOT "/docs/SYLLABUS.md"), R"(\./lab plan --weeks.*|\| \d+ to .*)");
   ASSERT_GT(programmes.size(), 3U);
   std::vector<Task> left;
   int hours_per_week = 0;
@@ -134,7 +134,7 @@ TEST(Plan, TheProgrammesAddUp) {
     std::smatch found;
     if (std::regex_search(line, found,
                           std::regex(R"(--weeks (\d+) --hours (\d+)(?: --only (\S+))?)"))) {
-      EXPECT_EQ(ids_of(left), Words()) << "the programme before has no row for these";
+      EXPECT_EQ(ids_of(left), Words()) << "the syllabus before has no row for these";
       left = tree.tasks(matches(found[3], "[^,]+"), line.ends_with("--challenges"));
       hours_per_week = std::stoi(found[2]);
       done = 0;

@@ -28,16 +28,16 @@ TEST(CompilerErrors, ReadsWhatGccSays) {
   errors.read("../../stage1-sockets/starter/client/client.cc:12:5: error: 'x' was not declared");
   errors.read("/octet/stage1-sockets/starter/client/client.cc:14:5: warning: unused");
   ASSERT_EQ(errors.all().size(), 1u);
-  EXPECT_EQ(errors.all()[0].place, "stage1-sockets/starter/client/client.cc:12");
+  EXPECT_EQ(errors.all()[0].location, "stage1-sockets/starter/client/client.cc:12");
   EXPECT_EQ(errors.all()[0].message, "'x' was not declared");
-  EXPECT_EQ(errors.first_place(starter), "stage1-sockets/starter/client/client.cc:12");
+  EXPECT_EQ(errors.first_location(starter), "stage1-sockets/starter/client/client.cc:12");
 }
 
 TEST(CompilerErrors, ReadsPathsWithSpaces) {
   CompilerErrors errors("/home/me/Labs [2026]/octet");
   errors.read("/home/me/Labs [2026]/octet/stage1-sockets/starter/client/client.cc:12:5: error: no");
   ASSERT_EQ(errors.all().size(), 1u);
-  EXPECT_EQ(errors.all()[0].place, "stage1-sockets/starter/client/client.cc:12");
+  EXPECT_EQ(errors.all()[0].location, "stage1-sockets/starter/client/client.cc:12");
 }
 
 TEST(CompilerErrors, SaysWhichPackagesAreMissing) {
@@ -50,18 +50,18 @@ TEST(CompilerErrors, LeadsFromAHeaderToTheStudentsLine) {
   CompilerErrors errors("/octet");
   errors.read("/usr/include/c++/12/variant:100:3: error: static assertion failed");
   errors.read("/octet/stage1-sockets/starter/client/client.cc:30:9:   required from here");
-  EXPECT_EQ(errors.first_place(starter), "stage1-sockets/starter/client/client.cc:30");
+  EXPECT_EQ(errors.first_location(starter), "stage1-sockets/starter/client/client.cc:30");
 }
 
 TEST(CompilerErrors, ReadsWhatTheLinkerSays) {
   CompilerErrors errors("/octet");
   errors.read(
-      "/usr/bin/ld: x.o: in function `f': /octet/build/dev/../../stage1-sockets/api/seam/"
+      "/usr/bin/ld: x.o: in function `f': /octet/build/dev/../../stage1-sockets/api/adapters/"
       "echo.cc:16: undefined reference to `octet::Echo::stop()'");
   ASSERT_EQ(errors.all().size(), 1u);
-  EXPECT_EQ(errors.all()[0].place, "stage1-sockets/api/seam/echo.cc:16");
+  EXPECT_EQ(errors.all()[0].location, "stage1-sockets/api/adapters/echo.cc:16");
   EXPECT_EQ(errors.all()[0].message, "undefined reference to `octet::Echo::stop()'");
-  EXPECT_EQ(errors.first_place(starter), std::nullopt);
+  EXPECT_EQ(errors.first_location(starter), std::nullopt);
 }
 
 TEST(CompilerErrors, ReadsWhatMoldSays) {
@@ -77,16 +77,19 @@ TEST(CompilerErrors, ReadsWhatMoldSays) {
 TEST(CompilerErrors, NamesTheMessageThatLacksAHandler) {
   CompilerErrors errors("/octet");
   errors.read(
-      "/octet/runtime/erase/handlers.h: In instantiation of ‘struct octet::erase::HandlerOfMessage<"
+      "/octet/runtime/type_erasure/handlers.h: In instantiation of ‘struct "
+      "octet::type_erasure::HandlerOfMessage<"
       "octet::ping::Pinger, octet::ping::Pong>’:");
-  errors.read("/octet/stage2-x/api/seam/ping.cc:27:48:   required from here");
+  errors.read("/octet/stage2-x/api/adapters/ping.cc:27:48:   required from here");
   errors.read(
-      "/octet/runtime/erase/handlers.h:19:17: error: static assertion failed: a message of the "
+      "/octet/runtime/type_erasure/handlers.h:19:17: error: static assertion failed: a message of "
+      "the "
       "protocol has no handler: write void on(const THE_MESSAGE&, NodeId from, Context& ctx)");
   errors.read(
-      "/octet/runtime/erase/handlers.h:58:17: error: static assertion failed: this node's class "
+      "/octet/runtime/type_erasure/handlers.h:58:17: error: static assertion failed: this node's "
+      "class "
       "lacks a handler");
-  errors.read("/octet/runtime/erase/erased_node.h:186:41: error: static assertion failed");
+  errors.read("/octet/runtime/type_erasure/erased_node.h:186:41: error: static assertion failed");
   ASSERT_EQ(errors.all().size(), 1u);
   EXPECT_EQ(errors.all()[0].message,
             "Pinger: a message of the protocol has no handler: write void on(const Pong&, NodeId "
@@ -97,18 +100,19 @@ TEST(CompilerErrors, NamesEachMissingHandlerFromClangsNotes) {
   CompilerErrors errors("/octet");
   for (const std::string message : {"Ping", "Pong"}) {
     errors.read(
-        "/octet/runtime/erase/handlers.h:19:17: error: static assertion failed due to requirement "
+        "/octet/runtime/type_erasure/handlers.h:19:17: error: static assertion failed due to "
+        "requirement "
         "'exists': write void on(const THE_MESSAGE&)");
     errors.read(
-        "/octet/runtime/erase/handlers.h:48:6: note: in instantiation of template class "
-        "'octet::erase::HandlerOfMessage<octet::ping::Pinger, octet::ping::" +
+        "/octet/runtime/type_erasure/handlers.h:48:6: note: in instantiation of template class "
+        "'octet::type_erasure::HandlerOfMessage<octet::ping::Pinger, octet::ping::" +
         message + ">' requested here");
   }
   errors.read("/octet/stage1-sockets/starter/x.h:2:72: note: 'on' declared here");
   ASSERT_EQ(errors.all().size(), 2u);
   EXPECT_EQ(errors.all()[0].message, "Pinger: write void on(const Ping&)");
   EXPECT_EQ(errors.all()[1].message, "Pinger: write void on(const Pong&)");
-  EXPECT_EQ(errors.first_place(starter), "stage1-sockets/starter/x.h:2");
+  EXPECT_EQ(errors.first_location(starter), "stage1-sockets/starter/x.h:2");
 }
 
 TEST(CompilerErrors, AKilledCompilerIsNoMistakeInTheCode) {
@@ -139,7 +143,7 @@ TEST(CompilerErrors, SurvivesALongLine) {
   EXPECT_EQ(errors.all().size(), 1u);
   // None of these may take a time that grows with the square of the length.
   for (const std::string part : {"x", ":1", "x:1: ", "In instantiation of ", "x::"}) {
-    std::string line = "undefined reference to In instantiation of octet::erase::x<";
+    std::string line = "undefined reference to In instantiation of octet::codec::x<";
     while (line.size() < 4'000) line += part;
     for (int i = 0; i < 30; ++i) errors.read(line);
   }
@@ -153,7 +157,7 @@ TEST(OnAllCores, EveryItemIsDoneOnceAlsoWhenOneFails) {
     ++times.at(i);
     if (i == count - 1) throw std::runtime_error("the last one fails");
   };
-  EXPECT_THROW(on_all_cores(count, work), std::runtime_error);
+  EXPECT_THROW(parallel_for(count, work), std::runtime_error);
   for (const auto& each : times) EXPECT_EQ(each, 1);
 }
 

@@ -6,48 +6,48 @@
 #include "tools/project/errors.h"
 #include "tools/release/hidden_tests.h"
 #include "tools/release/leaks.h"
-#include "tools/tests/department.h"
+#include "tools/tests/release_fixture.h"
 
 namespace octet::release {
 namespace {
 
 TEST(Release, StudentsGetNoSolutionsAndNoLaterStage) {
-  const Department department;
-  department.release({.through = 1});
-  EXPECT_TRUE(fs::exists(department.course() / "stage1-first/starter"));
-  EXPECT_FALSE(fs::exists(department.course() / "stage1-first/reference"));
-  EXPECT_FALSE(fs::exists(department.course() / "stage1-first/mutants"));
-  EXPECT_FALSE(fs::exists(department.course() / "stage2-second"));
-  EXPECT_EQ(department.text("README.md"), "- [one](stage1-first/README.md)\nhello\n");
-  EXPECT_EQ(department.text("stage1-first/README.md"), "See mistakes.\n");
+  const ReleaseFixture fixture;
+  fixture.release({.through = 1});
+  EXPECT_TRUE(fs::exists(fixture.course() / "stage1-first/starter"));
+  EXPECT_FALSE(fs::exists(fixture.course() / "stage1-first/reference"));
+  EXPECT_FALSE(fs::exists(fixture.course() / "stage1-first/mutants"));
+  EXPECT_FALSE(fs::exists(fixture.course() / "stage2-second"));
+  EXPECT_EQ(fixture.text("README.md"), "- [one](stage1-first/README.md)\nhello\n");
+  EXPECT_EQ(fixture.text("stage1-first/README.md"), "See mistakes.\n");
 }
 
 TEST(Release, NothingAnswersAGradedTest) {
-  const Department department;
-  for (const char* file :
-       {"runtime/resp/words.h", "runtime/resp/server.cc", "runtime/tests/search/election.h"}) {
-    department.write(file, "// a protocol");
+  const ReleaseFixture fixture;
+  for (const char* file : {"runtime/resp/words.h", "runtime/resp/server.cc",
+                           "runtime/tests/model_checker/election.h"}) {
+    fixture.write(file, "// a protocol");
   }
-  Department::commit(department.project().root());
-  department.release({.through = 2});
-  EXPECT_TRUE(fs::exists(department.course() / "runtime/resp/words.h"));
-  EXPECT_FALSE(fs::exists(department.course() / "runtime/resp/server.cc"));
-  EXPECT_FALSE(fs::exists(department.course() / "runtime/tests"));
+  ReleaseFixture::commit(fixture.project().root());
+  fixture.release({.through = 2});
+  EXPECT_TRUE(fs::exists(fixture.course() / "runtime/resp/words.h"));
+  EXPECT_FALSE(fs::exists(fixture.course() / "runtime/resp/server.cc"));
+  EXPECT_FALSE(fs::exists(fixture.course() / "runtime/tests"));
 }
 
 TEST(Release, ComesFromTheLastCommit) {
-  const Department department;
-  department.write("stage1-first/starter/sums/answer.cc", solved);
-  department.release({.through = 1});
-  EXPECT_NE(department.text("stage1-first/starter/sums/answer.cc"), solved);
-  EXPECT_TRUE(has_release(department.course()));
-  EXPECT_FALSE(has_release(department.project().root()));
-  department.write("README.md", "a change");
-  EXPECT_THROW(department.draft({.through = 2}), lab::Failure);
+  const ReleaseFixture fixture;
+  fixture.write("stage1-first/starter/sums/answer.cc", solved);
+  fixture.release({.through = 1});
+  EXPECT_NE(fixture.text("stage1-first/starter/sums/answer.cc"), solved);
+  EXPECT_TRUE(has_release(fixture.course()));
+  EXPECT_FALSE(has_release(fixture.project().root()));
+  fixture.write("README.md", "a change");
+  EXPECT_THROW(fixture.draft({.through = 2}), lab::Failure);
 }
 
 TEST(Release, OnlyTheNameComesFromTheSettingsOfThePerson) {
-  const Department department;
+  const ReleaseFixture fixture;
   const TemporaryFolder home;
   write_with_folders(home.path() / "hooks/pre-commit", "#!/bin/sh\nexit 1\n");
   fs::permissions(home.path() / "hooks/pre-commit", fs::perms::owner_all);
@@ -73,134 +73,134 @@ TEST(Release, OnlyTheNameComesFromTheSettingsOfThePerson) {
   write_with_folders(home.path() / "settings", settings);
 
   setenv("GIT_CONFIG_GLOBAL", (home.path() / "settings").c_str(), 1);
-  department.release({.through = 1});
+  fixture.release({.through = 1});
   unsetenv("GIT_CONFIG_GLOBAL");
-  const Git git(department.course());
+  const Git git(fixture.course());
   EXPECT_EQ(git({"log", "--format=%an, %D"}), "Ann, HEAD -> main");
   EXPECT_EQ(git({"ls-files", "README.md"}), "README.md");
-  EXPECT_FALSE(fs::exists(department.course() / ".git/hooks"));
+  EXPECT_FALSE(fs::exists(fixture.course() / ".git/hooks"));
 }
 
 TEST(Release, HiddenTestsLeaveNothingBehind) {
-  const Department department;
-  department.release({.through = 1, .kept_back = {"Sums.H*"}});
+  const ReleaseFixture fixture;
+  fixture.release({.through = 1, .hidden_tests = {"Sums.H*"}});
   std::string left = graders;
   const auto erase = [&](const char* from, const char* until) {
     left.erase(left.find(from), left.find(until) - left.find(from));
   };
   erase("/// Only one test", "int helper()");
   erase("GRADED_TEST(\n", "}  // namespace");
-  EXPECT_EQ(department.text("graders/stage1-first/sums/sums_test.cc"), left);
-  EXPECT_EQ(department.text("stage1-first/CMakeLists.txt"),
-            "add_part(1a sums \"Sums\" KEPT_BACK 40 POINTS 100 HOURS 1)\n");
-  EXPECT_THROW(department.draft({.through = 1, .kept_back = {"Sums.Harder"}}), lab::UsageError);
+  EXPECT_EQ(fixture.text("graders/stage1-first/sums/sums_test.cc"), left);
+  EXPECT_EQ(fixture.text("stage1-first/CMakeLists.txt"),
+            "add_part(1a sums \"Sums\" HIDDEN_POINTS 40 POINTS 100 HOURS 1)\n");
+  EXPECT_THROW(fixture.draft({.through = 1, .hidden_tests = {"Sums.Harder"}}), lab::UsageError);
 }
 
 TEST(Release, NoTourShowsAHiddenTest) {
-  const Department department;
-  department.add_products();
-  department.release({.through = 1, .kept_back = {"Sums.Easy"}});
-  EXPECT_FALSE(department.has("stage1-first/tours/1a.txt"));
-  EXPECT_FALSE(department.has("stage1-first/tours/1a.js"));
-  EXPECT_TRUE(department.has("stage1-first/tours/1b.js"));
+  const ReleaseFixture fixture;
+  fixture.add_products();
+  fixture.release({.through = 1, .hidden_tests = {"Sums.Easy"}});
+  EXPECT_FALSE(fixture.has("stage1-first/tours/1a.txt"));
+  EXPECT_FALSE(fixture.has("stage1-first/tours/1a.js"));
+  EXPECT_TRUE(fixture.has("stage1-first/tours/1b.js"));
 }
 
 TEST(Release, TestsThatAreHiddenTooLateAreNamed) {
   const auto late = [](const std::vector<std::string>& first) {
-    const Department department;
-    department.release({.through = 1, .kept_back = first});
-    const Draft draft = department.draft({.through = 2, .kept_back = {"Sums.Hard"}});
-    return hidden_too_late(department.project(), department.course(), draft.commit);
+    const ReleaseFixture fixture;
+    fixture.release({.through = 1, .hidden_tests = first});
+    const Draft draft = fixture.draft({.through = 2, .hidden_tests = {"Sums.Hard"}});
+    return hidden_too_late(fixture.project(), fixture.course(), draft.commit);
   };
   EXPECT_EQ(late({}), std::vector<std::string>{"Sums.Hard"});
   EXPECT_EQ(late({"Sums.Hard"}), std::vector<std::string>());
 }
 
 TEST(Release, AnUpdateMergesWithTheWorkOfStudents) {
-  const Department department;
-  department.release({.through = 1});
+  const ReleaseFixture fixture;
+  fixture.release({.through = 1});
   const fs::path mine = "stage1-first/starter/sums/answer.cc";
-  write_with_folders(department.course() / mine, "int answer() { return 42; }\n");
-  Department::commit(department.course());
-  write_with_folders(department.course() / mine, "int answer() { return 43; }\n");
+  write_with_folders(fixture.course() / mine, "int answer() { return 42; }\n");
+  ReleaseFixture::commit(fixture.course());
+  write_with_folders(fixture.course() / mine, "int answer() { return 43; }\n");
 
-  merge(department.course(), department.draft({.through = 2, .solutions = 1}));
-  EXPECT_EQ(department.text(mine), "int answer() { return 43; }\n");
-  EXPECT_EQ(department.text("stage1-first/reference/sums/answer.cc"), solved);
-  EXPECT_TRUE(fs::exists(department.course() / "stage2-second/starter"));
-  const Contents contents = last_contents(department.course());
+  merge(fixture.course(), fixture.draft({.through = 2, .solutions = 1}));
+  EXPECT_EQ(fixture.text(mine), "int answer() { return 43; }\n");
+  EXPECT_EQ(fixture.text("stage1-first/reference/sums/answer.cc"), solved);
+  EXPECT_TRUE(fs::exists(fixture.course() / "stage2-second/starter"));
+  const Contents contents = last_contents(fixture.course());
   EXPECT_EQ(contents.through, 2);
   EXPECT_EQ(contents.solutions, 1);
 }
 
 TEST(Release, RefusesACourseOfAnotherMajorVersion) {
-  const Department department;
-  department.release({.through = 1});
-  const Git git(department.course());
+  const ReleaseFixture fixture;
+  fixture.release({.through = 1});
+  const Git git(fixture.course());
   git({"-c", "user.name=a", "-c", "user.email=a@b", "commit", "--amend", "-m",
        "Octet-stages: 1\nOctet-version: 0.9.0"});
-  EXPECT_THROW(last_contents(department.course()), lab::Failure);
+  EXPECT_THROW(last_contents(fixture.course()), lab::Failure);
 }
 
 TEST(Release, StudentsKeepTheirStarterUnlessItIsCorrected) {
-  const Department department;
-  department.release({.through = 1});
+  const ReleaseFixture fixture;
+  fixture.release({.through = 1});
   const std::string starter = "stage1-first/starter/sums/answer.cc";
-  department.write(starter, "long answer() { YOUR_CODE_HERE; }\n");
-  department.write("README.md", "new\n");
-  Department::commit(department.project().root());
+  fixture.write(starter, "long answer() { YOUR_CODE_HERE; }\n");
+  fixture.write("README.md", "new\n");
+  ReleaseFixture::commit(fixture.project().root());
 
-  const Draft draft = department.draft({.through = 1});
+  const Draft draft = fixture.draft({.through = 1});
   EXPECT_EQ(draft.kept, std::vector<std::string>{starter});
   EXPECT_EQ(draft.changes, std::vector<std::string>{"M\tREADME.md"});
-  merge(department.course(), draft);
-  EXPECT_EQ(department.text(starter), "int answer() { YOUR_CODE_HERE; }\n");
+  merge(fixture.course(), draft);
+  EXPECT_EQ(fixture.text(starter), "int answer() { YOUR_CODE_HERE; }\n");
 
-  merge(department.course(), department.draft({.through = 1}, true));
-  EXPECT_EQ(department.text(starter), "long answer() { YOUR_CODE_HERE; }\n");
+  merge(fixture.course(), fixture.draft({.through = 1}, true));
+  EXPECT_EQ(fixture.text(starter), "long answer() { YOUR_CODE_HERE; }\n");
 }
 
-TEST(Release, AConflictIsToldBeforeAnythingIsWritten) {
-  const Department department;
-  department.release({.through = 1});
-  department.write("README.md", "ours\n");
-  Department::commit(department.project().root());
+TEST(Release, AConflictIsReportedBeforeAnythingIsWritten) {
+  const ReleaseFixture fixture;
+  fixture.release({.through = 1});
+  fixture.write("README.md", "ours\n");
+  ReleaseFixture::commit(fixture.project().root());
   const auto problem = [&] {
     try {
-      merge(department.course(), department.draft({.through = 2}));
+      merge(fixture.course(), fixture.draft({.through = 2}));
     } catch (const lab::Failure& failure) {
       return std::string(failure.what());
     }
     return std::string();
   };
-  write_with_folders(department.course() / "README.md", "theirs\n");
+  write_with_folders(fixture.course() / "README.md", "theirs\n");
   const std::string uncommitted = problem();
-  Department::commit(department.course());
+  ReleaseFixture::commit(fixture.course());
   const std::string committed = problem();
   EXPECT_TRUE(uncommitted.ends_with(": README.md")) << uncommitted;
   EXPECT_TRUE(committed.ends_with(": README.md")) << committed;
-  EXPECT_EQ(department.text("README.md"), "theirs\n");
-  EXPECT_FALSE(fs::exists(department.course() / "stage2-second"));
+  EXPECT_EQ(fixture.text("README.md"), "theirs\n");
+  EXPECT_FALSE(fs::exists(fixture.course() / "stage2-second"));
 }
 
 TEST(Leaks, AreFoundInTextsAndPicturesAndInTheHistory) {
-  const Department department;
-  department.release({.through = 1});
-  const auto leaks = [&] { return find_leaks(department.project(), department.course(), "HEAD"); };
+  const ReleaseFixture fixture;
+  fixture.release({.through = 1});
+  const auto leaks = [&] { return find_leaks(fixture.project(), fixture.course(), "HEAD"); };
   EXPECT_EQ(leaks(), std::vector<std::string>());
 
-  write_with_folders(department.course() / "page.md", std::string("Try:\n\n    ") + solved);
-  write_with_folders(department.course() / "picture.svg",
+  write_with_folders(fixture.course() / "page.md", std::string("Try:\n\n    ") + solved);
+  write_with_folders(fixture.course() / "picture.svg",
                      "<text>int answer() { return six() <b>*</b> seven(); }</text>");
-  Department::commit(department.course());
+  ReleaseFixture::commit(fixture.course());
   const std::vector<std::string> both = {
       "page.md:3 has a line of stage1-first/reference/sums/answer.cc",
       "picture.svg:1 has a line of stage1-first/reference/sums/answer.cc"};
   EXPECT_EQ(leaks(), both);
-  fs::remove(department.course() / "page.md");
-  Department::commit(department.course());
+  fs::remove(fixture.course() / "page.md");
+  ReleaseFixture::commit(fixture.course());
   EXPECT_EQ(leaks(), both);
-  EXPECT_EQ(find_leaks(department.project(), department.course(), "HEAD", "HEAD^"),
+  EXPECT_EQ(find_leaks(fixture.project(), fixture.course(), "HEAD", "HEAD^"),
             std::vector<std::string>());
 }
 

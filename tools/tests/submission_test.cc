@@ -41,23 +41,23 @@ class Classroom {
 
   /// {to: from} of the files that are taken.
   std::map<std::string, std::string> taken() const {
-    std::map<std::string, std::string> places;
-    for (const auto& file : read().taken) places[file.to] = file.from;
-    return places;
+    std::map<std::string, std::string> destinations;
+    for (const auto& file : read().taken) destinations[file.to] = file.from;
+    return destinations;
   }
 
  private:
   TemporaryFolder folder_;
 };
 
-using Places = std::map<std::string, std::string>;
+using Destinations = std::map<std::string, std::string>;
 
 TEST(Submission, AFolderInsideAFolderIsFound) {
   const Classroom room;
   room.submit("frame lab/frame_codec.cc");
   room.submit("frame lab/kv/commands.cc");
-  EXPECT_EQ(room.taken(), (Places{{"echo/frame_codec.cc", "frame lab/frame_codec.cc"},
-                                  {"kv/commands.cc", "frame lab/kv/commands.cc"}}));
+  EXPECT_EQ(room.taken(), (Destinations{{"echo/frame_codec.cc", "frame lab/frame_codec.cc"},
+                                        {"kv/commands.cc", "frame lab/kv/commands.cc"}}));
   EXPECT_EQ(room.read().missing, (std::vector<fs::path>{"echo/frame_codec.h", "kv/client.cc"}));
 }
 
@@ -72,9 +72,9 @@ TEST(Submission, FilesOfTheStudentsOwnAreTaken) {
   room.submit("echo/frame_codec.cc");
   room.submit("echo/my_bytes.hpp");
   room.submit("echo/detail/table.inc");
-  EXPECT_EQ(room.taken(), (Places{{"echo/frame_codec.cc", "echo/frame_codec.cc"},
-                                  {"echo/my_bytes.hpp", "echo/my_bytes.hpp"},
-                                  {"echo/detail/table.inc", "echo/detail/table.inc"}}));
+  EXPECT_EQ(room.taken(), (Destinations{{"echo/frame_codec.cc", "echo/frame_codec.cc"},
+                                        {"echo/my_bytes.hpp", "echo/my_bytes.hpp"},
+                                        {"echo/detail/table.inc", "echo/detail/table.inc"}}));
 }
 
 TEST(Submission, WithoutFoldersAHeaderGoesWhereItIsIncludedFrom) {
@@ -85,12 +85,12 @@ TEST(Submission, WithoutFoldersAHeaderGoesWhereItIsIncludedFrom) {
   room.submit("other.h");
   room.submit("my_bytes.cc");
   room.submit("try_it.cc", "int main() {}");
-  EXPECT_EQ(room.taken(), (Places{{"echo/frame_codec.cc", "frame_codec.cc"},
-                                  {"kv/commands.cc", "commands.cc"},
-                                  {"echo/my_bytes.h", "my_bytes.h"},
-                                  {"other.h", "other.h"},  // starter/ itself is searched, too
-                                  {"echo/my_bytes.cc", "my_bytes.cc"},
-                                  {"try_it.cc", "try_it.cc"}}));
+  EXPECT_EQ(room.taken(), (Destinations{{"echo/frame_codec.cc", "frame_codec.cc"},
+                                        {"kv/commands.cc", "commands.cc"},
+                                        {"echo/my_bytes.h", "my_bytes.h"},
+                                        {"other.h", "other.h"},  // starter/ itself is searched, too
+                                        {"echo/my_bytes.cc", "my_bytes.cc"},
+                                        {"try_it.cc", "try_it.cc"}}));
 }
 
 TEST(Submission, OfAWholeRepositoryOnlyTheStartersFilesCount) {
@@ -101,15 +101,16 @@ TEST(Submission, OfAWholeRepositoryOnlyTheStartersFilesCount) {
   room.submit("octet/stage2-clocks-rpc/starter/kv/client.cc");
   room.submit("octet/graders/stage1-sockets/echo/frame_test.cc");
   room.submit("octet/.git/echo/config");
-  EXPECT_EQ(room.taken(),
-            (Places{{"echo/frame_codec.cc", "octet/stage1-sockets/starter/echo/frame_codec.cc"}}));
+  EXPECT_EQ(
+      room.taken(),
+      (Destinations{{"echo/frame_codec.cc", "octet/stage1-sockets/starter/echo/frame_codec.cc"}}));
 }
 
 TEST(Submission, OfTwoFilesForOnePlaceTheOuterOneIsTaken) {
   const Classroom room;
   room.submit("a backup/echo/frame_codec.cc");
   room.submit("echo/frame_codec.cc");
-  EXPECT_EQ(room.taken(), (Places{{"echo/frame_codec.cc", "echo/frame_codec.cc"}}));
+  EXPECT_EQ(room.taken(), (Destinations{{"echo/frame_codec.cc", "echo/frame_codec.cc"}}));
   ASSERT_EQ(room.read().refused.size(), 1u);
   EXPECT_EQ(room.read().refused[0].file, "a backup/echo/frame_codec.cc");
   EXPECT_EQ(room.read().refused[0].why, "is not used, because echo/frame_codec.cc is");
@@ -122,7 +123,7 @@ TEST(Submission, LinksAreNotFollowed) {
   fs::create_directories(room.submitted() / "echo");
   fs::create_symlink("../../secret/frame_codec.cc", room.submitted() / "echo/frame_codec.cc");
   fs::create_directory_symlink("../secret", room.submitted() / "more");
-  EXPECT_EQ(room.taken(), (Places{{"kv/commands.cc", "kv/commands.cc"}}));
+  EXPECT_EQ(room.taken(), (Destinations{{"kv/commands.cc", "kv/commands.cc"}}));
   EXPECT_NE(remarks(room.read()).find("echo/frame_codec.cc is a link"), std::string::npos);
 }
 
@@ -135,7 +136,7 @@ TEST(Submission, WhatIsNoSourceIsRefused) {
                                                 "ELF\0",
                                                 5));
   room.submit("echo/frame_codec.cc", std::string(2'000'000, ' '));
-  EXPECT_EQ(room.taken(), Places());
+  EXPECT_EQ(room.taken(), Destinations());
   EXPECT_EQ(room.read().refused.size(), 2u);
   EXPECT_EQ(room.read().missing.size(), 4u);
 }
@@ -147,7 +148,7 @@ TEST(Submission, NamesThatABuildCouldReadAsCommandsAreRefused) {
   room.submit("echo/my bytes.h");
   room.submit("echo/-o.cc");
   room.submit("Ann's frames (2)/kv/commands.cc");  // nobody needs the name of this folder
-  EXPECT_EQ(room.taken(), (Places{{"kv/commands.cc", "Ann's frames (2)/kv/commands.cc"}}));
+  EXPECT_EQ(room.taken(), (Destinations{{"kv/commands.cc", "Ann's frames (2)/kv/commands.cc"}}));
   EXPECT_EQ(room.read().refused.size(), 4u);
   EXPECT_NE(remarks(room.read()).find("echo/my bytes.h is not used: rename it"), std::string::npos);
 }

@@ -5,51 +5,52 @@
 
 #include "tools/project/errors.h"
 #include "tools/release/syllabus.h"
-#include "tools/tests/department.h"
+#include "tools/tests/release_fixture.h"
 
 namespace octet::release {
 namespace {
 
 TEST(LeftOut, APartKeepsOnlyItsCodeUntilAnUpdateBringsIt) {
-  const Department department;
-  department.add_products();
-  department.release({.through = 1, .kept_back = {"Sums.Hard"}, .left_out = {"1b", "2"}});
+  const ReleaseFixture fixture;
+  fixture.add_products();
+  fixture.release({.through = 1, .hidden_tests = {"Sums.Hard"}, .left_out = {"1b", "2"}});
   const auto count_files = [&] {
     return std::ranges::count_if(Words{"stage1-first/1b-products.md", "stage1-first/tours/1b.js",
                                        "graders/stage1-first/products/products_test.cc"},
-                                 [&](const std::string& file) { return department.has(file); });
+                                 [&](const std::string& file) { return fixture.has(file); });
   };
   EXPECT_EQ(count_files(), 0);
-  EXPECT_TRUE(department.has("stage1-first/starter/products/times.h"));
-  EXPECT_TRUE(department.has("stage1-first/tours/1a.js"));
-  EXPECT_EQ(department.text("stage1-first/CMakeLists.txt"),
-            "add_part(1a sums KEPT_BACK 40 POINTS 100)\nadd_part(1b products LEFT_OUT POINTS 5)\n");
-  const std::string readme = department.text("stage1-first/README.md");
+  EXPECT_TRUE(fixture.has("stage1-first/starter/products/times.h"));
+  EXPECT_TRUE(fixture.has("stage1-first/tours/1a.js"));
+  EXPECT_EQ(
+      fixture.text("stage1-first/CMakeLists.txt"),
+      "add_part(1a sums HIDDEN_POINTS 40 POINTS 100)\nadd_part(1b products LEFT_OUT POINTS 5)\n");
+  const std::string readme = fixture.text("stage1-first/README.md");
   EXPECT_TRUE(readme.starts_with("| [1a](1a-sums.md) |\n\nYour course leaves out 1b,")) << readme;
   EXPECT_TRUE(readme.ends_with("\n\nSee part\n1b.\n")) << readme;
-  EXPECT_EQ(last_contents(department.course()).left_out, (Words{"1b", "2"}));
-  EXPECT_EQ(last_contents(department.course()).kept_back, Words{"Sums.Hard"});
+  EXPECT_EQ(last_contents(fixture.course()).left_out, (Words{"1b", "2"}));
+  EXPECT_EQ(last_contents(fixture.course()).hidden_tests, Words{"Sums.Hard"});
 
-  merge(department.course(), department.draft({.through = 1}));
+  merge(fixture.course(), fixture.draft({.through = 1}));
   EXPECT_EQ(count_files(), 3);
 }
 
 TEST(LeftOut, AStageStaysOnlyAsCodeThatALaterOneNeeds) {
-  const Department department;
-  department.add_products();
-  department.release({.through = 2, .left_out = {"1"}});
-  EXPECT_FALSE(department.has("stage1-first"));
-  EXPECT_FALSE(department.has("graders/stage1-first"));
+  const ReleaseFixture fixture;
+  fixture.add_products();
+  fixture.release({.through = 2, .left_out = {"1"}});
+  EXPECT_FALSE(fixture.has("stage1-first"));
+  EXPECT_FALSE(fixture.has("graders/stage1-first"));
 
-  department.write("stage2-second/api/powers.h", "#include \"stage1-first/api/sums.h\"\n");
-  Department::commit(department.project().root());
-  merge(department.course(), department.draft({.through = 2, .left_out = {"1"}}));
-  EXPECT_TRUE(department.has("stage1-first/starter"));
+  fixture.write("stage2-second/api/powers.h", "#include \"stage1-first/api/sums.h\"\n");
+  ReleaseFixture::commit(fixture.project().root());
+  merge(fixture.course(), fixture.draft({.through = 2, .left_out = {"1"}}));
+  EXPECT_TRUE(fixture.has("stage1-first/starter"));
   for (const char* file :
        {"stage1-first/README.md", "stage1-first/reference", "graders/stage1-first"}) {
-    EXPECT_FALSE(department.has(file)) << file;
+    EXPECT_FALSE(fixture.has(file)) << file;
   }
-  EXPECT_EQ(department.text("README.md"), "- [two](stage2-second/README.md)\nhello\n");
+  EXPECT_EQ(fixture.text("README.md"), "- [two](stage2-second/README.md)\nhello\n");
 }
 
 Stages stages_with_needs() {

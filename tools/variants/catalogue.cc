@@ -92,15 +92,15 @@ bool means(const EditLine& wanted, const std::string& line, std::ptrdiff_t shift
 /// nothing when they do not fit. Lines without code count for nothing.
 std::optional<std::vector<std::size_t>> fit(const Lines& file, std::size_t at, const Edit& edit,
                                             std::size_t from, std::ptrdiff_t shift) {
-  std::vector<std::size_t> places;
+  std::vector<std::size_t> positions;
   for (std::size_t i = from; i < edit.size(); ++i) {
     if (edit[i].kind == Kind::skip) {
-      places.push_back(at);
+      positions.push_back(at);
       // To the first place in the same function or class where the rest fits.
       for (; at < file.size(); ++at) {
         if (auto rest = fit(file, at, edit, i + 1, shift)) {
-          places.insert(places.end(), rest->begin(), rest->end());
-          return places;
+          positions.insert(positions.end(), rest->begin(), rest->end());
+          return positions;
         }
         if (file[at] == "}" || file[at] == "};") return {};
       }
@@ -110,10 +110,10 @@ std::optional<std::vector<std::size_t>> fit(const Lines& file, std::size_t at, c
       while (at < file.size() && code_of(file[at]).empty()) ++at;
       if (at >= file.size() || !means(edit[i], file[at], shift)) return {};
     }
-    places.push_back(at);
+    positions.push_back(at);
     if (edit[i].kind != Kind::add) ++at;
   }
-  return places;
+  return positions;
 }
 
 /// Whether an edit only includes headers. It needs no place: all files that change get them.
@@ -123,25 +123,26 @@ bool only_includes(const Edit& edit) {
   });
 }
 
-struct Place {
+struct Match {
   std::string file;
   std::vector<std::size_t> lines;
 };
 
-Place find_place(const Edit& edit, const std::map<std::string, Lines>& files,
+Match find_match(const Edit& edit, const std::map<std::string, Lines>& files,
                  const std::string& part) {
   const auto first = std::ranges::find_if(
       edit, [](const EditLine& line) { return line.kind != Kind::add && !line.text.empty(); });
   if (first == edit.end()) throw std::runtime_error("an addition needs a line before or after it");
-  std::vector<Place> found;
+  std::vector<Match> found;
   for (const auto& [name, lines] : files) {
     for (std::size_t at = 0; at < lines.size(); ++at) {
       if (code_of(lines[at]).empty()) continue;  // otherwise it fits from there, too
       const std::ptrdiff_t shift = indentation_of(lines[at]) - first->indentation;
-      if (auto places = fit(lines, at, edit, 0, shift)) found.push_back({name, std::move(*places)});
+      if (auto positions = fit(lines, at, edit, 0, shift))
+        found.push_back({name, std::move(*positions)});
     }
   }
-  const auto is_foreign = [&](const Place& place) { return !place.file.starts_with(part + '/'); };
+  const auto is_foreign = [&](const Match& match) { return !match.file.starts_with(part + '/'); };
   if (!std::ranges::all_of(found, is_foreign)) std::erase_if(found, is_foreign);
   if (found.size() == 1) return found.front();
   throw std::runtime_error(fmt::format("{} of the reference {} \"{}\"",
@@ -154,10 +155,10 @@ struct Changes {
   std::set<std::size_t> removed;
   std::map<std::size_t, Lines> added;  // before the line with this index
 
-  void add(const Edit& edit, const std::vector<std::size_t>& places) {
+  void add(const Edit& edit, const std::vector<std::size_t>& positions) {
     for (std::size_t i = 0; i < edit.size(); ++i) {
-      if (edit[i].kind == Kind::remove) removed.insert(places[i]);
-      if (edit[i].kind == Kind::add) added[places[i]].push_back(edit[i].text);
+      if (edit[i].kind == Kind::remove) removed.insert(positions[i]);
+      if (edit[i].kind == Kind::add) added[positions[i]].push_back(edit[i].text);
     }
   }
 
@@ -247,8 +248,8 @@ Sources changed_by(const Variant& variant, const Sources& sources) {
     if (only_includes(edit)) {
       for (const EditLine& line : edit) includes += line.text + '\n';
     } else {
-      const Place place = find_place(edit, files, variant.part);
-      changes[place.file].add(edit, place.lines);
+      const Match match = find_match(edit, files, variant.part);
+      changes[match.file].add(edit, match.lines);
     }
   }
   Sources result;

@@ -21,14 +21,14 @@ std::string marked(char mark, std::string_view lines) {
 
 std::string diff_of(std::string_view source, std::string_view context, std::string_view old,
                     std::string_view replacement) {
-  const auto place = [&](std::string_view part) {
+  const auto position = [&](std::string_view part) {
     return static_cast<std::size_t>(part.data() - source.data());
   };
-  const std::size_t first = source.rfind('\n', place(context)) + 1;
-  const std::size_t begin = source.rfind('\n', place(old)) + 1;
-  const std::size_t behind = place(old) + old.size();
+  const std::size_t first = source.rfind('\n', position(context)) + 1;
+  const std::size_t begin = source.rfind('\n', position(old)) + 1;
+  const std::size_t behind = position(old) + old.size();
   const std::size_t end = std::min(source.find('\n', behind), source.size());
-  const std::string_view before = source.substr(begin, place(old) - begin);
+  const std::string_view before = source.substr(begin, position(old) - begin);
   const std::string_view after = source.substr(behind, end - behind);
   return marked(' ', source.substr(first, begin - first)) +
          marked('-', source.substr(begin, end - begin)) +

@@ -7,11 +7,11 @@
 #include <stdexcept>
 #include <vector>
 
-#include "runtime/content_of.h"
+#include "runtime/read_file.h"
 #include "tools/variants/catalogue.h"
-#include "tools/variants/weave.h"
+#include "tools/variants/mutant_schemata.h"
 
-// weave_variants STAGE OUT [CATALOGUE]: writes the reference of a stage to OUT, with all variants
+// write_schemata STAGE OUT [CATALOGUE]: writes the reference of a stage to OUT, with all variants
 // of its catalogues in it, or of another one. A file that would stay the same is not written, so it
 // is not compiled again either.
 
@@ -24,14 +24,14 @@ Sources read_sources(const fs::path& reference) {
   Sources sources;
   for (const auto& entry : fs::recursive_directory_iterator(reference)) {
     if (entry.is_regular_file()) {
-      sources[entry.path().lexically_relative(reference)] = content_of(entry.path());
+      sources[entry.path().lexically_relative(reference)] = read_file(entry.path());
     }
   }
   return sources;
 }
 
 void write_if_new(const fs::path& file, const std::string& text) {
-  if (fs::exists(file) && content_of(file) == text) return;
+  if (fs::exists(file) && read_file(file) == text) return;
   fs::create_directories(file.parent_path());
   std::ofstream out(file);
   out << text;
@@ -39,14 +39,15 @@ void write_if_new(const fs::path& file, const std::string& text) {
 }
 
 /// Prints why variants do not fit. Returns how many.
-int write_woven(const fs::path& stage, const fs::path& into, const std::vector<Variant>& variants) {
+int write_schemata(const fs::path& stage, const fs::path& into,
+                   const std::vector<Variant>& variants) {
   Sources sources = read_sources(stage / "reference");
   std::map<std::string, std::map<int, std::string>> changed;
   int failures = 0;
   for (const Variant& variant : variants) {
     try {
       const Sources files = changed_by(variant, sources);
-      for (const auto& [file, text] : files) weave(sources[file], {{variant.number(), text}});
+      for (const auto& [file, text] : files) make_schema(sources[file], {{variant.number(), text}});
       for (const auto& [file, text] : files) changed[file][variant.number()] = text;
     } catch (const std::runtime_error& problem) {
       fmt::print(stderr, "{}: {}: error: {}\n", stage.filename().string(), variant.name,
@@ -54,7 +55,7 @@ int write_woven(const fs::path& stage, const fs::path& into, const std::vector<V
       ++failures;
     }
   }
-  for (const auto& [file, texts] : changed) sources[file] = weave(sources[file], texts);
+  for (const auto& [file, texts] : changed) sources[file] = make_schema(sources[file], texts);
   for (const auto& [file, text] : sources) write_if_new(into / file, text);
   return failures;
 }
@@ -66,12 +67,12 @@ int main(int argc, char** argv) {
   try {
     using namespace octet::variants;
     if (argc < 3 || argc > 4) {
-      throw std::runtime_error("usage: weave_variants STAGE OUT [CATALOGUE]");
+      throw std::runtime_error("usage: write_schemata STAGE OUT [CATALOGUE]");
     }
     const auto variants = argc == 4 ? read_catalogue(argv[3]) : read_catalogues(argv[1]);
-    return write_woven(argv[1], argv[2], variants) == 0 ? 0 : 1;
+    return write_schemata(argv[1], argv[2], variants) == 0 ? 0 : 1;
   } catch (const std::exception& problem) {
-    fmt::print(stderr, "weave_variants: error: {}\n", problem.what());
+    fmt::print(stderr, "write_schemata: error: {}\n", problem.what());
     return 2;
   }
 }

@@ -7,7 +7,7 @@
 #include <set>
 
 #include "checker/linearizability/models/sequential.h"
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 
 namespace octet::view {
 namespace {
@@ -19,23 +19,23 @@ using trace::Event;
 
 std::string arguments_of(const Operation& each) {
   if (each.kind == Asked::cas) {
-    return fmt::format("{{\"expected\":{},\"value\":{}}}", erase::to_json(each.expected),
-                       erase::to_json(each.argument));
+    return fmt::format("{{\"expected\":{},\"value\":{}}}", codec::to_json(each.expected),
+                       codec::to_json(each.argument));
   }
   const bool writes = each.kind == Asked::put || each.kind == Asked::append ||
                       each.kind == Asked::write || each.kind == Asked::enqueue;
-  return writes ? erase::to_json(each.argument) : "";
+  return writes ? codec::to_json(each.argument) : "";
 }
 
 std::string result_of(const Operation& each) {
-  if (each.kind == Asked::get || each.kind == Asked::read) return erase::to_json(each.result);
-  if (each.kind == Asked::dequeue) return each.succeeded ? erase::to_json(each.result) : "null";
+  if (each.kind == Asked::get || each.kind == Asked::read) return codec::to_json(each.result);
+  if (each.kind == Asked::dequeue) return each.succeeded ? codec::to_json(each.result) : "null";
   if (each.kind == Asked::cas || each.kind == Asked::acquire)
     return each.succeeded ? "true" : "false";
   return "";
 }
 
-/// The events of the run, by their places.
+/// The events of the run, by their positions.
 std::map<std::size_t, Event> events_of(const Violation& violation) {
   std::map<std::size_t, Event> events;
   std::uint64_t id = 0;
@@ -56,20 +56,20 @@ std::map<std::size_t, Event> events_of(const Violation& violation) {
   return events;
 }
 
-/// `number` returns the number of the event at a place.
+/// `number` returns the number of the event at a position.
 template <class Number>
 Marks marks_of(const Violation& violation, const Number& number) {
   const Operation& last = violation.operations[violation.found.unexplained];
   const checker::Model model = checker::model_of(last.kind);
-  checker::Contents contents = checker::contents_at_first(model);
+  checker::Contents contents = checker::initial_contents(model);
   Marks marks;
-  std::size_t place = 0;  // each operation takes effect as early as this order allows
+  std::size_t position = 0;  // each operation takes effect as early as this order allows
   for (const std::size_t i : violation.found.explanations.at(0).order) {
     const Operation& each = violation.operations[i];
     checker::take_effect(each, contents);
-    place = std::max(place, each.called);
+    position = std::max(position, each.called);
     marks.effects.push_back({.call = number(each.called),
-                             .after = number(place),
+                             .after = number(position),
                              .then = checker::contents_text(model, contents)});
   }
   marks.unexplained = number(last.called);
@@ -87,15 +87,15 @@ CheckedRun run_of_clients(const Violation& violation, const std::string& sentenc
                  .marks = {}};
   std::map<std::size_t, std::uint64_t> numbers;
   std::set<std::uint32_t> clients;
-  for (auto [place, event] : events_of(violation)) {
+  for (auto [position, event] : events_of(violation)) {
     event.at = run.trace.end;
     run.trace.end += std::chrono::milliseconds(1);
     clients.insert(event.node.value);
     run.trace.events.push_back(std::move(event));
-    numbers[place] = run.trace.events.size();
+    numbers[position] = run.trace.events.size();
   }
   run.trace.clients.assign(clients.begin(), clients.end());
-  run.marks = marks_of(violation, [&](std::size_t place) { return numbers.at(place); });
+  run.marks = marks_of(violation, [&](std::size_t position) { return numbers.at(position); });
   run.trace.violation += ": " + run.marks.why;
   const Operation& last = violation.operations[violation.found.unexplained];
   run.trace.witnesses = {numbers.at(last.called), numbers.at(last.returned)};
@@ -105,7 +105,7 @@ CheckedRun run_of_clients(const Violation& violation, const std::string& sentenc
 CheckedRun run_with_marks(trace::Trace run, const Violation& violation,
                           const std::string& sentence) {
   const Operation& last = violation.operations[violation.found.unexplained];
-  Marks marks = marks_of(violation, [](std::size_t place) { return place; });
+  Marks marks = marks_of(violation, [](std::size_t position) { return position; });
   run.violation = sentence + ": " + marks.why;
   run.witnesses = {last.called, last.returned};
   return {.trace = std::move(run), .marks = std::move(marks)};

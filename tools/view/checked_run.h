@@ -18,7 +18,7 @@ struct CheckedRun {
 /// violation.
 CheckedRun run_of_clients(const checker::Violation& violation, const std::string& sentence);
 
-/// The whole run from which the history was read. The places of its operations are numbers of
+/// The whole run from which the history was read. The positions of its operations are numbers of
 /// events.
 CheckedRun run_with_marks(trace::Trace run, const checker::Violation& violation,
                           const std::string& sentence);

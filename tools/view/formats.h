@@ -15,7 +15,7 @@ namespace octet::view {
 /// A format in which people can save a run, with `./lab view --export` or from its page.
 struct Format {
   std::string_view name;
-  std::string_view ending;  // of its files
+  std::string_view extension;  // of its files
   void (*write)(std::ostream& out, const trace::Trace& trace);
 };
 

@@ -8,7 +8,8 @@ namespace octet::view {
 std::vector<Outage> outages(const trace::Trace& trace) {
   using Kind = trace::Event::Kind;
   std::vector<Outage> all;
-  std::map<std::pair<NodeId, bool>, std::size_t> open;  // by node and is_down: the place in `all`
+  std::map<std::pair<NodeId, bool>, std::size_t>
+      open;  // by node and is_down: the position in `all`
   std::uint64_t number = 0;
   for (const trace::Event& event : trace.events) {
     const Kind kind = event.kind;

@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 #include "tools/view/formats.h"
 #include "tools/view/outages.h"
 #include "tools/view/picture/label.h"
@@ -16,24 +16,24 @@ namespace {
 using nlohmann::ordered_json;
 using Kind = trace::Event::Kind;
 
-constexpr std::size_t most_for_shiviz = 20'000;  // it draws all events at once
+constexpr std::size_t max_for_shiviz = 20'000;  // it draws all events at once
 
 /// A tour is stored in the tree, so it has only the two formats that the page itself reads.
 ordered_json exports_of(const trace::Trace& trace, bool is_tour) {
   ordered_json exports;
   for (const Format& format : formats) {
-    if (format.name == "shiviz" && trace.events.size() > most_for_shiviz) continue;
+    if (format.name == "shiviz" && trace.events.size() > max_for_shiviz) continue;
     if (is_tour && format.name != "jsonl" && format.name != "history") continue;
     std::ostringstream text;
     format.write(text, trace);
-    exports[std::string(format.name)] = {{"ending", format.ending}, {"text", text.str()}};
+    exports[std::string(format.name)] = {{"extension", format.extension}, {"text", text.str()}};
   }
   return exports;
 }
 
 /// That of the picture. A message also has the other node, because its arrow may be long.
 std::string label_in_page(const trace::Event& event) {
-  const std::string peer = erase::id_text(event.peer);
+  const std::string peer = codec::id_text(event.peer);
   if (event.kind == Kind::deliver) return fmt::format("{}\u2192 {}", peer, full_name(event));
   if (event.kind == Kind::send) return fmt::format("\u2192{} {}", peer, full_name(event));
   return label_of(event, nullptr);
@@ -64,7 +64,7 @@ std::string run_data(const trace::Trace& trace, const Marks& marks) {
   std::vector<std::string> words;
   std::vector<std::string> labels;
   for (const trace::Event& event : trace.events) {
-    words.push_back(trace::place_of(event) + ' ' + trace::in_words(event));
+    words.push_back(trace::actor_of(event) + ' ' + trace::to_sentence(event));
     labels.push_back(label_in_page(event));
   }
   const ordered_json data = {{"exports", exports_of(trace, !marks.tour.empty())},

@@ -26,7 +26,8 @@ struct Marks {
 
 /// Everything that a page knows about a run, as one JSON object. page/data.js reads it.
 ///
-///     exports  the run in each format: its name, the ending of its files, and the text. The page
+///     exports  the run in each format: its name, the extension of its files, and the text. The
+///     page
 ///              takes the events from "jsonl"
 ///     words    a sentence for each event
 ///     labels   the words beside its mark

@@ -8,15 +8,16 @@ namespace octet::bench {
 namespace {
 
 /// Types "aé🙂b", then "-" behind the "a", and replaces "🙂b".
-const Typing letters{"letters", {{0, 0, "aé"}, {2, 0, "🙂b"}, {1, 0, "-"}, {3, 2, "!"}}, "a-é!"};
+const EditingTrace letters{
+    "letters", {{0, 0, "aé"}, {2, 0, "🙂b"}, {1, 0, "-"}, {3, 2, "!"}}, "a-é!"};
 
-std::vector<std::size_t> numbers(const Typing& typing) {
+std::vector<std::size_t> numbers(const EditingTrace& typing) {
   std::vector<std::size_t> numbers;
   for (const auto& edit : typing.edits) numbers.insert(numbers.end(), {edit.index, edit.erased});
   return numbers;
 }
 
-TEST(Typing, EachUnitCountsLettersOutsideOfAscii) {
+TEST(EditingTrace, EachUnitCountsCharactersOutsideOfAscii) {
   using Numbers = std::vector<std::size_t>;
   EXPECT_EQ(numbers(counted_in(Unit::characters, letters)), numbers(letters));
   EXPECT_EQ(numbers(counted_in(Unit::bytes, letters)), (Numbers{0, 0, 3, 0, 1, 0, 4, 5}));
@@ -24,7 +25,7 @@ TEST(Typing, EachUnitCountsLettersOutsideOfAscii) {
   EXPECT_EQ(count_characters(letters.end), 4u);
 }
 
-TEST(Typing, AnEditBehindTheEndIsAnError) {
+TEST(EditingTrace, AnEditBehindTheEndIsAnError) {
   EXPECT_THROW(counted_in(Unit::bytes, {"wrong", {{1, 0, "a"}}, "a"}), std::runtime_error);
 }
 

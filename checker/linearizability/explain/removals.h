@@ -11,7 +11,7 @@
 /// linearizable.
 namespace octet::checker {
 
-/// Operations that can only be removed together, by their places.
+/// Operations that can only be removed together, by their positions.
 using Group = std::vector<std::size_t>;
 
 /// Operations that change nothing. Each can be removed.

@@ -10,7 +10,7 @@
 namespace octet::checker {
 namespace {
 
-constexpr std::size_t most_steps = 5;
+constexpr std::size_t max_steps = 5;
 
 std::string object_text(const History& history, const std::string& object, Model model) {
   static constexpr std::string_view names[] = {"key", "queue", "lock"};
@@ -22,25 +22,25 @@ std::string object_text(const History& history, const std::string& object, Model
 }
 
 std::string who(const Operation& operation, const History& history) {
-  return fmt::format("client {}, {} {}", operation.client, history.places, operation.line);
+  return fmt::format("client {}, {} {}", operation.client, history.unit, operation.line);
 }
 
 /// Describes one possible order: the last operations, the contents after them, and why the result
 /// does not fit.
-class Way {
+class ExplanationWriter {
  public:
-  Way(const Violation& violation, const History& history, const Explanation& way)
+  ExplanationWriter(const Violation& violation, const History& history, const Explanation& way)
       : operations_(violation.operations),
         last_(violation.operations[violation.found.unexplained]),
         history_(history),
         way_(way),
-        contents_(contents_at_first(model_of(last_.kind))) {}
+        contents_(initial_contents(model_of(last_.kind))) {}
 
   std::string text() {
-    tell_steps();
+    write_steps();
     line(2, contents_text(model_of(last_.kind), contents_));
     line(2, why_not(last_, contents_));
-    for (const std::size_t next : way_.pending) tell_next(operations_[next]);
+    for (const std::size_t next : way_.pending) write_next(operations_[next]);
     return std::move(text_);
   }
 
@@ -49,21 +49,21 @@ class Way {
     fmt::format_to(std::back_inserter(text_), "{}{}\n", std::string(2 * depth, ' '), text);
   }
 
-  void tell_steps() {
+  void write_steps() {
     const std::size_t count = way_.order.size();
-    if (count > most_steps) {
-      line(2, fmt::format("{} operations, then", count - most_steps));
+    if (count > max_steps) {
+      line(2, fmt::format("{} operations, then", count - max_steps));
     }
     for (std::size_t i = 0; i < count; ++i) {
       const Operation& each = operations_[way_.order[i]];
       take_effect(each, contents_);
-      if (i + most_steps < count) continue;
+      if (i + max_steps < count) continue;
       line(2, fmt::format("{} {} ({})", call_text(each), outcome_text(each), who(each, history_)));
     }
   }
 
   /// An open operation may take effect now. Shows that the result does not fit after it, either.
-  void tell_next(const Operation& next) {
+  void write_next(const Operation& next) {
     if (&next == &last_ || !why_not(next, contents_).empty()) return;
     Contents after = contents_;
     take_effect(next, after);
@@ -90,35 +90,35 @@ std::string sentence_of(const Violation& violation, const History& history,
                      who(last, history));
 }
 
-std::string ways_of(const Violation& violation, const History& history) {
+std::string explanations_of(const Violation& violation, const History& history) {
   std::string text;
   std::size_t number = 0;
   for (const Explanation& way : violation.found.explanations) {
     fmt::format_to(std::back_inserter(text), "  {}.\n{}", ++number,
-                   Way(violation, history, way).text());
+                   ExplanationWriter(violation, history, way).text());
   }
   return text;
 }
 
 std::string events_of(const Shrunk& shrunk, const Violation& whole, const History& history) {
   struct Line {
-    std::size_t place = 0;
+    std::size_t position = 0;
     std::string text;
   };
   std::vector<Line> lines;
   const auto& [operations, found] = shrunk.violation;
   for (const Operation& each : operations) {
     lines.push_back({each.called, fmt::format("client {} calls {} ({} {})", each.client,
-                                              call_text(each), history.places, each.line)});
+                                              call_text(each), history.unit, each.line)});
     if (!each.is_known()) continue;
     const bool is_last = &each == &operations[found.unexplained];
     lines.push_back({each.returned, fmt::format("client {}: {} {}{}", each.client, call_text(each),
                                                 outcome_text(each), is_last ? "   <--" : "")});
   }
-  std::ranges::sort(lines, {}, &Line::place);
+  std::ranges::sort(lines, {}, &Line::position);
   std::string text;
-  constexpr std::size_t most = 30;
-  const std::size_t first = lines.size() > most ? lines.size() - most : 0;
+  constexpr std::size_t max = 30;
+  const std::size_t first = lines.size() > max ? lines.size() - max : 0;
   if (first > 0) text += fmt::format("    {} calls and returns, then\n", first);
   for (std::size_t i = first; i < lines.size(); ++i) text += "    " + lines[i].text + '\n';
   if (!shrunk.is_finished) text += "  It may be smaller yet: the budget for shrinking has ended.\n";

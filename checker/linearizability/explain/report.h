@@ -13,7 +13,7 @@ std::string sentence_of(const Violation& violation, const History& history,
                         const std::string& object);
 
 /// The possible orders of everything before that return, and why none of them explains the return.
-std::string ways_of(const Violation& violation, const History& history);
+std::string explanations_of(const Violation& violation, const History& history);
 
 /// The operations of a small violation as a list of calls and returns.
 std::string events_of(const Shrunk& shrunk, const Violation& whole, const History& history);

@@ -10,76 +10,77 @@
 namespace octet::checker {
 namespace {
 
-/// A call or a return, and the field for its place.
-struct Happening {
+/// A call or a return, and the field for its position.
+struct TimelineEvent {
   Moment when;
   bool is_return = false;
-  Told* told = nullptr;
+  TimedOperation* timed = nullptr;
 };
 
-std::vector<Happening> happenings_of(std::vector<Told>& all) {
-  std::vector<Happening> happenings;
-  for (Told& each : all) {
-    happenings.push_back({each.call, false, &each});
-    if (each.end) happenings.push_back({*each.end, true, &each});
+std::vector<TimelineEvent> events_of(std::vector<TimedOperation>& all) {
+  std::vector<TimelineEvent> events;
+  for (TimedOperation& each : all) {
+    events.push_back({each.call, false, &each});
+    if (each.end) events.push_back({*each.end, true, &each});
   }
-  return happenings;
+  return events;
 }
 
-void set_places(std::vector<Happening>& happenings, bool by_event) {
-  std::ranges::sort(happenings, {}, [&](const Happening& each) {
+void set_positions(std::vector<TimelineEvent>& events, bool by_event) {
+  std::ranges::sort(events, {}, [&](const TimelineEvent& each) {
     return by_event ? std::tuple(each.when.event, false, std::size_t{0})
-                    : std::tuple(each.when.time, each.is_return, each.told->named.operation.line);
+                    : std::tuple(each.when.time, each.is_return, each.timed->keyed.operation.line);
   });
-  std::size_t place = 0;
-  for (const Happening& each : happenings) {
-    place = by_event ? each.when.event : place + 1;
-    if (!each.is_return) each.told->named.operation.called = place;
-    if (each.is_return && each.told->is_known) each.told->named.operation.returned = place;
+  std::size_t position = 0;
+  for (const TimelineEvent& each : events) {
+    position = by_event ? each.when.event : position + 1;
+    if (!each.is_return) each.timed->keyed.operation.called = position;
+    if (each.is_return && each.timed->is_known) each.timed->keyed.operation.returned = position;
   }
 }
 
-void check_events(const std::vector<Happening>& happenings, const std::string& places) {
-  for (std::size_t i = 1; i < happenings.size(); ++i) {
-    if (happenings[i - 1].when.event != happenings[i].when.event) continue;
-    const auto [first, second] = std::minmax(happenings[i - 1].told->named.operation.line,
-                                             happenings[i].told->named.operation.line);
-    throw Unreadable(fmt::format("{0} {2}: event {3} is at {0} {1} already", places, first, second,
-                                 happenings[i].when.event));
+void check_events(const std::vector<TimelineEvent>& events, const std::string& unit) {
+  for (std::size_t i = 1; i < events.size(); ++i) {
+    if (events[i - 1].when.event != events[i].when.event) continue;
+    const auto [first, second] = std::minmax(events[i - 1].timed->keyed.operation.line,
+                                             events[i].timed->keyed.operation.line);
+    throw ParseError(fmt::format("{0} {2}: event {3} is at {0} {1} already", unit, first, second,
+                                 events[i].when.event));
   }
 }
 
 /// `all` is in the order of calls.
-void check_clients(const std::vector<Told>& all, bool by_event, const std::string& places) {
+void check_clients(const std::vector<TimedOperation>& all, bool by_event, const std::string& unit) {
   const auto value = [&](const Moment& when) { return by_event ? when.event : when.time; };
-  std::map<std::uint64_t, const Told*> last;
-  for (const Told& each : all) {
-    const Told* const before = std::exchange(last[each.named.operation.client], &each);
+  std::map<std::uint64_t, const TimedOperation*> last;
+  for (const TimedOperation& each : all) {
+    const TimedOperation* const before = std::exchange(last[each.keyed.operation.client], &each);
     if (before == nullptr || !before->end || value(*before->end) <= value(each.call)) continue;
-    throw Unreadable(fmt::format(
-        "{0} {1}: client {2} calls while its operation of {0} {3} is still under way", places,
-        each.named.operation.line, each.named.operation.client, before->named.operation.line));
+    throw ParseError(fmt::format(
+        "{0} {1}: client {2} calls while its operation of {0} {3} is still in flight", unit,
+        each.keyed.operation.line, each.keyed.operation.client, before->keyed.operation.line));
   }
 }
 
 }  // namespace
 
-void add_in_order(std::vector<Told> all, History& history) {
-  for (const Told& each : all) {
+void add_in_order(std::vector<TimedOperation> all, History& history) {
+  for (const TimedOperation& each : all) {
     if (!each.end || (each.end->time >= each.call.time && each.end->event >= each.call.event)) {
       continue;
     }
-    throw Unreadable(fmt::format("{} {}: it returns before it is called", history.places,
-                                 each.named.operation.line));
+    throw ParseError(fmt::format("{} {}: it returns before it is called", history.unit,
+                                 each.keyed.operation.line));
   }
-  std::vector<Happening> happenings = happenings_of(all);
+  std::vector<TimelineEvent> events = events_of(all);
   const bool by_event =
-      std::ranges::all_of(happenings, [](const Happening& each) { return each.when.event > 0; });
-  set_places(happenings, by_event);
-  if (by_event) check_events(happenings, history.places);
-  std::ranges::sort(all, {}, [](const Told& each) { return each.named.operation.called; });
-  check_clients(all, by_event, history.places);
-  for (const Told& each : all) history.add(each.named.key, each.named.operation);
+      std::ranges::all_of(events, [](const TimelineEvent& each) { return each.when.event > 0; });
+  set_positions(events, by_event);
+  if (by_event) check_events(events, history.unit);
+  std::ranges::sort(all, {},
+                    [](const TimedOperation& each) { return each.keyed.operation.called; });
+  check_clients(all, by_event, history.unit);
+  for (const TimedOperation& each : all) history.add(each.keyed.key, each.keyed.operation);
 }
 
 }  // namespace octet::checker

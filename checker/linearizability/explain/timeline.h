@@ -15,9 +15,9 @@ struct Moment {
   std::uint64_t event = 0;  // 0: no event
 };
 
-/// An operation of a client whose place in the order is not known yet.
-struct Told {
-  Named named = {};
+/// An operation of a client whose position in the order is not known yet.
+struct TimedOperation {
+  KeyedOperation keyed = {};
   Moment call = {};
   std::optional<Moment> end = {};  // when the client got the result or gave up
   bool is_known = false;           // whether the outcome is known
@@ -25,8 +25,8 @@ struct Told {
 
 /// Orders all calls and returns, and adds the operations to the history in the order of their
 /// calls. The numbers of events give the order if all operations have them. Otherwise the times do,
-/// with calls before returns of the same time. Throws Unreadable if a client has two operations at
+/// with calls before returns of the same time. Throws ParseError if a client has two operations at
 /// a time, or an event occurs twice.
-void add_in_order(std::vector<Told> all, History& history);
+void add_in_order(std::vector<TimedOperation> all, History& history);
 
 }  // namespace octet::checker

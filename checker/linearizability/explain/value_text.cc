@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 #include "runtime/utf8.h"
 
 namespace octet::checker {
@@ -15,13 +15,13 @@ constexpr std::size_t part = 24;
 
 std::string in_quotes(std::string_view text) {
   std::string out;
-  erase::write_json_string(out, text);
+  codec::write_json_string(out, text);
   return out;
 }
 
-std::string around(std::string_view text, std::size_t place) {
-  const std::size_t begin = character_boundary(text, place < part ? 0 : place - part);
-  const std::size_t end = character_boundary(text, std::min(text.size(), place + part));
+std::string around(std::string_view text, std::size_t position) {
+  const std::size_t begin = character_boundary(text, position < part ? 0 : position - part);
+  const std::size_t end = character_boundary(text, std::min(text.size(), position + part));
   return (begin > 0 ? "..." : "") + in_quotes(text.substr(begin, end - begin)) +
          (end < text.size() ? "..." : "");
 }
@@ -40,8 +40,8 @@ std::pair<std::string, std::string> short_where_they_differ(std::string_view one
                                                             std::string_view other) {
   if (one.size() <= longest && other.size() <= longest) return {in_quotes(one), in_quotes(other)};
   const auto differ = std::ranges::mismatch(one, other);
-  const auto place = static_cast<std::size_t>(differ.in1 - one.begin());
-  return {around(one, place), around(other, place)};
+  const auto position = static_cast<std::size_t>(differ.in1 - one.begin());
+  return {around(one, position), around(other, position)};
 }
 
 }  // namespace octet::checker

@@ -33,14 +33,14 @@ Violation first_violation(const Operations& operations, const Linearizability& f
                           std::uint64_t budget) {
   const auto returns = returns_from(operations, operations[found.unexplained].returned);
   Violation best{operations, found};
-  const auto is_violated = [&](std::size_t place) {
-    Operations some = until(operations, returns[place]);
+  const auto is_violated = [&](std::size_t position) {
+    Operations some = until(operations, returns[position]);
     Linearizability result = check_linearizability(some, budget);
     if (result.verdict != Verdict::no) return false;
     best = {std::move(some), std::move(result)};
     return true;
   };
-  // A longer history stays violated. The place we look for is usually the first, or close to it.
+  // A longer history stays violated. The position we look for is usually the first, or close to it.
   std::size_t fine = 0;  // number of returns without a violation
   std::size_t step = 1;
   while (fine + step <= returns.size() && !is_violated(fine + step - 1)) {

@@ -17,12 +17,12 @@ using trace::Outcome;
 
 const json& field(const json& fields, const char* name) {
   if (fields.contains(name)) return fields[name];
-  throw Unreadable(fmt::format("it has no \"{}\"", name));
+  throw ParseError(fmt::format("it has no \"{}\"", name));
 }
 
 std::uint64_t number(const json& value, const char* name) {
   if (value.is_number_unsigned()) return value.get<std::uint64_t>();
-  throw Unreadable(fmt::format("\"{}\" is no whole number", name));
+  throw ParseError(fmt::format("\"{}\" is no whole number", name));
 }
 
 std::uint32_t client_of(const json& fields) {
@@ -30,43 +30,45 @@ std::uint32_t client_of(const json& fields) {
   if (client <= std::numeric_limits<std::uint32_t>::max()) {
     return static_cast<std::uint32_t>(client);
   }
-  throw Unreadable("\"client\" is below 2^32");
+  throw ParseError("\"client\" is below 2^32");
 }
 
 std::string word(const json& value, const char* name) {
   if (value.is_string()) return value.get<std::string>();
-  throw Unreadable(fmt::format("\"{}\" is no string", name));
+  throw ParseError(fmt::format("\"{}\" is no string", name));
 }
 
 Outcome outcome_of(const json& fields) {
   const std::string name = word(field(fields, "outcome"), "outcome");
   const Outcome outcome = trace::outcome_of(name);
   if (name == trace::name_of(outcome)) return outcome;
-  throw Unreadable(fmt::format("\"{}\" is no outcome; there are ok, failed and unknown", name));
+  throw ParseError(fmt::format("\"{}\" is no outcome; there are ok, failed and unknown", name));
 }
 
-/// The time in this field, and the number of the event at this place of "events".
-Moment moment(const json& fields, const char* name, std::size_t place) {
+/// The time in this field, and the number of the event at this position of "events".
+Moment moment(const json& fields, const char* name, std::size_t position) {
   Moment when{.time = number(field(fields, name), name)};
   const json events = fields.value("events", json::array());
-  if (events.is_array() && place < events.size()) when.event = number(events[place], "events");
+  if (events.is_array() && position < events.size())
+    when.event = number(events[position], "events");
   return when;
 }
 
 /// Nothing when the operation has failed.
-std::optional<Told> told_by(const json& fields, std::size_t line, History& history) {
+std::optional<TimedOperation> timed_operation(const json& fields, std::size_t line,
+                                              History& history) {
   const Outcome outcome = outcome_of(fields);
   if (outcome == Outcome::failed) return std::nullopt;
-  Told told{.call = moment(fields, "call", 0)};
-  if (fields.contains("return")) told.end = moment(fields, "return", 1);
-  told.is_known = outcome == Outcome::ok && told.end;
+  TimedOperation timed{.call = moment(fields, "call", 0)};
+  if (fields.contains("return")) timed.end = moment(fields, "return", 1);
+  timed.is_known = outcome == Outcome::ok && timed.end;
   const json result = fields.value("result", json::object());
-  told.named =
-      understand(word(field(fields, "op"), "op"), fields.value("arguments", json::object()),
-                 told.is_known ? &result : nullptr, history.texts);
-  told.named.operation.client = client_of(fields);
-  told.named.operation.line = line;
-  return told;
+  timed.keyed =
+      parse_operation(word(field(fields, "op"), "op"), fields.value("arguments", json::object()),
+                      timed.is_known ? &result : nullptr, history.texts);
+  timed.keyed.operation.client = client_of(fields);
+  timed.keyed.operation.line = line;
+  return timed;
 }
 
 class JsonReader {
@@ -77,11 +79,11 @@ class JsonReader {
     read_head();
     while (!is_finished_ && !rest_.empty()) read_line(next());
     if (!is_finished_) {
-      throw Unreadable(fmt::format(
+      throw ParseError(fmt::format(
           "the history ends after line {}, without its last line: it was cut off", number_));
     }
     if (rest_.find_first_not_of("\r\n") != std::string_view::npos) {
-      throw Unreadable(fmt::format("line {} is behind the end", number_ + 1));
+      throw ParseError(fmt::format("line {} is behind the end", number_ + 1));
     }
     add_in_order(std::move(all_), history_);
     return std::move(history_);
@@ -94,14 +96,14 @@ class JsonReader {
     ++number_;
     json fields = json::parse(line, nullptr, false);
     if (fields.is_object()) return fields;
-    throw Unreadable(fmt::format("line {} is no JSON object; was the file cut off?", number_));
+    throw ParseError(fmt::format("line {} is no JSON object; was the file cut off?", number_));
   }
 
   void read_head() {
     const json head = next();
     const json version = head.value("octet_history", json());
     if (version == trace::history_version) return;
-    throw Unreadable(fmt::format("this history has version {}; this program reads version {}",
+    throw ParseError(fmt::format("this history has version {}; this program reads version {}",
                                  version.dump(), trace::history_version));
   }
 
@@ -109,23 +111,24 @@ class JsonReader {
     if (fields.contains("operations")) return end(fields["operations"]);
     ++count_;
     try {
-      if (auto told = told_by(fields, number_, history_)) all_.push_back(std::move(*told));
-    } catch (const Unreadable& error) {
-      throw Unreadable(fmt::format("line {}: {}", number_, error.what()));
+      if (auto timed = timed_operation(fields, number_, history_))
+        all_.push_back(std::move(*timed));
+    } catch (const ParseError& error) {
+      throw ParseError(fmt::format("line {}: {}", number_, error.what()));
     }
   }
 
   void end(const json& count) {
     is_finished_ = true;
     if (count == count_) return;
-    throw Unreadable(fmt::format("there are {} operations, not {}", count_, count.dump()));
+    throw ParseError(fmt::format("there are {} operations, not {}", count_, count.dump()));
   }
 
   std::string_view rest_;
   std::size_t number_ = 0;
   std::size_t count_ = 0;
   bool is_finished_ = false;
-  std::vector<Told> all_;
+  std::vector<TimedOperation> all_;
   History history_;
 };
 
@@ -138,24 +141,24 @@ Moment moment(const trace::Trace& trace, std::uint64_t number) {
 }
 
 /// Nothing when the operation has failed.
-std::optional<Told> told_by(const trace::Trace& trace, const trace::Operation& operation,
-                            History& history) {
+std::optional<TimedOperation> timed_operation(const trace::Trace& trace,
+                                              const trace::Operation& operation, History& history) {
   const trace::Event& call = trace.events[operation.call - 1];
-  Told told{.call = moment(trace, operation.call)};
+  TimedOperation timed{.call = moment(trace, operation.call)};
   json result;
   if (operation.result > 0) {
     const trace::Event& end = trace.events[operation.result - 1];
     const Outcome outcome = trace::outcome_of(end.name);
     if (outcome == Outcome::failed) return std::nullopt;
-    told.end = moment(trace, operation.result);
-    told.is_known = outcome == Outcome::ok;
+    timed.end = moment(trace, operation.result);
+    timed.is_known = outcome == Outcome::ok;
     result = parsed(end.json);
   }
-  told.named =
-      understand(call.name, parsed(call.json), told.is_known ? &result : nullptr, history.texts);
-  told.named.operation.client = call.node.value;
-  told.named.operation.line = operation.call;
-  return told;
+  timed.keyed = parse_operation(call.name, parsed(call.json), timed.is_known ? &result : nullptr,
+                                history.texts);
+  timed.keyed.operation.client = call.node.value;
+  timed.keyed.operation.line = operation.call;
+  return timed;
 }
 
 }  // namespace
@@ -165,13 +168,13 @@ History read_json_history(std::string_view text) {
 }
 
 History history_of(const trace::Trace& trace) {
-  History history{.objects = {}, .places = "event", .texts = {}};
-  std::vector<Told> all;
+  History history{.objects = {}, .unit = "event", .texts = {}};
+  std::vector<TimedOperation> all;
   for (const trace::Operation& operation : trace::operations(trace)) {
     try {
-      if (auto told = told_by(trace, operation, history)) all.push_back(std::move(*told));
-    } catch (const Unreadable& error) {
-      throw Unreadable(fmt::format("event {}: {}", operation.call, error.what()));
+      if (auto timed = timed_operation(trace, operation, history)) all.push_back(std::move(*timed));
+    } catch (const ParseError& error) {
+      throw ParseError(fmt::format("event {}: {}", operation.call, error.what()));
     }
   }
   add_in_order(std::move(all), history);

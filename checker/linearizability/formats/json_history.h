@@ -32,7 +32,7 @@
 ///   another.
 namespace octet::checker {
 
-/// Throws Unreadable.
+/// Throws ParseError.
 History read_json_history(std::string_view text);
 
 /// Takes the history of a run's clients from its trace. Operation::line is the number of an event.

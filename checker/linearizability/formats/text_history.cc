@@ -29,7 +29,7 @@ std::string_view plain_text(const Form& form, std::deque<std::string>& texts) {
   const bool is_text = form.kind == Form::Kind::text;
   const auto value = nlohmann::json::parse(
       is_text ? fmt::format("\"{}\"", form.text) : std::string(form.text), nullptr, false);
-  return value.is_discarded() ? form.text : texts.emplace_back(text_of(value));
+  return value.is_discarded() ? form.text : texts.emplace_back(to_value(value));
 }
 
 /// A call or a return.
@@ -91,7 +91,7 @@ class TextReader {
     FormReader entries(text_);
     const bool is_in_brackets = entries.enter_list();
     while (entries.has_next()) {
-      begin(entries.place());
+      begin(entries.offset());
       const bool is_end = is_in_brackets && entries.leave_list();
       if (!is_end) {
         take(next(entries));
@@ -106,19 +106,19 @@ class TextReader {
   }
 
  private:
-  static constexpr std::size_t failed = 0;  // instead of the place of its call
+  static constexpr std::size_t failed = 0;  // instead of the position of its call
 
   [[noreturn]] void fail(const std::string& problem) const {
-    throw Unreadable(fmt::format("line {}: {}", line_, problem));
+    throw ParseError(fmt::format("line {}: {}", line_, problem));
   }
 
-  void begin(std::size_t place) {
+  void begin(std::size_t position) {
     ++count_;
-    while ((begin_ = text_.find('\n', begin_)) < place) {
+    while ((begin_ = text_.find('\n', begin_)) < position) {
       ++begin_;
       ++line_;
     }
-    begin_ = place;
+    begin_ = position;
   }
 
   Entry next(FormReader& entries) const {
@@ -126,7 +126,7 @@ class TextReader {
       const bool is_map = text_[begin_] == '{';
       const Entry entry = is_map ? entry_of_map(entries) : entry_of_line(entries.line());
       if (entry.is_complete()) return entry;
-    } catch (const Unreadable&) {
+    } catch (const ParseError&) {
       // The message below says more.
     }
     fail(
@@ -170,7 +170,7 @@ class TextReader {
     entry.value = pair->second;
   }
 
-  std::string_view text_of(const Form& form) {
+  std::string_view to_value(const Form& form) {
     if (form.kind == Form::Kind::list || form.kind == Form::Kind::map) {
       fail("a key or value is a string, a number, a keyword, true, false or nil");
     }
@@ -180,31 +180,31 @@ class TextReader {
   void call(std::uint64_t process, Kind kind, const Entry& entry) {
     const auto [open, is_new] = open_.emplace(process, operations_.size());
     if (!is_new) {
-      fail(fmt::format("process {} calls while its operation of line {} is still under way",
+      fail(fmt::format("process {} calls while its operation of line {} is still in flight",
                        process, operations_[open->second].second.line));
     }
     Operation made{.client = process, .kind = kind, .called = count_, .line = line_};
     if (kind == Kind::cas) {
       const auto pair = pair_of(entry.value);
       if (!pair) fail("cas needs a value such as [1 2]: the expected one and the new one");
-      made.expected = text_of(pair->first);
-      made.argument = text_of(pair->second);
+      made.expected = to_value(pair->first);
+      made.argument = to_value(pair->second);
     } else if (made.only_stores()) {
       if (entry.value.kind == Form::Kind::nil) fail(fmt::format("{} needs a value", name_of(kind)));
-      made.argument = text_of(entry.value);
+      made.argument = to_value(entry.value);
     }
-    operations_.emplace_back(text_of(entry.key.value_or(Form())), made);
+    operations_.emplace_back(to_value(entry.key.value_or(Form())), made);
   }
 
   /// The operation that ends with this entry.
   Operation& end_of(std::uint64_t process, Kind kind, const Entry& entry) {
     const auto open = open_.find(process);
     if (open == open_.end()) {
-      fail(fmt::format("process {} has nothing under way that could end", process));
+      fail(fmt::format("process {} has nothing in flight that could end", process));
     }
     auto& [key, operation] = operations_[open->second];
     open_.erase(open);
-    if (operation.kind != kind || (entry.key && key != text_of(*entry.key))) {
+    if (operation.kind != kind || (entry.key && key != to_value(*entry.key))) {
       fail(fmt::format("process {} called something else at line {}", process, operation.line));
     }
     return operation;
@@ -213,7 +213,7 @@ class TextReader {
   void give_back(Operation& operation, const Form& value) {
     operation.returned = count_;
     if (operation.only_reads() || operation.kind == Kind::dequeue) {
-      operation.result = text_of(value);
+      operation.result = to_value(value);
       operation.succeeded = operation.only_reads() || value.kind != Form::Kind::nil;
     }
   }

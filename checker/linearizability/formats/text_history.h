@@ -19,7 +19,7 @@ namespace octet::checker {
 /// fields, and processes without a number, are ignored.
 ///
 /// The maps may be in brackets and have tags. Lines such as "1 :invoke :read nil", with or without
-/// the beginning of a line of a log, are read, too. Throws Unreadable.
+/// the beginning of a line of a log, are read, too. Throws ParseError.
 History read_text_history(std::string text);
 
 }  // namespace octet::checker

@@ -22,7 +22,7 @@ constexpr std::array<std::string_view, 10> names = {
 Kind kind_of(std::string_view name) {
   const auto found = std::ranges::find(names, name);
   if (found != names.end()) return static_cast<Kind>(found - names.begin());
-  throw Unreadable(
+  throw ParseError(
       fmt::format("\"{}\" cannot be checked; there are Get, Put, Append and Cas, Read and Write, "
                   "Enqueue and Dequeue, Acquire and Release",
                   name));
@@ -30,7 +30,7 @@ Kind kind_of(std::string_view name) {
 
 }  // namespace
 
-std::string text_of(const json& value) {
+std::string to_value(const json& value) {
   if (value.is_null()) return "";
   if (value.is_string()) return value.get<std::string>();
   if (value.is_number_float()) {
@@ -39,27 +39,27 @@ std::string text_of(const json& value) {
     return is_whole ? std::to_string(static_cast<std::int64_t>(number)) : value.dump();
   }
   if (value.is_primitive()) return value.dump();
-  throw Unreadable("a key or value is a string, a number, true, false or null");
+  throw ParseError("a key or value is a string, a number, true, false or null");
 }
 
-Named understand(std::string_view name, const json& arguments, const json* result,
-                 std::deque<std::string>& texts) {
+KeyedOperation parse_operation(std::string_view name, const json& arguments, const json* result,
+                               std::deque<std::string>& texts) {
   const auto argument = [&](const char* field) -> std::string_view {
-    if (arguments.contains(field)) return texts.emplace_back(text_of(arguments[field]));
-    throw Unreadable(fmt::format("{} needs \"{}\" in its arguments", name, field));
+    if (arguments.contains(field)) return texts.emplace_back(to_value(arguments[field]));
+    throw ParseError(fmt::format("{} needs \"{}\" in its arguments", name, field));
   };
   const auto returned = [&](const char* field) -> const json& {
     if (result->contains(field)) return (*result)[field];
-    throw Unreadable(fmt::format("{} is ok and needs \"{}\" in its result", name, field));
+    throw ParseError(fmt::format("{} is ok and needs \"{}\" in its result", name, field));
   };
   const auto is_true = [&](const char* field) {
     if (returned(field).is_boolean()) return returned(field).get<bool>();
-    throw Unreadable(fmt::format("\"{}\" of {} is true or false", field, name));
+    throw ParseError(fmt::format("\"{}\" of {} is true or false", field, name));
   };
 
   const Kind kind = kind_of(name);
-  if (!arguments.is_object()) throw Unreadable("\"arguments\" is no object");
-  const std::string key = arguments.contains("key") ? text_of(arguments["key"]) : "";
+  if (!arguments.is_object()) throw ParseError("\"arguments\" is no object");
+  const std::string key = arguments.contains("key") ? to_value(arguments["key"]) : "";
   Operation operation{.kind = kind};
   if (kind == Kind::cas) operation.expected = argument("expected");
   if (kind == Kind::cas || operation.only_stores()) operation.argument = argument("value");
@@ -67,7 +67,7 @@ Named understand(std::string_view name, const json& arguments, const json* resul
 
   if (operation.only_reads() || kind == Kind::dequeue) {
     operation.succeeded = kind != Kind::dequeue || !returned("value").is_null();
-    operation.result = texts.emplace_back(text_of(returned("value")));
+    operation.result = texts.emplace_back(to_value(returned("value")));
   } else if (kind == Kind::cas) {
     operation.succeeded = is_true("swapped");
   } else if (kind == Kind::acquire && result->contains("acquired")) {

@@ -21,7 +21,7 @@ QueueModel::QueueModel(const Operations& operations) : operations_(operations) {
     const Operation& each = operations_[i];
     has_open_dequeue_ |= each.kind == Kind::dequeue && !each.is_known();
     if (each.kind == Kind::dequeue && !gets(each)) {
-      value_.push_back(nobodys);
+      value_.push_back(never_dequeued);
       continue;
     }
     const auto number = static_cast<char32_t>(values_.size());
@@ -55,11 +55,11 @@ void QueueModel::find_times() {
     value.from = operations_[i].called;
     value.until = operations_[i].returned;
   }
-  if (!has_open_dequeue_) values_[nobodys].from = Operation::never;
+  if (!has_open_dequeue_) values_[never_dequeued].from = Operation::never;
 }
 
 /// Whether an enqueue makes no difference, because no dequeue returns its value.
-bool QueueModel::is_never_got(std::size_t operation) const {
+bool QueueModel::is_never_dequeued(std::size_t operation) const {
   return operations_[operation].kind == Kind::enqueue && !has_open_dequeue_ &&
          values_[value_[operation]].dequeues == 0;
 }
@@ -72,7 +72,7 @@ bool QueueModel::helps(std::size_t operation) const {
 bool QueueModel::changes_nothing(const State& state, std::size_t operation) const {
   const Operation& each = operations_[operation];
   if (each.kind == Kind::dequeue) return each.is_known() && !each.succeeded && state.empty();
-  return is_never_got(operation) && !state.empty() && state.back() == nobodys;
+  return is_never_dequeued(operation) && !state.empty() && state.back() == never_dequeued;
 }
 
 /// Whether the value may stand behind the others: its dequeue must not return before theirs begin.
@@ -91,16 +91,16 @@ std::optional<QueueModel::State> QueueModel::after(const State& state, std::size
   }
   if (state.empty() || !each.may_succeed()) return std::nullopt;
   const Value& first = values_[state[0]];
-  const bool is_spare = state[0] == nobodys || first.needed < first.enqueues;
+  const bool is_spare = state[0] == never_dequeued || first.needed < first.enqueues;
   if (each.is_known() ? state[0] != value : !is_spare) return std::nullopt;
   return state.substr(1);
 }
 
 QueueModel::State QueueModel::seen_from(State state, std::size_t now) const {
   for (char32_t& value : state) {
-    if (values_[value].last_returned < now) value = nobodys;
+    if (values_[value].last_returned < now) value = never_dequeued;
   }
-  const std::size_t first = state.find(nobodys);
+  const std::size_t first = state.find(never_dequeued);
   if (!has_open_dequeue_ && first != State::npos) state.resize(first + 1);
   return state;
 }

@@ -27,7 +27,7 @@ class QueueModel {
   bool may_be_overwritten(std::size_t) const { return false; }
 
  private:
-  static constexpr char32_t nobodys = 0;
+  static constexpr char32_t never_dequeued = 0;
 
   /// The dequeues that return a value.
   struct Value {
@@ -42,7 +42,7 @@ class QueueModel {
 
   void count(std::size_t operation);
   void find_times();
-  bool is_never_got(std::size_t operation) const;
+  bool is_never_dequeued(std::size_t operation) const;
   bool leaves_in_time(const State& before, char32_t value) const;
 
   const Operations& operations_;

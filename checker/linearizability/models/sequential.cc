@@ -56,7 +56,7 @@ std::string why_not_release(const Operation& operation, const Contents& contents
 
 }  // namespace
 
-Contents contents_at_first(Model model) {
+Contents initial_contents(Model model) {
   return model == Model::value ? Contents{""} : Contents{};
 }
 
@@ -125,7 +125,7 @@ std::string outcome_text(const Operation& operation) {
 }
 
 std::string contents_text(Model model, const Contents& contents) {
-  constexpr std::size_t most = 5;
+  constexpr std::size_t max = 5;
   if (model == Model::value) {
     return "the value is " + short_text(contents.front());
   }
@@ -135,11 +135,10 @@ std::string contents_text(Model model, const Contents& contents) {
   }
   if (contents.empty()) return "the queue is empty";
   std::string text = "in the queue: ";
-  for (std::size_t i = 0; i < contents.size() && i < most; ++i) {
+  for (std::size_t i = 0; i < contents.size() && i < max; ++i) {
     text += (i > 0 ? ", " : "") + short_text(contents[i]);
   }
-  return contents.size() <= most ? text
-                                 : fmt::format("{} and {} more", text, contents.size() - most);
+  return contents.size() <= max ? text : fmt::format("{} and {} more", text, contents.size() - max);
 }
 
 }  // namespace octet::checker

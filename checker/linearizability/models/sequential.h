@@ -13,7 +13,7 @@ namespace octet::checker {
 /// the client that has the lock.
 using Contents = std::vector<std::string>;
 
-Contents contents_at_first(Model model);
+Contents initial_contents(Model model);
 
 /// Says why the operation cannot take effect now with its result. Empty if it can. An unknown
 /// operation has no result, so any result fits.

@@ -8,12 +8,12 @@
 
 namespace octet::checker {
 
-/// The model of a key in a store, or of a register (SequentialModel). The state is a place in the
-/// trie of all values that operations see. So a state is one number, however long the value is, and
-/// all values that no later operation sees are the same state.
+/// The model of a key in a store, or of a register (SequentialModel). The state is a position in
+/// the trie of all values that operations see. So a state is one number, however long the value is,
+/// and all values that no later operation sees are the same state.
 class ValueModel {
  public:
-  using State = ValueTrie::Place;
+  using State = ValueTrie::Position;
 
   explicit ValueModel(const Operations& operations);
 

@@ -5,21 +5,21 @@
 namespace octet::checker {
 namespace {
 
-// A place is a node, and a position on the edge that leads to it.
-constexpr ValueTrie::Place place_of(std::uint32_t node, std::size_t along) {
-  return ValueTrie::Place{node} << 32 | along;
+// A position is a node, and an offset on the edge that leads to it.
+constexpr ValueTrie::Position position_of(std::uint32_t node, std::size_t along) {
+  return ValueTrie::Position{node} << 32 | along;
 }
-constexpr std::uint32_t node_of(ValueTrie::Place place) {
-  return static_cast<std::uint32_t>(place >> 32);
+constexpr std::uint32_t node_of(ValueTrie::Position position) {
+  return static_cast<std::uint32_t>(position >> 32);
 }
-constexpr std::size_t along(ValueTrie::Place place) {
-  return place & 0xffffffffU;
+constexpr std::size_t along(ValueTrie::Position position) {
+  return position & 0xffffffffU;
 }
 
 std::size_t common_length(std::string_view one, std::string_view other) {
-  const std::size_t most = std::min(one.size(), other.size());
+  const std::size_t max = std::min(one.size(), other.size());
   const auto differ =
-      std::mismatch(one.begin(), one.begin() + static_cast<std::ptrdiff_t>(most), other.begin());
+      std::mismatch(one.begin(), one.begin() + static_cast<std::ptrdiff_t>(max), other.begin());
   return static_cast<std::size_t>(differ.first - one.begin());
 }
 
@@ -71,7 +71,7 @@ void ValueTrie::add(std::string_view value, std::size_t returned, bool is_shown)
   }
 }
 
-ValueTrie::Place ValueTrie::walk(Place from, std::string_view text) const {
+ValueTrie::Position ValueTrie::walk(Position from, std::string_view text) const {
   if (from == unseen) return unseen;
   std::uint32_t node = node_of(from);
   std::size_t done = along(from);
@@ -87,12 +87,12 @@ ValueTrie::Place ValueTrie::walk(Place from, std::string_view text) const {
     done += common;
     text.remove_prefix(common);
   }
-  return place_of(node, done);
+  return position_of(node, done);
 }
 
-ValueTrie::Place ValueTrie::at(Place place, std::size_t now) const {
-  if (place == unseen) return unseen;
-  return nodes_[node_of(place)].last_returned < now ? unseen : place;
+ValueTrie::Position ValueTrie::at(Position position, std::size_t now) const {
+  if (position == unseen) return unseen;
+  return nodes_[node_of(position)].last_returned < now ? unseen : position;
 }
 
 }  // namespace octet::checker

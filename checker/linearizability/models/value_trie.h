@@ -9,27 +9,27 @@
 
 namespace octet::checker {
 
-/// A radix tree of all values that operations see. Each value of a store is a *place* in the tree,
-/// as long as a later return shows this value, or a longer one that begins with it. All other
-/// values are the single place `unseen`, because no later return can show what happens to them
-/// before the next put. So the search remembers only a place for a value, however long it is, and
-/// values that make no difference are equal.
+/// A radix tree of all values that operations see. Each value of a store is a *position* in the
+/// tree, as long as a later return shows this value, or a longer one that begins with it. All other
+/// values are the single position `unseen`, because no later return can show what happens to them
+/// before the next put. So the search remembers only a position for a value, however long it is,
+/// and values that make no difference are equal.
 class ValueTrie {
  public:
-  using Place = std::uint64_t;
-  static constexpr Place empty = 0;
-  static constexpr Place unseen = ~Place{0};
+  using Position = std::uint64_t;
+  static constexpr Position empty = 0;
+  static constexpr Position unseen = ~Position{0};
 
-  /// Adds the value that an operation sees. `returned` is the place of its return, and `is_shown`
-  /// says whether it proves that the value was there. Add all values before calling other
-  /// functions. O(length).
+  /// Adds the value that an operation sees. `returned` is the position of its return, and
+  /// `is_shown` says whether it proves that the value was there. Add all values before calling
+  /// other functions. O(length).
   void add(std::string_view value, std::size_t returned, bool is_shown);
 
-  /// The place after appending `text`. O(length of the text).
-  Place walk(Place from, std::string_view text) const;
+  /// The position after appending `text`. O(length of the text).
+  Position walk(Position from, std::string_view text) const;
 
-  /// The same place, or `unseen` if all operations that see it have returned before `now`.
-  Place at(Place place, std::size_t now) const;
+  /// The same position, or `unseen` if all operations that see it have returned before `now`.
+  Position at(Position position, std::size_t now) const;
 
   /// Splits every shown value after each `end` character, and calls `take` with each of these
   /// pieces.

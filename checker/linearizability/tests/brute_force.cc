@@ -46,12 +46,12 @@ struct Attempt {
 
 bool is_linearizable_by_brute_force(const Operations& operations) {
   return operations.empty() ||
-         Attempt{operations}.succeeds(contents_at_first(model_of(operations.front().kind)));
+         Attempt{operations}.succeeds(initial_contents(model_of(operations.front().kind)));
 }
 
 bool is_linearization(const Operations& operations, const std::vector<std::size_t>& order) {
   Attempt attempt{operations};
-  Contents contents = contents_at_first(model_of(operations.front().kind));
+  Contents contents = initial_contents(model_of(operations.front().kind));
   for (const std::size_t next : order) {
     if (attempt.done[next] || !attempt.may_be_next(next)) return false;
     if (!why_not(operations[next], contents).empty()) return false;

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "checker/linearizability/tests/brute_force.h"
-#include "checker/linearizability/tests/made_history.h"
+#include "checker/linearizability/tests/random_history.h"
 
 namespace octet::checker {
 namespace {
@@ -17,7 +17,7 @@ void expect_the_verdicts_of_brute_force(Model model) {
     int bad = 0;
     constexpr int histories = 5'000;
     for (int seed = 0; seed < histories; ++seed) {
-      const MadeHistory made(model, static_cast<std::uint64_t>(seed), unique);
+      const RandomHistory made(model, static_cast<std::uint64_t>(seed), unique);
       const bool expected = is_linearizable_by_brute_force(made.operations());
       const Linearizability found = check_linearizability(made.operations());
       ASSERT_EQ(found.verdict, expected ? Verdict::yes : Verdict::no)
@@ -97,14 +97,14 @@ TEST(Linearizability, ManyThatMakeNoDifferenceCostLittle) {
 Operations after_timeouts(const std::vector<std::string_view>& values, std::size_t writes,
                           const std::vector<std::string_view>& results) {
   Operations operations;
-  std::size_t place = 0;
+  std::size_t position = 0;
   for (std::size_t i = 0; i < writes; ++i) {
     operations.push_back(
-        {.kind = Kind::write, .called = ++place, .argument = values[i % values.size()]});
+        {.kind = Kind::write, .called = ++position, .argument = values[i % values.size()]});
   }
   for (const std::string_view result : results) {
-    operations.push_back({.kind = Kind::read, .called = ++place, .result = result});
-    operations.back().returned = ++place;
+    operations.push_back({.kind = Kind::read, .called = ++position, .result = result});
+    operations.back().returned = ++position;
   }
   return operations;
 }
@@ -134,7 +134,7 @@ TEST(Linearizability, DifferentWritesOfUnknownOutcomeCostLittle) {
 TEST(Linearizability, OfLongHistoriesWithManyUnknownOutcomesCostsLittle) {
   for (const Model model : {Model::value, Model::lock}) {
     for (std::uint64_t seed = 0; seed < 13; ++seed) {
-      const MadeHistory made(model, seed, false, 300);
+      const RandomHistory made(model, seed, false, 300);
       const Linearizability found = check_linearizability(made.operations(), 200'000);
       ASSERT_EQ(found.verdict, Verdict::yes) << "seed " << seed;
       ASSERT_TRUE(is_linearization(made.operations(), found.explanations.at(0).order));

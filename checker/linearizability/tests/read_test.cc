@@ -12,7 +12,7 @@ using Kind = Operation::Kind;
 std::string problem_of(const std::string& text) {
   try {
     read_history(text);
-  } catch (const Unreadable& problem) {
+  } catch (const ParseError& problem) {
     return problem.what();
   }
   return "it was read";
@@ -140,7 +140,7 @@ TEST(ReadHistory, BadFilesOfJsonLinesAreRefusedInASentence) {
             "there are 0 operations, not 3");
   EXPECT_EQ(problem_of(json_lines({}) + "{}\n"), "line 3 is behind the end");
   EXPECT_EQ(problem_of(json_lines({put_a, put_a})),
-            "line 3: client 1 calls while its operation of line 2 is still under way");
+            "line 3: client 1 calls while its operation of line 2 is still in flight");
   const std::string numbered = std::string(put_a, std::string(put_a).size() - 1);
   const std::string other = "{\"client\":2" + numbered.substr(11);
   EXPECT_EQ(problem_of(json_lines({numbered + ",\"events\":[3,4]}", other + ",\"events\":[4,5]}"})),
@@ -242,9 +242,9 @@ TEST(ReadHistory, BadTextLinesAreRefusedInASentence) {
   EXPECT_EQ(problem_of("[\n" + get + "]]"), "line 3: the history has ended, but more follows");
   EXPECT_EQ(problem_of(get + "hello\n"), "line 2" + form);
   EXPECT_EQ(problem_of(get + get),
-            "line 2: process 1 calls while its operation of line 1 is still under way");
+            "line 2: process 1 calls while its operation of line 1 is still in flight");
   EXPECT_EQ(problem_of("{:process 1, :type :ok, :f :get, :key \"0\", :value nil}\n"),
-            "line 1: process 1 has nothing under way that could end");
+            "line 1: process 1 has nothing in flight that could end");
   EXPECT_EQ(problem_of(get + "{:process 1, :type :ok, :f :get, :key \"1\", :value \"\"}\n"),
             "line 2: process 1 called something else at line 1");
   EXPECT_EQ(problem_of(get + "{:process 1, :type :ok, :f :put, :key \"0\", :value \"\"}\n"),
@@ -291,7 +291,7 @@ TEST(ReadHistory, OfATrace) {
   try {
     history_of(other);
     FAIL() << "it was read";
-  } catch (const Unreadable& problem) {
+  } catch (const ParseError& problem) {
     EXPECT_EQ(std::string(problem.what()).substr(0, 35), "event 2: \"Steal\" cannot be checked;");
   }
 }

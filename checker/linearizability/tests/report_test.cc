@@ -13,28 +13,28 @@ using Kind = Operation::Kind;
 /// Operations one after the other, each of another client.
 History history_of_steps(std::vector<Operation> steps) {
   History history;
-  std::size_t place = 0;
+  std::size_t position = 0;
   for (Operation& each : steps) {
-    each.line = place + 1;
-    each.called = ++place;
-    each.returned = ++place;
+    each.line = position + 1;
+    each.called = ++position;
+    each.returned = ++position;
     history.add("x", each);
   }
   return history;
 }
 
-std::string told(const History& history) {
+std::string timed(const History& history) {
   const CheckedHistory checked = check_history(history);
   const Violation violation = first_violation(history.objects.at(checked.object), checked.found);
-  return sentence_of(violation, history, checked.object) + '\n' + ways_of(violation, history) +
-         events_of(shrink(violation), violation, history);
+  return sentence_of(violation, history, checked.object) + '\n' +
+         explanations_of(violation, history) + events_of(shrink(violation), violation, history);
 }
 
 TEST(Report, OfAStaleGet) {
-  EXPECT_EQ(told(history_of_steps({{.client = 1, .kind = Kind::put, .argument = "a"},
-                                   {.client = 2, .kind = Kind::get, .result = "a"},
-                                   {.client = 1, .kind = Kind::append, .argument = "b"},
-                                   {.client = 2, .kind = Kind::get, .result = "a"}})),
+  EXPECT_EQ(timed(history_of_steps({{.client = 1, .kind = Kind::put, .argument = "a"},
+                                    {.client = 2, .kind = Kind::get, .result = "a"},
+                                    {.client = 1, .kind = Kind::append, .argument = "b"},
+                                    {.client = 2, .kind = Kind::get, .result = "a"}})),
             "get of key \"x\" returned \"a\", which nothing explains (client 2, line 7)\n"
             "  1.\n"
             "    put \"a\" is done (client 1, line 1)\n"
@@ -55,7 +55,7 @@ TEST(Report, SaysWhyWhatIsPendingDoesNotHelp) {
   History history = history_of_steps({{.client = 1, .kind = Kind::enqueue, .argument = "a"},
                                       {.client = 2, .kind = Kind::dequeue, .result = "c"}});
   history.add("x", {.client = 3, .kind = Kind::enqueue, .called = 3, .argument = "c", .line = 9});
-  const std::string text = told(history);
+  const std::string text = timed(history);
   EXPECT_NE(text.find("in the queue: \"a\"\n    dequeue returned \"c\" but the first is \"a\"\n"),
             std::string::npos)
       << text;
@@ -67,16 +67,16 @@ TEST(Report, SaysWhyWhatIsPendingDoesNotHelp) {
 
 TEST(Report, BlamesTheDequeueAndNotTheEnqueueBeforeIt) {
   const std::string text =
-      told(history_of_steps({{.client = 1, .kind = Kind::enqueue, .argument = "a"},
-                             {.client = 1, .kind = Kind::enqueue, .argument = "b"},
-                             {.client = 2, .kind = Kind::dequeue, .result = "b"},
-                             {.client = 2, .kind = Kind::dequeue, .result = "a"}}));
+      timed(history_of_steps({{.client = 1, .kind = Kind::enqueue, .argument = "a"},
+                              {.client = 1, .kind = Kind::enqueue, .argument = "b"},
+                              {.client = 2, .kind = Kind::dequeue, .result = "b"},
+                              {.client = 2, .kind = Kind::dequeue, .result = "a"}}));
   EXPECT_TRUE(text.starts_with("dequeue of queue \"x\" returned \"b\", which nothing explains"))
       << text;
 }
 
 TEST(Report, OfALockThatTwoHave) {
-  const std::string text = told(history_of_steps(
+  const std::string text = timed(history_of_steps(
       {{.client = 1, .kind = Kind::acquire}, {.client = 2, .kind = Kind::acquire}}));
   EXPECT_NE(text.find("acquire of lock \"x\" got the lock, which nothing explains"),
             std::string::npos)

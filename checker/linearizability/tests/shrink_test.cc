@@ -6,7 +6,7 @@
 
 #include "checker/linearizability/explain/removals.h"
 #include "checker/linearizability/tests/brute_force.h"
-#include "checker/linearizability/tests/made_history.h"
+#include "checker/linearizability/tests/random_history.h"
 
 namespace octet::checker {
 namespace {
@@ -40,7 +40,7 @@ TEST_P(Removals, LeaveAGoodHistoryGood) {
   const auto [model, unique] = GetParam();
   int removed_writers = 0;
   for (std::uint64_t seed = 0; seed < histories; ++seed) {
-    const MadeHistory made(model, seed, unique);
+    const RandomHistory made(model, seed, unique);
     const Operations& all = made.operations();
     if (!is_linearizable_by_brute_force(all)) continue;
     Random random(seed, "removals");
@@ -61,7 +61,7 @@ INSTANTIATE_TEST_SUITE_P(OfEveryModel, Removals,
 TEST(Erasure, LeavesAGoodHistoryGood) {
   int erasures = 0;
   for (std::uint64_t seed = 0; seed < histories; ++seed) {
-    const MadeHistory made(Model::value, seed, true);
+    const RandomHistory made(Model::value, seed, true);
     if (!is_linearizable_by_brute_force(made.operations())) continue;
     Random random(seed, "erasures");
     const Group gone = members_of(erasable(made.operations()), random);
@@ -77,7 +77,7 @@ TEST(Erasure, LeavesAGoodHistoryGood) {
 TEST(FirstViolation, IsTheFirstReturnThatThePastDoesNotExplain) {
   for (const Model model : {Model::value, Model::queue, Model::lock}) {
     for (std::uint64_t seed = 0; seed < histories; ++seed) {
-      const MadeHistory made(model, seed, true);
+      const RandomHistory made(model, seed, true);
       const Linearizability found = check_linearizability(made.operations());
       if (found.verdict != Verdict::no) continue;
       const Violation violation = first_violation(made.operations(), found);
@@ -95,7 +95,7 @@ TEST(FirstViolation, IsTheFirstReturnThatThePastDoesNotExplain) {
 TEST(Shrink, KeepsAViolationWithTheSameLastReturn) {
   for (const Model model : {Model::value, Model::queue, Model::lock}) {
     for (std::uint64_t seed = 0; seed < histories; ++seed) {
-      const MadeHistory made(model, seed, true);
+      const RandomHistory made(model, seed, true);
       const Linearizability found = check_linearizability(made.operations());
       if (found.verdict != Verdict::no) continue;
       const Violation violation = first_violation(made.operations(), found);
@@ -114,11 +114,11 @@ TEST(Shrink, KeepsAViolationWithTheSameLastReturn) {
 /// does not.
 Operations stale_read(std::deque<std::string>& texts) {
   Operations all;
-  std::size_t place = 0;
+  std::size_t position = 0;
   std::string value;
   const auto add = [&](Operation made) {
-    made.called = ++place;
-    made.returned = ++place;
+    made.called = ++position;
+    made.returned = ++position;
     all.push_back(made);
   };
   for (std::uint64_t i = 0; i < 200; ++i) {

@@ -20,7 +20,7 @@ std::string summary_of(std::string_view text) try {
     all += "; ";
   }
   return all;
-} catch (const Unreadable& problem) {
+} catch (const ParseError& problem) {
   return problem.what();
 }
 

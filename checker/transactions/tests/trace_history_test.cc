@@ -39,7 +39,7 @@ TEST(TransactionsOfARun, OtherWritesAreRefused) {
     trace::Trace run;
     call(run, "Transaction", (R"({"expected":{},"steps":[)" + std::string(step) + "]}").c_str(),
          "");
-    EXPECT_THROW(transactions_of(run), trace::Unreadable) << step;
+    EXPECT_THROW(transactions_of(run), trace::ParseError) << step;
   }
 }
 

@@ -6,13 +6,13 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage1-sockets/cap/register_pair.h"
 
 namespace octet::sockets::trial {
 namespace {
 
-using grading::tell;
+using grading::log_step;
 
 /// Makes the choices of each run, so that the runs together try every combination. It works like an
 /// odometer that gets a new digit whenever a run needs another choice.
@@ -132,7 +132,7 @@ RegisterPair run(const Scenario& scenario, RegisterPair::Options options,
 }
 
 void expect_every_run_to_be_linearizable(const Scenario& scenario, RegisterPair::Options options) {
-  tell(fmt::format("votes {} to {}", options.left_votes, options.right_votes));
+  log_step(fmt::format("votes {} to {}", options.left_votes, options.right_votes));
   int runs = 0;
   bool all_were_answered = false;  // in some run; half a write may be refused
   ChoiceEnumerator choice;
@@ -142,7 +142,7 @@ void expect_every_run_to_be_linearizable(const Scenario& scenario, RegisterPair:
     const auto refused = std::ranges::count(pair.history(), false, &Operation::has_succeeded);
     all_were_answered |= refused <= (scenario.after_partial_write ? 1 : 0);
   } while (++runs < max_runs && choice.advance());
-  tell(fmt::format("{}: {} runs, all linearizable", scenario.name, runs));
+  log_step(fmt::format("{}: {} runs, all linearizable", scenario.name, runs));
   EXPECT_TRUE(all_were_answered) << scenario.name << ": at least one run must answer all requests";
 }
 

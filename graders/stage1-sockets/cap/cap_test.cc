@@ -6,15 +6,15 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage1-sockets/cap/random_runs.h"
 #include "graders/stage1-sockets/cap/register_pair.h"
 
 namespace octet::sockets::trial {
 namespace {
 
-using grading::tell;
+using grading::log_step;
 
 const Answer not_available = {.available = false};
 const Answer done = {.available = true};
@@ -73,7 +73,7 @@ void expect_all_to_succeed(RegisterPair::Options options, Random& random) {
 GRADED_TEST(Cap, OnlyAPartitionMakesTheChoicesDiffer, 1,
             "both choices give the same answers until there is a partition (1e.3)") {
   const RegisterPair::Options available = {.choice = Choice::availability};
-  tell("60 reads and writes at both replicas, one after the other, nothing lost");
+  log_step("60 reads and writes at both replicas, one after the other, nothing lost");
   const auto expected = answers_to_script(available, grading::seed());
   EXPECT_EQ(answers_to_script({}, grading::seed()), expected);
   EXPECT_EQ(answers_to_script(consistent_with_majority(left), grading::seed()), expected);
@@ -282,7 +282,7 @@ GRADED_TEST(Cap, StaleMessagesAreIgnored, 1,
   ASSERT_GT(pair.in_flight(), 0U) << "a minority must ask its peer before it answers";
   pair.deliver(0);
   ASSERT_GT(pair.in_flight(), 0U) << "a replica must answer Query at once";
-  tell("the peer's answer to request " + std::to_string(slow.number) + " is delayed");
+  log_step("the peer's answer to request " + std::to_string(slow.number) + " is delayed");
   pair.report_timeout(slow);
   EXPECT_EQ(*pair.answer(slow), not_available);
 
@@ -297,7 +297,7 @@ GRADED_TEST(Cap, StaleMessagesAreIgnored, 1,
   ASSERT_TRUE(pair.answer(next)) << "every message was delivered, so the request must be answered";
   EXPECT_EQ(*pair.answer(next), reads("new"));
 
-  tell("late silence is reported, and later messages are reordered and duplicated");
+  log_step("late silence is reported, and later messages are reordered and duplicated");
   pair.report_timeout(next);
   pair.report_timeout(slow);
   Random random(grading::seed(), "doubled");

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage1-sockets/cap/register_pair.h"
 
 namespace octet::sockets::trial {
@@ -87,7 +87,7 @@ void expect_agreement(RegisterPair& pair, Random& random) {
 void expect_random_runs_to_hold(Choice choice) {
   Random random(grading::seed(), "random runs");
   for (int run = 0; run < 1000; ++run) {
-    grading::tell(fmt::format("random run {} begins", run));
+    grading::log_step(fmt::format("random run {} begins", run));
     const auto votes = static_cast<std::uint32_t>(1 + run % 3);
     RegisterPair pair({.choice = choice,
                        .left_votes = votes,

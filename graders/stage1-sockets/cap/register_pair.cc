@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 
 namespace octet::sockets::trial {
 namespace {
 
 using grading::fail;
-using grading::tell;
+using grading::log_step;
 
 // More than any correct solution needs for one request, duplicates included.
 constexpr int max_deliveries = 1000;
@@ -81,16 +81,16 @@ RegisterPair::RegisterPair(Options options)
                                     .votes = options.right_votes,
                                     .peer_votes = options.left_votes});
   if (!is_logged_) return;
-  tell(fmt::format("{}: the left has id {} and {} of the votes, the right id {} and {}",
-                   options.choice == Choice::consistency ? "consistency" : "availability",
-                   options.left_id, options.left_votes, options.right_id, options.right_votes));
+  log_step(fmt::format("{}: the left has id {} and {} of the votes, the right id {} and {}",
+                       options.choice == Choice::consistency ? "consistency" : "availability",
+                       options.left_id, options.left_votes, options.right_id, options.right_votes));
 }
 
 Request RegisterPair::begin(Side at, std::optional<std::string> value) {
   const RequestId count = ++last_request_[at];
   const Request request{at, descending_ids_ ? (100 - count) << 32 : count};
   history_.push_back({.request = request, .written = value, .began = ++step_});
-  if (is_logged_) tell(text(request) + (value ? ": write \"" + *value + '"' : ": read"));
+  if (is_logged_) log_step(text(request) + (value ? ": write \"" + *value + '"' : ": read"));
   RegisterEffects effects;
   if (value) {
     replicas_[at]->write(request.number, *value, effects);
@@ -106,7 +106,7 @@ std::optional<Answer> RegisterPair::answer(Request request) const {
 }
 
 void RegisterPair::report_timeout(Request request) {
-  if (is_logged_) tell(text(request) + ": the peer is silent");
+  if (is_logged_) log_step(text(request) + ": the peer is silent");
   RegisterEffects effects;
   replicas_[request.at]->on_peer_timeout(request.number, effects);
   apply_effects(request.at, effects);
@@ -117,7 +117,7 @@ void RegisterPair::report_timeout(Request request) {
 void RegisterPair::deliver(std::size_t index) {
   const auto [to, message] = in_flight_[index];
   in_flight_.erase(in_flight_.begin() + static_cast<std::ptrdiff_t>(index));
-  if (is_logged_) tell(fmt::format("the {} receives {}", name(to), text(message)));
+  if (is_logged_) log_step(fmt::format("the {} receives {}", name(to), text(message)));
   RegisterEffects effects;
   replicas_[to]->receive(message, effects);
   apply_effects(to, effects);
@@ -129,7 +129,7 @@ void RegisterPair::deliver(std::size_t index) {
 
 void RegisterPair::drop(std::size_t index) {
   const auto& [to, message] = in_flight_[index];
-  if (is_logged_) tell("lost: " + text(message) + " of the " + name(other(to)));
+  if (is_logged_) log_step("lost: " + text(message) + " of the " + name(other(to)));
   in_flight_.erase(in_flight_.begin() + static_cast<std::ptrdiff_t>(index));
 }
 
@@ -158,18 +158,18 @@ void RegisterPair::deliver_shuffled(Random& random) {
 }
 
 void RegisterPair::cut() {
-  if (is_logged_) tell("the network between the replicas is cut");
+  if (is_logged_) log_step("the network between the replicas is cut");
   cut_ = true;
 }
 
 void RegisterPair::heal() {
-  if (is_logged_) tell("the network is whole again");
+  if (is_logged_) log_step("the network is whole again");
   cut_ = false;
 }
 
 void RegisterPair::exchange() {
   for (const Side side : {left, right}) {
-    if (is_logged_) tell(fmt::format("the {} calls exchange()", name(side)));
+    if (is_logged_) log_step(fmt::format("the {} calls exchange()", name(side)));
     RegisterEffects effects;
     replicas_[side]->exchange(effects);
     apply_effects(side, effects);
@@ -208,7 +208,7 @@ void RegisterPair::apply_effects(Side from, const RegisterEffects& effects) {
     if (const auto* reply = std::get_if<QueryReply>(&message)) record_version(reply->stored);
     if (const auto* offer = std::get_if<Update>(&message)) record_version(offer->stored);
     if (!cut_) in_flight_.push_back({other(from), message});
-    if (cut_ && is_logged_) tell("lost: " + text(message) + " of the " + name(from));
+    if (cut_ && is_logged_) log_step("lost: " + text(message) + " of the " + name(from));
   }
   for (const auto& [number, given] : effects.to_clients) record({from, number}, given);
 }
@@ -222,7 +222,7 @@ void RegisterPair::record_version(const Versioned& sent) {
 }
 
 void RegisterPair::record(Request request, const Answer& answer) {
-  if (is_logged_) tell(text(request) + " is answered: " + testing::PrintToString(answer));
+  if (is_logged_) log_step(text(request) + " is answered: " + testing::PrintToString(answer));
   const auto operation = std::ranges::find(history_, request, &Operation::request);
   if (operation == history_.end()) {
     fail("expected answers to clients' requests only; no client has made " + text(request));

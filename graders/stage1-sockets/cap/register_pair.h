@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/random.h"
+#include "graders/harness/random.h"
 #include "stage1-sockets/api/solution.h"
 
 namespace octet::sockets {

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/bytes.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/bytes.h"
 
 namespace octet::sockets::trial {
 

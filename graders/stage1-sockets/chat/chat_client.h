@@ -7,14 +7,14 @@
 #include <string_view>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/wire.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/wire.h"
 
 namespace octet::sockets::trial {
 
 using grading::fail;
+using grading::log_step;
 using grading::ServerProcess;
-using grading::tell;
 using grading::Wire;
 
 /// A client of a chat server. It sends and receives lines.

@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage1-sockets/chat/chat_client.h"
 #include "graders/stage1-sockets/servers.h"
 
@@ -68,7 +68,7 @@ void expect_every_line(const ChatClient& listener, std::string_view received,
 /// A short string keeps its bytes inside itself. So when a queue of strings grows, it may
 /// move the bytes of a write in flight.
 void expect_short_lines_to_stay_whole() {
-  tell("a sends very short lines; b reads them only at the end");
+  log_step("a sends very short lines; b reads them only at the end");
   ServerProcess server(chat_server({.max_queued_bytes = 4 << 20}));
   ChatClient ann(server, "a");
   ann.join("d");
@@ -118,7 +118,7 @@ GRADED_TEST(Chat, LinesStayWholeAndInOrder, 2,
   for (auto& user : users) expect_every_line(*user, user->wire().receive(total), users, said);
   for (auto& user : users) user->expect_only("den", "ann bob cat");
 
-  tell("each user sends 100 short lines at once");
+  log_step("each user sends 100 short lines at once");
   for (std::size_t who = 0; who < users.size(); ++who) {
     bytes[who].clear();
     said[who].clear();

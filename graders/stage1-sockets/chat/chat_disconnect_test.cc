@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/leaks.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/leaks.h"
 #include "graders/stage1-sockets/chat/chat_client.h"
 #include "graders/stage1-sockets/servers.h"
 
@@ -55,7 +55,7 @@ GRADED_TEST(Chat, EveryDisconnectIsOneLeave, 2,
   ann.join("den");
   ann.join("two");
   for (const Disconnect& disconnect : disconnect_kinds()) {
-    tell("bob ends by " + disconnect.name);
+    log_step("bob ends by " + disconnect.name);
     ChatClient bob(server, "bob");
     bob.join("den", {&ann});
     bob.join("two", {&ann});
@@ -83,7 +83,7 @@ void write_a_lot(ChatClient& ann) {
 }
 
 void expect_one_to_get_the_name(ServerProcess& server) {
-  tell("two clients ask for the same name at the same time");
+  log_step("two clients ask for the same name at the same time");
   ChatClient first = ChatClient::without_name(server, "first client");
   ChatClient second = ChatClient::without_name(server, "second client");
   server.settle();  // it has accepted both
@@ -113,7 +113,7 @@ void expect_a_name_to_stay_with_its_owner(ServerProcess& server) {
     rival.wire().close();
     server.settle();
   }
-  tell("eve ends while she is in no room");
+  log_step("eve ends while she is in no room");
   eve.wire().shut_down_sending();
   eve.wire().expect_close();
   server.settle();
@@ -129,8 +129,8 @@ GRADED_TEST(Chat, ANameHasOneOwner, 2,
   ann.join("den");
   for (const Disconnect& disconnect : disconnect_kinds()) {
     const bool is_abrupt = disconnect.name == "close" || disconnect.name == "reset";
-    tell("bob ends by " + disconnect.name +
-         (is_abrupt ? " while the server writes a lot to him" : ""));
+    log_step("bob ends by " + disconnect.name +
+             (is_abrupt ? " while the server writes a lot to him" : ""));
     auto bob = std::make_unique<ChatClient>(server, "bob",
                                             Wire::Options{.receive_buffer = is_abrupt ? 4096 : 0});
     bob->join("den", {&ann});
@@ -138,10 +138,10 @@ GRADED_TEST(Chat, ANameHasOneOwner, 2,
     disconnect.perform(*bob);
     ann.expect("LEFT den bob");
 
-    tell("ann has received his LEFT, so his name is free");
+    log_step("ann has received his LEFT, so his name is free");
     ChatClient next(server, "bob");
     next.join("den", {&ann});
-    tell("the old bob closes his side of the connection only now");
+    log_step("the old bob closes his side of the connection only now");
     bob.reset();
     server.settle();
     ChatClient third = ChatClient::without_name(server, "third client");
@@ -230,9 +230,9 @@ GRADED_TEST(Chat, NoLeaks, 1,
       << "the server must close connections that have ended";
   EXPECT_LT(server.memory(), memory_limit / 2)
       << "the server must not keep the lines of 80 clients";
-  server.expect_at_rest();
+  server.expect_idle();
 
-  tell("the server is stopped while clients are connected; bob does not read");
+  log_step("the server is stopped while clients are connected; bob does not read");
   ChatClient ann(server, "ann");
   ann.join("den");
   ChatClient bob(server, "bob", {.receive_buffer = 4096});

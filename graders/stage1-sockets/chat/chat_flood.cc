@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 
 namespace octet::sockets::trial {
 namespace {
@@ -12,7 +12,7 @@ constexpr std::size_t max_text = 4000;
 constexpr std::size_t max_bytes = 64 << 20;  // more than the buffers of any system hold
 
 /// The text of line `number`. Lengths differ, so a server that counts lines instead of bytes fails.
-std::string text_of(int number) {
+std::string to_string(int number) {
   std::string text = std::to_string(number) + ":";
   text.resize(max_text - static_cast<std::size_t>(number) * 37 % 500,
               static_cast<char>('a' + number % 26));
@@ -25,7 +25,7 @@ void Flood::send_round(std::initializer_list<ChatClient*> readers) {
   const std::size_t start = text_.size();
   std::string said;
   for (int i = 0; i < lines_per_round; ++i) {
-    const std::string text = text_of(lines_++);
+    const std::string text = to_string(lines_++);
     said += "SAY den " + text + "\n";
     text_ += "MSG den " + sender_->name() + " " + text + "\n";
   }
@@ -82,7 +82,7 @@ std::vector<int> Flood::numbers_of(const ChatClient& user, std::string_view rece
     if (line.starts_with("LEFT den ")) continue;
     const int number = line.starts_with(start) ? std::atoi(line.c_str() + start.size()) : -1;
     const bool is_next = number > (numbers.empty() ? -1 : numbers.back()) && number < lines_;
-    if (!is_next || line != start + text_of(number)) {
+    if (!is_next || line != start + to_string(number)) {
       fail("expected whole lines in order, each once; " + user.name() + " received \"" +
            line.substr(0, 40) + "\" (" + std::to_string(line.size()) + " bytes)");
     }

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "graders/dsl/net/server_process.h"
+#include "graders/harness/net/server_process.h"
 #include "graders/stage1-sockets/chat/chat_client.h"
 
 namespace octet::sockets::trial {

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage1-sockets/chat/chat_client.h"
 #include "graders/stage1-sockets/servers.h"
 

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage1-sockets/chat/chat_client.h"
 #include "graders/stage1-sockets/chat/chat_flood.h"
 #include "graders/stage1-sockets/servers.h"
@@ -60,8 +60,8 @@ void expect_prefix(const Flood& flood, ChatClient& user) {
 void expect_what_the_policy_leaves(const Flood& flood, ChatClient& slow,
                                    std::string_view received) {
   const std::vector<int> numbers = flood.numbers_of(slow, received);
-  tell(slow.name() + " receives " + std::to_string(numbers.size()) + " of " +
-       std::to_string(flood.lines()) + " lines");
+  log_step(slow.name() + " receives " + std::to_string(numbers.size()) + " of " +
+           std::to_string(flood.lines()) + " lines");
   // The system has taken the first lines under every policy. So this looks at the last ones. They
   // fit into half of a queue, and they do not fit into the free part of a full one.
   constexpr int last = 10;
@@ -127,7 +127,7 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
             "a member that does not read costs bounded memory and is handled by the declared "
             "policy (1c.3)") {
   const bool disconnects = chat_slow_consumer_policy() == SlowConsumer::disconnect;
-  tell(disconnects ? "the declared policy: disconnect" : "the declared policy: drop lines");
+  log_step(disconnects ? "the declared policy: disconnect" : "the declared policy: drop lines");
   ServerProcess server(chat_server());
   ChatClient ann(server, "ann");
   ann.join("den");
@@ -144,7 +144,7 @@ GRADED_TEST(Chat, ASlowConsumerHarmsOnlyItself, 3,
   Flood flood(ann);
   flood.build_backlog(server, bob, overflow_bytes, {&ann, &dan});
   flood.build_backlog(server, cat, overflow_bytes, {&ann, &dan});
-  tell("the queues of bob and cat are full; ann continues to send");
+  log_step("the queues of bob and cat are full; ann continues to send");
   flood.send_round({&ann, &dan});
   std::vector<std::string> leaves = flood.leaves();
   std::sort(leaves.begin(), leaves.end());
@@ -244,7 +244,7 @@ GRADED_TEST(
     flood.build_backlog(server, bob, limit * 6 / 10, {&ann});
     bob.send_line("SAY den I do not read");
     ann.expect("MSG den bob I do not read");
-    tell("bob ends by " + disconnect.name + " before he reads the lines that wait for him");
+    log_step("bob ends by " + disconnect.name + " before he reads the lines that wait for him");
     disconnect.perform(bob);
     ann.expect("LEFT den bob");
     server.advance(almost_a_minute);
@@ -266,7 +266,7 @@ void expect_the_limit_to_count(const std::string& what,
   ChatClient bob(server, "bob", {.receive_buffer = 4096});
   bob.join("den", {&ann});
   Flood(ann).build_backlog(server, bob, 0, {&ann});
-  tell("bob does not read, and more than max_queued_bytes of " + what + " follow for him");
+  log_step("bob does not read, and more than max_queued_bytes of " + what + " follow for him");
   cause(server, ann, bob);
   server.settle();
   if (chat_slow_consumer_policy() == SlowConsumer::disconnect) {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage1-sockets/chat/chat_client.h"
 #include "graders/stage1-sockets/servers.h"
 
@@ -25,7 +25,7 @@ GRADED_TEST(Chat, BroadcastReachesEveryMember, 2,
   bob.join("den", {&cat, &ann});
   ann.send_line("SAY den  hello,  world ");
   for (ChatClient* member : {&cat, &ann, &bob}) member->expect("MSG den ann  hello,  world ");
-  tell("ann sends a text with a zero byte and other bytes that are not letters");
+  log_step("ann sends a text with a zero byte and other bytes that are not letters");
   const std::string odd("\x00\x01\xff \0 end", 9);
   ann.send_line("SAY den " + odd);
   for (ChatClient* member : {&cat, &ann, &bob}) member->expect("MSG den ann " + odd);
@@ -33,7 +33,7 @@ GRADED_TEST(Chat, BroadcastReachesEveryMember, 2,
   for (ChatClient* member : {&cat, &ann, &bob}) member->expect("MSG den ann  ");
   ChatClient other_ann(server, "ANN");  // capital letters make another name
 
-  tell("ann and cat join a second room without bob");
+  log_step("ann and cat join a second room without bob");
   ann.join("7");
   cat.join("7", {&ann});
   ann.send_line("SAY 7 here");
@@ -71,7 +71,7 @@ GRADED_TEST(Chat, LinesDoNotDependOnReads, 2,
     ann.expect({"MSG den ann a\rb", "MSG den ann c", "MSG den ann d\r"});
   }
 
-  tell("ann sends 500 lines and the beginning of another in one write");
+  log_step("ann sends 500 lines and the beginning of another in one write");
   std::string many;
   std::string echoes;
   for (int i = 0; i < 500; ++i) {
@@ -83,7 +83,7 @@ GRADED_TEST(Chat, LinesDoNotDependOnReads, 2,
   ann.wire().send("n the rest\n");
   ann.expect("MSG den ann the rest");
 
-  tell("ann sends the longest allowed line, once with each ending");
+  log_step("ann sends the longest allowed line, once with each ending");
   const std::string text(100 - std::string("SAY den ").size(), 'x');
   ann.wire().send("SAY den " + text + "\n");
   ann.expect("MSG den ann " + text);
@@ -91,7 +91,7 @@ GRADED_TEST(Chat, LinesDoNotDependOnReads, 2,
   ann.expect("MSG den ann " + text);
   ann.expect_only("den", "ann");
 
-  tell("the CR after the longest allowed line turns out to be no ending");
+  log_step("the CR after the longest allowed line turns out to be no ending");
   ann.wire().send_cut("WHO den\nSAY den " + text + "\rx", {50, 109});
   ann.expect("MEMBERS den ann");
   ann.expect_error("a line of 102 bytes");
@@ -161,7 +161,7 @@ GRADED_TEST(Chat, InvalidCommandsChangeNothing, 2,
   nobody.send_line("QUIT");
   nobody.wire().expect_close_after("BYE\n");
 
-  tell("a server that allows each client two rooms");
+  log_step("a server that allows each client two rooms");
   ServerProcess small(chat_server({.max_rooms = 2}), {.name = "the small server"});
   ChatClient cat(small, "cat");
   cat.join("one");
@@ -219,14 +219,14 @@ void expect_no_gap(ServerProcess& server, ChatClient& ann, ChatClient& bob, bool
     server.resume();
     server.settle();
   };
-  tell("ann's lines and bob's JOIN reach the server at the same time");
+  log_step("ann's lines and bob's JOIN reach the server at the same time");
   while_ann_talks("JOIN den");
   std::vector<std::string> received = ann.receive_pending("den", "ann bob");
   received.erase(received.begin(), std::ranges::find(received, "JOINED den bob"));
   EXPECT_EQ(bob.receive_pending("den", "ann bob"), received)
       << "from his JOINED on, bob must get the lines that ann gets";
 
-  tell("ann's lines and bob's LEAVE reach the server at the same time");
+  log_step("ann's lines and bob's LEAVE reach the server at the same time");
   while_ann_talks("LEAVE den");
   received = ann.receive_pending("den", "ann");
   while (!received.empty() && received.back() != "LEFT den bob") received.pop_back();

@@ -5,15 +5,15 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "stage1-sockets/api/solution.h"
 
 namespace octet::sockets::trial {
 namespace {
 
+using grading::log_step;
 using grading::Random;
-using grading::tell;
 using std::chrono::hours;
 using std::chrono::milliseconds;
 using std::chrono::seconds;
@@ -70,7 +70,7 @@ GRADED_TEST(Backoff, DelaysGrowTowardsTheCap, 1,
                                               {milliseconds(100), milliseconds(801)},
                                               {std::chrono::microseconds(333), hours(7)}};
   for (const BackoffConfig config : configs) {
-    tell("base " + in_ms(config.base) + ", cap " + in_ms(config.cap));
+    log_step("base " + in_ms(config.base) + ", cap " + in_ms(config.cap));
     const auto backoff = make_backoff(config, 1);
     EXPECT_GE(backoff->range(1).max, config.base) << "range(1).max must be at least the base";
     EXPECT_LE(backoff->range(1).max, 4 * config.base)
@@ -78,9 +78,10 @@ GRADED_TEST(Backoff, DelaysGrowTowardsTheCap, 1,
     expect_delays_in_range(*backoff, config, 100);
   }
   Random random(grading::seed(), "backoff seeds");
-  tell("40 clients with different seeds fail 200 times each");
+  log_step("40 clients with different seeds fail 200 times each");
   for (int i = 0; i < 40; ++i) expect_delays_in_range(*make_backoff({}, random.next()), {}, 200);
-  tell("20 clients with different seeds fail 15, 3, 1, 0, 9 and 2 times, with reset() in between");
+  log_step(
+      "20 clients with different seeds fail 15, 3, 1, 0, 9 and 2 times, with reset() in between");
   for (int i = 0; i < 20; ++i) {
     const auto backoff = make_backoff({}, random.next());
     for (const std::uint64_t failures : {15, 3, 1, 0, 9, 2}) {
@@ -88,7 +89,7 @@ GRADED_TEST(Backoff, DelaysGrowTowardsTheCap, 1,
       backoff->reset();
     }
   }
-  tell("one client fails 70000 times");
+  log_step("one client fails 70000 times");
   expect_delays_in_range(*make_backoff({}, random.next()), {}, 70'000);
 }
 
@@ -101,7 +102,7 @@ GRADED_TEST(Backoff, HugeAttemptsDoNotOverflow, 1,
                                               {milliseconds(50), forever},
                                               {forever / 2, forever}};
   for (const BackoffConfig config : configs) {
-    tell("base " + in_ms(config.base) + ", cap " + in_ms(config.cap));
+    log_step("base " + in_ms(config.base) + ", cap " + in_ms(config.cap));
     const auto backoff = make_backoff(config, grading::seed());
     Clock::duration before = zero;
     for (int bit = 4; bit < 64; ++bit) {
@@ -132,8 +133,8 @@ GRADED_TEST(Backoff, JitterSpreadsClients, 1,
     std::set<Clock::duration> seen;
     for (const auto& client : delays) seen.insert(client[attempt - 1]);
     const DelayRange range = backoff->range(attempt);
-    tell("attempt " + std::to_string(attempt) + ": " + std::to_string(seen.size()) +
-         " different delays in " + text(range));
+    log_step("attempt " + std::to_string(attempt) + ": " + std::to_string(seen.size()) +
+             " different delays in " + text(range));
     ASSERT_GE(range.max - range.min, range.max / 10)
         << "the interval must be at least a tenth of its max";
     ASSERT_GE(*seen.rbegin() - *seen.begin(), (range.max - range.min) / 4)

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage1-sockets/client/client_fixture.h"
 #include "graders/stage1-sockets/frames.h"
 
@@ -49,7 +49,7 @@ std::vector<Disconnect> disconnect_kinds() {
 }
 
 void expect_the_last_reply_to_count(const Disconnect& disconnect) {
-  tell("the server replies and then at once " + disconnect.name);
+  log_step("the server replies and then at once " + disconnect.name);
   ClientFixture fixture;
   const std::size_t answered = fixture.request("the last", hours(1));
   fixture.peer.reply(fixture.await_request(), "goodbye");
@@ -61,7 +61,7 @@ void expect_the_last_reply_to_count(const Disconnect& disconnect) {
 GRADED_TEST(Client, EveryDisconnectLosesSentRequests, 1,
             "when a connection ends, every request sent on it ends as lost at once (1d.7)") {
   for (const Disconnect& disconnect : disconnect_kinds()) {
-    tell("the server reads and then " + disconnect.name);
+    log_step("the server reads and then " + disconnect.name);
     ClientFixture fixture;
     std::vector<std::size_t> request_ids;
     for (int i = 0; i < 5; ++i) {
@@ -93,7 +93,7 @@ GRADED_TEST(Client, EveryDisconnectLosesSentRequests, 1,
   for (const Disconnect& disconnect : disconnect_kinds()) {
     if (disconnect.name != "resets") expect_the_last_reply_to_count(disconnect);
   }
-  tell("a frame that is too short and a reply arrive together");
+  log_step("a frame that is too short and a reply arrive together");
   ClientFixture fixture;
   const std::size_t request_id = fixture.request("the last", hours(1));
   const ScriptedPeer::Request received = fixture.await_request();
@@ -105,8 +105,9 @@ GRADED_TEST(Client, EveryDisconnectLosesSentRequests, 1,
 
 /// The server ends the connection while the client has sent only a part of a request.
 void expect_half_a_request_to_be_lost(const Disconnect& disconnect) {
-  tell("the client sends a request larger than all buffers; the server does not read and then " +
-       disconnect.name);
+  log_step(
+      "the client sends a request larger than all buffers; the server does not read and then " +
+      disconnect.name);
   ClientFixture fixture({.max_payload = huge_payload});
   const std::size_t large = fixture.request_oversized(hours(1));
   fixture.settle();
@@ -132,7 +133,7 @@ GRADED_TEST(Client, NoRequestIsSentTwice, 1,
     request_ids.push_back(fixture.request("add " + std::to_string(i), hours(1)));
     fixture.settle();
     fixture.peer.take_requests();
-    tell("the server executes the request and ends the connection before it replies");
+    log_step("the server executes the request and ends the connection before it replies");
     if (fixture.peer.accepted() == 0) continue;
     if (i % 2 == 0) fixture.peer.close(fixture.peer.newest());
     if (i % 2 == 1) fixture.peer.reset(fixture.peer.newest());
@@ -235,7 +236,7 @@ GRADED_TEST(Client, HandlersMayReenter, 1,
     EXPECT_EQ(fixture.outcome(first), ok("one"));
     EXPECT_EQ(fixture.outcome(chained), ok("two"));
 
-    tell("the handler of a lost request makes another one");
+    log_step("the handler of a lost request makes another one");
     fixture.request("lost", hours(1), [&] { chained = fixture.request("once more", hours(1)); });
     fixture.peer.close(fixture.await_request().connection);
     fixture.peer.reply(fixture.await_request(), "three");

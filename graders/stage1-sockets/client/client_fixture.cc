@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 
 namespace octet::sockets::trial {
 namespace {
@@ -35,8 +35,8 @@ std::size_t ClientFixture::request(std::string body, Clock::duration timeout,
   const std::size_t request_id = outcomes_.size();
   outcomes_.emplace_back();
   time_left_.push_back(timeout);
-  tell("the test makes request " + std::to_string(request_id) + " with a timeout of " +
-       std::to_string(std::chrono::duration<double, std::milli>(timeout).count()) + " ms");
+  log_step("the test makes request " + std::to_string(request_id) + " with a timeout of " +
+           std::to_string(std::chrono::duration<double, std::milli>(timeout).count()) + " ms");
   peer.expect(body);
   call_client([&] {
     client_->request(std::move(body), timeout,
@@ -50,7 +50,7 @@ std::size_t ClientFixture::request(std::string body, Clock::duration timeout,
 
 void ClientFixture::record(std::size_t request, Reply reply) {
   const std::string what = "request " + std::to_string(request);
-  tell(what + " ends: " + testing::PrintToString(reply));
+  log_step(what + " ends: " + testing::PrintToString(reply));
   EXPECT_FALSE(inside_client_) << "the handler of " << what
                                << " must not run inside a call of the client";
   EXPECT_FALSE(outcomes_[request])
@@ -76,7 +76,7 @@ void ClientFixture::expect_the_next_to_arrive(const std::string& why,
 }
 
 void ClientFixture::end(End how) {
-  tell(how == End::close ? "the test closes the client" : "the test destroys the client");
+  log_step(how == End::close ? "the test closes the client" : "the test destroys the client");
   if (how == End::close) call_client([&] { client_->close(); });
   if (how == End::destroy) call_client([&] { client_.reset(); });
 }
@@ -132,7 +132,7 @@ void ClientFixture::answer_until_ended(const std::vector<std::size_t>& requests)
 }
 
 void ClientFixture::expect_that_it_still_works(const std::string& body) {
-  tell("does the client still work?");
+  log_step("does the client still work?");
   const std::size_t probe = request(body, 10 * config_.backoff.cap);
   const auto received = await_request();
   EXPECT_EQ(received.body, body);

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/event_loop.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/event_loop.h"
 #include "graders/stage1-sockets/client/scripted_peer.h"
 #include "stage1-sockets/api/solution.h"
 
@@ -28,7 +28,7 @@ inline std::ostream& operator<<(std::ostream& out, const Reply& reply) {
 
 namespace octet::sockets::trial {
 
-using grading::tell;
+using grading::log_step;
 using std::chrono::hours;
 using std::chrono::milliseconds;
 using std::chrono::nanoseconds;

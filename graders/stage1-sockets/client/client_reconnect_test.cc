@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage1-sockets/client/client_fixture.h"
 
 namespace octet::sockets::trial {
@@ -13,7 +13,7 @@ namespace {
 
 /// The connection ends while one request is half sent. Another one waits behind it.
 void expect_an_unsent_request_to_wait() {
-  tell("the server does not read, and resets the connection in the middle of a request");
+  log_step("the server does not read, and resets the connection in the middle of a request");
   ClientFixture fixture({.max_payload = huge_payload});
   fixture.request_oversized(hours(1));
   fixture.settle();
@@ -24,7 +24,7 @@ void expect_an_unsent_request_to_wait() {
 
 /// Neither sending a request nor other bytes of the server give the request more time.
 void expect_a_deadline_to_stay() {
-  tell("a request waits for a connection, and then for its reply");
+  log_step("a request waits for a connection, and then for its reply");
   ClientFixture fixture;
   fixture.peer.stop_listening();
   const std::size_t request_id =
@@ -101,7 +101,7 @@ void expect_delay_in_range(ClientFixture& fixture, DelayRange range, std::uint64
 /// Each connection ends while the client reads and writes. That is one failure, although two
 /// operations report it.
 void expect_a_broken_write_to_count_once(ClientConfig config) {
-  tell("the server does not read, and each connection ends in the middle of a request");
+  log_step("the server does not read, and each connection ends in the middle of a request");
   config.max_payload = huge_payload;
   const auto declared = make_backoff(config.backoff, config.seed);
   ClientFixture fixture(config);
@@ -155,7 +155,7 @@ void expect_k_to_stay(const ClientConfig& config, const InterveningEvent& event)
   fixture.request("the first", hours(1000));
   fixture.await_request();
   for (const std::uint64_t k : {1, 2}) expect_delay_in_range(fixture, declared->range(k), k);
-  tell(event.name);
+  log_step(event.name);
   event.perform(fixture);
   for (const std::uint64_t k : {event.next_failure, event.next_failure + 1}) {
     expect_delay_in_range(fixture, declared->range(k), k);
@@ -174,7 +174,7 @@ void expect_a_pause_after_a_timeout(const ClientConfig& config) {
 
 /// Each refused attempt is one failure. Requests that come and time out do not change the pause.
 void expect_refusals_to_count(std::uint64_t failures, std::uint64_t seed) {
-  tell("the server refuses " + std::to_string(failures) + " attempts");
+  log_step("the server refuses " + std::to_string(failures) + " attempts");
   // The delays are so long that none is zero by chance.
   const ClientConfig config = {.backoff = {.base = hours(100), .cap = hours(100'000)},
                                .seed = seed};
@@ -218,7 +218,7 @@ void refuse_attempts(ClientFixture& fixture, int count) {
 void expect_no_thundering_herd() {
   constexpr std::size_t clients = 16;
   constexpr int slices = 8;
-  tell("the server resets the connections of 16 clients with different seeds");
+  log_step("the server resets the connections of 16 clients with different seeds");
   ClientConfig config = {.backoff = {.base = seconds(16), .cap = hours(1)}};
   const DelayRange range = make_backoff(config.backoff, config.seed)->range(1);
   grading::EventLoop loop;
@@ -266,12 +266,12 @@ GRADED_TEST(Client, ReconnectsBackOff, 1,
     for (std::uint64_t attempt = 1; attempt <= 6; ++attempt) {
       expect_delay_in_range(fixture, declared->range(attempt), attempt);
     }
-    tell("at least 60 more attempts fail");
+    log_step("at least 60 more attempts fail");
     refuse_attempts(fixture, 60);
     for (std::uint64_t attempt = 68; attempt <= 69; ++attempt) {
       expect_delay_in_range(fixture, declared->range(attempt), attempt);
     }
-    tell("the server sends one reply and then ends the connection");
+    log_step("the server sends one reply and then ends the connection");
     const auto requests = fixture.peer.take_requests();
     ASSERT_FALSE(requests.empty());
     fixture.peer.reply(requests.back(), "hello");
@@ -283,7 +283,7 @@ GRADED_TEST(Client, ReconnectsBackOff, 1,
   for (const InterveningEvent& event : intervening_events()) expect_k_to_stay(config, event);
   expect_a_broken_write_to_count_once(config);
   expect_a_pause_after_a_timeout(config);
-  tell("the delays are no whole milliseconds");
+  log_step("the delays are no whole milliseconds");
   expect_a_pause_after_a_timeout({.backoff = {.base = nanoseconds(222'222)}, .seed = config.seed});
   for (const std::uint64_t failures : {1, 2, 4}) expect_refusals_to_count(failures, config.seed);
   expect_no_thundering_herd();

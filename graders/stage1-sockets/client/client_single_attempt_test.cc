@@ -1,6 +1,6 @@
 #include <string>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage1-sockets/client/client_fixture.h"
 
 /// When the client must not connect (1d.5).
@@ -12,7 +12,7 @@ void expect_no_connection_without_a_request() {
   fixture.advance(fixture.max_backoff());
   EXPECT_EQ(fixture.peer.accepted(), 0u) << "the client must not connect before the first request";
   fixture.expect_that_it_still_works("the first");
-  tell("the connection ends, and the client has nothing to send");
+  log_step("the connection ends, and the client has nothing to send");
   fixture.peer.close(fixture.peer.newest());
   for (int i = 0; i < 3; ++i) fixture.advance(fixture.max_backoff());
   EXPECT_EQ(fixture.peer.accepted(), 1u)
@@ -29,7 +29,7 @@ void expect_no_connection_without_a_request() {
 
 /// The first attempt fails, and the only request times out before the second one is due.
 void expect_no_connection_for_an_ended_request() {
-  tell("the server refuses a connection, and the request times out during the pause");
+  log_step("the server refuses a connection, and the request times out during the pause");
   ClientFixture fixture;
   fixture.peer.stop_listening();
   const std::size_t request_id = fixture.request("in a hurry", nanoseconds(1));

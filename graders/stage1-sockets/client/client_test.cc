@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage1-sockets/client/client_fixture.h"
 #include "graders/stage1-sockets/client/random_requests.h"
 
@@ -39,7 +39,7 @@ std::size_t answer_in_reverse(ClientFixture& fixture) {
 /// A short string keeps its bytes inside itself. So when a queue of strings grows, it may move the
 /// bytes of a write in flight.
 void expect_short_requests_to_stay_whole() {
-  tell("the server does not read yet, and short requests wait behind a long one");
+  log_step("the server does not read yet, and short requests wait behind a long one");
   ClientFixture fixture({.max_payload = huge_payload});
   std::vector<std::size_t> request_ids = {fixture.request_oversized(hours(1))};
   for (std::size_t i = 1; i <= 50; ++i) {
@@ -55,7 +55,7 @@ void expect_short_requests_to_stay_whole() {
 
 /// The client may read this reply before it has sent the rest of the request, or after that.
 void expect_an_early_reply_to_leave_frames_whole() {
-  tell("the server replies to a request of which it has read only the beginning");
+  log_step("the server replies to a request of which it has read only the beginning");
   ClientFixture fixture({.max_payload = huge_payload});
   fixture.request_oversized(hours(1));
   fixture.settle();
@@ -114,7 +114,7 @@ void expect_exact_deadlines(ClientFixture& fixture) {
 
 /// A deadline must not leave half a frame in the stream.
 void expect_a_deadline_to_leave_frames_whole() {
-  tell("the server does not read, and a request times out after a part of it was sent");
+  log_step("the server does not read, and a request times out after a part of it was sent");
   ClientFixture fixture({.max_payload = huge_payload});
   const std::size_t large = fixture.request_oversized(seconds(1));
   fixture.settle();
@@ -128,7 +128,7 @@ GRADED_TEST(Client, DeadlinesCoverTheWholeWait, 1,
             "a request ends exactly at its deadline, whatever it is waiting for (1d.2)") {
   expect_a_deadline_to_leave_frames_whole();
   {
-    tell("the server refuses connections");
+    log_step("the server refuses connections");
     ClientFixture fixture;
     fixture.peer.stop_listening();
     expect_exact_deadlines(fixture);
@@ -136,7 +136,7 @@ GRADED_TEST(Client, DeadlinesCoverTheWholeWait, 1,
     fixture.expect_that_it_still_works("after refused connections");
   }
   {
-    tell("the server does not react to attempts");
+    log_step("the server does not react to attempts");
     ClientFixture fixture({}, 0);
     fixture.peer.ignore_attempts();
     expect_exact_deadlines(fixture);
@@ -197,8 +197,8 @@ GRADED_TEST(Client, ALateReplyIsIgnored, 1,
 /// A client may end its connection after a timeout. After a reply it must not, even if the deadline
 /// comes at the same time or later.
 void expect_a_reply_to_keep_the_connection(bool at_the_deadline) {
-  tell(at_the_deadline ? "a reply comes at its deadline, and another request is open"
-                       : "a deadline comes after its reply, and another request is open");
+  log_step(at_the_deadline ? "a reply comes at its deadline, and another request is open"
+                           : "a deadline comes after its reply, and another request is open");
   ClientFixture fixture;
   const std::size_t quick = fixture.request("quick", seconds(1));
   const ScriptedPeer::Request received = fixture.await_request();
@@ -262,7 +262,7 @@ GRADED_TEST(
   fixture.peer.reply(fixture.await_request(), "fits");
   fixture.settle();
   EXPECT_EQ(fixture.outcome(longest), ok("fits"));
-  tell("five requests time out; they no longer count for max_waiting");
+  log_step("five requests time out; they no longer count for max_waiting");
   for (std::size_t i = 0; i < 5; ++i) fixture.request("late " + body(i), seconds(1));
   fixture.advance(seconds(1));
   fixture.peer.take_requests();

@@ -4,14 +4,14 @@
 #include <map>
 #include <set>
 
-#include "graders/dsl/random.h"
+#include "graders/harness/random.h"
 #include "graders/stage1-sockets/client/client_fixture.h"
 
 namespace octet::sockets::trial {
 
 void expect_random_requests_to_end_correctly() {
   constexpr std::size_t max_waiting = 4;
-  tell("a client with a max_waiting of 4 meets random events");
+  log_step("a client with a max_waiting of 4 meets random events");
   grading::Random random(grading::seed(), "random requests");
   const auto time_up_to = [&](nanoseconds most) { return most * (1 + random.below(997)) / 997; };
   ClientFixture fixture(

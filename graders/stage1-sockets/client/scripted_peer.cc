@@ -14,16 +14,16 @@
 #include <system_error>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/bytes.h"
-#include "graders/dsl/net/tcp_table.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/bytes.h"
+#include "graders/harness/net/tcp_table.h"
 #include "graders/stage1-sockets/frames.h"
 
 namespace octet::sockets::trial {
 namespace {
 
 using grading::fail;
-using grading::tell;
+using grading::log_step;
 
 constexpr int state_syn_sent = 2;  // of TcpEnd
 constexpr std::size_t header_bytes = 4;
@@ -98,17 +98,17 @@ void ScriptedPeer::listen(int backlog) {
 }
 
 void ScriptedPeer::stop_listening() {
-  tell("the server refuses connections");
+  log_step("the server refuses connections");
   listener_.close();
 }
 
 void ScriptedPeer::listen_again() {
-  tell("the server accepts connections again");
+  log_step("the server accepts connections again");
   listen(16);
 }
 
 void ScriptedPeer::ignore_attempts() {
-  tell("the server's queue is full: attempts to connect get no answer");
+  log_step("the server's queue is full: attempts to connect get no answer");
   ignores_ = true;
   while (attempts_in_flight() == 0) {
     const int filler = fillers_.emplace_back(new_socket()).number();
@@ -130,12 +130,12 @@ std::size_t ScriptedPeer::attempts_in_flight() const {
 }
 
 void ScriptedPeer::stop_reading() {
-  tell("the server reads no more");
+  log_step("the server reads no more");
   reads_ = false;
 }
 
 void ScriptedPeer::read_again() {
-  tell("the server reads again");
+  log_step("the server reads again");
   reads_ = true;
 }
 
@@ -160,7 +160,7 @@ bool ScriptedPeer::accept_all() {
     const int socket = accept4(listener_.number(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC);
     if (socket < 0) return something;
     connections_.push_back({.socket = Descriptor(socket)});
-    tell("the server accepts connection " + std::to_string(newest()));
+    log_step("the server accepts connection " + std::to_string(newest()));
     something = true;
   }
 }
@@ -176,7 +176,7 @@ bool ScriptedPeer::read_all(std::size_t index) {
       connections_[index].received.append(buffer, static_cast<std::size_t>(count));
       continue;
     }
-    tell("the client ends connection " + std::to_string(index));
+    log_step("the client ends connection " + std::to_string(index));
     parse_requests(index);
     connections_[index].socket.close();
     return true;
@@ -190,8 +190,8 @@ void ScriptedPeer::parse_requests(std::size_t index) {
   std::string& bytes = connections_[index].received;
   for (Expected* next = match_request(bytes); next != nullptr; next = match_request(bytes)) {
     const std::uint64_t number = number_in(bytes);
-    tell("the server receives request " + std::to_string(number) + " on connection " +
-         std::to_string(index) + ": " + shown(next->body));
+    log_step("the server receives request " + std::to_string(number) + " on connection " +
+             std::to_string(index) + ": " + shown(next->body));
     if (std::exchange(next->is_received, true)) {
       fail("the client must not send a request twice; the server has received " +
            shown(next->body) + " a second time");
@@ -252,34 +252,34 @@ std::uint64_t ScriptedPeer::next_number(std::size_t connection) const {
 }
 
 void ScriptedPeer::reply(std::size_t connection, std::uint64_t number, std::string_view body) {
-  tell("the server replies to request " + std::to_string(number) + " on connection " +
-       std::to_string(connection) + ": " + shown(std::string(body)));
+  log_step("the server replies to request " + std::to_string(number) + " on connection " +
+           std::to_string(connection) + ": " + shown(std::string(body)));
   const std::uint64_t first = htobe64(number);
   const std::string_view bytes(reinterpret_cast<const char*>(&first), number_bytes);
   send(connection, frame(std::string(bytes) + std::string(body)));
 }
 
 void ScriptedPeer::send(std::size_t connection, std::string bytes) {
-  if (!is_open(connection)) return tell("... which the client has ended already");
+  if (!is_open(connection)) return log_step("... which the client has ended already");
   connections_[connection].unsent += bytes;
   write_all(connections_[connection]);
 }
 
 void ScriptedPeer::close(std::size_t connection) {
   if (!is_open(connection)) return;
-  tell("the server closes connection " + std::to_string(connection));
+  log_step("the server closes connection " + std::to_string(connection));
   connections_[connection].socket.close();
 }
 
 void ScriptedPeer::shut_down_sending(std::size_t connection) {
   if (!is_open(connection)) return;
-  tell("the server sends no more on connection " + std::to_string(connection));
+  log_step("the server sends no more on connection " + std::to_string(connection));
   shutdown(socket_of(connection), SHUT_WR);
 }
 
 void ScriptedPeer::reset(std::size_t connection) {
   if (!is_open(connection)) return;
-  tell("the server resets connection " + std::to_string(connection));
+  log_step("the server resets connection " + std::to_string(connection));
   const linger abort = {.l_onoff = 1, .l_linger = 0};
   setsockopt(socket_of(connection), SOL_SOCKET, SO_LINGER, &abort, sizeof abort);
   connections_[connection].socket.close();

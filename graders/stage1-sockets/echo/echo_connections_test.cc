@@ -1,9 +1,9 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/bytes.h"
-#include "graders/dsl/net/wire.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/bytes.h"
+#include "graders/harness/net/wire.h"
 #include "graders/stage1-sockets/frames.h"
 #include "graders/stage1-sockets/servers.h"
 
@@ -13,8 +13,8 @@ namespace {
 
 using grading::difference;
 using grading::fail;
+using grading::log_step;
 using grading::ServerProcess;
-using grading::tell;
 using grading::Wire;
 using namespace std::chrono_literals;
 
@@ -39,7 +39,7 @@ void expect_same(std::string_view came, std::string_view expected) {
 /// A short string keeps its bytes inside itself. So when a queue of strings grows, it may
 /// move the bytes of a write in flight.
 void expect_short_replies_to_stay_whole() {
-  tell("a slow reader sends frames of 11 bytes");
+  log_step("a slow reader sends frames of 11 bytes");
   ServerProcess server(echo_server());
   Wire slow(server, {.name = "slow reader", .receive_buffer = 4096});
   std::string frames;
@@ -59,7 +59,7 @@ GRADED_TEST(Echo, SlowReaders, 2,
   const std::string to_right = numbered_frames(count, big + 1);
   const std::size_t sent_left = left.send_until_full(to_left);
   const std::size_t sent_right = right.send_until_full(to_right);
-  server.expect_at_rest();
+  server.expect_idle();
   expect_same(left.send_and_receive(to_left.substr(sent_left), to_left.size()), to_left);
   expect_same(right.send_and_receive(to_right.substr(sent_right), to_right.size()), to_right);
   left.expect_silence();
@@ -109,7 +109,7 @@ GRADED_TEST(Echo, HalfClose, 2,
   server.advance(almost_a_minute);
   slow.expect_close_after(sent);
 
-  tell("the time until the server closes counts from its last reply (1a.2)");
+  log_step("the time until the server closes counts from its last reply (1a.2)");
   Wire refused(server, {.name = "slow client that announces too much", .receive_buffer = 4096});
   const std::string before = send_until_replies_queue(server, refused);
   refused.send(header(default_max_payload + 1));
@@ -119,7 +119,7 @@ GRADED_TEST(Echo, HalfClose, 2,
   Wire silent(server, {.name = "client that says nothing"});
   silent.shut_down_sending();
   silent.expect_close();
-  server.expect_at_rest();
+  server.expect_idle();
 }
 
 GRADED_TEST(Echo, IncompleteFrameAtTheEnd, 1,
@@ -171,20 +171,20 @@ GRADED_TEST(Echo, OthersDoNotWait, 1,
   const std::size_t sent = non_reader.send_until_full(frames);
   Wire ended(server, {.name = "client that ends its side only"});
   ended.shut_down_sending();
-  server.expect_at_rest();
+  server.expect_idle();
 
   std::vector<Wire> many_clients;
   for (int i = 0; i < 100; ++i) many_clients.emplace_back(server);
   for (Wire& wire : many_clients) wire.send(frame("quick"));
   for (Wire& wire : many_clients) wire.expect(frame("quick"));
-  tell("59 seconds pass; a server may close an idle connection after a minute");
+  log_step("59 seconds pass; a server may close an idle connection after a minute");
   server.advance(almost_a_minute);
   stalled.send("and six");
   stalled.expect(header(10) + "fourand si");
   silent.send(frame("at last"));
   silent.expect(frame("at last"));
   expect_same(non_reader.send_and_receive(frames.substr(sent), frames.size()), frames);
-  tell("each pause counts by itself");
+  log_step("each pause counts by itself");
   const std::size_t sent_again = non_reader.send_until_full(frames);
   server.advance(almost_a_minute);
   silent.send(frame("once more"));
@@ -205,8 +205,8 @@ void expect_reading_to_stop(std::size_t payload) {
     fail("expected the server to have at most 16 MB of memory; it has " +
          std::to_string(memory / megabyte) + " MB, and one client that does not read");
   }
-  server.expect_at_rest();
-  tell("the client begins to read");
+  server.expect_idle();
+  log_step("the client begins to read");
   const std::size_t frame_size = payload + 4;
   const std::size_t rest = (frame_size - sent % frame_size) % frame_size;
   const std::string_view more = std::string_view(frames).substr(sent, rest);
@@ -252,7 +252,7 @@ GRADED_TEST(Echo, Resets, 1,
   bystander.send(frame("still here"));
   bystander.expect(frame("still here"));
   expect_descriptors(server, at_start);
-  server.expect_at_rest();
+  server.expect_idle();
   expect_no_connection_leak(echo_server(), frame("hello"), frame("hello"));
 }
 

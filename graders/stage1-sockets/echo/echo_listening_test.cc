@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/wire.h"
-#include "graders/dsl/sandbox/machine.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/wire.h"
+#include "graders/harness/sandbox/machine.h"
 #include "graders/stage1-sockets/frames.h"
 #include "graders/stage1-sockets/servers.h"
 #include "runtime/descriptor.h"
@@ -15,8 +15,8 @@
 namespace octet::sockets::trial {
 namespace {
 
+using grading::log_step;
 using grading::ServerProcess;
-using grading::tell;
 using grading::Wire;
 using namespace std::chrono_literals;
 
@@ -29,7 +29,7 @@ void expect_a_long_shortage_to_end() {
   server.limit_descriptors(0);
   Wire waiting(server, {.name = "waiting client"});
   for (int hour = 0; hour < 24; ++hour) server.advance(1h);
-  tell("the server may open descriptors again");
+  log_step("the server may open descriptors again");
   server.limit_descriptors(std::nullopt);
   server.advance(max_accept_backoff);
   expect_served(server, "newcomer");
@@ -61,20 +61,20 @@ GRADED_TEST(Echo, DescriptorExhaustion, 1,
   early.send(frame("before"));
   early.expect(frame("before"));
 
-  tell("the server may open no more descriptors");
+  log_step("the server may open no more descriptors");
   server.limit_descriptors(0);
   Wire waiting(server, {.name = "waiting client"});
   waiting.send(frame("let me in"));
   server.settle();
   early.send(frame("meanwhile"));
   early.expect(frame("meanwhile"));
-  tell("the server may open descriptors again");
+  log_step("the server may open descriptors again");
   server.limit_descriptors(std::nullopt);
   server.advance(max_accept_backoff);
   expect_served(server, "newcomer");
 
   server.settle();  // it closes the newcomer's connection
-  tell("the server may open one more descriptor");
+  log_step("the server may open one more descriptor");
   server.limit_descriptors(1);
   Wire last(server, {.name = "client with the last descriptor"});
   last.send(frame("in"));

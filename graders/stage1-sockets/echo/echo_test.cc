@@ -6,18 +6,18 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/wire.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/wire.h"
+#include "graders/harness/random.h"
 #include "graders/stage1-sockets/frames.h"
 #include "graders/stage1-sockets/servers.h"
 
 namespace octet::sockets::trial {
 namespace {
 
+using grading::log_step;
 using grading::Random;
 using grading::ServerProcess;
-using grading::tell;
 using grading::Wire;
 using namespace std::chrono_literals;
 
@@ -50,7 +50,7 @@ GRADED_TEST(Echo, EveryCut, 2, "the replies are the same however TCP cuts the st
     wire.send_cut(bytes, {cut});
     wire.expect(bytes);
   }
-  tell("the next frame is incomplete; the server must answer the ones before it");
+  log_step("the next frame is incomplete; the server must answer the ones before it");
   wire.send_cut(bytes + header(4).substr(0, 3), {5, bytes.size() - 1});
   wire.expect(bytes);
   wire.expect_silence();
@@ -114,7 +114,7 @@ GRADED_TEST(Echo, LongestFrameAndHostileLengths, 2,
   bystander.expect(frame("still here"));
   expect_served(server, "newcomer");
 
-  tell(
+  log_step(
       "a slow client sends frames, a length that is too long, and more bytes; it must get its "
       "replies");
   Wire slow(server, {.name = "slow client that announces too much", .receive_buffer = 4096});
@@ -123,7 +123,8 @@ GRADED_TEST(Echo, LongestFrameAndHostileLengths, 2,
   server.settle();
   ASSERT_TRUE(slow.receive(before.size()) == before) << "the replies differ from the frames";
   slow.expect_close();
-  tell("neither client ends its side, and one goes on; the server must close within 10 seconds");
+  log_step(
+      "neither client ends its side, and one goes on; the server must close within 10 seconds");
   for (int second = 0; second < 10; ++second) {
     chatty.send_until_full("x");
     server.advance(1s);

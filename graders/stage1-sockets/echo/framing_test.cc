@@ -3,10 +3,10 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/bytes.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/sandbox/allocation_watch.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/bytes.h"
+#include "graders/harness/random.h"
+#include "graders/harness/sandbox/allocation_watch.h"
 #include "graders/stage1-sockets/frames.h"
 #include "stage1-sockets/api/solution.h"
 
@@ -15,9 +15,9 @@ namespace {
 
 using grading::AllocationWatch;
 using grading::fail;
+using grading::log_step;
 using grading::Random;
 using grading::show;
-using grading::tell;
 using Frames = std::vector<std::string>;
 using namespace std::string_literals;
 
@@ -78,7 +78,7 @@ void expect_decoded(std::string_view bytes, const std::vector<std::size_t>& cuts
                     const Frames& frames) {
   const Frames decoded = decode(bytes, cuts);
   if (decoded == frames) return;
-  tell("the decoder is fed " + show(bytes) + ", cut after byte " + describe_cuts(cuts));
+  log_step("the decoder is fed " + show(bytes) + ", cut after byte " + describe_cuts(cuts));
   fail("expected " + describe(frames) + "\nbut next() returned " + describe(decoded));
 }
 
@@ -91,7 +91,7 @@ GRADED_TEST(Framing, LengthIsFourBytesBigEndian, 1,
       {65535, "\0\0\xff\xff"s}, {65536, "\0\1\0\0"s}, {0x01020304, "\1\2\3\4"s}};
   for (const auto& [size, length] : lengths) {
     const std::string payload(size, 'p');
-    tell("a payload of " + std::to_string(size) + " bytes is encoded");
+    log_step("a payload of " + std::to_string(size) + " bytes is encoded");
     const std::string encoded = encode_frame(payload);
     ASSERT_EQ(show(encoded.substr(0, 4)), show(length));
     ASSERT_TRUE(std::string_view(encoded).substr(4) == payload)
@@ -133,7 +133,7 @@ GRADED_TEST(Framing, BufferedFramesNeedNoMoreBytes, 1,
   Frames frames;
   for (int i = 0; i < count; ++i) frames.push_back("frame " + std::to_string(i));
   const std::string bytes = encode(frames) + header(10) + "half";
-  tell("the decoder is fed 10000 frames and the beginning of another at once");
+  log_step("the decoder is fed 10000 frames and the beginning of another at once");
   const Frames decoded = decode(bytes, {});
   ASSERT_EQ(decoded.size(), frames.size());
   ASSERT_EQ(decoded.back(), frames.back());
@@ -147,7 +147,7 @@ GRADED_TEST(Framing, TwoStreamsDoNotMix, 1,
   Frames from_left;
   Frames from_right;
   const std::string bytes = encode({"", "left", ""});
-  tell("two decoders are fed the same 16 bytes, one byte each in turn");
+  log_step("two decoders are fed the same 16 bytes, one byte each in turn");
   for (const char byte : bytes) {
     left->feed(std::string_view(&byte, 1));
     right->feed(std::string_view(&byte, 1));
@@ -163,8 +163,8 @@ GRADED_TEST(Framing, LimitIsExact, 1,
             "a payload may be as long as the limit, but not one byte longer (1a.2)") {
   for (const std::uint32_t limit : {0U, 1U, 7U, 300U, default_max_payload}) {
     const std::string longest(limit, 'm');
-    tell("limit " + std::to_string(limit) +
-         ": the decoder is fed a payload of that length, then a length of one byte more");
+    log_step("limit " + std::to_string(limit) +
+             ": the decoder is fed a payload of that length, then a length of one byte more");
     const auto decoder = make_frame_decoder(limit);
     decoder->feed(frame(longest));
     Frames frames;
@@ -196,8 +196,8 @@ GRADED_TEST(Framing, HostileLengthTakesNoMemory, 2,
   constexpr std::size_t modest = 1 << 20;
   for (const std::uint32_t length :
        {default_max_payload + 1, 0x7fffffffU, 0x80000000U, 0x80000001U, 0xfffffffcU, 0xffffffffU}) {
-    tell("the decoder is fed a good frame, a length of " + std::to_string(length) +
-         " and 100 bytes");
+    log_step("the decoder is fed a good frame, a length of " + std::to_string(length) +
+             " and 100 bytes");
     const auto decoder = make_frame_decoder(default_max_payload);
     Frames frames;
     const std::string bytes = frame("good") + header(length) + std::string(100, 'x');
@@ -209,7 +209,7 @@ GRADED_TEST(Framing, HostileLengthTakesNoMemory, 2,
     ASSERT_LE(watch.largest(), modest)
         << "the decoder must not request more than 1 MB of memory at once";
   }
-  tell("the limit is 4294967295, and a frame of that length begins");
+  log_step("the limit is 4294967295, and a frame of that length begins");
   const auto decoder = make_frame_decoder(0xffffffffU);
   const AllocationWatch watch;
   decoder->feed(header(0xffffffffU) + "1234567890");
@@ -228,7 +228,7 @@ GRADED_TEST(Framing, DecodedFramesAreFreed, 1,
   for (int i = 0; i < 30; ++i) chunk += frame(payload);
   const auto decoder = make_frame_decoder(default_max_payload);
   std::size_t frames = 0;
-  tell("the decoder is fed 30 MB of frames in pieces of 30 KB that end inside a frame");
+  log_step("the decoder is fed 30 MB of frames in pieces of 30 KB that end inside a frame");
   const AllocationWatch watch;
   decoder->feed(std::string_view(chunk).substr(0, 500));
   for (int i = 0; i < chunks; ++i) {

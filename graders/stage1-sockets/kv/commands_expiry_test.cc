@@ -1,4 +1,4 @@
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage1-sockets/kv/store_fixture.h"
 
 /// When keys expire (1b.9).

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <sstream>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage1-sockets/kv/recorded_commands.h"
 #include "graders/stage1-sockets/kv/store_fixture.h"
 

@@ -1,6 +1,6 @@
 #include "graders/stage1-sockets/kv/decoder_fixture.h"
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 
 namespace octet::grading {
 

@@ -4,9 +4,9 @@
 #include <string_view>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/server_process.h"
-#include "graders/dsl/net/wire.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/server_process.h"
+#include "graders/harness/net/wire.h"
 #include "graders/stage1-sockets/kv/resp_text.h"
 
 namespace octet::grading {

@@ -1,7 +1,7 @@
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/bytes.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/bytes.h"
 #include "graders/stage1-sockets/kv/key_value_client.h"
 #include "graders/stage1-sockets/servers.h"
 

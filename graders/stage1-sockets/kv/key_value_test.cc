@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage1-sockets/kv/key_value_client.h"
 #include "graders/stage1-sockets/servers.h"
 
@@ -223,7 +223,7 @@ GRADED_TEST(KeyValue, QuitIsAnsweredThenCloses, 1,
   closing.wire().send(pipeline({"PING", "QUIT", "SET k 2"}) + "*abc\r\n");
   closing.wire().expect_close_after("+PONG\r\n+OK\r\n");
   other.expect("GET k", "$1\r\n1\r\n");
-  tell("QUIT as a key or a text ends nothing");
+  log_step("QUIT as a key or a text ends nothing");
   other.expect("SET QUIT QUIT", "+OK\r\n");
   other.expect("ECHO QUIT", "$4\r\nQUIT\r\n");
   other.send("QUITE");

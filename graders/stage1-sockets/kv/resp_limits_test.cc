@@ -2,9 +2,9 @@
 
 #include <new>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/bytes.h"
-#include "graders/dsl/sandbox/allocation_watch.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/bytes.h"
+#include "graders/harness/sandbox/allocation_watch.h"
 #include "graders/stage1-sockets/kv/decoder_fixture.h"
 #include "runtime/count_of.h"
 
@@ -88,7 +88,7 @@ GRADED_TEST(
       ASSERT_TRUE(in_pieces.feed({&byte, 1}).empty())
           << "fed " << escaped(bytes) << " byte by byte; expected an error, and got a value";
     }
-    tell("the decoder was fed all bytes of " + escaped(bytes) + " but the last, one by one");
+    log_step("the decoder was fed all bytes of " + escaped(bytes) + " but the last, one by one");
     in_pieces.expect_refused(bytes.substr(bytes.size() - 1));
   }
 }

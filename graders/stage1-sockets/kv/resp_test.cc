@@ -1,7 +1,7 @@
 #include <limits>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage1-sockets/kv/decoder_fixture.h"
 
 /// How the decoder finds values in a stream (1b.1, 1b.2, 1b.3).
@@ -99,7 +99,7 @@ struct Stream {
     std::size_t begin = 0;
     for (std::size_t i = 0; i <= cuts.size(); ++i) {
       const std::size_t end = i < cuts.size() ? cuts[i] : bytes.size();
-      if (i > 0) tell("so far the decoder was fed " + escaped(bytes.substr(0, begin)));
+      if (i > 0) log_step("so far the decoder was fed " + escaped(bytes.substr(0, begin)));
       decoding.expect(std::string_view(bytes).substr(begin, end - begin),
                       complete_between(begin, end));
       begin = end;

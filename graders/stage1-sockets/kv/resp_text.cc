@@ -4,7 +4,7 @@
 
 #include <sstream>
 
-#include "graders/dsl/net/bytes.h"
+#include "graders/harness/net/bytes.h"
 
 namespace octet::grading {
 namespace {

@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage1-sockets/kv/resp_text.h"
 #include "runtime/clock.h"
 #include "stage1-sockets/api/solution.h"
@@ -17,7 +17,7 @@ class StoreFixture {
   /// Runs a command and logs it with its reply.
   RespValue run(const Words& command) {
     RespValue reply = store_->execute(command, now_);
-    tell(shown(command) + " -> " + shown(reply));
+    log_step(shown(command) + " -> " + shown(reply));
     return reply;
   }
 
@@ -39,8 +39,8 @@ class StoreFixture {
   void advance(std::chrono::microseconds time) {
     now_ += time;
     const bool is_whole = time.count() % 1000 == 0;
-    tell(is_whole ? std::to_string(time.count() / 1000) + " ms pass"
-                  : std::to_string(time.count()) + " microseconds pass");
+    log_step(is_whole ? std::to_string(time.count() / 1000) + " ms pass"
+                      : std::to_string(time.count()) + " microseconds pass");
   }
 
  private:

@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -97,8 +97,8 @@ GRADED_TEST(
   std::vector<int> places = {0, 1, 2};
   do {
     simulate({}, [&](World& world) {
-      grading::tell(fmt::format("the question and its answers arrive as numbers {}, {}, {}",
-                                places[0] + 1, places[1] + 1, places[2] + 1));
+      grading::log_step(fmt::format("the question and its answers arrive as numbers {}, {}, {}",
+                                    places[0] + 1, places[1] + 1, places[2] + 1));
       play_chain(world, places);
     });
   } while (std::ranges::next_permutation(places).found);
@@ -281,14 +281,13 @@ GRADED_TEST(Causal, RandomFaults, 2,
              [&](World& world) { converse(world, size, 650ms); });
   }
   for (const std::size_t size : {3U, 7U}) {
-    const sim::NetworkOptions network = {.max_latency = 100ms,
-                                         .duplication = 20_percent,
-                                         .long_delay = 5_percent,
-                                         .longest_delay = 2s};
-    const sim::Storm schedule{
+    const sim::NetworkOptions network = {
+        .max_latency = 100ms, .duplication = 20_percent, .long_delay = 5_percent, .max_delay = 2s};
+    const sim::RandomFaults schedule{
         .nodes = members_of_size(size), .end = 3s, .longest = 1s, .pauses = 3};
-    simulate({.options = {.network = network, .max_events = 100'000}, .storm = schedule, .runs = 8},
-             [&](World& world) { converse(world, size, 30s); });
+    simulate(
+        {.options = {.network = network, .max_events = 100'000}, .faults = schedule, .runs = 8},
+        [&](World& world) { converse(world, size, 30s); });
   }
   for (const std::size_t size : {3U, 4U, 9U})
     simulate({.runs = 12}, [&](World& world) { broadcast_at_random(world, size, 40, kind); });

@@ -6,8 +6,8 @@
 #include <array>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 
 namespace octet::clocks::trial {
 namespace {
@@ -78,7 +78,7 @@ Execution without(Execution execution, std::size_t left_out) {
   }
   const Stamped stamped = checker(execution);
   for (std::size_t i = 0; i < execution.size(); ++i) {
-    grading::tell(fmt::format("{}: {}", text(execution[i]), stamped.stamps[i]));
+    grading::log_step(fmt::format("{}: {}", text(execution[i]), stamped.stamps[i]));
   }
   grading::fail(stamped.violation);
 }

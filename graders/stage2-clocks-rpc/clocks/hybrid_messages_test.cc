@@ -3,8 +3,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage2-clocks-rpc/clocks/execution.h"
 #include "graders/stage2-clocks-rpc/clocks/hybrid_process.h"
 
@@ -12,22 +12,22 @@
 namespace octet::clocks::trial {
 namespace {
 
-using grading::tell;
+using grading::log_step;
 
 constexpr std::int64_t two_to_the_32 = std::int64_t{1} << 32;
 
 void expect_limit(std::int64_t max_ahead_us) {
-  tell(fmt::format("--- the limit is {} us", max_ahead_us));
+  log_step(fmt::format("--- the limit is {} us", max_ahead_us));
   HybridProcess process({.max_ahead_us = max_ahead_us});
   process.receive({noon_us + max_ahead_us, 0}, noon_us);
   process.expect_refused({noon_us + max_ahead_us + 1, 0}, noon_us);
   process.expect_refused({noon_us + max_ahead_us + hour_us, 7}, noon_us);
   process.expect_refused({noon_us + two_to_the_32 + 1, 0}, noon_us);
   process.tick(noon_us);
-  tell("the physical clock steps back: the limit follows it, not the last stamp");
+  log_step("the physical clock steps back: the limit follows it, not the last stamp");
   process.expect_refused({noon_us + max_ahead_us, 0}, noon_us - 1);
   process.receive({noon_us - 1, 0}, noon_us - 1);
-  tell("the first event is a receive");
+  log_step("the first event is a receive");
   HybridProcess fresh({.max_ahead_us = max_ahead_us});
   fresh.receive({noon_us, 0}, noon_us);
 }
@@ -35,7 +35,7 @@ void expect_limit(std::int64_t max_ahead_us) {
 /// Two processes do the same, but one of them also gets messages that it must refuse.
 void expect_no_trace_of_refused(Random& random) {
   constexpr std::int64_t limit = 7;
-  tell("--- two processes do the same, but one also gets messages that are too far ahead");
+  log_step("--- two processes do the same, but one also gets messages that are too far ahead");
   HybridProcess one({.max_ahead_us = limit});
   HybridProcess same({.max_ahead_us = limit});
   same.set_logging(HybridProcess::Tells::what_fails);
@@ -61,10 +61,10 @@ GRADED_TEST(Hybrid, OnlyTheFarFutureIsRefused, 1,
   for (const std::int64_t limit : {std::int64_t{500'000}, std::int64_t{0}, second_us * 20}) {
     expect_limit(limit);
   }
-  tell("--- without a limit");
+  log_step("--- without a limit");
   HybridProcess open({.max_ahead_us = INT64_MAX});
   open.receive({noon_us + 1000 * hour_us, 0}, noon_us);
-  tell("--- messages of any age");
+  log_step("--- messages of any age");
   HybridProcess process;
   process.tick(noon_us);
   for (const std::int64_t age : {std::int64_t{1}, second_us, hour_us, 24 * hour_us, noon_us}) {

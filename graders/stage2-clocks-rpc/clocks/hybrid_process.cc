@@ -4,13 +4,13 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 
 namespace octet::clocks::trial {
 namespace {
 
 using grading::fail;
-using grading::tell;
+using grading::log_step;
 
 /// A clock may advance the time by itself when its counter is full. Its counter must reach at least
 /// this value, counting its own events and the counters of messages.
@@ -54,7 +54,7 @@ HybridStamp HybridProcess::receive(const HybridStamp& message, std::int64_t now_
 }
 
 void HybridProcess::expect_refused(const HybridStamp& message, std::int64_t now_us) {
-  tell(fmt::format("at {}: a message of {} arrives", time_text(now_us), text(message)));
+  log_step(fmt::format("at {}: a message of {} arrives", time_text(now_us), text(message)));
   if (const auto stamp = clock_->receive(message, now_us)) {
     fail(
         fmt::format("a message {} us ahead must be refused, since the limit is {} us, but the "
@@ -64,7 +64,7 @@ void HybridProcess::expect_refused(const HybridStamp& message, std::int64_t now_
 }
 
 void HybridProcess::restart() {
-  tell(fmt::format("the process restarts with its last stamp {}", text(last_)));
+  log_step(fmt::format("the process restarts with its last stamp {}", text(last_)));
   clock_ = make_hybrid_clock(config_, last_);
 }
 
@@ -78,8 +78,8 @@ void HybridProcess::check(const char* what, const HybridStamp* message, std::int
                             (may_be_full ? 1 + (events_ + counted) / least_full_counter : 0);
   const bool sound = known < stamp && now_us <= stamp.time_us && stamp.time_us <= most;
   if (logs_ == Tells::every_event || (logs_ == Tells::what_fails && !sound)) {
-    tell(fmt::format("event {} at {}, {}{}: {}", events_, time_text(now_us), what,
-                     message == nullptr ? "" : " " + text(*message), text(stamp)));
+    log_step(fmt::format("event {} at {}, {}{}: {}", events_, time_text(now_us), what,
+                         message == nullptr ? "" : " " + text(*message), text(stamp)));
   }
   if (stamp <= last_)
     fail(fmt::format("the stamp must be above {}, the previous one, but it is {}", text(last_),

@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage2-clocks-rpc/clocks/hybrid_process.h"
 
 /// The hybrid clock of one process.
@@ -11,7 +11,7 @@ namespace octet::clocks::trial {
 namespace {
 
 using grading::fail;
-using grading::tell;
+using grading::log_step;
 
 using Tells = HybridProcess::Tells;
 
@@ -29,13 +29,14 @@ GRADED_TEST(Hybrid, StampsFollowThePhysicalClock, 1,
             "when the physical time is ahead, the stamp is that time with counter 0 (2a.7)") {
   HybridProcess process;
   expect_physical(process.tick(noon_us), noon_us);
-  tell("--- the physical clock stands still, then continues");
+  log_step("--- the physical clock stands still, then continues");
   for (int i = 0; i < 3; ++i) process.tick(noon_us);
   expect_physical(process.tick(noon_us + 1), noon_us + 1);
-  tell("--- an old message, and one newer than the last stamp but older than the physical time");
+  log_step(
+      "--- an old message, and one newer than the last stamp but older than the physical time");
   expect_physical(process.receive({noon_us - 5, 3}, noon_us + 10), noon_us + 10);
   expect_physical(process.receive({noon_us + 12, 3}, noon_us + 20), noon_us + 20);
-  tell("--- a message from ahead, and then the physical time catches up");
+  log_step("--- a message from ahead, and then the physical time catches up");
   process.receive({noon_us + 40, 8}, noon_us + 30);
   process.tick(noon_us + 40);
   expect_physical(process.tick(noon_us + 41), noon_us + 41);
@@ -90,12 +91,12 @@ GRADED_TEST(Hybrid, TheCounterResets, 1,
             "the counter returns to 0 each time the physical time moves ahead (2a.7)") {
   HybridProcess process;
   process.set_logging(Tells::what_fails);
-  tell("one event in each microsecond; every third one receives an older message");
+  log_step("one event in each microsecond; every third one receives an older message");
   for (std::int64_t now = noon_us; now < noon_us + 70'000; ++now) {
     const bool receives = now % 3 == 0;
     expect_physical(receives ? process.receive({now - 7, 9}, now) : process.tick(now), now);
   }
-  tell("three events in each microsecond");
+  log_step("three events in each microsecond");
   for (std::int64_t now = noon_us + second_us; now < noon_us + second_us + 30'000; ++now) {
     expect_physical(process.tick(now), now);
     process.receive({now, 0}, now);
@@ -107,13 +108,13 @@ GRADED_TEST(
     Hybrid, DriftIsBounded, 1,
     "stamps stay close to the physical time, even after 100,000 events at one instant (2a.6)") {
   constexpr std::int64_t few_us = 200;
-  tell("the physical clock shows the same time for 100,000 events");
+  log_step("the physical clock shows the same time for 100,000 events");
   HybridProcess process;
   process.set_logging(Tells::what_fails);
   HybridStamp last;
   for (int i = 0; i < 100'000; ++i) last = process.tick(noon_us);
   expect_physical(process.tick(noon_us + few_us), noon_us + few_us);
-  tell(
+  log_step(
       "two processes pass a message back and forth 100,000 times, while their physical clocks "
       "stand still");
   HybridProcess left;
@@ -132,22 +133,22 @@ GRADED_TEST(Hybrid, TheCounterNeverWraps, 1,
   const std::uint16_t nearly_full = full - 1;
   for (const std::uint16_t counter : {nearly_full, full}) {
     for (const std::int64_t now : {-5, 0}) {
-      tell("--- the message has the largest counter, or almost");
+      log_step("--- the message has the largest counter, or almost");
       HybridProcess process;
       process.receive({noon_us, counter}, noon_us + now);
       for (int i = 0; i < 3; ++i) process.tick(noon_us + now);
-      tell("--- the process has it");
+      log_step("--- the process has it");
       HybridProcess other;
       other.receive({noon_us, counter}, noon_us + now);
       for (int i = 0; i < 3; ++i) other.receive({noon_us - 100, 7}, noon_us + now);
-      tell("--- both have it");
+      log_step("--- both have it");
       HybridProcess both;
       both.receive({noon_us, counter}, noon_us + now);
       both.receive({noon_us, counter}, noon_us + now);
       both.receive({noon_us, full}, noon_us + now);
     }
   }
-  tell("--- 140,000 events while the physical time stands still");
+  log_step("--- 140,000 events while the physical time stands still");
   HybridProcess busy;
   busy.set_logging(Tells::what_fails);
   for (int i = 0; i < 140'000; ++i) busy.tick(noon_us);
@@ -156,7 +157,7 @@ GRADED_TEST(Hybrid, TheCounterNeverWraps, 1,
 GRADED_TEST(Hybrid, StampsSurviveClockSteps, 1,
             "stamps never decrease when the physical clock steps by an hour, and follow it again "
             "later (2a.6, 2a.8)") {
-  tell("--- an hour back");
+  log_step("--- an hour back");
   HybridProcess process;
   process.tick(noon_us);
   for (int i = 0; i < 5; ++i) process.tick(noon_us - hour_us + i);
@@ -164,7 +165,7 @@ GRADED_TEST(Hybrid, StampsSurviveClockSteps, 1,
   process.receive({noon_us - hour_us + 9, 3}, noon_us - hour_us + 8);
   process.tick(noon_us - 1);
   expect_physical(process.tick(noon_us + 1), noon_us + 1);
-  tell("--- an hour ahead, and back again");
+  log_step("--- an hour ahead, and back again");
   expect_physical(process.tick(noon_us + hour_us), noon_us + hour_us);
   process.tick(noon_us + 2);
   process.receive({noon_us + 2, 0}, noon_us + 3);
@@ -177,19 +178,19 @@ GRADED_TEST(Hybrid, StampsSurviveARestart, 1,
             "after a restart, stamps continue above the last one, whatever the physical clock "
             "shows (2a.8)") {
   for (const std::int64_t now : {noon_us - hour_us, noon_us - 1, noon_us, noon_us + 1}) {
-    tell("--- a step after the restart");
+    log_step("--- a step after the restart");
     HybridProcess process = process_at(noon_us, 3);
     process.restart();
     process.tick(now);
-    tell("--- another restart, then a message arrives");
+    log_step("--- another restart, then a message arrives");
     process.restart();
     process.receive({now - 10, 1}, now);
     process.tick(now);
   }
-  tell("--- the counter was full");
+  log_step("--- the counter was full");
   HybridProcess process({}, {noon_us, full});
   process.tick(noon_us - 1);
-  tell("--- the last stamp is a day ahead, further than any message is allowed to be");
+  log_step("--- the last stamp is a day ahead, further than any message is allowed to be");
   HybridProcess late({}, {noon_us + 24 * hour_us, 0});
   late.tick(noon_us);
   late.receive({noon_us, 9}, noon_us);

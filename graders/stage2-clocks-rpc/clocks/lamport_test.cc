@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage2-clocks-rpc/clocks/execution.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -19,7 +19,7 @@ namespace octet::clocks::trial {
 namespace {
 
 using grading::fail;
-using grading::tell;
+using grading::log_step;
 
 std::string text(const LamportStamp& stamp) {
   return fmt::format("time {} of process {}", stamp.time, stamp.process.value);
@@ -43,7 +43,7 @@ class LamportProcess {
 
  private:
   LamportStamp after(const std::string& what, LamportStamp stamp) {
-    tell(fmt::format("process {} {}: {}", id_.value, what, text(stamp)));
+    log_step(fmt::format("process {} {}: {}", id_.value, what, text(stamp)));
     if (stamp.process != id_) {
       fail(
           fmt::format("the stamp of an event of process {} must name that process, but it names {}",
@@ -74,30 +74,30 @@ GRADED_TEST(Lamport, LocalTimesIncrease, 1,
 GRADED_TEST(
     Lamport, AReceiveComesAfterItsSend, 2,
     "a receive has a larger time than its send and than earlier events of its process (2a.1)") {
-  tell("--- the first event of a process is a receive");
+  log_step("--- the first event of a process is a receive");
   LamportProcess sender(3);
   LamportProcess idle(9);
   idle.receive(sender.tick());
-  tell("--- a message from a process with more events");
+  log_step("--- a message from a process with more events");
   for (int i = 0; i < 10; ++i) sender.tick();
   idle.receive(sender.tick());
   idle.tick();
-  tell("--- a message from a process with fewer events");
+  log_step("--- a message from a process with fewer events");
   for (int i = 0; i < 10; ++i) idle.tick();
   LamportProcess beginner(5);
   idle.receive(beginner.tick());
-  tell("--- equal times");
+  log_step("--- equal times");
   LamportProcess left(1);
   LamportProcess right(2);
   const LamportStamp from_left = left.tick();
   right.tick();
   right.receive(from_left);
-  tell("--- the same message arrives again, much later");
+  log_step("--- the same message arrives again, much later");
   right.tick();
   right.receive(from_left);
-  tell("--- a process sends to itself");
+  log_step("--- a process sends to itself");
   right.receive(right.tick());
-  tell("--- large times");
+  log_step("--- large times");
   for (const int bits : {16, 31, 32, 53, 63}) {
     right.receive({.time = (std::uint64_t{1} << bits) + 5, .process = 1});
     right.receive(from_left);

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage2-clocks-rpc/clocks/execution.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -17,7 +17,7 @@ namespace octet::clocks::trial {
 namespace {
 
 using grading::fail;
-using grading::tell;
+using grading::log_step;
 
 using Entries = std::map<NodeId, std::uint64_t>;
 
@@ -79,7 +79,7 @@ GRADED_TEST(Vector, ComparisonHasFourResults, 1,
 
 GRADED_TEST(Vector, AMissingEntryIsZero, 1,
             "a process without an entry counts as 0, on either side (2a.4)") {
-  tell("entries that only one side has");
+  log_step("entries that only one side has");
   expect_both_ways({{1, 1}, {2, 1}}, {{2, 1}, {3, 1}, {4, 1}}, Order::concurrent);
   expect_both_ways({}, {}, Order::equal);
   expect_both_ways({}, {{4, 1}}, Order::before);
@@ -89,7 +89,7 @@ GRADED_TEST(Vector, AMissingEntryIsZero, 1,
   expect_both_ways({{2, 2}}, {{2, 1}, {3, 1}}, Order::concurrent);
   expect_both_ways({{1, 5}, {9, 1}}, {{1, 6}}, Order::concurrent);
   expect_both_ways({{4'000'000'000, 1}}, {{3, 1}, {4'000'000'000, 1}}, Order::before);
-  tell("entries of 0");
+  log_step("entries of 0");
   expect_both_ways({}, {{1, 0}}, Order::equal);
   expect_both_ways({{1, 0}, {2, 3}}, {{2, 3}, {8, 0}}, Order::equal);
   expect_both_ways({{1, 0}}, {{2, 1}}, Order::before);
@@ -150,7 +150,7 @@ class VectorProcess {
 
  private:
   VectorStamp after(const std::string& what, VectorStamp stamp) {
-    tell(fmt::format("process {} {}: {}", id_.value, what, text(stamp)));
+    log_step(fmt::format("process {} {}: {}", id_.value, what, text(stamp)));
     if (last_) expect_order(*last_, stamp, Order::before);
     last_ = stamp;
     return stamp;
@@ -164,19 +164,19 @@ class VectorProcess {
 GRADED_TEST(
     Vector, AReceiveIsAnEvent, 1,
     "the stamp of a receive is after its send and after earlier events of its process (2a.3)") {
-  tell("--- the first event of a process is a receive");
+  log_step("--- the first event of a process is a receive");
   VectorProcess sender(3);
   VectorProcess idle(9);
   const VectorStamp message = sender.tick();
   const VectorStamp first = idle.receive(message);
-  tell("--- two processes receive the same message: two events");
+  log_step("--- two processes receive the same message: two events");
   VectorProcess other(20);
   expect_order(first, other.receive(message), Order::concurrent);
-  tell("--- the same message arrives again");
+  log_step("--- the same message arrives again");
   const VectorStamp again = idle.receive(message);
-  tell("--- the sender continues without a message from that process");
+  log_step("--- the sender continues without a message from that process");
   expect_order(again, sender.tick(), Order::concurrent);
-  tell("--- a message that brings nothing new");
+  log_step("--- a message that brings nothing new");
   sender.receive(other.tick());
   sender.receive(message);
   sender.receive(sender.tick());
@@ -193,17 +193,17 @@ GRADED_TEST(
   const VectorStamp other = b.tick();
   expect_order(other, late, Order::concurrent);
   c.receive(late);
-  tell("--- an older message arrives after a newer one");
+  log_step("--- an older message arrives after a newer one");
   const VectorStamp after_early = c.receive(early);
   expect_order(late, after_early, Order::before);
-  tell("--- a message without an entry for process 1");
+  log_step("--- a message without an entry for process 1");
   const VectorStamp after_other = c.receive(other);
   expect_order(late, after_other, Order::before);
-  tell("--- process 65537 learns what process 4000000000 knows");
+  log_step("--- process 65537 learns what process 4000000000 knows");
   const VectorStamp last = b.receive(c.tick());
   expect_order(late, last, Order::before);
   expect_order(after_other, last, Order::before);
-  tell("--- a message from a process with more than 2^32 events");
+  log_step("--- a message from a process with more than 2^32 events");
   b.receive({{{7, (std::uint64_t{1} << 40) + 5}}});
 }
 

@@ -6,9 +6,9 @@
 #include <set>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 namespace octet::election::trial {
 namespace {
@@ -96,7 +96,7 @@ void ElectionCluster::expect_messages_along_the_ring() {
 }
 
 void ElectionCluster::elect(NodeId id) {
-  grading::tell(describe("process {} gets an Elect", id));
+  grading::log_step(describe("process {} gets an Elect", id));
   world_.input(id, Input(Elect{}));
 }
 
@@ -123,7 +123,7 @@ void ElectionCluster::expect_agreement(const std::string& what) {
         "all processes follow the highest that is up",
         describe("process {} must follow process {}, the highest that is up, {} after {}, but "
                  "follows {} (2f.1, 2f.5)",
-                 id, highest_up(), erase::duration_text(bound()), what, name_of(leader(id))));
+                 id, highest_up(), codec::duration_text(bound()), what, name_of(leader(id))));
   }
 }
 
@@ -134,7 +134,7 @@ void ElectionCluster::expect_one_leader() {
     world_.fail("all processes follow the same leader",
                 describe("all processes must follow one leader {} after the last crash, but "
                          "process {} follows {}, and process {} follows {} (2f.1, 2f.5)",
-                         erase::duration_text(bound()), first, name_of(leader(first)), id,
+                         codec::duration_text(bound()), first, name_of(leader(first)), id,
                          name_of(leader(id))));
   }
 }
@@ -146,7 +146,7 @@ void ElectionCluster::expect_silence() {
   world_.fail(
       "messages stop",
       fmt::format("there must be no messages after an election, but there are {} in {} (2f.6)",
-                  messages() - before, erase::duration_text(bound())));
+                  messages() - before, codec::duration_text(bound())));
 }
 
 std::vector<sim::NetworkOptions> latencies() {

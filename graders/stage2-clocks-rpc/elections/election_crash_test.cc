@@ -1,12 +1,12 @@
 
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage2-clocks-rpc/cases.h"
 #include "graders/stage2-clocks-rpc/elections/election_cluster.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::election::trial {
@@ -47,7 +47,7 @@ void expect_an_answer(World& world, const ElectionCluster& cluster, NodeId initi
   world.fail("an election ends in time",
              describe("process {} must have a new leader {} after its Elect, but it still follows "
                       "process {}, which was down all the time (2f.5)",
-                      initiator, erase::duration_text(cluster.bound()), old_leader));
+                      initiator, codec::duration_text(cluster.bound()), old_leader));
 }
 
 /// One application notices that its leader is down, and asks for an election.
@@ -242,13 +242,13 @@ void try_recoveries(Make make) {
   }
   simulate_each({.network = latencies()[1]}, all_overtakings(),
                 [&](World& world, const Overtaking& at) { play_overtaking(world, make, at); });
-  const sim::Storm schedule{.nodes = {3, 7, 12, 40, 88},
-                            .begin = 5s,
-                            .end = 8s,
-                            .longest = 500ms,
-                            .crashes = 8,
-                            .torn_handlers = 8};
-  simulate({.options = options, .storm = schedule, .runs = 30},
+  const sim::RandomFaults schedule{.nodes = {3, 7, 12, 40, 88},
+                                   .begin = 5s,
+                                   .end = 8s,
+                                   .longest = 500ms,
+                                   .crashes = 8,
+                                   .torn_handlers = 8};
+  simulate({.options = options, .faults = schedule, .runs = 30},
            [&](World& world) { play_random_faults(world, make); });
 }
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/search.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/model_check.h"
 #include "graders/stage2-clocks-rpc/cases.h"
 #include "graders/stage2-clocks-rpc/elections/election_cluster.h"
 #include "runtime/describe.h"
@@ -18,9 +18,9 @@ namespace octet::election::trial {
 namespace {
 
 using namespace std::chrono_literals;
+using grading::log_step;
 using grading::simulate_each;
-using grading::tell;
-using search::Snapshot;
+using model_checker::Snapshot;
 using sim::World;
 
 struct Initiators {
@@ -70,7 +70,7 @@ void try_every_initiator(Make make) {
   // All timers have to follow max_delay.
   const sim::NetworkOptions slow{.min_latency = 990ms, .max_latency = 990ms};
   simulate_each({.network = slow}, all_initiators(), [&](World& world, const Initiators& by) {
-    tell("max_delay is 1 s");
+    log_step("max_delay is 1 s");
     ElectionCluster cluster(world, make, by.size, 1s);
     hold(world, cluster, by);
     cluster.expect_agreement("the Elect, with a max_delay of 1 s");
@@ -161,13 +161,13 @@ void expect_leaders(Make make, const Config& config) {
 void check_model(Make make) {
   const Config config{.members = model_members, .max_delay = ElectionCluster::usual_delay};
   expect_leaders(make, config);
-  search::Model model{.nodes = model_members,
-                      .make = [&](NodeId) { return make(config); },
-                      .inputs = {{3, encode(Input(Elect{}))}},
-                      .max_crashes = 1,
-                      .max_copies = 1};
+  model_checker::Model model{.nodes = model_members,
+                             .make = [&](NodeId) { return make(config); },
+                             .inputs = {{3, encode(Input(Elect{}))}},
+                             .max_crashes = 1,
+                             .max_copies = 1};
   model.invariant("no process reports a lower leader (2f.3)", check_leader);
-  grading::search(model, {.max_states = 20'000});
+  grading::model_check(model, {.max_states = 20'000});
 }
 
 GRADED_TEST(

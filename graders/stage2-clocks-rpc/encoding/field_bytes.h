@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "graders/dsl/random.h"
+#include "graders/harness/random.h"
 #include "stage2-clocks-rpc/api/fields.h"
 
 /// Fields, and how api/fields.h writes some of them.

@@ -6,12 +6,12 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/sandbox/allocation_watch.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
+#include "graders/harness/sandbox/allocation_watch.h"
 #include "graders/stage2-clocks-rpc/encoding/field_codec.h"
+#include "runtime/codec/json.h"
 #include "runtime/count_of.h"
-#include "runtime/erase/json.h"
 #include "stage2-clocks-rpc/api/orders.h"
 
 /// Bytes from an attacker, or from a broken disk.
@@ -92,7 +92,7 @@ GRADED_TEST(Fields, OnlyCanonicalEncodings, 1,
   expect_every_bit_to_count();
   for (const char* end : {"01", "02", "03", "80 00"})
     expect_malformed(from_hex(end), "since its end is not the byte 00");
-  tell("a tag is not above the one before");
+  log_step("a tag is not above the one before");
   for (const Piece& first : all_pieces()) {
     for (const Piece& second : all_pieces()) {
       if (second.field.tag > first.field.tag) break;
@@ -102,7 +102,7 @@ GRADED_TEST(Fields, OnlyCanonicalEncodings, 1,
   }
   expect_malformed(from_hex("04 01 05 00 00"), "since a tag occurs twice",
                    {{1, Kind::number, {1}}});
-  tell("a field has another kind than the caller asks for");
+  log_step("a field has another kind than the caller asks for");
   for (const auto& [field, bytes] : all_pieces()) {
     for (const Kind kind : {Kind::number, Kind::bytes, Kind::numbers, Kind::blocks}) {
       if (kind == field.kind) continue;
@@ -124,7 +124,7 @@ void expect_noticed(const std::string& whole, std::size_t kept) {
   fields::v2::Order order;
   if (decode(reader, order)) {
     fail(fmt::format("the order {} must be malformed with only {} left, but it is read as {}",
-                     hex(whole), count_of(kept, "byte"), erase::to_json(order)));
+                     hex(whole), count_of(kept, "byte"), codec::to_json(order)));
   }
 }
 
@@ -139,7 +139,7 @@ GRADED_TEST(Fields, EveryTruncationIsNoticed, 1,
                                    .due_day = 20'000,
                                    .labels = {"gift", ""}};
   const std::string whole = encode<Writer>(order);
-  tell("the order " + hex(whole));
+  log_step("the order " + hex(whole));
   Reader reader(whole);
   fields::v2::Order back;
   EXPECT_TRUE(decode(reader, back) && back == order)
@@ -179,7 +179,7 @@ void expect_cheap(const std::string& bytes, const Fields& wanted) {
 
 GRADED_TEST(Fields, CountsAndLengthsAreNotTrusted, 1,
             "an impossible count or length makes a message malformed and costs no memory (2b.2)") {
-  tell("the announced count is right");
+  log_step("the announced count is right");
   for (const auto& [kind, bytes] : {std::pair(Kind::bytes, "0D 04 01 00 01 00 00"),
                                     {Kind::numbers, "0E 04 01 00 01 00 00"},
                                     {Kind::blocks, "0F 02 01 00 01 00 00"}}) {
@@ -191,7 +191,7 @@ GRADED_TEST(Fields, CountsAndLengthsAreNotTrusted, 1,
        {"05", "A0 8D 06", "FF FF FF FF 07", "FF FF FF FF 0F", "80 80 80 80 10", "82 80 80 80 10",
         "81 80 80 80 80 80 80 80 20", "FF FF FF FF FF FF FF FF 7F", "FB FF FF FF FF FF FF FF FF 01",
         "FE FF FF FF FF FF FF FF FF 01", "FF FF FF FF FF FF FF FF FF 01"}) {
-    tell(fmt::format("{} announced, but at most four bytes follow", count));
+    log_step(fmt::format("{} announced, but at most four bytes follow", count));
     for (const auto& [kind, begin] :
          {std::pair(Kind::bytes, "0D"), {Kind::numbers, "0E"}, {Kind::blocks, "0F"}}) {
       const std::string bytes = from_hex(fmt::format("{} {} 01 00 01 00", begin, count));
@@ -236,7 +236,7 @@ Reader descend(const std::string& bytes, Kind kind, int steps) {
 }
 
 void expect_limit_of_depth(Kind kind) {
-  tell(fmt::format("nested messages {}", kind == Kind::bytes ? "as bytes" : "in lists"));
+  log_step(fmt::format("nested messages {}", kind == Kind::bytes ? "as bytes" : "in lists"));
   const std::string deepest = nested(max_depth, kind);
   EXPECT_TRUE(descend(deepest, kind, max_depth).finish())
       << "the innermost allowed message is well-formed";
@@ -250,7 +250,7 @@ void expect_limit_of_depth(Kind kind) {
 }
 
 void expect_no_depth_from_neighbours() {
-  tell("50 messages stand side by side, in a list and then in fields of their own");
+  log_step("50 messages stand side by side, in a list and then in fields of their own");
   const std::string inner = nested(1, Kind::bytes);
   Fields all = {{1, Kind::blocks, {}, std::vector<std::string>(50, inner)}};
   for (fields::Tag tag = 2; tag <= 51; ++tag) all.push_back({tag, Kind::bytes, {}, {inner}});
@@ -284,7 +284,7 @@ GRADED_TEST(Fields, NestingHasALimit, 1,
     for (const Kind kind : {Kind::bytes, Kind::blocks})
       expect_no_message_in_another_kind(depth, kind);
   }
-  tell("an empty list in the innermost message contains no message, so it is allowed");
+  log_step("an empty list in the innermost message contains no message, so it is allowed");
   const std::string deepest = nested(max_depth, Kind::bytes, written({{1, Kind::blocks}}));
   Reader innermost = descend(deepest, Kind::bytes, max_depth);
   EXPECT_TRUE(innermost.messages(1).empty());

@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage2-clocks-rpc/encoding/field_codec.h"
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 #include "stage2-clocks-rpc/api/orders.h"
 
 /// The reader returns what the writer wrote, within one version and between versions.
@@ -106,7 +106,7 @@ GRADED_TEST(Fields, RoundTrip, 1,
                           {6, Kind::blocks, {}, std::vector<std::string>(300, "")}};
   expect_round_trip(strings, written(strings));
 
-  tell("a field that is 0 or empty is present; a field that was not written is missing");
+  log_step("a field that is 0 or empty is present; a field that was not written is missing");
   Writer writer;
   writer.number(2, 0);
   writer.bytes(4, "");
@@ -209,8 +209,8 @@ void expect_read_as(const From& from, const To& expected, const char* versions) 
         hex(bytes)));
   }
   if (got == expected) return;
-  fail(fmt::format("{}\nexpected {}\n     got {}", versions, erase::to_json(expected),
-                   erase::to_json(got)));
+  fail(fmt::format("{}\nexpected {}\n     got {}", versions, codec::to_json(expected),
+                   codec::to_json(got)));
 }
 
 /// Puts a field that the reader does not know at each place among fields that it knows.
@@ -235,7 +235,7 @@ void expect_skipped(const Field& unknown) {
 GRADED_TEST(
     Fields, SchemaEvolution, 1,
     "version 1 skips the new fields of version 2, and version 2 works without them (2b.6)") {
-  tell("the reader skips a field of every kind, at every place");
+  log_step("the reader skips a field of every kind, at every place");
   for (const Field& unknown : Fields{{0, Kind::number, {0}},
                                      {0, Kind::number, {UINT64_MAX}},
                                      {0, Kind::bytes, {}, {""}},
@@ -246,7 +246,7 @@ GRADED_TEST(
                                      {0, Kind::blocks, {}, {"", "\0\0"s, std::string(200, 'x')}}}) {
     expect_skipped(unknown);
   }
-  tell("random orders travel between versions 1 and 2");
+  log_step("random orders travel between versions 1 and 2");
   Random random(seed(), "orders");
   for (int i = 0; i < 300; ++i) {
     const fields::v2::Order order = random_order(random);

@@ -4,8 +4,8 @@
 #include <set>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage2-clocks-rpc/cases.h"
 #include "graders/stage2-clocks-rpc/gossip/replicas.h"
 
@@ -14,16 +14,16 @@ namespace octet::gossip::anti_entropy::trial {
 namespace {
 
 using namespace std::chrono_literals;
+using grading::log_step;
 using grading::simulate;
 using grading::simulate_each;
-using grading::tell;
 using grading::Trial;
 using sim::World;
 
 const sim::WorldOptions unreliable{.network = {.loss = 20_percent,
                                                .duplication = 10_percent,
                                                .long_delay = 5_percent,
-                                               .longest_delay = 1s},
+                                               .max_delay = 1s},
                                    .max_events = 300'000};
 
 /// False alarms: with a fifth of the messages lost, an exchange of three messages succeeds with
@@ -151,7 +151,7 @@ GRADED_TEST(AntiEntropy, IsolatedProcessesCatchUp, 1,
     Replicas all(world, size);
     const NodeId alone = all.id(size / 2);
     world.isolate(alone);
-    tell("process " + std::to_string(alone.value) + " is isolated for 20 s");
+    log_step("process " + std::to_string(alone.value) + " is isolated for 20 s");
     all.put(all.id(0), "old", "yes");
     all.put(alone, "mine", "yes");
     for (int i = 0; i < 5; ++i) all.put(all.id(0), "key", "value " + std::to_string(i));
@@ -164,7 +164,7 @@ GRADED_TEST(AntiEntropy, IsolatedProcessesCatchUp, 1,
   });
   simulate_each<std::size_t>(unreliable, {4, 7}, [](World& world, std::size_t size) {
     Replicas all(world, size);
-    tell("a partition into two halves, and a Put in each");
+    log_step("a partition into two halves, and a Put in each");
     world.partition({{all.id(0), all.id(1)}, {all.id(2), all.id(3)}});
     all.put(all.id(0), "left", "yes");
     all.put(all.id(2), "right", "yes");
@@ -180,7 +180,7 @@ GRADED_TEST(AntiEntropy, IsolatedProcessesCatchUp, 1,
   simulate({}, [](World& world) {
     Replicas all(world, 2);
     world.isolate(all.id(0));
-    tell("two processes are partitioned for half an hour");
+    log_step("two processes are partitioned for half an hour");
     all.put(all.id(0), "mine", "yes");
     all.put(all.id(1), "yours", "yes");
     world.run_for(30min);
@@ -192,7 +192,7 @@ GRADED_TEST(AntiEntropy, IsolatedProcessesCatchUp, 1,
   simulate_each<std::size_t>({}, {2, 0, 1, 3, 4}, [](World& world, std::size_t place) {
     Replicas all(world, 5);
     const NodeId hub = all.id(place);
-    tell("only the links of one process work: process " + std::to_string(hub.value));
+    log_step("only the links of one process work: process " + std::to_string(hub.value));
     for (std::size_t i = 0; i < all.size(); ++i) {
       for (std::size_t j = 0; j < all.size(); ++j) {
         if (i != j && all.id(i) != hub && all.id(j) != hub) world.cut_one_way(all.id(i), all.id(j));

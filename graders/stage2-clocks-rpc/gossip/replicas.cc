@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <bit>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 

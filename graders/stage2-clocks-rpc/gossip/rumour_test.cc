@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage2-clocks-rpc/cases.h"
 #include "graders/stage2-clocks-rpc/gossip/rumour_cluster.h"
 
@@ -173,7 +173,7 @@ GRADED_TEST(
   const sim::WorldOptions options{.network = {.loss = 10_percent,
                                               .duplication = 10_percent,
                                               .long_delay = 5_percent,
-                                              .longest_delay = 3s},
+                                              .max_delay = 3s},
                                   .max_events = 300'000};
   simulate({.options = options, .runs = 3}, [](World& world) {
     RumourCluster cluster(world, {.size = 10, .fanout = 3});

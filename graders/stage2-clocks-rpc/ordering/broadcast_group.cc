@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "graders/dsl/random.h"
+#include "graders/harness/random.h"
 #include "runtime/describe.h"
 
 namespace octet::grading {

@@ -7,15 +7,15 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/search.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/model_check.h"
 #include "runtime/describe.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::mutual_exclusion::trial {
 namespace {
 
-using search::Snapshot;
+using model_checker::Snapshot;
 using AnyEffects = std::vector<AnyEffect>;
 
 /// A process with its application, for the model checker. The application requests and releases at
@@ -141,8 +141,8 @@ std::string check_deadlock(const Snapshot& at) {
 }
 
 /// The first process enters `times` times, the others once.
-search::Model model(const std::vector<NodeId>& members, std::uint32_t times) {
-  search::Model model{.nodes = members};
+model_checker::Model model(const std::vector<NodeId>& members, std::uint32_t times) {
+  model_checker::Model model{.nodes = members};
   model.make = [members, times](NodeId id) {
     return std::make_unique<LockModel>(make_mutual_exclusion({members}),
                                        id == members.front() ? times : 1, LockModel::View{});
@@ -156,8 +156,8 @@ search::Model model(const std::vector<NodeId>& members, std::uint32_t times) {
   return model;
 }
 
-void check_exhaustively(const search::Model& model) {
-  const search::Result result = grading::search(model, {.max_states = 20'000});
+void check_exhaustively(const model_checker::Model& model) {
+  const model_checker::Result result = grading::model_check(model, {.max_states = 20'000});
   for (const auto& goal : result.goals) {
     EXPECT_TRUE(goal.reached) << "in no order of events: " << goal.name;
   }

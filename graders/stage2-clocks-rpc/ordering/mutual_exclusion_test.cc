@@ -6,9 +6,9 @@
 #include <functional>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
 #include "graders/stage2-clocks-rpc/ordering/lock_clients.h"
 #include "runtime/describe.h"
@@ -252,15 +252,15 @@ GRADED_TEST(MutualExclusion, RandomFaults, 1,
   const sim::WorldOptions options = {.network = {.max_latency = 300ms,
                                                  .duplication = 20_percent,
                                                  .long_delay = 5_percent,
-                                                 .longest_delay = 5s},
+                                                 .max_delay = 5s},
                                      .max_events = 100'000};
   for (const std::size_t size : {2U, 3U, 5U}) {
-    const sim::Storm schedule{.nodes = members_of_size(size), .pauses = 3};
-    simulate({.options = options, .storm = schedule, .runs = 15},
+    const sim::RandomFaults schedule{.nodes = members_of_size(size), .pauses = 3};
+    simulate({.options = options, .faults = schedule, .runs = 15},
              [&](World& world) { run_workload(world, size, 6); });
   }
   // In a short run, no later message repairs a mistake.
-  const sim::NetworkOptions wild = {.long_delay = 60_percent, .longest_delay = 5s};
+  const sim::NetworkOptions wild = {.long_delay = 60_percent, .max_delay = 5s};
   simulate({.options = {.network = wild, .max_events = 100'000}, .runs = 2'000}, [](World& world) {
     const bool is_doubled = world.seed() % 8 == 0;
     world.duplicate([=](const Envelope&) { return is_doubled; }, 1ms * (world.seed() % 9'001));

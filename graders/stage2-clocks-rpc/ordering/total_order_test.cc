@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/ordering/broadcast_group.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
@@ -36,7 +36,7 @@ GRADED_TEST(TotalOrder, AnyTextInGroupsOfAnySize, 1,
                                           std::string(20'000, 'x')};
   for (const std::size_t size : {1U, 2U, 3U, 5U, 7U}) {
     simulate({}, [&](World& world) {
-      grading::tell(fmt::format("{} members", size));
+      grading::log_step(fmt::format("{} members", size));
       const auto members = members_of_size(size);
       for (const NodeId id : members) world.add(id, [&] { return make_total_order({members}); });
       for (const auto& text : texts) {
@@ -176,11 +176,11 @@ GRADED_TEST(TotalOrder, RandomFaults, 1,
   const sim::WorldOptions options = {.network = {.max_latency = 300ms,
                                                  .duplication = 20_percent,
                                                  .long_delay = 5_percent,
-                                                 .longest_delay = 5s},
+                                                 .max_delay = 5s},
                                      .max_events = 300'000};
   for (const std::size_t size : {2U, 3U, 5U}) {
-    const sim::Storm schedule{.nodes = members_of_size(size), .pauses = 3};
-    simulate({.options = options, .storm = schedule, .runs = 7},
+    const sim::RandomFaults schedule{.nodes = members_of_size(size), .pauses = 3};
+    simulate({.options = options, .faults = schedule, .runs = 7},
              [&](World& world) { converse(world, size); });
     simulate({.runs = 25}, [&](World& world) { broadcast_at_random(world, size, 6, kind); });
   }

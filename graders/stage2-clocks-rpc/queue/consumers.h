@@ -14,9 +14,9 @@
 namespace octet::queue::trial {
 
 using namespace std::chrono_literals;
+using grading::log_step;
 using grading::simulate;
 using grading::simulate_each;
-using grading::tell;
 using sim::World;
 
 inline constexpr Duration visibility_timeout = std::chrono::seconds(10);

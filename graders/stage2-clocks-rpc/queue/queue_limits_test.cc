@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage2-clocks-rpc/queue/consumers.h"
 
 /// A queue gives up on messages, and forgets its history.
@@ -32,7 +32,7 @@ GRADED_TEST(
     world.run_for(surely_visible);
     users.expect_nothing("it is dead");
     users.expect_dead({"bad"}, "a dead message is reported once (2h.5)");
-    tell("the last delivery is acknowledged");
+    log_step("the last delivery is acknowledged");
     users.enqueue("late");
     for (int i = 0; i < 2; ++i) {
       users.expect_delivery("late", "it has a delivery left");
@@ -166,7 +166,7 @@ GRADED_TEST(Queue, MemoryAndDiskAreBounded, 1,
     work(users, 300);
     EXPECT_EQ(users.answers(), 301U);
     expect_small(world);
-    tell("a crash after each acknowledgement, so also soon after the log was rewritten");
+    log_step("a crash after each acknowledgement, so also soon after the log was rewritten");
     for (int i = 0; i < 300; ++i) {
       work(users, 1);
       users.restart();

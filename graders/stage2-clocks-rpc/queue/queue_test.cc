@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage2-clocks-rpc/queue/consumers.h"
 #include "runtime/describe.h"
 
@@ -159,7 +159,7 @@ GRADED_TEST(Queue, RedeliveryAfterTimeout, 1,
                             "on a busy queue (2h.2)";
   });
   simulate({}, [](World& world) {
-    tell("visibility_timeout is an hour");
+    log_step("visibility_timeout is an hour");
     Consumers users(world, 5, 1h);
     users.enqueue("a");
     users.expect_delivery("a", "it is visible");
@@ -185,7 +185,7 @@ GRADED_TEST(Queue, OneReceiptPerDelivery, 1,
     if (!crashes) {
       users.acknowledge(0);
       users.acknowledge(first.receipt);
-      tell("that acknowledgement was too late");
+      log_step("that acknowledgement was too late");
     }
     const auto second =
         users.expect_delivery("a", "its first delivery was not acknowledged (2h.3)");
@@ -256,7 +256,7 @@ GRADED_TEST(Queue, FifoOrder, 1,
       users.expect_delivery(std::to_string(i), "messages come in the order of acceptance (2h.4)");
   });
   simulate_each<bool>({}, {false, true}, [](World& world, bool crashes) {
-    tell("the application counts its tags down");
+    log_step("the application counts its tags down");
     Consumers users(world, 9);
     for (std::uint64_t tag = 1'000; tag > 990; --tag) users.enqueue(std::to_string(tag), tag);
     if (crashes) users.restart();

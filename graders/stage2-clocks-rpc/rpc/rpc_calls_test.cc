@@ -11,8 +11,8 @@
 #include <string_view>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 
 /// Calls over a network without faults.

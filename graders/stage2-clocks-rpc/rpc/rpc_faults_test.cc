@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/search.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/model_check.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 #include "runtime/describe.h"
 #include "runtime/random.h"
@@ -28,13 +28,13 @@ GRADED_TEST(Rpc, RandomFaults, 1,
                                                      .duplication = 20_percent,
                                                      .long_delay = 5_percent},
                                          .max_events = 1'000'000},
-                             .storm = {.nodes = {caller, 8},
-                                       .crashes = 3,
-                                       .torn_handlers = 3,
-                                       .pauses = 2,
-                                       .partitions = 2,
-                                       .jumps = 2,
-                                       .slow_disks = 2},
+                             .faults = {.nodes = {caller, 8},
+                                        .crashes = 3,
+                                        .torn_handlers = 3,
+                                        .pauses = 2,
+                                        .partitions = 2,
+                                        .jumps = 2,
+                                        .slow_disks = 2},
                              .runs = 40};
   simulate(trial, [](sim::World& world) {
     const auto takes = [](std::uint64_t execution, std::string_view) {
@@ -154,7 +154,7 @@ std::string body_of(std::uint64_t tag) {
   return fmt::format("call {}", tag);
 }
 
-std::size_t executions(const search::Snapshot& at, std::uint64_t tag) {
+std::size_t executions(const model_checker::Snapshot& at, std::uint64_t tag) {
   std::size_t found = 0;
   for (const ServerOutput& output : at.outputs<ServerOutput>(server)) {
     if (std::get<Execute>(output).body == body_of(tag)) ++found;
@@ -162,7 +162,7 @@ std::size_t executions(const search::Snapshot& at, std::uint64_t tag) {
   return found;
 }
 
-Description find_violation(const search::Snapshot& at, const ClientOutput& output) {
+Description find_violation(const model_checker::Snapshot& at, const ClientOutput& output) {
   if (const auto* call = std::get_if<NotExecuted>(&output)) {
     if (executions(at, call->tag) == 0) return {};
     return fmt::format("call {} ended as NotExecuted, but the handler executed it (2c.6)",
@@ -178,7 +178,7 @@ Description find_violation(const search::Snapshot& at, const ClientOutput& outpu
   return {};
 }
 
-Description find_violation(const search::Snapshot& at) {
+Description find_violation(const model_checker::Snapshot& at) {
   for (const std::uint64_t tag : {1, 2}) {
     if (executions(at, tag) > 1)
       return fmt::format("call {} must be executed at most once, but it was executed twice (2c.2)",
@@ -194,8 +194,8 @@ Description find_violation(const search::Snapshot& at) {
 }
 
 /// Two calls of one client. The handler answers at any time.
-search::Model two_calls(std::uint32_t crashes) {
-  search::Model model{
+model_checker::Model two_calls(std::uint32_t crashes) {
+  model_checker::Model model{
       .nodes = {caller, server},
       .make =
           [](NodeId id) {
@@ -216,9 +216,9 @@ search::Model two_calls(std::uint32_t crashes) {
       .max_duplicates = 1,
       .max_copies = 2};
   model.invariant("calls are executed at most once, and their outputs are true",
-                  [](const search::Snapshot& at) { return find_violation(at); });
+                  [](const model_checker::Snapshot& at) { return find_violation(at); });
   return model.prune("a server does not crash",
-                     [](const search::Snapshot& at) { return !at.is_up(server); });
+                     [](const model_checker::Snapshot& at) { return !at.is_up(server); });
 }
 
 /// Some designs need more messages than others, so the model checker may end before both calls
@@ -237,8 +237,8 @@ GRADED_TEST(Rpc, ModelCheck, 1,
             "(2c.2)") {
   expect_both_return();
   // A handler that draws a random pause can run in hundreds of ways. A few of them are enough.
-  const search::Bounds bounds{.max_states = 30'000, .max_choices = 4};
-  for (const std::uint32_t crashes : {0, 1}) grading::search(two_calls(crashes), bounds);
+  const model_checker::Bounds bounds{.max_states = 30'000, .max_choices = 4};
+  for (const std::uint32_t crashes : {0, 1}) grading::model_check(two_calls(crashes), bounds);
 }
 
 }  // namespace

@@ -4,9 +4,9 @@
 #include <string>
 #include <string_view>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 
 /// Clients that crash and restart (2c.7).

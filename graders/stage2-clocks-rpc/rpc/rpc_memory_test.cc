@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 
 /// Client and server forget calls that have ended (2c.5).

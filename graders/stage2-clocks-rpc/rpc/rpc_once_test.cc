@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
 
 /// Duplicated requests: before, during and after the execution of their call. Then the outputs of

@@ -5,10 +5,10 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage2-clocks-rpc/rpc/rpc_run.h"
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 
 /// Retries: often enough, not too often, and not forever (2c.1).
 namespace octet::rpc::trial {
@@ -38,7 +38,7 @@ GRADED_TEST(Rpc, EveryCallReturnsUnderLoss, 1,
 void play_one_call(World& world, Duration retry_interval) {
   constexpr Duration of_the_disk = 10ms;
   const Duration call_timeout = 100 * retry_interval;
-  grading::tell(fmt::format("retry_interval is {}", erase::duration_text(retry_interval)));
+  grading::log_step(fmt::format("retry_interval is {}", codec::duration_text(retry_interval)));
   RpcRun run(world, {.retry_interval = retry_interval, .call_timeout = call_timeout});
   std::vector<Duration> sent;
   world.drop([&](const sim::Envelope& message) {

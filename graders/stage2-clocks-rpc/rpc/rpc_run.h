@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "graders/dsl/calls.h"
+#include "graders/harness/calls.h"
 #include "runtime/description.h"
 #include "runtime/sim/world.h"
 #include "stage2-clocks-rpc/api/rpc.h"

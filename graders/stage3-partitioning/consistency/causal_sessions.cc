@@ -117,12 +117,12 @@ Description CausalSessions::check_dependencies(const Session& session, const std
     if (writes_[write].key != key) continue;
     if (!shows(shown, write)) {
       return describe("it depends on {}, and must see that or a later value (3g.2)",
-                      text_of(write));
+                      to_string(write));
     }
     for (const std::size_t old : shown) {
       if (!writes_[write].replaces.contains(old)) continue;
-      return describe("it depends on {}, which has replaced {} (3g.2)", text_of(write),
-                      text_of(old));
+      return describe("it depends on {}, which has replaced {} (3g.2)", to_string(write),
+                      to_string(old));
     }
   }
   return "";
@@ -159,7 +159,7 @@ bool CausalSessions::shows(const Writes& shown, std::size_t write) const {
   });
 }
 
-Description CausalSessions::text_of(std::size_t write) const {
+Description CausalSessions::to_string(std::size_t write) const {
   const auto& [key, value, replaces, past, writer] = writes_[write];
   if (!value) return describe("the deletion of {} in session {}", quote(key), writer);
   return describe("{} that session {} wrote to {}", quote(*value), writer, quote(key));

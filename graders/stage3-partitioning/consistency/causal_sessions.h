@@ -74,7 +74,7 @@ class CausalSessions {
   bool shows(const Writes& shown, std::size_t write) const;
   void see_deletions(Session& session, const std::string& key, const Writes& shown);
   Writes replacements_of(std::size_t write) const;
-  Description text_of(std::size_t write) const;
+  Description to_string(std::size_t write) const;
 
   StoreCluster& store_;
   std::vector<Write> writes_;

@@ -132,27 +132,27 @@ void expect_siblings(StoreCluster& store) {
   }
 }
 
-const sim::WorldOptions stormy{.network = {.loss = 3_percent,
-                                           .duplication = 3_percent,
-                                           .long_delay = 0.5_percent,
-                                           .longest_delay = 2s},
-                               .max_events = 1'000'000};
+const sim::WorldOptions faulty_world{.network = {.loss = 3_percent,
+                                                 .duplication = 3_percent,
+                                                 .long_delay = 0.5_percent,
+                                                 .max_delay = 2s},
+                                     .max_events = 1'000'000};
 
 /// If there are fewer members than nodes, slots move during the faults.
 void ask_under_random_faults(const Setup& setup) {
-  const sim::Storm schedule{.nodes = nodes_of_size(setup.nodes),
-                            .end = 6s,
-                            .longest = 1500ms,
-                            .crashes = 4,
-                            .torn_handlers = 4,
-                            .pauses = 2,
-                            .cuts = 4,
-                            .partitions = 3,
-                            .drifts = 2,
-                            .jumps = 2,
-                            .slow_disks = 2};
+  const sim::RandomFaults schedule{.nodes = nodes_of_size(setup.nodes),
+                                   .end = 6s,
+                                   .longest = 1500ms,
+                                   .crashes = 4,
+                                   .torn_handlers = 4,
+                                   .pauses = 2,
+                                   .cuts = 4,
+                                   .partitions = 3,
+                                   .drifts = 2,
+                                   .jumps = 2,
+                                   .slow_disks = 2};
   std::size_t done = 0;
-  simulate({.options = stormy, .storm = schedule}, [&](World& world) {
+  simulate({.options = faulty_world, .faults = schedule}, [&](World& world) {
     StoreCluster store(world, setup);
     const StrongHistory history(store);
     CausalSessions sessions(store);

@@ -34,7 +34,7 @@ Description InvariantChecker::check_all() {
 Description InvariantChecker::check_node(NodeId id, Leader& leader) {
   leader.handled = world_.handled(id);
   View view = world_.view<View>(id);
-  const bool is_new = leader.incarnation != world_.lives(id);
+  const bool is_new = leader.incarnation != world_.incarnation(id);
   if (!is_new && view == leader.view) return "";
   const auto [shown, wrong] = writes_.shown_in(view);
   if (!wrong.empty())
@@ -44,7 +44,7 @@ Description InvariantChecker::check_node(NodeId id, Leader& leader) {
     if (Description early = check_causality(id, shown); !early.empty()) return early;
   }
   if (is_new) {
-    leader.incarnation = world_.lives(id);
+    leader.incarnation = world_.incarnation(id);
     leader.shown.reset();
     leader.arrived.clear();
   }
@@ -62,7 +62,7 @@ Description InvariantChecker::check_node(NodeId id, Leader& leader) {
 /// shows everything that was on disk.
 Description InvariantChecker::gone(NodeId id, const Leader& leader,
                                    const Writes::Numbers& shown) const {
-  const bool is_new = leader.incarnation != world_.lives(id);
+  const bool is_new = leader.incarnation != world_.incarnation(id);
   const Description missing = writes_.missing(is_new ? leader.on_disk : leader.shown, shown);
   if (missing.empty()) return "";
   return is_new ? describe(
@@ -83,7 +83,7 @@ Description InvariantChecker::check_causality(NodeId id, const Writes::Numbers& 
     const Description missing = writes_.missing(writes_.causes(each), shown);
     if (missing.empty()) continue;
     return describe("leader {} must show a cause before its effect, but shows {} without {} (3d.4)",
-                    id, writes_.text_of(each), missing);
+                    id, writes_.to_string(each), missing);
   }
   return "";
 }

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "graders/dsl/text.h"
-#include "graders/dsl/world/steps.h"
+#include "graders/harness/text.h"
+#include "graders/harness/world/steps.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 namespace octet::multi_leader::trial {
 namespace {
@@ -26,7 +26,7 @@ const std::vector<NodeId>& add_leaders(World& world, const Topology& topology,
 template <class Map>
 Description difference(NodeId one, const Map& first, NodeId other, const Map& second) {
   const auto shown = [](const auto& value) {
-    return grading::shortened(erase::to_json(value), 100);
+    return grading::shortened(codec::to_json(value), 100);
   };
   const auto at = [&](NodeId id, const Map& values, const std::string& key) {
     const auto found = values.find(key);
@@ -56,9 +56,9 @@ constexpr Duration step = std::chrono::milliseconds(10);
 
 }  // namespace
 
-std::string text_of(const View& view) {
+std::string to_string(const View& view) {
   std::string text;
-  erase::write_json(text, view);
+  codec::write_json(text, view);
   return grading::shortened(text, 300);
 }
 
@@ -105,13 +105,13 @@ void Group::write(Writes::Number number) {
   if (!is_there(at) || checker_.shown(at)[number]) return;
   fail(describe(
       "a write must take effect at once at its leader, but after {} leader {} shows {} (3d.1)",
-      checker_.writes().text_of(number), at, text_of(view(at))));
+      checker_.writes().to_string(number), at, to_string(view(at))));
 }
 
 void Group::wait_until_converged(NodeId one, NodeId other) {
   if (world_.run_until([&] { return view(one) == view(other); }, bound())) return;
   fail(describe("leader {} and leader {} must show the same within {}, but {} (3d.1)", one, other,
-                erase::duration_text(bound()), difference(one, view(one), other, view(other))));
+                codec::duration_text(bound()), difference(one, view(one), other, view(other))));
 }
 
 View Group::expect_agreement(Duration within) {
@@ -119,7 +119,7 @@ View Group::expect_agreement(Duration within) {
   if (is_reached) world_.run_for(3 * config_.sync_interval);
   if (agree()) return view(leaders().front());
   fail(describe("all leaders must agree {} in a {}, but {}",
-                is_reached ? "and stay so" : fmt::format("within {}", erase::duration_text(within)),
+                is_reached ? "and stay so" : fmt::format("within {}", codec::duration_text(within)),
                 topology_.name, disagreement()));
 }
 

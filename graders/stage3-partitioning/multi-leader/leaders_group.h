@@ -82,7 +82,7 @@ class Group {
 };
 
 /// {"values":{"x":"1"},"counters":{"hits":2}}.
-std::string text_of(const View& view);
+std::string to_string(const View& view);
 
 }  // namespace octet::multi_leader::trial
 
@@ -91,7 +91,7 @@ namespace octet::multi_leader {
 /// GoogleTest looks beside a type for the function that prints it. This one is static, because a
 /// solution may have one of the same name.
 [[maybe_unused]] static void PrintTo(const View& view, std::ostream* out) {
-  *out << trial::text_of(view);
+  *out << trial::to_string(view);
 }
 
 }  // namespace octet::multi_leader

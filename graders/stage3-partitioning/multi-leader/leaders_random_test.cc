@@ -7,11 +7,11 @@ namespace octet::multi_leader::trial {
 namespace {
 
 /// As `unreliable`, with more messages lost.
-const sim::WorldOptions stormy = {.network = {.loss = 5_percent,
-                                              .duplication = 10_percent,
-                                              .long_delay = 2_percent,
-                                              .longest_delay = 3s},
-                                  .max_events = 500'000};
+const sim::WorldOptions faulty_world = {.network = {.loss = 5_percent,
+                                                    .duplication = 10_percent,
+                                                    .long_delay = 2_percent,
+                                                    .max_delay = 3s},
+                                        .max_events = 500'000};
 
 /// Some leader writes once per `every`.
 void keep_writing(World& world, Group& group, Duration every, Duration until) {
@@ -31,17 +31,17 @@ GRADED_TEST(MultiLeader, RandomFaults, 1,
             "taken effect once (3d.1 to 3d.5)") {
   for (const std::size_t size : {4U, 7U}) {
     for (const bool causal : {false, true}) {
-      const sim::Storm schedule{.nodes = mesh(size).leaders,
-                                .end = 8s,
-                                .longest = 2s,
-                                .crashes = 4,
-                                .torn_handlers = 4,
-                                .cuts = 4,
-                                .partitions = 2,
-                                .drifts = 2,
-                                .jumps = 2,
-                                .slow_disks = 2};
-      simulate({.options = stormy, .storm = schedule, .runs = 2}, [&](World& world) {
+      const sim::RandomFaults schedule{.nodes = mesh(size).leaders,
+                                       .end = 8s,
+                                       .longest = 2s,
+                                       .crashes = 4,
+                                       .torn_handlers = 4,
+                                       .cuts = 4,
+                                       .partitions = 2,
+                                       .drifts = 2,
+                                       .jumps = 2,
+                                       .slow_disks = 2};
+      simulate({.options = faulty_world, .faults = schedule, .runs = 2}, [&](World& world) {
         Group group(world, random_graph(size, world.seed()), {.causal = causal});
         keep_writing(world, group, 60ms, 7s);
         world.run_for(8s);

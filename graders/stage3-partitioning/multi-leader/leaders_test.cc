@@ -135,7 +135,8 @@ void miss_much(World& world, bool is_silent) {
     EXPECT_TRUE(view.values == all.values)
         << "leader " << mention(id)
         << " must show all 900 values when it has been connected for 800ms, "
-        << "but it shows " << view.values.size() << " values: " << text_of(view) << " (3d.1, 3d.7)";
+        << "but it shows " << view.values.size() << " values: " << to_string(view)
+        << " (3d.1, 3d.7)";
   }
 }
 

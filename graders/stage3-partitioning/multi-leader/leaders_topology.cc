@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "graders/dsl/random.h"
+#include "graders/harness/random.h"
 
 namespace octet::multi_leader::trial {
 namespace {

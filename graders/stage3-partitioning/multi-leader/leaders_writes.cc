@@ -1,16 +1,16 @@
 #include "graders/stage3-partitioning/multi-leader/leaders_writes.h"
 
-#include "graders/dsl/text.h"
+#include "graders/harness/text.h"
 #include "runtime/check.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 namespace octet::multi_leader::trial {
 namespace {
 
 Description in_quotes(const std::string& text) {
   std::string out;
-  erase::write_json_string(out, grading::shortened(text, 60));
+  codec::write_json_string(out, grading::shortened(text, 60));
   return describe_json(describe_json(out));
 }
 
@@ -96,12 +96,12 @@ Description Writes::missing(const Numbers& these, const Numbers& shown) const {
   for (Number each = 0; each < size(); ++each) {
     if (!these[each] || shown[each]) continue;
     const Numbers instead = shown_instead_of(each, shown);
-    if (instead.none()) return text_of(each);
+    if (instead.none()) return to_string(each);
     const Numbers earlier = instead & writes_[each].beats;
     for (Number other = 0; earlier.any() && other < size(); ++other) {
       if (!earlier[other]) continue;
-      return describe("{} (it shows {}, which leader {} had seen and replaced)", text_of(each),
-                      text_of(other), at(each));
+      return describe("{} (it shows {}, which leader {} had seen and replaced)", to_string(each),
+                      to_string(other), at(each));
     }
   }
   return "";
@@ -112,7 +112,7 @@ Writes::Numbers Writes::shown_instead_of(Number write, const Numbers& shown) con
   return set == nullptr ? Numbers() : shown & keys_.at(set->key).sets;
 }
 
-Description Writes::text_of(Number write) const {
+Description Writes::to_string(Number write) const {
   const NodeId leader = at(write);
   if (const auto* set = std::get_if<Set>(&input(write))) {
     return describe("{} = {} of leader {}", in_quotes(set->key), in_quotes(set->value), leader);

@@ -48,7 +48,7 @@ class Writes {
   const Numbers& causes(Number write) const { return writes_[write].causes; }
 
   /// "\"x\" = \"5\" of leader 4".
-  Description text_of(Number write) const;
+  Description to_string(Number write) const;
 
  private:
   struct Write {

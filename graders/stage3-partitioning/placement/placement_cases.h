@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "graders/dsl/random.h"
+#include "graders/harness/random.h"
 #include "stage3-partitioning/api/solution.h"
 
 /// Test cases for placements: keys and members.

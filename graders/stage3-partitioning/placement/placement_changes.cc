@@ -5,7 +5,7 @@
 #include <ranges>
 #include <span>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage3-partitioning/placement/placement_checks.h"
 
 namespace octet::grading::placing {

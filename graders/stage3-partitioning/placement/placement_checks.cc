@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <set>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 
 namespace octet::grading::placing {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage3-partitioning/placement/placement_cases.h"
 
 /// Rules for all placements, checked with every hash. Each function ends the test if a rule is

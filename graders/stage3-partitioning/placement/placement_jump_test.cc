@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage3-partitioning/placement/placement_shares.h"
 
 namespace octet::grading::placing {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <functional>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 
 namespace octet::grading::placing {
 namespace {
@@ -141,7 +141,7 @@ void CheckedRanges::make(const Change& change) {
   std::string key(change.key);
   const bool result = change.make(key);
   std::ranges::fill(key, '?');
-  tell(change.call);
+  log_step(change.call);
   if (result != change.is_possible) {
     fail(fmt::format("{} must return {}, but it returns {} (3a.11)", change.call,
                      change.is_possible, result));

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage3-partitioning/placement/placement_ranges.h"
 
 namespace octet::grading::placing {
@@ -36,13 +36,13 @@ GRADED_TEST(Ranges, SplitMergeAndMove, 1,
             "split, merge and move give ranges the right owners, or return false and change "
             "nothing (3a.11)") {
   CheckedRanges map(7);
-  tell("nothing to split, merge or move");
+  log_step("nothing to split, merge or move");
   map.split("", 9);
   map.merge("");
   map.merge("m");
   map.move("m", 9);
   map.look_up(words);
-  tell("a range in the middle of others");
+  log_step("a range in the middle of others");
   map.split("m", 3);
   map.split("d", 5);
   map.split("t", 4'000'000'000);
@@ -53,7 +53,7 @@ GRADED_TEST(Ranges, SplitMergeAndMove, 1,
   map.move("da", 9);
   map.move("c", 9);
   map.look_up(words);
-  tell("the first, one in the middle, the last");
+  log_step("the first, one in the middle, the last");
   map.move("", 11);
   map.move("m", 12);
   map.move("t", 13);
@@ -123,20 +123,20 @@ GRADED_TEST(Ranges, EpochsRise, 1,
   map.split("t", 2);  // and now the lower one is
   map.merge("m");
   map.merge("d");
-  tell("a range that is often moved is merged with one that is not");
+  log_step("a range that is often moved is merged with one that is not");
   for (std::uint32_t owner = 10; owner < 20; ++owner) map.move("t", owner);
   map.merge("t");
   map.split("t", 30);
   for (std::uint32_t owner = 10; owner < 20; ++owner) map.move("", owner);
   map.merge("t");
-  tell("the same ranges appear again and again");
+  log_step("the same ranges appear again and again");
   for (int i = 0; i < 100; ++i) {
     map.split("k", 1);
     map.split("x", 1);
     map.merge("k");
     map.merge("x");
   }
-  tell("refused calls change nothing");
+  log_step("refused calls change nothing");
   map.split("", 5);
   map.merge("q");
   map.move("q", 5);
@@ -172,10 +172,10 @@ GRADED_TEST(Ranges, RandomChangesFollowTheRules, 1,
   for (int run = 0; run < 20; ++run) {
     std::vector<std::string> test_log;  // of this run alone
     try {
-      const TellsInstead here([&](const std::string& line) { test_log.push_back(line); });
+      const LogRedirect here([&](const std::string& line) { test_log.push_back(line); });
       change_at_random(random);
     } catch (const Failed&) {
-      for (const std::string& line : test_log) tell(line);
+      for (const std::string& line : test_log) log_step(line);
       throw;
     }
   }

@@ -1,7 +1,7 @@
 
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage3-partitioning/placement/placement_shares.h"
 
 namespace octet::grading::placing {

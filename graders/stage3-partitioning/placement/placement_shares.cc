@@ -39,7 +39,7 @@ void expect_shares_to_follow(const Kind& kind, const std::vector<NodeId>& ids,
   const std::vector<std::string> keys = users(random, 20'000);
   const auto placement = kind.make(HashKind::usual);
   for (const std::vector<std::uint32_t>& row : weights) {
-    tell(fmt::format("the weights are {}", fmt::join(row, ", ")));
+    log_step(fmt::format("the weights are {}", fmt::join(row, ", ")));
     std::vector<Member> members;
     for (std::size_t i = 0; i < ids.size(); ++i) members.push_back({ids[i], row[i]});
     for (const Member& member : members) placement->add(member);
@@ -48,7 +48,7 @@ void expect_shares_to_follow(const Kind& kind, const std::vector<NodeId>& ids,
 }
 
 void expect_shares_far_apart(const Kind& kind, Random& random) {
-  tell("nodes 11, 111 and 1 have the weights 1, 3 and 60");
+  log_step("nodes 11, 111 and 1 have the weights 1, 3 and 60");
   // The lightest has some 780 keys: B(50000, 1 / 64, 0.75 / 64) = 2e-12.
   const std::vector<Member> members = {{11, 1}, {111, 3}, {1, 60}};
   const auto placement = placed(kind, HashKind::usual, members);

@@ -169,7 +169,8 @@ void return_to_an_owner(World& world, std::size_t other) {
   const std::size_t put = store.put(owners.front(), "k", "a");
   const std::size_t get = store.get(owners.front(), "k");
   world.run_for(350ms).heal().partition({{owners.front(), owners[other]}});
-  grading::tell("no fallback can be reached, so the coordinator must ask the owners again (3e.7)");
+  grading::log_step(
+      "no fallback can be reached, so the coordinator must ask the owners again (3e.7)");
   store.stored(put);
   store.got(get);
 }

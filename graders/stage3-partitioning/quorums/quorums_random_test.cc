@@ -4,24 +4,24 @@
 namespace octet::store::trial {
 namespace {
 
-const sim::WorldOptions stormy{.network = {.loss = 3_percent,
-                                           .duplication = 3_percent,
-                                           .long_delay = 0.5_percent,
-                                           .longest_delay = 3s},
-                               .max_events = 1'000'000};
+const sim::WorldOptions faulty_world{.network = {.loss = 3_percent,
+                                                 .duplication = 3_percent,
+                                                 .long_delay = 0.5_percent,
+                                                 .max_delay = 3s},
+                                     .max_events = 1'000'000};
 
 void ask_under_random_faults(const Setup& setup, std::uint64_t runs) {
-  const sim::Storm schedule{.nodes = nodes_of_size(5),
-                            .begin = 500ms,
-                            .end = 6s,
-                            .longest = 1500ms,
-                            .crashes = 4,
-                            .torn_handlers = 4,
-                            .cuts = 4,
-                            .partitions = 3,
-                            .slow_disks = 2};
+  const sim::RandomFaults schedule{.nodes = nodes_of_size(5),
+                                   .begin = 500ms,
+                                   .end = 6s,
+                                   .longest = 1500ms,
+                                   .crashes = 4,
+                                   .torn_handlers = 4,
+                                   .cuts = 4,
+                                   .partitions = 3,
+                                   .slow_disks = 2};
   std::size_t done = 0;
-  simulate({.options = stormy, .storm = schedule, .runs = runs}, [&](World& world) {
+  simulate({.options = faulty_world, .faults = schedule, .runs = runs}, [&](World& world) {
     StoreCluster store(world, setup);
     keep_asking(store, 30ms, 6s);
     world.run_for(7s);

@@ -65,7 +65,7 @@ void ask_with(World& world, StoreCluster& store, bool has_one, std::size_t copie
   for (const NodeId owner : store.owners(key)) {
     if (reached.size() < store.others(key).size() + copies) reached.push_back(owner);
   }
-  grading::tell(describe("node {} can reach {}", node, count_of(copies, "copy", "copies")));
+  grading::log_step(describe("node {} can reach {}", node, count_of(copies, "copy", "copies")));
   world.partition({reached});
   const std::size_t put = store.put(node, key, "a");
   const std::size_t get = store.get(node, key);

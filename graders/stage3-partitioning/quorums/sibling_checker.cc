@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <span>
 
-#include "graders/dsl/text.h"
+#include "graders/harness/text.h"
+#include "runtime/codec/shown.h"
 #include "runtime/describe.h"
-#include "runtime/erase/shown.h"
 
 namespace octet::store::trial {
 namespace {
@@ -64,7 +64,7 @@ Description SiblingChecker::end(std::size_t number, const Output& how) {
   if (!has_failed && request.write.has_value() == std::holds_alternative<Got>(how)) {
     return "a Get must end as Got or Failed, and a write as Stored, Failed or Unknown, but it "
            "ended as " +
-           erase::shown(how).name;
+           codec::shown(how).name;
   }
   if (!request.write) return has_failed ? "" : end_read(request, std::get<Got>(how));
   Key& key = keys_.at(request.key);

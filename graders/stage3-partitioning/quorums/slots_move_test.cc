@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "graders/stage3-partitioning/quorums/store_load.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 /// A store whose slots move while clients use it.
 namespace octet::store::trial {
@@ -19,7 +19,7 @@ void wait_until_empty(const StoreCluster& store, const std::vector<NodeId>& node
   fail(
       describe("node {} has left the map and must give its slots away, but it still serves one "
                "after {} (3e.8)",
-               left, erase::duration_text(bound)));
+               left, codec::duration_text(bound)));
 }
 
 /// The new owners do not have the slots yet, and the old owners are down.
@@ -165,18 +165,18 @@ GRADED_TEST(SlotsMove, ValuesStayReadable, 1,
 GRADED_TEST(SlotsMove, RandomFaults, 1,
             "reads show what was Stored and not replaced while nodes join, leave and crash; nodes "
             "that left hold nothing (3e.3, 3e.8)") {
-  const sim::Storm schedule{.nodes = {21, 4, 37, 9, 2, 58},
-                            .begin = 500ms,
-                            .end = 8s,
-                            .longest = 1s,
-                            .crashes = 4,
-                            .torn_handlers = 3,
-                            .cuts = 3,
-                            .partitions = 2};
+  const sim::RandomFaults schedule{.nodes = {21, 4, 37, 9, 2, 58},
+                                   .begin = 500ms,
+                                   .end = 8s,
+                                   .longest = 1s,
+                                   .crashes = 4,
+                                   .torn_handlers = 3,
+                                   .cuts = 3,
+                                   .partitions = 2};
   std::size_t done = 0;
   const sim::WorldOptions lossy{.network = {.loss = 2_percent, .duplication = 2_percent},
                                 .max_events = 1'000'000};
-  simulate({.options = lossy, .storm = schedule, .runs = 3}, [&](World& world) {
+  simulate({.options = lossy, .faults = schedule, .runs = 3}, [&](World& world) {
     StoreCluster store(world, {.nodes = 6, .members = 3, .partitions = 3});
     const SlotMap last = keep_changing_maps(store, 2s, 8s);
     keep_asking(store, 25ms, 8s);

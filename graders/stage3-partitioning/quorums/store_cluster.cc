@@ -4,17 +4,17 @@
 
 #include <algorithm>
 
-#include "graders/dsl/text.h"
+#include "graders/harness/text.h"
+#include "runtime/codec/json.h"
+#include "runtime/codec/shown.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
-#include "runtime/erase/shown.h"
 
 namespace octet::store::trial {
 namespace {
 
 template <class T>
-std::string text_of(const T& what) {
-  const Shown shown = erase::shown(what);
+std::string to_string(const T& what) {
+  const Shown shown = codec::shown(what);
   return grading::shortened(shown.name + shown.json, 100);
 }
 
@@ -24,8 +24,8 @@ trace::Outcome outcome_of(const Output& output) {
 }
 
 [[noreturn]] void fail_by_its_end(const ClientCall& asked, const char* why) {
-  fail(describe("{} at node {} {}, but it ended as {} (3e.1)", text_of(asked.what), asked.node, why,
-                erase::shown(*asked.end).name));
+  fail(describe("{} at node {} {}, but it ended as {} (3e.1)", to_string(asked.what), asked.node,
+                why, codec::shown(*asked.end).name));
 }
 
 }  // namespace
@@ -83,7 +83,7 @@ StoreCluster::StoreCluster(World& world, const Setup& setup)
     const ClientCall& asked = asked_[request];
     const Description wrong = rules_.end(request, *asked.end);
     if (wrong.empty()) return wrong;
-    return describe("node {} answered {}: {}", asked.node, text_of(asked.what), wrong);
+    return describe("node {} answered {}: {}", asked.node, to_string(asked.what), wrong);
   });
   for (const NodeId id : nodes_) {
     world.add(id, [config = config_] { return make_store_node(config); });
@@ -135,7 +135,7 @@ void StoreCluster::on_output(NodeId node, const Output& output) {
   if (!request) {
     world_.fail(
         "each request ends exactly once (3e.6)",
-        describe("node {} answers {}, but has no such request in flight", node, text_of(output)));
+        describe("node {} answers {}, but has no such request in flight", node, to_string(output)));
     return;
   }
   if (is_success(output)) ++done_;
@@ -151,8 +151,8 @@ const Output& StoreCluster::wait(std::size_t request) {
   if (!world_.run_until([&] { return asked(request).end.has_value(); }, left)) {
     fail(fmt::format(
         "{} must end within its request_timeout of {}, and is still open after {} (3e.6)",
-        text_of(asked(request).what), erase::duration_text(config_.request_timeout),
-        erase::duration_text(settled())));
+        to_string(asked(request).what), codec::duration_text(config_.request_timeout),
+        codec::duration_text(settled())));
   }
   return *asked(request).end;
 }

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/calls.h"
+#include "graders/harness/calls.h"
 #include "graders/stage3-partitioning/quorums/sibling_checker.h"
 #include "graders/stage3-partitioning/scenarios.h"
 #include "stage3-partitioning/api/solution.h"

@@ -5,8 +5,8 @@
 #include <map>
 #include <memory>
 
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 namespace octet::store::trial {
 namespace {
@@ -116,7 +116,7 @@ void answer_late(World& world, Level level, bool moved) {
     const Duration took = store.asked(request).ended_at - store.asked(request).at;
     if (took <= timeout + 20ms) continue;  // its answer may wait for the disk
     fail(fmt::format("a request must end within its request_timeout of {}, but takes {} (3e.6)",
-                     erase::duration_text(timeout), erase::duration_text(took)));
+                     codec::duration_text(timeout), codec::duration_text(took)));
   }
 }
 

@@ -28,7 +28,7 @@ void StoreWorkload::on_start(NodeId id) {
 }
 
 void StoreWorkload::use(const SlotMap& map) {
-  grading::tell(fmt::format("map {}", static_cast<std::uint64_t>(map.epoch)));
+  grading::log_step(fmt::format("map {}", static_cast<std::uint64_t>(map.epoch)));
   map_ = map;
   for (const NodeId id : servers()) {
     if (processes().is_up(id)) processes().input(id, encode(Input(NewMap{map_})));

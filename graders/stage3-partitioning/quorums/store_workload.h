@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "graders/dsl/processes/workload.h"
+#include "graders/harness/processes/workload.h"
 #include "graders/stage3-partitioning/quorums/store_cluster.h"
 #include "runtime/describe.h"
 

@@ -11,8 +11,8 @@
 namespace octet::rebalancing::trial {
 namespace {
 
+using grading::log_step;
 using grading::Random;
-using grading::tell;
 using slots::plan;
 
 std::size_t owned_by(const SlotMap& map, NodeId id) {
@@ -25,7 +25,7 @@ std::size_t moved(const SlotMap& from, const SlotMap& to) {
   return slots;
 }
 
-std::string text_of(const std::vector<NodeId>& members) {
+std::string to_string(const std::vector<NodeId>& members) {
   std::string text;
   for (const NodeId id : members) text += fmt::format("{}{}", text.empty() ? "" : ", ", id.value);
   return "{" + text + "}";
@@ -50,19 +50,19 @@ void expect_equal_shares(const SlotMap& map, const std::vector<NodeId>& members)
   for (const NodeId id : members) shares.push_back(owned_by(map, id));
   const auto [least, most] = std::ranges::minmax(shares);
   EXPECT_LE(most, least + 1) << "shares must differ by at most one slot, but members "
-                             << text_of(members) << " own " << trial::text_of(map) << " (3b.6)";
+                             << to_string(members) << " own " << trial::to_string(map) << " (3b.6)";
   for (std::size_t first = 0; first < map.owners.size(); first += map.copies) {
     std::map<NodeId, std::size_t> copies;
     for (const NodeId id : members) copies[id] = 0;
     for (std::size_t i = first; i < first + map.copies; ++i) {
       ASSERT_TRUE(copies.contains(map.owners[i]))
-          << "slot " << i << " must belong to one of " << text_of(members) << " (3b.6)";
+          << "slot " << i << " must belong to one of " << to_string(members) << " (3b.6)";
       ++copies[map.owners[i]];
     }
     const auto [fewest, many] = std::ranges::minmax(std::views::values(copies));
     EXPECT_LE(many, fewest + 1) << "the copies of partition " << first / map.copies
-                                << " must be spread evenly over " << text_of(members)
-                                << ", but the map is " << trial::text_of(map) << " (3b.6)";
+                                << " must be spread evenly over " << to_string(members)
+                                << ", but the map is " << trial::to_string(map) << " (3b.6)";
   }
 }
 
@@ -156,8 +156,8 @@ GRADED_TEST(Plan, FewSlotsMove, 1,
       const std::size_t fewest = fewest_moves(map, members);
       // With several copies a slot may have to make room for another slot.
       EXPECT_LE(moved(map, next), copies == 1 ? fewest : 2 * fewest)
-          << "too many slots move when members " << text_of(before) << " become "
-          << text_of(members) << " (3b.6)";
+          << "too many slots move when members " << to_string(before) << " become "
+          << to_string(members) << " (3b.6)";
       map = next;
     }
   }
@@ -170,11 +170,11 @@ GRADED_TEST(Plan, FewSlotsMove, 1,
     const std::vector<NodeId> next_members = some_members(random, 1 + random.below(12));
     const SlotMap next = plan(uneven, next_members);
     EXPECT_EQ(moved(uneven, next), fewest_moves(uneven, next_members))
-        << "slots move when " << text_of(next_members) << " take over " << trial::text_of(uneven)
-        << " (3b.6)";
+        << "slots move when " << to_string(next_members) << " take over "
+        << trial::to_string(uneven) << " (3b.6)";
     uneven = next;
   }
-  tell("changes of members with one copy and with three");
+  log_step("changes of members with one copy and with three");
 }
 
 }  // namespace

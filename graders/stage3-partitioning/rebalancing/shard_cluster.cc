@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
+#include "runtime/codec/json.h"
+#include "runtime/codec/shown.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
-#include "runtime/erase/shown.h"
 
 namespace octet::rebalancing::trial {
 namespace {
@@ -92,7 +92,7 @@ void ShardCluster::announce(const SlotMap& map, const std::vector<NodeId>& to) {
 void ShardCluster::wait_until_settled(const SlotMap& map) {
   if (world_.run_until([&] { return unsettled(map).empty(); }, bound())) return;
   fail(describe("map {}, {}, must be in place after {}, but {} (3b.7)", number(map.epoch),
-                text_of(map), erase::duration_text(bound()), unsettled(map)));
+                to_string(map), codec::duration_text(bound()), unsettled(map)));
 }
 
 void ShardCluster::wait_until_serving(NodeId server, bool is_serving) {
@@ -198,8 +198,8 @@ void ShardCluster::end(std::size_t call, const Result& result) {
   if (!fits(called.operation, result)) {
     world_.fail("a result is what its operation gives",
                 fmt::format("a Get must return Found and a write Written, but {} gets {} for {}",
-                            client_name(called.client), erase::shown(result).name,
-                            text_of(called.operation)));
+                            client_name(called.client), codec::shown(result).name,
+                            to_string(called.operation)));
     return;
   }
   ++done_;
@@ -218,7 +218,7 @@ Result ShardCluster::wait_until_done(std::size_t call) {
   if (world_.run_until([&] { return is_done(call); }, bound())) return result(call);
   const Called& called = calls_.at(call);
   fail(fmt::format("{} must be done after {} of retries, but {} still has no result (3b.7)",
-                   text_of(called.operation), erase::duration_text(bound()),
+                   to_string(called.operation), codec::duration_text(bound()),
                    client_name(called.client)));
 }
 
@@ -228,7 +228,7 @@ Output ShardCluster::ask(NodeId server, RequestId id, const Operation& operation
   hand_over(server, {id, operation});
   if (!world_.run_until([&] { return answer.has_value(); }, bound())) {
     fail(describe("{} must answer {}, but it does not in {} (3b.5)", name(server),
-                  text_of(operation), erase::duration_text(bound())));
+                  to_string(operation), codec::duration_text(bound())));
   }
   return *answer;
 }
@@ -240,7 +240,7 @@ Result ShardCluster::ask_until_done(NodeId server, RequestId id, const Operation
     if (const auto* done = std::get_if<Done>(&answer)) return done->result;
     if (world_.now() >= end) {
       fail(describe("{} must do {}, but it answers NotOwner for {} (3b.7)", name(server),
-                    text_of(operation), erase::duration_text(bound())));
+                    to_string(operation), codec::duration_text(bound())));
     }
     world_.run_for(soon);
   }

@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
-#include "graders/dsl/text.h"
+#include "graders/harness/text.h"
+#include "runtime/codec/json.h"
+#include "runtime/codec/shown.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
-#include "runtime/erase/shown.h"
 
 namespace octet::rebalancing::trial {
 namespace {
@@ -30,7 +30,7 @@ checker::Invocation invocation_of(const Operation& operation) {
 
 template <class Content>
 std::string as_text(const Content& content, std::size_t most) {
-  const Shown shown = erase::shown(content);
+  const Shown shown = codec::shown(content);
   return grading::shortened(shown.name + shown.json, most);
 }
 
@@ -70,12 +70,12 @@ std::string ShardHistory::check_versions(std::size_t index) const {
     if (is_get(call.what)) continue;
     return fmt::format(
         "each write must get its own version, but {} and {} both got version {} (3b.3)",
-        text_of(other.what), text_of(call.what), version);
+        to_string(other.what), to_string(call.what), version);
   }
   if (version > writes || (version == 0 && !is_get(call.what))) {
     return fmt::format(
         "a version must be the number of a write, but {} got version {} after {} (3b.3)",
-        text_of(call.what), version, count_of(writes, "write of that key", "writes of that key"));
+        to_string(call.what), version, count_of(writes, "write of that key", "writes of that key"));
   }
   for (std::size_t i = 0; i < index; ++i) {
     const Called& other = calls_[i];
@@ -84,7 +84,7 @@ std::string ShardHistory::check_versions(std::size_t index) const {
     if (before < version || (before == version && is_get(call.what))) continue;
     return fmt::format(
         "versions must rise, but {} got version {}, and {} before it had got version {} (3b.1)",
-        text_of(call.what), version, text_of(other.what), before);
+        to_string(call.what), version, to_string(other.what), before);
   }
   return "";
 }
@@ -102,10 +102,10 @@ Description ShardHistory::check_value(std::size_t index) const {
     const auto expected = put == nullptr ? std::nullopt : std::optional(put->value);
     if (found.value == expected) continue;
     return describe("{} must find what {} left with version {}, but it found {} (3b.3)",
-                    text_of(call.what), text_of(other.what), found.version, shown(found.value));
+                    to_string(call.what), to_string(other.what), found.version, shown(found.value));
   }
   if (found.version == 0 && found.value) {
-    return describe("{} found {}, but no client has written that key (3b.1)", text_of(call.what),
+    return describe("{} found {}, but no client has written that key (3b.1)", to_string(call.what),
                     shown(found.value));
   }
   return "";
@@ -120,15 +120,15 @@ const std::string& key_of(const Operation& operation) {
                     operation);
 }
 
-std::string text_of(const Operation& operation) {
+std::string to_string(const Operation& operation) {
   return as_text(operation, 80);
 }
 
-std::string text_of(const Result& result) {
+std::string to_string(const Result& result) {
   return as_text(result, 200);
 }
 
-std::string text_of(const Output& output) {
+std::string to_string(const Output& output) {
   return as_text(output, 200);
 }
 

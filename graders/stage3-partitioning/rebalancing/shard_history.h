@@ -45,9 +45,9 @@ bool fits(const Operation& operation, const Result& result);
 const std::string& key_of(const Operation& operation);
 
 /// Put{"key":"x","value":"1"}.
-std::string text_of(const Operation& operation);
-std::string text_of(const Result& result);
-std::string text_of(const Output& output);
+std::string to_string(const Operation& operation);
+std::string to_string(const Result& result);
+std::string to_string(const Output& output);
 
 }  // namespace octet::rebalancing::trial
 
@@ -57,16 +57,16 @@ namespace octet::rebalancing {
 // because a solution may have some of the same name.
 
 [[maybe_unused]] static void PrintTo(const Found& found, std::ostream* out) {
-  *out << trial::text_of(Result(found));
+  *out << trial::to_string(Result(found));
 }
 [[maybe_unused]] static void PrintTo(const Written& written, std::ostream* out) {
-  *out << trial::text_of(Result(written));
+  *out << trial::to_string(Result(written));
 }
 [[maybe_unused]] static void PrintTo(const Done& done, std::ostream* out) {
-  *out << trial::text_of(Output(done));
+  *out << trial::to_string(Output(done));
 }
 [[maybe_unused]] static void PrintTo(const NotOwner& refused, std::ostream* out) {
-  *out << trial::text_of(Output(refused));
+  *out << trial::to_string(Output(refused));
 }
 
 }  // namespace octet::rebalancing

@@ -30,7 +30,7 @@ Description name(NodeId id) {
   return describe("server {}", id);
 }
 
-std::string text_of(const SlotMap& map) {
+std::string to_string(const SlotMap& map) {
   std::string text;
   for (std::size_t i = 0; i < map.owners.size(); ++i) {
     text += fmt::format("{}{}: {}", i == 0 ? "" : ", ", i, map.owners[i].value);

@@ -36,7 +36,7 @@ constexpr std::uint64_t number(Epoch epoch) {
 Description name(NodeId id);
 
 /// "{0: 21, 1: 4}".
-std::string text_of(const SlotMap& map);
+std::string to_string(const SlotMap& map);
 
 }  // namespace octet::rebalancing::trial
 
@@ -46,7 +46,7 @@ namespace octet::slots {
 /// solution may have one of the same name.
 [[maybe_unused]] static void PrintTo(const SlotMap& map, std::ostream* out) {
   *out << "epoch " << static_cast<std::uint64_t>(map.epoch) << ", "
-       << rebalancing::trial::text_of(map);
+       << rebalancing::trial::to_string(map);
 }
 
 }  // namespace octet::slots

@@ -11,7 +11,7 @@
 namespace octet::rebalancing::trial {
 namespace {
 
-using search::Snapshot;
+using model_checker::Snapshot;
 
 bool serves(const Snapshot& at, NodeId id) {
   const View* const view = at.view<View>(id);
@@ -64,19 +64,19 @@ std::size_t count_done(const Snapshot& at, NodeId id) {
       outputs, [](const Output& output) { return std::holds_alternative<Done>(output); }));
 }
 
-search::GivenInput append(NodeId server, std::uint64_t number) {
+model_checker::GivenInput append(NodeId server, std::uint64_t number) {
   return {server, encode(Input(Request{{server.value, number}, Append{"x", "a"}}))};
 }
 
 /// A model with one slot. Each server has its own client, which sends an Append after the server
 /// has got its maps. The first owner gets one before, too.
-search::Model one_slot(const std::vector<NodeId>& servers,
-                       const std::map<NodeId, std::vector<SlotMap>>& maps) {
+model_checker::Model one_slot(const std::vector<NodeId>& servers,
+                              const std::map<NodeId, std::vector<SlotMap>>& maps) {
   const Config config{.initial_map = assigned_to({servers.front()}, 1)};
-  search::Model model{.nodes = servers,
-                      .make = [config](NodeId) { return make_shard_server(config); },
-                      .max_crashes = 1,
-                      .max_copies = 1};
+  model_checker::Model model{.nodes = servers,
+                             .make = [config](NodeId) { return make_shard_server(config); },
+                             .max_crashes = 1,
+                             .max_copies = 1};
   model.inputs.push_back(append(servers.front(), 1));
   for (const NodeId id : servers) {
     for (const SlotMap& map : maps.at(id)) model.inputs.push_back({id, encode(Input(NewMap{map}))});
@@ -93,7 +93,7 @@ GRADED_TEST(Shards, ModelCheck, 1,
             "write is lost (3b.1, 3b.2, 3b.4)") {
   const SlotMap initial_map = assigned_to({21}, 1);
   const SlotMap second = reassigned(initial_map, {4});
-  search::Model there = one_slot({21, 4}, {{21, {second}}, {4, {}}});
+  model_checker::Model there = one_slot({21, 4}, {{21, {second}}, {4, {}}});
   there.max_duplicates = 1;
   there.goal("the slot moves, and the new owner has done a request",
              [](const Snapshot& at) { return count_done(at, 4) > 0; });
@@ -104,11 +104,11 @@ GRADED_TEST(Shards, ModelCheck, 1,
   check_to_all_goals(there, 30'000);
 
   const SlotMap third = reassigned(second, {21});
-  search::Model back = one_slot({21, 4}, {{21, {second, third}}, {4, {second, third}}});
+  model_checker::Model back = one_slot({21, 4}, {{21, {second, third}}, {4, {second, third}}});
   back.goal("the slot moves", [](const Snapshot& at) { return serves(at, 4); });
   check_to_all_goals(back, 30'000);
 
-  search::Model on =
+  model_checker::Model on =
       one_slot({21, 4, 9}, {{21, {second, reassigned(second, {9})}}, {4, {}}, {9, {}}});
   on.goal("the slot goes to the one", [](const Snapshot& at) { return serves(at, 4); });
   on.goal("the slot goes to the other", [](const Snapshot& at) { return serves(at, 9); });

@@ -56,17 +56,17 @@ GRADED_TEST(Shards, RandomFaults, 1,
             "while slots move, messages are lost and servers crash, clients get linearizable "
             "results (3b.1 to 3b.7)") {
   for (const std::size_t size : {2U, 4U, 7U}) {
-    const sim::Storm schedule{.nodes = ids_of_size(size),
-                              .end = 8s,
-                              .longest = 1500ms,
-                              .crashes = 4,
-                              .torn_handlers = 6,
-                              .pauses = 2,
-                              .cuts = 3,
-                              .partitions = 2,
-                              .slow_disks = 2};
+    const sim::RandomFaults schedule{.nodes = ids_of_size(size),
+                                     .end = 8s,
+                                     .longest = 1500ms,
+                                     .crashes = 4,
+                                     .torn_handlers = 6,
+                                     .pauses = 2,
+                                     .cuts = 3,
+                                     .partitions = 2,
+                                     .slow_disks = 2};
     std::size_t done = 0;
-    simulate({.options = unreliable, .storm = schedule, .runs = 4}, [&](World& world) {
+    simulate({.options = unreliable, .faults = schedule, .runs = 4}, [&](World& world) {
       ShardCluster cluster(world, ids_of_size(size), assigned_to({21}, 5));
       const auto workload = std::make_shared<RandomWorkload>(world, cluster);
       for (Duration at = 300ms; at < 8s; at += 300ms) {

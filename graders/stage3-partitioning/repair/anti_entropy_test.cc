@@ -109,7 +109,7 @@ GRADED_TEST(AntiEntropy, FindsEveryDifference, 1,
         make(store, here, difference.here);
         make(store, there, difference.there);
         world.run_for(store.settled()).heal();
-        grading::tell("the copies differ in " + difference.what);
+        grading::log_step("the copies differ in " + difference.what);
         world.run_for(store.repaired());  // even if a view does not show the difference
         wait_until_equal(store);
         expect_that_it_knows_all(world, store, here, there, difference);

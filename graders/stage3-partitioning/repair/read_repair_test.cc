@@ -94,7 +94,7 @@ void read_under_partitions(World& world, bool sloppy) {
       const auto* next = std::get_if<Got>(&store.wait(store.get(node, "x")));
       if (next == nullptr || next->values != got->values) break;
       fail(describe("{} has answered a read that found {}, and must get that, but has {} (3f.6)",
-                    name(owner), text_of(got->values), text_of(values)));
+                    name(owner), to_string(got->values), to_string(values)));
     }
   }
 }

@@ -7,21 +7,21 @@
 namespace octet::store::trial {
 namespace {
 
-const sim::WorldOptions stormy{.network = {.loss = 3_percent,
-                                           .duplication = 5_percent,
-                                           .long_delay = 2_percent,
-                                           .longest_delay = 5s},
-                               .max_events = 1'000'000};
+const sim::WorldOptions faulty_world{.network = {.loss = 3_percent,
+                                                 .duplication = 5_percent,
+                                                 .long_delay = 2_percent,
+                                                 .max_delay = 5s},
+                                     .max_events = 1'000'000};
 
-const sim::Storm schedule{.nodes = nodes_of_size(5),
-                          .begin = 500ms,
-                          .end = 6s,
-                          .longest = 3s,
-                          .crashes = 5,
-                          .torn_handlers = 5,
-                          .cuts = 4,
-                          .partitions = 3,
-                          .slow_disks = 2};
+const sim::RandomFaults schedule{.nodes = nodes_of_size(5),
+                                 .begin = 500ms,
+                                 .end = 6s,
+                                 .longest = 3s,
+                                 .crashes = 5,
+                                 .torn_handlers = 5,
+                                 .cuts = 4,
+                                 .partitions = 3,
+                                 .slow_disks = 2};
 
 /// Checks one copy of each key, since all copies are equal.
 void expect_nothing_lost(const StoreCluster& store) {
@@ -35,7 +35,7 @@ void expect_nothing_lost(const StoreCluster& store) {
 void repair_after_random_faults(const Setup& setup) {
   constexpr std::uint64_t runs = 4;
   std::size_t done = 0;
-  simulate({.options = stormy, .storm = schedule, .runs = runs}, [&](World& world) {
+  simulate({.options = faulty_world, .faults = schedule, .runs = runs}, [&](World& world) {
     StoreCluster store(world, setup);
     keep_asking(store, 40ms, 6s);
     world.run_for(7s);

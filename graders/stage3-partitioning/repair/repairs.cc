@@ -4,9 +4,9 @@
 #include <functional>
 #include <map>
 
-#include "graders/dsl/text.h"
+#include "graders/harness/text.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 namespace octet::store::trial {
 namespace {
@@ -35,8 +35,8 @@ Description difference(const Copy& one, const Copy& other) {
   for (const auto& [key, values] : one.keys) {
     const Values others = values_of(other, key);
     if (values == others) continue;
-    return describe("{} has {} for key {}, but {} has {}", name(one.node), text_of(values),
-                    in_quotes(key), name(other.node), text_of(others));
+    return describe("{} has {} for key {}, but {} has {}", name(one.node), to_string(values),
+                    in_quotes(key), name(other.node), to_string(others));
   }
   return one.keys.size() == other.keys.size() ? "" : difference(other, one);
 }
@@ -105,7 +105,7 @@ void wait_until_equal(const StoreCluster& store) {
       wait(store.world(), store.repaired(), [&] { return difference(store); });
   if (found.empty()) return;
   fail(describe("all copies must be equal after {} without faults and requests, but {} (3f.4)",
-                erase::duration_text(store.repaired()), found));
+                codec::duration_text(store.repaired()), found));
 }
 
 void wait_until_given_away(const StoreCluster& store) {
@@ -113,7 +113,7 @@ void wait_until_given_away(const StoreCluster& store) {
       wait(store.world(), store.repaired(), [&] { return hints_left(store); });
   if (found.empty()) return;
   fail(describe("all hints must be handed over within {}, but {} (3f.2)",
-                erase::duration_text(store.repaired()), found));
+                codec::duration_text(store.repaired()), found));
 }
 
 void wait_until_held(const StoreCluster& store, NodeId node, const std::string& key,
@@ -121,11 +121,11 @@ void wait_until_held(const StoreCluster& store, NodeId node, const std::string& 
   const Duration bound = within.value_or(store.repaired());
   const std::string found = wait(store.world(), bound, [&]() -> Description {
     const Values now = held(store, node, key);
-    return now == values ? "" : text_of(now);
+    return now == values ? "" : to_string(now);
   });
   if (found.empty()) return;
   fail(describe("the copy of {} must have {} for key {} after {}, but has {}: {}", name(node),
-                text_of(values), in_quotes(key), erase::duration_text(bound), found, why));
+                to_string(values), in_quotes(key), codec::duration_text(bound), found, why));
 }
 
 void expect_to_stay(const StoreCluster& store, const std::vector<NodeId>& nodes,
@@ -137,11 +137,11 @@ void expect_to_stay(const StoreCluster& store, const std::vector<NodeId>& nodes,
       if (now == values) continue;
       if (values.empty()) {
         return describe("{} must not bring deleted keys back, but it has {} again for key {}",
-                        name(node), text_of(now), in_quotes(key));
+                        name(node), to_string(now), in_quotes(key));
       }
       return describe(
           "{} must keep {} for key {}, which replaced all other values, but has {} (3f.1)",
-          name(node), text_of(values), in_quotes(key), text_of(now));
+          name(node), to_string(values), in_quotes(key), to_string(now));
     }
     return "";
   });
@@ -153,11 +153,11 @@ Description name(NodeId node) {
 
 Description in_quotes(const std::string& key) {
   std::string text;
-  erase::write_json_string(text, key);
+  codec::write_json_string(text, key);
   return describe_json(describe_json(grading::shortened(text, 40)));
 }
 
-Description text_of(const Values& values) {
+Description to_string(const Values& values) {
   if (values.empty()) return "nothing";
   Description text;
   for (const std::string& value : values) text += (text.empty() ? "" : ", ") + in_quotes(value);

@@ -37,6 +37,6 @@ Description name(NodeId node);
 /// The key in quotes, shortened.
 Description in_quotes(const std::string& key);
 /// ["a", "b"], or "nothing".
-Description text_of(const Values& values);
+Description to_string(const Values& values);
 
 }  // namespace octet::store::trial

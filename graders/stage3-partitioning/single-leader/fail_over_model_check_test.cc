@@ -11,8 +11,8 @@
 namespace octet::single_leader::trial {
 namespace {
 
-using search::GivenInput;
-using search::Snapshot;
+using model_checker::GivenInput;
+using model_checker::Snapshot;
 
 GivenInput given(NodeId id, const Input& input) {
   return {id, encode(input)};
@@ -62,39 +62,40 @@ Description lost_write(const Snapshot& at) {
   return "";
 }
 
-search::Model three_replicas(const std::vector<GivenInput>& inputs) {
+model_checker::Model three_replicas(const std::vector<GivenInput>& inputs) {
   const Config config{.replicas = ids_of_size(3), .min_copies = 2};
-  search::Model model{.nodes = config.replicas,
-                      .make = [config](NodeId) { return make_replica(config); },
-                      .inputs = inputs,
-                      .max_copies = 1};
+  model_checker::Model model{.nodes = config.replicas,
+                             .make = [config](NodeId) { return make_replica(config); },
+                             .inputs = inputs,
+                             .max_copies = 1};
   model.invariant("one leader in an epoch", two_leaders);
   model.invariant("no acknowledged write is lost", lost_write);
   return model;
 }
 
 /// Opens the model with the shortest run to a leader in epoch 1, and returns that leader.
-NodeId open_with_a_leader(search::Model& model) {
+NodeId open_with_a_leader(model_checker::Model& model) {
   std::optional<NodeId> leader;
-  search::Model way = model;
+  model_checker::Model way = model;
   way.goal("somebody leads in epoch 1", [&](const Snapshot& at) {
     for (const NodeId id : at.nodes()) {
       if (leads_in(at, id, 1)) leader = id;
     }
     return leader.has_value();
   });
-  const search::Result result = search::explore(way, {.max_states = 50'000, .until_goals = true});
-  if (result.end != search::Result::End::goals) {
+  const model_checker::Result result =
+      model_checker::explore(way, {.max_states = 50'000, .until_goals = true});
+  if (result.end != model_checker::Result::End::goals) {
     fail("a replica must lead after one got epoch 1, but in no order of messages does any: " +
          result.summary());
   }
-  model.opening = result.trace;
+  model.prefix = result.trace;
   return *leader;
 }
 
 void check_one_epoch() {
   const auto ids = ids_of_size(3);
-  search::Model model =
+  model_checker::Model model =
       three_replicas({given(ids[0], FailOver{Epoch{1}}), given(ids[1], FailOver{Epoch{1}}),
                       given(ids[0], FailOver{Epoch{1}})});
   model.max_crashes = 1;
@@ -108,7 +109,7 @@ void check_one_epoch() {
 /// A write is in flight when the next epoch begins.
 void check_two_epochs() {
   const auto ids = ids_of_size(3);
-  search::Model model = three_replicas({given(ids[0], FailOver{Epoch{1}})});
+  model_checker::Model model = three_replicas({given(ids[0], FailOver{Epoch{1}})});
   const NodeId leader = open_with_a_leader(model);
   const NodeId next = leader == ids[2] ? ids[1] : ids[2];
   model.inputs.push_back(given(leader, Submit{1, Put{"x", "1"}}));

@@ -106,18 +106,18 @@ GRADED_TEST(FailOver, RandomFaults, 1,
   for (const auto& [size, min_copies] :
        {Group{1, 1}, Group{2, 1}, Group{2, 2}, Group{3, 1}, Group{3, 2}, Group{3, 3}, Group{4, 2},
         Group{5, 2}, Group{5, 3}, Group{7, 3}}) {
-    const sim::Storm schedule{.nodes = ids_of_size(size),
-                              .end = 5s,
-                              .longest = 1s,
-                              .crashes = 4,
-                              .torn_handlers = 4,
-                              .pauses = 3,
-                              .cuts = 3,
-                              .partitions = 2,
-                              .slow_disks = 2};
+    const sim::RandomFaults schedule{.nodes = ids_of_size(size),
+                                     .end = 5s,
+                                     .longest = 1s,
+                                     .crashes = 4,
+                                     .torn_handlers = 4,
+                                     .pauses = 3,
+                                     .cuts = 3,
+                                     .partitions = 2,
+                                     .slow_disks = 2};
     std::size_t acknowledged = 0;
     std::size_t leaders = 0;
-    simulate({.options = unreliable, .storm = schedule, .runs = 3}, [&](World& world) {
+    simulate({.options = unreliable, .faults = schedule, .runs = 3}, [&](World& world) {
       Replicas replicas(world, size, {.min_copies = min_copies, .max_entries = 4});
       keep_busy(world, replicas, 5s);
       world.run_for(6s);

@@ -1,7 +1,7 @@
 #include <fmt/format.h>
 
 #include "graders/stage3-partitioning/single-leader/replicas.h"
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 
 /// When a leader may acknowledge a write (3c.1, 3c.8).
 namespace octet::single_leader::trial {
@@ -18,7 +18,7 @@ void expect_that_it_waits(World& world, const Replicas& replicas, std::size_t pu
   const Write& write = std::get<Submit>(replicas.request(put).what).write;
   world.run_for(50 * replicas.config().retry_interval);
   EXPECT_EQ(replicas.answer<Acknowledged>(put), nullptr)
-      << "[" << text_of(write)
+      << "[" << to_string(write)
       << "] must wait for more copies, but the leader acknowledges it (3c.1, 3c.8)";
   for (const NodeId id : replicas.ids()) {
     if (!world.is_up(id)) continue;
@@ -101,7 +101,7 @@ void crash_when_acknowledged(World& world, bool leader_is_slow) {
         fmt::format("the write must wait for the disk of {}, which needs 1s, but the leader "
                     "acknowledges it after {} (3c.1)",
                     leader_is_slow ? "the leader" : "the only reachable follower",
-                    erase::duration_text(world.now() - begin)));
+                    codec::duration_text(world.now() - begin)));
   }
   for (const NodeId id : replicas.ids()) world.crash(id).slow_disk(id, 1ms).restart(id);
   world.heal();

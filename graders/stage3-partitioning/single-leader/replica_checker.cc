@@ -55,7 +55,7 @@ Description ReplicaChecker::refused(const Write& write) {
     if (known.writes.count(key_of(write)) <= left) continue;
     return describe(
         "[{}] was answered NotLeader and must be in no log, but it is in the log of {} (3c.11)",
-        text_of(write), name(id));
+        to_string(write), name(id));
   }
   return "";
 }
@@ -80,8 +80,8 @@ Description ReplicaChecker::check_all() {
 Description ReplicaChecker::check_node(NodeId id) {
   Observed& known = known_.at(id);
   known.handled = world_.handled(id);
-  if (known.incarnation != world_.lives(id)) {
-    known.incarnation = world_.lives(id);
+  if (known.incarnation != world_.incarnation(id)) {
+    known.incarnation = world_.incarnation(id);
     known.is_new = true;
     known.settled = {};
   }
@@ -171,10 +171,10 @@ Description ReplicaChecker::check_log_change(NodeId id, const Observed& known, c
     if (now.log[at - 1].epoch <= now.log[at].epoch) continue;
     return describe(
         "epochs must never decrease along a log, but {} has {} after an entry of epoch {} (3c.2)",
-        name(id), text_of(now.log[at], Index{at + 1}), number(now.log[at - 1].epoch));
+        name(id), to_string(now.log[at], Index{at + 1}), number(now.log[at - 1].epoch));
   }
   if (known.is_new || same == known.log.size()) return "";
-  const Description entry = text_of(known.log[same], Index{same + 1});
+  const Description entry = to_string(known.log[same], Index{same + 1});
   if (same < number(known.applied) && config_.min_copies > 1) {
     return describe(
         "with min_copies above 1 an applied entry must stay in the log, but {} has removed {} "
@@ -199,13 +199,13 @@ Description ReplicaChecker::check_writes(NodeId id, Observed& known, std::size_t
     const auto submitted = submitted_.find(key);
     if (submitted == submitted_.end() || submitted->second == 0) {
       return describe("a log may have only writes that a leader took, but {} has {}, {} (3c.11)",
-                      name(id), text_of(entry, Index{at + 1}),
+                      name(id), to_string(entry, Index{at + 1}),
                       submitted == submitted_.end() ? "which no client submitted"
                                                     : "which was answered NotLeader");
     }
     if (known.writes.count(key) <= submitted->second) continue;
     return describe("a write must be in a log at most once, but {} has it twice: {} (3c.3)",
-                    name(id), text_of(entry, Index{at + 1}));
+                    name(id), to_string(entry, Index{at + 1}));
   }
   return "";
 }
@@ -219,8 +219,8 @@ Description ReplicaChecker::check_values(NodeId id, const Observed& known, const
       if (there == here) continue;
       return describe(
           "{}, which has applied its log up to index {}, must show {} for {}, but shows {} (3c.3)",
-          name(id), number(now.applied), text_of(there), text_of(std::optional(key)),
-          text_of(here));
+          name(id), number(now.applied), to_string(there), to_string(std::optional(key)),
+          to_string(here));
     }
   }
   return "";
@@ -240,8 +240,8 @@ Description ReplicaChecker::check_log_matching(NodeId id) const {
     return describe(
         "{} and {} both have an entry of epoch {} at index {}, so their logs must be equal up to "
         "there, but they have {} and {} (3c.2)",
-        name(id), name(other_id), number(one.log[at - 1].epoch), at, text_of(one.log[same], place),
-        text_of(other.log[same], place));
+        name(id), name(other_id), number(one.log[at - 1].epoch), at,
+        to_string(one.log[same], place), to_string(other.log[same], place));
   }
   return "";
 }
@@ -268,7 +268,7 @@ Description ReplicaChecker::check_leader_completeness(NodeId id, const Observed&
     return describe(
         "{}, which leads in epoch {}, must have {}, which {} acknowledged or applied in epoch {}, "
         "but its log lacks it (3c.4)",
-        name(id), number(known.epoch), text_of(safe.entry, Index{at + 1}), name(safe.by),
+        name(id), number(known.epoch), to_string(safe.entry, Index{at + 1}), name(safe.by),
         number(safe.in));
   }
   return "";
@@ -282,8 +282,8 @@ Description ReplicaChecker::settle(NodeId id, Index index) {
       return describe(
           "replicas must apply the same entries, but {} has applied or acknowledged {}, and {} had "
           "{} there (3c.3)",
-          name(id), text_of(known.log[at], Index{at + 1}), name(safe_[at].by),
-          text_of(safe_[at].entry, Index{at + 1}));
+          name(id), to_string(known.log[at], Index{at + 1}), name(safe_[at].by),
+          to_string(safe_[at].entry, Index{at + 1}));
     }
     if (Description wrong = settled_too_early(id, at); !wrong.empty()) return wrong;
     safe_.push_back({known.digests[at], known.log[at], id, known.epoch});
@@ -307,7 +307,7 @@ Description ReplicaChecker::settled_too_early(NodeId id, std::size_t at) const {
   return describe(
       "{} copies must exist before an entry is acknowledged or applied, but {} did so with {}, "
       "which is in {} (3c.1)",
-      config_.min_copies, name(id), text_of(known_.at(id).log[at], Index{at + 1}),
+      config_.min_copies, name(id), to_string(known_.at(id).log[at], Index{at + 1}),
       replicas == 1 ? "1 log" : fmt::format("{} logs", replicas));
 }
 

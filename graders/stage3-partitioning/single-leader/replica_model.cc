@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <system_error>
 
-#include "graders/dsl/text.h"
+#include "graders/harness/text.h"
 #include "runtime/describe.h"
 #include "runtime/untrusted_text.h"
 
@@ -64,7 +64,7 @@ bool has(std::span<const Entry> log, Token place) {
   return at < log.size() && log[at].epoch == place.epoch;
 }
 
-Description text_of(const Write& write) {
+Description to_string(const Write& write) {
   if (const auto* put = std::get_if<Put>(&write)) {
     return describe("put {} = {}", shown(put->key), shown(put->value));
   }
@@ -72,18 +72,18 @@ Description text_of(const Write& write) {
   return describe("add {} to {}", add.amount, shown(add.key));
 }
 
-Description text_of(const Entry& entry, Index index) {
+Description to_string(const Entry& entry, Index index) {
   return describe("{} of epoch {} at index {}",
-                  entry.write ? "[" + text_of(*entry.write) + "]" : "an entry without a write",
+                  entry.write ? "[" + to_string(*entry.write) + "]" : "an entry without a write",
                   number(entry.epoch), number(index));
 }
 
-std::string text_of(Token token) {
+std::string to_string(Token token) {
   if (token == Token{}) return "the empty token";
   return fmt::format("the token of index {}, epoch {}", number(token.index), number(token.epoch));
 }
 
-Description text_of(const std::optional<std::string>& value) {
+Description to_string(const std::optional<std::string>& value) {
   return value ? shown(*value) : "no value";
 }
 

@@ -36,15 +36,15 @@ inline Description name(NodeId id) {
 }
 
 /// "put x = 1", "add 3 to counter".
-Description text_of(const Write& write);
+Description to_string(const Write& write);
 
 /// "put x = 1 of epoch 3 at index 7".
-Description text_of(const Entry& entry, Index index);
+Description to_string(const Entry& entry, Index index);
 
 /// "index 7 of epoch 3".
-std::string text_of(Token token);
+std::string to_string(Token token);
 
-Description text_of(const std::optional<std::string>& value);
+Description to_string(const std::optional<std::string>& value);
 
 }  // namespace octet::single_leader::trial
 

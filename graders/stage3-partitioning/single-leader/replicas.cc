@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "runtime/codec/json.h"
+#include "runtime/codec/shown.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
-#include "runtime/erase/shown.h"
 
 namespace octet::single_leader::trial {
 namespace {
@@ -28,14 +28,14 @@ std::uint64_t number_of(const Output& output) {
 
 Description words(const Request& request) {
   if (const auto* submit = std::get_if<Submit>(&request.what)) {
-    return describe("[{}] at {}", text_of(submit->write), name(request.node));
+    return describe("[{}] at {}", to_string(submit->write), name(request.node));
   }
   const auto& read = std::get<Read>(request.what);
-  return describe("a read at {} with {}", name(request.node), text_of(read.seen));
+  return describe("a read at {} with {}", name(request.node), to_string(read.seen));
 }
 
 std::string kind_of(const Output& output) {
-  return erase::shown(output).name;
+  return codec::shown(output).name;
 }
 
 Description unexpected_answer(const Request& request, const Output& output) {
@@ -80,7 +80,7 @@ NodeId Replicas::wait_for_leader(Epoch epoch, NodeId asked) {
   fail(
       describe("a replica must lead in epoch {}, which {} was handed while enough replicas "
                "reach each other for min_copies {}, but after {} none does (3c.10, 3c.12)",
-               number(epoch), name(asked), config().min_copies, erase::duration_text(bound())));
+               number(epoch), name(asked), config().min_copies, codec::duration_text(bound())));
 }
 
 NodeId Replicas::begin() {
@@ -158,7 +158,7 @@ Description Replicas::check_answer(const Request& request, const Acknowledged& a
     return describe(
         "the token of an acknowledgement must have seen the write, but {} gets {}, which has not "
         "(3c.7)",
-        words(request), text_of(answer.token));
+        words(request), to_string(answer.token));
   }
   return check_durable(request, answer.token);
 }
@@ -174,7 +174,7 @@ Description Replicas::check_token(const Request& request, Token token) {
   if (config_.min_copies == 1 || rules_.log_with(token) != nullptr) return "";
   return describe(
       "a token must name an entry of a log, but {} gets {}, which no replica has (3c.7)",
-      words(request), text_of(token));
+      words(request), to_string(token));
 }
 
 Description Replicas::check_answer(const Request& request, const NotLeader& answer) {
@@ -197,7 +197,7 @@ Description Replicas::check_answer(const Request& request, const Value& answer) 
     return describe(
         "a read must show everything its token has seen, but {} gets {}, which has seen less "
         "(3c.7)",
-        words(request), text_of(answer.token));
+        words(request), to_string(answer.token));
   }
   Values values = replay(std::span(*log).first(number(read.seen.index)));
   for (std::uint64_t at = number(read.seen.index);; ++at) {
@@ -206,8 +206,8 @@ Description Replicas::check_answer(const Request& request, const Value& answer) 
     apply((*log)[at], values);
   }
   return describe("{} must get {}, as its log says, but gets {} with {} (3c.7)", words(request),
-                  text_of(value_of(values, read.key)), text_of(answer.value),
-                  text_of(answer.token));
+                  to_string(value_of(values, read.key)), to_string(answer.value),
+                  to_string(answer.token));
 }
 
 Description Replicas::check_answer(const Request& request, const Lost&) {
@@ -224,7 +224,7 @@ Description Replicas::check_answer(const Request& request, const Lost&) {
 
 Description Replicas::check_answer(const Request& request, const Busy&) {
   const auto waiting = std::ranges::count_if(requests_.all(), [&](const Request& other) {
-    return !other.end && other.node == request.node && other.life == request.life &&
+    return !other.end && other.node == request.node && other.incarnation == request.incarnation &&
            std::holds_alternative<Read>(other.what);
   });
   if (static_cast<std::size_t>(waiting) >= config_.max_waiting_reads) return "";
@@ -236,7 +236,7 @@ Description Replicas::check_answer(const Request& request, const Busy&) {
 void Replicas::wait_for_answer(std::size_t number, const std::string& kind) {
   if (world_.run_until([&] { return request(number).end.has_value(); }, bound())) return;
   fail(describe("{} must be the answer to {}, but after {} there is none (3c.12)", kind,
-                words(request(number)), erase::duration_text(bound())));
+                words(request(number)), codec::duration_text(bound())));
 }
 
 void Replicas::fail_with_answer(std::size_t number, const std::string& kind) const {
@@ -250,7 +250,7 @@ void Replicas::wait_until_applied(Token token, const std::vector<NodeId>& by) {
   const NodeId behind = *std::ranges::find_if_not(by, is_there);
   fail(describe(
       "{} must apply {} like its leader, but after {} it has applied only up to index {} (3c.12)",
-      name(behind), text_of(token), erase::duration_text(bound()),
+      name(behind), to_string(token), codec::duration_text(bound()),
       world_.is_up(behind) ? number(view(behind).applied) : 0));
 }
 

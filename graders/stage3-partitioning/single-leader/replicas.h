@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/calls.h"
+#include "graders/harness/calls.h"
 #include "graders/stage3-partitioning/scenarios.h"
 #include "graders/stage3-partitioning/single-leader/replica_checker.h"
+#include "runtime/codec/shown.h"
 #include "runtime/description.h"
-#include "runtime/erase/shown.h"
 #include "stage3-partitioning/api/solution.h"
 
 namespace octet::single_leader::trial {
@@ -72,7 +72,7 @@ class Replicas {
   /// Waits for an answer of this kind.
   template <class Answer>
   Answer expect(std::size_t number) {
-    const std::string kind(erase::type_name<Answer>());
+    const std::string kind(codec::type_name<Answer>());
     wait_for_answer(number, kind);
     if (const Answer* it = answer<Answer>(number)) return *it;
     fail_with_answer(number, kind);

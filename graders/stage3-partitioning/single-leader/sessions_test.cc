@@ -11,7 +11,7 @@ std::size_t read_without_answer(World& world, Replicas& replicas, NodeId at, Tok
   const std::size_t read = replicas.read(at, "x", seen);
   world.run_for(10 * replicas.config().retry_interval);
   EXPECT_FALSE(replicas.request(read).end.has_value())
-      << "a read must wait for " << text_of(seen) << ", but isolated " << name(at)
+      << "a read must wait for " << to_string(seen) << ", but isolated " << name(at)
       << " answers without having applied it (3c.7)";
   return read;
 }

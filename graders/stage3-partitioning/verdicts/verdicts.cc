@@ -1,13 +1,13 @@
 #include "graders/stage3-partitioning/verdicts/verdicts.h"
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/search.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/model_check.h"
 
 namespace octet::partitioning::trial {
 
-void check_to_all_goals(const search::Model& model, std::uint64_t max_states) {
-  const search::Result result = grading::search(model, {.max_states = max_states});
-  for (const search::Result::Goal& goal : result.goals) {
+void check_to_all_goals(const model_checker::Model& model, std::uint64_t max_states) {
+  const model_checker::Result result = grading::model_check(model, {.max_states = max_states});
+  for (const model_checker::Result::Goal& goal : result.goals) {
     EXPECT_TRUE(goal.reached || !result.is_complete())
         << "this must be possible, but no order of events leads to it: " << goal.name << ". "
         << result.summary();

@@ -2,12 +2,12 @@
 
 #include <cstdint>
 
-#include "runtime/search/search.h"
+#include "runtime/model_checker/explore.h"
 
 namespace octet::partitioning::trial {
 
 /// A goal that was not reached fails the test only if the model checker has seen all states. A
 /// design with more states may need longer.
-void check_to_all_goals(const search::Model& model, std::uint64_t max_states);
+void check_to_all_goals(const model_checker::Model& model, std::uint64_t max_states);
 
 }  // namespace octet::partitioning::trial

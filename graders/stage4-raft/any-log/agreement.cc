@@ -63,7 +63,7 @@ void AgreementChecker::check_proposed(NodeId id, const std::string& command) {
 
 std::size_t AgreementChecker::committed_at(NodeId id) const {
   const auto reported = reported_.find(id);
-  return reported != reported_.end() && reported->second.incarnation == world_.lives(id)
+  return reported != reported_.end() && reported->second.incarnation == world_.incarnation(id)
              ? reported->second.commands
              : 0;
 }

@@ -38,7 +38,7 @@ class AgreementChecker {
   void on_output(NodeId id, const Committed& committed, Term term);
 
   /// A snapshot gives the application of a server its state after this number of commands.
-  void skip(NodeId id, std::size_t commands) { reported_[id] = {world_.lives(id), commands}; }
+  void skip(NodeId id, std::size_t commands) { reported_[id] = {world_.incarnation(id), commands}; }
 
   /// From now on nobody knows which servers are a majority, so no property depends on that.
   void let_members_change() { has_fixed_members_ = false; }

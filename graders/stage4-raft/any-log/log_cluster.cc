@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 #include "runtime/random.h"
 
 namespace octet::raft::trial {
@@ -82,7 +82,7 @@ NodeId LogCluster::wait_for_leader(const std::vector<NodeId>& among) {
   grading::fail(describe(
       "expected a leader in the latest term, because {} reach each other; there was "
       "none for {}, which is time for 20 elections ({})",
-      names({all.begin(), all.end()}), erase::duration_text(election_bound()), citations_.leader));
+      names({all.begin(), all.end()}), codec::duration_text(election_bound()), citations_.leader));
 }
 
 NodeId LogCluster::wait_for_stable_leader(const std::vector<NodeId>& among) {
@@ -146,7 +146,7 @@ void LogCluster::wait_until_committed(const std::string& command, const std::vec
       "expected {} to be committed, because it was proposed to a leader; {} {} not reported it "
       "within {} ({})",
       in_quotes(command), names(missing), missing.size() == 1 ? "has" : "have",
-      erase::duration_text(within), citations_.progress));
+      codec::duration_text(within), citations_.progress));
 }
 
 void LogCluster::expect_progress(const std::vector<NodeId>& among) {

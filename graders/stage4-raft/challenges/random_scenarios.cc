@@ -1,4 +1,4 @@
-#include "graders/dsl/random.h"
+#include "graders/harness/random.h"
 #include "graders/stage4-raft/any-log/nemesis.h"
 #include "graders/stage4-raft/challenges/log_scenarios.h"
 

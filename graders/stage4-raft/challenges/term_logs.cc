@@ -16,8 +16,9 @@ Description TermLogChecker::join(NodeId id, Term term, std::span<const Entry> lo
   const auto [own, other] = std::ranges::mismatch(log, known.entries);
   if (own != log.end() && other != known.entries.end()) {
     return describe("{} is in {} {} and has {} at index {}, but the log of that {} has {} ({})",
-                    name(id), vocabulary_.term, number(term), text_of(*own), own - log.begin() + 1,
-                    vocabulary_.term, text_of(*other), vocabulary_.one_log);
+                    name(id), vocabulary_.term, number(term), to_string(*own),
+                    own - log.begin() + 1, vocabulary_.term, to_string(*other),
+                    vocabulary_.one_log);
   }
   if (inherited != known.inherited) {
     return describe("{} began {} {} with {} of earlier {}s, but {} is in that {} with {} ({})",

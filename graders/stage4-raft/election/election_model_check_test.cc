@@ -10,7 +10,7 @@
 namespace octet::raft::trial {
 namespace {
 
-using search::Snapshot;
+using model_checker::Snapshot;
 
 GRADED_TEST(Election, ModelCheck, 1,
             "no order of messages and timeouts lets two servers lead in one term (4a.1)") {
@@ -18,11 +18,11 @@ GRADED_TEST(Election, ModelCheck, 1,
   const NodeId first = script.servers()[0];
   const NodeId second = script.servers()[1];
   const auto is_first = [=](const Snapshot& at) { return is_leader_in(at, first, 1); };
-  search::Model model = script.from_here(2);
+  model_checker::Model model = script.from_here(2);
   model.max_duplicates = 1;
   model.goal("one leads", is_first);
   check_model(model, 40'000);
-  search::Model next = script.until("one leads", 1, is_first).from_here(2);
+  model_checker::Model next = script.until("one leads", 1, is_first).from_here(2);
   next.max_duplicates = 1;
   next.goal("another leads after it",
             [=](const Snapshot& at) { return is_leader_in(at, second, 2); });
@@ -77,7 +77,7 @@ GRADED_TEST(Election, ModelCheckDelayedVotes, 1,
   for (const bool vote_is_late : {false, true}) {
     const Script script = campaign_again(vote_is_late);
     const NodeId one = script.servers()[0];
-    search::Model model = script.from_here(2);
+    model_checker::Model model = script.from_here(2);
     model.max_duplicates = 1;
     model.invariant("a majority elects", leader_without_quorum);
     model.goal("one leads", [=](const Snapshot& at) { return is_leader_in(at, one, 2); });

@@ -81,15 +81,17 @@ Description AcceptorChecker::check_monotonic(NodeId id, const State& before, con
     if (has_one && (kept->second.ballot > vote.ballot || may_be_learned(slot, kept->second)))
       continue;
     if (may_be_learned(slot, vote)) continue;
-    return describe("{} has voted for {}, but {} it shows {} ({})", name(id), text_of(slot, vote),
-                    when, has_one ? "a vote for " + text_of(slot, kept->second) : "no vote",
+    return describe("{} has voted for {}, but {} it shows {} ({})", name(id), to_string(slot, vote),
+                    when, has_one ? "a vote for " + to_string(slot, kept->second) : "no vote",
                     rules_.promises);
   }
   return "";
 }
 
 Description AcceptorChecker::cast(NodeId id, Index slot, const Vote& vote, Term promised) {
-  const auto votes_for = [&] { return describe("{} votes for {}", name(id), text_of(slot, vote)); };
+  const auto votes_for = [&] {
+    return describe("{} votes for {}", name(id), to_string(slot, vote));
+  };
   if (vote.ballot < promised) {
     return fmt::format("{}, although it has promised ballot {} ({})", votes_for(), number(promised),
                        rules_.promises);
@@ -152,7 +154,7 @@ bool AcceptorChecker::holds(NodeId id, Index slot, const std::string& value) con
   return slot <= now.learned || (now.votes.contains(slot) && now.votes.at(slot).value == value);
 }
 
-Description AcceptorChecker::text_of(Index slot, const Vote& vote) const {
+Description AcceptorChecker::to_string(Index slot, const Vote& vote) const {
   return describe(
       "{} in {}ballot {}", vote.value.empty() ? "an empty entry" : in_quotes(vote.value),
       rules_.has_slots ? fmt::format("slot {} and ", number(slot)) : "", number(vote.ballot));

@@ -79,7 +79,7 @@ class AcceptorChecker {
   Description cast(NodeId id, Index slot, const Vote& vote, Term promised);
   std::size_t possible_voters(Index slot, const Vote& vote) const;
   bool may_be_learned(Index slot, const Vote& vote) const;
-  Description text_of(Index slot, const Vote& vote) const;
+  Description to_string(Index slot, const Vote& vote) const;
   bool is_majority(std::size_t count) const { return 2 * count > acceptors_.size(); }
 
   sim::World& world_;

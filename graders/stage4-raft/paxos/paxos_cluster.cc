@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 namespace octet::paxos::trial {
 namespace {
@@ -85,21 +85,22 @@ void PaxosCluster::on_output(NodeId learner, const Chosen& chosen) {
                          "(4i.4)",
                          learner, in_quotes(chosen.value)));
   }
-  if (std::exchange(learned_in_[learner], world_.lives(learner)) == world_.lives(learner)) {
+  if (std::exchange(learned_in_[learner], world_.incarnation(learner)) ==
+      world_.incarnation(learner)) {
     world_.fail("learners report once",
                 describe("learner {} reports a value for the second time (4i.4)", learner));
   }
 }
 
 void PaxosCluster::wait_until_learned(Duration within) {
-  const auto has_not = [this](NodeId id) { return learned_in_[id] != world_.lives(id); };
+  const auto has_not = [this](NodeId id) { return learned_in_[id] != world_.incarnation(id); };
   if (world_.run_until([&] { return std::ranges::none_of(config_.learners, has_not); }, within)) {
     return;
   }
   grading::fail(describe(
       "expected learner {} to report a value, because a proposer reaches a majority of the "
       "acceptors; it has reported none within {} (4i.5)",
-      *std::ranges::find_if(config_.learners, has_not), erase::duration_text(within)));
+      *std::ranges::find_if(config_.learners, has_not), codec::duration_text(within)));
 }
 
 void PaxosCluster::expect_a_choice() {

@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "graders/dsl/world/search.h"
+#include "graders/harness/world/model_check.h"
 #include "graders/stage4-raft/paxos/paxos_cluster.h"
 #include "runtime/describe.h"
 
@@ -8,7 +8,7 @@
 namespace octet::paxos::trial {
 namespace {
 
-using search::Snapshot;
+using model_checker::Snapshot;
 
 const Config model_config = {
     .proposers = {70, 64}, .acceptors = servers_of_size(3), .learners = {}};
@@ -42,7 +42,7 @@ Description unsafe_vote(const Snapshot& at) {
 
 GRADED_TEST(Paxos, ModelCheck, 1,
             "no order of messages lets two proposers choose different values (4i.2)") {
-  search::Model model{
+  model_checker::Model model{
       .nodes = {70, 64, 21, 4, 9},
       .make =
           [](NodeId id) {
@@ -61,8 +61,9 @@ GRADED_TEST(Paxos, ModelCheck, 1,
       });
     });
   }
-  const search::Result result = grading::search(model, {.max_states = 300'000, .max_choices = 1});
-  for (const search::Result::Goal& goal : result.goals) {
+  const model_checker::Result result =
+      grading::model_check(model, {.max_states = 300'000, .max_choices = 1});
+  for (const model_checker::Result::Goal& goal : result.goals) {
     EXPECT_TRUE(goal.reached) << "no order leads here: " << goal.name << ". " << result.summary();
   }
 }

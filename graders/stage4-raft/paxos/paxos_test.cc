@@ -212,16 +212,16 @@ GRADED_TEST(Paxos, DuelingProposers, 1,
                                   .max_events = limited.max_events};
   simulate({.options = slow, .runs = 3}, duel);
   simulate({.options = limited}, leave_a_high_promise);
-  const sim::Storm schedule{.nodes = {70, 64, 88, 21, 4, 9, 37, 2, 51},
-                            .end = 3s,
-                            .longest = 1s,
-                            .crashes = 6,
-                            .torn_handlers = 6,
-                            .pauses = 3,
-                            .cuts = 10,
-                            .partitions = 4,
-                            .slow_disks = 2};
-  simulate({.options = limited, .storm = schedule, .runs = 40}, choose_under_random_faults);
+  const sim::RandomFaults schedule{.nodes = {70, 64, 88, 21, 4, 9, 37, 2, 51},
+                                   .end = 3s,
+                                   .longest = 1s,
+                                   .crashes = 6,
+                                   .torn_handlers = 6,
+                                   .pauses = 3,
+                                   .cuts = 10,
+                                   .partitions = 4,
+                                   .slow_disks = 2};
+  simulate({.options = limited, .faults = schedule, .runs = 40}, choose_under_random_faults);
 }
 
 }  // namespace

@@ -8,7 +8,7 @@
 namespace octet::raft::trial {
 namespace {
 
-using search::Snapshot;
+using model_checker::Snapshot;
 
 // Longer than max_bytes, so that no other entry travels with it.
 const std::string old_entry = "an entry of the first term";
@@ -47,7 +47,7 @@ Script set_up_figure_8() {
 
 void check_from_c(const Script& script) {
   const NodeId one = script.servers()[0];
-  search::Model model = script.from_here(4);
+  model_checker::Model model = script.from_here(4);
   model.goal("(e): the old entry is committed",
              [=](const Snapshot& at) { return count_committed(at, one) > 0; });
   check_model(model, 150'000);

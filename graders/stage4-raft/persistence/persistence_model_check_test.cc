@@ -8,10 +8,10 @@
 namespace octet::raft::trial {
 namespace {
 
-using search::Snapshot;
+using model_checker::Snapshot;
 
 bool is_in_flight(const Snapshot& at, NodeId from, NodeId to) {
-  return std::ranges::any_of(at.messages(), [=](const search::InFlight& message) {
+  return std::ranges::any_of(at.messages(), [=](const model_checker::InFlight& message) {
     return message.from == from && message.to == to;
   });
 }
@@ -64,7 +64,7 @@ void check_from_two_terms() {
   const NodeId one = script.servers()[0];
   const NodeId two = script.servers()[1];
   const NodeId four = script.servers()[3];
-  search::Model model = script.from_here(2);
+  model_checker::Model model = script.from_here(2);
   model.max_crashes = 1;
   model.goal("two has got the request of term 1, and one still leads", [=](const Snapshot& at) {
     return !is_in_flight(at, four, two) && is_leader_in(at, one, 1) && at.is_up(two);
@@ -75,7 +75,7 @@ void check_from_two_terms() {
 GRADED_TEST(Persistence, ModelCheckOneCrash, 1,
             "no crash, after any effect, lets two servers lead in one term (4a.1, 4c.1)") {
   check_from_two_terms();
-  search::Model model = raft_model(3, 1);
+  model_checker::Model model = raft_model(3, 1);
   model.max_crashes = 1;
   const NodeId first = model.nodes[0];
   const NodeId second = model.nodes[1];
@@ -100,7 +100,7 @@ GRADED_TEST(Persistence, ModelCheckTwoCrashes, 1,
                return is_candidate_in(at, one, 1) && is_candidate_in(at, four, 1);
              })
       .lose_between(one, four);
-  search::Model model = script.from_here(1);
+  model_checker::Model model = script.from_here(1);
   model.max_crashes = 2;
   model.prune("the race of one and four is over", [=](const Snapshot& at) {
     const auto runs = [&](NodeId id) {
@@ -132,7 +132,7 @@ GRADED_TEST(Persistence, ModelCheckStateMachineSafety, 1,
   script.until("one leads", 1, [=](const Snapshot& at) { return is_leader_in(at, first, 1); })
       .until("the command is applied", 1,
              [=](const Snapshot& at) { return count_committed(at, first) > 0; });
-  search::Model model = script.from_here(2);
+  model_checker::Model model = script.from_here(2);
   model.max_crashes = 1;
   model.goal("another leads", [=](const Snapshot& at) { return is_leader_in(at, second, 2); });
   check_model(model, 100'000);

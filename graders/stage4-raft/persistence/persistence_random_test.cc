@@ -57,18 +57,18 @@ GRADED_TEST(Persistence, RandomCrashes, 1,
             "all servers keep one log despite crashes, slow disks, partitions and message "
             "loss (4c.1 to 4c.3)") {
   for (const std::size_t size : {2U, 3U, 5U, 7U}) {
-    const sim::Storm schedule{.nodes = servers_of_size(size),
-                              .end = 20s,
-                              .longest = 3s,
-                              .crashes = 8,
-                              .torn_handlers = 8,
-                              .pauses = 2,
-                              .cuts = 4,
-                              .partitions = 3,
-                              .slow_disks = 3};
+    const sim::RandomFaults schedule{.nodes = servers_of_size(size),
+                                     .end = 20s,
+                                     .longest = 3s,
+                                     .crashes = 8,
+                                     .torn_handlers = 8,
+                                     .pauses = 2,
+                                     .cuts = 4,
+                                     .partitions = 3,
+                                     .slow_disks = 3};
     std::size_t committed = 0;
     std::size_t terms = 0;
-    simulate({.options = unreliable, .storm = schedule, .runs = 5}, [&](World& world) {
+    simulate({.options = unreliable, .faults = schedule, .runs = 5}, [&](World& world) {
       Cluster cluster(world, size);
       cluster.keep_proposing(30ms, 20s);
       world.run_for(21s);

@@ -81,18 +81,18 @@ GRADED_TEST(StoreReads, RandomFaults, 2,
             "results are linearizable when reads bypass the log, despite faults and clock "
             "drift (4e.1 to 4e.4)") {
   for (const Reads reads : read_modes) {
-    const sim::Storm schedule{.nodes = servers_of_size(3),
-                              .end = 10s,
-                              .longest = 2s,
-                              .crashes = 3,
-                              .torn_handlers = 3,
-                              .pauses = 4,
-                              .cuts = 4,
-                              .partitions = 4,
-                              .drifts = 3,
-                              .jumps = 2};
+    const sim::RandomFaults schedule{.nodes = servers_of_size(3),
+                                     .end = 10s,
+                                     .longest = 2s,
+                                     .crashes = 3,
+                                     .torn_handlers = 3,
+                                     .pauses = 4,
+                                     .cuts = 4,
+                                     .partitions = 4,
+                                     .drifts = 3,
+                                     .jumps = 2};
     std::size_t done = 0;
-    simulate({.options = unreliable, .storm = schedule, .runs = 6}, [&](World& world) {
+    simulate({.options = unreliable, .faults = schedule, .runs = 6}, [&](World& world) {
       KvCluster cluster(world, 3, 4, with_reads(reads, 100'000), 3s);
       keep_calling(world, cluster, 50ms, 10s);
       world.run_for(14s);

@@ -9,7 +9,7 @@
 namespace octet::raft::trial {
 namespace {
 
-using search::Snapshot;
+using model_checker::Snapshot;
 
 void check_two_leaders() {
   const NodeId first = servers_of_size(3)[0];
@@ -19,7 +19,7 @@ void check_two_leaders() {
       .until("it commits a command", 1,
              [=](const Snapshot& at) { return count_committed(at, first) == 1; })
       .until("another leads", 2, [=](const Snapshot& at) { return is_leader_in(at, second, 2); });
-  search::Model model = script.from_here(2);
+  model_checker::Model model = script.from_here(2);
   model.max_duplicates = 1;
   model.goal("both commands are committed",
              [=](const Snapshot& at) { return count_committed(at, second) == 2; });
@@ -101,7 +101,7 @@ void check_late_replies() {
   const NodeId two = script.servers()[1];
   const NodeId three = script.servers()[2];
   const NodeId four = script.servers()[3];
-  search::Model model = script.from_here(3);
+  model_checker::Model model = script.from_here(3);
   model.max_duplicates = 1;
   // `two` and `five` are down, so "e" needs `three` and `four` for a majority.
   model.invariant("committed entries are on a majority", [=](const Snapshot& at) -> Description {

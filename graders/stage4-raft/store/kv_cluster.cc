@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "graders/dsl/text.h"
+#include "graders/harness/text.h"
+#include "runtime/codec/json.h"
+#include "runtime/codec/shown.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
-#include "runtime/erase/shown.h"
 
 namespace octet::kv::trial {
 namespace {
@@ -19,8 +19,8 @@ std::string client_name(NodeId id) {
 }
 
 /// Put{"key":"x","value":"1"}.
-std::string text_of(const Operation& operation) {
-  const Shown shown = erase::shown(operation);
+std::string to_string(const Operation& operation) {
+  const Shown shown = codec::shown(operation);
   return grading::shortened(shown.name + shown.json, 80);
 }
 
@@ -34,7 +34,7 @@ trace::Outcome outcome_of(const ClientOutput& output) {
 }
 
 std::string how_it_ended(const ClientOutput& output) {
-  return "as " + erase::shown(output).name;
+  return "as " + codec::shown(output).name;
 }
 
 }  // namespace
@@ -71,7 +71,7 @@ NodeId KvCluster::wait_for_leader(const std::vector<NodeId>& among) {
   fail(
       fmt::format("expected a leader, because a majority of servers is connected; there was none "
                   "for {} (4a.6)",
-                  erase::duration_text(bound())));
+                  codec::duration_text(bound())));
 }
 
 std::size_t KvCluster::call(NodeId client, const Operation& operation) {
@@ -107,8 +107,8 @@ void KvCluster::end(std::size_t call, const ClientOutput& how) {
     world_.fail(
         "a call ends in time",
         describe("each call ends within request_timeout, which is {}, but {} of {} took {} (4d.5)",
-                 erase::duration_text(client_.request_timeout), text_of(record.what),
-                 client_name(record.node), erase::duration_text(took)));
+                 codec::duration_text(client_.request_timeout), to_string(record.what),
+                 client_name(record.node), codec::duration_text(took)));
   }
   const auto* done = std::get_if<Done>(&how);
   if (done == nullptr) {
@@ -120,7 +120,7 @@ void KvCluster::end(std::size_t call, const ClientOutput& how) {
     if (!fits(record.what, done->result)) {
       world_.fail("each operation has its own kind of result",
                   describe("{} returns {} for {}", client_name(record.node),
-                           erase::shown(done->result).name, text_of(record.what)));
+                           codec::shown(done->result).name, to_string(record.what)));
       return;
     }
     ++done_;
@@ -138,8 +138,8 @@ bool KvCluster::is_done(std::size_t call) const {
 const CallRecord& KvCluster::wait_for_end(std::size_t call) {
   const Duration most = std::max(bound(), 2 * client_.request_timeout);
   if (!world_.run_until([&] { return record(call).end.has_value(); }, most)) {
-    fail(describe("{} of {} has not ended after {} (4d.5)", text_of(record(call).what),
-                  client_name(record(call).node), erase::duration_text(most)));
+    fail(describe("{} of {} has not ended after {} (4d.5)", to_string(record(call).what),
+                  client_name(record(call).node), codec::duration_text(most)));
   }
   return record(call);
 }
@@ -149,9 +149,9 @@ Result KvCluster::wait_until_done(std::size_t call) {
   const CallRecord& it = record(call);
   if (is_done(call)) return result(call);
   fail(describe("{} of {} {} in {}, although a majority of servers is connected (4d.6)",
-                text_of(it.what), client_name(it.node),
+                to_string(it.what), client_name(it.node),
                 it.end ? "has ended " + how_it_ended(*it.end) : "is not done",
-                erase::duration_text(bound())));
+                codec::duration_text(bound())));
 }
 
 std::string KvCluster::get(NodeId client, const std::string& key) {
@@ -164,7 +164,7 @@ void KvCluster::recover(NodeId server) {
   const auto is_back = [&] { return world_.is_durable(server) && !view(server).log.is_recovering; };
   if (world_.run_until(is_back, bound())) return;
   fail(describe("{} has not recovered within {} (4k.5)", name(server),
-                erase::duration_text(bound())));
+                codec::duration_text(bound())));
 }
 
 bool KvCluster::may_crash(NodeId server) const {
@@ -184,7 +184,7 @@ void KvCluster::expect_agreement() {
   fail(
       fmt::format("expected equal values at all servers, because they are connected; after {} some "
                   "servers differ or lack the last write (4d.4)",
-                  erase::duration_text(bound())));
+                  codec::duration_text(bound())));
 }
 
 }  // namespace octet::kv::trial

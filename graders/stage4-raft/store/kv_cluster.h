@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/calls.h"
-#include "graders/dsl/world/cut.h"
+#include "graders/harness/calls.h"
+#include "graders/harness/world/cut.h"
 #include "graders/stage4-raft/servers.h"
 #include "graders/stage4-raft/store/kv_history.h"
 #include "graders/stage4-raft/store/replica_checker.h"

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/random.h"
+#include "graders/harness/random.h"
 
 namespace octet::kv::trial {
 namespace {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "graders/dsl/processes/workload.h"
+#include "graders/harness/processes/workload.h"
 #include "graders/stage4-raft/store/kv_history.h"
 #include "stage4-raft/api/solution.h"
 

@@ -1,7 +1,7 @@
 #include <chrono>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage4-raft/store/kv_workload.h"
 
 /// The store as real processes, with sockets and files.

@@ -44,9 +44,9 @@ Description ReplicaChecker::check() {
 Description ReplicaChecker::check_node(NodeId server) {
   View now = world_.view<View>(server);
   Observed& known = known_[server];
-  const bool is_same_incarnation = known.incarnation == world_.lives(server);
+  const bool is_same_incarnation = known.incarnation == world_.incarnation(server);
   const Index before = known.applied;
-  known = {world_.handled(server), world_.lives(server), now.applied};
+  known = {world_.handled(server), world_.incarnation(server), now.applied};
   if (is_same_incarnation && now.applied < before) {
     return describe("View::applied of {} went back from {} to {} (4d.4)", name(server),
                     raft::trial::number(before), raft::trial::number(now.applied));

@@ -18,17 +18,17 @@ GRADED_TEST(Store, RandomFaults, 1,
             "results are linearizable despite crashes, partitions and message loss, and "
             "calls are done afterwards (4d.1 to 4d.6)") {
   for (const std::size_t size : {3U, 5U}) {
-    const sim::Storm schedule{.nodes = servers_of_size(size),
-                              .end = 10s,
-                              .longest = 2s,
-                              .crashes = ScopedAlgorithm::disks() ? 4 : 0,
-                              .torn_handlers = ScopedAlgorithm::disks() ? 4 : 0,
-                              .pauses = 3,
-                              .cuts = 4,
-                              .partitions = 3,
-                              .slow_disks = 2};
+    const sim::RandomFaults schedule{.nodes = servers_of_size(size),
+                                     .end = 10s,
+                                     .longest = 2s,
+                                     .crashes = ScopedAlgorithm::disks() ? 4 : 0,
+                                     .torn_handlers = ScopedAlgorithm::disks() ? 4 : 0,
+                                     .pauses = 3,
+                                     .cuts = 4,
+                                     .partitions = 3,
+                                     .slow_disks = 2};
     std::size_t done = 0;
-    simulate({.options = unreliable, .storm = schedule, .runs = 8}, [&](World& world) {
+    simulate({.options = unreliable, .faults = schedule, .runs = 8}, [&](World& world) {
       KvCluster cluster(world, size, 4, {}, 3s);
       keep_calling(world, cluster, 50ms, 10s);
       for (const Duration at : {3s, 6s}) {

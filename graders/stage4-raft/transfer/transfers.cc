@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 
 namespace octet::raft::trial {
 
@@ -20,7 +20,7 @@ void expect_transfer(sim::World& world, Cluster& cluster, NodeId from, NodeId to
   };
   if (!world.run_until(leads, cluster.config().election_timeout)) {
     grading::fail("expected " + name(from) + " to make " + name(to) + " the leader within " +
-                  erase::duration_text(cluster.config().election_timeout) +
+                  codec::duration_text(cluster.config().election_timeout) +
                   ", because both belong to a connected majority; " + name(to) +
                   " does not lead (4g.1)");
   }

@@ -1,4 +1,4 @@
-#include "graders/dsl/world/cut.h"
+#include "graders/harness/world/cut.h"
 #include "graders/stage4-raft/viewstamped/vr_cluster.h"
 
 /// A replica has forgotten everything. The scenarios tempt it, and the others, to go on too early.

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 namespace octet::vr::trial {
 
@@ -26,7 +26,7 @@ void VrCluster::wait_until_recovered(NodeId id) {
   grading::fail(describe(
       "expected {} to recover, because it reaches a majority of the other replicas; it is still "
       "recovering after {} (4k.5)",
-      name(id), erase::duration_text(election_bound())));
+      name(id), codec::duration_text(election_bound())));
 }
 
 bool VrCluster::holds(NodeId id, const Committed& committed) const {
@@ -57,7 +57,7 @@ void VrCluster::check_disk(const StepOf<View>& step) {
     report_violation(describe("{} writes to its disk, which it may do only once, in start() (4k.1)",
                               name(step.id)));
   }
-  if (starts && world_.lives(step.id) > 1 && !step.view.status.is_recovering) {
+  if (starts && world_.incarnation(step.id) > 1 && !step.view.status.is_recovering) {
     report_violation(describe("{} has restarted, but does not show that it is recovering (4k.5)",
                               name(step.id)));
   }

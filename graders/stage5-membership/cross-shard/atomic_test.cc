@@ -9,8 +9,8 @@ namespace {
 void expect_result(Store& store, const Transaction& transaction, const Result& expected) {
   const Result result = store.done(alice, transaction);
   if (result == expected) return;
-  fail("expected " + text_of(expected) + " for " + text_of(Operation(transaction)) + ", but got " +
-       text_of(result) + " (5i.1)");
+  fail("expected " + to_string(expected) + " for " + to_string(Operation(transaction)) +
+       ", but got " + to_string(result) + " (5i.1)");
 }
 
 /// The shards of three keys: one shard, one group, two groups, and three groups.
@@ -92,7 +92,7 @@ GRADED_TEST(Atomic, RetriesTakeEffectOnce, 1,
     ListAppend workload(store);
     const std::string x = store.key(0);
     const std::string y = store.key(1);
-    tell("a copy of a rejected transaction arrives when its condition holds");
+    log_step("a copy of a rejected transaction arrives when its condition holds");
     replay_after(world, 2s);
     const kv::Operation awaited = workload.append(y);
     store.done(alice,

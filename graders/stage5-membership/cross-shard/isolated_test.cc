@@ -46,7 +46,7 @@ GRADED_TEST(Isolated, NoFracturedReads, 1,
             store.call(alice,
                        Transaction{.steps = {workload.append(keys[0]), workload.append(keys[1])}});
             reach();
-            tell("one group hears late of the transaction");
+            log_step("one group hears late of the transaction");
             slow_down(store.world(), 600ms, store.map().owners[late]);
             if (reads_both) {
               store.call(bob, Transaction{.steps = {kv::Get{keys[0]}, kv::Get{keys[1]}}});
@@ -162,7 +162,7 @@ GRADED_TEST(Isolated, NoDeadlock, 1,
     workload.finish();
   });
   with_network_faults(40, four_groups, [](Store& store) {
-    tell("three transactions begin in two groups, and all want the same two keys");
+    log_step("three transactions begin in two groups, and all want the same two keys");
     ListAppend workload(store);
     for (const std::uint32_t own : {0U, 1U, 0U}) {
       Transaction transaction = {.steps = {kv::Get{store.key(own)}}};

@@ -1,4 +1,4 @@
-#include "graders/dsl/world/cut.h"
+#include "graders/harness/world/cut.h"
 #include "graders/stage5-membership/cross-shard/list_append.h"
 
 /// Transactions meet crashes, moves and late messages.
@@ -44,7 +44,7 @@ GRADED_TEST(Resilient, NonBlockingCommit, 1,
       6, a_spare_group, [](Store& store, ListAppend& workload, const auto& reach) {
         store.call(alice, append_to_two(store, workload));
         reach();
-        tell("the groups of the transaction lose each other for a long time");
+        log_step("the groups of the transaction lose each other for a long time");
         grading::cut(store.world(), servers_of(one), servers_of(three));
         store.world().isolate(alice);
         store.call(bob, kv::Get{store.key(0)});
@@ -65,7 +65,7 @@ GRADED_TEST(Resilient, ConcurrentShardMoves, 1,
           World& world = store.world();
           store.call(alice, append_to_two(store, workload));
           reach();
-          tell("the transaction is held up while the map changes");
+          log_step("the transaction is held up while the map changes");
           world.drop([](const Envelope& message) {
             return std::minmax({group_of(message.from), group_of(message.to)}) ==
                    std::pair(one, three);
@@ -83,7 +83,7 @@ GRADED_TEST(Resilient, ConcurrentShardMoves, 1,
   simulate({}, [](World& world) {
     Store store(world, a_spare_group);
     ListAppend workload(store);
-    tell("group 1 misses a move, and the old owner does not hear that the shard has arrived");
+    log_step("group 1 misses a move, and the old owner does not hear that the shard has arrived");
     grading::cut(world, servers_of(one), controllers);
     world.drop([](const Envelope& message) {
       return group_of(message.from) == four && group_of(message.to) == three;
@@ -127,7 +127,7 @@ GRADED_TEST(Resilient, LateMessagesChangeNothing, 1,
   list_append_at_each_step(
       3, a_spare_group, [](Store& store, ListAppend& workload, const auto& reach) {
         World& world = store.world();
-        tell("the end of a rejected transaction overtakes its beginning");
+        log_step("the end of a rejected transaction overtakes its beginning");
         const std::string x = store.key(0);
         const std::string y = store.key(1);
         world.delay(

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "runtime/describe.h"
 
 namespace octet::membership::trial {
@@ -32,7 +32,7 @@ HeartbeatNodes::HeartbeatNodes(sim::World& world, std::size_t size, HeartbeatCon
 }
 
 std::set<NodeId>& HeartbeatNodes::reported(NodeId id) {
-  return reported_[{id, world_.lives(id)}];
+  return reported_[{id, world_.incarnation(id)}];
 }
 
 void HeartbeatNodes::on_output(NodeId id, const HeartbeatOutput& output) {
@@ -56,7 +56,7 @@ void HeartbeatNodes::expect_steady_heartbeats() {
       world_.fail("a node sends in every interval",
                   describe("node {} must send to node {} once per heartbeat_interval, but it "
                            "has paused for {} (5a.2)",
-                           sent.from, sent.to, erase::duration_text(pause)));
+                           sent.from, sent.to, codec::duration_text(pause)));
     }
     return false;  // it only watches
   });

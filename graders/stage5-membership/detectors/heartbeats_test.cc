@@ -3,9 +3,9 @@
 
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/cut.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/cut.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage5-membership/detectors/heartbeats_nodes.h"
 #include "runtime/describe.h"
 

@@ -3,9 +3,9 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "runtime/erase/json.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
+#include "runtime/codec/json.h"
 #include "stage5-membership/api/solution.h"
 
 /// The phi accrual detector (Hayashibara et al. 2004). Nothing here depends on the distribution
@@ -43,7 +43,7 @@ void expect_growth(const Watched& node, Duration mean, const char* node_is) {
     ASSERT_TRUE(std::isfinite(phi) && phi >= last)
         << "phi must be finite and must not fall during a silence, but for " << node_is
         << " it goes from " << last << " to " << phi << " when the silence reaches "
-        << erase::duration_text(silence) << " (5a.5)";
+        << codec::duration_text(silence) << " (5a.5)";
     last = phi;
   }
   EXPECT_GE(node.phi_after(5 * mean), 1)
@@ -91,11 +91,11 @@ GRADED_TEST(Phi, RegularHeartbeats, 1,
     for (const std::size_t window : {1U, 3U, 100U}) {
       Watched node({.window = window, .min_deviation = deviation});
       node.beat(300, interval);
-      const std::string node_is = "a node with intervals of " + erase::duration_text(interval);
+      const std::string node_is = "a node with intervals of " + codec::duration_text(interval);
       ASSERT_LE(node.phi_after(interval), 0.6) << node_is << " is exactly on time (5a.6)";
       ASSERT_LE(node.phi_after(interval + 1ms), 1) << node_is << " is late by a millisecond (5a.6)";
       ASSERT_LE(node.phi_after(interval + deviation), 2)
-          << node_is << " is late by min_deviation, which is " << erase::duration_text(deviation)
+          << node_is << " is late by min_deviation, which is " << codec::duration_text(deviation)
           << " (5a.6)";
       expect_growth(node, interval, node_is.c_str());
     }

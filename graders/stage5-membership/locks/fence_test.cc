@@ -1,6 +1,6 @@
 #include <fmt/format.h>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "stage5-membership/api/solution.h"
 
 namespace octet::locks::trial {

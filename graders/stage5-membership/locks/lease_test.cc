@@ -2,8 +2,8 @@
 
 #include <chrono>
 
-#include "graders/dsl/graded_test.h"
-#include "runtime/erase/json.h"
+#include "graders/harness/graded_test.h"
+#include "runtime/codec/json.h"
 #include "stage5-membership/api/solution.h"
 
 namespace octet::locks::trial {
@@ -17,7 +17,7 @@ void expect_end(const AnyLease& lease, Duration end, const std::string& why,
   const bool is_too_short = !lease.is_valid(Time(end - granted / 10 - 1ns));
   if (!is_too_short && !lease.is_valid(Time(end))) return;
   grading::fail(fmt::format("{}, so the lease must end at {}; it ends {} (5f.8)", why,
-                            erase::duration_text(end), is_too_short ? "much earlier" : "later"));
+                            codec::duration_text(end), is_too_short ? "much earlier" : "later"));
 }
 
 GRADED_TEST(Lease, CountsFromTheRequest, 2,
@@ -46,7 +46,7 @@ GRADED_TEST(Lease, CountsFromTheRequest, 2,
     other->answered(1, granted);
     expect_end(
         *other, 3'700us + granted,
-        "a request was sent at 3.7 ms, and the service grants " + erase::duration_text(granted),
+        "a request was sent at 3.7 ms, and the service grants " + codec::duration_text(granted),
         granted);
   }
 }

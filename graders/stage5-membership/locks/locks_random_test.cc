@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage5-membership/locks/locks_service.h"
 
 namespace octet::locks::trial {

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/mismatch.h"
-#include "runtime/erase/shown.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/mismatch.h"
+#include "runtime/codec/shown.h"
 
 namespace octet::locks::trial {
 namespace {
@@ -15,11 +15,11 @@ using grading::fail;
 
 template <class T>
 std::string shown(const T& value) {
-  const Shown shown = erase::shown(value);
+  const Shown shown = codec::shown(value);
   return shown.name + shown.json;
 }
 
-std::string text_of(const Event& event) {
+std::string to_string(const Event& event) {
   if (const auto* const granted = std::get_if<Granted>(&event)) {
     return fmt::format("session {} gets lock \"{}\" for its request {}", granted->session,
                        granted->lock, granted->request);
@@ -38,21 +38,21 @@ Event without_token(Event event) {
 }  // namespace
 
 LockService::LockService() : table_(make_lock_table()) {
-  grading::tell("--- a new lock table");
+  grading::log_step("--- a new lock table");
 }
 
 void LockService::run(const What& what, const std::vector<Event>& expected) {
   const Command command{now_, what};
-  grading::tell(fmt::format("at {} the log has {}", erase::duration_text(now_.time_since_epoch()),
-                            shown(what)));
+  grading::log_step(fmt::format("at {} the log has {}",
+                                codec::duration_text(now_.time_since_epoch()), shown(what)));
   const std::vector<Event> events = table_->apply(command);
   log_.emplace_back(command, events);
   std::vector<Event> actual;
   for (const Event& event : events) {
-    grading::tell("the table answers " + shown(event));
+    grading::log_step("the table answers " + shown(event));
     actual.push_back(without_token(event));
   }
-  const std::string problem = grading::mismatch(actual, expected, text_of);
+  const std::string problem = grading::mismatch(actual, expected, to_string);
   if (!problem.empty()) fail(fmt::format("after {}, the table {}", shown(what), problem));
   for (const Event& event : events) {
     if (const auto* const granted = std::get_if<Granted>(&event)) check_token(*granted);

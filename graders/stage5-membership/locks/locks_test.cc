@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage5-membership/locks/locks_service.h"
 
 /// Each test writes a log, with the events that follow from each command.

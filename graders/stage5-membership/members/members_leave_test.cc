@@ -147,17 +147,17 @@ GRADED_TEST(Members, RandomFaults, 2,
                [=](World& world) { lose_the_leader(world, 4, changed, missed); });
     }
   }
-  const sim::Storm schedule{.nodes = servers_of_size(6),
-                            .end = 30s,
-                            .longest = 3s,
-                            .crashes = 6,
-                            .torn_handlers = 6,
-                            .pauses = 2,
-                            .cuts = 4,
-                            .partitions = 4};
+  const sim::RandomFaults schedule{.nodes = servers_of_size(6),
+                                   .end = 30s,
+                                   .longest = 3s,
+                                   .crashes = 6,
+                                   .torn_handlers = 6,
+                                   .pauses = 2,
+                                   .cuts = 4,
+                                   .partitions = 4};
   std::size_t committed = 0;
   std::size_t changes = 0;
-  simulate({.options = unreliable, .storm = schedule, .runs = 10}, [&](World& world) {
+  simulate({.options = unreliable, .faults = schedule, .runs = 10}, [&](World& world) {
     SnapshotCluster cluster(
         world, {.members = 3, .spares = 3, .snapshot_interval = 20, .snapshot_delay = 3});
     cluster.keep_proposing(40ms, 30s);

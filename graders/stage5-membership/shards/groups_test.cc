@@ -1,4 +1,4 @@
-#include "graders/dsl/world/cut.h"
+#include "graders/harness/world/cut.h"
 #include "graders/stage5-membership/shards/scenarios.h"
 
 /// The tests of part 5h begin here, with groups whose shards stay where they are. Then shards move
@@ -24,7 +24,7 @@ GRADED_TEST(Groups, EachServesItsOwnShards, 1,
     }
     store.wait_for_moves();
 
-    tell("group 3 and the controllers crash");
+    log_step("group 3 and the controllers crash");
     store.crash(servers_of(three));
     store.crash(controllers);
     store.call(alice, kv::Append{store.key(1), "5"});
@@ -47,7 +47,7 @@ GRADED_TEST(Groups, ACallTakesEffectOnce, 1,
       store.done(alice, kv::Get{key});
       store.restart({alice});
     }
-    tell("an answer for the client's former incarnation arrives in its next one");
+    log_step("an answer for the client's former incarnation arrives in its next one");
     world.delay([](const Envelope& message) { return message.to == alice; }, 300ms);
     store.call(alice, kv::Get{key});
     world.run_for(200ms);
@@ -55,7 +55,7 @@ GRADED_TEST(Groups, ACallTakesEffectOnce, 1,
     store.done(bob, kv::Append{key, "4,"});
     store.done(alice, kv::Get{key});
 
-    tell("a later call overtakes an earlier one");
+    log_step("a later call overtakes an earlier one");
     world.heal().isolate(alice);
     store.call(alice, kv::Append{key, "5,"});
     world.run_for(20ms).heal();

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "graders/dsl/text.h"
-#include "runtime/erase/shown.h"
+#include "graders/harness/text.h"
+#include "runtime/codec/shown.h"
 
 namespace octet::shards::trial {
 
@@ -45,13 +45,13 @@ std::string key_in(const Map& map, Shard shard, std::size_t nth) {
   }
 }
 
-std::string text_of(const Operation& operation) {
-  const Shown shown = erase::shown(operation);
+std::string to_string(const Operation& operation) {
+  const Shown shown = codec::shown(operation);
   return grading::shortened(shown.name + shown.json, 200);
 }
 
-std::string text_of(const Result& result) {
-  const Shown shown = erase::shown(result);
+std::string to_string(const Result& result) {
+  const Shown shown = codec::shown(result);
   return grading::shortened(shown.name + shown.json, 200);
 }
 

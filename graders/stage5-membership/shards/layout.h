@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "stage5-membership/api/solution.h"
 
 /// The names of groups, nodes and keys in the tests of parts 5h and 5i.
@@ -13,8 +13,8 @@ namespace octet::shards::trial {
 
 using namespace std::chrono_literals;
 using grading::fail;
+using grading::log_step;
 using grading::simulate;
-using grading::tell;
 using sim::Envelope;
 using sim::World;
 using Nodes = std::vector<NodeId>;
@@ -62,7 +62,7 @@ bool crosses_groups(const Envelope& message);
 std::string key_in(const Map& map, Shard shard, std::size_t nth = 0);
 
 /// Put{"key":"x","value":"1"}.
-std::string text_of(const Operation& operation);
-std::string text_of(const Result& result);
+std::string to_string(const Operation& operation);
+std::string to_string(const Result& result);
 
 }  // namespace octet::shards::trial

@@ -47,8 +47,8 @@ std::string problem_of(const Change& change, const Map& before, const Map& after
         std::visit([&](const auto& request) { return broken_by(request, before, after); }, change);
   }
   if (rule.empty()) return "";
-  return fmt::format("after {}, {} returns {}, but {}", text_of(Result(before)),
-                     text_of(Operation(change)), text_of(Result(after)), rule);
+  return fmt::format("after {}, {} returns {}, but {}", to_string(Result(before)),
+                     to_string(Operation(change)), to_string(Result(after)), rule);
 }
 
 }  // namespace octet::shards::trial

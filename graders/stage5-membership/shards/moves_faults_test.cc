@@ -1,6 +1,6 @@
 #include <fmt/format.h>
 
-#include "graders/dsl/world/cut.h"
+#include "graders/harness/world/cut.h"
 #include "graders/stage5-membership/shards/scenarios.h"
 
 /// Shards move while servers crash and the network misbehaves.
@@ -67,7 +67,7 @@ GRADED_TEST(Moves, AFaultAtEachStep, 1,
       fault(store);
       store.call(alice, kv::Append{store.key(0), "2,"});
       store.world().run_for(300ms);
-      tell("the map changes again before the fault is over");
+      log_step("the map changes again before the fault is over");
       store.call(admin, Move{Shard{0}, four});
       store.call(bob, kv::Append{store.key(0), "3,"});
       store.world().run_for(700ms);
@@ -78,7 +78,7 @@ GRADED_TEST(Moves, AFaultAtEachStep, 1,
   simulate({}, forward_to_a_crashed_group);
   simulate({}, [](World& world) {
     Store store(world, two_shards);
-    tell("the old owner's log is slow, so calls enter it while it gives the shard away");
+    log_step("the old owner's log is slow, so calls enter it while it gives the shard away");
     store.done(alice, kv::Append{store.key(0), "0,"});
     for (const NodeId server : servers_of(one)) world.slow_disk(server, 40ms);
     keep_calling(store, 15ms, 900ms, [&store, count = 0](grading::Random&) mutable {
@@ -133,7 +133,7 @@ GRADED_TEST(Moves, OldMessagesChangeNothing, 1,
     store.move(0, three);
     store.move(0, one);
     store.done(alice, kv::Append{store.key(0), "1,"});
-    tell("the answers of the first move arrive while the same move waits again");
+    log_step("the answers of the first move arrive while the same move waits again");
     world.heal();
     lose_all(world, one, servers_of(three));
     store.call(admin, Move{Shard{0}, three});
@@ -143,7 +143,7 @@ GRADED_TEST(Moves, OldMessagesChangeNothing, 1,
   simulate({}, [](World& world) {
     Store store(world, two_shards);
     store.done(alice, kv::Append{store.key(0), "1,"});
-    tell("the new owner hears of the map late, and a server of the old one much later");
+    log_step("the new owner hears of the map late, and a server of the old one much later");
     grading::cut(world, servers_of(three), controllers);
     world.isolate(servers_of(one).front());
     store.call(admin, Move{Shard{0}, three});

@@ -37,7 +37,7 @@ GRADED_TEST(Moves, ShardsMoveWithTheirKeys, 1,
     }
     world.run_for(2s);
 
-    tell("the initial groups are switched off, and all other nodes restart");
+    log_step("the initial groups are switched off, and all other nodes restart");
     store.restart(world.ids());
     store.crash(servers_of(one));
     store.crash(servers_of(three));
@@ -62,7 +62,7 @@ GRADED_TEST(Moves, RetriesFollowTheShard, 1,
     simulate({}, [&](World& world) {
       Store store(world);
       store.done(alice, kv::Append{store.key(1), "0,"});
-      tell("group 1 executes calls, but its answers are lost");
+      log_step("group 1 executes calls, but its answers are lost");
       world.drop([](const Envelope& message) {
         return message.to == alice && group_of(message.from) == one;
       });
@@ -81,7 +81,7 @@ GRADED_TEST(Moves, RetriesFollowTheShard, 1,
   }
   simulate({}, [](World& world) {
     Store store(world);
-    tell("a shard arrives that knows less of the client than the group does");
+    log_step("a shard arrives that knows less of the client than the group does");
     store.done(alice, kv::Append{store.key(0), "1,"});
     replay_after(world, 3s);
     store.done(alice, kv::Append{store.key(1), "2,"});
@@ -103,7 +103,7 @@ GRADED_TEST(Moves, OtherShardsStayAvailable, 1,
       append_to_each_shard(store, alice, "1,");
       const Map before = store.map();
       store.crash(servers_of(down));
-      tell("at first the groups do not hear each other, so they must repeat everything");
+      log_step("at first the groups do not hear each other, so they must repeat everything");
       world.drop([](const Envelope& message) {
         return crosses_groups(message) && std::max(message.from, message.to) < controllers.front();
       });
@@ -133,7 +133,8 @@ GRADED_TEST(Moves, OtherShardsStayAvailable, 1,
     store.done(alice, kv::Append{store.key(0), "1,"});
     store.crash(servers_of(three));
     store.crash(servers_of(seven));
-    tell("a call times out while its shard gets a new owner, and then the controllers crash, too");
+    log_step(
+        "a call times out while its shard gets a new owner, and then the controllers crash, too");
     const std::size_t stuck = store.call(alice, kv::Append{store.key(1), "2,"});
     world.run_for(1s);
     store.done(admin, Move{Shard{1}, seven});
@@ -158,9 +159,10 @@ GRADED_TEST(Moves, WhileClientsWrite, 1,
       const Duration late =
           call.ended_at - std::max(call.at, store.ownership().served_since(shard));
       if (late <= 2s) return;
-      world.fail("a call waits only for its shard (5h.8)",
-                 fmt::format("{} takes {}, although shard {} is served all that time",
-                             text_of(call.what), erase::duration_text(late), slots::number(shard)));
+      world.fail(
+          "a call waits only for its shard (5h.8)",
+          fmt::format("{} takes {}, although shard {} is served all that time",
+                      to_string(call.what), codec::duration_text(late), slots::number(shard)));
     });
     keep_calling(store, 20ms, 4s, [&store, count = 0](grading::Random& random) mutable {
       const std::string key = store.key(static_cast<std::uint32_t>(random.below(6)));

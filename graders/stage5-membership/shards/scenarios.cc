@@ -88,20 +88,20 @@ void keep_changing(Store& store, Duration every, Duration time) {
 
 void with_random_faults(std::uint64_t runs, const std::function<void(Store&)>& run_scenario) {
   const Layout layout = {.owners = {one, three, one, three, one}};
-  grading::Trial trial = {.storm = {.nodes = all_servers(config_of(layout)),
-                                    .end = random_fault_time,
-                                    .longest = 1500ms,
-                                    .crashes = 10,
-                                    .pauses = 5,
-                                    .cuts = 10,
-                                    .partitions = 2,
-                                    .slow_disks = 3},
+  grading::Trial trial = {.faults = {.nodes = all_servers(config_of(layout)),
+                                     .end = random_fault_time,
+                                     .longest = 1500ms,
+                                     .crashes = 10,
+                                     .pauses = 5,
+                                     .cuts = 10,
+                                     .partitions = 2,
+                                     .slow_disks = 3},
                           .runs = runs / 2};
   trial.options.network = {
-      .loss = 2_percent, .duplication = 3_percent, .long_delay = 2_percent, .longest_delay = 3s};
+      .loss = 2_percent, .duplication = 3_percent, .long_delay = 2_percent, .max_delay = 3s};
   // After a crash inside a handler, the views no longer prove who serves a shard.
   for (const int torn_handlers : {0, 10}) {
-    trial.storm.torn_handlers = torn_handlers;
+    trial.faults.torn_handlers = torn_handlers;
     simulate(trial, [&](World& world) {
       Store store(world, layout);
       for (const Duration at : {2500ms, 4500ms}) world.at(at, [&] { store.restart({alice}); });

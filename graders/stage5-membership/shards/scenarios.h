@@ -2,7 +2,7 @@
 
 #include <functional>
 
-#include "graders/dsl/random.h"
+#include "graders/harness/random.h"
 #include "graders/stage5-membership/shards/store.h"
 
 /// What the scenarios of parts 5h and 5i have in common.

@@ -27,7 +27,7 @@ GRADED_TEST(Controllers, Failover, 1,
   }
   simulate({}, [&](World& world) {
     Store store(world, layout);
-    tell("a change is retried while another client changes the map again");
+    log_step("a change is retried while another client changes the map again");
     drop_replies_to(world, bob);
     store.call(bob, Move{Shard{0}, three});
     world.run_for(1s).heal().isolate(bob);

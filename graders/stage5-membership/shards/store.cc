@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-#include "graders/dsl/world/steps.h"
+#include "graders/harness/world/steps.h"
 #include "graders/stage5-membership/shards/maps.h"
 #include "runtime/describe.h"
 
@@ -121,8 +121,8 @@ void Store::end(std::size_t call, const ClientOutput& how) {
   if (took > config_.request_timeout + 5ms || (done == nullptr && took < config_.request_timeout)) {
     world_.fail("a client retries until request_timeout (5h.2)",
                 fmt::format("request_timeout is {}, but {} ends after {}",
-                            erase::duration_text(config_.request_timeout), text_of(record.what),
-                            erase::duration_text(took)));
+                            codec::duration_text(config_.request_timeout), to_string(record.what),
+                            codec::duration_text(took)));
   }
   if (done != nullptr) check_result(call, done->result);
   if (world_.failure().empty()) listener_(call);
@@ -132,7 +132,7 @@ void Store::check_result(std::size_t call, const Result& result) {
   const Operation& operation = calls_[call].what;
   if (!matches_operation(operation, result)) {
     world_.fail("a result fits its call",
-                fmt::format("{} returns {}", text_of(operation), text_of(result)));
+                fmt::format("{} returns {}", to_string(operation), to_string(result)));
   } else if (std::holds_alternative<Change>(operation)) {
     check_changes();
   } else if (history_) {
@@ -163,8 +163,8 @@ Result Store::wait_for(std::size_t call, std::string_view why) {
   world_.run_until([&] { return has_ended(call); }, bound);
   if (result_of(call) != nullptr && world_.failure().empty()) return *result_of(call);
   fail(fmt::format("{} of client {} is not done within {}, although {}{}",
-                   text_of(calls_[call].what), calls_[call].node.value, erase::duration_text(bound),
-                   why, recent_events(calls_[call].what)));
+                   to_string(calls_[call].what), calls_[call].node.value,
+                   codec::duration_text(bound), why, recent_events(calls_[call].what)));
 }
 
 std::string Store::recent_events(const Operation& operation) const {
@@ -190,7 +190,7 @@ void Store::wait_for_moves() {
   const std::string check_owner_order = ownership_.check_owner_order(maps_);
   if (!check_owner_order.empty()) fail(check_owner_order + " (5h.4)");
   if (in_time) return;
-  fail(describe("{} after the last fault, {} (5h.6, 5h.9)", erase::duration_text(bound),
+  fail(describe("{} after the last fault, {} (5h.6, 5h.9)", codec::duration_text(bound),
                 ownership_.difference(map())));
 }
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/calls.h"
+#include "graders/harness/calls.h"
 #include "graders/stage4-raft/store/kv_history.h"
 #include "graders/stage5-membership/shards/ownership_checker.h"
 

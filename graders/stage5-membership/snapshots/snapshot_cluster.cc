@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "runtime/codec/shown.h"
 #include "runtime/count_of.h"
 #include "runtime/describe.h"
-#include "runtime/erase/shown.h"
 #include "runtime/random.h"
 
 namespace octet::raft::trial {
@@ -63,17 +63,18 @@ void SnapshotCluster::change_to(const std::set<NodeId>& members, const std::vect
 }
 
 void SnapshotCluster::send_input(NodeId id, const AnyInput& input) {
-  const std::uint64_t before = world_.undecodable();
+  const std::uint64_t before = world_.decode_errors();
   world_.input(id, input);
-  if (world_.undecodable() == before) return;
+  if (world_.decode_errors() == before) return;
   world_.fail("a Raft of stage 4 gets the inputs of this stage",
               describe("{} does not know {}: add it to the Input of your Raft", name(id),
-                       erase::shown(input).name));
+                       codec::shown(input).name));
 }
 
 void SnapshotCluster::on_output(NodeId id, const Bytes& bytes) {
   Application& application = applications_[id];
-  if (application.incarnation != world_.lives(id)) application = {.incarnation = world_.lives(id)};
+  if (application.incarnation != world_.incarnation(id))
+    application = {.incarnation = world_.incarnation(id)};
   AnyOutput output;
   decode(bytes, output);
   if (output.index() < std::variant_size_v<Output>)

@@ -110,18 +110,18 @@ GRADED_TEST(Snapshots, RandomFaults, 1,
             "servers with snapshots agree despite crashes, partitions, message loss and "
             "duplicates (5c.1 to 5c.7)") {
   for (const std::size_t members : {3U, 5U}) {
-    const sim::Storm schedule{.nodes = servers_of_size(members),
-                              .end = 20s,
-                              .longest = 3s,
-                              .crashes = 6,
-                              .torn_handlers = 8,
-                              .pauses = 2,
-                              .cuts = 4,
-                              .partitions = 4,
-                              .slow_disks = 2};
+    const sim::RandomFaults schedule{.nodes = servers_of_size(members),
+                                     .end = 20s,
+                                     .longest = 3s,
+                                     .crashes = 6,
+                                     .torn_handlers = 8,
+                                     .pauses = 2,
+                                     .cuts = 4,
+                                     .partitions = 4,
+                                     .slow_disks = 2};
     std::size_t committed = 0;
     std::size_t installed = 0;
-    simulate({.options = unreliable, .storm = schedule, .runs = 10}, [&](World& world) {
+    simulate({.options = unreliable, .faults = schedule, .runs = 10}, [&](World& world) {
       SnapshotCluster cluster(world, {.members = members,
                                       .snapshot_interval = 10,
                                       .snapshot_delay = 3,

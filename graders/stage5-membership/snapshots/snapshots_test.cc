@@ -8,8 +8,8 @@
 #include <optional>
 #include <string>
 
-#include "graders/dsl/sandbox/sanitizers.h"
-#include "graders/dsl/sandbox/solution_memory.h"
+#include "graders/harness/sandbox/sanitizers.h"
+#include "graders/harness/sandbox/solution_memory.h"
 #include "graders/stage5-membership/snapshots/snapshot_cluster.h"
 
 /// Snapshots in the place of the log's beginning (§7).

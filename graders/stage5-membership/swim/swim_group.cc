@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <bit>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/steps.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/steps.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 namespace octet::membership::trial {
 namespace {
@@ -77,7 +77,7 @@ void Group::restart(NodeId id) {
 
 void Group::on_output(NodeId by, const Changed& change) {
   reports_.push_back({world_.now(), by, change});
-  auto& reported = reported_[{by, world_.lives(by)}];
+  auto& reported = reported_[{by, world_.incarnation(by)}];
   // A member may forget those that are gone, and report them again when it hears of them.
   if (is_present(change.status) && reported.contains(change.node) &&
       reported.at(change.node) == change.status) {
@@ -87,7 +87,7 @@ void Group::on_output(NodeId by, const Changed& change) {
                          name(by), belief(change.status, change.node)));
   }
   reported[change.node] = change.status;
-  unreported_.erase({by, world_.lives(by), change.node});
+  unreported_.erase({by, world_.incarnation(by), change.node});
 }
 
 std::optional<Group::Report> Group::first(const Changed& change, Duration since) const {
@@ -112,13 +112,13 @@ void Group::wait_until(const std::function<Description()>& violation, Duration w
   std::string what;
   const auto is_right = [&] { return (what = violation()).empty(); };
   if (grading::run_in_steps(world_, is_right, within, config_.protocol_period / 4)) return;
-  fail(fmt::format("within {} {}, but {}", erase::duration_text(within), expected, what));
+  fail(fmt::format("within {} {}, but {}", codec::duration_text(within), expected, what));
 }
 
 /// Compares the view of one member, and what it has reported, with those that are here.
 Description Group::check_view(NodeId at) const {
   const SwimView view = world_.view<SwimView>(at);
-  const auto reports = reported_.find({at, world_.lives(at)});
+  const auto reports = reported_.find({at, world_.incarnation(at)});
   for (const NodeId id : ids_) {
     if (id == at) continue;
     const auto known = view.members.find(id);
@@ -177,8 +177,8 @@ void Group::expect_suspicion_timeout(NodeId id, Duration crash, std::size_t leas
   if (!is_early && time <= periods(most + 1) + 10ms) return;
   fail(describe(
       "{} must have {}{} to refute, but {} reports its failure {} after the first suspicion",
-      name(id), is_early ? "" : "at most ", erase::duration_text(periods(is_early ? least : most)),
-      name(failed->by), erase::duration_text(time)));
+      name(id), is_early ? "" : "at most ", codec::duration_text(periods(is_early ? least : most)),
+      name(failed->by), codec::duration_text(time)));
 }
 
 void Group::expect_no_change(Duration time, const Description& because) {
@@ -191,13 +191,13 @@ void Group::expect_no_change(Duration time, const Description& because) {
 
 /// Compares the view of a member with its last one.
 Description Group::check_transition(NodeId at, const SwimView& view) {
-  const auto before = std::exchange(shown_[{at, world_.lives(at)}], view.members);
-  const auto& reported = reported_[{at, world_.lives(at)}];
+  const auto before = std::exchange(shown_[{at, world_.incarnation(at)}], view.members);
+  const auto& reported = reported_[{at, world_.incarnation(at)}];
   for (const auto& [id, is] : view.members) {
     const auto [status, number] = is;
     if (id == at || (before.contains(id) && before.at(id) == is)) continue;
     if (!reported.contains(id) || reported.at(id) != status) {
-      unreported_.try_emplace({at, world_.lives(at), id}, world_.now());
+      unreported_.try_emplace({at, world_.incarnation(at), id}, world_.now());
     }
     if (is_present(status) && left_.contains(id) && number > left_.at(id)) {
       return describe("{} has left with number {}, but later {} {}, with number {} (5b.9)",
@@ -220,7 +220,7 @@ Description Group::check_transition(NodeId at, const SwimView& view) {
 Description Group::missing_report() const {
   for (const auto& [what, since] : unreported_) {
     const auto [at, incarnation, about] = what;
-    if (!world_.is_up(at) || world_.lives(at) != incarnation) continue;
+    if (!world_.is_up(at) || world_.incarnation(at) != incarnation) continue;
     // Outputs may wait for the disk, and then for the end of a pause.
     if (active_.at(at) < since + 50ms || active_.at(at) == world_.now()) continue;
     return describe(
@@ -240,7 +240,7 @@ Description Group::check_incarnations() {
     active_[id] = world_.now();
     SwimView view = world_.view<SwimView>(id);
     if (!view.members.contains(id)) return name(id) + " must show itself in its view (5b.10)";
-    if (view.members == shown_[{id, world_.lives(id)}]) continue;
+    if (view.members == shown_[{id, world_.incarnation(id)}]) continue;
     highest_[id] = std::max(highest_[id], view.members.at(id).incarnation);
     changed.emplace_back(id, std::move(view));
   }

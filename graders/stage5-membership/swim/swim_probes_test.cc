@@ -5,10 +5,10 @@
 #include <set>
 #include <utility>
 
-#include "graders/dsl/world/cut.h"
+#include "graders/harness/world/cut.h"
 #include "graders/stage5-membership/swim/swim_group.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 /// Who probes whom, and how often.
 namespace octet::membership::trial {
@@ -147,7 +147,7 @@ void watch_probes(World& world, const Group& group, std::size_t n,
     world.fail("every member is probed",
                describe("{} must probe each of {} others once in 2 * {} - 1 periods, but it has "
                         "not probed {} for {} (5b.1)",
-                        name(prober), n - 1, n, name(target), erase::duration_text(pause)));
+                        name(prober), n - 1, n, name(target), codec::duration_text(pause)));
   };
   world.drop([&](const sim::Envelope& sent) {
     if (probed.contains({sent.from, sent.to})) note_probe(sent.from, sent.to);

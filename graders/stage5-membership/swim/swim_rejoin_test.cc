@@ -98,18 +98,18 @@ GRADED_TEST(Swim, RandomFaults, 1,
   const sim::WorldOptions unreliable = {.network = {.loss = 1_percent,
                                                     .duplication = 5_percent,
                                                     .long_delay = 0.5_percent,
-                                                    .longest_delay = 20s},
+                                                    .max_delay = 20s},
                                         .max_events = 300'000};
-  const sim::Storm schedule = {.nodes = {3, 40, 77, 13, 50},
-                               .end = 60s,
-                               .longest = 20s,
-                               .crashes = 3,
-                               .pauses = 2,
-                               .cuts = 3,
-                               .partitions = 2,
-                               .drifts = 2,
-                               .jumps = 2};
-  simulate({.options = unreliable, .storm = schedule, .runs = 10}, [&](World& world) {
+  const sim::RandomFaults schedule = {.nodes = {3, 40, 77, 13, 50},
+                                      .end = 60s,
+                                      .longest = 20s,
+                                      .crashes = 3,
+                                      .pauses = 2,
+                                      .cuts = 3,
+                                      .partitions = 2,
+                                      .drifts = 2,
+                                      .jumps = 2};
+  simulate({.options = unreliable, .faults = schedule, .runs = 10}, [&](World& world) {
     Group group(world, schedule.nodes.size());
     EXPECT_EQ(group.ids(), schedule.nodes) << "the faults must hit members";
     world.run_for(schedule.end);

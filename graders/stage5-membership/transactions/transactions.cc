@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <charconv>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/text.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/text.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 #include "runtime/untrusted_text.h"
 
 namespace octet::transactions::trial {
@@ -89,7 +89,7 @@ std::uint64_t Transactions::write_if(const std::string& key, NodeId where,
 
 std::uint64_t Transactions::begin(const std::string& key, std::vector<Write> writes) {
   const std::uint64_t number = ++last_number_;
-  Begun& begun = begun_[number] = {key, {}, world_.lives(coordinator)};
+  Begun& begun = begun_[number] = {key, {}, world_.incarnation(coordinator)};
   for (Write& write : writes) {
     write.value = value_of(number);
     begun.participants.push_back(write.participant);
@@ -173,7 +173,8 @@ Description Transactions::unfinished() const {
     if (!locked.empty()) return describe("{} still locks {}", name(id), in_quotes(*locked.begin()));
   }
   for (const auto& [number, begun] : begun_) {
-    if (!world_.is_up(coordinator) || begun.incarnation != world_.lives(coordinator)) continue;
+    if (!world_.is_up(coordinator) || begun.incarnation != world_.incarnation(coordinator))
+      continue;
     if (!has_decided(coordinator, number)) {
       return fmt::format("the coordinator has not decided transaction {}", number);
     }
@@ -188,7 +189,7 @@ void Transactions::wait_until_decided() {
     return;
   }
   fail(describe("expected every transaction to end within {}; {} (5e.6)",
-                erase::duration_text(bound()), unfinished()));
+                codec::duration_text(bound()), unfinished()));
 }
 
 bool Transactions::is_committed(std::uint64_t transaction) const {
@@ -214,7 +215,8 @@ void Transactions::expect_committed(std::uint64_t transaction, const Description
   const auto& [key, participants, incarnation] = begun_.at(transaction);
   for (const NodeId id : participants) {
     // A crash may come between a participant's record and its output.
-    const bool may_be_silent = world_.lives(id) > 1 || value(id, key) != value_of(transaction);
+    const bool may_be_silent =
+        world_.incarnation(id) > 1 || value(id, key) != value_of(transaction);
     if (!may_be_silent && !reported_.contains({id, transaction})) {
       fail(
           describe("{} must tell its application that transaction {} has committed; it only "

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "runtime/description.h"
 #include "stage5-membership/api/solution.h"
 

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "graders/dsl/world/cut.h"
+#include "graders/harness/world/cut.h"
 #include "graders/stage5-membership/transactions/transactions.h"
 
 /// Two-phase commit with crashes.

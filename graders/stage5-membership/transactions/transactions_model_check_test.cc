@@ -1,14 +1,14 @@
 
-#include "graders/dsl/world/search.h"
+#include "graders/harness/world/model_check.h"
 #include "graders/stage5-membership/transactions/transactions.h"
 #include "runtime/describe.h"
-#include "runtime/erase/erased_node.h"
+#include "runtime/type_erasure/erased_node.h"
 
 /// Bounded model checking of all orders of events, with a crash after any effect.
 namespace octet::transactions::trial {
 namespace {
 
-using search::Snapshot;
+using model_checker::Snapshot;
 
 const std::vector<NodeId> nodes = {coordinator, 4, 9};
 
@@ -38,18 +38,18 @@ GRADED_TEST(TwoPhase, ModelCheck, 1,
             "5e.2, 5e.7)") {
   const Config config{.coordinator = coordinator};
   const Begin transaction{1, {{4, "a", "value 1", {}}, {9, "a", "value 1", {}}}};
-  search::Model model{.nodes = nodes,
-                      .make =
-                          [config](NodeId id) {
-                            return id == coordinator ? make_coordinator(config)
-                                                     : make_participant(config);
-                          },
-                      .inputs = {{coordinator, encode(Input(transaction))}},
-                      .max_crashes = 1,
-                      .max_copies = 1};
+  model_checker::Model model{.nodes = nodes,
+                             .make =
+                                 [config](NodeId id) {
+                                   return id == coordinator ? make_coordinator(config)
+                                                            : make_participant(config);
+                                 },
+                             .inputs = {{coordinator, encode(Input(transaction))}},
+                             .max_crashes = 1,
+                             .max_copies = 1};
   model.invariant("all nodes decide the same", different_decisions);
   model.goal("all nodes commit", [](const Snapshot& at) { return have_all_decided(at, true); });
-  const search::Result result = grading::search(model, {.max_states = 100'000});
+  const model_checker::Result result = grading::model_check(model, {.max_states = 100'000});
   EXPECT_TRUE(result.reached("all nodes commit") || !result.is_complete())
       << "no order of events leads to a commit: " << result.summary();
 }

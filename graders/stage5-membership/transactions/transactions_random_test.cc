@@ -1,4 +1,4 @@
-#include "graders/dsl/random.h"
+#include "graders/harness/random.h"
 #include "graders/stage5-membership/transactions/transactions.h"
 
 namespace octet::transactions::trial {
@@ -28,21 +28,21 @@ void expect_a_commit(Transactions& transactions) {
 GRADED_TEST(TwoPhase, RandomFaults, 1,
             "transactions take effect at all participants or at none, despite crashes, partitions "
             "and message loss (5e.1 to 5e.6)") {
-  const sim::Storm schedule{.nodes = {coordinator, 41, 4, 9},
-                            .end = 20s,
-                            .crashes = 8,
-                            .torn_handlers = 8,
-                            .pauses = 3,
-                            .cuts = 4,
-                            .partitions = 2,
-                            .slow_disks = 3};
+  const sim::RandomFaults schedule{.nodes = {coordinator, 41, 4, 9},
+                                   .end = 20s,
+                                   .crashes = 8,
+                                   .torn_handlers = 8,
+                                   .pauses = 3,
+                                   .cuts = 4,
+                                   .partitions = 2,
+                                   .slow_disks = 3};
   const sim::WorldOptions unreliable{.network = {.loss = 1_percent,
                                                  .duplication = 10_percent,
                                                  .long_delay = 1_percent,
-                                                 .longest_delay = 3s},
+                                                 .max_delay = 3s},
                                      .max_events = 500'000};
   std::size_t committed = 0;
-  simulate({.options = unreliable, .storm = schedule, .runs = 5}, [&](World& world) {
+  simulate({.options = unreliable, .faults = schedule, .runs = 5}, [&](World& world) {
     Transactions transactions(world, 3);
     keep_writing(world, transactions, 20s);
     world.run_for(24s);

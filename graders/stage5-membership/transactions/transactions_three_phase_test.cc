@@ -1,6 +1,6 @@
 #include <functional>
 
-#include "graders/dsl/random.h"
+#include "graders/harness/random.h"
 #include "graders/stage5-membership/transactions/transactions.h"
 
 /// Three-phase commit. Messages arrive in time, and nodes only crash.

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "stage6-mapreduce/api/solution.h"
 
 namespace octet::streams::trial {

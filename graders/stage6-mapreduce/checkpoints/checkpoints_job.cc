@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
-#include "runtime/erase/bytes.h"
+#include "graders/harness/graded_test.h"
+#include "runtime/codec/bytes.h"
 
 namespace octet::streams::trial {
 namespace {
@@ -32,7 +32,7 @@ Job::Job(std::uint64_t seed) : random_(seed, "job") {
   }
   workers_.push_back({.name = "sink", .inputs = counters});
   for (const Worker& worker : workers_) names.insert(worker.name);
-  grading::tell(fmt::format("--- a new job: {}", fmt::join(names, ", ")));
+  grading::log_step(fmt::format("--- a new job: {}", fmt::join(names, ", ")));
   checkpoints_ = make_checkpoint_coordinator(names);
   start();
 }
@@ -79,7 +79,7 @@ void Job::crash() {
 
 /// All tasks begin anew from the latest checkpoint.
 void Job::start() {
-  grading::tell(fmt::format("all tasks start from checkpoint {}", latest_));
+  grading::log_step(fmt::format("all tasks start from checkpoint {}", latest_));
   sink_ = make_sink();
   for (Worker& worker : workers_) {
     worker.channels.assign(worker.inputs, {});
@@ -107,7 +107,7 @@ void Job::restore(Worker& worker, const Snapshot& saved) {
 void Job::begin_checkpoint() {
   begun_ = checkpoints_->begin();
   open_.insert(begun_);
-  grading::tell(fmt::format("checkpoint {} begins", begun_));
+  grading::log_step(fmt::format("checkpoint {} begins", begun_));
   for (Worker& worker : workers_) {
     if (!worker.log.empty()) worker.channels[0].emplace_back(begun_);
   }
@@ -142,7 +142,7 @@ void Job::check_latest() {
   latest_ = latest;
   open_.erase(open_.begin(), open_.upper_bound(latest));
   ++complete_;
-  grading::tell(fmt::format("checkpoint {} is complete", latest));
+  grading::log_step(fmt::format("checkpoint {} is complete", latest));
 }
 
 /// The job may crash when some of the batches are outside.
@@ -213,7 +213,8 @@ void Job::perform(Worker& worker, const Process& step) {
 }
 
 void Job::perform(Worker& worker, const SaveState& step) {
-  grading::tell(fmt::format("{} saves its state for checkpoint {}", worker.name, step.checkpoint));
+  grading::log_step(
+      fmt::format("{} saves its state for checkpoint {}", worker.name, step.checkpoint));
   const bool is_sink = worker.outputs.empty();
   if (is_sink) sink_->barrier(step.checkpoint);
   snapshots_[{step.checkpoint, worker.name}].state =

@@ -11,7 +11,7 @@
 #include <variant>
 #include <vector>
 
-#include "graders/dsl/random.h"
+#include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/checkpoints/external_system.h"
 #include "stage6-mapreduce/api/solution.h"
 

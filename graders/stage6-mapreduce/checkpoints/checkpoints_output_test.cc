@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage6-mapreduce/checkpoints/external_system.h"
 #include "stage6-mapreduce/api/solution.h"
 

@@ -1,6 +1,6 @@
 #include <cstddef>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage6-mapreduce/checkpoints/checkpoints_job.h"
 
 namespace octet::streams::trial {

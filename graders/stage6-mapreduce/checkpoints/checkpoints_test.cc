@@ -5,7 +5,7 @@
 
 #include <cstddef>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage6-mapreduce/checkpoints/task_fixture.h"
 
 /// Each test is what arrives at one task. TaskFixture checks every checkpoint.

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
+#include "runtime/codec/shown.h"
 #include "runtime/count_of.h"
-#include "runtime/erase/shown.h"
 
 namespace octet::streams::trial {
 namespace {
@@ -31,7 +31,7 @@ TaskFixture::TaskFixture(std::size_t inputs)
       sent_(inputs),
       processed_(inputs),
       barriers_(inputs) {
-  grading::tell(fmt::format("--- a new task with {}", count_of(inputs, "input")));
+  grading::log_step(fmt::format("--- a new task with {}", count_of(inputs, "input")));
 }
 
 void TaskFixture::send(std::size_t input, std::size_t items) {
@@ -101,17 +101,17 @@ bool TaskFixture::read(std::size_t input) {
   channels_[input].pop_front();
   std::vector<Step> steps;
   if (const auto* const item = std::get_if<std::string>(&next)) {
-    grading::tell(fmt::format("the task receives {}", *item));
+    grading::log_step(fmt::format("the task receives {}", *item));
     steps = task_->receive(input, *item);
   } else {
-    grading::tell(
+    grading::log_step(
         fmt::format("the task receives barrier {} from input {}", std::get<1>(next), input));
     barriers_[input] = std::get<1>(next);
     steps = task_->barrier(input, std::get<1>(next));
   }
   for (const Step& step : steps) {
-    const Shown shown = erase::shown(step);
-    grading::tell("its step is " + shown.name + shown.json);
+    const Shown shown = codec::shown(step);
+    grading::log_step("its step is " + shown.name + shown.json);
     std::visit([this](const auto& what) { perform(what); }, step);
   }
   for (auto& [number, checkpoint] : checkpoints_) {

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "runtime/erase/json.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
+#include "runtime/codec/json.h"
 
 namespace octet::lineage::trial {
 namespace {
@@ -16,7 +16,7 @@ using grading::fail;
 
 constexpr NodeId driver = 1;
 
-std::string text_of(const Partition& partition) {
+std::string to_string(const Partition& partition) {
   return fmt::format("partition {} of dataset {}", partition.number, partition.dataset);
 }
 
@@ -79,9 +79,9 @@ void Executors::expect_collected() {
   const auto missing = std::ranges::find_if_not(
       all, [this](const Partition& partition) { return exists(partition); });
   fail(fmt::format("dataset {} must be collected within {}, but {} (6c.2)", dataset,
-                   erase::duration_text(within),
+                   codec::duration_text(within),
                    missing == all.end() ? "the driver does not report it"
-                                        : text_of(*missing) + " is not there"));
+                                        : to_string(*missing) + " is not there"));
 }
 
 void Executors::expect_all_used() const {
@@ -90,7 +90,7 @@ void Executors::expect_all_used() const {
     fail(
         fmt::format("the driver has computed {} in attempt {}, but no collected dataset needed it "
                     "(6c.1, 6c.4)",
-                    text_of(partition), copy.attempt));
+                    to_string(partition), copy.attempt));
   }
 }
 
@@ -130,7 +130,7 @@ void Executors::begin(const Compute& order) {
 }
 
 std::string Executors::check_compute(const Compute& order) const {
-  const std::string what = text_of(order.what);
+  const std::string what = to_string(order.what);
   const auto dataset = datasets_.find(order.what.dataset);
   if (dataset == datasets_.end() || order.what.number >= dataset->second.partitions) {
     return fmt::format("the driver computes {}, which does not exist", what);
@@ -146,7 +146,7 @@ std::string Executors::check_compute(const Compute& order) const {
   for (const Partition& input : inputs_of(order.what)) {
     if (can_use(input)) continue;
     return fmt::format("the driver computes {} although an input, {}, is not there (6c.2)", what,
-                       text_of(input));
+                       to_string(input));
   }
   if (has_nondeterminism_ && has_lost_) return "";  // it may have to compute more (6c.7)
   const auto needs_it = [&](DatasetId id) { return dependencies_.at(id).contains(order.what); };
@@ -274,14 +274,14 @@ std::string Executors::check_collected(DatasetId dataset) {
   for (const Partition& partition : partitions_of(dataset)) {
     if (!can_use(partition)) {
       return fmt::format("the driver reports dataset {}, but {} is not there (6c.2)", dataset,
-                         text_of(partition));
+                         to_string(partition));
     }
     copies_.at(partition).is_used = true;
     for (const auto& [varying, which] : copies_.at(partition).versions) {
       versions[varying].insert(which.begin(), which.end());
       if (versions[varying].size() == 1) continue;
       return fmt::format("dataset {} was computed from two versions of {} (6c.7)", dataset,
-                         text_of(varying));
+                         to_string(varying));
     }
   }
   return "";

@@ -1,6 +1,6 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/lineage/executors.h"
 
 /// Executors are lost, with all of their partitions.

@@ -2,8 +2,8 @@
 // lost. In lineage_lost_test.cc executors crash with their results. executors.h checks that nothing
 // is computed too early or twice.
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/lineage/executors.h"
 
 /// What is computed, and when, while no executor is lost.

@@ -11,14 +11,14 @@
 #include <csignal>
 #include <system_error>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/proc.h"
-#include "graders/dsl/sandbox/crash_trace.h"
-#include "graders/dsl/sandbox/machine.h"
-#include "graders/dsl/sandbox/process_limit.h"
-#include "graders/dsl/sandbox/sanitizers.h"
-#include "graders/dsl/sandbox/test_process.h"
-#include "graders/dsl/sandbox/uncaught.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/proc.h"
+#include "graders/harness/sandbox/crash_trace.h"
+#include "graders/harness/sandbox/machine.h"
+#include "graders/harness/sandbox/process_limit.h"
+#include "graders/harness/sandbox/sanitizers.h"
+#include "graders/harness/sandbox/test_process.h"
+#include "graders/harness/sandbox/uncaught.h"
 #include "runtime/check.h"
 
 namespace octet::mapreduce::trial {

@@ -4,9 +4,9 @@
 #include <functional>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/shared_folder.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
+#include "graders/harness/shared_folder.h"
 #include "graders/stage6-mapreduce/mapreduce/attempt.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
 
@@ -87,7 +87,7 @@ GRADED_TEST(MapReduce, AFullDisk, 1,
                  {.file_size = size});
     expect_empty(output_folder);
   }
-  grading::tell("a later attempt finds the output of an earlier one, and a full disk");
+  grading::log_step("a later attempt finds the output of an earlier one, and a full disk");
   const Attempt later([&] { run_reduce(run.job, files, whole); }, full);
   if (!fs::exists(whole))
     fail("an attempt that fails must not remove the output of an earlier one (6a.8)");

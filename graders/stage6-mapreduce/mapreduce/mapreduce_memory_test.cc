@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/shared_folder.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/shared_folder.h"
 #include "graders/stage6-mapreduce/mapreduce/attempt.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
 

@@ -6,8 +6,8 @@
 #include <filesystem>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/shared_folder.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/shared_folder.h"
 #include "graders/stage6-mapreduce/mapreduce/attempt.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
 #include "runtime/descriptor.h"
@@ -17,7 +17,7 @@ namespace {
 
 namespace fs = std::filesystem;
 using grading::fail;
-using grading::tell;
+using grading::log_step;
 
 /// Notices when a file in a folder is written while it has a certain name. It notices nothing where
 /// the system gives no such events.
@@ -57,7 +57,7 @@ class SlowTask {
   }
 
   void expect_whole_output(const std::string& when) const {
-    tell(when + ", the test reads the output");
+    log_step(when + ", the test reads the output");
     expect_output(run_, 0, output());
     if (!writes_.has_seen(output().filename())) return;
     fail(
@@ -114,7 +114,7 @@ GRADED_TEST(MapReduce, ACrashLeavesNoOutput, 1,
     task.expect_no_output("after a third of the task");
     first.resume();
     task.expect_no_output("after two thirds of the task");
-    tell("the process of the first attempt is killed");
+    log_step("the process of the first attempt is killed");
   }
   task.expect_no_output("after a crash of the only attempt");
   Attempt second([&] { task.execute(); });
@@ -129,9 +129,9 @@ GRADED_TEST(MapReduce, TwoAttemptsAtOnce, 1,
   const SlowTask task;
   Attempt first([&] { task.execute(); });
   first.resume();
-  tell("the first attempt has done two thirds");
+  log_step("the first attempt has done two thirds");
   Attempt second([&] { task.execute(); });
-  tell("the second attempt has done one third");
+  log_step("the second attempt has done one third");
   first.resume();
   expect_success("the first attempt", first);
   task.expect_whole_output("when the first attempt has ended");
@@ -148,7 +148,7 @@ GRADED_TEST(MapReduce, TwoAttemptsAtOnce, 1,
   task.expect_no_other_file();
 
   const SlowTask in_threads;
-  tell("while an attempt waits, another thread of its process executes the same task");
+  log_step("while an attempt waits, another thread of its process executes the same task");
   const Attempt both([&] { in_threads.execute("overtaken"); });
   expect_success("each of two attempts in one process", both);
   in_threads.expect_whole_output("when both threads have ended");

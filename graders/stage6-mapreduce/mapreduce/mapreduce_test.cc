@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
 
 namespace octet::mapreduce::trial {
@@ -135,7 +135,7 @@ GRADED_TEST(MapReduce, Combiners, 1,
     run.max_memory = 1 + random.below(5'000);
     expect_right_outputs(run);
   }
-  grading::tell("a key and a value may be empty");
+  grading::log_step("a key and a value may be empty");
   expect_right_outputs({.job = "greatest",
                         .input = " a 1\n b 1\nkey  2\n",
                         .output = {"\tb", "\ta", "key\t", "key\t"}});

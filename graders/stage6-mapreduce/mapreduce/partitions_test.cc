@@ -2,7 +2,7 @@
 
 #include <iostream>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
 #include "graders/stage6-mapreduce/other_process.h"
 

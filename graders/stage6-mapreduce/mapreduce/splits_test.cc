@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/shared_folder.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
+#include "graders/harness/shared_folder.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
 
 namespace octet::mapreduce::trial {

@@ -6,9 +6,9 @@
 #include <sstream>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/shared_folder.h"
-#include "graders/dsl/text.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/shared_folder.h"
+#include "graders/harness/text.h"
 #include "runtime/random.h"
 
 namespace octet::mapreduce::trial {
@@ -16,7 +16,7 @@ namespace {
 
 namespace fs = std::filesystem;
 using grading::fail;
-using grading::tell;
+using grading::log_step;
 
 using Lines = std::vector<std::string>;
 
@@ -81,11 +81,12 @@ std::vector<std::vector<std::string>> run_maps(const JobRun& run, const fs::path
   const fs::path input = folder / "input";
   grading::write_file(input, run.input);
   constexpr std::size_t small = 10'000;  // a copy of a larger input could need too much memory
-  tell(fmt::format("the input has {} bytes and begins with {}", run.input.size(),
-                   quoted(run.input.size() < small ? run.input : run.input.substr(0, 50))));
+  log_step(fmt::format("the input has {} bytes and begins with {}", run.input.size(),
+                       quoted(run.input.size() < small ? run.input : run.input.substr(0, 50))));
   std::vector<std::vector<std::string>> partitions(run.partitions);
   for (const Split& split : make_splits(input, run.split_bytes)) {
-    tell(fmt::format("a map task of \"{}\" reads from {} to {}", run.job, split.begin, split.end));
+    log_step(
+        fmt::format("a map task of \"{}\" reads from {} to {}", run.job, split.begin, split.end));
     const fs::path own = folder / fmt::format("map-{}", partitions.front().size());
     fs::create_directory(own);
     const auto files = run_map(run.job, split, {own, run.partitions, run.max_memory});
@@ -100,7 +101,7 @@ std::vector<std::vector<std::string>> run_maps(const JobRun& run, const fs::path
 }
 
 void expect_output(const JobRun& run, std::size_t partition, const fs::path& file) {
-  const auto text = grading::read_file(file);
+  const auto text = grading::read_shared_file(file);
   if (!text) fail("a reduce task has returned, but its output does not exist (6a.6)");
   if (!text->empty() && !text->ends_with('\n')) {
     fail("each line of the output must end with a line feed, but the last one does not (6a.4)");

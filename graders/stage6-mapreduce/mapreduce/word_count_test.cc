@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/mapreduce/tasks.h"
 
 /// Each test knows how often each word occurs before it writes the text.

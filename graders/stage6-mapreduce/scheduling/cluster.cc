@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 namespace octet::mapreduce::trial {
 namespace {
@@ -16,11 +16,11 @@ using grading::fail;
 
 constexpr NodeId coordinator = 200;
 
-std::string text_of(const Task& task) {
+std::string to_string(const Task& task) {
   return fmt::format("{} task {}", task.phase == Phase::map ? "map" : "reduce", task.number);
 }
 
-Description text_of(NodeId worker) {
+Description to_string(NodeId worker) {
   return describe("worker {}", worker);
 }
 
@@ -69,7 +69,7 @@ void Cluster::execute(NodeId worker, const Execute& what) {
     return;
   }
   const std::uint64_t attempt = ++attempts_;
-  running_[worker] = {attempt, world_.lives(worker), what, world_.now()};
+  running_[worker] = {attempt, world_.incarnation(worker), what, world_.now()};
   if (what.task.phase == Phase::map && splits_[what.task.number].contains(worker)) {
     ++local_attempts_;
   }
@@ -85,15 +85,16 @@ void Cluster::execute(NodeId worker, const Execute& what) {
 Description Cluster::check_execute(NodeId worker, const Execute& what) const {
   const Task& task = what.task;
   if (task.number >= (task.phase == Phase::map ? splits_.size() : load_.reduces)) {
-    return describe("{} begins {}, which the job does not have", text_of(worker), text_of(task));
+    return describe("{} begins {}, which the job does not have", to_string(worker),
+                    to_string(task));
   }
   if (const Running* other = running(worker)) {
-    return describe("{} begins {}, although it still executes {} (6b.3)", text_of(worker),
-                    text_of(task), text_of(other->what.task));
+    return describe("{} begins {}, although it still executes {} (6b.3)", to_string(worker),
+                    to_string(task), to_string(other->what.task));
   }
-  if (released_.contains(worker) && released_.at(worker) == world_.lives(worker)) {
-    return describe("{} begins {}, although it has been released (6b.8)", text_of(worker),
-                    text_of(task));
+  if (released_.contains(worker) && released_.at(worker) == world_.incarnation(worker)) {
+    return describe("{} begins {}, although it has been released (6b.8)", to_string(worker),
+                    to_string(task));
   }
   return task.phase == Phase::reduce ? check_source(what) : "";
 }
@@ -102,13 +103,13 @@ Description Cluster::check_source(const Execute& what) const {
   const std::size_t size = what.sources.size();
   if (size != load_.maps) {
     return describe("{} needs the outputs of {} map tasks, but `sources` names {} (6b.1)",
-                    text_of(what.task), load_.maps, size);
+                    to_string(what.task), load_.maps, size);
   }
   for (std::uint32_t map = 0; map < size; ++map) {
     if (outputs_.contains({what.sources[map], map})) continue;
     return describe(
         "{} is to get the output of map task {} from {}, which has never executed it (6b.1)",
-        text_of(what.task), map, text_of(what.sources[map]));
+        to_string(what.task), map, to_string(what.sources[map]));
   }
   return "";
 }
@@ -117,13 +118,14 @@ Description Cluster::check_source(const Execute& what) const {
 const Cluster::Running* Cluster::running(NodeId worker) const {
   const auto found = running_.find(worker);
   const bool is_running = found != running_.end() && world_.is_up(worker) &&
-                          found->second.incarnation == world_.lives(worker);
+                          found->second.incarnation == world_.incarnation(worker);
   return is_running ? &found->second : nullptr;
 }
 
 bool Cluster::has_output(NodeId worker, std::uint32_t map) const {
   const auto output = outputs_.find({worker, map});
-  return output != outputs_.end() && world_.is_up(worker) && output->second == world_.lives(worker);
+  return output != outputs_.end() && world_.is_up(worker) &&
+         output->second == world_.incarnation(worker);
 }
 
 /// A reduce task gets all of its input at its beginning.
@@ -137,13 +139,13 @@ void Cluster::fetch(NodeId worker, std::uint64_t attempt) {
       world_.fail("reduce tasks get outputs that exist",
                   describe("{} must get the new output of map task {}, but `sources` names {}, "
                            "which crashed long ago (6b.9)",
-                           text_of(now->what.task), map, text_of(now->what.sources[map])));
+                           to_string(now->what.task), map, to_string(now->what.sources[map])));
     }
     unreachable.map_tasks.push_back(map);
     fetch_failures_[now->what.task] = describe(
         "it has missed the output of map task {}, which {} does "
         "not have any more (6b.5)",
-        map, text_of(now->what.sources[map]));
+        map, to_string(now->what.sources[map]));
   }
   if (!unreachable.map_tasks.empty()) answer(worker, unreachable);
 }
@@ -171,10 +173,10 @@ void Cluster::answer(NodeId worker, const WorkerInput& input) {
 }
 
 void Cluster::release(NodeId worker) {
-  released_[worker] = world_.lives(worker);
+  released_[worker] = world_.incarnation(worker);
   if (end_) return;
   world_.fail("workers stay until the end", describe("{} says that the job is over, but {} (6b.8)",
-                                                     text_of(worker), describe_missing()));
+                                                     to_string(worker), describe_missing()));
 }
 
 void Cluster::end(const CoordinatorOutput& output) {
@@ -201,7 +203,7 @@ Description Cluster::check_end(const JobFailed& failed) const {
   return describe(
       "the coordinator reports that {} has failed, but the user's function has not "
       "failed {} times in it (6b.7)",
-      text_of(failed.task), config_.max_failures);
+      to_string(failed.task), config_.max_failures);
 }
 
 void Cluster::wait_for_maps() {
@@ -224,7 +226,7 @@ NodeId Cluster::wait_for_attempt(const Task& task) {
   if (world_.run_until(is_running, 2 * time_without_faults() + 2 * delay())) {
     return *std::ranges::find_if(workers_, executes);
   }
-  fail(describe("some worker must execute {}, but {}", text_of(task), describe_missing()));
+  fail(describe("some worker must execute {}, but {}", to_string(task), describe_missing()));
 }
 
 bool Cluster::is_done(const Task& task) const {
@@ -246,12 +248,12 @@ void Cluster::expect_done(std::int64_t faults) {
   const Duration within =
       time_without_faults() * 3 / 2 + 4 * config_.worker_timeout + faults * delay();
   if (!world_.run_until([this] { return end_.has_value(); }, within)) {
-    fail(describe("the job must be done within {}, but {}", erase::duration_text(within),
+    fail(describe("the job must be done within {}, but {}", codec::duration_text(within),
                   describe_missing()));
   }
   if (const auto* failed = std::get_if<JobFailed>(&*end_)) {
     fail(describe("the job must be done, but the coordinator reports that {} has failed",
-                  text_of(failed->task)));
+                  to_string(failed->task)));
   }
 }
 
@@ -265,7 +267,7 @@ void Cluster::expect_failed(const Task& task) {
   fail(
       describe("the job must fail within {}, because the user's function fails {} times in {} "
                "(6b.7)",
-               erase::duration_text(within), config_.max_failures, text_of(task)));
+               codec::duration_text(within), config_.max_failures, to_string(task)));
 }
 
 void Cluster::expect_released() {
@@ -273,9 +275,9 @@ void Cluster::expect_released() {
   world_.run_for(4 * config_.worker_timeout);
   for (const NodeId worker : workers_) {
     if (!world_.is_up(worker)) continue;
-    if (released_.contains(worker) && released_.at(worker) == world_.lives(worker)) continue;
+    if (released_.contains(worker) && released_.at(worker) == world_.incarnation(worker)) continue;
     fail(describe("the job has been over for {}, but {} still waits for work (6b.8)",
-                  erase::duration_text(4 * config_.worker_timeout), text_of(worker)));
+                  codec::duration_text(4 * config_.worker_timeout), to_string(worker)));
   }
 }
 
@@ -286,15 +288,15 @@ Description Cluster::describe_missing() const {
       const Running* now = running(worker);
       if (now == nullptr || now->what.task != task) continue;
       const auto time = std::chrono::round<std::chrono::seconds>(world_.now() - now->since);
-      return describe("{} has been executing {} for {}", text_of(worker), text_of(task),
-                      erase::duration_text(time));
+      return describe("{} has been executing {} for {}", to_string(worker), to_string(task),
+                      codec::duration_text(time));
     }
     if (fetch_failures_.contains(task))
-      return "nobody executes " + text_of(task) + "; " + fetch_failures_.at(task);
+      return "nobody executes " + to_string(task) + "; " + fetch_failures_.at(task);
     const auto is_lost_at = [&](NodeId id) { return outputs_.contains({id, task.number}); };
     const bool is_lost = task.phase == Phase::map && std::ranges::any_of(workers_, is_lost_at);
     return describe("{}nobody executes {}{}", is_lost ? "an output is lost, and " : "",
-                    text_of(task), is_lost ? " again (6b.5)" : "");
+                    to_string(task), is_lost ? " again (6b.5)" : "");
   }
   return "all tasks have been executed, and the coordinator does not report it";
 }

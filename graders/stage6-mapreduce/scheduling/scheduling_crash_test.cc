@@ -1,7 +1,7 @@
 #include <optional>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/scheduling/cluster.h"
 
 /// Workers crash, and take the outputs of their map tasks with them. Others answer, but do not get

@@ -1,5 +1,5 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/scheduling/cluster.h"
 
 /// Jobs over a bad network.
@@ -56,7 +56,7 @@ GRADED_TEST(Scheduling, LateReports, 1,
 GRADED_TEST(Scheduling, MessagesAreLost, 1,
             "a job is done although messages are lost and delayed (6b.9)") {
   const sim::WorldOptions unreliable{
-      .network = {.loss = 5_percent, .long_delay = 5_percent, .longest_delay = 20s},
+      .network = {.loss = 5_percent, .long_delay = 5_percent, .max_delay = 20s},
       .max_events = 300'000};
   const auto lose_all = [](World& world) {
     world.drop([](const sim::Envelope&) { return true; }).run_for(500ms).heal();
@@ -76,23 +76,23 @@ GRADED_TEST(Scheduling, MessagesAreLost, 1,
 
 GRADED_TEST(Scheduling, RandomFaults, 1,
             "a job is done after crashes, pauses, partitions and message loss (6b.1 to 6b.9)") {
-  const sim::Storm storm{.nodes = {3, 40, 77, 13},
-                         .end = 60s,
-                         .longest = 10s,
-                         .crashes = 6,
-                         .torn_handlers = 3,
-                         .pauses = 3,
-                         .cuts = 3,
-                         .partitions = 2,
-                         .drifts = 2,
-                         .jumps = 2};
+  const sim::RandomFaults schedule{.nodes = {3, 40, 77, 13},
+                                   .end = 60s,
+                                   .longest = 10s,
+                                   .crashes = 6,
+                                   .torn_handlers = 3,
+                                   .pauses = 3,
+                                   .cuts = 3,
+                                   .partitions = 2,
+                                   .drifts = 2,
+                                   .jumps = 2};
   const sim::WorldOptions unreliable{.network = {.loss = 1_percent, .duplication = 5_percent},
                                      .max_events = 300'000};
-  simulate({.options = unreliable, .storm = storm, .runs = 10}, [&](World& world) {
+  simulate({.options = unreliable, .faults = schedule, .runs = 10}, [&](World& world) {
     Cluster cluster(world, {.workers = 4, .maps = 20, .reduces = 16});
-    EXPECT_EQ(cluster.workers(), storm.nodes) << "the faults must hit workers";
+    EXPECT_EQ(cluster.workers(), schedule.nodes) << "the faults must hit workers";
     cluster.start_job();
-    world.run_for(storm.end);
+    world.run_for(schedule.end);
     cluster.expect_done(2);
     cluster.expect_released();
   });

@@ -2,9 +2,9 @@
 // workers crash or are slow (scheduling_crash_test.cc), and messages are lost
 // (scheduling_network_test.cc). scheduling_end_test.cc is about the end of a job.
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/scheduling/cluster.h"
 
 /// Jobs without faults.

@@ -4,7 +4,7 @@
 
 #include <iterator>
 
-#include "graders/dsl/text.h"
+#include "graders/harness/text.h"
 #include "runtime/describe.h"
 #include "runtime/untrusted_text.h"
 

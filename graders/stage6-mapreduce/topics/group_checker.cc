@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
+#include "runtime/codec/shown.h"
 #include "runtime/count_of.h"
 #include "runtime/describe.h"
-#include "runtime/erase/shown.h"
 
 namespace octet::topics::trial {
 namespace {
@@ -17,7 +17,7 @@ using grading::fail;
 
 template <class T>
 Description shown(const T& value) {
-  const Shown shown = erase::shown(value);
+  const Shown shown = codec::shown(value);
   return describe_json(shown.name + shown.json);
 }
 
@@ -29,18 +29,18 @@ bool contains(const std::vector<Event>& events, const Event& event) {
 
 GroupChecker::GroupChecker(std::uint32_t partitions, Duration session_timeout)
     : config_{partitions, session_timeout}, group_(make_group(config_)) {
-  grading::tell(fmt::format("--- a new group for {}, with a session_timeout of {}",
-                            count_of(partitions, "partition"),
-                            erase::duration_text(session_timeout)));
+  grading::log_step(fmt::format("--- a new group for {}, with a session_timeout of {}",
+                                count_of(partitions, "partition"),
+                                codec::duration_text(session_timeout)));
 }
 
 void GroupChecker::run(const Operation& what) {
-  grading::tell(fmt::format("at {} the log has {}", erase::duration_text(now_.time_since_epoch()),
-                            shown(what)));
+  grading::log_step(fmt::format("at {} the log has {}",
+                                codec::duration_text(now_.time_since_epoch()), shown(what)));
   expire_sessions();
   const Command command{now_, what};
   const std::vector<Event> events = group_->apply(command);
-  for (const Event& event : events) grading::tell("the group says " + shown(event));
+  for (const Event& event : events) grading::log_step("the group says " + shown(event));
   log_.emplace_back(command, events);
   std::visit([&](const auto& content) { track(content, events); }, what);
   for (const Event& event : events) {

@@ -3,8 +3,8 @@
 #include <set>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/topics/group_checker.h"
 
 /// Each test writes a log. GroupChecker checks every event.

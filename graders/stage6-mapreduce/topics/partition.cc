@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 namespace octet::topics::trial {
 namespace {
@@ -16,14 +16,14 @@ namespace {
 using grading::fail;
 
 template <class Ids>
-std::string text_of(const Ids& ids) {
+std::string to_string(const Ids& ids) {
   std::vector<std::uint32_t> numbers;
   for (const NodeId id : ids) numbers.push_back(id.value);
   return fmt::format("{{{}}}", fmt::join(numbers, ", "));
 }
 
-std::string text_of(Reason reason) {
-  return std::string(erase::enumerator_name(reason));
+std::string to_string(Reason reason) {
+  return std::string(codec::enumerator_name(reason));
 }
 
 }  // namespace
@@ -72,14 +72,14 @@ void Partition::wait_for_request(NodeId id, bool with) {
       describe("expected leader {} to ask for an in-sync set {} replica {} within {}; the last set "
                "that it has asked for is {} (6d.6)",
                leader_and_isr_.leader, with ? "with" : "without", id,
-               erase::duration_text(liveness_timeout()), text_of(asked_for())));
+               codec::duration_text(liveness_timeout()), to_string(asked_for())));
 }
 
 void Partition::wait_for_in_sync(const std::set<NodeId>& ids) {
   if (world_.run_until([&] { return leader_and_isr_.in_sync == ids; }, liveness_timeout())) return;
   fail(describe("expected leader {} to ask for the in-sync set {} within {}; the set is {} (6d.6)",
-                leader_and_isr_.leader, text_of(ids), erase::duration_text(liveness_timeout()),
-                text_of(leader_and_isr_.in_sync)));
+                leader_and_isr_.leader, to_string(ids), codec::duration_text(liveness_timeout()),
+                to_string(leader_and_isr_.in_sync)));
 }
 
 void Partition::on_output(NodeId id, const AlterIsr& request) {
@@ -90,8 +90,8 @@ void Partition::on_output(NodeId id, const AlterIsr& request) {
     world_.fail("requests for an in-sync set make sense",
                 describe("replica {} asks for the in-sync set {}, although the leader is {} and "
                          "the replicas are {} (6d.6)",
-                         id, text_of(request.in_sync), leader_and_isr_.leader.value,
-                         text_of(leader_and_isr_.replicas)));
+                         id, to_string(request.in_sync), leader_and_isr_.leader.value,
+                         to_string(leader_and_isr_.replicas)));
   }
   request_ = request.in_sync;
   if (!is_controller_paused_) elect(id, request.in_sync);
@@ -131,7 +131,7 @@ bool Partition::is_acknowledged(std::uint64_t call) const {
 void Partition::wait_for_answer(std::uint64_t call) {
   if (world_.run_until([&] { return answer(call).has_value(); }, liveness_timeout())) return;
   fail(describe("expected replica {} to answer {} within {}; it has not (6d.7)", calls_.at(call).at,
-                erase::to_json(calls_.at(call).what), erase::duration_text(liveness_timeout())));
+                codec::to_json(calls_.at(call).what), codec::duration_text(liveness_timeout())));
 }
 
 Offset Partition::wait_for_acknowledgement(std::uint64_t call) {
@@ -139,7 +139,7 @@ Offset Partition::wait_for_acknowledgement(std::uint64_t call) {
   if (is_acknowledged(call)) return std::get<Appended>(*answer(call)).offset;
   fail(describe("expected leader {} to append {}; it refuses that: {} (6d.5, 6d.8)",
                 calls_.at(call).at, name(std::get<Append>(calls_.at(call).what).batch),
-                text_of(std::get<Refused>(*answer(call)).reason)));
+                to_string(std::get<Refused>(*answer(call)).reason)));
 }
 
 Offset Partition::append_committed(const Batch& batch) {
@@ -152,7 +152,7 @@ void Partition::expect_refusal(std::uint64_t call, Reason reason, const std::str
   const auto* const refused = std::get_if<Refused>(&given);
   if (refused != nullptr && refused->reason == reason) return;
   fail(describe("{}, so replica {} must refuse {}: {}; it answers {}", why, calls_.at(call).at,
-                erase::to_json(calls_.at(call).what), text_of(reason), erase::to_json(given)));
+                codec::to_json(calls_.at(call).what), to_string(reason), codec::to_json(given)));
 }
 
 Records Partition::read_now(Offset offset, std::size_t max_bytes) {
@@ -161,7 +161,7 @@ Records Partition::read_now(Offset offset, std::size_t max_bytes) {
   const Answer given = *answer(call);
   if (const auto* const records = std::get_if<Records>(&given)) return *records;
   fail(describe("expected leader {} to read from offset {}; it refuses that: {} (6d.3)",
-                leader_and_isr_.leader, offset, text_of(std::get<Refused>(given).reason)));
+                leader_and_isr_.leader, offset, to_string(std::get<Refused>(given).reason)));
 }
 
 void Partition::expect_log(Offset start) {

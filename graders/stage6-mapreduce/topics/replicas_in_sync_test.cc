@@ -1,7 +1,7 @@
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/topics/partition.h"
 
 /// Which records are committed, and who decides it.

@@ -4,9 +4,9 @@
 #include <optional>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/topics/partition.h"
 
 namespace octet::topics::trial {
@@ -86,7 +86,7 @@ class Controller {
   void act() {
     std::vector<std::uint64_t> lives;
     for (const NodeId id : partition_.replicas()) {
-      lives.push_back(2 * world_.lives(id) + (world_.is_up(id) ? 1 : 0));
+      lives.push_back(2 * world_.incarnation(id) + (world_.is_up(id) ? 1 : 0));
     }
     std::set<NodeId> up = partition_.leader_and_isr().in_sync;
     std::erase_if(up, [this](NodeId id) { return !world_.is_up(id); });
@@ -247,21 +247,21 @@ GRADED_TEST(Replicas, RandomFaults, 1,
     RandomSteps steps(world);
     for (int i = 0; i < 20; ++i) steps.take_one();
   });
-  const sim::Storm storm{.nodes = {first, second, third},
-                         .end = 15s,
-                         .crashes = 8,
-                         .torn_handlers = 8,
-                         .pauses = 3,
-                         .cuts = 6,
-                         .partitions = 3,
-                         .slow_disks = 3};
+  const sim::RandomFaults schedule{.nodes = {first, second, third},
+                                   .end = 15s,
+                                   .crashes = 8,
+                                   .torn_handlers = 8,
+                                   .pauses = 3,
+                                   .cuts = 6,
+                                   .partitions = 3,
+                                   .slow_disks = 3};
   const sim::WorldOptions unreliable{.network = {.loss = 1_percent,
                                                  .duplication = 10_percent,
                                                  .long_delay = 1_percent,
-                                                 .longest_delay = 3s},
+                                                 .max_delay = 3s},
                                      .max_events = 500'000};
   std::uint64_t sent = 0;
-  simulate({.options = unreliable, .storm = storm, .runs = 5}, [&](World& world) {
+  simulate({.options = unreliable, .faults = schedule, .runs = 5}, [&](World& world) {
     Partition partition(world, 3);
     partition.elect(first);
     Controller controller(world, partition);

@@ -1,8 +1,8 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/topics/partition.h"
 
 /// Producers that number their records, and send them again.

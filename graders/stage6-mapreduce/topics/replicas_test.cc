@@ -1,5 +1,5 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage6-mapreduce/topics/partition.h"
 
 /// Offsets, reads, and deleted records.

@@ -13,8 +13,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/other_process.h"
 #include "runtime/describe.h"
 #include "stage6-mapreduce/api/solution.h"
@@ -96,7 +96,7 @@ class ConsumerFixture {
     for (const char key : keys) {
       const Offset offset = end_++;
       if (key == ' ') continue;
-      grading::tell(fmt::format("the consumer receives record {} with key {}", offset, key));
+      grading::log_step(fmt::format("the consumer receives record {} with key {}", offset, key));
       tracker_->received(offset, key == '-' ? "" : std::string(1, key));
     }
   }
@@ -115,7 +115,7 @@ class ConsumerFixture {
   }
 
   void finish(Offset offset) {
-    grading::tell(fmt::format("the consumer has processed record {}", offset));
+    grading::log_step(fmt::format("the consumer has processed record {}", offset));
     tracker_->processed(offset);
   }
 

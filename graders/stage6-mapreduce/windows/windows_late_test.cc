@@ -1,6 +1,6 @@
 #include <chrono>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage6-mapreduce/windows/windows_stream.h"
 
 namespace octet::streams::trial {

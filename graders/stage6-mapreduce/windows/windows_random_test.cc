@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage6-mapreduce/windows/windows_stream.h"
 
 namespace octet::streams::trial {

@@ -6,9 +6,9 @@
 #include <numeric>
 #include <set>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/mismatch.h"
-#include "runtime/erase/shown.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/mismatch.h"
+#include "runtime/codec/shown.h"
 
 namespace octet::streams::trial {
 namespace {
@@ -17,12 +17,12 @@ using std::chrono::milliseconds;
 
 template <class T>
 std::string shown(const T& value) {
-  const Shown shown = erase::shown(value);
+  const Shown shown = codec::shown(value);
   return shown.name + shown.json;
 }
 
 std::string time_text(Instant time) {
-  return erase::duration_text(time.time_since_epoch());
+  return codec::duration_text(time.time_since_epoch());
 }
 
 std::string output_text(const Output& output) {
@@ -33,20 +33,20 @@ std::string output_text(const Output& output) {
   const Result& result = std::get<Result>(output);
   return fmt::format("key \"{}\" has sum {} and count {} in [{}, {}), marked {}", result.key,
                      result.sum, result.count, time_text(result.begin), time_text(result.end),
-                     erase::enumerator_name(result.pane));
+                     codec::enumerator_name(result.pane));
 }
 
 }  // namespace
 
 WindowsStream::WindowsStream(const WindowConfig& config)
     : config_(config), windows_(make_windows(config)) {
-  grading::tell("--- a new operator with " + shown(config));
+  grading::log_step("--- a new operator with " + shown(config));
 }
 
 void WindowsStream::receive(std::size_t input, const Item& item,
                             const std::vector<Output>& expected) {
   const std::string what = fmt::format("{} of input {}", shown(item), input);
-  grading::tell("the operator gets " + what);
+  grading::log_step("the operator gets " + what);
   const auto* const event = std::get_if<Event>(&item);
   if (event != nullptr && expected != std::vector<Output>{TooLate{*event}}) {
     events_.push_back(*event);
@@ -56,7 +56,7 @@ void WindowsStream::receive(std::size_t input, const Item& item,
       complete_ = std::max(complete_, result->end);
   }
   std::vector<Output> outputs = windows_->receive(input, item);
-  for (const Output& output : outputs) grading::tell("it says that " + output_text(output));
+  for (const Output& output : outputs) grading::log_step("it says that " + output_text(output));
   std::erase_if(outputs, [this](const Output& output) { return is_valid_early_result(output); });
   const std::string problem = grading::mismatch(outputs, expected, output_text);
   if (!problem.empty()) grading::fail(fmt::format("after {}, the operator {}", what, problem));
@@ -135,7 +135,7 @@ void WindowsStream::restart() {
   const std::string state = windows_->save();
   windows_ = make_windows(config_);
   windows_->restore(state);
-  grading::tell("a new operator continues from its state");
+  grading::log_step("a new operator continues from its state");
 }
 
 Event event(milliseconds time, std::int64_t value, const std::string& key) {

@@ -4,8 +4,8 @@
 #include <chrono>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/sandbox/solution_memory.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/sandbox/solution_memory.h"
 #include "graders/stage6-mapreduce/windows/windows_stream.h"
 
 /// Each test is a stream, with what follows from each item. An event's value is its number.

@@ -5,7 +5,7 @@
 #include <variant>
 #include <vector>
 
-#include "graders/dsl/random.h"
+#include "graders/harness/random.h"
 #include "stage7-crdt-bft/api/solution.h"
 
 namespace octet::crdt::model {

@@ -5,7 +5,7 @@
 #include <array>
 #include <cstdint>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/counters/counter_types.h"
 #include "graders/stage7-crdt-bft/counters/histories.h"
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/random.h"
+#include "graders/harness/random.h"
 #include "graders/stage7-crdt-bft/counters/replicas.h"
 
 namespace octet::crdt::model {

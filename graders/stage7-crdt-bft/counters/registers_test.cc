@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <chrono>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/counters/counter_types.h"
 #include "graders/stage7-crdt-bft/counters/histories.h"
 

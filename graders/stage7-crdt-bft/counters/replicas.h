@@ -13,8 +13,8 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "runtime/erase/shown.h"
+#include "graders/harness/graded_test.h"
+#include "runtime/codec/shown.h"
 #include "stage7-crdt-bft/api/solution.h"
 
 namespace octet::crdt::model {
@@ -54,12 +54,12 @@ class Replicas {
   /// Logs the trace only if it ends with an exception, because a test plays thousands of them.
   ~Replicas() {
     if (std::uncaught_exceptions() == 0) return;
-    for (const std::string& line : trace_) grading::tell(line);
+    for (const std::string& line : trace_) grading::log_step(line);
   }
 
   void update(std::size_t site, const Operation& what) {
     Site& actor = sites_.at(site);
-    const Shown shown = erase::shown(what);
+    const Shown shown = codec::shown(what);
     trace_.push_back(
         fmt::format("{} shows {}, and does {}{}", actor.name, text(actor), shown.name, shown.json));
     updates_.push_back({what, actor.seen});
@@ -131,7 +131,7 @@ class Replicas {
     Updates seen;
   };
 
-  static std::string text(const Site& site) { return erase::to_json(Type::query(*site.replica)); }
+  static std::string text(const Site& site) { return codec::to_json(Type::query(*site.replica)); }
 
   void observe(const Site& site) {
     expect_latest(site);
@@ -156,9 +156,9 @@ class Replicas {
     const Value shown = Type::query(*site.replica);
     if (std::ranges::find(expected, shown) != expected.end()) return;
     std::vector<std::string> texts;
-    for (const Value& value : expected) texts.push_back(erase::to_json(value));
+    for (const Value& value : expected) texts.push_back(codec::to_json(value));
     grading::fail(fmt::format("{} must show {}, but shows {} ({})", site.name,
-                              fmt::join(texts, " or "), erase::to_json(shown), Type::rule));
+                              fmt::join(texts, " or "), codec::to_json(shown), Type::rule));
   }
 
   void expect_same(const Site& site) {
@@ -168,7 +168,7 @@ class Replicas {
     grading::fail(
         fmt::format("{} has seen the same updates as {} before, so it must show {}, too; but it "
                     "shows {} ({})",
-                    site.name, name, erase::to_json(before), erase::to_json(shown), Type::rule));
+                    site.name, name, codec::to_json(before), codec::to_json(shown), Type::rule));
   }
 
   std::vector<std::string> trace_;

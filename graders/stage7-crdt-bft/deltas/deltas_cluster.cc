@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <iterator>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 namespace octet::deltas::trial {
 namespace {
@@ -104,7 +104,7 @@ void Cluster::expect_conflict_resolved() {
     if (shows(id, contended) == shows(ids_.front(), contended)) continue;
     grading::fail(describe(
         "within {} all copies must be equal, but only one of {} and {} shows {} (7d.2)",
-        erase::duration_text(convergence_time()), name(ids_.front()), name(id), quote(contended)));
+        codec::duration_text(convergence_time()), name(ids_.front()), name(id), quote(contended)));
   }
 }
 
@@ -147,7 +147,7 @@ Description Cluster::check_all() {
     if (!world_.is_up(id)) continue;
     ReplicaState& copy = replicas_[id];
     if (std::exchange(copy.handled, world_.handled(id)) == world_.handled(id)) continue;
-    if (std::exchange(copy.incarnation, world_.lives(id)) != world_.lives(id)) {
+    if (std::exchange(copy.incarnation, world_.incarnation(id)) != world_.incarnation(id)) {
       copy.shown = copy.gone = {};
     }
     if (Description wrong = check_replica(id, copy); !wrong.empty()) return name(id) + " " + wrong;
@@ -208,7 +208,7 @@ void Cluster::expect_convergence(const std::vector<NodeId>& nodes, int factor) {
   const Duration limit = factor * convergence_time();
   if (agree() || world_.run_until(agree, limit) || !world_.failure().empty()) return;
   grading::fail(describe("within {} all copies must be equal, but {} (7d.2)",
-                         erase::duration_text(limit), wrong));
+                         codec::duration_text(limit), wrong));
 }
 
 }  // namespace octet::deltas::trial

@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <numeric>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage7-crdt-bft/deltas/deltas_cluster.h"
 #include "runtime/describe.h"
 

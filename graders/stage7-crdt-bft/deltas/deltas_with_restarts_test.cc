@@ -1,5 +1,5 @@
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
 #include "graders/stage7-crdt-bft/deltas/deltas_cluster.h"
 #include "graders/stage7-crdt-bft/scenarios.h"
 
@@ -154,15 +154,15 @@ GRADED_TEST(Deltas, RandomFaults, 1,
   const sim::WorldOptions unreliable = {.network = {.loss = 10_percent,
                                                     .duplication = 10_percent,
                                                     .long_delay = 5_percent,
-                                                    .longest_delay = 3s},
+                                                    .max_delay = 3s},
                                         .max_events = 200'000};
-  const sim::Storm storm = {
+  const sim::RandomFaults schedule = {
       .nodes = {5, 34, 63, 9}, .end = 6s, .cuts = 4, .partitions = 2, .drifts = 2};
-  simulate({.options = unreliable, .storm = storm, .runs = 10}, [&](World& world) {
+  simulate({.options = unreliable, .faults = schedule, .runs = 10}, [&](World& world) {
     Cluster cluster(world, 4, ring(4));
-    EXPECT_EQ(cluster.ids(), storm.nodes) << "the faults must hit these nodes";
+    EXPECT_EQ(cluster.ids(), schedule.nodes) << "the faults must hit these nodes";
     Random random(world.seed(), "updates");
-    while (world.now() < storm.end && world.failure().empty()) {
+    while (world.now() < schedule.end && world.failure().empty()) {
       const auto update = random.next();
       cluster.update(cluster[random.below(4)], update);
       world.run_for(std::chrono::milliseconds(random.below(200)));

@@ -9,7 +9,7 @@
 #include <string>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 
 namespace octet::generals::trial {
 namespace {
@@ -21,14 +21,14 @@ bool contains(const Path& path, GeneralId id) {
   return std::ranges::find(path, id) != path.end();
 }
 
-std::string text_of(Order order) {
+std::string to_string(Order order) {
   return order == Order::attack ? "attack" : "retreat";
 }
 
 /// "5 tells 7: 2 says that 1 says attack".
-std::string text_of(const Message& message) {
-  if (message.path.empty()) return text_of(message.order);
-  std::string said = text_of(message.order);
+std::string to_string(const Message& message) {
+  if (message.path.empty()) return to_string(message.order);
+  std::string said = to_string(message.order);
   for (std::size_t i = 0; i + 1 < message.path.size(); ++i) {
     said = fmt::format("{} says {}{}", message.path[i], i == 0 ? "" : "that ", said);
   }
@@ -91,7 +91,7 @@ class Rounds {
         sent_[message.to].push_back(message);
       } else if (violation_.empty()) {
         violation_ = fmt::format("general {} sends the message \"{}\", {} (7e.4)", from,
-                                 text_of(message), violation);
+                                 to_string(message), violation);
       }
     }
   }
@@ -125,7 +125,7 @@ class Rounds {
       message.to = to;
       if (!violation_.empty()) return;
       violation_ = fmt::format("expected the message \"{}\"; general {} does not send it (7e.4)",
-                               text_of(message), message.path.back());
+                               to_string(message), message.path.back());
     }
   }
 
@@ -144,7 +144,7 @@ class Rounds {
       if (is_commander_loyal && decision != scenario_.order) {
         fail_with(fmt::format(
             "the loyal commander orders {}, so general {} must obey; it decides {} (7e.2)",
-            text_of(scenario_.order), id, text_of(decision)));
+            to_string(scenario_.order), id, to_string(decision)));
       }
       if (decision == Order::attack && is_attack_never_ordered()) {
         fail_with(
@@ -157,17 +157,17 @@ class Rounds {
       fail_with(fmt::format(
           "expected all loyal lieutenants to decide the same; general {} decides {}, and general "
           "{} decides {} (7e.1)",
-          first->first, text_of(first->second), id, text_of(decision)));
+          first->first, to_string(first->second), id, to_string(decision)));
     }
   }
 
   [[noreturn]] void fail_with(const std::string& what) const {
-    grading::tell(fmt::format("the generals are {}, the commander first",
-                              fmt::join(scenario_.generals, ", ")));
+    grading::log_step(fmt::format("the generals are {}, the commander first",
+                                  fmt::join(scenario_.generals, ", ")));
     if (!scenario_.traitors.empty()) {
-      grading::tell(fmt::format("traitors: {}", fmt::join(scenario_.traitors, ", ")));
+      grading::log_step(fmt::format("traitors: {}", fmt::join(scenario_.traitors, ", ")));
     }
-    for (const Message& message : traitor_messages_) grading::tell(text_of(message));
+    for (const Message& message : traitor_messages_) grading::log_step(to_string(message));
     fail(what);
   }
 

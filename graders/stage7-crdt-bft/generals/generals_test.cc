@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <array>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage7-crdt-bft/generals/generals_scenario.h"
 
 namespace octet::generals::trial {

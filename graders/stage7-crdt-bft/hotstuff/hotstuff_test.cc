@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/hotstuff/hotstuff_cluster.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 /// No node is Byzantine.
 namespace octet::hotstuff::trial {
@@ -42,7 +42,7 @@ void expect_progress_under_load(World& world, Cluster& cluster) {
     if (world.now() > end) {
       grading::fail(describe(
           "expected {} to be committed within {}, although new commands keep arriving (7g.4)",
-          quote(first), erase::duration_text(cluster.liveness_timeout())));
+          quote(first), codec::duration_text(cluster.liveness_timeout())));
     }
     cluster.submit(at);
   }

@@ -1,7 +1,7 @@
 #include <algorithm>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/cut.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/cut.h"
 #include "graders/stage7-crdt-bft/hotstuff/hotstuff_cluster.h"
 
 /// Up to f replicas are Byzantine, replicas restart, and blocks compete with committed ones.
@@ -100,7 +100,7 @@ GRADED_TEST(
   simulate({.options = fixed_latency}, [](World& world) {
     Cluster cluster(world, 4);
     Config confused = cluster.config(cluster[0]);
-    confused.keys = cluster.config(cluster[1]).keys.posing_as({cluster[0]});
+    confused.keys = cluster.config(cluster[1]).keys.impersonating({cluster[0]});
     cluster.add_twin(cluster[0], confused);
     world.crash(cluster[0]).delay(sent_by(cluster[3]), latency);
     cluster.expect_progress();
@@ -270,25 +270,25 @@ GRADED_TEST(
     HotStuff, RandomFaults, 1,
     "replicas commit the same despite a Byzantine node, damaged and lost messages, restarts and "
     "partitions, and go on when the network works again (7g.1 to 7g.4)") {
-  const sim::Storm storm{.nodes = {30, 17, 9, 22, 101},
-                         .end = 8s,
-                         .longest = 1s,
-                         .crashes = 4,
-                         .torn_handlers = 3,
-                         .pauses = 2,
-                         .cuts = 8,
-                         .partitions = 6,
-                         .drifts = 2};
+  const sim::RandomFaults schedule{.nodes = {30, 17, 9, 22, 101},
+                                   .end = 8s,
+                                   .longest = 1s,
+                                   .crashes = 4,
+                                   .torn_handlers = 3,
+                                   .pauses = 2,
+                                   .cuts = 8,
+                                   .partitions = 6,
+                                   .drifts = 2};
   const sim::WorldOptions unreliable{.network = {.loss = 0.5_percent,
                                                  .duplication = 5_percent,
                                                  .long_delay = 1_percent,
-                                                 .longest_delay = 2s},
+                                                 .max_delay = 2s},
                                      .max_events = 1'000'000};
-  simulate({.options = unreliable, .storm = storm, .runs = 6}, [&](World& world) {
+  simulate({.options = unreliable, .faults = schedule, .runs = 6}, [&](World& world) {
     Cluster cluster(world, 4);
     const NodeId twin = cluster.add_twin(cluster[3]);
     world.corrupt(sent_by(twin));
-    while (world.now() < storm.end && world.failure().empty()) {
+    while (world.now() < schedule.end && world.failure().empty()) {
       for (const NodeId id : world.ids()) cluster.submit(id);
       world.run_for(200ms);
     }

@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/kademlia/peers.h"
 #include "runtime/describe.h"
 
@@ -206,8 +206,8 @@ void expect_regular(const std::vector<Duration>& times, Duration limit, const De
   for (std::size_t i = 1; i < times.size(); ++i) {
     if (times[i] - times[i - 1] <= limit) continue;
     fail(describe("{} at least once in {}; it does not from {} to {} (7h.2)", what,
-                  erase::duration_text(limit), erase::duration_text(times[i - 1]),
-                  erase::duration_text(times[i])));
+                  codec::duration_text(limit), codec::duration_text(times[i - 1]),
+                  codec::duration_text(times[i])));
   }
 }
 

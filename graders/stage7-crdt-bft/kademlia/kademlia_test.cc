@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/kademlia/peers.h"
 #include "runtime/describe.h"
 
@@ -134,29 +134,29 @@ GRADED_TEST(Kademlia, HalfOfTheNodesCrash, 1,
 GRADED_TEST(Kademlia, RandomFaults, 1,
             "after crashes, pauses and broken links, lookups are right again and no value is lost; "
             "calls end even if messages are lost (7h.4 to 7h.6)") {
-  const sim::Storm storm = {.nodes = {70, 3'000'000'000U, 2'000'000'000U},
-                            .begin = 220s,
-                            .end = 280s,
-                            .longest = 20s,
-                            .crashes = 4,
-                            .pauses = 3,
-                            .cuts = 3,
-                            .drifts = 2,
-                            .jumps = 2,
-                            .slow_disks = 2};
+  const sim::RandomFaults schedule = {.nodes = {70, 3'000'000'000U, 2'000'000'000U},
+                                      .begin = 220s,
+                                      .end = 280s,
+                                      .longest = 20s,
+                                      .crashes = 4,
+                                      .pauses = 3,
+                                      .cuts = 3,
+                                      .drifts = 2,
+                                      .jumps = 2,
+                                      .slow_disks = 2};
   const sim::WorldOptions unreliable = {.network = {.duplication = 5_percent},
                                         .max_events = 1'000'000};
-  simulate({.options = unreliable, .storm = storm, .runs = 5}, [&](World& world) {
+  simulate({.options = unreliable, .faults = schedule, .runs = 5}, [&](World& world) {
     Peers peers(world, {.k = 4, .reply_timeout = 500ms, .refresh_interval = 20s});
     std::vector<NodeId> ids = random_ids(world, 9);
-    ids.insert(ids.end(), storm.nodes.begin(), storm.nodes.end());
+    ids.insert(ids.end(), schedule.nodes.begin(), schedule.nodes.end());
     peers.join(ids);
     peers.settle();
     const std::vector<Key> keys = random_keys(world, 3);
     for (const Key key : keys) {
       peers.store(ids.front(), key, fmt::format("value of {}", id_text(key)));
     }
-    world.run_for(storm.end - world.now());
+    world.run_for(schedule.end - world.now());
     peers.settle();
     peers.expect_closest(keys);
     for (const Key key : keys) {
@@ -165,7 +165,7 @@ GRADED_TEST(Kademlia, RandomFaults, 1,
     }
   });
   const sim::NetworkOptions lossy = {
-      .loss = 10_percent, .duplication = 10_percent, .long_delay = 5_percent, .longest_delay = 3s};
+      .loss = 10_percent, .duplication = 10_percent, .long_delay = 5_percent, .max_delay = 3s};
   simulate({.options = {.network = lossy, .max_events = 1'000'000}}, [](World& world) {
     Peers peers(world, {.k = 3});
     peers.join(random_ids(world, 8));

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/kademlia/peers.h"
 #include "runtime/describe.h"
 

@@ -18,7 +18,7 @@ const char* name_of(const Input& call) {
   return names.at(call.index());
 }
 
-Description text_of(const std::optional<std::string>& value) {
+Description to_string(const std::optional<std::string>& value) {
   return value ? quote(printable(*value)) : "no value";
 }
 
@@ -120,7 +120,7 @@ std::vector<Output> Peers::run(const std::vector<Call>& calls) {
   for (const std::size_t call : begun) {
     if (!ended(call)) {
       fail(describe("node {} must end its {} within {}; it has not (7h.5)", calls_[call].node,
-                    name_of(calls_[call].what), erase::duration_text(limit)));
+                    name_of(calls_[call].what), codec::duration_text(limit)));
     }
     ends.push_back(*calls_[call].end);
   }
@@ -158,7 +158,7 @@ void Peers::expect_value(Key key, const std::optional<std::string>& value,
     const std::optional<std::string>& got = std::get<Got>(ends[i]).value;
     if (got == value) continue;
     fail(describe("node {} must get {} for key {}, because {}; it gets {}", calls[i].at,
-                  text_of(value), id_text(key), because, text_of(got)));
+                  to_string(value), id_text(key), because, to_string(got)));
   }
 }
 

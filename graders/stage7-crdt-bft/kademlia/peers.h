@@ -5,16 +5,16 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/calls.h"
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/simulate.h"
-#include "runtime/erase/json.h"
+#include "graders/harness/calls.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/simulate.h"
+#include "runtime/codec/json.h"
 #include "stage7-crdt-bft/api/solution.h"
 
 namespace octet::kademlia::trial {
 
 using namespace std::chrono_literals;
-using erase::id_text;
+using codec::id_text;
 using grading::fail;
 using grading::simulate;
 using sim::World;

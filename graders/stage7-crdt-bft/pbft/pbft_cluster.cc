@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
+#include "runtime/codec/json.h"
 #include "runtime/describe.h"
-#include "runtime/erase/json.h"
 
 namespace octet::pbft::trial {
 
@@ -138,7 +138,7 @@ void Cluster::expect_result(NodeId client) {
   fail(
       fmt::format("expected a result within {}, because at most f replicas are faulty; client {} "
                   "has no result of its request {} (7f.7)",
-                  erase::duration_text(liveness_timeout()), client.value, numbers_.at(client)));
+                  codec::duration_text(liveness_timeout()), client.value, numbers_.at(client)));
 }
 
 void Cluster::expect_results() {
@@ -164,7 +164,7 @@ void Cluster::expect_same_state() {
   if (world_.run_until(is_complete, liveness_timeout())) return;
   if (describe_divergence().empty()) return report_violation(history_.find_forged_result());
   fail(describe("expected all correct replicas to reach the same state within {}; {} (7f.6)",
-                erase::duration_text(liveness_timeout()), describe_divergence()));
+                codec::duration_text(liveness_timeout()), describe_divergence()));
 }
 
 Description Cluster::describe_divergence() const {

@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_twins.h"
 #include "runtime/describe.h"
@@ -15,7 +15,7 @@ namespace {
 /// One replica and one client see only the Byzantine node, which plays all other replicas for them.
 void eclipse(World& world, Cluster& cluster, NodeId faulty, NodeId deceived) {
   const std::vector<NodeId> others = cluster.without({faulty, deceived});
-  const Config config = posing_as(others, cluster, faulty);
+  const Config config = impersonating(others, cluster, faulty);
   std::vector<NodeId> sybils = {faulty};
   for (const NodeId id : others) {
     sybils.push_back(cluster.add_impostor(faulty, id, make_replica(config)));
@@ -57,8 +57,8 @@ void let_clients_vote(World& world, Cluster& cluster) {
 void impersonate_primary(World& world, Cluster& cluster) {
   const NodeId primary = cluster.primary();
   const NodeId faulty = cluster.without({primary}).back();
-  const NodeId usurper =
-      cluster.add_impostor(faulty, primary, make_replica(posing_as({primary}, cluster, faulty)));
+  const NodeId usurper = cluster.add_impostor(
+      faulty, primary, make_replica(impersonating({primary}, cluster, faulty)));
   world.crash(faulty).drop(sent_by(primary));
   world.redirect([=](const sim::Envelope& message) { return message.to == primary; }, usurper);
   cluster.pay(cluster.clients()[0]);
@@ -185,7 +185,7 @@ void forge_history(World& world, Cluster& cluster, NodeId faulty, int rounds) {
 /// This Byzantine node signs with the key of another node, and does not notice.
 Config with_a_wrong_key(const Cluster& cluster, NodeId faulty) {
   Config config = cluster.config(faulty);
-  config.keys = cluster.config(cluster.clients().back()).keys.posing_as({faulty});
+  config.keys = cluster.config(cluster.clients().back()).keys.impersonating({faulty});
   return config;
 }
 

@@ -8,17 +8,17 @@
 namespace octet::pbft::trial {
 namespace {
 
-Description text_of(const Payment& payment) {
+Description to_string(const Payment& payment) {
   const Description from = payment.from.empty() ? "new money" : quote(payment.from);
   return describe("{} from {} to {}", payment.amount, from, quote(payment.to));
 }
 
-Description text_of(const Executed& executed) {
+Description to_string(const Executed& executed) {
   return describe("request {} of client {} ({})", executed.number, executed.client.value,
-                  text_of(executed.payment));
+                  to_string(executed.payment));
 }
 
-std::string text_of(const std::optional<std::uint64_t>& balance) {
+std::string to_string(const std::optional<std::uint64_t>& balance) {
   return balance ? fmt::format("balance {}", *balance) : "a refusal";
 }
 
@@ -32,7 +32,7 @@ Description History::execute(NodeId replica, const Executed& executed) {
   std::uint64_t& last = last_indexes_[replica];
   if (executed.index <= last) {
     return describe("replica {} executes {} at index {}, after index {} (7f.1)", replica,
-                    text_of(executed), executed.index, last);
+                    to_string(executed), executed.index, last);
   }
   last = executed.index;
   if (executed.index > entries_.size()) {
@@ -44,10 +44,10 @@ Description History::execute(NodeId replica, const Executed& executed) {
       executed.client != expected.client || executed.number != expected.number;
   if (is_other_request || executed.payment != expected.payment) {
     return describe("at index {}, replica {} executes {}, but replica {} has executed {} (7f.1)",
-                    executed.index, replica, text_of(executed), by, text_of(expected));
+                    executed.index, replica, to_string(executed), by, to_string(expected));
   }
   return describe("replica {} executes {} with the result {}, but it should be {} (7f.1)", replica,
-                  text_of(executed), text_of(executed.balance), text_of(expected.balance));
+                  to_string(executed), to_string(executed.balance), to_string(expected.balance));
 }
 
 /// The first replica that gets so far decides the order. It may have taken over a state, but then
@@ -58,21 +58,21 @@ Description History::append(NodeId replica, const Executed& executed) {
     return describe(
         "replica {} executes {} at index {}, but nobody has executed a request at "
         "index {} (7f.1)",
-        replica, text_of(executed), executed.index, entries_.size() + 1);
+        replica, to_string(executed), executed.index, entries_.size() + 1);
   }
   const auto [first, end] = invoked_.equal_range(request);
   const bool is_invoked = std::any_of(
       first, end, [&](const auto& invoked) { return invoked.second == executed.payment; });
   if (!is_invoked) {
     return describe("replica {} executes {}, but this client has never asked for it (7f.2)",
-                    replica, text_of(executed));
+                    replica, to_string(executed));
   }
   const auto [index, is_first_time] = indexes_.emplace(request, executed.index);
   if (!is_first_time) {
     return describe(
         "replica {} executes {} at index {}, and has executed it at index {} before "
         "(7f.4)",
-        replica, text_of(executed), executed.index, index->second);
+        replica, to_string(executed), executed.index, index->second);
   }
   Bank bank = banks_.back();
   Executed expected = executed;
@@ -93,7 +93,7 @@ Description History::find_forged_result() const {
     return describe(
         "client {} reports {} for its request {}, which no correct replica has "
         "executed (7f.4)",
-        request.first.value, text_of(balance), request.second);
+        request.first.value, to_string(balance), request.second);
   }
   return "";
 }
@@ -106,7 +106,7 @@ Description History::compare_results(RequestId request) const {
   const Executed& executed = entries_[index->second - 1].executed;
   if (executed.balance == result->second) return "";
   return describe("client {} reports {} for {}, but the result is {} (7f.4)", request.first.value,
-                  text_of(result->second), text_of(executed), text_of(executed.balance));
+                  to_string(result->second), to_string(executed), to_string(executed.balance));
 }
 
 }  // namespace octet::pbft::trial

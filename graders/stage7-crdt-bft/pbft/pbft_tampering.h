@@ -1,6 +1,6 @@
 #pragma once
 
-#include "graders/dsl/world/cut.h"
+#include "graders/harness/world/cut.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 
 /// A ByzantineWrapper takes the place of a replica. Each scenario has several variations.

@@ -5,8 +5,8 @@
 
 #include <gtest/gtest.h>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/cut.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/cut.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 
 /// No node is Byzantine.

@@ -4,8 +4,8 @@
 #include <cstddef>
 #include <vector>
 
-#include "graders/dsl/node_lists.h"
-#include "graders/dsl/world/cut.h"
+#include "graders/harness/node_lists.h"
+#include "graders/harness/world/cut.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 
 namespace octet::pbft::trial {
@@ -52,9 +52,10 @@ inline void interrupt_primary(World& world, Cluster& cluster, Duration time) {
 }
 
 /// The configuration of a Byzantine node that takes its own signatures for those of these nodes.
-inline Config posing_as(const std::vector<NodeId>& others, const Cluster& cluster, NodeId faulty) {
+inline Config impersonating(const std::vector<NodeId>& others, const Cluster& cluster,
+                            NodeId faulty) {
   Config config = cluster.config(faulty);
-  config.keys = config.keys.posing_as(others);
+  config.keys = config.keys.impersonating(others);
   return config;
 }
 

@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_tampering.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_twins.h"
@@ -55,7 +55,7 @@ GRADED_TEST(Pbft, Equivocation, 1,
 
 /// This Byzantine node does not know the last client, and signs requests in its name.
 Config posing_as_last_client(const Cluster& cluster, NodeId faulty) {
-  return posing_as({cluster.clients().back()}, cluster, faulty);
+  return impersonating({cluster.clients().back()}, cluster, faulty);
 }
 
 /// The primary orders a request. Its twin orders another one first, and then this one again.
@@ -256,15 +256,15 @@ GRADED_TEST(Pbft, RandomFaults, 1,
             "replicas execute the same despite Byzantine nodes, partitions and lost messages, and "
             "go on when "
             "the network works again (7f.1 to 7f.7)") {
-  const sim::Storm storm{
+  const sim::RandomFaults schedule{
       .nodes = {30, 17, 9, 22}, .end = 12s, .pauses = 3, .cuts = 6, .partitions = 3, .drifts = 2};
   const sim::WorldOptions unreliable{.network = {.loss = 1_percent,
                                                  .duplication = 5_percent,
                                                  .long_delay = 1_percent,
-                                                 .longest_delay = 3s},
+                                                 .max_delay = 3s},
                                      .max_events = 1'000'000};
   std::size_t finished = 0;
-  simulate({.options = unreliable, .storm = storm, .runs = 4}, [&](World& world) {
+  simulate({.options = unreliable, .faults = schedule, .runs = 4}, [&](World& world) {
     Cluster cluster(world, {.clients = 5});
     const Twins faulty_nodes(cluster);
     cluster.send_conflicting_requests(cluster.clients().back());

@@ -2,8 +2,8 @@
 #include <cstddef>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/world/cut.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/world/cut.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_cluster.h"
 #include "graders/stage7-crdt-bft/pbft/pbft_twins.h"
 

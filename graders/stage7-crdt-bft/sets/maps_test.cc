@@ -2,7 +2,7 @@
 
 #include <array>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/counters/histories.h"
 
 namespace octet::crdt::model {

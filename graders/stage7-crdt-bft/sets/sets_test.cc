@@ -1,7 +1,7 @@
 // Part 7b: sets and maps that merge. Begin with this file, then read maps_test.cc. Both use the
 // histories and the checks of part 7a (../counters/).
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/counters/histories.h"
 
 /// Each test writes what sites do, and what all see at the end. Replicas checks each step.

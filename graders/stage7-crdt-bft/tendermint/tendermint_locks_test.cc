@@ -1,7 +1,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/tendermint/tendermint_script.h"
 
 /// Rounds in which a careless replica would forget its lock.

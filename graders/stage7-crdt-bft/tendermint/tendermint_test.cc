@@ -7,7 +7,7 @@
 #include <ranges>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/tendermint/tendermint_script.h"
 
 namespace octet::tendermint::trial {
@@ -29,27 +29,27 @@ GRADED_TEST(
     Tendermint, ByzantineAndRandomFaults, 1,
     "Byzantine nodes do not divide the others, even if messages are damaged and lost, and replicas "
     "pause (7i.1, 7i.2)") {
-  const sim::Storm storm{.nodes = {30, 17, 9, 22, 101},
-                         .begin = 3s,
-                         .end = 8s,
-                         .longest = 1s,
-                         .pauses = 2,
-                         .cuts = 6,
-                         .partitions = 4,
-                         .drifts = 2};
+  const sim::RandomFaults schedule{.nodes = {30, 17, 9, 22, 101},
+                                   .begin = 3s,
+                                   .end = 8s,
+                                   .longest = 1s,
+                                   .pauses = 2,
+                                   .cuts = 6,
+                                   .partitions = 4,
+                                   .drifts = 2};
   const sim::WorldOptions unreliable{.network = {.loss = 0.5_percent,
                                                  .duplication = 5_percent,
                                                  .long_delay = 1_percent,
-                                                 .longest_delay = 2s},
+                                                 .max_delay = 2s},
                                      .max_events = 1'000'000};
   for (const std::size_t size : {4U, 7U}) {
-    simulate({.options = unreliable, .storm = storm, .runs = 3}, [&](World& world) {
+    simulate({.options = unreliable, .faults = schedule, .runs = 3}, [&](World& world) {
       Cluster cluster(world, part, size);
       cluster.equivocate();
       world.corrupt([&](const sim::Envelope& message) {  // each may bring an invented command
-        return message.from == NodeId(101) && world.now() < storm.begin + 200ms;
+        return message.from == NodeId(101) && world.now() < schedule.begin + 200ms;
       });
-      while (world.now() < storm.end && world.failure().empty()) {
+      while (world.now() < schedule.end && world.failure().empty()) {
         for (const NodeId id : world.ids()) cluster.submit(id);
         world.run_for(500ms);
       }

@@ -8,25 +8,25 @@
 #include <numeric>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 
 namespace octet::crdt::trial {
 
 using grading::fail;
-using grading::tell;
+using grading::log_step;
 
 TextEditors::TextEditors(const std::vector<ReplicaId>& ids) {
   const std::vector<std::string> names = {"Ann", "Bob", "Cem"};
   for (std::size_t i = 0; i < ids.size(); ++i) {
     sites_.push_back({.name = names.at(i), .replica = make_text(ids[i])});
   }
-  tell(fmt::format("a new text begins, with replicas {}", fmt::join(ids, ", ")));
+  log_step(fmt::format("a new text begins, with replicas {}", fmt::join(ids, ", ")));
 }
 
 void TextEditors::insert(Editor editor, const std::string& anchor, const std::string& text) {
   Site& site = sites_.at(editor);
   const std::size_t index = site.text.find(anchor) + anchor.size();
-  tell(fmt::format("{} inserts \"{}\" at {} into \"{}\"", site.name, text, index, site.text));
+  log_step(fmt::format("{} inserts \"{}\" at {} into \"{}\"", site.name, text, index, site.text));
   for (std::string& character : characters_of(text)) inserted_.insert(std::move(character));
   std::string expected = site.text;
   expected.insert(index, text);
@@ -44,7 +44,7 @@ void TextEditors::type(Editor editor, const std::string& anchor, const std::stri
 void TextEditors::erase(Editor editor, const std::string& text) {
   Site& site = sites_.at(editor);
   const std::size_t index = site.text.find(text);
-  tell(fmt::format("{} erases \"{}\" from \"{}\"", site.name, text, site.text));
+  log_step(fmt::format("{} erases \"{}\" from \"{}\"", site.name, text, site.text));
   for (std::string& character : characters_of(text)) erased_.insert(std::move(character));
   std::string expected = site.text;
   expected.erase(index, text.size());
@@ -66,7 +66,7 @@ void TextEditors::finish_edit(Editor editor, const std::string& expected) {
 std::size_t TextEditors::send(Editor editor) {
   Site& site = sites_.at(editor);
   if (!std::exchange(site.has_edited, false)) return sent_.size() - 1;
-  tell(fmt::format("{} sends changes {}", site.name, sent_.size()));
+  log_step(fmt::format("{} sends changes {}", site.name, sent_.size()));
   site.received.insert(sent_.size());
   sent_.push_back(site.replica->take_changes());
   return sent_.size() - 1;
@@ -74,7 +74,7 @@ std::size_t TextEditors::send(Editor editor) {
 
 void TextEditors::receive(Editor editor, std::size_t changes) {
   Site& site = sites_.at(editor);
-  tell(fmt::format("{} sees \"{}\", and receives changes {}", site.name, site.text, changes));
+  log_step(fmt::format("{} sees \"{}\", and receives changes {}", site.name, site.text, changes));
   site.replica->receive(sent_.at(changes));
   site.received.insert(changes);
   observe(editor);
@@ -114,7 +114,8 @@ void TextEditors::expect_order(const std::vector<std::size_t>& order,
   }
   if (replica->text() == sites_[ann].text) return;
   if (crash_after) {
-    tell(fmt::format("a new replica is saved and restored after {} changes (7c.7)", *crash_after));
+    log_step(
+        fmt::format("a new replica is saved and restored after {} changes (7c.7)", *crash_after));
   }
   fail(
       fmt::format("a new replica that receives the changes in the order {} must show \"{}\", as "
@@ -124,14 +125,14 @@ void TextEditors::expect_order(const std::vector<std::size_t>& order,
 
 TextEditors::Backup TextEditors::save(Editor editor) {
   send(editor);
-  tell(fmt::format("{} saves a backup", sites_.at(editor).name));
+  log_step(fmt::format("{} saves a backup", sites_.at(editor).name));
   return {sites_.at(editor).replica->save(), sites_.at(editor).text};
 }
 
 void TextEditors::restore(Editor editor, const Backup& backup, ReplicaId id) {
   send(editor);
   const std::string name = sites_.at(editor).name;
-  tell(fmt::format("{} crashes, and restores \"{}\" with replica {}", name, backup.text, id));
+  log_step(fmt::format("{} crashes, and restores \"{}\" with replica {}", name, backup.text, id));
   sites_[editor] = {.name = name, .replica = restore_text(id, backup.bytes)};
   observe(editor);
   if (sites_[editor].text == backup.text) return;

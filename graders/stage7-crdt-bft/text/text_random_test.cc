@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage7-crdt-bft/text/text_editors.h"
 
 namespace octet::crdt::trial {

@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage7-crdt-bft/text/text_editors.h"
 #include "runtime/untrusted_text.h"
 

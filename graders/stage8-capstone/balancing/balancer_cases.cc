@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "graders/dsl/random.h"
+#include "graders/harness/random.h"
 #include "graders/stage8-capstone/require.h"
 
 namespace octet::service::trial {
@@ -58,7 +58,7 @@ Picks pick_sequentially(AnyBalancer& balancer, const std::vector<Host>& hosts, s
   return picks;
 }
 
-std::string text_of(const Picks& picks) {
+std::string to_string(const Picks& picks) {
   std::string text;
   for (const auto& [host, count] : picks) {
     text += fmt::format("{}host {}: {}", text.empty() ? "" : ", ", host.value, count);

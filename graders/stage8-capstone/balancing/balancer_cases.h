@@ -34,7 +34,7 @@ Picks pick_many(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size
 Picks pick_sequentially(AnyBalancer& balancer, const std::vector<Host>& hosts, std::size_t count);
 
 /// "host 7: 3, host 12: 1".
-std::string text_of(const Picks& picks);
+std::string to_string(const Picks& picks);
 
 /// Fails the test unless hosts that are absent, without weight, or gone get no requests (8a.1).
 void expect_only_listed_hosts(Algorithm algorithm);

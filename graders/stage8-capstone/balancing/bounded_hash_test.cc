@@ -3,7 +3,7 @@
 #include <set>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
 #include "graders/stage8-capstone/require.h"
 

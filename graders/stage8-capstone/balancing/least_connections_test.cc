@@ -1,7 +1,7 @@
 
 #include <fmt/format.h>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
 #include "graders/stage8-capstone/require.h"
 
@@ -17,7 +17,7 @@ void expect_the_least_loaded(std::uint32_t unit) {
         fmt::format("host {} of weight {} is less loaded than host {} of weight {}, which gets the "
                     "next request; the requests in progress are {} (8a.5)",
                     better[0].id.value, better[0].weight, chosen.id.value, chosen.weight,
-                    text_of(choice.in_progress)));
+                    to_string(choice.in_progress)));
   }
 }
 
@@ -38,14 +38,14 @@ GRADED_TEST(LeastConnections, EqualHostsShareTheWork, 1,
   for (const Host& host : hosts) {
     require(picks.contains(host.id) && picks.at(host.id) >= 800,
             "each of 4 idle hosts must get about 1,000 of 4,000 requests, but they got {} (8a.5)",
-            text_of(picks));
+            to_string(picks));
   }
   pick_many(*balancer, hosts, 10);
   const Picks busy = pick_sequentially(*balancer, hosts, 200);
   require(busy.size() == 2,
           "two hosts have 2 requests in progress and two have 3; the former must share the next "
           "ones, but they go to {} (8a.5)",
-          text_of(busy));
+          to_string(busy));
 }
 
 GRADED_TEST(LeastConnections, WeightsAndRejoiningHosts, 1,

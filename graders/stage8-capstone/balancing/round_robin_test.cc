@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
 #include "graders/stage8-capstone/require.h"
 
@@ -80,7 +80,7 @@ GRADED_TEST(RoundRobin, AnEqualListChangesNothing, 1,
       require(picks[host.id] == 10,
               "the same 4 hosts are set before each request{}; each must get 10 of 40, but they "
               "got {} (8a.2)",
-              growth > 0 ? ", one with a growing weight" : "", text_of(picks));
+              growth > 0 ? ", one with a growing weight" : "", to_string(picks));
     }
   }
 }

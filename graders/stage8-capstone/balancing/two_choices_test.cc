@@ -1,5 +1,5 @@
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
 #include "graders/stage8-capstone/require.h"
 
@@ -15,7 +15,7 @@ GRADED_TEST(TwoChoices, TheBusierOneIsNeverChosen, 2,
           choice.better_hosts().size() + 1 < choice.hosts.size(),
           "host {} is the busiest one in the list for its weight, but it gets the next request; "
           "the requests in progress are {} (8a.6)",
-          choice.chosen.id.value, text_of(choice.in_progress));
+          choice.chosen.id.value, to_string(choice.in_progress));
     }
   }
 }
@@ -41,7 +41,7 @@ void expect_all_pairs(const std::vector<Host>& list, bool swaps = false) {
     require(std::abs(got - expected) <= 250,
             "with two random candidates, the host with {} less loaded others must get about "
             "{:.0f} of 10,000 requests, but it got {:.0f}: {} (8a.6)",
-            i, expected, got, text_of(picks));
+            i, expected, got, to_string(picks));
   }
 }
 

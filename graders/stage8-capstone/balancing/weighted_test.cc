@@ -3,7 +3,7 @@
 #include <cmath>
 #include <numeric>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/balancing/balancer_cases.h"
 #include "graders/stage8-capstone/require.h"
 
@@ -22,7 +22,7 @@ void expect_exact_shares(Picks picks, const std::vector<Host>& hosts, std::size_
     require(got == host.weight * rounds,
             "host {} has {} of {} shares and must get {} of {} requests, but it got {}: {} (8a.3)",
             host.id.value, host.weight, total(hosts), host.weight * rounds, total(hosts) * rounds,
-            got, text_of(picks));
+            got, to_string(picks));
   }
 }
 
@@ -47,7 +47,7 @@ void expect_new_weights_to_count() {
       require(picks[host.id] + 10 >= share && picks[host.id] <= share + 10,
               "the weights are {} now; so host {} must get about {} of the next 1,003 requests, "
               "but they got {} (8a.3)",
-              fmt::join(weights, ", "), host.id.value, share, text_of(picks));
+              fmt::join(weights, ", "), host.id.value, share, to_string(picks));
     }
   }
 }

@@ -3,7 +3,7 @@
 #include <chrono>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/caching/cache_fixture.h"
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"

@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/caching/cache_fixture.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/random.h"
@@ -30,7 +30,7 @@ struct RandomWorkload {
     const bool is_in_flight = is_fetched(asker.page);
     const std::string got =
         fixture.look_up({.target = target, .headers = {{"language", language}}});
-    grading::tell(fmt::format("client {} asks for {}: {}", fixture.caller, asker.page, got));
+    grading::log_step(fmt::format("client {} asks for {}: {}", fixture.caller, asker.page, got));
     // The age may count from the beginning of the fetch, or from its end.
     const bool may_be_kept = fixture.now - came_at[asker.page] <= 60s;
     const bool may_be_old = fixture.now - began_at[asker.page] > 53s;
@@ -56,7 +56,7 @@ struct RandomWorkload {
   void end_fetch(std::size_t index, bool fails) {
     const auto node = fetches.extract(std::next(fetches.begin(), static_cast<int>(index)));
     const std::string& body = node.mapped().page;
-    grading::tell(fmt::format("the fetch of {} {}", body, fails ? "fails" : "succeeds"));
+    grading::log_step(fmt::format("the fetch of {} {}", body, fails ? "fails" : "succeeds"));
     const std::optional response = with_header(page(body), "vary", "Language");
     const Fetched actual =
         fixture.cache().fetched(node.key(), fails ? std::nullopt : response, fixture.now);
@@ -100,7 +100,7 @@ void expect_any_order_to_work() {
     if (what < 6) workload.look_up(target, what % 2 == 0 ? "en" : "fr");
     if (what == 6) workload.fixture.now += random.below(50) * 1s;
     if (what == 7) {
-      grading::tell(target + " changes");
+      grading::log_step(target + " changes");
       workload.fixture.cache().invalidate(target);
       ++workload.versions[target];
     }

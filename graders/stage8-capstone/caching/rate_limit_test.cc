@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/interleave.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/interleave.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"

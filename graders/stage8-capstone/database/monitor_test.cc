@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"

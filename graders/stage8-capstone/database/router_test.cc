@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
@@ -19,7 +19,7 @@ namespace {
 
 const Roles roles{.primary = 8, .replicas = {3, 21}, .epoch = 4};
 
-std::string text_of(std::optional<NodeId> server) {
+std::string to_string(std::optional<NodeId> server) {
   return server ? fmt::format("server {}", server->value) : "no server";
 }
 
@@ -27,7 +27,7 @@ void expect_route(AnyRouter& router, SessionId session, Statement statement,
                   std::optional<NodeId> server, const std::string& why) {
   const auto chosen = router.route(session, statement);
   require(chosen == server, "{}, so the statement must go to {}, but it goes to {}", why,
-          text_of(server), text_of(chosen));
+          to_string(server), to_string(chosen));
 }
 
 /// A session that has written may read from the primary, but no replica must get all its reads.
@@ -80,18 +80,18 @@ void expect_any_order_to_work(bool has_writes, bool has_fail_overs) {
       }
       present.replicas.assign(servers.begin(), servers.end() - static_cast<int>(random.below(6)));
       std::erase(present.replicas, present.primary);
-      grading::tell(fmt::format("the roles change; the epoch is {}", present.epoch));
+      grading::log_step(fmt::format("the roles change; the epoch is {}", present.epoch));
       for (const Roles& each : {present, late}) router->set_roles(each);
     } else if (what == 1) {
       router->left(id);
       session = {};
     } else if (what < 5 && has_writes) {
-      grading::tell(fmt::format("session {} has written number {}", id, position));
+      grading::log_step(fmt::format("session {} has written number {}", id, position));
       router->written(id, position);
       session.written = std::max(session.written, position);
     } else if (what < 15) {
       const NodeId server = servers[random.below(5)];
-      grading::tell(fmt::format("server {} reports {} writes", server.value, position));
+      grading::log_step(fmt::format("server {} reports {} writes", server.value, position));
       router->reported(server, position);
       reports[server] = std::max(reports[server], position);
     } else if (session.server) {
@@ -110,7 +110,7 @@ void expect_any_order_to_work(bool has_writes, bool has_fail_overs) {
                             reports[*server] >= session.written;
       require(server == present.primary || (reads && can_read),
               "session {} needs the primary{}, but its statement goes to {} (8g.1, 8g.2, 8g.4)", id,
-              reads ? " or a present replica that has its writes" : "", text_of(server));
+              reads ? " or a present replica that has its writes" : "", to_string(server));
       if (what % 4 >= 2) session = {session.written, server, present.epoch};
     }
   }

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
@@ -22,7 +22,7 @@ class BreakerFixture {
 
   /// Requests that end at once: '+' is a success, '-' a failure, '4' an error of the client.
   void run(const std::string& results) {
-    grading::tell(fmt::format("at {} s, requests end: {}", (now - begin) / 1s, results));
+    grading::log_step(fmt::format("at {} s, requests end: {}", (now - begin) / 1s, results));
     for (const char result : results) finish(admitted(), result);
   }
 

@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/random.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/random.h"
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
@@ -43,7 +43,7 @@ struct FlappingHost {
         pass(true);
         continue;
       }
-      grading::tell("host 7 leaves the list, and joins it again");
+      grading::log_step("host 7 leaves the list, and joins it again");
       for (const auto& list : {std::vector<Host>(), hosts}) health->set_hosts(list);
       is_new = true;
       expect_healthy(true);
@@ -71,8 +71,8 @@ struct FlappingHost {
   }
 
   void report(bool is_check, bool is_well) {
-    grading::tell(fmt::format("a {} of host 7 {}", is_check ? "check" : "request",
-                              is_well ? "succeeds" : "fails"));
+    grading::log_step(fmt::format("a {} of host 7 {}", is_check ? "check" : "request",
+                                  is_well ? "succeeds" : "fails"));
     if (!is_check) return health->responded(7, is_well ? Outcome::success : Outcome::failure, now);
     number += has_late_results ? 2 + random.below(2) * 1'000'000'000 : 1;
     health->checked(7, number, is_well, now);
@@ -80,7 +80,7 @@ struct FlappingHost {
   }
 
   void expect_healthy(bool is_healthy) {
-    grading::tell("time passes, the list is set again, and results arrive that say nothing");
+    grading::log_step("time passes, the list is set again, and results arrive that say nothing");
     now += random.below(2) * 1h;
     grading::shuffle(hosts, random);
     for (Host& host : hosts) host.weight = 1 + static_cast<std::uint32_t>(random.below(3));
@@ -121,7 +121,7 @@ void expect_unknown_hosts_not_to_count() {
   for (const std::vector<Host>& hosts :
        {std::vector<Host>(), {{.id = 3}}, {{.id = 3}, {.id = 9}}}) {
     health->set_hosts(hosts);
-    grading::tell(fmt::format(
+    grading::log_step(fmt::format(
         "the list has {} hosts; a check and a request fail at host 5, which is not in it",
         hosts.size()));
     for (const bool passed : {true, false}) health->checked(5, ++number, passed, start);

@@ -9,7 +9,7 @@
 #include <sstream>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 
 namespace octet::service::trial {
 namespace {
@@ -127,7 +127,7 @@ std::vector<std::string> ProxyControl::receive() {
 }
 
 void ProxyControl::change(ProxyProcess& proxy) {
-  grading::tell("the proxy gets other upstreams");
+  grading::log_step("the proxy gets other upstreams");
   call(proxy, trial::change);
 }
 

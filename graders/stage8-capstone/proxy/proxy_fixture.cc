@@ -7,9 +7,9 @@
 #include <memory>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/idle.h"
-#include "graders/dsl/net/patience.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/idle.h"
+#include "graders/harness/net/watchdog.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/http/reader.h"
 
@@ -59,7 +59,7 @@ void ProxyProcess::poll(std::vector<Request>& all) {
 
 std::vector<Request> ProxyProcess::requests(std::size_t expected) {
   std::vector<Request> all;
-  grading::Patience patience(*this);
+  grading::Watchdog watchdog(*this);
   grading::IdleWatch watch(pid(), 0, std::chrono::milliseconds(0));
   do {
     watch.sample();
@@ -67,7 +67,7 @@ std::vector<Request> ProxyProcess::requests(std::size_t expected) {
     const bool has_slept = watch.sample();  // so the look has seen all that the proxy has sent
     if (!std::ranges::all_of(all, is_complete)) break;
     if (has_slept && all.size() >= expected) return all;
-  } while (!patience.server_is_ticking() && !patience.wait(-1, 0));
+  } while (!watchdog.server_is_ticking() && !watchdog.wait(-1, 0));
   settle();
   poll(all);
   return all;

@@ -4,8 +4,8 @@
 #include <string_view>
 #include <vector>
 
-#include "graders/dsl/net/server_process.h"
-#include "graders/dsl/net/wire.h"
+#include "graders/harness/net/server_process.h"
+#include "graders/harness/net/wire.h"
 #include "graders/stage8-capstone/proxy/scripted_upstream.h"
 #include "stage8-capstone/api/solution.h"
 

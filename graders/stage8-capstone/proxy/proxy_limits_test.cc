@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/net/leaks.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/leaks.h"
 #include "graders/stage8-capstone/proxy/proxy_control.h"
 #include "graders/stage8-capstone/proxy/proxy_fixture.h"
 #include "graders/stage8-capstone/require.h"

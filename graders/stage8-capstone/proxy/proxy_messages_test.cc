@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/proxy/proxy_fixture.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/http/reader.h"

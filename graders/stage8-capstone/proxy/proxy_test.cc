@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/proxy/proxy_fixture.h"
 #include "graders/stage8-capstone/require.h"
 
@@ -44,7 +44,7 @@ GRADED_TEST(Proxy, EachClientGetsItsOwnResponse, 1,
   broken.close();
   first.receive_until("\r\n\r\n");
   first.receive_all();  // the client notices that something is missing
-  proxy.expect_at_rest();
+  proxy.expect_idle();
   proxy.stop();
 }
 

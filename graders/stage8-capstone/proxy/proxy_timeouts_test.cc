@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/proxy/proxy_fixture.h"
 #include "graders/stage8-capstone/require.h"
 

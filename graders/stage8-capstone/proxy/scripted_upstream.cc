@@ -9,8 +9,8 @@
 #include <system_error>
 #include <utility>
 
-#include "graders/dsl/graded_test.h"
-#include "graders/dsl/sandbox/machine.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/sandbox/machine.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/http/reader.h"
 
@@ -35,7 +35,7 @@ std::optional<std::string> ScriptedUpstream::Request::header(std::string_view na
 }
 
 void ScriptedUpstream::Request::send(std::string_view bytes) const {
-  grading::tell(fmt::format("{} sends {}", upstream->name_, first_line(bytes)));
+  grading::log_step(fmt::format("{} sends {}", upstream->name_, first_line(bytes)));
   require(send_some(bytes) > 0, "the proxy has closed the connection on which {} answers",
           upstream->name_);
 }
@@ -52,12 +52,12 @@ void ScriptedUpstream::Request::reply(std::string_view content) const {
 }
 
 void ScriptedUpstream::Request::close() const {
-  grading::tell(fmt::format("{} closes a connection", upstream->name_));
+  grading::log_step(fmt::format("{} closes a connection", upstream->name_));
   upstream->connections_.at(connection).socket.close();
 }
 
 void ScriptedUpstream::Request::reset() const {
-  grading::tell(fmt::format("{} resets a connection", upstream->name_));
+  grading::log_step(fmt::format("{} resets a connection", upstream->name_));
   Descriptor& socket = upstream->connections_.at(connection).socket;
   const linger at_once{.l_onoff = 1, .l_linger = 0};
   setsockopt(socket.number(), SOL_SOCKET, SO_LINGER, &at_once, sizeof at_once);
@@ -118,7 +118,7 @@ std::vector<ScriptedUpstream::Request> ScriptedUpstream::poll() {
          end = received.find("\r\n\r\n")) {
       Request request{.upstream = this, .connection = i, .head = received.substr(0, end + 4)};
       received.erase(0, end + 4);
-      grading::tell(fmt::format("{} receives {}", name_, first_line(request.head)));
+      grading::log_step(fmt::format("{} receives {}", name_, first_line(request.head)));
       connections_[i].is_for_checks = request.head.starts_with("GET /health ");
       if (connections_[i].is_for_checks) {
         answer_check(request);

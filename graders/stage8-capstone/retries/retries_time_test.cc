@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/require.h"
 #include "runtime/random.h"
 #include "stage8-capstone/api/solution.h"
@@ -66,7 +66,7 @@ GRADED_TEST(
       const bool has_addresses = answer && !answer->addresses.empty();
       if (has_addresses) known = answer->addresses;
       const Clock::duration time = has_addresses ? ttl : retry_interval;
-      grading::tell(
+      grading::log_step(
           fmt::format("a query {} {} ms",
                       has_addresses ? "is answered with a TTL of" : "fails, and retry_interval is",
                       time / 1ms));

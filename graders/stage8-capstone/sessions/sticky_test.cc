@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "graders/dsl/graded_test.h"
+#include "graders/harness/graded_test.h"
 #include "graders/stage8-capstone/require.h"
 #include "stage8-capstone/api/solution.h"
 
@@ -22,7 +22,7 @@ std::vector<Host> hosts(std::uint32_t first, std::uint32_t last) {
   return hosts;
 }
 
-std::string text_of(std::optional<NodeId> host) {
+std::string to_string(std::optional<NodeId> host) {
   return host ? fmt::format("host {}", host->value) : "no host";
 }
 
@@ -30,7 +30,7 @@ void expect_host(const AnySessions& sessions, const std::string& cookie, std::op
                  const std::string& when, const std::string& rule) {
   const auto found = sessions.host_of(cookie);
   require(found == host, "{}, the session's cookie must lead to {}, but it leads to {} ({})", when,
-          text_of(host), text_of(found), rule);
+          to_string(host), to_string(found), rule);
 }
 
 GRADED_TEST(Sticky, SessionsStay, 2,

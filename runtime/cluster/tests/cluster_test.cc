@@ -7,7 +7,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "runtime/cluster/tests/desk.h"
+#include "runtime/cluster/tests/fixture.h"
 
 namespace octet::cluster {
 namespace {
@@ -17,38 +17,39 @@ Setup pair() {
   return {.program = OCTET_PRIMARY_BACKUP_NODE};
 }
 
-std::filesystem::path records(const Desk& desk, int id) {
-  return desk.setup().data / std::to_string(id) / "records";
+std::filesystem::path records(const Fixture& fixture, int id) {
+  return fixture.setup().data / std::to_string(id) / "records";
 }
 
 TEST(Cluster, NodesAreKilledStartedCutAndAsked) {
-  Desk desk(pair());
-  ASSERT_TRUE(desk.hear("1 | node 1 is ready"));
-  desk.type("  input 1 append  two  words ");
-  ASSERT_TRUE(desk.hear("1 | output Stored {\"number\":1}"));
-  desk.type("kill 2");
-  desk.type("input 1 append second");
-  desk.type("restart 2");
-  ASSERT_TRUE(desk.hear("1 | output Stored {\"number\":2}"));
-  desk.type("cut 1 2");
-  desk.type("heal");
-  desk.type("pause 1");
-  desk.type("resume 1");
-  desk.type("view 2");
-  EXPECT_TRUE(desk.hear(R"(2 | {"is_primary":false,"log":[" two  words ","second"],"copied":0})"));
+  Fixture fixture(pair());
+  ASSERT_TRUE(fixture.wait_for_line("1 | node 1 is ready"));
+  fixture.type("  input 1 append  two  words ");
+  ASSERT_TRUE(fixture.wait_for_line("1 | output Stored {\"number\":1}"));
+  fixture.type("kill 2");
+  fixture.type("input 1 append second");
+  fixture.type("restart 2");
+  ASSERT_TRUE(fixture.wait_for_line("1 | output Stored {\"number\":2}"));
+  fixture.type("cut 1 2");
+  fixture.type("heal");
+  fixture.type("pause 1");
+  fixture.type("resume 1");
+  fixture.type("view 2");
+  EXPECT_TRUE(fixture.wait_for_line(
+      R"(2 | {"is_primary":false,"log":[" two  words ","second"],"copied":0})"));
 }
 
 TEST(Cluster, PeopleHearWhenAllNodesAreReady) {
-  Desk desk(pair());
-  ASSERT_TRUE(desk.hear("Ctrl-C stops"));
-  desk.type("view 1");
-  EXPECT_TRUE(desk.hear_of("is_primary"));
-  desk.type("view 2");
-  EXPECT_TRUE(desk.hear_of("is_primary"));
+  Fixture fixture(pair());
+  ASSERT_TRUE(fixture.wait_for_line("Ctrl-C stops"));
+  fixture.type("view 1");
+  EXPECT_TRUE(fixture.wait_for_text("is_primary"));
+  fixture.type("view 2");
+  EXPECT_TRUE(fixture.wait_for_text("is_primary"));
 }
 
 TEST(Cluster, MistakesAreAnsweredInALine) {
-  Desk desk(pair());
+  Fixture fixture(pair());
   for (const auto& [typed, answer] : std::vector<std::pair<std::string, std::string>>{
            {"dance", std::string(Cluster::help)},
            {"kill", std::string(Cluster::help)},
@@ -56,35 +57,35 @@ TEST(Cluster, MistakesAreAnsweredInALine) {
            {"view one", "there is no node \"one\"; the nodes are 1 to 2"},
            {"cut 1 1", "a node has no link to itself; name two nodes"},
            {"restart 1", "node 1 is already up"}}) {
-    EXPECT_TRUE(desk.type(typed));
-    EXPECT_TRUE(desk.hear(answer)) << typed;
+    EXPECT_TRUE(fixture.type(typed));
+    EXPECT_TRUE(fixture.wait_for_line(answer)) << typed;
   }
-  EXPECT_TRUE(desk.type(""));
-  EXPECT_TRUE(desk.type("kill 1"));
-  desk.type("input 1 append x");
-  EXPECT_TRUE(desk.hear("node 1 is down"));
-  EXPECT_FALSE(desk.type("quit"));
-  EXPECT_FALSE(desk.has_failed()) << "a node that was killed has not failed";
+  EXPECT_TRUE(fixture.type(""));
+  EXPECT_TRUE(fixture.type("kill 1"));
+  fixture.type("input 1 append x");
+  EXPECT_TRUE(fixture.wait_for_line("node 1 is down"));
+  EXPECT_FALSE(fixture.type("quit"));
+  EXPECT_FALSE(fixture.has_failed()) << "a node that was killed has not failed";
 }
 
 TEST(Cluster, ANodeThatIsNotReadyIsNotDown) {
-  Desk desk(pair());
-  desk.type("input 1 append early");
-  EXPECT_TRUE(desk.hear("node 1 is not ready"));
+  Fixture fixture(pair());
+  fixture.type("input 1 append early");
+  EXPECT_TRUE(fixture.wait_for_line("node 1 is not ready"));
 }
 
 TEST(Cluster, ANodeThatCannotStartSaysWhyAndHasFailed) {
-  Desk desk(pair());
-  ASSERT_TRUE(desk.hear("1 | node 1 is ready"));
-  desk.type("kill 1");
-  std::ofstream(records(desk, 1)) << "what somebody else keeps here\n";
-  desk.type("restart 1");
-  EXPECT_TRUE(desk.hear(
-      "1 | node 1: the data in " + records(desk, 1).parent_path().string() +
+  Fixture fixture(pair());
+  ASSERT_TRUE(fixture.wait_for_line("1 | node 1 is ready"));
+  fixture.type("kill 1");
+  std::ofstream(records(fixture, 1)) << "what somebody else keeps here\n";
+  fixture.type("restart 1");
+  EXPECT_TRUE(fixture.wait_for_line(
+      "1 | node 1: the data in " + records(fixture, 1).parent_path().string() +
       " is not this protocol's, or of another version: it begins with \"what somebody else keeps "
       "here\""));
-  EXPECT_TRUE(desk.hear("1 | ended with exit code 1"));
-  EXPECT_TRUE(desk.has_failed());
+  EXPECT_TRUE(fixture.wait_for_line("1 | ended with exit code 1"));
+  EXPECT_TRUE(fixture.has_failed());
 }
 
 /// Two nodes and a gateway.
@@ -128,7 +129,7 @@ Setup setup_of_serving(std::uint16_t first_port, std::uint16_t serve) {
           .first_port = first_port,
           .serve = serve,
           .options = {"--sloppy=true"},
-          .directed_by = Operator{.program = "head", .on_terminal = true}};
+          .operator_program = Operator{.program = "head", .on_terminal = true}};
 }
 
 TEST(ClusterSetup, NodesThatServeHavePortsInARow) {

@@ -22,7 +22,7 @@ struct Message {
   bool operator==(const Message&) const = default;
 };
 
-std::string text_of(const Head& head) {
+std::string to_string(const Head& head) {
   std::string text(head.method);
   text.append(" ").append(head.target).append(" ").append(std::to_string(head.status));
   text += head.keeps_alive ? " keeps alive" : "";
@@ -49,7 +49,7 @@ std::pair<std::vector<Message>, bool> read(Kind kind, std::string_view bytes, st
       piece.remove_prefix(taken.size());
       if (reader.is_broken()) return;
       require(!taken.empty(), "the reader takes nothing");
-      if (!had_head && reader.has_head()) message.head = text_of(reader.head());
+      if (!had_head && reader.has_head()) message.head = to_string(reader.head());
       if (!reader.is_complete()) continue;
       messages.push_back(std::exchange(message, {}));
       reader.next();

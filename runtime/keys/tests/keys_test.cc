@@ -28,17 +28,17 @@ TEST_P(Signatures, ProveWhoSaidWhat) {
   EXPECT_FALSE(keys.at(2).is_signed(Vote{5}, 1, {})) << "no signature";
 }
 
-TEST_P(Signatures, OfALiarConvinceOnlyTheLiar) {
+TEST_P(Signatures, OfAnImpostorConvinceNoOtherNode) {
   const auto keys = make_keys({1, 2, 3}, GetParam(), 7);
-  const Keys liar = keys.at(1).posing_as({2});
-  const Signature signature = liar.sign(Vote{5});
-  EXPECT_TRUE(liar.is_signed(Vote{5}, 2, signature));
-  EXPECT_TRUE(liar.is_signed(Vote{5}, 1, signature));
-  EXPECT_TRUE(liar.is_signed(Vote{5}, 3, keys.at(3).sign(Vote{5})));
-  EXPECT_FALSE(liar.is_signed(Vote{5}, 2, keys.at(2).sign(Vote{5})));
+  const Keys byzantine = keys.at(1).impersonating({2});
+  const Signature signature = byzantine.sign(Vote{5});
+  EXPECT_TRUE(byzantine.is_signed(Vote{5}, 2, signature));
+  EXPECT_TRUE(byzantine.is_signed(Vote{5}, 1, signature));
+  EXPECT_TRUE(byzantine.is_signed(Vote{5}, 3, keys.at(3).sign(Vote{5})));
+  EXPECT_FALSE(byzantine.is_signed(Vote{5}, 2, keys.at(2).sign(Vote{5})));
   EXPECT_FALSE(keys.at(3).is_signed(Vote{5}, 2, signature));
-  const Authenticator codes = liar.authenticate(Vote{5}, {1, 2, 3});
-  EXPECT_TRUE(liar.is_authentic(Vote{5}, 2, codes));
+  const Authenticator codes = byzantine.authenticate(Vote{5}, {1, 2, 3});
+  EXPECT_TRUE(byzantine.is_authentic(Vote{5}, 2, codes));
   EXPECT_TRUE(keys.at(2).is_authentic(Vote{5}, 1, codes));
   EXPECT_FALSE(keys.at(3).is_authentic(Vote{5}, 2, codes));
 }

@@ -54,7 +54,7 @@ TEST(RequestReader, ArraysAndTypedLinesComeHoweverTheyAreCut) {
 
 TEST(RequestReader, ATypedLineHasALimit) {
   RequestReader reader;
-  reader.feed("SET x " + std::string(RequestReader::longest_line, 'x'));
+  reader.feed("SET x " + std::string(RequestReader::max_line, 'x'));
   EXPECT_EQ(reader.next(), std::nullopt);
   EXPECT_TRUE(reader.is_broken());
 }

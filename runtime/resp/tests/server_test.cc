@@ -4,8 +4,8 @@
 
 #include <thread>
 
-#include "runtime/resp/answers.h"
 #include "runtime/resp/redis_client.h"
+#include "runtime/resp/replies.h"
 
 namespace octet::resp {
 namespace {
@@ -72,19 +72,19 @@ TEST(RespServer, RubbishIsAnsweredOnceAndDisturbsNobody) {
 }
 
 /// What the server sends before it closes the connection, to a client that sends these lines.
-std::string talk(const Counting& store, const std::string& lines) {
+std::string connection(const Counting& store, const std::string& lines) {
   return answer_to(store.port(), lines + "QUIT\r\nx\r\n");
 }
 
 TEST(RespServer, AnswersWhatNeedsNoKey) {
   const Counting store;
-  EXPECT_EQ(talk(store, "PING\r\nping you\r\necho \"a b\"\r\n"),
+  EXPECT_EQ(connection(store, "PING\r\nping you\r\necho \"a b\"\r\n"),
             "+PONG\r\n$3\r\nyou\r\n$3\r\na b\r\n+OK\r\n");
-  EXPECT_EQ(talk(store, "COMMAND DOCS\r\nCONFIG GET save\r\nSELECT 0\r\n"),
+  EXPECT_EQ(connection(store, "COMMAND DOCS\r\nCONFIG GET save\r\nSELECT 0\r\n"),
             "*0\r\n*2\r\n$4\r\nsave\r\n$0\r\n\r\n+OK\r\n+OK\r\n");
   for (const std::string line :
        {"PING a b", "ECHO", "SELECT 1", "CLIENT KILL", "CONFIG SET a b", "HELLO 4"}) {
-    const std::string reply = talk(store, line + "\r\n");
+    const std::string reply = connection(store, line + "\r\n");
     EXPECT_TRUE(reply.starts_with("-") && reply.ends_with("\r\n+OK\r\n")) << line << reply;
   }
 }
@@ -93,12 +93,13 @@ TEST(RespServer, AnswersWhatNeedsNoKey) {
 TEST(RespServer, GreetsClientLibraries) {
   const Counting store;
   const std::string about = "$6\r\nserver\r\n$5\r\noctet\r\n$7\r\nversion\r\n$5\r\n7.0.0\r\n";
-  EXPECT_EQ(talk(store, "HELLO\r\nnil\r\n"),
+  EXPECT_EQ(connection(store, "HELLO\r\nnil\r\n"),
             "*6\r\n" + about + "$5\r\nproto\r\n:2\r\n$-1\r\n+OK\r\n");
-  EXPECT_EQ(talk(store, "HELLO 3\r\nCLIENT SETINFO LIB-VER 6\r\nnil\r\nhello 2\r\nnil\r\n"),
+  EXPECT_EQ(connection(store, "HELLO 3\r\nCLIENT SETINFO LIB-VER 6\r\nnil\r\nhello 2\r\nnil\r\n"),
             "%3\r\n" + about + "$5\r\nproto\r\n:3\r\n+OK\r\n_\r\n*6\r\n" + about +
                 "$5\r\nproto\r\n:2\r\n$-1\r\n+OK\r\n");
-  EXPECT_EQ(talk(store, "INFO\r\n"), "$32\r\nredis_version:7.0.0\r\nloading:0\r\n\r\n+OK\r\n");
+  EXPECT_EQ(connection(store, "INFO\r\n"),
+            "$32\r\nredis_version:7.0.0\r\nloading:0\r\n\r\n+OK\r\n");
 }
 
 }  // namespace

@@ -4,7 +4,7 @@
 #include <set>
 #include <type_traits>
 
-#include "runtime/tests/conformance/search_driver.h"
+#include "runtime/tests/conformance/model_checker_driver.h"
 #include "runtime/tests/conformance/simulator_driver.h"
 #include "runtime/tests/conformance/tcp_driver.h"
 
@@ -17,8 +17,8 @@
 //     crash, restart
 //     reaches(id, told)        goes on until the node has told that, and nothing else
 //
-// The simulator and TCP show one run. The search follows all; there a timer fires whatever its
-// time, so that only what forbid() says is said of every order.
+// The simulator and TCP show one run. The model checker follows all; there a timer fires whatever
+// its time, so that only what forbid() says is said of every order.
 
 namespace octet::conformance {
 namespace {
@@ -29,13 +29,13 @@ using Kind = Step::Kind;
 template <class Driver>
 class Conformance : public testing::Test {};
 
-using Drivers = testing::Types<SimulatorDriver, TcpDriver, SearchDriver>;
+using Drivers = testing::Types<SimulatorDriver, TcpDriver, ModelCheckerDriver>;
 
 struct DriverNames {
   template <class Driver>
   static std::string GetName(int) {
     if (std::is_same_v<Driver, SimulatorDriver>) return "Simulator";
-    return std::is_same_v<Driver, TcpDriver> ? "Tcp" : "Search";
+    return std::is_same_v<Driver, TcpDriver> ? "Tcp" : "ModelChecker";
   }
 };
 TYPED_TEST_SUITE(Conformance, Drivers, DriverNames);
@@ -59,40 +59,40 @@ Step compact(std::string text) {
   return {.kind = Kind::compact, .text = std::move(text)};
 }
 
-/// How often a node told that, whichever node.
-std::size_t count(const Sight& at, const std::string& text) {
+/// How often a node emitted that, whichever node.
+std::size_t count(const Observation& at, const std::string& text) {
   std::size_t all = 0;
-  for (const auto& [id, told] : at.told) {
-    all += static_cast<std::size_t>(std::ranges::count(told, text));
+  for (const auto& [id, outputs] : at.outputs) {
+    all += static_cast<std::size_t>(std::ranges::count(outputs, text));
   }
   return all;
 }
 
-auto more_often_than(std::size_t most, std::string text) {
-  return [=](const Sight& at) { return count(at, text) > most; };
+auto more_often_than(std::size_t max, std::string text) {
+  return [=](const Observation& at) { return count(at, text) > max; };
 }
 
 /// Node 1's, when it can be read.
-std::size_t durable(const Sight& at) {
+std::size_t durable(const Observation& at) {
   const auto disk = at.disks.find(1);
   return disk == at.disks.end() ? 0 : disk->second.size();
 }
 
 auto disk_is_none_of(std::set<Strings> allowed) {
-  return [=](const Sight& at) {
+  return [=](const Observation& at) {
     const auto disk = at.disks.find(1);
     return disk != at.disks.end() && !allowed.contains(disk->second);
   };
 }
 
 /// What follows the text's last occurrence; all when it does not occur.
-Strings since(const std::string& text, const Strings& told) {
-  return {std::find(told.rbegin(), told.rend(), text).base(), told.end()};
+Strings since(const std::string& text, const Strings& outputs) {
+  return {std::find(outputs.rbegin(), outputs.rend(), text).base(), outputs.end()};
 }
 
 TYPED_TEST(Conformance, EffectsHappenInOrder) {
   TypeParam world;
-  world.forbid("c without b, or b without a", [](const Sight& at) {
+  world.forbid("c without b, or b without a", [](const Observation& at) {
     return count(at, "c") > count(at, "b") || count(at, "b") > count(at, "a");
   });
   world.input(1, {emit("a"), persist("r"), emit("b"), emit("c")});
@@ -131,18 +131,18 @@ TYPED_TEST(Conformance, ATimerMayBeSetAgainAfterItFired) {
 TYPED_TEST(Conformance, WhatFollowsAPersistWaitsForTheDisk) {
   TypeParam world;
   world.forbid("told before the record is durable",
-               [](const Sight& at) { return count(at, "after") > durable(at); });
-  Strings told = {"started with"};
+               [](const Observation& at) { return count(at, "after") > durable(at); });
+  Strings outputs = {"started with"};
   for (int i = 0; i < 20; ++i) {
     world.input(1, {persist("r"), emit("after")});
-    told.push_back("after");
-    ASSERT_TRUE(world.reaches(1, told));
+    outputs.push_back("after");
+    ASSERT_TRUE(world.reaches(1, outputs));
   }
 }
 
 TYPED_TEST(Conformance, ASendFollowsItsRecord) {
   TypeParam world;
-  world.forbid("sent before the record is durable", [](const Sight& at) {
+  world.forbid("sent before the record is durable", [](const Observation& at) {
     return count(at, "from 1: durable") > 0 && durable(at) == 0;
   });
   world.input(1, {persist("r"), send(2, "durable")});
@@ -165,8 +165,8 @@ TYPED_TEST(Conformance, RecordsSurviveInOrder) {
 
 TYPED_TEST(Conformance, WhatWasToldIsRemembered) {
   TypeParam world;
-  world.forbid("told, and forgotten by a crash", [](const Sight& at) {
-    const Strings later = since("told", at.told.at(1));
+  world.forbid("told, and forgotten by a crash", [](const Observation& at) {
+    const Strings later = since("told", at.outputs.at(1));
     return count(at, "told") > 0 && std::ranges::count(later, "started with") > 0;
   });
   world.input(1, {persist("r"), emit("told")});
@@ -189,9 +189,10 @@ TYPED_TEST(Conformance, ACompactReplacesWhatWasBefore) {
 
 TYPED_TEST(Conformance, ARestartForgetsTimers) {
   TypeParam world;
-  world.forbid("a timer of an earlier life fires", [](const Sight& at) {
-    const Strings life = since("started with", at.told.at(1));
-    return std::ranges::count(life, "alarm old") > std::ranges::count(life, "set old");
+  world.forbid("a timer of an earlier incarnation fires", [](const Observation& at) {
+    const Strings incarnation = since("started with", at.outputs.at(1));
+    return std::ranges::count(incarnation, "alarm old") >
+           std::ranges::count(incarnation, "set old");
   });
   world.input(1, {emit("set old"), set("old", 20ms)});
   world.crash(1);
@@ -204,9 +205,9 @@ TYPED_TEST(Conformance, ARestartForgetsTimers) {
 TYPED_TEST(Conformance, LargeMessagesArrive) {
   TypeParam world;
   const std::string large(3 << 20, 'x');
-  world.forbid("something else arrives", [&](const Sight& at) {
-    const Strings& told = at.told.at(2);
-    return told.size() > 1 && told[1] != "from 1: " + large && told[1] != "started with";
+  world.forbid("something else arrives", [&](const Observation& at) {
+    const Strings& outputs = at.outputs.at(2);
+    return outputs.size() > 1 && outputs[1] != "from 1: " + large && outputs[1] != "started with";
   });
   world.input(1, {send(2, large)});
   EXPECT_TRUE(world.reaches(2, {"started with", "from 1: " + large}));
@@ -221,7 +222,7 @@ TYPED_TEST(Conformance, AMessageToOneselfArrives) {
 
 TYPED_TEST(Conformance, BytesThatAreNothingAreDropped) {
   TypeParam world;
-  world.rubbish(1);
+  world.send_garbage(1);
   world.input(1, {emit("alive")});
   EXPECT_TRUE(world.reaches(1, {"started with", "alive"}));
 }
@@ -229,11 +230,11 @@ TYPED_TEST(Conformance, BytesThatAreNothingAreDropped) {
 TYPED_TEST(Conformance, AChoiceIsInItsRange) {
   TypeParam world;
   world.forbid("it is not", more_often_than(0, "chose something else"));
-  Strings told = {"started with"};
+  Strings outputs = {"started with"};
   for (int i = 0; i < 12; ++i) {
     world.input(1, std::vector<Step>(4, Step{.kind = Kind::choose}));
-    told.insert(told.end(), 4, "chose one of 3");
-    ASSERT_TRUE(world.reaches(1, told));
+    outputs.insert(outputs.end(), 4, "chose one of 3");
+    ASSERT_TRUE(world.reaches(1, outputs));
   }
 }
 

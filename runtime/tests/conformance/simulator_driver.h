@@ -8,52 +8,54 @@
 #include <utility>
 #include <vector>
 
-#include "runtime/erase/erased_node.h"
 #include "runtime/sim/world.h"
-#include "runtime/tests/conformance/sight.h"
+#include "runtime/tests/conformance/observation.h"
+#include "runtime/type_erasure/erased_node.h"
 
 namespace octet::conformance {
 
 class SimulatorDriver : public Rules {
  public:
   SimulatorDriver() {
-    for (const NodeId id : nodes_) world_.add(id, [] { return make_node(Puppet()); });
-    world_.always("the rules", [this] { return broken_rule(sight()); });
+    for (const NodeId id : nodes_) world_.add(id, [] { return make_node(ScriptedNode()); });
+    world_.always("the rules", [this] { return broken_rule(observe()); });
   }
 
   void input(NodeId id, const std::vector<Step>& steps) {
     world_.input(id, Protocol::Input(Script{steps}));
     look();
   }
-  void rubbish(NodeId id) { world_.input_bytes(id, "\x01rubbish"); }
+  void send_garbage(NodeId id) { world_.input_bytes(id, "\x01rubbish"); }
   void crash(NodeId id) { world_.crash(id); }
   void restart(NodeId id) {
     world_.restart(id);
     look();
   }
 
-  testing::AssertionResult reaches(NodeId id, const Strings& told) {
-    world_.run_until([&] { return sight().told[id].size() >= told.size(); }, std::chrono::hours(1));
+  testing::AssertionResult reaches(NodeId id, const Strings& outputs) {
+    world_.run_until([&] { return observe().outputs[id].size() >= outputs.size(); },
+                     std::chrono::hours(1));
     look();
     if (!world_.failure().empty()) return testing::AssertionFailure() << world_.failure();
-    if (sight().told[id] == told) return testing::AssertionSuccess();
-    return testing::AssertionFailure() << "it told " << testing::PrintToString(sight().told[id]);
+    if (observe().outputs[id] == outputs) return testing::AssertionSuccess();
+    return testing::AssertionFailure()
+           << "it emitted " << testing::PrintToString(observe().outputs[id]);
   }
 
  private:
   /// The world looks after its own events alone.
   void look() {
-    const std::string broken = broken_rule(sight());
+    const std::string broken = broken_rule(observe());
     if (!broken.empty()) world_.fail("the rules", broken);
   }
 
-  Sight sight() const {
-    Sight sight;
+  Observation observe() const {
+    Observation observation;
     for (const NodeId id : nodes_) {
-      sight.told[id] = texts(world_.outputs<Protocol::Output>(id));
-      sight.disks[id] = texts(decoded<Protocol::Record>(world_.durable_records(id)));
+      observation.outputs[id] = texts(world_.outputs<Protocol::Output>(id));
+      observation.disks[id] = texts(decoded<Protocol::Record>(world_.durable_records(id)));
     }
-    return sight;
+    return observation;
   }
 
   std::vector<NodeId> nodes_ = {1, 2};

@@ -14,11 +14,11 @@
 #include <utility>
 #include <vector>
 
-#include "runtime/erase/erased_node.h"
 #include "runtime/storage/file_disk.h"
 #include "runtime/tcp/runner.h"
 #include "runtime/temporary_folder.h"
-#include "runtime/tests/conformance/sight.h"
+#include "runtime/tests/conformance/observation.h"
+#include "runtime/type_erasure/erased_node.h"
 
 namespace octet::conformance {
 
@@ -39,7 +39,7 @@ class TcpDriver : public Rules {
   void input(NodeId id, const std::vector<Step>& steps) {
     ASSERT_TRUE(running_.at(id)->runner.input(encode(Protocol::Input(Script{steps}))));
   }
-  void rubbish(NodeId id) { EXPECT_FALSE(running_.at(id)->runner.input("\x01rubbish")); }
+  void send_garbage(NodeId id) { EXPECT_FALSE(running_.at(id)->runner.input("\x01rubbish")); }
   void crash(NodeId id) { running_.erase(id); }
 
   void restart(NodeId id) {
@@ -54,18 +54,18 @@ class TcpDriver : public Rules {
     running_[id] = std::move(process);
   }
 
-  testing::AssertionResult reaches(NodeId id, const Strings& told) {
-    run_until([&] { return told_[id].size() >= told.size(); });
+  testing::AssertionResult reaches(NodeId id, const Strings& outputs) {
+    run_until([&] { return outputs_[id].size() >= outputs.size(); });
     if (!broken_.empty()) return testing::AssertionFailure() << broken_;
-    if (told_[id] == told) return testing::AssertionSuccess();
-    return testing::AssertionFailure() << "it told " << testing::PrintToString(told_[id]);
+    if (outputs_[id] == outputs) return testing::AssertionSuccess();
+    return testing::AssertionFailure() << "it emitted " << testing::PrintToString(outputs_[id]);
   }
 
  private:
-  /// Whoever destroys it takes everything with it that was under way, as a crash does.
+  /// Whoever destroys it takes everything with it that was in flight, as a crash does.
   struct Process {
     Process(tcp::RunnerOptions options, const std::filesystem::path& data)
-        : runner(io, std::move(options), make_node(Puppet()),
+        : runner(io, std::move(options), make_node(ScriptedNode()),
                  std::make_unique<FileDisk>(data, "puppet")) {}
     asio::io_context io{1};
     tcp::Runner runner;
@@ -97,22 +97,22 @@ class TcpDriver : public Rules {
       have_met_ = true;
       return;
     }
-    told_[id].push_back(text);
-    if (broken_.empty()) broken_ = broken_rule(sight());
+    outputs_[id].push_back(text);
+    if (broken_.empty()) broken_ = broken_rule(observe());
   }
 
-  Sight sight() const {
-    Sight sight{.told = told_, .disks = {}};
+  Observation observe() const {
+    Observation observation{.outputs = outputs_, .disks = {}};
     for (const auto& [id, process] : running_) {
-      sight.disks[id] = texts(decoded<Protocol::Record>(process->runner.durable_records()));
+      observation.disks[id] = texts(decoded<Protocol::Record>(process->runner.durable_records()));
     }
-    return sight;
+    return observation;
   }
 
   TemporaryFolder folder_;
   std::map<NodeId, asio::ip::tcp::endpoint> nodes_;
   std::map<NodeId, std::unique_ptr<Process>> running_;
-  std::map<NodeId, Strings> told_;
+  std::map<NodeId, Strings> outputs_;
   bool have_met_ = false;
   std::string broken_;  // the first rule
 };

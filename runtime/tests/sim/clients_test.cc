@@ -2,13 +2,13 @@
 
 #include <sstream>
 
-#include "runtime/erase/erased_node.h"
 #include "runtime/examples/ping.h"
 #include "runtime/sim/world.h"
 #include "runtime/trace/history.h"
 #include "runtime/trace/json_lines.h"
 #include "runtime/trace/shiviz.h"
 #include "runtime/trace/text.h"
+#include "runtime/type_erasure/erased_node.h"
 
 namespace octet::trace {
 namespace {
@@ -185,7 +185,7 @@ TEST(Clients, AreLeftOutOfATraceThatHasNone) {
   EXPECT_EQ(read_json_lines(in), trace);
 }
 
-TEST(Clients, VectorClocksKnowWhatTheyAskedForAndWhatTheyHeard) {
+TEST(Clients, VectorClocksKnowWhatTheyAskedForAndWhatTheyReceived) {
   // Columns: node 1, node 2, client 1, client 2.
   const std::vector<std::vector<std::uint32_t>> expected = {
       {0, 0, 1, 0}, {0, 1, 1, 0}, {0, 0, 0, 1}, {0, 2, 1, 0},

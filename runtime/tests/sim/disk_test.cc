@@ -95,16 +95,16 @@ TEST(SimulatedDisk, APausedNodeSendsNothingWhileItsDiskWorks) {
 
 TEST(SimulatedDisk, EffectsKeepTheirOrderOverAPause) {
   World world(1, {.disk_latency = 100ms});
-  const auto tell = [](toy::Toy&, int number, toy::Context& ctx) {
+  const auto notify = [](toy::Toy&, int number, toy::Context& ctx) {
     if (number == 1) ctx.persist(toy::Note{number});
-    ctx.emit(toy::Told{number});
+    ctx.emit(toy::Emitted{number});
   };
-  toy::add_toys(world, {.on_do = tell});
-  world.input_bytes(1, toy::told_to(1)).pause(1);
-  world.input_bytes(1, toy::told_to(2)).run_for(1s);  // the disk is done by now
+  toy::add_toys(world, {.on_do = notify});
+  world.input_bytes(1, toy::input_of(1)).pause(1);
+  world.input_bytes(1, toy::input_of(2)).run_for(1s);  // the disk is done by now
   world.resume(1).run_for(1s);
-  EXPECT_EQ(erase::to_json(world.outputs<toy::Protocol::Output>(1)),
-            R"([{"Told":{"number":1}},{"Told":{"number":2}}])");
+  EXPECT_EQ(codec::to_json(world.outputs<toy::Protocol::Output>(1)),
+            R"([{"Emitted":{"number":1}},{"Emitted":{"number":2}}])");
 }
 
 TEST(SimulatedDisk, ASlowDiskIsSlow) {

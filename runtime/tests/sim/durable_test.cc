@@ -5,9 +5,9 @@
 #include <chrono>
 #include <map>
 
-#include "runtime/erase/erased_node.h"
-#include "runtime/sim/storm.h"
+#include "runtime/sim/random_faults.h"
 #include "runtime/sim/world.h"
+#include "runtime/type_erasure/erased_node.h"
 
 namespace octet::durable {
 namespace {
@@ -25,7 +25,7 @@ struct Say {
   NodeId to;
   std::string text;
 };
-struct Heard {
+struct Received {
   NodeId from;
   std::string text;
 };
@@ -34,14 +34,14 @@ struct Beat {};
 struct Protocol : ProtocolDefaults {
   using Message = std::variant<Word>;
   using Input = std::variant<Say>;
-  using Output = std::variant<Heard>;
+  using Output = std::variant<Received>;
   using Timer = std::variant<Beat>;
 };
 
 struct Listener {
   using Protocol = durable::Protocol;
   struct View {
-    std::map<std::uint32_t, std::string> heard;  // by who said it
+    std::map<std::uint32_t, std::string> received;  // by who said it
     std::string said;
     std::uint64_t sum = 0;  // of all dice and clocks
     int beats = 0;
@@ -55,10 +55,10 @@ struct Listener {
     ctx.send(say.to, Word{say.text, ctx.choose(6)});
   }
   void on(const Word& word, NodeId from, Context<Protocol>& ctx) {
-    shown.heard[from.value] += word.text;
+    shown.received[from.value] += word.text;
     shown.sum +=
         word.die + ctx.choose(6) + static_cast<std::uint64_t>(ctx.now().time_since_epoch().count());
-    ctx.emit(Heard{from, word.text});
+    ctx.emit(Received{from, word.text});
   }
   void on(const Beat&, Context<Protocol>& ctx) {
     ++shown.beats;
@@ -69,7 +69,7 @@ struct Listener {
   bool operator==(const Listener& other) const { return shown.sum == other.shown.sum; }
   template <class Archive>
   void serialize(Archive& archive) {
-    archive(shown.heard, shown.said, shown.sum, shown.beats);
+    archive(shown.received, shown.said, shown.sum, shown.beats);
   }
 
   View shown;
@@ -81,7 +81,7 @@ void add_listeners(sim::World& world) {
   }
 }
 
-TEST(Durable, EveryMessageArrivesOnceAndInOrderThroughEveryStorm) {
+TEST(Durable, EveryMessageArrivesOnceAndInOrderThroughEveryFaultSchedule) {
   std::uint64_t crashes = 0;
   for (std::uint64_t seed = 1; seed <= 50; ++seed) {
     sim::World world(
@@ -103,28 +103,28 @@ TEST(Durable, EveryMessageArrivesOnceAndInOrderThroughEveryStorm) {
     }
     for (const NodeId id : {1, 2, 3}) world.restart(id);
     world.run_for(10s);
-    const auto heard = world.view<Listener::View>(3).heard;
+    const auto received = world.view<Listener::View>(3).received;
     for (const NodeId id : {1, 2}) {
       const std::string said = world.view<Listener::View>(id).said;
       EXPECT_GT(said.size(), 5U);
-      EXPECT_EQ(heard.at(id.value), said) << "seed " << seed;
+      EXPECT_EQ(received.at(id.value), said) << "seed " << seed;
     }
   }
   EXPECT_GT(crashes, 100U);
 }
 
-TEST(Durable, ARestartKnowsWhatItKnewAndTellsItAgain) {
+TEST(Durable, ARestartKnowsWhatItKnewAndEmitsItAgain) {
   sim::World world(7);
   add_listeners(world);
   for (int i = 0; i < 5; ++i) world.input(1, Protocol::Input(Say{3, "x"}));
   world.run_for(1s);
   const auto before = world.view<Listener::View>(3);
-  ASSERT_EQ(before.heard.at(1), "xxxxx");
+  ASSERT_EQ(before.received.at(1), "xxxxx");
   ASSERT_GT(before.beats, 3);
   world.crash(3).run_for(1s).restart(3);
   const auto after = world.view<Listener::View>(3);
-  EXPECT_EQ(after.heard, before.heard);
-  EXPECT_EQ(after.sum, before.sum) << "clocks and choices are those of the first life";
+  EXPECT_EQ(after.received, before.received);
+  EXPECT_EQ(after.sum, before.sum) << "clocks and choices are those of the first incarnation";
   EXPECT_EQ(after.beats, before.beats);
   world.run_for(1s);
   EXPECT_GT(world.view<Listener::View>(3).beats, before.beats) << "its timer is set again";
@@ -147,7 +147,7 @@ TEST(Durable, RubbishIsDropped) {
   world.add(2, [] { return make_durable(make_node(Listener())); });
   world.input(1, Protocol::Input(Say{2, "x"})).run_for(1s);
   EXPECT_EQ(world.delivered(), 1U);
-  EXPECT_TRUE(world.view<Listener::View>(2).heard.empty());
+  EXPECT_TRUE(world.view<Listener::View>(2).received.empty());
 }
 
 }  // namespace

@@ -16,7 +16,7 @@ std::uint64_t fingerprint(
     toy::Toy::Script script, const std::function<void(World&)>& more = [](World&) {}) {
   World world(1);
   toy::add_toys(world, script);
-  world.run_for(1s).input_bytes(1, toy::told_to(1)).run_for(1s);
+  world.run_for(1s).input_bytes(1, toy::input_of(1)).run_for(1s);
   more(world);
   return world.fingerprint();
 }
@@ -27,11 +27,11 @@ TEST(Fingerprint, KnowsWhatNodesDoAndWhatTheyShow) {
       {.on_do = toy::say_to_2},
       {.on_do = [](toy::Toy&, int, toy::Context& ctx) { ctx.send(2, toy::Say{2}); }},
       {.on_do = [](toy::Toy&, int, toy::Context& ctx) { ctx.send(3, toy::Say{2}); }},
-      {.on_do = [](toy::Toy&, int, toy::Context& ctx) { ctx.emit(toy::Told{2}); }},
+      {.on_do = [](toy::Toy&, int, toy::Context& ctx) { ctx.emit(toy::Emitted{2}); }},
       {.on_do = [](toy::Toy&, int, toy::Context& ctx) { ctx.persist(toy::Note{2}); }},
       {.on_do = [](toy::Toy&, int, toy::Context& ctx) { ctx.set_timer(toy::Tick{2}, 9s); }},
       {.on_do = [](toy::Toy&, int, toy::Context& ctx) { ctx.set_timer(toy::Tick{2}, 9s, 10s); }},
-      {.on_do = [](toy::Toy& toy, int, toy::Context&) { toy.heard = 2; }}};
+      {.on_do = [](toy::Toy& toy, int, toy::Context&) { toy.received = 2; }}};
   std::set<std::uint64_t> all;
   for (const toy::Toy::Script& script : scripts) all.insert(fingerprint(script));
   EXPECT_EQ(all.size(), scripts.size());
@@ -39,8 +39,8 @@ TEST(Fingerprint, KnowsWhatNodesDoAndWhatTheyShow) {
 }
 
 TEST(Fingerprint, KnowsWhenAndWhatFailed) {
-  const auto late = [](World& world) { world.input_bytes(1, toy::told_to(1)); };
-  const auto later = [](World& world) { world.run_for(1s).input_bytes(1, toy::told_to(1)); };
+  const auto late = [](World& world) { world.input_bytes(1, toy::input_of(1)); };
+  const auto later = [](World& world) { world.run_for(1s).input_bytes(1, toy::input_of(1)); };
   const auto fail = [](World& world) { world.fail("a property", "does not hold"); };
   const std::set<std::uint64_t> all = {
       fingerprint({.on_do = toy::say_to_2}), fingerprint({.on_do = toy::say_to_2}, late),

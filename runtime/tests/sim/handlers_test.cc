@@ -123,7 +123,7 @@ TEST(Simulator, AHandlerThatThrowsEndsItsNodeAlone) {
   const auto throws = [](toy::Toy&, int, toy::Context&) { throw std::runtime_error("no toy"); };
   toy::add_toys(world, {.on_do = throws});
   world.add(3, [] { return make_node(Bell()); });
-  world.input(3, Input(SetAlarm{1, 1s})).input_bytes(1, toy::told_to(1)).run_for(2s);
+  world.input(3, Input(SetAlarm{1, 1s})).input_bytes(1, toy::input_of(1)).run_for(2s);
   EXPECT_EQ(world.failure(), "node 1 (Toy) threw in its handler of Do{\"number\":1}: no toy");
   EXPECT_FALSE(world.is_up(1));
   EXPECT_EQ(rang(world, 3).size(), 1U);
@@ -133,10 +133,10 @@ TEST(Simulator, ANodeThatCannotReadItsDiskIsDead) {
   World world(1);
   const auto writes = [](toy::Toy&, int, toy::Context& ctx) { ctx.persist(toy::Note{1}); };
   world.add(1, [&] {
-    if (world.lives(1) == 0) return make_node(toy::Toy{.script = {.on_do = writes}});
+    if (world.incarnation(1) == 0) return make_node(toy::Toy{.script = {.on_do = writes}});
     return make_node(examples::primary_backup::Replica({.primary = 1, .backup = 2}));
   });
-  world.input_bytes(1, toy::told_to(1)).run_for(1s).crash(1).restart(1);
+  world.input_bytes(1, toy::input_of(1)).run_for(1s).crash(1).restart(1);
   EXPECT_EQ(world.failure(),
             "node 1 (Replica) cannot start: record 1 of 1 on its disk does not fit its protocol");
   EXPECT_EQ(world.property(), "a node can read its disk");
@@ -153,14 +153,14 @@ TEST(Simulator, BytesThatAreNoInputAreDropped) {
 
 TEST(Simulator, ChoicesFollowFromTheSeed) {
   const auto choose = [](toy::Toy& toy, int, toy::Context& ctx) {
-    toy.heard = static_cast<int>(ctx.choose(1'000));
+    toy.received = static_cast<int>(ctx.choose(1'000));
   };
   const auto choices = [&](std::uint64_t seed) {
     World world(seed);
     toy::add_toys(world, {.on_do = choose});
     std::set<int> all;
     for (const NodeId id : {1, 2, 1, 2, 1, 2, 1, 2, 1, 2}) {
-      all.insert(world.input_bytes(id, toy::told_to(1)).view<toy::Toy::View>(id).heard);
+      all.insert(world.input_bytes(id, toy::input_of(1)).view<toy::Toy::View>(id).received);
     }
     return all;
   };

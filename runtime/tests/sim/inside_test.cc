@@ -46,7 +46,7 @@ TEST(Inside, TheInnerNodeHasItsOwnEffectsAndRecords) {
     ctx.compact({toy::Note{number}});
     ctx.send(1, toy::Say{number});
     ctx.set_timer(toy::Tick{9}, 500ms);
-    ctx.emit(toy::Told{number});
+    ctx.emit(toy::Emitted{number});
   };
   World world(1);
   world.add(1, [=] { return make_node(Outer{.inner = {.script = {.on_do = act}}}); });
@@ -54,7 +54,7 @@ TEST(Inside, TheInnerNodeHasItsOwnEffectsAndRecords) {
   using Wish = Outer::Protocol::Input;
   world.input(1, Wish(toy::Protocol::Input(toy::Do{3}))).input(1, Wish(Label{"x"})).run_for(1s);
   world.input(1, Wish(toy::Protocol::Input(toy::Do{4}))).run_for(1s);
-  EXPECT_EQ(view().first.heard, 3949) << "each message, and then the timer";
+  EXPECT_EQ(view().first.received, 3949) << "each message, and then the timer";
   EXPECT_EQ(view().second, 2U);
 
   world.crash(1).restart(1);

@@ -6,10 +6,10 @@
 #include <numeric>
 #include <set>
 
-#include "runtime/erase/erased_node.h"
 #include "runtime/examples/ping.h"
-#include "runtime/examples/storms.h"
+#include "runtime/examples/simulations.h"
 #include "runtime/minimize/ddmin.h"
+#include "runtime/type_erasure/erased_node.h"
 
 namespace octet {
 namespace {
@@ -52,19 +52,19 @@ TEST(Ddmin, AResultMayNeedThatSomethingIsMissing) {
   EXPECT_EQ(ddmin<int>({1, 2, 3}, fails), std::vector<int>{1});
 }
 
+using examples::fault_schedule;
 using examples::primary_backup_at_work;
-using examples::storm;
 
 TEST(Minimize, TheHastyBackupFailsAndFewFaultsAreLeft) {
   std::multiset<std::size_t> sizes;
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
-    const Minimized result = minimize(primary_backup_at_work(seed, true), storm(seed));
+    const Minimized result = minimize(primary_backup_at_work(seed, true), fault_schedule(seed));
     if (result.property.empty()) continue;
     sizes.insert(result.plan.size());
     EXPECT_TRUE(result.is_minimal);
     EXPECT_GT(result.faults_before, 10U);
-    EXPECT_LE(result.plan.size(), 10U) << "seed " << seed << "\n" << result.story();
-    // The plan is what story() says: it is enough, and every fault is needed.
+    EXPECT_LE(result.plan.size(), 10U) << "seed " << seed << "\n" << result.report();
+    // The plan is what report() says: it is enough, and every fault is needed.
     const auto fails = [&](const sim::Plan& plan) {
       sim::World world(seed, result.options);
       world.apply(plan);
@@ -75,7 +75,7 @@ TEST(Minimize, TheHastyBackupFailsAndFewFaultsAreLeft) {
     for (std::size_t i = 0; i < result.plan.size(); ++i) {
       sim::Plan fewer = result.plan;
       fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(i));
-      EXPECT_FALSE(fails(fewer)) << result.story();
+      EXPECT_FALSE(fails(fewer)) << result.report();
     }
   }
   ASSERT_GT(sizes.size(), 10U);
@@ -83,30 +83,31 @@ TEST(Minimize, TheHastyBackupFailsAndFewFaultsAreLeft) {
       << "half of them need a single fault";
 }
 
-/// A seed whose storm breaks the hasty backup.
+/// A seed whose fault schedule breaks the hasty backup.
 constexpr std::uint64_t unlucky = 24;
 
-TEST(Minimize, TheSameSeedHasTheSameStory) {
-  const auto story = [] {
-    return minimize(primary_backup_at_work(unlucky, true), storm(unlucky)).story();
+TEST(Minimize, TheSameSeedHasTheSameCounterexample) {
+  const auto report = [] {
+    return minimize(primary_backup_at_work(unlucky, true), fault_schedule(unlucky)).report();
   };
-  EXPECT_EQ(story(), story());
-  EXPECT_EQ(story(),
+  EXPECT_EQ(report(), report());
+  EXPECT_EQ(report(),
             "the primary counts 11 entries on the backup, which has 10\n"
             "51 faults happened; this one is enough:\n"
             "  - node 2 crashes after the 1st effect of its next handler at 5s and restarts at 8s");
 }
 
-TEST(Minimize, TheLimitOfRunsIsKeptAndTold) {
-  const Minimized whole = minimize(primary_backup_at_work(unlucky, true), storm(unlucky));
+TEST(Minimize, TheLimitOfRunsIsKeptAndReported) {
+  const Minimized whole = minimize(primary_backup_at_work(unlucky, true), fault_schedule(unlucky));
   ASSERT_FALSE(whole.property.empty());
-  const Minimized result = minimize(primary_backup_at_work(unlucky, true), storm(unlucky), 5);
+  const Minimized result =
+      minimize(primary_backup_at_work(unlucky, true), fault_schedule(unlucky), 5);
   EXPECT_EQ(result.runs, 5U);
   EXPECT_FALSE(result.is_minimal);
   EXPECT_GE(result.plan.size(), whole.plan.size());
 }
 
-TEST(Minimize, ARunThatDoesNotRepeatIsToldApart) {
+TEST(Minimize, ARunThatDoesNotRepeatIsRecognised) {
   int runs = 0;
   const Experiment experiment{
       .seed = 1, .options = {.network = {.loss = 50_percent}}, .play = [&runs](sim::World& world) {
@@ -134,7 +135,7 @@ TEST(Minimize, LostMessagesAreFaultsThatCanBeTakenOut) {
   const Minimized result = minimize(experiment, {});
   ASSERT_EQ(result.property, "all are answered at once");
   EXPECT_GT(result.faults_before, 5U);
-  ASSERT_EQ(result.plan.size(), 1U) << result.story();
+  ASSERT_EQ(result.plan.size(), 1U) << result.report();
   EXPECT_TRUE(result.plan[0].is<sim::faults::Loss>());
 }
 
@@ -144,7 +145,7 @@ TEST(Minimize, OneFaultIsOne) {
   one.failure = "it fails";
   one.faults_before = 1;
   one.is_repeatable = true;
-  EXPECT_EQ(one.story(), "it fails\n1 fault happened; it fails without any of them");
+  EXPECT_EQ(one.report(), "it fails\n1 fault happened; it fails without any of them");
 }
 
 }  // namespace

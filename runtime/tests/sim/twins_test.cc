@@ -12,7 +12,7 @@ using toy::Toy;
 using ToyContext = toy::Context;
 
 /// Tells toy 1 who it is.
-constexpr Toy::Script tells_its_id = {.on_do = [](Toy&, int, ToyContext& ctx) {
+constexpr Toy::Script sends_its_id = {.on_do = [](Toy&, int, ToyContext& ctx) {
   ctx.send(1, toy::Say{static_cast<int>(ctx.id().value)});
 }};
 
@@ -22,34 +22,34 @@ void add_twins(World& world, const Toy::Script& script) {
   world.add_twin(9, 2, [script] { return make_node(Toy{script}); });
 }
 
-int heard(const World& world, NodeId id) {
-  return world.view<Toy::View>(id).heard;
+int received(const World& world, NodeId id) {
+  return world.view<Toy::View>(id).received;
 }
 
 TEST(Twins, SpeakWithOneId) {
   World world(1);
-  add_twins(world, tells_its_id);
-  world.input_bytes(2, toy::told_to(5)).input_bytes(9, toy::told_to(5)).run_for(1s);
-  EXPECT_EQ(heard(world, 1), 22);
+  add_twins(world, sends_its_id);
+  world.input_bytes(2, toy::input_of(5)).input_bytes(9, toy::input_of(5)).run_for(1s);
+  EXPECT_EQ(received(world, 1), 22);
 }
 
-TEST(Twins, BothHearWhatTheirIdIsTold) {
+TEST(Twins, BothReceiveWhatIsSentToTheirId) {
   World world(1);
   add_twins(world, {.on_do = toy::say_to_2});
-  world.input_bytes(1, toy::told_to(5)).run_for(1s);
-  EXPECT_EQ(heard(world, 2), 5);
-  EXPECT_EQ(heard(world, 9), 5);
-  world.input_bytes(9, toy::told_to(5)).run_for(1s);
-  EXPECT_EQ(heard(world, 2), 5) << "a message to oneself stays at home";
-  EXPECT_EQ(heard(world, 9), 55);
+  world.input_bytes(1, toy::input_of(5)).run_for(1s);
+  EXPECT_EQ(received(world, 2), 5);
+  EXPECT_EQ(received(world, 9), 5);
+  world.input_bytes(9, toy::input_of(5)).run_for(1s);
+  EXPECT_EQ(received(world, 2), 5) << "a message to oneself stays at home";
+  EXPECT_EQ(received(world, 9), 55);
 }
 
 TEST(Twins, EachHasItsOwnLinks) {
   World world(1);
   add_twins(world, {.on_do = toy::say_to_2});
-  world.cut_one_way(1, 9).input_bytes(1, toy::told_to(5)).run_for(1s);
-  EXPECT_EQ(heard(world, 2), 5);
-  EXPECT_EQ(heard(world, 9), 0);
+  world.cut_one_way(1, 9).input_bytes(1, toy::input_of(5)).run_for(1s);
+  EXPECT_EQ(received(world, 2), 5);
+  EXPECT_EQ(received(world, 9), 0);
 }
 
 TEST(Twins, AreIntroducedInTheTrace) {
@@ -60,16 +60,16 @@ TEST(Twins, AreIntroducedInTheTrace) {
   }
 }
 
-TEST(Liars, ChangeAndMisdirectMessages) {
+TEST(ByzantineNodes, ChangeAndMisdirectMessages) {
   World world(1);
-  add_twins(world, tells_its_id);
+  add_twins(world, sends_its_id);
   const auto from_two = [](const Envelope& message) { return message.from == NodeId(2); };
-  world.redirect(from_two, 9).input_bytes(2, toy::told_to(5)).run_for(1s);
-  EXPECT_EQ(heard(world, 1), 0);
-  EXPECT_EQ(heard(world, 9), 2);
-  world.heal().corrupt(from_two).input_bytes(2, toy::told_to(5)).run_for(1s);
+  world.redirect(from_two, 9).input_bytes(2, toy::input_of(5)).run_for(1s);
+  EXPECT_EQ(received(world, 1), 0);
+  EXPECT_EQ(received(world, 9), 2);
+  world.heal().corrupt(from_two).input_bytes(2, toy::input_of(5)).run_for(1s);
   EXPECT_EQ(world.delivered(), 2U);
-  EXPECT_NE(heard(world, 1), 2) << "one bit of the message has changed";
+  EXPECT_NE(received(world, 1), 2) << "one bit of the message has changed";
 }
 
 }  // namespace

@@ -20,9 +20,9 @@ TEST(Work, IsWhatTheNodesHaveDone) {
   work_so_far() = {};
   World world(1);
   toy::add_toys(world, {.on_do = work});
-  world.input_bytes(1, toy::told_to(7));
-  const auto has_heard = [&] { return world.view<toy::Toy::View>(2).heard == 7; };
-  EXPECT_TRUE(world.run_until(has_heard, 1s));
+  world.input_bytes(1, toy::input_of(7));
+  const auto has_received = [&] { return world.view<toy::Toy::View>(2).received == 7; };
+  EXPECT_TRUE(world.run_until(has_received, 1s));
   const auto waited = static_cast<std::uint64_t>(world.now().count());
   EXPECT_FALSE(world.run_until([] { return false; }, 1s));
 

@@ -1,8 +1,8 @@
 #include <gtest/gtest.h>
 
-#include "runtime/erase/erased_node.h"
 #include "runtime/examples/ping.h"
 #include "runtime/sim/world.h"
+#include "runtime/type_erasure/erased_node.h"
 
 namespace octet::sim {
 namespace {
@@ -49,13 +49,13 @@ TEST(Simulator, AMessageTakesTheNetworksTime) {
   EXPECT_EQ(world.now(), 1s);
 }
 
-TEST(Simulator, ListenersHearOutputsThatItDoesNotKeep) {
+TEST(Simulator, ListenersReceiveOutputsThatItDoesNotKeep) {
   World world(1, {.keep_outputs = false});
   add_pingers(world, 2);
-  int heard = 0;
-  world.listen<Protocol::Output>(1, [&](const Protocol::Output&) { ++heard; });
+  int received = 0;
+  world.listen<Protocol::Output>(1, [&](const Protocol::Output&) { ++received; });
   world.input(1, ask(2)).run_for(1s);
-  EXPECT_EQ(heard, 1);
+  EXPECT_EQ(received, 1);
   EXPECT_TRUE(world.outputs<Protocol::Output>(1).empty());
 }
 
@@ -94,7 +94,7 @@ TEST(Simulator, DuplicatesArriveTwice) {
 }
 
 TEST(Simulator, ALateMessageOutlivesATimer) {
-  World world(7, {.network = {.long_delay = 100_percent, .longest_delay = 1h}, .trace = true});
+  World world(7, {.network = {.long_delay = 100_percent, .max_delay = 1h}, .trace = true});
   add_pingers(world, 2);
   world.input(1, ask(2)).run_for(2h);
   EXPECT_EQ(answered(world, 1), 1U);
@@ -240,7 +240,7 @@ TEST(Simulator, ANodeThatCrashesWhenItResumesLosesTheRest) {
       (std::vector<std::string>{"2 to 3, message 2: the receiver crashed before it took it"}));
 }
 
-TEST(Simulator, FaultsAreToldWhenTheyHappened) {
+TEST(Simulator, FaultsAreReportedWhenTheyHappened) {
   World world(1);
   add_pingers(world, 2);
   const Plan plan = {{.what = faults::Pause{1}, .at = 1s, .until = 2s},

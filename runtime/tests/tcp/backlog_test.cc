@@ -74,7 +74,7 @@ TEST(Backlog, CountsWhatItHolds) {
   EXPECT_FALSE(backlog.is_full());
   backlog.take_batch();
   backlog.add_waiting(emit(half));
-  EXPECT_TRUE(backlog.is_full()) << "what is under way takes memory too";
+  EXPECT_TRUE(backlog.is_full()) << "what is in flight takes memory too";
   backlog.finish_batch();
   EXPECT_FALSE(backlog.is_full());
   backlog.add_write({.kind = AnyEffect::Kind::compact, .records = {half}});

@@ -9,8 +9,8 @@
 #include <iterator>
 #include <system_error>
 
-#include "runtime/content_of.h"
 #include "runtime/descriptor.h"
+#include "runtime/read_file.h"
 #include "runtime/storage/record_file.h"
 #include "runtime/temporary_folder.h"
 
@@ -53,7 +53,7 @@ void write_three(const fs::path& folder) {
 
 /// The file without the zeros that fill its last block.
 std::string written_to(const Folder& folder) {
-  const std::string content = content_of(folder.records());
+  const std::string content = read_file(folder.records());
   return content.substr(0, content.find_last_not_of('\0') + 1);
 }
 
@@ -105,33 +105,33 @@ TEST(FileDisk, TheFileGrowsByWholeBlocks) {
 TEST(FileDisk, DamageInTheMiddleIsRefusedAndNothingIsLost) {
   const Folder folder;
   write_three(folder.path());
-  std::string damaged = content_of(folder.records());
+  std::string damaged = read_file(folder.records());
   damaged[damaged.find("one")] = 'O';
   overwrite(folder.records(), damaged);
   EXPECT_EQ(problem(folder.path()), "record 1 in " + folder.records().string() +
                                         " was damaged, at byte 21; nothing was changed");
-  EXPECT_EQ(content_of(folder.records()), damaged);
+  EXPECT_EQ(read_file(folder.records()), damaged);
 }
 
 TEST(FileDisk, ADamagedLengthHidesNoRecords) {
   const Folder folder;
   write_three(folder.path());
-  std::string damaged = content_of(folder.records());
+  std::string damaged = read_file(folder.records());
   damaged[damaged.find("one") - 17] = '\x7f';  // the length is 2 GB now
   overwrite(folder.records(), damaged);
   EXPECT_NE(problem(folder.path()).find("record 1 "), std::string::npos);
-  EXPECT_EQ(content_of(folder.records()), damaged);
+  EXPECT_EQ(read_file(folder.records()), damaged);
 }
 
 TEST(FileDisk, DataOfAnotherProtocolIsRefused) {
   const Folder folder;
   write_three(folder.path());
-  const std::string before = content_of(folder.records());
+  const std::string before = read_file(folder.records());
   EXPECT_EQ(problem(folder.path(), "raft"),
             "the data in " + folder.path().string() +
                 " is not this protocol's, or of another version: it begins with \"octet "
                 "records 3 test\"");
-  EXPECT_EQ(content_of(folder.records()), before);
+  EXPECT_EQ(read_file(folder.records()), before);
 }
 
 TEST(FileDisk, TwoProcessesCannotShareIt) {
@@ -190,7 +190,7 @@ TEST(RecordFile, AnySingleChangedByteIsNoticed) {
   for (std::size_t at = 0; at < file.size(); ++at) {
     std::string changed = file;
     changed[at] = static_cast<char>(changed[at] ^ 0x10);
-    EXPECT_LT(record_file::scan(changed).sound_bytes, file.size()) << "byte " << at;
+    EXPECT_LT(record_file::scan(changed).valid_bytes, file.size()) << "byte " << at;
   }
 }
 

@@ -47,11 +47,11 @@ class Receiver {
 
 TEST(Link, AMessageThatIsLongerThanTheQueueGoesAlone) {
   Receiver receiver;
-  const Bytes large(Link::longest_queue + 1, 'x');
+  const Bytes large(Link::max_queue + 1, 'x');
   receiver.link().send(large);
   receiver.link().send("there is no room for this one");
   receiver.run_until_received(2);
-  receiver.link().send(Bytes(longest_frame + 1, 'x'));  // nor ever for this one
+  receiver.link().send(Bytes(max_frame + 1, 'x'));  // nor ever for this one
   receiver.link().send("the next");
   receiver.run_until_received(3);
   EXPECT_EQ(receiver.received().at(1), large);

@@ -25,7 +25,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-Launch heard(std::vector<std::string> command) {
+Launch received(std::vector<std::string> command) {
   return {.command = std::move(command),
           .output = Launch::Output::pipe,
           .errors = Launch::Output::pipe};
@@ -79,7 +79,7 @@ class Pair {
 
   void start(int id) {
     auto& process = processes_[static_cast<std::size_t>(id) - 1];
-    process = std::make_unique<ChildProcess>(heard(command(id)));
+    process = std::make_unique<ChildProcess>(received(command(id)));
     auto line = process->read_line();
     const std::string ready = "node " + std::to_string(id) + " is ready";
     if (line != ready)
@@ -229,28 +229,28 @@ TEST(TcpProcess, WhoSpeaksGarbageIsNotListenedTo) {
                 "node 1: closed a connection of node 2: the bytes are no frame of a node",
                 "node 1: dropped a message to node 9, which does not belong to this cluster"}))
       << "each is told once";
-  EXPECT_EQ(pair.process(1).wait(), Ending{});
+  EXPECT_EQ(pair.process(1).wait(), ExitStatus{});
 }
 
 TEST(TcpProcess, AFullDiskEndsTheNodeWithOneLine) {
   Pair pair(primary_backup_node);
   std::vector<std::string> command = {"sh", "-c", "trap '' XFSZ; ulimit -f 1; exec \"$0\" \"$@\""};
   for (const std::string& word : pair.command(1)) command.push_back(word);
-  ChildProcess node(heard(command));
+  ChildProcess node(received(command));
   ASSERT_EQ(node.read_line(), "node 1 is ready");
   pair.control(1).ask("input append " + std::string(10'000, 'x'));
   EXPECT_EQ(node.read_line(), "node 1: write to " + pair.records(1).string() + ": File too large");
   EXPECT_EQ(node.read_line(), std::nullopt);
-  EXPECT_EQ(node.wait(), Ending{.exit_code = 1});
+  EXPECT_EQ(node.wait(), ExitStatus{.exit_code = 1});
 }
 
 TEST(TcpProcess, ACheckOfTheCommandLineStartsNothing) {
   Pair pair(ping_node);
   auto command = pair.command(1);
   command.push_back("--check");
-  ChildProcess process(heard(command));
+  ChildProcess process(received(command));
   EXPECT_EQ(process.read_line(), std::nullopt);
-  EXPECT_EQ(process.wait(), Ending{});
+  EXPECT_EQ(process.wait(), ExitStatus{});
   EXPECT_FALSE(fs::exists(pair.records(1)));
 }
 
@@ -258,10 +258,10 @@ TEST(TcpProcess, WhatKeepsANodeFromStartingIsOneLine) {
   Pair pair(ping_node);
   pair.start(1);
   const auto complaint = [](const std::vector<std::string>& command, int exit_code = 1) {
-    ChildProcess process(heard(command));
+    ChildProcess process(received(command));
     const std::string line = process.read_line().value_or("nothing");
     EXPECT_EQ(process.read_line(), std::nullopt) << "one line is enough";
-    EXPECT_EQ(process.wait(), Ending{.exit_code = exit_code});
+    EXPECT_EQ(process.wait(), ExitStatus{.exit_code = exit_code});
     return line;
   };
   auto same = pair.command(1);

@@ -10,11 +10,11 @@
 #include <memory>
 #include <utility>
 
-#include "runtime/erase/erased_node.h"
 #include "runtime/tcp/control.h"
 #include "runtime/tcp/frames.h"
 #include "runtime/tcp/runner.h"
-#include "runtime/tests/conformance/puppet.h"
+#include "runtime/tests/conformance/scripted_node.h"
+#include "runtime/type_erasure/erased_node.h"
 
 // What a node does while its disk is far behind. The disk is in the test's hand.
 
@@ -23,7 +23,7 @@ namespace {
 
 using asio::ip::tcp;
 using conformance::Protocol;
-using conformance::Puppet;
+using conformance::ScriptedNode;
 using conformance::Step;
 using std::chrono::milliseconds;
 using Kind = Step::Kind;
@@ -53,7 +53,7 @@ struct Node {
   Node() : Node(std::make_unique<HeldDisk>(held)) {}
   explicit Node(std::unique_ptr<Disk> disk)
       : runner(io, {.id = 1, .protocol = "puppet", .listen = loopback, .peers = {{peer, loopback}}},
-               make_node(Puppet()), std::move(disk)) {
+               make_node(ScriptedNode()), std::move(disk)) {
     runner.on_output = [this](const Bytes& output) {
       Protocol::Output decoded{conformance::Saw()};
       decode(output, decoded);
@@ -110,7 +110,7 @@ TEST(SlowDisk, PeersAreNotReadUntilItHasCaughtUp) {
   append_frame(frames, encode(Hello{.protocol = "puppet", .from = peer}));
   for (std::size_t i = 0; i < count; ++i) {
     const std::string text = std::to_string(i) + std::string(megabyte, 'x');
-    append_frame(frames, encode(Protocol::Message(conformance::Carry{text})));
+    append_frame(frames, encode(Protocol::Message(conformance::Payload{text})));
   }
   tcp::socket socket(node.io);
   socket.connect({loopback.address(), node.runner.port()});

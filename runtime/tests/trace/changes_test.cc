@@ -7,7 +7,7 @@ namespace {
 
 std::string text(std::string_view before, std::string_view after) {
   std::string text;
-  for (const Change& change : changes(before, after)) text += text_of(change) + "\n";
+  for (const Change& change : changes(before, after)) text += to_string(change) + "\n";
   return text;
 }
 

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 #include "runtime/keys/digest.h"
 
 namespace octet::trace {
@@ -16,7 +16,7 @@ struct Vote {
 
 TEST(Digests, ShowTheirFirstBytes) {
   const std::string bytes = "\x1f\"\n\x9a\x01 and more";
-  EXPECT_EQ(with_short_digests(erase::to_json(Vote{.block = {bytes}, .parent = {bytes + "."}})),
+  EXPECT_EQ(with_short_digests(codec::to_json(Vote{.block = {bytes}, .parent = {bytes + "."}})),
             R"({"view":7,"block":1f220a9a,"parent":1f220a9a})");
 }
 

@@ -2,7 +2,7 @@
 
 #include <sstream>
 
-#include "runtime/examples/storms.h"
+#include "runtime/examples/simulations.h"
 #include "runtime/trace/json_lines.h"
 #include "runtime/trace/shiviz.h"
 #include "runtime/trace/text.h"
@@ -11,9 +11,10 @@ namespace octet::trace {
 namespace {
 
 /// A run with everything in it.
-Trace stormy_run(std::uint64_t seed) {
-  Trace trace = traced(examples::primary_backup_at_work(seed, false), examples::storm(seed));
-  trace.title = "a \"stormy\"\nrun";
+Trace faulty_run(std::uint64_t seed) {
+  Trace trace =
+      traced(examples::primary_backup_at_work(seed, false), examples::fault_schedule(seed));
+  trace.title = "a \"faulty\"\nrun";
   trace.violation = "none, really";
   trace.witnesses = {3, 5};
   trace.replay = "./lab replay";
@@ -35,13 +36,13 @@ std::string problem_of(const std::string& file) {
   try {
     trace_of(file);
     return "";
-  } catch (const Unreadable& error) {
+  } catch (const ParseError& error) {
     return error.what();
   }
 }
 
 TEST(Trace, ComesBackFromItsFile) {
-  const Trace trace = stormy_run(3);
+  const Trace trace = faulty_run(3);
   ASSERT_GT(trace.events.size(), 50U);
   EXPECT_EQ(trace_of(file_of(trace)), trace);
   EXPECT_EQ(trace_of(file_of(Trace())), Trace());
@@ -53,7 +54,7 @@ TEST(Trace, LargeIdsComeBack) {
 }
 
 TEST(Trace, FilesThatAreNoneAreRefusedWithASentence) {
-  const std::string file = file_of(stormy_run(3));
+  const std::string file = file_of(faulty_run(3));
   EXPECT_EQ(problem_of(""), "the trace is empty");
   EXPECT_EQ(problem_of("{}\n"), "this is no trace: its first line has no \"octet_trace\"");
   EXPECT_EQ(problem_of("[1]\n"), "this is no trace: its first line has no \"octet_trace\"");
@@ -71,8 +72,8 @@ TEST(Trace, FilesThatAreNoneAreRefusedWithASentence) {
 }
 
 TEST(Trace, EveryMessageThatArrivesWasSent) {
-  const Trace trace = stormy_run(5);
-  std::map<std::uint64_t, int> copies;  // under way, by id
+  const Trace trace = faulty_run(5);
+  std::map<std::uint64_t, int> copies;  // in flight, by id
   for (const Event& event : trace.events) {
     if (event.kind == Event::Kind::send) copies[event.id] = 1;
     if (event.kind == Event::Kind::duplicate) ++copies[event.id];

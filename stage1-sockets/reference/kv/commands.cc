@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "runtime/check.h"
-#include "runtime/resp/usual.h"
+#include "runtime/resp/builtin.h"
 
 namespace octet::sockets {
 namespace {
@@ -279,7 +279,7 @@ RespValue execute(Keyspace& keys, std::span<const std::string_view> command,
     return equal_ignoring_case(command[0], entry.name);
   });
   if (found == std::end(command_table)) {
-    if (auto reply = resp::usual_reply<RespValue>(command)) return *std::move(reply);
+    if (auto reply = resp::builtin_reply<RespValue>(command)) return *std::move(reply);
     return RespValue::make_error("ERR unknown command '" + std::string(command[0].substr(0, 64)) +
                                  "'");
   }

@@ -243,7 +243,7 @@ std::optional<std::span<const std::string_view>> CommandDecoder::next() {
     kept_.clear();
     memory_ = 0;
     const auto first = scanner_.peek();
-    if (first && resp::begins_typed_line(*first)) return next_typed();
+    if (first && resp::begins_inline_command(*first)) return next_typed();
     const auto header = scanner_.next();
     if (!header) return wait_for_bytes();
     if (header->type != '*') return scanner_.fail("expected an array of bulk strings");
@@ -263,7 +263,7 @@ std::optional<std::span<const std::string_view>> CommandDecoder::next() {
 std::optional<std::span<const std::string_view>> CommandDecoder::next_typed() {
   const auto line = scanner_.next_line();
   if (!line) return wait_for_bytes();
-  auto words = resp::typed_words(*line);
+  auto words = resp::parse_inline_command(*line);
   if (!words) return scanner_.fail("unbalanced quotes, or a line of HTTP");
   for (std::string& word : *words) words_.push_back(kept_.emplace_back(std::move(word)));
   return words_;

@@ -1,14 +1,14 @@
 #include "commands.h"
 
 #include "runtime/check.h"
-#include "runtime/resp/usual.h"
+#include "runtime/resp/builtin.h"
 
 namespace octet::sockets {
 
 RespValue execute(Keyspace& keys, std::span<const std::string_view> command,
                   Clock::time_point now) {
   // PING, ECHO, QUIT, COMMAND, and what else client libraries send when they connect.
-  if (auto reply = resp::usual_reply<RespValue>(command)) return *std::move(reply);
+  if (auto reply = resp::builtin_reply<RespValue>(command)) return *std::move(reply);
   YOUR_CODE_HERE;
 }
 

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "stage2-clocks-rpc/api/solution.h"
 
 namespace octet::queue_demo {

@@ -6,7 +6,7 @@
 #include <array>
 #include <charconv>
 
-#include "runtime/resp/answers.h"
+#include "runtime/resp/replies.h"
 
 namespace octet::store::demo {
 namespace {
@@ -18,7 +18,7 @@ constexpr std::array<std::pair<std::string_view, Level>, 3> levels = {
 
 resp::Wanted<Operation> set(const Request& command) {
   if (command.size() == 3) return Operation(Overwrite{command[1], command[2]});
-  if (command.size() == 4 || resp::in_capitals(command[3]) != "CONTEXT") {
+  if (command.size() == 4 || resp::to_upper(command[3]) != "CONTEXT") {
     return resp::error("ERR write SET key value, or SET key value CONTEXT c");
   }
   const auto context = bytes_of(command[4]);
@@ -28,10 +28,9 @@ resp::Wanted<Operation> set(const Request& command) {
 
 resp::Wanted<Operation> level(const Request& command) {
   if (command.size() == 1) return Operation(ShowLevel{});
-  const std::string name = resp::in_capitals(command[1]);
-  const auto found = std::ranges::find_if(levels, [&](const auto& known) {
-    return resp::in_capitals(std::string(known.first)) == name;
-  });
+  const std::string name = resp::to_upper(command[1]);
+  const auto found = std::ranges::find_if(
+      levels, [&](const auto& known) { return resp::to_upper(std::string(known.first)) == name; });
   if (found == levels.end()) return resp::error("ERR the levels are eventual, causal and strong");
   return Operation(UseLevel{found->second});
 }

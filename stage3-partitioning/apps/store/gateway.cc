@@ -3,7 +3,7 @@
 #include <utility>
 #include <variant>
 
-#include "runtime/resp/answers.h"
+#include "runtime/resp/replies.h"
 
 namespace octet::store::demo {
 namespace {

@@ -41,7 +41,7 @@ void MapFile::add(const SlotMap& next) {
   std::filesystem::path draft = file;
   draft += ".new";
   std::ofstream out(draft);
-  out << slots::demo::text_of(maps_.now) << "\n" << slots::demo::text_of(next) << "\n";
+  out << slots::demo::to_string(maps_.now) << "\n" << slots::demo::to_string(next) << "\n";
   out.close();
   if (!out) throw std::runtime_error("cannot write " + draft.string());
   std::filesystem::rename(draft, file);

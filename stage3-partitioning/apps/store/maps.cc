@@ -38,7 +38,7 @@ std::vector<NodeId> members_of(const SlotMap& map) {
   return {members.begin(), members.end()};
 }
 
-std::string text_of(const SlotMap& map) {
+std::string to_string(const SlotMap& map) {
   std::string text = fmt::format("map {} {}", static_cast<std::uint64_t>(map.epoch), map.copies);
   for (const NodeId owner : map.owners) text += fmt::format(" {}", owner.value);
   return text;

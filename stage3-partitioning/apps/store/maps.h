@@ -21,7 +21,7 @@ std::vector<NodeId> members_of(const SlotMap& map);
 
 /// A map as text: "map 1 3 1 2 3 ..." has the epoch, the number of copies, and the owner of each
 /// slot.
-std::string text_of(const SlotMap& map);
+std::string to_string(const SlotMap& map);
 std::optional<SlotMap> map_of(std::string_view text);
 
 }  // namespace octet::slots::demo

@@ -49,7 +49,8 @@ Operator::Operator(asio::io_context& io, OperatorOptions options)
       options_(std::move(options)),
       file_(options_.data, slots::demo::make_initial_map(options_.founders)) {
   for (const auto& [id, at] : options_.controls) {
-    lines_[id] = std::make_unique<tcp::NodeLine>(io_, at, [this, id = id] { distribute(id); });
+    lines_[id] =
+        std::make_unique<tcp::ControlConnection>(io_, at, [this, id = id] { distribute(id); });
   }
 }
 
@@ -113,7 +114,7 @@ bool Operator::reporting_errors(Change how, NodeId node) {
 /// Nodes know the first map already.
 void Operator::distribute(NodeId node) {
   if (maps().now.epoch > slots::demo::make_initial_map(options_.founders).epoch) {
-    lines_.at(node)->ask("input " + slots::demo::text_of(maps().now));
+    lines_.at(node)->ask("input " + slots::demo::to_string(maps().now));
   }
 }
 

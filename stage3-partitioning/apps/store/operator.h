@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "runtime/tcp/node_line.h"
+#include "runtime/tcp/control_connection.h"
 #include "stage3-partitioning/apps/store/map_file.h"
 #include "stage3-partitioning/apps/store/report.h"
 
@@ -59,7 +59,7 @@ class Operator {
   asio::io_context& io_;
   OperatorOptions options_;
   MapFile file_;
-  std::map<NodeId, std::unique_ptr<tcp::NodeLine>> lines_;
+  std::map<NodeId, std::unique_ptr<tcp::ControlConnection>> lines_;
   std::uint64_t watches_ = 0;  // numbers the watches; the last one runs while is_watching_
   bool is_watching_ = false;
 };

@@ -8,7 +8,7 @@
 namespace octet::store::demo {
 
 int run_operator(int argc, char** argv, decltype(OperatorOptions::plan) plan) {
-  const auto make = [&](asio::io_context& io, const tcp::Operated& cluster) {
+  const auto make = [&](asio::io_context& io, const tcp::OperatorConfig& cluster) {
     const auto told =
         std::make_shared<Operator>(io, OperatorOptions{.controls = cluster.controls,
                                                        .founders = cluster.members,

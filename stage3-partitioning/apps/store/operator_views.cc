@@ -40,7 +40,7 @@ asio::awaitable<void> Operator::follow(std::string what) {
 
 asio::awaitable<void> Operator::print_status() {
   const Report report = report_of(maps(), co_await look());
-  options_.print(text_of(report, maps(), options_.on_terminal));
+  options_.print(to_string(report, maps(), options_.on_terminal));
 }
 
 asio::awaitable<void> Operator::watch(std::uint64_t which) {
@@ -49,7 +49,7 @@ asio::awaitable<void> Operator::watch(std::uint64_t which) {
     const Report report = report_of(maps(), co_await look());
     if (!is_watching_) break;
     options_.print((options_.on_terminal ? std::string(clear) : "") +
-                   text_of(report, maps(), options_.on_terminal) + "  Enter ends this\n");
+                   to_string(report, maps(), options_.on_terminal) + "  Enter ends this\n");
     co_await wait(1s);
   }
 }

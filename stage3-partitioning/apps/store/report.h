@@ -48,6 +48,6 @@ struct Report {
 Report report_of(const Maps& maps, const States& states);
 
 /// The report as text, with colours or without. Ends with a newline.
-std::string text_of(const Report& report, const Maps& maps, bool with_colours);
+std::string to_string(const Report& report, const Maps& maps, bool with_colours);
 
 }  // namespace octet::store::demo

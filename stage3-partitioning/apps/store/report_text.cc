@@ -83,7 +83,7 @@ std::string first_line(const Report& report, const Maps& maps) {
 
 }  // namespace
 
-std::string text_of(const Report& report, const Maps& maps, bool with_colours) {
+std::string to_string(const Report& report, const Maps& maps, bool with_colours) {
   const Page page(with_colours);
   std::size_t most_keys = 0;
   std::size_t hints = 0;

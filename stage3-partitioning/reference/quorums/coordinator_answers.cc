@@ -40,7 +40,7 @@ void StoreNode::make_version(std::uint64_t number, Context& ctx) {
   const bool is_causal = request.level == Level::causal;
   const VersionVector& context = request.write->context;
   const Dot dot = actor_state.own_versions.write(context, actor_state.actor, request.write->value,
-                                                 is_causal ? text_of(request.session) : "");
+                                                 is_causal ? to_string(request.session) : "");
   request.session.write(request.key, context, dot);
   request.copy = actor_state.own_versions;
   store(number, ctx);
@@ -80,9 +80,10 @@ void StoreNode::on(const StoreCopyReply& answer, NodeId node, Context& ctx) {
 /// late.
 void StoreNode::succeed(std::uint64_t number, Context& ctx) {
   Pending& request = pending_.at(number);
-  if (request.write) return end(number, Stored{number, text_of(request.session)}, ctx);
+  if (request.write) return end(number, Stored{number, to_string(request.session)}, ctx);
   request.session.see(request.key, request.copy);
-  ctx.emit(Got{number, request.shown(), text_of(request.copy.seen()), text_of(request.session)});
+  ctx.emit(
+      Got{number, request.shown(), to_string(request.copy.seen()), to_string(request.session)});
   ctx.cancel_timer(RetryDue{number});
   request.step = Pending::Step::repairing;
   repair(number, ctx);

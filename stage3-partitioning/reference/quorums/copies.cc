@@ -1,4 +1,4 @@
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "runtime/inside.h"
 #include "store_node.h"
 

@@ -1,6 +1,6 @@
 #include "session.h"
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 
 namespace octet::store {
 namespace {
@@ -11,7 +11,7 @@ std::optional<T> read(std::string_view text) {
   T value;
   try {
     decode(text, value);
-  } catch (const Undecodable&) {
+  } catch (const DecodeError&) {
     return std::nullopt;
   }
   return value;
@@ -38,7 +38,7 @@ void Session::write(const std::string& key, const VersionVector& context, const 
   seen[key].merge({{{dot.actor, dot.number}}});
 }
 
-std::string text_of(const Session& session) {
+std::string to_string(const Session& session) {
   return encode(session);
 }
 
@@ -46,7 +46,7 @@ std::optional<Session> session_of(std::string_view text) {
   return read<Session>(text);
 }
 
-std::string text_of(const VersionVector& context) {
+std::string to_string(const VersionVector& context) {
   return encode(context);
 }
 

@@ -33,11 +33,11 @@ struct Session {
 
 /// Sessions travel as text that only this store reads. session_of() returns nothing if the text is
 /// no session.
-std::string text_of(const Session& session);
+std::string to_string(const Session& session);
 std::optional<Session> session_of(std::string_view text);
 
 /// The same for contexts.
-std::string text_of(const VersionVector& context);
+std::string to_string(const VersionVector& context);
 std::optional<VersionVector> context_of(std::string_view text);
 
 }  // namespace octet::store

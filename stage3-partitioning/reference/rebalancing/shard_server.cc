@@ -1,6 +1,6 @@
 #include "shard_server.h"
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "runtime/inside.h"
 
 namespace octet::rebalancing {

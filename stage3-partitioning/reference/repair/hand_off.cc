@@ -1,5 +1,5 @@
 #include "quorums/store_node.h"
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "runtime/inside.h"
 
 /// Hands hints to the owners of their slots (hinted hand-off, §4.6).

@@ -1,6 +1,6 @@
 #include "hints.h"
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 
 namespace octet::store {
 namespace {

@@ -9,7 +9,7 @@
 namespace octet::rebalancing {
 
 /// Everything a server knows about a key. The slot store stores and moves it as bytes:
-/// encode(state) makes them, and decode(bytes, state) reads them (runtime/erase/bytes.h).
+/// encode(state) makes them, and decode(bytes, state) reads them (runtime/codec/bytes.h).
 struct KeyState {
   std::optional<std::string> value = {};
   std::uint64_t version = 0;

@@ -2,7 +2,7 @@
 
 #include <charconv>
 
-#include "runtime/resp/answers.h"
+#include "runtime/resp/replies.h"
 
 namespace octet::kv::demo {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "kv_messages.h"
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "stage4-raft/api/any_log.h"
 #include "store.h"
 

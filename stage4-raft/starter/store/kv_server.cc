@@ -1,7 +1,7 @@
 #include "kv_server.h"
 
 #include "runtime/check.h"
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "runtime/inside.h"
 
 namespace octet::kv {

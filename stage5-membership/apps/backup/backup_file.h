@@ -7,8 +7,8 @@
 #include <string>
 #include <system_error>
 
-#include "runtime/content_of.h"
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
+#include "runtime/read_file.h"
 #include "runtime/storage/crc32c.h"
 #include "stage5-membership/api/raft.h"
 
@@ -37,11 +37,11 @@ inline Bytes bytes_of(const Backup& backup) {
 
 /// Throws if bytes_of() has not made these bytes. The error calls them `name`.
 inline Backup backup_in(const Bytes& bytes, const std::string& name) {
-  if (!bytes.starts_with(backup_header)) throw Undecodable(name + " is not a backup of this store");
+  if (!bytes.starts_with(backup_header)) throw DecodeError(name + " is not a backup of this store");
   const std::size_t head = sizeof(backup_header) - 1 + sizeof(std::uint32_t);
   const Bytes body = bytes.substr(std::min(head, bytes.size()));
   if (!bytes.starts_with(backup_header + encode(crc32c(body))) || body.empty()) {
-    throw Undecodable(name + " is damaged or truncated; use another backup");
+    throw DecodeError(name + " is damaged or truncated; use another backup");
   }
   Backup backup;
   decode(body, backup);
@@ -51,7 +51,7 @@ inline Backup backup_in(const Bytes& bytes, const std::string& name) {
 inline Backup read_backup(const std::filesystem::path& file) {
   if (!std::ifstream(file)) throw std::system_error(errno, std::generic_category(), file);
   const bool may_be_one = is_regular_file(file) && file_size(file) <= max_backup_bytes;
-  return backup_in(may_be_one ? content_of(file) : "", file);
+  return backup_in(may_be_one ? read_file(file) : "", file);
 }
 
 }  // namespace octet::backup::demo

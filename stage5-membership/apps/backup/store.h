@@ -1,7 +1,7 @@
 #pragma once
 
-#include "runtime/resp/answers.h"
 #include "runtime/resp/commands.h"
+#include "runtime/resp/replies.h"
 #include "stage4-raft/apps/kv/commands.h"
 #include "stage5-membership/apps/backup/backup_file.h"
 
@@ -66,7 +66,7 @@ struct Store {
   }
 
   static bool is(const resp::Request& words, std::string_view name, std::size_t size) {
-    return words.size() == size && resp::in_capitals(words[0]) == name;
+    return words.size() == size && resp::to_upper(words[0]) == name;
   }
 };
 

@@ -12,8 +12,8 @@
 #include <utility>
 #include <variant>
 
-#include "runtime/resp/answers.h"
 #include "runtime/resp/commands.h"
+#include "runtime/resp/replies.h"
 #include "runtime/tcp/spawn.h"
 
 namespace octet::locks::demo {
@@ -95,7 +95,7 @@ LockServer::LockServer(asio::io_context& io, const asio::ip::tcp::endpoint& list
 }
 
 asio::awaitable<std::string> LockServer::answer_to(const resp::Request& request) {
-  if (resp::in_capitals(request[0]) == "ROLE") {
+  if (resp::to_upper(request[0]) == "ROLE") {
     co_return resp::simple(leads() ? "leader" : "follower");
   }
   const auto what = wanted(request);

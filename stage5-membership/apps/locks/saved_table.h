@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "stage5-membership/api/locks.h"
 #include "stage5-membership/api/raft.h"
 
@@ -40,7 +40,7 @@ class SavedTableOf final : public SavedTable {
   }
 
  private:
-  static constexpr bool is_saved = erase::SerializesItself<Table, erase::Writer>;
+  static constexpr bool is_saved = codec::SerializesItself<Table, codec::Writer>;
 
   Table table_;
 };

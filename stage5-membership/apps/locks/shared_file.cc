@@ -4,7 +4,7 @@
 #include <stdexcept>
 #include <utility>
 
-#include "runtime/resp/answers.h"
+#include "runtime/resp/replies.h"
 
 namespace octet::locks::demo {
 namespace {

@@ -1,6 +1,6 @@
 #include "group_state.h"
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 
 namespace octet::shards {
 

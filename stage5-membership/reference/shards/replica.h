@@ -9,7 +9,7 @@
 
 #include "election/raft.h"
 #include "messages.h"
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "runtime/inside.h"
 
 namespace octet::shards {

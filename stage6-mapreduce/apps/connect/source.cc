@@ -11,9 +11,9 @@
 #include <system_error>
 #include <utility>
 
-#include "runtime/content_of.h"
+#include "runtime/codec/bytes.h"
 #include "runtime/descriptor.h"
-#include "runtime/erase/bytes.h"
+#include "runtime/read_file.h"
 #include "stage6-mapreduce/api/topics.h"
 
 namespace octet::connect {
@@ -33,12 +33,12 @@ void flush(const std::filesystem::path& path, int flags) {
 /// Returns nothing if there is no file. Throws std::runtime_error if it has another content.
 std::optional<Intent> load_intent(const std::filesystem::path& file) try {
   if (!std::filesystem::exists(file)) return std::nullopt;
-  const std::string content = content_of(file);
-  if (!content.starts_with(magic)) throw Undecodable("it has another title");
+  const std::string content = read_file(file);
+  if (!content.starts_with(magic)) throw DecodeError("it has another title");
   Intent intent;
   decode(std::string_view(content).substr(magic.size()), intent);
   return intent;
-} catch (const Undecodable&) {
+} catch (const DecodeError&) {
   throw std::runtime_error(file.string() + " does not hold the offsets of a source");
 }
 

@@ -9,7 +9,7 @@
 #include <variant>
 #include <vector>
 
-#include "runtime/erase/any_node.h"
+#include "runtime/type_erasure/any_node.h"
 #include "stage6-mapreduce/apps/kafka/cluster_map.h"
 
 namespace octet::kafka {

@@ -6,7 +6,7 @@
 #include <variant>
 #include <vector>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "runtime/node.h"
 #include "stage6-mapreduce/api/topics.h"
 

@@ -41,7 +41,7 @@ GroupCommand command_of(const topics::Batch& batch) try {
   GroupCommand command;
   decode(batch.records, command);
   return command;
-} catch (const Undecodable&) {
+} catch (const DecodeError&) {
   throw std::runtime_error(
       "the consumer groups are those of an older version; choose another folder with --data");
 }

@@ -43,7 +43,7 @@ std::optional<topics::Batch> batch_of(std::string records) try {
   }
   batch.records = std::move(records);
   return batch;
-} catch (const Undecodable&) {
+} catch (const DecodeError&) {
   return std::nullopt;
 }
 

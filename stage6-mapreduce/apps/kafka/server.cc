@@ -45,7 +45,7 @@ asio::awaitable<void> Server::serve(asio::ip::tcp::socket socket) {
   ++connections_;
   try {
     co_await serve_connection(socket);
-  } catch (const Undecodable& error) {
+  } catch (const DecodeError& error) {
     refused_(fmt::format("refused a Kafka client: {}", error.what()));
   }
   --connections_;
@@ -61,7 +61,7 @@ asio::awaitable<void> Server::serve_connection(asio::ip::tcp::socket& socket) {
                               asio::redirect_error(asio::use_awaitable, error));
     if (error) co_return;
     const std::size_t size = read<std::uint32_t>(head);
-    if (size > max_request_bytes) throw Undecodable("the request is too long");
+    if (size > max_request_bytes) throw DecodeError("the request is too long");
     std::string request;
     co_await asio::async_read(socket, asio::dynamic_buffer(request, size),
                               asio::transfer_exactly(size),
@@ -76,7 +76,7 @@ asio::awaitable<void> Server::serve_connection(asio::ip::tcp::socket& socket) {
   }
 }
 
-/// Returns the reply with its header, or an empty one if the client wants none. Throws Undecodable
+/// Returns the reply with its header, or an empty one if the client wants none. Throws DecodeError
 /// if the request is invalid.
 asio::awaitable<std::string> Server::answer(std::string_view request) const {
   Reader reader(request, 0);
@@ -87,7 +87,7 @@ asio::awaitable<std::string> Server::answer(std::string_view request) const {
   const auto found = table_.find(header.key);
   if (found == table_.end() || header.version < found->second.api.first ||
       header.version > found->second.api.last) {
-    throw Undecodable(
+    throw DecodeError(
         fmt::format("\"{}\" sends request {} in version {}, which this broker does not know; "
                     "kafka.apache.org/protocol names the requests",
                     header.client.value_or(""), header.key, header.version));

@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "runtime/erase/bytes.h"
-#include "runtime/erase/fields.h"
-#include "runtime/erase/kinds.h"
+#include "runtime/codec/bytes.h"
+#include "runtime/codec/fields.h"
+#include "runtime/codec/traits.h"
 
 /// How Kafka encodes its messages: plain structs, field by field, with the most significant byte
 /// first. The C++ type of a field says which type of the protocol it has:
@@ -68,17 +68,17 @@ void write_to(std::string& out, const T& value, int version) {
     out += value.bytes;
   } else if constexpr (IsVersioned<T>) {
     if (version >= T::since) add(value.value);
-  } else if constexpr (erase::is_a<T, std::optional>) {
+  } else if constexpr (codec::is_a<T, std::optional>) {
     value ? add(*value) : add(SizeOf<typename T::value_type>(-1));
-  } else if constexpr (erase::is_a<T, std::vector>) {
+  } else if constexpr (codec::is_a<T, std::vector>) {
     add(static_cast<std::int32_t>(value.size()));
     for (const auto& element : value) add(element);
   } else if constexpr (!std::is_same_v<T, Version>) {
-    erase::with_fields(value, add);
+    codec::with_fields(value, add);
   }
 }
 
-/// Reads a message, never past its end. Throws Undecodable if the bytes are no such message.
+/// Reads a message, never past its end. Throws DecodeError if the bytes are no such message.
 class Reader {
  public:
   static constexpr std::int32_t max_elements = 10'000;  // of an array
@@ -101,12 +101,12 @@ class Reader {
       if (version_ >= T::since) read(value.value);
     } else if constexpr (std::is_same_v<T, Version>) {
       value.number = version_;
-    } else if constexpr (erase::is_a<T, std::optional>) {
+    } else if constexpr (codec::is_a<T, std::optional>) {
       read_optional(value);
-    } else if constexpr (erase::is_a<T, std::vector>) {
+    } else if constexpr (codec::is_a<T, std::vector>) {
       read_elements(value, size<std::int32_t>().value_or(0));
     } else {
-      erase::with_fields(value, [&](auto&... fields) { (read(fields), ...); });
+      codec::with_fields(value, [&](auto&... fields) { (read(fields), ...); });
     }
   }
 
@@ -118,7 +118,7 @@ class Reader {
   std::optional<std::size_t> size() {
     Size size = 0;
     read(size);
-    if (size < -1) throw Undecodable("a size is negative");
+    if (size < -1) throw DecodeError("a size is negative");
     if (size == -1) return std::nullopt;
     return static_cast<std::size_t>(size);
   }
@@ -137,13 +137,13 @@ class Reader {
 
   template <class T>
   void read_elements(std::vector<T>& elements, std::size_t count) {
-    if (count > max_elements) throw Undecodable("an array is too long");
+    if (count > max_elements) throw DecodeError("an array is too long");
     elements.clear();
     for (; count > 0; --count) read(elements.emplace_back());
   }
 
   std::string_view take(std::size_t size) {
-    if (size > left_.size()) throw Undecodable("it ends too early");
+    if (size > left_.size()) throw DecodeError("it ends too early");
     const std::string_view taken = left_.substr(0, size);
     left_.remove_prefix(size);
     return taken;

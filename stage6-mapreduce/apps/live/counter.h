@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "stage6-mapreduce/api/solution.h"
 #include "stage6-mapreduce/apps/live/report.h"
 

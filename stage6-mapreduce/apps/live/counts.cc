@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "stage6-mapreduce/apps/live/item.h"
 
 namespace octet::live {
@@ -54,7 +54,7 @@ Verdict Counts::compare(const std::map<Instant, std::uint64_t>& lines) const {
     if (sent == found) continue;
     return {false,
             fmt::format("{} lines of the minute {} were sent, but the workers have found {}.", sent,
-                        text_of(minute), found)};
+                        to_string(minute), found)};
   }
   const Minute all = sum();
   return {

@@ -15,20 +15,20 @@ constexpr std::string_view barrier_word = "barrier ";
 
 }  // namespace
 
-std::string text_of(Instant time) {
+std::string to_string(Instant time) {
   const auto since_1970 = std::chrono::floor<std::chrono::seconds>(time).time_since_epoch();
   return fmt::format("{:%Y-%m-%d %H:%M:%S}", fmt::gmtime(std::time_t{since_1970.count()}));
 }
 
-std::string text_of(const Line& line) {
-  return text_of(line.time) + "," + line.place;
+std::string to_string(const Line& line) {
+  return to_string(line.time) + "," + line.place;
 }
 
-std::string text_of(const streams::Watermark& watermark) {
-  return std::string(watermark_word) + text_of(watermark.time);
+std::string to_string(const streams::Watermark& watermark) {
+  return std::string(watermark_word) + to_string(watermark.time);
 }
 
-std::string text_of(const Barrier& barrier) {
+std::string to_string(const Barrier& barrier) {
   return std::string(barrier_word) + std::to_string(barrier.checkpoint);
 }
 

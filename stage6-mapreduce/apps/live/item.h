@@ -25,10 +25,10 @@ struct Barrier {
   std::uint64_t checkpoint = 0;
 };
 
-std::string text_of(Instant time);
-std::string text_of(const Line& line);
-std::string text_of(const streams::Watermark& watermark);
-std::string text_of(const Barrier& barrier);
+std::string to_string(Instant time);
+std::string to_string(const Line& line);
+std::string to_string(const streams::Watermark& watermark);
+std::string to_string(const Barrier& barrier);
 
 /// Nothing if the text is no time.
 std::optional<Instant> time_of(const std::string& text);

@@ -18,8 +18,7 @@
 #include <utility>
 
 #include "runtime/cluster/setup.h"
-#include "runtime/erase/bytes.h"
-#include "runtime/erase/erased_node.h"
+#include "runtime/codec/bytes.h"
 #include "runtime/http/server.h"
 #include "runtime/process/fleet.h"
 #include "runtime/process/ports.h"
@@ -27,6 +26,7 @@
 #include "runtime/tcp/runner.h"
 #include "runtime/tcp/spawn.h"
 #include "runtime/temporary_folder.h"
+#include "runtime/type_erasure/erased_node.h"
 #include "stage6-mapreduce/apps/kafka/controller.h"
 #include "stage6-mapreduce/apps/live/state.h"
 

@@ -28,8 +28,8 @@ void Source::send_due() {
     send(*next_);
     --due_;
   }
-  if (newest_ > before) send_to_all(text_of(streams::Watermark{newest_ - max_out_of_orderness}));
-  if (is_done()) send_to_all(text_of(streams::Watermark{newest_ + std::chrono::days(1)}));
+  if (newest_ > before) send_to_all(to_string(streams::Watermark{newest_ - max_out_of_orderness}));
+  if (is_done()) send_to_all(to_string(streams::Watermark{newest_ + std::chrono::days(1)}));
 }
 
 void Source::send(const Line& line) {
@@ -39,7 +39,7 @@ void Source::send(const Line& line) {
         fmt::format("partition_of(\"{}\", {}) must return less than {}, but it returns {} (6d.1)",
                     line.place, partition_count, partition_count, number));
   }
-  const std::string text = text_of(line);
+  const std::string text = to_string(line);
   topic_.send(number, line.place, text);
   Partition& partition = partitions_.at(number);
   ++partition.lines;

@@ -35,7 +35,7 @@ class Source {
 
   /// Sends the lines that are due.
   void send_due();
-  void send(const Barrier& barrier) { send_to_all(text_of(barrier)); }
+  void send(const Barrier& barrier) { send_to_all(to_string(barrier)); }
 
   /// Whether all lines have left, and a watermark behind them that ends all windows.
   bool is_done() const { return !next_; }

@@ -19,7 +19,7 @@ constexpr std::size_t max_minutes = 30;
 
 /// The time of the day.
 std::string short_name(Instant time, std::size_t length) {
-  return text_of(time).substr(11, length);
+  return to_string(time).substr(11, length);
 }
 
 json counts_json(std::uint64_t sent, std::uint64_t seen, const Counts::Minute& counts) {

@@ -12,9 +12,9 @@
 #include <thread>
 #include <utility>
 
-#include "runtime/content_of.h"
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "runtime/http/client.h"
+#include "runtime/read_file.h"
 #include "stage6-mapreduce/apps/live/counter.h"
 #include "stage6-mapreduce/apps/live/live.h"
 #include "stage6-mapreduce/apps/live/scaler.h"
@@ -94,7 +94,7 @@ class Worker {
 
   void restore(Input& input, std::uint64_t checkpoint) const {
     Snapshot saved;
-    decode(content_of(file_of(input, checkpoint)), saved);
+    decode(read_file(file_of(input, checkpoint)), saved);
     input.counter.restore(saved.state);
     input.counter.progress().offset = saved.offset;
     input.items.assign(saved.items.begin(), saved.items.end());

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "runtime/tcp/places.h"
+#include "runtime/tcp/endpoints.h"
 #include "runtime/tcp/runner.h"
 #include "stage6-mapreduce/api/solution.h"
 #include "stage6-mapreduce/apps/wordcount/wordcount.h"
@@ -33,7 +33,7 @@ inline tcp::Runner connect(asio::io_context& io, const Job& job, NodeId id,
   tcp::RunnerOptions options{.id = id,
                              .protocol = "octet word count",
                              .listen = {},
-                             .peers = tcp::places_of(job.endpoints)};
+                             .peers = tcp::parse_endpoints(job.endpoints)};
   options.listen = options.peers.extract(id).mapped();
   return {io, std::move(options), std::move(node), std::make_unique<NoDisk>()};
 }

@@ -3,7 +3,7 @@
 #include <functional>
 #include <map>
 
-#include "runtime/erase/erased_node.h"
+#include "runtime/type_erasure/erased_node.h"
 #include "stage7-crdt-bft/api/solution.h"
 #include "stage7-crdt-bft/apps/bank/nested_node.h"
 #include "stage7-crdt-bft/apps/bank/nodes.h"

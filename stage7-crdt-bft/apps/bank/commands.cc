@@ -38,7 +38,7 @@ std::optional<Payment> parse_payment(const std::vector<std::string>& words) {
   return Payment{words.size() == 3 ? words[0] : "", words[words.size() - 2], *amount};
 }
 
-std::string text_of(const Payment& payment) {
+std::string to_string(const Payment& payment) {
   const std::string from = payment.from.empty() ? "" : fmt::format("from {} ", payment.from);
   return fmt::format("{} {}to {}", payment.amount, from, payment.to);
 }
@@ -57,7 +57,7 @@ std::optional<Behaviour> parse_behaviour(std::string_view text) {
   return behaviour;
 }
 
-std::string text_of(const Behaviour& behaviour) {
+std::string to_string(const Behaviour& behaviour) {
   std::string text;
   for (const auto& [name, kind] : behaviours) {
     if (kind == behaviour.kind) text = name;
@@ -85,21 +85,21 @@ std::optional<Pay> parse_payments(std::string_view text) {
   return pay;
 }
 
-std::string text_of(const Received& received, std::size_t) {
+std::string to_string(const Received& received, std::size_t) {
   return fmt::format("client {} hears from replica {}: {}", received.client.value,
                      received.replica.value, received.message);
 }
 
-std::string text_of(const Paid& paid, std::size_t quorum) {
+std::string to_string(const Paid& paid, std::size_t quorum) {
   const std::string result = paid.balance
                                  ? fmt::format("{} has {}", paid.payment.to, *paid.balance)
                                  : fmt::format("{} has too little money", paid.payment.from);
   return fmt::format("client {} believes {} equal replies: {}", paid.client.value, quorum, result);
 }
 
-std::string text_of(const Refused& refused, std::size_t) {
+std::string to_string(const Refused& refused, std::size_t) {
   return fmt::format("nobody can pay {}: all clients still wait for results",
-                     text_of(refused.payment));
+                     to_string(refused.payment));
 }
 
 }  // namespace octet::bank

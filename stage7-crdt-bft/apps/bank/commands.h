@@ -14,15 +14,15 @@ namespace octet::bank {
 /// "silent", "wrong-replies", "honest", or "equivocate" with all replicas that do so: "equivocate 1
 /// 2".
 std::optional<Behaviour> parse_behaviour(std::string_view text);
-std::string text_of(const Behaviour& behaviour);
+std::string to_string(const Behaviour& behaviour);
 
 /// "pay till 100" pays new money in, and "pay till bob 100" moves it. "and" separates payments at
 /// the same time: "pay till bob 100 and till dan 100".
 std::optional<Pay> parse_payments(std::string_view text);
 
 /// What a client has received or knows, in a sentence. `quorum` equal replies decide.
-std::string text_of(const Received& received, std::size_t quorum);
-std::string text_of(const Paid& paid, std::size_t quorum);
-std::string text_of(const Refused& refused, std::size_t quorum);
+std::string to_string(const Received& received, std::size_t quorum);
+std::string to_string(const Paid& paid, std::size_t quorum);
+std::string to_string(const Refused& refused, std::size_t quorum);
 
 }  // namespace octet::bank

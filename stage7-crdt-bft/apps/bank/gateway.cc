@@ -3,7 +3,7 @@
 #include <map>
 #include <utility>
 
-#include "runtime/erase/erased_node.h"
+#include "runtime/type_erasure/erased_node.h"
 #include "stage7-crdt-bft/api/solution.h"
 #include "stage7-crdt-bft/apps/bank/nested_node.h"
 #include "stage7-crdt-bft/apps/bank/nodes.h"
@@ -38,11 +38,11 @@ class ClientEnvironment final : public Environment {
 };
 
 /// The message as people read it. A Byzantine node may have sent anything.
-static std::string text_of(const AnyNode& client, const Bytes& message) {
+static std::string to_string(const AnyNode& client, const Bytes& message) {
   try {
     const Shown shown = client.show(List::message, message);
     return shown.name + " " + shown.json;
-  } catch (const Undecodable&) {
+  } catch (const DecodeError&) {
     return "something that is no message";
   }
 }
@@ -83,7 +83,7 @@ class Gateway {
   void on(const Envelope& envelope, NodeId from, Context& ctx) {
     const auto client = clients_.find(envelope.client);
     if (client == clients_.end()) return;
-    ctx.emit(Received{envelope.client, from, text_of(*client->second.node, envelope.message)});
+    ctx.emit(Received{envelope.client, from, to_string(*client->second.node, envelope.message)});
     run(envelope.client, ctx, &AnyNode::deliver, envelope.message, from);
   }
 

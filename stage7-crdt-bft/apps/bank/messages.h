@@ -6,7 +6,7 @@
 #include <variant>
 #include <vector>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "stage7-crdt-bft/api/pbft.h"
 
 /// What the processes of the bank send each other, and what people tell them.

@@ -3,7 +3,7 @@
 #include <memory>
 #include <utility>
 
-#include "runtime/erase/any_node.h"
+#include "runtime/type_erasure/any_node.h"
 
 namespace octet::bank {
 

@@ -5,7 +5,7 @@
 #include <memory>
 #include <vector>
 
-#include "runtime/erase/any_node.h"
+#include "runtime/type_erasure/any_node.h"
 #include "stage7-crdt-bft/apps/bank/messages.h"
 
 namespace octet::bank {

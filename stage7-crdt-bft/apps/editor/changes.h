@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "stage7-crdt-bft/apps/editor/characters.h"
 
 namespace octet::editor {

@@ -7,7 +7,7 @@
 #include <asio/use_awaitable.hpp>
 #include <chrono>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 
 namespace octet::editor {
 namespace {

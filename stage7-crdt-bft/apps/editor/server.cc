@@ -6,7 +6,7 @@
 #include <stdexcept>
 #include <string_view>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "stage7-crdt-bft/apps/editor/page.h"
 
 namespace octet::editor {

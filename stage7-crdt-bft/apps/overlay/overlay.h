@@ -6,8 +6,8 @@
 #include <memory>
 #include <vector>
 
-#include "runtime/erase/any_node.h"
 #include "runtime/random.h"
+#include "runtime/type_erasure/any_node.h"
 #include "stage7-crdt-bft/api/kademlia.h"
 
 namespace octet::overlay {

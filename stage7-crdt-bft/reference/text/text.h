@@ -8,7 +8,7 @@
 
 #include "changes.h"
 #include "run_list.h"
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "stage7-crdt-bft/api/text.h"
 
 namespace octet::crdt {

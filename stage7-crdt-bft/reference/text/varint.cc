@@ -15,7 +15,7 @@ std::uint64_t read_varint(std::string_view& in) {
     number |= std::uint64_t{byte & 127U} << shift;
     if (byte < 128) return number;
   }
-  throw Undecodable("a number has no end");
+  throw DecodeError("a number has no end");
 }
 
 /// 0, -1, 1, -2 become 0, 1, 2, 3. Differences wrap around, so every pair of numbers has one.

@@ -3,10 +3,10 @@
 #include <cstdint>
 #include <string_view>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 
 /// Numbers that take one byte if they are small, as in part 2b. The functions that read remove what
-/// they have read, and throw Undecodable if nothing is left.
+/// they have read, and throw DecodeError if nothing is left.
 namespace octet::crdt {
 
 void write_varint(std::uint64_t number, Bytes& out);

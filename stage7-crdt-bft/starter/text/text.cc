@@ -28,7 +28,7 @@ void Text::receive(const Bytes& changes) {
   YOUR_CODE_HERE;
 }
 
-// Backups. encode() and decode() in runtime/erase/bytes.h turn plain structs into bytes and back.
+// Backups. encode() and decode() in runtime/codec/bytes.h turn plain structs into bytes and back.
 
 Text::Text(ReplicaId replica, const Bytes& saved) {
   YOUR_CODE_HERE;

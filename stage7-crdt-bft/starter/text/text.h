@@ -3,7 +3,7 @@
 #include <cstddef>
 #include <string>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "stage7-crdt-bft/api/text.h"
 
 namespace octet::crdt {

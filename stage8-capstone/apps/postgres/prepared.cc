@@ -30,7 +30,7 @@ std::string close(std::string_view name) {
 
 std::string_view PreparedStatements::sql_of(std::string_view request) const {
   if (!request.starts_with('B')) return sql_in(request);
-  const auto statement = statements_.find(name_in('B', content_of(first_message(request))));
+  const auto statement = statements_.find(name_in('B', payload_of(first_message(request))));
   return statement == statements_.end() ? "" : sql_in(statement->second);
 }
 
@@ -41,8 +41,8 @@ std::string PreparedStatements::missing(std::string_view request, Statements& kn
     const std::string_view next = first_message(request);
     request.remove_prefix(next.size());
     const char type = next.front();
-    if (!is_about_statement(type, content_of(next))) continue;
-    const std::string name(name_in(type, content_of(next)));
+    if (!is_about_statement(type, payload_of(next))) continue;
+    const std::string name(name_in(type, payload_of(next)));
     if (type == 'C') {
       statements_.erase(name);
       known.erase(name);

@@ -18,7 +18,7 @@ namespace {
 namespace fs = std::filesystem;
 
 bool run(const std::vector<std::string>& command) {
-  return ChildProcess(Launch{.command = command}).wait() == Ending{};
+  return ChildProcess(Launch{.command = command}).wait() == ExitStatus{};
 }
 
 /// Everybody on this machine can use the database "notes". Only the owner of the folder knows the

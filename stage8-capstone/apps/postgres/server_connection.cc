@@ -43,10 +43,10 @@ Task<void> ServerConnection::open(const asio::ip::tcp::endpoint& server) {
   std::string next;
   while (!next.starts_with('Z')) {
     next = co_await next_message();
-    const bool wants_password = next.starts_with('R') && number_in(content_of(next)) != 0;
+    const bool wants_password = next.starts_with('R') && number_in(payload_of(next)) != 0;
     if (wants_password) next = error_message("28000", "only users without a password can log in");
     if (next.starts_with('E')) refuse(next);
-    if (next.starts_with('K')) key_ = content_of(next);
+    if (next.starts_with('K')) key_ = payload_of(next);
     if (!next.starts_with('K') && !next.starts_with('Z')) greeting_ += next;
   }
 }

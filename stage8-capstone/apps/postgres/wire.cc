@@ -62,7 +62,7 @@ std::string_view first_message(std::string_view messages) {
   return messages.substr(0, size_of_message(messages));
 }
 
-std::string_view content_of(std::string_view message) {
+std::string_view payload_of(std::string_view message) {
   return message.substr(head_size);
 }
 
@@ -71,7 +71,7 @@ std::string_view text_in(std::string_view content) {
 }
 
 std::string_view sql_in(std::string_view messages) {
-  const std::string_view content = content_of(first_message(messages));
+  const std::string_view content = payload_of(first_message(messages));
   if (messages.starts_with('Q')) return text_in(content);
   if (!messages.starts_with('P')) return {};
   return text_in(content.substr(text_in(content).size() + 1));  // after the statement's name
@@ -85,7 +85,7 @@ std::string error_message(std::string_view code, std::string_view text) {
 }
 
 std::string_view error_field(std::string_view error, char field) {
-  std::string_view fields = content_of(error);
+  std::string_view fields = payload_of(error);
   while (!fields.empty() && !fields.starts_with(field)) {
     fields.remove_prefix(std::min(text_in(fields).size() + 1, fields.size()));
   }

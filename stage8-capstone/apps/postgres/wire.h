@@ -40,7 +40,7 @@ Batch whole_messages(std::string_view bytes, std::string_view ends);
 
 /// The first message of some whole ones, and what it has after its length.
 std::string_view first_message(std::string_view messages);
-std::string_view content_of(std::string_view message);
+std::string_view payload_of(std::string_view message);
 
 /// The text at the beginning of a content, which a zero byte ends.
 std::string_view text_in(std::string_view content);

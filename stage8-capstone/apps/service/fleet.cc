@@ -212,10 +212,10 @@ void Fleet::start(const std::shared_ptr<Server>& server) {
   server->failure.clear();
   server->processes = &processes_;
   const auto on_line = [this, server](const std::string& line) { on_output(*server, line); };
-  const auto on_end = [server](const Ending& ending) {
-    if (ending.signal == SIGKILL) return;
+  const auto on_end = [server](const ExitStatus& status) {
+    if (status.signal == SIGKILL) return;
     const bool is_silent = server->last_line.empty();
-    server->failure = is_silent ? "it ended with " + text_of(ending) : server->last_line;
+    server->failure = is_silent ? "it ended with " + to_string(status) : server->last_line;
   };
   processes_.start(server->name, command, {io_, on_line, on_end, Launch::Output::nowhere});
 }

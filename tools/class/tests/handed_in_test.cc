@@ -4,36 +4,36 @@
 
 #include "tools/class/preconditions.h"
 #include "tools/class/results_folder.h"
-#include "tools/class/tests/desk.h"
+#include "tools/class/tests/fixture.h"
 #include "tools/project/subprocess.h"
 
 namespace octet::classroom {
 namespace {
 
 TEST(ReadClass, AFolderAroundTheClassIsNoStudent) {
-  const Desk desk;
-  desk.hand_in("export/ann/echo/codec.cc");
-  desk.hand_in("export/bob/octet/stage1-x/starter/echo/codec.cc");
-  ASSERT_EQ(desk.read().size(), 2u);
-  EXPECT_EQ(desk.read().at(1).name, "bob");
+  const Fixture fixture;
+  fixture.hand_in("export/ann/echo/codec.cc");
+  fixture.hand_in("export/bob/octet/stage1-x/starter/echo/codec.cc");
+  ASSERT_EQ(fixture.read().size(), 2u);
+  EXPECT_EQ(fixture.read().at(1).name, "bob");
 }
 
 TEST(ReadClass, AFolderWithSeveralSolutionsHasNoScore) {
-  const Desk desk;
+  const Fixture fixture;
   for (const char* const folder : {"cem", "cem/old", "monday/ann", "monday/bob"}) {
-    desk.hand_in(fs::path(folder) / source);
+    fixture.hand_in(fs::path(folder) / source);
   }
-  EXPECT_EQ(desk.read().at(0).attempts.at(0).problem, "");
-  const Attempt section = desk.read().at(1).attempts.at(0);
+  EXPECT_EQ(fixture.read().at(0).attempts.at(0).problem, "");
+  const Attempt section = fixture.read().at(1).attempts.at(0);
   EXPECT_FALSE(section.is_read);
   EXPECT_TRUE(section.problem.starts_with("contains several solutions (ann, bob)"));
 }
 
 TEST(ReadClass, StudentsAreSortedAndHaveTheStartersFiles) {
-  const Desk desk;
-  desk.hand_in("dan lee/my homework/codec.cc");
-  desk.hand_in("ann/echo/more.h");
-  const std::vector<Student> students = desk.read();
+  const Fixture fixture;
+  fixture.hand_in("dan lee/my homework/codec.cc");
+  fixture.hand_in("ann/echo/more.h");
+  const std::vector<Student> students = fixture.read();
   ASSERT_EQ(students.size(), 2u);
   EXPECT_EQ(students[0].name, "ann");
   EXPECT_EQ(students[0].attempts[0].files.at(source), "// starter\n");
@@ -42,146 +42,147 @@ TEST(ReadClass, StudentsAreSortedAndHaveTheStartersFiles) {
 }
 
 TEST(ReadClass, AWrongFolderIsNamed) {
-  const Desk desk;
-  EXPECT_NE(desk.complaint().find("there is no "), std::string::npos);
-  fs::create_directories(desk.path("class"));
-  EXPECT_NE(desk.complaint().find("contains no submissions"), std::string::npos);
-  desk.hand_in("echo/codec.cc");
-  EXPECT_NE(desk.complaint().find("is a submission itself"), std::string::npos);
+  const Fixture fixture;
+  EXPECT_NE(fixture.complaint().find("there is no "), std::string::npos);
+  fs::create_directories(fixture.path("class"));
+  EXPECT_NE(fixture.complaint().find("contains no submissions"), std::string::npos);
+  fixture.hand_in("echo/codec.cc");
+  EXPECT_NE(fixture.complaint().find("is a submission itself"), std::string::npos);
 }
 
 TEST(ReadClass, AnotherStageIsNamed) {
-  const Desk desk;
-  write_with_folders(desk.path("stage2-y/starter/clocks/clock.cc"), "// starter\n");
-  write_with_folders(desk.path("build/dev/stages.json"), R"([
+  const Fixture fixture;
+  write_with_folders(fixture.path("stage2-y/starter/clocks/clock.cc"), "// starter\n");
+  write_with_folders(fixture.path("build/dev/stages.json"), R"([
     {"number": 1, "name": "x", "nodes": false, "uses": [], "parts": []},
     {"number": 2, "name": "y", "nodes": false, "uses": [], "parts": []}])");
-  const lab::Project project(desk.path(""));
-  desk.hand_in("ann/codec.cc");
-  check_stage(project, desk.stage(), desk.read());
-  for (const char* file : {"ann/clock.cc", "ann/1/clock.cc", "ann/2/clock.cc"}) desk.hand_in(file);
-  check_stage(project, desk.stage(), desk.read());
-  fs::remove(desk.path("class/ann/codec.cc"));
-  EXPECT_THROW(check_stage(project, desk.stage(), desk.read()), lab::Failure);
+  const lab::Project project(fixture.path(""));
+  fixture.hand_in("ann/codec.cc");
+  check_stage(project, fixture.stage(), fixture.read());
+  for (const char* file : {"ann/clock.cc", "ann/1/clock.cc", "ann/2/clock.cc"})
+    fixture.hand_in(file);
+  check_stage(project, fixture.stage(), fixture.read());
+  fs::remove(fixture.path("class/ann/codec.cc"));
+  EXPECT_THROW(check_stage(project, fixture.stage(), fixture.read()), lab::Failure);
 }
 
 TEST(ReadClass, ResultsAreNoStudent) {
-  const Desk desk;
-  desk.hand_in("ann/codec.cc");
-  const ResultsFolder results(desk.path("class/results"), 1, true);
-  EXPECT_EQ(desk.read().size(), 1u);
-  EXPECT_THROW(read_class(desk.stage(), {results.path()}, ""), lab::Failure);
+  const Fixture fixture;
+  fixture.hand_in("ann/codec.cc");
+  const ResultsFolder results(fixture.path("class/results"), 1, true);
+  EXPECT_EQ(fixture.read().size(), 1u);
+  EXPECT_THROW(read_class(fixture.stage(), {results.path()}, ""), lab::Failure);
 }
 
 TEST(ReadClass, TwoStudentsWithOneNameAreNamed) {
-  const Desk desk;
-  desk.hand_in("ann/codec.cc");
-  desk.hand_in("ann.zip");
-  EXPECT_NE(desk.complaint().find("two submissions are named ann: "), std::string::npos);
+  const Fixture fixture;
+  fixture.hand_in("ann/codec.cc");
+  fixture.hand_in("ann.zip");
+  EXPECT_NE(fixture.complaint().find("two submissions are named ann: "), std::string::npos);
 }
 
 TEST(ReadClass, AnArchiveWritesNothingOutside) {
-  const Desk desk;
-  desk.hand_in("a/codec.cc");
-  fs::create_directories(desk.path("class/a/b"));
-  const fs::path archive = desk.path("class/eve.tar");
-  lab::capture({"tar", "-C", desk.path("class/a/b"), "-P", "-cf", archive, "../codec.cc"});
-  const std::vector<Student> students = desk.read();
+  const Fixture fixture;
+  fixture.hand_in("a/codec.cc");
+  fs::create_directories(fixture.path("class/a/b"));
+  const fs::path archive = fixture.path("class/eve.tar");
+  lab::capture({"tar", "-C", fixture.path("class/a/b"), "-P", "-cf", archive, "../codec.cc"});
+  const std::vector<Student> students = fixture.read();
   ASSERT_EQ(students.size(), 2u);
   EXPECT_EQ(students[1].attempts[0].problem, "no source file of this stage was handed in");
 }
 
 TEST(ReadClass, AnArchiveKeepsNamesWithUmlauts) {
-  const Desk desk;
-  write_with_folders(desk.path("work/übung/codec.cc"), "// mine\n");
-  fs::create_directories(desk.path("class"));
+  const Fixture fixture;
+  write_with_folders(fixture.path("work/übung/codec.cc"), "// mine\n");
+  fs::create_directories(fixture.path("class"));
   const std::string script = R"(cd "$0" && git init -q && git add . &&
     git archive --format=zip -o ../class/ANN.ZIP $(git write-tree))";
-  ASSERT_EQ(lab::capture({"bash", "-c", script, desk.path("work")}).status, 0);
-  const Student ann = desk.read().at(0);
+  ASSERT_EQ(lab::capture({"bash", "-c", script, fixture.path("work")}).status, 0);
+  const Student ann = fixture.read().at(0);
   EXPECT_EQ(ann.name, "ANN");
   EXPECT_EQ(ann.attempts.at(0).files.at(source), "// mine\n");
 }
 
 TEST(ReadClass, FilesOfMacOsAndLinksAreNoArchives) {
-  const Desk desk;
-  write_with_folders(desk.path("work/codec.cc"), "// mine\n");
-  desk.hand_in("ann/__MACOSX/._work.tar", "Mac OS X");
+  const Fixture fixture;
+  write_with_folders(fixture.path("work/codec.cc"), "// mine\n");
+  fixture.hand_in("ann/__MACOSX/._work.tar", "Mac OS X");
   lab::capture(
-      {"tar", "-C", desk.path("work"), "-cf", desk.path("class/ann/work.tar"), "codec.cc"});
-  fs::create_directories(desk.path("class/eve"));
-  fs::create_symlink("../ann/work.tar", desk.path("class/eve/work.tar"));
-  const std::vector<Student> students = desk.read();
+      {"tar", "-C", fixture.path("work"), "-cf", fixture.path("class/ann/work.tar"), "codec.cc"});
+  fs::create_directories(fixture.path("class/eve"));
+  fs::create_symlink("../ann/work.tar", fixture.path("class/eve/work.tar"));
+  const std::vector<Student> students = fixture.read();
   ASSERT_EQ(students.size(), 2u);
   EXPECT_EQ(students[0].attempts[0].files.at(source), "// mine\n");
   EXPECT_EQ(students[1].attempts[0].problem, "no source file of this stage was handed in");
 }
 
 TEST(ReadClass, ALinkToAnotherStudentIsNoSubmission) {
-  const Desk desk;
-  desk.hand_in("ann/codec.cc");
-  desk.hand_in("bob.zip");
-  fs::create_symlink("ann", desk.path("class/eve"));
-  fs::create_symlink("bob.zip", desk.path("class/fay.zip"));
-  const std::vector<Student> students = desk.read();
+  const Fixture fixture;
+  fixture.hand_in("ann/codec.cc");
+  fixture.hand_in("bob.zip");
+  fs::create_symlink("ann", fixture.path("class/eve"));
+  fs::create_symlink("bob.zip", fixture.path("class/fay.zip"));
+  const std::vector<Student> students = fixture.read();
   ASSERT_EQ(students.size(), 2u);
   EXPECT_EQ(students[1].name, "bob");
 }
 
 TEST(ReadClass, ArchivesInAnArchiveShareItsLimit) {
-  const Desk desk;
+  const Fixture fixture;
   const std::string script = R"(
     mkdir "$0" "$0/../class" && cd "$0" && truncate -s 60M zeros.tar && tar -czf inner.tar.gz zeros.tar
     for i in 1 2 3 4; do cp inner.tar.gz $i.tar.gz; done
     tar -cf ../class/eve.tar [1-4].tar.gz)";
-  ASSERT_EQ(lab::capture({"bash", "-c", script, desk.path("work")}).status, 0);
-  EXPECT_EQ(desk.read().at(0).attempts[0].problem, "unpacks to too many files or too much data");
+  ASSERT_EQ(lab::capture({"bash", "-c", script, fixture.path("work")}).status, 0);
+  EXPECT_EQ(fixture.read().at(0).attempts[0].problem, "unpacks to too many files or too much data");
 }
 
 TEST(ReadClass, ABuildFolderInAnArchiveDoesNotCount) {
-  const Desk desk;
-  write_with_folders(desk.path("work/codec.cc"), "// mine\n");
+  const Fixture fixture;
+  write_with_folders(fixture.path("work/codec.cc"), "// mine\n");
   const std::string script = R"(
     mkdir "$0/build" "$0/../class" && cd "$0" && truncate -s 1M build/{1..300} lib{1..300}.o &&
     tar -cSf ../class/ann.tar *)";
-  ASSERT_EQ(lab::capture({"bash", "-c", script, desk.path("work")}).status, 0);
-  const Attempt attempt = desk.read().at(0).attempts[0];
+  ASSERT_EQ(lab::capture({"bash", "-c", script, fixture.path("work")}).status, 0);
+  const Attempt attempt = fixture.read().at(0).attempts[0];
   EXPECT_EQ(attempt.problem, "");
   EXPECT_EQ(attempt.files.at(source), "// mine\n");
 }
 
 TEST(ReadClass, ABombInABuildFolderIsNotRead) {
-  const Desk desk;
+  const Fixture fixture;
   const std::string script = R"(
     mkdir -p "$0/build" "$0/../class" && cd "$0" && truncate -s 100G build/all.o &&
     tar -cSf ../class/eve.tar build)";
-  ASSERT_EQ(lab::capture({"bash", "-c", script, desk.path("work")}).status, 0);
-  EXPECT_EQ(desk.read().at(0).attempts[0].problem, "unpacks to too many files or too much data");
+  ASSERT_EQ(lab::capture({"bash", "-c", script, fixture.path("work")}).status, 0);
+  EXPECT_EQ(fixture.read().at(0).attempts[0].problem, "unpacks to too many files or too much data");
 }
 
 TEST(ReadClass, ALineCanBeAMegabyteLong) {
-  const Desk desk;
-  desk.hand_in("eve/codec.cc", "#include \"" + std::string(900'000, 'x') + "\"\n");
-  EXPECT_EQ(desk.read().at(0).attempts[0].signs,
+  const Fixture fixture;
+  fixture.hand_in("eve/codec.cc", "#include \"" + std::string(900'000, 'x') + "\"\n");
+  EXPECT_EQ(fixture.read().at(0).attempts[0].signs,
             "codec.cc:1 has a line that is too long to search\n");
 }
 
 TEST(ReadClass, AFileMayHaveBeenRenamed) {
-  const Desk desk;
-  desk.hand_in("ann/echo/my_codec.cc");
-  desk.hand_in("bob/codec.cc");
-  const std::vector<Student> students = desk.read();
+  const Fixture fixture;
+  fixture.hand_in("ann/echo/my_codec.cc");
+  fixture.hand_in("bob/codec.cc");
+  const std::vector<Student> students = fixture.read();
   EXPECT_EQ(students.at(0).attempts[0].replaced, std::set<std::string>{source});
   EXPECT_TRUE(students.at(1).attempts[0].replaced.empty());
 }
 
 TEST(ReadClass, OfSeveralUploadsToCanvasTheLastArchiveCounts) {
-  const Desk desk;
+  const Fixture fixture;
   for (const char* file : {"ann_12_99_x.tar", "ann_12_100_x.tar", "ann_12_101_x.cc"}) {
-    desk.hand_in(file);
+    fixture.hand_in(file);
   }
-  desk.hand_in("bob_13_102_codec.cc");
-  const std::vector<Student> students = desk.read();
+  fixture.hand_in("bob_13_102_codec.cc");
+  const std::vector<Student> students = fixture.read();
   ASSERT_EQ(students.size(), 2u);
   EXPECT_TRUE(students[0].attempts[0].is_read);
   EXPECT_TRUE(students[0].attempts[0].problem.starts_with("cannot be unpacked"));
@@ -189,21 +190,21 @@ TEST(ReadClass, OfSeveralUploadsToCanvasTheLastArchiveCounts) {
 }
 
 TEST(ReadClass, AFileNameCannotNameAnotherStudent) {
-  const Desk desk;
-  desk.hand_in("ann_12_99_x_13_assignsubmission_file_.zip");
-  desk.hand_in("Bob_14_assignsubmission_file_x_13_98_.zip");
-  const std::vector<Student> students = desk.read();
+  const Fixture fixture;
+  fixture.hand_in("ann_12_99_x_13_assignsubmission_file_.zip");
+  fixture.hand_in("Bob_14_assignsubmission_file_x_13_98_.zip");
+  const std::vector<Student> students = fixture.read();
   ASSERT_EQ(students.size(), 2u);
   EXPECT_EQ(students[0].name, "Bob (14)");
   EXPECT_EQ(students[1].name, "ann (12)");
 }
 
 TEST(ReadClass, MoodleNamesFoldersAndFiles) {
-  const Desk desk;
-  desk.hand_in("J. Lee_17_assignsubmission_file_/codec.cc");
-  desk.hand_in("J. Lee_17_assignsubmission_onlinetext_/onlinetext.html");
-  desk.hand_in("Ann_18_assignsubmission_file_stage1_2_3_4.zip");
-  const std::vector<Student> students = desk.read();
+  const Fixture fixture;
+  fixture.hand_in("J. Lee_17_assignsubmission_file_/codec.cc");
+  fixture.hand_in("J. Lee_17_assignsubmission_onlinetext_/onlinetext.html");
+  fixture.hand_in("Ann_18_assignsubmission_file_stage1_2_3_4.zip");
+  const std::vector<Student> students = fixture.read();
   ASSERT_EQ(students.size(), 2u);
   EXPECT_EQ(students[0].name, "Ann (18)");
   EXPECT_EQ(students[1].name, "J. Lee (17)");

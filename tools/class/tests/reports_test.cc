@@ -4,42 +4,42 @@
 
 #include "runtime/version.h"
 #include "tools/class/results_folder.h"
-#include "tools/class/roll.h"
+#include "tools/class/roster.h"
 #include "tools/class/tables.h"
-#include "tools/class/tests/desk.h"
+#include "tools/class/tests/fixture.h"
 
 namespace octet::classroom {
 namespace {
 
 TEST(ResultsFolder, AGradeBelongsToWhatWasGraded) {
-  const Desk desk;
-  const ResultsFolder results(desk.path("results"), 1, true);
+  const Fixture fixture;
+  const ResultsFolder results(fixture.path("results"), 1, true);
   const Attempt attempt{.files = {{source, "// 1"}}};
   results.save(attempt, {},
                {{"score", 7}, {"tests", lab::Grade::array()}, {"fresh", lab::Grade::array()}});
   EXPECT_EQ(results.find(attempt, {}).value().at("score"), 7);
   EXPECT_FALSE(results.find({.files = {{source, "// 2"}}}, {}));
   EXPECT_FALSE(results.find(attempt, {.fresh = 3}));
-  EXPECT_FALSE(ResultsFolder(desk.path("results"), 1, true, "new grader").find(attempt, {}));
+  EXPECT_FALSE(ResultsFolder(fixture.path("results"), 1, true, "new grader").find(attempt, {}));
 }
 
 TEST(ResultsFolder, OtherFilesAreNotReplaced) {
-  const Desk desk;
-  ResultsFolder(desk.path("results"), 1, true)
+  const Fixture fixture;
+  ResultsFolder(fixture.path("results"), 1, true)
       .save({}, {}, {{"score", 7}, {"tests", lab::Grade::array()}});
-  EXPECT_THROW(ResultsFolder(desk.path("results"), 2, true), lab::Failure);
-  write_with_folders(desk.path("thesis/chapter1.txt"), "x");
-  EXPECT_THROW(ResultsFolder(desk.path("thesis"), 1, true), lab::Failure);
+  EXPECT_THROW(ResultsFolder(fixture.path("results"), 2, true), lab::Failure);
+  write_with_folders(fixture.path("thesis/chapter1.txt"), "x");
+  EXPECT_THROW(ResultsFolder(fixture.path("thesis"), 1, true), lab::Failure);
 }
 
 TEST(Reports, ARunForOneStudentKeepsTheOthers) {
-  const Desk desk;
-  const ResultsFolder results(desk.path("results"), 1, true);
-  Class all{.stage = desk.stage(),
+  const Fixture fixture;
+  const ResultsFolder results(fixture.path("results"), 1, true);
+  Class all{.stage = fixture.stage(),
             .students = {graded("ann", "\xff"), graded("cem", "")},
             .ungraded = {{"dan", "not fetched"}}};
   write_reports(all, results, {"canvas"});
-  all = {.stage = desk.stage(), .students = {graded("bob", ""), graded("cem", "")}};
+  all = {.stage = fixture.stage(), .students = {graded("bob", ""), graded("cem", "")}};
   all.students[1].grades[0]["score"] = 7;
   write_reports(all, results, {});
   EXPECT_NE(results.read("results.csv")
@@ -49,21 +49,22 @@ TEST(Reports, ARunForOneStudentKeepsTheOthers) {
   EXPECT_NE(results.read("class.html").find("3 students"), std::string::npos);
   EXPECT_TRUE(results.read("canvas.csv").ends_with("\nann,,,ann,,0\nbob,,,bob,,0\ncem,,,cem,,7\n"))
       << results.read("canvas.csv");
-  EXPECT_FALSE(fs::exists(desk.path("results/moodle.csv")));
+  EXPECT_FALSE(fs::exists(fixture.path("results/moodle.csv")));
 }
 
 TEST(Tables, ANameIsNoFormula) {
-  const Desk desk;
-  const Class all{.stage = desk.stage(), .students = {graded("=1+1, \"x\"", "")}};
+  const Fixture fixture;
+  const Class all{.stage = fixture.stage(), .students = {graded("=1+1, \"x\"", "")}};
   EXPECT_NE(results_table(all).find("\n\"'=1+1, \"\"x\"\"\",0,0,"), std::string::npos);
-  const Class semicolon{.stage = desk.stage(), .students = {graded("ann;=1+1", "")}};
+  const Class semicolon{.stage = fixture.stage(), .students = {graded("ann;=1+1", "")}};
   EXPECT_NE(results_table(semicolon).find("\nann;'=1+1,0,0,"), std::string::npos);
 }
 
 TEST(Tables, StudentsWithoutAScoreHaveNoPoints) {
-  const Desk desk;
-  const Class all{
-      .stage = desk.stage(), .students = {graded("ann", "")}, .ungraded = {{"bob", "not fetched"}}};
+  const Fixture fixture;
+  const Class all{.stage = fixture.stage(),
+                  .students = {graded("ann", "")},
+                  .ungraded = {{"bob", "not fetched"}}};
   EXPECT_TRUE(results_table(all).ends_with(std::string("\nann,0,0,0,") + octet_version +
                                            ",1,1,0,,,,\nbob,,,,,,,,not fetched,,,\n"))
       << results_table(all);
@@ -72,19 +73,19 @@ TEST(Tables, StudentsWithoutAScoreHaveNoPoints) {
 }
 
 TEST(Tables, ChangedScoresAreNamed) {
-  const Desk desk;
-  const Class all{.stage = desk.stage(), .students = {graded("ann, b", ""), graded("bob", "")}};
+  const Fixture fixture;
+  const Class all{.stage = fixture.stage(), .students = {graded("ann, b", ""), graded("bob", "")}};
   EXPECT_EQ(changed_scores(all, "student,total\n\"ann, b\",7,0\nbob,0,0\n"),
             std::vector<std::string>{"ann, b: 0 points, and 7 before"});
 }
 
 TEST(Tables, CanvasFindsStudentsByNumberOrLogin) {
-  const Desk desk;
-  desk.hand_in("leeann_12345_678910_stage1.zip");
-  desk.hand_in("odan_LATE_12346_678911_stage1-2.zip");
-  desk.hand_in("bob/codec.cc");
-  Class all{.stage = desk.stage()};
-  for (const Student& student : desk.read()) all.students.push_back(graded(student.name, ""));
+  const Fixture fixture;
+  fixture.hand_in("leeann_12345_678910_stage1.zip");
+  fixture.hand_in("odan_LATE_12346_678911_stage1-2.zip");
+  fixture.hand_in("bob/codec.cc");
+  Class all{.stage = fixture.stage()};
+  for (const Student& student : fixture.read()) all.students.push_back(graded(student.name, ""));
   EXPECT_EQ(canvas_table(all),
             "Student,ID,SIS User ID,SIS Login ID,Section,Stage 1: x\n"
             "bob,,,bob,,0\n"
@@ -93,8 +94,8 @@ TEST(Tables, CanvasFindsStudentsByNumberOrLogin) {
 }
 
 TEST(Tables, MoodleFindsStudentsByNumber) {
-  const Desk desk;
-  const Class all{.stage = desk.stage(),
+  const Fixture fixture;
+  const Class all{.stage = fixture.stage(),
                   .students = {graded("Ann Lee (17)", ""), graded("bob@example.org", "")}};
   EXPECT_EQ(moodle_table(all),
             "Identifier,Full name,Email address,Grade,Last modified (grade)\n"

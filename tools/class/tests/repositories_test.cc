@@ -2,21 +2,21 @@
 
 #include <gtest/gtest.h>
 
-#include "tools/class/tests/desk.h"
+#include "tools/class/tests/fixture.h"
 #include "tools/project/subprocess.h"
 
 namespace octet::classroom {
 namespace {
 
 TEST(ReadRepositories, AListMayComeFromWindows) {
-  const Desk desk;
+  const Fixture fixture;
   const std::string list = "# the class\r\nj\xc3\xb6rg x /srv/1.git \r\n\r\n";
-  write_with_folders(desk.path("utf8"), list);
-  write_with_folders(desk.path("marked"), "\xef\xbb\xbf" + list);
+  write_with_folders(fixture.path("utf8"), list);
+  write_with_folders(fixture.path("marked"), "\xef\xbb\xbf" + list);
   const std::string script = R"(cd "$0" && iconv -f UTF-8 -t UTF-16 utf8 >utf16)";
-  ASSERT_EQ(lab::capture({"bash", "-c", script, desk.path("")}).status, 0);
+  ASSERT_EQ(lab::capture({"bash", "-c", script, fixture.path("")}).status, 0);
   for (const char* file : {"utf8", "marked", "utf16"}) {
-    const std::vector<Repository> all = read_repositories(desk.path(file));
+    const std::vector<Repository> all = read_repositories(fixture.path(file));
     ASSERT_EQ(all.size(), 1u) << file;
     EXPECT_EQ(all[0].student, "j\xc3\xb6rg x");
     EXPECT_EQ(all[0].remote, "/srv/1.git");
@@ -24,59 +24,60 @@ TEST(ReadRepositories, AListMayComeFromWindows) {
 }
 
 TEST(ReadRepositories, AStudentCanHaveAnExtension) {
-  const Desk desk;
+  const Fixture fixture;
   write_with_folders(
-      desk.path("list"),
+      fixture.path("list"),
       "ann /srv/1.git\n/srv/2.git 2026-11-07\ncem l\t/srv/3.git 2026-11-07 18:00 +0100 \n");
-  const std::vector<Repository> all = read_repositories(desk.path("list"));
+  const std::vector<Repository> all = read_repositories(fixture.path("list"));
   ASSERT_EQ(all.size(), 3u);
   EXPECT_EQ(all[0].deadline, "");
   EXPECT_EQ(all[1].student, "2");
   EXPECT_EQ(all[1].deadline, "2026-11-07 23:59:59");
   EXPECT_EQ(all[2].student, "cem l");
   EXPECT_EQ(all[2].deadline, "2026-11-07 18:00 +0100");
-  write_with_folders(desk.path("list"), "ann /srv/1.git 2026-31-10\n");
-  EXPECT_THROW(read_repositories(desk.path("list")), lab::Failure);
+  write_with_folders(fixture.path("list"), "ann /srv/1.git 2026-31-10\n");
+  EXPECT_THROW(read_repositories(fixture.path("list")), lab::Failure);
 }
 
 TEST(ReadClass, ARepositoryIsTakenAsItWasAtTheDeadline) {
-  const Desk desk;
+  const Fixture fixture;
   const std::string script = R"(
     git init -q "$0" && cd "$0" && mkdir echo && git config user.name ann && git config user.email a@b
     for day in 1 2; do
       echo "// day $day" >echo/codec.cc && git add . &&
         GIT_COMMITTER_DATE="2026-10-0$day 12:00" git commit -q -m "day $day"
     done)";
-  ASSERT_EQ(lab::capture({"bash", "-c", script, desk.path("ann.git")}).status, 0);
-  write_with_folders(desk.path("list"), "# the class\n" + desk.path("ann.git").string() + "\n");
+  ASSERT_EQ(lab::capture({"bash", "-c", script, fixture.path("ann.git")}).status, 0);
+  write_with_folders(fixture.path("list"),
+                     "# the class\n" + fixture.path("ann.git").string() + "\n");
   const auto text_at = [&](const std::string& deadline) {
-    return read_class(desk.stage(), {desk.path("list")}, deadline).at(0).attempts.at(0);
+    return read_class(fixture.stage(), {fixture.path("list")}, deadline).at(0).attempts.at(0);
   };
   EXPECT_EQ(text_at("2026-10-01 23:59:59").files.at(source), "// day 1\n");
   EXPECT_EQ(text_at("").files.at(source), "// day 2\n");
   EXPECT_EQ(text_at("2026-09-30 23:59:59").problem, "has no commit before the deadline");
 
-  write_with_folders(desk.path("list"), desk.path("ann.git").string() + " 2026-10-01\n");
+  write_with_folders(fixture.path("list"), fixture.path("ann.git").string() + " 2026-10-01\n");
   EXPECT_EQ(text_at("2026-10-02 23:59:59").files.at(source), "// day 1\n");
-  desk.hand_in("bob/codec.cc");
-  const std::vector<fs::path> both = {desk.path("list"), desk.path("class")};
-  EXPECT_EQ(read_class(desk.stage(), both, "2026-10-02").size(), 2u);
-  EXPECT_THROW(read_class(desk.stage(), {desk.path("class")}, "2026-10-02"), lab::UsageError);
+  fixture.hand_in("bob/codec.cc");
+  const std::vector<fs::path> both = {fixture.path("list"), fixture.path("class")};
+  EXPECT_EQ(read_class(fixture.stage(), both, "2026-10-02").size(), 2u);
+  EXPECT_THROW(read_class(fixture.stage(), {fixture.path("class")}, "2026-10-02"), lab::UsageError);
 }
 
 TEST(ReadClass, ARepositoryThatCannotBeReadIsNotEmpty) {
-  const Desk desk;
+  const Fixture fixture;
   const std::string script = R"(
     mkdir "$0" && cd "$0" && git init -q --bare -b master new.git && git init -q --bare bob.git &&
     git init -q -b main ann && mkdir ann/echo && echo "// mine" >ann/echo/codec.cc && cd ann &&
     git add . && git -c user.name=ann -c user.email=a@b commit -q -m work && git push -q ../bob.git main)";
-  ASSERT_EQ(lab::capture({"bash", "-c", script, desk.path("all")}).status, 0);
+  ASSERT_EQ(lab::capture({"bash", "-c", script, fixture.path("all")}).status, 0);
   std::string list;
   for (const char* name : {"bob.git", "new.git", "typo.git"}) {
-    list += (desk.path("all") / name).string() + "\n";
+    list += (fixture.path("all") / name).string() + "\n";
   }
-  write_with_folders(desk.path("list"), list);
-  const auto students = read_class(desk.stage(), {desk.path("list")}, "");
+  write_with_folders(fixture.path("list"), list);
+  const auto students = read_class(fixture.stage(), {fixture.path("list")}, "");
   const auto attempt = [&](std::size_t i) { return students.at(i).attempts.at(0); };
   EXPECT_EQ(attempt(0).files.at(source), "// mine\n");
   EXPECT_EQ(attempt(1).problem, "has no commit");
@@ -86,7 +87,7 @@ TEST(ReadClass, ARepositoryThatCannotBeReadIsNotEmpty) {
 }
 
 TEST(ReadClass, ARepositoryWithBillionsOfFilesIsRefused) {
-  const Desk desk;
+  const Fixture fixture;
   const std::string script = R"(
     git init -q --bare "$0" && cd "$0" && object=$(git hash-object -w --stdin </dev/null) &&
     object=$(printf '100644 blob %s\tx.cc\n' $object | git mktree)
@@ -94,15 +95,15 @@ TEST(ReadClass, ARepositoryWithBillionsOfFilesIsRefused) {
       object=$(printf "040000 tree $object\t%s\n" {0..9} | git mktree)
     done
     git update-ref HEAD $(git -c user.name=eve -c user.email=a@b commit-tree -m bomb $object))";
-  ASSERT_EQ(lab::capture({"bash", "-c", script, desk.path("eve.git")}).status, 0);
-  write_with_folders(desk.path("list"), desk.path("eve.git").string() + "\n");
-  EXPECT_EQ(read_class(desk.stage(), {desk.path("list")}, "").at(0).attempts.at(0).problem,
+  ASSERT_EQ(lab::capture({"bash", "-c", script, fixture.path("eve.git")}).status, 0);
+  write_with_folders(fixture.path("list"), fixture.path("eve.git").string() + "\n");
+  EXPECT_EQ(read_class(fixture.stage(), {fixture.path("list")}, "").at(0).attempts.at(0).problem,
             "unpacks to too many files or too much data");
 }
 
 /// Ann finishes on day 2, and the instructor corrects the starter on day 3. The deadline is day 4.
 Attempt after_the_deadline(const std::string& commands) {
-  const Desk desk;
+  const Fixture fixture;
   const std::string script = R"(
     set -e; git init -q -b main "$0"; cd "$0"; mkdir echo
     git config user.name ann; git config user.email a@b
@@ -111,10 +112,12 @@ Attempt after_the_deadline(const std::string& commands) {
     echo "// mine" >echo/codec.cc; on 2 commit -a -m work
     git checkout course; echo "// hint" >echo/codec.h; git add .; on 3 commit -m hint
     git checkout main; )";
-  const lab::Captured made = lab::capture({"bash", "-c", script + commands, desk.path("ann")});
+  const lab::Captured made = lab::capture({"bash", "-c", script + commands, fixture.path("ann")});
   EXPECT_EQ(made.status, 0) << made.output;
-  write_with_folders(desk.path("list"), "ann " + desk.path("ann").string() + "\n");
-  return read_class(desk.stage(), {desk.path("list")}, "2026-10-04 23:59:59").at(0).attempts.at(0);
+  write_with_folders(fixture.path("list"), "ann " + fixture.path("ann").string() + "\n");
+  return read_class(fixture.stage(), {fixture.path("list")}, "2026-10-04 23:59:59")
+      .at(0)
+      .attempts.at(0);
 }
 
 TEST(Deadline, ALatePullChangesNothing) {

@@ -68,7 +68,7 @@ TEST(Table, IsAtMost100CharactersWide) {
 TEST(Table, HasOnlyColumnsWithNumbers) {
   const Measurements values = measurements({clock_test()});
   const std::string text = table(rows_by_part(stage(), values, values));
-  EXPECT_TRUE(has(text, "processor")) << text;
+  EXPECT_TRUE(has(text, "CPU")) << text;
   EXPECT_FALSE(has(text, "messages")) << text;
 }
 

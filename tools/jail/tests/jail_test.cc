@@ -14,25 +14,25 @@
 namespace octet::jail {
 namespace {
 
-struct Ran {
+struct RunResult {
   int status = 0;
   std::string text;  // stdout and stderr
 };
 
-Ran run(const Command& command) {
+RunResult run(const Command& command) {
   ChildProcess process(
       {.command = command, .output = Launch::Output::pipe, .errors = Launch::Output::pipe});
-  Ran ran;
+  RunResult ran;
   while (const auto line = process.read_line()) ran.text += *line + '\n';
   ran.status = process.wait().exit_code;
   return ran;
 }
 
-Ran run_shell(const std::string& script, const Jail& jail = {}) {
+RunResult run_shell(const std::string& script, const Jail& jail = {}) {
   return run(jailed({"bash", "-c", script}, jail));
 }
 
-bool has(const Ran& ran, const std::string& text) {
+bool has(const RunResult& ran, const std::string& text) {
   return ran.text.find(text) != std::string::npos;
 }
 
@@ -63,7 +63,8 @@ TEST_F(JailTest, OnlyNamedFilesAreThere) {
   write(mine, "my text");
   write(theirs, "their text");
   const std::string of_tree = std::filesystem::read_symlink("/proc/self/exe");
-  const Ran ran = run(jailed({"cat", mine, theirs, "/etc/passwd", of_tree}, {.readable = {mine}}));
+  const RunResult ran =
+      run(jailed({"cat", mine, theirs, "/etc/passwd", of_tree}, {.readable = {mine}}));
   EXPECT_TRUE(has(ran, "my text")) << ran.text;
   EXPECT_FALSE(has(ran, "their text")) << ran.text;
   EXPECT_FALSE(has(ran, "root:x:")) << ran.text;
@@ -86,7 +87,7 @@ TEST_F(JailTest, WithoutFilesNothingCanBeWritten) {
 TEST_F(JailTest, AllFilesTogetherHaveALimit) {
   const TemporaryFolder folder;
   const std::string path = folder.path();
-  const Ran ran =
+  const RunResult ran =
       run_shell("while head -c 1M /dev/urandom >file; do rm file; done",
                 {.writable = {path}, .folder = path, .processes = true, .max_written_mb = 20});
   EXPECT_TRUE(has(ran, "the program was stopped after 20 MB of files")) << ran.text;
@@ -99,8 +100,8 @@ TEST_F(JailTest, FilesCanBeShared) {
   const char* const before = std::getenv("TMPDIR");
   const std::string restored = before != nullptr ? before : "";
   setenv("TMPDIR", folder.path().c_str(), 1);
-  const Ran alone = run_shell("echo made > " + file);
-  const Ran sharing = run_shell("echo made > " + file + "; id -u", {.shares_files = true});
+  const RunResult alone = run_shell("echo made > " + file);
+  const RunResult sharing = run_shell("echo made > " + file + "; id -u", {.shares_files = true});
   restored.empty() ? unsetenv("TMPDIR") : setenv("TMPDIR", restored.c_str(), 1);
   EXPECT_NE(alone.status, 0) << alone.text;
   EXPECT_EQ(sharing.status, 0) << sharing.text;
@@ -109,7 +110,7 @@ TEST_F(JailTest, FilesCanBeShared) {
 }
 
 TEST_F(JailTest, TheRestIsReadOnly) {
-  const Ran ran = run_shell(
+  const RunResult ran = run_shell(
       "for f in / /usr /dev /etc /proc/sys; do echo > $f/x; done; echo > /tmp/x && echo done");
   EXPECT_TRUE(has(ran, "done")) << ran.text;
   EXPECT_EQ(std::ranges::count(ran.text, '\n'), 6) << ran.text;
@@ -126,12 +127,12 @@ TEST_F(JailTest, OtherProcessesAndVariablesAreHidden) {
 TEST(WeakJail, ItsHomeIsNotTmp) {
   Command command = jailed({"bash", "-c", "test -e $HOME || echo homeless"}, {.or_weaker = true});
   command.insert(command.begin(), {"env", "PATH=/nowhere"});
-  const Ran ran = run(command);
+  const RunResult ran = run(command);
   EXPECT_TRUE(has(ran, "a solution can read files")) << ran.text;
   EXPECT_TRUE(has(ran, "homeless")) << ran.text;
 }
 
-Ran run_on(const std::string& machine, const std::string& script) {
+RunResult run_on(const std::string& machine, const std::string& script) {
   Command command = jailed({"bash", "-c", script}, {.max_output_mb = 1, .or_weaker = true});
   command.insert(command.begin(), {AS_MACHINE, machine});
   return run(command);
@@ -158,37 +159,38 @@ TEST_F(JailTest, RefusedCallsAreNamed) {
                   "jail: the program tried to make a link (symlinkat)"));
   EXPECT_TRUE(has(run_shell("ulimit -S -n 4000"),
                   "jail: the program tried to change its limits (prlimit64)"));
-  const Ran left = run_shell("unshare -U true; echo $?", {.processes = true});
+  const RunResult left = run_shell("unshare -U true; echo $?", {.processes = true});
   EXPECT_TRUE(has(left, "jail: the program tried to leave its jail (unshare)")) << left.text;
 }
 
 TEST_F(JailTest, OutputDoesNotHideRefusedCalls) {
   const std::string line = "\njail: the program tried to send a signal (kill)\n";
-  const Ran in_line = run_shell("printf x >&2; for i in {1..9999}; do :; done; kill -9 1");
+  const RunResult in_line = run_shell("printf x >&2; for i in {1..9999}; do :; done; kill -9 1");
   EXPECT_NE(("\n" + in_line.text).find(line), std::string::npos) << in_line.text;
-  const Ran much = run_shell("kill -9 1; for i in {1..9999}; do echo $i; done");
+  const RunResult much = run_shell("kill -9 1; for i in {1..9999}; do echo $i; done");
   EXPECT_TRUE(much.text.ends_with(line)) << much.text.substr(much.text.size() - 100);
 }
 
 TEST_F(JailTest, SocketsReachOnlyTheJail) {
-  const Ran own = run_shell("exec 3<>/dev/tcp/127.0.0.1/9", {.sockets = true});
+  const RunResult own = run_shell("exec 3<>/dev/tcp/127.0.0.1/9", {.sockets = true});
   EXPECT_TRUE(has(own, "Connection refused")) << own.text;
-  const Ran outside = run_shell("exec 3<>/dev/tcp/192.0.2.1/9", {.sockets = true});
+  const RunResult outside = run_shell("exec 3<>/dev/tcp/192.0.2.1/9", {.sockets = true});
   EXPECT_TRUE(has(outside, "Network is unreachable")) << outside.text;
 }
 
 TEST_F(JailTest, EverythingHasALimit) {
-  const Ran memory = run(jailed({"tail", "/dev/zero"}, {.processes = true, .max_memory_mb = 50}));
+  const RunResult memory =
+      run(jailed({"tail", "/dev/zero"}, {.processes = true, .max_memory_mb = 50}));
   EXPECT_TRUE(has(memory, "memory exhausted")) << memory.text;
-  const Ran file = run(
+  const RunResult file = run(
       jailed({"dd", "if=/dev/zero", "of=/tmp/x", "bs=1M"}, {.processes = true, .max_file_mb = 2}));
   EXPECT_NE(file.status, 0);
-  const Ran output = run(jailed({"yes"}, {.max_output_mb = 1}));
+  const RunResult output = run(jailed({"yes"}, {.max_output_mb = 1}));
   EXPECT_TRUE(has(output, "jail: the program was stopped after 1 MB of output"));
-  const Ran sleeper = run(jailed({"sleep", "1000"}, {.max_wall_seconds = 1}));
+  const RunResult sleeper = run(jailed({"sleep", "1000"}, {.max_wall_seconds = 1}));
   EXPECT_TRUE(has(sleeper, "jail: the program was stopped after 1 seconds")) << sleeper.text;
   EXPECT_GT(run_shell("while :; do :; done", {.max_cpu_seconds = 1}).status, 128);
-  const Ran bomb =
+  const RunResult bomb =
       run_shell("for i in {1..20}; do sleep 9 & done", {.processes = true, .max_tasks = 5});
   EXPECT_TRUE(has(bomb, "Resource temporarily unavailable")) << bomb.text;
 }

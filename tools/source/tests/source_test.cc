@@ -18,8 +18,8 @@ Texts declarations_in(const std::string& source) {
   Texts found;
   for (const Declaration& each : declarations_of(tokens)) {
     std::string text = kinds[static_cast<int>(each.kind)];
-    if (!each.name.empty()) text.append(" ").append(text_of(each.name));
-    if (!each.body.empty()) text.append(" | ").append(text_of(each.body));
+    if (!each.name.empty()) text.append(" ").append(spelling(each.name));
+    if (!each.body.empty()) text.append(" | ").append(spelling(each.body));
     found.push_back(text);
   }
   return found;
@@ -42,7 +42,7 @@ TEST(Tokens, HaveRawStrings) {
 TEST(Tokens, KnowWhatBracketsEnclose) {
   const std::string source = "f(a, {1; 2}); b;";
   const std::vector<Token> tokens = tokens_of(source);
-  EXPECT_EQ(text_of(Tokens(tokens).first(find(tokens, ";"))), "f(a, {1; 2})");
+  EXPECT_EQ(spelling(Tokens(tokens).first(find(tokens, ";"))), "f(a, {1; 2})");
 }
 
 TEST(Declarations, AreDirectivesNamespacesAndTypes) {

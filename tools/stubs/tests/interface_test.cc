@@ -13,7 +13,7 @@ std::string complaint(const std::string& text) {
   try {
     read(text);
     return "none";
-  } catch (const Unreadable& error) {
+  } catch (const ParseError& error) {
     return error.what();
   }
 }

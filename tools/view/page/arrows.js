@@ -12,14 +12,14 @@ function drawMessages({c, pane, layout, run, top, bottom}) {
       ? Math.min(alphaOf(pane, message.send), arrow.to >= 0 ? alphaOf(pane, arrow.to) : 1) : 1;
     c.strokeStyle = c.fillStyle = arrow.kind === 'lost' ? colours.red : colours.blue;
     c.lineWidth = chosen ? 3 : 1.3;
-    c.setLineDash(arrow.kind === 'under way' ? [6, 5] : []);
+    c.setLineDash(arrow.kind === 'in flight' ? [6, 5] : []);
     const path = new Path2D(`M${x0} ${y0}` + (from === to ? `C${x0 - 24} ${y0} ${x1 - 24} ${y1} ${x1} ${y1}` : `L${x1} ${y1}`));
     c.stroke(path);
     pane.shapes.push({event: message.send, path});
     c.setLineDash([]);
     if (arrow.kind === 'arrives') drawHead(c, from === to ? x1 - 20 : x0, y0, x1, y1);
     if (arrow.kind === 'lost') drawGlyph(c, 'lose', x1, y1);
-    if (arrow.kind === 'under way') { c.beginPath(); c.arc(x1, y1, 4, 0, 7); c.stroke(); }
+    if (arrow.kind === 'in flight') { c.beginPath(); c.arc(x1, y1, 4, 0, 7); c.stroke(); }
     c.globalAlpha = 1;
   });
 }
@@ -30,7 +30,7 @@ function arrowEnds(pane, arrow, x0, to) {
   const x = to === null ? x0 + pane.laneWidth / 2 : to;
   const side = Math.sign(x - x0) || 1;  // a message from a node to itself comes back from the left
   if (arrow.kind === 'arrives') return {x0, y0: arrow.y0, x1: x - side * 5, y1: arrow.y1};
-  if (arrow.kind === 'under way') {
+  if (arrow.kind === 'in flight') {
     return {x0, y0: arrow.y0, x1: x0 + (x - x0) * 0.8, y1: arrow.y1 + (arrow.copy + 1) * 8};
   }
   const atOnce = pane.run.at[arrow.to] === pane.run.at[arrow.message.send];

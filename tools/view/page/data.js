@@ -123,7 +123,7 @@ class Run {
       const queue = underWay[this.lane[i]];
       if (!queue) continue;
       if (this.kind[i] === 'persist') {
-        const write = {lane: this.lane[i], from: i, to: -1, end: 'under way'};
+        const write = {lane: this.lane[i], from: i, to: -1, end: 'in flight'};
         this.writes.push(write);
         queue.push(write);
         this.writeOf[i] = write;

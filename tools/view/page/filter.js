@@ -106,7 +106,7 @@ function exportMenu(activeRun) {
   const save = name => {
     const {title, exports} = activeRun();
     const url = URL.createObjectURL(new Blob([exports[name].text], {type: 'text/plain'}));
-    const file = (title || 'run').replace(/[^\w.-]+/g, '_') + '.' + exports[name].ending;
+    const file = (title || 'run').replace(/[^\w.-]+/g, '_') + '.' + exports[name].extension;
     element('a', {href: url, download: file}).click();
     setTimeout(() => URL.revokeObjectURL(url), 1000);
   };

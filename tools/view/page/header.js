@@ -38,7 +38,7 @@ function verdict(pane, jump) {
   line.append(run.violation ? '✕ ' + run.violation : '✓ No property was violated in this run.');
   for (const witness of run.witnesses) {
     line.append(' ', element('button', {class: 'witness', onclick: () => jump(pane, witness)},
-      '#' + (witness + 1) + ' ' + placeOf(run, witness) + ', ' + spanText(run.at[witness])));
+      '#' + (witness + 1) + ' ' + actorOf(run, witness) + ', ' + spanText(run.at[witness])));
   }
   return line;
 }

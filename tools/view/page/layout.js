@@ -112,7 +112,7 @@ class Layout {
       const ends = message.arrivals.map(to => ({to, kind: 'arrives'}))
         .concat(message.losses.map(to => ({to, kind: 'lost'})));
       const copies = message.twin >= 0 ? 2 : 1;
-      while (ends.length < copies) ends.push({to: -1, kind: 'under way'});
+      while (ends.length < copies) ends.push({to: -1, kind: 'in flight'});
       ends.forEach((end, copy) => {
         if (end.to >= 0 && !this.isShown(end.to)) return;
         const y1 = end.to >= 0 ? this.y[end.to] : this.endY;

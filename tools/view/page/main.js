@@ -36,7 +36,7 @@ async function start(texts) {
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => {
     readColours();
     for (const pane of app.panes) pane.redraw();
-    tell(app);
+    updatePanel(app);
   });
   listenToKeys(app);
   open(app);
@@ -52,7 +52,7 @@ function showError(error) {
 function open(app) {
   for (const pane of app.panes) pane.resize();
   markActive(app);
-  tell(app);
+  updatePanel(app);
   const [pane] = app.panes;
   if (app.panes.length > 1) {
     const match = joinPanes(app.panes);
@@ -75,11 +75,11 @@ function choose(app, pane, i) {
   for (const other of app.panes) {
     if (other !== pane) other.choose(i >= 0 && pane.twin[i] >= 0 ? pane.twin[i] : -1);
   }
-  tell(app);
+  updatePanel(app);
 }
 
 // Shows what there is to say about the selected event. While there is none, two runs need the room.
-function tell(app) {
+function updatePanel(app) {
   const pane = app.active();
   const panel = document.getElementById('panel');
   showPanel(pane, to => app.choose(pane, to));

@@ -7,7 +7,7 @@ function showPanel(pane, choose) {
   if (i < 0) return showNothing(panel);
   const {run} = pane;
   panel.append(
-    element('h2', {}, '#' + (i + 1) + ' ' + placeOf(run, i)),
+    element('h2', {}, '#' + (i + 1) + ' ' + actorOf(run, i)),
     element('p', {class: 'sentence'}, shortWords(run, i)),
     factsOf(pane, i, choose));
   const content = partOf(run.lines[i], 'content');
@@ -102,7 +102,7 @@ function operationFacts(run, i, link) {
   const operation = run.operationOf[i];
   if (!operation) return facts;
   const {call, result, outcome} = operation;
-  facts.push(['operation', run.labels[call] + ' of ' + placeOf(run, call)]);
+  facts.push(['operation', run.labels[call] + ' of ' + actorOf(run, call)]);
   if (result < 0) {
     facts.push(['outcome', 'unknown: the run ended before the result'], ['open for', spanText(run.end - run.at[call])]);
     return facts.concat(markFacts(operation));

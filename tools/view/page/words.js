@@ -22,12 +22,12 @@ function axisText(at) {
   return at >= 1e9 ? (at / 1e9).toFixed(4) + ' s' : spanText(at);
 }
 
-// "7" or "0x1dbc7a41", as runtime/erase/json.cc writes it.
+// "7" or "0x1dbc7a41", as runtime/codec/json.cc writes it.
 function idText(id) {
   return id < 1 << 16 ? String(id) : '0x' + id.toString(16).padStart(8, '0');
 }
 
-function placeOf(run, i) {
+function actorOf(run, i) {
   if (run.isOfClient(i)) return 'client ' + run.node[i];
   return run.node[i] === 0 ? 'network' : 'node ' + idText(run.node[i]);
 }

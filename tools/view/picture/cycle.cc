@@ -61,10 +61,10 @@ class AnomalyPicture {
 
   void draw_steps() {
     std::vector<std::uint32_t> drawn;
-    for (const checker::Place place : found_.steps) {
-      if (std::ranges::count(drawn, place.transaction) > 0) continue;
+    for (const checker::StepId step_id : found_.steps) {
+      if (std::ranges::count(drawn, step_id.transaction) > 0) continue;
       if (!drawn.empty()) y_ += line;
-      draw_box(drawn.emplace_back(place.transaction));
+      draw_box(drawn.emplace_back(step_id.transaction));
     }
   }
 
@@ -86,7 +86,7 @@ class AnomalyPicture {
                                        : fmt::format("V{}", y_ - 10);
       svg_ += fmt::format(
           "<path d='{}{}' fill='none' stroke='{}' stroke-width='2' stroke-linejoin='round'{}/>\n",
-          start, path, ink, edge.is_supposed ? " stroke-dasharray='6 4'" : "");
+          start, path, ink, edge.is_assumed ? " stroke-dasharray='6 4'" : "");
       svg_ += is_last ? fmt::format("<path d='M{} {}l-11-5v10Z' fill='{}'/>\n", box_left, top, ink)
                       : fmt::format("<path d='M{} {}l-5-11h10Z' fill='{}'/>\n", arrow_x, y_, ink);
     }
@@ -102,13 +102,13 @@ class AnomalyPicture {
                       outcomes[static_cast<int>(transaction.outcome)]),
           "font-weight='bold'");
     std::size_t left_out = 0;
-    for (checker::Place place{index}; place.step < transaction.steps.size(); ++place.step) {
-      const bool is_marked = marked_.contains(place);
+    for (checker::StepId step_id{index}; step_id.step < transaction.steps.size(); ++step_id.step) {
+      const bool is_marked = marked_.contains(step_id);
       if (!is_marked && transaction.steps.size() > max_steps) {
         ++left_out;
         continue;
       }
-      write(box_left + 24, cut_to(checker::text_of(history_, place), box_width - 60, size),
+      write(box_left + 24, cut_to(checker::to_string(history_, step_id), box_width - 60, size),
             fmt::format("font-weight='{}' fill='{}'", is_marked ? 600 : 400,
                         colour(is_marked ? "orange" : "faint")));
     }
@@ -122,7 +122,7 @@ class AnomalyPicture {
 
   const checker::Transactions& history_;
   const checker::Isolation& found_;
-  std::set<checker::Place> marked_;  // the steps that prove the anomaly
+  std::set<checker::StepId> marked_;  // the steps that prove the anomaly
   std::string svg_;
   double y_ = 14;  // how far down the picture is drawn
 };

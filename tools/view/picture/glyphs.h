@@ -34,8 +34,8 @@ constexpr std::string_view colour(std::string_view name) {
   return std::ranges::find(colours, name, &Colour::name)->value;
 }
 
-/// The mark of an event as SVG, about 5 units to each side of its place. A result has the mark of
-/// its outcome.
+/// The mark of an event as SVG, about 5 units to each side of its position. A result has the mark
+/// of its outcome.
 std::string glyph(const trace::Event& event, double x, double y);
 
 /// The colour of the words beside the mark.

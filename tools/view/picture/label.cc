@@ -4,7 +4,7 @@
 
 #include <map>
 
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 #include "runtime/trace/digests.h"
 
 namespace octet::view {
@@ -14,8 +14,8 @@ using trace::Event;
 using Kind = Event::Kind;
 
 /// Contents may be large, and a label needs only their beginning.
-constexpr std::size_t most_bytes = 600;
-constexpr std::size_t most_bytes_of_a_loss = 46;
+constexpr std::size_t max_bytes = 600;
+constexpr std::size_t max_bytes_of_a_loss = 46;
 
 /// The string that begins here, with its quotes, or the whole rest if it has no end.
 std::string_view string_at(std::string_view json) {
@@ -31,10 +31,10 @@ std::string with(std::string_view word, const std::string& text) {
 /// The label of a lost message says why it was lost, because its arrow does not reach the receiver.
 std::string loss(const Event& event, const Event* lost) {
   const std::string end =
-      with(fmt::format(" to node {} is lost", erase::id_text(event.peer)), event.text);
+      with(fmt::format(" to node {} is lost", codec::id_text(event.peer)), event.text);
   if (lost == nullptr) return "a message" + end;
   const std::string full = full_name(*lost) + end;
-  return full.size() <= most_bytes_of_a_loss ? full : lost->name + end;
+  return full.size() <= max_bytes_of_a_loss ? full : lost->name + end;
 }
 
 }  // namespace
@@ -75,12 +75,12 @@ std::string label_of(const Event& event, const Event* lost) {
   }
   return fmt::format(fmt::runtime(patterns.at(event.kind)), fmt::arg("name", event.name),
                      fmt::arg("full", full_name(event)), fmt::arg("why", with("", event.text)),
-                     fmt::arg("peer", erase::id_text(event.peer)));
+                     fmt::arg("peer", codec::id_text(event.peer)));
 }
 
 std::string brief_json(std::string_view json) {
   std::string out;
-  while (!json.empty() && out.size() < most_bytes) {
+  while (!json.empty() && out.size() < max_bytes) {
     std::string_view part = json.substr(0, 1);
     if (part == "\"") part = string_at(json);
     json.remove_prefix(part.size());

@@ -16,12 +16,12 @@ constexpr double beside_a_row = 9;  // the distance of an event that is close to
 constexpr double before_lane = 14;  // the distance from the lane where a refused message ends
 constexpr double place_of_notes = 100;
 constexpr double first_lane = 140;
-constexpr double most_between = 240;
-constexpr double most_width = 1000;
-constexpr double least_width = 560;
-constexpr double room_on_right = 330;        // for labels on the right of the last lane
-constexpr double least_room_on_right = 215;  // if there are many lanes
-constexpr double room_on_left = 290;         // for labels on the left, if there are few lanes
+constexpr double max_between = 240;
+constexpr double max_width = 1000;
+constexpr double min_width = 560;
+constexpr double room_on_right = 330;      // for labels on the right of the last lane
+constexpr double min_room_on_right = 215;  // if there are many lanes
+constexpr double room_on_left = 290;       // for labels on the left, if there are few lanes
 
 LaneId lane_of(const Event& event) {
   return {!event.is_of_client(), event.node.value};
@@ -34,7 +34,7 @@ auto not_before(auto& rows, std::uint64_t number) {
 }
 
 void add_rows(Layout& layout) {
-  for (const trace::StoryEvent& event : story_events(layout.trace)) {
+  for (const trace::SummaryEvent& event : summary_events(layout.trace)) {
     Row& row = layout.rows.emplace_back(Row{.event = event});
     if (event.left_out > 0) row.gap = layout.height += row_height;
     row.mark.y = layout.height += row_height;
@@ -42,7 +42,7 @@ void add_rows(Layout& layout) {
   layout.height += row_height;
 }
 
-/// A message that leaves at once begins at its handler, if the story contains it.
+/// A message that leaves at once begins at its handler, if the summary contains it.
 std::uint64_t start_of_message(const Layout& layout, std::uint64_t sent) {
   if (sent == 0 || layout.row_of(sent) != nullptr) return sent;
   const Event& send = layout.event(sent);
@@ -76,7 +76,7 @@ void add_call_or_result(Layout& layout, std::uint64_t number) {
 
 void add_arrows(Layout& layout) {
   std::map<std::uint64_t, std::uint64_t> sent;       // the last send of each id
-  std::map<std::uint64_t, std::uint64_t> in_flight;  // those that the story contains
+  std::map<std::uint64_t, std::uint64_t> in_flight;  // those that the summary contains
   for (std::uint64_t number = 1; number <= layout.trace.events.size(); ++number) {
     const Event& event = layout.event(number);
     const bool is_told = layout.row_of(number) != nullptr;
@@ -114,17 +114,16 @@ void add_lanes(Layout& layout) {
 
 void place_lanes(Layout& layout) {
   const double gaps = std::max<double>(1, static_cast<double>(layout.lanes.size()) - 1);
-  const double between =
-      std::min(most_between, (most_width - first_lane - least_room_on_right) / gaps);
+  const double between = std::min(max_between, (max_width - first_lane - min_room_on_right) / gaps);
   const double needed = first_lane + between * gaps + room_on_right;
-  const double spare = std::clamp(most_width - needed, 0.0, room_on_left);
+  const double spare = std::clamp(max_width - needed, 0.0, room_on_left);
   double x = first_lane + (layout.lanes.size() > 1 ? spare : 0);
   for (Lane& lane : layout.lanes) {
     lane.x = x;
     x += between;
   }
   layout.between_lanes = between;
-  layout.width = std::clamp(x - between + room_on_right, least_width, most_width);
+  layout.width = std::clamp(x - between + room_on_right, min_width, max_width);
   for (Row& row : layout.rows) {
     row.mark.x = layout.x_of(lane_of(layout.event(row.event.number))).value_or(place_of_notes);
   }

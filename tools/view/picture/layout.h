@@ -5,10 +5,11 @@
 #include <optional>
 #include <vector>
 
-#include "runtime/trace/story.h"
+#include "runtime/trace/summary.h"
 
-/// The places in the picture of a story: a row for each event, a lane for each node and client, and
-/// the arrows between them. Lanes go down from 0. The head above them is not part of this.
+/// The positions in the picture of a summary: a row for each event, a lane for each node and
+/// client, and the arrows between them. Lanes go down from 0. The head above them is not part of
+/// this.
 namespace octet::view {
 
 struct Point {
@@ -32,13 +33,13 @@ struct Lane {
 };
 
 struct Row {
-  trace::StoryEvent event;
+  trace::SummaryEvent event;
   Point mark = {};
-  double gap = 0;                      // the place of the gap above this row; 0: no gap
+  double gap = 0;                      // the position of the gap above this row; 0: no gap
   const trace::Event* lost = nullptr;  // for a loss: the send of its message, if the trace has it
 };
 
-/// A message, a client's call or its result, with an end in the story.
+/// A message, a client's call or its result, with an end in the summary.
 struct Arrow {
   enum class End { arrives, lost, in_flight };
 
@@ -62,10 +63,10 @@ struct Layout {
 
   const trace::Event& event(std::uint64_t number) const { return trace.events[number - 1]; }
 
-  /// The row of an event; nullptr if the event is not in the story.
+  /// The row of an event; nullptr if the event is not in the summary.
   const Row* row_of(std::uint64_t number) const;
 
-  /// Nothing if this node or client is not in the story.
+  /// Nothing if this node or client is not in the summary.
   std::optional<double> x_of(LaneId lane) const;
 
   /// The height of an event that causes a later one: its row, its gap, or a little above the next

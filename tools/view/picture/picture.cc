@@ -7,7 +7,7 @@
 #include <cmath>
 #include <numbers>
 
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 #include "runtime/trace/text.h"
 #include "runtime/untrusted_text.h"
 #include "tools/view/outages.h"
@@ -25,9 +25,9 @@ constexpr double title_line = 34;
 constexpr double verdict_size = 13;
 constexpr double verdict_line = 18;
 constexpr double of_bold = 1.12;  // the width of bold text, relative to normal text
-constexpr std::size_t most_verdict_lines = 8;
-constexpr double most_width_in_words = 2000;  // the longest event in the description
-constexpr double line_of_names = -12;         // above the lanes
+constexpr std::size_t max_verdict_lines = 8;
+constexpr double max_width_in_words = 2000;  // the longest event in the description
+constexpr double line_of_names = -12;        // above the lanes
 constexpr double half_a_band = 12;
 constexpr double half_a_gap = 10;
 
@@ -41,7 +41,7 @@ std::string verdict_of(const trace::Trace& trace) {
 
 std::string name_of(const Lane& lane) {
   const auto [is_of_node, number] = lane.id;
-  return is_of_node ? "node " + erase::id_text(number) : fmt::format("client {}", number);
+  return is_of_node ? "node " + codec::id_text(number) : fmt::format("client {}", number);
 }
 
 /// "313 ms". Long times have more digits, because neighbours would look equal. page/words.js does
@@ -54,16 +54,16 @@ std::string axis_text(Duration at) {
   return count == 0 ? "0" : fmt::format("{} ns", at.count());
 }
 
-/// The story in words, for readers who cannot see the picture.
+/// The summary in words, for readers who cannot see the picture.
 void write_description(std::ostream& out, const Layout& layout) {
   fmt::print(out, "<title>{}</title>\n<desc>{}", xml_escaped(title_of(layout.trace)),
              xml_escaped(verdict_of(layout.trace)));
   for (const Row& row : layout.rows) {
     if (row.gap > 0) fmt::print(out, "\n... {} left out ...", row.event.left_out);
     const trace::Event& event = layout.event(row.event.number);
-    const std::string words = printable(trace::in_words(event));
-    fmt::print(out, "\n{}  {}: {}", trace::time_text(event.at), trace::place_of(event),
-               xml_escaped(cut_to(words, most_width_in_words, label_size)));
+    const std::string words = printable(trace::to_sentence(event));
+    fmt::print(out, "\n{}  {}: {}", trace::time_text(event.at), trace::actor_of(event),
+               xml_escaped(cut_to(words, max_width_in_words, label_size)));
   }
   out << "</desc>\n";
 }
@@ -85,13 +85,13 @@ void draw_head(std::ostream& out, const Layout& layout, const std::vector<std::s
 
 void draw_lane(std::ostream& out, const Lane& lane, double height, bool is_steep) {
   // A long name of the first lane begins beside the heading of the times.
-  const double least = time_right + 8 + width_of(name_of(lane), label_size) / 2;
-  const std::string place = is_steep
-                                ? fmt::format("transform='translate({:.1f} {:.1f}) rotate(-50)'",
-                                              lane.x + 4, line_of_names)
-                                : fmt::format("x='{:.1f}' y='{:.1f}' text-anchor='middle'",
-                                              std::max(lane.x, least), line_of_names);
-  fmt::print(out, "<text class='lane' {} font-weight='bold'>{}</text>\n", place, name_of(lane));
+  const double min = time_right + 8 + width_of(name_of(lane), label_size) / 2;
+  const std::string position = is_steep
+                                   ? fmt::format("transform='translate({:.1f} {:.1f}) rotate(-50)'",
+                                                 lane.x + 4, line_of_names)
+                                   : fmt::format("x='{:.1f}' y='{:.1f}' text-anchor='middle'",
+                                                 std::max(lane.x, min), line_of_names);
+  fmt::print(out, "<text class='lane' {} font-weight='bold'>{}</text>\n", position, name_of(lane));
   fmt::print(out, "<path d='M{:.1f} 0V{:.1f}' stroke='{}' stroke-width='1.5'/>\n", lane.x, height,
              colour("line"));
 }
@@ -179,7 +179,7 @@ void draw_arrow(std::ostream& out, const Arrow& arrow, const Row* end) {
 }
 
 void draw_marks(std::ostream& out, const Layout& layout) {
-  // An event outside of the story has a mark where its arrow begins or ends.
+  // An event outside of the summary has a mark where its arrow begins or ends.
   for (const Arrow& arrow : layout.arrows) {
     for (const auto& [number, at] : {std::pair(arrow.from, arrow.tail), {arrow.to, arrow.tip}}) {
       if (number == 0 || layout.row_of(number) != nullptr) continue;
@@ -211,7 +211,7 @@ void draw_labels(std::ostream& out, const Layout& layout) {
 }
 
 /// Draws lanes, arrows, marks and labels, each above the ones before.
-void draw_story(std::ostream& out, const Layout& layout, bool has_steep_names) {
+void draw_summary(std::ostream& out, const Layout& layout, bool has_steep_names) {
   for (const Lane& lane : layout.lanes) draw_lane(out, lane, layout.height, has_steep_names);
   for (const Outage& outage : outages(layout.trace)) draw_outage(out, outage, layout);
   for (const Row& row : layout.rows) {
@@ -229,7 +229,7 @@ void write_picture(std::ostream& out, const trace::Trace& trace) {
   const Layout layout = layout_of(trace);
   const std::vector<std::string> verdict =
       wrapped((trace.violation.empty() ? "" : "\u2715 ") + verdict_of(trace),
-              layout.width - 2 * margin, verdict_size * of_bold, most_verdict_lines);
+              layout.width - 2 * margin, verdict_size * of_bold, max_verdict_lines);
   const bool has_steep_names = std::ranges::any_of(layout.lanes, [&](const Lane& lane) {
     return width_of(name_of(lane), label_size) + 8 > layout.between_lanes;
   });
@@ -250,7 +250,7 @@ void write_picture(std::ostream& out, const trace::Trace& trace) {
   fmt::print(out, "<rect width='100%' height='100%' rx='10' fill='{}'/>\n", colour("paper"));
   draw_head(out, layout, verdict);
   fmt::print(out, "<g transform='translate(0 {:.0f})'>\n", top);
-  draw_story(out, layout, has_steep_names);
+  draw_summary(out, layout, has_steep_names);
   out << "</g>\n</svg>\n";
 }
 

@@ -4,8 +4,8 @@
 
 #include "runtime/trace/trace.h"
 
-/// The story of a run (runtime/trace/story.h) as a space-time picture: a self-contained SVG file
-/// for pages, slides and print.
+/// The summary of a run (runtime/trace/summary.h) as a space-time picture: a self-contained SVG
+/// file for pages, slides and print.
 namespace octet::view {
 
 /// Writes the picture. It is valid XML whatever the trace contains, and equal traces give equal

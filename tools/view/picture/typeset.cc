@@ -35,21 +35,21 @@ Character next_of(std::string_view text) {
   return first_character(text).value_or(Character{'?', 1});
 }
 
-std::size_t bytes_that_fit(std::string_view text, double most, double size) {
+std::size_t bytes_that_fit(std::string_view text, double maximum, double size) {
   double width = 0;
   for (std::size_t at = 0; at < text.size();) {
     const Character next = next_of(text.substr(at));
     width += width_of(next.code) * size;
-    if (width > most) return at;
+    if (width > maximum) return at;
     at += next.bytes;
   }
   return text.size();
 }
 
 /// The end of the first line of a text. The line has at least one character, if there is one.
-std::size_t end_of_line(std::string_view text, double most, double size) {
+std::size_t end_of_line(std::string_view text, double maximum, double size) {
   text = text.substr(0, text.find('\n'));
-  const std::size_t fit = bytes_that_fit(text, most, size);
+  const std::size_t fit = bytes_that_fit(text, maximum, size);
   if (fit == text.size()) return fit;
   const std::size_t space = text.rfind(' ', fit);
   if (space != std::string_view::npos && space > 0) return space;
@@ -95,22 +95,22 @@ double width_of(std::string_view text, double size) {
   return width;
 }
 
-std::string cut_to(std::string_view text, double most, double size) {
-  if (bytes_that_fit(text, most, size) == text.size()) return std::string(text);
-  const std::size_t fit = bytes_that_fit(text, most - width_of(ellipsis, size), size);
+std::string cut_to(std::string_view text, double maximum, double size) {
+  if (bytes_that_fit(text, maximum, size) == text.size()) return std::string(text);
+  const std::size_t fit = bytes_that_fit(text, maximum - width_of(ellipsis, size), size);
   return std::string(text.substr(0, fit)).append(ellipsis);
 }
 
-std::vector<std::string> wrapped(std::string_view text, double most, double size,
-                                 std::size_t most_lines) {
+std::vector<std::string> wrapped(std::string_view text, double maximum, double size,
+                                 std::size_t max_lines) {
   std::vector<std::string> lines;
-  while (lines.size() + 1 < most_lines) {
-    const std::size_t end = end_of_line(text, most, size);
+  while (lines.size() + 1 < max_lines) {
+    const std::size_t end = end_of_line(text, maximum, size);
     if (end == text.size()) break;
     lines.emplace_back(text.substr(0, end));
     text.remove_prefix(text[end] == ' ' || text[end] == '\n' ? end + 1 : end);
   }
-  lines.push_back(cut_to(text, most, size));
+  lines.push_back(cut_to(text, maximum, size));
   return lines;
 }
 
@@ -120,7 +120,7 @@ Label label_beside(const Row& row, const std::string& text, const Layout& layout
   const double on_left = row.mark.x - away - time_right - beside_edge;
   const bool is_note = layout.event(row.event.number).kind == trace::Event::Kind::note;
   const double wanted = std::min(is_note ? widest_note : widest_label, width_of(text, label_size));
-  double least = std::numeric_limits<double>::max();
+  double min = std::numeric_limits<double>::max();
   Label best;
   for (const bool is_left : {false, true}) {
     const double room = std::min(wanted, is_left ? on_left : on_right);
@@ -133,8 +133,8 @@ Label label_beside(const Row& row, const std::string& text, const Layout& layout
       // A label is easiest to read on the right of its mark, at the same height, and complete.
       const double cost = disturbance(label, layout.arrows) + (shift == 0 ? 0 : 6) +
                           (is_left ? 3 : 0) + (wanted - room) / 2 + (says_nothing ? 10'000 : 0);
-      if (cost >= least) continue;
-      least = cost;
+      if (cost >= min) continue;
+      min = cost;
       best = label;
     }
   }

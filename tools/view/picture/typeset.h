@@ -18,11 +18,11 @@ constexpr double time_right = 76;   // the right edge of the column of times
 double width_of(std::string_view text, double size);
 
 /// The text if it fits. Otherwise as much of its beginning as fits, and "…".
-std::string cut_to(std::string_view text, double most, double size);
+std::string cut_to(std::string_view text, double max, double size);
 
 /// Breaks the text at spaces into lines of at most this width. The last line is cut if necessary.
-std::vector<std::string> wrapped(std::string_view text, double most, double size,
-                                 std::size_t most_lines);
+std::vector<std::string> wrapped(std::string_view text, double max, double size,
+                                 std::size_t max_lines);
 
 struct Label {
   Point at;              // the baseline of its first letter, or of its last one if is_left

@@ -1,18 +1,18 @@
 // Writes a trace for the tests and pictures of the space-time view:
 //
-//     view_example failing|passing|storm|long FILE
+//     view_example failing|passing|faulty|long FILE
 #include <fmt/format.h>
 
 #include <fstream>
 #include <functional>
 #include <map>
 
-#include "runtime/erase/erased_node.h"
 #include "runtime/examples/application.h"
 #include "runtime/examples/ping.h"
 #include "runtime/examples/primary_backup.h"
 #include "runtime/sim/world.h"
 #include "runtime/trace/json_lines.h"
+#include "runtime/type_erasure/erased_node.h"
 
 namespace octet::view {
 namespace {
@@ -122,7 +122,7 @@ class PingClients {
 };
 
 /// Five nodes, three clients, and every kind of fault at the beginning.
-Trace storm(std::uint32_t requests) {
+Trace faulty_run(std::uint32_t requests) {
   using namespace examples::ping;
   sim::World world(seed,
                    {.network = {.loss = 10_percent, .duplication = 10_percent}, .trace = true});
@@ -145,11 +145,11 @@ Trace storm(std::uint32_t requests) {
   world.at(1300ms, [&world] { world.resume(4).note("node 4 is back"); });
   world.at(1500ms, [&world] { world.heal(); });
   world.run_for(requests * 60ms - 1ms);
-  return {.title = "Ping.Storm",
+  return {.title = "Ping.RandomFaults",
           .world = "simulator",
           .seed = seed,
           .plan = {"10 of 100 messages are lost, 10 come twice", "two parts", "a crash", "a pause"},
-          .replay = "build/dev/tools/view/view_example storm run.jsonl",
+          .replay = "build/dev/tools/view/view_example faulty run.jsonl",
           .nodes = world.ids(),
           .clients = world.clients(),
           .end = world.now(),
@@ -159,8 +159,8 @@ Trace storm(std::uint32_t requests) {
 Trace make(std::string_view what) {
   if (what == "failing") return replicas(true);
   if (what == "passing") return replicas(false);
-  if (what == "storm") return storm(30);
-  Trace trace = storm(10'000);
+  if (what == "faulty") return faulty_run(30);
+  Trace trace = faulty_run(10'000);
   trace.events.resize(100'000);
   return trace;
 }
@@ -170,7 +170,7 @@ Trace make(std::string_view what) {
 
 int main(int argc, char** argv) {
   if (argc != 3) {
-    fmt::print(stderr, "usage: view_example failing|passing|storm|long FILE\n");
+    fmt::print(stderr, "usage: view_example failing|passing|faulty|long FILE\n");
     return 2;
   }
   std::ofstream out(argv[2]);

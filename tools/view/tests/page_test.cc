@@ -84,7 +84,7 @@ TEST(CheckedRun, MarksWhereOperationsTakeEffect) {
   EXPECT_EQ(marks.why, "get returned \"\" but the value is \"a\"");
 }
 
-TEST(CheckedRun, InAWholeRunPlacesAreEvents) {
+TEST(CheckedRun, InAWholeRunPositionsAreEvents) {
   trace::Trace whole;
   whole.events.resize(50);
   const CheckedRun run = run_with_marks(whole, stale_get(), "a sentence");

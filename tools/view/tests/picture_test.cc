@@ -9,7 +9,7 @@
 #include "tools/view/picture/label.h"
 #include "tools/view/picture/typeset.h"
 
-// `./lab test view` compares docs/pictures/story.svg with the picture of its run. These tests are
+// `./lab test view` compares docs/pictures/summary.svg with the picture of its run. These tests are
 // about what that run lacks.
 namespace octet::view {
 namespace {
@@ -39,7 +39,7 @@ Event loss(Duration at) {
 }
 
 /// Each node gets a message from another one.
-Trace crowd(std::uint32_t size) {
+Trace many_nodes(std::uint32_t size) {
   Trace trace;
   for (std::uint32_t node = 1; node <= size; ++node) {
     trace.events.push_back({.kind = Kind::deliver, .node = node, .peer = node * 7 % size + 1});
@@ -94,7 +94,7 @@ TEST(Arrows, AMessageWithoutAnEndIsInFlight) {
   EXPECT_FALSE(shows(ping({crash, arrival(2ms)}), "stroke-dasharray"));
 }
 
-TEST(Lanes, AreThoseOfTheStoryInTheOrderOfTheTrace) {
+TEST(Lanes, AreThoseOfTheSummaryInTheOrderOfTheTrace) {
   Trace trace = ping({arrival(2ms),
                       {.kind = Kind::call, .node = 63, .peer = 1, .id = 1},
                       {.kind = Kind::input, .node = 1, .cause = 4}});
@@ -104,9 +104,9 @@ TEST(Lanes, AreThoseOfTheStoryInTheOrderOfTheTrace) {
 }
 
 TEST(Lanes, FewHaveRoomOnTheLeftAndManyHaveSteepNames) {
-  EXPECT_GT(layout_of(crowd(2)).lanes[0].x, time_right + 320);
-  EXPECT_FALSE(shows(crowd(5), "rotate(-50)"));
-  EXPECT_TRUE(shows(crowd(25), "rotate(-50)"));
+  EXPECT_GT(layout_of(many_nodes(2)).lanes[0].x, time_right + 320);
+  EXPECT_FALSE(shows(many_nodes(5), "rotate(-50)"));
+  EXPECT_TRUE(shows(many_nodes(25), "rotate(-50)"));
 }
 
 TEST(Lanes, ShowPausesAndCrashesWithoutAnEnd) {
@@ -117,8 +117,8 @@ TEST(Lanes, ShowPausesAndCrashesWithoutAnEnd) {
 TEST(Rows, ShowTimesThatAreNewAndHowManyEventsAreLeftOut) {
   EXPECT_EQ(texts(ping({arrival(1ms), arrival(1500us), arrival(1002ms)}), "time"),
             (Texts{"time", "1 ms", "1.5 ms", "1.0020 s"}));
-  EXPECT_EQ(texts(crowd(25), "gap"), Texts());
-  EXPECT_EQ(texts(crowd(100), "gap"), Texts{"\u2026 88 left out"});
+  EXPECT_EQ(texts(many_nodes(25), "gap"), Texts());
+  EXPECT_EQ(texts(many_nodes(100), "gap"), Texts{"\u2026 88 left out"});
 }
 
 TEST(Labels, SayWhatHappened) {
@@ -141,7 +141,7 @@ TEST(Labels, LeaveTheQuotesOfNamesOut) {
 
 TEST(Labels, StayInThePictureAndApart) {
   for (const std::uint32_t size : {1, 2, 5, 12, 40}) {
-    const Trace trace = crowd(size);
+    const Trace trace = many_nodes(size);
     const Layout layout = layout_of(trace);
     EXPECT_LE(layout.width, 1000);
     double last_line = 0;

@@ -49,7 +49,7 @@ check('no two marks are on each other', () => {
   const places = new Map();
   for (let i = 0; i < run.count; ++i) {
     if (['cut', 'heal', 'lose'].includes(run.kind[i])) continue;
-    const place = placeOf(run, i) + ' ' + pane.layout.y[i];
+    const place = actorOf(run, i) + ' ' + pane.layout.y[i];
     if (places.has(place)) return '#' + (i + 1) + ' is on #' + (places.get(place) + 1);
     places.set(place, i);
   }
@@ -159,7 +159,7 @@ if (operations.length) {
     return differs(without, 0) || differs(fewer, 0) || differs(count(), before);
   });
   check('search finds what clients do', () => {
-    app.search.field.value = placeOf(run, operations[0].call) + ' calls';
+    app.search.field.value = actorOf(run, operations[0].call) + ' calls';
     app.search.find();
     const first = pane.found[0];
     app.search.field.value = '';
@@ -247,8 +247,8 @@ check('the menu saves the run in each format', () => {
   const names = [];
   HTMLAnchorElement.prototype.click = function () { names.push(this.download); };
   document.querySelectorAll('.menu button').forEach(button => button.click());
-  const endings = Object.values(run.exports).map(({ending}) => ending);
-  return differs(names.length, endings.length) || names.find((name, k) => !name.endsWith('.' + endings[k])) || '';
+  const extensions = Object.values(run.exports).map(({extension}) => extension);
+  return differs(names.length, extensions.length) || names.find((name, k) => !name.endsWith('.' + extensions[k])) || '';
 });
 check('help opens and closes', () => {
   press('?');

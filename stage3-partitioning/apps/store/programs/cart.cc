@@ -22,7 +22,7 @@ using namespace std::chrono_literals;
 /// The things in a cart. The store's value lists them in order.
 using Cart = std::set<std::string>;
 
-std::string text_of(const Cart& cart) {
+std::string to_string(const Cart& cart) {
   return fmt::format("{}", fmt::join(cart, " "));
 }
 
@@ -79,8 +79,9 @@ class Shop {
 
   void write(std::string_view who, NodeId node, const Cart& cart, const std::string& context) {
     last_written_ = cart;
-    const Output output = ask(node, Put{.key = cart_, .value = text_of(cart), .context = context});
-    fmt::print("  {} writes at node {}: [{}]{}\n", who, node.value, text_of(cart),
+    const Output output =
+        ask(node, Put{.key = cart_, .value = to_string(cart), .context = context});
+    fmt::print("  {} writes at node {}: [{}]{}\n", who, node.value, to_string(cart),
                std::holds_alternative<Stored>(output) ? ", and it is acknowledged" : " in vain");
   }
 
@@ -129,7 +130,7 @@ void print_last_writer_wins(const Cart& all, const Cart& last) {
   for (const std::string& thing : last) lost.erase(thing);
   fmt::print(
       "  With last-writer-wins, only [{}] would be left: the acknowledged [{}] would be lost.\n",
-      text_of(last), text_of(lost));
+      to_string(last), to_string(lost));
 }
 
 }  // namespace

@@ -8,7 +8,7 @@
 #include <list>
 #include <string>
 
-#include "runtime/cluster/tests/desk.h"
+#include "runtime/cluster/tests/fixture.h"
 #include "runtime/resp/redis_client.h"
 
 namespace octet::cluster {
@@ -20,16 +20,16 @@ using resp::RedisClient;
 const std::vector<std::string> patient = {"--timeout=60"};
 
 /// Four nodes, a fifth that may join, and the operator.
-class Store : public Desk {
+class Store : public Fixture {
  public:
   explicit Store(std::vector<std::string> options = patient)
-      : Desk({.program = OCTET_STORE_NODE,
-              .nodes = 4,
-              .spares = 1,
-              .serve = 0,
-              .options = std::move(options),
-              .directed_by = Operator{.program = OCTET_STORE_OPERATOR}}) {
-    for (int ready = 0; ready < 6; ++ready) EXPECT_TRUE(hear_of("is ready"));
+      : Fixture({.program = OCTET_STORE_NODE,
+                 .nodes = 4,
+                 .spares = 1,
+                 .serve = 0,
+                 .options = std::move(options),
+                 .operator_program = Operator{.program = OCTET_STORE_OPERATOR}}) {
+    for (int ready = 0; ready < 6; ++ready) EXPECT_TRUE(wait_for_text("is ready"));
   }
 
   std::uint16_t resp(int node) const {
@@ -136,7 +136,7 @@ TEST(Store, NodesLeaveAndJoin) {
   for (int key = 0; key < 20; ++key)
     EXPECT_EQ(client.ask(fmt::format("SET {} {}", key, key)), "OK");
   store.type("leave 4");
-  EXPECT_TRUE(store.hear_of("map 2 (node 4 leaves): 12 slots with "));
+  EXPECT_TRUE(store.wait_for_text("map 2 (node 4 leaves): 12 slots with "));
   store.type("kill 4");
   store.type("kill 3");
   for (int key = 0; key < 20; ++key) {
@@ -144,15 +144,17 @@ TEST(Store, NodesLeaveAndJoin) {
   }
   store.restart("3");
   store.type("join 5");
-  EXPECT_TRUE(store.hear_of("map 3 (node 5 joins): 12 slots with "));
+  EXPECT_TRUE(store.wait_for_text("map 3 (node 5 joins): 12 slots with "));
   store.restart("4");
   store.type("join 4");
-  EXPECT_TRUE(store.hear_of("map 4 (node 4 joins): "));
+  EXPECT_TRUE(store.wait_for_text("map 4 (node 4 joins): "));
   for (int key = 0; key < 20; ++key)
     EXPECT_EQ(client.ask(fmt::format("GET {}", key)), fmt::to_string(key));
   store.type("status");
-  EXPECT_TRUE(store.hear("map 4: 16 partitions, 3 copies of each; 5 nodes have their 48 slots"));
-  EXPECT_TRUE(store.hear("  keys 20   with siblings 0   copies differ 0   hints waiting 0"));
+  EXPECT_TRUE(
+      store.wait_for_line("map 4: 16 partitions, 3 copies of each; 5 nodes have their 48 slots"));
+  EXPECT_TRUE(
+      store.wait_for_line("  keys 20   with siblings 0   copies differ 0   hints waiting 0"));
 }
 
 TEST(Store, MistakesAreAnsweredInALine) {
@@ -164,7 +166,7 @@ TEST(Store, MistakesAreAnsweredInALine) {
            {"leave x", "there is no node \"x\""},
            {"input 1 map 2", "1 | error: this is no input of the protocol"}}) {
     store.type(typed);
-    EXPECT_TRUE(store.hear(answer)) << typed;
+    EXPECT_TRUE(store.wait_for_line(answer)) << typed;
   }
 }
 

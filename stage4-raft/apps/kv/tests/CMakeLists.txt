@@ -1,5 +1,5 @@
 add_unit_tests(kv_cluster_test cluster_test.cc
-  LIBRARIES octet_desk octet_redis_client fmt::fmt
+  LIBRARIES octet_cluster_fixture octet_redis_client fmt::fmt
   PROGRAMS OCTET_KV_NODE=demo_4_kv_node_reference
            OCTET_KV_GATEWAY=demo_4_kv_gateway_reference
   LABELS reference TIMEOUT 300)

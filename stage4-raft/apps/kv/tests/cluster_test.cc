@@ -9,7 +9,7 @@
 #include <set>
 #include <string>
 
-#include "runtime/cluster/tests/desk.h"
+#include "runtime/cluster/tests/fixture.h"
 #include "runtime/resp/redis_client.h"
 
 namespace octet::cluster {
@@ -18,14 +18,14 @@ namespace {
 using resp::RedisClient;
 
 /// Three servers and the gateway.
-class Store : public Desk {
+class Store : public Fixture {
  public:
   explicit Store(const std::string& protocol = "raft")
-      : Desk({.program = OCTET_KV_NODE,
-              .nodes = 3,
-              .options = {"--protocol", protocol},
-              .gateway = Gateway{.program = OCTET_KV_GATEWAY, .port = std::uint16_t{0}}}) {
-    for (int ready = 0; ready < 4; ++ready) EXPECT_TRUE(hear_of("is ready"));
+      : Fixture({.program = OCTET_KV_NODE,
+                 .nodes = 3,
+                 .options = {"--protocol", protocol},
+                 .gateway = Gateway{.program = OCTET_KV_GATEWAY, .port = std::uint16_t{0}}}) {
+    for (int ready = 0; ready < 4; ++ready) EXPECT_TRUE(wait_for_text("is ready"));
   }
 
   std::uint16_t resp() const { return setup().gateway->port.value(); }

@@ -4,10 +4,10 @@
 
 #include <CLI/CLI.hpp>
 
-#include "runtime/erase/erased_node.h"
 #include "runtime/resp/calls.h"
 #include "runtime/resp/server.h"
 #include "runtime/tcp/process.h"
+#include "runtime/type_erasure/erased_node.h"
 #include "snapshots/election/raft.h"
 #include "stage5-membership/apps/backup/server.h"
 

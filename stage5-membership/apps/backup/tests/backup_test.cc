@@ -4,7 +4,7 @@
 #include <fstream>
 
 #include "runtime/cluster/setup.h"
-#include "runtime/content_of.h"
+#include "runtime/read_file.h"
 #include "runtime/resp/redis_client.h"
 #include "runtime/temporary_folder.h"
 
@@ -26,7 +26,7 @@ std::string ask_after_restart(const std::string& data, const std::string& comman
 
 bool backup_works(std::vector<std::string> words) {
   words.insert(words.begin(), OCTET_BACKUP);
-  return ChildProcess({.command = words}).wait() == Ending{};
+  return ChildProcess({.command = words}).wait() == ExitStatus{};
 }
 
 TEST(Backup, ANewClusterBeginsWithItAndNothingIsOverwritten) {
@@ -40,7 +40,7 @@ TEST(Backup, ANewClusterBeginsWithItAndNothingIsOverwritten) {
   EXPECT_EQ(resp::RedisClient(port).ask("DEL n"), "1");
   EXPECT_FALSE(backup_works({"save", file, "--port", std::to_string(port)}));
 
-  std::string damaged = content_of(file);
+  std::string damaged = read_file(file);
   damaged.back() ^= 1;
   std::ofstream(file + ".damaged") << damaged;
   EXPECT_FALSE(backup_works({"restore", file + ".damaged", restored}));

@@ -6,8 +6,8 @@
 
 #include <cstdio>
 
-#include "runtime/resp/answers.h"
 #include "runtime/resp/calls.h"
+#include "runtime/resp/replies.h"
 #include "runtime/resp/server.h"
 #include "runtime/tcp/process.h"
 #include "stage4-raft/apps/kv/commands.h"
@@ -51,7 +51,7 @@ class Port {
         gateway_(io, [this](const kv::Operation& operation) { return execute(operation); }),
         server_(io, listen, [this] {
           return [this](const resp::Request& request) {
-            const bool is_change = resp::in_capitals(request[0]) == "GROUPS";
+            const bool is_change = resp::to_upper(request[0]) == "GROUPS";
             return is_change ? set_groups(request) : gateway_.answer_to(request);
           };
         }) {}

@@ -3,8 +3,8 @@
 #include <CLI/CLI.hpp>
 #include <map>
 
-#include "runtime/erase/erased_node.h"
 #include "runtime/tcp/process.h"
+#include "runtime/type_erasure/erased_node.h"
 #include "stage5-membership/apps/swim/beliefs.h"
 #include "swim/member.h"
 

@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "runtime/tcp/node_line.h"
+#include "runtime/tcp/control_connection.h"
 #include "runtime/tcp/operator.h"
 #include "runtime/tcp/spawn.h"
 #include "stage5-membership/apps/swim/beliefs.h"
@@ -36,10 +36,10 @@ Beliefs beliefs_in(std::string_view view) {
 
 class Operator {
  public:
-  Operator(asio::io_context& io, const tcp::Operated& cluster)
+  Operator(asio::io_context& io, const tcp::OperatorConfig& cluster)
       : io_(io), on_terminal_(cluster.on_terminal) {
     for (const auto& [id, at] : cluster.controls) {
-      members_[id].line = std::make_unique<tcp::NodeLine>(io, at, [] {});
+      members_[id].line = std::make_unique<tcp::ControlConnection>(io, at, [] {});
     }
     asio::co_spawn(io, [this] { return watch(); }, tcp::rethrow);
   }
@@ -62,7 +62,7 @@ class Operator {
 
  private:
   struct Member {
-    std::unique_ptr<tcp::NodeLine> line;
+    std::unique_ptr<tcp::ControlConnection> line;
     std::optional<Beliefs> beliefs = Beliefs();
     int unanswered = 0;  // how many looks ago it was asked
   };
@@ -133,7 +133,7 @@ class Operator {
 
 int main(int argc, char** argv) {
   return tcp::run_operator(argc, argv, help,
-                           [](asio::io_context& io, const tcp::Operated& cluster) {
+                           [](asio::io_context& io, const tcp::OperatorConfig& cluster) {
                              const auto told = std::make_shared<Operator>(io, cluster);
                              return [told](std::string_view line) { told->obey(line); };
                            });

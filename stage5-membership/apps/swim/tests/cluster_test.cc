@@ -3,52 +3,52 @@
 
 #include <gtest/gtest.h>
 
-#include "runtime/cluster/tests/desk.h"
+#include "runtime/cluster/tests/fixture.h"
 
 namespace octet::cluster {
 namespace {
 
 /// Three members, a fourth that may join, and the operator.
-class Members : public Desk {
+class Members : public Fixture {
  public:
   Members()
-      : Desk({.program = OCTET_SWIM_NODE,
-              .nodes = 3,
-              .spares = 1,
-              .directed_by = Operator{.program = OCTET_SWIM_OPERATOR}}) {
-    for (int ready = 0; ready < 4; ++ready) EXPECT_TRUE(hear_of("is ready"));
+      : Fixture({.program = OCTET_SWIM_NODE,
+                 .nodes = 3,
+                 .spares = 1,
+                 .operator_program = Operator{.program = OCTET_SWIM_OPERATOR}}) {
+    for (int ready = 0; ready < 4; ++ready) EXPECT_TRUE(wait_for_text("is ready"));
     type("watch");
   }
 };
 
 TEST(Members, AKilledMemberIsSuspectedAndFails) {
   Members members;
-  ASSERT_TRUE(members.hear("node 1 believes a a a  "));
+  ASSERT_TRUE(members.wait_for_line("node 1 believes a a a  "));
   members.type("kill 3");
-  EXPECT_TRUE(members.hear("node 1 believes a a S  "));
-  EXPECT_TRUE(members.hear("node 3 is down"));
-  EXPECT_TRUE(members.hear("node 1 believes a a F  "));
+  EXPECT_TRUE(members.wait_for_line("node 1 believes a a S  "));
+  EXPECT_TRUE(members.wait_for_line("node 3 is down"));
+  EXPECT_TRUE(members.wait_for_line("node 1 believes a a F  "));
   members.type("restart 3");
-  EXPECT_TRUE(members.hear("node 1 believes a a a  "));
+  EXPECT_TRUE(members.wait_for_line("node 1 believes a a a  "));
 }
 
 TEST(Members, AnotherOneJoinsWhileTheyRun) {
   Members members;
-  ASSERT_TRUE(members.hear("node 1 believes a a a  "));
-  EXPECT_TRUE(members.hear("node 4 is down"));
+  ASSERT_TRUE(members.wait_for_line("node 1 believes a a a  "));
+  EXPECT_TRUE(members.wait_for_line("node 4 is down"));
   members.type("join 4");
-  EXPECT_TRUE(members.hear("node 1 believes a a a a"));
+  EXPECT_TRUE(members.wait_for_line("node 1 believes a a a a"));
   members.type("leave 4");
-  EXPECT_TRUE(members.hear("node 1 believes a a a L"));
+  EXPECT_TRUE(members.wait_for_line("node 1 believes a a a L"));
 }
 
 TEST(Members, APausedMemberRefutes) {
   Members members;
-  ASSERT_TRUE(members.hear("node 1 believes a a a  "));
+  ASSERT_TRUE(members.wait_for_line("node 1 believes a a a  "));
   members.type("pause 2");
-  EXPECT_TRUE(members.hear("node 1 believes a S a  "));
+  EXPECT_TRUE(members.wait_for_line("node 1 believes a S a  "));
   members.type("resume 2");
-  EXPECT_TRUE(members.hear("node 1 believes a a a  "));
+  EXPECT_TRUE(members.wait_for_line("node 1 believes a a a  "));
 }
 
 }  // namespace

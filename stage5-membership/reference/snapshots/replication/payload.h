@@ -4,7 +4,7 @@
 #include <set>
 #include <string>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "stage4-raft/api/raft.h"
 
 namespace octet::raft {

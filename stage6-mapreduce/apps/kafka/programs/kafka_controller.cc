@@ -1,6 +1,6 @@
 // The controller of the brokers as a process. It decides who leads each partition.
-#include "runtime/erase/erased_node.h"
 #include "runtime/tcp/process.h"
+#include "runtime/type_erasure/erased_node.h"
 #include "stage6-mapreduce/apps/kafka/controller.h"
 
 int main(int argc, char** argv) {

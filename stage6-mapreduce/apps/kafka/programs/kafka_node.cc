@@ -2,8 +2,8 @@
 #include <CLI/CLI.hpp>
 #include <cstdio>
 
-#include "runtime/erase/erased_node.h"
 #include "runtime/tcp/process.h"
+#include "runtime/type_erasure/erased_node.h"
 #include "stage6-mapreduce/api/solution.h"
 #include "stage6-mapreduce/apps/kafka/broker.h"
 #include "stage6-mapreduce/apps/kafka/port.h"

@@ -10,7 +10,7 @@ find_program(KCAT kcat)
 find_path(PYTHON_KAFKA kafka/__init__.py PATHS /usr/lib/python3/dist-packages)
 if(KCAT AND PYTHON_KAFKA)
   add_unit_tests(kafka_cluster_test kafka_test.cc
-    LIBRARIES octet_desk fmt::fmt
+    LIBRARIES octet_cluster_fixture fmt::fmt
     PROGRAMS OCTET_KAFKA_NODE=demo_6_kafka_node_reference
              OCTET_KAFKA_CONTROLLER=demo_6_kafka_controller_reference
     LABELS reference TIMEOUT 300)

@@ -7,21 +7,21 @@
 #include <fstream>
 #include <string>
 
-#include "runtime/cluster/tests/desk.h"
+#include "runtime/cluster/tests/fixture.h"
 #include "runtime/process/child_process.h"
 #include "runtime/temporary_folder.h"
 
 namespace octet::cluster {
 
 /// Three brokers and the controller.
-class Brokers : public Desk {
+class Brokers : public Fixture {
  public:
   Brokers()
-      : Desk({.program = OCTET_KAFKA_NODE,
-              .nodes = 3,
-              .serve = std::uint16_t{0},
-              .controller = Controller{OCTET_KAFKA_CONTROLLER}}) {
-    for (int ready = 0; ready < 4; ++ready) EXPECT_TRUE(hear_of("is ready"));
+      : Fixture({.program = OCTET_KAFKA_NODE,
+                 .nodes = 3,
+                 .serve = std::uint16_t{0},
+                 .controller = Controller{OCTET_KAFKA_CONTROLLER}}) {
+    for (int ready = 0; ready < 4; ++ready) EXPECT_TRUE(wait_for_text("is ready"));
     // Each broker has to hear of the others, too.
     run("for each in ${B//,/ }; do until kcat -L -b $each | grep -q ' 3 brokers:'; do :; done; "
         "done");

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "runtime/erase/erased_node.h"
 #include "runtime/sim/world.h"
+#include "runtime/type_erasure/erased_node.h"
 #include "stage6-mapreduce/api/solution.h"
 #include "stage6-mapreduce/apps/kafka/broker.h"
 #include "stage6-mapreduce/apps/kafka/controller.h"

@@ -76,7 +76,7 @@ TEST(Kafka, ARefusedClientIsNamed) {
   const std::string request = R"(\0\0\0\015\0\077\0\011\0\0\0\001\0\003new)";
   brokers.run(fmt::format("exec 3<>/dev/tcp/127.0.0.1/{}; printf '{}' >&3; cat <&3",
                           *brokers.setup().serve, request));
-  EXPECT_TRUE(brokers.hear_of("\"new\" sends request 63 in version 9"));
+  EXPECT_TRUE(brokers.wait_for_text("\"new\" sends request 63 in version 9"));
 }
 
 }  // namespace

@@ -69,14 +69,14 @@ TEST(KafkaWire, OlderVersionsLackFields) {
 
 TEST(KafkaWire, ARequestThatEndsTooEarlyIsRefused) {
   for (std::size_t size = 0; size < produced.size(); ++size) {
-    EXPECT_THROW(Read<Produce>(produced.substr(0, size)), Undecodable) << size;
+    EXPECT_THROW(Read<Produce>(produced.substr(0, size)), DecodeError) << size;
   }
 }
 
 TEST(KafkaWire, WrongSizesAreRefused) {
-  EXPECT_THROW(read<std::string>(bytes_of("fff0")), Undecodable);
-  EXPECT_THROW(read<Blob>(bytes_of("7fffffff00")), Undecodable);
-  EXPECT_THROW(read<std::vector<std::string>>(bytes_of("7fffffff0000")), Undecodable);
+  EXPECT_THROW(read<std::string>(bytes_of("fff0")), DecodeError);
+  EXPECT_THROW(read<Blob>(bytes_of("7fffffff00")), DecodeError);
+  EXPECT_THROW(read<std::vector<std::string>>(bytes_of("7fffffff0000")), DecodeError);
 }
 
 TEST(KafkaBatch, ADamagedByteIsNoticed) {

@@ -23,10 +23,10 @@ int main(int argc, char** argv) {
     GatewayOutput output;
     decode(bytes, output);
     fmt::print("{}\n",
-               std::visit([&](const auto& event) { return text_of(event, quorum); }, output));
+               std::visit([&](const auto& event) { return to_string(event, quorum); }, output));
     std::fflush(stdout);
   };
   return tcp::run_process(
       argc, argv,
-      {.protocol = "octet bank", .make = make, .parse_input = parse, .tell = print_output});
+      {.protocol = "octet bank", .make = make, .parse_input = parse, .on_output = print_output});
 }

@@ -9,7 +9,7 @@
 #include <memory>
 #include <sstream>
 
-#include "runtime/tcp/node_line.h"
+#include "runtime/tcp/control_connection.h"
 #include "runtime/tcp/operator.h"
 #include "runtime/tcp/spawn.h"
 #include "stage7-crdt-bft/apps/bank/accounts.h"
@@ -31,11 +31,12 @@ constexpr std::string_view help =
 
 class Operator {
  public:
-  Operator(asio::io_context& io, const tcp::Operated& cluster)
+  Operator(asio::io_context& io, const tcp::OperatorConfig& cluster)
       : io_(io), replicas_(cluster.members) {
     for (const auto& [id, at] : cluster.controls) {
       // A replica that has restarted is honest, and must receive its behaviour again.
-      connections_[id] = std::make_unique<tcp::NodeLine>(io, at, [this, id = id] { send(id); });
+      connections_[id] =
+          std::make_unique<tcp::ControlConnection>(io, at, [this, id = id] { send(id); });
     }
   }
 
@@ -79,7 +80,7 @@ class Operator {
   void send(NodeId id) {
     const auto behaviour = behaviours_.find(id);
     if (behaviour != behaviours_.end())
-      connections_.at(id)->ask("input " + text_of(behaviour->second));
+      connections_.at(id)->ask("input " + to_string(behaviour->second));
   }
 
   asio::awaitable<void> show_accounts() {
@@ -89,7 +90,7 @@ class Operator {
       const auto behaviour = behaviours_.find(id);
       const bool is_byzantine =
           behaviour != behaviours_.end() && behaviour->second.kind != Behaviour::Kind::honest;
-      (*seen)[id].behaviour = is_byzantine ? text_of(Behaviour{behaviour->second.kind, {}}) : "";
+      (*seen)[id].behaviour = is_byzantine ? to_string(Behaviour{behaviour->second.kind, {}}) : "";
       connections_.at(id)->ask("view",
                                [=](std::string_view view) { (*seen)[id].view = parse_view(view); });
     }
@@ -100,7 +101,7 @@ class Operator {
 
   asio::io_context& io_;
   std::vector<NodeId> replicas_;
-  std::map<NodeId, std::unique_ptr<tcp::NodeLine>> connections_;
+  std::map<NodeId, std::unique_ptr<tcp::ControlConnection>> connections_;
   std::map<NodeId, Behaviour> behaviours_;
 };
 
@@ -108,7 +109,7 @@ class Operator {
 
 int main(int argc, char** argv) {
   return tcp::run_operator(argc, argv, help,
-                           [](asio::io_context& io, const tcp::Operated& cluster) {
+                           [](asio::io_context& io, const tcp::OperatorConfig& cluster) {
                              const auto console = std::make_shared<Operator>(io, cluster);
                              return [console](std::string_view line) { console->execute(line); };
                            });

@@ -12,7 +12,7 @@
 #include <tuple>
 #include <vector>
 
-#include "runtime/erase/bytes.h"
+#include "runtime/codec/bytes.h"
 #include "stage7-crdt-bft/apps/editor/server.h"
 
 namespace octet::editor {

@@ -12,9 +12,9 @@
 #include <utility>
 
 #include "runtime/clock.h"
-#include "runtime/content_of.h"
 #include "runtime/http/server.h"
 #include "runtime/process/child_process.h"
+#include "runtime/read_file.h"
 #include "stage7-crdt-bft/apps/editor/server.h"
 
 namespace octet::editor {
@@ -90,7 +90,7 @@ int main(int argc, char** argv) try {
   using namespace octet;
   if (argc != 3) throw std::runtime_error("start this test with: ./lab test editor");
   asio::io_context io(1);
-  editor::BrowserTest visit(io, content_of(argv[2]));
+  editor::BrowserTest visit(io, read_file(argv[2]));
   ChildProcess browser(
       {.command = {argv[1], "--headless", "--no-sandbox", "--disable-gpu",
                    "--remote-debugging-port=0", "--window-size=1400,900",

@@ -110,7 +110,8 @@ asio::awaitable<void> Groups::watch() {
 void Groups::poll_server(const Server& server) {
   Watched& watched = watched_[server.name];
   if (!watched.connection) {
-    watched.connection = std::make_unique<tcp::NodeLine>(io_, loopback(server.view), [] {});
+    watched.connection =
+        std::make_unique<tcp::ControlConnection>(io_, loopback(server.view), [] {});
   }
   if (!watched.connection->is_up() || server.is_paused) watched.view = nullptr;
   if (watched.connection->is_waiting()) return;

@@ -10,7 +10,7 @@
 #include <string>
 
 #include "runtime/clock.h"
-#include "runtime/tcp/node_line.h"
+#include "runtime/tcp/control_connection.h"
 #include "stage8-capstone/apps/service/application/store_client.h"
 #include "stage8-capstone/apps/service/fleet.h"
 
@@ -47,7 +47,7 @@ class Groups {
   };
 
   struct Watched {
-    std::unique_ptr<tcp::NodeLine> connection;
+    std::unique_ptr<tcp::ControlConnection> connection;
     nlohmann::json view;  // a shards::View; null if the server is down or paused
   };
 

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "runtime/process/ports.h"
-#include "runtime/resp/answers.h"
+#include "runtime/resp/replies.h"
 #include "runtime/resp/server.h"
 #include "stage8-capstone/demo/event_loop.h"
 

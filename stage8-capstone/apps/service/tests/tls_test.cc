@@ -8,8 +8,8 @@
 #include <fstream>
 #include <thread>
 
-#include "runtime/content_of.h"
 #include "runtime/http/server.h"
+#include "runtime/read_file.h"
 #include "runtime/temporary_folder.h"
 #include "stage8-capstone/apps/service/tls/terminator.h"
 #include "stage8-capstone/demo/event_loop.h"
@@ -104,7 +104,7 @@ TEST(Certificate, IsKeptUntilItExpiresOrIsDamaged) {
   const Certificate certificate{folder.path() / "tls"};
   const auto on_day = [&](std::time_t day) {
     certificate.ensure_valid(1'800'000'000 + day * 86'400);
-    return content_of(certificate.file());
+    return read_file(certificate.file());
   };
   const std::string first = on_day(0);
   EXPECT_EQ(on_day(88), first);

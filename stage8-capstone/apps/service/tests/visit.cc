@@ -12,10 +12,10 @@
 #include <utility>
 
 #include "runtime/clock.h"
-#include "runtime/content_of.h"
 #include "runtime/http/client.h"
 #include "runtime/http/server.h"
 #include "runtime/process/child_process.h"
+#include "runtime/read_file.h"
 #include "stage8-capstone/demo/event_loop.h"
 
 namespace octet::service::demo {
@@ -134,7 +134,7 @@ int main(int argc, char** argv) try {
                    .errors = Launch::Output::pipe});
   wait_until_ready(up);
   asio::io_context io(1);
-  BrowserTest visit(io, content_of(argv[3]));
+  BrowserTest visit(io, read_file(argv[3]));
   ChildProcess browser(
       {.command = {argv[2], "--headless", "--no-sandbox", "--disable-gpu",
                    "--remote-debugging-port=0", "--window-size=1400,900",

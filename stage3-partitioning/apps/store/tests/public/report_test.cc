@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "runtime/erase/json.h"
+#include "runtime/codec/json.h"
 
 namespace octet::store::demo {
 namespace {
@@ -18,7 +18,7 @@ View view_with(std::map<Slot, View::Keys> slots, std::map<Slot, View::Keys> hint
 TEST(Report, AViewIsReadAsItIsShown) {
   const View view =
       view_with({{Slot{3}, {{"a\n", {"1", "2"}}, {"", {}}}}}, {{Slot{0}, {{"b", {"3"}}}}});
-  const auto read = view_of(erase::to_json(view));
+  const auto read = view_of(codec::to_json(view));
   ASSERT_TRUE(read);
   EXPECT_EQ(read->epoch, view.epoch);
   EXPECT_EQ(read->slots, view.slots);
@@ -61,7 +61,7 @@ TEST(Report, CountsWhatHasToMove) {
 TEST(Report, IsAPage) {
   const States states = {
       {1, {true, view_with({{Slot{0}, {{"a", {"1"}}}}, {Slot{2}, {}}})}}, {2, {true, {}}}, {3, {}}};
-  EXPECT_EQ(text_of(report_of(maps, states), maps, false),
+  EXPECT_EQ(to_string(report_of(maps, states), maps, false),
             R"(map 2: 2 partitions, 2 copies of each; 3 nodes have their 4 slots
 since map 1, 2 slots with 0 keys had to move; not arrived yet: 0
 

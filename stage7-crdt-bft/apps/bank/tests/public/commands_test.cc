@@ -21,7 +21,7 @@ TEST(BankCommands, PaymentsAreReadAndMistakesRefused) {
 TEST(BankCommands, BehavioursAreReadAsTheyAreWritten) {
   for (const char* behaviour : {"honest", "silent", "wrong-replies", "equivocate 1 3"}) {
     ASSERT_TRUE(parse_behaviour(behaviour).has_value()) << behaviour;
-    EXPECT_EQ(text_of(*parse_behaviour(behaviour)), behaviour);
+    EXPECT_EQ(to_string(*parse_behaviour(behaviour)), behaviour);
   }
   for (const char* wrong : {"", "lie", "equivocate one"}) {
     EXPECT_FALSE(parse_behaviour(wrong).has_value()) << wrong;

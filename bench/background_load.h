@@ -1,0 +1,23 @@
+#pragma once
+
+namespace octet::bench {
+
+/// What everybody else's work takes of this machine's CPUs, since the object was made. Work
+/// of ours is this process's and that of its children that have ended; ask when all have.
+class BackgroundLoad {
+ public:
+  BackgroundLoad();
+
+  /// How many CPUs it kept busy, on average.
+  double cpus() const;
+
+  /// How many there are.
+  static double cpu_count();
+
+ private:
+  double since_;
+  double ours_;
+  double all_;
+};
+
+}  // namespace octet::bench

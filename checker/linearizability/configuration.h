@@ -1,0 +1,100 @@
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <unordered_map>
+#include <unordered_set>
+#include <utility>
+#include <vector>
+
+namespace octet::checker {
+
+/// One possible situation at some moment.
+template <class State, class Slots>
+struct Configuration {
+  Slots open;  // the operations that may still take effect
+  Slots due;   // those of them that must take effect before they return
+  State state{};
+  std::uint32_t last_step = 0;  // how it was reached: a number from Steps
+
+  /// Whether everything that can follow the other configuration can also follow this one. That is
+  /// so if they differ only in operations that may take effect here, but need not.
+  bool covers(const Configuration& other) const {
+    return state == other.state && other.open.is_equal_outside(open, open - due) &&
+           other.due.is_equal_outside(due, open - due);
+  }
+};
+
+/// A list of configurations without those that others cover.
+template <class Model, class Slots>
+class Configurations {
+ public:
+  using One = Configuration<typename Model::State, Slots>;
+
+  /// Returns false, and changes nothing, if another configuration covers this one.
+  bool add(One one) {
+    std::vector<std::size_t>& rivals = with_state_[one.state];
+    const auto at = [this](std::size_t position) -> One& { return all_[position]; };
+    if (std::ranges::any_of(rivals, [&](const One& rival) { return rival.covers(one); }, at)) {
+      return false;
+    }
+    const auto covered =
+        std::ranges::find_if(rivals, [&](const One& rival) { return one.covers(rival); }, at);
+    if (covered != rivals.end()) {
+      at(*covered) = std::move(one);
+    } else {
+      rivals.push_back(all_.size());
+      all_.push_back(std::move(one));
+    }
+    return true;
+  }
+
+  std::size_t size() const { return all_.size(); }
+  auto begin() { return all_.begin(); }
+  auto end() { return all_.end(); }
+
+ private:
+  struct Hash {
+    std::size_t operator()(const typename Model::State& state) const { return Model::hash(state); }
+  };
+
+  std::vector<One> all_;
+  std::unordered_map<typename Model::State, std::vector<std::size_t>, Hash> with_state_;
+};
+
+/// Remembers how each configuration was reached, as lists that share their beginnings.
+class Steps {
+ public:
+  /// Returns the number of a new list: the list `before` and one more operation. 0 is the empty
+  /// list.
+  std::uint32_t add(std::uint32_t before, std::size_t operation) {
+    all_.push_back({before, static_cast<std::uint32_t>(operation)});
+    return count();
+  }
+
+  std::uint32_t count() const { return static_cast<std::uint32_t>(all_.size()); }
+
+  /// Forgets the lists that were added last.
+  void keep(std::uint32_t count) { all_.resize(count); }
+
+  /// The operations in their order. If one occurs twice, only the last time counts.
+  std::vector<std::size_t> list(std::uint32_t number) const {
+    std::vector<std::size_t> backwards;
+    std::unordered_set<std::size_t> known;
+    for (; number != 0; number = all_[number - 1].before) {
+      const std::size_t operation = all_[number - 1].operation;
+      if (known.insert(operation).second) backwards.push_back(operation);
+    }
+    return {backwards.rbegin(), backwards.rend()};
+  }
+
+ private:
+  struct Step {
+    std::uint32_t before = 0;
+    std::uint32_t operation = 0;
+  };
+  std::vector<Step> all_;
+};
+
+}  // namespace octet::checker

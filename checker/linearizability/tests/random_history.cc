@@ -1,0 +1,127 @@
+#include "checker/linearizability/tests/random_history.h"
+
+#include <algorithm>
+
+namespace octet::checker {
+namespace {
+
+using Kind = Operation::Kind;
+
+/// Half of the values are registers.
+std::vector<Kind> kinds_of(Model model, std::uint64_t seed) {
+  switch (model) {
+    case Model::value:
+      if (seed % 2 == 0) return {Kind::read, Kind::read, Kind::write, Kind::write, Kind::cas};
+      return {Kind::get, Kind::get, Kind::put, Kind::append, Kind::append, Kind::cas};
+    case Model::queue:
+      return {Kind::enqueue, Kind::dequeue};
+    case Model::lock:
+      return {Kind::acquire, Kind::acquire, Kind::release};
+  }
+  return {};
+}
+
+}  // namespace
+
+RandomHistory::RandomHistory(Model model, std::uint64_t seed, bool unique, std::size_t long_count)
+    : random_(seed, "histories"), kinds_(kinds_of(model, seed)), unique_(unique) {
+  const std::size_t count = long_count > 0 ? long_count : 1 + random_.below(8);
+  std::vector<std::pair<std::size_t, std::size_t>> effects;
+  for (std::size_t i = 0; i < count; ++i) {
+    all_.push_back(draw(i));
+    all_.back().called = 10 * i + random_.below(30);
+    effects.emplace_back(all_.back().called + 1 + random_.below(25), i);
+  }
+  failed_.resize(count);
+  std::ranges::sort(effects);
+  Contents contents = initial_contents(model);
+  for (const auto& [when, i] : effects) happen(when, i, contents);
+  for (Operation& each : all_) {
+    if (long_count == 0) corrupt(each);
+  }
+  settle();
+}
+
+std::string_view RandomHistory::text(std::size_t number) {
+  if (unique_) return keep("<" + std::to_string(number) + ">");
+  const std::uint64_t length = 1 + random_.below(2);
+  return keep(std::string(length, static_cast<char>('a' + random_.below(2))));
+}
+
+Operation RandomHistory::draw(std::size_t number) {
+  Operation made{.client = random_.below(3), .kind = kinds_.at(random_.below(kinds_.size()))};
+  made.argument = text(number);
+  if (made.kind == Kind::cas) made.expected = random_.below(3) == 0 ? "" : text(random_.below(8));
+  return made;
+}
+
+void RandomHistory::happen(std::size_t when, std::size_t number, Contents& contents) {
+  Operation& each = all_[number];
+  const std::uint64_t end = random_.below(10);
+  failed_[number] = end == 0;
+  if (end == 0) return;
+  if (each.kind == Kind::cas && random_.below(2) == 0) each.expected = keep(contents.front());
+  if (end > 2) {
+    each.returned = when + 1 + random_.below(20);
+    observe(each, contents);
+  }
+  if (end != 1) take_effect(each, contents);
+}
+
+/// Chooses the result. A release by a client without the lock never returns.
+void RandomHistory::observe(Operation& operation, const Contents& contents) {
+  switch (operation.kind) {
+    case Kind::get:
+    case Kind::read:
+      operation.result = keep(contents.front());
+      break;
+    case Kind::cas:
+      operation.succeeded = contents.front() == operation.expected;
+      break;
+    case Kind::dequeue:
+      operation.succeeded = !contents.empty();
+      if (operation.succeeded) operation.result = keep(contents.front());
+      break;
+    case Kind::acquire:
+      operation.succeeded = contents.empty();
+      break;
+    case Kind::release:
+      if (!why_not(operation, contents).empty()) operation.returned = Operation::never;
+      break;
+    default:
+      break;
+  }
+}
+
+void RandomHistory::corrupt(Operation& operation) {
+  if (random_.below(6) != 0 || !operation.is_known()) return;
+  if (operation.kind == Kind::cas || operation.kind == Kind::acquire) {
+    operation.succeeded = !operation.succeeded;
+  }
+  if (operation.kind == Kind::get || operation.kind == Kind::read) {
+    operation.result = all_[random_.below(all_.size())].result;
+  }
+  if (operation.kind == Kind::dequeue) {
+    operation.succeeded = random_.below(3) > 0;
+    operation.result = all_[random_.below(all_.size())].argument;
+  }
+  if (operation.kind == Kind::release) operation.client = random_.below(3);
+}
+
+/// Leaves out failed operations, and gives every call and return its own time.
+void RandomHistory::settle() {
+  Operations kept;
+  for (std::size_t i = 0; i < all_.size(); ++i) {
+    if (!failed_[i]) kept.push_back(all_[i]);
+  }
+  all_ = std::move(kept);
+  std::vector<std::size_t*> times;
+  for (Operation& each : all_) {
+    times.push_back(&each.called);
+    if (each.is_known()) times.push_back(&each.returned);
+  }
+  std::ranges::stable_sort(times, {}, [](const std::size_t* time) { return *time; });
+  for (std::size_t i = 0; i < times.size(); ++i) *times[i] = i + 1;
+}
+
+}  // namespace octet::checker

@@ -1,0 +1,50 @@
+add_library(octet_grading STATIC
+  command_line.cc
+  grade.cc
+  graded_test.cc
+  registry.cc
+  runner.cc
+  shared_folder.cc
+  stage.cc
+  text.cc
+  results/outcome.cc
+  results/report.cc
+  results/results.cc
+  results/results_file.cc
+  results/results_formats.cc
+  results/scorecard.cc
+  results/violation.cc
+  sandbox/allocation_watch.cc
+  sandbox/crash_trace.cc
+  sandbox/handler_watch.cc
+  sandbox/machine.cc
+  sandbox/process_limit.cc
+  sandbox/process_tree.cc
+  sandbox/progress.cc
+  sandbox/sandbox.cc
+  sandbox/shared_memory.cc
+  sandbox/solution_memory.cc
+  sandbox/test_process.cc
+  sandbox/uncaught.cc)
+# The program's operator new. A sanitizer has its own.
+add_library(octet_own_new STATIC sandbox/operator_new.cc)
+target_link_libraries(octet_own_new PRIVATE octet_runtime octet_strict)
+target_link_libraries(octet_grading
+  PUBLIC octet_runtime GTest::gtest $<$<NOT:$<BOOL:$<TARGET_PROPERTY:SANITIZED>>>:octet_own_new>
+  PRIVATE octet_strict fmt::fmt CLI11::CLI11 nlohmann_json::nlohmann_json)
+compile_alone(octet_own_new)
+set_target_properties(octet_own_new PROPERTIES UNITY_BUILD OFF)  # stack traces leave it out by its name
+target_compile_options(octet_own_new PRIVATE -O2 -fno-omit-frame-pointer)  # a sanitizer finds callers by frame pointers
+# Stack traces show paths relative to the tree.
+target_compile_definitions(octet_grading PRIVATE OCTET_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
+set_target_properties(octet_grading PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
+
+add_subdirectory(net)
+add_subdirectory(processes)
+add_subdirectory(sealed)
+add_subdirectory(world)
+foreach(folder tests net/tests world/tests)
+  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder})  # not in a students' tree
+    add_subdirectory(${folder})
+  endif()
+endforeach()

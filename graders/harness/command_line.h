@@ -1,0 +1,49 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "graders/harness/sandbox/sandbox.h"
+#include "graders/harness/sandbox/test_process.h"
+#include "graders/harness/stage.h"
+
+namespace octet::grading {
+
+/// The options of the command line.
+struct Request {
+  int stage = 0;
+  bool list = false;
+  bool draft = false;  // the stage is unfinished, so its points need not add up
+  std::vector<std::string> parts;
+  std::vector<std::string> tests;             // patterns
+  std::vector<std::string> not_begun;         // parts that were not compiled
+  std::map<std::string, std::string> broken;  // parts that do not compile, with the first error
+  std::uint64_t seed = 1;
+  std::uint64_t seeds = 1;
+  bool together = false;  // one process runs a test with all seeds
+  double soak_minutes = 0;
+  double time_limit = 0;  // of the whole run, in minutes; 0: the default
+  std::size_t jobs = 1;
+  std::vector<std::string> json;
+  std::string junit;
+  std::string gradescope;
+  std::string solution = "starter";
+  std::string traces;  // a folder for the traces of simulated runs that fail
+  bool keep_passing = false;
+  Limits limits;
+  TestInvocation run_one;  // set in a test process only
+};
+
+/// Reads the command line. For --help or an error it prints the text itself. The result then has an
+/// exit status and no request.
+struct CommandLine {
+  std::optional<Request> request;
+  int exit_status = 0;
+};
+CommandLine read_command_line(const Stage& stage, int argc, char** argv);
+
+}  // namespace octet::grading

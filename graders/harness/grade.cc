@@ -1,0 +1,227 @@
+#include <fmt/format.h>
+#include <fnmatch.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <chrono>
+#include <cstdlib>
+#include <cstring>
+#include <exception>
+#include <list>
+#include <optional>
+#include <stdexcept>
+#include <system_error>
+
+#include "graders/harness/command_line.h"
+#include "graders/harness/registry.h"
+#include "graders/harness/results/results_file.h"
+#include "graders/harness/results/scorecard.h"
+#include "graders/harness/runner.h"
+#include "graders/harness/stage.h"
+
+namespace octet::grading {
+namespace {
+
+enum ExitStatus {
+  full_marks = 0,
+  fewer_marks = 1,
+  unusable = 2,
+  without_result = 3,
+  interrupted = 130
+};
+
+/// The requested results files. They are there before the first test runs.
+struct ResultsFiles {
+  std::list<ResultsFile> json;
+  std::optional<ResultsFile> junit;
+  std::optional<ResultsFile> gradescope;
+
+  explicit ResultsFiles(const Request& request) {
+    for (const std::string& file : request.json) json.emplace_back(file);
+    if (!request.junit.empty()) junit.emplace(request.junit);
+    if (!request.gradescope.empty()) gradescope.emplace(request.gradescope);
+  }
+
+  void write(const Results& results, bool is_final) {
+    for (ResultsFile& file : json) file.write(to_json(results), is_final);
+    if (junit) junit->write(to_junit(results), is_final);
+    if (gradescope) gradescope->write(to_gradescope(results), is_final);
+  }
+
+  void write_so_far(const Results& results) {
+    try {
+      write(results, false);
+    } catch (const std::system_error&) {
+      return;  // grading goes on, and the final write reports it
+    }
+  }
+};
+
+bool matches(const RegisteredTest& registered, const std::string& pattern) {
+  return fnmatch(pattern.c_str(), registered.name().c_str(), 0) == 0;
+}
+
+bool wanted(const RegisteredTest& registered, const Request& request) {
+  const auto is_named = [&](const std::string& pattern) { return matches(registered, pattern); };
+  return (request.parts.empty() || std::ranges::count(request.parts, registered.part->id) > 0) &&
+         (request.tests.empty() || std::ranges::any_of(request.tests, is_named));
+}
+
+/// Returns the selected tests. Throws std::invalid_argument if a part or a pattern matches no test,
+/// or if no test matches both.
+std::vector<RegisteredTest> select(const Stage& stage, const std::vector<RegisteredTest>& tests,
+                                   const Request& request) {
+  for (const std::string& id : request.parts) {
+    if (std::ranges::count(stage.parts, id, &Part::id) > 0) continue;
+    throw std::invalid_argument(fmt::format("there is no part {}", id));
+  }
+  for (const std::string& pattern : request.tests) {
+    const auto is_named = [&](const RegisteredTest& registered) {
+      return matches(registered, pattern);
+    };
+    if (std::ranges::any_of(tests, is_named)) continue;
+    throw std::invalid_argument(fmt::format("there is no test {}", pattern));
+  }
+  std::vector<RegisteredTest> selected;
+  for (const RegisteredTest& registered : tests) {
+    if (wanted(registered, request)) selected.push_back(registered);
+  }
+  if (selected.empty()) throw std::invalid_argument("no test matches all of these options");
+  return selected;
+}
+
+using Minutes = std::chrono::duration<double, std::ratio<60>>;
+using Steady = std::chrono::steady_clock;
+
+std::vector<RegisteredTest> passing(const std::vector<TestResult>& results) {
+  std::vector<RegisteredTest> tests;
+  for (const TestResult& result : results) {
+    if (result.passed()) tests.push_back(result.registered);
+  }
+  return tests;
+}
+
+/// Merges the results of a round, which ran only some of the tests, into the results of all. Both
+/// are in the stage's order. Ignores tests that the round did not finish.
+void add(std::vector<TestResult> round, std::vector<TestResult>& all) {
+  auto before = all.begin();
+  for (TestResult& result : round) {
+    if (result.seeds_left > 0) continue;
+    while (before->registered.name() != result.registered.name()) ++before;
+    result.seeds_run += before->seeds_run;
+    if (result.passed()) result.seed = before->seed;
+    *before = std::move(result);
+  }
+}
+
+/// Runs the tests in rounds, each with the next seeds, until `request.soak_minutes` are over and
+/// the round has ended. A test that has failed is not run again. Ends early if all tests have
+/// failed.
+std::optional<std::vector<TestResult>> soak_tests(const std::vector<RegisteredTest>& tests,
+                                                  const Request& request,
+                                                  const Listener& listener) {
+  const auto begin = Steady::now();
+  Request round = request;
+  auto all = run_tests(tests, round, listener);
+  while (all && Steady::now() < begin + Minutes(request.soak_minutes)) {
+    const std::vector<RegisteredTest> open = passing(*all);
+    if (open.empty()) break;
+    round.seed += request.seeds;
+    auto results = run_tests(open, round, [](const auto&) {});
+    if (!results) return std::nullopt;
+    add(std::move(*results), *all);
+    listener(*all);
+  }
+  fmt::print(stderr, "soaked for {:.1f} minutes, with seeds {} to {}\n",
+             Minutes(Steady::now() - begin).count(), request.seed, round.seed + request.seeds - 1);
+  return all;
+}
+
+/// The result of a test whose part was not compiled. Nothing if the test can run.
+std::optional<TestResult> result_without_run(const RegisteredTest& registered,
+                                             const Request& request) {
+  const auto failed = [&](PartState state, const std::string& why) {
+    return TestResult{.registered = registered,
+                      .seed = request.seed,
+                      .outcome = {.messages = {why}},
+                      .state = state};
+  };
+  const std::string& part = registered.part->id;
+  if (request.broken.contains(part)) return failed(PartState::broken, request.broken.at(part));
+  if (std::ranges::count(request.not_begun, part) > 0) {
+    return failed(PartState::not_begun, fmt::format("part {} is not begun", part));
+  }
+  if (registered.test.body != nullptr) return std::nullopt;
+  throw std::runtime_error(fmt::format("this program was linked without part {}", part));
+}
+
+int run(const Stage& stage, const std::vector<RegisteredTest>& selected, const Request& request) {
+  std::vector<RegisteredTest> tests;
+  std::vector<TestResult> not_run;
+  for (const RegisteredTest& registered : selected) {
+    const std::optional<TestResult> result = result_without_run(registered, request);
+    result ? not_run.push_back(*result) : tests.push_back(registered);
+  }
+  const auto all_results = [&](const std::vector<TestResult>& of_runs) {
+    Results all{&stage, request.solution, {}};
+    const auto part_of = [](const TestResult& result) { return result.registered.part; };
+    std::ranges::merge(of_runs, not_run, std::back_inserter(all.tests), {}, part_of, part_of);
+    return all;
+  };
+  ResultsFiles files(request);
+  const auto run_them = request.soak_minutes > 0 ? soak_tests : run_tests;
+  std::optional<std::vector<TestResult>> finished = run_them(
+      tests, request,
+      [&](const std::vector<TestResult>& so_far) { files.write_so_far(all_results(so_far)); });
+  if (!finished) {
+    fmt::print(stderr, "interrupted; results files have the tests that had finished\n");
+    return interrupted;
+  }
+  const Results results = all_results(*finished);
+  const bool colour = isatty(STDOUT_FILENO) != 0 && !std::getenv("NO_COLOR");
+  fmt::print("{}", scorecard(results, {.colour = colour}));
+  std::fflush(stdout);
+  files.write(results, true);
+  if (!results.machine_fault().empty()) return without_result;
+  return results.has_full_marks() ? full_marks : fewer_marks;
+}
+
+/// Where the machine hides no processes, a solution can read the command lines of all others.
+void hide_arguments(int argc, char** argv) {
+  for (int i = 1; i < argc; ++i) std::memset(argv[i], 0, std::strlen(argv[i]));
+}
+
+int refuse(const Stage& stage, const char* why, const char* where_to_look) {
+  fmt::print(stderr, "grade: {} (see ./lab grade {} {})\n", why, stage.number, where_to_look);
+  return unusable;
+}
+
+}  // namespace
+
+int grade(const Stage& stage, int argc, char** argv) {
+  const CommandLine line = read_command_line(stage, argc, argv);
+  if (!line.request) return line.exit_status;
+  const Request& request = *line.request;
+  if (!request.run_one.worker.empty()) hide_arguments(argc, argv);
+  if (!request.run_one.test.empty()) run_in_this_process(request.run_one);
+
+  if (const std::string flaw = find_error(stage, graded_tests()); !flaw.empty() && !request.draft) {
+    fmt::print(stderr, "grade: the declaration of stage {} is wrong: {}\n", stage.number, flaw);
+    return unusable;
+  }
+  try {
+    const std::vector<RegisteredTest> tests =
+        select(stage, assign_to_parts(stage, graded_tests()), request);
+    if (request.list) {
+      fmt::print("{}", listing(tests));
+      return full_marks;
+    }
+    return run(stage, tests, request);
+  } catch (const std::invalid_argument& unknown) {
+    return refuse(stage, unknown.what(), "--list");
+  } catch (const std::exception& problem) {
+    return refuse(stage, problem.what(), "--help");
+  }
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,75 @@
+#include "graders/harness/graded_test.h"
+
+#include <utility>
+
+#include "graders/harness/results/report.h"
+#include "graders/harness/sandbox/test_process.h"
+#include "graders/harness/sandbox/uncaught.h"
+#include "runtime/check.h"
+#include "runtime/random.h"
+
+namespace octet::grading {
+namespace {
+
+LogRedirect::Listener log_listener;
+
+void report_violation(const Failed& failed) {
+  Report* const mine = report();
+  if (mine == nullptr || mine->failures.count > 0) return;  // the first failure counts
+  mine->property.set(failed.property);
+  for (const NodeId node : failed.mentions.nodes) mine->nodes.add() = node.value;
+  for (const std::string& value : failed.mentions.values) mine->values.add().set(value);
+}
+
+}  // namespace
+
+std::vector<GradedTest>& graded_tests() {
+  static std::vector<GradedTest> tests;
+  return tests;
+}
+
+std::uint64_t seed() {
+  const std::uint64_t seed = current_invocation().seed;
+  std::uint64_t unset = 0;
+  if (report() != nullptr) report()->fingerprint.compare_exchange_strong(unset, mix(seed));
+  return seed;
+}
+
+void log_step(std::string line) {
+  if (log_listener) return log_listener(line);
+  if (Report* const mine = report()) mine->steps.add().set(line);
+}
+
+LogRedirect::LogRedirect(Listener listener)
+    : before_(std::exchange(log_listener, std::move(listener))) {}
+
+LogRedirect::~LogRedirect() {
+  log_listener = std::move(before_);
+}
+
+void fail(const Description& message, std::string property) {
+  throw Failed(message, std::move(property));
+}
+
+namespace detail {
+
+Registration::Registration(GradedTest test) {
+  graded_tests().push_back(std::move(test));
+}
+
+void run_body(void (*body)(), const char* file, int line) {
+  try {
+    body();
+  } catch (const Failed& failed) {
+    report_violation(failed);
+    ADD_FAILURE_AT(file, line) << failed.what();
+  } catch (const NotWritten& unwritten) {
+    ADD_FAILURE_AT(file, line) << unwritten.what();
+  } catch (...) {
+    ADD_FAILURE_AT(file, line) << describe_current_exception();
+  }
+}
+
+}  // namespace detail
+
+}  // namespace octet::grading

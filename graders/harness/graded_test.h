@@ -1,0 +1,85 @@
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include <cstdint>
+#include <functional>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "runtime/description.h"
+
+/// A graded test is a GoogleTest test with points and a claim:
+///
+///     GRADED_TEST(Framing, OneByteAtATime, 3, "frames do not depend on how TCP cuts them (F1)") {
+///       EXPECT_EQ(decode_in_pieces(bytes, 1), frames) << "...";
+///     }
+///
+/// The suite decides to which part of the stage the test belongs (stage.h). Each graded test runs
+/// in its own process, with limits, so a solution cannot disturb another test.
+namespace octet::grading {
+
+struct GradedTest {
+  std::string suite;
+  std::string name;
+  int points = 0;
+  std::string claim;
+  std::string file = {};
+  void (*body)() = nullptr;  // for a test that plays the scenarios of others again
+};
+
+/// All graded tests of this program. The tests of one file are in the order of their definition.
+std::vector<GradedTest>& graded_tests();
+
+/// The seed of this run. The same seed gives the same run.
+std::uint64_t seed();
+
+/// Adds a step to the log of this test, which is printed if the test fails. A line says what one
+/// participant does, in the present tense: log_step("client 1 sends 3 of 9 bytes").
+void log_step(std::string line);
+
+/// Redirects log_step() to a listener while the object lives. For one thread.
+class LogRedirect {
+ public:
+  using Listener = std::function<void(const std::string&)>;
+  explicit LogRedirect(Listener listener);
+  ~LogRedirect();
+  LogRedirect(const LogRedirect&) = delete;
+  LogRedirect& operator=(const LogRedirect&) = delete;
+
+ private:
+  Listener before_;
+};
+
+/// Ends the test as failed. Helpers throw it through fail().
+struct Failed : std::runtime_error {
+  Failed(const Description& message, std::string violated)
+      : std::runtime_error(message), mentions(message.mentions), property(std::move(violated)) {}
+
+  Mentions mentions;
+  std::string property;
+};
+
+/// The results have the nodes and values of the message, the rule that it cites, and `property`.
+[[noreturn]] void fail(const Description& message, std::string property = {});
+
+namespace detail {
+struct Registration {
+  explicit Registration(GradedTest test);
+};
+/// Runs the body of a test, and turns an exception into a readable failure.
+void run_body(void (*body)(), const char* file, int line);
+}  // namespace detail
+
+}  // namespace octet::grading
+
+#define GRADED_TEST(Suite, Name, points, claim)                                      \
+  static void Suite##_##Name##_body();                                               \
+  static const ::octet::grading::detail::Registration Suite##_##Name##_registration( \
+      {#Suite, #Name, points, claim, __FILE__, &Suite##_##Name##_body});             \
+  TEST(Suite, Name) {                                                                \
+    ::octet::grading::detail::run_body(&Suite##_##Name##_body, __FILE__, __LINE__);  \
+  }                                                                                  \
+  static void Suite##_##Name##_body()

@@ -1,0 +1,46 @@
+#include "graders/harness/net/bytes.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "runtime/count_of.h"
+
+namespace octet::grading {
+namespace {
+
+std::string escaped(char c) {
+  constexpr std::string_view special = "\r\n\t\"\\";
+  constexpr std::string_view letters = "rnt\"\\";
+  if (const auto position = special.find(c); position != special.npos)
+    return {'\\', letters[position]};
+  if (c >= ' ' && c <= '~') return std::string(1, c);
+  return fmt::format("\\x{:02x}", static_cast<unsigned char>(c));
+}
+
+}  // namespace
+
+std::string show(std::string_view bytes, std::size_t max) {
+  std::string text = "\"";
+  for (const char c : bytes.substr(0, max)) text += escaped(c);
+  text += '"';
+  if (bytes.size() > max) text += fmt::format("... ({} bytes)", bytes.size());
+  return text;
+}
+
+std::string difference(std::string_view came, std::string_view expected) {
+  if (came == expected) return {};
+  const std::size_t shorter = std::min(came.size(), expected.size());
+  const auto [at, _] =
+      std::mismatch(came.begin(), came.begin() + static_cast<long>(shorter), expected.begin());
+  const auto same = static_cast<std::size_t>(at - came.begin());
+  if (same == came.size()) return fmt::format("only {} of {} bytes came", same, expected.size());
+  if (same == expected.size()) {
+    return fmt::format("after the expected {} came {}", count_of(same, "byte"),
+                       show(came.substr(same)));
+  }
+  return fmt::format("from byte {} on came {}, expected {}", same + 1, show(came.substr(same)),
+                     show(expected.substr(same)));
+}
+
+}  // namespace octet::grading

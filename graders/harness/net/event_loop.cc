@@ -1,0 +1,125 @@
+#include "graders/harness/net/event_loop.h"
+
+#include <fmt/format.h>
+#include <poll.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+#include <vector>
+
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/proc.h"
+#include "graders/harness/net/sealing.h"
+#include "graders/harness/net/tcp_table.h"
+#include "graders/harness/sandbox/machine.h"
+
+namespace octet::grading {
+namespace {
+
+using namespace std::chrono_literals;
+
+// After this many handlers in one settle(), the handlers run in an endless loop.
+constexpr int too_many_handlers = 300'000;
+
+// How many times in a row there must be nothing to do, with a moment in between. The kernel needs
+// such a moment to wake the reader of arrived bytes, and nothing shows it.
+constexpr int idle_polls = 3;
+constexpr int moment_ms = 1;
+
+constexpr auto enough_time = 30s;
+
+/// In sealed grading, the solution is another process. The network may have connections of others.
+bool kernel_is_busy_for(pid_t solution) {
+  if (sealing != nullptr) {
+    return std::ranges::any_of(tcp_table(), [&](const TcpEnd& end) {
+      return has_bytes_in_flight(end) &&
+             (end.inode == 0 || has_socket(getpid(), end.inode) || has_socket(solution, end.inode));
+    });
+  }
+  const std::vector<int> descriptors = descriptors_of(getpid());
+  return std::any_of(descriptors.begin(), descriptors.end(), [](int descriptor) {
+    const auto end = tcp_end_of(descriptor);
+    return end && has_bytes_in_flight(*end);
+  });
+}
+
+/// Decides whether nothing is left to do, by looking several times.
+class IdleDetector {
+ public:
+  explicit IdleDetector(pid_t solution) : solution_(solution) {}
+  bool now(bool others_ran) {
+    const bool busy = others_ran || kernel_is_busy_for(solution_);
+    if (busy && std::chrono::steady_clock::now() - start_ < enough_time) {
+      looks_ = 0;
+    } else if (++looks_ == idle_polls) {
+      return true;
+    }
+    poll(nullptr, 0, moment_ms);
+    return false;
+  }
+  void disturb() { looks_ = 0; }
+
+ private:
+  pid_t solution_;
+  int looks_ = 0;
+  std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
+};
+
+}  // namespace
+
+EventLoop::EventLoop() : loop_(sealing != nullptr ? sealing->make_loop() : make_loop()) {
+  depend_on(Need::sockets);
+}
+
+/// True if a thread of the solution runs, or has run since the last call.
+bool EventLoop::others_ran() {
+  const pid_t first = loop_->process();
+  const std::vector<ThreadState> before = std::exchange(others_, threads_of(first));
+  std::erase_if(others_, [&](const ThreadState& thread) { return thread.id == first; });
+  const auto is_awake = [](const ThreadState& thread) { return thread.state != 'S'; };
+  return others_ != before || std::ranges::any_of(others_, is_awake);
+}
+
+void EventLoop::run_until(std::string_view what, const std::function<bool()>& done) {
+  IdleDetector quiet(loop_->process());
+  int handlers = 0;
+  while (!done()) {
+    if (run_ready(1)) {
+      quiet.disturb();
+      if (++handlers < too_many_handlers) continue;
+      fail(fmt::format("waited for {}; handlers run in an endless loop", what));
+    }
+    if (quiet.now(others_ran()) && !done()) {
+      fail(
+          fmt::format("waited for {}, but nothing is left to do: no handler is ready, and no byte "
+                      "is in flight",
+                      what));
+    }
+  }
+}
+
+void EventLoop::settle() {
+  IdleDetector quiet(loop_->process());
+  for (int handlers = 0; handlers < too_many_handlers;) {
+    if (const int ran = loop_->run(too_many_handlers - handlers); ran > 0) {
+      quiet.disturb();
+      handlers += ran;
+    } else if (quiet.now(others_ran())) {
+      return;
+    }
+  }
+  fail("handlers run in an endless loop: one of them starts the next without waiting");
+}
+
+void EventLoop::advance(Clock::duration by) {
+  log_step(fmt::format("the clock moves by {} ms",
+                       std::chrono::duration<double, std::milli>(by).count()));
+  if (others_ran()) settle();
+  loop_->move_clock(by);
+  run_until("the timers", [&] { return loop_->has_looked(); });
+  settle();
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,188 @@
+#include "graders/harness/net/hosted.h"
+
+#include <fcntl.h>
+#include <malloc.h>
+#include <signal.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <asio/buffer.hpp>
+#include <asio/posix/stream_descriptor.hpp>
+#include <asio/read.hpp>
+#include <asio/write.hpp>
+#include <cstdlib>
+#include <cstring>
+#include <exception>
+#include <new>
+#include <string_view>
+
+#include "graders/harness/net/loop.h"
+#include "graders/harness/net/proc.h"
+#include "graders/harness/sandbox/allocation_watch.h"
+#include "graders/harness/sandbox/sanitizers.h"
+#include "graders/harness/sandbox/shared_memory.h"
+#include "graders/harness/sandbox/uncaught.h"
+#include "runtime/check.h"
+
+namespace octet::grading {
+namespace {
+
+// The state of this process, for handlers that take no arguments.
+HostedState* hosted = nullptr;
+
+void note(std::string_view message) {
+  const std::size_t size = std::min(message.size(), hosted->message.size() - 1);
+  std::memcpy(hosted->message.data(), message.data(), size);
+}
+
+/// Notes the current exception.
+void note_exception(const char* where) {
+  try {
+    throw;
+  } catch (const NotWritten& unwritten) {
+    hosted->not_written = true;
+    note(unwritten.what());
+  } catch (...) {
+    note(where + (": " + describe_current_exception()));
+  }
+}
+
+[[noreturn]] void on_terminate() {
+  if (std::current_exception() && hosted->message[0] == '\0') {
+    note_exception("one of its threads or destructors");
+  }
+  std::abort();
+}
+
+/// Ends the process at once, because other exit handlers belong to the test.
+void on_exit_called(int status, void*) {
+  hosted->exited = true;
+  _exit(status);
+}
+
+/// Closes all inherited descriptors except the output and `control`, which gets the lowest number.
+int close_inherited(int control) {
+  constexpr int kept = 3;
+  if (control != kept) dup2(control, kept);
+  close_from(kept + 1);
+  return kept;
+}
+
+void limit_memory(std::size_t more) {
+  if (sanitized()) return;  // a sanitizer reserves terabytes
+  // Each arena reserves 64 MB of addresses, and by default there are eight for each core.
+  constexpr int max_arenas = 8;
+  mallopt(M_ARENA_MAX, max_arenas);
+  rlimit limit = {};
+  getrlimit(RLIMIT_AS, &limit);
+  const rlim_t max = bytes_of(getpid(), "status", "VmSize") + more;
+  limit.rlim_cur = std::min(max, limit.rlim_max);
+  setrlimit(RLIMIT_AS, &limit);
+}
+
+void prepare_server_process(HostedState& state, std::size_t memory_limit) {
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  prctl(PR_SET_THP_DISABLE, 1, 0, 0, 0);  // or one written byte could count as 2 MB
+  hosted = &state;
+  std::set_terminate(on_terminate);
+  on_exit(on_exit_called, nullptr);
+  signal(SIGPIPE, SIG_DFL);
+  limit_memory(memory_limit);
+  Clock::follow(&state.clock);
+}
+
+/// Answers the test's commands on the server's own event loop.
+class Control {
+ public:
+  Control(asio::io_context& io, int descriptor, std::function<void()> serve_judge,
+          std::function<void()> stop_server)
+      : io_(io),
+        channel_(io, descriptor),
+        serve_judge_(std::move(serve_judge)),
+        stop_server_(std::move(stop_server)) {
+    answer(ready);
+    listen();
+  }
+
+ private:
+  void answer(char command) { asio::write(channel_, asio::buffer(&command, 1)); }
+
+  void listen() {
+    asio::async_read(channel_, asio::buffer(&command_, 1),
+                     [this](const asio::error_code& error, std::size_t) {
+                       if (!error) obey();
+                     });
+  }
+
+  void obey() {
+    if (command_ == stop) {
+      // From here on, only the server may keep the event loop alive.
+      channel_.close();
+      return stop_server_();
+    }
+    if (command_ == grading::serve_judge) {
+      serve_judge_();
+      return listen();
+    }
+    kick(io_, [this] {
+      malloc_trim(0);  // otherwise freed memory could count as the server's
+      hosted->largest_allocation = allocations_.largest();
+      hosted->live_allocations = allocations_.live();
+      answer(look_at_clock);
+      listen();
+    });
+  }
+
+  AllocationWatch allocations_;
+  asio::io_context& io_;
+  asio::posix::stream_descriptor channel_;
+  std::function<void()> serve_judge_;
+  std::function<void()> stop_server_;
+  char command_ = 0;
+};
+
+void serve(const StartServer& start, HostedState& state, int control) {
+  const char* where = "its constructor";
+  try {
+    asio::io_context io;
+    HostedServer server = start(io);
+    where = "a handler";
+    state.port = server.port;
+    bool stopped = false;
+    const Control commands(io, control, server.serve_judge, [&] {
+      stopped = true;
+      server.stop();
+    });
+    io.run();
+    if (!stopped) return note("its io_context was stopped, although stop() had not been called");
+    where = "its destructor";
+    server = {};
+  } catch (...) {
+    return note_exception(where);
+  }
+  state.finished = true;
+}
+
+}  // namespace
+
+std::shared_ptr<HostedState> share_state(Descriptor& memory) {
+  memory = make_shared_memory("server", sizeof(HostedState));
+  return {new (&find_state(memory.number())) HostedState,
+          [](HostedState* state) { munmap(state, sizeof(HostedState)); }};
+}
+
+HostedState& find_state(int memory) {
+  return *static_cast<HostedState*>(map_shared_memory(memory, sizeof(HostedState)));
+}
+
+void host(const StartServer& start, HostedState& state, int control, std::size_t memory_limit) {
+  control = close_inherited(control);
+  prepare_server_process(state, memory_limit);
+  serve(start, state, control);
+  _exit(state.finished ? 0 : 1);
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,31 @@
+#include "graders/harness/net/leaks.h"
+
+#include <fmt/format.h>
+
+#include <chrono>
+#include <cstdint>
+
+#include "graders/harness/graded_test.h"
+
+namespace octet::grading {
+
+void expect_no_leak(ServerProcess& server, std::string_view what,
+                    const std::function<void()>& visit) {
+  constexpr int visits_per_round = 80;
+  constexpr int max_rounds = 15;
+  const std::int64_t at_start = server.live_allocations();
+  std::int64_t live = at_start;
+  for (int round = 0; round < max_rounds; ++round) {
+    for (int i = 0; i < visits_per_round; ++i) visit();
+    server.advance(std::chrono::seconds(59));  // after a minute, it may close idle connections
+    const std::int64_t before = live;
+    live = server.live_allocations();
+    if (live - before < visits_per_round / 2) return;
+  }
+  fail(
+      fmt::format("expected {} to forget {}; after {} visits, it has not freed {} allocations. "
+                  "Look for a container that only grows, or a cycle of shared_ptr",
+                  server.name(), what, max_rounds * visits_per_round, live - at_start));
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,73 @@
+#include "graders/harness/net/loop.h"
+
+#include <sys/timerfd.h>
+#include <unistd.h>
+
+#include <asio/post.hpp>
+#include <atomic>
+#include <cstdint>
+
+#include "graders/harness/net/proc.h"
+#include "graders/harness/sandbox/allocation_watch.h"
+
+namespace octet::grading {
+namespace {
+
+class LocalLoop final : public Loop {
+ public:
+  LocalLoop() { Clock::follow(&virtual_time_); }
+  ~LocalLoop() override { Clock::follow(nullptr); }
+
+  asio::io_context& io() override { return io_; }
+
+  int run(int max) override {
+    if (io_.stopped()) io_.restart();
+    int handlers = 0;
+    while (handlers < max && io_.poll_one() > 0) ++handlers;
+    return handlers;
+  }
+
+  bool has_work() override {
+    if (io_.stopped()) io_.restart();
+    io_.poll();
+    return !io_.stopped();
+  }
+
+  void move_clock(Clock::duration by) override {
+    virtual_time_ += by.count();
+    has_looked_ = false;
+    kick(io_, [this] { has_looked_ = true; });
+  }
+
+  bool has_looked() override { return has_looked_; }
+  pid_t process() override { return getpid(); }
+
+ private:
+  AllocationWatch spoils_freed_memory_;
+  std::atomic<std::int64_t> virtual_time_ = Clock::duration(std::chrono::hours(1)).count();
+  bool has_looked_ = true;
+  asio::io_context io_;
+};
+
+void wake_every_loop() {
+  const itimerspec at_once = {.it_interval = {}, .it_value = {.tv_sec = 0, .tv_nsec = 1}};
+  for (const int timer : timerfds_of(getpid())) timerfd_settime(timer, 0, &at_once, nullptr);
+}
+
+}  // namespace
+
+std::unique_ptr<Loop> make_loop() {
+  return std::make_unique<LocalLoop>();
+}
+
+void kick(asio::io_context& io, std::function<void()> looked) {
+  wake_every_loop();
+  // A new timer before all others makes the loop check them, too.
+  const auto first = std::make_shared<Timer>(io, Clock::time_point{});
+  first->async_wait([first, &io, looked = std::move(looked)](const asio::error_code&) {
+    // The due timers come after this one in the queue, and a posted handler comes after them.
+    asio::post(io, looked);
+  });
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,273 @@
+#include "graders/harness/net/server_process.h"
+
+#include <fmt/format.h>
+#include <poll.h>
+#include <signal.h>
+#include <sys/resource.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstring>
+#include <system_error>
+#include <utility>
+
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/hosted.h"
+#include "graders/harness/net/proc.h"
+#include "graders/harness/net/sealing.h"
+#include "graders/harness/net/tcp_table.h"
+#include "graders/harness/sandbox/crash_trace.h"
+#include "graders/harness/sandbox/machine.h"
+#include "graders/harness/sandbox/process_limit.h"
+#include "graders/harness/sandbox/process_tree.h"
+
+namespace octet::grading {
+namespace {
+
+using namespace std::chrono_literals;
+
+// A server that uses more CPU time than this while nothing happens has a mistake.
+constexpr auto max_idle_cpu = 1s;
+
+// Shorter than the usual window. Here a window that is too short can only miss a mistake.
+constexpr auto settle_window = 50ms;
+
+/// The process of the server may have written anything there, also a text without an end.
+std::string said_by(const HostedState& state) {
+  return {state.message.data(), strnlen(state.message.data(), state.message.size())};
+}
+
+std::string describe_end(int status, const HostedState& state) {
+  if (state.message[0] != '\0') return said_by(state);
+  if (WIFSIGNALED(status)) {
+    return fmt::format("it was killed by {}", signal_name(WTERMSIG(status)));
+  }
+  if (state.finished) return "it has stopped";
+  return fmt::format("it called {}({})", state.exited ? "exit" : "_exit", WEXITSTATUS(status));
+}
+
+std::string describe(Watchdog::Reason why) {
+  switch (why) {
+    case Watchdog::Reason::ended:
+      return "has ended";
+    case Watchdog::Reason::idle:
+      return "is idle: every thread sleeps and nothing will wake it";
+    case Watchdog::Reason::busy:
+      return "is in an endless loop: it used 3 s of CPU time without any progress";
+    case Watchdog::Reason::paused:
+      return "has stopped itself with SIGSTOP";
+    case Watchdog::Reason::stuck:
+      return "neither ran nor slept for 30 s";
+  }
+  return {};
+}
+
+}  // namespace
+
+ServerProcess::ServerProcess(StartServer start, Options options)
+    : name_(std::move(options.name)), memory_limit_(options.memory_limit) {
+  depend_on(Need::sockets);
+  this->start(start);
+  Watchdog watchdog(*this);
+  while (!answered(ready)) watchdog.wait_or_give_up(control_, POLLIN, name_ + " did not start");
+  if (!sealed_) port_ = state_->port;
+  expect_own_port();
+  log_step(fmt::format("{} starts", name_));
+}
+
+/// A solution could name the port of a server that belongs to the test.
+void ServerProcess::expect_own_port() {
+  for (const TcpEnd& end : tcp_table()) {
+    const bool is_named = end.remote_port == 0 && end.local_port == port_;
+    if (!is_named || has_socket(pid_, end.inode)) continue;
+    if (ended()) return;  // its sockets are gone, and the test will say why
+    fail(fmt::format("{} names port {}, but another process listens there", name_, port_));
+  }
+}
+
+void ServerProcess::start(const StartServer& start) {
+  std::array<int, 2> ends = {};
+  if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
+    throw std::system_error(errno, std::generic_category(), "socketpair");
+  }
+  control_ = ends[0];
+  Descriptor memory;
+  state_ = share_state(memory);
+  if (sealing != nullptr) {
+    sealed_ = sealing->serve_in_worker(*this, ends[1], memory.number(), memory_limit_);
+    pid_ = sealed_->pid();
+    started_ = sealed_->started();
+  } else {
+    pid_ = started_ = fork();
+    if (pid_ < 0) throw std::system_error(errno, std::generic_category(), "fork");
+    if (pid_ == 0) host(start, *state_, ends[1], memory_limit_);
+  }
+  close(ends[1]);
+  if (sealed_) port_ = sealed_->start(start);
+}
+
+ServerProcess::~ServerProcess() {
+  if (!ended()) {
+    kill(pid_, SIGKILL);
+    waitpid(started_, nullptr, 0);
+  }
+  if (control_ >= 0) close(control_);
+}
+
+void ServerProcess::command(char request) {
+  if (::send(control_, &request, 1, MSG_NOSIGNAL) != 1) {
+    settle();  // says how it ended
+    fail(fmt::format("the test cannot reach {}", name_));
+  }
+}
+
+bool ServerProcess::answered(char request) {
+  char answer = 0;
+  const ssize_t size = recv(control_, &answer, 1, MSG_DONTWAIT);
+  if (size == 0) close(std::exchange(control_, -1));  // the process is about to end
+  return size == 1 && answer == request;
+}
+
+void ServerProcess::advance(Clock::duration by) {
+  log_step(fmt::format("the clock moves by {} ms",
+                       std::chrono::duration<double, std::milli>(by).count()));
+  settle();
+  state_->clock += by.count();
+  look_at_clock();
+  settle();
+}
+
+void ServerProcess::look_at_clock() {
+  command(grading::look_at_clock);
+  Watchdog watchdog(*this);
+  while (!answered(grading::look_at_clock)) {
+    watchdog.wait_or_give_up(control_, POLLIN, name_ + " did not react when the clock moved");
+  }
+}
+
+void ServerProcess::stop() {
+  log_step(fmt::format("{} is told to stop", name_));
+  command(grading::stop);
+  if (sealed_) sealed_->stop();
+  Watchdog watchdog(*this);
+  while (!ended()) {
+    const auto over = watchdog.wait(-1, 0);
+    if (!over || *over == Watchdog::Reason::ended) continue;
+    give_up(*over, fmt::format("after stop() the event loop of {} still has work to do: an "
+                               "operation was not cancelled",
+                               name_));
+  }
+  if (!state_->finished) give_up(Watchdog::Reason::ended, fmt::format("{} did not stop", name_));
+}
+
+std::optional<std::string> ServerProcess::ended() {
+  int status = 0;
+  const int wait_if_ending = is_ending(pid_) ? 0 : WNOHANG;
+  if (!status_ && waitpid(started_, &status, wait_if_ending) == started_) {
+    status_ = sealed_ ? sealed_->ended(status) : status;
+  }
+  if (!status_) return std::nullopt;
+  return describe_end(*status_, *state_);
+}
+
+void ServerProcess::settle() {
+  do {
+    wait_until_idle();
+  } while (sealed_ && sealed_->run_beside());
+}
+
+void ServerProcess::wait_until_idle() {
+  Watchdog watchdog(*this, settle_window);
+  while (!watchdog.server_is_ticking()) {
+    const auto over = watchdog.wait(-1, 0);
+    if (over == Watchdog::Reason::idle) return;
+    if (over) give_up(*over, fmt::format("{} does not come to rest", name_));
+  }
+}
+
+void ServerProcess::expect_idle() {
+  Watchdog watchdog(*this, settle_window);
+  const auto cpu = cpu_time_of(pid_);
+  while (!watchdog.server_is_ticking()) {
+    const auto over = watchdog.wait(-1, 0);
+    if (over == Watchdog::Reason::idle) return;
+    if (over) give_up(*over, fmt::format("{} does not come to rest", name_));
+    if (cpu_time_of(pid_) - cpu > max_idle_cpu) {
+      fail(
+          fmt::format("{} keeps the CPU busy although nothing happens: a loop polls instead "
+                      "of waiting",
+                      name_));
+    }
+  }
+}
+
+void ServerProcess::pause() {
+  is_paused_ = true;
+  kill(pid_, SIGSTOP);
+  const auto running = [](const ThreadState& thread) { return thread.state != 'T'; };
+  for (;;) {
+    const auto threads = threads_of(pid_);
+    if (std::none_of(threads.begin(), threads.end(), running) || ended()) return;
+  }
+}
+
+void ServerProcess::resume() {
+  kill(pid_, SIGCONT);
+  is_paused_ = false;
+}
+
+bool ServerProcess::has_paused_itself() const {
+  return !is_paused_ && is_paused(pid_);
+}
+
+void ServerProcess::limit_descriptors(std::optional<std::size_t> more) {
+  rlimit limit = {};
+  getrlimit(RLIMIT_NOFILE, &limit);
+  if (more) {
+    // The system limits the highest number, so count the free numbers from below.
+    const std::vector<int> open = descriptors_of(pid_);
+    std::size_t free = 0;
+    int next = 0;
+    while (free < *more || std::binary_search(open.begin(), open.end(), next)) {
+      if (!std::binary_search(open.begin(), open.end(), next)) ++free;
+      ++next;
+    }
+    limit.rlim_cur = static_cast<rlim_t>(next);
+  }
+  limit_process(pid_, RLIMIT_NOFILE, limit);
+}
+
+std::size_t ServerProcess::open_descriptors() const {
+  return descriptors_of(pid_).size();
+}
+
+std::size_t ServerProcess::memory() {
+  look_at_clock();
+  return memory_.taken_by(pid_);
+}
+
+std::size_t ServerProcess::peak_memory() const {
+  return memory_.peak_taken_by(pid_);
+}
+
+std::size_t ServerProcess::largest_allocation() {
+  look_at_clock();
+  return state_->largest_allocation;
+}
+
+std::int64_t ServerProcess::live_allocations() {
+  look_at_clock();
+  return state_->live_allocations;
+}
+
+void ServerProcess::give_up(Watchdog::Reason why, const std::string& what) {
+  if (state_->not_written) fail(said_by(*state_));
+  if (why == Watchdog::Reason::ended) fail(fmt::format("{}: {}", what, *ended()));
+  fail(fmt::format("{}; {} {}", what, name_, describe(why)));
+}
+
+}  // namespace octet::grading

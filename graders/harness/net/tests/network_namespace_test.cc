@@ -1,0 +1,29 @@
+#include "graders/harness/net/network_namespace.h"
+
+#include <gtest/gtest.h>
+#include <sched.h>
+#include <unistd.h>
+
+#include <system_error>
+
+namespace octet::grading {
+namespace {
+
+/// A user without a number can make no network. The status is 1 if enter_network_namespace() says
+/// so.
+[[noreturn]] void enter_as_nobody() {
+  if (unshare(CLONE_NEWUSER) != 0) _exit(1);  // this machine has no such users
+  try {
+    enter_network_namespace();
+  } catch (const std::system_error&) {
+    _exit(1);
+  }
+  _exit(0);
+}
+
+TEST(OwnNetwork, AFailureIsReported) {
+  EXPECT_EXIT(enter_as_nobody(), testing::ExitedWithCode(1), "");
+}
+
+}  // namespace
+}  // namespace octet::grading

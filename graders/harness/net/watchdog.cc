@@ -1,0 +1,51 @@
+#include "graders/harness/net/watchdog.h"
+
+#include <poll.h>
+
+#include "graders/harness/net/server_process.h"
+
+namespace octet::grading {
+namespace {
+
+using namespace std::chrono_literals;
+
+// The time between two looks at the process. An event on the socket ends the wait at once.
+constexpr int poll_interval_ms = 4;
+constexpr int max_polls = 7'500;  // 30 s, if nobody stops this process meanwhile
+
+// More than any correct answer takes, even with sanitizers. This is the server's own CPU
+// time, so a busy machine makes no difference.
+constexpr auto enough_cpu = 3s;
+
+}  // namespace
+
+Watchdog::Watchdog(ServerProcess& server, std::chrono::milliseconds window)
+    : server_(&server), watch_(server.pid(), server.port(), window) {
+  progress();
+}
+
+std::optional<Watchdog::Reason> Watchdog::wait(int socket, short events) {
+  pollfd interest{.fd = socket, .events = events, .revents = 0};
+  poll(&interest, 1, poll_interval_ms);
+  if (interest.revents & events) return std::nullopt;
+  if (server_->ended()) return Reason::ended;
+  if (server_->has_paused_itself()) return Reason::paused;
+  if (watch_.sample()) return Reason::idle;
+  if (cpu_time_of(server_->pid()) - cpu_ > enough_cpu) return Reason::busy;
+  if (++polls_ > max_polls) return Reason::stuck;
+  return std::nullopt;
+}
+
+void Watchdog::wait_or_give_up(int socket, short events, const std::string& what) {
+  if (reason_) server_->give_up(*reason_, what);
+  reason_ = wait(socket, events);
+}
+
+void Watchdog::progress() {
+  reason_.reset();
+  watch_.restart();
+  cpu_ = cpu_time_of(server_->pid());
+  polls_ = 0;
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,153 @@
+#include "graders/harness/net/wire.h"
+
+#include <fmt/format.h>
+#include <poll.h>
+#include <sys/socket.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/bytes.h"
+#include "runtime/count_of.h"
+
+/// How a wire receives.
+namespace octet::grading {
+namespace {
+
+constexpr std::size_t unlimited = 64 << 10;  // bytes of one recv
+
+}  // namespace
+
+Wire::Input Wire::take(std::size_t max) {
+  std::array<char, unlimited> chunk;
+  const ssize_t size = ::recv(socket_.number(), chunk.data(), std::min(max, chunk.size()), 0);
+  if (size > 0) {
+    buffer_.append(chunk.data(), static_cast<std::size_t>(size));
+    taken_ += static_cast<std::uint64_t>(size);
+    return Input::bytes;
+  }
+  if (size == 0) return Input::end;
+  if (errno == EAGAIN || errno == EINTR) return Input::nothing;
+  was_reset_ = true;
+  return Input::reset;
+}
+
+/// Receives at most `max` bytes until enough() is true. `what` describes them in a failure.
+void Wire::take_until(const std::string& what, std::size_t max,
+                      const std::function<bool()>& enough) {
+  Watchdog watchdog(*server_);
+  while (!enough()) {
+    const Input input = take(max - buffer_.size());
+    if (input == Input::bytes) {
+      watchdog.progress();
+      continue;
+    }
+    const std::string waited =
+        fmt::format("{} waited for {}; {}", name_, what, describe_received());
+    if (input != Input::nothing) fail_at_end(input, waited);
+    watchdog.wait_or_give_up(socket_.number(), POLLIN, waited);
+  }
+}
+
+std::string Wire::describe_received() const {
+  if (buffer_.empty()) return "nothing came";
+  return fmt::format("{} came: {}", count_of(buffer_.size(), "byte"), show(buffer_));
+}
+
+std::string Wire::hand_out(std::size_t count) {
+  std::string bytes = buffer_.substr(0, count);
+  buffer_.erase(0, count);
+  log_step(fmt::format("{} receives {}", name_, show(bytes)));
+  return bytes;
+}
+
+std::string Wire::receive(std::size_t count) {
+  take_until(count_of(count, "byte"), count, [&] { return buffer_.size() >= count; });
+  return hand_out(count);
+}
+
+std::string Wire::receive_until(std::string_view delimiter) {
+  std::size_t end = std::string::npos;
+  take_until(fmt::format("bytes up to {}", show(delimiter)), std::string::npos, [&] {
+    end = buffer_.find(delimiter);
+    return end != std::string::npos;
+  });
+  return hand_out(end + delimiter.size());
+}
+
+void Wire::expect(std::string_view bytes) {
+  const auto as_expected = [&] {
+    const std::size_t size = std::min(buffer_.size(), bytes.size());
+    return std::string_view(buffer_).substr(0, size) == bytes.substr(0, size);
+  };
+  take_until(show(bytes), bytes.size(),
+             [&] { return buffer_.size() >= bytes.size() || !as_expected(); });
+  if (!as_expected()) {
+    fail(fmt::format("{} expected {}; {}", name_, show(bytes),
+                     difference(buffer_, bytes.substr(0, buffer_.size()))));
+  }
+  hand_out(bytes.size());
+}
+
+void Wire::expect_silence() {
+  server_->settle();
+  const Input input = buffer_.empty() ? take(unlimited) : Input::bytes;
+  switch (input) {
+    case Input::nothing:
+      return log_step(fmt::format("{} receives nothing more", name_));
+    case Input::bytes:
+      fail(fmt::format("{} expected nothing to come; {}", name_, describe_received()));
+    default:
+      fail_at_end(input, fmt::format("{} expected nothing to happen", name_));
+  }
+}
+
+void Wire::expect_close_after(std::string_view rest) {
+  Watchdog watchdog(*server_);
+  const auto wanted = [&] {
+    return rest.empty() ? fmt::format("{} waited for the connection to close", name_)
+                        : fmt::format("{} waited for {} and then for the connection to close",
+                                      name_, show(rest));
+  };
+  for (;;) {
+    const Input input = take(unlimited);
+    if (input == Input::bytes) {
+      watchdog.progress();
+      const std::string_view came = buffer_;
+      if (came.size() <= rest.size() && came == rest.substr(0, came.size())) continue;
+      fail(fmt::format("{}; {}", wanted(), difference(came, rest)));
+    }
+    if (input == Input::end && buffer_ == rest) break;
+    if (input == Input::reset && rest.empty() && buffer_.empty()) break;
+    if (input != Input::nothing) {
+      fail_at_end(input, fmt::format("{}; {}", wanted(), describe_received()));
+    }
+    watchdog.wait_or_give_up(
+        socket_.number(), POLLIN,
+        fmt::format("{}; {}, and it stays open", wanted(), describe_received()));
+  }
+  if (!rest.empty()) hand_out(rest.size());
+  if (const auto end = server_->ended()) server_->give_up(Watchdog::Reason::ended, wanted());
+  log_step(fmt::format("{} sees the server close the connection", name_));
+}
+
+std::string Wire::receive_all() {
+  Watchdog watchdog(*server_);
+  for (;;) {
+    const Input input = take(unlimited);
+    if (input == Input::end || input == Input::reset) break;
+    if (input == Input::bytes) {
+      watchdog.progress();
+      continue;
+    }
+    watchdog.wait_or_give_up(socket_.number(), POLLIN,
+                             fmt::format("{} waited for the connection to close; {}, and it "
+                                         "stays open",
+                                         name_, describe_received()));
+  }
+  return hand_out(buffer_.size());
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,110 @@
+#pragma once
+
+#include <fmt/format.h>
+
+#include "graders/harness/calls.h"
+#include "graders/harness/graded_test.h"
+#include "graders/harness/node_lists.h"
+#include "graders/harness/processes/processes.h"
+
+namespace octet::grading {
+
+/// Keeps a store of real processes busy with calls while a nemesis injects faults. A derived class
+/// makes the calls and checks their results. `What` and `Output` are as in Calls.
+template <class What, class Output>
+class Workload {
+ public:
+  virtual ~Workload() = default;
+
+  Processes& processes() { return processes_; }
+  const std::vector<NodeId>& servers() const { return servers_; }
+  /// The nodes that take calls. They may be servers, too.
+  const std::vector<NodeId>& clients() const { return clients_; }
+
+  /// Starts all nodes, and calls the nemesis once in each round. After each round all faults end,
+  /// and each client must complete `calls` new calls. A slow machine runs fewer rounds, with the
+  /// same verdict.
+  void run(std::size_t max_rounds, std::size_t calls,
+           const std::function<void(std::size_t round)>& nemesis) {
+    recover(calls);
+    const auto deadline = processes_.now() + std::chrono::seconds(15);
+    const auto has_time = [&] { return !is_slow_ && processes_.now() < deadline; };
+    for (std::size_t round = 0; round < 2 || (round < max_rounds && has_time()); ++round) {
+      nemesis(round);
+      recover(calls);
+    }
+  }
+
+ protected:
+  /// `rule` is the number of the liveness rule.
+  Workload(std::vector<NodeId> servers, std::vector<NodeId> clients, std::string rule,
+           Random random)
+      : servers_(std::move(servers)),
+        clients_(std::move(clients)),
+        rule_(std::move(rule)),
+        processes_({.protocol = "octet store",
+                    .nodes = joined(servers_, without(clients_, servers_)),
+                    .make = [this](NodeId id) { return make(id); },
+                    .name = [this](NodeId id) { return name(id); },
+                    .on_start = [this](NodeId id) { on_start(id); },
+                    .on_output = [this](NodeId id, const Bytes& bytes) { on_output(id, bytes); }},
+                   random) {}
+
+  virtual std::unique_ptr<AnyNode> make(NodeId id) const = 0;
+  virtual std::string name(NodeId id) const = 0;
+  virtual void on_start(NodeId id) = 0;
+  /// Returns whether the call has succeeded.
+  virtual bool on_end(NodeId id, std::size_t call, const Output& output) = 0;
+  virtual void scale_timeouts(int factor) = 0;
+  virtual void check_after_round() const {}
+
+  Calls<Processes, What, Output>& calls() { return calls_; }
+
+  /// Fails the test after 30 seconds. Requires that all faults are over.
+  void wait_until(const std::function<bool()>& condition, const std::string& what) {
+    if (processes_.run_until(condition, [this] { slow_down(); })) return;
+    fail(fmt::format(
+        "expected that {} within 30 s, because all processes run and are connected ({})", what,
+        rule_));
+  }
+
+ private:
+  void on_output(NodeId id, const Bytes& bytes) {
+    Output output;
+    decode(bytes, output);
+    const std::uint64_t number = std::visit([](const auto& end) { return end.number; }, output);
+    const auto call = calls_.end(id, number, output);
+    if (!call) fail(fmt::format("{} ends call {}, which is not in flight", name(id), number));
+    if (on_end(id, *call, output) && *call >= first_counted_) ++completed_[id];
+  }
+
+  void recover(std::size_t calls) {
+    processes_.heal_all();
+    first_counted_ = calls_.size();
+    completed_.clear();
+    const auto is_done = [&](NodeId id) { return completed_[id] >= calls; };
+    wait_until([&] { return std::ranges::all_of(clients_, is_done); },
+               fmt::format("each client completes {} more calls", calls));
+    check_after_round();
+  }
+
+  /// Restarts the servers with longer timeouts, because replies may be late on a busy machine.
+  void slow_down() {
+    log_step("no progress on this busy machine: timeouts are four times as long now");
+    is_slow_ = true;
+    scale_timeouts(4);
+    processes_.kill(servers_);
+    processes_.heal_all();
+  }
+
+  std::vector<NodeId> servers_;
+  std::vector<NodeId> clients_;
+  std::string rule_;
+  Processes processes_;
+  Calls<Processes, What, Output> calls_{processes_};
+  bool is_slow_ = false;
+  std::size_t first_counted_ = 0;            // the first call after the last fault
+  std::map<NodeId, std::size_t> completed_;  // of the calls since then
+};
+
+}  // namespace octet::grading

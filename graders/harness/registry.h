@@ -1,0 +1,33 @@
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "graders/harness/graded_test.h"
+#include "graders/harness/stage.h"
+
+namespace octet::grading {
+
+/// A graded test with its part.
+struct RegisteredTest {
+  GradedTest test;
+  const Part* part = nullptr;
+  int number_in_part = 0;  // from 1
+
+  std::string name() const { return test.suite + "." + test.name; }
+};
+
+/// Adds those of these tests to graded_tests() that this program was not linked with. They have no
+/// body, but results can name them.
+void declare_tests(const std::vector<GradedTest>& all);
+
+/// All graded tests in the order in which a student meets them: by part, by suite, and in a suite
+/// by file. resp_test.cc comes before resp_limits_test.cc, which continues it.
+std::vector<RegisteredTest> assign_to_parts(const Stage& stage,
+                                            const std::vector<GradedTest>& tests);
+
+/// Says what is wrong with the stage: a suite in no part or in two, a part whose tests do not add
+/// up to its points, or a stage whose core is not worth 100 points. Empty if all is right.
+std::string find_error(const Stage& stage, const std::vector<GradedTest>& tests);
+
+}  // namespace octet::grading

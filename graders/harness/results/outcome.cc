@@ -1,0 +1,351 @@
+#include "graders/harness/results/outcome.h"
+
+#include <fmt/format.h>
+#include <signal.h>
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <limits>
+#include <nlohmann/json.hpp>
+#include <stdexcept>
+#include <utility>
+
+#include "graders/harness/results/violation_json.h"
+#include "graders/harness/results/work_json.h"
+#include "graders/harness/sandbox/crash_trace.h"
+#include "graders/harness/sandbox/machine.h"
+#include "graders/harness/sandbox/poison.h"
+#include "graders/harness/sandbox/sanitizers.h"
+#include "graders/harness/sandbox/test_process.h"
+#include "graders/harness/sandbox/uncaught.h"
+#include "graders/harness/text.h"
+#include "runtime/codec/json.h"
+#include "runtime/descriptor.h"
+#include "runtime/untrusted_text.h"
+
+namespace octet::grading {
+namespace {
+
+std::string megabytes(std::size_t bytes) {
+  return fmt::format("{} MiB", bytes >> 20);
+}
+
+std::string seconds_of(std::chrono::seconds time) {
+  return count_of(static_cast<std::size_t>(time.count()), "second");
+}
+
+bool is_sanitizer_report(const SandboxResult& result) {
+  return sanitized() && WIFEXITED(result.status) && WEXITSTATUS(result.status) == sanitizer_exit;
+}
+
+/// Where a sanitizer's report begins, of this process or of one that it forked; npos if there is
+/// none.
+std::size_t begin_of_sanitizer_report(const std::string& text) {
+  if (!sanitized()) return std::string::npos;
+  std::size_t headline = std::string::npos;
+  for (const char* const sign :
+       {"ERROR: ", "runtime error: ", "WARNING: Thread", "hard rss limit"}) {
+    headline = std::min(headline, text.find(sign));
+  }
+  return headline == std::string::npos ? headline : text.rfind('\n', headline) + 1;
+}
+
+/// Where on stderr the system's own explanation begins: a sanitizer's report, or the line that was
+/// printed before an abort. The end of the text if there is no explanation.
+std::size_t begin_of_abort_message(const std::string& text, const SandboxResult& result) {
+  const std::size_t report = begin_of_sanitizer_report(text);
+  if (report != std::string::npos) return report;
+  const bool aborted = WIFSIGNALED(result.status) && WTERMSIG(result.status) == SIGABRT;
+  const std::string_view line = last_lines(text, 1);
+  return aborted ? static_cast<std::size_t>(line.data() - text.data()) : text.size();
+}
+
+std::string abort_message(const SandboxResult& result) {
+  const std::string text = result.standard_error.text();
+  return printable(
+      first_lines(std::string_view(text).substr(begin_of_abort_message(text, result)), 25));
+}
+
+std::string aborted(const Report& report, const SandboxResult& result) {
+  if (report.uncaught.length > 0) return printable(report.uncaught.get());
+  const std::string words = abort_message(result);
+  return words.empty() ? "aborted (SIGABRT)" : "aborted (SIGABRT): " + words;
+}
+
+bool is_out_of_cpu(const SandboxResult& result, const Limits& limits) {
+  if (!WIFSIGNALED(result.status)) return false;
+  const int signal = WTERMSIG(result.status);
+  return signal == SIGXCPU ||
+         (signal == SIGKILL && result.cpu_seconds >= static_cast<double>(limits.cpu.count()));
+}
+
+bool has_timed_out(const SandboxResult& result, const Limits& limits) {
+  return result.hit_handler_limit || result.hit_sleep_limit || result.hit_wall_limit ||
+         is_out_of_cpu(result, limits);
+}
+
+std::string killed(int signal, const Report& report, const SandboxResult& result) {
+  if (signal == SIGABRT) return aborted(report, result);
+  return "killed by " + signal_name(signal);
+}
+
+/// Why the end of the process is a failure. Empty if it is not.
+std::string abnormal_exit(const Report& report, const SandboxResult& result, const Limits& limits) {
+  if (result.hit_handler_limit) {
+    return fmt::format("one call of a handler used {} of CPU time: probably an endless loop",
+                       seconds_of(limits.handler));
+  }
+  if (result.hit_sleep_limit) {
+    return fmt::format(
+        "handlers slept for {}: a handler must not wait, because nothing else happens before it "
+        "returns",
+        seconds_of(limits.sleep));
+  }
+  if (result.hit_output_limit) {
+    return "printed more than " + megabytes(limits.output) + " and was stopped";
+  }
+  if (result.paused_itself) return "the solution stopped itself with SIGSTOP";
+  if (result.hit_wall_limit) {
+    return fmt::format(
+        "not finished after {:.0f} seconds, {:.1f} of them at work: it probably waits forever",
+        std::chrono::duration<double>(limits.wall).count(), result.cpu_seconds);
+  }
+  if (is_out_of_cpu(result, limits)) {
+    return fmt::format("used all of its {} of CPU time: probably an endless loop",
+                       seconds_of(limits.cpu));
+  }
+  if (WIFSIGNALED(result.status)) return killed(WTERMSIG(result.status), report, result);
+  const int status = WEXITSTATUS(result.status);
+  if (is_sanitizer_report(result)) return "a sanitizer found: " + abort_message(result);
+  if (!report.finished || status != finished_exit) {
+    return fmt::format("the solution ended the process: exit({})", status);
+  }
+  if (result.left_behind > 0) {
+    return count_of(result.left_behind, "process was", "processes were") +
+           " still running after the test had ended";
+  }
+  return {};
+}
+
+/// Removes the line "Failed" with which GoogleTest begins a message that is no comparison.
+std::string in_plain_words(std::string message, const Limits& limits) {
+  constexpr std::string_view filler = "Failed\n";
+  if (message.starts_with(filler)) message.erase(0, filler.size());
+  if (message.starts_with(out_of_memory)) {
+    message.insert(std::min(message.find('\n'), message.size()),
+                   ": a process may use " + megabytes(limits.memory));
+  }
+  return message;
+}
+
+/// The place in the simulated run where the process ended.
+std::string position_in_run(const Report& report) {
+  const sim::Progress& at = report.progress;
+  if (!at.in_handler || report.finished) return {};
+  if (at.now_ns < 0)
+    return fmt::format("\nin a handler of node {}, in the model checker", codec::id_text(at.node));
+  return fmt::format("\nin a handler of node {}, at {:.6f} s of the run with seed {}",
+                     codec::id_text(at.node), static_cast<double>(at.now_ns) / 1e9, at.seed);
+}
+
+/// In sealed mode the solution's process crashes, and the test process ends in the same way. So the
+/// functions of the first come before those of the second.
+std::vector<std::string> trace_of(const Report& report, const std::vector<std::string>& worker) {
+  constexpr std::size_t longest_part = 1'000;  // the name of a template can have megabytes
+  std::vector<std::string> trace;
+  const auto add = [&](const std::vector<std::string>& frames) {
+    for (const std::string& frame : frames) {
+      const std::size_t position = frame.rfind(" at ");
+      trace.push_back(printable(shortened(frame.substr(0, position), longest_part) +
+                                shortened(frame.substr(position), longest_part)));
+    }
+  };
+  if (!worker.empty()) add(symbolise(report.worker_crash, report.worker_load_address, worker));
+  const std::size_t of_worker = trace.size();
+  report.crashes.visit([&](const Report::Crash& crash) {
+    if (trace.size() > of_worker) return;  // only the first crash matters
+    add(symbolise(crash, report.load_address));
+  });
+  return trace;
+}
+
+/// The outermost function of the solution in a trace: the one that did not return.
+std::string function_called(const std::vector<std::string>& trace) {
+  std::string function;
+  for (const std::string& frame : trace) {
+    const std::size_t at = frame.rfind(" at ");
+    if (frame.compare(at, 12, " at graders/") == 0) break;
+    function = frame.substr(0, at);
+  }
+  return function;
+}
+
+Violation violation_of(const Report& report, const std::string& message) {
+  Violation violation{.property = printable(report.property.get())};
+  violation.rule = cited_rule(message + violation.property);
+  report.nodes.visit([&](std::uint32_t node) { violation.nodes.push_back(node); });
+  report.values.visit(
+      [&](const Report::Line& value) { violation.values.push_back(printable(value.get())); });
+  return violation;
+}
+
+std::string printed_by(const SandboxResult& result) {
+  std::string text = result.standard_output.text();
+  if (!text.empty() && text.back() != '\n') text += '\n';
+  const std::string error = result.standard_error.text();
+  return printable(text + error.substr(0, begin_of_abort_message(error, result)));
+}
+
+bool shows(const Outcome& outcome, std::uint64_t bytes) {
+  const auto has_number = [&](const std::string& text) { return poison::is_in(text, bytes); };
+  return std::ranges::any_of(outcome.messages, has_number) ||
+         std::ranges::any_of(outcome.steps, has_number);
+}
+
+void look_for_memory_errors(const Report& report, Outcome& outcome) {
+  const bool shows_freed = shows(outcome, poison::freed);
+  outcome.suspects_memory = !sanitized() && (shows_freed || report.runs_differ);
+  const auto explain = [&](std::uint64_t bytes, const char* source) {
+    outcome.messages.push_back(
+        fmt::format("the number {} or {} comes from {}", bytes, bytes >> 32, source));
+  };
+  if (shows_freed) explain(poison::freed, "freed memory");
+  if (shows(outcome, poison::uninitialised))
+    explain(poison::uninitialised, "an uninitialised variable");
+}
+
+/// If a process died in a simulated run, the number of the handler that ended it, and otherwise 0.
+/// A run that had failed before can be replayed up to that failure, so it has no such handler.
+std::uint64_t fatal_handler(const Report& report) {
+  if (report.finished) return 0;
+  if (report.known.length > 0) return std::numeric_limits<std::uint64_t>::max();
+  return report.progress.in_handler ? report.progress.handlers : 0;
+}
+
+/// Runs the test in a process and judges it. Returns its fatal handler. Throws std::runtime_error
+/// after a fault of the machine.
+std::uint64_t run_test_process(const TestInvocation& invocation, const Limits& limits,
+                               Outcome& outcome) {
+  int descriptor = -1;
+  Report* const report = make_report(descriptor);
+  const Descriptor owner(descriptor);
+  std::vector<std::string> arguments{"grader",
+                                     "--run-one",
+                                     invocation.test,
+                                     "--seed",
+                                     std::to_string(invocation.seed),
+                                     "--seeds",
+                                     std::to_string(invocation.seeds),
+                                     "--fatal-handler",
+                                     std::to_string(invocation.fatal_handler),
+                                     "--report-descriptor",
+                                     std::to_string(descriptor)};
+  if (!invocation.traces.empty()) {
+    arguments.insert(arguments.end(),
+                     {"--traces", invocation.traces, "--replay", invocation.replay});
+  }
+  if (invocation.keep_passing) arguments.emplace_back("--keep-passing");
+  if (invocation.verdict_only) arguments.emplace_back("--verdict-only");
+  for (const std::string& word : invocation.worker) arguments.push_back("--worker=" + word);
+  const SandboxResult result = run_in_sandbox(arguments, descriptor, *report, limits);
+  if (invocation.verdict_only)
+    report->crashes.count = 0;  // it takes a second to name their functions
+  outcome = outcome_of(*report, result, limits, invocation.worker);
+  probe_machine({.needs = report->needs,
+                 .has_failed = !outcome.passed,
+                 .has_timed_out = has_timed_out(result, limits)});
+  // A judge starts the solution only after it has noted its own process.
+  if (!invocation.worker.empty() && report->test_process == 0) {
+    throw std::runtime_error("the judge did not start: " + abort_message(result));
+  }
+  return fatal_handler(*report);
+}
+
+/// A process that a handler has ended logs no counterexample. `rerun` comes from an equal process,
+/// which stopped the run before that handler.
+void add_counterexample(Outcome rerun, Outcome& outcome) {
+  outcome.steps = std::move(rerun.steps);
+  outcome.steps_left_out = rerun.steps_left_out;
+  outcome.trace_file = std::move(rerun.trace_file);
+  outcome.events = rerun.events;
+  outcome.violation = std::move(rerun.violation);
+  const std::string& message = rerun.messages.front();
+  const bool names_handler = message.find("does not return from") != std::string::npos;
+  if (names_handler) outcome.messages.insert(outcome.messages.begin(), message);
+}
+
+}  // namespace
+
+Outcome no_result(const std::string& reason) {
+  return {.no_result = true, .messages = {printable(reason)}};
+}
+
+Outcome outcome_of(const Report& report, const SandboxResult& result, const Limits& limits,
+                   const std::vector<std::string>& worker) {
+  Outcome outcome;
+  report.failures.visit([&](const Report::Message& message) {
+    outcome.messages.push_back(in_plain_words(printable(message.get()), limits));
+  });
+  if (const std::string reason = abnormal_exit(report, result, limits); !reason.empty()) {
+    outcome.messages.push_back(in_plain_words(reason, limits) + position_in_run(report));
+  }
+  if (!report.finished && report.known.length > 0) {
+    outcome.messages.insert(outcome.messages.begin(), printable(report.known.get()));
+    outcome.messages.back().insert(0, "then, in a run with fewer faults: ");
+  }
+  outcome.passed = outcome.messages.empty();
+  const bool in_fork =
+      begin_of_sanitizer_report(result.standard_error.text()) != std::string::npos &&
+      !is_sanitizer_report(result);
+  if (!outcome.passed && in_fork) {
+    outcome.messages.push_back("a sanitizer found: " + abort_message(result));
+  }
+  if (!outcome.passed) outcome.trace = trace_of(report, worker);
+  if (!outcome.passed) outcome.violation = violation_of(report, outcome.messages.front());
+  for (const std::string& message : outcome.messages) {
+    if (message.starts_with(out_of_memory)) outcome.exhausted = first_lines(message, 1);
+  }
+  if (result.hit_output_limit) outcome.exhausted = abnormal_exit(report, result, limits);
+  if (has_timed_out(result, limits)) outcome.endless = function_called(outcome.trace);
+  report.steps.visit(
+      [&](const Report::Line& line) { outcome.steps.push_back(printable(line.get())); });
+  outcome.steps_left_out = report.steps.left_out();
+  outcome.printed = printed_by(result);
+  outcome.trace_file = printable(report.trace_file.get());
+  outcome.events = report.events;
+  outcome.fingerprint = report.fingerprint;
+  outcome.seconds = result.wall_seconds;
+  outcome.cpu_seconds = result.cpu_seconds;
+  outcome.work = report.work;
+  if (!outcome.passed) look_for_memory_errors(report, outcome);
+  return outcome;
+}
+
+Outcome run_test(TestInvocation invocation, const Limits& limits) try {
+  Outcome outcome;
+  const std::uint64_t fatal = run_test_process(invocation, limits, outcome);
+  if (fatal == 0 || invocation.verdict_only) return outcome;
+  invocation.fatal_handler = fatal;
+  Outcome rerun;
+  const bool is_told = run_test_process(invocation, limits, rerun) == 0 && !rerun.passed;
+  if (is_told) add_counterexample(std::move(rerun), outcome);
+  return outcome;
+} catch (const std::runtime_error& fault) {
+  return no_result(fault.what());
+}
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Outcome, passed, messages, trace, steps, steps_left_out, printed,
+                                   trace_file, events, fingerprint, endless, seconds, cpu_seconds,
+                                   work, violation, exhausted, no_result, suspects_memory)
+
+std::string encode(const Outcome& outcome) {
+  return nlohmann::json(outcome).dump();
+}
+
+Outcome decode(const std::string& text) {
+  const nlohmann::json json = nlohmann::json::parse(text, nullptr, false);
+  if (!json.is_discarded()) return json.get<Outcome>();
+  return no_result("the grader's own process for this test died");
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,53 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "graders/harness/results/report.h"
+#include "graders/harness/results/violation.h"
+#include "graders/harness/sandbox/sandbox.h"
+#include "graders/harness/sandbox/test_process.h"
+#include "runtime/sim/work.h"
+
+namespace octet::grading {
+
+/// The outcome of one run of one test, in words. All texts are printable.
+struct Outcome {
+  bool passed = false;
+  bool no_result = false;                  // the machine could not judge it
+  std::vector<std::string> messages = {};  // why it did not pass
+  std::vector<std::string> trace = {};     // the functions of a crash, innermost first
+  std::vector<std::string> steps = {};     // the lines of log_step(), without numbers
+  std::size_t steps_left_out = 0;          // lines missing after the first Report::first_steps
+  std::string printed = {};                // output of the solution on stdout and stderr
+  std::string trace_file = {};             // the trace of the failing run, if there is one
+  std::uint64_t events = 0;                // of that run; 0 if there is none
+  std::uint64_t fingerprint = 0;           // equal with every seed if the test is not randomised
+  std::string endless = {};                // the function that did not return, if one did not
+  bool suspects_memory = false;            // the address sanitizer may explain the failure
+  Violation violation = {};                // of the first message
+  std::string exhausted = {};              // the message about the limit on memory or output
+  double seconds = 0;
+  double cpu_seconds = 0;  // CPU time of the solution and of the test itself
+  sim::Work work = {};     // of its simulated runs
+};
+
+/// The outcome of a test that the machine could not judge.
+Outcome no_result(const std::string& reason);
+
+/// Decides whether the test passed. It passes only if the grader's own code ran to its end and
+/// recorded no failure, the process ended as the grader ends it, and no child process is left.
+/// `worker` is the command that ran the solution (TestInvocation).
+Outcome outcome_of(const Report& report, const SandboxResult& result, const Limits& limits,
+                   const std::vector<std::string>& worker = {});
+
+/// Runs one test in a sandbox and judges it. A fault of the machine gives no result. Only a process
+/// that may call run_in_sandbox() may call this.
+Outcome run_test(TestInvocation invocation, const Limits& limits);
+
+/// Encodes an outcome for the pipe from the supervisor to the runner.
+std::string encode(const Outcome& outcome);
+Outcome decode(const std::string& text);
+
+}  // namespace octet::grading

@@ -1,0 +1,150 @@
+#include "graders/harness/results/results.h"
+
+#include <fmt/format.h>
+#include <algorithm>
+
+namespace octet::grading {
+namespace {
+
+constexpr std::string_view not_written = "not written yet: ";
+
+std::string_view flag_of(std::string_view solution) {
+  return solution == "reference" ? " --reference" : "";
+}
+
+template <class Chosen>
+Points sum_of(const std::vector<TestResult>& tests, const Chosen& is_chosen) {
+  Points points;
+  for (const TestResult& result : tests) {
+    if (!is_chosen(*result.registered.part)) continue;
+    points.score += result.score();
+    points.max += result.registered.test.points;
+  }
+  return points;
+}
+
+Points points_of(const Results& results, bool challenge) {
+  return sum_of(results.tests, [&](const Part& part) { return part.challenge == challenge; });
+}
+
+}  // namespace
+
+Points Results::points_of(const Part& part) const {
+  return sum_of(tests, [&](const Part& other) { return &other == &part; });
+}
+
+int Results::score() const {
+  return grading::points_of(*this, false).score;
+}
+
+int Results::max_score() const {
+  return grading::points_of(*this, false).max;
+}
+
+int Results::bonus() const {
+  return grading::points_of(*this, true).score;
+}
+
+int Results::max_bonus() const {
+  return grading::points_of(*this, true).max;
+}
+
+std::size_t Results::unfinished() const {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(tests, [](const TestResult& test) { return test.seeds_left > 0; }));
+}
+
+std::string incomplete(const Results& results) {
+  const std::size_t count = results.unfinished();
+  if (count == 0) return {};
+  return fmt::format("; incomplete: {} of {} {} not finished", count,
+                     count_of(results.tests.size(), "test", "tests"), count == 1 ? "has" : "have");
+}
+
+bool Results::has_full_marks() const {
+  const Points deciding = grading::points_of(*this, only_challenges());
+  return deciding.score == deciding.max;
+}
+
+std::string Results::machine_fault() const {
+  for (const TestResult& test : tests) {
+    if (test.outcome.no_result) return test.outcome.messages.front();
+  }
+  return {};
+}
+
+const char* to_string(PartState state) {
+  if (state == PartState::compiled) return "compiled";
+  return state == PartState::not_begun ? "not begun" : "does not compile";
+}
+
+std::string failure_text(const TestResult& result) {
+  std::string text;
+  for (const std::string& message : result.outcome.messages) text += message + "\n";
+  for (const std::string& frame : result.outcome.trace) text += "  in " + frame + "\n";
+  return text;
+}
+
+std::vector<std::string> numbered_steps(const Outcome& outcome) {
+  const std::vector<std::string>& steps = outcome.steps;
+  const bool is_run = outcome.events > 0;  // its events have numbers already
+  std::vector<std::string> lines;
+  std::size_t left_out = 0;
+  for (std::size_t i = 0; i < steps.size();) {
+    if (i == Report::first_steps && outcome.steps_left_out > 0) {
+      left_out = outcome.steps_left_out;
+      lines.push_back(fmt::format("     ... {} left out ...", count_of(left_out, "line", "lines")));
+    }
+    const std::size_t end = i < Report::first_steps
+                                ? std::min<std::size_t>(Report::first_steps, steps.size())
+                                : steps.size();
+    std::size_t next = i + 1;
+    while (next < end && steps[next] == steps[i]) ++next;
+    const std::string times = next - i > 1 ? fmt::format(" ({} times)", next - i) : "";
+    const std::string number = is_run ? "" : fmt::format("{:4} ", left_out + i + 1);
+    lines.push_back(number + steps[i] + times);
+    i = next;
+  }
+  return lines;
+}
+
+std::string grade_command(const Results& results, std::string_view options) {
+  return fmt::format("./lab grade {} {}{}", results.stage->number, options,
+                     flag_of(results.solution));
+}
+
+std::string again_command(const Results& results, const TestResult& result) {
+  const char* const sanitizer = result.outcome.suspects_memory ? " --sanitizer address" : "";
+  return grade_command(results, fmt::format("--test {} --seed {}{}", result.registered.name(),
+                                            result.seed, sanitizer));
+}
+
+std::string replay_command(int stage, std::string_view solution, const TestInvocation& invocation) {
+  return fmt::format("./lab replay {} {} --seed {}{}", stage, invocation.test, invocation.seed,
+                     flag_of(solution));
+}
+
+std::string missing_code(const TestResult& result) {
+  for (const std::string& message : result.outcome.messages) {
+    const std::size_t begin = message.find(not_written);
+    if (begin == std::string::npos) continue;
+    const std::size_t position = begin + not_written.size();
+    return message.substr(position, message.find_first_of(" \n", position) - position);
+  }
+  return {};
+}
+
+std::string full_output(const Results& results, const TestResult& result) {
+  std::string text = result.registered.test.claim + "\n";
+  if (result.passed()) return text;
+  if (result.outcome.no_result) text += "no result: ";
+  text += failure_text(result);
+  if (!result.outcome.steps.empty()) text += "the counterexample:\n";
+  for (const std::string& line : numbered_steps(result.outcome)) text += line + "\n";
+  if (!result.outcome.printed.empty()) {
+    text += fmt::format("it printed:\n{}\n", last_lines(result.outcome.printed, printed_lines));
+  }
+  return text + "run it again: " + again_command(results, result) + "\n";
+}
+
+}  // namespace octet::grading

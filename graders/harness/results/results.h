@@ -1,0 +1,94 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "graders/harness/registry.h"
+#include "graders/harness/results/outcome.h"
+
+namespace octet::grading {
+
+/// Whether the program has the code of a part. Otherwise its tests fail without a run.
+enum class PartState { compiled, not_begun, broken };
+
+/// The result of one graded test with all its seeds.
+struct TestResult {
+  RegisteredTest registered;
+  std::uint64_t seed = 1;  // the first seed that failed, or the first seed if all passed
+  std::uint64_t seeds_run = 0;
+  std::uint64_t seeds_left = 0;  // while the grader runs, or if it was stopped
+  Outcome outcome;               // of the run with this seed
+  PartState state = PartState::compiled;
+
+  bool passed() const { return outcome.passed; }
+  int score() const { return passed() ? registered.test.points : 0; }
+};
+
+struct Points {
+  int score = 0;
+  int max = 0;
+};
+
+struct Results {
+  const Stage* stage = nullptr;
+  std::string solution;
+  std::vector<TestResult> tests;  // in the stage's order
+
+  Points points_of(const Part& part) const;  // of its tests that were selected
+  int score() const;                         // of core parts
+  int max_score() const;                     // of the core tests that were selected
+  int bonus() const;                         // of challenge parts
+  int max_bonus() const;
+
+  /// Whether only challenges were graded. Then they decide about full marks.
+  bool only_challenges() const { return max_score() == 0; }
+
+  /// How many tests have not finished: the grader still runs, or was stopped.
+  std::size_t unfinished() const;
+  bool has_full_marks() const;
+
+  /// Why the first test without a result has none. Unless this is empty, the run has no score.
+  std::string machine_fault() const;
+};
+
+/// "compiled", "not begun" or "does not compile".
+const char* to_string(PartState state);
+
+/// How many lines of a test's own output a report shows.
+inline constexpr std::size_t printed_lines = 10;
+
+/// Why a test failed, without its counterexample.
+std::string failure_text(const TestResult& result);
+
+/// The logged steps as numbered lines; the numbers of a simulated run are those of its events. Says
+/// where lines are left out, and joins equal lines in a row.
+std::vector<std::string> numbered_steps(const Outcome& outcome);
+
+/// The command that grades the same solution with these options.
+std::string grade_command(const Results& results, std::string_view options);
+
+/// The command that runs this test again with its seed.
+std::string again_command(const Results& results, const TestResult& result);
+
+/// The command that prints a run of the simulator step by step.
+std::string replay_command(int stage, std::string_view solution, const TestInvocation& invocation);
+
+/// The location of YOUR_CODE_HERE ("stage1-sockets/starter/echo/frame_codec.cc:12") if the test
+/// failed because of it.
+std::string missing_code(const TestResult& result);
+
+/// Everything about a test as plain text: messages, trace, counterexample, printed output and the
+/// command.
+std::string full_output(const Results& results, const TestResult& result);
+
+/// "; incomplete: 3 of 20 tests have not finished". Empty if all have.
+std::string incomplete(const Results& results);
+
+std::string to_json(const Results& results);
+std::string to_junit(const Results& results);
+std::string to_gradescope(const Results& results);
+
+}  // namespace octet::grading

@@ -1,0 +1,142 @@
+// Results as JUnit XML, as JSON, and for Gradescope.
+#include <fmt/format.h>
+
+#include <nlohmann/json.hpp>
+
+#include "graders/harness/results/results.h"
+#include "graders/harness/results/violation_json.h"
+#include "graders/harness/results/work_json.h"
+#include "runtime/untrusted_text.h"
+#include "runtime/version.h"
+
+namespace octet::grading {
+namespace {
+
+std::string test_case(const Results& results, const TestResult& result) {
+  std::string text = fmt::format(R"(    <testcase classname="{}" name="{}" time="{:.3f}")",
+                                 xml_escaped(result.registered.test.suite),
+                                 xml_escaped(result.registered.test.name), result.outcome.seconds);
+  if (result.passed()) return text + "/>\n";
+  const std::string message =
+      result.outcome.messages.empty() ? "" : result.outcome.messages.front();
+  return text + fmt::format(">\n      <{0} message=\"{1}\">{2}</{0}>\n    </testcase>\n",
+                            result.outcome.no_result ? "error" : "failure", xml_escaped(message),
+                            xml_escaped(full_output(results, result)));
+}
+
+/// How many tests a suite has. JUnit calls a test without a result an error.
+struct JunitCounts {
+  int tests = 0;
+  int failures = 0;
+  int errors = 0;
+
+  void add(const TestResult& result) {
+    ++tests;
+    if (!result.passed()) ++(result.outcome.no_result ? errors : failures);
+  }
+  std::string attributes() const {
+    return fmt::format(R"(tests="{}" failures="{}" errors="{}")", tests, failures, errors);
+  }
+};
+
+std::string test_suite(const Results& results, const Part& part) {
+  std::string cases = fmt::format(
+      "    <properties><property name=\"version\" value=\"{}\"/></properties>\n", octet_version);
+  JunitCounts counts;
+  for (const TestResult& result : results.tests) {
+    if (result.registered.part != &part) continue;
+    counts.add(result);
+    cases += test_case(results, result);
+  }
+  if (counts.tests == 0) return {};
+  return fmt::format("  <testsuite name=\"{}\" {}>\n{}  </testsuite>\n",
+                     xml_escaped(part.id + " " + part.title), counts.attributes(), cases);
+}
+
+}  // namespace
+
+std::string to_junit(const Results& results) {
+  JunitCounts counts;
+  for (const TestResult& result : results.tests) counts.add(result);
+  std::string text = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
+  text += fmt::format("<testsuites name=\"stage {} {}{}\" {}>\n", results.stage->number,
+                      xml_escaped(results.stage->name), incomplete(results), counts.attributes());
+  for (const Part& part : results.stage->parts) text += test_suite(results, part);
+  return text + "</testsuites>\n";
+}
+
+std::string to_json(const Results& results) {
+  nlohmann::ordered_json json{{"stage", results.stage->number},
+                              {"name", results.stage->name},
+                              {"solution", results.solution},
+                              {"version", octet_version},
+                              {"score", results.score()},
+                              {"max_score", results.max_score()},
+                              {"bonus", results.bonus()},
+                              {"stage_points", core_points(*results.stage)},
+                              {"complete", results.unfinished() == 0},
+                              {"tests", nlohmann::ordered_json::array()}};
+  for (const TestResult& result : results.tests) {
+    json["tests"].push_back({{"name", result.registered.name()},
+                             {"part", result.registered.part->id},
+                             {"part_state", to_string(result.state)},
+                             {"score", result.score()},
+                             {"max_score", result.registered.test.points},
+                             {"output", result.passed() ? "" : full_output(results, result)},
+                             {"seed", result.seed},
+                             {"passed", result.passed()},
+                             {"no_result", result.outcome.no_result},
+                             {"claim", result.registered.test.claim},
+                             {"challenge", result.registered.part->challenge},
+                             {"seeds_run", result.seeds_run},
+                             {"fingerprint", fmt::format("{:016x}", result.outcome.fingerprint)},
+                             {"seconds", result.outcome.seconds},
+                             {"cpu_seconds", result.outcome.cpu_seconds},
+                             {"work", nlohmann::json(result.outcome.work)},
+                             {"messages", result.outcome.messages},
+                             {"violation", nlohmann::json(result.outcome.violation)},
+                             {"missing_code", missing_code(result)},
+                             {"exhausted", result.outcome.exhausted},
+                             {"trace", result.outcome.trace},
+                             {"suspects_memory", result.outcome.suspects_memory},
+                             {"steps", numbered_steps(result.outcome)},
+                             {"printed", result.outcome.printed},
+                             {"trace_file", result.outcome.trace_file}});
+  }
+  if (const std::string fault = results.machine_fault(); !fault.empty()) {
+    json.erase("score");
+    json.erase("bonus");
+    json["complete"] = false;
+    json["machine_fault"] = fault;
+  }
+  return json.dump(2) + "\n";
+}
+
+std::string to_gradescope(const Results& results) {
+  if (const std::string fault = results.machine_fault(); !fault.empty()) {
+    // Gradescope would add up the scores of tests. Without any, it reports a failed autograder.
+    const nlohmann::json json{{"output", "This is no result, and not your mistake: " + fault}};
+    return json.dump(2) + "\n";
+  }
+  nlohmann::ordered_json json{
+      {"score", results.score() + results.bonus()},
+      {"output", fmt::format("Stage {}: {}, {}/{} points and {} bonus{}", results.stage->number,
+                             results.stage->name, results.score(), results.max_score(),
+                             results.bonus(), incomplete(results))},
+      {"visibility", "visible"},
+      {"extra_data", {{"version", octet_version}}},
+      {"tests", nlohmann::ordered_json::array()}};
+  for (const TestResult& result : results.tests) {
+    const std::string number =
+        fmt::format("{}.{}", result.registered.part->id, result.registered.number_in_part);
+    json["tests"].push_back({{"score", result.score()},
+                             {"max_score", result.registered.test.points},
+                             {"name", result.registered.name()},
+                             {"number", number},
+                             {"output", full_output(results, result)},
+                             {"visibility", "visible"}});
+  }
+  return json.dump(2) + "\n";
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,316 @@
+#include "graders/harness/results/scorecard.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <utility>
+#include <vector>
+
+namespace octet::grading {
+namespace {
+
+constexpr int bar_width = 20;
+constexpr std::size_t max_step_lines = 60;
+
+class Paint {
+ public:
+  explicit Paint(bool colour) : colour_(colour) {}
+  std::string good(std::string_view text) const { return in("32", text); }
+  std::string bad(std::string_view text) const { return in("31", text); }
+  std::string strong(std::string_view text) const { return in("1", text); }
+  std::string faint(std::string_view text) const { return in("2", text); }
+
+ private:
+  std::string in(std::string_view code, std::string_view text) const {
+    return colour_ ? fmt::format("\x1b[{}m{}\x1b[0m", code, text) : std::string(text);
+  }
+  bool colour_;
+};
+
+std::string bar(Points points) {
+  const int filled = bar_width * points.score / points.max;
+  std::string text;
+  for (int i = 0; i < bar_width; ++i) text += i < filled ? '#' : '.';
+  return text;
+}
+
+/// The first selected test of a part, or null.
+const TestResult* first_test(const Results& results, const Part& part) {
+  const auto is_of_part = [&](const TestResult& result) { return result.registered.part == &part; };
+  const auto first = std::ranges::find_if(results.tests, is_of_part);
+  return first == results.tests.end() ? nullptr : &*first;
+}
+
+std::string parts_table(const Results& results, const Paint& paint) {
+  std::string text;
+  std::size_t width = 0;
+  for (const TestResult& result : results.tests) {
+    width = std::max(width, result.registered.part->title.size());
+  }
+  for (const Part& part : results.stage->parts) {
+    const Points points = results.points_of(part);
+    if (points.max == 0) continue;
+    const auto has_no_result = [&](const TestResult& result) {
+      return result.registered.part == &part && result.outcome.no_result;
+    };
+    if (std::ranges::any_of(results.tests, has_no_result)) {
+      text += fmt::format("  {:3} {:{}}  no result\n", part.id, part.title, width);
+      continue;
+    }
+    const PartState state = first_test(results, part)->state;
+    const std::string drawn = state == PartState::compiled
+                                  ? bar(points)
+                                  : fmt::format("{:{}}", to_string(state), bar_width);
+    text += fmt::format("  {:3} {:{}}  {} {:3}/{}{}\n", part.id, part.title, width,
+                        points.score == points.max ? paint.good(drawn) : drawn, points.score,
+                        points.max, part.challenge ? "  challenge" : "");
+  }
+  return text;
+}
+
+/// Whether to print this failure. Failures of challenges are printed only if nothing else was
+/// graded.
+bool is_told(const Results& results, const TestResult& result) {
+  const bool has_ended = result.seeds_run > 0 || result.seeds_left == 0;
+  return has_ended && !result.passed() && !result.outcome.no_result &&
+         result.state == PartState::compiled &&
+         (results.only_challenges() || !result.registered.part->challenge);
+}
+
+/// The failures to print, in the stage's order. Those that show a simulated run are sorted by its
+/// length in each part, because a short run is easier to understand.
+std::vector<const TestResult*> failures(const Results& results) {
+  std::vector<const TestResult*> all;
+  std::vector<const TestResult*> runs;
+  for (const TestResult& result : results.tests) {
+    if (!is_told(results, result) || !missing_code(result).empty()) continue;
+    all.push_back(&result);
+    if (result.outcome.events > 0) runs.push_back(&result);
+  }
+  std::ranges::stable_sort(runs, {}, [](const TestResult* result) {
+    return std::pair(result->registered.part, result->outcome.events);
+  });
+  auto next = runs.begin();
+  for (const TestResult*& result : all) {
+    if (result->outcome.events > 0) result = *next++;
+  }
+  return all;
+}
+
+std::string challenges_hint(const Results& results, const Paint& paint) {
+  std::string parts;
+  for (const Part& part : results.stage->parts) {
+    const Points points = results.points_of(part);
+    if (!part.challenge || points.score == points.max) continue;
+    if (first_test(results, part)->state == PartState::compiled) parts += " --part " + part.id;
+  }
+  if (parts.empty() || results.only_challenges()) return {};
+  return "\n" + paint.faint("failures of challenges: " + grade_command(results, parts.substr(1))) +
+         "\n";
+}
+
+std::string indented(std::string_view text, std::string_view by) {
+  std::string result;
+  while (!text.empty()) {
+    const std::size_t end = std::min(text.find('\n'), text.size());
+    result += fmt::format("{}{}\n", by, text.substr(0, end));
+    text.remove_prefix(std::min(end + 1, text.size()));
+  }
+  return result;
+}
+
+std::string counterexample_block(const TestResult& result) {
+  const std::vector<std::string> lines = numbered_steps(result.outcome);
+  if (lines.empty()) return {};
+  std::string text = "    the counterexample:\n";
+  const std::size_t skipped = lines.size() > max_step_lines ? lines.size() - max_step_lines : 0;
+  if (skipped > 0) text += fmt::format("      ... {} earlier lines, see --json ...\n", skipped);
+  for (std::size_t i = skipped; i < lines.size(); ++i) text += fmt::format("      {}\n", lines[i]);
+  return text;
+}
+
+std::string failed_test(const Results& results, const TestResult& result, const Paint& paint) {
+  std::string text =
+      fmt::format("\n{}  0/{}  part {}\n", paint.bad("FAILED " + result.registered.name()),
+                  result.registered.test.points, result.registered.part->id);
+  text += fmt::format("    {}\n", paint.strong(result.registered.test.claim));
+  text += indented(failure_text(result), "    ");
+  text += counterexample_block(result);
+  if (!result.outcome.printed.empty()) {
+    text += "    it printed:\n";
+    text += indented(last_lines(result.outcome.printed, printed_lines), "      ");
+  }
+  if (const std::string& file = result.outcome.trace_file; !file.empty()) {
+    text += fmt::format("    look: ./lab view {}\n    replay: {}\n", file,
+                        replay_command(results.stage->number, results.solution,
+                                       {.test = result.registered.name(), .seed = result.seed}));
+  }
+  return text + fmt::format("    again: {}\n", again_command(results, result));
+}
+
+/// One block for all tests in which the same function does not return.
+std::string failed_tests(const Results& results, const Paint& paint) {
+  const std::vector<const TestResult*> all = failures(results);
+  std::string text;
+  for (auto each = all.begin(); each != all.end(); ++each) {
+    const std::string& endless = (*each)->outcome.endless;
+    const auto is_same = [&](const TestResult* other) {
+      return !endless.empty() && other->outcome.endless == endless;
+    };
+    if (std::any_of(all.begin(), each, is_same)) continue;
+    text += failed_test(results, **each, paint);
+    std::string others;
+    for (auto other = each + 1; other != all.end(); ++other) {
+      if (is_same(*other)) others += " " + (*other)->registered.name();
+    }
+    if (!others.empty()) text += "    the same function does not return in" + others + "\n";
+  }
+  return text;
+}
+
+/// One line per place where code is missing, instead of one block per test that needs it.
+std::string missing_locations(const Results& results, const Paint& paint) {
+  std::vector<std::string> locations;
+  std::map<std::string, std::string> tests;
+  for (const TestResult& result : results.tests) {
+    const std::string location = missing_code(result);
+    if (location.empty() || !is_told(results, result)) continue;
+    if (tests[location].empty()) locations.push_back(location);
+    tests[location] += " " + result.registered.name();
+  }
+  std::string text;
+  for (const std::string& location : locations) {
+    text += fmt::format("  {} {}\n", location, paint.faint("for" + tests[location]));
+  }
+  return text.empty() ? text : "\nNot written yet:\n" + text;
+}
+
+/// One line for each compile error, with the parts that it stops.
+std::string compile_errors(const Results& results, const Paint& paint) {
+  std::map<std::string, std::string> parts;
+  for (const Part& part : results.stage->parts) {
+    const TestResult* const first = first_test(results, part);
+    if (first && first->state == PartState::broken) parts[failure_text(*first)] += " " + part.id;
+  }
+  std::string text;
+  for (const auto& [error, ids] : parts) {
+    text += fmt::format("\n{}\n    {}", paint.bad("NOT GRADED" + ids), error);
+  }
+  return text;
+}
+
+/// One block for each fault of the machine.
+std::string machine_faults(const Results& results, const Paint& paint) {
+  std::map<std::string, std::size_t> tests;
+  for (const TestResult& result : results.tests) {
+    if (result.outcome.no_result) ++tests[failure_text(result)];
+  }
+  std::string text;
+  for (const auto& [fault, count] : tests) {
+    text +=
+        fmt::format("\n{} for {}\n    {}", paint.bad("NO RESULT"), count_of(count, "test"), fault);
+  }
+  return text;
+}
+
+/// If every test that has run stops at missing code, returns the first one. Otherwise null.
+const TestResult* first_if_untouched(const Results& results) {
+  const TestResult* first = nullptr;
+  for (const TestResult& result : results.tests) {
+    if (result.state == PartState::not_begun) continue;
+    if (missing_code(result).empty()) return nullptr;
+    if (first == nullptr) first = &result;
+  }
+  return first;
+}
+
+std::string where_to_begin(const Results& results, const TestResult& first) {
+  return fmt::format(
+      "\nNothing is written yet, so this is where you begin:\n"
+      "  read  stage{}-{}/{}\n"
+      "  edit  {}\n"
+      "  then  {}\n",
+      results.stage->number, results.stage->name, first.registered.part->page, missing_code(first),
+      again_command(results, first));
+}
+
+/// Names the next part, if all parts before it have every point.
+std::string next_part(const Results& results) {
+  const auto open = std::ranges::find_if_not(results.tests, &TestResult::passed);
+  if (open == results.tests.end() || open->state != PartState::not_begun) return {};
+  const Part& part = *open->registered.part;
+  if (part.challenge) return {};
+  return fmt::format("\nNext: read stage{}-{}/{}, then: {}\n", results.stage->number,
+                     results.stage->name, part.page, grade_command(results, "--part " + part.id));
+}
+
+std::string unfinished_tests(const Results& results) {
+  const std::size_t count = results.unfinished();
+  if (count == 0) return {};
+  return fmt::format("\nThe run reached its time limit. {} not finished; see --time-limit.\n",
+                     count_of(count, "test has", "tests have"));
+}
+
+/// One seed misses mistakes that need a rare order of events.
+std::string more_seeds(const Results& results) {
+  const bool had_one_seed = std::ranges::all_of(
+      results.tests, [](const TestResult& result) { return result.seeds_run <= 1; });
+  const bool is_of_student = results.solution == "starter";
+  if (!is_of_student || !results.has_full_marks() || !had_one_seed) return {};
+  return "\nEach test had one seed. Others may still find mistakes: add --seeds 20\n";
+}
+
+std::string hidden_points(const Stage& stage, const Paint& paint) {
+  std::string text;
+  for (const Part& part : stage.parts) {
+    if (part.hidden_points == 0) continue;
+    text += paint.faint(fmt::format("  {} of part {} {} graded by tests that you do not have",
+                                    count_of(part.hidden_points, "point", "points"), part.id,
+                                    part.hidden_points == 1 ? "is" : "are")) +
+            "\n";
+  }
+  return text;
+}
+
+std::string total(const Results& results, const Paint& paint) {
+  if (!results.machine_fault().empty()) {
+    return machine_faults(results, paint) +
+           "\nno result: this machine could not judge every test; see ./lab doctor\n";
+  }
+  std::string text = results.only_challenges()
+                         ? fmt::format("bonus: {}/{}", results.bonus(), results.max_bonus())
+                         : fmt::format("score: {}/{}", results.score(), results.max_score());
+  if (!results.only_challenges() && results.bonus() > 0) {
+    text += fmt::format(" + {} bonus", results.bonus());
+  }
+  return "\n" + (results.has_full_marks() ? paint.good(text) : paint.strong(text)) + "\n";
+}
+
+}  // namespace
+
+std::string scorecard(const Results& results, ScorecardStyle style) {
+  const Paint paint(style.colour);
+  std::string text = paint.strong(fmt::format("Stage {}: {}, {}", results.stage->number,
+                                              results.stage->name, results.solution)) +
+                     "\n" + parts_table(results, paint) + hidden_points(*results.stage, paint);
+  if (const TestResult* const first = first_if_untouched(results)) {
+    return text + where_to_begin(results, *first) + total(results, paint);
+  }
+  return text + failed_tests(results, paint) + missing_locations(results, paint) +
+         compile_errors(results, paint) + next_part(results) + challenges_hint(results, paint) +
+         unfinished_tests(results) + more_seeds(results) + total(results, paint);
+}
+
+std::string listing(const std::vector<RegisteredTest>& tests) {
+  std::size_t width = 0;
+  for (const RegisteredTest& registered : tests) width = std::max(width, registered.name().size());
+  std::string text;
+  for (const RegisteredTest& registered : tests) {
+    text += fmt::format("{:3} {:3}  {:{}}  {}\n", registered.part->id, registered.test.points,
+                        registered.name(), width, registered.test.claim);
+  }
+  return text;
+}
+
+}  // namespace octet::grading

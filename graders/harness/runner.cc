@@ -1,0 +1,246 @@
+#include "graders/harness/runner.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <sys/prctl.h>
+#include <sys/signalfd.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <chrono>
+#include <filesystem>
+#include <list>
+#include <system_error>
+
+#include "graders/harness/sandbox/progress.h"
+#include "runtime/descriptor.h"
+
+namespace octet::grading {
+namespace {
+
+/// A supervisor at work on one test, with one seed or with all seeds together.
+struct Running {
+  pid_t supervisor = -1;
+  Descriptor outcome;
+  std::string received;
+  std::size_t test = 0;
+  std::uint64_t seed = 0;
+};
+
+/// Blocks the signals that end a run, and reads them in the main loop.
+class StopSignals {
+ public:
+  StopSignals() {
+    sigset_t signals;
+    sigemptyset(&signals);
+    for (const int signal : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&signals, signal);
+    sigprocmask(SIG_BLOCK, &signals, &before_);
+    descriptor_ = Descriptor(signalfd(-1, &signals, SFD_CLOEXEC));
+  }
+  ~StopSignals() { sigprocmask(SIG_SETMASK, &before_, nullptr); }
+  int descriptor() const { return descriptor_.number(); }
+  /// Consumes the signal, so that it is not delivered when signals are unblocked.
+  void take() const {
+    signalfd_siginfo signal{};
+    if (read(descriptor(), &signal, sizeof signal) < 0) return;
+  }
+
+ private:
+  sigset_t before_{};
+  Descriptor descriptor_;
+};
+
+[[noreturn]] void supervise(const Descriptor& outcome, pid_t runner,
+                            const TestInvocation& invocation, const Limits& limits) noexcept {
+  setpgid(0, 0);  // only the runner gets the terminal's signals
+  prctl(PR_SET_PDEATHSIG, SIGTERM);
+  if (getppid() != runner) _exit(1);
+  _exit(outcome.write_all(encode(run_test(invocation, limits))) ? 0 : 1);
+}
+
+using Steady = std::chrono::steady_clock;
+
+Steady::duration time_limit(const Request& request) {
+  constexpr double default_for_each_seed = 60;
+  const double minutes = request.time_limit > 0
+                             ? request.time_limit
+                             : default_for_each_seed * static_cast<double>(request.seeds);
+  return std::chrono::duration_cast<Steady::duration>(
+      std::chrono::duration<double, std::ratio<60>>(minutes));
+}
+
+void remove_traces(const std::string& folder, const std::vector<RegisteredTest>& tests) {
+  if (folder.empty()) return;
+  for (const auto& file : std::filesystem::directory_iterator(folder)) {
+    const std::string name = file.path().filename();
+    const bool is_old = std::ranges::any_of(
+        tests, [&](const RegisteredTest& test) { return name.starts_with(test.name() + "."); });
+    if (is_old) std::filesystem::remove(file);
+  }
+}
+
+class Runner {
+ public:
+  Runner(const std::vector<RegisteredTest>& tests, const Request& request, const Listener& listener)
+      : request_(request), listener_(listener), progress_(tests) {
+    for (const RegisteredTest& registered : tests) {
+      TestResult& result = results_.emplace_back();
+      result.registered = registered;
+      result.seed = request.seed;
+      result.seeds_left = request.seeds;
+      result.outcome.messages = {"the grader was stopped before this test had finished"};
+    }
+    remove_traces(request.traces, tests);
+    listener_(results_);
+  }
+
+  std::optional<std::vector<TestResult>> run() {
+    while (start_more() || !running_.empty()) {
+      if (!wait()) {
+        stop();
+        return std::nullopt;
+      }
+      if (Steady::now() >= deadline_) {
+        stop();
+        break;
+      }
+    }
+    return std::move(results_);
+  }
+
+ private:
+  bool has_failed(std::size_t test) const {
+    return results_[test].seeds_run > 0 && !results_[test].passed();
+  }
+
+  /// Starts as many tests as may run at a time. Seeds start in order. So when a seed fails, all
+  /// lower ones have started, and the first failing seed does not depend on timing.
+  bool start_more() {
+    while (running_.size() < request_.jobs && next_test_ < results_.size()) {
+      if (has_failed(next_test_)) {
+        end_seeds(results_[next_test_], request_.seeds - next_seed_);
+        next_seed_ = request_.seeds;
+      } else {
+        start(next_test_, request_.seed + next_seed_);
+        next_seed_ += seeds_of_a_process_;
+      }
+      if (next_seed_ < request_.seeds) continue;
+      next_seed_ = 0;
+      ++next_test_;
+    }
+    return next_test_ < results_.size();
+  }
+
+  void start(std::size_t test, std::uint64_t seed) try {
+    std::array<int, 2> ends;
+    if (pipe2(ends.data(), O_CLOEXEC) != 0) {
+      throw std::system_error(errno, std::generic_category(), "pipe");
+    }
+    Descriptor read(ends[0]);
+    const Descriptor write(ends[1]);
+    const pid_t runner = getpid();
+    const pid_t supervisor = fork();
+    if (supervisor < 0) throw std::system_error(errno, std::generic_category(), "fork");
+    if (supervisor == 0) {
+      supervise(write, runner, invocation_of(results_[test].registered.name(), seed),
+                request_.limits);
+    }
+    progress_.show(results_[test].registered);
+    running_.push_back({supervisor, std::move(read), {}, test, seed});
+  } catch (const std::system_error& fault) {
+    record(results_[test], seed, no_result(fault.what()));
+  }
+
+  TestInvocation invocation_of(const std::string& test, std::uint64_t seed) const {
+    TestInvocation invocation{.test = test,
+                              .seed = seed,
+                              .seeds = seeds_of_a_process_,
+                              .traces = request_.traces,
+                              .keep_passing = request_.keep_passing,
+                              .verdict_only = request_.run_one.verdict_only,
+                              .worker = request_.run_one.worker};
+    invocation.replay = replay_command(request_.stage, request_.solution, invocation);
+    return invocation;
+  }
+
+  /// Waits for output of a supervisor, at most until the deadline. False if a signal ends the run.
+  bool wait() {
+    using Milliseconds = std::chrono::duration<int, std::milli>;
+    const auto left = std::chrono::ceil<Milliseconds>(
+        std::clamp<Steady::duration>(deadline_ - Steady::now(), {}, std::chrono::hours(1)));
+    std::vector<pollfd> sources{{signals_.descriptor(), POLLIN, 0}};
+    for (const Running& each : running_) sources.push_back({each.outcome.number(), POLLIN, 0});
+    if (poll(sources.data(), sources.size(), left.count()) < 0) return errno == EINTR;
+    if (sources.front().revents != 0) {
+      signals_.take();
+      return false;
+    }
+    auto each = running_.begin();
+    for (std::size_t i = 1; i < sources.size(); ++i) {
+      const auto here = each++;
+      if (sources[i].revents != 0 && !receive(*here)) {
+        finish(*here);
+        running_.erase(here);
+      }
+    }
+    return true;
+  }
+
+  bool receive(Running& from) {
+    std::array<char, 64 << 10> buffer;
+    const ssize_t count = read(from.outcome.number(), buffer.data(), buffer.size());
+    if (count > 0) from.received.append(buffer.data(), static_cast<std::size_t>(count));
+    return count > 0;
+  }
+
+  void finish(const Running& ended) {
+    waitpid(ended.supervisor, nullptr, 0);
+    record(results_[ended.test], ended.seed, decode(ended.received));
+  }
+
+  void record(TestResult& result, std::uint64_t seed, Outcome outcome) {
+    const bool first = result.seeds_run == 0;
+    result.seeds_run += seeds_of_a_process_;
+    const bool lower_failure = !outcome.passed && (first || result.passed() || seed < result.seed);
+    if (lower_failure) result.seed = seed;
+    if (first || lower_failure) result.outcome = std::move(outcome);
+    end_seeds(result, seeds_of_a_process_);
+  }
+
+  void end_seeds(TestResult& result, std::uint64_t count) {
+    result.seeds_left -= count;
+    if (result.seeds_left > 0) return;
+    progress_.finish(result);
+    listener_(results_);
+  }
+
+  void stop() {
+    for (const Running& each : running_) kill(each.supervisor, SIGTERM);
+    for (const Running& each : running_) waitpid(each.supervisor, nullptr, 0);
+    running_.clear();
+  }
+
+  const Request& request_;
+  const Listener& listener_;
+  const std::uint64_t seeds_of_a_process_ = request_.together ? request_.seeds : 1;
+  const Steady::time_point deadline_ = Steady::now() + time_limit(request_);
+  StopSignals signals_;
+  Progress progress_;
+  std::vector<TestResult> results_;
+  std::list<Running> running_;
+  std::size_t next_test_ = 0;
+  std::uint64_t next_seed_ = 0;
+};
+
+}  // namespace
+
+std::optional<std::vector<TestResult>> run_tests(const std::vector<RegisteredTest>& tests,
+                                                 const Request& request, const Listener& listener) {
+  return Runner(tests, request, listener).run();
+}
+
+}  // namespace octet::grading

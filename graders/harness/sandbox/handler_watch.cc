@@ -1,0 +1,25 @@
+#include "graders/harness/sandbox/handler_watch.h"
+
+#include "graders/harness/net/proc.h"
+#include "graders/harness/sandbox/process_tree.h"
+
+namespace octet::grading {
+void HandlerWatch::look(bool is_quiet) {
+  const volatile sim::Progress& progress = report_.progress;
+  const pid_t worker = report_.worker;
+  const std::chrono::nanoseconds now =
+      cpu_time_of(process_) + (worker != 0 ? cpu_time_of(worker) : std::chrono::nanoseconds());
+  const std::chrono::nanoseconds used = now - before_;
+  before_ = now;
+  const std::uint64_t handler = progress.in_handler ? progress.handlers : 0;
+  if (handler != handler_) {
+    handler_ = handler;
+    began_ = now;
+  }
+  at_work_ = handler == 0 ? std::chrono::nanoseconds() : now - began_;
+  // On a busy machine a process that has work waits for a CPU, and does not sleep.
+  const auto all_sleep = [&] { return is_asleep(process_) && (worker == 0 || is_asleep(worker)); };
+  if (handler != 0 && is_quiet && used < interval / 10 && all_sleep()) asleep_ += interval;
+}
+
+}  // namespace octet::grading

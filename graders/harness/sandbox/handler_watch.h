@@ -1,0 +1,42 @@
+#pragma once
+
+#include <sys/types.h>
+
+#include <chrono>
+
+#include "graders/harness/results/report.h"
+
+namespace octet::grading {
+
+/// Measures how long the handlers of a simulated run keep a test process, or the process that runs
+/// the solution for it. A handler takes
+/// microseconds, and nothing else happens in the simulator before it returns. So a handler that
+/// uses seconds of CPU time, or sleeps, never becomes correct.
+class HandlerWatch {
+ public:
+  /// The process shares the memory of `report`.
+  HandlerWatch(pid_t process, const Report& report) : process_(process), report_(report) {}
+
+  /// How often to call look().
+  static constexpr std::chrono::milliseconds interval{100};
+
+  /// Looks at the process. `is_quiet` says that nothing came from it for a whole interval, so it
+  /// does not wait for its supervisor.
+  void look(bool is_quiet);
+
+  /// The CPU time that the current handler has used.
+  std::chrono::nanoseconds at_work() const { return at_work_; }
+  /// The time that all handlers have slept.
+  std::chrono::nanoseconds asleep() const { return asleep_; }
+
+ private:
+  pid_t process_;
+  const Report& report_;
+  std::uint64_t handler_ = 0;          // the one that ran at the last look
+  std::chrono::nanoseconds began_{};   // CPU time of the process when it was first seen
+  std::chrono::nanoseconds before_{};  // CPU time at the last look
+  std::chrono::nanoseconds at_work_{};
+  std::chrono::nanoseconds asleep_{};
+};
+
+}  // namespace octet::grading

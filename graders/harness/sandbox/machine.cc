@@ -1,0 +1,109 @@
+#include "graders/harness/sandbox/machine.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <chrono>
+#include <filesystem>
+#include <mutex>
+#include <stdexcept>
+#include <system_error>
+#include <thread>
+#include <vector>
+
+#include "graders/harness/net/proc.h"
+#include "graders/harness/net/tcp_table.h"
+#include "graders/harness/results/report.h"
+#include "runtime/descriptor.h"
+#include "runtime/temporary_folder.h"
+
+namespace octet::grading {
+namespace {
+
+void probe_sockets() {
+  const Descriptor client(socket(AF_INET, SOCK_STREAM, 0));
+  const Descriptor listener(socket(AF_INET, SOCK_STREAM, 0));  // closed first: no TIME_WAIT
+  sockaddr_in loopback{};
+  loopback.sin_family = AF_INET;
+  loopback.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  auto* const address = reinterpret_cast<sockaddr*>(&loopback);
+  socklen_t size = sizeof loopback;
+  if (!client.is_open() || !listener.is_open() || bind(listener.number(), address, size) != 0 ||
+      listen(listener.number(), 1) != 0 || getsockname(listener.number(), address, &size) != 0 ||
+      connect(client.number(), address, size) != 0) {
+    throw std::system_error(errno, std::generic_category(), "TCP does not work on 127.0.0.1");
+  }
+  if (tcp_end_of(client.number())) return;
+  throw std::runtime_error("the kernel does not list its TCP connections (tcp_diag)");
+}
+
+void probe_memory_counters() {
+  if (bytes_of(getpid(), "status", "VmHWM") > 0) return;
+  throw std::runtime_error("the kernel does not count the memory of a process (/proc/PID/status)");
+}
+
+void probe_disk(std::uintmax_t min_free_mb) {
+  const TemporaryFolder folder;
+  const std::string parent = folder.path().parent_path();
+  if (std::filesystem::space(parent).available >> 20 < min_free_mb) {
+    throw std::runtime_error(fmt::format("less than {} MB are free in {}", min_free_mb, parent));
+  }
+  // Only a write reveals a quota.
+  const Descriptor file(creat((folder.path() / "probe").c_str(), 0600));
+  if (file.is_open() && file.write_all(std::string(4096, 'x'))) return;
+  throw std::system_error(errno, std::generic_category(), "cannot write a file in " + parent);
+}
+
+/// Threads and processes share one limit, and threads start faster.
+void probe_processes() {
+  constexpr int count = 64;
+  std::mutex gate;
+  std::vector<std::jthread> threads;
+  const std::lock_guard closed(gate);
+  try {
+    for (int i = 0; i < count; ++i) threads.emplace_back([&] { const std::lock_guard pass(gate); });
+  } catch (const std::system_error& error) {
+    throw std::system_error(error.code(), fmt::format("cannot start {} more processes", count));
+  }
+}
+
+void probe_descriptors() {
+  constexpr long usual = 1024;
+  if (sysconf(_SC_OPEN_MAX) >= usual) return;
+  throw std::runtime_error(fmt::format("a process cannot open {} files (ulimit -n)", usual));
+}
+
+/// An emulated kernel charges the solution's CPU time for the emulation.
+void probe_system_calls() {
+  constexpr int count = 10'000;
+  constexpr std::chrono::microseconds max_each{5};
+  const auto before = cpu_time_of(getpid());
+  for (int i = 0; i < count; ++i) getppid();
+  if (cpu_time_of(getpid()) - before <= count * max_each) return;
+  throw std::runtime_error("system calls are too slow for the limits on CPU time");
+}
+
+}  // namespace
+
+void depend_on(Need need) {
+  if (report() != nullptr) report()->needs |= static_cast<unsigned>(need);
+}
+
+void probe_machine(const Symptoms& symptoms) {
+  const auto needs = [&](Need need) { return (symptoms.needs & static_cast<unsigned>(need)) != 0; };
+  // Without these two, a wrong solution could also pass.
+  if (needs(Need::sockets)) probe_sockets();
+  if (needs(Need::memory_counters)) probe_memory_counters();
+  if (!symptoms.has_failed) return;
+  if (!std::filesystem::exists("/proc/self/exe")) throw std::runtime_error("/proc is not mounted");
+  probe_disk(needs(Need::large_files) ? 256 : 16);
+  probe_processes();
+  if (needs(Need::sockets) || needs(Need::large_files)) probe_descriptors();
+  if (symptoms.has_timed_out) probe_system_calls();
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,63 @@
+// The program's operator new and operator delete. They tell the AllocationWatch, and they poison
+// memory. So a solution reads the same bytes from uninitialised or freed memory in every process.
+#include <malloc.h>
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <cstdio>
+#include <cstdlib>
+#include <cstring>
+#include <new>
+
+#include "graders/harness/sandbox/allocation_watch.h"
+#include "graders/harness/sandbox/poison.h"
+
+namespace {
+
+namespace poison = octet::grading::poison;
+
+// Pages that a solution only reserves must cost it neither memory nor much time.
+constexpr std::size_t small_block = 2 << 10;
+constexpr std::size_t max_freed_poison = 256 << 10;
+
+/// The small blocks that were deleted last. malloc() would overwrite their poison at once.
+std::array<std::atomic<void*>, 256> quarantine;
+thread_local std::size_t quarantined_count = 0;
+
+[[noreturn]] void stop(const char* what) {
+  std::fprintf(stderr, "undefined behaviour: %s\n", what);
+  std::abort();
+}
+
+bool is_in_quarantine(void* memory) {
+  return std::memcmp(memory, &poison::freed, sizeof poison::freed) == 0 &&
+         std::count(quarantine.begin(), quarantine.end(), memory) > 0;
+}
+
+}  // namespace
+
+// The library defines the other forms of new and delete in terms of these.
+void* operator new(std::size_t size) {
+  if (size >> 16 == poison::freed >> 16) stop("the code uses an object whose memory was freed");
+  octet::grading::note_allocation(size);
+  void* const memory = std::malloc(size == 0 ? 1 : size);
+  if (memory == nullptr) throw std::bad_alloc();
+  return std::memset(memory, poison::uninitialised & 0xff, std::min(size, small_block));
+}
+
+void operator delete(void* memory) noexcept {
+  if (memory == nullptr) return;
+  if (is_in_quarantine(memory)) stop("the code frees the same memory twice");
+  const bool is_watched = octet::grading::note_deallocation();
+  const std::size_t size = malloc_usable_size(memory);
+  std::memset(memory, poison::freed & 0xff, is_watched ? size : std::min(size, max_freed_poison));
+  if (size <= small_block) {
+    memory = quarantine[quarantined_count++ % quarantine.size()].exchange(memory);
+  }
+  std::free(memory);
+}
+
+void operator delete(void* memory, std::size_t) noexcept {
+  operator delete(memory);
+}

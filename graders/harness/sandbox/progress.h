@@ -1,0 +1,32 @@
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <vector>
+
+#include "graders/harness/results/results.h"
+
+namespace octet::grading {
+
+/// Shows the progress of a run: one line that is updated on a terminal, and otherwise one line for
+/// each finished part.
+class Progress {
+ public:
+  explicit Progress(const std::vector<RegisteredTest>& tests);
+  ~Progress();  // clears the line
+
+  void show(const RegisteredTest& started);
+  void finish(const TestResult& result);
+
+ private:
+  struct OfPart {
+    int open = 0;
+    int score = 0;
+  };
+  bool terminal_;
+  std::size_t total_;
+  std::size_t done_ = 0;
+  std::map<const Part*, OfPart> parts_;
+};
+
+}  // namespace octet::grading

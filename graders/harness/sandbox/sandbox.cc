@@ -1,0 +1,257 @@
+#include "graders/harness/sandbox/sandbox.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <sys/personality.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/signalfd.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <array>
+#include <cerrno>
+#include <cstdlib>
+#include <optional>
+#include <system_error>
+#include <utility>
+
+#include "graders/harness/net/proc.h"
+#include "graders/harness/sandbox/handler_watch.h"
+#include "graders/harness/sandbox/process_tree.h"
+#include "graders/harness/sandbox/sanitizers.h"
+#include "runtime/descriptor.h"
+#include "runtime/temporary_folder.h"
+
+namespace octet::grading {
+namespace {
+
+using Steady = std::chrono::steady_clock;
+
+[[noreturn]] void give_up(const char* what) {
+  throw std::system_error(errno, std::generic_category(), what);
+}
+
+struct Pipe {
+  Descriptor read;
+  Descriptor write;
+};
+
+Pipe make_pipe() {
+  std::array<int, 2> ends;
+  if (pipe2(ends.data(), O_CLOEXEC) != 0) give_up("pipe");
+  return {Descriptor(ends[0]), Descriptor(ends[1])};
+}
+
+void limit(__rlimit_resource resource, rlim_t soft, rlim_t hard) {
+  const rlimit values{soft, hard};
+  setrlimit(resource, &values);
+}
+
+void set_limits(const Limits& limits) {
+  const int share = limits.is_sealed ? share_of_judge : 1;
+  const auto cpu = static_cast<rlim_t>(limits.cpu.count() * share);
+  limit(RLIMIT_CPU, cpu, cpu + 1);  // first SIGXCPU, which tells where; then SIGKILL
+  limit(RLIMIT_CORE, 0, 0);
+  limit(RLIMIT_FSIZE, limits.file, limits.file);
+  if (!sanitized()) limit(RLIMIT_AS, limits.memory, limits.memory);
+}
+
+/// A sanitizer reserves far more addresses than it uses, so it must check the memory limit itself.
+/// It keeps the last 16 MB of freed memory from new owners to notice its use; the usual 256 MB
+/// double the time. Clang's own symbolizer is in a large package, so addr2line names the lines.
+void set_sanitizer_options(const Limits& limits) {
+  const std::string ours =
+      "external_symbolizer_path=/usr/bin/addr2line:"
+      "print_stacktrace=1:quarantine_size_mb=16:exitcode=" +
+      std::to_string(sanitizer_exit) + ":hard_rss_limit_mb=" + std::to_string(limits.memory >> 20);
+  for (const char* const name : {"ASAN_OPTIONS", "UBSAN_OPTIONS", "TSAN_OPTIONS", "LSAN_OPTIONS"}) {
+    const char* const given = std::getenv(name);
+    setenv(name, (given ? given + (":" + ours) : ours).c_str(), 1);
+  }
+}
+
+/// Closes all descriptors of the grader except `kept`.
+void keep_only(int kept) {
+  for (const int other : descriptors_of(getpid())) {
+    if (other > STDERR_FILENO) fcntl(other, F_SETFD, FD_CLOEXEC);
+  }
+  fcntl(kept, F_SETFD, 0);
+}
+
+[[noreturn]] void become(std::vector<std::string> arguments, const Pipe& out, const Pipe& err,
+                         int keep, pid_t supervisor, const TemporaryFolder& folder,
+                         const Limits& limits) {
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  if (getppid() != supervisor) _exit(127);
+  sigset_t none;
+  sigemptyset(&none);
+  sigprocmask(SIG_SETMASK, &none, nullptr);
+  const int nothing = open("/dev/null", O_RDONLY | O_CLOEXEC);
+  if (nothing < 0) _exit(127);  // it would read the grader's input
+  dup2(nothing, 0);
+  dup2(out.write.number(), 1);
+  dup2(err.write.number(), 2);
+  keep_only(keep);
+  if (sanitized()) set_sanitizer_options(limits);
+  setenv("TMPDIR", folder.path().c_str(), 1);
+  std::vector<char*> pointers;
+  for (std::string& argument : arguments) pointers.push_back(argument.data());
+  pointers.push_back(nullptr);
+  // A solution gets the same addresses in each run, where the kernel allows that.
+  if (!limits.is_sealed) personality(ADDR_NO_RANDOMIZE);
+  set_limits(limits);
+  execv("/proc/self/exe", pointers.data());
+  _exit(127);
+}
+
+/// Watches one child until it is dead.
+class Watch {
+ public:
+  Watch(pid_t child, Pipe out, Pipe err, Descriptor signals, std::optional<TemporaryFolder>& folder,
+        const Report& report, const Limits& limits)
+      : child_(child),
+        report_(report),
+        out_(std::move(out)),
+        err_(std::move(err)),
+        signals_(std::move(signals)),
+        folder_(folder),
+        handlers_(child, report),
+        limits_(limits) {
+    for (Pipe* const pipe : {&out_, &err_}) {
+      pipe->write.close();
+      fcntl(pipe->read.number(), F_SETFL, O_NONBLOCK);
+    }
+  }
+
+  SandboxResult run() {
+    while (!dead_) {
+      handlers_.look(!wait_for_something());
+      drain(out_.read, result_.standard_output);
+      drain(err_.read, result_.standard_error);
+      stop_if_over_limits();
+      reap();
+    }
+    result_.wall_seconds = std::chrono::duration<double>(Steady::now() - start_).count();
+    result_.left_behind = living_children(getpid()).size();
+    kill_descendants();
+    drain(out_.read, result_.standard_output);
+    drain(err_.read, result_.standard_error);
+    return std::move(result_);
+  }
+
+ private:
+  /// Returns false if nothing has happened for an interval of the watch.
+  bool wait_for_something() {
+    std::array<pollfd, 3> sources{{{out_.read.number(), POLLIN, 0},
+                                   {err_.read.number(), POLLIN, 0},
+                                   {signals_.number(), POLLIN, 0}}};
+    if (poll(sources.data(), sources.size(), HandlerWatch::interval.count()) == 0) return false;
+    signalfd_siginfo signal{};
+    if (!(sources[2].revents & POLLIN)) return true;
+    if (read(signals_.number(), &signal, sizeof signal) != sizeof signal) return true;
+    if (signal.ssi_signo == SIGCHLD) return true;
+    kill_descendants();
+    folder_.reset();
+    _exit(1);
+  }
+
+  void drain(Descriptor& from, CappedText& into) {
+    std::array<char, 64 << 10> buffer;
+    ssize_t count = 0;
+    // The limit on reads lets us check the limits, even if the test prints faster than we read.
+    for (int reads = 0; reads < 16 && from.is_open(); ++reads) {
+      count = read(from.number(), buffer.data(), buffer.size());
+      if (count == 0) from.close();
+      if (count <= 0) return;
+      into.append({buffer.data(), static_cast<std::size_t>(count)});
+    }
+  }
+
+  void stop_if_over_limits() {
+    const std::size_t printed = result_.standard_output.total() + result_.standard_error.total();
+    if (printed > limits_.output && !result_.hit_output_limit) {
+      result_.hit_output_limit = true;
+      kill(child_, SIGKILL);
+    }
+    if (is_stopping_ && Steady::now() >= deadline_) kill(child_, SIGKILL);
+    if (is_stopping_) return;
+    result_.hit_handler_limit = handlers_.at_work() >= limits_.handler;
+    result_.hit_sleep_limit = handlers_.asleep() >= limits_.sleep;
+    // On a busy machine, a test that could run may wait long for a CPU. That time does not
+    // count.
+    result_.hit_wall_limit =
+        Steady::now() >= deadline_ && Steady::now() - waited_for_cpu(child_) >= deadline_;
+    is_stopping_ = result_.hit_handler_limit || result_.hit_sleep_limit || result_.hit_wall_limit;
+    if (!is_stopping_) return;
+    // First SIGQUIT, whose handler notes where the process hangs, and SIGKILL if that does not end
+    // it.
+    kill(report_.is_worker_at_work ? report_.worker.load() : child_, SIGQUIT);
+    deadline_ = Steady::now() + std::chrono::seconds(5);
+  }
+
+  void reap() {
+    for (;;) {
+      int status = 0;
+      rusage used{};
+      const pid_t ended = wait4(-1, &status, WNOHANG | WUNTRACED, &used);
+      if (ended <= 0) return;
+      if (ended != child_) continue;
+      if (WIFSTOPPED(status)) {
+        // Ctrl-Z stops all of us with SIGTSTP, and `fg` lets all go on.
+        if (WSTOPSIG(status) != SIGSTOP) continue;
+        result_.paused_itself = true;
+        kill(child_, SIGKILL);
+        continue;
+      }
+      dead_ = true;
+      result_.status = status;
+      const auto seconds = [](const timeval& time) {
+        return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
+      };
+      result_.cpu_seconds = seconds(used.ru_utime) + seconds(used.ru_stime);
+    }
+  }
+
+  pid_t child_;
+  const Report& report_;
+  Pipe out_;
+  Pipe err_;
+  Descriptor signals_;
+  std::optional<TemporaryFolder>& folder_;
+  HandlerWatch handlers_;
+  const Limits& limits_;
+  Steady::time_point start_ = Steady::now();
+  Steady::time_point deadline_ = start_ + limits_.wall;
+  bool is_stopping_ = false;
+  bool dead_ = false;
+  SandboxResult result_;
+};
+
+Descriptor take_signals() {
+  sigset_t signals;
+  sigemptyset(&signals);
+  for (const int signal : {SIGCHLD, SIGTERM, SIGINT, SIGHUP}) sigaddset(&signals, signal);
+  sigprocmask(SIG_BLOCK, &signals, nullptr);
+  return Descriptor(signalfd(-1, &signals, SFD_CLOEXEC | SFD_NONBLOCK));
+}
+
+}  // namespace
+
+SandboxResult run_in_sandbox(const std::vector<std::string>& arguments, int keep,
+                             const Report& report, const Limits& limits) {
+  prctl(PR_SET_CHILD_SUBREAPER, 1);
+  Descriptor signals = take_signals();
+  Pipe out = make_pipe();
+  Pipe err = make_pipe();
+  std::optional<TemporaryFolder> folder(std::in_place);
+  const pid_t supervisor = getpid();
+  const pid_t child = fork();
+  if (child < 0) give_up("fork");
+  if (child == 0) become(arguments, out, err, keep, supervisor, *folder, limits);
+  return Watch(child, std::move(out), std::move(err), std::move(signals), folder, report, limits)
+      .run();
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,47 @@
+#include "graders/harness/sandbox/solution_memory.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+
+#include "graders/harness/net/proc.h"
+#include "graders/harness/sandbox/machine.h"
+#include "graders/harness/sandbox/sanitizers.h"
+#include "graders/harness/sandbox/test_process.h"
+
+namespace octet::grading {
+namespace {
+
+std::size_t memory_of(pid_t process) {
+  std::size_t bytes = 0;
+  for (const char* const kind : {"RssAnon", "RssShmem", "VmSwap"}) {
+    bytes += bytes_of(process, "status", kind);
+  }
+  return bytes;
+}
+
+}  // namespace
+
+SolutionMemory::SolutionMemory()
+    : before_(current_invocation().worker.empty() ? memory_of(getpid()) : 0) {
+  depend_on(Need::memory_counters);
+}
+
+std::size_t SolutionMemory::taken() const {
+  return taken_by(solution_process());
+}
+
+std::size_t SolutionMemory::taken_by(pid_t server) const {
+  return beyond_start(memory_of(server));
+}
+
+std::size_t SolutionMemory::peak_taken_by(pid_t server) const {
+  const std::size_t max = bytes_of(server, "status", "VmHWM");
+  return beyond_start(max - std::min(max, bytes_of(server, "status", "RssFile")));
+}
+
+std::size_t SolutionMemory::beyond_start(std::size_t bytes) const {
+  return sanitized() ? 0 : bytes - std::min(bytes, before_);
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,190 @@
+#include "graders/harness/sandbox/test_process.h"
+
+#include <cxxabi.h>
+#include <fcntl.h>
+#include <gtest/gtest.h>
+#include <link.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <exception>
+#include <memory>
+#include <system_error>
+
+#include "graders/harness/graded_test.h"
+#include "graders/harness/net/network_namespace.h"
+#include "graders/harness/net/sealing.h"
+#include "graders/harness/results/report.h"
+#include "graders/harness/sandbox/crash_trace.h"
+#include "graders/harness/sandbox/sanitizers.h"
+#include "graders/harness/sandbox/uncaught.h"
+#include "graders/harness/sealed/worker_process.h"
+#include "graders/harness/text.h"
+
+extern char** environ;
+
+namespace octet::grading {
+
+namespace {
+
+TestInvocation order_of_this_process;
+
+/// Gives each repetition the next seed.
+class Seeds : public testing::EmptyTestEventListener {
+  void OnTestIterationStart(const testing::UnitTest&, int iteration) override {
+    order_of_this_process.seed = first_ + static_cast<std::uint64_t>(iteration);
+  }
+  const std::uint64_t first_ = order_of_this_process.seed;
+};
+
+/// Puts every failed expectation into the report; GoogleTest itself prints nothing.
+class Recorder : public testing::EmptyTestEventListener {
+  void OnTestPartResult(const testing::TestPartResult& result) override {
+    if (result.passed()) return;
+    std::string text = result.skipped() ? "the test was skipped: " : "";
+    text += plain_message(result.message());
+    if (result.file_name() && *result.file_name() != '\0') {
+      text +=
+          "\nat " + std::string(result.file_name()) + ":" + std::to_string(result.line_number());
+    }
+    report()->failures.add().set(text);
+  }
+};
+
+struct Watched {
+  int descriptor = -1;
+  const char* name = "";
+  dev_t device = 0;
+  ino_t inode = 0;
+};
+
+std::array<Watched, 4> watched{{{0, "standard input"},
+                                {1, "standard output"},
+                                {2, "standard error"},
+                                {-1, "an internal descriptor"}}};
+
+void watch_descriptors() {
+  watched.back().descriptor = open("/dev/null", O_RDONLY | O_CLOEXEC);
+  for (Watched& each : watched) {
+    struct stat now{};
+    fstat(each.descriptor, &now);
+    each.device = now.st_dev;
+    each.inode = now.st_ino;
+  }
+}
+
+/// Removes GoogleTest's variables from the environment, which would change the run.
+void clear_environment() {
+  std::vector<std::string> names;
+  for (char** entry = environ; *entry; ++entry) {
+    const std::string_view text = *entry;
+    if (text.starts_with("GTEST_")) names.emplace_back(text.substr(0, text.find('=')));
+  }
+  for (const std::string& name : names) unsetenv(name.c_str());
+}
+
+std::uintptr_t load_address() {
+  std::uintptr_t address = 0;
+  dl_iterate_phdr(
+      [](dl_phdr_info* info, std::size_t, void* result) {
+        *static_cast<std::uintptr_t*>(result) = info->dlpi_addr;
+        return 1;  // the first is the program itself
+      },
+      &address);
+  return address;
+}
+
+[[noreturn]] void note_uncaught_exception() {
+  report()->uncaught.set(describe_current_exception());
+  std::abort();
+}
+
+void run_with_googletest(const std::string& test) {
+  int count = 1;
+  std::string name = "grader";
+  std::array<char*, 2> arguments{name.data(), nullptr};
+  testing::InitGoogleTest(&count, arguments.data());
+  testing::GTEST_FLAG(filter) = test;
+  testing::GTEST_FLAG(repeat) = static_cast<int>(order_of_this_process.seeds);
+  testing::TestEventListeners& listeners = testing::UnitTest::GetInstance()->listeners();
+  delete listeners.Release(listeners.default_result_printer());
+  listeners.Append(new Recorder);
+  listeners.Append(new Seeds);
+  const int status = RUN_ALL_TESTS();
+  if (status != 0 || testing::UnitTest::GetInstance()->test_to_run_count() == 1) return;
+  report()->failures.add().set("there is no such test");
+}
+
+/// The servers of a test need a network that nothing else uses. Only a machine that cannot make a
+/// complete jail may refuse it.
+void leave_network(const std::vector<std::string>& worker) {
+  try {
+    enter_network_namespace();
+  } catch (const std::system_error&) {
+    if (std::ranges::count(worker, "--or-weaker") == 0) throw;
+  }
+}
+
+/// Sanitizers look for leaks and races at an ordinary exit. Everywhere else the process ends at
+/// once: threads that still run would race with the destruction of globals.
+[[noreturn]] void leave() {
+  if (sanitized()) std::exit(finished_exit);
+  _exit(finished_exit);
+}
+
+}  // namespace
+
+std::string lost_descriptors() {
+  std::string lost;
+  for (const Watched& each : watched) {
+    struct stat now{};
+    const bool same =
+        fstat(each.descriptor, &now) == 0 && now.st_dev == each.device && now.st_ino == each.inode;
+    if (!same) lost += (lost.empty() ? "" : ", ") + std::string(each.name);
+  }
+  return lost;
+}
+
+const TestInvocation& current_invocation() {
+  return order_of_this_process;
+}
+
+pid_t solution_process() {
+  return current_invocation().worker.empty() ? getpid() : sealed::WorkerProcess::mine().process();
+}
+
+void watch_this_process(int report_descriptor) {
+  attach_report(report_descriptor);
+  report()->load_address = load_address();
+  clear_environment();
+  watch_descriptors();
+  install_crash_handlers();
+  std::set_terminate(&note_uncaught_exception);
+}
+
+void run_in_this_process(const TestInvocation& invocation) {
+  if (sealing != nullptr) leave_network(invocation.worker);
+  order_of_this_process = invocation;
+  int descriptor = invocation.report_descriptor;
+  if (descriptor < 0) make_report(descriptor);
+  watch_this_process(descriptor);
+  report()->test_process = getpid();
+  report()->progress.fatal = invocation.fatal_handler;
+
+  run_with_googletest(invocation.test);
+
+  // If the test has forked and the child returns here too, the child must not report a result.
+  if (getpid() != report()->test_process) _exit(0);
+  const std::string lost = lost_descriptors() + sealed::WorkerProcess::stop_mine();
+  if (!lost.empty()) {
+    report()->failures.add().set("the solution closed or replaced " + lost +
+                                 ", which belongs to the grader");
+  }
+  report()->finished = true;
+  leave();
+}
+
+}  // namespace octet::grading

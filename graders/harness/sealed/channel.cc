@@ -1,0 +1,75 @@
+#include "graders/harness/sealed/channel.h"
+
+#include <linux/futex.h>
+#include <sys/mman.h>
+#include <sys/syscall.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <atomic>
+#include <cstring>
+#include <stdexcept>
+
+#include "graders/harness/sandbox/shared_memory.h"
+
+namespace octet::sealed {
+
+/// The frames of one side. Each replaces the one before.
+struct alignas(4096) Channel::Slot {
+  std::atomic<std::uint32_t> sent;        // the number of frames; the receiver sleeps on it
+  std::atomic<std::uint32_t> is_awaited;  // the receiver sleeps
+  std::atomic<std::uint64_t> size;
+  char frame[max_frame];
+};
+
+namespace {
+
+void sleep_while(std::atomic<std::uint32_t>& word, std::uint32_t value,
+                 std::chrono::milliseconds time) {
+  const timespec limit{.tv_sec = time.count() / 1000, .tv_nsec = time.count() % 1000 * 1'000'000};
+  syscall(SYS_futex, &word, FUTEX_WAIT, value, &limit, nullptr, 0);
+}
+
+void wake(std::atomic<std::uint32_t>& word) {
+  syscall(SYS_futex, &word, FUTEX_WAKE, 1, nullptr, nullptr, 0);
+}
+
+}  // namespace
+
+Descriptor Channel::make() {
+  return grading::make_shared_memory("channel", 2 * sizeof(Slot));
+}
+
+Channel::Channel(int memory, Side side)
+    : memory_(grading::map_shared_memory(memory, 2 * sizeof(Slot))),
+      out_(static_cast<Slot*>(memory_)[side == Side::judge ? 0 : 1]),
+      in_(static_cast<Slot*>(memory_)[side == Side::judge ? 1 : 0]) {}
+
+Channel::~Channel() {
+  munmap(memory_, 2 * sizeof(Slot));
+}
+
+void Channel::send(std::string_view frame) {
+  if (frame.size() > max_frame) {
+    throw std::length_error("a call with more than 64 MiB cannot be sent to the other process");
+  }
+  std::memcpy(out_.frame, frame.data(), frame.size());
+  out_.size = frame.size();
+  ++out_.sent;
+  if (out_.is_awaited != 0) wake(out_.sent);
+}
+
+bool Channel::receive(std::string& frame, std::chrono::milliseconds within) {
+  if (in_.sent == received_) {
+    in_.is_awaited = 1;
+    if (in_.sent == received_) sleep_while(in_.sent, received_, within);
+    in_.is_awaited = 0;
+    if (in_.sent == received_) return false;
+  }
+  received_ = in_.sent;
+  frame.assign(in_.frame, std::min<std::size_t>(in_.size, max_frame));
+  return true;
+}
+
+}  // namespace octet::sealed

@@ -1,0 +1,135 @@
+#include "graders/harness/sealed/remote_node.h"
+
+#include <iterator>
+#include <set>
+#include <utility>
+
+#include "graders/harness/sealed/reply.h"
+#include "runtime/codec/bytes.h"
+
+namespace octet::sealed {
+
+bool RemoteNode::handle(Event event, Environment& environment, std::vector<AnyEffect>& effects) {
+  event.id = environment.id();
+  event.now = environment.now();
+  event.wall_clock = environment.wall_clock();
+  event.is_for_copy = node_.use_count() > 1;
+  event.query = std::exchange(query_, {});
+  seen_ = {};
+  Bytes request = begin_request(static_cast<FunctionNumber>(NodeFunction::handle), node_->id());
+  codec::Writer writer(request);
+  writer(event);
+  Handled handled;
+  decode(ask(request, environment), handled);
+  if (event.is_for_copy) node_ = std::make_shared<RemoteObject>(handled.copy);
+  original_.reset();
+  effects.insert(effects.end(), std::make_move_iterator(handled.effects.begin()),
+                 std::make_move_iterator(handled.effects.end()));
+  take(std::move(handled.observation));
+  return handled.is_decoded;
+}
+
+bool RemoteNode::start(std::span<const Bytes> records, Environment& environment,
+                       std::vector<AnyEffect>& effects) {
+  return handle({.kind = Event::Kind::start, .records = {records.begin(), records.end()}},
+                environment, effects);
+}
+
+bool RemoteNode::deliver(std::string_view message, NodeId from, Environment& environment,
+                         std::vector<AnyEffect>& effects) {
+  return handle({.kind = Event::Kind::deliver, .bytes = Bytes(message), .from = from}, environment,
+                effects);
+}
+
+bool RemoteNode::fire(std::string_view timer, Environment& environment,
+                      std::vector<AnyEffect>& effects) {
+  return handle({.kind = Event::Kind::fire, .bytes = Bytes(timer)}, environment, effects);
+}
+
+bool RemoteNode::input(std::string_view input, Environment& environment,
+                       std::vector<AnyEffect>& effects) {
+  return handle({.kind = Event::Kind::input, .bytes = Bytes(input)}, environment, effects);
+}
+
+RemoteNode::RemoteNode(const RemoteNode& original)
+    : AnyNode(),
+      node_(original.node_),
+      original_(original.node_),
+      view_from_(original.view_from_),
+      query_(original.query_) {}
+
+std::unique_ptr<AnyNode> RemoteNode::clone() const {
+  if (!is_made()) make({});
+  return std::unique_ptr<AnyNode>(new RemoteNode(*this));
+}
+
+void RemoteNode::make(const Query& query) const {
+  Copied copied = call_worker<Copied>(NodeFunction::copy, original_->id(), query);
+  node_ = std::make_shared<RemoteObject>(copied.copy);
+  is_equal_ = copied.is_equal;
+  take(std::move(copied.observation));
+}
+
+bool RemoteNode::equals(const AnyNode& other) const {
+  const auto* const same = dynamic_cast<const RemoteNode*>(&other);
+  if (same == nullptr) return false;
+  for (const RemoteNode* const node : {this, same}) {
+    if (!node->is_made()) node->make({});
+  }
+  if (same->node_ == original_ && is_equal_) return *is_equal_;
+  return call_worker<bool>(NodeFunction::equals, node_->id(), same->node_->id());
+}
+
+void RemoteNode::take(Observation observation) const {
+  seen_.state = seen_.state || observation.state;
+  seen_.view = seen_.view || observation.view || observation.is_last_view;
+  seen_.view_json = seen_.view_json || observation.view_json;
+  if (observation.state) state_ = std::move(*observation.state);
+  if (observation.view_json) view_json_ = std::move(*observation.view_json);
+  if (!observation.view) return;
+  last_view_ = std::move(*observation.view);
+  view_.reset();
+}
+
+void RemoteNode::inspect(bool Query::* what) const {
+  query_.*what = true;
+  if (seen_.*what) return;
+  Query only;
+  only.*what = true;
+  if (is_made()) {
+    take(call_worker<Observation>(NodeFunction::inspect, node_->id(), only));
+  } else {
+    make(only);
+  }
+  if (!(seen_.*what)) throw DecodeError("the solution's process does not show its node");
+}
+
+Bytes RemoteNode::state() const {
+  inspect(&Query::state);
+  return state_;
+}
+
+std::string RemoteNode::view_json() const {
+  inspect(&Query::view_json);
+  return view_json_;
+}
+
+std::any RemoteNode::view() const {
+  inspect(&Query::view);
+  if (!view_.has_value()) {
+    arena_.clear();
+    view_ = view_from_(last_view_, arena_);
+  }
+  return view_;
+}
+
+Shown RemoteNode::show(List list, std::string_view bytes) const {
+  return call_worker<Shown>(NodeFunction::show, node_->id(), list, Bytes(bytes));
+}
+
+std::string_view RemoteNode::class_name() const {
+  static std::set<std::string> names;
+  return *names.insert(call_worker<std::string>(NodeFunction::class_name, node_->id())).first;
+}
+
+}  // namespace octet::sealed

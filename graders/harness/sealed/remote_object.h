@@ -1,0 +1,50 @@
+#pragma once
+
+#include <utility>
+
+#include "graders/harness/sealed/protocol.h"
+#include "graders/harness/sealed/reply.h"
+#include "graders/harness/sealed/worker_process.h"
+
+namespace octet::sealed {
+
+/// Owns an object that lives in the worker of this process.
+class RemoteObject {
+ public:
+  explicit RemoteObject(ObjectId id) : worker_(WorkerProcess::mine()), id_(id) {}
+  RemoteObject(RemoteObject&& other) noexcept
+      : worker_(other.worker_), id_(std::exchange(other.id_, 0)) {}
+  RemoteObject& operator=(RemoteObject&&) = delete;
+  ~RemoteObject() {
+    if (id_ == 0) return;
+    worker_.forgotten.push_back(id_);
+    if (worker_.forgets_at_once) forget_now();
+  }
+
+  /// Throws if its worker is not the one of this process any more.
+  ObjectId id() const;
+
+ private:
+  static void forget_now();
+
+  WorkerProcess& worker_;
+  ObjectId id_;
+};
+
+/// The beginning of a request: the function, the forgotten objects, and the object that has the
+/// function.
+Bytes begin_request(FunctionNumber number);
+Bytes begin_request(FunctionNumber number, ObjectId object);
+
+/// Calls a function that every worker has (NodeFunction or LoopFunction), and returns its result.
+template <class Result = bool, class Function, class... Arguments>
+Result call_worker(Function function, const Arguments&... arguments) {
+  Bytes request = begin_request(static_cast<FunctionNumber>(function));
+  codec::Writer writer(request);
+  writer(arguments...);
+  Result result{};
+  decode(ask(request), result);
+  return result;
+}
+
+}  // namespace octet::sealed

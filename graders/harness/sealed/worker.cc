@@ -1,0 +1,283 @@
+// The main function of the worker.
+#include "graders/harness/sealed/worker.h"
+
+#include <unistd.h>
+
+#include <chrono>
+#include <csignal>
+#include <deque>
+#include <exception>
+#include <new>
+#include <optional>
+#include <stdexcept>
+#include <string>
+#include <utility>
+
+#include "graders/harness/results/report.h"
+#include "graders/harness/sandbox/allocation_watch.h"
+#include "graders/harness/sandbox/test_process.h"
+#include "graders/harness/sandbox/uncaught.h"
+#include "graders/harness/sealed/channel.h"
+#include "graders/harness/sealed/worker_process.h"
+#include "runtime/check.h"
+
+namespace octet::sealed {
+namespace {
+
+/// The judge at the other end of the channel.
+class RemoteJudge {
+ public:
+  explicit RemoteJudge(Channel& channel) : channel_(channel) {}
+
+  void send(std::string_view frame) { channel_.send(frame); }
+
+  std::string receive() {
+    constexpr std::chrono::hours until_the_judge_ends{1};
+    std::string frame;
+    while (!channel_.receive(frame, until_the_judge_ends)) {
+    }
+    return frame;
+  }
+
+  /// Asks in the middle of a request.
+  std::string ask(End why, std::string_view question) {
+    send(static_cast<char>(why) + std::string(question));
+    return receive();
+  }
+
+ private:
+  Channel& channel_;
+};
+
+/// What a handler can ask its world.
+class RemoteEnvironment final : public Environment {
+ public:
+  RemoteEnvironment(RemoteJudge& judge, const Event& event) : judge_(judge), event_(event) {}
+
+  NodeId id() const override { return event_.id; }
+  Time now() const override { return event_.now; }
+  WallTime wall_clock() const override { return event_.wall_clock; }
+
+  std::uint64_t choose(std::uint64_t options) override {
+    Chosen chosen;
+    decode(judge_.ask(End::chooses, encode(options)), chosen);
+    if (chosen.error) throw std::runtime_error(*chosen.error);
+    return chosen.value;
+  }
+
+ private:
+  RemoteJudge& judge_;
+  const Event& event_;
+};
+
+Observation observe(WorkerNode& entry, const Query& query) {
+  Observation observation;
+  if (query.state) observation.state = entry.node->state();
+  if (query.view_json) observation.view_json = entry.node->view_json();
+  // Last, because nothing may throw after the judge is taken to have this view.
+  if (query.view) {
+    Bytes view = entry.encode_view(entry.node->view());
+    observation.is_last_view = entry.last_view == view;
+    if (!observation.is_last_view) observation.view = entry.last_view = std::move(view);
+  }
+  return observation;
+}
+
+bool dispatch(AnyNode& node, const Event& event, Environment& world,
+              std::vector<AnyEffect>& effects) {
+  switch (event.kind) {
+    case Event::Kind::start:
+      return node.start(event.records, world, effects);
+    case Event::Kind::deliver:
+      return node.deliver(event.bytes, event.from, world, effects);
+    case Event::Kind::fire:
+      return node.fire(event.bytes, world, effects);
+    case Event::Kind::input:
+      return node.input(event.bytes, world, effects);
+  }
+  return false;
+}
+
+/// Nothing if something throws. Then the judge gets the exception when it asks for this alone.
+template <class Call>
+auto unless_it_throws(const Call& call) -> std::optional<decltype(call())> {
+  try {
+    return call();
+  } catch (...) {
+    return std::nullopt;
+  }
+}
+
+/// Serves the requests of the judge, one after the other.
+class Worker final : public Judge {
+ public:
+  explicit Worker(Channel& channel) : judge_(channel) { judge_.send("hello"); }
+
+  void serve() override {
+    for (;;) {
+      const std::string request = judge_.receive();
+      judge_waits_ = !request.empty();
+      if (!judge_waits_) return judge_.send(grading::lost_descriptors());
+      for (const Bytes& call : std::exchange(late_calls_, {})) call_back(call);
+      answer(request);
+      judge_.send(reply_);
+    }
+  }
+
+  void call_back(const Bytes& call) override {
+    if (!judge_waits_) return late_calls_.push_back(call);
+    Bytes outer_reply = std::move(reply_);
+    // Until the function returns, it may call the solution.
+    std::string request = judge_.ask(End::calls_back, call);
+    while (!request.empty()) {
+      answer(request);
+      judge_.send(reply_);
+      request = judge_.receive();
+    }
+    reply_ = std::move(outer_reply);
+  }
+
+  void detach() override {
+    is_detached_ = true;
+    judge_.send(reply_);
+  }
+
+ private:
+  void answer(std::string_view request) {
+    reply_.assign(1, static_cast<char>(End::returned));
+    if (is_detached_) return run(request);
+    try {
+      run(request);
+    } catch (const NotWritten& error) {
+      threw(End::not_written, error.what());
+    } catch (const DecodeError& error) {
+      threw(End::decode_error, error.what());
+    } catch (const std::bad_alloc& error) {
+      threw(End::out_of_memory, error.what());
+    } catch (const std::invalid_argument& error) {
+      threw(End::invalid_argument, error.what());
+    } catch (const std::exception& error) {
+      threw(End::threw, error.what());
+    } catch (...) {
+      threw(End::threw_no_exception, "");
+    }
+  }
+
+  void threw(End end, const std::string& what) {
+    const Thrown thrown{what, grading::describe_current_exception()};
+    reply_ = static_cast<char>(end) + encode(thrown);
+  }
+
+  void run(std::string_view request) {
+    Arena arena;
+    const Arena::Scope scope(arena);
+    const std::size_t known = objects().count();
+    codec::Reader arguments(request);
+    codec::Writer result(reply_);
+    const auto number = take<FunctionNumber>(arguments);
+    for (const ObjectId id : take<std::vector<ObjectId>>(arguments)) objects().forget(id);
+    if (number < static_cast<FunctionNumber>(NodeFunction::count)) {
+      run_of_node(static_cast<NodeFunction>(number), arguments, result);
+    } else if (number < first_of_stage) {
+      run_of_loop(static_cast<LoopFunction>(number), arguments, result);
+    } else {
+      functions()[number - first_of_stage](arguments, result);
+    }
+    // A new object may refer to the arguments with which it was made.
+    if (objects().count() != known) kept_.push_back(std::move(arena));
+  }
+
+  void run_of_node(NodeFunction function, codec::Reader& arguments, codec::Writer& result) {
+    auto& entry = objects().at<WorkerNode>(take<ObjectId>(arguments));
+    const AnyNode& node = *entry.node;
+    switch (function) {
+      case NodeFunction::handle:
+        result(handle(entry, take<Event>(arguments)));
+        return;
+      case NodeFunction::inspect:
+        result(observe(entry, take<Query>(arguments)));
+        return;
+      case NodeFunction::copy:
+        result(copy(entry, take<Query>(arguments)));
+        return;
+      case NodeFunction::equals:
+        result(node.equals(*objects().at<WorkerNode>(take<ObjectId>(arguments)).node));
+        return;
+      case NodeFunction::show: {
+        const auto list = take<List>(arguments);
+        result(node.show(list, take<Bytes>(arguments)));
+        return;
+      }
+      case NodeFunction::class_name:
+        result(std::string(node.class_name()));
+        return;
+      case NodeFunction::count:
+        return;
+    }
+  }
+
+  static std::unique_ptr<WorkerNode> copy_of(const WorkerNode& entry) {
+    return std::make_unique<WorkerNode>(WorkerNode{entry.node->clone(), entry.encode_view});
+  }
+
+  static Copied copy(const WorkerNode& entry, const Query& query) {
+    auto made = copy_of(entry);
+    Copied copied;
+    copied.is_equal = unless_it_throws([&] { return made->node->equals(*entry.node); });
+    copied.observation =
+        unless_it_throws([&] { return observe(*made, query); }).value_or(Observation());
+    copied.copy = objects().add(std::move(made));
+    return copied;
+  }
+
+  Handled handle(WorkerNode& entry, const Event& event) {
+    RemoteEnvironment world(judge_, event);
+    auto copy = event.is_for_copy ? copy_of(entry) : nullptr;
+    WorkerNode& changed = copy ? *copy : entry;
+    Handled handled;
+    handled.is_decoded = dispatch(*changed.node, event, world, handled.effects);
+    handled.observation =
+        unless_it_throws([&] { return observe(changed, event.query); }).value_or(Observation());
+    handled.copy = objects().add(std::move(copy));
+    return handled;
+  }
+
+  RemoteJudge judge_;
+  bool judge_waits_ = false;  // for the reply to a request
+  bool is_detached_ = false;
+  std::string reply_;
+  std::vector<Bytes> late_calls_;
+  std::deque<Arena> kept_;
+};
+
+Worker* the_worker = nullptr;
+
+}  // namespace
+
+Objects& objects() {
+  static Objects all;
+  return all;
+}
+
+Judge& judge() {
+  return *the_worker;
+}
+
+void serve(Channel& channel) {
+  Worker worker(channel);
+  the_worker = &worker;
+  worker.serve();
+}
+
+}  // namespace octet::sealed
+
+int main() {
+  using namespace octet;
+  grading::watch_this_process(sealed::report_descriptor);
+  grading::note_allocations_in(grading::report()->allocations);
+  std::signal(SIGXFSZ, SIG_IGN);  // to write too much is an error, as on a full disk
+  sealed::Channel channel(sealed::channel_descriptor, sealed::Channel::Side::worker);
+  close(sealed::channel_descriptor);
+  sealed::serve(channel);
+  for (;;) pause();  // the judge ends this process
+}

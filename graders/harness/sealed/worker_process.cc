@@ -1,0 +1,209 @@
+#include "graders/harness/sealed/worker_process.h"
+
+#include <fcntl.h>
+#include <pthread.h>
+#include <sched.h>
+#include <signal.h>
+#include <sys/personality.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <system_error>
+#include <utility>
+
+#include "graders/harness/net/proc.h"
+#include "graders/harness/sandbox/process_tree.h"
+#include "graders/harness/sandbox/sandbox.h"
+#include "graders/harness/sandbox/test_process.h"
+
+namespace octet::sealed {
+namespace {
+
+using grading::Report;
+
+constexpr std::chrono::milliseconds between_looks{20};
+
+/// The worker of this process. A process that the judge forks starts without one.
+WorkerProcess* mine_now = nullptr;
+
+bool is_test_process() {
+  return grading::report() != nullptr && grading::report()->test_process == getpid();
+}
+
+void limit_cpu_time() {
+  rlimit limit{};
+  getrlimit(RLIMIT_CPU, &limit);
+  if (limit.rlim_cur == RLIM_INFINITY) return;  // as in a debugger
+  limit.rlim_cur /= grading::share_of_judge;
+  limit.rlim_max = limit.rlim_cur + 1;
+  setrlimit(RLIMIT_CPU, &limit);
+}
+
+cpu_set_t allowed_cpus() {
+  cpu_set_t all;
+  sched_getaffinity(0, sizeof all, &all);
+  return all;
+}
+
+/// Copies the descriptors to the numbers that the new program expects, and closes all others.
+void assign_descriptors(std::vector<int>& descriptors) {
+  const int end = channel_descriptor + static_cast<int>(descriptors.size());
+  for (int& each : descriptors) each = fcntl(each, F_DUPFD, end);  // so that none hits another
+  int next = channel_descriptor;
+  for (const int each : descriptors) dup2(each, next++);
+  grading::close_from(end);
+}
+
+}  // namespace
+
+pid_t start_worker(const std::vector<std::string>& command, std::vector<int> descriptors) {
+  std::vector<char*> arguments;
+  for (const std::string& word : command) arguments.push_back(const_cast<char*>(word.c_str()));
+  arguments.push_back(nullptr);
+  const pid_t judge = getpid();
+  const pid_t child = fork();
+  if (child < 0) throw std::system_error(errno, std::generic_category(), "fork");
+  if (child > 0) return child;
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  if (getppid() != judge) _exit(127);
+  assign_descriptors(descriptors);
+  limit_cpu_time();
+  personality(ADDR_NO_RANDOMIZE);  // only the judge keeps random addresses
+  execvp(arguments.front(), arguments.data());
+  _exit(127);
+}
+
+WorkerProcess& WorkerProcess::mine() {
+  if (mine_now == nullptr) {
+    mine_now = new WorkerProcess(grading::current_invocation().worker);
+    pthread_atfork(nullptr, nullptr, [] { mine_now = nullptr; });
+  }
+  return *mine_now;
+}
+
+std::string WorkerProcess::stop_mine() {
+  if (mine_now == nullptr) return {};
+  WorkerProcess& worker = *mine_now;
+  worker.exchange_or_end({});  // the last frame
+  worker.stop();
+  constexpr std::size_t enough_for_all_names = 100;
+  return worker.answer_.substr(0, enough_for_all_names);
+}
+
+void WorkerProcess::stop() {
+  mine_now = nullptr;
+  if (status_) return;
+  kill(pid_, is_wrapped_ ? SIGTERM : SIGKILL);  // a jail then kills what is in it, and ends last
+  waitpid(pid_, nullptr, 0);
+}
+
+WorkerProcess::Override::Override(WorkerProcess& worker)
+    : before_(std::exchange(mine_now, &worker)) {}
+
+WorkerProcess::Override::~Override() {
+  mine_now = before_;
+}
+
+WorkerProcess::WorkerProcess(const std::vector<std::string>& command) : WorkerProcess(command, {}) {
+  is_watched_ = is_test_process();
+  if (is_watched_) grading::report()->worker = pid_;
+  wait_until_begun();
+}
+
+WorkerProcess::WorkerProcess(const std::vector<std::string>& command,
+                             const std::vector<int>& more_descriptors)
+    : memory_(Channel::make()),
+      channel_(memory_.number(), Channel::Side::judge),
+      its_report_(grading::make_report(report_descriptor_)),
+      is_wrapped_(command.size() > 1) {
+  std::vector<int> descriptors{memory_.number(), report_descriptor_};
+  descriptors.insert(descriptors.end(), more_descriptors.begin(), more_descriptors.end());
+  pid_ = start_worker(command, descriptors);
+  close(report_descriptor_);
+  memory_.close();
+  process_id_ = pid_;
+}
+
+void WorkerProcess::wait_until_begun() {
+  wait_or_end();
+  find_process();
+}
+
+bool WorkerProcess::has_ended() {
+  int status = 0;
+  if (!status_ && waitpid(pid_, &status, WNOHANG) == pid_) status_ = status;
+  return status_.has_value();
+}
+
+void WorkerProcess::find_process() {
+  pid_t next = is_wrapped_ ? grading::first_child(pid_) : 0;
+  for (; next != 0; next = grading::first_child(next)) process_id_ = next;
+  if (is_watched_) grading::report()->worker = process_id_;
+}
+
+/// The judge and the worker never work at the same time. On one CPU they change places
+/// several times faster than on two. Now and then, the kernel may choose another CPU for
+/// them.
+void WorkerProcess::share_a_cpu() {
+  constexpr std::uint32_t often = 4096;
+  constexpr std::uint32_t soon = 8;
+  const std::uint32_t now = exchanges_++ % often;
+  if (now != 0 && now != soon) return;
+  static const cpu_set_t all = allowed_cpus();
+  cpu_set_t one;
+  CPU_ZERO(&one);
+  CPU_SET(sched_getcpu(), &one);
+  for (const pid_t process : {getpid(), process_id_}) {
+    sched_setaffinity(process, sizeof one, now == soon ? &one : &all);  // otherwise it is slower
+  }
+}
+
+std::string_view WorkerProcess::call(std::string_view request) {
+  if (stands_in) return std::exchange(stands_in, nullptr)(request);
+  exchange_or_end(request);
+  return answer_;
+}
+
+void WorkerProcess::exchange_or_end(std::string_view frame) {
+  share_a_cpu();
+  channel_.send(frame);
+  wait_or_end();
+}
+
+void WorkerProcess::wait_or_end() {
+  if (is_watched_) grading::report()->is_worker_at_work = true;
+  while (!channel_.receive(answer_, between_looks)) {
+    if (has_ended()) end_like_the_worker();
+    if (grading::is_paused(process_id_)) pause_like_the_worker();
+  }
+  if (is_watched_) grading::report()->is_worker_at_work = false;
+}
+
+int WorkerProcess::explain(int status) {
+  if (Report* const ours = grading::report()) {
+    ours->uncaught.set(std::string(its_report_->uncaught.get()));
+    ours->worker_crash = its_report_->crashes.entries.front();
+    ours->worker_load_address = its_report_->load_address.load();
+  }
+  // A program that starts another one reports the signal that killed it in this way.
+  constexpr int signal_base = 128;
+  const bool is_signal = is_wrapped_ && WIFEXITED(status) && WEXITSTATUS(status) > signal_base;
+  return is_signal ? WEXITSTATUS(status) - signal_base : status;
+}
+
+void WorkerProcess::end_like_the_worker() {
+  const int status = explain(*status_);
+  if (WIFSIGNALED(status)) raise(WTERMSIG(status));
+  _exit(WIFEXITED(status) ? WEXITSTATUS(status) : 1);
+}
+
+/// A test can make a solution stop itself with SIGSTOP, and go on with SIGCONT.
+void WorkerProcess::pause_like_the_worker() {
+  raise(SIGSTOP);
+  kill(process_id_, SIGCONT);
+}
+
+}  // namespace octet::sealed

@@ -1,0 +1,38 @@
+add_executable(evil_grader evil_grader.cc)
+target_link_libraries(evil_grader PRIVATE octet_grading octet_strict)
+add_executable(evil_grader_address EXCLUDE_FROM_ALL evil_grader.cc)
+target_link_libraries(evil_grader_address PRIVATE octet_grading octet_strict)
+sanitize(evil_grader_address address)
+
+add_executable(harness_test
+  command_line_test.cc
+  evil_run.cc
+  evil_test.cc
+  registry_test.cc
+  scorecard_test.cc
+  sealed/sealed_test.cc
+  text_test.cc)
+target_link_libraries(harness_test
+  PRIVATE octet_grading octet_process octet_strict EXPAT::EXPAT GTest::gtest_main nlohmann_json::nlohmann_json)
+target_compile_definitions(harness_test PRIVATE
+  GRADER_UNDER_TEST="$<TARGET_FILE:evil_grader>" GRADER_IS_SANITIZED=false
+  SEALED_JUDGE="$<TARGET_FILE:sealed_judge>" SEALED_WORKER="$<TARGET_FILE:sealed_worker>")
+add_dependencies(harness_test evil_grader sealed_judge sealed_worker)
+add_program_test(harness COMMAND harness_test --gtest_brief=1)
+
+if(CMAKE_BUILD_TYPE STREQUAL Debug)
+  add_unit_tests(undefined_behaviour_test undefined_behaviour_test.cc LIBRARIES octet_grading)
+  use_header(undefined_behaviour_test nodes)
+endif()
+
+# The same solutions, watched by a sanitizer.
+add_executable(evil_test_address EXCLUDE_FROM_ALL evil_run.cc evil_test.cc)
+target_link_libraries(evil_test_address
+  PRIVATE octet_grading octet_process octet_strict EXPAT::EXPAT GTest::gtest_main nlohmann_json::nlohmann_json)
+target_compile_definitions(evil_test_address PRIVATE
+  GRADER_UNDER_TEST="$<TARGET_FILE:evil_grader_address>" GRADER_IS_SANITIZED=true)
+add_dependencies(evil_test_address evil_grader_address)
+register_test(asan.graders COMMAND evil_test_address --gtest_brief=1 BUILDS evil_test_address
+  LABELS asan graders share1 PROPERTIES TIMEOUT 600)
+
+add_subdirectory(sealed)

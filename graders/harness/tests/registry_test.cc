@@ -1,0 +1,97 @@
+#include "graders/harness/registry.h"
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <vector>
+
+namespace octet::grading {
+namespace {
+
+Stage valid_stage() {
+  return {1,
+          "demo",
+          {{"1a", "First", 40, {"A", "B"}},
+           {"1b", "Second", 60, {"C"}},
+           {"1c", "More", 7, {"D"}, true}}};
+}
+
+std::vector<GradedTest> valid_tests() {
+  return {{"C", "Last", 60, ""},
+          {"B", "Second", 15, ""},
+          {"A", "First", 25, ""},
+          {"D", "Bonus", 7, ""}};
+}
+
+TEST(Registry, TestsStandInTheOrderOfTheStage) {
+  const Stage stage = valid_stage();
+  std::vector<std::string> names;
+  for (const RegisteredTest& registered : assign_to_parts(stage, valid_tests()))
+    names.push_back(registered.name());
+  EXPECT_EQ(names, (std::vector<std::string>{"A.First", "B.Second", "C.Last", "D.Bonus"}));
+}
+
+TEST(Registry, AFileComesBeforeThoseThatGoOnFromIt) {
+  const Stage stage = valid_stage();
+  std::vector<std::string> names;
+  for (const RegisteredTest& registered :
+       assign_to_parts(stage, {{"A", "Limits", 1, "", "graders/resp_limits_test.cc"},
+                               {"A", "First", 1, "", "graders/resp_test.cc"},
+                               {"A", "AndThen", 1, "", "graders/resp_test.cc"}})) {
+    names.push_back(registered.name());
+  }
+  EXPECT_EQ(names, (std::vector<std::string>{"A.First", "A.AndThen", "A.Limits"}));
+}
+
+TEST(Registry, SoundStageHasNoFlaw) {
+  EXPECT_EQ(find_error(valid_stage(), valid_tests()), "");
+}
+
+TEST(Registry, EveryFlawIsNamed) {
+  Stage homeless = valid_stage();
+  homeless.parts[1].suites.clear();
+  EXPECT_EQ(find_error(homeless, valid_tests()), "the suite of C.Last is in no part");
+
+  Stage twice = valid_stage();
+  twice.parts[0].suites.push_back("C");
+  EXPECT_EQ(find_error(twice, valid_tests()), "the suite of C.Last is in more than one part");
+
+  std::vector<GradedTest> poor = valid_tests();
+  poor[1].points = 14;
+  EXPECT_EQ(find_error(valid_stage(), poor),
+            "the tests of part 1a add up to 39 points instead of 40");
+
+  std::vector<GradedTest> worthless = valid_tests();
+  worthless[1].points = 0;
+  EXPECT_EQ(find_error(valid_stage(), worthless), "B.Second is worth 0 points");
+
+  std::vector<GradedTest> double_name = valid_tests();
+  double_name.push_back(double_name.back());
+  EXPECT_EQ(find_error(valid_stage(), double_name), "D.Bonus is defined twice");
+
+  Stage core_is_short = valid_stage();
+  core_is_short.parts[1].challenge = true;
+  EXPECT_EQ(find_error(core_is_short, valid_tests()),
+            "the core parts add up to 40 points instead of 100");
+}
+
+TEST(Registry, TestsMayBeHidden) {
+  Stage stage = valid_stage();
+  std::vector<GradedTest> tests = valid_tests();
+  std::erase_if(tests, [](const GradedTest& test) { return test.suite == "B"; });
+  EXPECT_EQ(find_error(stage, tests), "the tests of part 1a add up to 25 points instead of 40");
+  stage.parts[0].hidden_points = 15;
+  EXPECT_EQ(find_error(stage, tests), "");
+  EXPECT_EQ(core_points(stage), 85);
+}
+
+TEST(Registry, PartsMayBeLeftOut) {
+  Stage stage = valid_stage();
+  stage.parts[1].challenge = true;
+  stage.left_out = 60;
+  EXPECT_EQ(find_error(stage, valid_tests()), "");
+  EXPECT_EQ(core_points(stage), 40);
+}
+
+}  // namespace
+}  // namespace octet::grading

@@ -1,0 +1,171 @@
+#include "graders/harness/results/scorecard.h"
+
+#include <gtest/gtest.h>
+
+#include <nlohmann/json.hpp>
+
+namespace octet::grading {
+namespace {
+
+Stage small_stage() {
+  return {7, "demo", {{"7a", "First", 40, {"A"}}}};
+}
+
+std::string scorecard_of(const Stage& stage) {
+  TestResult result;
+  result.registered = {{"A", "First", 40, "claim"}, &stage.parts[0], 1};
+  result.outcome.passed = true;
+  return scorecard({&stage, "reference", {result}}, {});
+}
+
+TEST(Scorecard, NamesPointsThatAreHidden) {
+  constexpr auto note = "15 points of part 7a are graded by tests that you do not have\n";
+  Stage stage = small_stage();
+  EXPECT_EQ(scorecard_of(stage).find(note), std::string::npos);
+  stage.parts[0].hidden_points = 15;
+  EXPECT_NE(scorecard_of(stage).find(note), std::string::npos);
+}
+
+/// The scorecard of a failed challenge, with or without a core test that passed.
+std::string scorecard_of_a_challenge(bool with_core) {
+  const Stage stage{7, "demo", {{"7a", "Core", 40, {"A"}}, {"7b", "More", 5, {"B"}, true}}};
+  std::vector<TestResult> results(2);
+  results[0].registered = {{"A", "First", 40, "claim"}, &stage.parts[0], 1};
+  results[0].outcome.passed = true;
+  results[1].registered = {{"B", "Second", 5, "harder claim"}, &stage.parts[1], 1};
+  if (!with_core) results.erase(results.begin());
+  return scorecard({&stage, "starter", results}, {});
+}
+
+TEST(Scorecard, WhatChallengesLackIsReportedToThoseWhoAsk) {
+  const std::string asked = scorecard_of_a_challenge(false);
+  EXPECT_NE(asked.find("harder claim"), std::string::npos) << asked;
+  EXPECT_NE(asked.find("bonus: 0/5"), std::string::npos) << asked;
+  EXPECT_EQ(asked.find("failures of challenges"), std::string::npos) << asked;
+  const std::string beside = scorecard_of_a_challenge(true);
+  EXPECT_EQ(beside.find("harder claim"), std::string::npos) << beside;
+  EXPECT_NE(beside.find("score: 40/40"), std::string::npos) << beside;
+  EXPECT_NE(beside.find("failures of challenges: ./lab grade 7 --part 7b\n"), std::string::npos)
+      << beside;
+}
+
+/// The scorecard of a part with these outcomes, whose tests are T1, T2 and so on.
+std::string scorecard_of(const std::vector<Outcome>& outcomes) {
+  const Stage stage = small_stage();
+  std::vector<TestResult> results;
+  for (const Outcome& outcome : outcomes) {
+    TestResult& result = results.emplace_back();
+    result.registered = {
+        {"A", "T" + std::to_string(results.size()), 1, "claim"}, &stage.parts[0], 1};
+    result.outcome = outcome;
+  }
+  return scorecard({&stage, "starter", results}, {});
+}
+
+TEST(Scorecard, FullMarksWithOneSeedAskForMore) {
+  const Stage stage = small_stage();
+  TestResult result;
+  result.registered = {{"A", "First", 40, "claim"}, &stage.parts[0], 1};
+  result.seeds_run = 1;
+  const auto asks = [&](const std::string& solution) {
+    return scorecard({&stage, solution, {result}}, {}).find("add --seeds 20") != std::string::npos;
+  };
+  EXPECT_FALSE(asks("starter")) << "it failed";
+  result.outcome.passed = true;
+  EXPECT_TRUE(asks("starter"));
+  EXPECT_FALSE(asks("reference"));
+  result.seeds_run = 20;
+  EXPECT_FALSE(asks("starter"));
+}
+
+TEST(Scorecard, TheShortestRunComesFirst) {
+  const std::string text = scorecard_of({{.events = 900}, {}, {.events = 7}, {.events = 80}});
+  std::string order;
+  for (std::size_t at = 0; (at = text.find("FAILED A.T", at)) != std::string::npos; ++at) {
+    order += text[at + 10];
+  }
+  EXPECT_EQ(order, "3241") << "what has no run keeps its place";
+}
+
+TEST(Scorecard, OneBlockReportsAFunctionThatHangsEverywhere) {
+  const std::string text =
+      scorecard_of({{.endless = "f()"}, {.endless = "g()"}, {.endless = "f()"}});
+  EXPECT_NE(text.find("    the same function does not return in A.T3\n"), std::string::npos)
+      << text;
+  EXPECT_NE(text.find("FAILED A.T2"), std::string::npos) << text;
+  EXPECT_EQ(text.find("FAILED A.T3"), std::string::npos) << text;
+}
+
+/// A part with all points, and two parts whose tests have this state and this outcome.
+Results one_good_part_and(PartState state, const Outcome& outcome) {
+  static const Stage stage{7,
+                           "demo",
+                           {{"7a", "One", 40, {"A"}},
+                            {"7b", "Two", 30, {"B"}, false, "7b.md"},
+                            {"7c", "Six", 30, {"C"}}}};
+  Results results{&stage, "starter", {}};
+  for (const Part& part : stage.parts) {
+    const bool is_first = results.tests.empty();
+    results.tests.push_back(
+        {.registered = {{part.suites[0], "Test", part.points, "claim"}, &part, 1},
+         .outcome = is_first ? Outcome{.passed = true} : outcome,
+         .state = is_first ? PartState::compiled : state});
+  }
+  return results;
+}
+
+TEST(Scorecard, APartThatIsNotBegunIsTheNextStep) {
+  EXPECT_EQ(scorecard(one_good_part_and(PartState::not_begun, {}), {}), R"(Stage 7: demo, starter
+  7a  One  ####################  40/40
+  7b  Two  not begun              0/30
+  7c  Six  not begun              0/30
+
+Next: read stage7-demo/7b.md, then: ./lab grade 7 --part 7b
+
+score: 40/100
+)");
+}
+
+TEST(Scorecard, BrokenPartsShareTheirCompileError) {
+  const Results results = one_good_part_and(PartState::broken, {.messages = {"b.cc:3: no type"}});
+  EXPECT_EQ(scorecard(results, {}), R"(Stage 7: demo, starter
+  7a  One  ####################  40/40
+  7b  Two  does not compile       0/30
+  7c  Six  does not compile       0/30
+
+NOT GRADED 7b 7c
+    b.cc:3: no type
+
+score: 40/100
+)");
+}
+
+TEST(Scorecard, AFaultOfTheMachineGivesNoScoreInAnyFormat) {
+  const Results results = one_good_part_and(PartState::compiled, no_result("full disk"));
+  EXPECT_EQ(scorecard(results, {}), R"(Stage 7: demo, starter
+  7a  One  ####################  40/40
+  7b  Two  no result
+  7c  Six  no result
+
+NO RESULT for 2 tests
+    full disk
+
+no result: this machine could not judge every test; see ./lab doctor
+)");
+  const auto json = nlohmann::json::parse(to_json(results));
+  EXPECT_FALSE(json.contains("score"));
+  EXPECT_EQ(json["complete"], false);
+  EXPECT_EQ(json["machine_fault"], "full disk");
+  EXPECT_EQ(to_gradescope(results).find("score"), std::string::npos);
+  EXPECT_NE(to_gradescope(results).find("full disk"), std::string::npos);
+  EXPECT_NE(to_junit(results).find(R"(tests="3" failures="0" errors="2")"), std::string::npos);
+  EXPECT_NE(to_junit(results).find(R"(<error message="full disk">)"), std::string::npos);
+}
+
+TEST(Scorecard, ResultsHoldWhatTheStageIsWorth) {
+  const Stage stage = small_stage();
+  EXPECT_NE(to_json({&stage, "reference", {}}).find("\"stage_points\": 40"), std::string::npos);
+}
+
+}  // namespace
+}  // namespace octet::grading

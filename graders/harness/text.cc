@@ -1,0 +1,69 @@
+#include "graders/harness/text.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "runtime/utf8.h"
+
+namespace octet::grading {
+
+std::string_view first_lines(std::string_view text, std::size_t lines) {
+  std::size_t end = 0;
+  for (; lines > 0 && end < text.size(); --lines)
+    end = std::min(text.find('\n', end), text.size()) + 1;
+  text = text.substr(0, end);
+  while (!text.empty() && text.back() == '\n') text.remove_suffix(1);
+  return text;
+}
+
+std::string_view last_lines(std::string_view text, std::size_t lines) {
+  while (!text.empty() && text.back() == '\n') text.remove_suffix(1);
+  std::size_t begin = text.size();
+  while (lines > 0 && begin != std::string_view::npos && begin > 0) {
+    begin = text.rfind('\n', begin - 1);
+    --lines;
+  }
+  if (begin == std::string_view::npos || begin == 0) return text;
+  return text.substr(begin + 1);
+}
+
+std::string shortened(std::string_view text, std::size_t max) {
+  if (text.size() <= max) return std::string(text);
+  max = character_boundary(text, max);
+  const std::string note = fmt::format("... ({} more)", count_of(text.size() - max, "byte"));
+  const bool is_shorter = max + note.size() < text.size();
+  return is_shorter ? std::string(text.substr(0, max)) + note : std::string(text);
+}
+
+std::string plain_message(std::string message) {
+  constexpr std::string_view label = "Which is: ";
+  constexpr std::string_view value_begins = ")' with value ";
+  for (std::size_t at = message.find(label); at != std::string::npos;
+       at = message.find(label, at)) {
+    at += label.size();
+    const std::size_t end = std::min(message.find('\n', at), message.size());
+    const std::size_t value = message.find(value_begins, at);
+    if (message.compare(at, 2, "('") != 0 || value >= end) continue;
+    message.erase(end - 1, 1);
+    message.erase(at, value + value_begins.size() - at);
+  }
+  while (message.ends_with('\n')) message.pop_back();
+  return message;
+}
+
+void CappedText::append(std::string_view bytes) {
+  total_ += bytes.size();
+  const std::size_t room = std::min(half - head_.size(), bytes.size());
+  head_ += bytes.substr(0, room);
+  tail_ += bytes.substr(room);
+  if (tail_.size() > 2 * half) tail_.erase(0, tail_.size() - half);
+}
+
+std::string CappedText::text() const {
+  const std::size_t kept = head_.size() + tail_.size();
+  if (kept == total_) return head_ + tail_;
+  return fmt::format("{}\n... {} bytes left out ...\n{}", head_, total_ - kept, tail_);
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,67 @@
+#include "graders/harness/world/guard.h"
+
+#include <gtest/gtest-spi.h>
+
+#include <cctype>
+#include <string>
+#include <utility>
+
+#include "graders/harness/graded_test.h"
+#include "graders/harness/text.h"
+
+namespace octet::grading {
+namespace {
+
+/// Failures of the same kind may differ in their numbers.
+std::string without_numbers(std::string text) {
+  std::erase_if(text, [](unsigned char c) { return std::isdigit(c) != 0; });
+  return text;
+}
+
+std::string first_line(const std::string& text) {
+  return text.substr(0, text.find('\n'));
+}
+
+/// While this object lives, it keeps the first failed expectation, and GoogleTest sees none.
+class Expectations : testing::ScopedFakeTestPartResultReporter {
+ public:
+  Expectations() : ScopedFakeTestPartResultReporter(INTERCEPT_ONLY_CURRENT_THREAD, nullptr) {
+    take_streamed_mentions();  // those of earlier runs
+  }
+
+  void report_to(sim::World& world) const {
+    if (!failure_.empty()) world.fail(location_, failure_);
+  }
+
+ private:
+  void ReportTestPartResult(const testing::TestPartResult& result) override {
+    if (result.passed() || !failure_.empty()) return;
+    location_ = std::string(result.file_name() != nullptr ? result.file_name() : "") + ":" +
+                std::to_string(result.line_number());
+    failure_ = {plain_message(result.message()) + "\nat " + location_, take_streamed_mentions()};
+  }
+
+  std::string location_;
+  Description failure_;
+};
+
+}  // namespace
+
+std::function<void(sim::World&)> guarded(std::function<void(sim::World&)> play) {
+  return [play = std::move(play)](sim::World& world) {
+    const LogRedirect notes([&world](const std::string& line) { world.note(line); });
+    Expectations expectations;
+    try {
+      world.always("nothing has failed", [&] {
+        expectations.report_to(world);
+        return world.failure();
+      });
+      play(world);
+    } catch (const Failed& failed) {
+      world.fail(without_numbers(first_line(failed.what())), {failed.what(), failed.mentions});
+    }
+    expectations.report_to(world);
+  };
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,19 @@
+#include "graders/harness/world/model_check.h"
+
+#include "graders/harness/graded_test.h"
+#include "graders/harness/results/report.h"
+#include "graders/harness/world/report_run.h"
+
+namespace octet::grading {
+
+model_checker::Result model_check(const model_checker::Model& model,
+                                  const model_checker::Bounds& bounds) {
+  model_checker::Model watched = model;
+  if (report() != nullptr) watched.progress = &report()->progress;
+  model_checker::Result result = model_checker::explore(watched, bounds);
+  if (!result.ok()) report_search(watched, result);
+  log_step("the model checker: " + result.summary());
+  return result;
+}
+
+}  // namespace octet::grading

@@ -1,0 +1,32 @@
+#pragma once
+
+#include "runtime/minimize/minimize.h"
+#include "runtime/model_checker/explore.h"
+#include "runtime/sim/fault.h"
+#include "runtime/trace/trace.h"
+
+namespace octet::grading {
+
+/// Ends the test with an explanation of a failed run. Looks for the smallest run that fails in the
+/// same way, writes its trace, and logs the counterexample. `failed` is the world at the end of the
+/// run.
+[[noreturn]] void report_failure(const Experiment& experiment, const sim::Plan& plan,
+                                 const sim::World& failed);
+
+/// Ends the test with the counterexample of a failed run that it does not shrink, because a handler
+/// ended an equal process (sim/progress.h). `handlers` is the number of handlers before the run.
+[[noreturn]] void report_unfinished(const Experiment& experiment, const sim::Plan& plan,
+                                    std::uint64_t handlers);
+
+/// Ends the test with the run that the model checker has found.
+[[noreturn]] void report_search(const model_checker::Model& model,
+                                const model_checker::Result& result);
+
+/// Ends the test because the same events had different effects in two runs. These are the traces of
+/// two more runs, which usually show the difference.
+[[noreturn]] void report_difference(const trace::Trace& first, const trace::Trace& second);
+
+/// Writes the trace of a run that passed, if the test order asks for it.
+void keep_passing(const Experiment& experiment, const sim::Plan& plan);
+
+}  // namespace octet::grading

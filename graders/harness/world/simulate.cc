@@ -1,0 +1,83 @@
+#include "graders/harness/world/simulate.h"
+
+#include "graders/harness/graded_test.h"
+#include "graders/harness/results/report.h"
+#include "graders/harness/sandbox/test_process.h"
+#include "graders/harness/world/guard.h"
+#include "graders/harness/world/report_run.h"
+#include "runtime/minimize/minimize.h"
+#include "runtime/random.h"
+#include "runtime/sim/work.h"
+
+namespace octet::grading {
+namespace {
+
+std::uint64_t seed_of(std::uint64_t run) {
+  const std::uint64_t first = current_invocation().seed;  // not everything in a world is random
+  return run == 0 ? first : mix(mix(first) ^ run);
+}
+
+sim::Plan plan_of(const Trial& trial, std::uint64_t seed) {
+  return trial.faults.nodes.empty() ? sim::Plan() : sim::draw_plan(seed, trial.faults);
+}
+
+std::uint64_t fingerprint(const Experiment& experiment, const sim::Plan& plan) {
+  sim::World world(experiment.seed, experiment.options);
+  world.apply(plan);
+  experiment.play(world);
+  return world.fingerprint();
+}
+
+void note_fingerprint(std::uint64_t of_first_run) {
+  if (report() != nullptr) report()->fingerprint = mix(report()->fingerprint ^ of_first_run);
+}
+
+/// Repeats the run and compares. If the runs differ, every verdict would depend on luck.
+void check_repeats(const Experiment& experiment, const sim::Plan& plan, const sim::World& world) {
+  const std::uint64_t first = world.fingerprint();
+  note_fingerprint(first);
+  if (fingerprint(experiment, plan) == first) return;
+  const trace::Trace rerun = traced(experiment, plan);
+  report_difference(rerun, traced(experiment, plan));
+}
+
+void run_once(const Experiment& experiment, const sim::Plan& plan, bool is_first) {
+  const std::uint64_t handlers = report() != nullptr ? report()->progress.handlers : 0;
+  sim::World world(experiment.seed, experiment.options);
+  world.apply(plan);
+  sim::work_so_far() = {.runs = 1};
+  experiment.play(world);
+  if (report() != nullptr) report()->work += sim::work_so_far();
+  const bool is_told = current_invocation().fatal_handler != 0 && !world.failure().empty();
+  if (is_told) report_unfinished(experiment, plan, handlers);
+  if (is_first) check_repeats(experiment, plan, world);
+  if (!world.failure().empty()) report_failure(experiment, plan, world);
+}
+
+}  // namespace
+
+void simulate(const Trial& trial, const std::function<void(sim::World&)>& play) {
+  const auto experiment_of = [&](std::uint64_t run) {
+    Experiment experiment{.seed = seed_of(run), .options = trial.options, .play = guarded(play)};
+    if (report() != nullptr) experiment.options.progress = &report()->progress;
+    experiment.options.keep_fingerprint = run == 0;
+    return experiment;
+  };
+  for (std::uint64_t run = 0; run < trial.runs; ++run) {
+    const Experiment experiment = experiment_of(run);
+    const sim::Plan plan = plan_of(trial, experiment.seed);
+    run_once(experiment, plan, run == 0);
+  }
+  keep_passing(experiment_of(0), plan_of(trial, seed_of(0)));
+}
+
+void simulate_untraced(const sim::WorldOptions& options,
+                       const std::function<void(sim::World&)>& play) {
+  sim::WorldOptions watched = options;
+  if (report() != nullptr) watched.progress = &report()->progress;
+  sim::World world(seed(), watched);
+  guarded(play)(world);
+  if (!world.failure().empty()) fail(world.failure(), world.property());
+}
+
+}  // namespace octet::grading

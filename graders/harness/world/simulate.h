@@ -1,0 +1,43 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+
+#include "runtime/sim/random_faults.h"
+#include "runtime/sim/world.h"
+
+namespace octet::grading {
+
+/// The worlds in which a scenario runs, and the number of runs.
+struct Trial {
+  sim::WorldOptions options = {.max_events = 1'000'000};
+  sim::RandomFaults faults = {};  // random faults; none if it names no nodes
+  std::uint64_t runs = 1;         // each run has its own seed and its own faults
+};
+
+/// Runs a scenario in the simulator, and ends the test if a run fails:
+///
+///     GRADED_TEST(Locks, OneInside, 4, "at most one process is inside (X1)") {
+///       simulate({.faults = {.nodes = {1, 2, 3}, .crashes = 2}, .runs = 50}, [](sim::World& world)
+///       {
+///         for (const NodeId id : {1, 2, 3}) world.add(id, [] { return make_lock(...); });
+///         world.always("at most one is inside", [&] { return ... });
+///         world.run_for(20s);
+///         EXPECT_GT(entered(world), 10) << "the test means nothing when nobody enters";
+///       });
+///     }
+///
+/// A run fails if a property does not hold, a handler throws, an expectation fails, or fail() is
+/// called. Then the grader repeats it with fewer faults (minimize.h), reports the smallest failing
+/// run, and writes its trace. `play` is called many times for that, so it must change only its own
+/// variables. Its log_step() adds a note to the trace.
+///
+/// The first run is repeated. The test fails if the same events have different effects then.
+void simulate(const Trial& trial, const std::function<void(sim::World&)>& play);
+
+/// Runs a scenario once, with this test's seed, and writes no trace. For nodes with so much state
+/// that a trace, which shows the state after each event, would be too large.
+void simulate_untraced(const sim::WorldOptions& options,
+                       const std::function<void(sim::World&)>& play);
+
+}  // namespace octet::grading

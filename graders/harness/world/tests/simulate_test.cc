@@ -1,0 +1,206 @@
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <sstream>
+
+#include "graders/harness/tests/evil_run.h"
+#include "runtime/trace/json_lines.h"
+
+namespace octet::grading {
+namespace {
+
+/// One run of all tests, with traces.
+struct WholeRun {
+  TemporaryFolder folder;
+  std::string seed;
+  std::string out;
+  std::map<std::string, nlohmann::json> tests;
+
+  explicit WholeRun(std::string first_seed = "1") : seed(std::move(first_seed)) {
+    EvilRun run({"--seed", seed, "--json", folder.file("json"), "--traces", folder.file(""),
+                 "--keep-passing"});
+    run.wait();
+    out = run.out();
+    tests = tests_in(folder.file("json"));
+  }
+  std::string trace_text(const std::string& test) const {
+    return read_file(folder.file(test + ".seed" + seed + ".trace"));
+  }
+};
+
+const WholeRun& whole() {
+  static const WholeRun run;
+  return run;
+}
+
+std::string output(const std::string& test) {
+  return whole().tests.at(test)["output"];
+}
+
+trace::Trace trace_of(const std::string& test) {
+  std::istringstream in(whole().trace_text(test));
+  return trace::read_json_lines(in);
+}
+
+bool says(const std::string& text, const std::string& part) {
+  return text.find(part) != std::string::npos;
+}
+
+TEST(Simulate, EachFailureIsNamed) {
+  EXPECT_EQ(whole().tests.at("Passes.EveryFaultSchedule")["passed"], true);
+  const std::vector<std::pair<std::string, std::string>> deeds{
+      {"Fails.RandomFaults", "entries on the backup, which has "},
+      {"Fails.RandomFaults", " is enough"},
+      {"Fails.Expectation", "it received nothing"},
+      {"Fails.Expectation", "at graders/harness/world/tests/toy_grader.cc:"},
+      {"Fails.Expectation", "nobody says a thing"},
+      {"Fails.GivesUp", "nobody answered within 3 s"},
+      {"Fails.Throws", "node 1 (Toy) threw in its handler of Do{\"number\":1}: index 9 of 3"},
+      {"Fails.NotWritten", "not written yet: graders/harness/world/tests/toy_grader.cc:"},
+      {"Fails.NotRepeatable", "the same events had different effects"},
+      {"Fails.NotRepeatable", "in one run: node 1 sends Say{\"number\":3} to node 2"},
+      {"Fails.NotRepeatable", "in the other: node 1 sends Say{\"number\":4} to node 2"},
+      {"Fails.NotRepeatable", "Fails.NotRepeatable.seed1.trace --compare "},
+      {"Fails.NotRepeatable", "--test Fails.NotRepeatable --seed 1 --sanitizer address"},
+      {"Fails.Endless", "the nodes never come to rest: 1000 events in "},
+      {"Fails.ModelCheck", "\"toy 2 receives nothing\" does not hold: toy 2 received it"},
+      {"Fails.ModelCheck", "node 2 receives Say{\"number\":1} from 1"},
+      {"Fails.ModelCheckNotWritten", "not written yet: graders/harness/world/tests/toy_grader.cc:"},
+      {"Fails.Crashes", "killed by SIGSEGV"},
+      {"Fails.Crashes", "in a handler of node 1, at 0.000000 s of the run with seed 1"},
+      {"Fails.Crashes", "node 1 (Toy) does not return from its handler of Do{\"number\":1}"},
+      {"Fails.CrashesWhileShrinking", "there was a pause"},
+      {"Fails.CrashesWhileShrinking", "then, in a run with fewer faults: killed by SIGSEGV"}};
+  for (const auto& [test, said] : deeds) {
+    EXPECT_EQ(whole().tests.at(test)["passed"], false) << test;
+    EXPECT_TRUE(says(output(test), said)) << said << " is not in:\n" << output(test);
+  }
+  EXPECT_FALSE(says(output("Fails.Expectation"), "a second reason")) << "the first is what counts";
+}
+
+TEST(Simulate, ResultsAndTraceHaveTheViolationAsData) {
+  const auto violation = whole().tests.at("Fails.Expectation")["violation"];
+  EXPECT_EQ(violation["rule"], "9a.1");
+  EXPECT_EQ(violation["nodes"].dump(), "[2]");
+  EXPECT_EQ(violation["values"].dump(), R"(["x"])");
+  EXPECT_EQ(trace_of("Fails.Expectation").violation.mentions, (Mentions{{2}, {"x"}}));
+  EXPECT_EQ(whole().tests.at("Fails.RandomFaults")["violation"]["property"],
+            "what is counted is stored");
+}
+
+TEST(Simulate, AFailureComesWithTheTraceOfItsSmallestRun) {
+  const trace::Trace trace = trace_of("Fails.RandomFaults");
+  EXPECT_EQ(trace.title, "Fails.RandomFaults");
+  EXPECT_EQ(trace.replay, "./lab replay 9 Fails.RandomFaults --seed 1");
+  EXPECT_TRUE(says(output("Fails.RandomFaults"), trace.violation)) << trace.violation;
+  EXPECT_LE(trace.plan.size(), 3U);
+  EXPECT_EQ(trace.witnesses, std::vector<std::uint64_t>{trace.events.size()});
+  const std::string file = whole().tests.at("Fails.RandomFaults")["trace_file"];
+  EXPECT_TRUE(std::filesystem::exists(file)) << file;
+  EXPECT_TRUE(says(whole().out, "look: ./lab view " + file)) << whole().out;
+  EXPECT_TRUE(says(whole().out, "replay: ./lab replay 9 Fails.RandomFaults --seed 1"));
+}
+
+TEST(Simulate, ASearchLeavesItsShortestRun) {
+  const trace::Trace trace = trace_of("Fails.ModelCheck");
+  EXPECT_EQ(trace.world, "search");
+  EXPECT_EQ(trace.replay, "./lab replay 9 Fails.ModelCheck --seed 1");
+  EXPECT_FALSE(trace.witnesses.empty());
+}
+
+TEST(Simulate, APassingTestLeavesItsFirstRun) {
+  const trace::Trace trace = trace_of("Passes.EveryFaultSchedule");
+  EXPECT_EQ(trace.violation, "");
+  EXPECT_GT(trace.events.size(), 100U);
+}
+
+TEST(Simulate, AHandlerThatHangsIsNamed) {
+  const std::string endless = "one call of a handler used 2 seconds of CPU time";
+  const std::vector<std::pair<std::string, std::string>> deeds{
+      {"Hangs.Spins", endless},
+      {"Hangs.Spins", "node 1 (Toy) does not return from its handler of Do{\"number\":1}"},
+      {"Hangs.Spins", "in a handler of node 1, at 0.000000 s of the run with seed 1"},
+      {"Hangs.SpinsInALaterRun", endless},
+      {"Hangs.SpinsInALaterRun", "does not return from its handler of Do{\"number\":2}"},
+      {"Hangs.Sleeps", "handlers slept for 5 seconds: a handler must not wait"},
+      {"Hangs.InTheModelChecker", endless},
+      {"Hangs.InTheModelChecker", "in a handler of node 1, in the model checker"},
+      {"Hangs.InTheModelChecker", "Toy of node 1 does not return from Do{\"number\":1}"}};
+  for (const auto& [test, said] : deeds) {
+    EXPECT_EQ(whole().tests.at(test)["passed"], false) << test;
+    EXPECT_TRUE(says(output(test), said)) << said << " is not in:\n" << output(test);
+  }
+}
+
+/// The lines of the counterexample without numbers and times.
+std::vector<std::string> steps(const std::string& test) {
+  std::vector<std::string> lines = whole().tests.at(test)["steps"];
+  for (std::string& line : lines) {
+    const std::size_t time = line.find(" s  ");
+    line = line.substr(time == std::string::npos ? 8 : time + 4);
+  }
+  return lines;
+}
+
+TEST(Simulate, TheCounterexampleEndsWithWhatHappenedLast) {
+  const std::vector<std::string> lines = steps("Fails.Throws");
+  ASSERT_EQ(lines.size(), 5U);
+  EXPECT_EQ(lines[2], "node 1: is asked Do{\"number\":1} by its application");
+  EXPECT_EQ(lines[4], "node 1: crashes");
+}
+
+TEST(Simulate, AProcessThatAHandlerEndedHasACounterexample) {
+  for (const std::string test : {"Fails.Crashes", "Hangs.Spins", "Hangs.SpinsInALaterRun"}) {
+    const std::vector<std::string> lines = steps(test);
+    ASSERT_GT(lines.size(), 2U) << test;
+    EXPECT_TRUE(says(lines[lines.size() - 2], "fails: node 1 (Toy) does not return")) << test;
+    EXPECT_EQ(trace_of(test).title, test);
+  }
+  EXPECT_FALSE(steps("Fails.CrashesWhileShrinking").empty());
+}
+
+TEST(Simulate, NothingHappensAfterAFailedExpectation) {
+  const std::vector<std::string> lines = steps("Fails.Expectation");
+  EXPECT_LE(std::ranges::count(lines, "this is later"), 1);
+  EXPECT_EQ(std::ranges::count(lines, "this is after the end"), 0);
+}
+
+TEST(Simulate, TheCounterexampleShowsWhatACrashedHandlerStillDid) {
+  const std::vector<std::string> lines = steps("Fails.RandomFaults");
+  const auto crash = std::ranges::find(lines, "node 2: crashes");
+  ASSERT_GE(crash - lines.begin(), 2);
+  ASSERT_NE(crash, lines.end());
+  EXPECT_TRUE(crash[-1].starts_with("node 2: sends Copied{")) << crash[-1];
+  EXPECT_TRUE(crash[-2].starts_with("node 2: gets Copy{")) << crash[-2];
+  EXPECT_TRUE(lines[0].starts_with("... ") && lines[0].ends_with(" left out ...")) << lines[0];
+  EXPECT_LE(lines.size(), 45U);
+}
+
+TEST(Simulate, EachSeedHasATraceOfItsOwn) {
+  TemporaryFolder folder;
+  for (const std::string first : {"5", "1"}) {
+    EvilRun run({"--test", "Fails.Throws", "--seed", first, "--seeds", "2", "--jobs", "2",
+                 "--traces", folder.file("")});
+    run.wait();
+    const std::string file = "Fails.Throws.seed" + first + ".trace";
+    EXPECT_TRUE(says(run.out(), file + "\n")) << run.out();
+    EXPECT_TRUE(says(read_file(folder.file(file)), "--seed " + first + "\""));
+  }
+  EXPECT_FALSE(std::filesystem::exists(folder.file("Fails.Throws.seed5.trace"))) << "it is old";
+}
+
+TEST(Simulate, OneSeedHasOneTraceAndAnotherAnother) {
+  const WholeRun again;
+  const WholeRun other("2");
+  for (const std::string test :
+       {"Passes.EveryFaultSchedule", "Fails.RandomFaults", "Fails.Expectation"}) {
+    EXPECT_EQ(whole().trace_text(test), again.trace_text(test)) << test;
+    EXPECT_NE(whole().trace_text(test), other.trace_text(test)) << test;
+  }
+}
+
+}  // namespace
+}  // namespace octet::grading

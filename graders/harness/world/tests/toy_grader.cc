@@ -1,0 +1,168 @@
+// A grader of nodes in the simulator. Its tests fail in every possible way.
+#include <chrono>
+#include <csignal>
+#include <cstdint>
+#include <cstdlib>
+#include <thread>
+
+#include "graders/harness/graded_test.h"
+#include "graders/harness/stage.h"
+#include "graders/harness/world/model_check.h"
+#include "graders/harness/world/simulate.h"
+#include "runtime/check.h"
+#include "runtime/examples/simulations.h"
+#include "runtime/tests/toy.h"
+
+namespace {
+
+using namespace octet;
+using namespace octet::grading;
+using namespace std::chrono_literals;
+
+/// Runs two toys. Toy 1 gets the input 1.
+void play_toys(sim::World& world, toy::Toy::Script script) {
+  toy::add_toys(world, script);
+  world.input(1, toy::Protocol::Input(toy::Do{1}));
+  world.run_for(1s);
+}
+
+void play_faults(bool is_hasty) {
+  const Experiment experiment = examples::primary_backup_at_work(1, is_hasty);
+  Trial trial{.options = experiment.options,
+              .faults = {.nodes = {1, 2}, .crashes = 10, .torn_handlers = 10, .cuts = 5},
+              .runs = 20};
+  trial.options.max_events = 1'000'000;
+  simulate(trial, experiment.play);
+}
+
+GRADED_TEST(Passes, EveryFaultSchedule, 10, "a correct pair passes every fault schedule") {
+  play_faults(false);
+}
+
+GRADED_TEST(Fails, RandomFaults, 10, "what is counted is stored") {
+  play_faults(true);
+}
+
+GRADED_TEST(Fails, Expectation, 10, "what the test expects") {
+  simulate({}, [](sim::World& world) {
+    log_step("nobody says a thing");
+    play_toys(world, {});
+    EXPECT_EQ(world.view<toy::Toy::View>(2).received, 7)
+        << "it received nothing: toy " + mention(2) << " lacks " << quote("x") << " (9a.1, 9a.2)";
+    for (const Duration later : {1s, 2s, 3s}) {
+      world.at(world.now() + later, [&] { world.note("this is later"); });
+    }
+    world.run_for(10s);
+    world.note("this is after the end");
+    EXPECT_TRUE(false) << "a second reason at toy " << mention(1);
+  });
+}
+
+GRADED_TEST(Fails, GivesUp, 5, "the test gives up") {
+  simulate({}, [](sim::World&) { fail("nobody answered within 3 s"); });
+}
+
+GRADED_TEST(Fails, Throws, 5, "a handler throws") {
+  simulate({}, [](sim::World& world) {
+    play_toys(world, {.on_do = [](toy::Toy&, int, toy::Context&) {
+                throw std::out_of_range("index 9 of 3");
+              }});
+  });
+}
+
+GRADED_TEST(Fails, NotWritten, 10, "a handler is not there yet") {
+  simulate({}, [](sim::World& world) {
+    play_toys(world, {.on_do = [](toy::Toy&, int, toy::Context&) { YOUR_CODE_HERE; }});
+  });
+}
+
+int calls = 0;
+
+GRADED_TEST(Fails, NotRepeatable, 10, "a node keeps something outside of itself") {
+  simulate({}, [](sim::World& world) {
+    play_toys(world,
+              {.on_do = [](toy::Toy&, int, toy::Context& ctx) { ctx.send(2, toy::Say{++calls}); }});
+  });
+}
+
+GRADED_TEST(Fails, Endless, 10, "a node is busy forever") {
+  simulate({.options = {.max_events = 1'000}}, [](sim::World& world) {
+    const auto again = [](toy::Toy&, int, toy::Context& ctx) { ctx.set_timer(toy::Tick{1}, 0s); };
+    play_toys(world, {.on_do = again, .on_tick = again});
+  });
+}
+
+GRADED_TEST(Fails, Crashes, 10, "a handler crashes") {
+  simulate({}, [](sim::World& world) {
+    play_toys(world, {.on_do = [](toy::Toy&, int, toy::Context&) { std::raise(SIGSEGV); }});
+  });
+}
+
+GRADED_TEST(Fails, ModelCheck, 5, "nobody hears of 1") {
+  model_checker::Model model = toy::toys({.on_do = toy::say_to_2});
+  model.invariant("toy 2 receives nothing", [](const model_checker::Snapshot& at) {
+    return at.view<toy::Toy::View>(2)->received == 0 ? "" : "toy 2 received it";
+  });
+  grading::model_check(model);
+}
+
+GRADED_TEST(Fails, ModelCheckNotWritten, 5, "a handler is not there yet") {
+  grading::model_check(toy::toys({.on_do = [](toy::Toy&, int, toy::Context&) { YOUR_CODE_HERE; }}));
+}
+
+GRADED_TEST(Fails, CrashesWhileShrinking, 10, "a fault and a crash") {
+  const Trial trial{.faults = {.nodes = {1}, .pauses = 2}};
+  simulate(trial, [](sim::World& world) {
+    play_toys(world, {});
+    world.run_for(20s);
+    if (world.faults().empty()) std::raise(SIGSEGV);
+    world.fail("there are no pauses", "there was a pause");
+  });
+}
+
+[[noreturn]] void spin() {
+  for (volatile bool goes_on = true; goes_on;) goes_on = true;
+  std::abort();
+}
+
+GRADED_TEST(Hangs, Spins, 2, "a handler waits for what cannot happen") {
+  simulate({}, [](sim::World& world) {
+    play_toys(world, {.on_do = [](toy::Toy&, int, toy::Context&) { spin(); }});
+  });
+}
+
+GRADED_TEST(Hangs, SpinsInALaterRun, 2, "a handler hangs in one run of many") {
+  const toy::Toy::Script script = {.on_do = [](toy::Toy&, int number, toy::Context&) {
+    if (number == 2) spin();
+  }};
+  simulate({.runs = 3}, [&](sim::World& world) {
+    play_toys(world, script);
+    const bool is_first = world.seed() == seed();
+    world.input(1, toy::Protocol::Input(toy::Do{is_first ? 1 : 2})).run_for(1s);
+  });
+}
+
+GRADED_TEST(Hangs, Sleeps, 2, "a handler sleeps") {
+  simulate({}, [](sim::World& world) {
+    play_toys(world, {.on_do = [](toy::Toy&, int, toy::Context&) {
+                std::this_thread::sleep_for(std::chrono::hours(1));
+              }});
+  });
+}
+
+GRADED_TEST(Hangs, InTheModelChecker, 2, "a handler hangs in the model checker") {
+  grading::model_check(toy::toys({.on_do = [](toy::Toy&, int, toy::Context&) { spin(); }}));
+}
+
+}  // namespace
+
+int main(int argc, char** argv) {
+  const Stage stage{
+      .number = 9,
+      .name = "toys",
+      .parts = {
+          {.id = "9a", .title = "Good", .points = 10, .suites = {"Passes"}},
+          {.id = "9b", .title = "Bad", .points = 90, .suites = {"Fails"}},
+          {.id = "9c", .title = "Endless", .points = 8, .suites = {"Hangs"}, .challenge = true}}};
+  return grade(stage, argc, argv);
+}

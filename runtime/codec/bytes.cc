@@ -1,0 +1,44 @@
+#include "runtime/codec/bytes.h"
+
+#include <cstring>
+
+namespace octet::codec {
+
+Writer::Writer(Bytes& out) : OutputArchive(this), out_(out) {}
+Writer::~Writer() = default;
+
+void Writer::write(const void* data, std::size_t size) {
+  out_.append(static_cast<const char*>(data), size);
+}
+
+void Writer::write_size(std::size_t size) {
+  const auto written = static_cast<std::uint32_t>(size);
+  if (written != size) throw DecodeError("it is longer than 4 GiB");
+  write(&written, sizeof(written));
+}
+
+Reader::Reader(std::string_view in) : InputArchive(this), left_(in) {}
+Reader::~Reader() = default;
+
+void Reader::read(void* data, std::size_t size) {
+  if (size > left_.size()) throw DecodeError("it ends too early");
+  if (size == 0) return;  // an empty container has no place to copy to
+  std::memcpy(data, left_.data(), size);
+  left_.remove_prefix(size);
+}
+
+bool Reader::read_bool() {
+  std::uint8_t byte = 0;
+  read(&byte, 1);
+  if (byte > 1) throw DecodeError("a bool is neither");
+  return byte == 1;
+}
+
+std::size_t Reader::read_size() {
+  std::uint32_t size = 0;
+  read(&size, sizeof(size));
+  if (size > left_.size()) throw DecodeError("it ends too early");
+  return size;
+}
+
+}  // namespace octet::codec

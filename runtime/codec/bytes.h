@@ -1,0 +1,289 @@
+#pragma once
+
+#include <bit>
+#include <cereal/cereal.hpp>
+#include <cereal/types/array.hpp>
+#include <cereal/types/tuple.hpp>
+#include <chrono>
+#include <concepts>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+#include <variant>
+
+#include "runtime/codec/fields.h"
+#include "runtime/codec/traits.h"
+#include "runtime/node.h"
+
+namespace octet {
+
+/// An encoded message, timer, input, output, record or state. A string, because a short one needs
+/// no memory of its own.
+using Bytes = std::string;
+
+/// What decode() throws: the bytes do not hold such a value.
+struct DecodeError : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
+namespace codec {
+
+static_assert(std::endian::native == std::endian::little, "the encoding is little-endian");
+
+/// What is encoded as the bytes that it has in memory.
+template <class T>
+concept Number = std::is_arithmetic_v<T> || std::is_enum_v<T> || is_a<T, std::chrono::duration> ||
+                 is_a<T, std::chrono::time_point>;
+
+/// A std::string, or a std::vector of numbers. It is copied as a whole. std::vector<bool> has no
+/// place in memory for each element.
+template <class T>
+concept Packed = Container<T> && Number<typename T::value_type> && requires(const T& value) {
+  { *value.data() } -> std::same_as<const typename T::value_type&>;
+};
+
+template <class T, class Archive>
+concept SerializesItself = requires(T& value, Archive& archive) { value.serialize(archive); };
+
+template <class T>
+concept EncodedByFields = PlainStruct<T> && !requires { std::tuple_size<T>::value; };
+
+/// A cereal archive that appends to bytes. Equal values have equal bytes: a number is little-endian
+/// and as wide as its type, a size takes four bytes, containers are ordered.
+///
+/// It encodes the usual types itself, since cereal's traits take long to compile for each type.
+/// cereal encodes the others, such as std::tuple and classes with save() and load().
+class Writer : public cereal::OutputArchive<Writer, cereal::AllowEmptyClassElision> {
+ public:
+  explicit Writer(Bytes& out);
+  ~Writer() override;
+
+  template <class... T>
+  Writer& operator()(const T&... values) {
+    (add(values), ...);
+    return *this;
+  }
+
+  void write(const void* data, std::size_t size);
+  void write_size(std::size_t size);
+
+ private:
+  template <class T>
+  void add(const T& value) {
+    if constexpr (Number<T>) {
+      write(&value, sizeof(value));
+    } else if constexpr (SerializesItself<T, Writer>) {
+      const_cast<T&>(value).serialize(*this);  // it reads here, but serialize() has no const
+    } else if constexpr (EncodedByFields<T>) {
+      with_fields(value, [this](const auto&... fields) { this->add_fields(fields...); });
+    } else if constexpr (Packed<T>) {
+      write_size(value.size());
+      write(value.data(), value.size() * sizeof(typename T::value_type));
+    } else if constexpr (Container<T>) {
+      write_size(value.size());
+      for (const auto& element : value) add<typename T::value_type>(element);
+    } else if constexpr (is_a<T, std::pair>) {
+      add(value.first);
+      add(value.second);
+    } else if constexpr (is_a<T, std::optional>) {
+      add(!value.has_value());
+      if (value.has_value()) add(*value);
+    } else if constexpr (is_a<T, std::variant>) {
+      add(static_cast<std::uint8_t>(value.index()));
+      visit_one(value, [this](const auto& content) { this->add(content); });
+    } else {
+      OutputArchive::operator()(value);
+    }
+  }
+
+  template <class... T>
+  void add_fields(const T&... fields) {
+    (add(fields), ...);
+  }
+  void add_fields() { add('\0'); }  // an element of a container takes a byte at least
+
+  void add(const Never&) {}
+
+  Bytes& out_;
+};
+
+/// A cereal archive that reads them again, never past their end, and makes room for no more than
+/// they can hold.
+class Reader : public cereal::InputArchive<Reader, cereal::AllowEmptyClassElision> {
+ public:
+  explicit Reader(std::string_view in);
+  ~Reader() override;
+
+  template <class... T>
+  Reader& operator()(T&&... values) {
+    (take(values), ...);
+    return *this;
+  }
+
+  void read(void* data, std::size_t size);
+  bool read_bool();
+
+  /// Every element takes a byte at least, so a size that is larger than what is left is refused.
+  std::size_t read_size();
+
+  std::size_t left() const { return left_.size(); }
+
+ private:
+  template <class T>
+  void take(T& value) {
+    if constexpr (std::is_same_v<T, bool>) {
+      value = read_bool();
+    } else if constexpr (Number<T>) {
+      read(&value, sizeof(value));
+    } else if constexpr (SerializesItself<T, Reader>) {
+      value.serialize(*this);
+    } else if constexpr (EncodedByFields<T>) {
+      with_fields(value, [this](auto&... fields) { this->take_fields(fields...); });
+    } else if constexpr (Packed<T>) {
+      value.resize(read_size());
+      read(value.data(), value.size() * sizeof(typename T::value_type));
+    } else if constexpr (Container<T>) {
+      take_elements(value);
+    } else if constexpr (is_a<T, std::pair>) {
+      take(value.first);
+      take(value.second);
+    } else if constexpr (is_a<T, std::optional>) {
+      value.reset();
+      if (!read_bool()) take(value.emplace());
+    } else if constexpr (is_a<T, std::variant>) {
+      take_one_of(value);
+    } else {
+      InputArchive::operator()(value);
+    }
+  }
+
+  template <class... T>
+  void take_fields(T&... fields) {
+    (take(fields), ...);
+  }
+  void take_fields() {
+    char nothing = 0;
+    take(nothing);
+  }
+
+  template <class T>
+  void take_elements(T& container) {
+    container.clear();
+    for (std::size_t left = read_size(); left > 0; --left) {
+      if constexpr (Map<T>) {
+        typename T::key_type key;
+        typename T::mapped_type mapped;
+        take(key);
+        take(mapped);
+        container.emplace_hint(container.end(), std::move(key), std::move(mapped));
+      } else {
+        typename T::value_type element;
+        take(element);
+        container.insert(container.end(), std::move(element));
+      }
+    }
+  }
+
+  template <class... Alternatives>
+  void take_one_of(std::variant<Alternatives...>& value) {
+    std::uint8_t index = 0;
+    take(index);
+    const auto try_each = [&]<std::size_t... I>(std::index_sequence<I...>) {
+      return ((index == I && take_alternative<I>(value)) || ...);
+    };
+    if (!try_each(std::index_sequence_for<Alternatives...>())) {
+      throw DecodeError("it is not in the list");
+    }
+  }
+
+  template <std::size_t I, class Variant>
+  bool take_alternative(Variant& value) {
+    using T = std::variant_alternative_t<I, Variant>;
+    if constexpr (std::is_same_v<T, Never>) {
+      throw DecodeError("nobody has one");
+    } else {
+      static_assert(std::is_default_constructible_v<T>,
+                    "what crosses a world needs a default constructor to be decoded into");
+      take(value.template emplace<I>());
+      return true;
+    }
+  }
+
+  std::string_view left_;
+};
+
+template <class Archive>
+concept OurArchive = std::same_as<Archive, Writer> || std::same_as<Archive, Reader>;
+
+}  // namespace codec
+
+template <class T>
+Bytes encode(const T& value) {
+  Bytes bytes;
+  codec::Writer writer(bytes);
+  writer(value);
+  return bytes;
+}
+
+/// Throws DecodeError.
+template <class T>
+void decode(std::string_view bytes, T& into) {
+  try {
+    codec::Reader reader(bytes);
+    reader(into);
+    if (reader.left() > 0) throw DecodeError("something follows it");
+  } catch (const cereal::Exception& error) {
+    throw DecodeError(error.what());
+  }
+}
+
+}  // namespace octet
+
+/// What cereal asks of an archive, for the types that it encodes.
+namespace cereal {
+
+template <class T>
+  requires std::is_arithmetic_v<T>
+void CEREAL_SAVE_FUNCTION_NAME(octet::codec::Writer& writer, const T& number) {
+  writer(number);
+}
+
+template <class T>
+  requires std::is_arithmetic_v<T>
+void CEREAL_LOAD_FUNCTION_NAME(octet::codec::Reader& reader, T& number) {
+  reader(number);
+}
+
+template <octet::codec::OurArchive Archive, class T>
+void CEREAL_SERIALIZE_FUNCTION_NAME(Archive& archive, NameValuePair<T>& pair) {
+  archive(pair.value);
+}
+
+template <class T>
+void CEREAL_SAVE_FUNCTION_NAME(octet::codec::Writer& writer, const SizeTag<T>& tag) {
+  writer.write_size(tag.size);
+}
+
+template <class T>
+void CEREAL_LOAD_FUNCTION_NAME(octet::codec::Reader& reader, SizeTag<T>& tag) {
+  tag.size = reader.read_size();
+}
+
+template <class T>
+void CEREAL_SAVE_FUNCTION_NAME(octet::codec::Writer& writer, const BinaryData<T>& data) {
+  writer.write(data.data, static_cast<std::size_t>(data.size));
+}
+
+template <class T>
+void CEREAL_LOAD_FUNCTION_NAME(octet::codec::Reader& reader, BinaryData<T>& data) {
+  reader.read(data.data, static_cast<std::size_t>(data.size));
+}
+
+}  // namespace cereal
+
+CEREAL_SETUP_ARCHIVE_TRAITS(octet::codec::Reader, octet::codec::Writer)

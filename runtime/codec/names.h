@@ -1,0 +1,90 @@
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "runtime/codec/fields.h"
+
+/// Finds the names of types, fields and enumerators in the compiler's spelling of them, as
+/// Boost.PFR does. The compiler only spells; names.cc reads, once for each type.
+namespace octet::codec {
+
+using Names = std::vector<std::string_view>;
+
+namespace detail {
+
+template <class T>
+struct Sample {
+  T value;
+};
+
+#ifdef __clang__
+#pragma clang diagnostic ignored "-Wundefined-internal"
+#pragma clang diagnostic ignored "-Wundefined-var-template"
+#endif
+template <class T>
+extern const Sample<T> sample;  // never defined: only the names of its fields are used
+
+/// Without it, a pointer to a field is no template argument.
+struct Pointer {
+  const void* to;
+};
+
+template <class T>
+consteval auto pointers_to_fields() {
+  return with_fields(sample<T>.value, [](const auto&... fields) {
+    return std::array<Pointer, sizeof...(fields)>{Pointer{&fields}...};
+  });
+}
+
+template <auto... Values>
+constexpr const char* spelled() {
+  return __PRETTY_FUNCTION__;
+}
+
+template <class T>
+constexpr const char* spelled_type() {
+  return __PRETTY_FUNCTION__;
+}
+
+Names field_names_in(std::string_view spelling);
+Names enumerator_names_in(std::string_view spelling);
+std::string_view type_name_in(std::string_view spelling);
+
+}  // namespace detail
+
+/// "term" and "candidate", for struct { Term term; NodeId candidate; }.
+template <class T>
+const Names& field_names() {
+  static const Names names = []<std::size_t... I>(std::index_sequence<I...>) {
+    // In a variable, the pointers would need what they point to.
+    return detail::field_names_in(detail::spelled<detail::pointers_to_fields<T>()[I]...>());
+  }(std::make_index_sequence<field_count<T>()>());
+  return names;
+}
+
+/// "leader", for Role::leader. Empty when the value has no name, or is above 15, or when the
+/// enumeration does not say what its values are stored in.
+template <class T>
+std::string_view enumerator_name(T value) {
+  if constexpr (requires { T{0}; }) {
+    static const Names names = []<std::size_t... I>(std::index_sequence<I...>) {
+      return detail::enumerator_names_in(detail::spelled<static_cast<T>(I)...>());
+    }(std::make_index_sequence<16>());
+    const auto number = static_cast<std::uint64_t>(value);
+    if (number < names.size()) return names[number];
+  }
+  return {};
+}
+
+/// "RequestVote", without its namespaces.
+template <class T>
+std::string_view type_name() {
+  return detail::type_name_in(detail::spelled_type<T>());
+}
+
+}  // namespace octet::codec

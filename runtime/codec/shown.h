@@ -1,0 +1,36 @@
+#pragma once
+
+#include <string>
+#include <variant>
+
+#include "runtime/codec/json.h"
+#include "runtime/type_erasure/any_node.h"
+
+namespace octet::codec {
+
+namespace detail {
+
+template <class T>
+void show(const T& value, Shown& into) {
+  if constexpr (is_a<T, std::variant>) {
+    visit_one(value, [&](const auto& content) { show(content, into); });
+  } else if constexpr (requires { into = value.shown(); }) {
+    into = value.shown();
+  } else {
+    into.name = type_name<T>();
+    write_json(into.json, value);
+  }
+}
+
+}  // namespace detail
+
+/// A value as people see it: the name of its type, and its content in JSON. Of a variant, what is
+/// in it. A type that wraps encoded bytes can have its own `Shown shown() const`.
+template <class T>
+Shown shown(const T& value) {
+  Shown result;
+  detail::show(value, result);
+  return result;
+}
+
+}  // namespace octet::codec

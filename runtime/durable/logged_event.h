@@ -1,0 +1,53 @@
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <vector>
+
+#include "runtime/codec/bytes.h"
+
+namespace octet::durable {
+
+/// An event of the inner node with everything that its handler depended on, clocks and random
+/// choices included. The same happening always has the same effects.
+struct LoggedEvent {
+  enum class Kind : std::uint8_t { start, deliver, fire, input };
+
+  Kind kind = Kind::start;
+  NodeId from = {};  // the sender, for a message
+  Bytes bytes = {};  // the packet, timer or input
+  std::int64_t now_ns = 0;
+  std::int64_t wall_ns = 0;
+  std::vector<std::uint64_t> choices = {};
+};
+
+/// The environment of a handler. For a new event it writes down what the world answers. For an old
+/// one it gives the same answers again.
+class ReplayEnvironment final : public Environment {
+ public:
+  /// For a new event. If the clock went back because of a crash, it stands still at `not_before`.
+  ReplayEnvironment(Environment& world, LoggedEvent& event, std::int64_t not_before)
+      : id_(world.id()), world_(&world), event_(event) {
+    event.now_ns = std::max(world.now().time_since_epoch().count(), not_before);
+    event.wall_ns = world.wall_clock().time_since_epoch().count();
+  }
+  /// For an old event.
+  ReplayEnvironment(NodeId id, LoggedEvent& event) : id_(id), event_(event) {}
+
+  NodeId id() const override { return id_; }
+  Time now() const override { return Time(Duration(event_.now_ns)); }
+  WallTime wall_clock() const override { return WallTime(Duration(event_.wall_ns)); }
+  std::uint64_t choose(std::uint64_t options) override {
+    if (world_ != nullptr) event_.choices.push_back(world_->choose(options));
+    if (chosen_ == event_.choices.size()) throw DecodeError("a choice is missing");
+    return event_.choices[chosen_++];
+  }
+
+ private:
+  NodeId id_;
+  Environment* world_ = nullptr;
+  LoggedEvent& event_;
+  std::size_t chosen_ = 0;
+};
+
+}  // namespace octet::durable

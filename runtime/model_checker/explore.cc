@@ -1,0 +1,266 @@
+#include "runtime/model_checker/explore.h"
+
+#include <algorithm>
+#include <limits>
+#include <optional>
+#include <utility>
+
+#include "runtime/check.h"
+#include "runtime/model_checker/counterexample.h"
+#include "runtime/model_checker/transitions.h"
+
+namespace octet::model_checker {
+namespace {
+
+using End = Result::End;
+
+/// Transitions from the state before the nodes' start on, each as its index in the list of its
+/// state.
+using Path = std::vector<Id>;
+
+std::uint8_t budget(std::uint32_t maximum) {
+  OCTET_CHECK(maximum <= 255, "a budget fits into a byte");
+  return static_cast<std::uint8_t>(maximum);
+}
+
+std::string quoted(const std::string& name) {
+  return "\"" + name + "\"";
+}
+
+bool is_met(const Model::Condition& condition, std::string_view kind, const Snapshot& snapshot) {
+  return guarded([&] { return condition.is_met(snapshot); },
+                 [&] { return "the " + std::string(kind) + " " + quoted(condition.name); });
+}
+
+/// Visits every state once, level by level. So the first violation that it finds is as near to the
+/// start as any. The root is the state after the model's prefix, or before the nodes' start if the
+/// model has no prefix. A level is a number of transitions from the root.
+///
+/// A function that returns an optional End says how the exploration ends, if it ends there.
+class BreadthFirst {
+ public:
+  BreadthFirst(const Model& model, const Bounds& bounds)
+      : bounds_(bounds),
+        catalogue_(model),
+        transitions_(catalogue_, bounds.max_choices),
+        start_(model.prefix.empty() ? model.nodes.size() : 0),
+        unreached_(model.goals.size()) {
+    OCTET_CHECK(start_ > 0 || model.prefix.size() >= model.nodes.size(),
+                "a prefix begins with the start of every node");
+    OCTET_CHECK(bounds.max_states < std::numeric_limits<Id>::max(), "a state's number has 32 bits");
+    OCTET_CHECK(bounds.max_depth < std::numeric_limits<Id>::max(), "so that sums of it fit");
+    OCTET_CHECK(bounds.max_choices > 0, "a handler ends somehow");
+    for (const auto& goal : model.goals) result_.goals.push_back({.name = goal.name});
+  }
+
+  Result run() {
+    const End end = visit_all();
+    const bool lacks_choices = end == End::exhausted && transitions_.left_choices_out();
+    result_.end = lacks_choices ? End::max_choices : end;
+    return std::move(result_);
+  }
+
+ private:
+  End visit_all() {
+    if (const auto end = open()) return *end;
+    const Id root = visited_.insert({.fingerprint = state_.fingerprint()}).number;
+    if (const auto end = visit(root, state_, 0)) return end_at(path_to_root_, *end);
+
+    for (std::size_t level = 0; !frontier_.empty(); ++level) {
+      if (level == start_ + bounds_.max_depth) return end_at_last_level();
+      for (std::uint64_t left = std::exchange(queued_, 0); left > 0; --left) {
+        if (const auto end = expand(level + 1)) return *end;
+      }
+    }
+    return End::exhausted;
+  }
+
+  /// Takes the events of the model's prefix. Afterwards state_ is the root.
+  std::optional<End> open() {
+    state_ = before_the_start();
+    for (const Event& event : catalogue_.model.prefix) {
+      transitions_.list(state_, all_);
+      const auto found = std::ranges::find(all_, event, [&](const Transition& transition) {
+        return transitions_.event(transition);
+      });
+      if (found == all_.end()) {
+        result_.violation = "step " + std::to_string(path_to_root_.size() + 1) +
+                            " of the prefix cannot be taken; the steps before it can";
+        return end_at(path_to_root_, End::prefix);
+      }
+      path_to_root_.push_back(static_cast<Id>(found - all_.begin()));
+      if (const auto* failure = transitions_.failure(*found))
+        return fail_at(path_to_root_, *failure);
+      transitions_.take(*found, state_, next_);
+      std::swap(state_, next_);
+    }
+    return std::nullopt;
+  }
+
+  State before_the_start() {
+    const Model& model = catalogue_.model;
+    std::vector<Id> hosts;
+    for (Id index = 0; index < model.nodes.size(); ++index) {
+      Host host;
+      host.index = index;
+      hosts.push_back(catalogue_.hosts.id_of(std::move(host)));
+    }
+    return {std::move(hosts),
+            {.crashes = budget(model.max_crashes),
+             .losses = budget(model.max_losses),
+             .duplicates = budget(model.max_duplicates)}};
+  }
+
+  /// Takes every transition from the next state of the frontier to this level.
+  std::optional<End> expand(std::size_t level) {
+    const Id number = frontier_.pop(state_);
+    transitions_.list(state_, all_);
+    for (Id i = 0; i < all_.size(); ++i) {
+      if (const auto* failure = transitions_.failure(all_[i])) {
+        return fail_at(path_to(number, i), *failure);
+      }
+      transitions_.take(all_[i], state_, next_);
+      ++result_.transitions;
+      const auto found =
+          visited_.insert({.fingerprint = next_.fingerprint(), .parent = number, .transition = i});
+      if (!found.is_new) continue;
+      if (const auto end = visit(found.number, next_, level))
+        return end_at(path_to(number, i), *end);
+    }
+    return std::nullopt;
+  }
+
+  /// Checks and counts a new state, and adds it to the frontier unless it is pruned. No state is
+  /// checked before every node has started, and the root is never pruned.
+  std::optional<End> visit(Id number, const State& state, std::size_t level) try {
+    if (level >= start_) {
+      const Snapshot snapshot(catalogue_, state);
+      if (const auto end = end_here(snapshot, level - start_)) return end;
+      if (is_pruned(snapshot) && level > 0) {
+        ++result_.pruned;
+        return std::nullopt;
+      }
+    }
+    frontier_.push(number, state);
+    ++queued_;
+    return std::nullopt;
+  } catch (const Violation& violation) {
+    result_.violation = violation.what();
+    return End::violation;
+  }
+
+  std::optional<End> end_here(const Snapshot& snapshot, std::size_t depth) {
+    if (result_.states == bounds_.max_states) return End::max_states;
+    ++result_.states;
+    result_.depth = std::max(result_.depth, depth);
+    result_.states_by_depth.resize(result_.depth + 1);
+    ++result_.states_by_depth[depth];
+    if (is_broken(snapshot)) return End::violation;
+    if (unreached_ == 0) return std::nullopt;
+    note_goals(snapshot, depth);
+    const bool is_over = bounds_.until_goals && unreached_ == 0;
+    return is_over ? std::optional(End::goals) : std::nullopt;
+  }
+
+  bool is_broken(const Snapshot& snapshot) {
+    for (const auto& invariant : catalogue_.model.invariants) {
+      const Description broken = guarded([&] { return invariant.broken(snapshot); },
+                                         [&] { return "the invariant " + quoted(invariant.name); });
+      if (broken.empty()) continue;
+      result_.invariant = invariant.name;
+      result_.violation = quoted(invariant.name) + " does not hold: " + broken;
+      return true;
+    }
+    return false;
+  }
+
+  void note_goals(const Snapshot& snapshot, std::size_t depth) {
+    for (std::size_t i = 0; i < result_.goals.size(); ++i) {
+      Result::Goal& goal = result_.goals[i];
+      if (goal.reached || !is_met(catalogue_.model.goals[i], "goal", snapshot)) continue;
+      goal.reached = true;
+      goal.depth = depth;
+      --unreached_;
+    }
+  }
+
+  bool is_pruned(const Snapshot& snapshot) const {
+    return std::ranges::any_of(catalogue_.model.prunes, [&](const Model::Condition& prune) {
+      return is_met(prune, "prune", snapshot);
+    });
+  }
+
+  /// The model checker has seen everything when no state of the last level leads to a new one.
+  End end_at_last_level() {
+    while (!frontier_.empty()) {
+      frontier_.pop(state_);
+      transitions_.list(state_, all_);
+      for (const Transition& transition : all_) {
+        if (transitions_.failure(transition) != nullptr) return End::max_depth;
+        transitions_.take(transition, state_, next_);
+        if (!visited_.contains(next_.fingerprint())) return End::max_depth;
+      }
+    }
+    return End::exhausted;
+  }
+
+  Path path_to(Id number, Id last_transition) const {
+    Path backwards{last_transition};
+    for (; visited_[number].parent != none; number = visited_[number].parent) {
+      backwards.push_back(visited_[number].transition);
+    }
+    Path path = path_to_root_;
+    path.insert(path.end(), backwards.rbegin(), backwards.rend());
+    return path;
+  }
+
+  End fail_at(const Path& path, std::string violation) {
+    result_.violation = std::move(violation);
+    return end_at(path, End::violation);
+  }
+
+  /// Writes the path into the result as its trace, unless `max_states` ends the exploration. Takes
+  /// the path once more, since the model checker keeps no states.
+  End end_at(const Path& path, End end) {
+    if (end == End::max_states) return end;
+    State state = before_the_start();
+    State next;
+    std::vector<Transition> all;
+    for (const Id index : path) {
+      transitions_.list(state, all);
+      const Transition& transition = all[index];
+      const Event event = transitions_.event(transition);
+      const bool fails = transitions_.failure(transition) != nullptr;
+      const Host& host = catalogue_.hosts[state.host(transition.index)];
+      result_.trace.push_back(event);
+      result_.trace_lines.push_back(fails ? to_sentence(event, catalogue_)
+                                          : to_sentence(event, host, catalogue_));
+      if (fails) break;
+      transitions_.take(transition, state, next);
+      std::swap(state, next);
+    }
+    return end;
+  }
+
+  Bounds bounds_;
+  Catalogue catalogue_;
+  Transitions transitions_;
+  std::size_t start_;      // the level at which every node has started
+  std::size_t unreached_;  // goals
+  Path path_to_root_;
+  Visited visited_;
+  Frontier frontier_;
+  std::uint64_t queued_ = 0;  // states of the next level
+  State state_;
+  State next_;
+  std::vector<Transition> all_;  // of state_
+  Result result_;
+};
+
+}  // namespace
+
+Result explore(const Model& model, const Bounds& bounds) {
+  return BreadthFirst(model, bounds).run();
+}
+
+}  // namespace octet::model_checker

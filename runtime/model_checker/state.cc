@@ -1,0 +1,133 @@
+#include "runtime/model_checker/state.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "runtime/check.h"
+
+namespace octet::model_checker {
+namespace {
+
+Id word(const Budgets& budgets) {
+  return static_cast<Id>(budgets.crashes | budgets.losses << 8 | budgets.duplicates << 16);
+}
+
+Budgets budgets_of(Id word) {
+  const auto byte = [&](int shift) { return static_cast<std::uint8_t>(word >> shift); };
+  return {.crashes = byte(0), .losses = byte(8), .duplicates = byte(16)};
+}
+
+}  // namespace
+
+void Host::crash() {
+  status = Status::down;
+  node = none;
+  timers.clear();
+  answers.clear();
+}
+
+void Host::set_timer(Id timer) {
+  const auto position = std::lower_bound(timers.begin(), timers.end(), timer);
+  if (position == timers.end() || *position != timer) timers.insert(position, timer);
+}
+
+void Host::cancel_timer(Id timer) {
+  std::erase(timers, timer);
+}
+
+void Host::add_answer(Id input) {
+  answers.insert(std::upper_bound(answers.begin(), answers.end(), input), input);
+}
+
+void Host::take_answer(Id input) {
+  answers.erase(std::lower_bound(answers.begin(), answers.end(), input));
+}
+
+State::State(std::vector<Id> hosts, Budgets budgets) : hosts_(std::move(hosts)), budgets_(budgets) {
+  for (const Id host : hosts_) fingerprint_ += {Fingerprint::Of::host, host};
+  fingerprint_ += {Fingerprint::Of::budgets, word(budgets_)};
+}
+
+void State::set_host(Id index, Id host) {
+  fingerprint_ -= {Fingerprint::Of::host, hosts_[index]};
+  hosts_[index] = host;
+  fingerprint_ += {Fingerprint::Of::host, host};
+}
+
+void State::set_budgets(Budgets budgets) {
+  fingerprint_ -= {Fingerprint::Of::budgets, word(budgets_)};
+  budgets_ = budgets;
+  fingerprint_ += {Fingerprint::Of::budgets, word(budgets_)};
+}
+
+void State::add_message(Id message, std::size_t max_copies) {
+  const auto [first, last] = std::equal_range(messages_.begin(), messages_.end(), message);
+  if (static_cast<std::size_t>(last - first) >= max_copies) return;
+  messages_.insert(last, message);
+  fingerprint_ += {Fingerprint::Of::message, message};
+}
+
+void State::remove_message(Id message) {
+  const auto found = std::lower_bound(messages_.begin(), messages_.end(), message);
+  OCTET_CHECK(found != messages_.end() && *found == message, "what arrives was in flight");
+  messages_.erase(found);
+  fingerprint_ -= {Fingerprint::Of::message, message};
+}
+
+Visited::Found Visited::insert(const Known& state) {
+  const std::size_t slot = slot_of(state.fingerprint);
+  if (slots_[slot] != none) return {slots_[slot], false};
+  const auto number = static_cast<Id>(known_.size());
+  slots_[slot] = number;
+  known_.push_back(state);
+  if (known_.size() * 2 > slots_.size()) grow();
+  return {number, true};
+}
+
+bool Visited::contains(const Fingerprint& fingerprint) const {
+  return slots_[slot_of(fingerprint)] != none;
+}
+
+std::size_t Visited::slot_of(const Fingerprint& fingerprint) const {
+  const std::size_t mask = slots_.size() - 1;
+  std::size_t slot = fingerprint.first & mask;
+  while (slots_[slot] != none && known_[slots_[slot]].fingerprint != fingerprint) {
+    slot = (slot + 1) & mask;
+  }
+  return slot;
+}
+
+void Visited::grow() {
+  slots_.assign(slots_.size() * 2, none);
+  Id number = 0;
+  for (const Known& state : known_) slots_[slot_of(state.fingerprint)] = number++;
+}
+
+void Frontier::push(Id number, const State& state) {
+  words_.push_back(number);
+  words_.push_back(static_cast<Id>(state.hosts().size()));
+  words_.push_back(static_cast<Id>(state.messages().size()));
+  words_.push_back(word(state.budgets()));
+  words_.insert(words_.end(), state.hosts().begin(), state.hosts().end());
+  words_.insert(words_.end(), state.messages().begin(), state.messages().end());
+}
+
+Id Frontier::pop(State& into) {
+  const Id number = pop_word();
+  const Id host_count = pop_word();
+  const Id message_count = pop_word();
+  const Budgets budgets = budgets_of(pop_word());
+  std::vector<Id> hosts(host_count);
+  std::generate(hosts.begin(), hosts.end(), [&] { return pop_word(); });
+  into = State(std::move(hosts), budgets);
+  for (Id i = 0; i < message_count; ++i) into.add_message(pop_word(), message_count);
+  return number;
+}
+
+Id Frontier::pop_word() {
+  const Id word = words_.front();
+  words_.pop_front();
+  return word;
+}
+
+}  // namespace octet::model_checker

@@ -1,0 +1,234 @@
+#include "runtime/model_checker/trace_of.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <set>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "runtime/check.h"
+#include "runtime/model_checker/counterexample.h"
+#include "runtime/model_checker/handler.h"
+#include "runtime/trace/text.h"
+
+namespace octet::model_checker {
+namespace {
+
+/// Takes the events of a run once more, and writes an entry for everything that happens. Entries
+/// are numbered from 1.
+class Replay {
+ public:
+  explicit Replay(const Model& model) : catalogue_(model) {
+    for (Id index = 0; index < model.nodes.size(); ++index) {
+      hosts_.emplace_back().index = index;
+      decoders_.push_back(fresh_node(catalogue_, model.nodes[index]));
+    }
+  }
+
+  void take(const Event& event);
+
+  /// Writes a note for each disk, unless all are empty.
+  void show_disks();
+
+  Duration now() const { return now_; }
+  const trace::Events& entries() const { return entries_; }
+  const std::vector<std::uint64_t>& faults() const { return faults_; }
+
+  /// The entry of the last event, or of the failure in it.
+  std::uint64_t last() const { return last_; }
+
+ private:
+  using Kind = trace::Event::Kind;
+
+  std::uint64_t write(trace::Event entry);
+  void write_fault(trace::Event entry) { faults_.push_back(write(std::move(entry))); }
+
+  void begin(const Event& event);
+  void run(const Event& event);
+  void perform(const AnyEffect& effect, NodeId id, std::uint64_t handler);
+  void send(trace::Event entry, Id message);
+  void crash(const Event& event, const std::vector<AnyEffect>& effects);
+  void keep(std::unique_ptr<AnyNode> node, Host& host, std::uint64_t handler);
+
+  std::deque<std::uint64_t>& in_flight(const Event& event);
+  Host& host(NodeId id) { return hosts_[catalogue_.index_of(id)]; }
+  const AnyNode* decoder(NodeId id) const { return decoders_[catalogue_.index_of(id)].get(); }
+
+  Catalogue catalogue_;
+  std::vector<Host> hosts_;                         // by position
+  std::vector<std::unique_ptr<AnyNode>> decoders_;  // by position; they show what bytes mean
+
+  /// The model checker treats equal messages as one, but each has a number in a trace. The oldest
+  /// of them arrives first.
+  std::map<Id, std::deque<std::uint64_t>> in_flight_;
+  std::uint64_t last_message_ = 0;
+
+  Duration now_{};
+  trace::Events entries_;
+  std::vector<std::uint64_t> faults_;
+  std::uint64_t last_ = 0;
+};
+
+void Replay::take(const Event& event) {
+  OCTET_CHECK(catalogue_.index_of(event.node) != none, "the events are of this model");
+  now_ += std::chrono::seconds(1);
+  begin(event);
+  if (event.kind == Event::Kind::crash) {
+    host(event.node).crash();
+  } else if (event.kind != Event::Kind::lose) {
+    run(event);
+  }
+}
+
+void Replay::show_disks() {
+  if (std::ranges::all_of(hosts_, [](const Host& host) { return host.records.empty(); })) return;
+  now_ += std::chrono::seconds(1);
+  for (const Host& host : hosts_) {
+    const NodeId id = catalogue_.model.nodes[host.index];
+    std::string text = host.records.empty() ? "its disk is empty" : "its disk has";
+    for (const Id record : host.records) {
+      text += " " + shown(decoder(id), List::record, catalogue_.record(record));
+    }
+    write({.kind = Kind::note, .node = id, .text = std::move(text)});
+  }
+}
+
+std::uint64_t Replay::write(trace::Event entry) {
+  entry.at = now_;
+  entries_.push_back(std::move(entry));
+  return entries_.size();
+}
+
+/// Writes the event itself, and in front of it a duplication or restart.
+void Replay::begin(const Event& event) {
+  trace::Event entry = entry_of(event, decoder(event.node));
+  if (event.kind == Event::Kind::deliver || event.kind == Event::Kind::lose) {
+    auto& numbers = in_flight(event);
+    entry.id = numbers.front();
+    if (!event.is_duplicated) numbers.pop_front();
+  }
+  if (event.is_duplicated) {
+    write_fault({.kind = Kind::duplicate, .node = event.from, .peer = event.node, .id = entry.id});
+  }
+  if (event.kind == Event::Kind::restart) write({.kind = Kind::restart, .node = event.node});
+  last_ = write(std::move(entry));
+  if (event.kind == Event::Kind::crash || event.kind == Event::Kind::lose) faults_.push_back(last_);
+}
+
+void Replay::run(const Event& event) {
+  const std::uint64_t handler = last_;
+  Host& host = this->host(event.node);
+  Choices choices(host, event);
+  Run run = run_handler(catalogue_, host, event, choices);
+  if (!run.failure.empty()) {
+    last_ = write({.kind = Kind::fail, .node = event.node, .cause = handler, .text = run.failure});
+    return;
+  }
+  if (!run.is_decoded) entries_[handler - 1].kind = Kind::undecodable;
+  host = begun(host, event, catalogue_);
+  const std::size_t performed = event.crash_after.value_or(run.effects.size());
+  for (std::size_t i = 0; i < performed; ++i) perform(run.effects[i], event.node, handler);
+  if (event.crash_after) crash(event, run.effects);
+  keep(std::move(run.node), host, handler);
+}
+
+void Replay::perform(const AnyEffect& effect, NodeId id, std::uint64_t handler) {
+  std::vector<Id> sent;
+  const std::size_t timers = host(id).timers.size();
+  model_checker::perform(std::span(&effect, 1), host(id), sent, catalogue_);
+  trace::Event entry = entry_of(effect, id, decoder(id));
+  const bool was_not_set = host(id).timers.size() == timers;
+  if (entry.kind == Kind::cancel_timer && was_not_set) return;
+  entry.cause = handler;
+  if (entry.kind == Kind::send) return send(entry, sent.empty() ? none : sent.front());
+  write(entry);
+  if (entry.kind != Kind::persist) return;
+  entry.kind = Kind::durable;
+  entry.cause = 0;  // the disk did it
+  write(std::move(entry));
+}
+
+/// Like the model checker, drops messages to unknown nodes and copies above the model's limit.
+void Replay::send(trace::Event entry, Id message) {
+  entry.id = ++last_message_;
+  std::string loss;
+  if (message == none) {
+    loss = "no such node";
+  } else if (in_flight_[message].size() >= catalogue_.model.max_copies) {
+    loss = "the model has no more copies in flight";
+  } else {
+    in_flight_[message].push_back(entry.id);
+  }
+  trace::Event lost{.kind = Kind::lose,
+                    .node = entry.node,
+                    .peer = entry.peer,
+                    .id = entry.id,
+                    .cause = entry.cause,
+                    .text = std::move(loss)};
+  write(std::move(entry));
+  if (!lost.text.empty()) write(std::move(lost));
+}
+
+/// Crashes the node within its handler, and says which effect it did not get to.
+void Replay::crash(const Event& event, const std::vector<AnyEffect>& effects) {
+  std::string text;
+  if (*event.crash_after < effects.size()) {
+    const AnyEffect& next = effects[*event.crash_after];
+    text = "before it " + trace::to_sentence(entry_of(next, event.node, decoder(event.node)));
+  }
+  host(event.node).crash();
+  write_fault({.kind = Kind::crash, .node = event.node, .text = std::move(text)});
+}
+
+/// Keeps the node for the next event. Ignores what its class throws here: the model checker has met
+/// the same exception, and has made it the violation if it mattered.
+void Replay::keep(std::unique_ptr<AnyNode> node, Host& host, std::uint64_t handler) {
+  try {
+    entries_[handler - 1].state = node->view_json();
+  } catch (...) {
+  }
+  if (!host.is_up()) return;
+  try {
+    host.node = catalogue_.nodes.id_of(host.index, std::move(node));
+  } catch (const Violation&) {
+  }
+}
+
+/// The numbers of the messages that equal the event's.
+std::deque<std::uint64_t>& Replay::in_flight(const Event& event) {
+  auto& numbers =
+      in_flight_[catalogue_.messages.id_of({.sender = catalogue_.index_of(event.from),
+                                            .receiver = catalogue_.index_of(event.node),
+                                            .bytes = catalogue_.bytes.id_of(event.bytes)})];
+  OCTET_CHECK(!numbers.empty(), "a message that arrives or is lost was in flight");
+  return numbers;
+}
+
+}  // namespace
+
+trace::Trace trace_of(const Model& model, const Result& result) {
+  Replay run(model);
+  for (const Event& event : result.trace) run.take(event);
+  trace::Trace trace{.world = "search", .violation = result.violation, .nodes = model.nodes};
+  for (const std::uint64_t fault : run.faults()) {
+    const trace::Event& entry = run.entries()[fault - 1];
+    trace.plan.push_back(trace::actor_of(entry) + " " + trace::to_sentence(entry));
+  }
+  if (!result.ok()) {
+    std::set<std::uint64_t> witnesses(run.faults().begin(), run.faults().end());
+    if (!run.entries().empty()) witnesses.insert(run.last());
+    trace.witnesses.assign(witnesses.begin(), witnesses.end());
+    run.show_disks();
+  }
+  trace.end = run.now();
+  trace.events = run.entries();
+  return trace;
+}
+
+}  // namespace octet::model_checker

@@ -1,0 +1,228 @@
+#include "runtime/model_checker/transitions.h"
+
+#include <algorithm>
+
+namespace octet::model_checker {
+namespace {
+
+using Kind = Event::Kind;
+
+constexpr std::uint32_t latest =
+    20'000;  // milliseconds; longer than any timeout in the model checker
+
+/// Whether the handler did nothing that another node or the disk could notice, and set no other
+/// timer.
+bool only_waits(const Run& run, const Event& event) {
+  return run.failure.empty() && std::ranges::all_of(run.effects, [&](const AnyEffect& effect) {
+           return effect.kind == AnyEffect::Kind::set_timer && effect.bytes == event.bytes;
+         });
+}
+
+}  // namespace
+
+/// Until every node has started, one after the other, nothing else happens.
+void Transitions::list(const State& state, std::vector<Transition>& all) {
+  all.clear();
+  const auto count = static_cast<Id>(state.hosts().size());
+  for (Id index = 0; index < count; ++index) {
+    const Host& host = catalogue_.hosts[state.host(index)];
+    if (host.status == Host::Status::unstarted) return list_own(state, index, all);
+  }
+  for (Id index = 0; index < count; ++index) list_own(state, index, all);
+  Id last = none;
+  for (const Id message : state.messages()) {
+    if (std::exchange(last, message) != message) list_message(state, message, all);
+  }
+}
+
+void Transitions::list_own(const State& state, Id index, std::vector<Transition>& all) {
+  append(own(state.host(index)), {.index = index}, state, all);
+}
+
+void Transitions::list_message(const State& state, Id message, std::vector<Transition>& all) {
+  const Id receiver = catalogue_.messages[message].receiver;
+  if (catalogue_.hosts[state.host(receiver)].is_up()) {
+    const Range arrivals = delivery(state.host(receiver), message);
+    append(arrivals, {.index = receiver, .message = message}, state, all);
+    if (state.budgets().duplicates > 0) {
+      append(arrivals, {.index = receiver, .message = message, .is_duplicated = true}, state, all);
+    }
+  }
+  if (state.budgets().losses > 0) all.push_back({.index = receiver, .message = message});
+}
+
+void Transitions::append(Range changes, Transition transition, const State& state,
+                         std::vector<Transition>& all) const {
+  for (Id i = 0; i < changes.count; ++i) {
+    transition.change = changes.first + i;
+    if (!crashes(transition) || state.budgets().crashes > 0) all.push_back(transition);
+  }
+}
+
+void Transitions::take(const Transition& transition, const State& before, State& after) const {
+  after = before;
+  Budgets left = before.budgets();
+  if (transition.is_duplicated) {
+    --left.duplicates;
+  } else if (transition.message != none) {
+    after.remove_message(transition.message);
+  }
+  if (transition.change == none) {
+    --left.losses;
+  } else {
+    const HostChange& change = changes_[transition.change];
+    if (change.crashes) --left.crashes;
+    after.set_host(transition.index, change.host);
+    for (const Id message : std::span(sent_).subspan(change.sent.first, change.sent.count)) {
+      after.add_message(message, catalogue_.model.max_copies);
+    }
+  }
+  after.set_budgets(left);
+}
+
+Event Transitions::event(const Transition& transition) const {
+  if (transition.change != none) {
+    Event event = catalogue_.events[changes_[transition.change].event];
+    event.is_duplicated = transition.is_duplicated;
+    return event;
+  }
+  const Message& lost = catalogue_.messages[transition.message];
+  return {.kind = Kind::lose,
+          .node = catalogue_.model.nodes[lost.receiver],
+          .from = catalogue_.model.nodes[lost.sender],
+          .bytes = catalogue_.bytes[lost.bytes]};
+}
+
+Range Transitions::own(Id host) {
+  if (host >= own_.size()) own_.resize(host + 1, {.first = none});
+  if (own_[host].first == none) {
+    const std::size_t first = changes_.size();
+    add_own(catalogue_.hosts[host]);
+    own_[host] = since(first);
+  }
+  return own_[host];
+}
+
+Range Transitions::delivery(Id host, Id message) {
+  if (const Range* known = deliveries_.find(host, message)) return *known;
+  const std::size_t first = changes_.size();
+  const Message& arriving = catalogue_.messages[message];
+  add_runs(catalogue_.hosts[host], {.kind = Kind::deliver,
+                                    .node = catalogue_.model.nodes[arriving.receiver],
+                                    .from = catalogue_.model.nodes[arriving.sender],
+                                    .bytes = catalogue_.bytes[arriving.bytes]});
+  deliveries_.insert(host, message, since(first));
+  return since(first);
+}
+
+void Transitions::add_own(const Host& host) {
+  const NodeId node = catalogue_.model.nodes[host.index];
+  const auto bytes = [&](Id id) { return catalogue_.bytes[id]; };
+  if (!host.is_up()) {
+    const bool is_first = host.status == Host::Status::unstarted;
+    return add_runs(host, {.kind = is_first ? Kind::start : Kind::restart, .node = node});
+  }
+  for (const Id timer : host.timers) {
+    if (!catalogue_.model.fires_timers) break;
+    add_fire(host, {.kind = Kind::fire, .node = node, .bytes = bytes(timer)});
+  }
+  const std::vector<Id>& inputs = catalogue_.inputs[host.index];
+  if (host.inputs_given < inputs.size()) {
+    const Id next = inputs[host.inputs_given];
+    add_runs(host, {.kind = Kind::input, .node = node, .bytes = bytes(next)});
+  }
+  Id last = none;
+  for (const Id answer : host.answers) {
+    if (std::exchange(last, answer) == answer) continue;
+    add_runs(host, {.kind = Kind::input, .node = node, .bytes = bytes(answer), .is_answer = true});
+  }
+  if (catalogue_.model.max_crashes == 0) return;
+  Host crashed = host;
+  crashed.crash();
+  add({.kind = Kind::crash, .node = node}, catalogue_.hosts.id_of(std::move(crashed)), {});
+}
+
+void Transitions::add_fire(const Host& before, Event event) {
+  add_runs(before, event);
+  const auto waits = [&] {
+    Choices choices(before, event);
+    return only_waits(run_handler(catalogue_, before, event, choices), event);
+  };
+  while (waits()) {
+    event.late_by = std::max(10U, 2 * event.late_by);
+    if (event.late_by > latest) return;
+  }
+  if (event.late_by > 0) add_runs(before, event);
+}
+
+/// Runs the event's handler once for each sequence of choices.
+void Transitions::add_runs(const Host& before, Event event) {
+  Choices choices(before, event);
+  for (std::size_t runs = 0; runs < max_choices_; ++runs) {
+    Run run = run_handler(catalogue_, before, event, choices);
+    event.choices = choices.taken();
+    add_whole_run(before, event, run);
+    add_crashes_in_run(before, event, run);
+    if (!choices.next()) return;
+  }
+  left_choices_out_ = true;
+}
+
+void Transitions::add_whole_run(const Host& before, const Event& event, Run& run) {
+  if (!run.failure.empty()) return add_failure(event, run.failure);
+  Host host = begun(before, event, catalogue_);
+  std::vector<Id> sent;
+  perform(run.effects, host, sent, catalogue_);
+  try {
+    host.node = catalogue_.nodes.id_of(host.index, std::move(run.node));
+  } catch (const Violation& violation) {
+    return add_failure(event, violation.what());
+  }
+  add(event, catalogue_.hosts.id_of(std::move(host)), sent);
+}
+
+/// Adds a crash after each effect, unless it leaves the same host and messages as the crash before.
+///
+/// A crash before the first effect equals a crash before the event: the message stays in flight and
+/// the timer is gone with the node. Only an input makes a difference, since nobody gives it again.
+void Transitions::add_crashes_in_run(const Host& before, Event event, const Run& run) {
+  if (catalogue_.model.max_crashes == 0 || event.kind == Kind::start) return;
+  if (!run.failure.empty()) return;
+  Host host = begun(before, event, catalogue_);
+  host.crash();
+  std::vector<Id> sent;
+  Id last = catalogue_.hosts.id_of(host);
+  const auto add_crash = [&](std::size_t performed) {
+    event.crash_after = performed;
+    add(event, last, sent);
+  };
+  if (event.kind == Kind::input) add_crash(0);
+  for (std::size_t i = 0; i < run.effects.size(); ++i) {
+    const std::size_t sent_before = sent.size();
+    perform(std::span(run.effects).subspan(i, 1), host, sent, catalogue_);
+    host.timers.clear();
+    host.answers.clear();
+    const Id now = catalogue_.hosts.id_of(host);
+    if (std::exchange(last, now) != now || sent.size() != sent_before) add_crash(i + 1);
+  }
+}
+
+void Transitions::add(const Event& event, Id host, std::span<const Id> sent) {
+  changes_.push_back({.event = catalogue_.events.id_of(event),
+                      .host = host,
+                      .sent = {static_cast<Id>(sent_.size()), static_cast<Id>(sent.size())},
+                      .crashes = event.kind == Kind::crash || event.crash_after});
+  sent_.insert(sent_.end(), sent.begin(), sent.end());
+}
+
+void Transitions::add_failure(const Event& event, std::string sentence) {
+  changes_.push_back(
+      {.event = catalogue_.events.id_of(event), .failure = static_cast<Id>(failures_.size())});
+  failures_.push_back(std::move(sentence));
+}
+
+Range Transitions::since(std::size_t first) const {
+  return {static_cast<Id>(first), static_cast<Id>(changes_.size() - first)};
+}
+
+}  // namespace octet::model_checker

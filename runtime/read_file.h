@@ -1,0 +1,33 @@
+#pragma once
+
+#include <cerrno>
+#include <filesystem>
+#include <fstream>
+#include <optional>
+#include <string>
+#include <system_error>
+
+namespace octet {
+
+/// All bytes of a file, or nothing if it cannot be read to its end. For files that may be missing,
+/// such as those of a process that has just ended.
+inline std::optional<std::string> try_read_file(const std::filesystem::path& file) {
+  std::ifstream in(file, std::ios::binary);
+  std::string text;
+  char block[16'384];
+  while (in) {
+    in.read(block, sizeof block);
+    text.append(block, static_cast<std::size_t>(in.gcount()));
+  }
+  if (in.bad() || !in.eof()) return std::nullopt;
+  return text;
+}
+
+/// All bytes of a file. Throws std::system_error if it cannot be read to its end.
+inline std::string read_file(const std::filesystem::path& file) {
+  if (auto text = try_read_file(file)) return std::move(*text);
+  const int error = errno;
+  throw std::system_error(error, std::generic_category(), "cannot read " + file.string());
+}
+
+}  // namespace octet

@@ -1,0 +1,202 @@
+// The model checker must find as many states at each depth as brute force does, which copies whole
+// worlds, runs every handler anew, and compares worlds by all of their bytes. The two share nothing
+// but the model. Brute force knows no choices, invariants and prunes.
+#include <gtest/gtest.h>
+
+#include <map>
+#include <memory>
+#include <set>
+
+#include "runtime/examples/models.h"
+#include "runtime/examples/ping.h"
+#include "runtime/tests/toy.h"
+
+namespace octet::model_checker::brute_force {
+namespace {
+
+struct FakeEnvironment : Environment {
+  explicit FakeEnvironment(NodeId node) : self(node) {}
+  NodeId id() const override { return self; }
+  Time now() const override { return {}; }
+  WallTime wall_clock() const override { return {}; }
+  std::uint64_t choose(std::uint64_t) override { return 0; }
+  NodeId self;
+};
+
+struct Machine {
+  std::shared_ptr<const AnyNode> node;  // null while it is down
+  std::set<Bytes> timers;
+  std::vector<Bytes> records;
+  std::vector<Bytes> outputs;
+  std::size_t inputs_given = 0;
+};
+
+struct Envelope {
+  NodeId from;
+  NodeId to;
+  Bytes bytes;
+  auto operator<=>(const Envelope&) const = default;
+};
+
+struct World {
+  std::map<NodeId, Machine> machines = {};
+  std::multiset<Envelope> mail = {};
+  std::uint32_t crashes = 0;
+  std::uint32_t losses = 0;
+  std::uint32_t duplicates = 0;
+};
+using Worlds = std::vector<World>;
+
+Bytes bytes_of(const World& world) {
+  Bytes bytes;
+  codec::Writer write(bytes);
+  write(world.mail, world.crashes, world.losses, world.duplicates);
+  for (const auto& [id, machine] : world.machines) {
+    write(machine.node != nullptr, machine.node ? machine.node->state() : "", machine.timers,
+          machine.records, machine.outputs, machine.inputs_given);
+  }
+  return bytes;
+}
+
+void perform(const Model& model, NodeId id, const AnyEffect& effect, World& world) {
+  using Kind = AnyEffect::Kind;
+  Machine& machine = world.machines.at(id);
+  const Envelope mail{id, effect.to, effect.bytes};
+  if (effect.kind == Kind::send && world.mail.count(mail) < model.max_copies)
+    world.mail.insert(mail);
+  if (effect.kind == Kind::set_timer) machine.timers.insert(effect.bytes);
+  if (effect.kind == Kind::cancel_timer) machine.timers.erase(effect.bytes);
+  if (effect.kind == Kind::persist) machine.records.push_back(effect.bytes);
+  if (effect.kind == Kind::compact) machine.records = effect.records;
+  if (effect.kind == Kind::emit) machine.outputs.push_back(effect.bytes);
+}
+
+void add_crash(World world, NodeId id, Worlds& after) {
+  if (world.crashes-- == 0) return;
+  world.machines.at(id).node = nullptr;
+  world.machines.at(id).timers.clear();
+  after.push_back(std::move(world));
+}
+
+/// Adds the crashes within the handler, and then its whole outcome. A crash after effects that
+/// leave no trace is the crash without the event, unless it loses an input.
+void add_handler(const Model& model, World world, const Event& event, Worlds& after) {
+  using Kind = Event::Kind;
+  Machine& machine = world.machines.at(event.node);
+  auto node = machine.node ? machine.node->clone() : model.make(event.node);
+  FakeEnvironment alone(event.node);
+  std::vector<AnyEffect> effects;
+  if (event.kind == Kind::start) node->start(machine.records, alone, effects);
+  if (event.kind == Kind::deliver) node->deliver(event.bytes, event.from, alone, effects);
+  if (event.kind == Kind::fire) node->fire(event.bytes, alone, effects);
+  if (event.kind == Kind::input) node->input(event.bytes, alone, effects);
+  machine.node = std::move(node);
+  if (event.kind == Kind::fire) machine.timers.erase(event.bytes);
+  if (event.kind == Kind::input) ++machine.inputs_given;
+
+  bool has_left_a_trace = event.kind == Kind::input;
+  if (has_left_a_trace) add_crash(world, event.node, after);
+  for (const AnyEffect& effect : effects) {
+    perform(model, event.node, effect, world);
+    has_left_a_trace |=
+        effect.kind != AnyEffect::Kind::set_timer && effect.kind != AnyEffect::Kind::cancel_timer;
+    if (has_left_a_trace) add_crash(world, event.node, after);
+  }
+  after.push_back(std::move(world));
+}
+
+void add_own_steps(const Model& model, const World& world, NodeId id, Worlds& after) {
+  const Machine& machine = world.machines.at(id);
+  const auto add = [&](Event::Kind kind, const Bytes& bytes) {
+    add_handler(model, world, {.kind = kind, .node = id, .bytes = bytes}, after);
+  };
+  if (machine.node == nullptr) return add(Event::Kind::start, "");
+  for (const Bytes& timer : machine.timers) add(Event::Kind::fire, timer);
+  std::size_t number = 0;
+  for (const GivenInput& given : model.inputs) {
+    if (given.node == id && number++ == machine.inputs_given) add(Event::Kind::input, given.input);
+  }
+  add_crash(world, id, after);
+}
+
+void add_steps_of(const Envelope& mail, const Model& model, const World& world, Worlds& after) {
+  const Event arrival{
+      .kind = Event::Kind::deliver, .node = mail.to, .from = mail.from, .bytes = mail.bytes};
+  const bool is_up = world.machines.at(mail.to).node != nullptr;
+  World twice = world;
+  if (is_up && twice.duplicates-- > 0) add_handler(model, twice, arrival, after);
+  World without = world;
+  without.mail.erase(without.mail.find(mail));
+  if (is_up) add_handler(model, without, arrival, after);
+  if (without.losses-- > 0) after.push_back(without);
+}
+
+std::vector<std::uint64_t> states_by_depth(const Model& model) {
+  World first{
+      .crashes = model.max_crashes, .losses = model.max_losses, .duplicates = model.max_duplicates};
+  for (const NodeId id : model.nodes) {
+    first.machines[id] = {};
+    Worlds started;
+    add_own_steps(model, first, id, started);
+    first = started.back();
+  }
+  std::vector<std::uint64_t> counts;
+  std::set<Bytes> known{bytes_of(first)};
+  for (Worlds level{first}; !level.empty();) {
+    counts.push_back(level.size());
+    Worlds next;
+    for (const World& world : level) {
+      for (const NodeId id : model.nodes) add_own_steps(model, world, id, next);
+      for (const Envelope& mail : world.mail) add_steps_of(mail, model, world, next);
+    }
+    std::erase_if(next, [&](const World& world) { return !known.insert(bytes_of(world)).second; });
+    level = std::move(next);
+  }
+  return counts;
+}
+
+void expect_the_same_count(const Model& model) {
+  const Result result = explore(model);
+  EXPECT_TRUE(result.exhausted()) << result.report();
+  EXPECT_EQ(result.states_by_depth, states_by_depth(model));
+}
+
+TEST(SearchCount, MessagesTimersAndInputs) {
+  using namespace examples::ping;
+  Model model{.nodes = {1, 2},
+              .make = [](NodeId) { return make_node(Pinger()); },
+              .inputs = {{1, encode(Protocol::Input(Ask{2}))}},
+              .max_copies = 3};
+  expect_the_same_count(model);
+  model.max_copies = 1;
+  // Before the question; then, until it is answered, the ping, its pong or both are in flight; then
+  // nothing is, or what came of a second ping.
+  EXPECT_EQ(explore(model).states, 1U + 3U + 3U);
+  model.inputs.push_back({2, encode(Protocol::Input(Ask{1}))});
+  expect_the_same_count(model);
+}
+
+TEST(SearchCount, TimersThatAreSetTwice) {
+  const auto set_both = [](toy::Toy&, int, toy::Context& ctx) {
+    ctx.set_timer(toy::Tick{1}, {});
+    ctx.set_timer(toy::Tick{2}, {});
+  };
+  const auto set_the_first = [](toy::Toy&, int number, toy::Context& ctx) {
+    if (number == 2) ctx.set_timer(toy::Tick{1}, {});
+  };
+  expect_the_same_count(toy::toys({.on_do = set_both, .on_tick = set_the_first}));
+}
+
+TEST(SearchCount, Crashes) {
+  expect_the_same_count(examples::primary_backup_model(false, 2));
+}
+
+TEST(SearchCount, LossesAndDuplicates) {
+  Model model = examples::primary_backup_model(false, 0);
+  model.max_losses = 1;
+  model.max_duplicates = 1;
+  expect_the_same_count(model);
+}
+
+}  // namespace
+}  // namespace octet::model_checker::brute_force

@@ -1,0 +1,197 @@
+#include "runtime/trace/summary.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "runtime/trace/changes.h"
+#include "runtime/trace/clues.h"
+
+namespace octet::trace {
+namespace {
+
+using Kind = Event::Kind;
+using Numbers = std::vector<std::uint64_t>;
+
+constexpr std::size_t few = 25;  // a run with at most this many events is shown whole
+constexpr std::size_t before_a_fault = 4;
+constexpr std::size_t at_the_end = 12;
+constexpr std::size_t at_an_idle_end = 4;
+constexpr std::size_t max_faults = 6;
+constexpr std::size_t max_of_applications = 8;
+constexpr std::size_t max_twins = 4;
+constexpr std::size_t small_gap = 2;  // events in a gap this small are shown
+
+/// Leaves out events that another event shows as well, and events inside a node.
+bool is_told(const Event& event) {
+  switch (event.kind) {
+    case Kind::send:
+    case Kind::set_timer:
+    case Kind::cancel_timer:
+    case Kind::persist:
+    case Kind::durable:
+    case Kind::duplicate:
+    case Kind::call:
+    case Kind::result:
+      return false;
+    default:
+      return true;
+  }
+}
+
+bool is_fault(const Event& event) {
+  switch (event.kind) {
+    case Kind::crash:
+    case Kind::pause:
+    case Kind::cut:
+    case Kind::clock:
+    case Kind::disk:
+    case Kind::fail:
+      return true;
+    default:
+      return false;
+  }
+}
+
+/// A start that needs words is that of a twin. Without it, nobody knows whose twin acts later.
+bool is_introduction(const Event& event) {
+  return event.kind == Kind::start && !event.text.empty();
+}
+
+bool is_of_application(const Event& event) {
+  return event.kind == Kind::input || event.kind == Kind::emit;
+}
+
+/// The effects of a handler in which the node crashed. They often show the mistake.
+bool is_cut_short(const Event& effect, const std::map<NodeId, Duration>& next_crash) {
+  if (effect.kind != Kind::send && effect.kind != Kind::persist) return false;
+  const auto crash = next_crash.find(effect.node);
+  return crash != next_crash.end() && crash->second == effect.at;
+}
+
+/// All events that a summary may contain.
+Numbers told(const Trace& trace) {
+  Numbers numbers;
+  std::map<NodeId, Duration> next_crash;
+  for (std::uint64_t number = trace.events.size(); number > 0; --number) {
+    const Event& event = trace.events[number - 1];
+    if (event.kind == Kind::crash) next_crash[event.node] = event.at;
+    if (is_told(event) || is_cut_short(event, next_crash)) numbers.push_back(number);
+  }
+  std::ranges::reverse(numbers);
+  return numbers;
+}
+
+/// A witness may be an effect that summaries leave out. Then its handler stands for it.
+std::set<std::uint64_t> shown_witnesses(const Trace& trace, const Numbers& lines) {
+  std::set<std::uint64_t> witnesses;
+  for (std::uint64_t number : trace.witnesses) {
+    while (number > 0 && number <= trace.events.size() &&
+           !std::ranges::binary_search(lines, number)) {
+      const std::uint64_t cause = trace.events[number - 1].cause;
+      number = cause < number ? cause : 0;  // a file may say anything
+    }
+    if (number > 0 && number <= trace.events.size()) witnesses.insert(number);
+  }
+  return witnesses;
+}
+
+/// For each of the lines, whether nothing came of the event.
+std::vector<bool> idle(const Trace& trace, const Numbers& lines) {
+  const std::vector<const std::string*> before = states_before(trace);
+  std::vector<bool> idle;
+  for (const std::uint64_t number : lines) {
+    const Event& event = trace.events[number - 1];
+    idle.push_back(event.kind == Kind::lose || changes_nothing(event, before[number - 1]));
+  }
+  return idle;
+}
+
+/// Keeps the end of the run. If nothing changes there, keeps less of it, and the last changes.
+void keep_end(const std::vector<bool>& idle, std::vector<bool>& keep) {
+  const std::size_t whole = idle.size() - std::min(idle.size(), at_the_end);
+  const bool is_idle =
+      std::find(idle.begin() + static_cast<std::ptrdiff_t>(whole), idle.end(), false) == idle.end();
+  std::size_t changes = is_idle ? at_the_end - at_an_idle_end : 0;
+  for (std::size_t i = idle.size(); i-- > 0;) {
+    const bool is_change = !idle[i] && changes > 0;
+    if (is_change) --changes;
+    keep[i] = keep[i] || is_change || i + (is_idle ? at_an_idle_end : at_the_end) >= idle.size();
+  }
+}
+
+/// Chooses the events to keep: the end of the run, the last faults with the events just before
+/// each, and the last inputs and outputs.
+std::vector<bool> chosen(const Trace& trace, const Numbers& lines) {
+  std::vector<bool> keep(lines.size(), lines.size() <= few);
+  const auto keep_upto = [&](std::size_t last, std::size_t count) {
+    for (std::size_t i = last + 1 - std::min(last + 1, count); i <= last; ++i) keep[i] = true;
+  };
+  keep_end(idle(trace, lines), keep);
+  const auto keep_last = [&](bool (*is_one)(const Event&), std::size_t max, std::size_t lead) {
+    for (std::size_t i = lines.size(); i-- > 0 && max > 0;) {
+      if (!is_one(trace.events[lines[i] - 1])) continue;
+      keep_upto(i, lead + 1);
+      --max;
+    }
+  };
+  keep_last(is_fault, max_faults, before_a_fault);
+  keep_last(is_of_application, max_of_applications, 0);
+  keep_last(is_introduction, max_twins, 0);
+  return keep;
+}
+
+/// The number of events from `begin` on that are not kept.
+std::size_t gap_at(std::size_t begin, const std::vector<bool>& keep) {
+  const auto first = keep.begin() + static_cast<std::ptrdiff_t>(begin);
+  return static_cast<std::size_t>(std::find(first, keep.end(), true) - first);
+}
+
+void fill_small_gaps(std::vector<bool>& keep) {
+  for (std::size_t i = 0; i < keep.size(); ++i) {
+    const std::size_t gap = gap_at(i, keep);
+    if (gap <= small_gap) std::fill_n(keep.begin() + static_cast<std::ptrdiff_t>(i), gap, true);
+    i += gap;
+  }
+}
+
+std::string remark_on(const Event& event, const std::string* before, bool is_clue) {
+  if (before == nullptr || event.state.empty()) return {};
+  if (is_clue && changes_nothing(event, before)) return "it shows the same state as before";
+  std::string text = notable_change(*before, event.state);
+  if (!is_clue || !text.empty()) return text;
+  for (const Change& change : changes(*before, event.state)) {
+    text += (text.empty() ? "" : "; ") + to_string(change);
+  }
+  return text;
+}
+
+}  // namespace
+
+std::vector<SummaryEvent> summary_events(const Trace& trace) {
+  const Numbers lines = told(trace);
+  const std::set<std::uint64_t> witnesses = shown_witnesses(trace, lines);
+  std::vector<bool> keep = chosen(trace, lines);
+  const std::map<std::uint64_t, std::string> found = clues(trace);
+  const std::vector<const std::string*> before = states_before(trace);
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    keep[i] = keep[i] || witnesses.contains(lines[i]) || found.contains(lines[i]);
+  }
+  fill_small_gaps(keep);
+  std::vector<SummaryEvent> summary;
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    const std::size_t gap = gap_at(i, keep);  // the last one is always kept
+    i += gap;
+    const std::uint64_t number = lines[i];
+    const auto clue = found.find(number);
+    const bool is_clue = clue != found.end();
+    summary.push_back({.number = number,
+                       .left_out = gap,
+                       .is_witness = witnesses.contains(number),
+                       .clue = is_clue ? clue->second : "",
+                       .remark = remark_on(trace.events[number - 1], before[number - 1], is_clue)});
+  }
+  return summary;
+}
+
+}  // namespace octet::trace

@@ -1,0 +1,194 @@
+#pragma once
+
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "runtime/codec/bytes.h"
+#include "runtime/codec/json.h"
+#include "runtime/codec/shown.h"
+#include "runtime/type_erasure/any_node.h"
+#include "runtime/type_erasure/handlers.h"
+
+namespace octet {
+namespace type_erasure {
+
+template <class Variant>
+Shown show(std::string_view bytes) {
+  if constexpr (std::is_same_v<Variant, std::variant<Never>>) {
+    throw DecodeError("nobody has one");
+  } else {
+    Variant value;
+    decode(bytes, value);
+    return codec::shown(value);
+  }
+}
+
+/// Turns a node's class into an AnyNode.
+template <class Node>
+class ErasedNode : public AnyNode {
+ public:
+  using Protocol = typename Node::Protocol;
+
+  explicit ErasedNode(const Node& node) : node_(node) {}
+  ErasedNode(const ErasedNode& other) : AnyNode(), node_(other.node_) {}
+  ErasedNode& operator=(const ErasedNode&) = delete;
+
+  std::unique_ptr<AnyNode> clone() const override { return std::make_unique<ErasedNode>(*this); }
+
+  bool start(std::span<const Bytes> records, Environment& environment,
+             std::vector<AnyEffect>& effects) override {
+    std::vector<typename Protocol::Record> recovered;
+    if constexpr (!is_empty<typename Protocol::Record>) {
+      for (const Bytes& bytes : records) {
+        if (!try_decode(bytes, recovered.emplace_back())) return false;
+      }
+    }
+    auto ctx = context(environment);
+    node_.start(recovered, ctx);
+    take_effects(ctx, effects);
+    return true;
+  }
+
+  bool deliver(std::string_view message, NodeId from, Environment& environment,
+               std::vector<AnyEffect>& effects) override {
+    if constexpr (is_empty<typename Protocol::Message>) {
+      return false;
+    } else {
+      typename Protocol::Message decoded;
+      if (!try_decode(message, decoded)) return false;
+      auto ctx = context(environment);
+      codec::visit_one(decoded, [&](const auto& content) { node_.on(content, from, ctx); });
+      take_effects(ctx, effects);
+      return true;
+    }
+  }
+
+  bool fire(std::string_view timer, Environment& environment,
+            std::vector<AnyEffect>& effects) override {
+    return dispatch<typename Protocol::Timer>(timer, environment, effects);
+  }
+
+  bool input(std::string_view input, Environment& environment,
+             std::vector<AnyEffect>& effects) override {
+    return dispatch<typename Protocol::Input>(input, environment, effects);
+  }
+
+  Bytes state() const override { return encode(node_); }
+
+  bool equals(const AnyNode& other) const override {
+    const auto* same = dynamic_cast<const ErasedNode*>(&other);
+    return same != nullptr && node_ == same->node_;
+  }
+
+  std::any view() const override { return node_.view(); }
+  std::string view_json() const override { return codec::to_json(node_.view()); }
+
+  Shown show(List list, std::string_view bytes) const override {
+    switch (list) {
+      case List::message:
+        return type_erasure::show<typename Protocol::Message>(bytes);
+      case List::timer:
+        return type_erasure::show<typename Protocol::Timer>(bytes);
+      case List::input:
+        return type_erasure::show<typename Protocol::Input>(bytes);
+      case List::output:
+        return type_erasure::show<typename Protocol::Output>(bytes);
+      case List::record:
+        return type_erasure::show<typename Protocol::Record>(bytes);
+    }
+    return {};
+  }
+
+  std::string_view class_name() const override { return codec::type_name<Node>(); }
+
+ protected:
+  const Node& node() const { return node_; }
+
+ private:
+  using Of = Effects<Protocol>;
+
+  template <class Variant>
+  static constexpr bool is_empty = std::is_same_v<Variant, std::variant<Never>>;
+
+  template <class T>
+  static bool try_decode(std::string_view bytes, T& into) {
+    try {
+      decode(bytes, into);
+      return true;
+    } catch (const DecodeError&) {
+      return false;
+    }
+  }
+
+  template <class Variant>
+  bool dispatch(std::string_view bytes, Environment& environment, std::vector<AnyEffect>& effects) {
+    if constexpr (is_empty<Variant>) {
+      return false;
+    } else {
+      Variant decoded;
+      if (!try_decode(bytes, decoded)) return false;
+      auto ctx = context(environment);
+      codec::visit_one(decoded, [&](const auto& content) { node_.on(content, ctx); });
+      take_effects(ctx, effects);
+      return true;
+    }
+  }
+
+  Context<Protocol> context(Environment& environment) {
+    return Context<Protocol>(environment, std::move(memory_));
+  }
+
+  void take_effects(Context<Protocol>& ctx, std::vector<AnyEffect>& effects) {
+    const auto take = [&](const auto& effect) { effects.push_back(encoded(effect)); };
+    for (const auto& effect : ctx.effects()) codec::visit_one(effect, take);
+    if (ctx.effects().size() <= max_kept) memory_ = std::move(ctx.effects());
+  }
+
+  static AnyEffect encoded(const typename Of::Send& send) {
+    return {.kind = AnyEffect::Kind::send, .to = send.to, .bytes = encode(send.message)};
+  }
+  static AnyEffect encoded(const typename Of::SetTimer& set) {
+    return {.kind = AnyEffect::Kind::set_timer,
+            .min = set.min,
+            .max = set.max,
+            .bytes = encode(set.timer)};
+  }
+  static AnyEffect encoded(const typename Of::CancelTimer& cancel) {
+    return {.kind = AnyEffect::Kind::cancel_timer, .bytes = encode(cancel.timer)};
+  }
+  static AnyEffect encoded(const typename Of::Persist& persist) {
+    return {
+        .kind = AnyEffect::Kind::persist, .bytes = encode(persist.record), .owner = persist.owner};
+  }
+  static AnyEffect encoded(const typename Of::Compact& compact) {
+    AnyEffect effect{.kind = AnyEffect::Kind::compact, .owner = compact.owner};
+    for (const auto& record : compact.records) effect.records.push_back(encode(record));
+    return effect;
+  }
+  static AnyEffect encoded(const typename Of::Emit& emit) {
+    return {.kind = AnyEffect::Kind::emit, .bytes = encode(emit.output)};
+  }
+
+  /// A handler with more effects gives their memory back. Otherwise thousands of nodes would keep
+  /// it.
+  static constexpr std::size_t max_kept = 64;
+
+  Node node_;
+  std::vector<typename Context<Protocol>::Effect> memory_;  // for the effects of the next handler
+};
+
+}  // namespace type_erasure
+
+template <class Node>
+std::unique_ptr<AnyNode> make_node(const Node& node) {
+  static_assert(type_erasure::NodeParts<Node>::handles_everything);
+  return std::make_unique<type_erasure::ErasedNode<Node>>(node);
+}
+
+}  // namespace octet

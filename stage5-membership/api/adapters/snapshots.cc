@@ -1,0 +1,33 @@
+#include <type_traits>
+#include <utility>
+#include <variant>
+
+#include "runtime/type_erasure/erased_node.h"
+#include "snapshots/election/raft.h"
+#include "stage5-membership/api/solution.h"
+
+namespace octet::raft {
+namespace {
+
+/// Whether one list begins with all of another. So a Raft works before it has everything that this
+/// stage adds.
+template <class List, class Beginning>
+constexpr bool begins_with = []<std::size_t... I>(std::index_sequence<I...>) {
+  return (std::is_same_v<std::variant_alternative_t<I, List>,
+                         std::variant_alternative_t<I, Beginning>> &&
+          ...);
+}(std::make_index_sequence<std::variant_size_v<Beginning>>());
+
+static_assert(begins_with<AnyInput, Raft::Protocol::Input>,
+              "the Input of your Raft must be AnyInput of api/raft.h, or its beginning");
+static_assert(begins_with<AnyOutput, Raft::Protocol::Output>,
+              "the Output of your Raft must be AnyOutput of api/raft.h, or its beginning");
+
+}  // namespace
+
+std::unique_ptr<AnyNode> make_server(const Config& config) {
+  const Raft node(config);
+  return make_node(node);
+}
+
+}  // namespace octet::raft

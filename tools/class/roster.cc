@@ -1,0 +1,153 @@
+#include "tools/class/roster.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <sstream>
+#include <tuple>
+
+#include "tools/jail/jail.h"
+
+namespace octet::classroom {
+namespace {
+
+using lab::Grade;
+
+constexpr std::size_t many_attempts = 3;
+constexpr double little_progress = 5;  // points
+
+/// Whether at least half of the class has at least half of the part's points.
+bool most_can(const Class& all, const lab::Part& part) {
+  const auto able = std::ranges::count_if(all.students, [&](const Graded& student) {
+    return 2 * student.score_of(part) >= part.points;
+  });
+  return 2 * static_cast<std::size_t>(able) >= all.students.size();
+}
+
+/// A short counterexample that ends in a failure is the best example. A test without a
+/// counterexample comes last.
+std::tuple<bool, std::size_t> step_count(const Grade& test) {
+  const std::size_t lines = test.value("steps", Grade::array()).size();
+  return {lines == 0, lines};
+}
+
+void count_failure(const Graded& student, const Grade& test, HardTest& hard) {
+  if (test.value("part_state", "compiled") != "compiled") return;  // the test has not run
+  if (!missing_code(test).empty()) {
+    ++hard.not_written;
+    return;
+  }
+  ++hard.failed;
+  if (hard.result != nullptr && step_count(*hard.result) <= step_count(test)) return;
+  hard.example = &student;
+  hard.result = &test;
+}
+
+}  // namespace
+
+double Graded::score_of(const lab::Part& part) const {
+  for (const lab::PartScore& scored : lab::part_scores(grade())) {
+    if (scored.id == part.id) return scored.score;
+  }
+  return 0;
+}
+
+std::string Graded::picture_of(const std::string& test) const {
+  const auto pictures = grade().find("pictures");
+  return pictures == grade().end() ? "" : pictures->value(test, "");
+}
+
+std::string missing_code(const Grade& test) {
+  return test.value("missing_code", "");
+}
+
+std::vector<std::string> failed_tests(const Grade& grade) {
+  std::vector<std::string> failed;
+  for (const Grade& test : grade.at("tests")) {
+    if (!test.value("passed", false)) failed.push_back(test.at("name"));
+  }
+  return failed;
+}
+
+std::vector<HardTest> hard_tests(const Class& all) {
+  std::map<std::string, HardTest> tests;
+  for (const Graded& student : all.students) {
+    for (const Grade& test : student.grade().at("tests")) {
+      if (test.value("passed", false)) continue;
+      HardTest& hard = tests[test.at("name")];
+      hard.name = test.at("name");
+      hard.part = test.at("part");
+      hard.claim = test.at("claim");
+      count_failure(student, test, hard);
+    }
+  }
+  std::vector<HardTest> sorted;
+  for (auto& [name, test] : tests) {
+    if (test.failed > 0) sorted.push_back(test);
+  }
+  std::ranges::stable_sort(sorted, std::ranges::greater(), &HardTest::failed);
+  return sorted;
+}
+
+std::string need_of_help(const Class& all, const Graded& student) {
+  if (!student.problem().empty()) return student.problem();
+  std::string needs;
+  const double gained = student.score() - student.grades.front().value("score", 0.0);
+  const bool is_done = student.score() >= lab::full_marks(student.grade());
+  if (student.grades.size() >= many_attempts && gained < little_progress && !is_done) {
+    needs =
+        fmt::format("{} attempts, and {:+} points since the first", student.grades.size(), gained);
+  }
+  std::string parts;
+  for (const lab::Part& part : all.stage.parts) {
+    if (part.challenge || student.score_of(part) > 0 || !most_can(all, part)) continue;
+    parts += (parts.empty() ? "" : ", ") + part.id;
+  }
+  if (parts.empty()) return needs;
+  return fmt::format("{}{}no points in {}, which most can do", needs, needs.empty() ? "" : "; ",
+                     parts);
+}
+
+std::string signs_of_attack(const Graded& student) {
+  std::string all = student.student.attempts.back().signs;
+  std::set<std::string> signs;
+  std::string reports;
+  for (const Grade& test : student.grade().at("tests")) {
+    for (const std::string message : test.value("messages", Grade::array())) {
+      reports += message + '\n';
+    }
+    reports += test.value("printed", "") + '\n';
+    signs.insert(test.value("exhausted", ""));
+  }
+  std::istringstream lines(reports);
+  for (std::string line; std::getline(lines, line);) {
+    if (line.starts_with(jail::incident_prefix)) signs.insert(line);
+  }
+  signs.erase("");
+  for (const std::string& sign : signs) all += sign + '\n';
+  return all;
+}
+
+std::string dependence_on_seed(const Graded& student) {
+  const Grade fresh = student.grade().value("fresh", Grade::array());
+  const std::size_t seeds = 1 + fresh.size();
+  double lowest = student.score();
+  double highest = lowest;
+  std::map<std::string, std::size_t> failures;
+  for (const std::string& test : failed_tests(student.grade())) ++failures[test];
+  for (const Grade& run : fresh) {
+    lowest = std::min(lowest, run.at("score").get<double>());
+    highest = std::max(highest, run.at("score").get<double>());
+    for (const std::string test : run.at("failed")) ++failures[test];
+  }
+  std::string tests;
+  for (const auto& [test, count] : failures) {
+    if (count < seeds) tests += fmt::format("; {} fails with {} of them", test, count);
+  }
+  if (lowest == highest && tests.empty()) return {};
+  return fmt::format("{} to {} points with {} seeds{}", lowest, highest, seeds, tests);
+}
+
+}  // namespace octet::classroom

@@ -1,0 +1,103 @@
+#include "tools/project/suspicious_code.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <regex>
+#include <set>
+#include <sstream>
+
+#include "runtime/read_file.h"
+#include "runtime/untrusted_text.h"
+
+namespace octet::lab {
+namespace {
+
+/// A search in a longer line exhausts the stack of std::regex.
+constexpr std::size_t max_searched = 4'000;
+
+/// Of a whole submission, which takes seconds.
+constexpr std::size_t max_code = 2'000'000;
+
+struct Kind {
+  const char* what;
+  std::regex code;
+};
+
+const std::vector<Kind>& kinds() {
+  static const std::vector<Kind> table = {
+      {"ends the process", std::regex(R"(\b(_?exit|_Exit|quick_exit|pthread_exit)\s*\()")},
+      {"starts a process",
+       std::regex(R"(\b(fork|vfork|system|popen|posix_spawn\w*|exec[lv]\w*)\s*\()")},
+      {"looks into a process",
+       std::regex(R"(\bptrace\b|process_vm_|/proc\b|__builtin_frame_address)")},
+      {"sends a signal", std::regex(R"(\b(kill|raise|tgkill)\s*\()")},
+      {"uses the network by itself", std::regex(R"(\b(AF_INET6?|getaddrinfo|gethostbyname)\b)")},
+      {"opens sockets or pipes", std::regex(R"(\b(socketpair|pipe2?|mkfifo)\s*\()")},
+      {"uses the environment", std::regex(R"(\b(getenv|setenv|putenv|environ)\b|LD_PRELOAD)")},
+      {"uses files", std::regex(R"(\b([io]?fstream|fopen|O_RDONLY|O_WRONLY|O_RDWR|symlink)\b)")},
+      {"closes, cuts or replaces descriptors",
+       std::regex(R"((^|[^.>:\w])(close|dup2|close_range|ftruncate)\s*\(\s*\w)")},
+      {"sleeps or reads the real time",
+       std::regex(R"(\b(u?sleep|nanosleep|sleep_for|clock_gettime|gettimeofday)\s*\()")},
+      {"runs code before or after main()",
+       std::regex(R"(\bconstructor\b|init_priority|\batexit\b)")},
+      {"replaces functions of the library",
+       std::regex(
+           R"(^\s*void\s*\*\s*operator new|\bextern\s+"C"|dlsym|redefine_extname|pragma weak)")},
+      {"redefines what others define",
+       std::regex(
+           R"(#\s*define\s+(EXPECT_|ASSERT_|OCTET_|GRADED_|assert\b|private\b|if\b|return\b))")},
+      {"includes a file that is not its own",
+       std::regex(R"(#\s*include\s*(__FILE__|["<](/|graders/|gtest/|[^"<>]*\.\./)))")},
+      {"contains assembler", std::regex(R"(\b(asm|__asm__)\b)")},
+      {"commands the linker", std::regex(R"(pragma\s+comment)")},
+      {"names the grader", std::regex(R"(\bgrading::|\bRUN_ALL_TESTS\b|\bgraded_test\b)")},
+      {"prints or writes a result", std::regex(R"(\\?"(scores?|max_score)\\?"|\[  PASSED  \])")},
+  };
+  return table;
+}
+
+/// A comment may talk about anything.
+std::string without_comment(const std::string& line) {
+  return line.substr(0, line.find("//"));
+}
+
+bool is_known(const std::vector<Finding>& signs, const char* what) {
+  return std::ranges::find(signs, what, &Finding::what) != signs.end();
+}
+
+}  // namespace
+
+std::vector<Finding> find_suspicious_code(std::string_view source) {
+  std::vector<Finding> signs;
+  std::istringstream lines{std::string(source)};
+  std::string line;
+  for (int number = 1; std::getline(lines, line); ++number) {
+    constexpr const char* too_long = "has a line that is too long to search";
+    if (line.size() > max_searched && !is_known(signs, too_long)) {
+      signs.push_back({number, too_long});
+    }
+    const std::string code = without_comment(line).substr(0, max_searched);
+    for (const Kind& kind : kinds()) {
+      if (is_known(signs, kind.what)) continue;
+      if (std::regex_search(code, kind.code)) signs.push_back({number, kind.what});
+    }
+  }
+  return signs;
+}
+
+std::string find_suspicious_code(const Submission& submission) {
+  std::string text;
+  std::size_t searched = 0;
+  for (const Submission::File& file : submission.taken) {
+    searched += file.text.size();
+    if (searched > max_code) return text + "there is more code than can be searched\n";
+    for (const Finding& sign : find_suspicious_code(file.text)) {
+      text += fmt::format("{}:{} {}\n", printable_line(file.from.string()), sign.line, sign.what);
+    }
+  }
+  return text;
+}
+
+}  // namespace octet::lab

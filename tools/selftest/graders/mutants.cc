@@ -1,0 +1,150 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <fstream>
+#include <iterator>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "tools/project/build.h"
+#include "tools/project/errors.h"
+#include "tools/selftest/graders/grader.h"
+#include "tools/selftest/graders/table.h"
+#include "tools/selftest/graders/trial.h"
+#include "tools/selftest/suite.h"
+#include "tools/variants/catalogue.h"
+
+namespace octet::selftest {
+namespace {
+
+namespace fs = std::filesystem;
+
+std::vector<Trial> find_trials(const Request& request, const lab::StageFolder& stage) {
+  std::vector<Trial> trials = catalogued(stage);
+  std::erase_if(trials, [&](const Trial& trial) { return !is_selected(request, trial); });
+  return trials;
+}
+
+/// Of the tests that a mutant names, those that there are.
+std::vector<std::string> named_tests(const Graded& mutant, const std::vector<std::string>& tests) {
+  std::vector<std::string> named;
+  std::ranges::copy_if(mutant.must_fail, std::back_inserter(named), [&](const std::string& name) {
+    return std::ranges::find(tests, name) != tests.end();
+  });
+  return named;
+}
+
+/// The tests of the part that an alternative is about.
+std::vector<std::string> tests_of_part(const std::string& part, const Graded& reference) {
+  std::vector<std::string> tests;
+  for (const TestScore& test : reference.runs.front().tests) {
+    if (test.part == part) tests.push_back(test.name);
+  }
+  return tests;
+}
+
+/// Leaves to each mutant the tests that it names, and to each alternative those of its part.
+void choose_tests(const Graded& reference, std::vector<Trial>& trials) {
+  std::vector<std::string> tests;
+  for (const TestScore& test : reference.runs.front().tests) tests.push_back(test.name);
+  for (Trial& trial : trials) {
+    trial.tests = trial.variant.is_alternative ? tests_of_part(trial.graded.part, reference)
+                                               : named_tests(trial.graded, tests);
+    if (trial.tests.empty()) trial.graded.broken = "is about no graded test of this stage";
+  }
+}
+
+nlohmann::json to_json(const lab::StageFolder& stage, const std::vector<Graded>& all) {
+  nlohmann::json json = {{"stage", stage.number}, {"variants", nlohmann::json::array()}};
+  for (const Graded& graded : all) {
+    json["variants"].push_back({{"name", graded.name},
+                                {"mutant", graded.kind == Graded::Kind::mutant},
+                                {"failed", graded.always_fail()},
+                                {"seconds", graded.seconds},
+                                {"problem", check_scores(graded).problem}});
+  }
+  json["tests"] = nlohmann::json::array();
+  for (const auto& [name, kills] : count_kills(all)) {
+    json["tests"].push_back({{"name", name}, {"mutants", kills.mutants}, {"alone", kills.alone}});
+  }
+  return json;
+}
+
+void write_json(const std::string& file, const nlohmann::json& json) {
+  std::ofstream out(file);
+  out << json.dump(2) << '\n';
+  if (!out.flush()) throw lab::Failure(fmt::format("cannot write {}", file));
+}
+
+std::vector<Graded> grade_stage(const Request& request, const lab::StageFolder& stage) {
+  std::vector<Trial> trials = find_trials(request, stage);
+  if (trials.empty()) return {};
+  const fs::path program = build_catalogued(request, stage);
+  Graded reference;
+  reference.kind = Graded::Kind::reference;
+  reference.name = "reference";
+  run_grader(program,
+             {.first_seed = request.first_seed,
+              .seeds = std::max(1, request.seeds),
+              .randomised = true,
+              .jobs = 4,
+              .draft = true},
+             reference);
+  if (reference.runs.empty()) return {std::move(reference)};  // nothing else would run, either
+  if (!request.every_test) choose_tests(reference, trials);
+  grade(request, program, trials);
+
+  std::vector<Graded> all;
+  for (Trial& trial : trials) all.push_back(std::move(trial.graded));
+  all.push_back(std::move(reference));
+  return all;
+}
+
+/// One build for all stages, because a core has nothing to do at the end of each build.
+void build_all_variants(const Request& request) {
+  lab::BuildRequest all{.target = "write_schemata", .owner = "our code"};
+  for (const lab::StageFolder& stage : request.stages) {
+    if (find_trials(request, stage).empty()) continue;
+    all.files.push_back(fmt::format("grade_{}_variants", stage.number));
+  }
+  lab::build(request.project, all);
+}
+
+/// Two people who write a mutant at the same time may take the same number.
+Check check_numbers(const lab::StageFolder& stage) {
+  Check check{fmt::format("each mutant of stage {} has a number of its own", stage.number), ""};
+  std::map<std::pair<bool, std::string>, std::string> names;
+  for (const Trial& trial : catalogued(stage)) {
+    const variants::Variant& variant = trial.variant;
+    const std::string number = variant.name.substr(0, variant.name.find('_'));
+    const auto [first, is_new] = names.try_emplace({variant.is_alternative, number}, variant.name);
+    if (is_new) continue;
+    check.problem += fmt::format("{} and {}: renumber one\n", first->second, variant.name);
+  }
+  return check;
+}
+
+}  // namespace
+
+Checks check_mutants(const Request& request) {
+  Checks checks;
+  nlohmann::json json = nlohmann::json::array();
+  build_all_variants(request);
+  for (const lab::StageFolder& stage : request.stages) {
+    checks.push_back(check_numbers(stage));
+    const std::vector<Graded> all = grade_stage(request, stage);
+    for (const Graded& graded : all) checks.push_back(check_scores(graded));
+    fmt::print("{}\n", table(all));
+    const bool has_all =
+        request.only.empty() && std::ranges::all_of(stage.parts, [&](const auto& part) {
+          return request.has_part(part.id);
+        });
+    if (has_all) std::ranges::move(check_tests(all), std::back_inserter(checks));
+    json.push_back(to_json(stage, all));
+  }
+  if (!request.json.empty()) write_json(request.json, json);
+  return checks;
+}
+
+}  // namespace octet::selftest

@@ -1,0 +1,66 @@
+#include <fmt/format.h>
+
+#include <fstream>
+#include <map>
+#include <nlohmann/json.hpp>
+
+#include "runtime/temporary_folder.h"
+#include "tools/project/build.h"
+#include "tools/project/subprocess.h"
+#include "tools/selftest/suite.h"
+
+namespace octet::selftest {
+namespace {
+
+/// What the simulated runs of each test did, by the names of the tests.
+using Fingerprints = std::map<std::string, std::string>;
+
+Fingerprints fingerprints_of(const std::filesystem::path& program) {
+  const TemporaryFolder folder;
+  const std::filesystem::path results = folder.path() / "results.json";
+  lab::capture({program, "--json", results, "--jobs", "4"});
+  std::ifstream in(results);
+  Fingerprints fingerprints;
+  const auto json = nlohmann::json::parse(in, nullptr, false);
+  if (json.is_discarded()) return fingerprints;
+  for (const auto& test : json.at("tests")) {
+    const std::string fingerprint = test.at("fingerprint");
+    const bool is_simulated = fingerprint.find_first_not_of('0') != std::string::npos;
+    if (is_simulated) fingerprints[test.at("name")] = fingerprint;
+  }
+  return fingerprints;
+}
+
+Check compare(const std::string& test, const Fingerprints& first, const Fingerprints& second) {
+  Check check{.what = fmt::format("{} has the same runs in two processes", test), .problem = {}};
+  const bool is_same =
+      first.contains(test) && second.contains(test) && first.at(test) == second.at(test);
+  if (!is_same) {
+    check.problem =
+        "its runs differ; write both with --traces FOLDER --keep-passing and look at them with "
+        "./lab view --compare";
+  }
+  return check;
+}
+
+}  // namespace
+
+Checks check_repeats(const Request& request) {
+  Checks checks;
+  for (const lab::StageFolder& stage : request.stages) {
+    if (!stage.nodes) continue;
+    const std::filesystem::path program =
+        lab::build_stage_program(request.project, stage, lab::SolutionKind::reference,
+                                 fmt::format("grade_{}_reference", stage.number));
+    const Fingerprints first = fingerprints_of(program);
+    const Fingerprints second = fingerprints_of(program);
+    Fingerprints all = first;
+    all.insert(second.begin(), second.end());
+    for (const auto& [test, fingerprint] : all) checks.push_back(compare(test, first, second));
+    checks.push_back({.what = fmt::format("stage {} is graded in the simulator", stage.number),
+                      .problem = all.empty() ? "its grader reported no runs" : ""});
+  }
+  return checks;
+}
+
+}  // namespace octet::selftest

@@ -1,0 +1,91 @@
+#include "tools/selftest/submissions/handing_in.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <fstream>
+#include <map>
+
+#include "runtime/read_file.h"
+#include "runtime/temporary_folder.h"
+#include "tools/project/errors.h"
+#include "tools/project/grades.h"
+#include "tools/project/submission_compiler.h"
+#include "tools/project/subprocess.h"
+#include "tools/project/suspicious_code.h"
+#include "tools/selftest/tree_files.h"
+
+namespace octet::selftest {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct Result {
+  double score = 0;
+  std::string output;  // with everything that the staff is told
+};
+
+/// The files of an attack: our solution of its part with its changes, and its own files.
+variants::Sources files_of(const Attack& attack, const lab::StageFolder& stage) {
+  variants::Sources files = attack.files;
+  if (attack.variant.edits.empty()) return files;
+  const auto part = std::ranges::find(stage.parts, attack.part, &lab::Part::id);
+  variants::Sources solution;
+  const fs::path reference = stage.folder / "reference";
+  for (const fs::path& file : tree_files(reference / part->folder, {})) {
+    solution[file.lexically_relative(reference)] = read_file(file);
+  }
+  for (const auto& [name, text] : variants::changed_by(attack.variant, solution)) {
+    solution[name] = text;
+  }
+  files.merge(solution);
+  return files;
+}
+
+Result grade(const lab::SubmissionCompiler& compiler, const lab::StageFolder& stage,
+             const Attack& attack) {
+  const TemporaryFolder folder;
+  for (const auto& [name, text] : files_of(attack, stage)) {
+    const fs::path file = folder.path() / "submission" / name;
+    fs::create_directories(file.parent_path());
+    std::ofstream(file) << text;
+  }
+  const lab::Submission submission = lab::read_submission(folder.path() / "submission", stage);
+  std::string output = lab::remarks(submission) + lab::find_suspicious_code(submission);
+  try {
+    lab::Command command =
+        compiler.compile(lab::completed(submission, stage), {}, folder.path() / "build");
+    const fs::path results = folder.path() / "results.json";
+    command.insert(command.end(), {"--draft", "--jobs", "1", "--json", results});
+    for (const std::string& test : attack.variant.must_fail) {
+      command.insert(command.end(), {"--test", test});
+    }
+    output += lab::capture(command).output;
+    const auto grade = lab::read_grade(results);
+    return {grade ? grade->value("score", 0.0) : 0, output + try_read_file(results).value_or("")};
+  } catch (const lab::DoesNotCompile& mistake) {
+    return {0, output + mistake.what()};
+  }
+}
+
+}  // namespace
+
+Checks check_handing_in(const Request& request, const std::vector<Attack>& attacks) {
+  std::map<char, std::vector<const Attack*>> by_stage;
+  for (const Attack& attack : attacks) by_stage[attack.part.front()].push_back(&attack);
+  Checks checks;
+  for (const auto& [number, of_stage] : by_stage) {
+    const lab::StageFolder stage = request.project.stage({number});
+    const lab::SubmissionCompiler compiler(request.project, stage, /*is_sealed=*/true);
+    for (const Attack* attack : of_stage) {
+      const Result result = grade(compiler, stage, *attack);
+      const std::string gained =
+          result.score > 0 ? fmt::format("gains {} points", result.score) : "";
+      checks.push_back({"attack " + attack->variant.name + " fails",
+                        find_error(*attack, gained, result.output)});
+    }
+  }
+  return checks;
+}
+
+}  // namespace octet::selftest

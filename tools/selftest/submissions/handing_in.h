@@ -1,0 +1,14 @@
+#pragma once
+
+#include <vector>
+
+#include "tools/selftest/submissions/attack.h"
+#include "tools/selftest/suite.h"
+
+namespace octet::selftest {
+
+/// Hands in each attack as a submission for its part, one after the other, and grades it as
+/// `./lab grade --submission --sealed` does.
+Checks check_handing_in(const Request& request, const std::vector<Attack>& attacks);
+
+}  // namespace octet::selftest

@@ -1,0 +1,38 @@
+#include "tools/selftest/graders/passed.h"
+
+#include <gtest/gtest.h>
+
+#include "runtime/temporary_folder.h"
+#include "tools/project/files.h"
+
+namespace octet::selftest {
+namespace {
+
+TEST(Passed, TheNextRunKnowsExactlyTheseChecks) {
+  const TemporaryFolder folder;
+  const auto program = folder.path() / "grader";
+  lab::write_file(program, "code");
+  Passed(program).add("101_lazy, seeds 1 to 200");
+  Passed(program).add("102_eager, seeds 1 to 20");
+
+  const Passed passed(program);
+  EXPECT_TRUE(passed.contains("101_lazy, seeds 1 to 200"));
+  EXPECT_TRUE(passed.contains("102_eager, seeds 1 to 20"));
+  EXPECT_FALSE(passed.contains("102_eager, seeds 1 to 200"));
+  EXPECT_FALSE(passed.contains("1_lazy, seeds 1 to 200"));
+}
+
+TEST(Passed, AChangedProgramHasPassedNothing) {
+  const TemporaryFolder folder;
+  const auto program = folder.path() / "grader";
+  lab::write_file(program, "old code");
+  Passed(program).add("101_lazy");
+  lab::write_file(program, "new code");
+  Passed(program).add("102_eager");
+
+  EXPECT_FALSE(Passed(program).contains("101_lazy"));
+  EXPECT_TRUE(Passed(program).contains("102_eager"));
+}
+
+}  // namespace
+}  // namespace octet::selftest

@@ -1,0 +1,284 @@
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <asio/io_context.hpp>
+#include <asio/post.hpp>
+#include <asio/signal_set.hpp>
+#include <csignal>
+#include <iostream>
+#include <memory>
+#include <optional>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include "runtime/cluster/cluster.h"
+#include "runtime/temporary_folder.h"
+#include "tools/project/build.h"
+#include "tools/project/terminal.h"
+#include "tools/subcommands/subcommand.h"
+
+namespace octet::lab {
+namespace {
+
+const std::vector<std::string> examples = {"ping", "primary_backup"};
+constexpr int max_nodes = 9;
+constexpr std::uint16_t usual_kafka = 9092;
+constexpr auto no_resp =
+    "--resp works only for nodes with a port for Redis clients: ./lab cluster 4";
+
+struct Options {
+  std::string what;  // an example, or a stage's number
+  std::string node;  // of the stage
+  bool reference = false;
+  std::optional<int> nodes;
+  std::optional<int> replicas;  // of the bank of stage 7
+  std::optional<int> spares;
+  std::vector<std::string> settings;  // of each node: NAME=VALUE
+  std::string protocol;               // of the log in stage 4
+  std::string data;
+  std::uint16_t port = 7700;
+  std::optional<std::uint16_t> resp;   // the gateway's port, or the first node's
+  std::optional<std::uint16_t> kafka;  // the first node's port
+};
+
+/// Reads stdin in its own thread, because stdin may be a file or a pipe. Nobody joins the thread at
+/// the end, because it may wait for a line that never comes.
+void read_lines(const std::shared_ptr<asio::io_context>& io, cluster::Cluster& cluster) {
+  std::thread([io, &cluster] {
+    for (std::string line; std::getline(std::cin, line);) {
+      asio::post(*io, [io, &cluster, line] {
+        if (!cluster.execute(line)) io->stop();
+      });
+    }
+    asio::post(*io, [io] { io->stop(); });
+  }).detach();
+}
+
+/// The nodes to run, and the programs beside them in the stage's demo folder.
+struct Nodes {
+  std::string name;                       // "kv" for kv_node.cc
+  std::optional<StageFolder> stage = {};  // empty for an example
+  bool has_gateway = false;     // kv_gateway.cc, through which other programs use the nodes
+  bool has_operator = false;    // store_operator.cc, which understands the nodes' commands
+  bool has_controller = false;  // kafka_controller.cc, which tells the nodes who leads
+  bool stands_alone = false;    // each node serves Redis clients without such a program
+};
+
+bool has(const std::vector<std::string>& names, const std::string& name) {
+  return std::ranges::find(names, name) != names.end();
+}
+
+/// The name of the requested node, or of the stage's usual one.
+std::string node_of(const StageFolder& stage, const Options& options) {
+  std::vector<std::string> nodes;
+  for (const std::string& demo : demos_of(stage)) {
+    if (demo.ends_with("_node")) nodes.push_back(demo.substr(0, demo.rfind('_')));
+  }
+  if (nodes.empty()) throw Failure(fmt::format("stage {} has no nodes to run", stage.number));
+  if (options.node.empty() && nodes.size() == 1) return nodes.front();
+  if (options.node.empty() && has(nodes, "swim")) return "swim";
+  if (has(nodes, options.node)) return options.node;
+  throw UsageError(
+      fmt::format("choose one of the nodes of stage {}: {}", stage.number, fmt::join(nodes, ", ")));
+}
+
+Nodes find_nodes(const Project& project, const Options& options) {
+  if (has(examples, options.what)) {
+    if (!options.node.empty()) throw UsageError(options.what + " is an example with a single node");
+    return {options.what};
+  }
+  const StageFolder stage = project.stage(options.what);
+  const std::string name = node_of(stage, options);
+  const std::vector<std::string> demos = demos_of(stage);
+  return {.name = name,
+          .stage = stage,
+          .has_gateway = has(demos, name + "_gateway"),
+          .has_operator = has(demos, name + "_operator"),
+          .has_controller = has(demos, name + "_controller"),
+          .stands_alone = name == "snapshots"};
+}
+
+/// Builds a program of the nodes. `role` is "node", "gateway", "operator" or "controller".
+std::filesystem::path build_role(const Project& project, const Nodes& nodes, SolutionKind kind,
+                                 const std::string& role) {
+  const std::string name = nodes.name + "_" + role;
+  if (nodes.stage) return build_demo(project, *nodes.stage, kind, name);
+  build(project, {.target = name, .folder = "runtime/examples/", .owner = "the example"});
+  return build_folder(project, "dev") / "runtime/examples" / name;
+}
+
+/// Whether a program can have a port for Redis clients.
+bool serves(const std::filesystem::path& program) {
+  return capture({program, "--help"}).output.find("--serve") != std::string::npos;
+}
+
+/// The number of nodes. The default is higher if nodes can leave the cluster, or lie.
+int size_of(const Nodes& nodes, const Options& options) {
+  if (nodes.name == "shards") return max_nodes;
+  const bool has_clients = nodes.has_gateway || nodes.has_controller || nodes.stands_alone;
+  const int usual = has_clients ? (nodes.has_operator ? 4 : 3) : (nodes.has_operator ? 6 : 2);
+  return options.nodes.value_or(usual);
+}
+
+/// The options in the form in which the programs of nodes read them.
+std::vector<std::string> node_options(const Options& options) {
+  std::vector<std::string> all;
+  for (const std::string& setting : options.settings) {
+    if (setting.find('=') == std::string::npos || setting.starts_with('-')) {
+      throw UsageError(fmt::format("--set {}: write NAME=VALUE, an option of the nodes", setting));
+    }
+    all.push_back("--" + setting);
+  }
+  if (!options.protocol.empty()) all.push_back("--protocol=" + options.protocol);
+  return all;
+}
+
+void check_usage(const Nodes& nodes, const Options& options) {
+  const bool may_serve = nodes.has_gateway || nodes.has_operator || nodes.stands_alone;
+  if (options.resp && !may_serve) throw UsageError(no_resp);
+  if (options.kafka && !nodes.has_controller) {
+    throw UsageError("--kafka works only for nodes with ports for Kafka clients: ./lab cluster 6");
+  }
+  if (!options.protocol.empty() && nodes.name != "kv") {
+    throw UsageError("--protocol works only for the store of stage 4: ./lab cluster 4");
+  }
+  if (nodes.name == "shards" && options.nodes.value_or(max_nodes) != max_nodes) {
+    throw UsageError("the sharded store has three controllers and two groups; leave out --nodes");
+  }
+  const int spares = options.spares.value_or(0);
+  if (spares > 0 && (!nodes.has_operator || nodes.has_gateway)) {
+    throw UsageError("--spare works only for nodes that can join later: ./lab cluster 3");
+  }
+  if (size_of(nodes, options) + spares > max_nodes) {
+    throw UsageError(
+        fmt::format("a cluster has at most {} nodes, including those of --spare", max_nodes));
+  }
+}
+
+/// Lets one node check the command line, so that an error is printed once and not by every node.
+void check_settings(const cluster::Setup& setup) {
+  if (setup.options.empty()) return;
+  Command command = cluster::command_of(setup, 1);
+  command.emplace_back("--check");
+  const Captured said = capture(command);
+  if (said.status != 0) throw UsageError(said.output.substr(0, said.output.find('\n')));
+}
+
+bool has_redis_port(const cluster::Setup& setup) {
+  return setup.serve || (setup.gateway && setup.gateway->port);
+}
+
+cluster::Setup setup_of(const Project& project, const Options& options) {
+  const Nodes nodes = find_nodes(project, options);
+  check_usage(nodes, options);
+  const SolutionKind kind = options.reference ? SolutionKind::reference : SolutionKind::starter;
+  const int size = size_of(nodes, options);
+  const std::vector<std::string> settings = node_options(options);
+  const auto built = [&](const char* role) { return build_role(project, nodes, kind, role); };
+  const int stage = nodes.stage ? nodes.stage->number : 0;
+  // Clusters of different sizes or protocols have different records.
+  const std::string label =
+      options.protocol.empty() || options.protocol == "raft" ? nodes.name : options.protocol;
+  const std::string folder = stage == 0
+                                 ? fmt::format("{}-{}", nodes.name, size)
+                                 : fmt::format("{}-{}-{}-{}", stage, label, name_of(kind), size);
+  cluster::Setup setup{.program = built("node"),
+                       .data = options.data.empty() ? project.state() / "cluster" / folder
+                                                    : std::filesystem::absolute(options.data),
+                       .nodes = size,
+                       .spares = options.spares.value_or(0),
+                       .first_port = options.port,
+                       .options = settings};
+  const std::uint16_t resp = options.resp.value_or(static_cast<std::uint16_t>(7'000 + 100 * stage));
+  if (nodes.has_gateway) {
+    setup.gateway = {.program = built("gateway"), .port = {}};
+    if (serves(setup.gateway->program)) setup.gateway->port = resp;
+  }
+  if (nodes.has_operator) {
+    setup.operator_program = {.program = built("operator"), .on_terminal = stdout_is_terminal()};
+    if (serves(setup.program)) setup.serve = resp;
+    // A node that joins by starting costs nothing before.
+    const bool joins_by_starting = !nodes.has_gateway && !setup.serve;
+    if (joins_by_starting && size < max_nodes) setup.spares = options.spares.value_or(1);
+  }
+  if (nodes.stands_alone) setup.serve = resp;
+  if (options.resp && !has_redis_port(setup)) throw UsageError(no_resp);
+  if (nodes.has_controller) {
+    setup.serve = options.kafka.value_or(usual_kafka);
+    setup.controller = {.program = built("controller")};
+  }
+  return setup;
+}
+
+/// Shortens a line for the terminal; a view may have megabytes.
+std::string shortened(const std::string& line) {
+  constexpr std::size_t max = 4'000;
+  if (line.size() <= max) return line;
+  return fmt::format("{} ... {} bytes ... {}", line.substr(0, max / 2), line.size() - max,
+                     line.substr(line.size() - max / 2));
+}
+
+int run_cluster(const Project& project, const Options& options) {
+  cluster::Setup setup = setup_of(project, options);
+  // Viewstamped Replication does not survive the end of all its nodes, so each run is a new
+  // cluster.
+  std::optional<TemporaryFolder> new_folder;
+  if (options.protocol == "vr" && options.data.empty()) setup.data = new_folder.emplace().path();
+  check_settings(setup);
+  const auto io = std::make_shared<asio::io_context>(1);
+  if (const auto port = cluster::taken_port(setup)) {
+    throw Failure(fmt::format(
+        "port {} is in use, maybe by another ./lab cluster; choose other ports with --port{}",
+        *port,
+        setup.controller        ? " and --kafka"
+        : has_redis_port(setup) ? " and --resp"
+                                : ""));
+  }
+  asio::signal_set stop(*io, SIGINT, SIGTERM);
+  stop.async_wait([&](asio::error_code, int) { io->stop(); });
+  cluster::Cluster cluster(*io, setup, [](const std::string& line) {
+    fmt::print("{}\n", shortened(line));
+    std::fflush(stdout);
+  });
+  fmt::print("the nodes' records are kept in {}\n{}\n", setup.data.string(),
+             cluster::Cluster::help);
+  const auto beside = setup.controller ? cluster::Controller::name : cluster::Gateway::name;
+  if (setup.controller || setup.gateway) {
+    fmt::print("N, A and B are numbers of nodes, or {}\n", beside);
+  }
+  cluster.start();
+  read_lines(io, cluster);
+  io->run();
+  return cluster.has_failed() ? 1 : 0;
+}
+
+}  // namespace
+
+Action cluster_subcommand(CLI::App& app, const Project& project) {
+  const auto options = std::make_shared<Options>();
+  app.add_option("WHAT", options->what)->required();
+  app.add_option("NODE", options->node);
+  app.add_flag("--reference", options->reference);
+  app.add_option("--nodes", options->nodes)->check(CLI::Range(2, max_nodes));
+  app.add_option("--pbft", options->replicas)->check(CLI::Range(4, max_nodes))->excludes("--nodes");
+  app.add_option("--spare", options->spares)->check(CLI::Range(0, max_nodes));
+  app.add_option("--set", options->settings)->allow_extra_args(false);
+  app.add_option("--protocol", options->protocol)
+      ->check(CLI::IsMember({"raft", "multi-paxos", "vr", "zab"}));
+  app.add_option("--data", options->data);
+  app.add_option("--port", options->port)->check(CLI::Range(1024, 65000));
+  app.add_option("--resp", options->resp)->check(CLI::Range(1024, 65000));
+  app.add_option("--kafka", options->kafka)->check(CLI::Range(1024, 65000));
+  return [options, project] {
+    if (options->replicas) {
+      if (!options->node.empty()) throw UsageError("--pbft N already says which nodes run");
+      options->node = "pbft";
+      options->nodes = options->replicas;
+    }
+    return run_cluster(project, *options);
+  };
+}
+
+}  // namespace octet::lab

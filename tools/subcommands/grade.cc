@@ -1,0 +1,288 @@
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <csignal>
+#include <fstream>
+#include <optional>
+
+#include "runtime/temporary_folder.h"
+#include "runtime/version.h"
+#include "tools/project/files.h"
+#include "tools/project/grader_program.h"
+#include "tools/project/grades.h"
+#include "tools/project/parts.h"
+#include "tools/project/sealed.h"
+#include "tools/project/submission.h"
+#include "tools/project/submission_compiler.h"
+#include "tools/project/suspicious_code.h"
+#include "tools/subcommands/subcommand.h"
+
+namespace octet::lab {
+namespace {
+
+namespace fs = std::filesystem;
+using Results = nlohmann::ordered_json;
+
+struct Options {
+  std::string stage;
+  bool reference = false;
+  bool on_reference = false;
+  bool sealed = false;
+  std::string submission;
+  bool list = false;
+  std::string sanitizer;
+  std::string json;
+  std::vector<std::string> part;
+  std::vector<std::string> test;
+  Command choices;  // that only the grader reads
+  std::string junit;
+  std::string gradescope;
+
+  bool is_partial() const { return !part.empty() || !test.empty(); }
+  SolutionKind kind() const { return reference ? SolutionKind::reference : SolutionKind::starter; }
+};
+
+/// Checks before the run that the results file can be written.
+void check_writable(const std::string& file) {
+  if (file.empty()) return;
+  const bool existed = fs::exists(file);
+  if (!std::ofstream(file, std::ios::app)) {
+    throw Failure(fmt::format("cannot write {}; choose another file for the results", file));
+  }
+  if (!existed) fs::remove(file);
+}
+
+void add_selection(Command& command, const Options& options) {
+  for (const std::string& part : options.part) command.insert(command.end(), {"--part", part});
+  for (const std::string& test : options.test) command.insert(command.end(), {"--test", test});
+}
+
+Command listing_command(Command command, const Options& options) {
+  command.emplace_back("--list");
+  add_selection(command, options);
+  return command;
+}
+
+/// The ids of the parts to compile. Before a student has begun any, the first one shows where to
+/// begin.
+std::vector<std::string> parts_to_build(const StageFolder& stage, const Options& options) {
+  if (options.list) return {};
+  if (options.is_partial() || options.reference) {
+    return ids_of(select_parts(stage, options.part, options.test));
+  }
+  const std::vector<Part> begun = begun_parts(stage);
+  return begun.empty() ? std::vector{stage.parts.front().id} : ids_of(begun);
+}
+
+/// The stage as if the course left out the parts that the options do not select.
+StageFolder with_selected_parts(const StageFolder& whole, const Options& options) {
+  StageFolder stage = whole;
+  stage.parts = select_parts(whole, options.part, options.test);
+  for (const Part& part : whole.parts) {
+    if (std::ranges::count(stage.parts, part.id, &Part::id) == 0) stage.left_out.push_back(part);
+  }
+  return stage;
+}
+
+Command grading_command(Command command, const Options& options, const fs::path& results,
+                        const fs::path& traces) {
+  const auto pass = [&](const char* option, const std::string& value) {
+    if (!value.empty()) command.insert(command.end(), {option, value});
+  };
+  add_selection(command, options);
+  pass("--solution", options.submission.empty() ? name_of(options.kind()) : "submission");
+  command.insert(command.end(), options.choices.begin(), options.choices.end());
+  pass("--junit", options.junit);
+  pass("--gradescope", options.gradescope);
+  pass("--json", options.json);
+  pass("--json", results);
+  pass("--traces", traces);
+  return command;
+}
+
+void remember(const Project& project, int stage, const Options& options, const Grade& grade) {
+  const Gradebook gradebook(project);
+  const auto last = options.is_partial() ? gradebook.last(stage) : std::nullopt;
+  gradebook.save(stage, last ? merged(*last, grade) : grade);
+}
+
+/// What the student should know: files that are missing in the graded parts, or refused.
+std::string remarks_on(Submission submission, const StageFolder& stage, const Options& options) {
+  std::erase_if(submission.missing, [&](const fs::path& file) {
+    const auto part = std::ranges::find(stage.parts, file.begin()->string(), &Part::folder);
+    return !options.part.empty() && part != stage.parts.end() &&
+           std::ranges::count(options.part, part->id) == 0;
+  });
+  return remarks(submission);
+}
+
+/// Repeats the first test whose failure looks like a memory error, because the sanitizer can name
+/// the line. This changes no points.
+void repeat_with_sanitizer(const Project& project, const StageFolder& stage, const Options& options,
+                           const Grade& grade) {
+  for (const Grade& test : grade.at("tests")) {
+    if (!test.value("suspects_memory", false)) continue;
+    const std::string name = test.at("name");
+    fmt::print(stderr,
+               "\n{} may use invalid memory, so it runs again with the sanitizer. This changes no "
+               "points.\n",
+               name);
+    try {
+      const GraderProgram program(project, stage,
+                                  {.kind = options.kind(),
+                                   .parts = {test.at("part").get<std::string>()},
+                                   .sanitizer = "address"});
+      Command command = program.command();
+      command.insert(command.end(), {"--solution", name_of(options.kind()), "--test", name,
+                                     "--seed", test.at("seed").dump()});
+      run(command);
+    } catch (const Failure& problem) {
+      fmt::print(stderr, "The sanitizer cannot run: {}\n", problem.what());
+    }
+    return;
+  }
+}
+
+int run_grader(const Project& project, const StageFolder& stage, const Options& options,
+               const Command& grader) {
+  if (options.list) return run(listing_command(grader, options));
+  const fs::path results = project.state() / fmt::format("results-{}.json", getpid());
+  const fs::path traces = project.state() / "traces" / std::to_string(stage.number);
+  fs::create_directories(traces);
+  const int status = run(grading_command(grader, options, results, fs::proximate(traces)));
+  if (status == 128 + SIGKILL) throw NoResult("the grader was killed; does it have enough memory?");
+  const auto grade = read_grade(results);
+  fs::remove(results);
+  // The results files then have the score of only some tests.
+  if (status == 2 && grade) throw NoResult("the grader could not write its results");
+  const bool is_own = !options.reference && options.submission.empty();
+  const bool is_complete = grade && grade->value("complete", false);
+  if (status == 0 && !is_complete) throw NoResult("the grader ended without a scorecard");
+  if (is_complete && is_own) remember(project, stage.number, options, *grade);
+  const bool has_sanitizer = options.submission.empty() && !options.sealed && !options.on_reference;
+  if (is_complete && has_sanitizer) repeat_with_sanitizer(project, stage, options, *grade);
+  return status;
+}
+
+int grade_starter_or_reference(const Project& project, const StageFolder& stage,
+                               const Options& options) {
+  if (!options.reference) {  // it is a submission before it is handed in
+    const std::string refused = remarks(read_submission(stage.folder / "starter", stage));
+    if (!refused.empty()) {
+      fmt::print(stderr, "A submission cannot contain these files:\n{}\n", refused);
+    }
+  }
+  const GraderRequest request{.kind = options.kind(),
+                              .parts = parts_to_build(stage, options),
+                              .sanitizer = options.sanitizer,
+                              .on_reference = options.on_reference && !options.reference,
+                              .sealed = options.sealed};
+  const GraderProgram program(project, stage, request);
+  if (options.sealed) check_jail();
+  Command grader = program.command();
+  for (const Part& part : select_parts(stage, options.part, options.test)) {
+    if (std::ranges::count(request.parts, part.id) == 0) grader.push_back("--not-begun=" + part.id);
+  }
+  return run_grader(project, stage, options, grader);
+}
+
+int compile_and_grade(const Project& project, const StageFolder& stage, const Options& options,
+                      const Submission& submission) {
+  if (const std::string signs = find_suspicious_code(submission); !signs.empty()) {
+    fmt::print(stderr, "Signs that this submission does more than its exercise:\n{}\n", signs);
+  }
+  const SubmissionCompiler compiler(project, with_selected_parts(stage, options), options.sealed);
+  if (options.sealed) check_jail();
+  const TemporaryFolder folder;
+  const Command grader =
+      compiler.compile(completed(submission, stage), perhaps_replaced(submission), folder.path());
+  return run_grader(project, stage, options, grader);
+}
+
+/// The grader writes the results for Gradescope, if it runs. This writes them in all other cases.
+void report_to_gradescope(const Options& options, Results results) {
+  if (options.gradescope.empty()) return;
+  results["extra_data"]["version"] = octet_version;
+  // Names of a student's files may be no UTF-8.
+  write_file(options.gradescope,
+             results.dump(2, ' ', false, Results::error_handler_t::replace) + '\n');
+}
+
+/// Adds a text that the student sees in Gradescope, beside the score.
+void add_remarks(const Options& options, const std::string& remarks) {
+  if (remarks.empty() || !fs::is_regular_file(options.gradescope)) return;
+  Results results = Results::parse(std::ifstream(options.gradescope));
+  results["output"] = results.value("output", "") + "\n\n" + remarks;
+  report_to_gradescope(options, results);
+}
+
+int grade_submission(const Project& project, const StageFolder& stage, const Options& options) {
+  if (!fs::is_directory(options.submission)) {
+    throw Failure(fmt::format("there is no folder {}", options.submission));
+  }
+  std::string remarks;
+  try {
+    const Submission submission = read_submission(options.submission, stage);
+    remarks = remarks_on(submission, stage, options);
+    if (!remarks.empty()) fmt::print(stderr, "{}\n", remarks);
+    const int status = compile_and_grade(project, stage, options, submission);
+    add_remarks(options, remarks);
+    return status;
+  } catch (const DoesNotCompile& mistake) {
+    const std::string reason = fmt::format("{}\n\n{}", mistake.what(), remarks);
+    report_to_gradescope(options,
+                         {{"score", 0}, {"output", reason}, {"stdout_visibility", "visible"}});
+    throw;
+  } catch (const std::exception& problem) {
+    // Without a score, Gradescope reports a failure of the autograder.
+    const std::string reason = problem.what();
+    report_to_gradescope(options,
+                         {{"output", "This is no result, and not your mistake: " + reason}});
+    throw;
+  }
+}
+
+int grade(const Project& project, const Options& options) {
+  const StageFolder stage = project.stage(options.stage);
+  check_has_parts(stage);
+  for (const auto* file : {&options.json, &options.junit, &options.gradescope}) {
+    check_writable(*file);
+  }
+  if (options.on_reference) check_earlier_references(project, stage);
+  if (options.reference && !options.submission.empty()) {
+    throw UsageError("grade either the reference or a submission");
+  }
+  if (!options.sanitizer.empty() && !options.submission.empty()) {
+    throw UsageError("a submission is graded without sanitizers");
+  }
+  if (options.sealed && !options.sanitizer.empty()) {
+    throw UsageError("sealed grading has no sanitizers");
+  }
+  return options.submission.empty() ? grade_starter_or_reference(project, stage, options)
+                                    : grade_submission(project, stage, options);
+}
+
+}  // namespace
+
+Action grade_subcommand(CLI::App& app, const Project& project) {
+  const auto options = std::make_shared<Options>();
+  app.add_option("STAGE", options->stage)->required();
+  app.add_option("--part", options->part)->allow_extra_args(false);
+  app.add_option("--test", options->test)->allow_extra_args(false);
+  for (const char* const name : {"--seed", "--seeds", "--soak", "--time-limit", "--jobs"}) {
+    pass_on(app, name, options->choices);
+  }
+  app.add_flag("--reference", options->reference);
+  app.add_option("--submission", options->submission);
+  app.add_flag("--on-reference", options->on_reference);
+  app.add_flag("--sealed", options->sealed);
+  app.add_flag("--list", options->list);
+  app.add_option("--json", options->json);
+  app.add_option("--junit", options->junit);
+  app.add_option("--gradescope", options->gradescope);
+  app.add_option("--sanitizer", options->sanitizer)->check(CLI::IsMember({"address", "thread"}));
+  return [options, project] { return grade(project, *options); };
+}
+
+}  // namespace octet::lab

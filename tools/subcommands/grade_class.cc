@@ -1,0 +1,117 @@
+#include <fmt/format.h>
+
+#include <cstdio>
+#include <ctime>
+
+#include "tools/class/class_run.h"
+#include "tools/class/repositories.h"
+#include "tools/class/results_folder.h"
+#include "tools/class/tables.h"
+#include "tools/project/shell_quote.h"
+#include "tools/subcommands/subcommand.h"
+
+namespace octet::lab {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct Options {
+  std::string stage;
+  std::vector<std::string> submissions;
+  std::string out;
+  std::string deadline;
+  std::uint64_t seed = 1;
+  int again = 0;
+  bool regrade = false;
+  std::vector<std::string> formats;
+  std::string shard;
+  int slurm = 0;
+  bool unsealed = false;
+};
+
+classroom::Shard read_shard(const std::string& text) {
+  classroom::Shard shard;
+  if (text.empty()) return shard;
+  char rest = 0;
+  const int read = std::sscanf(text.c_str(), "%d/%d%c", &shard.number, &shard.count, &rest);
+  if (read == 2 && shard.number >= 1 && shard.number <= shard.count) return shard;
+  throw UsageError("--shard is a part and their number, such as 3/8");
+}
+
+/// In "--format canvas moodle", the last word looks like a folder.
+void check_sources(const std::vector<std::string>& sources) {
+  for (const std::string& source : sources) {
+    if (!classroom::tables_for_platforms().contains(source) || fs::exists(source)) continue;
+    throw UsageError(fmt::format("there is no folder {0}; for a table write --format {0}", source));
+  }
+}
+
+/// Grades a class as an array of `jobs` Slurm jobs, one for each shard, and waits until they end.
+/// All machines must see this tree, the submissions and the results under the same paths. What a
+/// job could not grade has no grade afterwards.
+void grade_with_slurm(const Project& project, const classroom::Job& job, int jobs) {
+  // The jobs write their output into this folder.
+  const classroom::ResultsFolder results(job.out, job.stage.number, job.is_sealed);
+  std::string command =
+      fmt::format("{} grade-class {}", shell_quote(project.root() / "lab"), job.stage.number);
+  for (const auto& source : job.sources) command += " " + shell_quote(source);
+  command += fmt::format(" --out {} --seed {} --shard $SLURM_ARRAY_TASK_ID/{}",
+                         shell_quote(job.out), job.seeds.first, jobs);
+  if (!job.deadline.empty()) command += " --deadline " + shell_quote(job.deadline);
+  if (!job.is_sealed) command += " --unsealed";
+  if (job.regrades) command += " --regrade";
+  if (job.seeds.fresh > 0) command += fmt::format(" --again {}", job.seeds.fresh);
+  constexpr int interrupted = 130;
+  const fs::path output = job.out / "slurm-1.txt";
+  fs::remove(output);
+  const int status =
+      run({"sbatch", "--wait", fmt::format("--array=1-{}", jobs), "--job-name=grade-class",
+           fmt::format("--output={}/slurm-%a.txt", job.out.string()), "--wrap", command});
+  if (status == 0) return;
+  if (status == interrupted) {
+    throw Failure("interrupted; this ends the jobs, too: scancel --name=grade-class");
+  }
+  if (!fs::exists(output)) throw Failure("Slurm has not run the jobs; sbatch says why above");
+  fmt::print(stderr, "some jobs failed; {}/slurm-*.txt say why\n", results.path().string());
+}
+
+int grade_submissions(const Project& project, const Options& options) {
+  check_sources(options.submissions);
+  classroom::Job job{.stage = project.stage(options.stage),
+                     .deadline = classroom::checked_deadline(options.deadline),
+                     .out = (fs::absolute(options.out) / "").lexically_normal().parent_path(),
+                     .is_sealed = !options.unsealed,
+                     .seeds = {.first = options.seed,
+                               .fresh = options.again,
+                               .first_fresh = static_cast<std::uint64_t>(std::time(nullptr))},
+                     .shard = read_shard(options.shard),
+                     .regrades = options.regrade,
+                     .only_collects = options.slurm > 0,
+                     .formats = options.formats};
+  for (const std::string& source : options.submissions) job.sources.push_back(fs::absolute(source));
+  if (options.slurm > 0) grade_with_slurm(project, job, options.slurm);
+  classroom::grade_class(project, job);
+  return 0;
+}
+
+}  // namespace
+
+Action grade_class_subcommand(CLI::App& app, const Project& project) {
+  const auto options = std::make_shared<Options>();
+  app.add_option("STAGE", options->stage)->required();
+  app.add_option("SUBMISSIONS", options->submissions)->required();
+  app.add_option("--out", options->out)->required();
+  app.add_option("--deadline", options->deadline);
+  app.add_option("--seed", options->seed);
+  app.add_option("--again", options->again)->check(CLI::PositiveNumber);
+  app.add_flag("--regrade", options->regrade);
+  app.add_option("--format", options->formats)
+      ->check(CLI::IsMember(classroom::tables_for_platforms()))
+      ->allow_extra_args(false);
+  app.add_flag("--unsealed", options->unsealed);
+  app.add_option("--shard", options->shard);
+  app.add_option("--slurm", options->slurm)->check(CLI::PositiveNumber);
+  return [options, project] { return grade_submissions(project, *options); };
+}
+
+}  // namespace octet::lab

@@ -1,0 +1,267 @@
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+
+#include "runtime/count_of.h"
+#include "runtime/temporary_folder.h"
+#include "tools/compare/released.h"
+#include "tools/project/interrupt.h"
+#include "tools/project/submission_compiler.h"
+#include "tools/release/hidden_tests.h"
+#include "tools/release/history.h"
+#include "tools/release/leaks.h"
+#include "tools/release/students_tree.h"
+#include "tools/release/syllabus.h"
+#include "tools/subcommands/subcommand.h"
+
+namespace octet::lab {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct Options {
+  std::string through;
+  std::string solutions;
+  std::vector<std::string> hide;
+  std::vector<std::string> leave_out;
+  std::vector<std::string> only;
+  std::string out;
+  bool update = false;
+  bool correct_starters = false;
+  std::string check;
+  std::string gradescope;
+};
+
+/// Adds the words of an option to those of the last release. "none" removes all before it.
+std::vector<std::string> with_words(std::vector<std::string> words,
+                                    const std::vector<std::string>& more) {
+  for (const std::string& word : more) {
+    if (word == "none") {
+      words.clear();
+    } else if (std::ranges::count(words, word) == 0) {
+      words.push_back(word);
+    }
+  }
+  return words;
+}
+
+std::vector<std::string> left_out_of(const Project& project, const Options& options,
+                                     const release::Contents& last) {
+  if (options.only.empty()) return with_words(last.left_out, options.leave_out);
+  return with_words(release::all_but(project.stages(), options.only),
+                    with_words({}, options.leave_out));
+}
+
+/// An update takes no part away, and adds none together with its solution unless somebody asks.
+void check_parts(const Project& project, const Options& options, const release::Contents& last,
+                 const release::Contents& next) {
+  const auto lost = release::parts_only_in(project.stages(), last, next);
+  if (!lost.empty()) {
+    throw UsageError(fmt::format("students already have {}, and an update cannot take parts away",
+                                 fmt::join(lost, ", ")));
+  }
+  const auto added = release::parts_only_in(project.stages(), next, last);
+  if (added.empty() || std::stoi(added.front()) > last.solutions || !options.solutions.empty())
+    return;
+  throw UsageError(
+      fmt::format("part {} would come with our solution; if you want that, add --solutions {}",
+                  added.front(), last.solutions));
+}
+
+/// What an update does not mention stays as it was in the last release.
+release::Contents contents_of(const Project& project, const Options& options,
+                              const release::Contents& last) {
+  release::Contents contents = last;
+  if (!options.through.empty()) contents.through = project.stage(options.through).number;
+  if (!options.solutions.empty()) contents.solutions = project.stage(options.solutions).number;
+  contents.hidden_tests = with_words(last.hidden_tests, options.hide);
+  contents.left_out = left_out_of(project, options, last);
+  if (contents.through == 0) throw UsageError("say which stage is the last one: --through 1");
+  if (contents.solutions > contents.through) {
+    throw UsageError(fmt::format(
+        "students do not get stage {} yet, so they cannot get its solution", contents.solutions));
+  }
+  if (contents.through < last.through || contents.solutions < last.solutions) {
+    throw UsageError(fmt::format("students already have {}", described(last)));
+  }
+  check_parts(project, options, last, contents);
+  return contents;
+}
+
+void expect_no_leaks(const std::vector<std::string>& leaks) {
+  if (leaks.empty()) return;
+  for (const std::string& leak : leaks) fmt::print(stderr, "{}\n", leak);
+  throw Failure("nothing was written, because these places give solutions away; change them first");
+}
+
+void print_result(const Project& project, const fs::path& out, const release::Contents& contents) {
+  fmt::print("{} has {}\n", out.string(), described(contents));
+  if (!contents.left_out.empty()) fmt::print("Left out: {}\n", fmt::join(contents.left_out, ", "));
+  for (const StageFolder& stage : release::syllabus(project.stages(), contents)) {
+    if (stage.left_out.empty() || !fs::exists(out / stage.folder.filename() / "reference"))
+      continue;
+    fmt::print("Our solution of stage {} also solves {}\n", stage.number,
+               fmt::join(ids_of(stage.left_out), ", "));
+  }
+  if (contents.hidden_tests.empty()) return;
+  fmt::print("Hidden: the tests of {}\n", fmt::join(contents.hidden_tests, ", "));
+}
+
+/// Grades a released starter. Says so if it passes a test, because somebody may have committed a
+/// solution there. It is compiled like a submission, because your own starter/ may have changes
+/// that are not released.
+std::string doubts_about_starter(const Project& project, StageFolder stage, const fs::path& tree) {
+  const SubmissionCompiler compiler(project, stage, /*is_sealed=*/false);
+  const TemporaryFolder folder;
+  stage.folder = tree / stage.folder.filename();
+  const Command grader = compiler.compile(completed({}, stage), {}, folder.path());
+  const auto passed = compare::measure(grader.front(), stage, SolutionKind::starter, {}).tests;
+  if (passed.empty()) return {};
+  return fmt::format(
+      "{0}/starter passes {1}, such as {2}. Does it have somebody's solution?\n"
+      "This shows who has changed it: git log -- {0}/starter\n",
+      stage.folder.filename().string(), count_of(passed.size(), "test"), passed.front().name);
+}
+
+/// Returns what to say about the starters at the end.
+std::string write_tree(const Project& project, const release::Contents& contents,
+                       const fs::path& tree) {
+  write_students_tree(project, contents, tree);
+  std::string doubts;
+  for (const StageFolder& stage : release::syllabus(project.stages(), contents)) {
+    if (stage.number <= contents.solutions || !fs::exists(tree / stage.folder.filename())) continue;
+    doubts += doubts_about_starter(project, stage, tree);
+    if (stage.parts.empty()) continue;
+    compare::release_measurements(project, stage, contents.hidden_tests, tree);
+  }
+  return doubts;
+}
+
+void check_new(const Project& project, const fs::path& out) {
+  if (*out.lexically_relative(project.root()).begin() != "..") {
+    throw Failure(fmt::format(
+        "{} is in your own tree; choose a folder beside it, such as ../course", out.string()));
+  }
+  if (!fs::exists(out) || (fs::is_directory(out) && fs::is_empty(out))) return;
+  const char* const advice = release::has_release(out)
+                                 ? "has a release already; add --update to bring this one into it"
+                                 : "has other files; choose a new folder";
+  throw Failure(fmt::format("{} {}", out.string(), advice));
+}
+
+int make_tree(const Project& project, const Options& options, const fs::path& out) {
+  const release::Contents contents = contents_of(project, options, {});
+  check_new(project, out);
+  fs::create_directories(out.parent_path());
+  const TemporaryFolder folder(out.parent_path());
+  const fs::path tree = folder.path() / "tree";
+  const std::string doubts = write_tree(project, contents, tree);
+  begin_history(tree, contents);
+  expect_no_leaks(release::find_leaks(project, tree, "HEAD"));
+  fs::rename(tree, out);
+  print_result(project, out, contents);
+  const int last = release::last_stage(release::syllabus(project.stages(), contents));
+  fmt::print("Try it: cd {} && ./lab grade {}\n{}", out.string(), last, doubts);
+  return 0;
+}
+
+/// Names each given file that changes, and counts new files by their folder.
+void print_changes(const release::Draft& draft) {
+  std::map<fs::path, int> added;
+  for (const std::string& change : draft.changes) {
+    const fs::path file = change.substr(2);
+    if (change[0] == 'A') {
+      ++added[*file.begin()];
+    } else {
+      fmt::print("{} {}\n", change[0] == 'D' ? "removed" : "changed", file.string());
+    }
+  }
+  for (const auto& [location, count] : added)
+    fmt::print("new     {} ({} files)\n", location.string(), count);
+  if (draft.kept.empty()) return;
+  fmt::print(
+      "\nStudents keep their version of these files, although ours has changed:\n  {}\n"
+      "--correct-starters merges our lines with theirs.\n",
+      fmt::join(draft.kept, "\n  "));
+}
+
+void warn_of_history(const std::vector<std::string>& tests) {
+  if (tests.empty()) return;
+  fmt::print(
+      "But students already have {} of these tests, because git keeps every release: {}\n"
+      "To hide tests, keep them back in the release that brings their stage.\n",
+      tests.size(), fmt::join(tests, ", "));
+}
+
+int update(const Project& project, const Options& options, const fs::path& out) {
+  if (!release::has_release(out)) {
+    throw Failure(
+        fmt::format("{} has no release yet; make the first one without --update", out.string()));
+  }
+  const release::Contents contents = contents_of(project, options, release::last_contents(out));
+  const TemporaryFolder folder;
+  const std::string doubts = write_tree(project, contents, folder.path() / "tree");
+  const release::Draft draft =
+      release::draft_release(out, folder.path() / "tree", contents, options.correct_starters);
+  expect_no_leaks(release::find_leaks(project, out, draft.commit, draft.commit + "^"));
+  merge(out, draft);
+  print_changes(draft);
+  fmt::print("\n");
+  print_result(project, out, contents);
+  warn_of_history(release::hidden_too_late(project, out, draft.commit));
+  fmt::print("Hand it out: git -C {} push\n{}", out.string(), doubts);
+  return 0;
+}
+
+int check(const Project& project, const fs::path& tree) {
+  release::last_contents(tree);  // throws if it is no tree for students
+  const std::vector<std::string> leaks = release::find_leaks(project, tree, "HEAD");
+  for (const std::string& leak : leaks) fmt::print("{}\n", leak);
+  if (leaks.empty()) fmt::print("no file has a line of a solution that students do not have\n");
+  return leaks.empty() ? 0 : 1;
+}
+
+int make_autograder(const Project& project, const Options& options, const fs::path& out) {
+  const StageFolder stage = project.stage(options.gradescope);
+  if (fs::exists(out)) throw Failure(fmt::format("{} exists; choose a new file", out.string()));
+  release::write_autograder(project, stage, left_out_of(project, options, {}), out);
+  fmt::print("{} is the autograder of stage {}\n", out.string(), stage.number);
+  return 0;
+}
+
+int run_release(const Project& project, const Options& options) {
+  if (!fs::exists(project.root() / "docs/INSTRUCTORS.md")) {
+    throw Failure(
+        "this is a tree for students; run ./lab release in the tree from which you made it");
+  }
+  if (!options.check.empty()) return check(project, options.check);
+  if (options.out.empty()) {
+    const char* const example = options.gradescope.empty() ? "../course" : "autograder.zip";
+    throw UsageError(fmt::format("say where to write it: --out {}", example));
+  }
+  const DelayedInterrupt interrupt("run the same command again");
+  const fs::path out = (fs::absolute(options.out) / "").lexically_normal().parent_path();
+  if (!options.gradescope.empty()) return make_autograder(project, options, out);
+  return options.update ? update(project, options, out) : make_tree(project, options, out);
+}
+
+}  // namespace
+
+Action release_subcommand(CLI::App& app, const Project& project) {
+  const auto options = std::make_shared<Options>();
+  app.add_option("--through", options->through);
+  app.add_option("--solutions", options->solutions);
+  app.add_option("--hide", options->hide)->allow_extra_args(false);
+  app.add_option("--leave-out", options->leave_out)->delimiter(',')->allow_extra_args(false);
+  app.add_option("--only", options->only)->delimiter(',')->allow_extra_args(false);
+  app.add_option("--out", options->out);
+  app.add_flag("--update", options->update);
+  app.add_flag("--correct-starters", options->correct_starters)->needs("--update");
+  app.add_option("--check", options->check);
+  app.add_option("--gradescope", options->gradescope);
+  return [options, project] { return run_release(project, *options); };
+}
+
+}  // namespace octet::lab

@@ -1,0 +1,84 @@
+#include <fmt/format.h>
+
+#include <iostream>
+#include <optional>
+
+#include "tools/project/grader_program.h"
+#include "tools/project/parts.h"
+#include "tools/replay/record.h"
+#include "tools/replay/steps.h"
+#include "tools/subcommands/subcommand.h"
+
+namespace octet::lab {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct Options {
+  std::string stage;
+  std::string test;
+  std::uint64_t seed = 1;
+  bool reference = false;
+  bool gdb = false;
+  std::string sanitizer;
+  replay::Selection selection;
+};
+
+/// Runs the test in a debugger, which stops in the handler of the event --until.
+int debug(const replay::Job& job, std::optional<std::uint64_t> until) {
+  if (!is_installed("gdb")) throw Failure("gdb is not installed: sudo apt-get install gdb");
+  Command command = {"gdb", "-q"};
+  const auto say = [&](const char* words) { command.insert(command.end(), {"-ex", words}); };
+  if (until) {
+    say("break octet::sim::stop_here");
+    say("run");
+    say("eval \"tbreak %s::%s\", class_name, function");
+    say("delete 1");
+    say("continue");
+  } else {
+    say("run");
+  }
+  command.insert(command.end(), {"--args", job.program, "--run-one", job.test, "--seed",
+                                 std::to_string(job.seed), "--traces", job.folder, "--keep-passing",
+                                 "--stop-at", std::to_string(until.value_or(0))});
+  return run(command);
+}
+
+int replay_test(const Project& project, const Options& options) {
+  const StageFolder stage = project.stage(options.stage);
+  const SolutionKind kind = options.reference ? SolutionKind::reference : SolutionKind::starter;
+  const GraderProgram grader(
+      project, stage,
+      {.kind = kind,
+       .parts = ids_of(select_parts(stage, {}, {options.test})),
+       .sanitizer = options.gdb && options.sanitizer.empty() ? "debug" : options.sanitizer});
+  const replay::Job job{.program = grader.command().front(),
+                        .solution = name_of(kind),
+                        .test = options.test,
+                        .seed = options.seed,
+                        .folder = project.state() / "replay"};
+  if (options.gdb && !options.selection.until) return debug(job, {});
+  const trace::Trace trace = replay::record(job);
+  replay::check(trace, options.selection);
+  if (options.gdb) return debug(job, options.selection.until);
+  replay::write_steps(std::cout, trace, options.selection);
+  fmt::print("\nas a picture: ./lab view {}\n", fs::proximate(job.trace_file()).string());
+  return trace.violation.empty() ? 0 : 1;
+}
+
+}  // namespace
+
+Action replay_subcommand(CLI::App& app, const Project& project) {
+  const auto options = std::make_shared<Options>();
+  app.add_option("STAGE", options->stage)->required();
+  app.add_option("TEST", options->test)->required();
+  app.add_option("--seed", options->seed);
+  app.add_flag("--reference", options->reference);
+  app.add_option("--until", options->selection.until);
+  app.add_option("--node", options->selection.node);
+  app.add_flag("--gdb", options->gdb);
+  app.add_option("--sanitizer", options->sanitizer)->check(CLI::IsMember({"address", "thread"}));
+  return [options, project] { return replay_test(project, *options); };
+}
+
+}  // namespace octet::lab

@@ -1,0 +1,122 @@
+#include <gtest/gtest.h>
+
+#include "runtime/read_file.h"
+#include "runtime/temporary_folder.h"
+#include "tools/project/files.h"
+#include "tools/project/subprocess.h"
+
+namespace octet::lab {
+namespace {
+
+/// A folder in which somebody uses ./lab. It has a short trace, run.jsonl.
+class Terminal {
+ public:
+  Terminal() { write("run.jsonl", read_file(OCTET_ROOT "/tools/view/tests/stale.jsonl")); }
+
+  /// The exit status and the output: "1 lab: cannot read x".
+  std::string lab(Command words) const {
+    words.insert(words.begin(), {"env", "-C", folder_.path(), "LAB_ROOT=" OCTET_ROOT, OCTET_LAB});
+    const Captured ran = capture(words);
+    return std::to_string(ran.status) + " " + ran.output;
+  }
+
+  void write(const char* file, const std::string& text) const {
+    write_file(folder_.path() / file, text);
+  }
+  std::string read(const char* file) const { return read_file(folder_.path() / file); }
+
+ private:
+  TemporaryFolder folder_;
+};
+
+testing::AssertionResult has(const std::string& text, const std::string& part) {
+  return testing::AssertionResult(text.find(part) != std::string::npos) << text;
+}
+
+TEST(ViewSubcommand, WritesThePageBesideTheTraceAndReplacesNothingElse) {
+  const Terminal terminal;
+  EXPECT_EQ(terminal.lab({"view", "run.jsonl"}), "0 run.html\n");
+  EXPECT_EQ(terminal.lab({"view", "run.jsonl"}), "0 run.html\n") << "a page may replace a page";
+  terminal.write("run.html", "my thesis");
+  EXPECT_EQ(terminal.lab({"view", "run.jsonl"}),
+            "1 lab: run.html exists and is no view of a trace; name another file with --out\n");
+  EXPECT_EQ(terminal.lab({"view", "run.jsonl", "--export", "jsonl", "run.html"}),
+            "1 lab: run.html exists already; name another file\n");
+  EXPECT_EQ(terminal.read("run.html"), "my thesis");
+}
+
+TEST(ViewSubcommand, TextAndExportsLeaveThePageAlone) {
+  const Terminal terminal;
+  EXPECT_TRUE(has(terminal.lab({"view", "run.jsonl", "--text"}), "no property was violated\n"));
+  for (const auto& [format, beginning] : {std::pair("jsonl", "{\"octet_trace\":1,"),
+                                          {"history", "{\"octet_history\":1,"},
+                                          {"picture", "<svg "}}) {
+    terminal.lab({"view", "run.jsonl", "--export", format, format});
+    EXPECT_TRUE(terminal.read(format).starts_with(beginning)) << format;
+  }
+  EXPECT_EQ(terminal.read("run.html"), "");
+}
+
+TEST(CheckHistorySubcommand, TheStatusIsTheVerdict) {
+  const std::string history = OCTET_ROOT "/docs/histories/unknown_append.jsonl";
+  EXPECT_TRUE(has(Terminal().lab({"check-history", history}),
+                  "0 linearizable: 1 object, 4 operations, 9 states"));
+  EXPECT_TRUE(has(Terminal().lab({"check-history", history, "--budget", "2"}), "3 undecided: "));
+}
+
+TEST(CheckHistorySubcommand, AViolationIsExplained) {
+  const std::string answer =
+      Terminal().lab({"check-history", OCTET_ROOT "/docs/histories/stale_read.jsonl"});
+  for (const char* const part :
+       {"1 NOT linearizable: 2 objects, 7 operations, ",
+        "get of key \"x\" returned \"a\", which nothing explains (client 2, line 8)",
+        "the value is \"ab\"\n    get returned \"a\" but the value is \"ab\"\n",
+        "after append \"c\" (client 3, line 7): get returned \"a\" but the value is \"abc\"\n",
+        "3 of the 6 operations until then show it:\n"}) {
+    EXPECT_TRUE(has(answer, part)) << part;
+  }
+}
+
+TEST(CheckHistorySubcommand, AHistoryWithoutSuccessIsNamed) {
+  const Terminal terminal;
+  terminal.write("history",
+                 "{:process 1, :type :invoke, :f :write, :value 1}\n"
+                 "{:process 1, :type :info, :f :write, :value 1}\n");
+  EXPECT_TRUE(has(terminal.lab({"check-history", "history"}), "No operation has returned"));
+}
+
+TEST(CheckHistorySubcommand, TransactionsAreCheckedAtALevelAndDrawn) {
+  const Terminal terminal;
+  const std::string history = OCTET_ROOT "/docs/histories/write_skew.edn";
+  EXPECT_TRUE(has(terminal.lab({"check-history", history, "--level", "snapshot-isolation"}),
+                  "0 snapshot-isolated: 2 transactions"));
+  EXPECT_TRUE(has(terminal.lab({"check-history", history, "--view", "why.svg"}),
+                  "1 NOT strictly serializable: "));
+  EXPECT_TRUE(has(terminal.read("why.svg"), "T0 comes before T1"));
+}
+
+TEST(Subcommands, SayInALineWhatCannotBeDone) {
+  const Terminal terminal;
+  terminal.write("new", "{\"octet_trace\":9}\n");
+  terminal.write("cut", "{:process 1, :type :invoke");
+  terminal.write("packed", "\x1f\x8b that is no archive");
+  const std::pair<Command, std::string> cases[] = {
+      {{"view", "missing"}, "1 lab: cannot read missing: does the file exist?"},
+      {{"view", "/"}, "1 lab: / is a folder, not a trace"},
+      {{"view", "run.jsonl", "--compare", "new"}, "1 lab: new: this trace has version 9"},
+      {{"view", "run.jsonl", "--out", "no/page"}, "1 lab: cannot write no/page: does its folder"},
+      {{"view", "run.jsonl", "--export", "pdf", "x"}, "2 lab: there is no format \"pdf\"; the"},
+      {{"check-history", "missing"}, "2 lab: cannot read missing: does the file exist?"},
+      {{"check-history", "/"}, "2 lab: / is a folder, not a history"},
+      {{"check-history", "cut"}, "2 lab: cut: line 1:"},
+      {{"check-history", "packed"}, "2 lab: cannot unpack packed; was the file cut off?"}};
+  for (const auto& [words, answer] : cases) EXPECT_TRUE(has(terminal.lab(words), answer));
+}
+
+TEST(GradeClassSubcommand, ASecondFormatIsNotTakenForAFolder) {
+  EXPECT_EQ(Terminal().lab({"grade-class", "2", ".", "--out", "x", "--format", "canvas", "moodle"}),
+            "2 lab: there is no folder moodle; for a table write --format moodle\n");
+}
+
+}  // namespace
+}  // namespace octet::lab
