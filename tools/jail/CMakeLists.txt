@@ -1,4 +1,4 @@
-find_package(Seccomp REQUIRED)
+import_library(Seccomp::seccomp seccomp.h libseccomp.a seccomp)
 
 # The jail as a program. It starts twice for each jail, so it is static: that halves the time.
 add_executable(octet_jail

@@ -1,0 +1,12 @@
+# Defines a target for a library that has no CMake package on some systems. The further arguments
+# are the library's names, the preferred one first. For Isal::isal, the file is in ISAL_LIBRARY.
+function(import_library target header)
+  string(REGEX REPLACE "::.*" "" name ${target})
+  string(TOUPPER ${name} name)
+  find_path(${name}_INCLUDE_DIR ${header} REQUIRED)
+  find_library(${name}_LIBRARY NAMES ${ARGN} REQUIRED)
+  mark_as_advanced(${name}_INCLUDE_DIR ${name}_LIBRARY)
+  add_library(${target} UNKNOWN IMPORTED)
+  set_target_properties(${target} PROPERTIES IMPORTED_LOCATION ${${name}_LIBRARY})
+  target_include_directories(${target} SYSTEM INTERFACE ${${name}_INCLUDE_DIR})
+endfunction()
