@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <nlohmann/json.hpp>
+#include "runtime/parse.h"
 
 namespace octet::checker {
 namespace {
@@ -155,10 +155,7 @@ bool is_nil(const Form& form) {
 
 std::optional<std::int64_t> integer_of(const Form& form) {
   if (form.kind != Form::Kind::word) return std::nullopt;
-  std::int64_t integer = 0;
-  const char* const end = form.text.data() + form.text.size();
-  const auto [stop, error] = std::from_chars(form.text.data(), end, integer);
-  return stop == end && error == std::errc() ? std::optional(integer) : std::nullopt;
+  return to_integer<std::int64_t>(form.text);
 }
 
 }  // namespace octet::checker

@@ -6,13 +6,12 @@
 #include <asio/buffer.hpp>
 #include <asio/co_spawn.hpp>
 #include <asio/write.hpp>
-#include <charconv>
 #include <cstring>
-#include <sstream>
 #include <stdexcept>
 #include <utility>
 
 #include "runtime/lines.h"
+#include "runtime/parse.h"
 #include "runtime/tcp/spawn.h"
 
 namespace octet::cluster {
@@ -26,13 +25,6 @@ struct Mistake : std::runtime_error {
 std::string to_sentence(const ExitStatus& status) {
   return status.signal == 0 ? fmt::format("ended with exit code {}", status.exit_code)
                             : fmt::format("was ended by {}", strsignal(status.signal));
-}
-
-std::vector<std::string> words_of(std::string_view line) {
-  std::istringstream in{std::string(line)};
-  std::vector<std::string> words;
-  for (std::string word; in >> word;) words.push_back(word);
-  return words;
 }
 
 }  // namespace
@@ -101,7 +93,7 @@ std::string_view Cluster::state_of(int id) const {
 }
 
 bool Cluster::execute(std::string_view line) {
-  const std::vector<std::string> words = words_of(line);
+  const std::vector<std::string> words = split_at_spaces(line);
   if (!words.empty() && (words[0] == "quit" || words[0] == "exit")) return false;
   try {
     if (words.empty() || !act(words, line)) pass_on(line);
@@ -195,9 +187,8 @@ int Cluster::number(const std::string& word) const {
     others = " and " + name_of(other);
   }
   const int nodes = setup_.nodes + setup_.spares;
-  int id = 0;
-  const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), id);
-  if (error != std::errc() || end != word.data() + word.size() || id < 1 || id > nodes) {
+  const int id = to_integer<int>(word).value_or(0);
+  if (id < 1 || id > nodes) {
     throw Mistake(
         fmt::format("there is no node \"{}\"; the nodes are 1 to {}{}", word, nodes, others));
   }

@@ -7,7 +7,7 @@
 #include <asio/ip/tcp.hpp>
 #include <asio/read.hpp>
 #include <asio/write.hpp>
-#include <sstream>
+#include "runtime/parse.h"
 
 namespace octet::resp {
 namespace {
@@ -21,13 +21,6 @@ std::string to_string(const redisReply& reply) {
     all += (i == 0 ? "" : " ") + to_string(*reply.element[i]);
   }
   return "[" + all + "]";
-}
-
-std::vector<std::string> words_of(const std::string& line) {
-  std::istringstream in(line);
-  std::vector<std::string> words;
-  for (std::string word; in >> word;) words.push_back(word);
-  return words;
 }
 
 void append(redisContext* context, const std::vector<std::string>& words) {
@@ -60,11 +53,11 @@ std::string RedisClient::ask(const std::vector<std::string>& words) {
 }
 
 std::string RedisClient::ask(const std::string& line) {
-  return ask(words_of(line));
+  return ask(split_at_spaces(line));
 }
 
 void RedisClient::later(const std::string& line) {
-  append(context_.get(), words_of(line));
+  append(context_.get(), split_at_spaces(line));
 }
 
 std::string RedisClient::next() {

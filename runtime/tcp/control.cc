@@ -8,9 +8,9 @@
 #include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
-#include <charconv>
 #include <utility>
 
+#include "runtime/parse.h"
 #include "runtime/tcp/accept.h"
 #include "runtime/tcp/runner.h"
 #include "runtime/tcp/spawn.h"
@@ -21,13 +21,6 @@ namespace {
 constexpr std::size_t longest_line = 1U << 20;  // bytes
 constexpr std::size_t max_queue = 16U << 20;    // bytes
 constexpr std::size_t max_unsent = 1'000;       // outputs
-
-std::optional<NodeId> parse_node(std::string_view text) {
-  std::uint32_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return number;
-}
 
 }  // namespace
 
@@ -106,7 +99,7 @@ std::string Control::answer(std::string_view line) {
     return "ok";
   }
   if (command == "cut") {
-    const auto peer = parse_node(rest);
+    const std::optional<NodeId> peer = to_integer<std::uint32_t>(rest);
     if (!peer || !runner_.has_peer(*peer)) return "error: no node has this number";
     runner_.cut(*peer);
     return "ok";

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
+#include "runtime/parse.h"
 #include "runtime/resp/replies.h"
 
 namespace octet::store::demo {
@@ -74,10 +74,9 @@ std::optional<std::string> bytes_of(std::string_view hex) {
   if (hex.size() % 2 != 0) return std::nullopt;
   std::string bytes;
   for (; !hex.empty(); hex.remove_prefix(2)) {
-    unsigned char byte = 0;
-    const auto [end, error] = std::from_chars(hex.data(), hex.data() + 2, byte, 16);
-    if (error != std::errc() || end != hex.data() + 2) return std::nullopt;
-    bytes += static_cast<char>(byte);
+    const auto byte = to_integer<unsigned char>(hex.substr(0, 2), 16);
+    if (!byte) return std::nullopt;
+    bytes += static_cast<char>(*byte);
   }
   return bytes;
 }

@@ -4,29 +4,14 @@
 
 #include <algorithm>
 #include <asio/co_spawn.hpp>
-#include <charconv>
-#include <sstream>
 #include <utility>
 
+#include "runtime/parse.h"
 #include "runtime/tcp/spawn.h"
 #include "stage3-partitioning/apps/store/maps.h"
 
 namespace octet::store::demo {
 namespace {
-
-std::vector<std::string> words_of(std::string_view line) {
-  std::istringstream in{std::string(line)};
-  std::vector<std::string> words;
-  for (std::string word; in >> word;) words.push_back(word);
-  return words;
-}
-
-std::optional<NodeId> node_of(const std::string& word) {
-  std::uint32_t id = 0;
-  const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), id);
-  if (error != std::errc() || end != word.data() + word.size()) return std::nullopt;
-  return id;
-}
 
 bool is_member(const SlotMap& map, NodeId node) {
   return std::ranges::find(map.owners, node) != map.owners.end();
@@ -55,7 +40,7 @@ Operator::Operator(asio::io_context& io, OperatorOptions options)
 }
 
 void Operator::obey(std::string_view line) {
-  const std::vector<std::string> words = words_of(line);
+  const std::vector<std::string> words = split_at_spaces(line);
   if (words.empty()) {
     is_watching_ = false;
   } else if (words[0] == "status" && words.size() == 1) {
@@ -64,7 +49,7 @@ void Operator::obey(std::string_view line) {
     is_watching_ = true;
     asio::co_spawn(io_, watch(++watches_), tcp::rethrow);
   } else if ((words[0] == "join" || words[0] == "leave") && words.size() == 2) {
-    const auto node = node_of(words[1]);
+    const std::optional<NodeId> node = to_integer<std::uint32_t>(words[1]);
     if (!node || !lines_.contains(*node)) {
       return options_.print(fmt::format("there is no node \"{}\"", words[1]));
     }

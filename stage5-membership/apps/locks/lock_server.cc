@@ -5,13 +5,13 @@
 #include <asio/post.hpp>
 #include <asio/redirect_error.hpp>
 #include <asio/use_awaitable.hpp>
-#include <charconv>
 #include <chrono>
 #include <functional>
 #include <stdexcept>
 #include <utility>
 #include <variant>
 
+#include "runtime/parse.h"
 #include "runtime/resp/commands.h"
 #include "runtime/resp/replies.h"
 #include "runtime/tcp/spawn.h"
@@ -31,12 +31,8 @@ const std::string no_session = resp::error("NOSESSION the session is over");
 const std::string not_yet = resp::error("WAITING repeat the command");
 
 std::uint64_t number_in(const std::string& word) {
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), number);
-  if (error != std::errc() || end != word.data() + word.size()) {
-    throw std::invalid_argument("a session, a lease and a request are numbers");
-  }
-  return number;
+  if (const auto number = to_integer<std::uint64_t>(word)) return *number;
+  throw std::invalid_argument("a session, a lease and a request are numbers");
 }
 
 What open(const resp::Request& command) {

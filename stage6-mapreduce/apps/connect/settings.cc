@@ -2,12 +2,12 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
 #include <fstream>
 #include <functional>
 #include <map>
 #include <stdexcept>
 
+#include "runtime/parse.h"
 #include "stage6-mapreduce/apps/connect/csv_file.h"
 
 namespace octet::connect {
@@ -19,11 +19,8 @@ struct InvalidValue : std::runtime_error {
 };
 
 std::size_t number(const std::string& text) {
-  std::size_t value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc() || end != text.data() + text.size() || value == 0) {
-    throw InvalidValue("\"" + text + "\" is no number above 0");
-  }
+  const std::size_t value = to_integer<std::size_t>(text).value_or(0);
+  if (value == 0) throw InvalidValue("\"" + text + "\" is no number above 0");
   return value;
 }
 

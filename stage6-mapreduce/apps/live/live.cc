@@ -8,7 +8,6 @@
 #include <asio/signal_set.hpp>
 #include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
-#include <charconv>
 #include <chrono>
 #include <csignal>
 #include <cstdio>
@@ -20,6 +19,7 @@
 #include "runtime/cluster/setup.h"
 #include "runtime/codec/bytes.h"
 #include "runtime/http/server.h"
+#include "runtime/parse.h"
 #include "runtime/process/fleet.h"
 #include "runtime/process/ports.h"
 #include "runtime/storage/file_disk.h"
@@ -177,9 +177,8 @@ class Live {
   }
 
   http::Response set_rate(std::string_view text) {
-    int rate = 0;
-    const char* const end = text.data() + text.size();
-    if (std::from_chars(text.data(), end, rate).ptr != end || rate < 1 || rate > max_rate) {
+    const int rate = to_integer<int>(text).value_or(0);
+    if (rate < 1 || rate > max_rate) {
       return {.status = 400, .body = fmt::format("choose a rate from 1 to {}\n", max_rate)};
     }
     source_.set_rate(rate);

@@ -2,9 +2,8 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
 #include <map>
-#include <sstream>
+#include "runtime/parse.h"
 
 namespace octet::bank {
 namespace {
@@ -15,25 +14,10 @@ const std::map<std::string, Behaviour::Kind> behaviours = {
     {"wrong-replies", Behaviour::Kind::wrong_replies},
     {"equivocate", Behaviour::Kind::equivocate}};
 
-std::vector<std::string> words_of(std::string_view text) {
-  std::istringstream in{std::string(text)};
-  std::vector<std::string> words;
-  for (std::string word; in >> word;) words.push_back(word);
-  return words;
-}
-
-template <class Number>
-std::optional<Number> parse_number(const std::string& word) {
-  Number number = 0;
-  const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), number);
-  if (error != std::errc() || end != word.data() + word.size()) return std::nullopt;
-  return number;
-}
-
 /// "till 100" or "till bob 100".
 std::optional<Payment> parse_payment(const std::vector<std::string>& words) {
   if (words.size() < 2 || words.size() > 3) return std::nullopt;
-  const auto amount = parse_number<std::uint32_t>(words.back());
+  const auto amount = to_integer<std::uint32_t>(words.back());
   if (!amount) return std::nullopt;
   return Payment{words.size() == 3 ? words[0] : "", words[words.size() - 2], *amount};
 }
@@ -46,11 +30,11 @@ std::string to_string(const Payment& payment) {
 }  // namespace
 
 std::optional<Behaviour> parse_behaviour(std::string_view text) {
-  const std::vector<std::string> words = words_of(text);
+  const std::vector<std::string> words = split_at_spaces(text);
   if (words.empty() || !behaviours.contains(words[0])) return std::nullopt;
   Behaviour behaviour{behaviours.at(words[0]), {}};
   for (std::size_t i = 1; i < words.size(); ++i) {
-    const auto id = parse_number<std::uint32_t>(words[i]);
+    const auto id = to_integer<std::uint32_t>(words[i]);
     if (!id) return std::nullopt;
     behaviour.colluders.emplace_back(*id);
   }
@@ -67,7 +51,7 @@ std::string to_string(const Behaviour& behaviour) {
 }
 
 std::optional<Pay> parse_payments(std::string_view text) {
-  std::vector<std::string> words = words_of(text);
+  std::vector<std::string> words = split_at_spaces(text);
   if (words.empty() || words[0] != "pay") return std::nullopt;
   words.emplace_back("and");
   Pay pay;

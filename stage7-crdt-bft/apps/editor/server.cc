@@ -1,12 +1,12 @@
 #include "stage7-crdt-bft/apps/editor/server.h"
 
 #include <algorithm>
-#include <charconv>
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 #include <string_view>
 
 #include "runtime/codec/bytes.h"
+#include "runtime/parse.h"
 #include "stage7-crdt-bft/apps/editor/page.h"
 
 namespace octet::editor {
@@ -17,12 +17,8 @@ using nlohmann::json;
 constexpr std::size_t max_pages = 100;
 
 std::size_t number_in(std::string_view text) {
-  std::size_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc() || end != text.data() + text.size()) {
-    throw std::runtime_error("the address needs a number");
-  }
-  return number;
+  if (const auto number = to_integer<std::size_t>(text)) return *number;
+  throw std::runtime_error("the address needs a number");
 }
 
 /// A text as a page gets it, without stamps: [[author, "what they wrote"], ...]
