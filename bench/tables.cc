@@ -5,7 +5,6 @@
 #include <CLI/CLI.hpp>
 #include <filesystem>
 #include <set>
-#include <stdexcept>
 
 #include "bench/interrupt.h"
 #include "bench/page.h"

@@ -17,7 +17,6 @@
 #include <vector>
 
 #include "bench/cpu_time.h"
-#include "bench/interrupt.h"
 #include "bench/process.h"
 #include "bench/program.h"
 #include "bench/samples.h"

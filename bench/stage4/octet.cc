@@ -5,7 +5,6 @@
 #include <string>
 #include <thread>
 #include <utility>
-#include <vector>
 
 #include "bench/leader.h"
 #include "bench/stage4/store.h"

@@ -4,7 +4,6 @@
 #include <bit>
 #include <chrono>
 #include <stdexcept>
-#include <string>
 
 #include "bench/interrupt.h"
 

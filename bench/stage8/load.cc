@@ -7,7 +7,6 @@
 #include <chrono>
 #include <map>
 #include <optional>
-#include <utility>
 
 #include "bench/interrupt.h"
 #include "runtime/tcp/spawn.h"

@@ -5,7 +5,6 @@
 #include <cmath>
 #include <type_traits>
 
-#include "runtime/untrusted_text.h"
 #include "runtime/utf8.h"
 
 namespace octet::codec {

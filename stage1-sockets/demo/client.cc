@@ -12,7 +12,6 @@
 #include <chrono>
 #include <exception>
 #include <iostream>
-#include <memory>
 #include <string>
 #include <thread>
 

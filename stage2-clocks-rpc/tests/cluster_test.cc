@@ -8,7 +8,6 @@
 #include <asio/io_context.hpp>
 #include <chrono>
 #include <functional>
-#include <map>
 #include <string>
 #include <vector>
 

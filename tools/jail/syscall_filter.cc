@@ -13,7 +13,6 @@
 #include <memory>
 #include <new>
 #include <system_error>
-#include <utility>
 #include <vector>
 
 #include "tools/jail/jail.h"

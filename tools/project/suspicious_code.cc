@@ -4,10 +4,8 @@
 
 #include <algorithm>
 #include <regex>
-#include <set>
 #include <sstream>
 
-#include "runtime/read_file.h"
 #include "runtime/untrusted_text.h"
 
 namespace octet::lab {

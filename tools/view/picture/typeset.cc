@@ -4,7 +4,6 @@
 #include <cmath>
 #include <limits>
 
-#include "runtime/untrusted_text.h"
 #include "runtime/utf8.h"
 
 namespace octet::view {

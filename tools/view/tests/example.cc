@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <fstream>
-#include <functional>
 #include <map>
 
 #include "runtime/examples/application.h"

@@ -4,7 +4,6 @@
 #include <fmt/ranges.h>
 
 #include <chrono>
-#include <map>
 #include <set>
 #include <string>
 #include <vector>

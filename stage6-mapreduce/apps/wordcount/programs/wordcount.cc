@@ -4,7 +4,6 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <string>
 #include <thread>
 
 #include "stage6-mapreduce/apps/wordcount/wordcount.h"

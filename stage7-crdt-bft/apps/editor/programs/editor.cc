@@ -10,7 +10,6 @@
 #include <cstdio>
 #include <exception>
 #include <stdexcept>
-#include <string>
 #include <system_error>
 
 #include "runtime/check.h"

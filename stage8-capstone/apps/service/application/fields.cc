@@ -9,7 +9,6 @@
 #include <optional>
 
 #include "runtime/http/reader.h"
-#include "runtime/untrusted_text.h"
 #include "runtime/utf8.h"
 
 namespace octet::service::demo {

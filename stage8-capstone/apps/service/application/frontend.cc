@@ -4,7 +4,6 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string_view>
-#include <utility>
 
 #include "runtime/untrusted_text.h"
 #include "stage8-capstone/apps/service/application/application_server.h"

@@ -1,6 +1,5 @@
 #include "stage8-capstone/apps/service/dashboard/dashboard.h"
 
-#include <algorithm>
 #include <array>
 #include <asio/co_spawn.hpp>
 #include <asio/detached.hpp>
