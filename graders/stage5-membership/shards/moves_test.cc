@@ -148,7 +148,7 @@ GRADED_TEST(Moves, OtherShardsStayAvailable, 1,
 
 GRADED_TEST(Moves, WhileClientsWrite, 1,
             "a call waits only while its own shard moves, however quickly the map changes (5h.8)") {
-  simulate({.runs = 8}, [](World& world) {
+  simulate({.runs = 24}, [](World& world) {
     Store store(world, six_shards);
     append_to_each_shard(store, alice, "0,");
     store.listen([&](std::size_t index) {
