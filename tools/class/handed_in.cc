@@ -78,7 +78,7 @@ fs::path without_archives(const fs::path& source, const fs::path& room) {
     fs::create_directories(inner);
     for (const fs::path& archive : archives) {
       unpack_archive(open_without_links(folder, archive, O_RDONLY),
-                     inner / name_of_archive(archive), left);
+                     inner / archive.parent_path() / name_of_archive(archive), left);
     }
     folder = inner;
     archives = archives_in(folder);

@@ -22,6 +22,7 @@ bool says_machine_is_full(std::string_view line) {
                                         "memory exhausted",
                                         "Cannot allocate memory",
                                         "No space left on device",
+                                        "Disk quota exceeded",
                                         "Disk full?"};
   // A student can write any #warning.
   if (line.find(": warning: ") != std::string_view::npos) return false;

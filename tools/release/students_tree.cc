@@ -78,7 +78,7 @@ void hold_back_answers(const fs::path& tree, const Stages& stages) {
   }
   constexpr int first_store = 3;
   if (last_stage(stages) >= first_store) return;
-  const std::set<std::string> given = {"usual.h", "words.h", "words.cc"};
+  const std::set<std::string> given = {"builtin.h", "words.h", "words.cc"};
   std::error_code is_missing;
   for (const auto& entry : fs::directory_iterator(tree / "runtime/resp", is_missing)) {
     if (!given.contains(entry.path().filename())) fs::remove_all(entry.path());
